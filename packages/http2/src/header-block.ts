@@ -1,0 +1,44 @@
+/** A block of header fields that came in one frame or in several (RFC 9113, section 4.3). */
+import { ConnectionError, ErrorCode, MAX_31_BITS, StreamError } from './frames.js';
+import { MAX_CONTINUATIONS, MAX_HEADER_BLOCK_BYTES } from './limits.js';
+
+export const PRIORITY_BYTES = 5;
+
+export class HeaderBlock {
+  readonly #parts: Buffer[] = [];
+  #bytes = 0;
+
+  constructor(
+    readonly streamId: number,
+    /** Whether the stream ends with it. */
+    readonly isEnd: boolean,
+    /** The stream that this one depends on; 0: none. */
+    readonly dependency: number,
+  ) {}
+
+  /** @throws ConnectionError for more than anybody needs */
+  add(part: Buffer): void {
+    this.#parts.push(Buffer.from(part));
+    this.#bytes += part.length;
+    if (this.#bytes > MAX_HEADER_BLOCK_BYTES || this.#parts.length > 1 + MAX_CONTINUATIONS) {
+      throw new ConnectionError(ErrorCode.ENHANCE_YOUR_CALM, 'Its header fields are too large');
+    }
+  }
+
+  get bytes(): Buffer {
+    return Buffer.concat(this.#parts);
+  }
+}
+
+/** Priorities mean nothing any more, but their form still counts (section 5.3.1 of RFC 7540). */
+export function dependencyOf(payload: Buffer): number {
+  if (payload.length < PRIORITY_BYTES) {
+    throw new ConnectionError(ErrorCode.FRAME_SIZE_ERROR, 'A priority is too short');
+  }
+  return payload.readUInt32BE() & MAX_31_BITS;
+}
+
+/** @throws StreamError for a stream that depends on itself */
+export function checkDependency(dependency: number, streamId: number): void {
+  if (dependency === streamId) throw new StreamError(ErrorCode.PROTOCOL_ERROR, 'A stream depends on itself');
+}

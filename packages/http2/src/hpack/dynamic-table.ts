@@ -1,0 +1,65 @@
+/**
+ * The header fields that both ends of a connection remember, the newest first (RFC 7541, section 2.3.2).
+ *
+ * Invariant: `bytes` is the sum over the fields and never above `maxBytes`; the oldest make room.
+ */
+import type { HeaderField } from './static-table.js';
+
+/** What each field costs beside its texts (section 4.1). */
+const FIELD_OVERHEAD = 32;
+
+export function fieldBytes(name: string, value: string): number {
+  return name.length + value.length + FIELD_OVERHEAD;
+}
+
+export class DynamicTable {
+  /** Oldest first; those before `#first` are gone. */
+  #fields: HeaderField[] = [];
+  #first = 0;
+  #bytes = 0;
+  #added = 0;
+
+  constructor(private maxBytes: number) {}
+
+  get length(): number {
+    return this.#fields.length - this.#first;
+  }
+
+  /** How many fields have ever come in: the number of the next one. */
+  get added(): number {
+    return this.#added;
+  }
+
+  /** @param index 0 for the newest */
+  at(index: number): HeaderField | undefined {
+    return index < this.length ? this.#fields[this.#fields.length - 1 - index] : undefined;
+  }
+
+  /** Adds a field, unless it is larger than the whole table, which empties it. */
+  add(field: HeaderField): void {
+    const bytes = fieldBytes(field.name, field.value);
+    this.#shrinkTo(this.maxBytes - bytes);
+    if (bytes > this.maxBytes) return;
+    this.#added += 1;
+    this.#fields.push(field);
+    this.#bytes += bytes;
+  }
+
+  resize(maxBytes: number): void {
+    this.maxBytes = maxBytes;
+    this.#shrinkTo(maxBytes);
+  }
+
+  #shrinkTo(bytes: number): void {
+    while (this.#bytes > bytes && this.length > 0) {
+      const oldest = this.#fields[this.#first];
+      if (oldest === undefined) break;
+      this.#bytes -= fieldBytes(oldest.name, oldest.value);
+      this.#first += 1;
+    }
+    if (this.#first > this.length) {
+      this.#fields = this.#fields.slice(this.#first);
+      this.#first = 0;
+    }
+  }
+}

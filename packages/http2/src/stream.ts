@@ -1,0 +1,137 @@
+/**
+ * What both ends of a stream have in common: windows, what is left to send, and what waits because nobody reads.
+ *
+ * Invariant: what arrives while the stream is paused waits here, in order, and is not acknowledged: the sender stops at the
+ * window.
+ */
+import { ErrorCode } from './frames.js';
+import type { HeaderFields } from './hpack/header-list.js';
+
+export interface StreamEnd {
+  /** 0 if the stream ended without a reset. */
+  readonly errorCode: number;
+  readonly error?: Error;
+  /** Whether the stream ended because its connection did. */
+  readonly isConnectionLost: boolean;
+}
+
+/** What a stream asks of its connection. */
+export interface StreamConnection {
+  /** Bytes that the other side may send on a stream before this side has read some. */
+  readonly receiveWindow: number;
+  /** There is something to send. */
+  send(stream: Stream): void;
+  /** Bytes were read: the sender may send as many again. */
+  acknowledge(stream: Stream, bytes: number): void;
+  reset(stream: Stream, code: number): void;
+}
+
+/** A part of a body; `left` is told when it has gone out, or that it never will. */
+interface Chunk {
+  readonly bytes: Buffer;
+  readonly left: ((isSent: boolean) => void) | undefined;
+}
+
+/** Most streams are never paused. */
+const NONE: (() => void)[] = [];
+
+export abstract class Stream {
+  /** 0 until the stream is open. */
+  id = 0;
+  /** Bytes that may be sent now, as far as this stream is asked. */
+  sendWindow = 0;
+  /** Fields that are still to be sent before everything else. */
+  headers: HeaderFields | undefined;
+  readonly unsent: Chunk[] = [];
+  /** Bytes of the first chunk that have gone out. */
+  sentOfFirst = 0;
+  /** What follows the last chunk: nothing yet, the end, or fields with which the stream ends. */
+  ending: 'open' | 'end' | HeaderFields = 'open';
+  isLocalEnded = false;
+  isRemoteEnded = false;
+  #receiveWindow: number;
+  #unacknowledged = 0;
+  #isOver = false;
+  #isPaused = false;
+  /** What has arrived since the stream is paused. */
+  #waiting: (() => void)[] = NONE;
+
+  constructor(protected readonly connection: StreamConnection) {
+    this.#receiveWindow = connection.receiveWindow;
+  }
+
+  get isOver(): boolean {
+    return this.#isOver;
+  }
+
+  /** Tells the other side that nobody waits for the rest. */
+  cancel(): void {
+    this.reset(ErrorCode.CANCEL);
+  }
+
+  reset(code: number): void {
+    if (!this.#isOver) this.connection.reset(this, code);
+  }
+
+  pause(): void {
+    this.#isPaused = true;
+  }
+
+  resume(): void {
+    this.#isPaused = false;
+    while (!this.#isPaused) {
+      const next = this.#waiting.shift();
+      if (next === undefined) return;
+      next();
+    }
+  }
+
+  /**
+   * @param frameBytes with the padding, which counts as well
+   * @returns false if the sender has not kept to the window
+   */
+  arrivedData(data: Buffer, frameBytes: number): boolean {
+    this.#receiveWindow -= frameBytes;
+    if (this.#receiveWindow < 0) return false;
+    if (this.#isPaused || this.#waiting.length > 0) {
+      // The chunk that it came with may be much larger.
+      const copy = Buffer.from(data);
+      this.#wait(() => this.#read(copy, frameBytes));
+    } else this.#read(data, frameBytes);
+    return true;
+  }
+
+  /** After what has arrived; at once if nobody waits for that any more. */
+  end(end: StreamEnd): void {
+    if (this.#isOver) return;
+    this.#isOver = true;
+    for (const { left } of this.unsent.splice(0)) left?.(false);
+    if (end.errorCode !== ErrorCode.NO_ERROR || end.isConnectionLost) {
+      this.#waiting = NONE;
+      this.ended(end);
+    } else this.tell(() => this.ended(end));
+  }
+
+  protected abstract dataRead(data: Buffer): void;
+  protected abstract ended(end: StreamEnd): void;
+
+  protected tell(event: () => void): void {
+    if (this.#isPaused || this.#waiting.length > 0) this.#wait(event);
+    else event();
+  }
+
+  #wait(event: () => void): void {
+    if (this.#waiting === NONE) this.#waiting = [];
+    this.#waiting.push(event);
+  }
+
+  #read(data: Buffer, frameBytes: number): void {
+    this.#unacknowledged += frameBytes;
+    if (this.#unacknowledged > this.connection.receiveWindow / 2 && !this.isRemoteEnded) {
+      this.connection.acknowledge(this, this.#unacknowledged);
+      this.#receiveWindow += this.#unacknowledged;
+      this.#unacknowledged = 0;
+    }
+    if (data.length > 0) this.dataRead(data);
+  }
+}
