@@ -22,6 +22,10 @@ export class InvariantError extends Error {
   override readonly name = 'InvariantError';
 }
 
+/**
+ * The message is put together in any case, and the text of a key takes longer than most of what is asserted: what runs for
+ * every record throws an `InvariantError` itself.
+ */
 export function invariant(condition: boolean, message: string): asserts condition {
   if (!condition) throw new InvariantError(message);
 }

@@ -26,7 +26,7 @@
  *  4. A batch without records is a mark: the first batch of a leader's epoch and the last one of a clean stop. It
  *     proves that all before it was durable.
  */
-import { createHash } from 'node:crypto';
+import { createHash, hash } from 'node:crypto';
 import { crc32 } from './checksum.js';
 import { LogError } from './log-error.js';
 import { readUint64, writeUint64 } from './uint64.js';
@@ -75,6 +75,11 @@ export function encodeBatchHeader(header: BatchHeader, payload: Uint8Array, salt
 /** Hash of a whole batch, which the next batch carries. */
 export function chainHash(header: Uint8Array, payload: Uint8Array): Uint8Array {
   return createHash('sha256').update(header).update(payload).digest().subarray(0, CHAIN_HASH_BYTES);
+}
+
+/** The same for a batch in one piece, which takes a third of the time when it is small. */
+export function chainHashOfWhole(batch: Uint8Array): Uint8Array {
+  return hash('sha256', batch, 'buffer').subarray(0, CHAIN_HASH_BYTES);
 }
 
 export interface DecodedBatch extends BatchHeader {
@@ -132,8 +137,6 @@ function readFields(whole: Buffer): BatchDecoding {
   if (![epoch, batchNumber, lastPosition].every(Number.isSafeInteger)) {
     return { kind: 'invalid', problem: 'a number of the batch is out of range' };
   }
-  const header = whole.subarray(0, BATCH_HEADER_BYTES);
-  const payload = whole.subarray(BATCH_HEADER_BYTES);
   return {
     kind: 'batch',
     batch: {
@@ -145,8 +148,8 @@ function readFields(whole: Buffer): BatchDecoding {
       unsyncedBatches: whole.readUInt32BE(20),
       previousHash: whole.subarray(PREVIOUS_HASH_OFFSET, BATCH_HEADER_BYTES),
       lastPosition,
-      payload,
-      hash: chainHash(header, payload),
+      payload: whole.subarray(BATCH_HEADER_BYTES),
+      hash: chainHashOfWhole(whole),
       byteLength: whole.length,
     },
   };

@@ -25,6 +25,9 @@ export const MAX_SPARE_SEGMENTS = 2;
 export const MIN_READ_BYTES = 16 * 1024;
 export const MAX_READ_BYTES = 1024 * 1024;
 
+/** Bytes of one read while a position is searched in a replicated log. */
+export const SEARCH_READ_BYTES = 64 * 1024;
+
 /** Bytes of one step while recovery looks through what lies behind the end of the log. */
 export const SCAN_BYTES = 4 * 1024 * 1024;
 

@@ -10,6 +10,7 @@ export { BusServer, type PushJob, type ServedPartitions } from './bus/bus-server
 export type { Channel } from './bus/channel.js';
 export { nextId } from './bus/ids.js';
 export { PassedRequests } from './bus/passed-requests.js';
+export { PassingValues } from './bus/passing-values.js';
 export type * from './gateway-calls.js';
 export type * from './runtime.js';
 export { canonicalJson, type CanonicalJsonResult, type JsonType } from './canonical-json.js';
@@ -18,6 +19,7 @@ export { BatchReader } from './codec/batch-reader.js';
 export { BatchWriter } from './codec/batch-writer.js';
 export { DecodeError } from './codec/decode-error.js';
 export { JsonBytes } from './codec/json-bytes.js';
+export { JsonPattern } from './codec/json-pattern.js';
 export { decodeUtf8, utf8Bytes } from './codec/text-encoding.js';
 export {
   documentEntries,

@@ -80,7 +80,23 @@ const MODELS: readonly Replacement[] = [
   ],
 ];
 
+/** Names that messages have for types of values. */
+const TYPES: Readonly<Record<string, string>> = {
+  ARRAY: 'a list',
+  BOOLEAN: 'true or false',
+  NULL: 'null',
+  NUMBER: 'a number',
+  OBJECT: 'a context',
+  STRING: 'a text',
+};
+
 const FEEL: readonly Replacement[] = [
+  [
+    /Expected result of the expression '(.*?)' to be '([A-Z]+)', but was '([A-Z]+)'\./gs,
+    (_, expression = '', expected = '', actual = '') =>
+      `'${expression}' has to be ${TYPES[expected] ?? expected}, but is ${TYPES[actual] ?? actual}.`,
+  ],
+  [/ The evaluation reported the following warnings:\n\[[A-Z_]+\] /g, ' '],
   [
     /java\.lang\.StringIndexOutOfBoundsException: begin -?\d+, end -?\d+, length (\d+)/g,
     'the part begins or ends outside of the text, which has $1 characters',

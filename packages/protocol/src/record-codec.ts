@@ -7,10 +7,13 @@
  */
 import type { BatchReader } from './codec/batch-reader.js';
 import type { BatchWriter } from './codec/batch-writer.js';
+import type { DecodeError } from './codec/decode-error.js';
 import { DEFAULT_TENANT_ID } from './enums.js';
-import { type AnyRecord, RECORD_TYPES, type RecordEnvelope, type RecordType, type Sender } from './record.js';
+import type { Key } from './key.js';
+import { recordKind, type RecordKind } from './record-kind.js';
+import type { AnyRecord, RecordEnvelope, RecordType, Sender } from './record.js';
 import { REJECTION_TYPES, rejectionTypeById } from './rejections.js';
-import { intentByNumber, type ValueType, valueTypeById, valueTypeDescription } from './value-types.js';
+import { valueTypeById, valueTypeDescription } from './value-types.js';
 
 const RECORD_TYPE_MASK = 0b11;
 /** In place of the record type: a second byte follows, with the record type and further flags. */
@@ -28,8 +31,39 @@ const SENT_BY_USER = 1 << 3;
 const SENT_BY_CLIENT = 1 << 4;
 const KNOWN_EXTENSIONS = RECORD_TYPE_MASK | OPERATION_REFERENCE | SENT_BY_USER | SENT_BY_CLIENT;
 
+/** Any of them: there is more between envelope and value. */
+const WITH_DETAILS = REJECTION | OTHER_TENANTS | OTHER_RECORD_VERSION;
+
 const FIRST_RECORD_VERSION = 1;
 const DEFAULT_TENANTS: readonly string[] = Object.freeze([DEFAULT_TENANT_ID]);
+
+/** What most records do not have: they share `NO_DETAILS`. */
+export type RecordDetails = Pick<
+  RecordEnvelope,
+  | 'rejectionType'
+  | 'rejectionReason'
+  | 'authorizedTenants'
+  | 'recordVersion'
+  | 'operationReference'
+  | 'sender'
+>;
+
+export const NO_DETAILS: RecordDetails = Object.freeze({
+  rejectionType: 'NULL_VAL',
+  rejectionReason: '',
+  authorizedTenants: DEFAULT_TENANTS,
+  recordVersion: FIRST_RECORD_VERSION,
+  operationReference: undefined,
+  sender: undefined,
+});
+
+/** A record up to its value, but for what `previous` of the reader has. */
+export interface RecordHeader {
+  readonly kind: RecordKind;
+  readonly key: Key;
+  readonly processedInBatch: boolean;
+  readonly details: RecordDetails;
+}
 
 /**
  * Appends a record to a batch.
@@ -88,8 +122,9 @@ export function encodeRecord(writer: BatchWriter, record: AnyRecord): void {
  * @throws DecodeError if the bytes are damaged, or if a newer version wrote the record.
  */
 export function decodeRecord(reader: BatchReader): AnyRecord {
-  const record = decodeEnvelope(reader) as RecordEnvelope & { value: unknown };
-  record.value = readValue(reader, record.valueType);
+  const header = readHeader(reader);
+  const record = envelopeOf(header, reader) as RecordEnvelope & { value: unknown };
+  record.value = readValue(reader, header.kind);
   // The parts of the union were read together, by the schema and the intents of this value type.
   return record as AnyRecord;
 }
@@ -98,12 +133,12 @@ export function decodeRecord(reader: BatchReader): AnyRecord {
  * Reads the next record of a batch up to its value. That follows in the batch, unless `reader.previous.hasSameValue`.
  * @throws DecodeError as `decodeRecord`
  */
-export function decodeEnvelope(reader: BatchReader): RecordEnvelope {
+export function readHeader(reader: BatchReader): RecordHeader {
   const flags = reader.readByte();
   const extended = (flags & RECORD_TYPE_MASK) === EXTENDED;
   const extension = extended ? reader.readByte() : flags & RECORD_TYPE_MASK;
-  const recordType = RECORD_TYPES[extension & RECORD_TYPE_MASK];
-  if (recordType === undefined) throw reader.error('Expected a record type from 0 to 2, but was 3');
+  const recordTypeId = extension & RECORD_TYPE_MASK;
+  if (recordTypeId === EXTENDED) throw reader.error('Expected a record type from 0 to 2, but was 3');
   if ((extension & ~KNOWN_EXTENSIONS) !== 0) {
     throw reader.error(`Expected known flags of a record, but was ${extension}: a newer version wrote it`);
   }
@@ -122,48 +157,65 @@ export function decodeEnvelope(reader: BatchReader): RecordEnvelope {
     previous.brokerVersion = reader.readIdentifier();
   }
   previous.hasSameValue = (flags & SAME_VALUE) !== 0;
-  const rejected = (flags & REJECTION) !== 0;
-  const rejectionType = rejected ? readRejectionType(reader) : 'NULL_VAL';
-  const rejectionReason = rejected ? reader.readString() : '';
-  const authorizedTenants = (flags & OTHER_TENANTS) !== 0 ? readTenants(reader) : DEFAULT_TENANTS;
-  const recordVersion = (flags & OTHER_RECORD_VERSION) !== 0 ? reader.readUnsigned() : FIRST_RECORD_VERSION;
+  const hasDetails = extended || (flags & WITH_DETAILS) !== 0;
+  const details = hasDetails ? readDetails(reader, flags, extension) : NO_DETAILS;
+  const kind = recordKind(recordTypeId, valueTypeId, intentNumber);
+  if (kind === undefined) throw unknownKind(reader, valueTypeId, intentNumber, details.recordVersion);
+  return { kind, key, processedInBatch: (flags & PROCESSED_IN_BATCH) !== 0, details };
+}
 
-  const operationReference = (extension & OPERATION_REFERENCE) !== 0 ? readInt64(reader) : undefined;
-  const sender = extended ? readSender(reader, extension) : undefined;
-
-  const valueType = valueTypeById(valueTypeId);
-  if (valueType === undefined) {
-    throw reader.error(
-      `Expected a known value type, but was id ${valueTypeId} in record version ${recordVersion}: a newer version wrote it`,
-    );
-  }
-  const intent = intentByNumber(valueType, intentNumber);
-  if (intent === undefined) {
-    throw reader.error(
-      `Expected an intent of ${valueType}, but was number ${intentNumber} in record version ${recordVersion}: a newer version wrote it`,
-    );
-  }
+/** The envelope of the record whose header was read last. */
+export function envelopeOf(
+  { kind, key, processedInBatch, details }: RecordHeader,
+  { previous }: BatchReader,
+): RecordEnvelope {
   const envelope = {
     position: previous.position,
     sourceRecordPosition: previous.sourceRecordPosition,
     key,
     timestamp: previous.timestamp,
-    recordType,
-    valueType,
-    intent,
-    rejectionType,
-    rejectionReason,
+    recordType: kind.recordType,
+    valueType: kind.valueType,
+    intent: kind.intent,
+    rejectionType: details.rejectionType,
+    rejectionReason: details.rejectionReason,
     brokerVersion: previous.brokerVersion,
     partitionId: previous.partitionId,
-    authorizedTenants,
-    recordVersion,
+    authorizedTenants: details.authorizedTenants,
+    recordVersion: details.recordVersion,
     // The place of the value, so that every record has the same hidden class.
     value: undefined,
-    processedInBatch: (flags & PROCESSED_IN_BATCH) !== 0,
-    operationReference,
-    sender,
+    processedInBatch,
+    operationReference: details.operationReference,
+    sender: details.sender,
   };
   return envelope;
+}
+
+function readDetails(reader: BatchReader, flags: number, extension: number): RecordDetails {
+  const rejected = (flags & REJECTION) !== 0;
+  return {
+    rejectionType: rejected ? readRejectionType(reader) : 'NULL_VAL',
+    rejectionReason: rejected ? reader.readString() : '',
+    authorizedTenants: (flags & OTHER_TENANTS) !== 0 ? readTenants(reader) : DEFAULT_TENANTS,
+    recordVersion: (flags & OTHER_RECORD_VERSION) !== 0 ? reader.readUnsigned() : FIRST_RECORD_VERSION,
+    operationReference: (extension & OPERATION_REFERENCE) !== 0 ? readInt64(reader) : undefined,
+    sender: readSender(reader, extension),
+  };
+}
+
+function unknownKind(
+  reader: BatchReader,
+  valueTypeId: number,
+  intentNumber: number,
+  recordVersion: number,
+): DecodeError {
+  const valueType = valueTypeById(valueTypeId);
+  const unknown =
+    valueType === undefined
+      ? `a known value type, but was id ${valueTypeId}`
+      : `an intent of ${valueType}, but was number ${intentNumber}`;
+  return reader.error(`Expected ${unknown} in record version ${recordVersion}: a newer version wrote it`);
 }
 
 function continuesEnvelope({ previous }: BatchWriter, record: AnyRecord): boolean {
@@ -197,14 +249,13 @@ function recordTypeId(recordType: RecordType): number {
   return recordType === 'EVENT' ? 0 : recordType === 'COMMAND' ? 1 : 2;
 }
 
-function readValue(reader: BatchReader, valueType: ValueType): unknown {
-  const { id, value: schema } = valueTypeDescription(valueType);
+function readValue(reader: BatchReader, { valueType, valueTypeId, schema }: RecordKind): unknown {
   if (!reader.previous.hasSameValue) {
     const value = schema.decode(reader);
-    reader.previousValues[id] = value;
+    reader.previousValues[valueTypeId] = value;
     return value;
   }
-  const value = reader.previousValues[id];
+  const value = reader.previousValues[valueTypeId];
   if (value === undefined) throw reader.error(`Expected a value, but the first ${valueType} record has none`);
   return value;
 }

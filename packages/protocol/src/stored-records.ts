@@ -2,44 +2,58 @@
  * The records of a batch as the log has them, each read only as far as somebody asks: most exporters want the JSON of
  * some records and nothing of the others.
  *
- * Invariant: `json` gives what `recordToJson` gives for the record, byte for byte. It takes a fraction of the time,
- * because neither values nor texts are made for it.
+ * Invariant: the JSON of a record is what `recordToJson` gives for it, byte for byte. It takes a fraction of the time,
+ * because neither objects nor texts are made for it.
  */
 import { BatchReader } from './codec/batch-reader.js';
-import { JsonBytes } from './codec/json-bytes.js';
+import { integerLength, JsonBytes, keyLength } from './codec/json-bytes.js';
+import { JsonPattern } from './codec/json-pattern.js';
 import { utf8Bytes } from './codec/text-encoding.js';
-import { decodeEnvelope, decodeRecord } from './record-codec.js';
+import type { Key } from './key.js';
+import { decodeRecord, envelopeOf, NO_DETAILS, readHeader, type RecordHeader } from './record-codec.js';
 import { kindToJson, recordToJson } from './record-json.js';
-import type { AnyRecord, RecordEnvelope, RecordType } from './record.js';
-import { type ValueType, valueTypeDescription } from './value-types.js';
+import type { RecordKind } from './record-kind.js';
+import type { AnyRecord, RecordEnvelope } from './record.js';
+import type { ValueType } from './value-types.js';
 
 /**
- * Of which records the JSON was asked for. Who has asked for one asks for the next of its kind, too, so that is made while
- * its batch is read.
+ * Of which value types JSON was asked for. Who has asked for one asks for the next, too, so that is made while its batch is
+ * read. The same goes for whole records.
  */
 export class JsonDemand {
-  readonly #types = new Map<ValueType, Set<RecordType>>();
+  readonly #valueTypes = new Set<ValueType>();
+  #areRecordsRead = false;
 
-  add({ valueType, recordType }: RecordEnvelope): void {
-    const types = this.#types.get(valueType);
-    if (types === undefined) this.#types.set(valueType, new Set([recordType]));
-    else types.add(recordType);
+  add({ valueType }: Pick<RecordEnvelope, 'valueType'>): void {
+    this.#valueTypes.add(valueType);
   }
 
-  /** Undefined for a value type of which no JSON was asked for. */
-  typesOf(valueType: ValueType): ReadonlySet<RecordType> | undefined {
-    return this.#types.get(valueType);
+  /** Somebody has read records of the batch. */
+  addRecords(): void {
+    this.#areRecordsRead = true;
+  }
+
+  /** Whether only records were asked for, and no JSON, since the last time that a batch wanted to know. */
+  takeRecordsOnly(): boolean {
+    const areRecordsRead = this.#areRecordsRead;
+    this.#areRecordsRead = false;
+    return areRecordsRead && this.#valueTypes.size === 0;
+  }
+
+  has(valueType: ValueType): boolean {
+    return this.#valueTypes.has(valueType);
   }
 }
 
-/** An id is one byte. */
-const MAX_VALUE_TYPE_ID = 255;
-
 export class StoredRecords {
-  readonly envelopes: readonly RecordEnvelope[];
+  /** Of each record, as all that is indexed here. */
+  readonly positions: readonly number[];
+  readonly timestamps: readonly number[];
+  readonly kinds: readonly Pick<RecordEnvelope, 'recordType' | 'valueType' | 'intent'>[];
   readonly #payload: Uint8Array;
   readonly #demand: JsonDemand;
   readonly #json: BatchJson;
+  #envelopes: readonly RecordEnvelope[] | undefined;
   #records: readonly AnyRecord[] | undefined;
 
   /**
@@ -49,36 +63,105 @@ export class StoredRecords {
   constructor(payload: Uint8Array, demand: JsonDemand) {
     this.#payload = payload;
     this.#demand = demand;
-    this.#json = readBatch(payload, demand);
-    this.envelopes = this.#json.envelopes;
+    // Once instead of twice: first what is around the values, and then all of it.
+    if (demand.takeRecordsOnly()) this.#records = readRecords(payload);
+    this.#json = this.#records === undefined ? readBatch(payload, demand) : withoutJson(this.#records);
+    this.positions = this.#json.positions;
+    this.timestamps = this.#json.timestamps;
+    this.kinds = this.#json.kinds;
   }
 
-  /** @param index in `envelopes` */
+  get length(): number {
+    return this.positions.length;
+  }
+
+  /** What most exporters want to know of every record. */
+  about(index: number): Pick<RecordEnvelope, 'position' | 'timestamp' | 'valueType' | 'recordType'> {
+    const { valueType, recordType } = this.#one(this.kinds, index);
+    const position = this.#one(this.positions, index);
+    return { position, timestamp: this.#one(this.timestamps, index), valueType, recordType };
+  }
+
+  /** The record without its value. */
+  envelope(index: number): RecordEnvelope {
+    this.#envelopes ??= this.#records ?? readEnvelopes(this.#payload);
+    return this.#one(this.#envelopes, index);
+  }
+
   record(index: number): AnyRecord {
+    this.#demand.addRecords();
     this.#records ??= readRecords(this.#payload);
-    const record = this.#records[index];
-    if (record === undefined)
-      throw new RangeError(`Expected one of ${this.envelopes.length} records, but was ${index}`);
-    return record;
+    return this.#one(this.#records, index);
   }
 
-  /** The JSON of a record as UTF-8. */
+  /** The JSON of a record as UTF-8, in bytes of its own. */
   json(index: number): Uint8Array {
-    const { bytes, starts, ends } = this.#json;
-    const end = ends[index] ?? 0;
-    if (end > 0) return bytes.subarray(starts[index], end);
+    if (this.jsonLength(index) > 0) {
+      json.reset();
+      this.copyJson(index, json);
+      return json.bytes().slice();
+    }
     const record = this.record(index);
     this.#demand.add(record);
     return utf8Bytes(recordToJson(record));
   }
+
+  /** Bytes of the JSON if its value is there already, else 0. */
+  jsonLength(index: number): number {
+    return this.#json.records[index]?.length ?? 0;
+  }
+
+  /** Appends JSON whose value is there already to `target`: for one record that costs less than `json`. */
+  copyJson(index: number, target: JsonBytes): void {
+    const record = this.#json.records[index];
+    if (record === undefined) return;
+    const { head, sourceRecordPosition, key, start, end } = record;
+    head.setInteger(0, this.positions[index] ?? 0);
+    head.setInteger(1, sourceRecordPosition);
+    head.setKey(2, key);
+    head.setInteger(3, this.timestamps[index] ?? 0);
+    target.write(head.bytes);
+    target.copy(this.#json.bytes, start, end);
+  }
+
+  #one<T>(all: readonly T[], index: number): T {
+    const one = all[index];
+    if (one === undefined) throw new RangeError(`Expected one of ${this.length} records, but was ${index}`);
+    return one;
+  }
+}
+
+/** A record whose value is there as JSON. */
+interface JsonRecord {
+  /** All before the value; its integers are those of the record that was written last. */
+  readonly head: JsonPattern;
+  readonly sourceRecordPosition: number;
+  readonly key: Key;
+  /** Where value and last bracket are; records that share a value share them, too. */
+  readonly start: number;
+  readonly end: number;
+  /** Bytes of the whole JSON. */
+  readonly length: number;
 }
 
 interface BatchJson {
-  readonly envelopes: readonly RecordEnvelope[];
+  readonly positions: readonly number[];
+  readonly timestamps: readonly number[];
+  readonly kinds: StoredRecords['kinds'];
+  /** Undefined for those of which no JSON was asked for. */
+  readonly records: readonly (JsonRecord | undefined)[];
+  /** The JSON of all values. */
   readonly bytes: Uint8Array;
-  /** Where the JSON of each record begins and ends: 0 and 0 for those without. */
-  readonly starts: readonly number[];
-  readonly ends: readonly number[];
+}
+
+function withoutJson(records: readonly AnyRecord[]): BatchJson {
+  return {
+    positions: records.map(({ position }) => position),
+    timestamps: records.map(({ timestamp }) => timestamp),
+    kinds: records,
+    records: [],
+    bytes: new Uint8Array(),
+  };
 }
 
 function readRecords(payload: Uint8Array): readonly AnyRecord[] {
@@ -88,93 +171,94 @@ function readRecords(payload: Uint8Array): readonly AnyRecord[] {
   return records;
 }
 
+function readEnvelopes(payload: Uint8Array): readonly RecordEnvelope[] {
+  const reader = new BatchReader(payload);
+  const envelopes: RecordEnvelope[] = [];
+  while (!reader.atEnd) {
+    const header = readHeader(reader);
+    envelopes.push(envelopeOf(header, reader));
+    if (!reader.previous.hasSameValue) header.kind.schema.skip(reader);
+  }
+  return envelopes;
+}
+
 const json = new JsonBytes();
+
+/** An id is one byte. */
+const MAX_VALUE_TYPE_ID = 255;
 
 /** Where the JSON of the last value of each value type is, by its id, for the records that share it. */
 const valueStarts = new Uint32Array(MAX_VALUE_TYPE_ID + 1);
 const valueEnds = new Uint32Array(MAX_VALUE_TYPE_ID + 1);
 
-const POSITION = utf8Bytes('{"position":');
-const SOURCE = utf8Bytes(',"sourceRecordPosition":');
-const KEY = utf8Bytes(',"key":');
-const TIMESTAMP = utf8Bytes(',"timestamp":');
 const END = utf8Bytes('}');
 
 function readBatch(payload: Uint8Array, demand: JsonDemand): BatchJson {
   const reader = new BatchReader(payload);
-  const envelopes: RecordEnvelope[] = [];
-  const starts: number[] = [];
-  const ends: number[] = [];
+  const { previous } = reader;
+  const positions: number[] = [];
+  const timestamps: number[] = [];
+  const kinds: RecordKind[] = [];
+  const records: (JsonRecord | undefined)[] = [];
+  // Of the integers that are the same for all records of a command.
+  const shared = { sourceRecordPosition: 0, timestamp: 0, length: 2 };
   json.reset();
   valueEnds.fill(0);
   while (!reader.atEnd) {
-    const envelope = decodeEnvelope(reader);
-    const { valueType, recordType } = envelope;
-    const { id, value: schema } = valueTypeDescription(valueType);
-    const types = demand.typesOf(valueType);
-    const isAskedFor = types?.has(recordType) === true;
-    envelopes.push(envelope);
-    starts.push(isAskedFor ? json.length : 0);
-    if (isAskedFor) writeEnvelope(envelope);
-    if (!reader.previous.hasSameValue) {
-      valueStarts[id] = json.length;
-      // A record behind may share the value and be asked for.
-      if (types === undefined) schema.skip(reader);
-      else schema.copyJson(reader, json);
-      valueEnds[id] = json.length;
-    } else if (isAskedFor) {
-      const end = valueEnds[id] ?? 0;
-      if (end === 0) throw reader.error(`Expected a value, but the first ${valueType} record has none`);
-      json.repeat(valueStarts[id] ?? 0, end);
+    const header = readHeader(reader);
+    const { kind, key } = header;
+    const { valueTypeId } = kind;
+    const isAskedFor = demand.has(kind.valueType);
+    positions.push(previous.position);
+    timestamps.push(previous.timestamp);
+    kinds.push(kind);
+    if (!previous.hasSameValue) {
+      valueStarts[valueTypeId] = json.length;
+      if (isAskedFor) {
+        kind.schema.copyJson(reader, json);
+        json.write(END);
+      } else {
+        kind.schema.skip(reader);
+      }
+      valueEnds[valueTypeId] = json.length;
     }
-    if (isAskedFor) json.write(END);
-    ends.push(isAskedFor ? json.length : 0);
+    if (!isAskedFor) {
+      records.push(undefined);
+      continue;
+    }
+    const start = valueStarts[valueTypeId] ?? 0;
+    const end = valueEnds[valueTypeId] ?? 0;
+    if (end === 0) throw reader.error(`Expected a value, but the first ${kind.valueType} record has none`);
+    const { position, sourceRecordPosition, timestamp } = previous;
+    if (sourceRecordPosition !== shared.sourceRecordPosition || timestamp !== shared.timestamp) {
+      shared.sourceRecordPosition = sourceRecordPosition;
+      shared.timestamp = timestamp;
+      shared.length = integerLength(sourceRecordPosition) + integerLength(timestamp);
+    }
+    const head = headOf(header, reader);
+    const integersLength = integerLength(position) + keyLength(key) + shared.length;
+    const length = head.constantLength + integersLength + end - start;
+    records.push({ head, sourceRecordPosition, key, start, end, length });
   }
-  return { envelopes, bytes: json.bytes().slice(), starts, ends };
+  return { positions, timestamps, kinds, records, bytes: json.bytes().slice() };
 }
 
-function writeEnvelope(envelope: RecordEnvelope): void {
-  json.write(POSITION);
-  json.writeInteger(envelope.position);
-  json.write(SOURCE);
-  json.writeInteger(envelope.sourceRecordPosition);
-  json.write(KEY);
-  json.writeKey(envelope.key);
-  json.write(TIMESTAMP);
-  json.writeInteger(envelope.timestamp);
-  json.write(kindJson(envelope));
-}
+/** What the last record of each kind had before its value. */
+const heads = new Map<RecordKind, { brokerVersion: string; partitionId: number; head: JsonPattern }>();
 
-interface KnownKind {
-  readonly envelope: RecordEnvelope;
-  readonly json: Uint8Array;
-}
-
-/** The last kind of each value type and intent: the next record is mostly of the same. */
-const kinds = new Map<ValueType, Map<string, KnownKind>>();
-
-function kindJson(envelope: RecordEnvelope): Uint8Array {
-  const { valueType, intent } = envelope;
-  const ofValueType = kinds.get(valueType) ?? new Map<string, KnownKind>();
-  const known = ofValueType.get(intent);
-  if (known !== undefined && isSameKind(known.envelope, envelope)) return known.json;
-  const bytes = utf8Bytes(kindToJson(envelope));
-  ofValueType.set(intent, { envelope, json: bytes });
-  kinds.set(valueType, ofValueType);
-  return bytes;
-}
-
-function isSameKind(a: RecordEnvelope, b: RecordEnvelope): boolean {
-  return (
-    a.recordType === b.recordType &&
-    a.rejectionType === b.rejectionType &&
-    a.rejectionReason === b.rejectionReason &&
-    a.brokerVersion === b.brokerVersion &&
-    a.partitionId === b.partitionId &&
-    a.authorizedTenants === b.authorizedTenants &&
-    a.recordVersion === b.recordVersion &&
-    a.operationReference === b.operationReference &&
-    a.sender?.kind === b.sender?.kind &&
-    a.sender?.name === b.sender?.name
-  );
+function headOf(header: RecordHeader, reader: BatchReader): JsonPattern {
+  const { brokerVersion, partitionId } = reader.previous;
+  const ofKind = heads.get(header.kind);
+  const isUsual = header.details === NO_DETAILS;
+  if (isUsual && ofKind?.brokerVersion === brokerVersion && ofKind.partitionId === partitionId)
+    return ofKind.head;
+  const head = new JsonPattern([
+    '{"position":',
+    ',"sourceRecordPosition":',
+    ',"key":',
+    ',"timestamp":',
+    kindToJson(envelopeOf(header, reader)),
+  ]);
+  if (isUsual) heads.set(header.kind, { brokerVersion, partitionId, head });
+  return head;
 }

@@ -2,6 +2,7 @@ import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { BatchWriter } from '../src/codec/batch-writer.js';
 import { DecodeError } from '../src/codec/decode-error.js';
+import { JsonBytes } from '../src/codec/json-bytes.js';
 import { encodeRecord } from '../src/record-codec.js';
 import { recordToJson } from '../src/record-json.js';
 import type { AnyRecord } from '../src/record.js';
@@ -16,7 +17,7 @@ function encode(records: readonly AnyRecord[]): Uint8Array {
 }
 
 const jsonOf = (stored: StoredRecords): readonly string[] =>
-  stored.envelopes.map((_, index) => Buffer.from(stored.json(index)).toString());
+  stored.positions.map((_, index) => Buffer.from(stored.json(index)).toString());
 
 /** Records of which some have the value of the one before, as those of an element instance do. */
 const arbitraryBatch = fc
@@ -41,6 +42,15 @@ describe('the JSON of stored records', () => {
         const demand = demandOf(records.filter(() => wishes.next().value));
         const stored = new StoredRecords(encode(records), demand);
         expect(jsonOf(stored)).toEqual(records.map(recordToJson));
+        const copied = new JsonBytes(1);
+        const lengths = records.map((_, index) => {
+          stored.copyJson(index, copied);
+          return stored.jsonLength(index);
+        });
+        const isThere = (_: unknown, index: number) => lengths[index] !== 0;
+        expect(Buffer.from(copied.bytes()).toString()).toBe(
+          records.filter(isThere).map(recordToJson).join(''),
+        );
       }),
       { numRuns: 400 },
     );
@@ -69,8 +79,15 @@ test('envelopes and values are those of the records', () => {
   fc.assert(
     fc.property(arbitraryBatch, (records) => {
       const stored = new StoredRecords(encode(records), demandOf(records.slice(1)));
-      expect(stored.envelopes).toEqual(records.map((record) => ({ ...record, value: undefined })));
-      expect(stored.envelopes.map((_, index) => stored.record(index))).toStrictEqual(records);
+      expect(records.map((_, index) => stored.envelope(index))).toEqual(
+        records.map((record) => ({ ...record, value: undefined })),
+      );
+      expect(records.map((_, index) => stored.record(index))).toStrictEqual(records);
+      expect(stored.positions).toEqual(records.map(({ position }) => position));
+      expect(stored.timestamps).toEqual(records.map(({ timestamp }) => timestamp));
+      expect(stored.kinds).toMatchObject(
+        records.map(({ recordType, valueType, intent }) => ({ recordType, valueType, intent })),
+      );
     }),
     { numRuns: 300 },
   );
@@ -88,5 +105,24 @@ test('any bytes end in records or in a decode error', () => {
       }
     }),
     { numRuns: 1_000 },
+  );
+});
+
+test('whole records are read at once when the batch before was read so, and all answers stay the same', () => {
+  fc.assert(
+    fc.property(arbitraryBatch, arbitraryBatch, (before, records) => {
+      const demand = new JsonDemand();
+      new StoredRecords(encode(before), demand).record(0);
+      const stored = new StoredRecords(encode(records), demand);
+      expect(stored.positions).toEqual(records.map(({ position }) => position));
+      expect(stored.timestamps).toEqual(records.map(({ timestamp }) => timestamp));
+      expect(stored.kinds).toMatchObject(
+        records.map(({ recordType, valueType, intent }) => ({ recordType, valueType, intent })),
+      );
+      expect(records.map((_, index) => stored.envelope(index))).toEqual(records);
+      expect(records.map((_, index) => stored.record(index))).toStrictEqual(records);
+      expect(jsonOf(stored)).toEqual(records.map(recordToJson));
+    }),
+    { numRuns: 100 },
   );
 });

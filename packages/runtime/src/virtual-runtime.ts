@@ -9,11 +9,35 @@
 import type { Runtime, Timer } from '@grevy/protocol';
 import { seededRandom } from './seeded-random.js';
 
-interface Task {
-  readonly dueMs: number;
-  readonly order: number;
-  readonly callback: () => void;
-  isCancelled: boolean;
+/**
+ * Parts of a millisecond in which time passes. Sums of whole parts are exact; with others, a moment that is almost over would
+ * never end, since what is added to the time is lost in its last digit.
+ */
+const PARTS_OF_MS = 1024;
+
+class Task implements Timer {
+  #callback: (() => void) | undefined;
+
+  constructor(
+    readonly dueMs: number,
+    readonly order: number,
+    callback: () => void,
+  ) {
+    this.#callback = callback;
+  }
+
+  get isCancelled(): boolean {
+    return this.#callback === undefined;
+  }
+
+  /** It waits for its time all the same, without what the callback holds. */
+  cancel(): void {
+    this.#callback = undefined;
+  }
+
+  run(): void {
+    this.#callback?.();
+  }
 }
 
 export interface VirtualRuntimeOptions {
@@ -45,18 +69,10 @@ export class VirtualRuntime implements Runtime {
   }
 
   after(delayMs: number, callback: () => void): Timer {
-    const task = {
-      dueMs: this.#elapsedMs + Math.max(0, delayMs),
-      order: (this.#order += 1),
-      callback,
-      isCancelled: false,
-    };
+    const dueMs = this.#elapsedMs + inWholeParts(Math.max(0, delayMs));
+    const task = new Task(dueMs, (this.#order += 1), callback);
     this.#push(task);
-    return {
-      cancel: () => {
-        task.isCancelled = true;
-      },
-    };
+    return task;
   }
 
   defer(callback: () => void): void {
@@ -79,13 +95,13 @@ export class VirtualRuntime implements Runtime {
     if (inMs === undefined || inMs > limitMs) return false;
     const task = this.#pop();
     this.#elapsedMs += inMs;
-    task?.callback();
+    task?.run();
     return true;
   }
 
   /** Lets so much time pass, with everything that becomes due in it. */
   advance(durationMs: number): void {
-    const endMs = this.#elapsedMs + durationMs;
+    const endMs = this.#elapsedMs + inWholeParts(durationMs);
     while (this.runNext(endMs - this.#elapsedMs));
     this.#elapsedMs = endMs;
   }
@@ -122,6 +138,10 @@ export class VirtualRuntime implements Runtime {
     tasks[index] = last;
     return first;
   }
+}
+
+function inWholeParts(durationMs: number): number {
+  return Math.ceil(durationMs * PARTS_OF_MS) / PARTS_OF_MS;
 }
 
 function isBefore(a: Task, b: Task): boolean {

@@ -1,5 +1,5 @@
 /**
- * Changes of one table packed into one buffer, which moves to the writing thread without being copied again.
+ * Changes of one table packed into one buffer, for the writing thread.
  *
  * Per change: key kind (u8), key (f64, or u32 length and UTF-16), length of the value (u32) and the value.
  */

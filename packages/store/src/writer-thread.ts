@@ -50,7 +50,9 @@ export class WriterThread {
   isAlive = true;
 
   send(request: WriterRequest): void {
-    this.#worker.postMessage(request, request.type === 'write' ? [request.changes] : []);
+    // The changes are copied, not transferred: the first buffer that a thread gives away makes V8 discard all compiled code
+    // that uses typed arrays, which costs a busy server half a second.
+    this.#worker.postMessage(request);
     Atomics.add(this.#sent, 0, 1);
     Atomics.notify(this.#sent, 0);
   }

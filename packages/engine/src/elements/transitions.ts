@@ -4,7 +4,7 @@
  */
 import type { FlowNode, SequenceFlow } from '@grevy/bpmn';
 import { NO_KEY, type Key, type ValueOf } from '@grevy/protocol';
-import { invariant, isFailure, type Failure } from '../failure.js';
+import { InvariantError, isFailure, type Failure } from '../failure.js';
 import type { Processing } from '../kernel/processing.js';
 import type { ElementInstance } from '../state/element-instance.js';
 import type { ElementContext, ElementRegistry, ExecutableElement, ProcessInstanceValue } from './element.js';
@@ -28,11 +28,9 @@ export function contextOfInstance(context: ElementContext, instance: ElementInst
 /** The flow scope instance; every element but a process has one while it lives. */
 export function flowScopeOf(context: ElementContext): ElementInstance {
   const scope = context.processing.state.elementInstances.get(context.value.flowScopeKey);
-  invariant(
-    scope !== undefined,
-    `Expected flow scope ${context.value.flowScopeKey} of '${context.value.elementId}' to exist`,
-  );
-  return scope;
+  if (scope !== undefined) return scope;
+  const { flowScopeKey, elementId } = context.value;
+  throw new InvariantError(`Expected flow scope ${flowScopeKey} of '${elementId}' to exist`);
 }
 
 /** A record value for another element beside or inside this one. */

@@ -150,20 +150,32 @@ const APPLIERS: { readonly [V in ValueType]?: AppliersByIntent<V> } = {
   ESCALATION: { ESCALATED: [noChange], NOT_ESCALATED: [noChange] },
 };
 
-function versionsOf(valueType: ValueType, intent: string): readonly (AnyApplier | undefined)[] | undefined {
-  const byIntent: Readonly<Record<string, readonly (AnyApplier | undefined)[] | undefined>> | undefined =
-    APPLIERS[valueType];
-  return byIntent?.[intent];
+/** The appliers of all versions of an event: it is written with the last of them. */
+export type EventVersions = readonly (AnyApplier | undefined)[];
+
+const NO_VERSIONS: EventVersions = [];
+
+export function versionsOf(valueType: ValueType, intent: string): EventVersions {
+  const byIntent: Readonly<Record<string, EventVersions | undefined>> | undefined = APPLIERS[valueType];
+  return byIntent?.[intent] ?? NO_VERSIONS;
 }
 
 /** The version with which an event of this intent is written. */
 export function latestEventVersion<V extends ValueType>(valueType: V, intent: EventIntentOf<V>): number {
-  return versionsOf(valueType, intent)?.length ?? 1;
+  return versionsOf(valueType, intent).length;
 }
 
-/** Applies an event to the state. @throws UnknownEventError when no applier of its version exists. */
-export function applyEvent(state: EngineState, record: AnyRecord): void {
-  const applier = versionsOf(record.valueType, record.intent)?.[record.recordVersion - 1];
+/**
+ * Applies an event to the state.
+ * @param versions of the event, for who has looked them up already
+ * @throws UnknownEventError when no applier of its version exists
+ */
+export function applyEvent(
+  state: EngineState,
+  record: AnyRecord,
+  versions = versionsOf(record.valueType, record.intent),
+): void {
+  const applier = versions[record.recordVersion - 1];
   if (applier === undefined) {
     throw new UnknownEventError(
       `The event ${record.valueType} ${record.intent} at position ${record.position} has version ` +

@@ -1,6 +1,6 @@
 /** JOB and JOB_BATCH events: the life of a job (the table of spec 13 §2.1). */
 import { EMPTY_DOCUMENT, NO_CATCH_EVENT_FOUND, NO_KEY, type Key, type ValueOf } from '@grevy/protocol';
-import { invariant } from '../failure.js';
+import { InvariantError } from '../failure.js';
 import { copyOf } from '../state/element-instance.js';
 import type { EngineState } from '../state/engine-state.js';
 import type { Job } from '../state/job.js';
@@ -14,7 +14,7 @@ export const jobCreated: Applier<'JOB'> = (state, key, value) => {
 export const jobBatchActivated: Applier<'JOB_BATCH'> = (state, _key, { jobKeys, jobs }) => {
   jobKeys.forEach((key, index) => {
     const value = jobs[index];
-    invariant(value !== undefined, `Expected the job batch to hold job ${key}`);
+    if (value === undefined) throw new InvariantError(`Expected the job batch to hold job ${key}`);
     put(state, key, { state: 'ACTIVATED', backingOff: false, value });
   });
 };

@@ -11,6 +11,10 @@ import type { Applier } from './applier.js';
 
 type Value = ValueOf<'PROCESS_INSTANCE'>;
 
+/** Nearly all instances have none, and share these lists: many instances may wait in memory. */
+const NO_FLOWS: ElementInstance['takenSequenceFlows'] = Object.freeze([]);
+const NO_SCOPES: ElementInstance['awaitedScopes'] = Object.freeze([]);
+
 export const elementActivating: Applier<'PROCESS_INSTANCE'> = (state, key, value, timestampMs) => {
   const element = state.modelElement(value);
   const scope = state.elementInstances.get(value.flowScopeKey);
@@ -121,7 +125,7 @@ function newInstance(
     value,
     childCount: 0,
     activeSequenceFlows: 0,
-    takenSequenceFlows: [],
+    takenSequenceFlows: NO_FLOWS,
     interruptingElementId: '',
     jobKey: NO_KEY,
     calledChildInstanceKey: NO_KEY,
@@ -131,7 +135,7 @@ function newInstance(
     completedChildren: 0,
     terminatedChildren: 0,
     eventScope,
-    awaitedScopes: [],
+    awaitedScopes: NO_SCOPES,
     startedMs,
   };
 }
@@ -238,10 +242,13 @@ function awaitNoLonger(state: EngineState, key: Key, processInstanceKey: Key): v
  * lock of the message that started it.
  */
 function remove(state: EngineState, key: Key): void {
-  for (const scopeKey of [key, ...state.instanceOf(key).awaitedScopes]) {
-    for (const variable of state.localVariables(scopeKey)) state.variables.delete(variable.key);
-  }
+  removeVariables(state, key);
+  for (const scopeKey of state.instanceOf(key).awaitedScopes) removeVariables(state, scopeKey);
   const { locks } = state.messageStartEventSubscriptions;
   if (locks.size > 0) locks.delete(key);
   state.elementInstances.delete(key);
+}
+
+function removeVariables(state: EngineState, scopeKey: Key): void {
+  for (const variable of state.localVariables(scopeKey)) state.variables.delete(variable.key);
 }

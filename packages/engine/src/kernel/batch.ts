@@ -15,10 +15,19 @@ const ENTRY_FRAME_BYTES = 20;
 const BATCH_FRAME_BYTES = 8;
 
 function emptyBatchBudget(maxBytes: number): SizeBudget<SizedRecord> {
+  let previous: SizedRecord | undefined;
+  let previousBytes = 0;
   return new SizeBudget(
     BATCH_FRAME_BYTES,
     maxBytes,
-    (record) => estimateRecordSize(record) + ENTRY_FRAME_BYTES,
+    (record) => {
+      // Many records have the very value of the one before, and nearly all have no reason of a rejection.
+      if (record.value !== previous?.value || record.rejectionReason !== previous.rejectionReason) {
+        previous = record;
+        previousBytes = estimateRecordSize(record) + ENTRY_FRAME_BYTES;
+      }
+      return previousBytes;
+    },
     (record) => measureRecordSize(record) + ENTRY_FRAME_BYTES,
   );
 }

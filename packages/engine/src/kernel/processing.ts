@@ -22,7 +22,7 @@ import {
 } from '@grevy/protocol';
 import { CYCLE_FUNCTION } from '@grevy/bpmn';
 import type { FeelRuntime } from '@grevy/feel';
-import { applyEvent, latestEventVersion } from '../events/appliers.js';
+import { applyEvent, versionsOf } from '../events/appliers.js';
 import { rememberRejection } from '../events/rejections.js';
 import type { EngineState } from '../state/engine-state.js';
 import type { Batch } from './batch.js';
@@ -108,9 +108,9 @@ export class Processing {
 
   /** Appends an event and applies it to the state. */
   event<V extends ValueType>(valueType: V, intent: EventIntentOf<V>, key: Key, value: ValueOf<V>): void {
-    const version = latestEventVersion(valueType, intent);
-    const record = this.#append('EVENT', valueType, intent, key, value, 'NULL_VAL', '', version);
-    applyEvent(this.state, record);
+    const versions = versionsOf(valueType, intent);
+    const record = this.#append('EVENT', valueType, intent, key, value, 'NULL_VAL', '', versions.length);
+    applyEvent(this.state, record, versions);
   }
 
   /** Appends an event with a new key; returns the key. */

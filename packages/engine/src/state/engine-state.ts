@@ -8,7 +8,7 @@
  */
 import type { ExecutableProcess, FlowNode } from '@grevy/bpmn';
 import { isKey, makeKey, type Key, type ValueOf } from '@grevy/protocol';
-import { invariant } from '../failure.js';
+import { InvariantError } from '../failure.js';
 import { bannedInstance } from './banned-instance.js';
 import { DecisionModels } from './decision-models.js';
 import { decisionRequirements, type DecisionRequirements } from './decision-requirements.js';
@@ -162,7 +162,7 @@ export class EngineState {
   /** An element instance that must exist. */
   instanceOf(key: Key): ElementInstance {
     const instance = this.elementInstances.get(key);
-    invariant(instance !== undefined, `Expected element instance ${key} to exist`);
+    if (instance === undefined) throw new InvariantError(`Expected element instance ${key} to exist`);
     return instance;
   }
 

@@ -3,8 +3,10 @@ import { BatchReader, BatchWriter } from '@grevy/protocol';
 import type { FieldMap, ObjectSchema, ValueOfFields } from '@grevy/protocol/schema';
 import type { TableCodec } from './table/table-codec.js';
 
+/** One for all tables: an entity is written at a time. */
+const writer = new BatchWriter();
+
 export function entityCodec<F extends FieldMap>(schema: ObjectSchema<F>): TableCodec<ValueOfFields<F>> {
-  const writer = new BatchWriter();
   return {
     encode(value) {
       writer.reset();

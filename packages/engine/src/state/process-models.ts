@@ -2,9 +2,10 @@
  * The executable models of deployed processes. They are parsed from the stored resource when first needed and kept for
  * the life of the deployment; a cache, not state.
  */
-import { readDeployedBpmn, type ExecutableProcess, type FlowNode } from '@grevy/bpmn';
+import type { ExecutableProcess, FlowNode } from '@grevy/bpmn';
 import type { Key, ValueOf } from '@grevy/protocol';
-import { invariant } from '../failure.js';
+import { invariant, InvariantError } from '../failure.js';
+import { sharedModel } from './shared-models.js';
 
 export class ProcessModels {
   readonly #byKey = new Map<Key, ExecutableProcess>();
@@ -27,13 +28,7 @@ export class ProcessModels {
   #read(key: Key): ExecutableProcess {
     const definition = this.resourceOf(key);
     invariant(definition !== undefined, `Expected process definition ${key} to be deployed`);
-    const result = readDeployedBpmn({ name: definition.resourceName, bytes: definition.resource });
-    invariant(result.ok, `Expected the deployed resource '${definition.resourceName}' to be readable`);
-    const process = result.processes.find((candidate) => candidate.id === definition.bpmnProcessId);
-    invariant(
-      process !== undefined,
-      `Expected '${definition.resourceName}' to hold process '${definition.bpmnProcessId}'`,
-    );
+    const process = sharedModel(definition);
     this.#byKey.set(key, process);
     return process;
   }
@@ -46,10 +41,9 @@ export function elementOfRecord(
 ): ExecutableProcess | FlowNode {
   if (value.bpmnElementType === 'PROCESS') return process;
   const element = process.elementsById.get(value.elementId);
-  invariant(
-    element !== undefined && element.elementType !== 'SEQUENCE_FLOW',
-    `Expected process '${process.id}' to have an element '${value.elementId}'`,
-  );
+  if (element === undefined || element.elementType === 'SEQUENCE_FLOW') {
+    throw new InvariantError(`Expected process '${process.id}' to have an element '${value.elementId}'`);
+  }
   if (element.elementType === 'MULTI_INSTANCE_BODY' && value.bpmnElementType !== 'MULTI_INSTANCE_BODY') {
     return element.innerActivity;
   }

@@ -1,5 +1,5 @@
 /** A batch as an entry of a stream: header and payload together, with salt 0, since a stream holds nothing else. */
-import { chainHash, decodeBatch, encodeBatchHeader, type DecodedBatch } from '../batch-format.js';
+import { chainHashOfWhole, decodeBatch, encodeBatchHeader, type DecodedBatch } from '../batch-format.js';
 import { LogError } from '../log-error.js';
 import type { LogCursor } from '../partition-log.js';
 
@@ -34,9 +34,10 @@ export function nextBatch(
     SALT,
   );
   const position = at.position + recordCount;
-  const hash = chainHash(header, payload);
+  const bytes = Buffer.concat([header, payload]);
+  const hash = chainHashOfWhole(bytes);
   return {
-    bytes: Buffer.concat([header, payload]),
+    bytes,
     cursor: { position, epoch, batchNumber, hash, entry: at.entry + 1 },
   };
 }

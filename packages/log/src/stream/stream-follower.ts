@@ -20,7 +20,7 @@ export async function* followStream(
     news.advance();
   });
   const wake = () => news.advance();
-  access.closed.addEventListener('abort', wake);
+  for (const end of [signal, access.closed]) end.addEventListener('abort', wake);
   try {
     const start = await access.prove(from, () => !signal.aborted && !access.closed.aborted);
     if (typeof start === 'object') chain.refuseGap(start.entry);
@@ -35,22 +35,17 @@ export async function* followStream(
       }
       // Who is level with what was announced hears of what comes next, or asks after a while.
       const isLevel = next !== undefined && tail.last < chain.nextEntry;
-      if (entries.length > 0 && !isLevel) continue;
-      await waitForNews(access, news, tail.last >= chain.nextEntry ? BEHIND_READ_MS : IDLE_READ_MS, signal);
+      if ((entries.length > 0 && !isLevel) || signal.aborted) continue;
+      await waitForNews(access, news, tail.last >= chain.nextEntry ? BEHIND_READ_MS : IDLE_READ_MS);
     }
   } finally {
     stop();
-    access.closed.removeEventListener('abort', wake);
+    for (const end of [signal, access.closed]) end.removeEventListener('abort', wake);
   }
 }
 
-async function waitForNews(
-  { runtime }: StreamAccess,
-  news: LogProgress,
-  longestMs: number,
-  signal: AbortSignal,
-): Promise<void> {
+async function waitForNews({ runtime }: StreamAccess, news: LogProgress, longestMs: number): Promise<void> {
   const timer = runtime.after(longestMs, () => news.advance());
-  await news.next(signal);
+  await news.next();
   timer.cancel();
 }

@@ -1,8 +1,8 @@
-/** Finds the place of a position in a replicated log, in about as many reads as its length has bits. */
+/** Finds the place of a position in a replicated log: in a few reads near its beginning, further on in as many as its length has bits. */
 import type { DecodedBatch } from '../batch-format.js';
 import { LOG_START } from '../chain-position.js';
 import type { StreamEntry } from '../entry-stream.js';
-import { MAX_STREAM_APPENDS_IN_FLIGHT } from '../limits.js';
+import { MAX_STREAM_APPENDS_IN_FLIGHT, SEARCH_READ_BYTES } from '../limits.js';
 import { LogError } from '../log-error.js';
 import type { LogCursor } from '../partition-log.js';
 import type { StreamAccess } from './stream-access.js';
@@ -56,9 +56,13 @@ export async function lastCounted(
   last: number,
 ): Promise<PlacedBatch | undefined> {
   let counted: PlacedBatch | undefined;
-  for (let entry = Math.max(first, last - MAX_STREAM_APPENDS_IN_FLIGHT); entry <= last; entry++) {
-    const found = await batchAt(access, entry);
-    if (found !== undefined && found.batch.epoch >= (counted?.batch.epoch ?? 0)) counted = found;
+  for (let next = Math.max(first, last - MAX_STREAM_APPENDS_IN_FLIGHT); next <= last; next += 1) {
+    for (const entry of await nextEntries(access, next)) {
+      if (entry.entry > last) break;
+      const found = placed(access, entry);
+      if (found.batch.epoch >= (counted?.batch.epoch ?? 0)) counted = found;
+      next = entry.entry;
+    }
   }
   return counted;
 }
@@ -78,14 +82,21 @@ async function lastBeginningAtOrBelow(
   first: number,
   position: number,
 ): Promise<number> {
+  // A log is let go again and again: what is looked for is often near its beginning.
+  const oldest = await access.read(first, SEARCH_READ_BYTES);
+  const known = new Map(oldest.map(({ entry, bytes }) => [entry, bytes]));
   const isAtOrBelow = async (entry: number) => {
-    const found = await batchAt(access, entry);
-    return found !== undefined && found.batch.firstPosition <= position;
+    const bytes = known.get(entry) ?? (await access.entryAt(entry));
+    return bytes !== undefined && placed(access, { entry, bytes }).batch.firstPosition <= position;
   };
-  let step = 1;
-  while (await isAtOrBelow(first + step)) step *= 2;
-  let low = first + Math.floor(step / 2);
-  let high = first + step;
+  let low = first;
+  let high = oldest.at(-1)?.entry ?? first;
+  if (high === first || (await isAtOrBelow(high))) {
+    low = high;
+    let step = 1;
+    for (; await isAtOrBelow(low + step); step *= 2) low += step;
+    high = low + step;
+  }
   while (high - low > 1) {
     const middle = Math.floor((low + high) / 2);
     if (await isAtOrBelow(middle)) low = middle;
@@ -116,15 +127,10 @@ async function readUpTo(
 
 /** A replica may be behind: only the leader of the stream knows its end. */
 async function nextEntries(access: StreamAccess, entry: number): Promise<readonly StreamEntry[]> {
-  const entries = await access.read(entry);
+  const entries = await access.read(entry, SEARCH_READ_BYTES);
   if (entries.length > 0) return entries;
   const bytes = await access.entryAt(entry);
   return bytes === undefined ? [] : [{ entry, bytes }];
-}
-
-async function batchAt(access: StreamAccess, entry: number): Promise<PlacedBatch | undefined> {
-  const bytes = await access.entryAt(entry);
-  return bytes === undefined ? undefined : placed(access, { entry, bytes });
 }
 
 function placed({ partitionId }: StreamAccess, { entry, bytes }: StreamEntry): PlacedBatch {

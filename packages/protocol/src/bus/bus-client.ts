@@ -26,7 +26,7 @@ import type { Channel } from './channel.js';
 import { ANSWER, COMMAND, JOB_STREAM, NO_POSITION, PUSH_ANSWER } from './entry-flags.js';
 import { nextId } from './ids.js';
 import { Outbox } from './outbox.js';
-import { commandOf, responseOf, writeCommand } from './packed-records.js';
+import { type AnyCommand, commandOf, responseOf, writeCommand } from './packed-records.js';
 import { readEntry, readJson, readPacket, writeEntry } from './packet.js';
 
 /** What a remote side tells without being asked. */
@@ -39,11 +39,11 @@ export interface BusNews {
 
 interface Request {
   readonly id: number;
-  readonly command: CommandRequest;
+  readonly command: AnyCommand;
 }
 
 interface Waiting {
-  readonly command: CommandRequest;
+  readonly command: AnyCommand;
   readonly respond: Respond;
   /** It left with the send of this number, or a later one. */
   leftWith: number;
@@ -101,9 +101,7 @@ export class BusClient implements CommandTarget {
     channel.onClosed((arrived) => this.#closed(arrived));
   }
 
-  submit<V extends ValueType>(request: CommandRequest<V>, respond: Respond): number | undefined {
-    // TypeScript does not see that a command of one value type is a command.
-    const command = request as unknown as CommandRequest;
+  submit<V extends ValueType>(command: CommandRequest<V>, respond: Respond): number | undefined {
     if (this.#outbox.isClosed) {
       respond(notSent(command));
       return undefined;
@@ -231,11 +229,11 @@ function readFailure(reader: BatchReader): Extract<CommandOutcome, { readonly ki
   return { kind: 'failed', code, message: reader.readString() };
 }
 
-function notSent({ partitionId }: CommandRequest): CommandOutcome {
+function notSent({ partitionId }: AnyCommand): CommandOutcome {
   return { kind: 'failed', code: 'NOT_SENT', message: `Partition ${partitionId} cannot be reached` };
 }
 
-function outcomeUnknown({ partitionId }: CommandRequest): CommandOutcome {
+function outcomeUnknown({ partitionId }: AnyCommand): CommandOutcome {
   const message = `the leader of partition ${partitionId} was lost while it had the request`;
   return { kind: 'failed', code: 'OUTCOME_UNKNOWN', message };
 }

@@ -5,11 +5,17 @@ import type { AnyRecord, RecordType, ResponseRecord } from '../record.js';
 import { encodeRecord } from '../record-codec.js';
 import type { CommandRequest } from './bus.js';
 
+/** A command whose value type is not known here: one of each type is. */
+export type AnyCommand = Omit<CommandRequest, 'intent' | 'value'> & {
+  readonly intent: string;
+  readonly value: object;
+};
+
 /** What the codec spares. */
 const DEFAULT_TENANTS: readonly string[] = [DEFAULT_TENANT_ID];
 
 /** @param index place in the packet: as with positions of the log, records that follow each other share an envelope */
-export function writeCommand(writer: BatchWriter, command: CommandRequest, index: number): void {
+export function writeCommand(writer: BatchWriter, command: AnyCommand, index: number): void {
   encodeRecord(writer, recordOf('COMMAND', command, index, command));
 }
 
@@ -39,9 +45,9 @@ export function responseOf({ valueType, intent, key, value }: AnyRecord): Respon
 
 function recordOf(
   recordType: RecordType,
-  { valueType, intent, key, value }: ResponseRecord | CommandRequest,
+  { valueType, intent, key, value }: ResponseRecord | AnyCommand,
   position: number,
-  command?: CommandRequest,
+  command?: AnyCommand,
 ): AnyRecord {
   return {
     position,

@@ -14,6 +14,10 @@ import { MAX_PACKET_BYTES, MAX_PACKET_ENTRIES } from '../limits.js';
 const FORMAT = 1;
 const COUNT_OFFSET = 2;
 const HEADER_BYTES = 8;
+/** Most packets have one command or answer. */
+const USUAL_BYTES = 512;
+/** A larger buffer is not kept for the next packets. */
+const KEPT_WRITER_BYTES = 64 * 1024;
 
 /** By their number on the wire: only append. */
 const PACKET_KINDS = [
@@ -33,6 +37,9 @@ export interface PacketEntry {
   readonly flags: number;
 }
 
+/** One for all packets, which are written one after the other. */
+let sharedWriter = new BatchWriter(USUAL_BYTES);
+
 /** Writes one item: `writeEntry`, then its content. `index` counts the items of its packet. */
 type WriteItem<T> = (writer: BatchWriter, item: T, index: number) => void;
 
@@ -47,7 +54,7 @@ export function packetsOf<T>(
   refused: (item: T, error: unknown) => void,
 ): readonly Uint8Array[] {
   const packets: Uint8Array[] = [];
-  const writer = new BatchWriter();
+  const writer = sharedWriter;
   let next = 0;
   while (next < items.length) {
     begin(writer, kind);
@@ -70,6 +77,7 @@ export function packetsOf<T>(
     writer.setByte(COUNT_OFFSET, count & 0xff);
     writer.setByte(COUNT_OFFSET + 1, count >>> 8);
     if (count > 0) packets.push(writer.bytes().slice(0, length));
+    if (writer.length > KEPT_WRITER_BYTES) sharedWriter = new BatchWriter(USUAL_BYTES);
   }
   return packets;
 }

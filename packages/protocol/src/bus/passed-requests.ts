@@ -2,10 +2,11 @@
 import type { ValueType } from '../value-types.js';
 import type { CommandRequest, CommandTarget, Respond } from './bus.js';
 import { nextId } from './ids.js';
+import { PassingValues } from './passing-values.js';
 
 export class PassedRequests {
   /** How each open request is forgotten, by its id here. */
-  readonly #forgetting = new Map<number, () => void>();
+  readonly #forgetting = new PassingValues<() => void>();
   #lastId = 0;
 
   /** The id of the request here; undefined when it was refused and has been answered. */
@@ -16,17 +17,16 @@ export class PassedRequests {
   ): number | undefined {
     const id = nextId(this.#lastId, this.#forgetting);
     const idThere = target.submit(request, (outcome) => {
-      this.#forgetting.delete(id);
+      this.#forgetting.take(id);
       respond(outcome);
     });
     if (idThere === undefined) return undefined;
     this.#lastId = id;
-    this.#forgetting.set(id, () => target.forget(idThere));
+    this.#forgetting.add(id, () => target.forget(idThere));
     return id;
   }
 
   forget(id: number): void {
-    this.#forgetting.get(id)?.();
-    this.#forgetting.delete(id);
+    this.#forgetting.take(id)?.();
   }
 }

@@ -9,7 +9,7 @@ import { type Key, NO_KEY } from '../key.js';
 import { encodeUtf8 } from './text-encoding.js';
 import { KEY_ABSENT, KEY_LITERAL, RECENT_KEYS } from './wire.js';
 
-const INITIAL_CAPACITY = 4096;
+const USUAL_CAPACITY = 4096;
 /** Up to here a loop over the characters is faster than the encoder. */
 const SHORT_STRING_LENGTH = 40;
 const TWO_POW_32 = 2 ** 32;
@@ -26,10 +26,15 @@ export class BatchWriter {
   /** The last value of each value type id. Used by the record codec. */
   readonly previousValues: unknown[] = [];
 
-  #buffer = new Uint8Array(INITIAL_CAPACITY);
+  #buffer: Uint8Array;
   #length = 0;
   readonly #identifiers = new Map<string, number>();
   readonly #recentKeys = new Float64Array(RECENT_KEYS).fill(NO_KEY);
+
+  /** @param capacity bytes that a batch usually has; it grows beyond */
+  constructor(capacity = USUAL_CAPACITY) {
+    this.#buffer = new Uint8Array(capacity);
+  }
 
   /** Bytes written so far. */
   get length(): number {

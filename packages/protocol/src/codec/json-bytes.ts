@@ -4,7 +4,7 @@ import { type Key, keyToHalves } from '../key.js';
 
 const INITIAL_CAPACITY = 4096;
 /** Up to here a loop over the bytes is faster than the platform's copy. */
-const SHORT_LENGTH = 12;
+const SHORT_LENGTH = 10;
 /** Decimal digits of what is written in one go. */
 const CHUNK_DIGITS = 8;
 const CHUNK = 10 ** CHUNK_DIGITS;
@@ -19,6 +19,15 @@ const FIRST_PRINTABLE = 0x20;
 /** First byte of the four that a supplementary character takes. */
 const FIRST_OF_FOUR = 0xf0;
 const FIRST_SUPPLEMENTARY = 0x10000;
+
+/** 1 for each byte of a string that stands for itself: one look instead of four comparisons. */
+const IS_PLAIN = Uint8Array.from({ length: 256 }, (_, byte) =>
+  byte >= FIRST_PRINTABLE && byte < FIRST_OF_FOUR && byte !== QUOTE && byte !== BACKSLASH ? 1 : 0,
+);
+
+/** Both digits of the numbers below 100. */
+const TENS = Uint8Array.from({ length: 100 }, (_, pair) => ZERO + Math.floor(pair / 10));
+const ONES = Uint8Array.from({ length: 100 }, (_, pair) => ZERO + (pair % 10));
 
 export class JsonBytes {
   #buffer: Uint8Array<ArrayBuffer>;
@@ -43,9 +52,10 @@ export class JsonBytes {
     return this.#buffer.subarray(0, this.#length);
   }
 
-  /** Bytes that are JSON already: the first `length` of them. */
-  write(json: Uint8Array, length = json.length): void {
-    if (this.#length + json.length > this.#buffer.length) this.#grow(json.length);
+  /** Bytes that are JSON already. */
+  write(json: Uint8Array): void {
+    const { length } = json;
+    if (this.#length + length > this.#buffer.length) this.#grow(length);
     if (length > SHORT_LENGTH) {
       this.#buffer.set(json, this.#length);
     } else {
@@ -54,6 +64,18 @@ export class JsonBytes {
       for (let i = 0; i < length; i++) buffer[at + i] = json[i] as number;
     }
     this.#length += length;
+  }
+
+  /** The same for a part of the bytes. */
+  copy(json: Uint8Array, start: number, end: number): void {
+    if (this.#length + end - start > this.#buffer.length) this.#grow(end - start);
+    this.#buffer.set(json.subarray(start, end), this.#length);
+    this.#length += end - start;
+  }
+
+  /** Takes back the last bytes, to go on differently. */
+  takeBack(length: number): void {
+    this.#length -= length;
   }
 
   /** Repeats what was written between two offsets. */
@@ -83,7 +105,7 @@ export class JsonBytes {
       this.#writeDigits(low);
     } else {
       this.#writeDigits(high);
-      this.#writeLowDigits(low);
+      this.#writeChunk(low, CHUNK_DIGITS);
     }
   }
 
@@ -95,7 +117,7 @@ export class JsonBytes {
     buffer[at++] = QUOTE;
     for (let i = start; i < end; i++) {
       const byte = source[i] as number;
-      if (byte >= FIRST_PRINTABLE && byte < FIRST_OF_FOUR && byte !== QUOTE && byte !== BACKSLASH) {
+      if (IS_PLAIN[byte] === 1) {
         buffer[at++] = byte;
         continue;
       }
@@ -104,10 +126,7 @@ export class JsonBytes {
       if (byte < FIRST_OF_FOUR) {
         this.#writeEscape(byte);
       } else {
-        const bits = (offset: number) => ((source[i + offset] ?? 0) & 0x3f) << (18 - 6 * offset);
-        const above = (((byte & 0x07) << 18) | bits(1) | bits(2) | bits(3)) - FIRST_SUPPLEMENTARY;
-        this.#writeEscape(0xd800 | (above >> 10));
-        this.#writeEscape(0xdc00 | (above & 0x3ff));
+        this.#writeSupplementary(source, i);
         i += 3;
       }
       buffer = this.#buffer;
@@ -117,40 +136,46 @@ export class JsonBytes {
     this.#length = at;
   }
 
+  /** The character of the four bytes at `at`. A method of its own: a closure above makes the loop five times slower. */
+  #writeSupplementary(source: Uint8Array, at: number): void {
+    const bits = (offset: number) => (source[at + offset] ?? 0) & 0x3f;
+    const codePoint = (((source[at] ?? 0) & 0x07) << 18) | (bits(1) << 12) | (bits(2) << 6) | bits(3);
+    const above = codePoint - FIRST_SUPPLEMENTARY;
+    this.#writeEscape(0xd800 | (above >> 10));
+    this.#writeEscape(0xdc00 | (above & 0x3ff));
+  }
+
   #writeEscape(codeUnit: number): void {
     const escape = jsonEscape(codeUnit) ?? '';
     for (let i = 0; i < escape.length; i++) this.#buffer[this.#length++] = escape.charCodeAt(i);
   }
 
-  /** At least one digit; there must be room. */
+  /** There must be room. */
   #writeDigits(value: number): void {
-    if (value >= CHUNK) {
-      const high = Math.floor(value / CHUNK);
-      this.#writeDigits(high);
-      this.#writeLowDigits(value - high * CHUNK);
+    if (value < CHUNK) {
+      this.#writeChunk(value, digitsOf(value));
       return;
     }
-    let digits = 1;
-    for (let limit = 10; value >= limit; limit *= 10) digits++;
-    this.#length += digits;
-    this.#writeBackwards(value, digits);
+    const high = Math.floor(value / CHUNK);
+    this.#writeDigits(high);
+    this.#writeChunk(value - high * CHUNK, CHUNK_DIGITS);
   }
 
-  /** Exactly `CHUNK_DIGITS` digits. */
-  #writeLowDigits(value: number): void {
-    this.#length += CHUNK_DIGITS;
-    this.#writeBackwards(value, CHUNK_DIGITS);
-  }
-
-  #writeBackwards(value: number, digits: number): void {
+  /** Exactly so many digits, `CHUNK_DIGITS` at the most; two at a time takes half the time. */
+  #writeChunk(value: number, digits: number): void {
     const buffer = this.#buffer;
-    const end = this.#length;
-    let rest = value;
-    for (let i = 1; i <= digits; i++) {
-      const higher = (rest / 10) | 0;
-      buffer[end - i] = ZERO + rest - higher * 10;
+    const start = this.#length;
+    let at = start + digits;
+    let rest = value | 0;
+    while (at - start >= 2) {
+      const higher = (rest / 100) | 0;
+      const pair = rest - higher * 100;
+      buffer[--at] = ONES[pair] as number;
+      buffer[--at] = TENS[pair] as number;
       rest = higher;
     }
+    if (at > start) buffer[start] = ZERO + rest;
+    this.#length = start + digits;
   }
 
   #grow(needed: number): void {
@@ -158,4 +183,24 @@ export class JsonBytes {
     larger.set(this.#buffer.subarray(0, this.#length));
     this.#buffer = larger;
   }
+}
+
+/** Bytes that `writeInteger` takes. */
+export function integerLength(value: number): number {
+  if (value < 0) return 1 + integerLength(-value);
+  return value < CHUNK ? digitsOf(value) : CHUNK_DIGITS + integerLength(Math.floor(value / CHUNK));
+}
+
+/** Bytes that `writeKey` takes. */
+export function keyLength(key: Key): number {
+  if (key < 0) return 2;
+  const { high, low } = keyToHalves(key);
+  return high === 0 ? digitsOf(low) : CHUNK_DIGITS + integerLength(high);
+}
+
+/** Decimal digits of an integer below `CHUNK`. */
+function digitsOf(value: number): number {
+  if (value < 10_000) return value < 100 ? (value < 10 ? 1 : 2) : value < 1_000 ? 3 : 4;
+  if (value < 1_000_000) return value < 100_000 ? 5 : 6;
+  return value < 10_000_000 ? 7 : 8;
 }

@@ -147,7 +147,7 @@ export abstract class EntityTable<K extends number | string, S extends number | 
 
   forgetChanges(): void {
     // The stacks keep their capacity; only the references are dropped.
-    this.#undoValues.fill(undefined, 0, this.#undoDepth);
+    for (let depth = 0; depth < this.#undoDepth; depth++) this.#undoValues[depth] = undefined;
     this.#undoDepth = 0;
   }
 

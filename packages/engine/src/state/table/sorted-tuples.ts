@@ -21,6 +21,9 @@ const SPARSE_SIZE = CHUNK_SIZE / 8;
 /** Chunks for which the directory has room at first; it doubles when it is full. */
 const INITIAL_DIRECTORY_SIZE = 4;
 
+/** Up to so many numbers a loop moves faster than the built-in function, which takes a while to begin. */
+const SHORT_MOVE = 64;
+
 interface Chunk {
   readonly data: Float64Array;
   size: number;
@@ -71,7 +74,7 @@ export class SortedTuples {
       }
     }
     const width = this.#width;
-    if (index < chunk.size) chunk.data.copyWithin((index + 1) * width, index * width, chunk.size * width);
+    moveNumbers(chunk.data, (index + 1) * width, index * width, chunk.size * width);
     this.#write(chunk.data, index, a, b, c, d);
     if (index === 0) this.#write(this.#directory, chunkIndex, a, b, c, d);
     chunk.size++;
@@ -89,12 +92,12 @@ export class SortedTuples {
     const index = this.#lowerBound(chunk, a, b, c, d);
     if (index === chunk.size || this.#compare(chunk.data, index, a, b, c, d) !== 0) return false;
     const width = this.#width;
-    chunk.data.copyWithin(index * width, (index + 1) * width, chunk.size * width);
+    moveNumbers(chunk.data, index * width, (index + 1) * width, chunk.size * width);
     chunk.size--;
     this.#size--;
     this.#version++;
     this.#recentChunk = chunkIndex;
-    if (index === 0 && chunk.size > 0) this.#directory.set(chunk.data.subarray(0, width), chunkIndex * width);
+    if (index === 0 && chunk.size > 0) this.#showFirst(chunkIndex, chunk);
     if (chunk.size < SPARSE_SIZE) this.#mergeOrDrop(chunkIndex);
     return true;
   }
@@ -151,6 +154,11 @@ export class SortedTuples {
     data[offset + 1] = b;
     if (this.#width > 2) data[offset + 2] = c;
     if (this.#width > 3) data[offset + 3] = d;
+  }
+
+  /** Writes the first tuple of a chunk into the directory. */
+  #showFirst(chunkIndex: number, { data }: Chunk): void {
+    this.#write(this.#directory, chunkIndex, data[0] ?? 0, data[1] ?? 0, data[2] ?? 0, data[3] ?? 0);
   }
 
   /** Negative when the tuple at `index` is below the given one, 0 when equal, positive when above. */
@@ -250,12 +258,24 @@ export class SortedTuples {
     }
     this.#chunks.splice(chunkIndex, 0, chunk);
     this.#directory.copyWithin((chunkIndex + 1) * width, chunkIndex * width, count * width);
-    this.#directory.set(chunk.data.subarray(0, width), chunkIndex * width);
+    this.#showFirst(chunkIndex, chunk);
   }
 
   #removeChunk(chunkIndex: number): void {
     const width = this.#width;
     this.#directory.copyWithin(chunkIndex * width, (chunkIndex + 1) * width, this.#chunks.length * width);
     this.#spare = this.#chunks.splice(chunkIndex, 1)[0];
+  }
+}
+
+/** Moves the numbers from `start` to before `end`, so that they begin at `target`. */
+function moveNumbers(data: Float64Array, target: number, start: number, end: number): void {
+  if (end - start > SHORT_MOVE) {
+    data.copyWithin(target, start, end);
+  } else if (target < start) {
+    for (let from = start, to = target; from < end; from++, to++) data[to] = data[from] ?? 0;
+  } else {
+    for (let from = end - 1, to = target + end - start - 1; from >= start; from--, to--)
+      data[to] = data[from] ?? 0;
   }
 }

@@ -16,8 +16,10 @@ export interface Undoable {
 
 /** The order in which the changes of one batch were made. */
 export class UndoJournal {
+  /** Both stacks keep their capacity. */
   readonly #changed: Undoable[] = [];
   readonly #steps: Undoable[] = [];
+  #changedCount = 0;
   #depth = 0;
 
   /**
@@ -26,7 +28,7 @@ export class UndoJournal {
    */
   record(target: Undoable, isFirst: boolean): void {
     this.#steps[this.#depth++] = target;
-    if (isFirst) this.#changed.push(target);
+    if (isFirst) this.#changed[this.#changedCount++] = target;
   }
 
   get isEmpty(): boolean {
@@ -35,8 +37,7 @@ export class UndoJournal {
 
   /** Makes every change of the batch final. */
   commit(): void {
-    for (const target of this.#changed) target.forgetChanges();
-    this.#changed.length = 0;
+    while (this.#changedCount > 0) this.#changed[--this.#changedCount]?.forgetChanges();
     this.#depth = 0;
   }
 

@@ -1,0 +1,54 @@
+/** The series of a metric, found by the values of their labels without putting a text together. */
+
+/** Values of the labels, in the order of their names. */
+export type LabelValues = readonly string[];
+
+/** What is below the values that were given so far. */
+interface Branch<Series> {
+  series: Series | undefined;
+  readonly branches: Map<string, Branch<Series>>;
+}
+
+export interface LabelsOfSeries {
+  /** The labels whose values are given with each use. */
+  readonly labelNames: readonly string[];
+  /** Labels whose value is always the same. */
+  readonly constantLabels?: Readonly<Record<string, string>>;
+}
+
+export class SeriesByLabels<Series> implements Iterable<Series> {
+  readonly #root = newBranch<Series>();
+  readonly #all: Series[] = [];
+
+  /** @param create makes a series when its labels are first used */
+  constructor(
+    private readonly labels: LabelsOfSeries,
+    private readonly create: (labels: Readonly<Record<string, string>>) => Series,
+  ) {}
+
+  of(values: LabelValues): Series {
+    let branch = this.#root;
+    for (const value of values) {
+      let next = branch.branches.get(value);
+      if (next === undefined) branch.branches.set(value, (next = newBranch()));
+      branch = next;
+    }
+    return (branch.series ??= this.#new(values));
+  }
+
+  [Symbol.iterator](): IterableIterator<Series> {
+    return this.#all.values();
+  }
+
+  #new(values: LabelValues): Series {
+    const { labelNames, constantLabels } = this.labels;
+    const given = Object.fromEntries(labelNames.map((name, index) => [name, values[index] ?? '']));
+    const series = this.create({ ...given, ...constantLabels });
+    this.#all.push(series);
+    return series;
+  }
+}
+
+function newBranch<Series>(): Branch<Series> {
+  return { series: undefined, branches: new Map() };
+}

@@ -1,0 +1,95 @@
+/**
+ * A histogram for what is measured many thousand times a second: it takes a look at the buckets and two additions. The
+ * library's own puts the labels together for every value; here that happens when the metrics are read.
+ */
+import { Histogram, type HistogramConfiguration, type MetricObjectWithValues } from 'prom-client';
+import { SeriesByLabels, type LabelsOfSeries, type LabelValues } from './series-by-labels.js';
+
+interface Series {
+  readonly labels: Readonly<Record<string, string>>;
+  /** Values of each bucket that are in none below it; the last number is of those above all buckets. */
+  readonly counts: number[];
+  sum: number;
+}
+
+type ShownValue = Awaited<ReturnType<Histogram['get']>>['values'][number];
+
+export interface TalliedHistogramOptions
+  extends LabelsOfSeries, Omit<HistogramConfiguration<string>, 'collect' | 'labelNames' | 'buckets'> {
+  /** Upper bounds, ascending. */
+  readonly buckets: readonly number[];
+}
+
+export class TalliedHistogram {
+  readonly #buckets: readonly number[];
+  readonly #series: SeriesByLabels<Series>;
+
+  constructor({ labelNames, constantLabels = {}, buckets, ...options }: TalliedHistogramOptions) {
+    this.#buckets = buckets;
+    this.#series = new SeriesByLabels({ labelNames, constantLabels }, (labels) => ({
+      labels,
+      counts: Array.from({ length: buckets.length + 1 }, () => 0),
+      sum: 0,
+    }));
+    const configuration = {
+      ...options,
+      labelNames: [...labelNames, ...Object.keys(constantLabels)],
+      buckets: [...buckets],
+    };
+    new ShownHistogram(configuration, () =>
+      [...this.#series].flatMap((series) => shownValues(options.name, buckets, series)),
+    );
+  }
+
+  /** @param values of the labels, in the order of their names */
+  observe(values: LabelValues, value: number): void {
+    const series = this.#series.of(values);
+    const { counts } = series;
+    let bucket = 0;
+    for (const bound of this.#buckets) {
+      if (value <= bound) break;
+      bucket += 1;
+    }
+    counts[bucket] = (counts[bucket] ?? 0) + 1;
+    series.sum += value;
+  }
+}
+
+/** What the registry knows: it reads the values by one of two functions, depending on whether they become text. */
+class ShownHistogram extends Histogram {
+  /** Name, help and type, in the library's form, once somebody has asked. */
+  #description: Histogram | undefined;
+
+  constructor(
+    private readonly configuration: HistogramConfiguration<string>,
+    private readonly read: () => ShownValue[],
+  ) {
+    // It counts nothing itself.
+    super({ ...configuration, buckets: [] });
+  }
+
+  override async get(): Promise<MetricObjectWithValues<ShownValue>> {
+    this.#description ??= new Histogram({ ...this.configuration, registers: [] });
+    return { ...(await this.#description.get()), values: this.read() };
+  }
+
+  getForPromString(): Promise<MetricObjectWithValues<ShownValue>> {
+    return this.get();
+  }
+}
+
+/** As Prometheus wants it: every bucket also counts what those below it do. */
+function shownValues(
+  name: string,
+  buckets: readonly number[],
+  { labels, counts, sum }: Series,
+): ShownValue[] {
+  let count = 0;
+  const shown: ShownValue[] = [...buckets, '+Inf'].map((le, index) => {
+    count += counts[index] ?? 0;
+    return { metricName: `${name}_bucket`, labels: { le, ...labels }, value: count };
+  });
+  shown.push({ metricName: `${name}_sum`, labels, value: sum });
+  shown.push({ metricName: `${name}_count`, labels, value: count });
+  return shown;
+}

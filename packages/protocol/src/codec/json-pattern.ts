@@ -1,0 +1,97 @@
+/**
+ * JSON that is the same again and again but for some integers in it. It is kept as it was written last: only the digits that
+ * differ are written anew, and then all of it is copied in one go.
+ */
+import { type Key, keyToHalves, keyToText } from '../key.js';
+import { utf8Bytes } from './text-encoding.js';
+
+const ZERO = 0x30;
+
+/** An integer of the pattern. */
+interface Place {
+  /** As it is written now; of a key the form in memory. */
+  value: number;
+  isKey: boolean;
+  /** Offset behind its last digit. */
+  end: number;
+}
+
+export class JsonPattern {
+  /** Bytes of all but the integers. */
+  readonly constantLength: number;
+  /** What stands before, between and behind the integers. */
+  readonly #texts: readonly Uint8Array[];
+  readonly #places: readonly Place[];
+  #bytes = new Uint8Array();
+
+  /** @param texts what stands before, between and behind the integers, which are 0 until they are set */
+  constructor(texts: readonly string[]) {
+    this.#texts = texts.map(utf8Bytes);
+    this.#places = texts.slice(1).map(() => ({ value: 0, isKey: false, end: 0 }));
+    this.constantLength = this.#texts.reduce((length, text) => length + text.length, 0);
+    this.#writeAll();
+  }
+
+  /** The JSON with the integers that were set last; it holds until the next one is set. */
+  get bytes(): Uint8Array {
+    return this.#bytes;
+  }
+
+  /** Sets a safe integer. */
+  setInteger(index: number, value: number): void {
+    const place = this.#places[index] as Place;
+    const old = place.value;
+    if (value === old) return;
+    place.value = value;
+    if (old < 0 || value < 0 || !this.#changeDigits(place.end, old, value, false)) this.#writeAll();
+  }
+
+  /** Sets a key, which JSON shows as the 64-bit integer that people know. */
+  setKey(index: number, key: Key): void {
+    const place = this.#places[index] as Place;
+    const { value: old, isKey } = place;
+    if (key === old && isKey) return;
+    place.value = key;
+    place.isKey = true;
+    if (isKey && old >= 0 && key >= 0) {
+      const { high, low } = keyToHalves(old as Key);
+      const halves = keyToHalves(key);
+      if (high > 0 && high === halves.high) {
+        this.#changeDigits(place.end, low, halves.low, true);
+        return;
+      }
+    }
+    this.#writeAll();
+  }
+
+  /**
+   * Writes digits from the last one on, until those that are left are the same in both.
+   * @returns whether the old ones have been enough
+   */
+  #changeDigits(end: number, from: number, to: number, hasLeadingZeros: boolean): boolean {
+    const bytes = this.#bytes;
+    let at = end;
+    let old = from;
+    let rest = to;
+    while (rest !== old) {
+      if (!hasLeadingZeros && (rest === 0 || old === 0)) return false;
+      bytes[--at] = ZERO + (rest % 10);
+      rest = Math.floor(rest / 10);
+      old = Math.floor(old / 10);
+    }
+    return true;
+  }
+
+  #writeAll(): void {
+    const bytes: number[] = [];
+    this.#texts.forEach((text, index) => {
+      for (const byte of text) bytes.push(byte);
+      const place = this.#places[index];
+      if (place === undefined) return;
+      const integer = place.isKey ? keyToText(place.value as Key) : String(place.value);
+      for (const byte of utf8Bytes(integer)) bytes.push(byte);
+      place.end = bytes.length;
+    });
+    this.#bytes = Uint8Array.from(bytes);
+  }
+}

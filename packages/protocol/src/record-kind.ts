@@ -1,0 +1,38 @@
+/** Kinds of records: what all with the same record type, value type and intent have in common, found by their numbers. */
+import { RECORD_TYPES, type RecordEnvelope } from './record.js';
+import type { AnyObjectSchema } from './schema/description.js';
+import { intentByNumber, valueTypeById, valueTypeDescription } from './value-types.js';
+
+/** There is one object for each kind. */
+export type RecordKind = Pick<RecordEnvelope, 'recordType' | 'valueType' | 'intent'> & {
+  readonly valueTypeId: number;
+  /** Of the value. */
+  readonly schema: AnyObjectSchema;
+};
+
+/** By the id of the value type, then by `RECORD_TYPES.length * intent + record type`. */
+const kinds: (RecordKind | undefined)[][] = [];
+
+/** Undefined when the value type or its intent is unknown. */
+export function recordKind(
+  recordTypeId: number,
+  valueTypeId: number,
+  intentNumber: number,
+): RecordKind | undefined {
+  return (
+    kinds[valueTypeId]?.[RECORD_TYPES.length * intentNumber + recordTypeId] ??
+    newKind(recordTypeId, valueTypeId, intentNumber)
+  );
+}
+
+function newKind(recordTypeId: number, valueTypeId: number, intentNumber: number): RecordKind | undefined {
+  const recordType = RECORD_TYPES[recordTypeId];
+  const valueType = valueTypeById(valueTypeId);
+  const intent = valueType && intentByNumber(valueType, intentNumber);
+  if (recordType === undefined || valueType === undefined || intent === undefined) return undefined;
+  const { value: schema } = valueTypeDescription(valueType);
+  const kind: RecordKind = { recordType, valueType, intent, valueTypeId, schema };
+  const ofValueType = (kinds[valueTypeId] ??= []);
+  ofValueType[RECORD_TYPES.length * intentNumber + recordTypeId] = kind;
+  return kind;
+}
