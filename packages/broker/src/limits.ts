@@ -3,6 +3,9 @@
 /** Bytes of records after which one turn of the partition's loop ends and is appended. */
 export const TURN_BYTES = 200 * 1024;
 
+/** Bytes of records after which the buffer that a turn has written into is not used for the next one. */
+export const KEPT_WRITER_BYTES = 1024 * 1024;
+
 /** Milliseconds after which a turn ends even if it has written little, so that the process answers others. */
 export const TURN_MS = 10;
 
@@ -85,7 +88,7 @@ export const FLOW_WINDOW_MS = 1_000;
 export const MIN_FLOW_WINDOW_SAMPLES = 10;
 
 /** Records after which an exporting thread looks at its messages and timers. */
-export const RECORDS_PER_EXPORTING_TURN = 256;
+export const RECORDS_PER_EXPORTING_TURN = 1_000;
 
 /** An exporter that wants less than this part of a batch gets its records without the batch, which they would keep in memory. */
 export const SPARSE_SHARE = 1 / 8;

@@ -21,6 +21,11 @@ export type Returned<T> = void | T | Promise<void | T>;
 export interface BatchLimits {
   /** Records in a batch; 1,000 by default. */
   readonly records: number;
+  /**
+   * Records in a batch when so many are waiting already: fewer and larger batches while there is much to do. As `records` by
+   * default.
+   */
+  readonly waitingRecords?: number;
   /** Bytes of their JSON texts together; 10 MiB by default. The record that reaches it is in the batch. */
   readonly jsonLength: number;
   /** Milliseconds that a record waits for others; 0 by default: what there is goes at once. */

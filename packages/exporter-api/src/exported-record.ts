@@ -1,52 +1,60 @@
 /** A record as an exporter gets it. What is derived from it is made once for all exporters of the partition. */
 import {
+  type JsonBytes,
   recordToJson,
+  StoredRecords,
   utf8Bytes,
   type AnyRecord,
   type RecordEnvelope,
-  type StoredRecords,
+  type RecordType,
+  type ValueType,
 } from '@grevy/protocol';
 import { readableRecord, type ReadableRecord } from './readable-record.js';
 
 export class ExportedRecord {
-  /** The record without its value. It costs nothing, while `record` may have to be read first. */
-  readonly envelope: RecordEnvelope;
+  readonly position: number;
+  /** Epoch milliseconds. */
+  readonly timestamp: number;
+  readonly valueType: ValueType;
+  readonly recordType: RecordType;
   /** The batch of the log that has the record, and its place there; undefined for one that stands for itself. */
   #batch: StoredRecords | undefined;
-  #index = 0;
+  readonly #index: number;
   #record: AnyRecord | undefined;
   #json: string | undefined;
   #jsonBytes: Uint8Array | undefined;
   #readable: ReadableRecord | undefined;
 
-  constructor(record: AnyRecord) {
-    this.envelope = record;
-    this.#record = record;
-  }
-
-  /** The records of a batch, which are read only as far as an exporter asks. */
-  static ofBatch(batch: StoredRecords): readonly ExportedRecord[] {
-    return batch.envelopes.map((envelope, index) => {
-      const exported = new ExportedRecord(envelope as AnyRecord);
-      exported.#record = undefined;
-      exported.#batch = batch;
-      exported.#index = index;
-      return exported;
-    });
+  /** @param source the record, or a batch of the log that has it at `index` and is read only as far as an exporter asks */
+  constructor(source: AnyRecord | StoredRecords, index = 0) {
+    this.#index = index;
+    const isStored = source instanceof StoredRecords;
+    if (isStored) this.#batch = source;
+    else this.#record = source;
+    const { position, timestamp, valueType, recordType } = isStored ? source.about(index) : source;
+    this.position = position;
+    this.timestamp = timestamp;
+    this.valueType = valueType;
+    this.recordType = recordType;
   }
 
   /** Lets go of the batch, of which the record otherwise keeps all in memory. */
   detach(): void {
     if (this.#batch === undefined) return;
     this.#record = this.record;
-    this.#jsonBytes = this.#jsonBytes?.slice();
     this.#batch = undefined;
+  }
+
+  /** The record without its value, which costs less than `record`. */
+  get envelope(): RecordEnvelope {
+    return this.#record ?? this.#batch?.envelope(this.#index) ?? this.record;
   }
 
   /** The record; keys in it have the in-memory form: take `readable` for those that people know. */
   get record(): AnyRecord {
     this.#record ??= this.#batch?.record(this.#index);
-    return this.#record ?? (this.envelope as AnyRecord);
+    if (this.#record === undefined) throw new Error('Expected a record or a batch.');
+    return this.#record;
   }
 
   /** The record with its keys as decimal text: `readable.value.processInstanceKey === '2251799813685251'`. */
@@ -65,6 +73,17 @@ export class ExportedRecord {
   toJsonBytes(): Uint8Array {
     this.#jsonBytes ??= this.#batch?.json(this.#index) ?? utf8Bytes(this.toJson());
     return this.#jsonBytes;
+  }
+
+  /** Length of those bytes. */
+  get jsonLength(): number {
+    return this.#batch?.jsonLength(this.#index) || this.toJsonBytes().length;
+  }
+
+  /** Appends those bytes to others: it saves a view of them. */
+  writeJson(target: JsonBytes): void {
+    if (this.#batch?.jsonLength(this.#index)) this.#batch.copyJson(this.#index, target);
+    else target.write(this.toJsonBytes());
   }
 }
 

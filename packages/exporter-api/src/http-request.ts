@@ -88,6 +88,8 @@ async function answered(url: URL, request: HttpRequest): Promise<Answer> {
       });
       running.on('response', (response) => {
         text(response).then((read) => {
+          // Who is answered before all was sent may use the body for something else.
+          if (!running.writableFinished) running.destroy();
           resolve({ status: response.statusCode ?? 0, body: read });
         }, reject);
       });

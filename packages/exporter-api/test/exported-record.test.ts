@@ -1,4 +1,11 @@
-import { BatchWriter, encodeRecord, JsonDemand, recordToJson, StoredRecords } from '@grevy/protocol';
+import {
+  BatchWriter,
+  encodeRecord,
+  JsonBytes,
+  JsonDemand,
+  recordToJson,
+  StoredRecords,
+} from '@grevy/protocol';
 import { expect, test } from 'vitest';
 import { ExportedRecord } from '../src/exported-record.js';
 import { exampleRecord } from '../src/testing/index.js';
@@ -11,11 +18,26 @@ const RECORDS = [
 function ofLog(): readonly ExportedRecord[] {
   const writer = new BatchWriter();
   for (const record of RECORDS) encodeRecord(writer, record);
-  return ExportedRecord.ofBatch(new StoredRecords(writer.bytes().slice(), new JsonDemand()));
+  const demand = new JsonDemand();
+  for (const record of RECORDS.slice(1)) demand.add(record);
+  const batch = new StoredRecords(writer.bytes().slice(), demand);
+  return RECORDS.map((_, index) => new ExportedRecord(batch, index));
+}
+
+function writtenJson(exported: ExportedRecord): string {
+  const json = new JsonBytes();
+  exported.writeJson(json);
+  return Buffer.from(json.bytes()).toString();
 }
 
 const shown = (exported: ExportedRecord) => ({
-  position: exported.envelope.position,
+  position: exported.position,
+  timestamp: exported.timestamp,
+  valueType: exported.valueType,
+  recordType: exported.recordType,
+  key: exported.envelope.key,
+  jsonLength: exported.jsonLength,
+  written: writtenJson(exported),
   record: exported.record,
   readable: exported.readable,
   json: exported.toJson(),

@@ -10,6 +10,7 @@
  */
 import type { DueCommand, Engine, PostCommitTask, RequestId } from '@grevy/engine';
 import {
+  BatchWriter,
   DEFAULT_TENANT_ID,
   type CommandOutcome,
   type CommandRequest,
@@ -18,7 +19,7 @@ import {
 } from '@grevy/protocol';
 import { CommandLimiter } from '../flow-control/command-limiter.js';
 import { DEFAULT_FLOW_CONTROL, type FlowControlSettings } from '../flow-control/flow-control-settings.js';
-import { MAX_WAITING_COMMANDS, MAX_WAITING_INTERNAL_COMMANDS } from '../limits.js';
+import { KEPT_WRITER_BYTES, MAX_WAITING_COMMANDS, MAX_WAITING_INTERNAL_COMMANDS } from '../limits.js';
 import type { CheckSettings } from './check-settings.js';
 import { Fifo, type IncomingCommand, type LoggedCommand } from './command-queue.js';
 import type { Moment } from './moment.js';
@@ -58,6 +59,8 @@ export class PartitionCore {
   readonly #logged: Fifo<LoggedCommand>;
   /** Turns whose effects wait for the log. */
   readonly #unreleased = new Fifo<TurnResult>();
+  /** All turns write with it, so that its buffer has grown to their size. */
+  #writer = new BatchWriter();
   readonly #limiter: CommandLimiter;
   readonly #checks: ScheduledChecks;
   readonly #skippedCommands: ReadonlySet<number>;
@@ -202,7 +205,8 @@ export class PartitionCore {
       tasks: this.#repeated,
     };
     this.#repeated = [];
-    const turn = new Turn(this.engine, start, this.#skippedCommands);
+    this.#writer.reset();
+    const turn = new Turn(this.engine, start, this.#skippedCommands, this.#writer);
     const queues = { bans: this.#bans, incoming: this.#incoming, logged: this.#logged };
     const result = turn.run(queues, !this.#isPaused, elapsedMs);
     for (const command of result.processed) this.#checks.commandProcessed(command);
@@ -210,6 +214,8 @@ export class PartitionCore {
     for (const task of result.postCommitTasks) {
       if (task.kind === 'due-date') this.#checks.dueAt(task.dueDate, at);
     }
+    // The room that one large batch needed is not kept for ever.
+    if (result.payload.length > KEPT_WRITER_BYTES) this.#writer = new BatchWriter();
     this.#lastPosition += result.recordCount;
     this.#lastProcessedPosition = result.processedPosition ?? this.#lastProcessedPosition;
     this.#lastLoggedRequest = result.lastRequestId;

@@ -2,7 +2,7 @@
  * One turn of the partition's loop: commands that arrived become log records, waiting commands are processed, and all
  * of it becomes one batch on the log (ADR 6).
  */
-import { encodeRecord, BatchWriter, type AnyRecord, type Key } from '@grevy/protocol';
+import { encodeRecord, type AnyRecord, type BatchWriter, type Key } from '@grevy/protocol';
 import type { Engine, EngineResponse, PostCommitTask, RequestId } from '@grevy/engine';
 import { TURN_BYTES, TURN_MS } from '../limits.js';
 import type { Fifo, IncomingCommand, LoggedCommand } from './command-queue.js';
@@ -66,7 +66,6 @@ export interface TurnStart {
 }
 
 export class Turn {
-  readonly #writer = new BatchWriter();
   readonly #responses: EngineResponse[] = [];
   readonly #postCommitTasks: PostCommitTask[];
   readonly #processed: AnyRecord[] = [];
@@ -83,6 +82,8 @@ export class Turn {
     private readonly engine: Engine,
     private readonly start: TurnStart,
     private readonly skipped: ReadonlySet<number>,
+    /** Empty; what it has written is copied at the end of the turn. */
+    private readonly writer: BatchWriter,
   ) {
     this.#lastRequestId = start.lastRequestId;
     this.#postCommitTasks = [...start.tasks];
@@ -96,7 +97,7 @@ export class Turn {
     this.#ban(bans);
     this.#log(incoming, logged);
     let passedMs = processes && logged.length > 0 ? elapsedMs() : 0;
-    while (processes && this.#writer.length < TURN_BYTES && passedMs < TURN_MS) {
+    while (processes && this.writer.length < TURN_BYTES && passedMs < TURN_MS) {
       const next = logged.shift();
       if (next === undefined) break;
       if (this.skipped.has(next.record.position)) {
@@ -115,7 +116,7 @@ export class Turn {
     return {
       firstPosition: this.start.firstPosition,
       recordCount: this.#recordCount,
-      payload: this.#writer.bytes(),
+      payload: this.writer.bytes().slice(),
       responses: this.#responses,
       postCommitTasks: this.#postCommitTasks,
       processedPosition: this.#processed.at(-1)?.position,
@@ -139,7 +140,7 @@ export class Turn {
 
   /** Gives arriving commands their position and timestamp, as far as they fit into this turn's batch. */
   #log(incoming: Fifo<IncomingCommand>, logged: Fifo<LoggedCommand>): void {
-    while (this.#writer.length < TURN_BYTES) {
+    while (this.writer.length < TURN_BYTES) {
       const next = incoming.shift();
       if (next === undefined) return;
       const record = this.#commandRecord(next);
@@ -184,7 +185,7 @@ export class Turn {
   }
 
   #append(record: AnyRecord): void {
-    encodeRecord(this.#writer, record);
+    encodeRecord(this.writer, record);
     this.#recordCount += 1;
   }
 

@@ -41,7 +41,10 @@ export class BatchDelivery implements Delivery {
   #gathered: ExportedRecord[] = [];
   #jsonLength = 0;
   #due: Timer | undefined;
+  /** Whether the batch goes as soon as there is nothing more to add. */
   #isDue = false;
+  /** Whether its first record has waited long enough. */
+  #hasWaited = false;
   #isOpen = false;
   /** Metadata of the last batch that was taken but for refused records. */
   #metadata: Uint8Array | undefined;
@@ -64,17 +67,18 @@ export class BatchDelivery implements Delivery {
 
   offer(exported: ExportedRecord): Promise<void> | undefined {
     const { progress, runtime, limits, onDue } = this.#options;
-    const { position } = exported.envelope;
+    const { position } = exported;
     if (position <= progress.acknowledged.position) return undefined;
-    const { records, jsonLength, delayMs } = limits;
-    this.#gathered.push(exported);
-    this.#jsonLength += exported.toJsonBytes().length;
+    const { records, waitingRecords = records, jsonLength, delayMs } = limits;
+    const count = this.#gathered.push(exported);
+    this.#jsonLength += exported.jsonLength;
     progress.passed(position);
-    if (this.#gathered.length >= records || this.#jsonLength >= jsonLength || this.#isDue)
-      return this.#flush();
+    if (count >= waitingRecords || this.#jsonLength >= jsonLength || this.#hasWaited) return this.#flush();
+    // The rest of what is there comes before `settle`.
+    if (count >= records) this.#isDue = true;
     if (delayMs > 0) {
       this.#due ??= runtime.after(delayMs, () => {
-        this.#isDue = true;
+        this.#isDue = this.#hasWaited = true;
         onDue();
       });
     }
@@ -131,7 +135,7 @@ export class BatchDelivery implements Delivery {
     const reasons = new Map(refused.map(({ position, reason }) => [position, reason]));
     throw new RecordsRefused(
       records.flatMap((record) => {
-        const reason = reasons.get(record.envelope.position);
+        const reason = reasons.get(record.position);
         return reason === undefined ? [] : [{ record, reason }];
       }),
     );
@@ -139,12 +143,12 @@ export class BatchDelivery implements Delivery {
 
   #taken(): void {
     const last = this.#gathered.at(-1);
-    if (last !== undefined) this.#options.progress.delivered(last.envelope.position, this.#metadata);
+    if (last !== undefined) this.#options.progress.delivered(last.position, this.#metadata);
     this.#gathered = [];
     this.#jsonLength = 0;
     this.#due?.cancel();
     this.#due = undefined;
-    this.#isDue = false;
+    this.#isDue = this.#hasWaited = false;
   }
 }
 

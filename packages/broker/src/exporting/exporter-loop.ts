@@ -8,7 +8,7 @@
 import type { ExportedRecord, ExporterLogger, RecordFilter } from '@grevy/exporter-api';
 import { LogError } from '@grevy/log';
 import type { BlockedExport, ExporterStatus } from '@grevy/operations';
-import type { RecordEnvelope, Runtime } from '@grevy/protocol';
+import type { Runtime } from '@grevy/protocol';
 import { RECORDS_PER_EXPORTING_TURN, SPARSE_SHARE } from '../limits.js';
 import { currentExporter } from './current-exporter.js';
 import type { Delivery } from './delivery.js';
@@ -16,6 +16,7 @@ import type { ExporterProgress } from './exporter-progress.js';
 import type { ExportingTiming } from './exporting-timing.js';
 import type { PausablePhase } from './pause-file.js';
 import type { FeedReader, RecordFeed } from './record-feed.js';
+import { RecordSelection } from './record-selection.js';
 import { sleep } from './sleep.js';
 import type { WakeUp } from './wake-up.js';
 
@@ -53,6 +54,7 @@ export class ExporterLoop {
   readonly progress: ExporterProgress;
   readonly filter: RecordFilter;
   readonly #options: ExporterLoopOptions;
+  readonly #selection: RecordSelection;
   #opening: Promise<number | undefined> | undefined;
   #reader: FeedReader | undefined;
   #running: Promise<void> = Promise.resolve();
@@ -66,6 +68,7 @@ export class ExporterLoop {
     this.progress = options.progress;
     this.filter = options.filter;
     this.#options = options;
+    this.#selection = new RecordSelection([options.filter], options.context.skippedPositions);
   }
 
   get isGivenUp(): boolean {
@@ -221,40 +224,50 @@ export class ExporterLoop {
   }
 
   async #exportAll(records: readonly ExportedRecord[]): Promise<void> {
-    const { context, delivery, stop, wakeUp } = this.#options;
-    const areWanted = records.map(({ envelope }) => this.#wants(envelope));
+    const { context, delivery } = this.#options;
+    const { progress } = this;
+    const wanted = records.filter((exported) => this.#selection.has(exported));
     // An exporter may gather its records for a while, and those of a thousand batches must not hold these.
-    const isSparse = areWanted.filter(Boolean).length < records.length * SPARSE_SHARE;
-    for (const [index, exported] of records.entries()) {
-      const { envelope } = exported;
-      // The first batch may begin below what is to be exported.
-      if (envelope.position <= this.progress.exportedPosition) continue;
-      while (context.phase() === 'PAUSED' && !stop.signal.aborted) {
-        await delivery.settle();
-        await wakeUp.sleep();
+    const isSparse = wanted.length < records.length * SPARSE_SHARE;
+    if (!(await this.#mayGoOn())) return;
+    let next = 0;
+    for (const exported of records) {
+      if (exported !== wanted[next]) {
+        progress.passedBy(exported.position);
+        continue;
       }
-      if (stop.signal.aborted) return;
-      if (areWanted[index] === true) {
-        if (isSparse) exported.detach();
-        const running = delivery.offer(exported);
-        if (running !== undefined) await running;
-      } else this.progress.passedBy(envelope.position);
-      this.#recordsInTurn += 1;
-      if (this.#recordsInTurn >= RECORDS_PER_EXPORTING_TURN) await this.#endTurn();
+      next += 1;
+      // The first batch may begin below what is to be exported.
+      if (exported.position <= progress.exportedPosition) continue;
+      if (isSparse) exported.detach();
+      const running = delivery.offer(exported);
+      if (running !== undefined) await running;
+      const hasEnded = this.#endsTurn(1);
+      if (hasEnded) await this.#nextTurn();
+      if ((running !== undefined || hasEnded) && !(await this.#mayGoOn())) return;
     }
     context.onPassed(records);
+    if (this.#endsTurn(records.length - wanted.length)) await this.#nextTurn();
   }
 
-  #wants({ position, recordType, valueType }: RecordEnvelope): boolean {
-    return (
-      this.filter.acceptType(recordType) &&
-      this.filter.acceptValue(valueType) &&
-      !this.#options.context.skippedPositions.has(position)
-    );
+  /** Waits while exporting is paused; false when it has stopped. */
+  async #mayGoOn(): Promise<boolean> {
+    const { context, delivery, stop, wakeUp } = this.#options;
+    while (context.phase() === 'PAUSED' && !stop.signal.aborted) {
+      await delivery.settle();
+      await wakeUp.sleep();
+    }
+    return !stop.signal.aborted;
+  }
+
+  /** Whether it is time for others after so many more records. */
+  #endsTurn(records: number): boolean {
+    this.#recordsInTurn += records;
+    return this.#recordsInTurn >= RECORDS_PER_EXPORTING_TURN;
   }
 
   /** Lets messages, timers and the other exporters of this thread have their turn. */
-  async #endTurn(): Promise<void> {
+  async #nextTurn(): Promise<void> {
     const { runtime, onChange } = this.#options.context;
     this.#recordsInTurn = 0;
     onChange();

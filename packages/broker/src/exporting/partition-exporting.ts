@@ -27,6 +27,7 @@ import { PositionKeeper } from './position-keeper.js';
 import type { PositionStore } from './position-store.js';
 import { RecordDelivery } from './record-delivery.js';
 import { RecordFeed } from './record-feed.js';
+import { RecordSelection } from './record-selection.js';
 import type { OpenRecordSource } from './record-source.js';
 import { RecordTally } from './record-tally.js';
 import { DEFAULT_REFUSAL_POLICY } from './refusal-policy.js';
@@ -175,7 +176,8 @@ export class PartitionExporting {
     for (const { spec, exporter } of exporters) this.#loops.push(await this.#configured(spec, exporter));
     await this.#positions.restore(committedPosition);
     const filters = this.#loops.map(({ filter }) => filter);
-    this.#tally = new RecordTally(filters, this.#context.skippedPositions, this.#slowestPosition());
+    const selection = new RecordSelection(filters, this.#context.skippedPositions);
+    this.#tally = new RecordTally(selection, this.#slowestPosition());
     for (const { progress } of this.#loops) progress.hold(this.#phase === 'SOFT_PAUSED');
     await Promise.all(this.#loops.map((loop) => loop.open()));
     this.#positions.start(timing.storePositionsIntervalMs);

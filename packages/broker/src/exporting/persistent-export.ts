@@ -6,7 +6,7 @@
  */
 import { RecordRefusedError, type ExportedRecord, type ExporterLogger } from '@grevy/exporter-api';
 import type { BlockedExport } from '@grevy/operations';
-import { keyToText, type RecordEnvelope, type Runtime, type Timer } from '@grevy/protocol';
+import { keyToText, type Runtime, type Timer } from '@grevy/protocol';
 import type { ExportingTiming } from './exporting-timing.js';
 import type { RefusalPolicy } from './refusal-policy.js';
 import type { RefusedEntry, RefusedRecords } from './refused-records.js';
@@ -15,7 +15,7 @@ import { sleep } from './sleep.js';
 /** Some records of a batch are refused, the others are taken. */
 export class RecordsRefused extends Error {
   constructor(readonly entries: readonly RefusedEntry[]) {
-    super(entries.map(({ record, reason }) => `position ${record.envelope.position}: ${reason}`).join('; '));
+    super(entries.map(({ record, reason }) => `position ${record.position}: ${reason}`).join('; '));
   }
 }
 
@@ -62,8 +62,8 @@ export class PersistentExport {
         return 'taken';
       } catch (error) {
         const refused = this.#refusedBy(error, records);
-        const [{ envelope }] = refused[0] === undefined ? records : [refused[0].record];
-        this.#report(envelope, attempts, error);
+        const [record] = refused[0] === undefined ? records : [refused[0].record];
+        this.#report(record, attempts, error);
         if (refused.length > 0) refusals += 1;
         if (refused.length > 0 && refusals >= refusal.tries && (await this.#keep(refused, attempts))) {
           this.#changeBlocked(undefined);
@@ -98,7 +98,7 @@ export class PersistentExport {
       await refusedRecords.add(entries, runtime.now());
     } catch (error) {
       const place = `Refused records cannot be written to ${refusedRecords.place}`;
-      if (first !== undefined) this.#report(first.record.envelope, attempts, `${place}: ${messageOf(error)}`);
+      if (first !== undefined) this.#report(first.record, attempts, `${place}: ${messageOf(error)}`);
       return false;
     }
     onRefused(entries.length);
@@ -112,14 +112,14 @@ export class PersistentExport {
     return true;
   }
 
-  #report({ position, key }: RecordEnvelope, attempts: number, error: unknown): void {
+  #report({ position, envelope: { key } }: ExportedRecord, attempts: number, error: unknown): void {
     const message = messageOf(error);
     this.#options.logger.warn(`Error on exporting record with key ${keyToText(key)}: ${message}`);
     this.#changeBlocked({ position, attempts, message });
   }
 
   /** An exporter that hangs must be seen, as one that fails is. */
-  #reportIfSlow({ envelope: { position } }: ExportedRecord, attempts: number): Timer {
+  #reportIfSlow({ position }: ExportedRecord, attempts: number): Timer {
     const { timing, runtime, logger } = this.#options;
     return runtime.after(timing.slowExportMs, () => {
       const message = `The exporter has not returned for ${timing.slowExportMs} ms`;

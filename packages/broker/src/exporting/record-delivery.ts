@@ -46,7 +46,7 @@ export class RecordDelivery implements Delivery {
 
   offer(exported: ExportedRecord): Promise<void> | undefined {
     const { progress } = this.#options;
-    const { position } = exported.envelope;
+    const { position } = exported;
     if (position <= progress.acknowledged.position) return undefined;
     const running = this.#export(exported);
     if (running !== undefined) return this.#untilTaken(exported, running);
@@ -84,8 +84,8 @@ export class RecordDelivery implements Delivery {
     const { progress, persistence } = this.#options;
     const again = () => this.#export(exported) ?? Promise.resolve();
     const outcome = await persistence.untilTaken([exported], running, again);
-    if (outcome === 'taken') progress.passed(exported.envelope.position);
-    if (outcome === 'refused') progress.passedBy(exported.envelope.position);
+    if (outcome === 'taken') progress.passed(exported.position);
+    if (outcome === 'refused') progress.passedBy(exported.position);
   }
 
   #controller(): ExporterController {

@@ -49,10 +49,12 @@ export class RecordFeed {
   read(payload: Uint8Array): FeedChunk | undefined {
     // A copy: the payload is a part of much that was read together, and records may be kept for a while.
     const batch = new StoredRecords(payload.slice(), this.#jsonDemand);
-    const firstPosition = batch.envelopes[0]?.position;
-    const lastPosition = batch.envelopes.at(-1)?.position;
+    const { positions } = batch;
+    const firstPosition = positions[0];
+    const lastPosition = positions.at(-1);
     if (firstPosition === undefined || lastPosition === undefined) return undefined;
-    return { records: ExportedRecord.ofBatch(batch), firstPosition, lastPosition, bytes: payload.length };
+    const records = positions.map((_, index) => new ExportedRecord(batch, index));
+    return { records, firstPosition, lastPosition, bytes: payload.length };
   }
 
   open(position: number): Promise<RecordSource> {

@@ -1,41 +1,33 @@
 /** Counts the records that all exporters have had, once each: those that any could want, and those that none could. */
-import type { ExportedRecord, RecordFilter } from '@grevy/exporter-api';
-import {
-  RECORD_TYPES,
-  VALUE_TYPE_NAMES,
-  type RecordEnvelope,
-  type RecordType,
-  type ValueType,
-} from '@grevy/protocol';
+import type { ExportedRecord } from '@grevy/exporter-api';
+import type { ValueType } from '@grevy/protocol';
+import type { RecordSelection } from './record-selection.js';
 
-type Counts = Partial<Record<ValueType, number>>;
+interface Counts {
+  exported: number;
+  skipped: number;
+}
 
 export class RecordTally {
-  readonly #exported: Counts = {};
-  readonly #skipped: Counts = {};
-  readonly #skippedPositions: ReadonlySet<number>;
-  readonly #wantedTypes: ReadonlySet<RecordType>;
-  readonly #wantedValues: ReadonlySet<ValueType>;
+  readonly #counts = new Map<ValueType, Counts>();
+  readonly #selection: RecordSelection;
   #countedPosition: number;
 
-  /** @param from position of the last record that is not counted */
-  constructor(filters: readonly RecordFilter[], skippedPositions: ReadonlySet<number>, from: number) {
-    this.#skippedPositions = skippedPositions;
-    this.#wantedTypes = new Set(
-      RECORD_TYPES.filter((type) => filters.some((filter) => filter.acceptType(type))),
-    );
-    this.#wantedValues = new Set(
-      VALUE_TYPE_NAMES.filter((type) => filters.some((filter) => filter.acceptValue(type))),
-    );
+  /**
+   * @param selection what any of the exporters wants
+   * @param from position of the last record that is not counted
+   */
+  constructor(selection: RecordSelection, from: number) {
+    this.#selection = selection;
     this.#countedPosition = from;
   }
 
-  get exported(): Counts {
-    return { ...this.#exported };
+  get exported(): Partial<Record<ValueType, number>> {
+    return this.#shown('exported');
   }
 
-  get skipped(): Counts {
-    return { ...this.#skipped };
+  get skipped(): Partial<Record<ValueType, number>> {
+    return this.#shown('skipped');
   }
 
   /**
@@ -44,20 +36,33 @@ export class RecordTally {
    */
   passed(records: readonly ExportedRecord[], slowestPosition: number): void {
     if (slowestPosition <= this.#countedPosition) return;
-    for (const { envelope } of records) {
-      if (envelope.position <= this.#countedPosition) continue;
-      if (envelope.position > slowestPosition) return;
-      const counts = this.#isWanted(envelope) ? this.#exported : this.#skipped;
-      counts[envelope.valueType] = (counts[envelope.valueType] ?? 0) + 1;
-      this.#countedPosition = envelope.position;
+    let last: ValueType | undefined;
+    let counts: Counts = { exported: 0, skipped: 0 };
+    for (const exported of records) {
+      const { position, valueType } = exported;
+      if (position <= this.#countedPosition) continue;
+      if (position > slowestPosition) return;
+      // Mostly it is that of the record before.
+      if (valueType !== last) {
+        last = valueType;
+        counts = this.#countsOf(valueType);
+      }
+      if (this.#selection.has(exported)) counts.exported += 1;
+      else counts.skipped += 1;
+      this.#countedPosition = position;
     }
   }
 
-  #isWanted({ position, recordType, valueType }: RecordEnvelope): boolean {
-    return (
-      this.#wantedTypes.has(recordType) &&
-      this.#wantedValues.has(valueType) &&
-      !this.#skippedPositions.has(position)
-    );
+  #countsOf(valueType: ValueType): Counts {
+    const known = this.#counts.get(valueType);
+    if (known !== undefined) return known;
+    const counts = { exported: 0, skipped: 0 };
+    this.#counts.set(valueType, counts);
+    return counts;
+  }
+
+  #shown(which: keyof Counts): Partial<Record<ValueType, number>> {
+    const counted = [...this.#counts].filter(([, counts]) => counts[which] > 0);
+    return Object.fromEntries(counted.map(([valueType, counts]) => [valueType, counts[which]]));
   }
 }

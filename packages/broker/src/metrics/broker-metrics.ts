@@ -1,17 +1,18 @@
 /** The broker's metrics: its process, its partitions' states, and what the partitions count (spec 15 §12). */
 import type { PartitionStatus } from '@grevy/operations';
-import { AggregatorRegistry, collectDefaultMetrics, Gauge, Registry } from 'prom-client';
+import { AggregatorRegistry, Gauge, Registry } from 'prom-client';
 import { CreatedSeries } from '@grevy/operations';
 import { PARTITION_GROUP } from './log-metrics.js';
 import type { PartitionPort } from '../partition/partition-port.js';
+import { processMetrics } from './process-metrics.js';
 
 export class BrokerMetrics {
   readonly registry = new Registry();
+  readonly #process = processMetrics();
   readonly #created = new CreatedSeries();
   readonly #others: (() => Promise<object[][]>)[] = [];
 
   constructor(private readonly partitions: () => readonly PartitionPort[]) {
-    collectDefaultMetrics({ register: this.registry });
     this.#gauge(
       'zeebe_stream_processor_last_processed_position',
       'Position of the last command that was processed',
@@ -82,8 +83,8 @@ export class BrokerMetrics {
   async exposition(): Promise<string> {
     const counted = await Promise.all(this.partitions().map((partition) => partition.metrics()));
     const others = await Promise.all(this.#others.map((read) => read()));
-    const own = await this.registry.getMetricsAsJSON();
-    const all = AggregatorRegistry.aggregate([own, ...counted, ...others.flat()]);
+    const own = await Promise.all([this.#process, this.registry].map((each) => each.getMetricsAsJSON()));
+    const all = AggregatorRegistry.aggregate([...own, ...counted, ...others.flat()]);
     const text = await all.metrics();
     return text + (await this.#created.exposition(await all.getMetricsAsJSON()));
   }

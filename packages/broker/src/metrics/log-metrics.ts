@@ -2,23 +2,26 @@
  * The log on the disk, under the names that the journal of Raft has in the reference (spec 15 §12.3). Positions of records
  * stand for the indexes of its entries.
  */
-import { Counter, Gauge, Histogram, type Registry } from 'prom-client';
+import { Gauge, Histogram, type Registry } from 'prom-client';
 import type { LogObserver } from '@grevy/log';
 import type { TurnResult } from '../core/turn.js';
-import { LATENCY_BUCKETS } from '@grevy/operations';
+import { LATENCY_BUCKETS, TalliedCounter, TalliedHistogram } from '@grevy/operations';
 
 /** Name that the reference gives to the group of all partitions. */
 export const PARTITION_GROUP = 'raft-partition';
 
 const BYTES_PER_KIB = 1024;
 
+/** All labels of what is counted with every append are constant. */
+const NO_LABELS: readonly string[] = [];
+
 export class LogMetrics implements LogObserver {
-  readonly #appendLatency: Histogram<'partition'>;
-  readonly #flushTimes: readonly Histogram<'partition'>[];
-  readonly #appends: Counter<'partition'>;
-  readonly #appendedKib: Counter<'partition'>;
+  readonly #appendLatency: TalliedHistogram;
+  readonly #flushTimes: readonly TalliedHistogram[];
+  readonly #appends: TalliedCounter;
+  readonly #appendedKib: TalliedCounter;
   readonly #openTime: Gauge<'partition'>;
-  readonly #commits: Counter<'partitionGroupName' | 'partition'>;
+  readonly #commits: TalliedCounter;
   readonly #compactionTime: Histogram<'partitionGroupName' | 'partition'>;
 
   constructor(
@@ -26,11 +29,11 @@ export class LogMetrics implements LogObserver {
     private readonly partition: string,
   ) {
     const registers = [registry];
-    const labelNames = ['partition'] as const;
-    const groupLabels = ['partitionGroupName', 'partition'] as const;
+    const common = { labelNames: [], constantLabels: { partition }, registers };
     const histogram = (name: string, help: string) =>
-      new Histogram({ name, help, labelNames, buckets: LATENCY_BUCKETS, registers });
-    const counter = (name: string, help: string) => new Counter({ name, help, labelNames, registers });
+      new TalliedHistogram({ ...common, name, help, buckets: LATENCY_BUCKETS });
+    const counter = (name: string, help: string, constantLabels = common.constantLabels) =>
+      new TalliedCounter({ ...common, name, help, constantLabels });
     this.#appendLatency = histogram(
       'atomix_journal_append_latency',
       'Seconds until the operating system has taken what was written to the log',
@@ -47,19 +50,19 @@ export class LogMetrics implements LogObserver {
     this.#openTime = new Gauge({
       name: 'atomix_journal_open_time',
       help: 'Seconds until the log was open and recovered',
-      labelNames,
+      labelNames: ['partition'],
       registers,
     });
-    this.#commits = new Counter({
-      name: 'atomix_commit_entries_rate_total',
-      help: 'Number of appends that are durable',
-      labelNames: groupLabels,
-      registers,
-    });
+    const ofGroup = { partitionGroupName: PARTITION_GROUP, partition };
+    this.#commits = counter(
+      'atomix_commit_entries_rate_total',
+      'Number of appends that are durable',
+      ofGroup,
+    );
     this.#compactionTime = new Histogram({
       name: 'atomix_compaction_time_ms',
       help: 'Milliseconds until what nobody needs any more was removed from the log',
-      labelNames: groupLabels,
+      labelNames: ['partitionGroupName', 'partition'],
       buckets: LATENCY_BUCKETS,
       registers,
     });
@@ -83,18 +86,17 @@ export class LogMetrics implements LogObserver {
   }
 
   written(durationMs: number): void {
-    this.#appendLatency.observe({ partition: this.partition }, durationMs / 1_000);
+    this.#appendLatency.observe(NO_LABELS, durationMs / 1_000);
   }
 
   synced(durationMs: number): void {
-    for (const times of this.#flushTimes) times.observe({ partition: this.partition }, durationMs / 1_000);
+    for (const times of this.#flushTimes) times.observe(NO_LABELS, durationMs / 1_000);
   }
 
   committed({ payload }: TurnResult): void {
-    const { partition } = this;
-    this.#appends.inc({ partition });
-    this.#appendedKib.inc({ partition }, payload.length / BYTES_PER_KIB);
-    this.#commits.inc({ partitionGroupName: PARTITION_GROUP, partition });
+    this.#appends.inc(NO_LABELS);
+    this.#appendedKib.inc(NO_LABELS, payload.length / BYTES_PER_KIB);
+    this.#commits.inc(NO_LABELS);
   }
 
   trimmed(durationMs: number): void {

@@ -9,23 +9,27 @@ import {
   BATCH_COMMAND_BUCKETS,
   BATCH_DURATION_BUCKETS,
   LATENCY_BUCKETS,
+  TalliedCounter,
+  TalliedHistogram,
 } from '@grevy/operations';
 import { PARTITION_GROUP } from './log-metrics.js';
-import { TalliedCounter } from '@grevy/operations';
+
+/** All labels of these histograms are constant. */
+const NO_LABELS: readonly string[] = [];
 
 export class ProcessingMetrics {
   readonly #records: TalliedCounter;
   readonly #replayed: Counter<'partition'>;
   readonly #recoveryTime: Gauge<'partition'>;
-  readonly #latency: Histogram<'partition'>;
-  readonly #duration: Histogram<'recordType' | 'partition'>;
-  readonly #batchDuration: Histogram<'partition'>;
-  readonly #batchCommands: Histogram<'partition'>;
-  readonly #appendLatency: Histogram<'partition'>;
-  readonly #commitLatency: Histogram<'partition'>;
-  readonly #appendRecords: Histogram<'partition'>;
-  readonly #appendKilobytes: Histogram<'partition'>;
-  readonly #postCommit: Histogram<'partition'>;
+  readonly #latency: TalliedHistogram;
+  readonly #duration: TalliedHistogram;
+  readonly #batchDuration: TalliedHistogram;
+  readonly #batchCommands: TalliedHistogram;
+  readonly #appendLatency: TalliedHistogram;
+  readonly #commitLatency: TalliedHistogram;
+  readonly #appendRecords: TalliedHistogram;
+  readonly #appendKilobytes: TalliedHistogram;
+  readonly #postCommit: TalliedHistogram;
   readonly #repetitions: Counter<'partition'>;
   readonly #replaySource: Gauge<'partition'>;
   readonly #replayDuration: Histogram<'partition'>;
@@ -37,8 +41,20 @@ export class ProcessingMetrics {
     private readonly partition: string,
   ) {
     const registers = [registry];
-    const histogram = (name: string, help: string, buckets: number[] = LATENCY_BUCKETS) =>
-      new Histogram({ name, help, labelNames: ['partition'] as const, buckets, registers });
+    const histogram = (
+      name: string,
+      help: string,
+      buckets: readonly number[] = LATENCY_BUCKETS,
+      labels: Readonly<Record<string, string>> = {},
+    ) =>
+      new TalliedHistogram({
+        name,
+        help,
+        labelNames: [],
+        constantLabels: { ...labels, partition },
+        buckets,
+        registers,
+      });
     this.#records = new TalliedCounter({
       name: 'zeebe_stream_processor_records_total',
       help: 'Number of records processed, skipped and written by the partition',
@@ -62,13 +78,12 @@ export class ProcessingMetrics {
       'zeebe_stream_processor_latency',
       'Seconds between the arrival of a command and its processing',
     );
-    this.#duration = new Histogram({
-      name: 'zeebe_stream_processor_processing_duration',
-      help: 'Seconds that the processing of one command takes',
-      labelNames: ['recordType', 'partition'],
-      buckets: LATENCY_BUCKETS,
-      registers,
-    });
+    this.#duration = histogram(
+      'zeebe_stream_processor_processing_duration',
+      'Seconds that the processing of one command takes',
+      LATENCY_BUCKETS,
+      { recordType: 'COMMAND' },
+    );
     this.#batchDuration = histogram(
       'zeebe_stream_processor_batch_processing_duration',
       'Seconds that one command with all it causes takes',
@@ -114,10 +129,13 @@ export class ProcessingMetrics {
       labelNames: ['partition'],
       registers,
     });
-    this.#replayDuration = histogram(
-      'zeebe_replay_event_batch_replay_duration',
-      'Seconds that the replay of one append takes',
-    );
+    this.#replayDuration = new Histogram({
+      name: 'zeebe_replay_event_batch_replay_duration',
+      help: 'Seconds that the replay of one append takes',
+      labelNames: ['partition'],
+      buckets: LATENCY_BUCKETS,
+      registers,
+    });
     this.#transitionLatency = new Gauge({
       name: 'zeebe_leader_transition_latency',
       help: 'Milliseconds until the partition took commands',
@@ -152,16 +170,16 @@ export class ProcessingMetrics {
     this.#records.inc(['skipped'], result.skippedCommands.length);
     if (result.recordCount === 0) return;
     this.#repetitions.inc({ partition }, result.repeatedBatches);
-    this.#postCommit.observe({ partition }, postCommitMs / 1_000);
+    this.#postCommit.observe(NO_LABELS, postCommitMs / 1_000);
     for (const { latencyMs, durationMs, batchCommands } of timings) {
-      this.#batchCommands.observe({ partition }, batchCommands);
-      this.#latency.observe({ partition }, latencyMs / 1_000);
-      this.#duration.observe({ recordType: 'COMMAND', partition }, durationMs / 1_000);
-      this.#batchDuration.observe({ partition }, durationMs / 1_000);
+      this.#batchCommands.observe(NO_LABELS, batchCommands);
+      this.#latency.observe(NO_LABELS, latencyMs / 1_000);
+      this.#duration.observe(NO_LABELS, durationMs / 1_000);
+      this.#batchDuration.observe(NO_LABELS, durationMs / 1_000);
     }
-    this.#appendLatency.observe({ partition }, commitMs / 1_000);
-    this.#commitLatency.observe({ partition }, commitMs / 1_000);
-    this.#appendRecords.observe({ partition }, result.recordCount);
-    this.#appendKilobytes.observe({ partition }, result.payload.length / 1_024);
+    this.#appendLatency.observe(NO_LABELS, commitMs / 1_000);
+    this.#commitLatency.observe(NO_LABELS, commitMs / 1_000);
+    this.#appendRecords.observe(NO_LABELS, result.recordCount);
+    this.#appendKilobytes.observe(NO_LABELS, result.payload.length / 1_024);
   }
 }

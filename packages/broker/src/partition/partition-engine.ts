@@ -27,5 +27,16 @@ export function newPartitionEngine({
     tracksChanges: checkpoints !== undefined,
     ...(coldEntities === undefined ? {} : { coldReader: (table, key) => coldEntities.read(table, key) }),
   });
+  passEmptyCheckpoint(state);
   return { engine: new Engine(state, environment), coldEntities };
+}
+
+/**
+ * V8 takes fields that have never changed for constant. Without this, the first checkpoint would make it discard the compiled
+ * code of all tables in the middle of the work, which costs as much as thousands of instances.
+ */
+function passEmptyCheckpoint({ tables }: EngineState): void {
+  tables.beginCheckpoint();
+  tables.nextChanges(1);
+  tables.endCheckpoint(true);
 }

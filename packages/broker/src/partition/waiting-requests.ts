@@ -1,34 +1,29 @@
 /** Client requests whose answer is still to come, by the id under which the engine knows them. */
-import type { CommandOutcome } from '@grevy/protocol';
+import { PassingValues, type CommandOutcome } from '@grevy/protocol';
 import type { EngineResponse, RequestId } from '@grevy/engine';
 
 export type Respond = (outcome: CommandOutcome) => void;
 
 export class WaitingRequests {
-  readonly #waiting = new Map<RequestId, Respond>();
+  readonly #waiting = new PassingValues<Respond>();
 
   add(id: RequestId, respond: Respond): void {
-    this.#waiting.set(id, respond);
+    this.#waiting.add(id, respond);
   }
 
   /** The client has given up; its answer will be dropped. */
   forget(id: RequestId): void {
-    this.#waiting.delete(id);
+    this.#waiting.take(id);
   }
 
   /** `position`: of the last record that is durable together with the command's. */
   answer(response: EngineResponse, position: number): void {
-    const respond = this.#waiting.get(response.requestId);
-    if (respond === undefined) return;
-    this.#waiting.delete(response.requestId);
-    respond(outcomeOf(response, position));
+    this.#waiting.take(response.requestId)?.(outcomeOf(response, position));
   }
 
   /** Answers everybody: the partition can do nothing more for them. */
   failAll(outcomeOf: (id: RequestId) => CommandOutcome): void {
-    const waiting = [...this.#waiting];
-    this.#waiting.clear();
-    for (const [id, respond] of waiting) respond(outcomeOf(id));
+    for (const id of this.#waiting.ids()) this.#waiting.take(id)?.(outcomeOf(id));
   }
 }
 

@@ -21,6 +21,25 @@ test('given limits, then a batch goes when one is reached', async () => {
   expect(exporting.exporter('a')?.acknowledgedPosition).toBe(24);
 });
 
+test('given a limit for records that wait already, then a batch takes them, too', async () => {
+  const exporting = new SimulatedExporting();
+  const batches: (readonly number[])[] = [];
+  const configure = ({ setBatchLimits }: BatchExporterContext) =>
+    setBatchLimits({ records: 10, waitingRecords: 25, delayMs: 5000 });
+  await exporting.append(42);
+  await exporting.start([
+    { id: 'a', exporter: inBatches((batch) => void batches.push(batch), { configure }) },
+  ]);
+  await exporting.pass(10);
+  expect(batches).toEqual([range(1, 25), range(26, 42)]);
+  await exporting.append(9);
+  await exporting.pass(10);
+  expect(batches).toHaveLength(2);
+  await exporting.append(1);
+  await exporting.pass(10);
+  expect(batches[2]).toEqual(range(43, 52));
+});
+
 test('given a batch that fails, then the same comes again with the same metadata, and the next has the new one', async () => {
   const exporting = new SimulatedExporting();
   const calls: string[] = [];

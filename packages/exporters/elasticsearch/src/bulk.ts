@@ -58,7 +58,7 @@ export async function sendBulk(
     if (!isTooLarge) throw new Error(`Failed to flush bulk: ${messageOf(error)}`, { cause: error });
     const [first] = documents.records;
     if (first === undefined) return [];
-    if (documents.records.length === 1) return [{ position: first.envelope.position, reason: error.message }];
+    if (documents.records.length === 1) return [{ position: first.position, reason: error.message }];
     const [half, rest] = documents.halves();
     return [
       ...(await sendBulk(half, client, contentType, signal)),
@@ -78,14 +78,14 @@ function refusedRecords(documents: Documents, answer: unknown): readonly Refused
   const others = new Map<string, { count: number; readonly reason: string }>();
   answers.forEach(({ index }, place) => {
     const error = index?.error;
-    const envelope = documents.records[place]?.envelope;
-    if (error === undefined || envelope === undefined) return;
+    const record = documents.records[place];
+    if (error === undefined || record === undefined) return;
     const { type, reason, caused_by: cause } = error;
     if (DOCUMENT_ERRORS.has(type)) {
       const details = cause?.reason === undefined ? '' : ` (${cause.reason})`;
       refused.push({
-        position: envelope.position,
-        reason: `the index ${documents.indexOf(envelope)} refuses it: ${type}: ${reason}${details}`,
+        position: record.position,
+        reason: `the index ${documents.indexOf(record)} refuses it: ${type}: ${reason}${details}`,
       });
       return;
     }

@@ -1,14 +1,8 @@
 /** Records as the lines of a bulk request: for each one that says where the document goes, and the document (spec 04 §B3). */
 import type { ExportedRecord } from '@grevy/exporter-api';
-import { JsonBytes, utf8Bytes, type RecordEnvelope, type ValueType } from '@grevy/protocol';
+import { JsonBytes, JsonPattern, type ValueType } from '@grevy/protocol';
 import type { IndexNames } from './index-names.js';
 import type { SequenceCounters } from './sequence-counters.js';
-
-/** Room for what is around the JSON of a record; a long prefix takes more, and then the bytes grow. */
-const BYTES_AROUND_RECORD = 256;
-
-const SEQUENCE = utf8Bytes(',"sequence":');
-const DOCUMENT_END = utf8Bytes('}\n');
 
 export class Documents {
   /** @param ends where the lines of each record end */
@@ -20,7 +14,7 @@ export class Documents {
   ) {}
 
   /** The index that a record goes into. */
-  indexOf({ valueType, timestamp }: RecordEnvelope): string {
+  indexOf({ valueType, timestamp }: ExportedRecord): string {
     return this.names.index(valueType, timestamp);
   }
 
@@ -40,45 +34,60 @@ export class Documents {
   }
 }
 
+/** What is written around the records of one value type and one day. */
+interface Frame {
+  readonly index: string;
+  /** The line that says where the document goes; its integer is the position. */
+  readonly start: JsonPattern;
+  /** The field that readers need besides those of the record. */
+  readonly end: JsonPattern;
+}
+
 export class DocumentWriter {
   readonly #names: IndexNames;
-  readonly #idPrefix: string;
-  readonly #idEnd: Uint8Array;
-  /** The beginning of the first line, which is the same for all records of a value type and a day. */
-  readonly #beginnings = new Map<ValueType, { readonly index: string; readonly json: Uint8Array }>();
+  readonly #partitionId: number;
+  readonly #frames = new Map<ValueType, Frame>();
+  /** Used for one request after the other. */
+  readonly #lines = new JsonBytes();
 
   constructor(names: IndexNames, partitionId: number) {
     this.#names = names;
-    this.#idPrefix = `${partitionId}-`;
-    this.#idEnd = utf8Bytes(`","routing":"${partitionId}"}}\n`);
+    this.#partitionId = partitionId;
   }
 
+  /** The documents hold until the next call. */
   write(records: readonly ExportedRecord[], counters: SequenceCounters): Documents {
-    const jsonLength = records.reduce((sum, record) => sum + record.toJsonBytes().length, 0);
-    const lines = new JsonBytes(jsonLength + records.length * BYTES_AROUND_RECORD);
+    const lines = this.#lines;
     const ends: number[] = [];
+    lines.reset();
     for (const record of records) {
-      const { envelope } = record;
-      const json = record.toJsonBytes();
-      lines.write(this.#beginning(envelope));
-      lines.writeInteger(envelope.position);
-      lines.write(this.#idEnd);
-      // Without its last bracket: one more field follows.
-      lines.write(json, json.length - 1);
-      lines.write(SEQUENCE);
-      lines.writeKey(counters.next(envelope.valueType));
-      lines.write(DOCUMENT_END);
+      const { start, end } = this.#frame(record);
+      start.setInteger(0, record.position);
+      lines.write(start.bytes);
+      record.writeJson(lines);
+      // In place of its last bracket: one more field follows.
+      lines.takeBack(1);
+      end.setKey(0, counters.next(record.valueType));
+      lines.write(end.bytes);
       ends.push(lines.length);
     }
     return new Documents(records, lines.bytes(), ends, this.#names);
   }
 
-  #beginning({ valueType, timestamp }: RecordEnvelope): Uint8Array {
+  #frame({ valueType, timestamp }: ExportedRecord): Frame {
     const index = this.#names.index(valueType, timestamp);
-    const known = this.#beginnings.get(valueType);
-    if (known?.index === index) return known.json;
-    const json = utf8Bytes(`{"index":{"_index":${JSON.stringify(index)},"_id":"${this.#idPrefix}`);
-    this.#beginnings.set(valueType, { index, json });
-    return json;
+    const known = this.#frames.get(valueType);
+    if (known?.index === index) return known;
+    const id = this.#partitionId;
+    const frame = {
+      index,
+      start: new JsonPattern([
+        `{"index":{"_index":${JSON.stringify(index)},"_id":"${id}-`,
+        `","routing":"${id}"}}\n`,
+      ]),
+      end: new JsonPattern([',"sequence":', '}\n']),
+    };
+    this.#frames.set(valueType, frame);
+    return frame;
   }
 }

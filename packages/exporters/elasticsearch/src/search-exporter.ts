@@ -16,6 +16,9 @@ import { filterOf, readSearchConfiguration } from './search-configuration.js';
 import type { SearchProduct } from './search-product.js';
 import { SequenceCounters } from './sequence-counters.js';
 
+/** A request costs as much as some hundred records, so while many wait, one takes those of several. */
+const MAX_BULKS_AT_ONCE = 5;
+
 const BULK_SIZE_BUCKETS = [10, 100, 1_000, 10_000, 100_000];
 
 interface Running extends Omit<ServerPreparation, 'signal'> {
@@ -41,6 +44,7 @@ export class SearchExporter implements BatchExporter {
     context.setFilter(filterOf(configuration));
     context.setBatchLimits({
       records: Math.max(bulk.size, 1),
+      waitingRecords: Math.max(bulk.size, 1) * MAX_BULKS_AT_ONCE,
       jsonLength: bulk.memoryLimit,
       delayMs: bulk.delay * 1_000,
     });

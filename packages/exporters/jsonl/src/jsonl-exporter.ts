@@ -40,9 +40,9 @@ export class JsonlExporter implements Exporter {
 
   export(exported: ExportedRecord): void | Promise<void> {
     // A record comes again when writing failed after it was gathered.
-    const { position } = exported.envelope;
+    const { position } = exported;
     if (position > this.#position) {
-      this.#lines.write(exported.toJsonBytes());
+      exported.writeJson(this.#lines);
       this.#lines.write(LINE_FEED);
       this.#position = position;
     }

@@ -71,7 +71,7 @@ export class KafkaExporter implements BatchExporter {
       if (failureKind(error) !== 'MESSAGE_TOO_LARGE') throw failure;
       const [first, ...others] = records;
       if (first === undefined) return [];
-      if (others.length === 0) return [{ position: first.envelope.position, reason: failure.message }];
+      if (others.length === 0) return [{ position: first.position, reason: failure.message }];
       const half = Math.ceil(records.length / 2);
       return [...(await this.#send(records.slice(0, half))), ...(await this.#send(records.slice(half)))];
     }

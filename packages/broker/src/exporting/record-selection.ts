@@ -1,0 +1,31 @@
+/** The records that any of some exporters wants. */
+import type { ExportedRecord, RecordFilter } from '@grevy/exporter-api';
+import { RECORD_TYPES, VALUE_TYPE_NAMES, type RecordType, type ValueType } from '@grevy/protocol';
+
+export class RecordSelection {
+  // Filters are pure functions, so they are asked once for all records.
+  readonly #types: ReadonlySet<RecordType>;
+  readonly #values: ReadonlySet<ValueType>;
+  readonly #skippedPositions: ReadonlySet<number>;
+  /** The answer for the record before: that of the next one is mostly the same. */
+  #last: { recordType?: RecordType; valueType?: ValueType; isWanted: boolean } = { isWanted: false };
+
+  /** @param skippedPositions of records that no exporter gets */
+  constructor(filters: readonly RecordFilter[], skippedPositions: ReadonlySet<number>) {
+    this.#types = new Set(RECORD_TYPES.filter((type) => filters.some((filter) => filter.acceptType(type))));
+    this.#values = new Set(
+      VALUE_TYPE_NAMES.filter((type) => filters.some((filter) => filter.acceptValue(type))),
+    );
+    this.#skippedPositions = skippedPositions;
+  }
+
+  has({ recordType, valueType, position }: ExportedRecord): boolean {
+    if (recordType !== this.#last.recordType || valueType !== this.#last.valueType) {
+      const isWanted = this.#types.has(recordType) && this.#values.has(valueType);
+      this.#last = { recordType, valueType, isWanted };
+    }
+    return (
+      this.#last.isWanted && (this.#skippedPositions.size === 0 || !this.#skippedPositions.has(position))
+    );
+  }
+}
