@@ -27,9 +27,12 @@ import { OAuthCredentials } from './oauth/oauth-credentials.js';
 import { DEFAULT_TOKEN_CACHE_FILE } from './oauth/token-cache.js';
 import { PLATFORM_RUNTIME } from './platform-runtime.js';
 import { DEFAULT_RETRY_POLICY, retryPolicy, type RetryPolicy } from './retry-policy.js';
+import { shownValue } from './shown-value.js';
 import type { Transport } from './transport.js';
 
 export type Environment = Readonly<Record<string, string | undefined>>;
+
+export type Http2Implementation = 'own' | 'platform';
 
 export interface ClientOptions {
   /**
@@ -76,6 +79,11 @@ export interface ClientOptions {
    * default. Workers have an `onError` of their own.
    */
   readonly onError?: ((error: unknown) => void) | undefined;
+  /**
+   * Who speaks HTTP/2 with the gateway: `own` (default), the client itself, for a fifth of the processor time, or `platform`,
+   * which is `node:http2`. `ZEEBE_CLIENT_HTTP2` in the environment says the same.
+   */
+  readonly http2?: Http2Implementation | undefined;
   /** What carries the calls, instead of a connection to the address: see `inProcess`. */
   readonly transport?: Transport | undefined;
   /** Time, timers and randomness of retries and workers: for simulations. The platform's by default. */
@@ -128,6 +136,7 @@ export interface ClientSettings {
   readonly tls: TlsSettings | undefined;
   /** On the way to the address. */
   readonly proxy: Proxy | undefined;
+  readonly http2: Http2Implementation;
   readonly requestTimeoutMs: number;
   readonly keepAliveMs: number;
   readonly maxMessageSizeBytes: number;
@@ -174,6 +183,7 @@ export function resolveSettings(options: ClientOptions): ClientSettings {
       : undefined,
     // Those of the process hold for clients with an environment of their own, too.
     proxy: proxyFor(address, (name) => fromEnvironment(name) ?? nonEmpty(process.env[name])),
+    http2: http2Of(options.http2 ?? fromEnvironment('ZEEBE_CLIENT_HTTP2')),
     requestTimeoutMs: options.requestTimeoutMs ?? DEFAULT_REQUEST_TIMEOUT_MS,
     keepAliveMs:
       options.keepAliveMs ??
@@ -187,7 +197,7 @@ export function resolveSettings(options: ClientOptions): ClientSettings {
       options.credentials ?? oauthCredentials(options.oauth ?? {}, address, fromEnvironment, onError),
     retry: retryPolicy(options.retry, {
       ...DEFAULT_RETRY_POLICY,
-      backoff: exponentialBackoffBy(runtime.random),
+      backoff: exponentialBackoffBy(() => runtime.random()),
     }),
     jsonMapper: options.jsonMapper ?? EXACT_JSON,
     tracing: options.tracing ?? {},
@@ -200,6 +210,15 @@ export function resolveSettings(options: ClientOptions): ClientSettings {
     onError,
     runtime,
   };
+}
+
+/** @throws TypeError for another word */
+function http2Of(text: string | undefined): Http2Implementation {
+  if (text === undefined || text === 'own') return 'own';
+  if (text === 'platform') return text;
+  throw new TypeError(
+    `Expected http2 (ZEEBE_CLIENT_HTTP2) to be own or platform, but was ${shownValue(text)}`,
+  );
 }
 
 type Variable = (name: string) => string | undefined;

@@ -38,10 +38,21 @@ export function streamingCodec<N extends keyof ServerStreamingCalls>(
 }
 
 /** The types of a call's messages. */
-export function callTypes(name: string): {
+export interface CallTypes {
   readonly request: protobuf.Type;
   readonly response: protobuf.Type;
-} {
+}
+
+const typesOfCalls = new Map<string, CallTypes>();
+
+/** @throws TypeError for a call that the contract does not have */
+export function callTypes(name: string): CallTypes {
+  let types = typesOfCalls.get(name);
+  if (types === undefined) typesOfCalls.set(name, (types = lookedUpTypes(name)));
+  return types;
+}
+
+function lookedUpTypes(name: string): CallTypes {
   const method = service.methods[name];
   if (method === undefined) throw new TypeError(`The gateway has no call ${name}`);
   return {

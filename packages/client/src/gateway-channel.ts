@@ -23,6 +23,9 @@ export interface CallOptions {
   readonly isRepeatable?: boolean;
 }
 
+/** Of calls that no hook sees, and so nobody adds any to. */
+const NO_HEADERS = new Map<string, string>();
+
 export class GatewayChannel {
   #isClosed = false;
 
@@ -45,12 +48,9 @@ export class GatewayChannel {
     const { tracing, requestTimeoutMs } = this.settings;
     const { timeoutMs = requestTimeoutMs, signal } = options;
     const info = this.#info(name);
-    const attempt = async (): Promise<UnaryCalls[N]['response']> =>
-      send(await this.#attempt(info, timeoutMs, signal));
+    const attempt = (): Promise<UnaryCalls[N]['response']> => this.#authorized(send, info, timeoutMs, signal);
     const run = (): Promise<UnaryCalls[N]['response']> =>
-      this.#measured(name, options, options.isRepeatable ?? isRepeatable(name, request), () =>
-        this.#authorized(attempt),
-      );
+      this.#measured(name, options, options.isRepeatable ?? isRepeatable(name, request), attempt);
     return tracing.aroundCall === undefined ? run() : tracing.aroundCall(info, run);
   }
 
@@ -99,7 +99,9 @@ export class GatewayChannel {
   }
 
   #info(call: CallName): CallInfo {
-    return { call, address: this.settings.address, headers: new Map() };
+    const { tracing, address } = this.settings;
+    const isTraced = tracing.aroundCall !== undefined || tracing.streamOpened !== undefined;
+    return { call, address, headers: isTraced ? new Map<string, string>() : NO_HEADERS };
   }
 
   /** Retries, and tells the metrics about them and the end. */
@@ -135,27 +137,35 @@ export class GatewayChannel {
   }
 
   /** Once more if the gateway refused the credentials and there are new ones. */
-  async #authorized<T>(attempt: () => Promise<T>): Promise<T> {
+  async #authorized<T>(
+    send: (attempt: Attempt) => Promise<T>,
+    info: CallInfo,
+    timeoutMs: number | undefined,
+    signal: AbortSignal | undefined,
+  ): Promise<T> {
     try {
-      return await attempt();
+      return await send(await this.#attempt(info, timeoutMs, signal));
     } catch (error) {
       if (!(error instanceof GatewayError) || !(await this.#hasNewCredentials(error))) throw error;
-      return await attempt();
+      return await send(await this.#attempt(info, timeoutMs, signal));
     }
   }
 
   /** @throws GatewayError once the client is closed: no retry would help */
-  async #attempt(
+  #attempt(
     { call, headers }: CallInfo,
     timeoutMs: number | undefined,
     signal: AbortSignal | undefined,
-  ): Promise<Attempt> {
+  ): Attempt | Promise<Attempt> {
     const { credentials } = this.settings;
-    const own = new Map(headers);
     signal?.throwIfAborted();
-    if (credentials !== undefined) await unlessAborted(credentials.applyCredentials(own), signal);
-    if (this.#isClosed) throw new GatewayError(call, 'CANCELLED', 'The client is closed');
-    return { headers: lowerCased(own), timeoutMs, signal };
+    const ready = (own: ReadonlyMap<string, string>): Attempt => {
+      if (this.#isClosed) throw new GatewayError(call, 'CANCELLED', 'The client is closed');
+      return { headers: lowerCased(own), timeoutMs, signal };
+    };
+    if (credentials === undefined) return ready(headers);
+    const own = new Map(headers);
+    return unlessAborted(credentials.applyCredentials(own), signal).then(() => ready(own));
   }
 
   async #hasNewCredentials(error: GatewayError): Promise<boolean> {

@@ -32,6 +32,7 @@ export function retryPolicy(
   option: Partial<RetryPolicy> | false | undefined,
   defaults: RetryPolicy,
 ): RetryPolicy {
+  if (option === undefined) return defaults;
   return option === false ? NO_RETRIES : { ...defaults, ...option };
 }
 

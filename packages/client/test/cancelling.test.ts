@@ -1,5 +1,6 @@
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { GrevyClient, type CallOptions } from '../src/index.js';
+import { HTTP2_ENVIRONMENT } from './http2-environment.js';
 import { ScriptedGateway } from './scripted-gateway.js';
 
 type Call = (client: GrevyClient, options: CallOptions) => Promise<unknown>;
@@ -38,7 +39,7 @@ let gateway: ScriptedGateway;
 let client: GrevyClient;
 beforeAll(async () => {
   gateway = await ScriptedGateway.start(...NAMES);
-  client = new GrevyClient({ address: gateway.address, environment: {} });
+  client = new GrevyClient({ address: gateway.address, environment: HTTP2_ENVIRONMENT });
 });
 afterAll(async () => {
   await client.close();

@@ -69,6 +69,15 @@ it('names the variable that is no number', () => {
   );
 });
 
+it('says who speaks HTTP/2: the client itself, unless it is told otherwise', () => {
+  expect(settingsOf({}).http2).toBe('own');
+  expect(settingsOf({}, { ZEEBE_CLIENT_HTTP2: 'platform' }).http2).toBe('platform');
+  expect(settingsOf({ http2: 'own' }, { ZEEBE_CLIENT_HTTP2: 'platform' }).http2).toBe('own');
+  expect(() => settingsOf({}, { ZEEBE_CLIENT_HTTP2: 'node' })).toThrow(
+    'Expected http2 (ZEEBE_CLIENT_HTTP2) to be own or platform, but was "node"',
+  );
+});
+
 it('names a scheme that it does not know', () => {
   expect(() => settingsOf({ address: 'ftp://a' })).toThrow(
     /^Expected the address "ftp:\/\/a" to begin with grpc:/,

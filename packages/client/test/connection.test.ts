@@ -3,6 +3,7 @@ import { createServer, type Http2Server, type ServerHttp2Stream } from 'node:htt
 import type { AddressInfo } from 'node:net';
 import { afterEach, beforeEach, expect, it } from 'vitest';
 import { GrevyClient } from '../src/index.js';
+import { HTTP2_ENVIRONMENT } from './http2-environment.js';
 
 let gateway: Http2Server;
 let agents: unknown[];
@@ -26,7 +27,12 @@ afterEach(() => new Promise((resolve) => gateway.close(resolve)));
 
 function newClient(keepAliveMs: number): GrevyClient {
   const { port } = gateway.address() as AddressInfo;
-  return new GrevyClient({ address: `127.0.0.1:${port}`, environment: {}, keepAliveMs, retry: false });
+  return new GrevyClient({
+    address: `127.0.0.1:${port}`,
+    environment: HTTP2_ENVIRONMENT,
+    keepAliveMs,
+    retry: false,
+  });
 }
 
 function refuse(): void {

@@ -1,5 +1,6 @@
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import { GrevyClient, type CallEnd, type CallRetry, type ClientOptions } from '../src/index.js';
+import { HTTP2_ENVIRONMENT } from './http2-environment.js';
 import { ScriptedGateway } from './scripted-gateway.js';
 
 const AT_ONCE = (): number => 0;
@@ -25,7 +26,7 @@ function open(options: ClientOptions = {}): void {
   retries = [];
   client = new GrevyClient({
     address: gateway.address,
-    environment: {},
+    environment: HTTP2_ENVIRONMENT,
     retry: { backoff: AT_ONCE },
     metrics: { callEnded: (end) => ends.push(end), callRetried: (retry) => retries.push(retry) },
     ...options,

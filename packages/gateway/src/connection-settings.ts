@@ -12,6 +12,8 @@ import {
 } from './limits.js';
 
 export interface ConnectionSettings {
+  /** Who speaks HTTP/2 with the clients: the platform (`node:http2`), or the gateway itself (`@grevy/http2`, ADR 94). */
+  readonly http2: 'platform' | 'own';
   /** Clients that ping more often, in ms, are sent away. */
   readonly minKeepAliveIntervalMs: number;
   /** Connections at the same time; further ones are closed at once. */
@@ -31,6 +33,7 @@ export interface ConnectionSettings {
 }
 
 export const DEFAULT_CONNECTION_SETTINGS: ConnectionSettings = {
+  http2: 'platform',
   minKeepAliveIntervalMs: DEFAULT_MIN_KEEP_ALIVE_INTERVAL_MS,
   maxConnections: DEFAULT_MAX_CONNECTIONS,
   serverPingIntervalMs: DEFAULT_SERVER_PING_INTERVAL_MS,

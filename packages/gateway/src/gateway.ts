@@ -2,7 +2,9 @@
 import { gatewayMethods } from './gateway-service.js';
 import { type GatewayCore, type GatewayCoreOptions, openGateway } from './gateway-core.js';
 import { GATEWAY_SERVICE } from './grpc/contract.js';
-import { startHttp2Transport, type AcceptedConnections } from './grpc/http2-transport.js';
+import type { AcceptedConnections } from './grpc/accepting.js';
+import { startHttp2Transport } from './grpc/http2-transport.js';
+import { startOwnTransport } from './grpc/own-transport.js';
 import { HealthService } from './grpc/health-service.js';
 import { observedMethod } from './grpc/observed-method.js';
 import type { TlsKeys, TlsSettings } from './tls.js';
@@ -48,7 +50,8 @@ export async function startGateway(options: GatewayOptions): Promise<GatewayHand
       observer === undefined ? method : observedMethod(method, observer, runtime),
     ),
   ];
-  const transport = await startHttp2Transport(
+  const start = settings.connections.http2 === 'own' ? startOwnTransport : startHttp2Transport;
+  const transport = await start(
     {
       host,
       port,

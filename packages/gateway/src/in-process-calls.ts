@@ -3,6 +3,7 @@
  * gRPC are; messages stay objects.
  */
 import type { GatewayCalls, LocalCall, LocalStream } from '@grevy/protocol';
+import type { Caller } from './caller.js';
 import { callerOf, grpcErrorOf, type GatewayServices } from './gateway-service.js';
 import { GATEWAY_SERVICE } from './grpc/contract.js';
 import type { ServerStreamingCalls, UnaryCalls } from './grpc/messages.js';
@@ -23,7 +24,8 @@ export class InProcessCalls implements GatewayCalls {
     if (!isUnary(name)) throw unknownCall(name);
     this.#openCalls += 1;
     try {
-      return await this.#answer(name, request, call);
+      const caller = await callerOf(name, call, this.services);
+      return await this.#answer(name, request, caller);
     } catch (error) {
       throw grpcErrorOf(error, name, this.services.logger);
     } finally {
@@ -50,12 +52,11 @@ export class InProcessCalls implements GatewayCalls {
     });
   }
 
-  async #answer<N extends keyof UnaryCalls>(
+  #answer<N extends keyof UnaryCalls>(
     name: N,
     request: UnaryCalls[N]['request'],
-    call: LocalCall,
+    caller: Caller,
   ): Promise<UnaryCalls[N]['response']> {
-    const caller = await callerOf(name, call, this.services);
     return this.#observedCalls(name, 'unary').unary(() =>
       UNARY_RPCS[name].handle(request, caller, this.services),
     );

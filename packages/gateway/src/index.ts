@@ -20,11 +20,8 @@ export { type GatewayCore, type GatewayCoreOptions, type GatewayLoad, openGatewa
 export { RemoteBus } from './remote-bus.js';
 export type { GatewayServices } from './gateway-service.js';
 export { type Int64, int64Text } from './grpc/int64.js';
-export {
-  type AcceptedConnections,
-  startHttp2Transport,
-  type Http2TransportOptions,
-} from './grpc/http2-transport.js';
+export type { AcceptedConnections, Http2TransportOptions } from './grpc/accepting.js';
+export { startHttp2Transport } from './grpc/http2-transport.js';
 export type { MethodHandler, ResponseStream } from './grpc/transport.js';
 export { GrpcError, StatusCode, statusName } from './grpc/status.js';
 export type { PollClient } from './jobs/poll.js';

@@ -69,6 +69,10 @@ export const MAX_TIMER_MS = 2 ** 31 - 1;
 /** Job types for which the gateway remembers at which partition the next round of activation starts. */
 export const MAX_REMEMBERED_JOB_TYPES = 10_000;
 
+/** Calls that a client may cancel at once over one connection, and how many more each second, as with the platform. */
+export const MAX_CANCELLED_CALLS = 1_000;
+export const CANCELLED_CALLS_PER_SECOND = 33;
+
 /** Connections that one gateway has open at the same time; further ones are closed at once. */
 export const DEFAULT_MAX_CONNECTIONS = 10_000;
 

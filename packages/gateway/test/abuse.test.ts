@@ -350,7 +350,8 @@ describe('requests', () => {
     await bystander.expectUndisturbed();
   });
 
-  test('that unpack to more than allowed are refused, also by hundreds', async () => {
+  // A gigabyte is unpacked.
+  test('that unpack to more than allowed are refused, also by hundreds', { timeout: 120_000 }, async () => {
     const { address, bus, bystander } = await given();
     const { session } = rawClient(address);
     const bomb = frame(gzipSync(Buffer.alloc(5 * 1024 * 1024)), 1);

@@ -13,7 +13,13 @@ import {
 } from '@grpc/grpc-js';
 import { loadSync } from '@grpc/proto-loader';
 import { afterEach } from 'vitest';
-import { type GatewayHandle, type GatewayOptions, startGateway } from '../src/index.js';
+import {
+  DEFAULT_CONNECTION_SETTINGS,
+  type GatewayHandle,
+  type GatewayOptions,
+  type GatewaySettings,
+  startGateway,
+} from '../src/index.js';
 import { ScriptedBus } from './scripted-bus.js';
 
 const protoFile = createRequire(import.meta.url).resolve('@grevy/protocol/gateway.proto');
@@ -175,10 +181,22 @@ afterEach(async () => {
   }
 });
 
+/** Any test runs over our own HTTP/2 as well: `test/own-http2/`, or `GREVY_HTTP2=own npx vitest run packages/gateway`. */
+function settingsOf({ settings }: Partial<GatewayOptions>): Partial<GatewaySettings> {
+  const http2 = process.env['GREVY_HTTP2'] === 'own' ? 'own' : 'platform';
+  return { ...settings, connections: { ...DEFAULT_CONNECTION_SETTINGS, ...settings?.connections, http2 } };
+}
+
 /** A gateway on a free port, which ends with the test. */
 export async function givenGateway(options: Partial<GatewayOptions> & { readonly bus?: ScriptedBus } = {}) {
   const bus = options.bus ?? new ScriptedBus();
-  const gateway = await startGateway({ host: '127.0.0.1', port: 0, ...options, bus });
+  const gateway = await startGateway({
+    host: '127.0.0.1',
+    port: 0,
+    ...options,
+    settings: settingsOf(options),
+    bus,
+  });
   const address = `127.0.0.1:${gateway.address.port}`;
   const client = new GatewayClient(address);
   running.push({ gateway, client });

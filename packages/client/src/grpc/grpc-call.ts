@@ -9,12 +9,12 @@
 import { GatewayError } from '../gateway-error.js';
 import { MAX_REFUSALS, MAX_TIMER_MS } from '../limits.js';
 import type { Attempt } from '../transport.js';
+import type { CallHeaders } from './call-headers.js';
 import type { GatewayConnection } from './gateway-connection.js';
 import { errorOfHttpStatus, errorOfStreamEnd, errorOfTrailers } from './grpc-status.js';
 import {
   Http2ErrorCode,
   type Http2Stream,
-  type RequestHeaders,
   type ResponseHeaders,
   type ResponseReceiver,
   type StreamEnd,
@@ -32,7 +32,7 @@ export interface AnswerSink {
 export interface GrpcRequest {
   /** As in `CompleteJob`. */
   readonly name: string;
-  readonly headers: RequestHeaders;
+  readonly headers: CallHeaders;
   /** The message in its frame. */
   readonly body: Buffer;
   /** Whether there is one answer, so that the call is over as soon as that and the status are there. */
@@ -41,7 +41,6 @@ export interface GrpcRequest {
 }
 
 const HTTP_OK = 200;
-const LONGEST_TIMEOUT_DIGITS = 8;
 
 export class GrpcCall implements ResponseReceiver {
   #reader: MessageReader;
@@ -144,22 +143,19 @@ export class GrpcCall implements ResponseReceiver {
 
   #sendOver(carrier: LiveConnection): void {
     if (this.#isOver) return;
-    const { headers, body } = this.request;
+    const { request, attempt } = this;
+    const headers = request.headers.within(attempt.timeoutMs);
+    const own = attempt.headers;
     try {
-      this.#stream = carrier.request(this.#withAttempt(headers), body, this);
+      const all = own.size === 0 ? headers : { ...Object.fromEntries(own), ...headers };
+      this.#stream = carrier.request(all, request.body, this);
       this.#carrier = carrier;
     } catch (error) {
       const thrown = error instanceof Error ? error : new Error(String(error));
       // The connection may have ended in the same turn.
       if (carrier.isOpen) this.#end(thrown);
-      else this.#refused(new GatewayError(this.request.name, 'UNAVAILABLE', thrown.message, [], true));
+      else this.#refused(new GatewayError(request.name, 'UNAVAILABLE', thrown.message, [], true));
     }
-  }
-
-  #withAttempt(headers: RequestHeaders): RequestHeaders {
-    const { headers: own, timeoutMs } = this.attempt;
-    const timed = timeoutMs === undefined ? headers : { ...headers, 'grpc-timeout': timeoutText(timeoutMs) };
-    return own.size === 0 ? timed : { ...Object.fromEntries(own), ...timed };
   }
 
   readonly #unconnected = (cause: unknown): void => {
@@ -204,11 +200,4 @@ export class GrpcCall implements ResponseReceiver {
     this.#carrier?.callEnded();
     this.#carrier = undefined;
   }
-}
-
-/** At most eight digits and a unit (gRPC over HTTP/2, "Timeout"). */
-function timeoutText(timeoutMs: number): string {
-  const milliseconds = Math.max(1, Math.ceil(timeoutMs)).toString();
-  if (milliseconds.length <= LONGEST_TIMEOUT_DIGITS) return `${milliseconds}m`;
-  return `${Math.min(Math.ceil(timeoutMs / 1_000), 10 ** LONGEST_TIMEOUT_DIGITS - 1)}S`;
 }

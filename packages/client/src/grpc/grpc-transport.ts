@@ -1,17 +1,24 @@
 /** Carries calls over gRPC (gRPC over HTTP/2). Calls that are made in one turn of the event loop leave in one write. */
 import type { LookupFunction } from 'node:net';
+import { ClientConnection } from '@grevy/http2';
 import type { ServerStreamingCalls, UnaryCalls } from '@grevy/protocol/gateway-messages/client';
-import type { ClientSettings } from '../client-settings.js';
+import type { ClientSettings, Http2Implementation } from '../client-settings.js';
 import { streamingCodec, unaryCodec, type CallCodec } from '../contract.js';
 import { GatewayError } from '../gateway-error.js';
 import type { Attempt, Transport } from '../transport.js';
 import { AnswerQueue } from './answer-queue.js';
+import { CallHeaders } from './call-headers.js';
 import { dial, tlsOptions, type Destination } from './dialling.js';
 import { GatewayConnection } from './gateway-connection.js';
 import { GrpcCall, type GrpcRequest } from './grpc-call.js';
 import type { Http2Framing, RequestHeaders } from './http2-connection.js';
 import { framed, MessageTooLargeError } from './message-frame.js';
 import { platformHttp2 } from './platform-http2.js';
+
+const FRAMINGS: Readonly<Record<Http2Implementation, Http2Framing>> = {
+  own: (socket) => ClientConnection.open(socket),
+  platform: platformHttp2,
+};
 
 export interface GrpcTransportOptions {
   readonly framing?: Http2Framing;
@@ -22,12 +29,12 @@ export class GrpcTransport implements Transport {
   readonly #connection: GatewayConnection;
   readonly #headers: RequestHeaders;
   /** With the path, by the name of the call. */
-  readonly #headersOfCalls = new Map<string, RequestHeaders>();
+  readonly #headersOfCalls = new Map<string, CallHeaders>();
 
   /** @throws Error for certificates that cannot be read */
   constructor(
     private readonly settings: ClientSettings,
-    { framing = platformHttp2, lookup }: GrpcTransportOptions = {},
+    { framing = FRAMINGS[settings.http2], lookup }: GrpcTransportOptions = {},
   ) {
     const { address, tls, proxy, keepAliveMs, userAgent, onError } = settings;
     const destination: Destination = {
@@ -122,10 +129,10 @@ export class GrpcTransport implements Transport {
     }
   }
 
-  #headersOf(name: string, path: string): RequestHeaders {
+  #headersOf(name: string, path: string): CallHeaders {
     let headers = this.#headersOfCalls.get(name);
     if (headers === undefined) {
-      headers = { ...this.#headers, ':path': path };
+      headers = new CallHeaders({ ...this.#headers, ':path': path });
       this.#headersOfCalls.set(name, headers);
     }
     return headers;

@@ -3,7 +3,9 @@ import type { JobOutcome } from '../instrumentation.js';
 import { parsedObject, type JsonMapper, type JsonObject, type Variables } from '../json-mapper.js';
 import type { CallOptions } from '../gateway-channel.js';
 import type { ActivatedJob } from '@grevy/protocol/gateway-messages/client';
+import type { RetryPolicy } from '../retry-policy.js';
 import type { JobGateway } from './job-gateway.js';
+import type { LazyAbort } from './lazy-abort.js';
 
 export interface JobFailure {
   readonly errorMessage: string;
@@ -30,10 +32,14 @@ export class JobContext {
     private readonly job: ActivatedJob,
     private readonly gateway: JobGateway,
     private readonly mapper: JsonMapper,
-    private readonly reportOptions: CallOptions,
-    /** Aborted when the result is of no use any more: the lease is lost, or the worker closed by its deadline. */
-    readonly signal: AbortSignal,
+    private readonly reportRetry: RetryPolicy,
+    private readonly useless: LazyAbort,
   ) {}
+
+  /** Aborted when the result is of no use any more: the lease is lost, or the worker closed by its deadline. */
+  get signal(): AbortSignal {
+    return this.useless.signal;
+  }
 
   /**
    * The variables of the job. Integers beyond 2^53 are bigints, unless the client has another JSON mapper.
@@ -67,7 +73,7 @@ export class JobContext {
     await this.#report('completed', () =>
       this.gateway.completeJob(
         { jobKey: this.job.key, ...(variables === undefined ? {} : { variables }) },
-        this.reportOptions,
+        this.#reportOptions,
       ),
     );
   }
@@ -83,7 +89,7 @@ export class JobContext {
           ...(retryBackOffMs === undefined ? {} : { retryBackOff: retryBackOffMs }),
           ...(variables === undefined ? {} : { variables }),
         },
-        this.reportOptions,
+        this.#reportOptions,
       ),
     );
   }
@@ -96,9 +102,13 @@ export class JobContext {
     await this.#report('errorThrown', () =>
       this.gateway.throwError(
         { jobKey: this.job.key, errorCode, errorMessage, ...(variables === undefined ? {} : { variables }) },
-        this.reportOptions,
+        this.#reportOptions,
       ),
     );
+  }
+
+  get #reportOptions(): CallOptions {
+    return { retry: this.reportRetry, signal: this.signal };
   }
 
   async #report(

@@ -12,21 +12,25 @@ import { DEFAULT_RETRY_POLICY, type RetryPolicy } from '../retry-policy.js';
 import { JobContext } from './job-context.js';
 import type { JobGateway } from './job-gateway.js';
 import type { JobWorkerSettings } from './job-worker-options.js';
+import { LazyAbort } from './lazy-abort.js';
 import { renewLease } from './lease-renewal.js';
 import type { WorkerCapacity } from './worker-capacity.js';
 
 /** A job, and what ends when it does. */
 interface HeldJob {
+  /** Among the running ones. */
+  place: number;
   readonly job: ActivatedJob;
   /** Aborted when the job is done, however. */
-  readonly done: AbortController;
+  readonly done: LazyAbort;
   /** Aborted when the handler's result is of no use any more. */
-  readonly useless: AbortController;
+  readonly useless: LazyAbort;
 }
 
 export class JobRunner {
   readonly #waiting: HeldJob[] = [];
-  readonly #running = new Set<HeldJob>();
+  /** A list, since a `Set` of V8 keeps what has left it alive for a while; see PassingValues in @grevy/protocol. */
+  readonly #running: HeldJob[] = [];
   /** Why jobs are not begun any more. */
   #abandonedFor: Error | undefined;
   /** Reports are tried for as long as the lease may last. */
@@ -48,7 +52,7 @@ export class JobRunner {
   accept(jobs: readonly ActivatedJob[], source: JobSource): void {
     this.settings.metrics.jobsActivated?.(jobs.length, source);
     for (const job of jobs) {
-      const held: HeldJob = { job, done: new AbortController(), useless: new AbortController() };
+      const held: HeldJob = { place: -1, job, done: new LazyAbort(), useless: new LazyAbort() };
       if (this.#abandonedFor !== undefined) {
         void this.#handBack(held, this.#abandonedFor);
         continue;
@@ -80,17 +84,25 @@ export class JobRunner {
   }
 
   #startHandlers(): void {
-    while (this.#running.size < this.settings.concurrency) {
+    while (this.#running.length < this.settings.concurrency) {
       const held = this.#waiting.shift();
       if (held === undefined) return;
-      this.#running.add(held);
+      held.place = this.#running.push(held) - 1;
       void this.#handle(held).finally(() => {
         held.done.abort();
-        this.#running.delete(held);
+        this.#ended(held);
         this.capacity.release();
         this.#startHandlers();
       });
     }
+  }
+
+  /** The last one takes its place. */
+  #ended(held: HeldJob): void {
+    const last = this.#running.pop();
+    if (last === undefined || last === held) return;
+    last.place = held.place;
+    this.#running[held.place] = last;
   }
 
   async #handle(held: HeldJob): Promise<void> {
@@ -102,16 +114,10 @@ export class JobRunner {
 
   async #outcomeOf({ job, useless }: HeldJob): Promise<JobOutcome> {
     // The lease was lost before the handler began: another worker has the job.
-    if (useless.signal.aborted) return 'lost';
-    const context = new JobContext(
-      job,
-      this.gateway,
-      this.gateway.jsonMapper,
-      { retry: this.#reportRetry, signal: useless.signal },
-      useless.signal,
-    );
+    if (useless.aborted) return 'lost';
+    const context = new JobContext(job, this.gateway, this.gateway.jsonMapper, this.#reportRetry, useless);
     const { aroundJob } = this.gateway.tracing;
-    const run = (): Promise<void> => this.#runHandler(job, context);
+    const run = (): Promise<void> => this.#runHandler(job, context, useless);
     try {
       await (aroundJob === undefined ? run() : aroundJob.call(this.gateway.tracing, job, run));
       return context.outcome;
@@ -122,19 +128,19 @@ export class JobRunner {
   }
 
   /** @throws what kept a report from the gateway */
-  async #runHandler(job: ActivatedJob, context: JobContext): Promise<void> {
+  async #runHandler(job: ActivatedJob, context: JobContext, useless: LazyAbort): Promise<void> {
     let result: unknown;
     try {
       result = await this.settings.handler(job, context);
     } catch (error) {
       // A handler that throws after its report, or for nobody's good, has nothing to say about the job.
-      if (context.outcome !== 'unreported' || context.signal.aborted) throw error;
+      if (context.outcome !== 'unreported' || useless.aborted) throw error;
       this.settings.onError(error, job);
       await context.fail({ errorMessage: errorText(error) });
       return;
     }
     if (!this.settings.autoComplete || context.outcome !== 'unreported') return;
-    context.signal.throwIfAborted();
+    if (useless.aborted) useless.signal.throwIfAborted();
     await context.complete(isVariables(result) ? result : undefined);
   }
 

@@ -70,18 +70,15 @@ export class JobStream {
       { signal: this.stopped, timeoutMs: streamLifetimeMs },
     );
     for await (const job of jobs) {
-      await this.#room();
+      // Looked at and taken without a pause in between, in which a poll could reserve the last place.
+      while (this.capacity.free < 1) await this.capacity.changed();
       this.capacity.take();
       this.accept(job);
       if (this.capacity.free > 0) continue;
-      await this.#room();
+      while (this.capacity.free < 1) await this.capacity.changed();
       // While nothing was read, jobs may have been left to the polls.
       this.onGap();
     }
-  }
-
-  async #room(): Promise<void> {
-    while (this.capacity.free < 1) await this.capacity.changed();
   }
 }
 

@@ -105,7 +105,7 @@ export function workerSettings(options: JobWorkerOptions, runtime: Runtime): Job
     requestTimeoutMs: options.requestTimeoutMs,
     fetchVariables: options.fetchVariables,
     tenantIds: options.tenantIds,
-    backoff: options.backoff ?? exponentialBackoffBy(runtime.random),
+    backoff: options.backoff ?? exponentialBackoffBy(() => runtime.random()),
     onError: options.onError ?? errorOutput(runtime, `Worker for jobs of type '${options.type}'`),
     runtime,
     metrics: options.metrics ?? {},

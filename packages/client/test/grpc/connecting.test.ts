@@ -1,14 +1,16 @@
 // How the client finds the gateway: names, and proxies on the way.
 import { once } from 'node:events';
 import { createServer, type Server as HttpServer } from 'node:http';
-import { connect, type AddressInfo, type LookupFunction } from 'node:net';
+import { connect, type AddressInfo, type LookupFunction, type Socket } from 'node:net';
 import { Duplex } from 'node:stream';
+import { ClientConnection } from '@grevy/http2';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import { resolveSettings, type Environment } from '../../src/client-settings.js';
 import { GrpcTransport, type GrpcTransportOptions } from '../../src/grpc/grpc-transport.js';
 import { platformHttp2 } from '../../src/grpc/platform-http2.js';
 import { proxyFor } from '../../src/grpc/proxy.js';
 import { GrevyClient } from '../../src/index.js';
+import { HTTP2_ENVIRONMENT } from '../http2-environment.js';
 import { RawGateway } from './raw-gateway.js';
 
 let gateway: RawGateway;
@@ -31,7 +33,12 @@ function newClient(
   options: GrpcTransportOptions = {},
   environment: Environment = {},
 ): GrevyClient {
-  const settings = { address, tls: false, environment, retry: { backoff: () => 0 } };
+  const settings = {
+    address,
+    tls: false,
+    environment: { ...HTTP2_ENVIRONMENT, ...environment },
+    retry: { backoff: () => 0 },
+  };
   const transport = new GrpcTransport(resolveSettings(settings), { lookup: unknownName, ...options });
   const client = new GrevyClient({ ...settings, transport });
   opened.push(client);
@@ -134,7 +141,10 @@ describe('the proxy of an address', () => {
   });
 });
 
-it('calls of one turn leave in one write', async () => {
+it.each([
+  ['own', (socket: Socket) => ClientConnection.open(socket)],
+  ['platform', platformHttp2],
+] as const)('calls of one turn leave in one write of the HTTP/2: %s', async (_name, framing) => {
   const written: number[] = [];
   const client = newClient(gateway.address, {
     framing: (socket) => {
@@ -152,7 +162,7 @@ it('calls of one turn leave in one write', async () => {
       });
       socket.on('data', (chunk) => counted.push(chunk));
       socket.on('close', () => counted.destroy());
-      return platformHttp2(Object.assign(counted, { ref: () => undefined, unref: () => undefined }) as never);
+      return framing(Object.assign(counted, { ref: () => undefined, unref: () => undefined }) as never);
     },
   });
   await client.topology();

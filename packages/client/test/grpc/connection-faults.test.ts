@@ -1,6 +1,7 @@
 // What becomes of a call when its stream or its connection fails.
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import { GrevyClient } from '../../src/index.js';
+import { HTTP2_ENVIRONMENT } from '../http2-environment.js';
 import {
   answerOk,
   EMPTY_MESSAGE,
@@ -16,7 +17,7 @@ beforeEach(async () => {
   gateway = await RawGateway.start();
   client = new GrevyClient({
     address: gateway.address,
-    environment: {},
+    environment: HTTP2_ENVIRONMENT,
     retry: { maxAttempts: 3, backoff: () => 0 },
   });
 });

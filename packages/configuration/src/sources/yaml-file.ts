@@ -2,18 +2,7 @@
  * Settings of a YAML file, read as Spring reads it: nested or dotted names, `${VARIABLE:default}` from the environment,
  * several documents (later ones win; those of a profile count while it is active), merged maps (`<<`).
  */
-import {
-  isAlias,
-  isMap,
-  isScalar,
-  isSeq,
-  LineCounter,
-  parseAllDocuments,
-  type Document,
-  type Node,
-  type Pair,
-  type YAMLMap,
-} from 'yaml';
+import type { Document, LineCounter, Node, Pair, YAMLMap } from 'yaml';
 import { ConfigurationError } from '../configuration-error.js';
 import { invisibleCharacter } from '../invisible-character.js';
 import { MAX_FILE_DEPTH, MAX_YAML_ALIASES } from '../limits.js';
@@ -21,6 +10,7 @@ import { isOfActiveProfile } from './profiles.js';
 import { withPlaceholders } from './placeholders.js';
 import type { Environment } from './environment-variables.js';
 import type { GivenSetting } from './given-setting.js';
+import { isAlias, isMap, isScalar, isSeq, parseYaml } from './yaml-parser.js';
 
 /**
  * @param file name for messages
@@ -31,10 +21,9 @@ export function settingsOfYaml(
   file: string,
   environment: Environment,
 ): readonly GivenSetting[] {
-  const lines = new LineCounter();
   // A carriage return alone ends a line too, which the parser does not know.
-  const documents = parseAllDocuments(text.replaceAll(/\r\n?/g, '\n'), { lineCounter: lines });
-  return [...documents].flatMap((document) => {
+  const { documents, lines } = parseYaml(text.replaceAll(/\r\n?/g, '\n'));
+  return documents.flatMap((document) => {
     const [problem] = document.errors;
     if (problem !== undefined) {
       throw new ConfigurationError([`${file} is no valid YAML: ${problem.message}${hiddenCause(text)}`]);

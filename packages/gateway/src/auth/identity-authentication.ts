@@ -1,6 +1,6 @@
 /** Authentication mode `identity`: every call carries a JWT of the configured issuer (spec 01 §7.3). */
 import type { Runtime } from '@grevy/protocol';
-import { type JWTPayload, errors, jwtVerify } from 'jose';
+import type { JWTPayload } from 'jose';
 import type { Authenticate } from '../caller.js';
 import { bearerTokenInvalid, bearerTokenMissing, tenantsNotProvided } from '../errors.js';
 import type { Logger } from '../logger.js';
@@ -14,6 +14,9 @@ import { VerifiedTokens } from './verified-tokens.js';
 
 /** Signatures that need the issuer's private key. `none`, and secrets that the gateway would have to share, are out. */
 const ALGORITHMS = ['RS256', 'RS384', 'RS512', 'PS256', 'PS384', 'PS512', 'ES256', 'ES384', 'ES512', 'EdDSA'];
+
+/** Loaded with the first token: servers without tokens start faster, and need less memory. */
+const jose = () => import('jose');
 
 /** Checks the token of every call, and finds the tenants of its caller if there are tenants. */
 export function identityAuthentication(
@@ -82,6 +85,7 @@ class TokenVerifier {
     try {
       return await this.#verifyWithKnownKeys(token);
     } catch (error) {
+      const { errors } = await jose();
       // The issuer may have replaced the key without giving the new one another id.
       if (error instanceof errors.JWSSignatureVerificationFailed && (await this.#keys.refresh())) {
         return this.#verifyWithKnownKeys(token);
@@ -92,6 +96,7 @@ class TokenVerifier {
 
   async #verifyWithKnownKeys(token: string): Promise<JWTPayload> {
     const { name, keyOf } = await this.#keys.current();
+    const { jwtVerify } = await jose();
     const { payload } = await jwtVerify(token, keyOf, {
       issuer: name,
       audience: this.settings.audience,

@@ -6,13 +6,7 @@
  * cannot be reached, the last keys go on to hold.
  */
 import type { Runtime } from '@grevy/protocol';
-import {
-  type JWTVerifyGetKey,
-  type RemoteJWKSet,
-  createLocalJWKSet,
-  createRemoteJWKSet,
-  customFetch,
-} from 'jose';
+import type { JWTVerifyGetKey, RemoteJWKSet } from 'jose';
 import { ISSUER_COOLDOWN_MS, ISSUER_KEYS_MAX_AGE_MS, ISSUER_TIMEOUT_MS } from '../limits.js';
 import type { IdentitySettings } from './authentication-settings.js';
 import { IssuerFetch } from './issuer-fetch.js';
@@ -73,12 +67,13 @@ export class IssuerKeys {
     );
   }
 
-  #knownIssuer(name: string, jwksUrl: string): KnownIssuer {
-    const keys = createRemoteJWKSet(new URL(jwksUrl), {
+  async #knownIssuer(name: string, jwksUrl: string): Promise<KnownIssuer> {
+    const jose = await import('jose');
+    const keys = jose.createRemoteJWKSet(new URL(jwksUrl), {
       timeoutDuration: ISSUER_TIMEOUT_MS,
       cooldownDuration: ISSUER_COOLDOWN_MS,
       cacheMaxAge: ISSUER_KEYS_MAX_AGE_MS,
-      [customFetch]: (url, options) => this.#requests.get(url, options),
+      [jose.customFetch]: (url, options) => this.#requests.get(url, options),
     });
     return { name, keys, keyOf: orLastKnown(keys) };
   }
@@ -92,6 +87,7 @@ function orLastKnown(keys: RemoteJWKSet): JWTVerifyGetKey {
     } catch (error) {
       const lastKnown = keys.jwks();
       if (lastKnown === undefined) throw error;
+      const { createLocalJWKSet } = await import('jose');
       return createLocalJWKSet(lastKnown)(header, token);
     }
   };

@@ -2,14 +2,26 @@
  * What the gateway expects of every connection, below gRPC: a handshake in time, no flood of pings or settings, not too
  * many connections. Who does not keep to it is sent away with a reason (GOAWAY, RFC 9113 §6.8); nobody else notices.
  */
-import { type ServerHttp2Session, constants } from 'node:http2';
+import { constants } from 'node:http2';
 import type { Server as NetServer } from 'node:net';
 import type { ConnectionSettings } from '../connection-settings.js';
+import type { CallConnection } from '../grpc/call-stream.js';
 import type { Runtime } from '@grevy/protocol';
-import { MAX_SETTINGS_FRAMES } from '../limits.js';
+import { CANCELLED_CALLS_PER_SECOND, MAX_CANCELLED_CALLS, MAX_SETTINGS_FRAMES } from '../limits.js';
 import type { Logger } from '../logger.js';
 import { RefusalLog } from '../refusal-log.js';
 import { PingStrikes } from './ping-strikes.js';
+
+/** Is told what a connection does. */
+export interface ConnectionWatch {
+  /** The client has acknowledged the settings of the gateway. */
+  agreed(): void;
+  pinged(): void;
+  settingsCame(): void;
+  /** The client has cancelled a call that was open. The platform counts them itself. */
+  callCancelled(): void;
+  closed(): void;
+}
 
 export class ConnectionGuard {
   readonly #sentAway: RefusalLog;
@@ -24,44 +36,49 @@ export class ConnectionGuard {
     this.#tooMany = new RefusalLog(logger, 'A connection was refused: there are too many', runtime);
   }
 
-  /** Watches the connections of a server of HTTP/2. */
+  /** Bounds the connections of a server. */
   watch(server: NetServer): void {
     const { maxConnections } = this.settings;
     server.maxConnections = maxConnections;
     server.on('drop', (peer) => this.#tooMany.refused({ maxConnections, peer: peer?.remoteAddress }));
-    server.on('session', (session: ServerHttp2Session) => this.#watchSession(session));
   }
 
-  #watchSession(session: ServerHttp2Session): void {
-    const { socket } = session;
-    const handshake = this.runtime.after(this.settings.handshakeTimeoutMs, () => {
-      this.#sendAway(session, constants.NGHTTP2_SETTINGS_TIMEOUT, 'settings_timeout');
+  /** Watches one connection: what it does is told to what this returns. */
+  watchOne(connection: CallConnection, bytesSent: () => number): ConnectionWatch {
+    const { settings, runtime } = this;
+    const handshake = runtime.after(settings.handshakeTimeoutMs, () => {
+      this.#sendAway(connection, constants.NGHTTP2_SETTINGS_TIMEOUT, 'settings_timeout');
     });
-    session.once('localSettings', () => handshake.cancel()); // acknowledged by the client
-    session.once('close', () => handshake.cancel());
-
-    const pings = new PingStrikes(this.settings.minKeepAliveIntervalMs);
-    session.on('ping', () => {
-      if (session.destroyed) return;
-      if (pings.ping(this.runtime.monotonicMs(), socket.bytesWritten)) {
-        this.#sendAway(session, constants.NGHTTP2_ENHANCE_YOUR_CALM, 'too_many_pings');
-      }
-    });
-
+    const pings = new PingStrikes(settings.minKeepAliveIntervalMs);
     let settingsFrames = 0;
-    session.on('remoteSettings', () => {
-      settingsFrames += 1;
-      if (settingsFrames === MAX_SETTINGS_FRAMES + 1) {
-        this.#sendAway(session, constants.NGHTTP2_ENHANCE_YOUR_CALM, 'too_many_settings');
-      }
-    });
+    let cancellationsLeft = MAX_CANCELLED_CALLS;
+    let countedAtMs = runtime.monotonicMs();
+    return {
+      agreed: () => handshake.cancel(),
+      closed: () => handshake.cancel(),
+      pinged: () => {
+        if (connection.isOver || !pings.ping(runtime.monotonicMs(), bytesSent())) return;
+        this.#sendAway(connection, constants.NGHTTP2_ENHANCE_YOUR_CALM, 'too_many_pings');
+      },
+      callCancelled: () => {
+        const nowMs = runtime.monotonicMs();
+        const refilled = cancellationsLeft + ((nowMs - countedAtMs) / 1_000) * CANCELLED_CALLS_PER_SECOND;
+        countedAtMs = nowMs;
+        cancellationsLeft = Math.min(refilled, MAX_CANCELLED_CALLS) - 1;
+        if (cancellationsLeft >= 0) return;
+        this.#sendAway(connection, constants.NGHTTP2_ENHANCE_YOUR_CALM, 'too_many_cancelled_calls');
+      },
+      settingsCame: () => {
+        settingsFrames += 1;
+        if (settingsFrames !== MAX_SETTINGS_FRAMES + 1) return;
+        this.#sendAway(connection, constants.NGHTTP2_ENHANCE_YOUR_CALM, 'too_many_settings');
+      },
+    };
   }
 
-  #sendAway(session: ServerHttp2Session, code: number, reason: string): void {
-    if (session.destroyed) return;
-    this.#sentAway.refused({ reason, peer: session.socket.remoteAddress });
-    session.goaway(code, 0, Buffer.from(reason));
-    // Not at once: this is called while the platform reads from the session.
-    this.runtime.defer(() => session.destroy(undefined, code));
+  #sendAway(connection: CallConnection, code: number, reason: string): void {
+    if (connection.isOver) return;
+    this.#sentAway.refused({ reason, peer: connection.peer });
+    connection.leave(code, reason);
   }
 }

@@ -1,25 +1,28 @@
 /** Pings connections now and then; one that does not answer in time is dropped, with its calls (spec 01 §8.4). */
-import type { ServerHttp2Session } from 'node:http2';
 import type { Runtime, Timer } from '@grevy/protocol';
 import type { ConnectionSettings } from '../connection-settings.js';
+import type { CallConnection } from '../grpc/call-stream.js';
 
+const NO_ERROR = 0;
+
+/** @returns what to call when the connection has ended */
 export function watchLiveness(
-  session: ServerHttp2Session,
+  connection: CallConnection,
   { serverPingIntervalMs, serverPingTimeoutMs }: ConnectionSettings,
   runtime: Runtime,
-): void {
+): () => void {
   let timer: Timer;
   const pingLater = (): void => {
     timer = runtime.after(serverPingIntervalMs, ping);
   };
   const ping = (): void => {
-    if (session.destroyed) return;
-    timer = runtime.after(serverPingTimeoutMs, () => session.destroy());
-    session.ping(() => {
+    if (connection.isOver) return;
+    timer = runtime.after(serverPingTimeoutMs, () => connection.leave(NO_ERROR));
+    connection.ping((isAnswered) => {
       timer.cancel();
-      if (!session.destroyed) pingLater();
+      if (isAnswered) pingLater();
     });
   };
   pingLater();
-  session.once('close', () => timer.cancel());
+  return () => timer.cancel();
 }

@@ -4,34 +4,34 @@
  *
  * Invariant: one ping at a time for each connection; what is sent meanwhile shares the next one.
  */
-import type { Http2Session } from 'node:http2';
+import type { CallConnection } from '../grpc/call-stream.js';
 
 /** Hears whether everything that was sent until now has arrived; false when the connection ended before. */
 type Receipt = (isReceived: boolean) => void;
 
 export class Receipts {
-  readonly #sessions = new WeakMap<Http2Session, SessionReceipts>();
+  readonly #connections = new WeakMap<CallConnection, ConnectionReceipts>();
 
   /** To be called when the bytes have left. */
-  ask(session: Http2Session | undefined, receipt: Receipt): void {
-    if (session === undefined || session.destroyed) {
+  ask(connection: CallConnection, receipt: Receipt): void {
+    if (connection.isOver) {
       receipt(false);
       return;
     }
-    let receipts = this.#sessions.get(session);
+    let receipts = this.#connections.get(connection);
     if (receipts === undefined) {
-      receipts = new SessionReceipts(session);
-      this.#sessions.set(session, receipts);
+      receipts = new ConnectionReceipts(connection);
+      this.#connections.set(connection, receipts);
     }
     receipts.ask(receipt);
   }
 }
 
-class SessionReceipts {
+class ConnectionReceipts {
   #waiting: Receipt[] = [];
   #isPinging = false;
 
-  constructor(private readonly session: Http2Session) {}
+  constructor(private readonly connection: CallConnection) {}
 
   ask(receipt: Receipt): void {
     this.#waiting.push(receipt);
@@ -42,11 +42,11 @@ class SessionReceipts {
     const asked = this.#waiting;
     this.#waiting = [];
     this.#isPinging = true;
-    this.session.ping((error: Error | null) => {
+    this.connection.ping((isAnswered) => {
       this.#isPinging = false;
-      for (const receipt of asked) receipt(error === null);
+      for (const receipt of asked) receipt(isAnswered);
       if (this.#waiting.length === 0) return;
-      if (this.session.destroyed) for (const receipt of this.#waiting.splice(0)) receipt(false);
+      if (this.connection.isOver) for (const receipt of this.#waiting.splice(0)) receipt(false);
       else this.#ping();
     });
   }

@@ -3,8 +3,9 @@
  * until they are answered. A request beyond a bound is reset (ENHANCE_YOUR_CALM, which gRPC clients know as
  * RESOURCE_EXHAUSTED); the ones before it go on.
  */
-import { type ServerHttp2Stream, constants } from 'node:http2';
+import { constants } from 'node:http2';
 import type { Runtime, Timer } from '@grevy/protocol';
+import type { CallStream } from '../grpc/call-stream.js';
 import { REQUEST_SWEEP_INTERVAL_MS } from '../limits.js';
 import type { Logger } from '../logger.js';
 import { RefusalLog } from '../refusal-log.js';
@@ -12,7 +13,7 @@ import type { RequestBytes } from './request-bytes.js';
 
 export class RequestIntake {
   /** Requests that have not come in completely, with the time when they began, oldest first. */
-  readonly #incomplete = new Map<ServerHttp2Stream, number>();
+  readonly #incomplete = new Map<CallStream, number>();
   readonly #tooSlow: RefusalLog;
   readonly #tooMuch: RefusalLog;
   /** Set while a request is incomplete. */
@@ -40,22 +41,22 @@ export class RequestIntake {
     this.#sweeper?.cancel();
   }
 
-  begun(stream: ServerHttp2Stream): void {
+  begun(stream: CallStream): void {
     this.#incomplete.set(stream, this.runtime.monotonicMs());
     this.#sweepLater();
   }
 
   /** Whether the bytes may be kept; they count until `requestBytes.free`. If not, the request is reset. */
-  received(stream: ServerHttp2Stream, bytes: number): boolean {
+  received(stream: CallStream, bytes: number): boolean {
     if (this.requestBytes.hold(bytes)) return true;
-    if (stream.closed) return false;
+    if (!stream.isWritable) return false;
     this.#tooMuch.refused({ maxBytes: this.requestBytes.maxBytes });
-    stream.close(constants.NGHTTP2_ENHANCE_YOUR_CALM);
+    stream.reset(constants.NGHTTP2_ENHANCE_YOUR_CALM);
     return false;
   }
 
   /** It is complete, or is not waited for any longer. */
-  ended(stream: ServerHttp2Stream): void {
+  ended(stream: CallStream): void {
     this.#incomplete.delete(stream);
   }
 
@@ -73,7 +74,7 @@ export class RequestIntake {
       if (startMs > latestStartMs) return;
       this.#incomplete.delete(stream);
       this.#tooSlow.refused({ receiveTimeoutMs: this.receiveTimeoutMs });
-      stream.close(constants.NGHTTP2_ENHANCE_YOUR_CALM);
+      stream.reset(constants.NGHTTP2_ENHANCE_YOUR_CALM);
     }
   }
 }

@@ -4,8 +4,9 @@
  *
  * Invariant: `bytes` is the sum over the calls in `unread`; a call is in there while it has any.
  */
-import { type Http2Session, constants } from 'node:http2';
+import { constants } from 'node:http2';
 import type { Runtime } from '@grevy/protocol';
+import type { CallConnection } from '../grpc/call-stream.js';
 import type { Logger } from '../logger.js';
 import { RefusalLog } from '../refusal-log.js';
 
@@ -35,8 +36,8 @@ export class UnreadResponses {
     );
   }
 
-  ofCall(session: Http2Session | undefined): UnreadOfCall {
-    return new CallMeter(session, this.#changed);
+  ofCall(connection: CallConnection): UnreadOfCall {
+    return new CallMeter(connection, this.#changed);
   }
 
   readonly #changed = (meter: CallMeter, change: number): void => {
@@ -47,17 +48,17 @@ export class UnreadResponses {
   };
 
   #cutSlowest(): void {
-    const bytesBySession = new Map<Http2Session | undefined, number>();
-    for (const { session, bytes } of this.#unread) {
-      bytesBySession.set(session, (bytesBySession.get(session) ?? 0) + bytes);
+    const bytesByConnection = new Map<CallConnection, number>();
+    for (const { connection, bytes } of this.#unread) {
+      bytesByConnection.set(connection, (bytesByConnection.get(connection) ?? 0) + bytes);
     }
-    const [slowest] = [...bytesBySession].sort(([, a], [, b]) => b - a);
+    const [slowest] = [...bytesByConnection].sort(([, a], [, b]) => b - a);
     if (slowest === undefined) return;
-    const [session, unreadBytes] = slowest;
-    this.#cut.refused({ peer: session?.socket.remoteAddress, unreadBytes });
-    for (const call of this.#unread) if (call.session === session) call.end();
+    const [connection, unreadBytes] = slowest;
+    this.#cut.refused({ peer: connection.peer, unreadBytes });
+    for (const call of this.#unread) if (call.connection === connection) call.end();
     // Not at once: this is called while a response is being written.
-    this.runtime.defer(() => session?.destroy(undefined, constants.NGHTTP2_ENHANCE_YOUR_CALM));
+    this.runtime.defer(() => connection.leave(constants.NGHTTP2_ENHANCE_YOUR_CALM));
   }
 }
 
@@ -66,7 +67,7 @@ class CallMeter implements UnreadOfCall {
   #ended = false;
 
   constructor(
-    readonly session: Http2Session | undefined,
+    readonly connection: CallConnection,
     private readonly changed: (meter: CallMeter, change: number) => void,
   ) {}
 

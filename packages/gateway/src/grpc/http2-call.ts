@@ -6,18 +6,14 @@
  *  2. A call gets one status at most: what comes after it is ignored.
  *  3. When the stream closes, all that the call has held is free, and who waits for a cancellation knows of it.
  */
-import type {
-  IncomingHttpHeaders,
-  OutgoingHttpHeaders,
-  ServerHttp2Stream,
-  ServerStreamResponseOptions,
-} from 'node:http2';
+import type { IncomingHttpHeaders } from 'node:http2';
 import type { Runtime, Timer } from '@grevy/protocol';
 import type { Receipts } from '../connections/receipts.js';
 import type { RequestBytes } from '../connections/request-bytes.js';
 import type { RequestIntake } from '../connections/request-intake.js';
 import type { UnreadOfCall, UnreadResponses } from '../connections/unread-responses.js';
 import { deadlineExceeded, tooManyRequestBytes } from '../errors.js';
+import type { CallListener, CallStream, Fields } from './call-stream.js';
 import { RequestReader, type RequestMessage, framed } from './message-frame.js';
 import type { MessageInflation } from './message-inflation.js';
 import { timeoutMsOf } from './request-headers.js';
@@ -39,48 +35,43 @@ export interface CallContext {
 }
 
 /** Each further field costs both ends a microsecond or two a call. */
-const RESPONSE_HEADERS: OutgoingHttpHeaders = {
-  ':status': 200,
+const RESPONSE_HEADERS: Fields = {
+  ':status': '200',
   'content-type': 'application/grpc',
   'grpc-accept-encoding': 'gzip',
 };
-const WITH_TRAILERS: ServerStreamResponseOptions = { waitForTrailers: true };
-const OK_TRAILERS: OutgoingHttpHeaders = { 'grpc-status': StatusCode.OK };
+const OK_TRAILERS: Fields = { 'grpc-status': String(StatusCode.OK) };
 
 /** `open` until a status is decided; the rest of an answer may still be on its way after that. */
 type CallState = 'open' | 'answered' | 'cancelled';
 
-export class Http2Call implements ResponseStream {
+export class Http2Call implements ResponseStream, CallListener {
   #state: CallState = 'open';
   readonly #reader: RequestReader;
   readonly #unread: UnreadOfCall;
-  #trailers = OK_TRAILERS;
   #heldBytes = 0;
   #deadline: Timer | undefined;
   #cancellationListeners: (() => void)[] | undefined;
 
   private constructor(
-    private readonly stream: ServerHttp2Stream,
+    private readonly stream: CallStream,
     private readonly headers: IncomingHttpHeaders,
     private readonly method: MethodHandler,
     private readonly context: CallContext,
   ) {
     this.#reader = new RequestReader(context.maxMessageSizeBytes);
-    this.#unread = context.unreadResponses.ofCall(stream.session);
+    this.#unread = context.unreadResponses.ofCall(stream.connection);
   }
 
   static serve(
-    stream: ServerHttp2Stream,
+    stream: CallStream,
     headers: IncomingHttpHeaders,
     method: MethodHandler,
     context: CallContext,
   ): void {
     const call = new Http2Call(stream, headers, method, context);
     context.intake.begun(stream);
-    stream.on('data', (chunk: Buffer) => call.#received(chunk));
-    stream.on('end', () => call.#requestEnded());
-    stream.on('close', () => call.#closed());
-    stream.on('wantTrailers', () => stream.sendTrailers(call.#trailers));
+    stream.listen(call);
     context.open.add(call);
     call.#startDeadline();
   }
@@ -110,9 +101,9 @@ export class Http2Call implements ResponseStream {
   deliver(message: Uint8Array): Promise<boolean> {
     if (!this.#isWritable) return Promise.resolve(false);
     return new Promise((resolve) => {
-      this.#write(message, (error) => {
-        if (error) resolve(false);
-        else this.context.receipts.ask(this.stream.session, resolve);
+      this.#write(message, (isTaken) => {
+        if (isTaken) this.context.receipts.ask(this.stream.connection, resolve);
+        else resolve(false);
       });
     });
   }
@@ -120,8 +111,8 @@ export class Http2Call implements ResponseStream {
   end(): void {
     if (!this.#isWritable) return;
     this.#decided('answered');
-    if (!this.stream.headersSent) this.stream.respond(RESPONSE_HEADERS, WITH_TRAILERS);
-    this.stream.end();
+    if (!this.stream.headersSent) this.stream.respond(RESPONSE_HEADERS);
+    this.stream.end(OK_TRAILERS);
   }
 
   fail(error: GrpcError): void {
@@ -131,17 +122,17 @@ export class Http2Call implements ResponseStream {
   }
 
   /** @param left is called when the bytes have left, or never will */
-  #write(message: Uint8Array, left: (error?: Error | null) => void): void {
+  #write(message: Uint8Array, left: (isTaken: boolean) => void): void {
     this.#unread.sent(message.length);
-    if (!this.stream.headersSent) this.stream.respond(RESPONSE_HEADERS, WITH_TRAILERS);
-    this.stream.write(framed(message), (error) => {
+    if (!this.stream.headersSent) this.stream.respond(RESPONSE_HEADERS);
+    this.stream.write(framed(message), (isTaken) => {
       this.#unread.taken(message.length);
-      left(error);
+      left(isTaken);
     });
   }
 
   get #isWritable(): boolean {
-    return this.#state === 'open' && !this.stream.destroyed && !this.stream.closed;
+    return this.#state === 'open' && this.stream.isWritable;
   }
 
   #startDeadline(): void {
@@ -154,7 +145,7 @@ export class Http2Call implements ResponseStream {
     }
   }
 
-  #received(chunk: Buffer): void {
+  data(chunk: Buffer): void {
     if (this.#state !== 'open' || !this.context.intake.received(this.stream, chunk.length)) return;
     this.#heldBytes += chunk.length;
     try {
@@ -164,7 +155,7 @@ export class Http2Call implements ResponseStream {
     }
   }
 
-  #requestEnded(): void {
+  requestEnded(): void {
     this.context.intake.ended(this.stream);
     if (!this.#isWritable) return;
     try {
@@ -206,9 +197,11 @@ export class Http2Call implements ResponseStream {
   #answer(response: Uint8Array): void {
     if (!this.#isWritable) return;
     this.#decided('answered');
+    this.stream.respond(RESPONSE_HEADERS);
+    this.stream.write(framed(response), ignore);
+    this.stream.end(OK_TRAILERS);
+    // Counts for nothing if all has gone out at once, and the stream has closed.
     this.#unread.sent(response.length);
-    this.stream.respond(RESPONSE_HEADERS, WITH_TRAILERS);
-    this.stream.end(framed(response));
   }
 
   #deadlinePassed(): void {
@@ -219,14 +212,8 @@ export class Http2Call implements ResponseStream {
 
   #sendStatus(error: GrpcError): void {
     const trailers = errorTrailers(error);
-    if (this.stream.headersSent) {
-      this.#trailers = trailers;
-      this.stream.end();
-    } else {
-      this.stream.respond({ ...RESPONSE_HEADERS, ...trailers }, { endStream: true });
-    }
-    // What is still to come of the request is not read any more (RFC 9113 §8.1).
-    if (!this.stream.readableEnded) this.stream.once('finish', () => this.stream.close());
+    if (this.stream.headersSent) this.stream.end(trailers);
+    else this.stream.endAtOnce({ ...RESPONSE_HEADERS, ...trailers });
   }
 
   #decided(state: 'answered' | 'cancelled'): void {
@@ -237,7 +224,7 @@ export class Http2Call implements ResponseStream {
     this.#cancellationListeners = undefined;
   }
 
-  #closed(): void {
+  closed(): void {
     this.context.intake.ended(this.stream);
     this.context.requestBytes.free(this.#heldBytes);
     this.#unread.end();
@@ -246,18 +233,14 @@ export class Http2Call implements ResponseStream {
 }
 
 /** Refuses a request that does not become a call. */
-export function refuse(stream: ServerHttp2Stream, httpStatus: number, error: GrpcError): void {
-  stream.respond(
-    { ...RESPONSE_HEADERS, ':status': httpStatus, ...errorTrailers(error) },
-    { endStream: true },
-  );
-  stream.close();
+export function refuse(stream: CallStream, httpStatus: number, error: GrpcError): void {
+  stream.endAtOnce({ ...RESPONSE_HEADERS, ':status': String(httpStatus), ...errorTrailers(error) });
 }
 
-function errorTrailers(error: GrpcError): OutgoingHttpHeaders {
+function errorTrailers(error: GrpcError): Fields {
   const { message, detailsBin } = statusTrailers(error);
   return {
-    'grpc-status': error.code,
+    'grpc-status': String(error.code),
     'grpc-message': message,
     ...(detailsBin === undefined
       ? {}

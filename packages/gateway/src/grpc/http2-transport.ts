@@ -12,43 +12,19 @@ import {
   createSecureServer,
   createServer,
 } from 'node:http2';
-import type { Server as NetServer, Socket } from 'node:net';
+import type { Server as NetServer } from 'node:net';
 import type { Server as TlsServer } from 'node:tls';
-import type { Runtime } from '@grevy/protocol';
-import { listen } from '@grevy/runtime';
-import type { ConnectionSettings } from '../connection-settings.js';
 import { ConnectionGuard } from '../connections/connection-guard.js';
 import { ConnectionHandover } from '../connections/connection-handover.js';
 import { watchLiveness } from '../connections/liveness.js';
-import { Receipts } from '../connections/receipts.js';
-import { RequestBytes } from '../connections/request-bytes.js';
-import { RequestIntake } from '../connections/request-intake.js';
-import { UnreadResponses } from '../connections/unread-responses.js';
-import { methodNotFound, stoppedMeanwhile } from '../errors.js';
-import { LAST_ANSWERS_MS, MAX_CALLS_PER_CONNECTION, MAX_REQUEST_HEADER_BYTES } from '../limits.js';
-import type { Logger } from '../logger.js';
+import { OpenConnections } from '../connections/open-connections.js';
+import { MAX_CALLS_PER_CONNECTION, MAX_REQUEST_HEADER_BYTES } from '../limits.js';
 import { contextOf, type TlsKeys } from '../tls.js';
-import { type CallContext, Http2Call, refuse } from './http2-call.js';
-import { MessageInflation } from './message-inflation.js';
-import { FIELD_OVERHEAD, encodingError, headerListBytes, refusalOf } from './request-headers.js';
+import { begin, type Http2TransportOptions } from './accepting.js';
+import { callContext, callListener } from './call-listener.js';
+import { PlatformConnection, PlatformStream } from './platform-stream.js';
+import { FIELD_OVERHEAD, headerListBytes } from './request-headers.js';
 import type { MethodHandler, Transport } from './transport.js';
-
-/** Brings connections, from which nothing has been read yet. */
-export type AcceptedConnections = (take: (connection: Socket) => void) => void;
-
-export interface Http2TransportOptions {
-  readonly host: string;
-  /** 0 for any free port. */
-  readonly port: number;
-  /** Connections that somebody else accepts at this address. Without it, the server listens there itself. */
-  readonly accepted?: AcceptedConnections | undefined;
-  /** Largest request, in bytes after decompression. */
-  readonly maxMessageSizeBytes: number;
-  readonly connections: ConnectionSettings;
-  readonly tls: TlsKeys | undefined;
-  readonly logger: Logger;
-  readonly runtime: Runtime;
-}
 
 const HTTP2_OPTIONS: ServerOptions = {
   settings: { maxConcurrentStreams: MAX_CALLS_PER_CONNECTION, maxHeaderListSize: MAX_REQUEST_HEADER_BYTES },
@@ -66,25 +42,36 @@ export async function startHttp2Transport(
   options: Http2TransportOptions,
   methods: readonly MethodHandler[],
 ): Promise<Transport> {
-  const { host, connections, maxMessageSizeBytes, logger, runtime } = options;
-  const requestBytes = new RequestBytes(connections.maxRequestBytes);
-  const intake = new RequestIntake(requestBytes, connections.requestReceiveTimeoutMs, logger, runtime);
-  const context: CallContext = {
-    runtime,
-    open: new Set(),
-    maxMessageSizeBytes,
-    requestBytes,
-    intake,
-    unreadResponses: new UnreadResponses(connections.maxUnreadResponseBytes, logger, runtime),
-    receipts: new Receipts(),
-    inflation: new MessageInflation(maxMessageSizeBytes),
-  };
+  const { host, connections, logger, runtime } = options;
+  const context = callContext(options);
   const { server, replaceTlsKeys } = createHttp2Server(options);
   const open = new OpenConnections(server, context);
-  new ConnectionGuard(connections, logger, runtime).watch(server);
-  server.on('session', (session: ServerHttp2Session) => watchLiveness(session, connections, runtime));
+  const guard = new ConnectionGuard(connections, logger, runtime);
+  guard.watch(server);
+  const known = new WeakMap<ServerHttp2Session, PlatformConnection>();
+  server.on('session', (session: ServerHttp2Session) => {
+    const connection = new PlatformConnection(session, runtime);
+    known.set(session, connection);
+    open.add(session);
+    const { socket } = session;
+    const watch = guard.watchOne(connection, () => socket.bytesWritten);
+    const stopWatching = watchLiveness(connection, connections, runtime);
+    session.once('localSettings', () => watch.agreed()); // acknowledged by the client
+    session.on('ping', () => watch.pinged());
+    session.on('remoteSettings', () => watch.settingsCame());
+    session.once('close', () => {
+      open.delete(session);
+      watch.closed();
+      stopWatching();
+    });
+  });
   const handover = new ConnectionHandover(connections, runtime);
-  const serve = streamListener(methods, context);
+  const serveCall = callListener(methods, context);
+  const serve = (stream: ServerHttp2Stream, headers: IncomingHttpHeaders): void => {
+    const connection =
+      stream.session === undefined ? undefined : known.get(stream.session as ServerHttp2Session);
+    if (connection !== undefined) serveCall(new PlatformStream(stream, connection), headers);
+  };
   server.on(
     'stream',
     (stream: ServerHttp2Stream, headers: IncomingHttpHeaders, _flags: number, fields: string[]) => {
@@ -102,7 +89,7 @@ export async function startHttp2Transport(
   server.on('sessionError', ignore);
   server.on('tlsClientError', ignore);
   const port = await begin(server, options).catch((error: unknown) => {
-    intake.close();
+    context.intake.close();
     throw error;
   });
   return {
@@ -110,17 +97,9 @@ export async function startHttp2Transport(
     replaceTlsKeys,
     async close(graceMs) {
       await open.close(graceMs);
-      intake.close();
+      context.intake.close();
     },
   };
-}
-
-/** The port that connections come from. */
-function begin(server: NetServer, options: Http2TransportOptions): Promise<number> {
-  const { accepted, port } = options;
-  if (accepted === undefined) return listen(server, options);
-  accepted((connection) => server.emit('connection', connection));
-  return Promise.resolve(port);
 }
 
 function createHttp2Server({ tls, connections }: Http2TransportOptions): {
@@ -144,77 +123,6 @@ function createHttp2Server({ tls, connections }: Http2TransportOptions): {
 /** The platform holds a client to the limit of headers as soon as it has acknowledged it, and not before. */
 function exceedsNewLimit({ session }: ServerHttp2Stream, fields: readonly string[]): boolean {
   return session?.pendingSettingsAck === true && headerListBytes(fields) > MAX_REQUEST_HEADER_BYTES;
-}
-
-function streamListener(methods: readonly MethodHandler[], context: CallContext) {
-  const methodByPath = new Map(methods.map((method) => [method.path, method]));
-  return (stream: ServerHttp2Stream, headers: IncomingHttpHeaders): void => {
-    const refusal = refusalOf(headers);
-    if (refusal !== undefined) {
-      refuse(stream, refusal.httpStatus, refusal.error);
-      return;
-    }
-    const path = headers[':path'] ?? '';
-    const method = methodByPath.get(path);
-    if (method === undefined) {
-      refuse(stream, 200, methodNotFound(path));
-      return;
-    }
-    const error = encodingError(headers);
-    if (error === undefined) Http2Call.serve(stream, headers, method, context);
-    else refuse(stream, 200, error);
-  };
-}
-
-/** The connections of a server, for its end. */
-class OpenConnections {
-  readonly #sockets = new Set<Socket>();
-  readonly #sessions = new Set<ServerHttp2Session>();
-  #onEmpty: (() => void) | undefined;
-
-  constructor(
-    private readonly server: NetServer,
-    private readonly calls: Pick<CallContext, 'open' | 'runtime'>,
-  ) {
-    server.on('connection', (socket: Socket) => {
-      this.#sockets.add(socket);
-      socket.once('close', () => {
-        this.#sockets.delete(socket);
-        if (this.#sockets.size === 0) this.#onEmpty?.();
-      });
-    });
-    server.on('session', (session: ServerHttp2Session) => {
-      this.#sessions.add(session);
-      session.once('close', () => this.#sessions.delete(session));
-    });
-  }
-
-  /**
-   * Takes no new calls and waits for the open ones. After the grace the rest is told that nobody knows their outcome:
-   * a connection that is cut instead would have clients make the call again. Who does not read that is cut.
-   */
-  close(graceMs: number): Promise<void> {
-    const { open, runtime } = this.calls;
-    return new Promise((resolve) => {
-      let timer = runtime.after(graceMs, () => {
-        for (const call of open) call.fail(stoppedMeanwhile());
-        timer = runtime.after(LAST_ANSWERS_MS, () => {
-          for (const session of this.#sessions) session.destroy();
-          for (const socket of this.#sockets) socket.destroy();
-        });
-      });
-      const ended = (): void => {
-        timer.cancel();
-        resolve();
-      };
-      // The server only waits for connections that it has accepted itself.
-      this.server.close(() => {
-        if (this.#sockets.size === 0) ended();
-        else this.#onEmpty = ended;
-      });
-      for (const session of this.#sessions) session.close();
-    });
-  }
 }
 
 function ignore(): void {

@@ -118,7 +118,9 @@ export class CommandSender {
     let refused: RefusedCommand | undefined;
     let pauseMs = FIRST_RESEND_PAUSE_MS;
     for (;;) {
-      await this.#leaderOf(partitionId, command, deadline, caller);
+      if (this.partitions.current()?.hasLeader(partitionId) !== true) {
+        await this.#leaderOf(partitionId, command, deadline, caller);
+      }
       const restMs = Math.max(1, deadline - this.runtime.monotonicMs());
       const outcome = await this.#attempt(partitionId, command, caller, restMs);
       if (isUnhandled(outcome)) {

@@ -28,7 +28,8 @@ function tableOf({ partitionsCount, brokers }: ClusterTopology): PartitionTable 
   if (partitionsCount < 1) return undefined;
   const led = new Set<number>();
   for (const broker of brokers) {
-    for (const partition of broker.partitions) if (partition.leader) led.add(partition.partitionId);
+    for (const partition of broker.partitions)
+      if (partition.leader && partition.partitionId <= partitionsCount) led.add(partition.partitionId);
   }
   return {
     ids: Array.from({ length: partitionsCount }, (_, index) => index + 1),

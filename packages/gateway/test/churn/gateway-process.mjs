@@ -1,6 +1,6 @@
 // A gateway in a process of its own, with brokers that know no jobs. Tells its port to its parent, then what it uses when
 // asked. Needs the built packages, and nothing that only newer versions of Node have.
-import { startGateway } from '@grevy/gateway';
+import { DEFAULT_CONNECTION_SETTINGS, startGateway } from '@grevy/gateway';
 import { VALUE_TYPES, makeKey } from '@grevy/protocol';
 
 const topology = {
@@ -34,7 +34,9 @@ const bus = {
   send: () => Promise.resolve(noJobs),
 };
 
-const gateway = await startGateway({ bus, host: '127.0.0.1', port: 0 });
+const http2 = process.env['GREVY_HTTP2'] === 'own' ? 'own' : 'platform';
+const connections = { ...DEFAULT_CONNECTION_SETTINGS, http2 };
+const gateway = await startGateway({ bus, host: '127.0.0.1', port: 0, settings: { connections } });
 process.send({ port: gateway.address.port });
 process.on('message', (question) => {
   if (question === 'usage') {

@@ -1,18 +1,43 @@
 // Starts a server for a test and tells the parent process where it listens. Settings come as one JSON argument.
+import { setFlagsFromString } from 'node:v8';
+import { runInNewContext } from 'node:vm';
+import { DEFAULT_CONNECTION_SETTINGS } from '@grevy/gateway';
 import { startServer } from '@grevy/server';
 
 const settings = JSON.parse(process.argv[2] ?? '{}');
+/** `GREVY_HTTP2=own` runs any test with a gateway that speaks HTTP/2 itself (ADR 94). */
+const http2 = process.env['GREVY_HTTP2'] === 'own' ? 'own' : 'platform';
+const gateway = { settings: { connections: { ...DEFAULT_CONNECTION_SETTINGS, http2 } } };
 const quiet = () => undefined;
 const complain = (fields, message) => console.error(message, fields.error ?? fields);
 const logger = { trace: quiet, debug: quiet, info: quiet, warn: quiet, error: complain };
 
 try {
-  const server = await startServer({ host: '127.0.0.1', port: 0, managementPort: 0, logger, ...settings });
+  const server = await startServer({
+    host: '127.0.0.1',
+    port: 0,
+    managementPort: 0,
+    logger,
+    gateway,
+    ...settings,
+  });
   process.send?.({ gateway: server.gatewayAddress, management: server.managementAddress });
+  process.on('message', (question) => {
+    if (question === 'usage') process.send?.(usage());
+  });
   process.on('SIGTERM', () => void server.stop().then(() => process.exit(0)));
 } catch (error) {
   process.send?.({ error: String(error) });
   process.exit(1);
+}
+
+/** Memory that is reachable, all memory, and open connections. */
+function usage() {
+  setFlagsFromString('--expose-gc');
+  runInNewContext('gc')();
+  const { heapUsed, external, rss } = process.memoryUsage();
+  const sockets = process.getActiveResourcesInfo().filter((name) => name === 'TCPSocketWrap').length;
+  return { heapBytes: heapUsed + external, rssBytes: rss, sockets };
 }
 
 // A test that fails leaves no server behind.

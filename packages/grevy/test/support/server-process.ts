@@ -16,6 +16,14 @@ export interface ServerSettings {
   readonly partitionCount?: number;
 }
 
+export interface ServerUsage {
+  /** After a garbage collection. */
+  readonly heapBytes: number;
+  readonly rssBytes: number;
+  /** Open connections. */
+  readonly sockets: number;
+}
+
 const SCRIPT = fileURLToPath(new URL('./run-server.mjs', import.meta.url));
 
 /** A port that a server has just left may be that of somebody's connection for a moment. */
@@ -61,6 +69,12 @@ export class ServerProcess {
 
   get address(): string {
     return `${this.gateway.host}:${this.gateway.port}`;
+  }
+
+  async usage(): Promise<ServerUsage> {
+    const answer = once(this.child, 'message');
+    this.child.send('usage');
+    return ((await answer) as [ServerUsage])[0];
   }
 
   /** kill -9: nothing is flushed, nothing is answered. */

@@ -1,0 +1,69 @@
+/** Streams and connections of our own framing of HTTP/2, as calls need them. */
+import type { Socket } from 'node:net';
+import type { ServerConnection, ServerStream } from '@grevy/http2';
+import type { CallConnection, CallListener, CallStream, Fields } from './call-stream.js';
+
+export class OwnConnection implements CallConnection {
+  readonly peer: string | undefined;
+
+  constructor(
+    private readonly socket: Socket,
+    private readonly connection: ServerConnection,
+  ) {
+    this.peer = socket.remoteAddress;
+  }
+
+  get isOver(): boolean {
+    return this.socket.destroyed;
+  }
+
+  ping(onAnswer: (isAnswered: boolean) => void): void {
+    this.connection.ping(
+      () => onAnswer(true),
+      () => onAnswer(false),
+    );
+  }
+
+  leave(code: number, reason = ''): void {
+    this.connection.leave(code, reason);
+  }
+}
+
+export class OwnStream implements CallStream {
+  constructor(
+    private readonly stream: ServerStream,
+    readonly connection: CallConnection,
+  ) {}
+
+  get isWritable(): boolean {
+    return !this.stream.isOver && this.stream.ending === 'open';
+  }
+
+  get headersSent(): boolean {
+    return this.stream.headersSent;
+  }
+
+  listen(listener: CallListener): void {
+    this.stream.receiver = listener;
+  }
+
+  respond(headers: Fields): void {
+    this.stream.respond(headers);
+  }
+
+  write(bytes: Buffer, left: (isTaken: boolean) => void): void {
+    this.stream.write(bytes, left);
+  }
+
+  end(trailers: Fields): void {
+    this.stream.finish(trailers);
+  }
+
+  endAtOnce(headers: Fields): void {
+    this.stream.finish(headers);
+  }
+
+  reset(code: number): void {
+    this.stream.reset(code);
+  }
+}

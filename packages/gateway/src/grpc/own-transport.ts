@@ -1,0 +1,92 @@
+/** The gRPC server on our own framing of HTTP/2 (ADR 94): takes connections, and gives each stream to its method. */
+import { type Server, type Socket, createServer } from 'node:net';
+import { type Server as TlsServer, type TLSSocket, createServer as createTlsServer } from 'node:tls';
+import { ServerConnection } from '@grevy/http2';
+import { ConnectionGuard } from '../connections/connection-guard.js';
+import { watchLiveness } from '../connections/liveness.js';
+import { OpenConnections } from '../connections/open-connections.js';
+import { MAX_CALLS_PER_CONNECTION, MAX_REQUEST_HEADER_BYTES } from '../limits.js';
+import { contextOf, type TlsKeys } from '../tls.js';
+import { begin, type Http2TransportOptions } from './accepting.js';
+import { callContext, callListener } from './call-listener.js';
+import { OwnConnection, OwnStream } from './own-stream.js';
+import type { MethodHandler, Transport } from './transport.js';
+
+/**
+ * Starts a server that offers the methods.
+ * @throws Error if the address cannot be bound.
+ */
+export async function startOwnTransport(
+  options: Http2TransportOptions,
+  methods: readonly MethodHandler[],
+): Promise<Transport> {
+  const { host, connections, logger, runtime } = options;
+  const context = callContext(options);
+  const serve = callListener(methods, context);
+  const guard = new ConnectionGuard(connections, logger, runtime);
+
+  const accept = (socket: Socket): void => {
+    socket.setNoDelay(true);
+    // Nothing is read, and so nothing of this is called, before this function has ended.
+    const connection = new ServerConnection(socket, {
+      maxStreams: MAX_CALLS_PER_CONNECTION,
+      maxHeaderListBytes: MAX_REQUEST_HEADER_BYTES,
+      onStream: (stream) => serve(new OwnStream(stream, own), stream.requestHeaders),
+      onAgreed: () => watch.agreed(),
+      onPing: () => watch.pinged(),
+      onSettings: () => watch.settingsCame(),
+      onReset: () => watch.callCancelled(),
+    });
+    const own = new OwnConnection(socket, connection);
+    const watch = guard.watchOne(own, () => socket.bytesWritten);
+    const stopWatching = watchLiveness(own, connections, runtime);
+    open.add(connection);
+    socket.once('close', () => {
+      open.delete(connection);
+      watch.closed();
+      stopWatching();
+    });
+  };
+
+  const { server, replaceTlsKeys } = createSocketServer(options, accept);
+  const open = new OpenConnections(server, context);
+  guard.watch(server);
+  const port = await begin(server, options).catch((error: unknown) => {
+    context.intake.close();
+    throw error;
+  });
+  return {
+    address: { host, port },
+    replaceTlsKeys,
+    async close(graceMs) {
+      await open.close(graceMs);
+      context.intake.close();
+    },
+  };
+}
+
+function createSocketServer(
+  { tls, connections }: Http2TransportOptions,
+  accept: (socket: Socket) => void,
+): { readonly server: Server; replaceTlsKeys(keys: TlsKeys): void } {
+  if (tls === undefined) return { server: createServer(accept), replaceTlsKeys: ignore };
+  const clientsNeedCertificates = tls.clientCa !== undefined;
+  const server: TlsServer = createTlsServer({
+    ...contextOf(tls),
+    requestCert: clientsNeedCertificates,
+    rejectUnauthorized: clientsNeedCertificates,
+    handshakeTimeout: connections.handshakeTimeoutMs,
+    minVersion: 'TLSv1.2',
+    ALPNProtocols: ['h2'],
+  });
+  server.on('secureConnection', (socket: TLSSocket) => {
+    if (socket.alpnProtocol === 'h2') accept(socket);
+    else socket.destroy();
+  });
+  server.on('tlsClientError', ignore);
+  return { server, replaceTlsKeys: (keys) => server.setSecureContext(contextOf(keys)) };
+}
+
+function ignore(): void {
+  // Nothing to do: what matters is told in another way.
+}
