@@ -15,15 +15,14 @@ function list(kind, filters, sort = [], { from = 0, limit = 50, tenantIds } = {}
   return (readModel) => readModel.search(kind, query);
 }
 
-/** The page behind the first one. */
+/** The page behind the first one, which is asked for once. */
 function next(kind, filters, sort) {
+  const filter = { kind: 'all', filters };
+  let endCursor;
   return async (readModel) => {
-    const filter = { kind: 'all', filters };
-    const { endCursor } = await readModel.search(kind, {
-      filter,
-      sort,
-      page: { kind: 'offset', from: 0, limit: 50 },
-    });
+    endCursor ??= (
+      await readModel.search(kind, { filter, sort, page: { kind: 'offset', from: 0, limit: 50 } })
+    ).endCursor;
     await readModel.search(kind, { filter, sort, page: { kind: 'after', cursor: endCursor, limit: 50 } });
   };
 }

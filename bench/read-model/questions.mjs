@@ -19,8 +19,9 @@ const size = {
   callDepth: 50,
 };
 const ROUNDS = 40;
-/** A question that takes long is asked less often. */
+/** A question that takes long is asked less often, but so often that it is no chance. */
 const MAX_MS_PER_QUESTION = 10_000;
+const MIN_ROUNDS = 5;
 
 const temporary =
   process.env.HISTORY === undefined ? mkdtempSync(join(tmpdir(), 'grevy-questions-')) : undefined;
@@ -36,7 +37,7 @@ for (const [name, ask] of Object.entries(questionsAbout(file, size))) {
   const times = [];
   const cpuBefore = process.cpuUsage();
   let spentMs = 0;
-  for (let round = 0; round < ROUNDS && spentMs < MAX_MS_PER_QUESTION; round += 1) {
+  for (let round = 0; round < ROUNDS && (round < MIN_ROUNDS || spentMs < MAX_MS_PER_QUESTION); round += 1) {
     const startedAt = performance.now();
     await ask(readModel, round);
     times.push(performance.now() - startedAt);
@@ -45,8 +46,10 @@ for (const [name, ask] of Object.entries(questionsAbout(file, size))) {
   const cpu = process.cpuUsage(cpuBefore);
   const [firstMs] = times;
   times.sort((a, b) => a - b);
-  const at = (share) => Number(times[Math.floor(share * (times.length - 1))].toFixed(1));
+  // Of few answers, the 95th of a hundred is the slowest one.
+  const at = (share) => Number(times[Math.ceil(share * times.length) - 1].toFixed(1));
   answers[name] = {
+    rounds: times.length,
     p50Ms: at(0.5),
     p95Ms: at(0.95),
     cpuMs: Number(((cpu.user + cpu.system) / 1_000 / times.length).toFixed(1)),

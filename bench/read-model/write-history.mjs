@@ -215,6 +215,7 @@ function writeInstances(database, size) {
 
 function writeCounters(database) {
   const state = 'CASE WHEN state = 0 AND incidents > 0 THEN 3 ELSE state END';
+  const { hour } = database.prepare('SELECT recordTimeMs / 3600000 AS hour FROM partitions').get();
   database.exec(`
     INSERT INTO instanceCounts SELECT definition, ${state}, count(*) FROM processInstances GROUP BY 1, 2;
     INSERT INTO elementCounts SELECT element, ${state}, count(*) FROM elementInstances GROUP BY 1, 2;
@@ -225,6 +226,11 @@ function writeCounters(database) {
       FROM incidents i JOIN elements e ON e.id = i.element GROUP BY 1, 2;
     INSERT INTO usageCounts SELECT tenantId, startedMs / 3600000, 0, count(*)
       FROM processInstances i JOIN processes p ON p.id = i.process GROUP BY 1, 2;
-    INSERT INTO finishedCounts (hour, process, n) SELECT endedMs / 3600000, process, count(*) FROM processInstances
-      WHERE endedMs > (SELECT recordTimeMs FROM partitions) - ${DAY_MS} GROUP BY 1, 2`);
+    CREATE TEMP TABLE ended AS SELECT process, (${hour} - endedMs / 3600000) AS ago, count(*) AS n FROM processInstances
+      WHERE endedMs / 3600000 BETWEEN ${hour} - 23 AND ${hour} GROUP BY 1, 2;
+    CREATE INDEX temp.endedByHour ON ended (process, ago);
+    INSERT INTO finishedCounts (process, hour, counts) SELECT process, ${hour}, (
+      SELECT json_group_array(coalesce(n, 0)) FROM json_each('${JSON.stringify([...Array(24).keys()])}') hours
+      LEFT JOIN ended ON ended.process = some.process AND ago = 23 - hours.value)
+      FROM (SELECT DISTINCT process FROM ended) some`);
 }

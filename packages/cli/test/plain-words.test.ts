@@ -93,6 +93,11 @@ it.each([
     'a cannot be read: illegal operation on a directory',
   ],
   ["'order.txt': unknown resource type", "'order.txt': its name must end with .bpmn, .dmn or .form"],
+  [
+    "Expected result of the expression 'not(ok)' to be 'BOOLEAN', but was 'NULL'. " +
+      "The evaluation reported the following warnings:\n[NO_VARIABLE_FOUND] No variable found with name 'ok'",
+    "'not(ok)' has to be true or false, but is null. No variable found with name 'ok'",
+  ],
 ])('says %s for people', (text, plain) => {
   expect(inPlainWords(text)).toBe(plain);
 });

@@ -58,6 +58,7 @@ describe('a search for process instances', () => {
     ['constructor:x', /Unknown search term "constructor:x"/],
     ['key:abc', /key: needs a key/],
     ['started:2026-02-31T', /started: needs a day/],
+    ['process:ord*,rated', /pattern cannot be one of several values.*"ord\*,rated"/],
     ['process:a process:b', /two values of processDefinitionId at once.*comma/],
   ])('refuses %s', (text, message) => {
     expect(() => filterOf([text], INSTANCE_TERMS)).toThrow(message);

@@ -29,6 +29,7 @@ export type * from './questions/definition-statistics.js';
 export type * from './questions/element-durations.js';
 export type * from './questions/element-statistics.js';
 export type * from './questions/finished-instances.js';
+export type * from './questions/first-waiting-reasons.js';
 export type * from './questions/incident-groups.js';
 export type * from './questions/incident-statistics.js';
 export type * from './questions/incident-trend.js';

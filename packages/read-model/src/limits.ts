@@ -3,6 +3,13 @@
 /** Milliseconds that a change waits for others, so that they are written together. */
 export const WRITE_PAUSE_MS = 50;
 
+/**
+ * Such pauses that many changes wait for more, if nobody waits for them: what begins and ends meanwhile is written once.
+ * As long as there are only `FEW_ROWS`, nothing is gained by it.
+ */
+export const MAX_WRITE_PAUSES = 10;
+export const FEW_ROWS = 200;
+
 /** Rows that wait to be written; more are written at once. */
 export const MAX_UNWRITTEN_ROWS = 5_000;
 
@@ -15,11 +22,23 @@ export const MAX_CACHED_DEFINITIONS = 200;
 /** Milliseconds that a writer waits for another one, of another partition. */
 export const LOCK_TIMEOUT_MS = 10_000;
 
-/** Megabytes of new objects in the thread that answers; by default V8 takes many times as much before it cleans up. */
-export const YOUNG_GENERATION_MB = 1;
+/**
+ * Megabytes of new objects in the thread that answers, enough for some thousands of rows. By default V8 takes many times as
+ * much before it cleans up.
+ */
+export const YOUNG_GENERATION_MB = 8;
+
+/**
+ * Pages of 4 KiB in the file beside the database before they are moved there. Indexes change the same pages again and again,
+ * and the more of them are moved together, the less is written.
+ */
+export const MAX_LOG_PAGES = 4_000;
 
 /** Kibibytes of pages that a connection keeps. */
 export const PAGE_CACHE_KIB = 8_192;
+
+/** Statements that a thread keeps prepared, each of a few ten kilobytes. */
+export const MAX_KEPT_STATEMENTS = 200;
 
 /** Characters of a variable that stand in its row; the rest is elsewhere. */
 export const MAX_INLINE_VALUE_LENGTH = 8_191;
@@ -41,14 +60,26 @@ export const RESTS_PER_COUNT = 10;
 /** Rows of one page. */
 export const MAX_PAGE_SIZE = 10_000;
 
-/** Instances up to which those with a variable are looked up first; of more, the list is searched. */
-export const MAX_LOOKED_UP_INSTANCES = 20_000;
-
 /** Rows from which on a list that is sorted by what they refer to is put together group by group. */
 export const MIN_GROUPED_ROWS = 1_000;
 
-/** Rows of a table that may be sorted while others wait for their answers. */
-export const MIN_LONG_SEARCH_ROWS = 100_000;
+/** Rows that an answer may read while others wait for theirs: about a tenth of a second. */
+export const MAX_QUICKLY_READ_ROWS = 100_000;
+
+/**
+ * Rows that are read to find out what is sooner: to begin with the rows of a list, or with what its filter has them have,
+ * such as variables.
+ */
+export const MAX_TRIED_ROWS = 5_000;
+
+/** Rows after which a page is looked for by the variables that its instances have, if very many have them. */
+export const FEW_TRIED_ROWS = 500;
+
+/** Instances with such a variable that are looked at for a page. */
+export const MAX_LISTED_OWNERS = 20_000;
+
+/** Variables that are looked at for each of these, to know which ones come into question. */
+export const SAMPLES_PER_OWNER = 20;
 
 /** Keys that a change names; with more it is incomplete. */
 export const MAX_NAMED_CHANGES = 100;

@@ -15,6 +15,8 @@ export interface Progress {
 export interface Change {
   readonly processInstanceKeys: readonly string[];
   readonly processDefinitionKeys: readonly string[];
+  /** Whether the definition of everything that was touched is named, even if not all instances are. */
+  readonly hasAllDefinitions: boolean;
   /** More than fit were touched: ask again for everything. */
   readonly isIncomplete: boolean;
 }

@@ -4,6 +4,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import type { ConfigurationShape } from '@grevy/exporter-api';
 import type { Runtime } from '@grevy/protocol';
+import { hasUnfinishedOperations } from './batch/stored-batch-operations.js';
 import { EXPORTER_MODULE } from './exporter/exporter-module.js';
 import type { ReadModelExporterArguments } from './exporter/read-model-exporter.js';
 import { MAX_RECORDS_BEHIND } from './limits.js';
@@ -69,9 +70,9 @@ export async function startReadModel(options: ReadModelOptions): Promise<Started
   if (directory !== undefined) await mkdir(directory, { recursive: true });
   const place = directory ?? (await mkdtemp(join(tmpdir(), 'grevy-read-model-')));
   const file = join(place, READ_MODEL_FILE);
-  const { identity, damagedFile } = opened(file, runtime);
+  const { identity, damagedFile, hasUnfinishedOperations } = opened(file, runtime);
   const args: ReadModelExporterArguments = { file, retention };
-  const readModel = new RemoteReadModel(file, runtime);
+  const readModel = new RemoteReadModel(file, runtime, hasUnfinishedOperations);
   return {
     readModel,
     damagedFile,
@@ -104,18 +105,22 @@ export async function startReadModel(options: ReadModelOptions): Promise<Started
   };
 }
 
+interface OpenedFile {
+  readonly identity: number;
+  readonly damagedFile: string | undefined;
+  readonly hasUnfinishedOperations: boolean;
+}
+
 /** Opens the file once: it has an identity then, and this version's tables. */
-function opened(
-  file: string,
-  runtime: Runtime,
-): { readonly identity: number; readonly damagedFile: string | undefined } {
+function opened(file: string, runtime: Runtime): OpenedFile {
   const damagedFile = isMarkedDamaged(file) ? moveAside(file, runtime.now()) : undefined;
   try {
     const database = openDatabase(file);
     try {
       // Looks into every table, as the exporters will.
       new Projection(database, 1);
-      return { identity: identityOf(database, runtime), damagedFile };
+      const identity = identityOf(database, runtime);
+      return { identity, damagedFile, hasUnfinishedOperations: hasUnfinishedOperations(database) };
     } finally {
       database.close();
     }

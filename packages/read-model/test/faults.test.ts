@@ -5,7 +5,9 @@ import { join } from 'node:path';
 import { afterEach, beforeEach, expect, it } from 'vitest';
 import { SYSTEM_RUNTIME } from '../../runtime/src/index.js';
 import { ENTITIES } from '../src/entities/entities.js';
-import { search } from '../src/search/search.js';
+import { commandLog } from '../src/questions/command-log.js';
+import { search } from './support/search.js';
+import { Projection } from '../src/projection/projection.js';
 import { SCHEMA_STEPS } from '../src/storage/schema.js';
 import { openDatabase } from '../src/storage/open-database.js';
 import { isDamage, markDamaged, moveAside } from '../src/storage/damage.js';
@@ -83,6 +85,61 @@ it('knows the tenants of the operations that the first version has written down'
   expect(seenBy(['a', 'b', 'c'])).toEqual(['1']);
   expect(seenBy(['a'])).toEqual([]);
 });
+
+it('knows the tenants of commands by their instances, where an older version has written them', () => {
+  const older = openDatabase(file, SCHEMA_STEPS.slice(0, 5));
+  older.exec(`
+    INSERT INTO processes VALUES (1, 'order', 'a');
+    INSERT INTO processInstances (key, definition, process, startedMs, since, state, incidents) VALUES (7, 1, 1, 0, 1, 0, 0);
+    INSERT INTO commands (partition, position, sentMs, valueType, intent, target, instance, tenantId, result) VALUES
+      (1, 1, 1, 'PROCESS_INSTANCE', 'CANCEL', 7, 7, 'b', 1), (1, 2, 2, 'PROCESS_INSTANCE', 'CANCEL', 8, 8, 'b', 1),
+      (1, 3, 3, 'DEPLOYMENT', 'CREATE', NULL, NULL, 'a', 1), (2, 3, 3, 'DEPLOYMENT', 'CREATE', NULL, NULL, 'b', 1)`);
+  older.close();
+  const database = openDatabase(file);
+  const seenBy = (tenantIds: readonly string[] | undefined, processInstanceKey?: string) =>
+    commandLog(database, { processInstanceKey, before: undefined, limit: 3, tenantIds }).map(
+      ({ partitionId, position }) => [partitionId, position],
+    );
+  expect(seenBy(['a'])).toEqual([
+    [1, 3],
+    [1, 1],
+  ]);
+  expect(seenBy(['b'])).toEqual([
+    [2, 3],
+    [1, 2],
+  ]);
+  // The newest of all, and none twice.
+  const newest = [
+    [2, 3],
+    [1, 3],
+    [1, 2],
+  ];
+  expect(seenBy(undefined)).toEqual(newest);
+  expect(seenBy(['a', 'b', 'a'])).toEqual(newest);
+  expect(seenBy(['a'], '7')).toEqual([[1, 1]]);
+  expect(seenBy(['b'], '7')).toEqual([]);
+});
+
+it.each(SCHEMA_STEPS.slice(0, -1).map((_, index) => index + 1))(
+  'a read model of version %i keeps its history, and goes on',
+  (version) => {
+    const older = openDatabase(file, SCHEMA_STEPS.slice(0, version));
+    older.exec(`
+      INSERT INTO partitions (id, position, recordTimeMs, isRestoring) VALUES (1, 5, 5, 0);
+      INSERT INTO processes VALUES (1, 'old', 'a');
+      INSERT INTO definitions (key, process, version, resourceName, isDeleted) VALUES (3, 1, 1, '', 0);
+      INSERT INTO processInstances (key, definition, process, startedMs, since, state, incidents) VALUES (7, 3, 1, 9, 1, 1, 0)`);
+    older.close();
+    const database = openDatabase(file);
+    expect(new Projection(database, 1).writtenPosition).toBe(5);
+    const page = { kind: 'offset', from: 0, limit: 9 } as const;
+    const query = { filter: EVERYTHING, sort: [], page, tenantIds: ['a'] };
+    expect(search(database, ENTITIES['process-instances'], query).items).toMatchObject([
+      { processInstanceKey: '7', processDefinitionId: 'old' },
+    ]);
+    database.close();
+  },
+);
 
 it('keeps what it has when a newer version takes it over, and is refused to an older one', () => {
   const older = openDatabase(file);

@@ -7,13 +7,14 @@ import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { SYSTEM_RUNTIME } from '../../runtime/src/index.js';
 import { ENTITIES } from '../src/entities/entities.js';
-import { MIN_GROUPED_ROWS, MIN_LONG_SEARCH_ROWS } from '../src/limits.js';
+import { MAX_QUICKLY_READ_ROWS, MAX_TRIED_ROWS, MIN_GROUPED_ROWS } from '../src/limits.js';
 import type { Filter, Row, SortField } from '../src/query.js';
-import { find, search } from '../src/search/search.js';
-import { LongSearch } from '../src/search/long-search.js';
+import { find } from '../src/search/search.js';
+import { LongSearch, quickly } from '../src/storage/long-search.js';
 import { openDatabase } from '../src/storage/open-database.js';
 import type { Database } from '../src/storage/sqlite.js';
-import { EVERYTHING, field } from './support/scenario.js';
+import { compared, EVERYTHING, field } from './support/scenario.js';
+import { search } from './support/search.js';
 
 const INSTANCES = 2 * MIN_GROUPED_ROWS;
 
@@ -66,11 +67,14 @@ describe.each([
   ['name', 'DESC'],
   ['id', 'ASC'],
   ['version', 'DESC'],
+  ['state', 'ASC'],
+  ['state', 'DESC'],
 ] as const)('instances by the %s of their process, %s', (by, order) => {
   const names = {
     name: 'processDefinitionName',
     id: 'processDefinitionId',
     version: 'processDefinitionVersion',
+    state: 'state',
   };
   const sort: readonly SortField[] = [
     { field: names[by], order },
@@ -114,8 +118,10 @@ it('finds an entity by its key among many', () => {
   expect(find(database, instances, '12', undefined)?.['processInstanceKey']).toBe('12');
 });
 
-describe('a search that has to sort every row of a large table', () => {
-  const longSearch = {
+describe('where many rows have to be read', () => {
+  /** Some of the rows that are counted come in between calls. */
+  const MANY = 2 * MAX_QUICKLY_READ_ROWS;
+  const sorted = {
     filter: EVERYTHING,
     sort: [{ field: 'errorMessage', order: 'ASC' }],
     page: { kind: 'offset', from: 0, limit: 2 },
@@ -124,20 +130,78 @@ describe('a search that has to sort every row of a large table', () => {
 
   beforeAll(() => {
     database.exec(`
-      WITH RECURSIVE numbers (n) AS (SELECT 1 UNION ALL SELECT n + 1 FROM numbers WHERE n < ${MIN_LONG_SEARCH_ROWS})
+      WITH RECURSIVE numbers (n) AS (SELECT 1 UNION ALL SELECT n + 1 FROM numbers WHERE n < ${MANY})
       INSERT INTO jobs (key, instance, elementInstance, element, type, createdMs, updatedMs, state, phase, retries, worker,
         errorMessage)
       SELECT n, 10, 10, 1, 1, 0, 0, 1, 4, 0, '', 'error ' || (1000000 - n) FROM numbers`);
   });
 
-  it('is refused where others wait', () => {
-    expect(() => search(database, ENTITIES.jobs, longSearch, false)).toThrow(LongSearch);
+  it.each([
+    ['to sort them', sorted],
+    ['to try them', { ...sorted, sort: [], filter: field('worker', 'nobody') }],
+    [
+      'to find those like a pattern',
+      { ...sorted, sort: [], filter: compared('errorMessage', { operator: '$like', value: '*nothing*' }) },
+    ],
+    ['to leave them out', { ...sorted, sort: [], page: { kind: 'offset', from: MANY - 1, limit: 2 } }],
+  ] as const)('%s, a search is refused where others wait, and finds the same elsewhere', async (_, query) => {
+    const searched = () => search(database, ENTITIES.jobs, query);
+    expect(() => quickly(searched)).toThrow(LongSearch);
+
+    const { readModel, close } = await startReadModel({ directory, runtime: SYSTEM_RUNTIME });
+    const answers: string[] = [];
+    const long = readModel.search('jobs', query).then((page) => {
+      answers.push('long');
+      return page;
+    });
+    const quick = readModel.find('process-instances', '12', undefined).then(() => answers.push('quick'));
+    const [{ items }] = await Promise.all([long, quick]);
+    expect(items).toEqual(searched().items);
+    expect(answers).toEqual(['quick', 'long']);
+    await close();
+  });
+});
+
+describe('instances that have what many have', () => {
+  const first = 1_000_000;
+  const [count, old] = [MAX_QUICKLY_READ_ROWS, 1.5 * MAX_TRIED_ROWS];
+  const startsWith = (text: string): Filter => ({
+    kind: 'variable',
+    name: 'order',
+    comparison: { operator: '$like', value: `"${text}*` },
+  });
+  const newest = [{ field: 'startDate', order: 'DESC' }] as const;
+
+  beforeAll(() => {
+    // The oldest ones are of one kind, the others of another.
+    database.exec(`
+      INSERT INTO names VALUES (2, 'order');
+      WITH RECURSIVE numbers (n) AS (SELECT 1 UNION ALL SELECT n + 1 FROM numbers WHERE n < ${count})
+      INSERT INTO processInstances (key, definition, process, startedMs, since, state, incidents)
+      SELECT ${first} + 2 * n, 1, 1, 10000 + n, 1, 1, 0 FROM numbers;
+      INSERT INTO variables (key, instance, name, value, isTruncated, changedMs, since)
+      SELECT key + 1, key, 2, iif(startedMs <= ${10_000 + old}, '"old-', '"new-') || startedMs || '"', 0, 0, 1
+      FROM processInstances WHERE key > ${first};
+      INSERT INTO elements (id, definition, elementId) VALUES (1, 1, 'pay');
+      INSERT INTO elementInstances (key, instance, element, type, startedMs, since, state, incidents, cardinality)
+      SELECT key + 1, key, 1, 1, 0, 1, 2, 0, 0 FROM processInstances WHERE key > ${first}`);
   });
 
-  it('is answered all the same', async () => {
-    const { readModel, close } = await startReadModel({ directory, runtime: SYSTEM_RUNTIME });
-    const { items } = await readModel.search('jobs', longSearch);
-    expect(items.map((row) => row['errorMessage'])).toEqual(['error 900000', 'error 900001']);
-    await close();
+  it.each([
+    ['old', old, { totalItems: old, hasMoreTotalItems: false }],
+    ['new', count, { totalItems: 10_000, hasMoreTotalItems: true }],
+  ])('are found soon by a variable, wherever they are in the list: %s ones', (kind, last, total) => {
+    const found = quickly(() => page(newest, startsWith(kind), { limit: 3 }));
+    expect(keysOf(found.items)).toEqual([0, 1, 2].map((n) => String(first + 2 * (last - n))));
+    expect(found).toMatchObject(total);
+    const next = page(newest, startsWith(kind), { kind: 'after', cursor: found.endCursor, limit: 2 });
+    expect(keysOf(next.items)).toEqual([3, 4].map((n) => String(first + 2 * (last - n))));
+  });
+
+  it('are found soon by the state of an element', () => {
+    const running = field('state', 'ACTIVE');
+    const withCancelled = [field('elementId', 'pay'), field('elementInstanceState', 'TERMINATED')];
+    const found = quickly(() => page(newest, { kind: 'all', filters: [running, ...withCancelled] }, {}));
+    expect(found.items).toEqual([]);
   });
 });

@@ -18,6 +18,7 @@ import { RequestingReadModel } from '../src/requests/requesting-read-model.js';
 import type { Request } from '../src/requests/request.js';
 import { openDatabase } from '../src/storage/open-database.js';
 import { Answers } from '../src/thread/answers.js';
+import { shownAnswer } from '../src/thread/shown-answer.js';
 import { EVERYTHING } from './support/scenario.js';
 
 const PARTITIONS = [1, 2, 3];
@@ -45,7 +46,7 @@ class StoredReadModel extends RequestingReadModel {
   close = () => Promise.resolve();
   protected request(request: Request): Promise<unknown> {
     return new Promise((resolve) => {
-      resolve(this.#answers.to(request));
+      resolve(shownAnswer(request, this.#answers.to(request)));
     });
   }
 }

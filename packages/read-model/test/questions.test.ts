@@ -1,7 +1,7 @@
 // Every question, asked of one instance that waits for everything there is to wait for.
 import { beforeAll, describe, expect, it } from 'vitest';
 import type { Filter } from '../src/query.js';
-import { EVERYTHING, field, Scenario } from './support/scenario.js';
+import { compared, EVERYTHING, field, Scenario } from './support/scenario.js';
 
 const ORDER = `
 process order
@@ -68,6 +68,20 @@ beforeAll(() => {
 });
 
 describe('the read model says', () => {
+  it.each([
+    ['candidateGroup', { operator: '$eq', value: 'support' }, 1],
+    ['candidateGroup', { operator: '$neq', value: 'support' }, 0],
+    ['candidateGroup', { operator: '$in', value: ['support', 'others'] }, 1],
+    ['candidateGroup', { operator: '$notIn', value: ['others'] }, 1],
+    ['candidateGroup', { operator: '$like', value: 'sup*' }, 1],
+    ['candidateGroup', { operator: '$like', value: 'port' }, 0],
+    ['candidateUser', { operator: '$exists', value: false }, 1],
+    ['priority', { operator: '$gte', value: 50 }, 1],
+    ['priority', { operator: '$lt', value: 50 }, 0],
+  ] as const)('user tasks by %s %j', (name, comparison, count) => {
+    expect(scenario.search('user-tasks', compared(name, comparison)).items).toHaveLength(count);
+  });
+
   it('for every waiting place what it waits for', () => {
     const places = scenario.ask('waiting-reasons', { processInstanceKey: order });
     const reasons = places.map(({ elementId, reason }) => [elementId, reason] as const);

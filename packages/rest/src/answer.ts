@@ -1,4 +1,6 @@
 /** What operations answer with, beyond plain JSON. */
+import { promisify } from 'node:util';
+import { constants, gzip } from 'node:zlib';
 import type { Schema } from './schema/schema.js';
 
 /** How an answer looks in the OpenAPI description. */
@@ -26,6 +28,26 @@ export class TextAnswer {
   ) {}
 }
 
+const gzipped = promisify(gzip);
+
+/** A text that may be sent more than once; it is compressed once. */
+export class EncodedText {
+  readonly plain: Buffer;
+  #compressed: Promise<Buffer> | undefined;
+
+  constructor(
+    readonly contentType: string,
+    text: string,
+  ) {
+    this.plain = Buffer.from(text);
+  }
+
+  get compressed(): Promise<Buffer> {
+    this.#compressed ??= gzipped(this.plain, { level: constants.Z_BEST_SPEED });
+    return this.#compressed;
+  }
+}
+
 /** JSON that must arrive: when it does not, what it gave away is taken back. */
 export class DeliveredAnswer {
   constructor(
@@ -43,7 +65,8 @@ export class CookieAnswer {
 export interface EventSink {
   /** Bytes that the client has not read yet. */
   readonly unreadBytes: number;
-  send(event: { readonly name: string; readonly data: object }): void;
+  /** @param event `data` is one line */
+  send(event: { readonly id: string; readonly name: string; readonly data: string }): void;
   /** Sends something that means nothing, because proxies close connections that are silent. */
   keepOpen(): void;
 }

@@ -2,6 +2,7 @@
 import type { Caller, GatewayServices, Role } from '@grevy/gateway';
 import { keyFromText, partitionOfKey, type Sender } from '@grevy/protocol';
 import type { ReadModel } from '@grevy/read-model';
+import type { Answer } from './answer.js';
 import type { BatchWork } from './batch-operations/batch-work.js';
 import { FOLLOW_UP_TIMEOUT_MS, POSITION_TIMEOUT_MS } from './limits.js';
 import { notShownInTime, Positions } from './positions.js';
@@ -38,6 +39,8 @@ export interface CallOrigin {
   readonly asked: Positions;
   /** How far the commands of the same client before it have come. */
   readonly followed: Positions;
+  /** The last event that the client has heard; undefined unless the request names it. */
+  readonly heard: number | undefined;
   /** What the request's own commands reach. */
   readonly reached: Positions;
   readonly isGone: () => boolean;
@@ -83,6 +86,18 @@ export class Call implements Caller {
   get tenantIds(): readonly string[] | undefined {
     const { settings, tenants } = this.services.gateway;
     return settings.multiTenancyEnabled ? tenants.authorizedFor(this) : undefined;
+  }
+
+  /** An answer that was made for others, if the client has heard of nothing since; else that of `answered`. */
+  shared(question: readonly unknown[], answered: () => Promise<Answer>): Promise<Answer> {
+    const { heard, asked } = this.origin;
+    const { sharedAnswers } = this.services;
+    // Who names a record wants to see that, whether an event has told of it or not.
+    if (heard === undefined || !asked.isEmpty || sharedAnswers === undefined) return answered();
+    const name = JSON.stringify([question, this.tenantIds], (_name, value: unknown) =>
+      typeof value === 'bigint' ? String(value) : value,
+    );
+    return sharedAnswers.to(name, heard, answered);
   }
 
   /** The same, but no others than this one if it is given. */

@@ -7,10 +7,16 @@ export class JsonPart {
 /** Properties that are undefined are left out. */
 export function jsonText(value: unknown): string {
   if (value instanceof JsonPart) return value.text;
-  if (typeof value !== 'object' || value === null) return JSON.stringify(value) ?? 'null';
+  // Many times quicker, which counts for answers with thousands of rows.
+  if (typeof value !== 'object' || value === null || !hasPart(value)) return JSON.stringify(value) ?? 'null';
   if (Array.isArray(value)) return `[${value.map(jsonText).join(',')}]`;
   const properties = Object.entries(value).flatMap(([name, each]) =>
     each === undefined ? [] : [`${JSON.stringify(name)}:${jsonText(each)}`],
   );
   return `{${properties.join(',')}}`;
+}
+
+function hasPart(value: unknown): boolean {
+  if (typeof value !== 'object' || value === null) return false;
+  return value instanceof JsonPart || Object.values(value).some(hasPart);
 }

@@ -72,14 +72,23 @@ export const MAX_COUNTED_ROWS = 50_000;
 /** Clients whose next read waits for the effect of their commands; the most silent one is forgotten first. */
 export const MAX_FOLLOWED_CLIENTS = 10_000;
 
-/** Least time between two events of a stream, in ms: a page need not be drawn more often. */
-export const EVENT_PAUSE_MS = 250;
+/** Least time between two events of a stream, in ms: pages ask again at each, and show a change within a second. */
+export const EVENT_PAUSE_MS = 750;
+
+/** How long an answer may be given to others who ask the same, in ms; less if something has changed. */
+export const SHARED_ANSWER_MS = 1_000;
+
+/** Questions that one request may ask. */
+export const MAX_QUESTIONS_PER_REQUEST = 50;
+
+/** How long such a request waits for others when its first answer is there, in ms; what takes longer is asked alone. */
+export const MAX_WAIT_FOR_ANSWERS_MS = 250;
 
 /** How long a stream of events may be silent, in ms. */
 export const EVENT_SILENCE_MS = 15_000;
 
 /** Keys that one event names; with more it says only that much has changed. */
-export const MAX_KEYS_OF_EVENT = 1_000;
+export const MAX_KEYS_OF_EVENT = 2_000;
 
 /** Bytes of events that a client may leave unread; until it reads on, further ones become one. */
 export const MAX_UNREAD_EVENT_BYTES = 64 * 1024;

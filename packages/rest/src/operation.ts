@@ -38,6 +38,11 @@ interface Definition<P extends string, Q extends Fields, B> {
   readonly query?: Q;
   readonly body?: BodyReader<B>;
   readonly answer: AnswerForm;
+  /**
+   * Whether the answer depends on the request and the tenants of the caller alone, and is JSON: then it may be given to
+   * several callers who ask the same at the same time.
+   */
+  readonly isShared?: true;
   readonly handle: (request: OperationRequest<P, Q, B>, call: Call) => Promise<Answer> | Answer;
 }
 
@@ -59,6 +64,8 @@ export interface Operation {
   readonly queryParameters: Fields;
   readonly body: BodyReader<unknown>;
   readonly answer: AnswerForm;
+  /** Whether several callers may get the same answer. */
+  readonly isShared: boolean;
   /** @throws Problem, GrpcError or QueryError */
   serve(request: RawRequest, call: Call): Promise<Answer>;
 }
@@ -81,6 +88,7 @@ export function operation<P extends string, B = undefined, Q extends Fields = Re
     queryParameters,
     body,
     answer,
+    isShared: definition.isShared === true,
     async serve(request, call) {
       const place = new Place('');
       const values = Object.fromEntries(names.map((name, index) => [name, request.pathValues[index]]));
@@ -95,7 +103,8 @@ export function operation<P extends string, B = undefined, Q extends Fields = Re
         body: (await body.read(request.body, place)) as B,
       };
       if (place.complaints.length > 0) throw problemOfComplaints(place.complaints);
-      return handle(read, call);
+      if (definition.isShared !== true) return handle(read, call);
+      return call.shared([method, path, read], async () => handle(read, call));
     },
   };
 }

@@ -5,10 +5,12 @@ import type { ReadModel } from '@grevy/read-model';
 import { MaskedNames } from './access/masked-names.js';
 import { maskedReadModel } from './access/masked-read-model.js';
 import { BatchWork } from './batch-operations/batch-work.js';
+import { ChangeNews } from './change-news.js';
 import { RestServer, type RestServerSettings } from './http/rest-server.js';
 import type { WorkClaims } from './batch-operations/work-claims.js';
 import { OPERATIONS } from './operations/operations.js';
 import { AfterElement } from './process-instances/after-element.js';
+import { SharedAnswers } from './shared-answers.js';
 import type { RestServices, ServerState } from './rest-services.js';
 
 /** The level of the contract that the API has, for clients that choose their functions by it. */
@@ -40,9 +42,12 @@ export async function startRestApi(options: RestApiOptions): Promise<RestApi> {
       : maskedReadModel(options.readModel, new MaskedNames(maskedVariables));
   const batchWork = readModel === undefined ? undefined : new BatchWork(gateway, readModel, runtime, claims);
   const afterElement = readModel === undefined ? undefined : new AfterElement(gateway, readModel, runtime);
+  const news = readModel === undefined ? undefined : new ChangeNews(readModel, runtime);
   const services: RestServices = {
     gateway,
     readModel,
+    news,
+    sharedAnswers: news && new SharedAnswers(news, runtime),
     runtime,
     server,
     batchWork,

@@ -3,7 +3,9 @@ import type { GatewayServices, Logger } from '@grevy/gateway';
 import type { Runtime } from '@grevy/protocol';
 import type { ReadModel } from '@grevy/read-model';
 import type { BatchWork } from './batch-operations/batch-work.js';
+import type { ChangeNews } from './change-news.js';
 import type { AfterElement } from './process-instances/after-element.js';
+import type { SharedAnswers } from './shared-answers.js';
 
 /** The server around the API, as far as the API shows or moves it. */
 export interface ServerState {
@@ -27,6 +29,9 @@ export interface PartitionState {
 export interface RestServices {
   readonly gateway: GatewayServices;
   readonly readModel: ReadModel | undefined;
+  /** With the read model. */
+  readonly news: ChangeNews | undefined;
+  readonly sharedAnswers: SharedAnswers | undefined;
   readonly runtime: Runtime;
   readonly server: ServerState;
   readonly batchWork: BatchWork | undefined;

@@ -25,6 +25,7 @@ export function search({ path, summary, kind, filter, sort, item }: Search): Ope
     path,
     summary,
     writes: false,
+    isShared: true,
     body: optionalJsonBody(searchRequest(filter, ...sort)),
     answer: ok(pageOf(item)),
     handle: ({ body }, call) => found(kind, body, call),
@@ -43,6 +44,7 @@ export function get(path: string, summary: string, kind: EntityKind, schema: Sch
     path,
     summary,
     writes: false,
+    isShared: true,
     answer: ok(schema),
     handle: ({ path: parameters }, call) => entity(kind, Object.values(parameters as object).join(), call),
   });

@@ -7,8 +7,14 @@ type Condition = string | number | Readonly<Record<string, unknown>>;
 
 /** One of several texts, separated by commas; or with `*` or `?` a pattern. */
 export function textCondition(value: string): Condition {
-  if (/[*?]/.test(value)) return { $like: value };
-  return oneOf(valuesOf(value));
+  const values = valuesOf(value);
+  if (!/[*?]/.test(value)) return oneOf(values);
+  if (values.length > 1) {
+    throw new UsageFailure(
+      `A pattern cannot be one of several values, but got "${value}": search for one at a time`,
+    );
+  }
+  return { $like: value };
 }
 
 /** A text that contains this one. */

@@ -9,6 +9,11 @@ export const INCIDENT_TERMS: Terms = {
       meaning: 'id of the process; * stands for any characters',
       filter: (value) => ({ processDefinitionId: textCondition(value) }),
     },
+    definition: {
+      value: 'KEY',
+      meaning: 'key of one version of the process',
+      filter: (value, term) => ({ processDefinitionKey: keyCondition(value, term) }),
+    },
     element: {
       value: 'ID',
       meaning: 'id of the element that stands still',

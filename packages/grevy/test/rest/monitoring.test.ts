@@ -41,6 +41,12 @@ describe('the API for a monitor', () => {
         { processInstanceKey: '1', place: null },
       ],
     });
+    const body = { filter: { processDefinitionId: 'payment' }, reasonsOf: 10 };
+    expect((await send(server, 'POST', '/grevy/process-instances/search', { body })).body).toMatchObject({
+      items: [{ processInstanceKey }],
+      page: { totalItems: 1 },
+      reasons: [{ processInstanceKey, place: { elementId: 'charge' } }],
+    });
   });
 
   it('groups incidents by cause, and counts them by hour', async () => {
@@ -111,6 +117,34 @@ describe('the API for a monitor', () => {
     expect(await get('/health')).toMatchObject({ partitions: [{ partitionId: 1, health: 'HEALTHY' }] });
   });
 
+  it('answers several questions with one request, each as if it were alone', async () => {
+    const questions = [
+      { method: 'GET', path: '/grevy/job-types' },
+      {
+        method: 'POST',
+        path: '/process-instances/search',
+        body: '{"filter":{"processDefinitionId":"payment"}}',
+      },
+      { method: 'POST', path: '/process-instances/search', body: '{"filter":{"colour":"red"}}' },
+      { method: 'POST', path: `/process-instances/${processInstanceKey}/cancellation` },
+      { method: 'GET', path: '/nowhere' },
+    ];
+    const { body } = await send(server, 'POST', '/grevy/answers', { body: { questions } });
+    const { answers } = body as { answers: readonly { answer?: unknown }[] };
+    expect(answers).toMatchObject([
+      { status: 200 },
+      { status: 200, answer: { items: [{ processInstanceKey, state: 'ACTIVE' }] } },
+      { status: 400, detail: expect.stringContaining('colour') as unknown },
+      // Commands, and what does not exist, have to be sent alone.
+      { status: 202 },
+      { status: 202 },
+    ]);
+    expect(answers[0]?.answer).toEqual(await get('/job-types'));
+    expect(await send(server, 'GET', `/process-instances/${processInstanceKey}`)).toMatchObject({
+      body: { state: 'ACTIVE' },
+    });
+  });
+
   it('tells at once which instances have changed', async () => {
     const leave = new AbortController();
     onTestFinished(() => leave.abort());
@@ -124,7 +158,9 @@ describe('the API for a monitor', () => {
       if (heard.includes(processInstanceKey)) break;
     }
     // The first event says that anything may have changed.
-    expect(heard).toMatch(/^event: change\ndata: \{.*"isIncomplete":true\}\n\nevent: change\ndata: /);
+    expect(heard).toMatch(
+      /^id: \S+\nevent: change\ndata: \{.*"isIncomplete":true\}\n\nid: \S+\nevent: change\ndata: /,
+    );
   });
 
   it('describes all of its operations', async () => {

@@ -15,6 +15,11 @@ import { inTransaction } from '../storage/transaction.js';
 
 const END_STATES: readonly BatchOperationState[] = ['CANCELED', 'COMPLETED', 'FAILED', 'PARTIALLY_COMPLETED'];
 
+/** Whether there are bulk operations that are neither finished nor cancelled. */
+export function hasUnfinishedOperations(database: Database): boolean {
+  return database.prepare('SELECT 1 FROM batchOperations WHERE endedMs IS NULL LIMIT 1').get() !== undefined;
+}
+
 /** The methods of the port, at once instead of later. */
 type Written = {
   [Method in keyof BatchOperations]: (

@@ -1,7 +1,7 @@
 /** Batch operations and their items, as they can be searched. */
 import type { Entity } from '../search/entity.js';
 import { date, integer, key, refer, text, type Source } from '../search/field.js';
-import { ofInstance, ROOT } from './sources.js';
+import { ROOT_OF_INSTANCE } from './sources.js';
 
 export const BATCH_OPERATIONS: Entity = {
   table: 'batchOperations',
@@ -37,7 +37,7 @@ export const BATCH_OPERATION_ITEMS: Entity = {
     operationType: text(ofOperation('type')),
     itemKey: { ...text('itemKey'), isRequired: true },
     processInstanceKey: { ...key('instance'), isRequired: true },
-    rootProcessInstanceKey: key(ofInstance(ROOT)),
+    rootProcessInstanceKey: ROOT_OF_INSTANCE,
     state: text('state'),
     processedDate: date('processedMs'),
     errorMessage: text('errorMessage'),

@@ -1,7 +1,7 @@
 /** Messages that have reached an instance, as they can be searched. */
 import type { Entity } from '../search/entity.js';
 import { date, integer, key, text } from '../search/field.js';
-import { ofDefinition, ofInstance, PROCESS_ID, ROOT, TENANT_ID, scopeKey } from './sources.js';
+import { ofDefinition, PROCESS_ID, ROOT_OF_INSTANCE, TENANT_ID, scopeKey } from './sources.js';
 
 export const CORRELATED_MESSAGE_SUBSCRIPTIONS: Entity = {
   table: 'correlations',
@@ -17,7 +17,7 @@ export const CORRELATED_MESSAGE_SUBSCRIPTIONS: Entity = {
     elementId: text('elementId'),
     elementInstanceKey: scopeKey('elementInstance'),
     processInstanceKey: key('instance'),
-    rootProcessInstanceKey: key(ofInstance(ROOT)),
+    rootProcessInstanceKey: ROOT_OF_INSTANCE,
     processDefinitionKey: key('definition'),
     processDefinitionId: text(ofDefinition('definition', PROCESS_ID)),
     tenantId: text(ofDefinition('definition', TENANT_ID)),

@@ -3,7 +3,7 @@ import { keyFromText, keyToText, type Key } from '@grevy/protocol';
 import type { Entity } from '../search/entity.js';
 import { date, enumeration, integer, json, key, text, type Field } from '../search/field.js';
 import { DECISION_STATES } from '../storage/states.js';
-import { ofInstance, ROOT, scopeKey } from './sources.js';
+import { ROOT_OF_INSTANCE, scopeKey } from './sources.js';
 
 /** Key of the evaluation and, behind a dash, the number of the decision in it. */
 const INSTANCE_KEY: Field = {
@@ -43,7 +43,7 @@ export const DECISION_INSTANCES: Entity = {
     result: text('result'),
     elementInstanceKey: scopeKey('elementInstance'),
     processInstanceKey: key('instance'),
-    rootProcessInstanceKey: key(ofInstance(ROOT)),
+    rootProcessInstanceKey: ROOT_OF_INSTANCE,
     processDefinitionKey: key('definition'),
     tenantId: text('tenantId'),
   },

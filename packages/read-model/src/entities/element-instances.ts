@@ -4,7 +4,7 @@ import type { Entity } from '../search/entity.js';
 import { boolean, date, enumeration, key, text } from '../search/field.js';
 import { keyLiteral } from '../search/condition.js';
 import { LIFE_STATES } from '../storage/states.js';
-import { ofElement, ofDefinition, ofInstance, PROCESS_ID, ROOT, TENANT_OF_ELEMENT } from './sources.js';
+import { ofElement, TENANT_OF_ELEMENT, PLACE } from './sources.js';
 
 const COMPLETE_SINCE = `(SELECT completeSinceMs FROM partitions WHERE id = elementInstances.key / ${2 ** 45})`;
 
@@ -13,24 +13,19 @@ export const ELEMENT_INSTANCES: Entity = {
   tenantId: TENANT_OF_ELEMENT,
   keyField: 'elementInstanceKey',
   fields: {
+    ...PLACE,
     elementInstanceKey: { ...key('key'), isRequired: true },
-    processInstanceKey: { ...key('instance'), isRequired: true },
-    rootProcessInstanceKey: key(ofInstance(ROOT)),
-    processDefinitionKey: key(ofElement('definition')),
-    processDefinitionId: text(ofElement(ofDefinition('definition', PROCESS_ID))),
     startDate: {
       ...date('startedMs'),
       isRequired: true,
       shown: `CASE startedMs WHEN 0 THEN coalesce(${COMPLETE_SINCE}, 0) ELSE startedMs END`,
     },
     endDate: date('endedMs'),
-    elementId: text(ofElement('elementId')),
     elementName: text(ofElement('coalesce(name, elementId)')),
     type: enumeration('type', BPMN_ELEMENT_TYPES),
     state: enumeration('state', LIFE_STATES),
     hasIncident: boolean('incidents > 0'),
     incidentKey: key('incident'),
-    tenantId: text(TENANT_OF_ELEMENT),
   },
   groupedBy: ['element'],
   constants: {},

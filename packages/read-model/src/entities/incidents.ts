@@ -4,33 +4,19 @@ import { keyLiteral } from '../search/condition.js';
 import type { Entity } from '../search/entity.js';
 import { date, enumeration, integer, key, text } from '../search/field.js';
 import { INCIDENT_STATES } from '../storage/states.js';
-import {
-  callTree,
-  ofDefinition,
-  ofElement,
-  ofInstance,
-  PROCESS_ID,
-  ROOT,
-  scopeKey,
-  TENANT_OF_ELEMENT,
-} from './sources.js';
+import { callTree, scopeKey, TENANT_OF_ELEMENT, PLACE } from './sources.js';
 
 export const INCIDENTS: Entity = {
   table: 'incidents',
   tenantId: TENANT_OF_ELEMENT,
   keyField: 'incidentKey',
   fields: {
+    ...PLACE,
     incidentKey: { ...key('key'), isRequired: true },
-    processDefinitionKey: key(ofElement('definition')),
-    processDefinitionId: text(ofElement(ofDefinition('definition', PROCESS_ID))),
     errorType: enumeration('errorType', ERROR_TYPES),
     errorMessage: text('message'),
-    elementId: text(ofElement('elementId')),
     creationTime: { ...date('createdMs'), isRequired: true },
     state: enumeration('state', INCIDENT_STATES),
-    tenantId: text(TENANT_OF_ELEMENT),
-    processInstanceKey: { ...key('instance'), isRequired: true },
-    rootProcessInstanceKey: key(ofInstance(ROOT)),
     elementInstanceKey: scopeKey('elementInstance'),
     jobKey: key('job'),
   },

@@ -2,15 +2,7 @@
 import type { Entity } from '../search/entity.js';
 import { boolean, date, enumeration, integer, json, key, text } from '../search/field.js';
 import { JOB_STATES } from '../storage/states.js';
-import {
-  ofDefinition,
-  ofElement,
-  ofInstance,
-  PROCESS_ID,
-  ROOT,
-  scopeKey,
-  TENANT_OF_ELEMENT,
-} from './sources.js';
+import { scopeKey, TENANT_OF_ELEMENT, PLACE } from './sources.js';
 
 /** A job in one of these has not ended. */
 const OPEN_STATES: ReadonlySet<string | undefined> = new Set([
@@ -26,6 +18,7 @@ export const JOBS: Entity = {
   tenantId: TENANT_OF_ELEMENT,
   keyField: 'jobKey',
   fields: {
+    ...PLACE,
     jobKey: { ...key('key'), isRequired: true },
     type: text({ column: 'type', table: 'names', key: 'id', of: 'name' }),
     state: {
@@ -44,13 +37,7 @@ export const JOBS: Entity = {
     creationTime: { ...date('createdMs'), isRequired: true },
     lastUpdateTime: { ...date('updatedMs'), isRequired: true },
     endTime: date('endedMs'),
-    elementId: text(ofElement('elementId')),
     elementInstanceKey: { ...scopeKey('elementInstance'), isRequired: true },
-    processInstanceKey: { ...key('instance'), isRequired: true },
-    rootProcessInstanceKey: key(ofInstance(ROOT)),
-    processDefinitionKey: key(ofElement('definition')),
-    processDefinitionId: text(ofElement(ofDefinition('definition', PROCESS_ID))),
-    tenantId: text(TENANT_OF_ELEMENT),
   },
   groupedBy: ['element'],
   constants: {

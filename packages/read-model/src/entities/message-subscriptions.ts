@@ -2,7 +2,7 @@
 import type { Entity } from '../search/entity.js';
 import { boolean, date, enumeration, key, text } from '../search/field.js';
 import { SUBSCRIPTION_STATES } from '../storage/states.js';
-import { ofDefinition, ofInstance, PROCESS_ID, ROOT, TENANT_ID, scopeKey } from './sources.js';
+import { ofDefinition, PROCESS_ID, ROOT_OF_INSTANCE, TENANT_ID, scopeKey } from './sources.js';
 
 export const MESSAGE_SUBSCRIPTIONS: Entity = {
   table: 'messageSubscriptions',
@@ -17,7 +17,7 @@ export const MESSAGE_SUBSCRIPTIONS: Entity = {
     elementId: text('elementId'),
     elementInstanceKey: scopeKey('elementInstance'),
     processInstanceKey: key('instance'),
-    rootProcessInstanceKey: key(ofInstance(ROOT)),
+    rootProcessInstanceKey: ROOT_OF_INSTANCE,
     processDefinitionKey: key('definition'),
     processDefinitionId: text(ofDefinition('definition', PROCESS_ID)),
     tenantId: text(ofDefinition('definition', TENANT_ID)),

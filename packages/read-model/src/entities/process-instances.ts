@@ -23,6 +23,10 @@ function elementIdWithinDefinition(filters: readonly Filter[]): Field | undefine
   return text({ column: 'element', table: elements, key: 'id', of: 'elementId' });
 }
 
+const OF_ELEMENTS = { table: 'elementInstances', owner: 'instance', index: 'elementInstancesByScope' };
+const OF_INCIDENTS = { table: 'incidents', owner: 'instance', index: 'incidentsByInstance' };
+const OF_JOBS = { table: 'jobs', owner: 'instance', index: 'jobsByInstance' };
+
 export const PROCESS_INSTANCES: Entity = {
   table: 'processInstances',
   tenantId: TENANT_ID,
@@ -47,37 +51,32 @@ export const PROCESS_INSTANCES: Entity = {
     tenantId: text(TENANT_ID),
     parentProcessInstanceKey: key('parent'),
     parentElementInstanceKey: key('parentElement'),
-    rootProcessInstanceKey: key(ROOT),
+    rootProcessInstanceKey: ROOT,
   },
-  groupedBy: ['process', 'definition'],
+  groupedBy: ['process', 'definition', 'state'],
   constants: { tags: [], businessId: null },
   related: {
     elementId: {
-      table: 'elementInstances',
-      owner: 'instance',
+      ...OF_ELEMENTS,
       field: text({ column: 'element', table: 'elements', key: 'id', of: 'elementId' }),
       narrowed: elementIdWithinDefinition,
     },
     elementInstanceState: {
-      table: 'elementInstances',
-      owner: 'instance',
+      ...OF_ELEMENTS,
       field: enumeration('state', LIFE_STATES),
     },
     hasElementInstanceIncident: {
-      table: 'elementInstances',
-      owner: 'instance',
+      ...OF_ELEMENTS,
       field: boolean('incidents > 0'),
     },
-    errorMessage: { table: 'incidents', owner: 'instance', only: 'state = 0', field: text('message') },
+    errorMessage: { ...OF_INCIDENTS, only: 'state = 0', field: text('message') },
     incidentErrorHashCode: {
-      table: 'incidents',
-      owner: 'instance',
+      ...OF_INCIDENTS,
       only: 'state = 0',
       field: integer('messageHash'),
     },
     hasRetriesLeft: {
-      table: 'jobs',
-      owner: 'instance',
+      ...OF_JOBS,
       only: 'phase < 4',
       // A job has failed and will be tried again.
       field: boolean('state = 4 AND retries > 0'),

@@ -1,5 +1,5 @@
 /** Where rows of several kinds have the same things. */
-import { key, refer, type Field, type Source } from '../search/field.js';
+import { key, refer, text, type Field, type Source } from '../search/field.js';
 
 /** Of the definition that a column names. */
 export function ofDefinition(column: string, source: Source): Source {
@@ -35,8 +35,16 @@ export function scopeKey(expression: string): Field {
   };
 }
 
-/** The root of the call tree: a root instance has none stored. */
-export const ROOT = 'coalesce(root, key)';
+/** Root of the call tree. A root instance has none stored, and only the columns themselves have an index. */
+export const ROOT = rootKey('coalesce(root, key)');
+export const ROOT_OF_INSTANCE = rootKey(ofInstance(ROOT.source));
+
+function rootKey(source: Source): Field {
+  return {
+    ...key(source),
+    equals: (root) => ({ sql: '(root = ? OR root IS NULL AND key = ?)', parameters: [root, root] }),
+  };
+}
 
 /** All instances that were called from one, directly or not, and itself. */
 export function callTree(processInstanceKey: string): string {
@@ -45,3 +53,13 @@ export function callTree(processInstanceKey: string): string {
     UNION ALL SELECT called.key FROM tree JOIN processInstances called ON called.parent = tree.key
   ) SELECT key FROM tree`;
 }
+
+/** Where a row with the columns `element` and `instance` belongs. */
+export const PLACE: Readonly<Record<string, Field>> = {
+  elementId: text(ofElement('elementId')),
+  processInstanceKey: { ...key('instance'), isRequired: true },
+  rootProcessInstanceKey: ROOT_OF_INSTANCE,
+  processDefinitionKey: key(ofElement('definition')),
+  processDefinitionId: text(ofElement(ofDefinition('definition', PROCESS_ID))),
+  tenantId: text(TENANT_OF_ELEMENT),
+};

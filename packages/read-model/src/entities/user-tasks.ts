@@ -6,9 +6,8 @@ import { JOB_STATES } from '../storage/states.js';
 import {
   ofDefinition,
   ofElement,
-  ofInstance,
   PROCESS_ID,
-  ROOT,
+  ROOT_OF_INSTANCE,
   TENANT_OF_ELEMENT,
   scopeKey,
 } from './sources.js';
@@ -27,14 +26,6 @@ export function userTaskHeader(name: string): string {
 function dateHeader(name: string): Field {
   const value = userTaskHeader(name);
   return date(`1000 * unixepoch(substr(${value}, 1, instr(${value} || '[', '[') - 1))`);
-}
-
-/** Those who may take the task, by one of them. */
-function candidate(name: string) {
-  return (value: Json) => ({
-    sql: `EXISTS (SELECT 1 FROM json_each(${userTaskHeader(name)}) WHERE json_each.value = ?)`,
-    parameters: [String(value)],
-  });
 }
 
 const HAS_FORM_KEY = `${userTaskHeader('formKey')} NOT GLOB '*[^0-9]*'`;
@@ -67,14 +58,17 @@ export const USER_TASKS: Entity = {
     elementId: text(ofElement('elementId')),
     elementInstanceKey: { ...scopeKey('elementInstance'), isRequired: true },
     processInstanceKey: { ...key('instance'), isRequired: true },
-    rootProcessInstanceKey: key(ofInstance(ROOT)),
+    rootProcessInstanceKey: ROOT_OF_INSTANCE,
     processDefinitionKey: key(ofElement('definition')),
     processDefinitionId: text(ofElement(ofDefinition('definition', PROCESS_ID))),
     processDefinitionVersion: integer(ofElement(ofDefinition('definition', 'version'))),
     processName: text(ofElement(ofDefinition('definition', 'name'))),
     tenantId: text(TENANT_OF_ELEMENT),
   },
-  special: { candidateGroup: candidate('candidateGroups'), candidateUser: candidate('candidateUsers') },
+  lists: {
+    candidateGroup: userTaskHeader('candidateGroups'),
+    candidateUser: userTaskHeader('candidateUsers'),
+  },
   constants: { priority: 50, tags: [] },
   variablesOf: { column: 'instance', in: 'instance', instance: 'instance' },
 };

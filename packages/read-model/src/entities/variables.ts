@@ -3,7 +3,7 @@ import { hasValue } from '../search/condition.js';
 import type { Condition, Entity } from '../search/entity.js';
 import { boolean, key, text } from '../search/field.js';
 import type { SqlValue } from '../storage/sqlite.js';
-import { ofInstance, ROOT, scopeKey, TENANT_ID } from './sources.js';
+import { ofInstance, ROOT_OF_INSTANCE, scopeKey, TENANT_ID } from './sources.js';
 
 /** The index has the values by name. */
 function ofAnyName(value: SqlValue): Condition {
@@ -22,7 +22,7 @@ export const VARIABLES: Entity = {
     isTruncated: boolean('isTruncated = 1'),
     scopeKey: scopeKey('coalesce(scope, instance)'),
     processInstanceKey: { ...key('instance'), isRequired: true },
-    rootProcessInstanceKey: key(ofInstance(ROOT)),
+    rootProcessInstanceKey: ROOT_OF_INSTANCE,
     tenantId: text(ofInstance(TENANT_ID)),
   },
   whole: {

@@ -13,7 +13,9 @@ import type { BroadcastChannel } from 'node:worker_threads';
 import {
   CLEANUP_PAUSE_MS,
   CLEANUP_PERIOD_MS,
+  FEW_ROWS,
   MAX_UNWRITTEN_ROWS,
+  MAX_WRITE_PAUSES,
   RETRY_PAUSE_MS,
   WRITE_PAUSE_MS,
 } from '../limits.js';
@@ -22,7 +24,7 @@ import { removeExpired, type Retention } from '../retention/remove-expired.js';
 import { isDamage, markDamaged } from '../storage/damage.js';
 import { openDatabase } from '../storage/open-database.js';
 import type { Database } from '../storage/sqlite.js';
-import { writtenChannel, type Written } from './written.js';
+import { awaitedChannel, writtenChannel, type Awaited, type Written } from './written.js';
 
 /** Plain data: it goes to the exporting thread. */
 export interface ReadModelExporterArguments {
@@ -67,7 +69,12 @@ class OpenReadModel {
   readonly #database: Database;
   readonly #projection: Projection;
   readonly #channel: BroadcastChannel;
+  readonly #awaited: BroadcastChannel;
+  /** Somebody waits until this record can be seen. */
+  #awaitedPosition = 0;
   #isWritePlanned = false;
+  /** Since the last write. */
+  #pauses = 0;
   /** The last attempt has failed, and the log says so. */
   #isFailing = false;
 
@@ -80,6 +87,12 @@ class OpenReadModel {
     this.#database = openDatabase(settings.file);
     this.#projection = new Projection(this.#database, partitionId);
     this.#channel = writtenChannel(settings.file);
+    this.#awaited = awaitedChannel(settings.file);
+    this.#awaited.onmessage = (event) => {
+      const awaited = (event as { readonly data: Awaited }).data;
+      if (awaited.partitionId !== partitionId) return;
+      this.#awaitedPosition = Math.max(awaited.position, this.#awaitedPosition);
+    };
     if (this.#projection.writtenPosition > 0) {
       controller.updateLastExportedRecordPosition(this.#projection.writtenPosition);
     }
@@ -97,6 +110,7 @@ class OpenReadModel {
       this.#write();
     } finally {
       this.#channel.close();
+      this.#awaited.close();
       this.#database.close();
     }
   }
@@ -106,13 +120,26 @@ class OpenReadModel {
     this.#isWritePlanned = true;
     this.controller.scheduleCancellableTask(pauseMs, () => {
       this.#isWritePlanned = false;
-      this.#attempt(() => {
-        this.#write();
-      });
+      this.#pauses += 1;
+      if (this.#mayWait()) this.#planWrite();
+      else {
+        this.#attempt(() => {
+          this.#write();
+        });
+      }
     });
   }
 
+  /** Whether to write later: then what has changed again by that time is written once. */
+  #mayWait(): boolean {
+    const { unwritten, writtenPosition } = this.#projection;
+    return (
+      unwritten > FEW_ROWS && this.#pauses < MAX_WRITE_PAUSES && this.#awaitedPosition <= writtenPosition
+    );
+  }
+
   #write(): void {
+    this.#pauses = 0;
     const change = this.#projection.write();
     const incidents = this.#projection.tables.incidentNews.take();
     const written: Written = { progress: this.#projection.progress, change, incidents };

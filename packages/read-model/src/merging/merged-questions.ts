@@ -61,6 +61,18 @@ const MERGING: Merging = {
         compareTexts(one.tenantId, other.tenantId),
     );
   },
+  'first-waiting-reasons': async ({ processInstanceKeys, tenantIds }, parts) => {
+    const answers = await Promise.all(
+      parts.all.map((part) =>
+        part.readModel.ask('first-waiting-reasons', {
+          processInstanceKeys: processInstanceKeys.filter((key) => parts.ofKey(key) === part),
+          tenantIds,
+        }),
+      ),
+    );
+    const known = new Map(answers.flat().map((reason) => [reason.processInstanceKey, reason]));
+    return processInstanceKeys.flatMap((key) => known.get(key) ?? []);
+  },
   'incident-groups': async (question, parts) => {
     const groups = await parts.ask('incident-groups', { ...question, limit: EVERY_ROW.limit });
     return [...combined(groups, causeOf, joinGroups)]

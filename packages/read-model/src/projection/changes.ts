@@ -4,25 +4,33 @@ import { MAX_NAMED_CHANGES } from '../limits.js';
 import type { Change } from '../progress.js';
 
 export class Changes {
-  #instances = new Set<Key>();
-  #definitions = new Set<Key>();
+  #instances = new Set<number>();
+  #definitions = new Set<number>();
+  /** Whether an instance was touched whose definition nobody knows. */
+  #hasUnknownDefinition = false;
 
-  touch(processInstanceKey: Key, processDefinitionKey?: Key): void {
+  /** @param definition of the instance; undefined if it is not known */
+  touch(processInstanceKey: number, definition: number | undefined): void {
     if (processInstanceKey > 0 && this.#instances.size <= MAX_NAMED_CHANGES)
       this.#instances.add(processInstanceKey);
-    if (processDefinitionKey !== undefined && processDefinitionKey > 0) {
-      if (this.#definitions.size <= MAX_NAMED_CHANGES) this.#definitions.add(processDefinitionKey);
-    }
+    if (definition === undefined || definition <= 0) this.#hasUnknownDefinition ||= processInstanceKey > 0;
+    else if (this.#definitions.size <= MAX_NAMED_CHANGES) this.#definitions.add(definition);
   }
 
   take(): Change {
     const change = {
-      processInstanceKeys: [...this.#instances].slice(0, MAX_NAMED_CHANGES).map(keyToText),
-      processDefinitionKeys: [...this.#definitions].slice(0, MAX_NAMED_CHANGES).map(keyToText),
+      processInstanceKeys: named(this.#instances),
+      processDefinitionKeys: named(this.#definitions),
+      hasAllDefinitions: !this.#hasUnknownDefinition && this.#definitions.size <= MAX_NAMED_CHANGES,
       isIncomplete: this.#instances.size > MAX_NAMED_CHANGES || this.#definitions.size > MAX_NAMED_CHANGES,
     };
     this.#instances = new Set();
     this.#definitions = new Set();
+    this.#hasUnknownDefinition = false;
     return change;
   }
+}
+
+function named(keys: ReadonlySet<number>): readonly string[] {
+  return [...keys].slice(0, MAX_NAMED_CHANGES).map((key) => keyToText(key as Key));
 }

@@ -17,6 +17,10 @@ const COMMANDS_OF_PEOPLE: ReadonlySet<string> = new Set([
   'SIGNAL BROADCAST',
 ]);
 
+/** Many commands do not name the tenant; null if the instance is not known. */
+const tenantOfInstance = (key: string) =>
+  `(SELECT p.tenantId FROM processInstances i JOIN processes p ON p.id = i.process WHERE i.key = ${key})`;
+
 export class CommandLog {
   /** Positions of commands without a result. */
   readonly #pending: Set<number>;
@@ -44,7 +48,7 @@ export class CommandLog {
     this.tables.statements.add(
       `INSERT OR REPLACE INTO commands
        (partition, position, sentMs, valueType, intent, target, instance, tenantId, actor, result)
-       VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?, 0)`,
+       VALUES (?1, ?2, ?3, ?4, ?5, ?6, ?7, coalesce(${tenantOfInstance('?7')}, ?8), ?9, 0)`,
       command.partitionId,
       command.position,
       command.timestamp,
@@ -60,8 +64,8 @@ export class CommandLog {
   #answered(record: AnyRecord): void {
     const isRejected = record.recordType === 'COMMAND_REJECTION';
     this.tables.statements.add(
-      `UPDATE commands SET result = ?, rejectionType = ?, rejectionReason = ?, instance = coalesce(instance, ?)
-       WHERE partition = ? AND position = ?`,
+      `UPDATE commands SET result = ?1, rejectionType = ?2, rejectionReason = ?3, instance = coalesce(instance, ?4),
+       tenantId = coalesce(${tenantOfInstance('coalesce(instance, ?4)')}, tenantId) WHERE partition = ?5 AND position = ?6`,
       COMMAND_RESULTS.indexOf(isRejected ? 'REJECTED' : 'DONE'),
       isRejected ? record.rejectionType : null,
       isRejected ? record.rejectionReason : null,

@@ -11,7 +11,7 @@ import type { Told } from './told.js';
 export function applyProcess(tables: Tables, { value, intent }: Told<'PROCESS'>): void {
   const { database } = tables;
   const key = value.processDefinitionKey;
-  tables.changes.touch(-1 as typeof key, key);
+  tables.changes.touch(-1, key);
   if (intent === 'DELETED') database.prepare('UPDATE definitions SET isDeleted = 1 WHERE key = ?').run(key);
   if (intent !== 'CREATED' || isKnown(tables, 'definitions', key)) return;
   const model = describeProcess(value.resource, value.bpmnProcessId);

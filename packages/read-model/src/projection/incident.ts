@@ -107,7 +107,7 @@ export function countAround(
     const instance = tables.processInstances.find(instanceKey);
     if (instance === undefined) return;
     changeInstance(tables, instance, { incidents: instance.incidents + change });
-    tables.changes.touch(instance.key as Parameters<typeof tables.changes.touch>[0]);
+    tables.changes.touch(instance.key, instance.definition);
     elementKey = instance.parentElement;
     instanceKey = instance.parent;
   }

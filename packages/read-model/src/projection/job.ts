@@ -90,7 +90,7 @@ export function applyJobBatch(tables: Tables, event: Told<'JOB_BATCH'>): void {
     const activated = value.jobs[index];
     const job = tables.jobs.find(key);
     if (job === undefined || activated === undefined) return;
-    tables.changes.touch(activated.processInstanceKey);
+    tables.changes.touch(activated.processInstanceKey, activated.processDefinitionKey);
     tables.jobs.change(job, {
       phase: JobPhase.ACTIVATED,
       updatedMs: timestamp,

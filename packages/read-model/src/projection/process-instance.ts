@@ -92,7 +92,7 @@ function startInstance(tables: Tables, event: Event, since: number): ProcessInst
 function endInstance(tables: Tables, event: Event, ended: Partial<ProcessInstanceRow>): void {
   const row = instanceOf(tables, event);
   changeInstance(tables, row, ended);
-  tables.finishedCounts.add(1, Math.floor(event.timestamp / HOUR_MS), row.process);
+  tables.finishedCounts.add(row.process, Math.floor(event.timestamp / HOUR_MS));
 }
 
 function startElement(tables: Tables, event: Event, since: number): ElementInstanceRow {
@@ -136,6 +136,8 @@ function flowTaken(tables: Tables, event: Event): void {
 function migrateInstance(tables: Tables, event: Event): void {
   const row = instanceOf(tables, event);
   const { value } = event;
+  // The former definition has one instance less.
+  tables.changes.touch(row.key, row.definition);
   countInstance(tables, row, -1);
   row.definition = value.processDefinitionKey;
   row.process = tables.processes.idOf(value.bpmnProcessId, value.tenantId);

@@ -119,9 +119,11 @@ export class Projection {
       this.#tables.write();
       this.database
         .prepare(
-          `INSERT INTO partitions (id, position, recordTimeMs, completeSinceMs, isRestoring) VALUES (?, ?, ?, ?, ?)
+          `INSERT INTO partitions (id, position, recordTimeMs, completeSinceMs, isRestoring, startsBackMs)
+           VALUES (?, ?, ?, ?, ?, ?)
            ON CONFLICT (id) DO UPDATE SET position = excluded.position, recordTimeMs = excluded.recordTimeMs,
-             completeSinceMs = excluded.completeSinceMs, isRestoring = excluded.isRestoring`,
+             completeSinceMs = excluded.completeSinceMs, isRestoring = excluded.isRestoring,
+             startsBackMs = excluded.startsBackMs`,
         )
         .run(
           this.partitionId,
@@ -129,6 +131,7 @@ export class Projection {
           this.#recordTimeMs,
           this.#completeSinceMs,
           this.#isRestoring ? 1 : 0,
+          this.#tables.startOrder.backMs,
         );
     });
     this.#tables.written();

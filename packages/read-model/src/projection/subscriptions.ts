@@ -42,7 +42,8 @@ export function applyProcessMessageSubscription(
   event: Told<'PROCESS_MESSAGE_SUBSCRIPTION'>,
 ): void {
   const { key, value, intent, timestamp } = event;
-  tables.changes.touch(value.processInstanceKey);
+  const definition = tables.processInstances.find(value.processInstanceKey)?.definition;
+  tables.changes.touch(value.processInstanceKey, definition);
   const known = tables.messageSubscriptions.find(key);
   switch (intent) {
     case 'CREATING':
@@ -52,7 +53,7 @@ export function applyProcessMessageSubscription(
         key,
         instance: value.processInstanceKey,
         elementInstance: value.elementInstanceKey,
-        definition: tables.processInstances.find(value.processInstanceKey)?.definition ?? 0,
+        definition: definition ?? 0,
         elementId: value.elementId,
         messageName: value.messageName,
         correlationKey: value.correlationKey,

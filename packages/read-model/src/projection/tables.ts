@@ -25,8 +25,10 @@ import {
 import type { Database, Statement } from '../storage/sqlite.js';
 import { Changes } from './changes.js';
 import { JoinModels } from './join-models.js';
+import { FinishedCounts } from './finished-counts.js';
 import { IncidentNews } from './new-incidents.js';
 import { PendingStatements } from './pending-statements.js';
+import { StartOrder } from './start-order.js';
 import { TakenFlows } from './taken-flows.js';
 
 export class Tables {
@@ -56,6 +58,7 @@ export class Tables {
   readonly statements: PendingStatements;
   readonly changes = new Changes();
   readonly incidentNews = new IncidentNews();
+  readonly startOrder: StartOrder;
   /** What writes rows together. */
   readonly #written;
 
@@ -93,7 +96,7 @@ export class Tables {
       'hour',
       'kind',
     ]);
-    this.finishedCounts = new CounterTable<Pair>(database, 'finishedCounts', ['hour', 'process']);
+    this.finishedCounts = new FinishedCounts(database);
     this.processes = new Dictionary<[string, string]>(
       database,
       'processes',
@@ -116,6 +119,7 @@ export class Tables {
     this.actors = new Dictionary<[number, string]>(database, 'actors', ['kind', 'name'], MAX_CACHED_ROWS);
     this.joins = new JoinModels(database);
     this.statements = new PendingStatements(database);
+    this.startOrder = new StartOrder(database, partitionId);
     this.#written = [
       this.processInstances,
       this.elementInstances,
@@ -155,6 +159,7 @@ export class Tables {
   /** Inside a transaction. */
   write(): void {
     for (const table of this.#written) table.write();
+    this.startOrder.add(this.processInstances.unwrittenRows());
   }
 
   /** The transaction has been committed. */

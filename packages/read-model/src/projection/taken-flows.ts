@@ -1,17 +1,20 @@
 /** How often each instance has taken each sequence flow, with the totals of the definitions. */
 import { CounterTable } from '../storage/counter-table.js';
+import { Insertion } from '../storage/insertion.js';
 import type { Database, Statement } from '../storage/sqlite.js';
 
 export class TakenFlows {
   readonly #taken = new Map<string, { instance: number; element: number; taken: number; since: number }>();
-  readonly #add: Statement;
+  readonly #add: Insertion;
   readonly #stored: Statement;
   readonly #totals: CounterTable<[number]>;
 
   constructor(database: Database) {
-    this.#add = database.prepare(
-      `INSERT INTO takenFlows (instance, element, taken, since) VALUES (?, ?, ?, ?)
-       ON CONFLICT (instance, element) DO UPDATE SET taken = taken + excluded.taken`,
+    this.#add = new Insertion(
+      database,
+      'takenFlows',
+      ['instance', 'element', 'taken', 'since'],
+      'ON CONFLICT (instance, element) DO UPDATE SET taken = taken + excluded.taken',
     );
     this.#stored = database.prepare('SELECT element, taken FROM takenFlows WHERE instance = ?');
     this.#totals = new CounterTable<[number]>(database, 'flowCounts', ['element']);
@@ -33,9 +36,8 @@ export class TakenFlows {
   }
 
   write(): void {
-    for (const { instance, element, taken, since } of this.#taken.values()) {
-      this.#add.run(instance, element, taken, since);
-    }
+    const rows = [...this.#taken.values()];
+    this.#add.run(rows.map(({ instance, element, taken, since }) => [instance, element, taken, since]));
     this.#totals.write();
   }
 

@@ -7,6 +7,7 @@ import { definitionStatistics } from './definition-statistics.js';
 import { elementDurationCounts, elementDurations } from './element-durations.js';
 import { elementStatistics } from './element-statistics.js';
 import { finishedInstances } from './finished-instances.js';
+import { firstWaitingReasons } from './first-waiting-reasons.js';
 import { incidentGroups } from './incident-groups.js';
 import { incidentStatistics } from './incident-statistics.js';
 import { incidentTrend } from './incident-trend.js';
@@ -41,6 +42,7 @@ const ANSWERING: Answering = {
   'element-durations': elementDurations,
   'element-statistics': elementStatistics,
   'finished-instances': finishedInstances,
+  'first-waiting-reasons': firstWaitingReasons,
   'incident-groups': incidentGroups,
   'incident-statistics': incidentStatistics,
   'incident-trend': incidentTrend,

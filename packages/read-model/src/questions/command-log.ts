@@ -1,6 +1,4 @@
 /** The commands that clients sent to change what runs, with their outcome; the newest first. */
-import { ofInstance, TENANT_ID } from '../entities/sources.js';
-import { tenantCondition } from '../search/tenants.js';
 import { COMMAND_RESULTS } from '../storage/states.js';
 import { ACTOR_COLUMNS, actorOf, JOIN_ACTOR, type Actor } from './actor.js';
 import { dateOf, keyOf, keyTextOf } from './question.js';
@@ -44,7 +42,7 @@ export function commandLog(
   database: Database,
   { processInstanceKey, before, limit, tenantIds }: CommandLogQuestion,
 ): readonly CommandLogEntry[] {
-  const conditions = ['1'];
+  const conditions: string[] = [];
   const parameters: SqlValue[] = [];
   if (processInstanceKey !== undefined) {
     conditions.push('instance = ?');
@@ -56,20 +54,29 @@ export function commandLog(
     conditions.push('(sentMs, partition, position) < (?, ?, ?)');
     parameters.push(Date.parse(date), before.partitionId, before.position);
   }
-  if (tenantIds !== undefined) {
-    const ofInstances = tenantCondition(database, ofInstance(TENANT_ID), tenantIds);
-    // What is about no known instance names its tenant itself.
-    const isNamed = `tenantId IN (${tenantIds.map(() => '?').join(', ')})`;
-    const isKnown = 'EXISTS (SELECT 1 FROM processInstances known WHERE known.key = instance)';
-    conditions.push(`(${ofInstances.sql} OR ${isNamed} AND NOT ${isKnown})`);
-    parameters.push(...ofInstances.parameters, ...tenantIds);
-  }
-  return database
-    .prepare(
-      `SELECT commands.*, ${ACTOR_COLUMNS} FROM commands ${JOIN_ACTOR} WHERE ${conditions.join(' AND ')}
-       ORDER BY sentMs DESC, partition DESC, position DESC LIMIT ?`,
+  const newest = (condition: string, ...tenantId: string[]) =>
+    database
+      .prepare(
+        `SELECT commands.*, ${ACTOR_COLUMNS} FROM commands ${JOIN_ACTOR}
+         WHERE ${[...conditions, condition].join(' AND ')}
+         ORDER BY sentMs DESC, partition DESC, position DESC LIMIT ?`,
+      )
+      .all(...parameters, ...tenantId, limit);
+  // Those of each tenant have an index in this order, those of several together have none. The plus keeps the index of the
+  // instance in use: it has fewer.
+  const ofTenant = processInstanceKey === undefined ? 'tenantId = ?' : '+tenantId = ?';
+  const found =
+    tenantIds === undefined
+      ? newest('1')
+      : [...new Set(tenantIds)].flatMap((tenantId) => newest(ofTenant, tenantId));
+  return found
+    .sort(
+      (one, other) =>
+        Number(other['sentMs']) - Number(one['sentMs']) ||
+        Number(other['partition']) - Number(one['partition']) ||
+        Number(other['position']) - Number(one['position']),
     )
-    .all(...parameters, limit)
+    .slice(0, limit)
     .map((row) => ({
       partitionId: Number(row['partition']),
       position: Number(row['position']),

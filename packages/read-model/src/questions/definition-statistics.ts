@@ -4,6 +4,7 @@ import { tenantCondition } from '../search/tenants.js';
 import { TENANT_ID } from '../entities/sources.js';
 import { key } from '../search/field.js';
 import type { Database } from '../storage/sqlite.js';
+import { ACTIVE, WITH_INCIDENT } from '../storage/states.js';
 import type { Page, SortField } from '../query.js';
 
 export interface DefinitionStatisticsQuestion {
@@ -19,21 +20,30 @@ export interface DefinitionStatisticsQuestion {
 
 export type DefinitionStatistics = Page;
 
-const COUNTS = `
-  coalesce(sum(n * (state = 0)), 0) AS activeInstancesWithoutIncidentCount,
-  coalesce(sum(n * (state = 3)), 0) AS activeInstancesWithIncidentCount`;
+const BY_PROCESS = {
+  processDefinitionId: 'processId',
+  tenantId: 'tenantId',
+  // SQLite takes what stands beside a maximum from the row that has it.
+  latestProcessDefinitionName: 'iif(max(version), name, NULL)',
+  hasMultipleVersions: 'count(*) > 1',
+  activeInstancesWithoutIncidentCount: 'coalesce(sum(fine.n), 0)',
+  activeInstancesWithIncidentCount: 'coalesce(sum(troubled.n), 0)',
+};
 
-const BY_PROCESS = `
-  SELECT processId AS processDefinitionId, tenantId,
-    (SELECT name FROM definitions latest WHERE latest.process = p.id ORDER BY version DESC LIMIT 1)
-      AS latestProcessDefinitionName,
-    count(DISTINCT definitions.key) > 1 AS hasMultipleVersions, ${COUNTS}
-  FROM definitions JOIN processes p ON p.id = process LEFT JOIN instanceCounts c ON c.definition = definitions.key`;
+const BY_VERSION = {
+  processDefinitionId: 'processId',
+  processDefinitionKey: 'definitions.key',
+  processDefinitionName: 'name',
+  tenantId: 'tenantId',
+  processDefinitionVersion: 'version',
+  activeInstancesWithoutIncidentCount: 'coalesce(fine.n, 0)',
+  activeInstancesWithIncidentCount: 'coalesce(troubled.n, 0)',
+};
 
-const BY_VERSION = `
-  SELECT processId AS processDefinitionId, definitions.key AS processDefinitionKey, name AS processDefinitionName,
-    tenantId, version AS processDefinitionVersion, ${COUNTS}
-  FROM definitions JOIN processes p ON p.id = process LEFT JOIN instanceCounts c ON c.definition = definitions.key`;
+/** One row for each definition; in this order nothing has to be sorted to bring those of a process together. */
+const DEFINITIONS = `FROM processes p CROSS JOIN definitions ON process = p.id
+  LEFT JOIN instanceCounts fine ON fine.definition = definitions.key AND fine.state = ${ACTIVE}
+  LEFT JOIN instanceCounts troubled ON troubled.definition = definitions.key AND troubled.state = ${WITH_INCIDENT}`;
 
 const FIELDS = [
   'processDefinitionId',
@@ -45,7 +55,7 @@ const FIELDS = [
 ];
 
 /** Definitions that were deleted count as long as instances of them run. */
-const EXISTING = '(isDeleted = 0 OR n > 0 AND state IN (0, 3))';
+const EXISTING = '(isDeleted = 0 OR fine.n > 0 OR troubled.n > 0)';
 
 export function definitionStatistics(
   database: Database,
@@ -58,16 +68,19 @@ export function definitionStatistics(
     ...(processDefinitionId === undefined ? [] : [processDefinitionId]),
   ];
   const where = `WHERE ${EXISTING} AND ${tenants.sql}${only}`;
-  const sql =
-    by === 'process'
-      ? `${BY_PROCESS} ${where} GROUP BY p.id`
-      : `${BY_VERSION} ${where} GROUP BY definitions.key`;
+  const columns = by === 'process' ? BY_PROCESS : BY_VERSION;
+  const rest = `${DEFINITIONS} ${where}${by === 'process' ? ' GROUP BY p.id' : ''}`;
   const last = by === 'process' ? 'processDefinitionId, tenantId' : 'processDefinitionKey';
   const { toJson } = key('processDefinitionKey');
-  return pageOf(database, { sql, parameters }, { sort, fields: FIELDS, from, limit, last }, (row) => ({
-    ...row,
-    ...(by === 'process'
-      ? { hasMultipleVersions: row['hasMultipleVersions'] === 1 }
-      : { processDefinitionKey: toJson(Number(row['processDefinitionKey'])) }),
-  }));
+  return pageOf(
+    database,
+    { columns, rest, parameters },
+    { sort, fields: FIELDS, from, limit, last },
+    (row) => ({
+      ...row,
+      ...(by === 'process'
+        ? { hasMultipleVersions: row['hasMultipleVersions'] === 1 }
+        : { processDefinitionKey: toJson(Number(row['processDefinitionKey'])) }),
+    }),
+  );
 }

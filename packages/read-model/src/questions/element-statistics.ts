@@ -3,7 +3,9 @@ import { BPMN_ELEMENT_TYPES } from '@grevy/protocol';
 import { PROCESS_INSTANCES } from '../entities/process-instances.js';
 import { isVisible, keyOf } from './question.js';
 import { matchingCondition } from '../search/matching.js';
+import { IS_READ } from '../storage/long-search.js';
 import type { Database } from '../storage/sqlite.js';
+import { ACTIVE, COMPLETED, TERMINATED, WITH_INCIDENT } from '../storage/states.js';
 import type { Filter } from '../query.js';
 
 export interface ElementStatisticsQuestion {
@@ -38,9 +40,7 @@ export function elementStatistics(
 
   function ofInstance() {
     if (!('processInstanceKey' in of) || !isVisible(database, of.processInstanceKey, tenantIds)) return [];
-    return database
-      .prepare(`${COUNTING} WHERE instance = ? AND i.type <> ${BODY} GROUP BY e.id`)
-      .all(keyOf(of.processInstanceKey));
+    return database.prepare(summed(counted('instance = ?'))).all(keyOf(of.processInstanceKey));
   }
 
   function ofDefinition({ processDefinitionKey, filter }: Extract<typeof of, { readonly filter: Filter }>) {
@@ -56,25 +56,32 @@ export function elementStatistics(
       tenantIds,
     );
     const hasNoFilter = filter.kind === 'all' && filter.filters.length === 0;
-    if (hasNoFilter && sql !== '0') return database.prepare(COUNTED).all(keyOf(processDefinitionKey));
-    return database
-      .prepare(
-        `${COUNTING} WHERE instance IN (SELECT key FROM processInstances WHERE ${sql})
-         AND i.type <> ${BODY} GROUP BY e.id`,
-      )
-      .all(...parameters);
+    if (hasNoFilter && sql !== '0') {
+      return database.prepare(summed('elementCounts', 'definition = ?')).all(keyOf(processDefinitionKey));
+    }
+    const instances = `${IS_READ} AND instance IN (SELECT key FROM processInstances WHERE ${sql})`;
+    return database.prepare(summed(counted(instances))).all(...parameters);
   }
 }
 
 const BODY = BPMN_ELEMENT_TYPES.indexOf('MULTI_INSTANCE_BODY');
 
-const COUNTED = `
-  SELECT elementId, sum(n * (state = 0)) AS active, sum(n * (state = 1)) AS completed,
-    sum(n * (state = 2)) AS canceled, sum(n * (state = 3)) AS incidents
-  FROM elements e JOIN elementCounts c ON c.element = e.id
-  WHERE e.definition = ? GROUP BY e.id HAVING sum(n) > 0`;
+/** Counters by element and state, for each element that has any. */
+function summed(counters: string, elements = '1'): string {
+  return `
+    SELECT elementId, sum(n * (state = ${ACTIVE})) AS active, sum(n * (state = ${COMPLETED})) AS completed,
+      sum(n * (state = ${TERMINATED})) AS canceled, sum(n * (state = ${WITH_INCIDENT})) AS incidents
+    FROM elements e JOIN ${counters} c ON c.element = e.id WHERE ${elements} GROUP BY e.id HAVING sum(n) > 0`;
+}
 
-const COUNTING = `
-  SELECT elementId, sum(state = 0 AND i.incidents = 0) AS active, sum(state = 1) AS completed,
-    sum(state = 2) AS canceled, sum(state = 0 AND i.incidents > 0) AS incidents
-  FROM elementInstances i JOIN elements e ON e.id = i.element`;
+/**
+ * The same as `elementCounts` has for all, of some element instances. They are sorted by one number, which takes less time
+ * than by two.
+ */
+function counted(instances: string): string {
+  const state = `iif(state = ${ACTIVE} AND incidents > 0, ${WITH_INCIDENT}, state)`;
+  return `(
+    SELECT place / 4 AS element, place % 4 AS state, n FROM (
+      SELECT element * 4 + ${state} AS place, count(*) AS n
+      FROM elementInstances INDEXED BY elementInstancesByScope WHERE ${instances} AND type <> ${BODY} GROUP BY place))`;
+}

@@ -1,6 +1,8 @@
 /** How many instances of each process have ended in the last 24 hours. */
 import { FINISHED_HOURS } from '../limits.js';
+import { countsUntil } from '../projection/finished-counts.js';
 import { tenantCondition } from '../search/tenants.js';
+import { manyRows } from '../storage/many-rows.js';
 import type { Database } from '../storage/sqlite.js';
 import { hoursOf } from './question.js';
 
@@ -24,30 +26,28 @@ export function finishedInstances(
   { until, tenantIds }: FinishedInstancesQuestion,
 ): readonly FinishedInstances[] {
   const [hour] = hoursOf(until, until);
-  const first = hour - FINISHED_HOURS + 1;
   const tenants = tenantCondition(database, 'tenantId', tenantIds);
-  return database
-    .prepare(
-      // One row for each process: reading thousands of rows takes longer than to find them.
-      `SELECT processId, tenantId, sum(n) AS finished, group_concat((hour - ?) || ':' || n) AS hours
-       FROM processes CROSS JOIN finishedCounts ON process = id
-       WHERE hour BETWEEN ? AND ? AND ${tenants.sql} GROUP BY process ORDER BY process`,
-    )
-    .all(first, first, hour, ...tenants.parameters)
-    .map((row) => ({
-      processDefinitionId: String(row['processId']),
-      tenantId: String(row['tenantId']),
-      finished: Number(row['finished']),
-      byHour: byHourOf(String(row['hours'])),
-    }));
+  const columns = { processId: 'processId', tenantId: 'tenantId', last: 'hour', counts: 'counts' };
+  const rest = `FROM processes CROSS JOIN finishedCounts ON process = id
+    WHERE hour > ? AND ${tenants.sql} ORDER BY id`;
+  const rows = manyRows(database, columns, rest, [hour - FINISHED_HOURS, ...tenants.parameters]);
+  // One text is read sooner than thousands.
+  const counts = JSON.parse(`[${rows.map((row) => row.counts).join(',')}]`) as readonly (readonly number[])[];
+  return rows
+    .map((row, index) => {
+      const byHour = countsUntil(hour, Number(row.last), counts[index] ?? []);
+      return {
+        processDefinitionId: String(row.processId),
+        tenantId: String(row.tenantId),
+        finished: sumOf(byHour),
+        byHour,
+      };
+    })
+    .filter(({ finished }) => finished > 0);
 }
 
-/** @param hours such as `0:12,23:4` */
-function byHourOf(hours: string): readonly number[] {
-  const counts = new Array<number>(FINISHED_HOURS).fill(0);
-  for (const entry of hours.split(',')) {
-    const [hour = 0, n = 0] = entry.split(':').map(Number);
-    counts[hour] = n;
-  }
-  return counts;
+function sumOf(numbers: readonly number[]): number {
+  let sum = 0;
+  for (const n of numbers) sum += n;
+  return sum;
 }

@@ -17,15 +17,20 @@ export interface IncidentStatisticsQuestion {
 
 export type IncidentStatistics = Page;
 
-const BY_ERROR = `
-  SELECT messageHash AS errorHashCode, min(message) AS errorMessage,
-    count(DISTINCT instance) AS activeInstancesWithErrorCount
-  FROM incidents WHERE state = 0`;
+const BY_ERROR = {
+  errorHashCode: 'messageHash',
+  errorMessage: 'min(message)',
+  activeInstancesWithErrorCount: 'count(DISTINCT instance)',
+};
 
-const BY_DEFINITION = `
-  SELECT processId AS processDefinitionId, d.key AS processDefinitionKey, coalesce(name, processId) AS processDefinitionName,
-    version AS processDefinitionVersion, tenantId, n AS activeInstancesWithErrorCount
-  FROM definitions d JOIN processes p ON p.id = d.process JOIN`;
+const BY_DEFINITION = {
+  processDefinitionId: 'processId',
+  processDefinitionKey: 'd.key',
+  processDefinitionName: 'coalesce(name, processId)',
+  processDefinitionVersion: 'version',
+  tenantId: 'tenantId',
+  activeInstancesWithErrorCount: 'n',
+};
 
 const FIELDS = ['errorMessage', 'activeInstancesWithErrorCount', 'processDefinitionKey', 'tenantId'];
 
@@ -36,18 +41,19 @@ export function incidentStatistics(
   const tenants = tenantCondition(database, ofInstance(TENANT_ID), tenantIds);
   const page = { sort, fields: FIELDS, from, limit };
   if (by === 'error') {
-    const sql = `${BY_ERROR} AND ${tenants.sql} GROUP BY messageHash`;
-    const last = 'errorHashCode';
-    return pageOf(database, { sql, parameters: tenants.parameters }, { ...page, last }, (row) => row);
+    const rest = `FROM incidents WHERE state = 0 AND ${tenants.sql} GROUP BY messageHash`;
+    const query = { columns: BY_ERROR, rest, parameters: tenants.parameters };
+    return pageOf(database, query, { ...page, last: 'errorHashCode' }, (row) => row);
   }
   const counting = `
     SELECT definition, count(DISTINCT instance) AS n
     FROM incidents JOIN processInstances i ON i.key = incidents.instance
     WHERE incidents.state = 0 AND messageHash = ? AND ${tenants.sql} GROUP BY definition`;
-  const sql = `${BY_DEFINITION} (${counting}) c ON c.definition = d.key`;
+  const rest = `FROM definitions d JOIN processes p ON p.id = d.process JOIN (${counting}) c ON c.definition = d.key`;
   const parameters = [by.errorHashCode, ...tenants.parameters];
   const { toJson } = key('processDefinitionKey');
-  return pageOf(database, { sql, parameters }, { ...page, last: 'processDefinitionKey' }, (row) => ({
+  const query = { columns: BY_DEFINITION, rest, parameters };
+  return pageOf(database, query, { ...page, last: 'processDefinitionKey' }, (row) => ({
     ...row,
     processDefinitionKey: toJson(Number(row['processDefinitionKey'])),
   }));

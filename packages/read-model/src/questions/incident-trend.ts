@@ -24,12 +24,15 @@ export function incidentTrend(
   { processDefinitionKey, from, to, tenantIds }: IncidentTrendQuestion,
 ): readonly IncidentTrendEntry[] {
   const tenants = tenantCondition(database, TENANT_ID, tenantIds);
-  const only = processDefinitionKey === undefined ? '' : `AND key = ${keyOf(processDefinitionKey)}`;
+  // Who may see everything needs no look at the definitions.
+  const visible =
+    tenantIds === undefined ? '' : `AND definition IN (SELECT key FROM definitions WHERE ${tenants.sql})`;
+  const only = processDefinitionKey === undefined ? '' : `AND definition = ${keyOf(processDefinitionKey)}`;
   return database
     .prepare(
-      `SELECT hour, sum(n) AS n FROM definitions JOIN incidentCounts c ON c.definition = definitions.key
-       WHERE ${tenants.sql} ${only} AND hour BETWEEN ? AND ? GROUP BY hour ORDER BY hour`,
+      `SELECT hour, sum(n) AS n FROM incidentCounts
+       WHERE hour BETWEEN ? AND ? ${only} ${visible} GROUP BY hour ORDER BY hour`,
     )
-    .all(...tenants.parameters, ...hoursOf(from, to))
+    .all(...hoursOf(from, to), ...tenants.parameters)
     .map((row) => ({ hour: dateOf(Number(row['hour']) * HOUR_MS) ?? '', created: Number(row['n']) }));
 }

@@ -2,7 +2,9 @@
 import { BPMN_ELEMENT_TYPES } from '@grevy/protocol';
 import { MAX_ENTRIES_OF_A_MOMENT } from '../limits.js';
 import { LIFE_STATES } from '../storage/states.js';
+import { positionsOf } from './instance-positions.js';
 import { isVisible, keyOf, keyTextOf } from './question.js';
+import { rowsOfText, textOfManyRows } from '../storage/many-rows.js';
 import type { Database } from '../storage/sqlite.js';
 
 export interface InstanceAtQuestion {
@@ -38,77 +40,117 @@ export interface InstanceAt {
 /** Whether a row with `since` and `until` was so after the record `:position`. */
 const ENDED = 'until IS NOT NULL AND until <= :position';
 
-/** Variables of its creation are older than the instance itself: there is nothing to show then. */
-const POSITIONS = `SELECT position FROM (
-  SELECT since AS position FROM elementInstances WHERE instance = :instance
-  UNION SELECT until FROM elementInstances WHERE instance = :instance AND until IS NOT NULL
-  UNION SELECT since FROM variables WHERE instance = :instance
-  UNION SELECT f.since FROM formerValues f JOIN variables v ON v.key = f.variable WHERE instance = :instance
-  UNION SELECT f.since FROM jobFailures f JOIN jobs j ON j.key = f.job WHERE instance = :instance
-  UNION SELECT since FROM incidents WHERE instance = :instance
-  UNION SELECT until FROM incidents WHERE instance = :instance AND until IS NOT NULL
-  UNION SELECT since FROM processInstances WHERE key = :instance
-  UNION SELECT until FROM processInstances WHERE key = :instance AND until IS NOT NULL
-) WHERE position >= (SELECT since FROM processInstances WHERE key = :instance) ORDER BY 1`;
+interface Rows<Name extends string> {
+  readonly columns: Readonly<Record<Name, string>>;
+  readonly rest: string;
+}
 
-const ELEMENTS = `
-  SELECT i.key, elementId, i.type, CASE WHEN ${ENDED} THEN state ELSE 0 END AS state, EXISTS (
-    SELECT 1 FROM incidents x WHERE x.instance = i.instance AND x.elementInstance = i.key AND x.since <= :position
-      AND (x.until IS NULL OR x.until > :position)) AS hasIncident
-  FROM elementInstances i JOIN elements e ON e.id = i.element
-  WHERE instance = :instance AND since <= :position ORDER BY i.key`;
+const INSTANCE = {
+  columns: { state: `CASE WHEN ${ENDED} THEN state ELSE 0 END` },
+  rest: 'FROM processInstances WHERE key = :instance AND since <= :position',
+};
 
-const FLOWS = `
-  SELECT elementId FROM takenFlows f JOIN elements e ON e.id = f.element
-  WHERE instance = :instance AND since <= :position ORDER BY since`;
+const ELEMENTS = {
+  columns: {
+    key: 'i.key',
+    elementId: 'elementId',
+    type: 'i.type',
+    state: `CASE WHEN ${ENDED} THEN state ELSE 0 END`,
+    hasIncident: `i.key IN (
+      SELECT elementInstance FROM incidents
+      WHERE instance = :instance AND since <= :position AND (until IS NULL OR until > :position))`,
+  },
+  // Of those that are not shown only the keys are sorted.
+  rest: `FROM (
+      SELECT key AS shown FROM elementInstances WHERE instance = :instance AND since <= :position
+      ORDER BY key LIMIT ${MAX_ENTRIES_OF_A_MOMENT + 1})
+    CROSS JOIN elementInstances i ON i.key = shown JOIN elements e ON e.id = i.element`,
+};
 
-const VARIABLES = `
-  SELECT v.key, coalesce(scope, instance) AS scope, n.name, value FROM (
+const FLOWS = {
+  columns: { elementId: 'elementId' },
+  rest: `FROM takenFlows f JOIN elements e ON e.id = f.element
+    WHERE instance = :instance AND since <= :position ORDER BY since`,
+};
+
+const VARIABLES = {
+  columns: { key: 'v.key', scope: 'coalesce(scope, instance)', name: 'n.name', value: 'value' },
+  rest: `FROM (
     SELECT key, instance, scope, name, value FROM variables WHERE instance = :instance AND since <= :position
     UNION ALL
     SELECT v.key, instance, scope, name, f.value FROM variables v JOIN formerValues f ON f.variable = v.key
     WHERE instance = :instance AND v.since > :position AND f.since = (
       SELECT max(since) FROM formerValues x WHERE x.variable = v.key AND x.since <= :position)
-  ) v JOIN names n ON n.id = v.name`;
+  ) v JOIN names n ON n.id = v.name`,
+};
 
-export function instanceAt(
+/** A moment whose rows are still text: so they go from the thread that has found them to the one that shows them. */
+export interface FoundMoment {
+  readonly state: number;
+  readonly elements: string;
+  readonly flows: string;
+  readonly variables: string;
+  /** One more than an answer holds if there are more. */
+  readonly positions: readonly number[];
+}
+
+export function instanceAt(database: Database, question: InstanceAtQuestion): InstanceAt | undefined {
+  return shownMoment(findMoment(database, question));
+}
+
+export function findMoment(
   database: Database,
   { processInstanceKey, position, tenantIds }: InstanceAtQuestion,
-): InstanceAt | undefined {
+): FoundMoment | undefined {
   if (!isVisible(database, processInstanceKey, tenantIds)) return undefined;
-  const rowsOf = (sql: string) => {
-    // Both are numbers, so they can stand in the text in as many places as it has them.
-    const text = sql
-      .replaceAll(':instance', String(keyOf(processInstanceKey)))
-      .replaceAll(':position', String(Math.floor(position)));
-    return database.prepare(`${text} LIMIT ${MAX_ENTRIES_OF_A_MOMENT + 1}`).all();
+  const key = keyOf(processInstanceKey);
+  // Both are numbers, so they can stand in the text in as many places as it has them.
+  const filled = (sql: string) =>
+    sql.replaceAll(':instance', String(key)).replaceAll(':position', String(Math.floor(position)));
+  const textOf = ({ columns, rest }: Rows<string>) => {
+    const filledColumns = Object.entries(columns).map(([name, sql]) => [name, filled(sql)]);
+    return textOfManyRows(
+      database,
+      Object.fromEntries(filledColumns) as Readonly<Record<string, string>>,
+      `${filled(rest)} LIMIT ${MAX_ENTRIES_OF_A_MOMENT + 1}`,
+      [],
+    );
   };
-  const [instance] =
-    rowsOf(`SELECT CASE WHEN ${ENDED} THEN state ELSE 0 END AS state, since <= :position AS exists_
-    FROM processInstances WHERE key = :instance`);
-  if (instance?.['exists_'] !== 1) return undefined;
-  const [elements, flows, variables, positions] = [ELEMENTS, FLOWS, VARIABLES, POSITIONS].map(rowsOf);
-  const all = [elements ?? [], flows ?? [], variables ?? [], positions ?? []];
-  const [shownElements = [], shownFlows = [], shownVariables = [], shownPositions = []] = all.map((rows) =>
-    rows.slice(0, MAX_ENTRIES_OF_A_MOMENT),
-  );
+  const [instance] = rowsOfText(INSTANCE.columns, textOf(INSTANCE));
+  if (instance === undefined) return undefined;
   return {
-    state: LIFE_STATES[Number(instance['state'])] ?? 'ACTIVE',
-    elements: shownElements.map((row) => ({
-      elementInstanceKey: keyTextOf(row['key']) ?? '',
-      elementId: String(row['elementId']),
-      type: BPMN_ELEMENT_TYPES[Number(row['type'])] ?? 'UNSPECIFIED',
-      state: LIFE_STATES[Number(row['state'])] ?? 'ACTIVE',
-      hasIncident: row['hasIncident'] === 1,
+    state: Number(instance.state),
+    elements: textOf(ELEMENTS),
+    flows: textOf(FLOWS),
+    variables: textOf(VARIABLES),
+    positions: positionsOf(database, key, MAX_ENTRIES_OF_A_MOMENT + 1),
+  };
+}
+
+export function shownMoment(found: FoundMoment | undefined): InstanceAt | undefined {
+  if (found === undefined) return undefined;
+  let isIncomplete = false;
+  const limited = <Entry>(entries: readonly Entry[]) => {
+    isIncomplete ||= entries.length > MAX_ENTRIES_OF_A_MOMENT;
+    return entries.slice(0, MAX_ENTRIES_OF_A_MOMENT);
+  };
+  return {
+    state: LIFE_STATES[found.state] ?? 'ACTIVE',
+    elements: limited(rowsOfText(ELEMENTS.columns, found.elements)).map((row) => ({
+      elementInstanceKey: keyTextOf(row.key) ?? '',
+      elementId: String(row.elementId),
+      type: BPMN_ELEMENT_TYPES[Number(row.type)] ?? 'UNSPECIFIED',
+      state: LIFE_STATES[Number(row.state)] ?? 'ACTIVE',
+      hasIncident: row.hasIncident === 1,
     })),
-    takenFlowIds: shownFlows.map((row) => String(row['elementId'])),
-    variables: shownVariables.map((row) => ({
-      variableKey: keyTextOf(row['key']) ?? '',
-      scopeKey: keyTextOf(row['scope']) ?? '',
-      name: String(row['name']),
-      value: String(row['value']),
+    takenFlowIds: limited(rowsOfText(FLOWS.columns, found.flows)).map((row) => String(row.elementId)),
+    variables: limited(rowsOfText(VARIABLES.columns, found.variables)).map((row) => ({
+      variableKey: keyTextOf(row.key) ?? '',
+      scopeKey: keyTextOf(row.scope) ?? '',
+      name: String(row.name),
+      value: String(row.value),
     })),
-    positions: shownPositions.map((row) => Number(row['position'])).filter((at) => at > 0),
-    isIncomplete: all.some((rows) => rows.length > MAX_ENTRIES_OF_A_MOMENT),
+    positions: limited(found.positions),
+    isIncomplete,
   };
 }

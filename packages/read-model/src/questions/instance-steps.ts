@@ -1,5 +1,6 @@
 /** What has happened in an instance, change by change: the steps of a time slider. */
 import { MAX_ENTRIES_OF_A_MOMENT } from '../limits.js';
+import { rowsOfText, textOfManyRows } from '../storage/many-rows.js';
 import type { Database } from '../storage/sqlite.js';
 import { dateOf, isVisible, keyOf, keyTextOf } from './question.js';
 
@@ -41,8 +42,18 @@ export interface InstanceSteps {
 const OF_INSTANCE = 'WHERE instance = ?1';
 
 /** Elements, variables and their names are looked up for the steps that are shown only. */
+const COLUMNS = {
+  position: 'position',
+  ms: 'ms',
+  kind: 'kind',
+  key: 'steps.key',
+  elementId: 'elementId',
+  text: 'coalesce(message, (SELECT name FROM names WHERE id = variable), e.name, elementId)',
+  retries: 'retries',
+};
+
 const STEPS = `
-  SELECT steps.*, elementId, coalesce(message, (SELECT name FROM names WHERE id = variable), e.name, elementId) AS text FROM (
+  FROM (
     SELECT since AS position, startedMs AS ms, 'ELEMENT_STARTED' AS kind, key, element, NULL AS variable, NULL AS message,
       NULL AS retries FROM elementInstances ${OF_INSTANCE}
     UNION ALL SELECT until, endedMs, CASE state WHEN 2 THEN 'ELEMENT_TERMINATED' ELSE 'ELEMENT_COMPLETED' END, key, element,
@@ -59,21 +70,30 @@ const STEPS = `
     ORDER BY position, kind LIMIT ${MAX_ENTRIES_OF_A_MOMENT + 1}) steps
   LEFT JOIN elements e ON e.id = element ORDER BY position, kind`;
 
-export function instanceSteps(
+export function instanceSteps(database: Database, question: InstanceStepsQuestion): InstanceSteps {
+  return shownSteps(findSteps(database, question));
+}
+
+/** The rows as text: so they go from the thread that has found them to the one that shows them. */
+export function findSteps(
   database: Database,
   { processInstanceKey, tenantIds }: InstanceStepsQuestion,
-): InstanceSteps {
-  if (!isVisible(database, processInstanceKey, tenantIds)) return { steps: [], isIncomplete: false };
-  const rows = database.prepare(STEPS).all(keyOf(processInstanceKey));
+): string {
+  if (!isVisible(database, processInstanceKey, tenantIds)) return '[]';
+  return textOfManyRows(database, COLUMNS, STEPS, [keyOf(processInstanceKey)]);
+}
+
+export function shownSteps(found: string): InstanceSteps {
+  const rows = rowsOfText(COLUMNS, found);
   return {
     steps: rows.slice(0, MAX_ENTRIES_OF_A_MOMENT).map((row) => ({
-      position: Number(row['position']),
-      date: row['ms'] === 0 ? null : dateOf(row['ms']),
-      kind: row['kind'] as StepKind,
-      elementInstanceKey: keyTextOf(row['key']),
-      elementId: typeof row['elementId'] === 'string' ? row['elementId'] : null,
-      text: String(row['text']),
-      retriesLeft: row['retries'] === null ? null : Number(row['retries']),
+      position: Number(row.position),
+      date: row.ms === 0 ? null : dateOf(row.ms),
+      kind: row.kind as StepKind,
+      elementInstanceKey: keyTextOf(row.key),
+      elementId: typeof row.elementId === 'string' ? row.elementId : null,
+      text: String(row.text),
+      retriesLeft: row.retries === null ? null : Number(row.retries),
     })),
     isIncomplete: rows.length > MAX_ENTRIES_OF_A_MOMENT,
   };

@@ -30,17 +30,20 @@ export function jobTypes(database: Database, { tenantIds }: JobTypesQuestion): r
   const tenants = tenantCondition(database, ofInstance(TENANT_ID), tenantIds);
   return database
     .prepare(
-      // With a single min(), SQLite takes the other columns from the row that has it.
+      // What is counted stands in an index; only one job of each type is looked at.
       `SELECT n.name, t.*, activatedMs, elementId, e.name AS elementName, processId, d.name AS processName
        FROM (
-         SELECT type, element, sum(phase IN (0, 2)) AS waiting, sum(phase = 1) AS activated, sum(phase = 3) AS failed,
+         SELECT type, sum(phase IN (0, 2)) AS waiting, sum(phase = 1) AS activated, sum(phase = 3) AS failed,
            min(CASE WHEN phase = 0 THEN createdMs END) AS oldestMs
          FROM jobs WHERE phase < 4 AND ${tenants.sql} GROUP BY type) t
-       JOIN names n ON n.id = t.type LEFT JOIN jobActivations a ON a.type = t.type JOIN elements e ON e.id = t.element
+       JOIN jobs shown ON shown.key = (
+         SELECT key FROM jobs WHERE type = t.type AND phase < 4 AND ${tenants.sql}
+           AND (oldestMs IS NULL OR createdMs = oldestMs AND phase = 0) LIMIT 1)
+       JOIN names n ON n.id = t.type LEFT JOIN jobActivations a ON a.type = t.type JOIN elements e ON e.id = shown.element
        JOIN definitions d ON d.key = e.definition JOIN processes p ON p.id = d.process
        ORDER BY waiting DESC, n.name`,
     )
-    .all(...tenants.parameters)
+    .all(...tenants.parameters, ...tenants.parameters)
     .map((row) => ({
       type: String(row['name']),
       waiting: Number(row['waiting']),

@@ -3,12 +3,12 @@ import { keyFromText, keyToText, type Key } from '@grevy/protocol';
 import { PROCESS_DEFINITIONS } from '../entities/process-definitions.js';
 import { PROCESS_INSTANCES } from '../entities/process-instances.js';
 import { HOUR_MS } from '../projection/process-instance.js';
-import { QueryError, type Json, type Page, type Row, type SortField } from '../query.js';
-import type { Condition } from '../search/entity.js';
+import { QueryError, type Page, type Row, type SortField } from '../query.js';
 import type { Entity } from '../search/entity.js';
 import { dateText } from '../search/field.js';
 import { matchingCondition } from '../search/matching.js';
-import type { Database, SqlRow } from '../storage/sqlite.js';
+import { manyRows } from '../storage/many-rows.js';
+import type { Database, SqlValue } from '../storage/sqlite.js';
 
 /** The stored form of a key; -1, which nothing has, for what is none. */
 export function keyOf(text: string): number {
@@ -76,10 +76,19 @@ interface SortedPage {
   readonly last: string;
 }
 
-/** A page of a query whose columns are the fields of the answer; it is counted to the end. */
+/** A query of texts, numbers and nulls. */
+export interface RowsQuery {
+  /** The fields of the answer, and where they come from. */
+  readonly columns: Readonly<Record<string, string>>;
+  /** From its FROM on. */
+  readonly rest: string;
+  readonly parameters: readonly SqlValue[];
+}
+
+/** A page of a query that is counted to the end. */
 export function pageOf(
   database: Database,
-  { sql, parameters }: Condition,
+  { columns, rest, parameters }: RowsQuery,
   { sort, fields, from, limit, last }: SortedPage,
   toRow: (row: Row) => Row,
 ): Page {
@@ -87,29 +96,23 @@ export function pageOf(
     if (!fields.includes(field)) throw new QueryError(`There is no field '${field}' to sort by.`);
     return `${field}${order === 'DESC' ? ' DESC' : ''}`;
   });
-  const items = database
-    .prepare(
-      `SELECT *, count(*) OVER () AS total FROM (${sql}) ORDER BY ${[...order, last].join(', ')} LIMIT ? OFFSET ?`,
-    )
-    .all(...parameters, limit, from);
-  // A page behind the last row does not tell how many there are.
-  const total =
-    items[0]?.['total'] ?? database.prepare(`SELECT count(*) AS n FROM (${sql})`).get(...parameters)?.['n'];
+  const shown = Object.entries(columns).map(([name, expression]) => `${expression} AS ${name}`);
+  const sql = `SELECT ${shown.join(', ')} ${rest}`;
+  const names = Object.fromEntries(Object.keys(columns).map((name) => [name, name]));
+  const items = manyRows(
+    database,
+    names,
+    `FROM (${sql}) ORDER BY ${[...order, last].join(', ')} LIMIT ? OFFSET ?`,
+    [...parameters, limit, from],
+  );
+  // A page that is not full is the last one; one behind the last row does not tell how many there are.
+  const isLast = items.length < limit && (items.length > 0 || from === 0);
+  const counted = () => database.prepare(`SELECT count(*) AS n FROM (${sql})`).get(...parameters)?.['n'];
   return {
-    items: items.map((row) => toRow(plain(row))),
-    totalItems: Number(total),
+    items: items.map(toRow),
+    totalItems: isLast ? from + items.length : Number(counted()),
     hasMoreTotalItems: false,
     startCursor: null,
     endCursor: null,
   };
-}
-
-/** Statistics have texts, numbers and nulls only. */
-function plain(row: SqlRow): Row {
-  const shown: Record<string, Json> = {};
-  for (const name in row) {
-    const value = row[name] ?? null;
-    if (name !== 'total') shown[name] = typeof value === 'string' || value === null ? value : Number(value);
-  }
-  return shown;
 }

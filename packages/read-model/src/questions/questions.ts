@@ -6,6 +6,7 @@ import type { DefinitionStatistics, DefinitionStatisticsQuestion } from './defin
 import type { DurationCounts, ElementDurations, ElementDurationsQuestion } from './element-durations.js';
 import type { ElementStatistics, ElementStatisticsQuestion } from './element-statistics.js';
 import type { FinishedInstances, FinishedInstancesQuestion } from './finished-instances.js';
+import type { FirstWaitingReason, FirstWaitingReasonsQuestion } from './first-waiting-reasons.js';
 import type { IncidentGroup, IncidentGroupsQuestion } from './incident-groups.js';
 import type { IncidentStatistics, IncidentStatisticsQuestion } from './incident-statistics.js';
 import type { IncidentTrendEntry, IncidentTrendQuestion } from './incident-trend.js';
@@ -38,6 +39,7 @@ export interface Questions {
   readonly 'element-durations': Asked<ElementDurationsQuestion, readonly ElementDurations[]>;
   readonly 'element-statistics': Asked<ElementStatisticsQuestion, readonly ElementStatistics[]>;
   readonly 'finished-instances': Asked<FinishedInstancesQuestion, readonly FinishedInstances[]>;
+  readonly 'first-waiting-reasons': Asked<FirstWaitingReasonsQuestion, readonly FirstWaitingReason[]>;
   readonly 'incident-groups': Asked<IncidentGroupsQuestion, readonly IncidentGroup[]>;
   readonly 'incident-statistics': Asked<IncidentStatisticsQuestion, IncidentStatistics>;
   readonly 'incident-trend': Asked<IncidentTrendQuestion, readonly IncidentTrendEntry[]>;

@@ -28,17 +28,21 @@ export interface Told<V extends ValueType> {
   readonly source?: object;
 }
 
+/** The same of any value type. */
+type AnyTold = Omit<Told<ValueType>, 'intent' | 'value'> & {
+  readonly intent: string;
+  readonly value: unknown;
+};
+
 export class RecordList {
-  readonly #told: Told<ValueType>[] = [];
+  readonly #told: AnyTold[] = [];
 
   constructor(private readonly partitionId: number) {}
 
   /** Answers what later records can name as their source. */
   add<V extends ValueType>(told: Told<V>): object {
-    // TypeScript does not follow the value type to its value through a list of all of them.
-    const any = told as unknown as Told<ValueType>;
-    this.#told.push(any);
-    return any;
+    this.#told.push(told);
+    return told;
   }
 
   /** Positions are counted anew: those between belong to others. */
@@ -53,7 +57,7 @@ export class RecordList {
     );
   }
 
-  #recordOf(told: Told<ValueType>, position: number, sourceRecordPosition: number): AnyRecord {
+  #recordOf(told: AnyTold, position: number, sourceRecordPosition: number): AnyRecord {
     const { key = NO_KEY, timestamp, recordType = 'EVENT', valueType, intent, value } = told;
     const create = VALUE_TYPES[valueType].value.create as (input: unknown) => unknown;
     return {
@@ -77,6 +81,6 @@ export class RecordList {
   }
 }
 
-function orderOf({ order = Order.EFFECT }: Told<ValueType>): number {
+function orderOf({ order = Order.EFFECT }: AnyTold): number {
   return order;
 }

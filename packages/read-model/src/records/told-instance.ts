@@ -22,6 +22,7 @@ interface ElementRow {
   readonly state: number;
   readonly startedMs: number;
   readonly since: number;
+  /** 0, as `until`, while it is active. */
   readonly endedMs: number;
   readonly until: number;
 }
@@ -47,8 +48,15 @@ export class ToldInstance {
       `SELECT i.key, coalesce(scope, instance) AS scope, elementId, i.type, state, startedMs, since, endedMs, until
        FROM elementInstances i JOIN elements e ON e.id = i.element WHERE instance = ? ORDER BY i.key`,
     ).map((row) => ({
-      ...(row as unknown as ElementRow),
+      key: Number(row['key']) as Key,
+      scope: Number(row['scope']) as Key,
+      elementId: String(row['elementId']),
       type: BPMN_ELEMENT_TYPES[Number(row['type'])] ?? 'UNSPECIFIED',
+      state: Number(row['state']),
+      startedMs: Number(row['startedMs']),
+      since: Number(row['since']),
+      endedMs: Number(row['endedMs']),
+      until: Number(row['until']),
     }));
   }
 

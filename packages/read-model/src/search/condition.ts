@@ -1,10 +1,11 @@
 /** Filters of the API as SQL. Values are always parameters, but for numbers that partial indexes must see. */
 import { keyFromText } from '@grevy/protocol';
-import { INDEXED_VALUE_LENGTH, MAX_LOOKED_UP_INSTANCES } from '../limits.js';
+import { INDEXED_VALUE_LENGTH, MAX_TRIED_ROWS } from '../limits.js';
 import { QueryError, type Comparison, type Filter, type Json } from '../query.js';
+import { IS_READ, isReadFrom, LongSearch, readingAtMost } from '../storage/long-search.js';
 import type { Database, SqlValue } from '../storage/sqlite.js';
 import type { Condition, Entity, RelatedField, VariablesOf } from './entity.js';
-import type { Field, Reference, Source } from './field.js';
+import { text, valueOf, type Field, type Reference, type Source } from './field.js';
 import { globOf, like } from './pattern.js';
 
 export const ALWAYS: Condition = { sql: '1', parameters: [] };
@@ -13,29 +14,50 @@ const NEVER: Condition = { sql: '0', parameters: [] };
 /** Rows of another table that stand in the condition one by one; of more, the other table is asked. */
 const MAX_LISTED = 50;
 
-export function conditionOf(database: Database, entity: Entity, filter: Filter): Condition {
+/**
+ * @param areLookedUp whether variables and other related rows are found first, and by them those who have them, however many
+ *   they are. Else that is so where they are few; where they are many, each row is tried.
+ */
+export function conditionOf(
+  database: Database,
+  entity: Entity,
+  filter: Filter,
+  areLookedUp: boolean,
+): Condition {
   switch (filter.kind) {
     case 'all':
-      return allOf(database, entity, filter.filters);
+      return allOf(database, entity, filter.filters, areLookedUp);
     case 'any':
       return join(
-        filter.filters.map((part) => conditionOf(database, entity, part)),
+        filter.filters.map((part) => conditionOf(database, entity, part, areLookedUp)),
         'OR',
       );
     case 'variable':
-      return variableCondition(database, entity, filter);
+      return variableCondition(database, entity, filter, areLookedUp);
     case 'field':
-      return allOf(database, entity, [filter]);
+      return allOf(database, entity, [filter], areLookedUp);
   }
 }
 
+const TRIED = 'EXISTS (SELECT 1 AS tried FROM';
+
+/** Whether each row is tried by what it has to do with. */
+export function triesRows({ sql }: Condition): boolean {
+  return sql.includes(TRIED);
+}
+
 /** Conditions on the same kind of related rows hold for one and the same of them. */
-function allOf(database: Database, entity: Entity, filters: readonly Filter[]): Condition {
+function allOf(
+  database: Database,
+  entity: Entity,
+  filters: readonly Filter[],
+  areLookedUp: boolean,
+): Condition {
   const conditions: Condition[] = [];
   const related = new Map<string, { readonly to: RelatedField; readonly conditions: Condition[] }>();
   for (const filter of filters) {
     if (filter.kind !== 'field') {
-      conditions.push(conditionOf(database, entity, filter));
+      conditions.push(conditionOf(database, entity, filter, areLookedUp));
       continue;
     }
     const { field: name, comparison } = filter;
@@ -48,7 +70,7 @@ function allOf(database: Database, entity: Entity, filters: readonly Filter[]): 
     }
   }
   for (const group of related.values())
-    conditions.push(relatedCondition(database, entity, group.to, group.conditions));
+    conditions.push(relatedCondition(database, entity, group.to, group.conditions, areLookedUp));
   return join(conditions, 'AND');
 }
 
@@ -58,37 +80,49 @@ function fieldCondition(database: Database, entity: Entity, name: string, compar
     if (comparison.operator !== '$eq') throw new QueryError(`The filter '${name}' takes one value only.`);
     return special(comparison.value);
   }
+  const list = entity.lists?.[name];
+  if (list !== undefined) return listCondition(list, name, comparison);
   const field = entity.fields[name] ?? entity.hidden?.[name];
-  if (field !== undefined) return compare(database, field, name, comparison);
+  if (field !== undefined) return compare(database, field, name, comparison, entity.table);
   if (name in entity.constants) return compareConstant(entity.constants[name] ?? null, comparison);
   throw new QueryError(`There is no filter field '${name}'.`);
 }
 
-function compare(database: Database, field: Field, name: string, comparison: Comparison): Condition {
-  return within(database, field.source, (expression) => compareValue(expression, field, name, comparison));
+function compare(
+  database: Database,
+  field: Field,
+  name: string,
+  comparison: Comparison,
+  table?: string,
+): Condition {
+  const condition = (expression: string) => compareValue(expression, field, name, comparison);
+  return within(database, field.source, condition, table);
 }
 
 /**
  * A condition on a referred table becomes one on the column that refers to it, with as few numbers as possible.
  * Columns refer to rows that are there.
+ * @param table whose rows it is for, if these may be tried one after the other
  */
 export function within(
   database: Database,
   source: Source,
   condition: (expression: string) => Condition,
+  table?: string,
 ): Condition {
   if (typeof source === 'string') return condition(source);
+  if (table !== undefined && holdsForMost(database, source, condition))
+    return condition(valueOf(source, table));
   const inner = within(database, source.of, condition);
   if (inner.sql === ALWAYS.sql || holdsForAll(database, source, inner)) return ALWAYS;
-  const sql = `SELECT ${source.key} AS key FROM ${source.table} WHERE ${inner.sql}`;
+  const sql = `SELECT ${source.key} AS key FROM ${source.table} WHERE ${IS_READ} AND ${inner.sql}`;
   const keys = database.prepare(`${sql} LIMIT ${MAX_LISTED + 1}`).all(...inner.parameters);
   const [first] = keys;
   if (first === undefined) return NEVER;
   if (keys.length === 1) return { sql: `${source.column} = ${Number(first['key'])}`, parameters: [] };
   if (keys.length > MAX_LISTED) {
     // A list of all that it holds for would be made anew for each search: too long for very many instances.
-    return source.table === 'processInstances' &&
-      !isFew(database, `FROM ${source.table} WHERE ${inner.sql}`, inner.parameters)
+    return source.table === 'processInstances' && !areFew(database, source.table, inner)
       ? {
           sql: `EXISTS (${sql} AND ${source.table}.${source.key} = ${source.column})`,
           parameters: inner.parameters,
@@ -96,6 +130,22 @@ export function within(
       : { sql: `${source.column} IN (${sql})`, parameters: inner.parameters };
   }
   return { sql: `${source.column} IN (${keys.map((row) => Number(row['key'])).join(', ')})`, parameters: [] };
+}
+
+/** What holds for most processes holds for most rows, too: a page is found sooner in the order of the list than by an index. */
+function holdsForMost(
+  database: Database,
+  { table, of }: Reference,
+  condition: (expression: string) => Condition,
+): boolean {
+  if (typeof of !== 'string') return holdsForMost(database, of, condition);
+  if (table !== 'processes') return false;
+  const { sql, parameters } = condition(of);
+  const row = database
+    .prepare(`SELECT sum(${sql}) AS n, count(*) AS total FROM processes`)
+    .get(...parameters);
+  const [n, total] = [Number(row?.['n']), Number(row?.['total'])];
+  return n < total && 2 * n > total;
 }
 
 /** Mostly there is one tenant, or one process: then no row has to be looked at. */
@@ -155,6 +205,29 @@ function likeCondition(expression: string, field: Field, pattern: string): Condi
   return { sql: `${expression} IN (${numbers.join(', ')})`, parameters: [] };
 }
 
+/** Holds for one of the texts of a JSON list, or for all where they must not be something. */
+function listCondition(list: string, name: string, comparison: Comparison): Condition {
+  const some = (wanted?: Comparison): Condition => {
+    const { sql, parameters } =
+      wanted === undefined ? ALWAYS : compareValue('value', text('value'), name, wanted);
+    return { sql: `EXISTS (SELECT 1 FROM json_each(${list}) WHERE ${sql})`, parameters };
+  };
+  const none = (wanted?: Comparison): Condition => {
+    const { sql, parameters } = some(wanted);
+    return { sql: `NOT ${sql}`, parameters };
+  };
+  switch (comparison.operator) {
+    case '$exists':
+      return comparison.value ? some() : none();
+    case '$neq':
+      return none({ operator: '$eq', value: comparison.value });
+    case '$notIn':
+      return none({ operator: '$in', value: comparison.value });
+    default:
+      return some(comparison);
+  }
+}
+
 /** What all rows have is compared here. */
 function compareConstant(constant: Json, comparison: Comparison): Condition {
   switch (comparison.operator) {
@@ -170,8 +243,16 @@ function compareConstant(constant: Json, comparison: Comparison): Condition {
       return comparison.value.some((value) => value === constant) ? NEVER : ALWAYS;
     case '$like':
       return typeof constant === 'string' && like(comparison.value)(constant) ? ALWAYS : NEVER;
-    default:
-      return NEVER;
+    default: {
+      const difference = typeof constant === 'number' ? constant - Number(comparison.value) : NaN;
+      const holds = {
+        $gt: difference > 0,
+        $gte: difference >= 0,
+        $lt: difference < 0,
+        $lte: difference <= 0,
+      };
+      return holds[comparison.operator] ? ALWAYS : NEVER;
+    }
   }
 }
 
@@ -181,28 +262,41 @@ function relatedCondition(
   entity: Entity,
   to: RelatedField,
   conditions: readonly Condition[],
+  areLookedUp: boolean,
 ): Condition {
-  const { table, owner, only } = to;
+  const { table, owner, only, index } = to;
   const all = join([...(only === undefined ? [] : [{ sql: only, parameters: [] }]), ...conditions], 'AND');
+  // Another index would lead to the rows of all others, too.
+  const byOwner = index === undefined ? '' : ` INDEXED BY ${index}`;
   const hasIndex = /\bstate = 0\b|\bincidents > 0\b/.test(all.sql) && !all.sql.includes('NOT (incidents');
   return {
     sql:
-      hasIndex || isFew(database, `FROM ${table} WHERE ${all.sql}`, all.parameters)
-        ? `${entity.table}.key IN (SELECT ${owner} FROM ${table} WHERE ${all.sql})`
-        : `EXISTS (SELECT 1 FROM ${table} WHERE ${table}.${owner} = ${entity.table}.key AND ${all.sql})`,
+      areLookedUp || hasIndex || areFew(database, table, all)
+        ? `${entity.table}.key IN (SELECT ${owner} FROM ${table} WHERE ${IS_READ} AND ${all.sql})`
+        : `${TRIED} ${table}${byOwner} WHERE ${isReadFrom(table)} AND ${table}.${owner} = ${entity.table}.key AND ${all.sql})`,
     parameters: all.parameters,
   };
 }
 
-function isFew(database: Database, rows: string, parameters: readonly SqlValue[]): boolean {
-  const counted = `SELECT count(*) AS n FROM (SELECT 1 ${rows} LIMIT ${MAX_LOOKED_UP_INSTANCES + 1})`;
-  return Number(database.prepare(counted).get(...parameters)?.['n']) <= MAX_LOOKED_UP_INSTANCES;
+/** Whether all of them are found in few rows. */
+export function areFew(database: Database, table: string, { sql, parameters }: Condition): boolean {
+  const count = database.prepare(`SELECT count(*) FROM ${table} WHERE ${IS_READ} AND ${sql}`);
+  try {
+    readingAtMost(MAX_TRIED_ROWS, () => count.get(...parameters));
+    return true;
+  } catch (error) {
+    if (!(error instanceof LongSearch)) throw error;
+    return false;
+  }
 }
 
 type VariableFilter = Extract<Filter, { kind: 'variable' }>;
 
 /** The variables of that name and value, behind `FROM variables WHERE`; undefined if there is no such name. */
-function variablesLike(database: Database, { name, comparison }: VariableFilter): Condition | undefined {
+export function variablesLike(
+  database: Database,
+  { name, comparison }: VariableFilter,
+): Condition | undefined {
   const id = database.prepare('SELECT id FROM names WHERE name = ?').get(name)?.['id'];
   if (id === undefined) return undefined;
   const { sql, parameters } = valueCondition(comparison);
@@ -210,7 +304,12 @@ function variablesLike(database: Database, { name, comparison }: VariableFilter)
 }
 
 /** Those who have the variables are looked up first if they are few; else each candidate is tried. */
-function variableCondition(database: Database, entity: Entity, filter: VariableFilter): Condition {
+function variableCondition(
+  database: Database,
+  entity: Entity,
+  filter: VariableFilter,
+  areLookedUp: boolean,
+): Condition {
   const { variablesOf } = entity;
   if (variablesOf === undefined) throw new QueryError('There is no filter by variables here.');
   const variables = variablesLike(database, filter);
@@ -218,38 +317,33 @@ function variableCondition(database: Database, entity: Entity, filter: VariableF
   const { sql, parameters } = variables;
   const owner = ownerOf(variablesOf);
   const candidate = `${entity.table}.${variablesOf.column}`;
-  if (isFew(database, `FROM variables WHERE ${sql}`, parameters)) {
-    return { sql: `${candidate} IN (SELECT ${owner} FROM variables WHERE ${sql})`, parameters };
+  if (areLookedUp || areFew(database, 'variables', variables)) {
+    const owners = `SELECT ${owner} FROM variables WHERE ${IS_READ} AND ${sql}`;
+    return { sql: `${candidate} IN (${owners})`, parameters };
   }
   const ofCandidate = `instance = ${entity.table}.${variablesOf.instance} AND ${owner} = ${candidate}`;
   return {
-    sql: `EXISTS (SELECT 1 FROM variables INDEXED BY variablesByInstance WHERE ${ofCandidate} AND ${sql})`,
+    sql: `${TRIED} variables INDEXED BY variablesByInstance WHERE ${isReadFrom('variables')} AND ${ofCandidate} AND ${sql})`,
     parameters,
   };
-}
-
-/** The rows that have a variable, as `owner`, if they are too many for a list but can be told by their keys. */
-export function frequentVariable(
-  database: Database,
-  { variablesOf }: Entity,
-  filter: VariableFilter,
-): Condition | undefined {
-  if (variablesOf?.column !== 'key') return undefined;
-  const variables = variablesLike(database, filter);
-  if (variables === undefined) return undefined;
-  const { sql, parameters } = variables;
-  if (isFew(database, `FROM variables WHERE ${sql}`, parameters)) return undefined;
-  return { sql: `SELECT ${ownerOf(variablesOf)} AS owner FROM variables WHERE ${sql}`, parameters };
 }
 
 function ownerOf(variablesOf: VariablesOf): string {
   return variablesOf.in === 'instance' ? 'instance' : 'coalesce(scope, instance)';
 }
 
+/** What the index of values has of each. */
+export const INDEXED_VALUE = `substr(value, 1, ${INDEXED_VALUE_LENGTH})`;
+
+/** Whether the condition needs nothing else of a variable. */
+export function isInIndexOfValues({ sql }: Condition): boolean {
+  return !sql.replaceAll(INDEXED_VALUE, '').includes('value');
+}
+
 /** Of variables. */
 export function hasValue(value: string): Condition {
   return {
-    sql: `substr(value, 1, ${INDEXED_VALUE_LENGTH}) = ? AND value = ?`,
+    sql: `${INDEXED_VALUE} = ? AND value = ?`,
     parameters: [value.slice(0, INDEXED_VALUE_LENGTH), value],
   };
 }
@@ -263,19 +357,29 @@ function valueCondition(comparison: Comparison): Condition {
     toJson: String,
   };
   const matches = compareValue('value', field, 'variables', comparison);
-  return comparison.operator === '$like' ? join([beginsLike(comparison.value), matches], 'AND') : matches;
+  if (comparison.operator !== '$like') return matches;
+  const { begin, isAll } = beginningOf(comparison.value);
+  if (begin === '') return matches;
+  const begins = {
+    sql: `${INDEXED_VALUE} >= ? AND ${INDEXED_VALUE} < ?`,
+    parameters: [begin, `${begin}\u{10ffff}`],
+  };
+  return isAll ? begins : join([begins, matches], 'AND');
 }
 
-/** Finds the values that a pattern can match, as far as it begins with plain text. */
-function beginsLike(pattern: string): Condition {
+/** The plain text at the beginning of a pattern, as far as the index has it, and whether any text may follow. */
+function beginningOf(pattern: string): { readonly begin: string; readonly isAll: boolean } {
   const [text = ''] = /^[^*?\\]*/.exec(pattern) ?? [];
-  const begin = Array.from(text).slice(0, INDEXED_VALUE_LENGTH).join('');
-  if (begin === '') return ALWAYS;
-  const indexed = `substr(value, 1, ${INDEXED_VALUE_LENGTH})`;
-  return { sql: `${indexed} >= ? AND ${indexed} < ?`, parameters: [begin, `${begin}\u{10ffff}`] };
+  const characters = Array.from(text);
+  return {
+    begin: characters.slice(0, INDEXED_VALUE_LENGTH).join(''),
+    isAll: pattern === `${text}*` && characters.length <= INDEXED_VALUE_LENGTH,
+  };
 }
 
 export function join(conditions: readonly Condition[], word: 'AND' | 'OR'): Condition {
+  const decisive = word === 'AND' ? NEVER : ALWAYS;
+  if (conditions.some(({ sql }) => sql === decisive.sql)) return decisive;
   const parts = conditions.filter(({ sql }) => sql !== (word === 'AND' ? ALWAYS : NEVER).sql);
   const [first] = parts;
   if (first === undefined) return word === 'AND' ? ALWAYS : NEVER;

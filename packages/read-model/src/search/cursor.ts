@@ -12,6 +12,8 @@ export interface Criterion {
   readonly isRequired: boolean;
   /** What the value belongs to, if rows only refer to it. */
   readonly of?: Reference;
+  /** The numbers of an enumeration stand in the query: only so partial indexes are found. */
+  readonly isEnumeration?: boolean;
 }
 
 export function cursorText(values: readonly SqlValue[]): string {

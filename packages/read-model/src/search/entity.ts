@@ -22,13 +22,18 @@ export interface Entity {
   readonly hidden?: Readonly<Record<string, Field>>;
   /** Fields of rows that belong to this one: those of one filter hold for the same of them. */
   readonly related?: Readonly<Record<string, RelatedField>>;
+  /** Filters by one of several texts: the JSON lists of them, null for none. What is not equal must be so for all of them. */
+  readonly lists?: Readonly<Record<string, string>>;
   /** Filters that are conditions of their own, by the value they are equal to. */
   readonly special?: Readonly<Record<string, (value: Json) => Condition>>;
   /** The process instance of a row, for filters by variable. */
   readonly variablesOf?: VariablesOf;
   /** A table of counters with some of the fields: exact totals for filters that use no others. */
   readonly counters?: { readonly table: string; readonly fields: Readonly<Record<string, Field>> };
-  /** Columns that refer to other tables and have an index: lists are sorted by what they refer to (`grouped-order.ts`). */
+  /**
+   * Columns that refer to other tables and have an index: lists are sorted by what they refer to (`grouped-order.ts`). And
+   * enumerations of which each value has many rows, or an index.
+   */
   readonly groupedBy?: readonly string[];
   /** Only `find` shows them. */
   readonly whole?: Readonly<Record<string, Field>>;
@@ -46,6 +51,8 @@ export interface RelatedField {
   readonly table: string;
   /** Column with the key of the row that it belongs to. */
   readonly owner: string;
+  /** The index of that column, if there is one. */
+  readonly index?: string;
   /** A condition that always holds for those that count. */
   readonly only?: string;
   readonly field: Field;

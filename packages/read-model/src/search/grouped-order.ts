@@ -2,7 +2,7 @@
  * Lists sorted by something that rows only refer to, such as the name of their process. SQLite would sort all rows; but those
  * with the same process have an index, so processes are sorted, and their rows follow one after the other.
  */
-import { MIN_GROUPED_ROWS } from '../limits.js';
+import { manyRows } from '../storage/many-rows.js';
 import type { Database, SqlRow, SqlValue } from '../storage/sqlite.js';
 import { ALWAYS, join } from './condition.js';
 import { behind, type Criterion } from './cursor.js';
@@ -11,11 +11,9 @@ import { valueOf } from './field.js';
 import type { KeyPage } from './keys.js';
 import { compareValues } from './value-order.js';
 
-/** @param total of rows: few are sorted sooner */
-export function isGrouped({ groupedBy }: Entity, [first]: readonly Criterion[], total: number): boolean {
-  return (
-    first?.of !== undefined && total >= MIN_GROUPED_ROWS && groupedBy?.includes(first.of.column) === true
-  );
+/** Whether the list can be put together so; few rows are sorted sooner. */
+export function isGrouped({ groupedBy }: Entity, [first]: readonly Criterion[]): boolean {
+  return first?.of !== undefined && groupedBy?.includes(first.of.column) === true;
 }
 
 export function keysByGroups(
@@ -35,9 +33,12 @@ export function keysByGroups(
     .join(', ');
   const reader = (place: Condition): Read => {
     const { sql, parameters } = join([matching, place], 'AND');
-    const statement = database.prepare(
-      `SELECT key, ${values} FROM ${table} WHERE ${column} = ? AND ${sql} ORDER BY ${sorting} LIMIT ?`,
-    );
+    const select = (group: string) =>
+      database.prepare(
+        `SELECT key, ${values} FROM ${table} WHERE ${column} = ${group} AND ${sql} ORDER BY ${sorting} LIMIT ?`,
+      );
+    if (first.isEnumeration === true) return (group, rows) => select(String(group)).all(...parameters, rows);
+    const statement = select('?');
     return (group, rows) => statement.all(group, ...parameters, rows);
   };
   const readAll = reader(ALWAYS);
@@ -50,7 +51,7 @@ export function keysByGroups(
     if (distance < 0) continue;
     const read = distance === 0 ? readBehind : readAll;
     const wanted = from + limit - found.length;
-    const rows = firstGroups(groups, wanted, read, others).flatMap((group) => read(group, wanted));
+    const rows = firstRows(firstGroups(groups, wanted, read, others), wanted, read, others);
     if (groups.length > 1) rows.sort((one, other) => compareRows(one, other, others));
     found.push(...rows.slice(0, wanted).map((row) => ({ ...row, s0: value })));
     if (found.length >= from + limit) break;
@@ -75,6 +76,26 @@ function firstGroups(
     .map(({ group }) => group);
 }
 
+/** All of the first rows are among them: of many groups few rows are read, and more only of those that have more. */
+function firstRows(
+  groups: readonly SqlValue[],
+  wanted: number,
+  read: Read,
+  order: readonly Criterion[],
+): SqlRow[] {
+  const few = Math.ceil((2 * wanted) / groups.length);
+  if (few >= wanted) return groups.flatMap((group) => read(group, wanted));
+  const begins = groups.map((group) => ({ group, rows: read(group, few) }));
+  const last = begins.flatMap(({ rows }) => rows).sort((one, other) => compareRows(one, other, order))[
+    wanted - 1
+  ];
+  return begins.flatMap(({ group, rows }) => {
+    const end = rows.length < few ? undefined : rows.at(-1);
+    const isEnough = end === undefined || (last !== undefined && compareRows(end, last, order) >= 0);
+    return isEnough ? rows : read(group, wanted);
+  });
+}
+
 interface ValueOfGroups {
   readonly value: SqlValue;
   /** What the column holds where rows have this value. */
@@ -86,11 +107,13 @@ function valuesOf(database: Database, { of, isDescending }: Criterion): readonly
   if (of === undefined) return [];
   const direction = isDescending ? 'DESC' : 'ASC';
   const sorted: ValueOfGroups[] = [];
-  for (const { id = null, value = null } of database
-    .prepare(
-      `SELECT ${of.key} AS id, ${valueOf(of.of, of.table)} AS value FROM ${of.table} ORDER BY value ${direction}`,
-    )
-    .all()) {
+  const columns = { id: of.key, value: valueOf(of.of, of.table) };
+  for (const { id, value } of manyRows(
+    database,
+    columns,
+    `FROM ${of.table} ORDER BY value ${direction}`,
+    [],
+  )) {
     const last = sorted.at(-1);
     if (last !== undefined && last.value === value) last.groups.push(id);
     else sorted.push({ value, groups: [id] });

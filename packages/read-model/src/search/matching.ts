@@ -1,18 +1,22 @@
 /** Which rows a search finds: those of the filter that the asking tenants may see. */
 import type { Filter } from '../query.js';
+import { IS_READ } from '../storage/long-search.js';
 import type { Database } from '../storage/sqlite.js';
 import { ALWAYS, conditionOf, join } from './condition.js';
 import type { Condition, Entity } from './entity.js';
 import { allTenantsCondition, tenantCondition } from './tenants.js';
 
+/** @param areLookedUp whether it begins with what the rows have to do with, as `conditionOf` explains */
 export function matchingCondition(
   database: Database,
   entity: Entity,
   filter: Filter,
   tenantIds: readonly string[] | undefined,
+  areLookedUp = false,
 ): Condition {
   const only = entity.only === undefined ? ALWAYS : { sql: entity.only, parameters: [] };
-  const tenants = tenantCondition(database, entity.tenantId, tenantIds);
+  const tenants = tenantCondition(database, entity.tenantId, tenantIds, entity.table);
   const allTenants = allTenantsCondition(entity.tenantIds, tenantIds);
-  return join([only, conditionOf(database, entity, filter), tenants, allTenants], 'AND');
+  const wanted = conditionOf(database, entity, filter, areLookedUp);
+  return join([{ sql: IS_READ, parameters: [] }, only, wanted, tenants, allTenants], 'AND');
 }

@@ -1,54 +1,100 @@
 /** Finds the page of a search: first the keys, by indexes as far as possible, then the rows of these keys. */
-import { QueryError, type Json, type Page, type Query, type Row } from '../query.js';
-import type { Database, SqlValue } from '../storage/sqlite.js';
+import { FEW_TRIED_ROWS, MAX_QUICKLY_READ_ROWS, MAX_TRIED_ROWS, MIN_GROUPED_ROWS } from '../limits.js';
+import { QueryError, type Query, type Row } from '../query.js';
+import { isBeyondLimit, LongSearch, readingAtMost } from '../storage/long-search.js';
+import type { Database, SqlRow } from '../storage/sqlite.js';
+import { triesRows } from './condition.js';
 import { cursorText, cursorValues, type Criterion } from './cursor.js';
 import type { Entity } from './entity.js';
+import { frequentVariable, keysByVariable } from './frequent-variable.js';
 import { isGrouped, keysByGroups } from './grouped-order.js';
 import { keysOf } from './keys.js';
 import { refuseLimit } from './limit.js';
 import { valueOf, type Field } from './field.js';
 import { matchingCondition } from './matching.js';
-import { totalOf } from './total.js';
+import { rowsIn, textOfRows, type FoundPage } from './rows.js';
+import { totalOf, type Total } from './total.js';
 
 /**
- * @param mayTakeLong whether nobody waits behind it
  * @throws {QueryError}
- * @throws {LongSearch} for one that takes long and must not
+ * @throws {LongSearch} for one that takes long and must not (`readingAtMost`)
  */
-export function search(database: Database, entity: Entity, query: Query, mayTakeLong = true): Page {
+export function search(database: Database, entity: Entity, query: Query): FoundPage {
   const { page } = query;
   refuseLimit(page.limit);
   const matching = matchingCondition(database, entity, query.filter, query.tenantIds);
   const isBackwards = page.kind === 'before';
   const order = orderOf(entity, query, isBackwards);
   const start = page.kind === 'offset' ? undefined : cursorValues(page.cursor, order.length);
-  const total = totalOf(database, entity, query, matching);
-  const found = isGrouped(entity, order, total.totalItems)
-    ? keysByGroups(database, entity, matching, order, { start, ...page })
-    : keysOf(database, entity, matching, order, { start, ...page, mayTakeLong });
+  let total: Total | undefined;
+  const frequent = triesRows(matching) ? frequentVariable(database, entity, query) : undefined;
+  const counted = () => (total ??= totalOf(database, entity, query, matching, frequent));
+  const keysInOrder = () =>
+    isGrouped(entity, order) && counted().totalItems >= MIN_GROUPED_ROWS
+      ? keysByGroups(database, entity, matching, order, { start, ...page })
+      : keysOf(database, entity, matching, order, { start, ...page });
+  const keysLookedUp = () => {
+    const lookedUp = matchingCondition(database, entity, query.filter, query.tenantIds, true);
+    return keysOf(database, entity, lookedUp, order, { start, ...page, isSorted: true });
+  };
+  const keysByFrequent = () =>
+    frequent === undefined ? undefined : keysByVariable(database, frequent, order, { start, ...page });
+  const found = triesRows(matching)
+    ? (soonest(keysInOrder, keysByFrequent) ?? soonerOf(keysInOrder, keysLookedUp))
+    : keysInOrder();
   if (isBackwards) found.reverse();
+  // A page that is not full is the last one.
+  if (page.kind === 'offset' && found.length < page.limit && (found.length > 0 || page.from === 0)) {
+    total = { totalItems: page.from + found.length, hasMoreTotalItems: false };
+  }
   const keys = found.map((row) => row['key'] ?? null);
-  const places = found.map((row) => cursorText(order.map((_, index) => row[`s${index}`] ?? null)));
+  const placeOf = (row: SqlRow) => cursorText(order.map((_, index) => row[`s${index}`] ?? null));
+  const [first, last] = [found[0], found.at(-1)];
   return {
-    items: rowsOf(database, entity, entity.fields, keys),
-    ...total,
-    startCursor: places[0] ?? null,
-    endCursor: places.at(-1) ?? null,
+    rows: textOfRows(database, entity, entity.fields, keys),
+    ...counted(),
+    startCursor: first === undefined ? null : placeOf(first),
+    endCursor: last === undefined ? null : placeOf(last),
     ...(query.hasPlaces === true
-      ? { places: { cursors: places, isDescending: order.map(({ isDescending }) => isDescending) } }
+      ? {
+          places: {
+            cursors: found.map(placeOf),
+            isDescending: order.map(({ isDescending }) => isDescending),
+          },
+        }
       : {}),
   };
 }
 
-/** How many rows the filter lets through, however long that takes. */
-export function countAll(
-  database: Database,
-  entity: Entity,
-  { filter, tenantIds }: Pick<Query, 'filter' | 'tenantIds'>,
-): number {
-  const { sql, parameters } = matchingCondition(database, entity, filter, tenantIds);
-  const count = database.prepare(`SELECT count(*) AS n FROM ${entity.table} WHERE ${sql}`).get(...parameters);
-  return Number(count?.['n']);
+/** The first rows of the list have it all, or the index of values leads to the page; else undefined. */
+function soonest(
+  keysInOrder: () => SqlRow[],
+  keysByFrequent: () => SqlRow[] | undefined,
+): SqlRow[] | undefined {
+  return within(FEW_TRIED_ROWS, keysInOrder) ?? within(MAX_QUICKLY_READ_ROWS, keysByFrequent);
+}
+
+/** Undefined for work that has to read more rows. */
+function within<Result>(rows: number, work: () => Result): Result | undefined {
+  try {
+    return readingAtMost(rows, work);
+  } catch (error) {
+    if (!(error instanceof LongSearch) || isBeyondLimit()) throw error;
+    return undefined;
+  }
+}
+
+/**
+ * Nobody knows where in the order the matching rows are. So both ways are tried in turn, each time with more rows, until one
+ * leads to the end: that takes little longer than the better one.
+ */
+function soonerOf(keysInOrder: () => SqlRow[], keysLookedUp: () => SqlRow[]): SqlRow[] {
+  let [way, other] = [keysInOrder, keysLookedUp];
+  for (let rows = MAX_TRIED_ROWS; ; rows *= 4) {
+    const found = within(rows, way);
+    if (found !== undefined) return found;
+    [way, other] = [other, way];
+  }
 }
 
 /** The whole row with this key of the API. */
@@ -63,7 +109,8 @@ export function find(
   const { sql, parameters } = matchingCondition(database, entity, filter, tenantIds);
   const found = database.prepare(`SELECT key FROM ${entity.table} WHERE ${sql} LIMIT 1`).get(...parameters);
   if (found === undefined) return undefined;
-  return rowsOf(database, entity, { ...entity.fields, ...entity.whole }, [found['key'] ?? null])[0];
+  const fields = { ...entity.fields, ...entity.whole };
+  return rowsIn(textOfRows(database, entity, fields, [found['key'] ?? null]), entity, fields)[0];
 }
 
 function orderOf(entity: Entity, { sort }: Pick<Query, 'sort'>, isBackwards: boolean): readonly Criterion[] {
@@ -81,7 +128,7 @@ function orderOf(entity: Entity, { sort }: Pick<Query, 'sort'>, isBackwards: boo
         value: field.isBoolean === true ? `(${value})` : value,
         isDescending: (order === 'DESC') !== isBackwards,
         isRequired: field.isRequired === true,
-        ...(typeof field.source === 'string' ? {} : { of: field.source }),
+        ...groupsOf(entity, field),
       },
     ];
   });
@@ -89,28 +136,10 @@ function orderOf(entity: Entity, { sort }: Pick<Query, 'sort'>, isBackwards: boo
   return [...criteria, { value: `${entity.table}.key`, isDescending, isRequired: true }];
 }
 
-/** The rows with these keys in the table, in this order: all at once, which is quicker than one by one. */
-function rowsOf(
-  database: Database,
-  entity: Entity,
-  fields: Readonly<Record<string, Field>>,
-  keys: readonly SqlValue[],
-): readonly Row[] {
-  const entries = Object.entries(fields);
-  const columns = entries.map(([name, field]) => {
-    const value = valueOf(field.shown ?? field.source, entity.table);
-    return `${value} AS "${name}"`;
-  });
-  const found = new Map<SqlValue | undefined, Row>();
-  for (const row of database
-    .prepare(
-      `SELECT key AS rowKey, ${columns.join(', ')} FROM ${entity.table}
-       WHERE key IN (SELECT value FROM json_each(?))`,
-    )
-    .all(JSON.stringify(keys))) {
-    const shown: Record<string, Json> = { ...entity.constants };
-    for (const [name, field] of entries) shown[name] = field.toJson(row[name] ?? null);
-    found.set(row['rowKey'], shown);
-  }
-  return keys.map((key) => found.get(key)).filter((row) => row !== undefined);
+/** What rows with the same value have in common, if it is known to lead to them. */
+function groupsOf({ groupedBy }: Entity, { source, names }: Field): Pick<Criterion, 'of' | 'isEnumeration'> {
+  if (typeof source !== 'string') return { of: source };
+  if (names === undefined || groupedBy?.includes(source) !== true) return {};
+  const table = `(SELECT value AS id FROM json_each('${JSON.stringify(Object.keys(names).map(Number))}'))`;
+  return { of: { column: source, table, key: 'id', of: 'id' }, isEnumeration: true };
 }

@@ -4,15 +4,20 @@ import type { Condition } from './entity.js';
 import { ALWAYS, within } from './condition.js';
 import type { Source } from './field.js';
 
-/** @param source of the tenant in the rows of a table */
+/**
+ * @param source of the tenant in the rows of a table
+ * @param table its name, if the rows may be tried one after the other
+ */
 export function tenantCondition(
   database: Database,
   source: Source | undefined,
   tenantIds: readonly string[] | undefined,
+  table?: string,
 ): Condition {
   if (tenantIds === undefined || source === undefined) return ALWAYS;
   const list = tenantIds.map(() => '?').join(', ');
-  return within(database, source, (tenantId) => ({ sql: `${tenantId} IN (${list})`, parameters: tenantIds }));
+  const condition = (tenantId: string) => ({ sql: `${tenantId} IN (${list})`, parameters: tenantIds });
+  return within(database, source, condition, table);
 }
 
 /**

@@ -1,50 +1,82 @@
 /** How many rows a search finds: by counters where they know it, else by counting up to a limit. */
 import { MAX_COUNTED_ROWS } from '../limits.js';
 import type { Filter, Page, Query } from '../query.js';
+import { IS_PASSED, IS_READ } from '../storage/long-search.js';
 import type { Database } from '../storage/sqlite.js';
-import { frequentVariable } from './condition.js';
+import { isInIndexOfValues } from './condition.js';
 import type { Condition, Entity } from './entity.js';
 import type { Field } from './field.js';
+import { frequentVariable, type FrequentVariable } from './frequent-variable.js';
 import { matchingCondition } from './matching.js';
 
-type Total = Pick<Page, 'totalItems' | 'hasMoreTotalItems'>;
+export type Total = Pick<Page, 'totalItems' | 'hasMoreTotalItems'>;
 
-/** @param matching what the whole query finds */
-export function totalOf(database: Database, entity: Entity, query: Query, matching: Condition): Total {
+/**
+ * @param matching what the whole query finds
+ * @param frequent a variable that it asks for
+ */
+export function totalOf(
+  database: Database,
+  entity: Entity,
+  query: Query,
+  matching: Condition,
+  frequent: FrequentVariable | undefined,
+): Total {
   const counted = countedTotal(database, entity, query);
   if (counted !== undefined) return { totalItems: counted, hasMoreTotalItems: false };
-  const { sql, parameters } = rowsOf(database, entity, query, matching);
-  const total = Number(
-    database.prepare(`SELECT count(*) AS n FROM (${sql} LIMIT ${MAX_COUNTED_ROWS + 1})`).get(...parameters)?.[
-      'n'
-    ],
-  );
+  const owners = frequent === undefined ? undefined : ownersOf(frequent);
+  const most = owners === undefined ? 0 : countUpToLimit(database, owners);
+  const total = most > MAX_COUNTED_ROWS ? most : countUpToLimit(database, rowsOf(entity, matching, frequent));
   return {
     totalItems: Math.min(total, MAX_COUNTED_ROWS),
     hasMoreTotalItems: total > MAX_COUNTED_ROWS,
   };
 }
 
-/** Beginning with a variable's value, if there is one in the filter that many have: most of the other rows lack it. */
-function rowsOf(
+/** How many rows the filter lets through, however long that takes. */
+export function countAll(
   database: Database,
   entity: Entity,
-  { filter, tenantIds }: Query,
-  matching: Condition,
-): Condition {
-  const { table } = entity;
-  const parts = filter.kind === 'all' ? filter.filters : [filter];
-  for (const part of parts) {
-    const variable = part.kind === 'variable' ? frequentVariable(database, entity, part) : undefined;
-    if (variable === undefined) continue;
-    const others: Filter = { kind: 'all', filters: parts.filter((other) => other !== part) };
-    const rest = matchingCondition(database, entity, others, tenantIds);
-    return {
-      sql: `SELECT DISTINCT ${table}.key FROM (${variable.sql}) v CROSS JOIN ${table} ON ${table}.key = v.owner WHERE ${rest.sql}`,
-      parameters: [...variable.parameters, ...rest.parameters],
-    };
+  { filter, tenantIds }: Pick<Query, 'filter' | 'tenantIds'>,
+): number {
+  const frequent = frequentVariable(database, entity, { filter, tenantIds });
+  const owners = frequent === undefined ? undefined : ownersOf(frequent);
+  if (owners !== undefined) return countOf(database, owners);
+  const { sql, parameters } = matchingCondition(database, entity, filter, tenantIds, true);
+  return countOf(database, { sql: `SELECT key FROM ${entity.table} WHERE ${sql}`, parameters });
+}
+
+/**
+ * The instances with the variable as the index of values has them, if nothing else is asked for: none has to be read. For a
+ * moment it has some whose own rows are still to be written, so this is for large numbers.
+ */
+function ownersOf({ variable, others }: FrequentVariable): Condition | undefined {
+  if (others.sql !== IS_READ || !isInIndexOfValues(variable)) return undefined;
+  return {
+    sql: `SELECT DISTINCT instance FROM variables INDEXED BY variablesByValue WHERE ${IS_PASSED} AND ${variable.sql}`,
+    parameters: variable.parameters,
+  };
+}
+
+function countUpToLimit(database: Database, { sql, parameters }: Condition): number {
+  return countOf(database, { sql: `${sql} LIMIT ${MAX_COUNTED_ROWS + 1}`, parameters });
+}
+
+function countOf(database: Database, { sql, parameters }: Condition): number {
+  return Number(database.prepare(`SELECT count(*) AS n FROM (${sql})`).get(...parameters)?.['n']);
+}
+
+/** Beginning with a variable's value, if there is one in the filter that many have: most of the other rows lack it. */
+function rowsOf({ table }: Entity, matching: Condition, frequent: FrequentVariable | undefined): Condition {
+  if (frequent === undefined) {
+    return { sql: `SELECT key FROM ${table} WHERE ${matching.sql}`, parameters: matching.parameters };
   }
-  return { sql: `SELECT key FROM ${table} WHERE ${matching.sql}`, parameters: matching.parameters };
+  const { variable, others } = frequent;
+  return {
+    sql: `SELECT DISTINCT ${table}.key FROM (SELECT instance AS owner FROM variables WHERE ${variable.sql}) v
+          CROSS JOIN ${table} ON ${table}.key = v.owner WHERE ${others.sql}`,
+    parameters: [...variable.parameters, ...others.parameters],
+  };
 }
 
 /** The sum of the counters, if they know all that the filter asks for. */

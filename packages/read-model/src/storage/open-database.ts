@@ -1,5 +1,7 @@
 /** Opens the file of the read model, and brings it to the version of this software. */
-import { LOCK_TIMEOUT_MS, PAGE_CACHE_KIB } from '../limits.js';
+import { LOCK_TIMEOUT_MS, MAX_LOG_PAGES, PAGE_CACHE_KIB } from '../limits.js';
+import { keepingStatements } from './kept-statements.js';
+import { countReadRows } from './long-search.js';
 import { SCHEMA_STEPS } from './schema.js';
 import { connect, type Database } from './sqlite.js';
 import { inTransaction } from './transaction.js';
@@ -15,7 +17,9 @@ export class ReadModelError extends Error {
 export function openDatabase(file: string, steps: readonly string[] = SCHEMA_STEPS): Database {
   const database = opened(file, false);
   try {
-    database.exec('PRAGMA journal_mode = WAL; PRAGMA synchronous = NORMAL');
+    database.exec(
+      `PRAGMA journal_mode = WAL; PRAGMA synchronous = NORMAL; PRAGMA wal_autocheckpoint = ${MAX_LOG_PAGES}`,
+    );
     if (versionOf(database) < steps.length) migrate(database, steps);
     const version = versionOf(database);
     if (version > steps.length) {
@@ -33,13 +37,14 @@ export function openDatabase(file: string, steps: readonly string[] = SCHEMA_STE
 
 /** Opens the file for questions; `openDatabase` must have made it. */
 export function openForReading(file: string): Database {
-  return opened(file, true);
+  return keepingStatements(opened(file, true));
 }
 
 function opened(file: string, readOnly: boolean): Database {
   try {
     const database = connect(file, readOnly);
     database.exec(`PRAGMA busy_timeout = ${LOCK_TIMEOUT_MS}; PRAGMA cache_size = -${PAGE_CACHE_KIB}`);
+    countReadRows(database);
     return database;
   } catch (error) {
     throw readable(file, error);

@@ -6,6 +6,7 @@
  */
 import { makeKey, MAX_KEY_COUNTER } from '@grevy/protocol';
 import { MAX_CACHED_ROWS } from '../limits.js';
+import { Insertion } from './insertion.js';
 import type { Database, SqlValue, Statement } from './sqlite.js';
 
 export type StoredRow<Row> = { [Column in keyof Row]: Row[Column] & SqlValue };
@@ -23,7 +24,7 @@ export class RowTable<Row extends StoredRow<Row> & { readonly key: number }> {
   readonly #unwritten = new Map<number, 'whole' | 'changes'>();
   readonly #removed = new Set<number>();
   readonly #select: Statement;
-  readonly #replace: Statement;
+  readonly #replace: Insertion;
   readonly #update: Statement;
   readonly #delete: Statement;
   /** Keys of a partition only grow, so there is no need to look for a higher one. */
@@ -37,8 +38,13 @@ export class RowTable<Row extends StoredRow<Row> & { readonly key: number }> {
     const { name, fixed, changing } = description;
     const columns = ['key', ...fixed, ...changing];
     this.#select = database.prepare(`SELECT ${columns.join(', ')} FROM ${name} WHERE key = ?`);
-    this.#replace = database.prepare(
-      `INSERT OR REPLACE INTO ${name} (${columns.join(', ')}) VALUES (${columns.map(() => '?').join(', ')})`,
+    // OR REPLACE would have SQLite copy each page that it changes, in case it has to undo the row.
+    const replaced = columns.map((column) => `${column} = excluded.${column}`);
+    this.#replace = new Insertion(
+      database,
+      name,
+      columns,
+      `ON CONFLICT (key) DO UPDATE SET ${replaced.join(', ')}`,
     );
     const assignments = changing.map((column) => `${column} = ?`).join(', ');
     this.#update = database.prepare(
@@ -53,6 +59,14 @@ export class RowTable<Row extends StoredRow<Row> & { readonly key: number }> {
 
   get unwritten(): number {
     return this.#unwritten.size + this.#removed.size;
+  }
+
+  /** Rows that the next `write` writes whole, in the order in which they were first put. */
+  *unwrittenRows(): Iterable<Row> {
+    for (const [key, extent] of this.#unwritten) {
+      const row = extent === 'whole' ? this.#rows.get(key) : undefined;
+      if (row !== undefined) yield row;
+    }
   }
 
   find(key: number): Row | undefined {
@@ -88,13 +102,15 @@ export class RowTable<Row extends StoredRow<Row> & { readonly key: number }> {
   write(): void {
     const { fixed, changing } = this.description;
     for (const key of this.#removed) this.#delete.run(key);
+    const whole: SqlValue[][] = [];
     for (const [key, extent] of this.#unwritten) {
       const row = this.#rows.get(key);
       if (row === undefined) continue;
       const changes = changing.map((column) => row[column]);
       if (extent === 'changes') this.#update.run(...changes, key);
-      else this.#replace.run(key, ...fixed.map((column) => row[column]), ...changes);
+      else whole.push([key, ...fixed.map((column) => row[column]), ...changes]);
     }
+    this.#replace.run(whole);
   }
 
   written(): void {

@@ -11,6 +11,9 @@
  */
 import { FINISHED_HOURS, INDEXED_VALUE_LENGTH } from '../limits.js';
 
+/** Keys of partition 1 begin there, those of partition 2 at twice as much. */
+const KEYS_PER_PARTITION = 2 ** 45;
+
 const VERSION_1 = `
 CREATE TABLE partitions (
   id INTEGER PRIMARY KEY, position INTEGER NOT NULL, recordTimeMs INTEGER NOT NULL, completeSinceMs INTEGER,
@@ -249,5 +252,50 @@ CREATE INDEX correlationsByDate ON correlations (correlatedMs);
 CREATE INDEX openJobsByTypeAndKey ON jobs (type) WHERE phase < 4;
 `;
 
+/** Who listens for a message, where many listen for others. */
+const VERSION_5 = `
+CREATE INDEX openMessageSubscriptionsByName ON messageSubscriptions (messageName) WHERE isOpen = 1;
+`;
+
+/** Commands belong to the tenant of their instance, which stood only there. */
+const VERSION_6 = `
+UPDATE commands SET tenantId = coalesce(
+  (SELECT p.tenantId FROM processInstances i JOIN processes p ON p.id = i.process WHERE i.key = commands.instance), tenantId)
+  WHERE instance IS NOT NULL;
+CREATE INDEX commandsByTenant ON commands (tenantId, sentMs);
+`;
+
+/**
+ * Indexes that answer without the rows: what happens in the elements of many instances, and which instances have a variable.
+ * What has ended in the last hours, in one row for each process (`projection/finished-counts.ts`). And by how much instances
+ * began before others with lower keys (`projection/start-order.ts`).
+ */
+const VERSION_7 = `
+DROP INDEX elementInstancesByScope;
+CREATE INDEX elementInstancesByScope ON elementInstances (instance, scope, key, element, type, state, incidents);
+DROP INDEX variablesByValue;
+CREATE INDEX variablesByValue ON variables (name, substr(value, 1, ${INDEXED_VALUE_LENGTH}), instance);
+ALTER TABLE finishedCounts RENAME TO finishedCountsByHour;
+CREATE TABLE finishedCounts (process INTEGER PRIMARY KEY, hour INTEGER NOT NULL, counts TEXT NOT NULL);
+INSERT INTO finishedCounts (process, hour, counts) SELECT process, last, (
+  SELECT json_group_array(coalesce(n, 0)) FROM json_each('${JSON.stringify([...Array(FINISHED_HOURS).keys()])}') ago
+  LEFT JOIN finishedCountsByHour c ON c.process = ended.process AND hour = last - ${FINISHED_HOURS - 1} + ago.value)
+  FROM (SELECT process, max(hour) AS last FROM finishedCountsByHour GROUP BY process) ended;
+DROP TABLE finishedCountsByHour;
+ALTER TABLE partitions ADD COLUMN startsBackMs INTEGER NOT NULL DEFAULT 0;
+UPDATE partitions SET startsBackMs = coalesce((
+  SELECT max(latestMs - startedMs) FROM (
+    SELECT startedMs, max(startedMs) OVER (ORDER BY key) AS latestMs FROM processInstances
+    WHERE key BETWEEN partitions.id * ${KEYS_PER_PARTITION} AND (partitions.id + 1) * ${KEYS_PER_PARTITION} - 1 AND startedMs > 0)), 0);
+`;
+
 /** What leads to version 1, 2, …: index 0 makes an empty database version 1. */
-export const SCHEMA_STEPS: readonly string[] = [VERSION_1, VERSION_2, VERSION_3, VERSION_4];
+export const SCHEMA_STEPS: readonly string[] = [
+  VERSION_1,
+  VERSION_2,
+  VERSION_3,
+  VERSION_4,
+  VERSION_5,
+  VERSION_6,
+  VERSION_7,
+];

@@ -16,6 +16,8 @@ export interface Statement {
 export interface Database {
   exec(sql: string): void;
   prepare(sql: string): Statement;
+  /** A function for queries of this connection; what it throws ends the query. */
+  function(name: string, call: () => SqlValue): void;
   close(): void;
 }
 

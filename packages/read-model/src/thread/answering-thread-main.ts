@@ -1,7 +1,7 @@
 /** Entry of the thread that answers questions: SQLite answers at once or not at all, so nobody else may wait for it. */
 import { parentPort, workerData } from 'node:worker_threads';
 import { QueryError } from '../query.js';
-import { LongSearch } from '../search/long-search.js';
+import { LongSearch } from '../storage/long-search.js';
 import { Answers } from './answers.js';
 import type { FromThread, ToThread } from './messages.js';
 

@@ -1,7 +1,7 @@
 /** A thread that answers from the file, as the rest of the process has it. */
 import { Worker } from 'node:worker_threads';
 import { QueryError } from '../query.js';
-import { LongSearch } from '../search/long-search.js';
+import { LongSearch } from '../storage/long-search.js';
 import { ReadModelError } from '../storage/open-database.js';
 import { YOUNG_GENERATION_MB } from '../limits.js';
 import type { FromThread, ThreadRequest, ToThread } from './messages.js';

@@ -3,11 +3,15 @@ import { StoredBatchOperations } from '../batch/stored-batch-operations.js';
 import { ENTITIES } from '../entities/entities.js';
 import type { Progress } from '../progress.js';
 import { answerTo } from '../questions/answers.js';
-import { countAll, find, search } from '../search/search.js';
+import { findMoment, type InstanceAtQuestion } from '../questions/instance-at.js';
+import { findSteps, type InstanceStepsQuestion } from '../questions/instance-steps.js';
+import { find, search } from '../search/search.js';
+import { countAll } from '../search/total.js';
 import { copyInto } from '../storage/copy.js';
+import { quickly } from '../storage/long-search.js';
 import { openForReading } from '../storage/open-database.js';
 import type { Database } from '../storage/sqlite.js';
-import type { ThreadRequest } from './messages.js';
+import type { Reading, ThreadRequest } from './messages.js';
 
 export class Answers {
   readonly #database: Database;
@@ -17,7 +21,7 @@ export class Answers {
     this.#database = openForReading(file);
   }
 
-  /** @throws {QueryError} for a request that makes no sense */
+  /** @throws {QueryError} for a request that makes no sense, {LongSearch} for one that others would wait for */
   to(request: ThreadRequest): unknown {
     if (request.kind === 'batchOperations') {
       this.#batchOperations ??= new StoredBatchOperations(this.file);
@@ -29,23 +33,26 @@ export class Answers {
     }
     this.#database.exec('BEGIN');
     try {
-      return this.#read(request);
+      if (request.kind === 'long') return this.#read(request.request);
+      if (request.kind === 'count') return countAll(this.#database, ENTITIES[request.entity], request);
+      return quickly(() => this.#read(request));
     } finally {
       this.#database.exec('COMMIT');
     }
   }
 
-  #read(request: Exclude<ThreadRequest, { kind: 'batchOperations' | 'copy' }>): unknown {
+  #read(request: Reading): unknown {
     switch (request.kind) {
       case 'search':
-        return search(this.#database, ENTITIES[request.entity], request.query, false);
-      case 'long-search':
         return search(this.#database, ENTITIES[request.entity], request.query);
-      case 'count':
-        return countAll(this.#database, ENTITIES[request.entity], request);
       case 'find':
         return find(this.#database, ENTITIES[request.entity], request.key, request.tenantIds);
       case 'ask':
+        // `shownAnswer` does the rest.
+        if (request.name === 'instance-at')
+          return findMoment(this.#database, request.question as InstanceAtQuestion);
+        if (request.name === 'instance-steps')
+          return findSteps(this.#database, request.question as InstanceStepsQuestion);
         return answerTo(this.#database, request.name, request.question);
       case 'progress':
         return this.#database

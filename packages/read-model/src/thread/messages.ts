@@ -2,11 +2,14 @@
 import type { EntityKind, Query } from '../query.js';
 import type { Request } from '../requests/request.js';
 
+/** What changes nothing, so that it can be asked again. */
+export type Reading = Exclude<Request, { readonly kind: 'batchOperations' }>;
+
 /** Asked within this process only. */
 export type ThreadRequest =
   | Request
-  /** A search behind which nobody waits. */
-  | { readonly kind: 'long-search'; readonly entity: EntityKind; readonly query: Query }
+  /** One behind which nobody waits. */
+  | { readonly kind: 'long'; readonly request: Reading }
   /** A copy of the whole file. */
   | { readonly kind: 'copy'; readonly target: string }
   /** How many rows there are, counted to the end. */

@@ -1,17 +1,18 @@
 /** The read model as the rest of the process has it: asks the answering thread, and hears what was written. */
 import type { BroadcastChannel } from 'node:worker_threads';
 import type { Runtime } from '@grevy/protocol';
-import { writtenChannel, type Written } from '../exporter/written.js';
+import { awaitedChannel, writtenChannel, type Awaited, type Written } from '../exporter/written.js';
 import type { NewIncidents } from '../projection/new-incidents.js';
 import type { EntityKind, Page, Query } from '../query.js';
 import type { Change, Progress } from '../progress.js';
 import { type ReadModel } from '../read-model.js';
 import type { Request } from '../requests/request.js';
 import { RequestingReadModel } from '../requests/requesting-read-model.js';
-import { LongSearch } from '../search/long-search.js';
+import { LongSearch } from '../storage/long-search.js';
 import { ReadModelError } from '../storage/open-database.js';
 import { AnsweringThread } from './answering-thread.js';
 import { OccasionalThread } from './occasional-thread.js';
+import { shownAnswer } from './shown-answer.js';
 import { Totals } from './totals.js';
 
 export class RemoteReadModel extends RequestingReadModel implements ReadModel {
@@ -20,6 +21,7 @@ export class RemoteReadModel extends RequestingReadModel implements ReadModel {
   readonly #longSearches: OccasionalThread;
   readonly #totals: Totals;
   readonly #channel: BroadcastChannel;
+  readonly #awaitedChannel: BroadcastChannel;
   readonly #listeners = new Set<(change: Change) => void>();
   #onIncidents: (incidents: NewIncidents) => void = () => undefined;
   readonly #positions = new Map<number, number>();
@@ -27,35 +29,30 @@ export class RemoteReadModel extends RequestingReadModel implements ReadModel {
   readonly #awaited = new Set<() => void>();
   #isClosed = false;
 
+  /** @param hasUnfinishedOperations whether an earlier run of the server has left bulk operations */
   constructor(
     private readonly file: string,
     private readonly runtime: Runtime,
+    private readonly hasUnfinishedOperations: boolean,
   ) {
     super();
     this.#longSearches = new OccasionalThread(file);
     this.#totals = new Totals(file, runtime);
     this.#channel = writtenChannel(file);
+    this.#awaitedChannel = awaitedChannel(file);
     this.#channel.onmessage = (event) => {
       this.#hear((event as { readonly data: Written }).data);
     };
   }
 
   override async search(entity: EntityKind, query: Query): Promise<Page> {
-    return this.#totals.complete(entity, query, await this.#found(entity, query));
-  }
-
-  async #found(entity: EntityKind, query: Query): Promise<Page> {
-    try {
-      return await super.search(entity, query);
-    } catch (error) {
-      if (!(error instanceof LongSearch)) throw error;
-      return this.#longSearches.ask<Page>({ kind: 'long-search', entity, query });
-    }
+    return this.#totals.complete(entity, query, await super.search(entity, query));
   }
 
   async reached(partitionId: number, position: number, timeoutMs: number): Promise<boolean> {
     const isReached = () => (this.#positions.get(partitionId) ?? 0) >= position;
     if (isReached()) return true;
+    this.#awaitedChannel.postMessage({ partitionId, position } satisfies Awaited);
     // What was written before anybody listened.
     for (const progress of await this.progress()) this.#reach(progress);
     if (isReached()) return true;
@@ -88,13 +85,22 @@ export class RemoteReadModel extends RequestingReadModel implements ReadModel {
   async close(): Promise<void> {
     this.#isClosed = true;
     this.#channel.close();
+    this.#awaitedChannel.close();
     await Promise.all([this.#thread?.close(), this.#longSearches.close(), this.#totals.close()]);
   }
 
-  protected request(request: Request): Promise<unknown> {
-    if (this.#isClosed) return Promise.reject(new ReadModelError('The read model is closed.'));
+  protected async request(request: Request): Promise<unknown> {
+    if (this.#isClosed) throw new ReadModelError('The read model is closed.');
+    // Every server asks this once it has started, and with nothing to go on with that is no reason for a thread.
+    const isAnswerKnown = this.#thread === undefined && !this.hasUnfinishedOperations;
+    if (isAnswerKnown && request.kind === 'batchOperations' && request.method === 'unfinished') return [];
     this.#thread ??= new AnsweringThread(this.file);
-    return this.#thread.ask(request);
+    try {
+      return shownAnswer(request, await this.#thread.ask(request));
+    } catch (error) {
+      if (!(error instanceof LongSearch) || request.kind === 'batchOperations') throw error;
+      return shownAnswer(request, await this.#longSearches.ask({ kind: 'long', request }));
+    }
   }
 
   #hear({ progress, change, incidents }: Written): void {

@@ -7,9 +7,10 @@ import { Projection } from '../../src/projection/projection.js';
 import type { Questions } from '../../src/questions/questions.js';
 import { answerTo } from '../../src/questions/answers.js';
 import type { Comparison, EntityKind, Filter, Page, Query, Row } from '../../src/query.js';
-import { find, search } from '../../src/search/search.js';
+import { find } from '../../src/search/search.js';
 import { openDatabase } from '../../src/storage/open-database.js';
 import type { Database } from '../../src/storage/sqlite.js';
+import { search } from './search.js';
 
 export const EVERYTHING: Filter = { kind: 'all', filters: [] };
 

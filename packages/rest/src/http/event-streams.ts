@@ -20,7 +20,7 @@ export class EventStreams {
       get unreadBytes() {
         return response.writableLength;
       },
-      send: ({ name, data }) => write(`event: ${name}\ndata: ${JSON.stringify(data)}`),
+      send: ({ id, name, data }) => write(`id: ${id}\nevent: ${name}\ndata: ${data}`),
       keepOpen: () => write(':'),
     });
     // The client may have left while the answer was prepared; then there is no `close` to come.

@@ -40,10 +40,18 @@ const CONTENT_SECURITY_POLICY = [
 
 const compressed = promisify(gzip);
 
-interface PageFile {
-  readonly contentType: string;
-  readonly plain: Buffer;
-  readonly gzipped: Buffer;
+class PageFile {
+  #gzipped: Promise<Buffer> | undefined;
+
+  constructor(
+    readonly contentType: string,
+    readonly plain: Buffer,
+  ) {}
+
+  /** Compressed when somebody asks for it: few starts are followed by a look at the monitor. */
+  get gzipped(): Promise<Buffer> {
+    return (this.#gzipped ??= compressed(this.plain, { level: constants.Z_BEST_COMPRESSION }));
+  }
 }
 
 export class Pages {
@@ -54,8 +62,7 @@ export class Pages {
     const names = (await readdir(directory)).filter((name) => extname(name) in CONTENT_TYPES);
     const files = names.map(async (name): Promise<[string, PageFile]> => {
       const plain = await readFile(join(directory, name));
-      const gzipped = await compressed(plain, { level: constants.Z_BEST_COMPRESSION });
-      return [name, { contentType: CONTENT_TYPES[extname(name)] ?? '', plain, gzipped }];
+      return [name, new PageFile(CONTENT_TYPES[extname(name)] ?? '', plain)];
     });
     return new Pages(new Map(await Promise.all(files)));
   }
@@ -72,14 +79,19 @@ export class Pages {
     const file = this.files.get(isFile ? pathname.slice(FILES.length) : START_PAGE);
     if (file === undefined)
       response.writeHead(404, { 'content-type': 'text/plain' }).end('There is no such file.\n');
-    else send(request, response, file, isFile);
+    else void send(request, response, file, isFile);
     return true;
   }
 }
 
-function send(request: IncomingMessage, response: ServerResponse, file: PageFile, isFile: boolean): void {
+async function send(
+  request: IncomingMessage,
+  response: ServerResponse,
+  file: PageFile,
+  isFile: boolean,
+): Promise<void> {
   const isCompressed = acceptsGzip(request);
-  const body = isCompressed ? file.gzipped : file.plain;
+  const body = isCompressed ? await file.gzipped : file.plain;
   response.writeHead(200, {
     'content-type': file.contentType,
     'content-length': body.length,

@@ -1,14 +1,10 @@
 /** Sends answers and problems. */
 import type { IncomingMessage, ServerResponse } from 'node:http';
-import { promisify } from 'node:util';
-import { constants, gzip } from 'node:zlib';
-import { type Answer, CookieAnswer, DeliveredAnswer, TextAnswer } from '../answer.js';
+import { type Answer, CookieAnswer, DeliveredAnswer, EncodedText, TextAnswer } from '../answer.js';
 import { jsonText } from '../json-value.js';
 import { MIN_COMPRESSED_BYTES } from '../limits.js';
 import type { Problem } from '../problem.js';
 import { acceptsGzip } from './accepted-encoding.js';
-
-const compressed = promisify(gzip);
 
 export async function sendAnswer(
   request: IncomingMessage,
@@ -22,17 +18,24 @@ export async function sendAnswer(
   } else if (answer instanceof CookieAnswer) {
     response.writeHead(status, { 'set-cookie': answer.cookie }).end();
   } else if (answer instanceof TextAnswer) {
-    await sendText(request, response, status, answer.contentType, answer.text);
+    await sendText(request, response, status, new EncodedText(answer.contentType, answer.text));
+  } else if (answer instanceof EncodedText) {
+    await sendText(request, response, status, answer);
   } else if (answer instanceof DeliveredAnswer) {
     // Whether all bytes have left is known only when the response has ended.
     response.once('close', () => {
       if (!response.writableFinished) answer.undelivered();
     });
     if (response.destroyed) answer.undelivered();
-    else await sendText(request, response, status, 'application/json', jsonText(answer.value));
+    else await sendText(request, response, status, encodedJson(answer.value));
   } else {
-    await sendText(request, response, status, 'application/json', jsonText(answer));
+    await sendText(request, response, status, encodedJson(answer));
   }
+}
+
+export function encodedJson(value: object): EncodedText {
+  if (value instanceof EncodedText) return value;
+  return new EncodedText('application/json', jsonText(value));
 }
 
 export function sendProblem(response: ServerResponse, problem: Problem, path: string): void {
@@ -54,14 +57,12 @@ async function sendText(
   request: IncomingMessage,
   response: ServerResponse,
   status: number,
-  contentType: string,
-  text: string,
+  text: EncodedText,
 ): Promise<void> {
-  const plain = Buffer.from(text);
-  const isCompressed = plain.length >= MIN_COMPRESSED_BYTES && acceptsGzip(request);
-  const body = isCompressed ? await compressed(plain, { level: constants.Z_BEST_SPEED }) : plain;
+  const isCompressed = text.plain.length >= MIN_COMPRESSED_BYTES && acceptsGzip(request);
+  const body = isCompressed ? await text.compressed : text.plain;
   response.writeHead(status, {
-    'content-type': contentType,
+    'content-type': text.contentType,
     'content-length': body.length,
     'cache-control': 'no-store',
     'x-content-type-options': 'nosniff',

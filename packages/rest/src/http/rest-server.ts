@@ -24,6 +24,7 @@ import {
 import { listen } from '@grevy/runtime';
 import { EventsAnswer } from '../answer.js';
 import { Call, type CallOrigin, type SignIn } from '../call.js';
+import { EVENT_HEADER } from '../change-news.js';
 import {
   KEEP_ALIVE_MS,
   MAX_CONNECTIONS,
@@ -191,12 +192,16 @@ export class RestServer {
       const { operation, pathValues } = this.#operationOf(request, pathname);
       if (signIn !== undefined) checkRole(signIn, this.settings.roles, operation.needs);
       const reached = new Positions();
+      const heard = this.services.news?.heardBy(request.headers[EVENT_HEADER]);
       const call = new Call(this.services, {
         tenants,
         sender,
         signIn,
         asked: Positions.ofHeader(request.headers[POSITION_HEADER]),
-        followed: this.#recentCommands.of(request.socket.remoteAddress),
+        // Who names the last event wants to know what has changed since, and no more.
+        followed:
+          heard === undefined ? this.#recentCommands.of(request.socket.remoteAddress) : new Positions(),
+        heard,
         reached,
         isGone: () => response.destroyed,
         onGone: (listener) => {

@@ -7,6 +7,7 @@ import { CLUSTER_OPERATIONS } from './cluster.js';
 import { DECISION_OPERATIONS } from './decisions.js';
 import { ELEMENT_INSTANCE_OPERATIONS } from './element-instances.js';
 import { EXPRESSION_OPERATIONS } from './expression.js';
+import { answersOperation } from './grevy/answers.js';
 import { DEFINITION_OPERATIONS } from './grevy/definitions.js';
 import { INSTANCE_OPERATIONS } from './grevy/instances.js';
 import { LIVE_OPERATIONS } from './grevy/live.js';
@@ -26,7 +27,7 @@ import { USER_TASK_OPERATIONS } from './user-tasks.js';
 import { VARIABLE_OPERATIONS } from './variables.js';
 import { WAIT_STATE_OPERATIONS } from './wait-states.js';
 
-const DESCRIBED: readonly Operation[] = [
+const SINGLE: readonly Operation[] = [
   ...CLUSTER_OPERATIONS,
   ...RESOURCE_OPERATIONS,
   ...PROCESS_DEFINITION_OPERATIONS,
@@ -52,5 +53,7 @@ const DESCRIBED: readonly Operation[] = [
   ...DEFINITION_OPERATIONS,
   ...TROUBLE_OPERATIONS,
 ];
+
+const DESCRIBED = [...SINGLE, answersOperation(SINGLE)];
 
 export const OPERATIONS: readonly Operation[] = [...DESCRIBED, openApiOperation(DESCRIBED)];

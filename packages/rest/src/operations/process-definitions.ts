@@ -77,6 +77,7 @@ export const PROCESS_DEFINITION_OPERATIONS = [
     path: '/process-definitions/{processDefinitionKey}/statistics/element-instances',
     summary: 'How many instances of each element are active, have incidents, or have ended',
     writes: false,
+    isShared: true,
     body: optionalJsonBody(
       object({ filter: optional(processDefinitionStatisticsFilter, EVERYTHING) }, 'refused'),
     ),
@@ -92,6 +93,7 @@ export const PROCESS_DEFINITION_OPERATIONS = [
     path: '/process-definitions/statistics/process-instances',
     summary: 'Running instances by process',
     writes: false,
+    isShared: true,
     body: optionalJsonBody(
       object({ sort: sortOf('processDefinitionId', ...INSTANCE_COUNTS), page }, 'refused'),
     ),
@@ -103,6 +105,7 @@ export const PROCESS_DEFINITION_OPERATIONS = [
     path: '/process-definitions/statistics/process-instances-by-version',
     summary: 'Running instances of a process by version',
     writes: false,
+    isShared: true,
     body: jsonBody(
       object(
         {

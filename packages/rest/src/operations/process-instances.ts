@@ -67,6 +67,7 @@ export const PROCESS_INSTANCE_OPERATIONS = [
     path: '/process-instances/{processInstanceKey}/call-hierarchy',
     summary: 'The instances that have called an instance, from the root down to itself',
     writes: false,
+    isShared: true,
     answer: ok(listOf(processInstanceCallHierarchyEntry)),
     handle: async ({ path: { processInstanceKey } }, call) => {
       await entity('process-instances', processInstanceKey, call);
@@ -156,6 +157,7 @@ export const PROCESS_INSTANCE_OPERATIONS = [
     path: '/process-instances/{processInstanceKey}/statistics/element-instances',
     summary: 'How many instances of each element are active, have incidents, or have ended',
     writes: false,
+    isShared: true,
     answer: ok(processInstanceElementStatisticsQueryResult),
     handle: async ({ path: { processInstanceKey } }, call) => {
       const readModel = await call.readModel();

@@ -11,6 +11,7 @@ export const DEFINITION_OPERATIONS = [
     path: '/grevy/process-definitions/finished-instances',
     summary: 'How many instances of each process have ended in the last 24 hours, and in each of them',
     writes: false,
+    isShared: true,
     answer: ok(
       object({
         items: listOf(
@@ -28,6 +29,7 @@ export const DEFINITION_OPERATIONS = [
     path: '/grevy/process-definitions/{processDefinitionKey}/element-durations',
     summary: 'How often each element has ended, and how long it took: median and 95th percentile in ms',
     writes: false,
+    isShared: true,
     answer: ok(
       object({ items: listOf(object({ elementId: text, count: int64, p50Ms: int64, p95Ms: int64 })) }),
     ),
@@ -38,6 +40,7 @@ export const DEFINITION_OPERATIONS = [
     path: '/grevy/process-definitions/{processDefinitionKey}/sequence-flows',
     summary: 'How often each sequence flow was taken',
     writes: false,
+    isShared: true,
     answer: ok(object({ items: listOf(object({ sequenceFlowId: text, taken: int64 })) })),
     handle: ({ path }, call) => answered('sequence-flows', { of: path }, call),
   }),

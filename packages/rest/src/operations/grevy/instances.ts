@@ -2,12 +2,17 @@
 import { recordToJson } from '@grevy/protocol';
 import { ok, TextAnswer } from '../../answer.js';
 import { entity, noSuch } from '../../entity.js';
+import { jsonBody } from '../../http/request-body.js';
 import { operation } from '../../operation.js';
 import { badRequest, conflict } from '../../problem.js';
 import { listOf, object } from '../../schema/composites.js';
 import { date, document, flag, int64, integer, key, text } from '../../schema/scalars.js';
 import { nullable, optional } from '../../schema/schema.js';
-import { pageLimit } from '../../schema/search-request.js';
+import { EVERYTHING } from '../../schema/filter.js';
+import { page, pageLimit, sortOf } from '../../schema/search-request.js';
+import { found } from '../../search.js';
+import { processInstanceFilter } from '../../types/process-instance-filter.js';
+import { processInstanceResult } from '../../types/process-instances.js';
 import { actor } from './actor.js';
 import { answered } from './answered.js';
 
@@ -24,6 +29,14 @@ const waitingPlace = object({
 
 /** Many keys in a query would make the line of the request longer than a server reads. */
 const MAX_QUERIED_INSTANCES = 200;
+
+const tooMany = (count: number) =>
+  badRequest(`At most ${MAX_QUERIED_INSTANCES} instances can be asked for, not ${count}.`);
+
+interface ListedInstance {
+  readonly processInstanceKey: string;
+  readonly state: string;
+}
 
 const step = object({
   position: int64,
@@ -60,12 +73,46 @@ const instanceAt = object({
   isIncomplete: flag,
 });
 
+const firstReason = object({ processInstanceKey: key, place: nullable(waitingPlace), moreReasons: int64 });
+
 export const INSTANCE_OPERATIONS = [
+  operation({
+    method: 'POST',
+    path: '/grevy/process-instances/search',
+    summary:
+      'Search process instances, with the most important thing that each of the first running ones waits for',
+    writes: false,
+    isShared: true,
+    body: jsonBody(
+      object(
+        {
+          filter: optional(processInstanceFilter, EVERYTHING),
+          sort: sortOf('startDate', 'endDate'),
+          page,
+          reasonsOf: optional(integer, 0),
+        },
+        'refused',
+      ),
+    ),
+    answer: ok(object({ items: listOf(processInstanceResult), reasons: listOf(firstReason) })),
+    handle: async ({ body: { reasonsOf, ...request } }, call) => {
+      if (reasonsOf > MAX_QUERIED_INSTANCES) throw tooMany(reasonsOf);
+      const result = await found('process-instances', request, call);
+      const running = (result.items as readonly ListedInstance[]).filter(({ state }) => state === 'ACTIVE');
+      const processInstanceKeys = running
+        .slice(0, reasonsOf)
+        .map(({ processInstanceKey }) => processInstanceKey);
+      if (processInstanceKeys.length === 0) return { ...result, reasons: [] };
+      const { items: reasons } = await answered('first-waiting-reasons', { processInstanceKeys }, call);
+      return { ...result, reasons };
+    },
+  }),
   operation({
     method: 'GET',
     path: '/grevy/process-instances/{processInstanceKey}/waiting-reasons',
     summary: 'Everything that an instance waits for, and what would move it; incidents first',
     writes: false,
+    isShared: true,
     answer: ok(object({ items: listOf(waitingPlace) })),
     handle: async ({ path: { processInstanceKey } }, call) => {
       await entity('process-instances', processInstanceKey, call);
@@ -78,27 +125,13 @@ export const INSTANCE_OPERATIONS = [
     summary:
       'For a list of instances: the most important thing that each waits for, and how many more there are',
     writes: false,
+    isShared: true,
     query: { processInstanceKeys: text },
-    answer: ok(
-      object({
-        items: listOf(object({ processInstanceKey: key, place: nullable(waitingPlace), moreReasons: int64 })),
-      }),
-    ),
-    handle: async ({ query }, call) => {
+    answer: ok(object({ items: listOf(firstReason) })),
+    handle: ({ query }, call) => {
       const keys = query.processInstanceKeys.split(',');
-      if (keys.length > MAX_QUERIED_INSTANCES) {
-        throw badRequest(`At most ${MAX_QUERIED_INSTANCES} instances can be asked for, not ${keys.length}.`);
-      }
-      const places = await Promise.all(
-        keys.map((processInstanceKey) => answered('waiting-reasons', { processInstanceKey }, call)),
-      );
-      return {
-        items: places.map(({ items: [place = null, ...more] }, index) => ({
-          processInstanceKey: keys[index] ?? '',
-          place,
-          moreReasons: more.length,
-        })),
-      };
+      if (keys.length > MAX_QUERIED_INSTANCES) throw tooMany(keys.length);
+      return answered('first-waiting-reasons', { processInstanceKeys: keys }, call);
     },
   }),
   operation({
@@ -106,6 +139,7 @@ export const INSTANCE_OPERATIONS = [
     path: '/grevy/process-instances/{processInstanceKey}/steps',
     summary: 'What has happened in an instance, change by change',
     writes: false,
+    isShared: true,
     answer: ok(object({ steps: listOf(step), isIncomplete: flag })),
     handle: async ({ path: { processInstanceKey } }, call) => {
       await entity('process-instances', processInstanceKey, call);
@@ -136,6 +170,7 @@ export const INSTANCE_OPERATIONS = [
     path: '/grevy/process-instances/{processInstanceKey}/history',
     summary: 'All element instances in a process instance in the order in which they began, page by page',
     writes: false,
+    isShared: true,
     query: { afterKey: optional(key), limit: pageLimit },
     answer: ok(object({ entries: listOf(historyEntry), hasMore: flag })),
     handle: async ({ path: { processInstanceKey }, query }, call) => {
@@ -150,6 +185,7 @@ export const INSTANCE_OPERATIONS = [
     path: '/grevy/scopes/{scopeKey}/history',
     summary: 'The element instances directly in a process instance or an element instance, page by page',
     writes: false,
+    isShared: true,
     query: { afterKey: optional(key), limit: pageLimit },
     answer: ok(object({ entries: listOf(historyEntry), hasMore: flag })),
     handle: async ({ path: { scopeKey }, query }, call) => {
@@ -163,6 +199,7 @@ export const INSTANCE_OPERATIONS = [
     path: '/grevy/process-instances/{processInstanceKey}/moment',
     summary: 'An instance as it was right after the record with this position',
     writes: false,
+    isShared: true,
     query: { position: int64 },
     answer: ok(instanceAt),
     handle: async ({ path: { processInstanceKey }, query }, call) => {
@@ -179,6 +216,7 @@ export const INSTANCE_OPERATIONS = [
     path: '/grevy/variables/{variableKey}/changes',
     summary: 'The values that a variable has had, and who has set them; the newest first',
     writes: false,
+    isShared: true,
     query: { limit: pageLimit },
     answer: ok(
       object({
@@ -203,6 +241,7 @@ export const INSTANCE_OPERATIONS = [
     path: '/grevy/entities/{entityKey}',
     summary: 'What has a key, whatever it is',
     writes: false,
+    isShared: true,
     answer: ok(object({ kind: text, key, processInstanceKey: nullable(key) })),
     handle: async ({ path: { entityKey } }, call) => {
       const readModel = await call.readModel();

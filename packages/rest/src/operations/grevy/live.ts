@@ -1,6 +1,5 @@
 /** What a page that stays open needs: news, the state of the server, and a sign-in that browsers send by themselves. */
 import { CookieAnswer, EventsAnswer, NO_CONTENT, ok } from '../../answer.js';
-import { ChangeEvents } from '../../change-events.js';
 import { signInCookie, SIGN_OUT_COOKIE } from '../../http/sign-in-cookie.js';
 import { operation } from '../../operation.js';
 import { badRequest } from '../../problem.js';
@@ -26,12 +25,11 @@ export const LIVE_OPERATIONS = [
     writes: false,
     answer: { status: 200, schema: text, contentType: 'text/event-stream' },
     handle: async (_request, call) => {
-      const readModel = await call.readModel();
-      const seesEverything = call.tenantIds === undefined;
-      return new EventsAnswer((sink) => {
-        const events = new ChangeEvents(readModel, call.services.runtime, sink, seesEverything);
-        return () => events.close();
-      });
+      // Says why there are none without a read model.
+      await call.readModel();
+      return new EventsAnswer(
+        (sink) => call.services.news?.tell(sink, call.tenantIds === undefined) ?? (() => undefined),
+      );
     },
   }),
   operation({

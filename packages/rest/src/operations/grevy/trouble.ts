@@ -66,6 +66,7 @@ export const TROUBLE_OPERATIONS = [
     path: '/grevy/incidents/groups',
     summary: 'Active incidents by cause, the largest group first; recent ones came up in the last 10 minutes',
     writes: false,
+    isShared: true,
     query: { processDefinitionKey: optional(key), limit: pageLimit },
     answer: ok(object({ items: listOf(incidentGroup) })),
     handle: ({ query }, call) => {
@@ -78,6 +79,7 @@ export const TROUBLE_OPERATIONS = [
     path: '/grevy/incidents/trend',
     summary: 'How many incidents came up, by hour; hours without any are left out',
     writes: false,
+    isShared: true,
     query: { from: date, to: date, processDefinitionKey: optional(key) },
     answer: ok(object({ items: listOf(object({ hour: date, created: int64 })) })),
     handle: ({ query }, call) => answered('incident-trend', query, call),
@@ -87,6 +89,7 @@ export const TROUBLE_OPERATIONS = [
     path: '/grevy/job-types',
     summary: 'Open jobs by type, with the workers that have asked for them lately',
     writes: false,
+    isShared: true,
     answer: ok(object({ items: listOf(jobType) })),
     handle: async (_request, call) => {
       const { gateway } = call.services;
@@ -115,6 +118,7 @@ export const TROUBLE_OPERATIONS = [
     path: '/grevy/jobs/{jobKey}/failures',
     summary: 'The tries of a job that have failed, the newest first',
     writes: false,
+    isShared: true,
     query: { limit: pageLimit },
     answer: ok(
       object({
@@ -130,6 +134,7 @@ export const TROUBLE_OPERATIONS = [
     path: '/grevy/commands',
     summary: 'What clients have sent to change running instances, with its outcome; the newest first',
     writes: false,
+    isShared: true,
     query: { processInstanceKey: optional(key), before: optional(text), limit: pageLimit },
     answer: ok(object({ items: listOf(commandLogEntry) })),
     handle: ({ query: { before, ...query } }, call) =>

@@ -1,0 +1,34 @@
+/** The positions at which something in an instance has changed: the steps of a time slider. */
+import type { Database } from '../storage/sqlite.js';
+
+/** When each thing in the instance `?1` came, and when it was over. */
+const CHANGES = `
+  SELECT since, until FROM elementInstances WHERE instance = ?1
+  UNION ALL SELECT since, NULL FROM variables WHERE instance = ?1
+  UNION ALL SELECT f.since, NULL FROM formerValues f JOIN variables v ON v.key = f.variable WHERE instance = ?1
+  UNION ALL SELECT f.since, NULL FROM jobFailures f JOIN jobs j ON j.key = f.job WHERE instance = ?1
+  UNION ALL SELECT since, until FROM incidents WHERE instance = ?1
+  UNION ALL SELECT since, until FROM processInstances WHERE key = ?1`;
+
+/** Two lists that are sorted here: SQLite would take longer for that than to read the rows. */
+const POSITIONS = `
+  SELECT (SELECT since FROM processInstances WHERE key = ?1) AS first, json_group_array(since) AS since,
+    json_group_array(until) FILTER (WHERE until IS NOT NULL) AS until
+  FROM (${CHANGES})`;
+
+/** @returns different ones, ascending, at most so many */
+export function positionsOf(database: Database, instance: number, limit: number): readonly number[] {
+  const found = database.prepare(POSITIONS).get(instance);
+  const [since, until] = [found?.['since'], found?.['until']].map(
+    (text) => JSON.parse(String(text)) as readonly number[],
+  );
+  const all = Float64Array.from([...(since ?? []), ...(until ?? [])]).sort();
+  // Variables of its creation are older than the instance itself: there is nothing to show then.
+  const first = Math.max(Number(found?.['first']), 1);
+  const positions: number[] = [];
+  for (const position of all) {
+    if (positions.length === limit) break;
+    if (position >= first && position !== positions.at(-1)) positions.push(position);
+  }
+  return positions;
+}

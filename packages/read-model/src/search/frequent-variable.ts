@@ -1,0 +1,190 @@
+/** Searches for instances by a variable that very many have, such as one whose value begins with a text. */
+import { MAX_KEY_COUNTER, makeKey } from '@grevy/protocol';
+import { MAX_LISTED_OWNERS, SAMPLES_PER_OWNER } from '../limits.js';
+import type { Filter, Query } from '../query.js';
+import { IS_PASSED } from '../storage/long-search.js';
+import type { Database, SqlRow, SqlValue } from '../storage/sqlite.js';
+import { ALWAYS, areFew, INDEXED_VALUE, isInIndexOfValues, join, variablesLike } from './condition.js';
+import { behind, type Criterion } from './cursor.js';
+import type { Condition, Entity } from './entity.js';
+import type { KeyPage } from './keys.js';
+import { matchingCondition } from './matching.js';
+
+export interface FrequentVariable {
+  /** Of the table `variables`. */
+  readonly variable: Condition;
+  /** What else the instances must be like. */
+  readonly others: Condition;
+}
+
+/** Undefined if the filter asks for none, or for one that few have. */
+export function frequentVariable(
+  database: Database,
+  entity: Entity,
+  { filter, tenantIds }: Pick<Query, 'filter' | 'tenantIds'>,
+): FrequentVariable | undefined {
+  if (entity.variablesOf?.column !== 'key') return undefined;
+  const parts = filter.kind === 'all' ? filter.filters : [filter];
+  for (const part of parts) {
+    const variable = part.kind === 'variable' ? variablesLike(database, part) : undefined;
+    if (variable === undefined || areFew(database, 'variables', variable)) continue;
+    const rest: Filter = { kind: 'all', filters: parts.filter((other) => other !== part) };
+    return { variable, others: matchingCondition(database, entity, rest, tenantIds) };
+  }
+  return undefined;
+}
+
+/**
+ * The keys of a page that is sorted by them, or has the newest instances first. The index of values has the keys of their
+ * instances. They grow with time, but for a clock that was set back: `partitions` says how far that can lead astray.
+ * @returns undefined if the list has another order, or it is not certain that these are the first ones
+ */
+export function keysByVariable(
+  database: Database,
+  frequent: FrequentVariable,
+  order: readonly Criterion[],
+  { start, from = 0, limit }: KeyPage,
+): SqlRow[] | undefined {
+  if (!isInIndexOfValues(frequent.variable)) return undefined;
+  const [first, second] = order;
+  const isByKey = second === undefined || first?.value === 'key';
+  const isNewestFirst = first?.value === 'startedMs' && first.isDescending && second?.isDescending === true;
+  if (first === undefined || !(isByKey || isNewestFirst)) return undefined;
+  const isBehind = start === undefined ? ALWAYS : behind(order, start);
+  const list: InstanceList = {
+    database,
+    variable: frequent.variable,
+    matching: join([frequent.others, isBehind], 'AND'),
+    isDescending: first.isDescending,
+  };
+  const wanted = from + limit;
+  for (let count = 2 * wanted; count <= MAX_LISTED_OWNERS; count *= 8) {
+    const found = isByKey
+      ? firstByKey(list, start?.[0], wanted, count)
+      : newest(list, start?.[0], wanted, count);
+    if (found === undefined) continue;
+    return found
+      .slice(from, wanted)
+      .map(({ key, startedMs }) => ({ key, s0: isByKey ? key : startedMs, s1: key }));
+  }
+  return undefined;
+}
+
+interface InstanceList {
+  readonly database: Database;
+  readonly variable: Condition;
+  readonly matching: Condition;
+  readonly isDescending: boolean;
+}
+
+/** Lowest and highest key. */
+type KeyRange = readonly [number, number];
+
+interface Instance {
+  readonly key: number;
+  readonly startedMs: number;
+}
+
+interface Part {
+  readonly instances: readonly Instance[];
+  /** Whether it has all that match. */
+  readonly isWhole: boolean;
+}
+
+/** Looks at so many variables of instances with keys in this range, from the end where the list begins. */
+function read(list: InstanceList, range: KeyRange, count: number): Part {
+  const { database, variable, matching, isDescending } = list;
+  const direction = isDescending ? 'DESC' : 'ASC';
+  const bound = boundOf(list, range, count);
+  const [lowest, highest] =
+    bound === undefined ? range : isDescending ? [bound, range[1]] : [range[0], bound];
+  // With a bound few are sorted, and the index is read forwards: from a disk that is several times as fast. Without one it
+  // begins where the wanted ones are if values grow with time, so that the others are left out at once.
+  const way = bound === undefined ? direction : 'ASC';
+  const inOrderOfValues = `SELECT instance FROM variables INDEXED BY variablesByValue
+    WHERE ${IS_PASSED} AND ${variable.sql} AND instance BETWEEN ? AND ?
+    ORDER BY name ${way}, ${INDEXED_VALUE} ${way} LIMIT -1`;
+  const owners = database
+    .prepare(`SELECT instance FROM (${inOrderOfValues}) ORDER BY instance ${direction} LIMIT ?`)
+    .all(...variable.parameters, lowest, highest, count)
+    .map(({ instance }) => Number(instance));
+  const instances = database
+    .prepare(
+      `SELECT key, startedMs FROM processInstances WHERE key IN (SELECT value FROM json_each(?)) AND ${matching.sql}
+       ORDER BY key ${direction}`,
+    )
+    .all(JSON.stringify(owners), ...matching.parameters)
+    .map((row) => ({ key: Number(row['key']), startedMs: Number(row['startedMs']) }));
+  return { instances, isWhole: owners.length < count };
+}
+
+/**
+ * A key that so many variables reach, as the first ones in the order of values show: the wanted ones reach it, too. Order
+ * numbers grow with time, so theirs is close.
+ */
+function boundOf(
+  { database, variable, isDescending }: InstanceList,
+  [lowest, highest]: KeyRange,
+  count: number,
+): number | undefined {
+  const direction = isDescending ? 'DESC' : 'ASC';
+  const first = `SELECT instance FROM variables INDEXED BY variablesByValue WHERE ${variable.sql}
+    ORDER BY name ${direction}, ${INDEXED_VALUE} ${direction} LIMIT ?`;
+  const bound = database
+    .prepare(
+      `SELECT instance FROM (${first}) WHERE instance BETWEEN ? AND ? ORDER BY instance ${direction} LIMIT 1 OFFSET ?`,
+    )
+    .get(...variable.parameters, SAMPLES_PER_OWNER * count, lowest, highest, count - 1);
+  return bound === undefined ? undefined : Number(bound['instance']);
+}
+
+function firstByKey(
+  list: InstanceList,
+  start: SqlValue | undefined,
+  wanted: number,
+  count: number,
+): readonly Instance[] | undefined {
+  const range = [0, Number.MAX_SAFE_INTEGER] as [number, number];
+  if (start !== undefined) range[list.isDescending ? 1 : 0] = Number(start);
+  const { instances, isWhole } = read(list, range, count);
+  return isWhole || instances.length >= wanted ? instances : undefined;
+}
+
+/** @param startMs of the instance before the page */
+function newest(
+  list: InstanceList,
+  startMs: SqlValue | undefined,
+  wanted: number,
+  count: number,
+): readonly Instance[] | undefined {
+  const { database } = list;
+  // Instances from before the history that is kept are the oldest ones, whatever their keys are.
+  if (database.prepare('SELECT 1 FROM processInstances WHERE startedMs = 0 LIMIT 1').get() !== undefined) {
+    return undefined;
+  }
+  const later = database.prepare(
+    'SELECT key FROM processInstances WHERE startedMs > ? AND key BETWEEN ? AND ? ORDER BY startedMs LIMIT 1',
+  );
+  const parts = database
+    .prepare('SELECT id, startsBackMs FROM partitions')
+    .all()
+    .map((row) => {
+      const [id, backMs] = [Number(row['id']), Number(row['startsBackMs'])];
+      const range = [makeKey(id, 0), makeKey(id, MAX_KEY_COUNTER)] as [number, number];
+      // From this key on all have begun later.
+      if (startMs !== undefined) {
+        const end = later.get(Number(startMs) + backMs, ...range)?.['key'];
+        if (end !== undefined) range[1] = Number(end);
+      }
+      const part = read(list, range, count);
+      const oldestMs = Math.min(...part.instances.map(({ startedMs }) => startedMs));
+      // The others have lower keys.
+      return { ...part, othersUntilMs: part.isWhole ? -Infinity : oldestMs + backMs };
+    });
+  const found = parts
+    .flatMap(({ instances }) => instances)
+    .sort((one, other) => other.startedMs - one.startedMs || other.key - one.key);
+  const lastMs = found[wanted - 1]?.startedMs ?? -Infinity;
+  const isCertain = parts.every(({ isWhole, othersUntilMs }) => isWhole || othersUntilMs < lastMs);
+  return isCertain ? found : undefined;
+}

@@ -1,0 +1,47 @@
+/**
+ * The rows of a page. SQLite writes them as one JSON text, which is quicker than value by value; and as that text they go from
+ * the thread that has found them to the one that shows them.
+ */
+import type { Json, Page, Row } from '../query.js';
+import type { Database, SqlValue } from '../storage/sqlite.js';
+import type { Entity } from './entity.js';
+import { valueOf, type Field } from './field.js';
+
+type Fields = Readonly<Record<string, Field>>;
+
+/** A page whose rows are still text. */
+export interface FoundPage extends Omit<Page, 'items'> {
+  readonly rows: string;
+}
+
+export function shown(entity: Entity, { rows, ...page }: FoundPage): Page {
+  return { items: rowsIn(rows, entity, entity.fields), ...page };
+}
+
+/** @param keys of the table; the rows have their order */
+export function textOfRows(
+  database: Database,
+  { table }: Entity,
+  fields: Fields,
+  keys: readonly SqlValue[],
+): string {
+  const columns = Object.values(fields).map((field) => valueOf(field.shown ?? field.source, table));
+  const found = database
+    .prepare(
+      `SELECT json_group_array(json_array(${columns.join(', ')})) AS found
+       FROM (SELECT value AS wanted FROM json_each(?)) CROSS JOIN ${table} ON ${table}.key = wanted`,
+    )
+    .get(JSON.stringify(keys));
+  return String(found?.['found']);
+}
+
+export function rowsIn(text: string, { constants }: Entity, fields: Fields): readonly Row[] {
+  const entries = Object.entries(fields);
+  return (JSON.parse(text) as readonly SqlValue[][]).map((values) => {
+    const row: Record<string, Json> = { ...constants };
+    entries.forEach(([name, field], index) => {
+      row[name] = field.toJson(values[index] ?? null);
+    });
+    return row;
+  });
+}

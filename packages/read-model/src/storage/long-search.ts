@@ -1,0 +1,71 @@
+/**
+ * Breaks off searches that read very many rows, so that nobody has to wait behind them. SQLite itself goes on until it has
+ * the answer; but it calls this thread back from conditions that have `IS_READ`.
+ */
+import { MAX_QUICKLY_READ_ROWS } from '../limits.js';
+import type { Database } from './sqlite.js';
+
+/** The search is to be made where others do not wait. */
+export class LongSearch extends Error {
+  override readonly name = 'LongSearch';
+}
+
+/** A call takes as long as to read several rows, so one in so many has to do. */
+const ROWS_PER_CALL = 64;
+
+/** True for each row, which it counts; it stands first among conditions. Keys are no measure: they may have a pattern. */
+export const IS_READ = `(random() & ${ROWS_PER_CALL - 1} OR countRows())`;
+
+/**
+ * The same for entries of an index that has all that is asked for: eight take as long as one row. A random number would take
+ * longer than the entry, so every key counts that this prime divides: keys with the same distances have their share of it.
+ */
+const ENTRIES_PER_CALL = 509;
+export const IS_PASSED = `(key % ${ENTRIES_PER_CALL} OR countRows())`;
+
+/**
+ * The same for the rows of an inner query, which can become a part of the outer one: without a column of its own, the
+ * condition would be looked at for the outer rows only.
+ */
+export function isReadFrom(table: string): string {
+  return `(random() & ${ROWS_PER_CALL - 1} OR countRows() OR ${table}.key)`;
+}
+
+/** A thread does one thing at a time. */
+const current = { rows: 0, maxRows: Infinity, isBrokenOff: false };
+
+/** Makes `IS_READ` known. */
+export function countReadRows(database: Database): void {
+  database.function('countRows', () => {
+    current.rows += ROWS_PER_CALL;
+    current.isBrokenOff = current.rows > current.maxRows;
+    if (current.isBrokenOff) throw new Error('Too many rows have to be read');
+    return 1;
+  });
+}
+
+/** @throws {LongSearch} when others would wait too long */
+export function quickly<Result>(work: () => Result): Result {
+  return readingAtMost(MAX_QUICKLY_READ_ROWS, work);
+}
+
+/** @throws {LongSearch} when the work has read about so many rows and is not done */
+export function readingAtMost<Result>(rows: number, work: () => Result): Result {
+  const { maxRows } = current;
+  current.maxRows = Math.min(maxRows, current.rows + rows);
+  try {
+    return work();
+  } catch (error) {
+    // SQLite does not always hand on the error itself.
+    if (!current.isBrokenOff) throw error;
+    current.isBrokenOff = false;
+    throw new LongSearch('Too many rows have to be read', { cause: error });
+  } finally {
+    current.maxRows = maxRows;
+  }
+}
+
+/** Whether the work at hand has read all that it may. */
+export function isBeyondLimit(): boolean {
+  return current.rows > current.maxRows;
+}

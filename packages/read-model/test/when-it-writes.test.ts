@@ -1,0 +1,71 @@
+// How long changes wait to be written. Time passes only when a test lets it.
+import { mkdtempSync, rmSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { afterEach, beforeEach, expect, it } from 'vitest';
+import { PlayedExporter } from '@grevy/exporter-api/testing';
+import { startReadModel } from '@grevy/read-model';
+import { SYSTEM_RUNTIME } from '@grevy/runtime';
+import ReadModelExporter from '../src/exporter/read-model-exporter.js';
+import { FEW_ROWS, MAX_WRITE_PAUSES, WRITE_PAUSE_MS } from '../src/limits.js';
+import { Scenario } from './support/scenario.js';
+
+const MODEL = `
+process order
+  start: startEvent
+  charge: serviceTask type=charge
+  f1: start -> charge
+`;
+
+let directory: string;
+let file: string;
+let exporter: PlayedExporter;
+const scenario = new Scenario();
+scenario.deploy(MODEL);
+
+beforeEach(async () => {
+  directory = mkdtempSync(join(tmpdir(), 'read-model-writes-'));
+  file = join(directory, 'read-model.db');
+  const args = { file, retention: { afterEndMs: Infinity, ofProcess: {} } };
+  exporter = await PlayedExporter.start(new ReadModelExporter(), { args });
+});
+afterEach(async () => {
+  await exporter.stop();
+  rmSync(directory, { recursive: true });
+});
+
+async function createMany(): Promise<number> {
+  for (let i = 0; i < FEW_ROWS; i += 1) scenario.create('order');
+  await exporter.play(scenario.engine.records);
+  return scenario.engine.records.at(-1)?.position ?? 0;
+}
+
+it('writes a few changes after a short pause', async () => {
+  scenario.create('order');
+  await exporter.play(scenario.engine.records.slice(-20));
+  await exporter.pass(WRITE_PAUSE_MS);
+  expect(exporter.last.position).toBe(scenario.engine.records.at(-1)?.position);
+});
+
+it('lets many changes wait for more, but not for long', async () => {
+  const position = await createMany();
+  await exporter.pass(WRITE_PAUSE_MS * (MAX_WRITE_PAUSES - 1));
+  expect(exporter.last.position).toBe(-1);
+  await exporter.pass(WRITE_PAUSE_MS);
+  expect(exporter.last.position).toBe(position);
+});
+
+it('writes many changes soon when somebody waits for them', async () => {
+  const position = await createMany();
+  const { readModel, close } = await startReadModel({ directory, runtime: SYSTEM_RUNTIME });
+  // given a read that must see the last change
+  const isReached = readModel.reached(1, position, 10_000);
+  // Messages between threads take real time.
+  await readModel.progress();
+  // when the next short pause is over
+  await exporter.pass(WRITE_PAUSE_MS);
+  // then it is written
+  expect(await isReached).toBe(true);
+  expect(exporter.last.position).toBe(position);
+  await close();
+});
