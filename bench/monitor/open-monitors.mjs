@@ -1,11 +1,15 @@
 // What ten open monitors cost a server at work, and how soon a page shows a change.
 //
-// Ten people look at ten pages, each with a browser of their own. Turns with and without them alternate on one server. What
-// counts is the server's processor time for an instance: the browsers work on the same machine, which they do nowhere else.
+// Browsers work on other machines than the server, but there is only this one. So each page is opened in a browser while
+// instances run, what it asks is recorded, and ten such recordings are played by a small process (`player.mjs`). Turns with
+// and without them alternate on one server. What counts is the server's own processor time for an instance.
 // `visibleMs` passes from the timestamp of a record to the page that shows it, while nothing else happens and while
-// instances begin and end at a steady rate. INSTANCES sets the length of a turn.
+// instances begin and end at a steady rate. INSTANCES sets the length of a turn, TURNS how many there are of each kind,
+// PROBES=0 leaves out `visibleMs`; RECORDINGS names a file that keeps the recordings for the next run.
 /* global document, MutationObserver */
-import { mkdtempSync, rmSync } from 'node:fs';
+import { fork } from 'node:child_process';
+import { once } from 'node:events';
+import { existsSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
@@ -13,12 +17,15 @@ import { BenchServer } from '../end-to-end/server.mjs';
 import { connect, deploy, percentiles, round, runInstances } from '../end-to-end/workload.mjs';
 import { machine, print } from '../machine.mjs';
 import { median, opened, startBrowser, visitor } from './browser.mjs';
+import { recordPage } from './recording.mjs';
 
-const INSTANCES = Number(process.env.INSTANCES ?? 10_000);
-const TURNS = 3;
+const INSTANCES = Number(process.env.INSTANCES ?? 5_000);
+const TURNS = Number(process.env.TURNS ?? 9);
+const WARM_UP_INSTANCES = Number(process.env.WARM_UP_INSTANCES ?? 15_000);
 const IN_FLIGHT = 100;
-const PROBES = 20;
+const PROBES = Number(process.env.PROBES ?? 20);
 const BUSY_INSTANCES_PER_SECOND = 100;
+const { RECORDINGS } = process.env;
 const PAGES = [
   '',
   '',
@@ -61,15 +68,42 @@ async function create(processDefinitionId) {
   return response.json();
 }
 
-async function openMonitors(instanceKey) {
-  const visitors = [];
-  for (const path of PAGES) {
-    const context = await visitor(browser);
+/** What each of the ten pages asks while as many instances run as the server can do. */
+async function recordedPages(instanceKey) {
+  if (RECORDINGS !== undefined && existsSync(RECORDINGS)) return JSON.parse(readFileSync(RECORDINGS, 'utf8'));
+  const recorded = new Map();
+  for (const path of new Set(PAGES)) {
     const to = path === 'instance' ? `/processes/${instanceKey}` : path;
-    await opened(context, `${root}/operate${to}`, 'main h1, main h2');
-    visitors.push(context);
+    recorded.set(path, await recordPage(browser, `${root}/operate${to}`));
   }
-  return () => Promise.all(visitors.map((context) => context.close()));
+  const recordings = PAGES.map((path) => recorded.get(path));
+  if (RECORDINGS !== undefined) writeFileSync(RECORDINGS, JSON.stringify(recordings));
+  return recordings;
+}
+
+/** Ten monitors that are played or pause. The process stays, because its start would cost more than its work. */
+class Monitors {
+  #player;
+
+  constructor(recordings) {
+    const settings = JSON.stringify({ port: server.restPort, recordings });
+    this.#player = fork(fileURLToPath(new URL('./player.mjs', import.meta.url)), [settings]);
+  }
+
+  play() {
+    this.#player.send('play');
+  }
+
+  /** Tells what they did since they were played. */
+  async pause() {
+    const told = once(this.#player, 'message');
+    this.#player.send('pause');
+    return (await told)[0];
+  }
+
+  close() {
+    this.#player.kill();
+  }
 }
 
 async function turn() {
@@ -107,13 +141,14 @@ async function visibleTimes() {
   return percentiles(times);
 }
 
-async function busily(work) {
+/** @param instancesPerSecond as many as the server can do if it is Infinity */
+async function busily(instancesPerSecond, work) {
   let isBusy = true;
   const load = (async () => {
     while (isBusy) {
       const began = performance.now();
-      await runInstances(client, BUSY_INSTANCES_PER_SECOND, IN_FLIGHT);
-      await pause(Math.max(0, 1_000 - (performance.now() - began)));
+      await runInstances(client, Math.min(instancesPerSecond, 500), IN_FLIGHT);
+      if (instancesPerSecond !== Infinity) await pause(Math.max(0, 1_000 - (performance.now() - began)));
     }
   })();
   const result = await work();
@@ -126,14 +161,41 @@ try {
   await deploy(client);
   await runInstances(client, 3_000, IN_FLIGHT);
   const { processInstanceKey } = await create('wait');
-  const visibleMs = { quiet: await visibleTimes(), busy: await busily(visibleTimes) };
+  const visibleMs =
+    PROBES === 0
+      ? undefined
+      : { quiet: await visibleTimes(), busy: await busily(BUSY_INSTANCES_PER_SECOND, visibleTimes) };
+  const recordings = await busily(Infinity, () => recordedPages(processInstanceKey));
+  await browser.close();
+  // Half of the costs of a server that has just begun are its compiler's, in both kinds of turns.
+  const monitors = new Monitors(recordings);
+  monitors.play();
+  await runInstances(client, WARM_UP_INSTANCES, IN_FLIGHT);
+  await monitors.pause();
   const turns = { without: [], with: [] };
+  const players = [];
   for (let number = 0; number < TURNS; number += 1) {
-    turns.without.push(await turn());
-    const close = await openMonitors(processInstanceKey);
-    turns.with.push(await turn());
-    await close();
+    // What grows or slows down in the meantime meets both alike.
+    for (const kind of number % 2 === 0 ? ['without', 'with'] : ['with', 'without']) {
+      if (kind === 'without') {
+        turns.without.push(await turn());
+        continue;
+      }
+      monitors.play();
+      const began = performance.now();
+      await pause(500);
+      turns.with.push(await turn());
+      const seconds = (performance.now() - began) / 1_000;
+      const { cpuMs, answers, bytes } = await monitors.pause();
+      players.push({
+        cpu: cpuMs / 1_000 / seconds,
+        answers: answers / seconds,
+        kilobytes: bytes / 1_000 / seconds,
+      });
+    }
   }
+  monitors.close();
+  const lost = turns.with.map(({ cpuMs }, number) => (1 - turns.without[number].cpuMs / cpuMs) * 100);
   const cpuOf = (name) => median(turns[name].map(({ cpuMs }) => cpuMs));
   const rateOf = (name) =>
     Math.round(median(turns[name].map(({ instancesPerSecond }) => instancesPerSecond)));
@@ -143,9 +205,19 @@ try {
     instancesPerTurn: INSTANCES,
     visibleMs,
     serverCpuMsPerInstance: { without: round(cpuOf('without'), 3), with: round(cpuOf('with'), 3) },
-    throughputLost: `${round((1 - cpuOf('without') / cpuOf('with')) * 100)} %`,
-    // The browsers take most of the difference.
+    // Of each pair of turns, and the median.
+    throughputLostPercent: { median: round(median(lost), 1), pairs: lost.map((each) => round(each, 1)) },
+    // The processes that play the monitors and the clients take their share of the same processors.
     instancesPerSecond: { without: rateOf('without'), with: rateOf('with') },
+    monitors: {
+      answersPerSecond: Math.round(median(players.map(({ answers }) => answers))),
+      kilobytesPerSecond: Math.round(median(players.map(({ kilobytes }) => kilobytes))),
+      processorsToPlayThem: round(median(players.map(({ cpu }) => cpu))),
+    },
+    /** Of one processor, while the server has as much to do as it can. */
+    pageProcessorShare: Object.fromEntries(
+      PAGES.map((path, index) => [path || 'home', round(recordings[index].pageCpuShare)]),
+    ),
   });
 } finally {
   await browser.close();

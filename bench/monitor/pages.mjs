@@ -1,10 +1,11 @@
 // How soon each page of the monitor shows its data beside a long history. HISTORY names a directory with the `read-model.db`
-// that `npm run bench -- questions` has written there; without it a small one is made.
-import { constants, copyFileSync, existsSync, mkdirSync, mkdtempSync, rmSync } from 'node:fs';
+// that `npm run bench -- questions` has written there, which is only read; without it a small one is made.
+import { fork } from 'node:child_process';
+import { once } from 'node:events';
+import { existsSync, mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
-import { BenchServer } from '../end-to-end/server.mjs';
 import { machine, print } from '../machine.mjs';
 import { writeHistory } from '../read-model/write-history.mjs';
 import { median, opened, startBrowser, visitor } from './browser.mjs';
@@ -13,27 +14,11 @@ const RUNS = 3;
 const SMALL = { finished: 20_000, running: 2_000, definitions: 200, elementsOfLargest: 2_000, callDepth: 10 };
 
 const directory = mkdtempSync(join(tmpdir(), 'grevy-monitor-pages-'));
-const history = process.env.HISTORY ?? mkdtempSync(join(directory, 'history-'));
-const file = join(history, 'read-model.db');
+const file = join(process.env.HISTORY ?? directory, 'read-model.db');
 if (!existsSync(file)) writeHistory(file, SMALL);
-const dataDirectory = mkdtempSync(join(directory, 'data-'));
-// The server goes on with it, so it gets a copy.
-mkdirSync(join(dataDirectory, 'read-model'));
-copyFileSync(file, join(dataDirectory, 'read-model', 'read-model.db'), constants.COPYFILE_FICLONE);
-
-const server = await BenchServer.start({
-  dataDirectory,
-  readModel: {},
-  rest: {
-    host: '127.0.0.1',
-    port: 0,
-    mayUseOtherPort: false,
-    isReadOnly: true,
-    hostNames: [],
-    pagesDirectory: fileURLToPath(new URL('../../packages/grevy/dist/monitor', import.meta.url)),
-  },
-});
-const root = `http://127.0.0.1:${server.restPort}`;
+const server = fork(fileURLToPath(new URL('./history-server.mjs', import.meta.url)), [file]);
+const [port] = await once(server, 'message');
+const root = `http://127.0.0.1:${port}`;
 
 async function firstOf(path, filter) {
   const response = await fetch(`${root}/v2${path}/search`, {
@@ -53,13 +38,13 @@ const ofLargest = `/processes?process=process-0`;
 /** What is drawn when the data is there. */
 const PAGES = {
   home: ['', '.procs tbody tr'],
-  'largest process': [ofLargest, '.instances tbody tr'],
+  'largest process': [ofLargest, '.instances [data-row]'],
   'heat map of the largest process': [`${ofLargest}&view=heat`, '.diagram [class*="heat-"]'],
-  'all instances that have ended': ['/processes?q=state:completed', '.instances tbody tr'],
-  'instances with an incident': ['/processes?q=state:incident', '.instances tbody tr'],
+  'all instances that have ended': ['/processes?q=state:completed', '.instances [data-row]'],
+  'instances with an incident': ['/processes?q=state:incident', '.instances [data-row]'],
   'instances by the value of a variable': [
     '/processes?q=state:any+var.orderId%3D%22order-997%22',
-    '.instances tbody tr',
+    '.instances [data-row]',
   ],
   'a running instance': [`/processes/${running.processInstanceKey}`, '.lane'],
   'an instance with an incident': [`/processes/${broken.processInstanceKey}`, '.wait'],
@@ -93,6 +78,6 @@ try {
   print({ benchmark: 'pages beside a long history', machine: machine(), instances: totalItems, shownMs });
 } finally {
   await browser.close();
-  await server.stop();
+  server.kill();
   rmSync(directory, { recursive: true, force: true });
 }

@@ -9,7 +9,7 @@ import { Shop } from './shop.js';
 let server: RunningServer;
 let browser: MonitorBrowser;
 /** Pages by what they show. */
-let paths: Readonly<Record<'home' | 'incident' | 'job' | 'wait' | 'process', string>>;
+let paths: Readonly<Record<'home' | 'incident' | 'job' | 'message' | 'signal' | 'process', string>>;
 
 describe.skipIf(CHROMIUM === undefined)('the dialogs of the monitor', { timeout: 120_000 }, () => {
   beforeAll(async () => {
@@ -17,11 +17,13 @@ describe.skipIf(CHROMIUM === undefined)('the dialogs of the monitor', { timeout:
     const shop = new Shop(server);
     const { order } = await shop.open();
     await shop.deploy('waits.bpmn');
+    await shop.post('/messages/publication', { name: 'paid', correlationKey: 'A-6', timeToLive: 60_000 });
     paths = {
       home: '',
       incident: `/processes/${order}`,
       job: `/processes/${await shop.start('order', { orderId: 'A-4' })}`,
-      wait: `/processes/${await shop.start('waits', { orderId: 'A-5' })}`,
+      message: `/processes/${await shop.start('waits', { orderId: 'A-5' })}`,
+      signal: `/processes/${await shop.start('waits', { orderId: 'A-6' })}`,
       process: '/processes?process=order',
     };
     browser = await MonitorBrowser.start(server.restAddress);
@@ -39,7 +41,8 @@ describe.skipIf(CHROMIUM === undefined)('the dialogs of the monitor', { timeout:
       ['home', ['Retry 3…', 'Server: Healthy']],
       ['incident', ['Fix and retry…', 'Complete task…', 'Change…']],
       ['job', ['Complete job…', 'Fail job…', 'Throw error…', 'Move tokens…', 'Cancel…', 'Make a test…']],
-      ['wait', ['Publish message…']],
+      ['message', ['Publish message…']],
+      ['signal', ['Broadcast signal…']],
       ['process', ['Start instance…']],
     ] as const)('on the page with the %s', async (name, buttons) => {
       const page = await browser.open(paths[name], viewport, theme);
@@ -48,6 +51,14 @@ describe.skipIf(CHROMIUM === undefined)('the dialogs of the monitor', { timeout:
         await looksRight(page);
       }
       expect(browser.takeProblems()).toEqual([]);
+      await page.close();
+    });
+
+    it('with all keys', async () => {
+      const page = await browser.open(paths.home, viewport, theme);
+      await page.getByRole('heading', { level: 1 }).waitFor();
+      await page.keyboard.press('?');
+      await looksRight(page);
       await page.close();
     });
 

@@ -40,7 +40,7 @@ describe.skipIf(CHROMIUM === undefined)('lists of the monitor', () => {
       await page.getByRole('link', { name: 'Show progress' }).click();
       await page.getByRole('heading', { name: 'Finished' }).waitFor();
       await page.getByText('Retry 3 incidents').first().waitFor();
-      await page.getByText('Retry incident', { exact: true }).first().waitFor();
+      await page.getByText('Retry incident 3 times').first().waitFor();
       await closed(page);
     });
 
@@ -48,7 +48,7 @@ describe.skipIf(CHROMIUM === undefined)('lists of the monitor', () => {
       const page = await browser.open('/processes?process=order', viewport);
       const line = page.getByRole('textbox', { name: 'Filter instances' });
       await drawn(page);
-      await page.locator('.djs-shape[data-element-id=check-stock] .djs-hit').click();
+      await page.locator('.djs-shape[data-element-id=remind] .djs-hit').click();
       await page.getByText('No instance matches this filter.').waitFor();
       await page.getByRole('button', { name: 'Remove the filter' }).click();
       await line.fill('state:running');
@@ -57,6 +57,8 @@ describe.skipIf(CHROMIUM === undefined)('lists of the monitor', () => {
       await line.fill('state:active var.orderId="B-2"');
       await line.press('Enter');
       await page.getByText('1 instance', { exact: true }).waitFor();
+      // The variable by which people know an order has a column.
+      await page.getByText('B-2', { exact: true }).waitFor();
       await closed(page);
     });
 
@@ -70,7 +72,7 @@ describe.skipIf(CHROMIUM === undefined)('lists of the monitor', () => {
       await dialog.getByText('Same as command and API call').click();
       await dialog.getByText(/^grevy cancel key:\d+,\d+,\d+$/).waitFor();
       await dialog.getByRole('button', { name: 'Cancel 3 instances' }).click();
-      await page.getByText('No instance matches this filter.').waitFor();
+      await page.getByText('No instance runs.').waitFor();
       await closed(page);
     });
 

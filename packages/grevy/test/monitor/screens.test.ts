@@ -73,6 +73,19 @@ describe.skipIf(CHROMIUM === undefined)('the monitor', () => {
     await server.stop();
   });
 
+  it('leads from a business rule task to what it has decided', async () => {
+    const page = await browser.open(`/processes/${keys.invoice}?element=choose`);
+    await page.getByRole('link', { name: 'Show the decision' }).click();
+    await page.getByText('because rule 4 matched').waitFor();
+    await page.close();
+  });
+
+  it('has a row in the history for branches that wait for others', async () => {
+    const page = await browser.open(`/processes/${keys.order}`);
+    await page.locator('.lane.l-wait').getByText('All ready').waitFor();
+    await page.close();
+  });
+
   describe.each([
     ['wide and light', WIDE, 'light'],
     ['narrow and dark', NARROW, 'dark'],
@@ -86,9 +99,10 @@ describe.skipIf(CHROMIUM === undefined)('the monitor', () => {
       }
       expect(await widerThanScreen(page)).toEqual([]);
       expect(await seriousFindings(page)).toEqual([]);
+      // A page that is open may ask again.
+      await page.close();
       const problems = browser.takeProblems();
       expect(name === 'unknown instance' ? [] : problems).toEqual([]);
-      await page.close();
     });
   });
 });

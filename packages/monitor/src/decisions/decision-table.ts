@@ -51,6 +51,21 @@ export function decisionTableOf(xml: string, decisionId: string): DecisionTable 
   };
 }
 
+/**
+ * Which inputs of a table come from which input data of the model: `invoice.total` from `invoice`. By the id of the data.
+ */
+export function dataOfInputs(xml: string, table: DecisionTable): ReadonlyMap<string, readonly Column[]> {
+  const document = new DOMParser().parseFromString(xml, 'text/xml');
+  return new Map(
+    [...document.querySelectorAll('inputData')].map((data) => {
+      const names = [data, ...data.children].flatMap((each) => [each.getAttribute('name') ?? '', idOf(each)]);
+      const isOf = ({ expression }: Column) =>
+        names.some((name) => name !== '' && (expression === name || expression.startsWith(`${name}.`)));
+      return [idOf(data), table.inputs.filter(isOf)];
+    }),
+  );
+}
+
 const idOf = (element: Element) => element.getAttribute('id') ?? '';
 
 function entries(rule: Element, name: string): readonly string[] {

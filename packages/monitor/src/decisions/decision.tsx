@@ -12,9 +12,9 @@ import type {
 } from '../server/answers.js';
 import { get, getText, post } from '../server/request.js';
 import { never, useAnswer } from '../server/use-answer.js';
-import { type Column, type DecisionTable, decisionTableOf } from './decision-table.js';
+import { type Column, dataOfInputs, type DecisionTable, decisionTableOf } from './decision-table.js';
 import { Requirements } from './requirements.js';
-import { resultText } from './result.js';
+import { outputsOf, resultText, valuesText } from './result.js';
 
 interface Facts {
   readonly evaluation: DecisionEvaluation;
@@ -74,7 +74,7 @@ export function DecisionPage({ evaluationKey }: { evaluationKey: string }) {
           <span class="red">No rule matched</span>
         ) : (
           <>
-            <span class="soft">Result</span> <b>{resultText(evaluation.result)}</b>
+            <span class="soft">Result</span> <Outputs table={table} result={evaluation.result} />
             {numbers.length > 0 && (
               <span class="soft">
                 because {numbers.length === 1 ? 'rule' : 'rules'} {numbers.join(', ')} matched
@@ -84,7 +84,11 @@ export function DecisionPage({ evaluationKey }: { evaluationKey: string }) {
         )}
       </div>
       <div class="board">
-        <Requirements xml={xml} decisionId={evaluation.decisionDefinitionId} results={results} />
+        <Requirements
+          xml={xml}
+          decisionId={evaluation.decisionDefinitionId}
+          results={new Map([...inputTexts(xml, table, evaluation), ...results])}
+        />
         {table === undefined ? (
           <p class="nothing">This decision is an expression, not a table.</p>
         ) : (
@@ -92,6 +96,39 @@ export function DecisionPage({ evaluationKey }: { evaluationKey: string }) {
         )}
       </div>
     </main>
+  );
+}
+
+/** Several outputs stand behind the labels that the table gives them. */
+function Outputs({ table, result }: { table: DecisionTable | undefined; result: string }) {
+  const outputs = outputsOf(result);
+  if (outputs === undefined) return <b>{resultText(result)}</b>;
+  const labelOf = (name: string) =>
+    table?.outputs.find(({ expression }) => expression === name)?.label ?? name;
+  return (
+    <>
+      {[...outputs].map(([name, value]) => (
+        <span key={name} class="output">
+          {labelOf(name)} <b>{value}</b>
+        </span>
+      ))}
+    </>
+  );
+}
+
+/** What came in, by the input data of the picture. */
+function inputTexts(
+  xml: string,
+  table: DecisionTable | undefined,
+  { evaluatedInputs }: DecisionEvaluation,
+): ReadonlyMap<string, string> {
+  if (table === undefined) return new Map();
+  const valueOf = (column: Column) =>
+    evaluatedInputs.find(({ inputId }) => inputId === column.id)?.inputValue ?? 'null';
+  return new Map(
+    [...dataOfInputs(xml, table)]
+      .filter(([, inputs]) => inputs.length > 0)
+      .map(([id, inputs]) => [id, inputs.map((column) => valuesText(valueOf(column))).join(', ')]),
   );
 }
 
@@ -186,7 +223,7 @@ async function factsOf(key: string, signal: AbortSignal): Promise<Facts> {
     processName: instance?.processDefinitionName ?? instance?.processDefinitionId ?? 'Instance',
     xml: await getText(`/decision-requirements/${definition.decisionRequirementsKey}/xml`),
     results: new Map(
-      others.items.map(({ decisionDefinitionId, result }) => [decisionDefinitionId, resultText(result)]),
+      others.items.map(({ decisionDefinitionId, result }) => [decisionDefinitionId, valuesText(result)]),
     ),
   };
 }

@@ -8,7 +8,7 @@ import type { DecisionDefinition, DecisionInstance, Page } from '../server/answe
 import { post } from '../server/request.js';
 import { anyChange, useAnswer } from '../server/use-answer.js';
 import { counted, numberText } from '../words/numbers.js';
-import { resultText } from './result.js';
+import { valuesText } from './result.js';
 
 const ROWS_PER_PAGE = 100;
 const MAX_DEFINITIONS = 1_000;
@@ -110,7 +110,7 @@ function DecisionRow({ decision }: { decision: DecisionInstance }) {
       </td>
       <td class={`reason${hasFailed ? ' red' : ''}`}>
         {hasFailed && <State name="incident" size={10} />}
-        {hasFailed ? decision.evaluationFailure : resultText(decision.result)}
+        {hasFailed ? decision.evaluationFailure : valuesText(decision.result)}
       </td>
       <td class="wide-only">
         {processInstanceKey !== null && (

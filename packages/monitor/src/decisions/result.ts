@@ -1,4 +1,24 @@
-/** The result of a decision in a line: without quotes where it is one text. */
+/** A value in a line: without quotes where it is one text. */
+const plain = (value: unknown) => (typeof value === 'string' ? value : JSON.stringify(value));
+
+/** The outputs of a decision by their names; undefined if it has a single one, or several results. */
+export function outputsOf(json: string): ReadonlyMap<string, string> | undefined {
+  try {
+    const value: unknown = JSON.parse(json);
+    if (typeof value !== 'object' || value === null || Array.isArray(value)) return undefined;
+    return new Map(Object.entries(value).map(([name, part]) => [name, plain(part)]));
+  } catch {
+    return undefined;
+  }
+}
+
+/** The result of a decision in a line, without the names of its outputs. */
+export function valuesText(json: string): string {
+  const outputs = outputsOf(json);
+  return outputs === undefined ? resultText(json) : [...outputs.values()].join(', ');
+}
+
+/** The result of a decision in a line. */
 export function resultText(json: string): string {
   try {
     const value: unknown = JSON.parse(json);
@@ -6,7 +26,7 @@ export function resultText(json: string): string {
     if (typeof value === 'string') return value;
     if (typeof value === 'object' && !Array.isArray(value)) {
       return Object.entries(value)
-        .map(([name, part]) => `${name}: ${typeof part === 'string' ? part : JSON.stringify(part)}`)
+        .map(([name, part]) => `${name}: ${plain(part)}`)
         .join(', ');
     }
   } catch {

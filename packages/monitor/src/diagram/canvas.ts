@@ -18,7 +18,10 @@ const ZOOM_STEP = 1.25;
 export class Canvas {
   readonly #viewer: NavigatedViewer;
   readonly #watch: ResizeObserver;
-  #marked: readonly (readonly [string, string])[] = [];
+  /** Element and style class. */
+  #marked: ReadonlyMap<string, readonly [string, string]> = new Map();
+  /** What is at each element, and its text. */
+  readonly #badges = new Map<string, { readonly text: string; readonly html: HTMLElement }>();
   #focus: string | undefined;
 
   private constructor(
@@ -64,6 +67,13 @@ export class Canvas {
     this.#viewer.destroy();
   }
 
+  /** Where nobody knew before what has to be seen. */
+  focusOn(elementId: string | undefined): void {
+    if (this.#focus !== undefined || elementId === undefined) return;
+    this.#focus = elementId;
+    this.fit();
+  }
+
   fit(): void {
     if (this.#canvas.getRootElement() !== undefined) fit(this.#canvas, this.#registry, this.box, this.#focus);
   }
@@ -73,24 +83,48 @@ export class Canvas {
     this.#canvas.zoom(this.#canvas.zoom() * factor, 'auto');
   }
 
+  /** Touches only what is not as before: while instances run, numbers change all the time. */
   show(marks: Marks, badges: readonly Badge[]): void {
-    for (const [id, name] of this.#marked) this.#canvas.removeMarker(id, name);
-    this.#marked = Object.entries(marks).flatMap(([id, names]) =>
-      [id, `${id}_label`]
-        .filter((target) => this.#registry.get(target) !== undefined)
-        .flatMap((target) => names.map((name) => [target, name] as const)),
-    );
-    for (const [id, name] of this.#marked) this.#canvas.addMarker(id, name);
+    this.#showMarks(marks);
+    this.#showBadges(badgesByElement(badges, this.#registry));
+  }
 
+  #showMarks(marks: Marks): void {
+    const marked = new Map<string, readonly [string, string]>();
+    for (const [id, names] of Object.entries(marks)) {
+      for (const target of [id, `${id}_label`]) {
+        if (this.#registry.get(target) === undefined) continue;
+        for (const name of names) marked.set(`${target} ${name}`, [target, name]);
+      }
+    }
+    for (const [mark, [id, name]] of this.#marked) if (!marked.has(mark)) this.#canvas.removeMarker(id, name);
+    for (const [mark, [id, name]] of marked) if (!this.#marked.has(mark)) this.#canvas.addMarker(id, name);
+    this.#marked = marked;
+  }
+
+  #showBadges(badges: ReadonlyMap<string, readonly Badge[]>): void {
     const overlays = this.#viewer.get<OverlaysService>('overlays');
-    overlays.remove({ type: BADGES });
-    for (const [elementId, shown] of badgesByElement(badges, this.#registry)) {
+    for (const [elementId] of this.#badges) {
+      if (badges.has(elementId)) continue;
+      overlays.remove({ element: elementId, type: BADGES });
+      this.#badges.delete(elementId);
+    }
+    for (const [elementId, shown] of badges) {
       const shape = this.#registry.get(elementId);
       if (shape === undefined) continue;
-      const { top, left, place } = badgePosition(shape);
+      const text = JSON.stringify(shown);
+      const known = this.#badges.get(elementId);
+      if (known?.text === text) continue;
       const html = badgeElement(shown);
+      if (known !== undefined) {
+        known.html.replaceChildren(...html.childNodes);
+        this.#badges.set(elementId, { text, html: known.html });
+        continue;
+      }
+      const { top, left, place } = badgePosition(shape);
       if (place !== '') html.classList.add(...place.split(' '));
       overlays.add(elementId, BADGES, { position: { top, left }, html, scale: false });
+      this.#badges.set(elementId, { text, html });
     }
   }
 

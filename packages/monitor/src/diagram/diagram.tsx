@@ -20,6 +20,8 @@ interface DiagramProps {
   readonly label: string;
 }
 
+const loadCanvas = () => import('./canvas.js');
+
 const HAS_PICTURE = /<(?:[\w.-]+:)?BPMNShape\b/;
 
 type Drawing = 'drawing' | 'drawn' | 'impossible';
@@ -32,6 +34,9 @@ export function Diagram({ model, look, marks, badges, focus, onPick, moves, labe
   const latestMoves = useRef(moves);
   latestMoves.current = moves;
   const [drawing, setDrawing] = useState<Drawing>('drawing');
+
+  // The library comes while the server is asked for the model. Whoever draws hears why it does not.
+  useEffect(() => void loadCanvas().catch(() => undefined), []);
 
   useEffect(() => {
     const place = box.current;
@@ -68,6 +73,9 @@ export function Diagram({ model, look, marks, badges, focus, onPick, moves, labe
     [drawing === 'impossible'],
   );
 
+  // The picture may be there before the numbers that say where to look.
+  useEffect(() => canvas.current?.focusOn(focus), [drawing, focus]);
+
   const shown = JSON.stringify([marks, badges]);
   useEffect(() => canvas.current?.show(marks, badges), [drawing, shown]);
 
@@ -99,7 +107,7 @@ async function draw(
   focus: string | undefined,
   onPick: (elementId: string | undefined) => void,
 ): Promise<Canvas> {
-  const { Canvas } = await import('./canvas.js');
+  const { Canvas } = await loadCanvas();
   return Canvas.draw(box, HAS_PICTURE.test(xml) ? xml : await withPicture(xml), focus, onPick);
 }
 

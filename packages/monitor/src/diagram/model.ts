@@ -41,6 +41,13 @@ export function isScope(model: Model | undefined, elementId: string): boolean {
   return /subProcess|transaction/i.test(model?.elements.get(elementId)?.type ?? '');
 }
 
+/** Whether instances never stay at it. They wait at the element that a boundary event belongs to. */
+export function isPassed(model: Model | undefined, elementId: string): boolean {
+  return /^(startEvent|endEvent|boundaryEvent|intermediateThrowEvent|(exclusive|inclusive|parallel)Gateway)$/.test(
+    model?.elements.get(elementId)?.type ?? '',
+  );
+}
+
 export function nameIn(model: Model | undefined, elementId: string): string {
   return model?.elements.get(elementId)?.name ?? elementId;
 }

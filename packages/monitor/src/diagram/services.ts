@@ -45,7 +45,7 @@ export interface OverlaysService {
       readonly scale: false;
     },
   ): void;
-  remove(filter: { readonly type: string }): void;
+  remove(filter: { readonly element: string; readonly type: string }): void;
 }
 
 export interface EventBusService {

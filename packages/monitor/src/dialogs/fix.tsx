@@ -1,5 +1,6 @@
 /** Fix and retry: change the data that an incident comes from, then try again. */
 import { incidentInPlainWords } from '@grevy/protocol/plain-words';
+import type { ComponentChildren } from 'preact';
 import { useEffect, useState } from 'preact/hooks';
 import { SameAs } from '../parts/copy.js';
 import { Dialog } from '../parts/dialog.js';
@@ -86,9 +87,12 @@ export function Fix({ processInstanceKey, scopes, place }: FixProps) {
         </div>
       )}
       {problem !== undefined && <p class="red">{problem}</p>}
-      {[...new Set(fields?.map(({ scopeKey }) => scopeKey))].map((scopeKey) => (
-        <fieldset key={scopeKey}>
-          <legend>Variables of {scopes.get(scopeKey) ?? scopeKey}</legend>
+      {[...new Set(fields?.map(({ scopeKey }) => scopeKey))].map((scopeKey, number) => (
+        <Scope
+          key={scopeKey}
+          name={scopes.get(scopeKey) ?? scopeKey}
+          isOpen={number === 0 || place === undefined}
+        >
           {fields?.map(
             (field, index) =>
               field.scopeKey === scopeKey && (
@@ -102,7 +106,7 @@ export function Fix({ processInstanceKey, scopes, place }: FixProps) {
                 />
               ),
           )}
-        </fieldset>
+        </Scope>
       ))}
       {fields?.length === 0 && <p class="soft">This instance has no variables.</p>}
       {isMissing && <p class="soft">Without a value for it, the same will happen again.</p>}
@@ -116,6 +120,32 @@ export function Fix({ processInstanceKey, scopes, place }: FixProps) {
         />
       )}
     </Dialog>
+  );
+}
+
+interface ScopeProps {
+  /** Of the element, or of the process. */
+  readonly name: string;
+  readonly isOpen: boolean;
+  readonly children: ComponentChildren;
+}
+
+/** The cause is mostly in the innermost scope, so the others are folded until somebody wants them. */
+function Scope({ name, isOpen, children }: ScopeProps) {
+  const title = `Variables of ${name}`;
+  return isOpen ? (
+    <fieldset>
+      <legend>{title}</legend>
+      {children}
+    </fieldset>
+  ) : (
+    <details class="same">
+      <summary>
+        <Icon name="right" size={10} />
+        {title}
+      </summary>
+      {children}
+    </details>
   );
 }
 

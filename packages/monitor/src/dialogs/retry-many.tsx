@@ -47,7 +47,7 @@ interface RetryInstancesProps {
   readonly filter: object;
   readonly where: string;
   readonly message?: string;
-  readonly command?: string;
+  readonly command: string;
 }
 
 export function RetryInstances({ count, filter, where, message, command }: RetryInstancesProps) {
@@ -83,10 +83,7 @@ export function RetryInstances({ count, filter, where, message, command }: Retry
         <li>Only instances that are in the list when it starts, none that fail later.</li>
         <li>You can pause or stop at any time.</li>
       </ul>
-      <SameAs
-        command={command ?? 'grevy resolve KEY   # for each instance'}
-        call={callText('POST', path, jsonOf(body, 2))}
-      />
+      <SameAs command={command} call={callText('POST', path, jsonOf(body, 2))} />
     </Dialog>
   );
 }

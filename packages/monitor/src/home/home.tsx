@@ -1,6 +1,6 @@
 /** What needs somebody, in words; and all processes. */
 import { incidentInPlainWords } from '@grevy/protocol/plain-words';
-import { useState } from 'preact/hooks';
+import { useEffect, useMemo, useState } from 'preact/hooks';
 import { toInstance, toProcess } from '../address.js';
 import { RetryMany } from '../dialogs/retry-many.js';
 import { FirstStart } from '../first-start/first-start.js';
@@ -15,7 +15,7 @@ import type {
   ProcessStatistics,
 } from '../server/answers.js';
 import { get, post } from '../server/request.js';
-import { useAnswer } from '../server/use-answer.js';
+import { useAnswer, useNewDefinitions } from '../server/use-answer.js';
 import { counted, numberText } from '../words/numbers.js';
 import { isIdle, lastWorkerOf } from '../words/reasons.js';
 import { agoText, between, clockText, durationText } from '../words/times.js';
@@ -26,77 +26,93 @@ const SHOWN_GROUPS = 50;
 const MAX_PROCESSES = 5_000;
 /** Of those that are found; a name finds the others. */
 const SHOWN_PROCESSES = 200;
+/** More than are in sight on a large screen. The others are drawn a moment later. */
+const FIRST_PROCESSES = 40;
 
-interface Overview {
+interface Troubles {
   readonly incidents: readonly IncidentGroup[];
+  /** Jobs that no worker asks for. */
   readonly idle: readonly JobType[];
-  readonly processes: readonly ListedProcess[];
-  /** False until somebody has started the first one. */
-  readonly hasInstances: boolean;
-  readonly newestDefinition: ProcessDefinition | undefined;
 }
 
-interface ListedProcess extends ProcessStatistics {
-  readonly version: number | undefined;
-  /** Undefined if none has ended in the last 24 hours. */
-  readonly finished: FinishedInstances | undefined;
-}
-
+/** Each part is shown as soon as it is there: with thousands of processes, their list takes longest, so it is asked for first. */
 export function Home() {
-  const { value } = useAnswer('home', overview);
-  if (value !== undefined && !value.hasInstances) return <FirstStart definition={value.newestDefinition} />;
-  const isQuiet = value !== undefined && value.incidents.length === 0 && value.idle.length === 0;
+  const processes = useAnswer('processes', runningProcesses).value;
+  const troubles = useAnswer('troubles', latestTroubles).value;
+  const newDefinitions = useNewDefinitions();
+  // Only versions come from them: the list does not wait for these.
+  const definitions = useAnswer(
+    processes && 'definitions',
+    async (signal) => newDefinitions.list(await latestDefinitions(signal)),
+    newDefinitions.concerns,
+  ).value;
+  const isUnused = processes?.every((process) => runningOf(process) === 0);
+  const hasStarted = useAnswer(isUnused === true ? 'instances' : undefined, hasInstances).value;
+  if (isUnused === true && hasStarted === false && definitions !== undefined) {
+    return <FirstStart definition={definitions.items.at(-1)} />;
+  }
+  const hasTrouble = troubles !== undefined && troubles.incidents.length + troubles.idle.length > 0;
+  const isQuiet = troubles !== undefined && !hasTrouble && (isUnused === false || hasStarted === true);
   return (
     <main class="start">
       <div class={`columns${isQuiet ? ' quiet' : ''}`}>
         <section class="needs">
-          {value === undefined ? <Loading /> : isQuiet ? <Quiet {...value} /> : <Needs {...value} />}
+          {hasTrouble ? (
+            <Needs {...troubles} />
+          ) : isQuiet ? (
+            <Quiet processes={processes ?? []} />
+          ) : (
+            <Loading />
+          )}
         </section>
-        <Processes list={value?.processes} />
+        <Processes list={processes} definitions={definitions?.items ?? []} />
       </div>
     </main>
   );
 }
 
-async function overview(signal: AbortSignal): Promise<Overview> {
-  const latest = { filter: { isLatestVersion: true }, page: { limit: MAX_PROCESSES } };
-  const all = { page: { limit: MAX_PROCESSES } };
-  const [groups, jobTypes, statistics, definitions, instances, finished] = await Promise.all([
+async function latestTroubles(signal: AbortSignal): Promise<Troubles> {
+  const [groups, jobTypes] = await Promise.all([
     get<Page<IncidentGroup>>(`/grevy/incidents/groups?limit=${SHOWN_GROUPS}`, signal),
     get<Page<JobType>>('/grevy/job-types', signal),
-    post<Page<ProcessStatistics>>('/process-definitions/statistics/process-instances', all, signal),
-    post<Page<ProcessDefinition>>('/process-definitions/search', latest, signal),
-    post<Page<unknown>>('/process-instances/search', { page: { limit: 1 } }, signal),
-    get<Page<FinishedInstances>>('/grevy/process-definitions/finished-instances', signal),
   ]);
   const now = Date.now();
-  const versions = new Map(definitions.items.map((item) => [processOf(item), item.version]));
-  const finishedOf = new Map(finished.items.map((item) => [processOf(item), item]));
-  return {
-    hasInstances: instances.items.length > 0,
-    newestDefinition: definitions.items.at(-1),
-    incidents: groups.items,
-    idle: jobTypes.items.filter((status) => isIdle(status, now)),
-    processes: statistics.items
-      .map((item) => ({
-        ...item,
-        version: versions.get(processOf(item)),
-        finished: finishedOf.get(processOf(item)),
-      }))
-      .sort(
-        (a, b) =>
-          b.activeInstancesWithIncidentCount - a.activeInstancesWithIncidentCount ||
-          runningOf(b) - runningOf(a) ||
-          nameOf(a).localeCompare(nameOf(b)),
-      ),
-  };
+  return { incidents: groups.items, idle: jobTypes.items.filter((status) => isIdle(status, now)) };
+}
+
+const NAMES = new Intl.Collator();
+
+async function runningProcesses(signal: AbortSignal): Promise<readonly ProcessStatistics[]> {
+  const all = { page: { limit: MAX_PROCESSES } };
+  const path = '/process-definitions/statistics/process-instances';
+  const { items } = await post<Page<ProcessStatistics>>(path, all, signal);
+  return [...items].sort(
+    (a, b) =>
+      b.activeInstancesWithIncidentCount - a.activeInstancesWithIncidentCount ||
+      runningOf(b) - runningOf(a) ||
+      NAMES.compare(nameOf(a), nameOf(b)),
+  );
+}
+
+function latestFinished(signal: AbortSignal): Promise<Page<FinishedInstances>> {
+  return get('/grevy/process-definitions/finished-instances', signal);
+}
+
+async function hasInstances(signal: AbortSignal): Promise<boolean> {
+  const { items } = await post<Page<unknown>>('/process-instances/search', { page: { limit: 1 } }, signal);
+  return items.length > 0;
+}
+
+function latestDefinitions(signal: AbortSignal): Promise<Page<ProcessDefinition>> {
+  const latest = { filter: { isLatestVersion: true }, page: { limit: MAX_PROCESSES } };
+  return post('/process-definitions/search', latest, signal);
 }
 
 /** Processes of two tenants may have the same id. */
 const processOf = ({
   processDefinitionId,
   tenantId,
-}: Pick<ListedProcess, 'processDefinitionId' | 'tenantId'>) =>
+}: Pick<ProcessStatistics, 'processDefinitionId' | 'tenantId'>) =>
   JSON.stringify([processDefinitionId, tenantId]);
 const runningOf = (process: ProcessStatistics) =>
   process.activeInstancesWithIncidentCount + process.activeInstancesWithoutIncidentCount;
@@ -122,7 +138,7 @@ function Loading() {
   );
 }
 
-function Quiet({ processes }: Overview) {
+function Quiet({ processes }: { processes: readonly ProcessStatistics[] }) {
   const running = processes.reduce((sum, process) => sum + runningOf(process), 0);
   return (
     <>
@@ -134,7 +150,7 @@ function Quiet({ processes }: Overview) {
   );
 }
 
-function Needs({ incidents, idle }: Overview) {
+function Needs({ incidents, idle }: Troubles) {
   const failed = incidents.reduce((sum, { activeIncidents }) => sum + activeIncidents, 0);
   const waiting = idle.reduce((sum, { waiting }) => sum + waiting, 0);
   const headline = [
@@ -272,7 +288,24 @@ function AskedLast({ status }: { status: JobType }) {
   );
 }
 
-function Processes({ list }: { list: readonly ListedProcess[] | undefined }) {
+interface ProcessesProps {
+  readonly list: readonly ProcessStatistics[] | undefined;
+  /** The newest version of each. */
+  readonly definitions: readonly ProcessDefinition[];
+}
+
+function Processes({ list, definitions }: ProcessesProps) {
+  const finished = useAnswer(list && 'finished', latestFinished).value?.items;
+  const finishedOf = useMemo(() => new Map(finished?.map((item) => [processOf(item), item])), [finished]);
+  const versions = useMemo(
+    () => new Map(definitions.map((item) => [processOf(item), item.version])),
+    [definitions],
+  );
+  const [drawn, setDrawn] = useState(FIRST_PROCESSES);
+  // Runs when the first ones can be seen.
+  useEffect(() => {
+    if (list !== undefined) setDrawn(SHOWN_PROCESSES);
+  }, [list === undefined]);
   const [text, setText] = useState('');
   const [chosen, setRunningOnly] = useState<boolean>();
   // Where nothing runs, nothing would be shown.
@@ -313,8 +346,13 @@ function Processes({ list }: { list: readonly ListedProcess[] | undefined }) {
           </tr>
         </thead>
         <tbody>
-          {shown?.slice(0, SHOWN_PROCESSES).map((process) => (
-            <ProcessRow key={`${process.processDefinitionId} ${process.tenantId}`} process={process} />
+          {shown?.slice(0, drawn).map((process) => (
+            <ProcessRow
+              key={`${process.processDefinitionId} ${process.tenantId}`}
+              process={process}
+              version={versions.get(processOf(process))}
+              finished={finishedOf.get(processOf(process))}
+            />
           ))}
         </tbody>
       </table>
@@ -330,15 +368,21 @@ function Processes({ list }: { list: readonly ListedProcess[] | undefined }) {
 
 const NO_HOURS = Array.from({ length: 24 }, () => 0);
 
-function ProcessRow({ process }: { process: ListedProcess }) {
+interface ProcessRowProps {
+  readonly process: ProcessStatistics;
+  readonly version: number | undefined;
+  /** Undefined if none has ended in the last 24 hours. */
+  readonly finished: FinishedInstances | undefined;
+}
+
+function ProcessRow({ process, version, finished }: ProcessRowProps) {
   const to = toProcess(process.processDefinitionId);
   const running = runningOf(process);
   const incidents = process.activeInstancesWithIncidentCount;
   return (
     <tr data-row tabIndex={-1} data-open={to}>
       <td>
-        <a href={to}>{nameOf(process)}</a>{' '}
-        {process.version !== undefined && <span class="soft">v{process.version}</span>}
+        <a href={to}>{nameOf(process)}</a> {version !== undefined && <span class="soft">v{version}</span>}
       </td>
       <td class={`r num${running === 0 ? ' zero' : ''}`}>{numberText(running)}</td>
       <td class="r num">
@@ -352,8 +396,8 @@ function ProcessRow({ process }: { process: ListedProcess }) {
         )}
       </td>
       <td class="r num wide-only">
-        <Spark values={process.finished?.byHour ?? NO_HOURS} />
-        <span class="day">{numberText(process.finished?.finished ?? 0)}</span>
+        <Spark values={finished?.byHour ?? NO_HOURS} />
+        <span class="day">{numberText(finished?.finished ?? 0)}</span>
       </td>
     </tr>
   );

@@ -7,6 +7,8 @@ import { ofInstance, useAnswer } from '../server/use-answer.js';
 export interface HistoryRow {
   readonly entry: HistoryEntry;
   readonly depth: number;
+  /** Of a gateway where tokens wait: the element instance from which the first one came. */
+  readonly waitsAfterKey?: string;
 }
 
 export interface HistoryRows {
@@ -21,14 +23,17 @@ const FIRST_ROWS = 500;
 const MAX_ROWS = 30_000;
 
 /** Undefined until the first rows are there. */
-export function useHistoryRows(processInstanceKey: string): HistoryRows | undefined {
+export function useHistoryRows(
+  processInstanceKey: string,
+  processDefinitionKey: string | undefined,
+): HistoryRows | undefined {
   /** The instance of which all rows are asked for. */
   const [wholeKey, setWholeKey] = useState<string>();
   const isWhole = wholeKey === processInstanceKey;
   const { value } = useAnswer(
     `${processInstanceKey} ${isWhole}`,
     (signal) => historyRows(processInstanceKey, isWhole ? MAX_ROWS : FIRST_ROWS, signal),
-    ofInstance(processInstanceKey),
+    ofInstance(processInstanceKey, processDefinitionKey),
   );
   const isCut = !isWhole && value?.hasMore === true;
   useEffect(() => {

@@ -8,7 +8,7 @@ import type { HistoryEntry } from '../server/answers.js';
 import { timeText } from '../words/times.js';
 import type { HistoryRow } from './history-rows.js';
 import { Lane } from './lane.js';
-import type { Timeline } from './timeline.js';
+import type { Span, Timeline } from './timeline.js';
 
 const ROW_HEIGHT = 25;
 const TOUCH_ROW_HEIGHT = 36;
@@ -97,7 +97,7 @@ export function History({ rows, hasMore, timeline, at, isPast, selected, idleEle
             <Lane
               key={row.entry.elementInstanceKey}
               row={row}
-              span={spans.get(row.entry.elementInstanceKey)}
+              span={spanOf(row, spans)}
               last={last}
               at={isPast ? at : undefined}
               isSelected={selected === row.entry.elementId}
@@ -113,6 +113,12 @@ export function History({ rows, hasMore, timeline, at, isPast, selected, idleEle
       </div>
     </section>
   );
+}
+
+function spanOf({ entry, waitsAfterKey }: HistoryRow, spans: Timeline['spans']): Span | undefined {
+  if (waitsAfterKey === undefined) return spans.get(entry.elementInstanceKey);
+  const from = spans.get(waitsAfterKey)?.to;
+  return from === undefined ? undefined : { from, to: undefined, incidents: [], failures: [] };
 }
 
 export function showMoment({ moments }: Timeline, index: number): void {

@@ -25,18 +25,23 @@ export interface InstanceFacts {
   readonly counts: readonly ElementStatistics[] | undefined;
   readonly steps: InstanceSteps;
   readonly history: HistoryRows;
-  readonly jobTypes: readonly JobType[];
+  /** Undefined until they are known. */
+  readonly jobTypes: readonly JobType[] | undefined;
   readonly runningElements: readonly MovedElement[];
 }
 
 /** A long history comes later than the rest. */
-export type FactsWithoutHistory = Omit<InstanceFacts, 'history' | 'runningElements'>;
+export type FactsWithoutHistory = Omit<InstanceFacts, 'history' | 'runningElements' | 'jobTypes'>;
 
-export function withHistory(facts: FactsWithoutHistory, history: HistoryRows = NO_ROWS): InstanceFacts {
+export function withHistory(
+  facts: FactsWithoutHistory,
+  history: HistoryRows = NO_ROWS,
+  jobTypes: readonly JobType[] | undefined,
+): InstanceFacts {
   const runningElements = history.rows
     .filter(({ entry }) => entry.state === 'ACTIVE' && !entry.hasChildren)
     .map(({ entry }) => entry);
-  return { ...facts, history, runningElements };
+  return { ...facts, history, runningElements, jobTypes };
 }
 
 const NO_ROWS: HistoryRows = { rows: [], hasMore: false };
@@ -44,15 +49,15 @@ const NO_ROWS: HistoryRows = { rows: [], hasMore: false };
 /** @throws Refusal when there is no such instance */
 export async function instanceFacts(key: string, signal: AbortSignal): Promise<FactsWithoutHistory> {
   const of = encodeURIComponent(key);
-  const instance = await get<ProcessInstance>(`/process-instances/${of}`, signal);
-  // The diagram takes longest, so its model is asked for at once.
-  modelOf(instance.processDefinitionKey).catch(() => undefined);
-  const [callers, places, now, steps, jobTypes] = await Promise.all([
+  const found = get<ProcessInstance>(`/process-instances/${of}`, signal);
+  // The diagram takes longest, so its model is asked for as soon as anybody knows which one it is.
+  found.then(({ processDefinitionKey }) => modelOf(processDefinitionKey)).catch(() => undefined);
+  const [instance, callers, places, now, steps] = await Promise.all([
+    found,
     get<readonly Caller[]>(`/process-instances/${of}/call-hierarchy`, signal),
     get<Page<WaitingPlace>>(`/grevy/process-instances/${of}/waiting-reasons`, signal),
     momentAt(key, undefined, signal),
     get<InstanceSteps>(`/grevy/process-instances/${of}/steps`, signal),
-    get<Page<JobType>>('/grevy/job-types', signal),
   ]);
   const counts = now.isIncomplete
     ? await get<Page<ElementStatistics>>(`/process-instances/${of}/statistics/element-instances`, signal)
@@ -64,7 +69,6 @@ export async function instanceFacts(key: string, signal: AbortSignal): Promise<F
     now,
     counts: counts?.items,
     steps,
-    jobTypes: jobTypes.items,
   };
 }
 
@@ -82,7 +86,7 @@ export function momentAt(
 export function idleElementIdsOf(facts: InstanceFacts | undefined): ReadonlySet<string> {
   const now = Date.now();
   const idleTypes = new Set(
-    facts?.jobTypes
+    (facts?.jobTypes ?? [])
       .filter(({ workers }) => !workers.some((worker) => isThere(worker, now)))
       .map(({ type }) => type),
   );

@@ -1,17 +1,19 @@
 /** One instance: the way it took, why it waits, what happened, and its variables. */
-import { useContext, useEffect, useMemo } from 'preact/hooks';
+import { useContext, useEffect, useMemo, useRef } from 'preact/hooks';
 import { setQuery } from '../address.js';
 import { Fix } from '../dialogs/fix.js';
 import { canStart, MoveTokens } from '../dialogs/move-tokens.js';
 import { Diagram } from '../diagram/diagram.js';
-import { type Model, modelOf, nameIn } from '../diagram/model.js';
+import { isScope, type Model, modelOf, nameIn } from '../diagram/model.js';
 import { Key } from '../parts/key.js';
 import { openDialog } from '../parts/stage.js';
 import { CanWrite } from '../parts/write-button.js';
-import type { InstanceAt, InstanceStep, WaitingPlace } from '../server/answers.js';
+import type { InstanceAt, InstanceStep, ProcessInstance, WaitingPlace } from '../server/answers.js';
 import { never, ofInstance, useAnswer } from '../server/use-answer.js';
+import { useJobTypes } from '../server/use-job-types.js';
+import { type Identifier, identifierOf } from '../words/identifier.js';
 import { History, showMoment } from './history.js';
-import { useHistoryRows } from './history-rows.js';
+import { type HistoryRow, useHistoryRows } from './history-rows.js';
 import {
   idleElementIdsOf,
   type InstanceFacts,
@@ -23,17 +25,24 @@ import { pictureOf } from './picture.js';
 import { type Timeline, timelineOf } from './timeline.js';
 import { TitleBar } from './title-bar.js';
 import { Variables } from './variables.js';
+import { withArrivals, withJoins } from './waiting-joins.js';
 import { Why } from './why.js';
 
+const NO_ROWS: readonly HistoryRow[] = [];
+const NO_PLACES: readonly WaitingPlace[] = [];
+
 export function InstancePage({ instanceKey, query }: { instanceKey: string; query: URLSearchParams }) {
-  const concerns = ofInstance(instanceKey);
+  const knownDefinition = useRef<string | undefined>(undefined);
+  const concerns = ofInstance(instanceKey, knownDefinition.current);
   const { value: found, refusal } = useAnswer(
     instanceKey,
     (signal) => instanceFacts(instanceKey, signal),
     concerns,
   );
-  const history = useHistoryRows(instanceKey);
-  const facts = useMemo(() => found && withHistory(found, history), [found, history]);
+  knownDefinition.current = found?.instance.processDefinitionKey;
+  const history = useHistoryRows(instanceKey, knownDefinition.current);
+  const jobTypes = useJobTypes(concerns);
+  const facts = useMemo(() => found && withHistory(found, history, jobTypes), [found, history, jobTypes]);
   const definitionKey = facts?.instance.processDefinitionKey;
   const model = useAnswer(definitionKey, () => modelOf(definitionKey ?? ''), never).value;
   if (refusal !== undefined) {
@@ -80,7 +89,10 @@ function Loaded({ instanceKey, query, facts, model }: LoadedProps) {
   const moment = isPast ? past : facts?.now;
   const selected = query.get('element') ?? undefined;
   const idle = idleElementIdsOf(facts);
-  const places = isPast ? [] : (facts?.places ?? []);
+  const rows = facts?.history.rows ?? NO_ROWS;
+  const waiting = facts?.places ?? NO_PLACES;
+  const allRows = useMemo(() => withJoins(rows, waiting, model), [rows, waiting, model]);
+  const places = isPast ? NO_PLACES : withArrivals(waiting, rows, model);
   const { marks, badges } = pictureOf(moment, places, idle, isPast ? [] : (facts?.counts ?? []), selected);
   const scopes = scopesOf(instanceKey, facts, model);
 
@@ -114,6 +126,7 @@ function Loaded({ instanceKey, query, facts, model }: LoadedProps) {
         at={at}
         isPast={isPast}
         isPlaying={isPlaying}
+        identifier={identifierIn(moment, facts?.instance)}
       />
       <div class="board">
         <Diagram
@@ -150,7 +163,9 @@ function Loaded({ instanceKey, query, facts, model }: LoadedProps) {
             selected={selected}
             isPast={isPast}
             isPlaying={isPlaying}
-            pastElements={(past?.elements ?? []).filter(({ state }) => state === 'ACTIVE')}
+            pastElements={(past?.elements ?? []).filter(
+              ({ state, elementId }) => state === 'ACTIVE' && !isScope(model, elementId),
+            )}
             pastDate={timeline.moments[at]?.date ?? ''}
             onFix={fix}
           />
@@ -165,7 +180,7 @@ function Loaded({ instanceKey, query, facts, model }: LoadedProps) {
           />
         </aside>
         <History
-          rows={facts?.history.rows ?? []}
+          rows={allRows}
           hasMore={facts?.history.hasMore === true}
           timeline={timeline}
           at={at}
@@ -176,6 +191,14 @@ function Loaded({ instanceKey, query, facts, model }: LoadedProps) {
       </div>
     </main>
   );
+}
+
+function identifierIn(
+  moment: InstanceAt | undefined,
+  instance: ProcessInstance | undefined,
+): Identifier | undefined {
+  const own = moment?.variables.filter(({ scopeKey }) => scopeKey === instance?.processInstanceKey) ?? [];
+  return identifierOf(own, instance?.processDefinitionId ?? '');
 }
 
 /** @param until position up to which changes count; undefined for now */

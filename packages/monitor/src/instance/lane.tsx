@@ -29,8 +29,10 @@ export class Lane extends Component<LaneProps> {
     return (Object.keys(next) as (keyof LaneProps)[]).some((name) => next[name] !== now[name]);
   }
 
-  override render({ row: { entry, depth }, span, last, at, isSelected, isIdle }: LaneProps) {
-    const state = at !== undefined && span !== undefined ? stateAt(span, at) : stateNow(entry, isIdle);
+  override render({ row, span, last, at, isSelected, isIdle }: LaneProps) {
+    const { entry, depth, waitsAfterKey } = row;
+    const known = at !== undefined && span !== undefined ? stateAt(span, at) : stateNow(entry, isIdle);
+    const state = known === 'active' && waitsAfterKey !== undefined ? 'wait' : known;
     const share = (steps: number) => `${(steps / last) * 100}%`;
     const end = span?.to ?? last;
     const broken =
@@ -65,6 +67,8 @@ export class Lane extends Component<LaneProps> {
         <span class="num time">
           {entry.startDate !== null &&
             !(at !== undefined && state !== 'done') &&
+            // Events and gateways that were passed at once took no time worth a number.
+            entry.startDate !== entry.endDate &&
             durationText(between(entry.startDate, entry.endDate))}
         </span>
       </div>

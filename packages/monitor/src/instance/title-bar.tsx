@@ -9,6 +9,7 @@ import { Key } from '../parts/key.js';
 import { openDialog } from '../parts/stage.js';
 import { WriteButton } from '../parts/write-button.js';
 import type { ProcessInstance } from '../server/answers.js';
+import type { Identifier } from '../words/identifier.js';
 import { between, durationText, timeText } from '../words/times.js';
 import type { InstanceFacts } from './instance-facts.js';
 import type { Timeline } from './timeline.js';
@@ -21,9 +22,20 @@ interface TitleBarProps {
   readonly at: number;
   readonly isPast: boolean;
   readonly isPlaying: boolean;
+  /** By what people know this instance; undefined if nothing looks like it. */
+  readonly identifier: Identifier | undefined;
 }
 
-export function TitleBar({ instanceKey, facts, model, timeline, at, isPast, isPlaying }: TitleBarProps) {
+export function TitleBar({
+  instanceKey,
+  facts,
+  model,
+  timeline,
+  at,
+  isPast,
+  isPlaying,
+  identifier,
+}: TitleBarProps) {
   const instance = facts?.instance;
   const moment = timeline.moments[at];
   const running = facts?.runningElements ?? [];
@@ -45,7 +57,7 @@ export function TitleBar({ instanceKey, facts, model, timeline, at, isPast, isPl
       <h1>
         <Key value={instanceKey} />
       </h1>
-      {instance !== undefined && <Life instance={instance} />}
+      {instance !== undefined && <Life instance={instance} identifier={identifier} />}
       <div class="end">
         {isPast ? (
           <p class="as-of" role="status">
@@ -109,7 +121,12 @@ export function TitleBar({ instanceKey, facts, model, timeline, at, isPast, isPl
   );
 }
 
-function Life({ instance }: { instance: ProcessInstance }) {
+interface LifeProps {
+  readonly instance: ProcessInstance;
+  readonly identifier: Identifier | undefined;
+}
+
+function Life({ instance, identifier }: LifeProps) {
   const { state, hasIncident, startDate, endDate, processDefinitionVersion } = instance;
   const sign =
     state === 'COMPLETED'
@@ -131,6 +148,11 @@ function Life({ instance }: { instance: ProcessInstance }) {
         {state === 'ACTIVE' ? 'runs for' : 'ran for'} {durationText(between(startDate, endDate))}
       </span>
       <span class="wide-only">version {processDefinitionVersion}</span>
+      {identifier !== undefined && (
+        <span class="identifier" title={identifier.text}>
+          {identifier.name} {identifier.text}
+        </span>
+      )}
     </p>
   );
 }

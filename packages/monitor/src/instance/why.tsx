@@ -3,11 +3,13 @@ import { useState } from 'preact/hooks';
 import { setQuery } from '../address.js';
 import { type Model, nameIn } from '../diagram/model.js';
 import { State } from '../parts/icon.js';
+import { Time } from '../parts/time.js';
 import type { WaitingPlace } from '../server/answers.js';
 import { counted, numberText } from '../words/numbers.js';
 import { wordsOf } from '../words/reasons.js';
 import { between, durationText, timeText } from '../words/times.js';
 import type { InstanceFacts } from './instance-facts.js';
+import { DecisionLink } from './decision-link.js';
 import { Reason } from './reason.js';
 
 interface WhyProps {
@@ -18,6 +20,7 @@ interface WhyProps {
   readonly isPast: boolean;
   readonly isPlaying: boolean;
   readonly pastElements: readonly {
+    readonly elementInstanceKey: string;
     readonly elementId: string;
     readonly hasIncident: boolean;
     readonly type: string;
@@ -44,7 +47,7 @@ export function Why({
   onFix,
 }: WhyProps) {
   const around = {
-    jobTypes: facts?.jobTypes ?? [],
+    jobTypes: facts?.jobTypes,
     nameOf: (id: string) => nameIn(model, id),
     sourcesOf: (ids: readonly string[]) => ids.map((id) => nameIn(model, model?.flows.get(id)?.source ?? id)),
     now: Date.now(),
@@ -97,14 +100,24 @@ export function Why({
           />
         ))}
         {isPast &&
-          past.slice(0, limit).map(({ elementId, hasIncident }, index) => (
-            <li class="wait" key={index}>
-              <State name={hasIncident ? 'incident' : 'active'} size={14} />
-              <div>
-                {nameIn(model, elementId)} {hasIncident ? 'had an incident.' : 'was active.'}
-              </div>
-            </li>
-          ))}
+          past.slice(0, limit).map(({ elementInstanceKey, elementId, hasIncident }) => {
+            const startDate = startOf(elementInstanceKey, facts);
+            return (
+              <li class="wait" key={elementInstanceKey}>
+                <State name={hasIncident ? 'incident' : 'active'} size={14} />
+                <div>
+                  <b>
+                    {nameIn(model, elementId)} {hasIncident ? 'had an incident' : 'was active'}
+                  </b>
+                  {startDate !== null && (
+                    <p class="soft num">
+                      Since <Time date={startDate} />
+                    </p>
+                  )}
+                </div>
+              </li>
+            );
+          })}
       </ul>
       {more > 0 && (
         <button type="button" class="link" onClick={() => setLimit(limit + SHOWN_REASONS)}>
@@ -112,10 +125,18 @@ export function Why({
         </button>
       )}
       {facts !== undefined && reasons.length === 0 && past.length === 0 && (
-        <p class="nothing">{nothingText(facts, selected, isPast)}</p>
+        <p class="nothing">
+          {nothingText(facts, selected, isPast)}{' '}
+          {selected !== undefined && <DecisionLink facts={facts} elementId={selected} />}
+        </p>
       )}
     </section>
   );
+}
+
+function startOf(elementInstanceKey: string, facts: InstanceFacts | undefined): string | null {
+  const row = facts?.history.rows.find(({ entry }) => entry.elementInstanceKey === elementInstanceKey);
+  return row?.entry.startDate ?? null;
 }
 
 function targetOf(reason: WaitingPlace['reason']): string | undefined {

@@ -2,6 +2,8 @@
  * The filter line: `state:incident element:charge var.country="DE"`. Terms hold together; a comma in one means "or".
  * It maps to the filter of `POST /v2/process-instances/search`.
  */
+import { BUSINESS_KEY } from '../words/identifier.js';
+
 export interface Term {
   readonly name: string;
   readonly value: string;
@@ -18,6 +20,11 @@ export interface ParsedFilter {
 export const DEFAULT_FILTER = 'state:active';
 export const EVERYTHING = 'state:any';
 
+/** For the address: what runs is shown without a filter. */
+export function queryOf(text: string): string {
+  return text.trim() === DEFAULT_FILTER ? '' : text.trim();
+}
+
 /** As it stands in the address; other tools say with flags which states they mean. */
 export function filterTextOf(query: URLSearchParams): string | undefined {
   const text = query.get('q');
@@ -32,9 +39,6 @@ export function filterTextOf(query: URLSearchParams): string | undefined {
   const terms = [{ name: 'state', value: states.join(',') || 'active' }];
   return textOf(flowNode === null ? terms : [...terms, { name: 'element', value: flowNode }]);
 }
-
-/** The engine knows no business keys; by this name processes keep them as a variable. */
-const BUSINESS_KEY = 'businessKey';
 
 const STATES: Readonly<Record<string, string>> = {
   active: 'ACTIVE',

@@ -1,70 +1,85 @@
 /** Instances that match a filter, with what each waits for. New rows do not jump in: they wait until somebody wants them. */
 import { useEffect, useRef, useState } from 'preact/hooks';
-import { setQuery, toInstance } from '../address.js';
+import { setQuery } from '../address.js';
 import { CancelInstances } from '../dialogs/cancel.js';
 import { RetryInstances } from '../dialogs/retry-many.js';
-import { Icon, State } from '../parts/icon.js';
-import { Key } from '../parts/key.js';
 import { isNarrow } from '../parts/narrow.js';
 import { openDialog } from '../parts/stage.js';
-import { Time } from '../parts/time.js';
-import type { JobType, Page, ProcessInstance, WaitingPlace } from '../server/answers.js';
-import { get, post } from '../server/request.js';
-import { type Concerns, useAnswer } from '../server/use-answer.js';
-import { numberText } from '../words/numbers.js';
-import { wordsOf } from '../words/reasons.js';
-import { between, durationText } from '../words/times.js';
-import { DEFAULT_FILTER, EVERYTHING, parsedFilter, type Term } from './filter.js';
+import { useVisibleRows } from '../parts/visible-rows.js';
 import { WriteButton } from '../parts/write-button.js';
+import type { JobType, Page, ProcessInstance, WaitingPlace } from '../server/answers.js';
+import { post } from '../server/request.js';
+import { type Concerns, useAnswer } from '../server/use-answer.js';
+import { resolveCommand } from '../words/commands.js';
+import { numberText } from '../words/numbers.js';
+import { timeText } from '../words/times.js';
+import { DEFAULT_FILTER, EVERYTHING, parsedFilter, type Term } from './filter.js';
+import { FilterLine } from './filter-line.js';
+import { type Identifiers, useIdentifiers } from './identifiers.js';
+import { InstanceRow, processNameOf } from './instance-row.js';
+import { useShownRows } from './shown-rows.js';
+import { reasonsFor, useWaitingPlaces, type Waiting } from './waiting-places.js';
 
 const ROWS_PER_PAGE = 100;
-/** The line of a request holds about so many keys. */
-const REASONS_PER_REQUEST = 100;
-
-interface Row {
-  readonly instance: ProcessInstance;
-  readonly place: WaitingPlace | null;
-}
+/** In px, as in the style sheets. */
+const ROW_HEIGHT = 32;
+const NARROW_ROW_HEIGHT = 60;
+/** In sight, before anybody has measured. */
+const USUAL_ROWS = 24;
+const USUAL_ROWS_BELOW_DIAGRAM = 12;
+const NO_REASONS: readonly Waiting[] = [];
 
 interface List {
-  readonly rows: readonly Row[];
+  /** What the rows that are in sight first wait for. */
+  readonly reasons: readonly Waiting[];
+  readonly rows: readonly ProcessInstance[];
   readonly total: number;
   readonly isTotalExact: boolean;
-  readonly jobTypes: readonly JobType[];
 }
 
 interface InstanceTableProps {
   /** As it stands in the address; undefined for what runs. */
   readonly text: string | undefined;
   /** What the page adds to the filter. */
-  readonly within: Readonly<Record<string, unknown>>;
+  readonly within: { readonly processDefinitionId?: string; readonly processDefinitionKey?: string };
   /** The same as terms of a search line. */
   readonly withinTerms: readonly Term[];
   /** Of what the instances are, for dialogs. */
   readonly where: string;
   readonly showsProcess: boolean;
+  /** Undefined until they are known. */
+  readonly jobTypes: readonly JobType[] | undefined;
   readonly concerns: Concerns;
 }
 
 export function InstanceTable({
-  text = DEFAULT_FILTER,
+  text,
   within,
   withinTerms,
   where,
   showsProcess,
+  jobTypes,
   concerns,
 }: InstanceTableProps) {
-  const { terms, filter, complaint } = parsedFilter(text);
-  const whole = { ...filter, ...within };
-  const isRunning = whole['state'] === 'ACTIVE';
+  const { terms, filter, complaint } = parsedFilter(text ?? DEFAULT_FILTER);
+  const whole: Readonly<Record<string, unknown>> = { ...filter, ...within };
+  const order = orderOf(whole['state'], showsProcess);
   const [limit, setLimit] = useState(ROWS_PER_PAGE);
+  const reasonsOf = useRef(reasonsFor(showsProcess ? USUAL_ROWS : USUAL_ROWS_BELOW_DIAGRAM));
   const question = complaint === undefined ? JSON.stringify([whole, limit]) : undefined;
   const { value, refusal } = useAnswer(
     question,
-    (signal) => found(whole, limit, isRunning, signal),
+    (signal) => found({ filter: whole, limit, order, reasonsOf: reasonsOf.current }, signal),
     concerns,
   );
   const shown = useShownRows(JSON.stringify(whole), value?.rows);
+  const list = useRef<HTMLDivElement>(null);
+  const rowHeight = isNarrow() ? NARROW_ROW_HEIGHT : ROW_HEIGHT;
+  const visible = useVisibleRows(list, shown.rows.length, rowHeight);
+  reasonsOf.current =
+    visible.first === 0 && visible.seenEnd > 0 ? reasonsFor(visible.seenEnd) : reasonsOf.current;
+  const places = useWaitingPlaces(shown.rows, visible, value?.reasons ?? NO_REASONS);
+  const identifiers = useIdentifiers(within.processDefinitionId, shown.rows, visible);
   const [picked, setChosen] = useState<ReadonlySet<string> | 'all'>(new Set());
   useEffect(() => {
     setChosen(new Set());
@@ -72,19 +87,19 @@ export function InstanceTable({
   }, [JSON.stringify(whole)]);
 
   // What is no longer in the list is no longer selected.
-  const isShown = new Set(shown.rows.map(({ instance }) => instance.processInstanceKey));
+  const isShown = new Set(shown.rows.map(({ processInstanceKey }) => processInstanceKey));
   const chosen = picked === 'all' ? picked : new Set([...picked].filter((key) => isShown.has(key)));
   const total = value?.total ?? 0;
   const count = chosen === 'all' ? total : chosen.size;
-  const chosenTerms =
-    chosen === 'all' ? [...withinTerms, ...terms] : [{ name: 'key', value: [...chosen].join(',') }];
+  const allTerms = [...withinTerms, ...terms];
+  const chosenTerms = chosen === 'all' ? allTerms : [{ name: 'key', value: [...chosen].join(',') }];
   const chosenFilter = chosen === 'all' ? whole : { processInstanceKey: { $in: [...chosen] } };
-  const retry = (count: number, filter: object) =>
-    openDialog(<RetryInstances count={count} filter={filter} where={where} />);
+  const retry = (count: number, filter: object, terms: readonly Term[]) => {
+    const command = resolveCommand(terms, within.processDefinitionKey);
+    openDialog(<RetryInstances count={count} filter={filter} where={where} command={command} />);
+  };
   const toggle = (key: string) => {
-    const next = new Set(
-      chosen === 'all' ? shown.rows.map(({ instance }) => instance.processInstanceKey) : chosen,
-    );
+    const next = new Set(chosen === 'all' ? isShown : chosen);
     if (!next.delete(key)) next.add(key);
     setChosen(next);
   };
@@ -100,7 +115,7 @@ export function InstanceTable({
                 Select all {numberText(total)}
               </button>
             )}
-            <WriteButton class="primary" onClick={() => retry(count, chosenFilter)}>
+            <WriteButton class="primary" onClick={() => retry(count, chosenFilter, chosenTerms)}>
               Retry…
             </WriteButton>
             <WriteButton
@@ -122,13 +137,18 @@ export function InstanceTable({
                 {total === 1 ? 'instance' : 'instances'}
               </span>
             )}
+            {text === undefined && (
+              <button type="button" class="link" onClick={() => setQuery({ q: EVERYTHING })}>
+                Show ended ones too
+              </button>
+            )}
             {shown.newCount > 0 && (
               <button type="button" class="link num" onClick={shown.update}>
                 {numberText(shown.newCount)} new
               </button>
             )}
             {whole['hasIncident'] === true && total > 0 && (
-              <WriteButton data-retry onClick={() => retry(total, whole)}>
+              <WriteButton data-retry onClick={() => retry(total, whole, allTerms)}>
                 Retry {numberText(total)}…
               </WriteButton>
             )}
@@ -140,8 +160,8 @@ export function InstanceTable({
           {complaint ?? refusal?.message}
         </p>
       )}
-      <div class="rows" tabIndex={-1}>
-        <table class="list">
+      <div class="rows" tabIndex={-1} ref={list}>
+        <table class="list" aria-rowcount={total + 1}>
           <thead>
             <tr>
               <th class="tick">
@@ -154,34 +174,44 @@ export function InstanceTable({
               </th>
               <th class="c-key">Instance</th>
               {showsProcess && <th>Process</th>}
-              <th class="c-time" aria-sort={isRunning ? 'ascending' : 'descending'}>
-                Started {isRunning ? '↑' : '↓'}
+              <th class="c-time" aria-sort={order.order === 'ASC' ? 'ascending' : 'descending'}>
+                {order.field === 'endDate' ? 'Ended' : 'Started'} {order.order === 'ASC' ? '↑' : '↓'}
               </th>
+              {identifiers.name !== undefined && <th class="c-name">{identifiers.name}</th>}
               <th class="c-at">Stands at</th>
               <th>Waits for</th>
             </tr>
           </thead>
           <tbody>
-            {shown.rows.map((row) => (
+            <Widest rows={shown.rows} places={places} showsProcess={showsProcess} identifiers={identifiers} />
+            <Space height={visible.first * rowHeight} />
+            {shown.rows.slice(visible.first, visible.end).map((instance, index) => (
               <InstanceRow
-                key={row.instance.processInstanceKey}
-                row={row}
-                jobTypes={value?.jobTypes ?? []}
+                key={instance.processInstanceKey}
+                instance={instance}
+                place={places.get(instance.processInstanceKey)}
+                number={visible.first + index + 2}
+                jobTypes={jobTypes}
+                identifier={identifiers.name && (identifiers.texts.get(instance.processInstanceKey) ?? '')}
                 showsProcess={showsProcess}
-                isChosen={chosen === 'all' || chosen.has(row.instance.processInstanceKey)}
+                showsEnd={order.field === 'endDate'}
+                isChosen={chosen === 'all' || chosen.has(instance.processInstanceKey)}
                 onToggle={toggle}
               />
             ))}
+            <Space height={Math.max(0, shown.rows.length - visible.end) * rowHeight} />
           </tbody>
         </table>
         {value?.rows.length === 0 && (
           <p class="nothing">
             {text === EVERYTHING ? (
               'There is no instance yet.'
+            ) : text === undefined ? (
+              'No instance runs.'
             ) : (
               <>
                 No instance matches this filter.{' '}
-                <button type="button" class="link" onClick={() => setQuery({ q: EVERYTHING })}>
+                <button type="button" class="link" onClick={() => setQuery({ q: '' })}>
                   Remove the filter
                 </button>
               </>
@@ -196,101 +226,37 @@ export function InstanceTable({
   );
 }
 
-function FilterLine({ text }: { text: string }) {
-  const [typed, setTyped] = useState(text);
-  useEffect(() => setTyped(text), [text]);
-  return (
-    <label class="line">
-      <Icon name="search" size={13} />
-      <input
-        value={typed}
-        onInput={({ currentTarget }) => setTyped(currentTarget.value)}
-        onKeyDown={(event) => {
-          if (event.key === 'Enter') setQuery({ q: typed.trim() === '' ? EVERYTHING : typed.trim() });
-        }}
-        placeholder={isNarrow() ? 'Filter' : 'Filter: state:incident element:charge var.country="DE"'}
-        aria-label="Filter instances"
-        spellcheck={false}
-      />
-      {text !== EVERYTHING && (
-        <button
-          type="button"
-          class="ghost square"
-          aria-label="Remove filter"
-          onClick={() => setQuery({ q: EVERYTHING })}
-        >
-          <Icon name="close" size={11} />
-        </button>
-      )}
-    </label>
-  );
+/** In place of the rows that are out of sight. */
+function Space({ height }: { height: number }) {
+  return <tr class="space" aria-hidden="true" style={`height:${height}px`} />;
 }
 
-interface InstanceRowProps {
-  readonly row: Row;
-  readonly jobTypes: readonly JobType[];
+interface WidestProps {
+  readonly identifiers: Identifiers;
+  readonly rows: readonly ProcessInstance[];
+  readonly places: ReadonlyMap<string, WaitingPlace | null>;
   readonly showsProcess: boolean;
-  readonly isChosen: boolean;
-  readonly onToggle: (key: string) => void;
 }
 
-function InstanceRow({
-  row: { instance, place },
-  jobTypes,
-  showsProcess,
-  isChosen,
-  onToggle,
-}: InstanceRowProps) {
-  const { processInstanceKey: key, state } = instance;
-  const to = toInstance(key);
-  const words =
-    place === null
-      ? undefined
-      : wordsOf(place, { jobTypes, nameOf: (id) => id, sourcesOf: (ids) => ids, now: Date.now() });
-  const why =
-    state === 'ACTIVE'
-      ? words === undefined
-        ? ''
-        : words.state === 'incident'
-          ? words.detail
-          : words.title
-      : `${state === 'COMPLETED' ? 'Finished' : 'Cancelled'} after ${durationText(between(instance.startDate, instance.endDate))}`;
-  const sign =
-    state === 'COMPLETED'
-      ? 'done'
-      : state === 'TERMINATED'
-        ? 'cancelled'
-        : instance.hasIncident
-          ? 'incident'
-          : (words?.state ?? 'active');
+/** Holds the longest texts, so that columns keep their width while rows come and go. */
+function Widest({ rows, places, showsProcess, identifiers }: WidestProps) {
+  const process = showsProcess && longest(rows.map(processNameOf));
+  const at = longest([...places.values()].map((place) => place?.elementName ?? ''));
   return (
-    <tr data-row tabIndex={-1} data-open={to} class={isChosen ? 'on' : ''}>
-      <td class="tick">
-        <input
-          type="checkbox"
-          aria-label={`Select ${key}`}
-          checked={isChosen}
-          onChange={() => onToggle(key)}
-        />
-      </td>
-      <td class="c-key">
-        <State name={sign} size={11} />
-        <a href={to}>
-          <Key value={key} />
-        </a>
-      </td>
-      {showsProcess && (
-        <td class="c-process">{instance.processDefinitionName ?? instance.processDefinitionId}</td>
-      )}
-      <td class="num c-time">
-        <Time date={instance.startDate} />
-      </td>
-      <td class="c-at">{place?.elementName}</td>
-      <td class="reason" title={why}>
-        {why}
-      </td>
+    <tr class="space" aria-hidden="true">
+      <td />
+      <td />
+      {showsProcess && <td class="c-process">{process}</td>}
+      <td>{longest(rows.map(({ startDate }) => timeText(startDate)))}</td>
+      {identifiers.name !== undefined && <td class="c-name">{longest([...identifiers.texts.values()])}</td>}
+      <td class="c-at">{at}</td>
+      <td class="reason" />
     </tr>
   );
+}
+
+function longest(texts: readonly string[]): string {
+  return texts.reduce((best, text) => (text.length > best.length ? text : best), '');
 }
 
 /** Asks for the next rows when somebody comes near the end. */
@@ -310,55 +276,36 @@ function MoreRows({ onReached }: { onReached: () => void }) {
   );
 }
 
-async function found(filter: object, limit: number, isRunning: boolean, signal: AbortSignal): Promise<List> {
-  // What has waited longest comes first; of what has ended, the newest.
-  const sort = [{ field: 'startDate', order: isRunning ? 'ASC' : 'DESC' }];
-  const [{ items, page }, jobTypes] = await Promise.all([
-    post<Page<ProcessInstance>>('/process-instances/search', { filter, sort, page: { limit } }, signal),
-    get<Page<JobType>>('/grevy/job-types', signal),
-  ]);
-  const running = items
-    .filter(({ state }) => state === 'ACTIVE')
-    .map((instance) => instance.processInstanceKey);
-  const places = new Map<string, WaitingPlace | null>();
-  for (let from = 0; from < running.length; from += REASONS_PER_REQUEST) {
-    const keys = running.slice(from, from + REASONS_PER_REQUEST).join(',');
-    const answer = await get<Page<{ processInstanceKey: string; place: WaitingPlace | null }>>(
-      `/grevy/waiting-reasons?processInstanceKeys=${keys}`,
-      signal,
-    );
-    for (const { processInstanceKey, place } of answer.items) places.set(processInstanceKey, place);
-  }
-  return {
-    rows: items.map((instance) => ({ instance, place: places.get(instance.processInstanceKey) ?? null })),
-    total: page.totalItems,
-    isTotalExact: !page.hasMoreTotalItems,
-    jobTypes: jobTypes.items,
-  };
+interface Order {
+  readonly field: 'startDate' | 'endDate';
+  readonly order: 'ASC' | 'DESC';
 }
 
 /**
- * Rows stay in their order while the list changes: those that no longer match leave it, those that come behind the last one
- * are added, and all others wait until somebody wants them.
+ * What has waited longest comes first; of the others, the newest.
+ * @param isOfAll whether the list is of all processes: then those that have ended stand, in the order of their start, behind
+ *   everything that runs, which takes long to pass over
  */
-function useShownRows(question: string, rows: readonly Row[] | undefined) {
-  const shown = useRef<{ readonly question: string; keys: readonly string[] }>({ question, keys: [] });
-  const [, draw] = useState(0);
-  if (shown.current.question !== question) shown.current = { question, keys: [] };
-  const known = new Map((rows ?? []).map((row) => [row.instance.processInstanceKey, row]));
-  const latest = [...known.keys()];
-  if (rows !== undefined) {
-    const kept = shown.current.keys.filter((key) => known.has(key));
-    const last = Math.max(-1, ...kept.slice(-1).map((key) => latest.indexOf(key)));
-    shown.current.keys = [...kept, ...latest.slice(last + 1)];
-  }
-  const { keys } = shown.current;
-  return {
-    rows: keys.flatMap((key) => known.get(key) ?? []),
-    newCount: latest.length - keys.length,
-    update: () => {
-      shown.current.keys = latest;
-      draw((count) => count + 1);
-    },
-  };
+function orderOf(state: unknown, isOfAll: boolean): Order {
+  if (state === 'ACTIVE') return { field: 'startDate', order: 'ASC' };
+  const states = JSON.stringify(state ?? 'ACTIVE');
+  const isByEnd = isOfAll && states.includes('COMPLETED') && !states.includes('ACTIVE');
+  return { field: isByEnd ? 'endDate' : 'startDate', order: 'DESC' };
+}
+
+interface Wanted {
+  readonly filter: object;
+  readonly limit: number;
+  readonly order: Order;
+  /** Rows that may be in sight. */
+  readonly reasonsOf: number;
+}
+
+async function found({ filter, limit, order, reasonsOf }: Wanted, signal: AbortSignal): Promise<List> {
+  const { items, page, reasons } = await post<Page<ProcessInstance> & Pick<List, 'reasons'>>(
+    '/grevy/process-instances/search',
+    { filter, sort: [order], page: { limit }, reasonsOf },
+    signal,
+  );
+  return { reasons, rows: items, total: page.totalItems, isTotalExact: !page.hasMoreTotalItems };
 }

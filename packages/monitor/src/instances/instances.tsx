@@ -1,5 +1,6 @@
 /** The instances of all processes. */
 import { anyChange } from '../server/use-answer.js';
+import { useJobTypes } from '../server/use-job-types.js';
 import { filterTextOf } from './filter.js';
 import { InstanceTable } from './instance-table.js';
 
@@ -16,6 +17,7 @@ export function Instances({ query }: { query: URLSearchParams }) {
         withinTerms={[]}
         where="All processes"
         showsProcess
+        jobTypes={useJobTypes(anyChange)}
         concerns={anyChange}
       />
     </main>

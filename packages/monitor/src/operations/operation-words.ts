@@ -1,4 +1,5 @@
 /** Operations and commands as people call them. */
+import { inPlainWords } from '@grevy/protocol/plain-words';
 import type { BatchOperation, CommandLogEntry } from '../server/answers.js';
 import { counted } from '../words/numbers.js';
 
@@ -47,4 +48,11 @@ const COMMANDS: Readonly<Record<string, string>> = {
 
 export function commandWords({ valueType, intent }: CommandLogEntry): string {
   return COMMANDS[`${valueType} ${intent}`] ?? `${valueType} ${intent}`.toLowerCase().replaceAll('_', ' ');
+}
+
+const DEPLOYMENT_PREFIX = /^Expected to deploy new resources, but encountered the following errors:\s*/;
+
+/** Why a command was refused; empty if it was not. */
+export function refusalWords({ rejectionReason }: CommandLogEntry): string {
+  return inPlainWords(rejectionReason ?? '').replace(DEPLOYMENT_PREFIX, '');
 }

@@ -1,6 +1,7 @@
 /** What is done to many instances at once, and what people have sent. */
 import { inPlainWords } from '@grevy/protocol/plain-words';
-import { toInstance } from '../address.js';
+import { useState } from 'preact/hooks';
+import { toInstance, toInstances } from '../address.js';
 import { State } from '../parts/icon.js';
 import { Key } from '../parts/key.js';
 import { tell } from '../parts/stage.js';
@@ -15,19 +16,29 @@ import type {
 } from '../server/answers.js';
 import { get, post } from '../server/request.js';
 import { anyChange, useAnswer } from '../server/use-answer.js';
-import { numberText } from '../words/numbers.js';
+import { counted, numberText } from '../words/numbers.js';
 import { refusalText } from '../words/refusals.js';
 import { between, durationText } from '../words/times.js';
-import { commandWords, operationWords, STATE_WORDS } from './operation-words.js';
+import { type CommandGroup, groupsOf } from './command-groups.js';
+import { commandWords, operationWords, refusalWords, STATE_WORDS } from './operation-words.js';
 
 const SHOWN_OPERATIONS = 50;
 const SHOWN_COMMANDS = 100;
+/** So many times as many are shown to who wants earlier ones. */
+const MORE = 5;
 const SHOWN_FAILURES = 1_000;
 const UNFINISHED = new Set(['CREATED', 'ACTIVE', 'SUSPENDED']);
 
 export function Operations() {
   const operations = useAnswer('operations', latestOperations, anyChange);
-  const log = useAnswer('commands', latestCommands, anyChange).value;
+  const [shownCommands, showCommands] = useState(SHOWN_COMMANDS);
+  const log = useAnswer(
+    `commands ${shownCommands}`,
+    (signal) => latestCommands(shownCommands, signal),
+    anyChange,
+  ).value;
+  const processNameOf = ({ processInstanceKey }: CommandLogEntry) =>
+    log?.processNames.get(processInstanceKey ?? '');
   const commands = log?.commands;
   // Where nobody signs in, nobody is known.
   const hasPeople = commands?.some(({ sentBy }) => typeof sentBy?.name === 'string') === true;
@@ -59,16 +70,23 @@ export function Operations() {
             </tr>
           </thead>
           <tbody>
-            {commands?.map((command) => (
+            {groupsOf(commands ?? [], processNameOf).map((group) => (
               <CommandRow
-                key={`${command.partitionId}:${command.position}`}
-                command={command}
+                key={`${group.command.partitionId}:${group.command.position}`}
+                group={group}
                 hasPeople={hasPeople}
-                processName={log?.processNames.get(command.processInstanceKey ?? '')}
+                processName={processNameOf(group.command)}
               />
             ))}
           </tbody>
         </table>
+        {commands?.length === shownCommands && (
+          <p class="nothing">
+            <button type="button" class="link" onClick={() => showCommands(shownCommands * MORE)}>
+              Show earlier ones
+            </button>
+          </p>
+        )}
         {commands?.length === 0 && <p class="nothing">Nobody has sent anything yet.</p>}
       </section>
     </main>
@@ -233,38 +251,48 @@ function Finished({ operations }: { operations: readonly BatchOperation[] }) {
 }
 
 interface CommandRowProps {
-  readonly command: CommandLogEntry;
+  readonly group: CommandGroup;
   readonly hasPeople: boolean;
   /** Of its instance; undefined if it has none, or it was removed. */
   readonly processName: string | undefined;
 }
 
-function CommandRow({ command, hasPeople, processName }: CommandRowProps) {
-  const { result, processInstanceKey, key, sentBy } = command;
+function CommandRow({ group, hasPeople, processName }: CommandRowProps) {
+  const { command, processInstanceKeys, count } = group;
+  const { result, key, sentBy } = command;
+  const [processInstanceKey] = processInstanceKeys;
+  const isOne = processInstanceKeys.length === 1;
+  const to =
+    processInstanceKey === undefined
+      ? undefined
+      : isOne
+        ? toInstance(processInstanceKey)
+        : toInstances(`state:any key:${processInstanceKeys.join(',')}`);
   const isRefused = result === 'REJECTED';
+  const reason = refusalWords(command);
   return (
-    <tr
-      data-row
-      tabIndex={-1}
-      {...(processInstanceKey !== null && { 'data-open': toInstance(processInstanceKey) })}
-    >
+    <tr data-row tabIndex={-1} {...(to !== undefined && { 'data-open': to })}>
       <td class="num">
         <Time date={command.date} />
       </td>
       {hasPeople && <td>{sentBy?.name}</td>}
-      <td>{commandWords(command)}</td>
+      <td class="c-what">
+        {commandWords(command)}
+        {count > 1 && <span class="soft num"> {numberText(count)} times</span>}
+      </td>
       <td class="wide-only">
-        {processInstanceKey !== null ? (
-          <a href={toInstance(processInstanceKey)}>
-            {processName} <Key value={processInstanceKey} />
+        {to !== undefined && processInstanceKey !== undefined ? (
+          <a href={to}>
+            {processName}{' '}
+            {isOne ? <Key value={processInstanceKey} /> : counted(processInstanceKeys.length, 'instance')}
           </a>
         ) : (
           key !== null && <Key value={key} />
         )}
       </td>
-      <td class={`reason${isRefused ? ' red' : ''}`} title={command.rejectionReason ?? ''}>
+      <td class={`reason${isRefused ? ' red' : ''}`} title={reason}>
         <State name={isRefused ? 'cancelled' : result === 'DONE' ? 'done' : 'active'} size={10} label="" />
-        {isRefused ? `Refused: ${command.rejectionReason ?? ''}` : result === 'DONE' ? 'Done' : 'Running'}
+        {isRefused ? `Refused: ${reason}` : result === 'DONE' ? 'Done' : 'Running'}
       </td>
     </tr>
   );
@@ -281,15 +309,15 @@ interface CommandLog {
   readonly processNames: ReadonlyMap<string, string>;
 }
 
-async function latestCommands(signal: AbortSignal): Promise<CommandLog> {
-  const path = `/grevy/commands?limit=${SHOWN_COMMANDS}`;
+async function latestCommands(limit: number, signal: AbortSignal): Promise<CommandLog> {
+  const path = `/grevy/commands?limit=${limit}`;
   const { items: commands } = await get<Page<CommandLogEntry>>(path, signal);
   const keys = new Set(commands.flatMap(({ processInstanceKey }) => processInstanceKey ?? []));
   if (keys.size === 0) return { commands, processNames: new Map() };
   const filter = { processInstanceKey: { $in: [...keys] } };
   const { items: instances } = await post<Page<ProcessInstance>>(
     '/process-instances/search',
-    { filter, page: { limit: SHOWN_COMMANDS } },
+    { filter, page: { limit } },
     signal,
   );
   const processNames = instances.map(

@@ -11,6 +11,8 @@ export interface VisibleRows {
   readonly first: number;
   /** Behind the last one. */
   readonly end: number;
+  /** Behind the last one that can be seen now. */
+  readonly seenEnd: number;
 }
 
 /** @param rowHeight in px, the same for all rows */
@@ -19,7 +21,10 @@ export function useVisibleRows(
   count: number,
   rowHeight: number,
 ): VisibleRows {
-  const [visible, setVisible] = useState<VisibleRows>({ first: 0, end: Math.min(count, 4 * ROWS_AROUND) });
+  const [visible, setVisible] = useState<VisibleRows>(() => {
+    const end = Math.min(count, 4 * ROWS_AROUND);
+    return { first: 0, end, seenEnd: end };
+  });
   useEffect(() => {
     const element = list.current;
     if (element === null) return undefined;
@@ -30,8 +35,9 @@ export function useVisibleRows(
       const hidden = isScroller ? element.scrollTop : Math.max(0, -element.getBoundingClientRect().top);
       const step = Math.floor(hidden / rowHeight / ROWS_PER_STEP) * ROWS_PER_STEP;
       const first = Math.max(0, step - ROWS_AROUND);
-      const end = Math.min(count, step + Math.ceil(height / rowHeight) + ROWS_PER_STEP + ROWS_AROUND);
-      setVisible((old) => (old.first === first && old.end === end ? old : { first, end }));
+      const seenEnd = Math.min(count, step + Math.ceil(height / rowHeight) + ROWS_PER_STEP);
+      const end = Math.min(count, seenEnd + ROWS_AROUND);
+      setVisible((old) => (old.first === first && old.end === end ? old : { first, end, seenEnd }));
     };
     const measure = () => {
       isScroller = element.scrollHeight > element.clientHeight + 1;

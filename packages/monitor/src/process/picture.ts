@@ -1,7 +1,7 @@
 /** What the diagram of a process shows in each of its views. */
 import type { Badge } from '../diagram/badges.js';
 import type { Marks } from '../diagram/canvas.js';
-import { isScope, type Model } from '../diagram/model.js';
+import { isPassed, isScope, type Model } from '../diagram/model.js';
 import type { ElementDurations, ElementStatistics, TakenFlow } from '../server/answers.js';
 import { durationText } from '../words/times.js';
 
@@ -40,7 +40,10 @@ export function pictureOf(
   if (numbers !== undefined) {
     // What is inside a sub-process has its own numbers.
     const elements = numbers.elements.filter(({ elementId }) => !isScope(model, elementId));
-    SHOW[view]({ ...numbers, elements }, colouring, mark, badges);
+    const durations = numbers.durations.filter(
+      ({ elementId }) => !isPassed(model, elementId) && !isScope(model, elementId),
+    );
+    SHOW[view]({ ...numbers, elements, durations }, colouring, mark, badges);
   }
   if (selected !== undefined) mark(selected, 'is-selected');
   return { marks, badges };

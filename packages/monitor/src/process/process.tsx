@@ -3,20 +3,21 @@ import { setQuery, toProcess } from '../address.js';
 import { StartInstance } from '../dialogs/start-instance.js';
 import { Diagram } from '../diagram/diagram.js';
 import { modelOf } from '../diagram/model.js';
-import { DEFAULT_FILTER, filterTextOf, termsOf, withTerm } from '../instances/filter.js';
+import { DEFAULT_FILTER, filterTextOf, queryOf, termsOf, withTerm } from '../instances/filter.js';
 import { InstanceTable } from '../instances/instance-table.js';
 import { State } from '../parts/icon.js';
 import { openDialog } from '../parts/stage.js';
 import type {
   ElementDurations,
   ElementStatistics,
-  JobType,
   Page,
   ProcessDefinition,
   TakenFlow,
+  VersionStatistics,
 } from '../server/answers.js';
 import { get, post } from '../server/request.js';
-import { anyChange, never, ofDefinition, useAnswer } from '../server/use-answer.js';
+import { useJobTypes } from '../server/use-job-types.js';
+import { anyChange, never, ofDefinition, useAnswer, useNewDefinitions } from '../server/use-answer.js';
 import { numberText } from '../words/numbers.js';
 import { isIdle } from '../words/reasons.js';
 import { Legend } from './legend.js';
@@ -24,6 +25,7 @@ import { pictureOf, type Colouring, type Numbers, type View } from './picture.js
 import { WriteButton } from '../parts/write-button.js';
 
 const MAX_VERSIONS = 1_000;
+const NEWEST_FIRST = [{ field: 'processDefinitionVersion', order: 'DESC' }];
 
 interface ProcessProps {
   readonly processDefinitionId: string;
@@ -31,7 +33,12 @@ interface ProcessProps {
 }
 
 export function Process({ processDefinitionId, query }: ProcessProps) {
-  const versions = useAnswer(processDefinitionId, (signal) => versionsOf(processDefinitionId, signal)).value;
+  const newDefinitions = useNewDefinitions();
+  const versions = useAnswer(
+    processDefinitionId,
+    async (signal) => newDefinitions.list(await versionsOf(processDefinitionId, signal)),
+    newDefinitions.concerns,
+  ).value?.items;
   const isAll = query.get('version') === 'all';
   const wanted = versions?.find(({ version }) => String(version) === query.get('version'));
   const definition = wanted ?? versions?.[0];
@@ -40,7 +47,28 @@ export function Process({ processDefinitionId, query }: ProcessProps) {
   const colouring: Colouring = query.get('by') === 'count' ? 'count' : 'time';
 
   const model = useAnswer(key, () => modelOf(key ?? ''), never).value;
-  const numbers = useAnswer(key, (signal) => numbersOf(key ?? '', signal), ofDefinition(key)).value;
+  const concerns = ofDefinition(key);
+  const counts = useAnswer(key, (signal) => countsOf(processDefinitionId, key ?? '', signal), concerns).value;
+  const durations = useAnswer(
+    view === 'heat' ? key : undefined,
+    (signal) => get<Page<ElementDurations>>(`/grevy/process-definitions/${key}/element-durations`, signal),
+    concerns,
+  ).value;
+  const flows = useAnswer(
+    view === 'flows' ? key : undefined,
+    (signal) => get<Page<TakenFlow>>(`/grevy/process-definitions/${key}/sequence-flows`, signal),
+    concerns,
+  ).value;
+  const jobTypes = useJobTypes(concerns);
+  const now = Date.now();
+  const numbers = counts && {
+    ...counts,
+    idleElementIds: (jobTypes ?? [])
+      .filter((status) => isIdle(status, now))
+      .map(({ elementId }) => elementId),
+    durations: durations?.items ?? [],
+    flows: flows?.items ?? [],
+  };
 
   if (versions?.length === 0) {
     return (
@@ -52,7 +80,7 @@ export function Process({ processDefinitionId, query }: ProcessProps) {
   const text = filterTextOf(query);
   const element = termsOf(text ?? '').find(({ name }) => name === 'element')?.value;
   const pick = (id: string | undefined) =>
-    setQuery({ q: withTerm(text ?? DEFAULT_FILTER, 'element', id === element ? undefined : id) });
+    setQuery({ q: queryOf(withTerm(text ?? DEFAULT_FILTER, 'element', id === element ? undefined : id)) });
   const name = definition?.name ?? processDefinitionId;
   const { marks, badges } = pictureOf(view, colouring, numbers, element, model);
   const totals = totalsOf(numbers);
@@ -108,6 +136,7 @@ export function Process({ processDefinitionId, query }: ProcessProps) {
           ]}
           where={name}
           showsProcess={false}
+          jobTypes={jobTypes}
           concerns={isAll ? anyChange : ofDefinition(key)}
         />
       )}
@@ -135,36 +164,28 @@ function VersionChoice({ versions, chosen }: { versions: readonly ProcessDefinit
   );
 }
 
-async function versionsOf(
-  processDefinitionId: string,
-  signal: AbortSignal,
-): Promise<readonly ProcessDefinition[]> {
+function versionsOf(processDefinitionId: string, signal: AbortSignal): Promise<Page<ProcessDefinition>> {
   const sort = [{ field: 'version', order: 'DESC' }];
   const request = { filter: { processDefinitionId }, sort, page: { limit: MAX_VERSIONS } };
-  const { items } = await post<Page<ProcessDefinition>>('/process-definitions/search', request, signal);
-  return items;
+  return post('/process-definitions/search', request, signal);
 }
 
-async function numbersOf(key: string, signal: AbortSignal): Promise<Numbers> {
-  const of = { processDefinitionKey: key, state: 'ACTIVE' };
-  const count = (filter: object) =>
-    post<Page<unknown>>('/process-instances/search', { filter, page: { limit: 1 } }, signal);
-  const [elements, durations, flows, jobTypes, running, withIncident] = await Promise.all([
+type Counts = Pick<Numbers, 'elements' | 'running' | 'withIncident'>;
+
+/** The server has these numbers ready. A search would look at every instance that runs to count those with an incident. */
+async function countsOf(processDefinitionId: string, key: string, signal: AbortSignal): Promise<Counts> {
+  const statistics = '/process-definitions/statistics/process-instances-by-version';
+  const ofProcess = { filter: { processDefinitionId }, page: { limit: MAX_VERSIONS } };
+  const [elements, versions] = await Promise.all([
     post<Page<ElementStatistics>>(`/process-definitions/${key}/statistics/element-instances`, {}, signal),
-    get<Page<ElementDurations>>(`/grevy/process-definitions/${key}/element-durations`, signal),
-    get<Page<TakenFlow>>(`/grevy/process-definitions/${key}/sequence-flows`, signal),
-    get<Page<JobType>>('/grevy/job-types', signal),
-    count(of),
-    count({ ...of, hasIncident: true }),
+    post<Page<VersionStatistics>>(statistics, { ...ofProcess, sort: NEWEST_FIRST }, signal),
   ]);
-  const now = Date.now();
+  const counts = versions.items.find(({ processDefinitionKey }) => processDefinitionKey === key);
+  const withIncident = counts?.activeInstancesWithIncidentCount ?? 0;
   return {
     elements: elements.items,
-    durations: durations.items,
-    flows: flows.items,
-    idleElementIds: jobTypes.items.filter((status) => isIdle(status, now)).map(({ elementId }) => elementId),
-    running: running.page.totalItems,
-    withIncident: withIncident.page.totalItems,
+    running: withIncident + (counts?.activeInstancesWithoutIncidentCount ?? 0),
+    withIncident,
   };
 }
 

@@ -70,13 +70,13 @@ export async function suggestionsFor(text: string, index: SearchIndex): Promise<
               },
             ]
           : term === 'element'
-            ? [{ title: 'Elements', items: await elementItems(chosen, value, before) }]
+            ? [{ title: 'Elements', items: await elementItems(index, chosen, value, before) }]
             : term !== undefined
               ? []
               : [
                   { title: 'Processes', items: processItems(index, last, (id) => ({ to: toProcess(id) })) },
                   { title: 'Errors', items: errorItems(index, text.trim()) },
-                  { title: 'Elements', items: await elementItems(chosen, last, before) },
+                  { title: 'Elements', items: await elementItems(index, chosen, last, before) },
                   { title: 'Terms', items: termItems(before, last) },
                 ];
   return groups.filter(({ items }) => items.length > 0);
@@ -165,13 +165,14 @@ function errorItems({ groups }: SearchIndex, text: string): readonly Suggestion[
     }));
 }
 
-/** Of the process that the line names; without one there would be too many. */
+/** Of the process that the line names; without one there would be too many, so only those with incidents. */
 async function elementItems(
+  index: SearchIndex,
   processDefinitionId: string | undefined,
   word: string,
   before: string,
 ): Promise<readonly Suggestion[]> {
-  if (processDefinitionId === undefined) return [];
+  if (processDefinitionId === undefined) return troubledItems(index, word, before);
   const filter = { processDefinitionId, isLatestVersion: true };
   const { items } = await post<Page<ProcessDefinition>>('/process-definitions/search', { filter });
   const [definition] = items;
@@ -184,6 +185,18 @@ async function elementItems(
       text: `element:${id}`,
       note: name,
       take: { fill: `${before}element:${id} ` },
+    }));
+}
+
+function troubledItems({ groups }: SearchIndex, word: string, before: string): readonly Suggestion[] {
+  const elements = new Map(groups.map((group) => [group.elementId, group]));
+  return [...elements.values()]
+    .filter(({ elementId, elementName }) => contains(`${elementName} ${elementId}`, word))
+    .slice(0, SHOWN)
+    .map(({ elementId, elementName, processDefinitionId, processDefinitionName }) => ({
+      text: `element:${elementId}`,
+      note: `${elementName} in ${processDefinitionName ?? processDefinitionId}`,
+      take: { fill: `${before}element:${elementId} ` },
     }));
 }
 

@@ -44,6 +44,13 @@ export interface ProcessStatistics {
   readonly activeInstancesWithIncidentCount: number;
 }
 
+/** Instances that run. */
+export interface VersionStatistics {
+  readonly processDefinitionKey: string;
+  readonly activeInstancesWithoutIncidentCount: number;
+  readonly activeInstancesWithIncidentCount: number;
+}
+
 export interface ElementStatistics {
   readonly elementId: string;
   readonly active: number;
@@ -128,6 +135,8 @@ export interface DecisionInstance {
   readonly decisionEvaluationInstanceKey: string;
   readonly decisionEvaluationKey: string;
   readonly decisionDefinitionKey: string;
+  /** Of the decision that was asked for; others were needed for it. */
+  readonly rootDecisionDefinitionKey: string;
   readonly decisionDefinitionId: string;
   readonly decisionDefinitionName: string;
   readonly decisionDefinitionVersion: number;

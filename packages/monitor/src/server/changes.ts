@@ -5,19 +5,28 @@
 export interface Change {
   readonly processInstanceKeys: readonly string[];
   readonly processDefinitionKeys: readonly string[];
-  /** Anything may have changed. */
+  /** Whether the definition of everything that has changed is named, even if not all instances are. */
+  readonly hasAllDefinitions: boolean;
+  /** Any instance may have changed. */
   readonly isIncomplete: boolean;
 }
 
 type Connection = 'open' | 'lost';
-type News = { readonly change: Change } | { readonly connection: Connection };
+type News =
+  { readonly change: Change; readonly event: string | undefined } | { readonly connection: Connection };
 
-const ANYTHING: Change = { processInstanceKeys: [], processDefinitionKeys: [], isIncomplete: true };
+const ANYTHING: Change = {
+  processInstanceKeys: [],
+  processDefinitionKeys: [],
+  hasAllDefinitions: false,
+  isIncomplete: true,
+};
 const EVENTS = '/v2/grevy/events';
 /** The tab that has this lock listens for all. */
 const LOCK = 'grevy-events';
 const RETRY_MS = 2_000;
 
+let lastEvent: string | undefined;
 const changeListeners = new Set<(change: Change) => void>();
 const connectionListeners = new Set<(connection: Connection) => void>();
 const otherTabs = new BroadcastChannel(LOCK);
@@ -25,6 +34,11 @@ const otherTabs = new BroadcastChannel(LOCK);
 export function onChange(listener: (change: Change) => void): () => void {
   changeListeners.add(listener);
   return () => changeListeners.delete(listener);
+}
+
+/** The name of the last event; undefined before the first one. */
+export function lastHeardEvent(): string | undefined {
+  return lastEvent;
 }
 
 export function onConnection(listener: (connection: Connection) => void): () => void {
@@ -37,13 +51,13 @@ export function listenForChanges(): void {
   // Locks exist only where the browser trusts the connection: on this machine, or with TLS.
   if ('locks' in navigator) void navigator.locks.request(LOCK, () => new Promise<never>(connect));
   else connect();
-  addEventListener('online', () => hear({ change: ANYTHING }));
+  addEventListener('online', () => hear({ change: ANYTHING, event: undefined }));
 }
 
 function connect(): void {
   const stream = new EventSource(EVENTS);
-  stream.addEventListener('change', ({ data }: MessageEvent<string>) =>
-    tell({ change: JSON.parse(data) as Change }),
+  stream.addEventListener('change', ({ data, lastEventId }: MessageEvent<string>) =>
+    tell({ change: JSON.parse(data) as Change, event: lastEventId }),
   );
   stream.onopen = () => tell({ connection: 'open' });
   stream.onerror = () => {
@@ -59,6 +73,10 @@ function tell(news: News): void {
 }
 
 function hear(news: News): void {
-  if ('change' in news) for (const listener of changeListeners) listener(news.change);
-  else for (const listener of connectionListeners) listener(news.connection);
+  if ('connection' in news) {
+    for (const listener of connectionListeners) listener(news.connection);
+    return;
+  }
+  lastEvent = news.event;
+  for (const listener of changeListeners) listener(news.change);
 }

@@ -1,6 +1,8 @@
 /** Requests to the API `/v2` of the server that this page comes from. */
 
 import { setSignedOut } from '../sign-in/signed-in.js';
+import { lastHeardEvent } from './changes.js';
+import { type AnswerOfMany, Together } from './together.js';
 
 /** What the server refused, in its own words. */
 export class Refusal extends Error {
@@ -16,6 +18,21 @@ export class Refusal extends Error {
 export class Unreachable extends Error {}
 
 const ROOT = '/v2';
+const SEARCH = /\/search$|\/statistics\/|^\/grevy\/answers$/;
+/** So long after a command of this page, its effect may not have been told by an event. */
+const FOLLOW_MS = 2_000;
+
+let lastCommandMs = -Infinity;
+
+const together = new Together(async (questions) => {
+  const { answers } = await post<{ answers: readonly AnswerOfMany[] }>('/grevy/answers', { questions });
+  return answers;
+});
+
+/** What `work` asks before it first waits may go to the server with other questions of this page. */
+export function askTogether<Result>(work: () => Result): Result {
+  return together.collect(work);
+}
 
 /** @throws Refusal or Unreachable */
 export async function get<Answer>(path: string, signal?: AbortSignal): Promise<Answer> {
@@ -56,11 +73,22 @@ async function answered(
   signal?: AbortSignal,
 ): Promise<unknown> {
   const isForm = body instanceof FormData;
+  const isQuestion = method === 'GET' || SEARCH.test(path);
+  const heard = isQuestion ? lastEvent() : {};
+  if (together.isCollecting && heard['grevy-event'] !== undefined) {
+    const question = { method, path, ...(body !== undefined && { body: jsonOf(body) }) };
+    const { status, answer, detail } = await together.ask(question);
+    if (status === 200) return answer;
+    if (status !== 202) throw new Refusal(status, detail ?? '');
+  }
   let response: Response;
   try {
     response = await fetch(`${ROOT}${path}`, {
       method,
-      headers: body === undefined || isForm ? {} : { 'content-type': 'application/json' },
+      headers: {
+        ...(body !== undefined && !isForm && { 'content-type': 'application/json' }),
+        ...heard,
+      },
       ...(body === undefined ? {} : { body: isForm ? body : jsonOf(body) }),
       ...(signal === undefined ? {} : { signal }),
     });
@@ -68,11 +96,21 @@ async function answered(
     if (signal?.aborted === true) throw error;
     throw new Unreachable('The server does not answer.', { cause: error });
   }
+  if (!isQuestion) lastCommandMs = performance.now();
   const text = await response.text();
   setSignedOut(response.status === 401);
   if (!response.ok) throw new Refusal(response.status, detailOf(text) ?? response.statusText);
   const isJson = response.headers.get('content-type')?.startsWith('application/json') === true;
   return isJson && text !== '' ? (JSON.parse(text) as unknown) : text;
+}
+
+/**
+ * Lets the server give an answer that it has made for others since that event. Who has just changed something gets one that
+ * shows it.
+ */
+function lastEvent(): { readonly 'grevy-event'?: string } {
+  const event = lastHeardEvent();
+  return event === undefined || performance.now() - lastCommandMs < FOLLOW_MS ? {} : { 'grevy-event': event };
 }
 
 /** Like `JSON.stringify`, with the texts of `JsonText` as they are. */

@@ -1,7 +1,8 @@
 /** Answers of the server that stay up to date while they are shown. */
-import { useCallback, useEffect, useRef, useState } from 'preact/hooks';
+import { useCallback, useLayoutEffect, useMemo, useRef, useState } from 'preact/hooks';
 import { type Change, onChange } from './changes.js';
-import { Refusal } from './request.js';
+import { askNextRound } from './rounds.js';
+import { askTogether, Refusal } from './request.js';
 
 export interface Answer<Value> {
   /** Undefined until the first answer. */
@@ -11,24 +12,55 @@ export interface Answer<Value> {
   reload(): void;
 }
 
-const MIN_PAUSE_MS = 400;
+/** The server sets the pace: see `EVENT_PAUSE_MS` there. */
+const MIN_PAUSE_MS = 100;
 /** After a question that nobody answered. */
 const RETRY_MS = 2_000;
-/** A page asks for a tenth of the time at the most, so that many open pages cannot slow a busy server down. */
-const PAUSE_PER_ANSWER = 10;
+/** A page asks for a sixth of the time at the most, so that many open pages cannot slow a busy server down. */
+const PAUSE_PER_ANSWER = 5;
 
 export type Concerns = (change: Change) => boolean;
 
 export const anyChange: Concerns = () => true;
 export const never: Concerns = () => false;
 
-export function ofInstance(processInstanceKey: string): Concerns {
-  return (change) => change.isIncomplete || change.processInstanceKeys.includes(processInstanceKey);
+interface NewDefinitions {
+  /** Changes that name a definition for the first time: all others concern definitions that are known. */
+  readonly concerns: Concerns;
+  /** Notes definitions that were listed, and gives them back. */
+  list<Listed extends { readonly items: readonly { readonly processDefinitionKey: string }[] }>(
+    listed: Listed,
+  ): Listed;
+}
+
+export function useNewDefinitions(): NewDefinitions {
+  return useMemo(() => {
+    const known = new Set<string>();
+    return {
+      concerns: ({ processDefinitionKeys, hasAllDefinitions }) => {
+        const hasNew = processDefinitionKeys.some((key) => !known.has(key));
+        for (const key of processDefinitionKeys) known.add(key);
+        return hasNew || !hasAllDefinitions;
+      },
+      list: (listed) => {
+        for (const { processDefinitionKey } of listed.items) known.add(processDefinitionKey);
+        return listed;
+      },
+    };
+  }, []);
+}
+
+/** @param processDefinitionKey of the instance, if it is known: while much happens, only definitions are named */
+export function ofInstance(processInstanceKey: string, processDefinitionKey?: string): Concerns {
+  return (change) =>
+    change.isIncomplete
+      ? processDefinitionKey === undefined || ofDefinition(processDefinitionKey)(change)
+      : change.processInstanceKeys.includes(processInstanceKey);
 }
 
 export function ofDefinition(processDefinitionKey: string | undefined): Concerns {
   return (change) =>
-    change.isIncomplete ||
+    !change.hasAllDefinitions ||
     (processDefinitionKey !== undefined && change.processDefinitionKeys.includes(processDefinitionKey));
 }
 
@@ -50,19 +82,26 @@ export function useAnswer<Value>(
   latest.current = { ask, concerns };
   const load = useRef(() => {});
 
-  useEffect(() => {
+  // The server works while the browser draws the page for the first time.
+  useLayoutEffect(() => {
     if (question === undefined) return undefined;
     const leave = new AbortController();
     let timer: ReturnType<typeof setTimeout> | undefined;
     let isAsking = false;
     let isStale = false;
+    let isFirst = true;
+    let leaveRound: () => void = () => undefined;
     const ask = async () => {
       isAsking = true;
       isStale = false;
       const begin = performance.now();
+      const isOpening = isFirst;
       let minPauseMs = MIN_PAUSE_MS;
       try {
-        const value = await latest.current.ask(leave.signal);
+        const ask = () => latest.current.ask(leave.signal);
+        // Whoever opens a page waits for its first answers.
+        const value = await (isOpening ? ask() : askTogether(ask));
+        isFirst = false;
         if (!leave.signal.aborted) setAnswer({ question, value });
       } catch (error) {
         if (leave.signal.aborted) return;
@@ -71,15 +110,20 @@ export function useAnswer<Value>(
         else isStale = true;
         minPauseMs = RETRY_MS;
       }
-      const pauseMs = Math.max(minPauseMs, (performance.now() - begin) * PAUSE_PER_ANSWER);
+      // The first answer waits for much else, so it says little about the next one.
+      const answerMs = isOpening ? 0 : performance.now() - begin;
+      const pauseMs = Math.max(minPauseMs, answerMs * PAUSE_PER_ANSWER);
       timer = setTimeout(() => {
         isAsking = false;
-        if (isStale) void ask();
+        if (isStale) askSoon();
       }, pauseMs);
     };
     const askSoon = () => {
-      if (isAsking) isStale = true;
-      else void ask();
+      isStale = true;
+      if (isAsking) return;
+      leaveRound = askNextRound(() => {
+        if (!isAsking) void ask();
+      });
     };
     load.current = () => {
       clearTimeout(timer);
@@ -90,13 +134,14 @@ export function useAnswer<Value>(
       else if (latest.current.concerns(change)) isStale = true;
     });
     const look = () => {
-      if (isStale && !isAsking && document.visibilityState === 'visible') void ask();
+      if (isStale && !isAsking && document.visibilityState === 'visible') askSoon();
     };
     document.addEventListener('visibilitychange', look);
     void ask();
     return () => {
       leave.abort();
       clearTimeout(timer);
+      leaveRound();
       stop();
       document.removeEventListener('visibilitychange', look);
     };

@@ -1,5 +1,6 @@
 /** The same actions as commands of `grevy`, to be pasted into a shell. */
 import { type Term, textOf } from '../instances/filter.js';
+import { BUSINESS_KEY } from './identifier.js';
 
 /** In single quotes, in which a shell changes nothing. */
 export function quoted(text: string): string {
@@ -14,8 +15,37 @@ export function commandLine(...words: readonly string[]): string {
 export function searchCommand(verb: string, terms: readonly Term[]): string {
   const words = terms
     .filter(({ name, value }) => name !== 'state' || value !== 'any')
+    .map((term) =>
+      term.name === 'business' ? { name: `var.${BUSINESS_KEY}`, value: JSON.stringify(term.value) } : term,
+    )
     .map((term) => textOf([term]));
   return commandLine(verb, ...words);
+}
+
+/** Which term of incidents says the same as one of instances. Those with an incident are active, so `state` says nothing. */
+const INCIDENT_TERMS: Readonly<Record<string, string>> = {
+  process: 'process',
+  element: 'element',
+  error: 'error',
+  key: 'instance',
+};
+
+/** @param processDefinitionKey of the version that the terms name */
+export function resolveCommand(terms: readonly Term[], processDefinitionKey?: string): string {
+  const said = terms.flatMap(({ name, value }): readonly Term[] => {
+    if (name === 'state') return [];
+    if (name === 'version' && processDefinitionKey !== undefined)
+      return [{ name: 'definition', value: processDefinitionKey }];
+    if (name === '') return [{ name: /^\d+$/.test(value) ? 'instance' : 'error', value }];
+    return [{ name: INCIDENT_TERMS[name] ?? '', value }];
+  });
+  if (said.every(({ name }) => name !== '')) return searchCommand('resolve', said);
+  // Incidents know nothing of variables or dates of their instance.
+  const instances = searchCommand('instances', [
+    ...terms.filter(({ name }) => name !== 'state'),
+    { name: 'state', value: 'incident' },
+  ]);
+  return `${instances} --limit 10000 --json |\n  jq -r '.items[].processInstanceKey' | xargs -n 1 grevy resolve`;
 }
 
 /** A call as the documentation of the API writes it. */

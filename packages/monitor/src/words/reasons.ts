@@ -10,6 +10,8 @@ export type ActionName = 'fix' | 'complete' | 'fail' | 'throw' | 'complete-task'
 export interface ReasonWords {
   readonly state: StateName;
   readonly title: string;
+  /** For a list that names the element beside it. */
+  readonly short: string;
   readonly detail: string;
   /** What will happen, or why nothing will. */
   readonly outlook?: string;
@@ -17,7 +19,8 @@ export interface ReasonWords {
 }
 
 interface MonitorContext {
-  readonly jobTypes: readonly JobType[];
+  /** Undefined until they are known. */
+  readonly jobTypes: readonly JobType[] | undefined;
   /** Of an element or flow of this process. */
   nameOf(id: string): string;
   /** Names of the elements that the flows come from. */
@@ -35,6 +38,7 @@ export function wordsOf({ elementName, reason }: WaitingPlace, around: MonitorCo
       return {
         state: 'incident',
         title: 'Engine error: this instance has stopped',
+        short: 'Engine error: this instance has stopped',
         detail: `At record ${numberText(reason.position)}. Nothing can move it. Start a new instance instead.`,
         actions: [],
       };
@@ -46,6 +50,7 @@ export function wordsOf({ elementName, reason }: WaitingPlace, around: MonitorCo
       return {
         state: 'active',
         title: `${elementName} is with worker ${reason.worker === '' ? 'without a name' : reason.worker}`,
+        short: `With ${reason.worker === '' ? 'a worker' : reason.worker} until ${timeText(reason.deadline)}`,
         detail: `Until ${timeText(reason.deadline)}. Then another one may take it.`,
         actions: [],
       };
@@ -53,6 +58,7 @@ export function wordsOf({ elementName, reason }: WaitingPlace, around: MonitorCo
       return {
         state: 'active',
         title: `${elementName} tries again ${dueIn(reason.retryDate, around.now)}`,
+        short: `Tries again ${dueIn(reason.retryDate, around.now)}`,
         detail: `${triesText(reason)} ${reason.errorMessage}`.trim(),
         actions: [],
       };
@@ -60,6 +66,7 @@ export function wordsOf({ elementName, reason }: WaitingPlace, around: MonitorCo
       return {
         state: 'active',
         title: `${elementName} waits for a person`,
+        short: `For ${personText(reason)}`,
         detail: whoHas(reason),
         actions: ['complete-task'],
       };
@@ -67,6 +74,7 @@ export function wordsOf({ elementName, reason }: WaitingPlace, around: MonitorCo
       return {
         state: 'active',
         title: `${around.nameOf(reason.targetElementId)} is due ${dueIn(reason.dueDate, around.now)} (${timeText(reason.dueDate)})`,
+        short: `Due ${dueIn(reason.dueDate, around.now)} (${timeText(reason.dueDate)})`,
         detail: reason.repetitions === -1 ? 'Goes on by itself, again and again.' : 'Goes on by itself.',
         actions: [],
       };
@@ -74,6 +82,7 @@ export function wordsOf({ elementName, reason }: WaitingPlace, around: MonitorCo
       return {
         state: 'active',
         title: `Waits for the message ‘${reason.messageName}’`,
+        short: `For the message ‘${reason.messageName}’`,
         detail: `With the key ${reason.correlationKey}.`,
         actions: ['publish'],
       };
@@ -81,6 +90,7 @@ export function wordsOf({ elementName, reason }: WaitingPlace, around: MonitorCo
       return {
         state: 'active',
         title: `Waits for the signal ‘${reason.signalName}’`,
+        short: `For the signal ‘${reason.signalName}’`,
         detail: 'It reaches everything that waits for it.',
         actions: ['broadcast'],
       };
@@ -88,6 +98,7 @@ export function wordsOf({ elementName, reason }: WaitingPlace, around: MonitorCo
       return {
         state: 'active',
         title: `${elementName} waits for the process that it called`,
+        short: 'For the process that it called',
         detail: 'Goes on when that has ended.',
         actions: [],
       };
@@ -95,16 +106,21 @@ export function wordsOf({ elementName, reason }: WaitingPlace, around: MonitorCo
       return {
         state: 'wait',
         title: `${elementName}: ${branchesText(reason)} branches arrived`,
+        short: `${branchesText(reason)} branches arrived`,
         detail: `Missing: ${around.sourcesOf(reason.missingFlowIds).join(', ')}.`,
         actions: [],
       };
-    case 'MULTI_INSTANCE':
+    case 'MULTI_INSTANCE': {
+      const total = Math.max(reason.total, reason.done + reason.active);
+      const done = `${numberText(reason.done)} of ${numberText(total)} done`;
       return {
         state: 'active',
-        title: `${elementName}: ${numberText(reason.done)} of ${numberText(Math.max(reason.total, reason.done + reason.active))} done`,
+        title: `${elementName}: ${done}`,
+        short: done,
         detail: reason.withIncident === 0 ? '' : `${numberText(reason.withIncident)} have an incident.`,
         actions: [],
       };
+    }
   }
 }
 
@@ -116,10 +132,12 @@ export function branchesText(reason: Extract<WaitingReason, { kind: 'JOIN' }>): 
 function incident(elementName: string, reason: Extract<WaitingReason, { kind: 'INCIDENT' }>): ReasonWords {
   const hasFailed = ['JOB_NO_RETRIES', 'UNHANDLED_ERROR_EVENT'].includes(reason.errorType);
   const others = reason.incidentsOfCause - 1;
+  const message = incidentInPlainWords(reason.errorType, reason.errorMessage);
   return {
     state: 'incident',
     title: `${elementName} ${hasFailed ? failedText(reason.failures) : 'cannot go on'}`,
-    detail: incidentInPlainWords(reason.errorType, reason.errorMessage),
+    short: message,
+    detail: message,
     ...(others > 0 && {
       outlook: `${numberText(others)} other ${others === 1 ? 'instance has' : 'instances have'} the same error.`,
     }),
@@ -139,12 +157,23 @@ function job(
 ): ReasonWords {
   const { jobType: type, failures } = reason;
   const tries = failures === 0 ? [] : [`${triesText(reason)} ${reason.errorMessage}`.trim()];
+  if (jobTypes === undefined) {
+    // Whether anybody asks for it is not known yet.
+    return {
+      state: 'active',
+      title: `${elementName} waits for a worker`,
+      short: `For a worker: ${type}`,
+      detail: tries.join(' '),
+      actions: WITH_JOB,
+    };
+  }
   const status = jobTypes.find((each) => each.type === type);
   const workers = (status?.workers ?? []).filter((worker) => isThere(worker, now));
   if (workers.length > 0) {
     return {
       state: 'active',
       title: `${elementName} waits for a worker`,
+      short: `For a worker: ${type}`,
       detail: [
         `${workers.length === 1 ? '1 worker asks' : `${workers.length} workers ask`} for ‘${type}’.`,
         ...tries,
@@ -155,6 +184,7 @@ function job(
   return {
     state: 'idle',
     title: `No worker asks for ‘${type}’`,
+    short: `No worker asks for ‘${type}’`,
     detail: [lastWorkerText(status), ...tries].join(' '),
     outlook: 'Goes on by itself when a worker starts.',
     actions: WITH_JOB,
@@ -188,6 +218,17 @@ function lastWorkerText(status: JobType | undefined): string {
   return lastActivationDate === null
     ? 'None has ever asked.'
     : `The last one took a job at ${timeText(lastActivationDate)}.`;
+}
+
+/** `mia.torres`, `a person: group warehouse` */
+function personText({
+  assignee,
+  candidateGroups,
+  candidateUsers,
+}: Extract<WaitingReason, { kind: 'USER_TASK' }>): string {
+  if (assignee !== null) return assignee;
+  const candidates = [...candidateGroups.map((group) => `group ${group}`), ...candidateUsers];
+  return candidates.length === 0 ? 'a person' : `a person: ${candidates.join(', ')}`;
 }
 
 function whoHas({

@@ -1,0 +1,37 @@
+/** From a business rule task to what it has decided. */
+import { toDecision } from '../address.js';
+import type { DecisionInstance, Page } from '../server/answers.js';
+import { post } from '../server/request.js';
+import { never, useAnswer } from '../server/use-answer.js';
+import type { InstanceFacts } from './instance-facts.js';
+
+interface DecisionLinkProps {
+  readonly facts: InstanceFacts;
+  readonly elementId: string;
+}
+
+export function DecisionLink({ facts, elementId }: DecisionLinkProps) {
+  const last = facts.history.rows.findLast(({ entry }) => entry.elementId === elementId)?.entry;
+  const isDecided = last?.type === 'BUSINESS_RULE_TASK' && last.endDate !== null;
+  const { value: decision } = useAnswer(
+    isDecided ? last.elementInstanceKey : undefined,
+    (signal) => decisionOf(last?.elementInstanceKey ?? '', signal),
+    never,
+  );
+  if (decision === undefined) return null;
+  return (
+    <a class="link" href={toDecision(decision.decisionEvaluationInstanceKey)}>
+      Show the decision
+    </a>
+  );
+}
+
+/** The one that was called, not those that it needed. */
+async function decisionOf(
+  elementInstanceKey: string,
+  signal: AbortSignal,
+): Promise<DecisionInstance | undefined> {
+  const request = { filter: { elementInstanceKey } };
+  const { items } = await post<Page<DecisionInstance>>('/decision-instances/search', request, signal);
+  return items.find((each) => each.decisionDefinitionKey === each.rootDecisionDefinitionKey);
+}

@@ -1,0 +1,73 @@
+/**
+ * Tokens that wait at a joining gateway have no element instance. What there is to say of them comes from the elements that
+ * they have left: their ends are the times at which the tokens arrived.
+ */
+import type { Model } from '../diagram/model.js';
+import type { HistoryEntry, WaitingPlace } from '../server/answers.js';
+import type { HistoryRow } from './history-rows.js';
+
+/** The rows with one for each such gateway, below the elements beside it. */
+export function withJoins(
+  rows: readonly HistoryRow[],
+  places: readonly WaitingPlace[],
+  model: Model | undefined,
+): readonly HistoryRow[] {
+  const all = [...rows];
+  for (const place of places) {
+    const first = firstArrival(place, all, model);
+    if (first === undefined) continue;
+    const at = all.indexOf(first);
+    const after = all.findIndex(({ depth }, index) => index > at && depth < first.depth);
+    all.splice(after === -1 ? all.length : after, 0, {
+      entry: joinEntry(place, first.entry),
+      depth: first.depth,
+      waitsAfterKey: first.entry.elementInstanceKey,
+    });
+  }
+  return all;
+}
+
+/** Since when tokens wait there, as the server does not tell it. */
+export function withArrivals(
+  places: readonly WaitingPlace[],
+  rows: readonly HistoryRow[],
+  model: Model | undefined,
+): readonly WaitingPlace[] {
+  return places.map((place) => ({
+    ...place,
+    sinceDate: place.sinceDate ?? firstArrival(place, rows, model)?.entry.endDate ?? null,
+  }));
+}
+
+/** The element from which the first of the waiting tokens came. */
+function firstArrival(
+  { reason }: WaitingPlace,
+  rows: readonly HistoryRow[],
+  model: Model | undefined,
+): HistoryRow | undefined {
+  if (reason.kind !== 'JOIN') return undefined;
+  const arrived = reason.arrivedFlowIds.flatMap((flowId) => {
+    const source = model?.flows.get(flowId)?.source;
+    // In a loop, the last time counts.
+    return rows.filter(({ entry }) => entry.elementId === source && entry.endDate !== null).slice(-1);
+  });
+  return arrived.sort((one, other) => (endOf(one) < endOf(other) ? -1 : 1))[0];
+}
+
+const endOf = ({ entry }: HistoryRow) => entry.endDate ?? '';
+
+function joinEntry({ elementId, elementName, elementType }: WaitingPlace, last: HistoryEntry): HistoryEntry {
+  return {
+    elementInstanceKey: `join ${elementId}`,
+    scopeKey: last.scopeKey,
+    elementId,
+    elementName,
+    type: elementType,
+    state: 'ACTIVE',
+    hasIncident: false,
+    startDate: last.endDate,
+    endDate: null,
+    hasChildren: false,
+    calledProcessInstanceKey: null,
+  };
+}

@@ -1,0 +1,37 @@
+/** Where terms are typed that narrow a list of instances. Without any, it shows what runs. */
+import { useEffect, useState } from 'preact/hooks';
+import { setQuery } from '../address.js';
+import { Icon } from '../parts/icon.js';
+import { isNarrow } from '../parts/narrow.js';
+import { queryOf } from './filter.js';
+
+/** @param text as it stands in the address; undefined for none */
+export function FilterLine({ text = '' }: { text: string | undefined }) {
+  const [typed, setTyped] = useState(text);
+  useEffect(() => setTyped(text), [text]);
+  return (
+    <label class="line">
+      <Icon name="search" size={13} />
+      <input
+        value={typed}
+        onInput={({ currentTarget }) => setTyped(currentTarget.value)}
+        onKeyDown={(event) => {
+          if (event.key === 'Enter') setQuery({ q: queryOf(typed) });
+        }}
+        placeholder={isNarrow() ? 'Filter' : 'Filter: state:incident element:charge var.country="DE"'}
+        aria-label="Filter instances"
+        spellcheck={false}
+      />
+      {text !== '' && (
+        <button
+          type="button"
+          class="ghost square"
+          aria-label="Remove filter"
+          onClick={() => setQuery({ q: '' })}
+        >
+          <Icon name="close" size={11} />
+        </button>
+      )}
+    </label>
+  );
+}

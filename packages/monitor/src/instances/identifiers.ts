@@ -1,0 +1,115 @@
+/** By what people know the instances in sight, as a column of their list: the values of one variable. */
+import { useEffect, useMemo, useRef, useState } from 'preact/hooks';
+import type { VisibleRows } from '../parts/visible-rows.js';
+import type { Page, ProcessInstance, Variable } from '../server/answers.js';
+import { post } from '../server/request.js';
+import type { AnswerOfMany } from '../server/together.js';
+import { never, useAnswer } from '../server/use-answer.js';
+import { identifierOf, identifyingText } from '../words/identifier.js';
+
+const MAX_VARIABLES = 100;
+/** Of which the server is asked together. */
+const MAX_ROWS = 40;
+/** While instances come and go quickly, nobody can read their numbers: rows are asked for in batches. */
+const PAUSE_MS = 2_000;
+/** Instances that are looked at for a variable that identifies them. */
+const MAX_TRIES = 3;
+
+export interface Identifiers {
+  /** Of the variable; undefined until one is found that looks like a number of something. */
+  readonly name: string | undefined;
+  /** By the key of the instance. */
+  readonly texts: ReadonlyMap<string, string>;
+}
+
+/** @param processDefinitionId undefined for a list of several processes, which have no variable in common */
+export function useIdentifiers(
+  processDefinitionId: string | undefined,
+  rows: readonly ProcessInstance[],
+  { first, seenEnd }: VisibleRows,
+): Identifiers {
+  const known = useMemo(
+    (): { name: string | undefined; tries: number; readonly texts: Map<string, string> } => ({
+      name: undefined,
+      tries: 0,
+      texts: new Map(),
+    }),
+    [processDefinitionId],
+  );
+  const hasColumn =
+    processDefinitionId !== undefined && (known.name !== undefined || known.tries < MAX_TRIES);
+  const unknown = rows
+    .slice(first, seenEnd)
+    .map(({ processInstanceKey }) => processInstanceKey)
+    .filter((key) => hasColumn && !known.texts.has(key))
+    .slice(0, MAX_ROWS)
+    .join(',');
+  const askedMs = useRef(-Infinity);
+  const [question, ask] = useState('');
+  useEffect(() => {
+    if (unknown === '') return undefined;
+    const wait = setTimeout(
+      () => {
+        askedMs.current = performance.now();
+        ask(unknown);
+      },
+      Math.max(0, askedMs.current + PAUSE_MS - performance.now()),
+    );
+    return () => clearTimeout(wait);
+  }, [unknown]);
+  useAnswer(
+    question === '' ? undefined : question,
+    async (signal) => {
+      const keys = question.split(',');
+      known.tries += 1;
+      known.name ??= await identifyingName(keys[0] ?? '', processDefinitionId ?? '', signal);
+      const values = known.name === undefined ? [] : await valuesOf(known.name, keys, signal);
+      for (const key of keys) known.texts.set(key, '');
+      for (const { scopeKey, value } of values) known.texts.set(scopeKey, identifyingText(value) ?? '');
+      return question;
+    },
+    never,
+  );
+  return known;
+}
+
+async function identifyingName(
+  processInstanceKey: string,
+  processDefinitionId: string,
+  signal: AbortSignal,
+): Promise<string | undefined> {
+  const request = { filter: { processInstanceKey }, page: { limit: MAX_VARIABLES } };
+  const { items } = await post<Page<Variable>>('/variables/search', request, signal);
+  const own = items.filter(({ scopeKey }) => scopeKey === processInstanceKey);
+  return identifierOf(own, processDefinitionId)?.name;
+}
+
+/**
+ * Each instance is asked for by itself, with one request for all: an instance has few variables, but of this name there may
+ * be millions.
+ */
+async function valuesOf(
+  name: string,
+  processInstanceKeys: readonly string[],
+  signal: AbortSignal,
+): Promise<readonly Variable[]> {
+  const path = '/variables/search';
+  const requests = processInstanceKeys.map((processInstanceKey) => ({
+    filter: { processInstanceKey, name },
+    page: { limit: MAX_VARIABLES },
+  }));
+  const questions = requests.map((request) => ({ method: 'POST', path, body: JSON.stringify(request) }));
+  const { answers } = await post<{ answers: readonly AnswerOfMany[] }>(
+    '/grevy/answers',
+    { questions },
+    signal,
+  );
+  const pages = await Promise.all(
+    requests.map(async (request, index) =>
+      answers[index]?.status === 200
+        ? (answers[index].answer as Page<Variable>)
+        : await post<Page<Variable>>(path, request, signal),
+    ),
+  );
+  return pages.flatMap(({ items }) => items);
+}

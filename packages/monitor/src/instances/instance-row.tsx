@@ -1,0 +1,90 @@
+/** One instance in a list: where it stands, and what it waits for. */
+import { toInstance } from '../address.js';
+import { State } from '../parts/icon.js';
+import { Key } from '../parts/key.js';
+import { Time } from '../parts/time.js';
+import type { JobType, ProcessInstance, WaitingPlace } from '../server/answers.js';
+import { wordsOf } from '../words/reasons.js';
+import { between, durationText } from '../words/times.js';
+
+interface InstanceRowProps {
+  readonly instance: ProcessInstance;
+  /** What it waits for; undefined until that is known, null for nothing. */
+  readonly place: WaitingPlace | null | undefined;
+  /** From 1, the head of the table included. */
+  readonly number: number;
+  readonly jobTypes: readonly JobType[] | undefined;
+  readonly showsProcess: boolean;
+  /** Whether its time is that of its end. */
+  readonly showsEnd: boolean;
+  /** By what people know it; undefined where the list has no such column. */
+  readonly identifier: string | undefined;
+  readonly isChosen: boolean;
+  readonly onToggle: (key: string) => void;
+}
+
+export function InstanceRow({
+  instance,
+  place,
+  number,
+  jobTypes,
+  showsProcess,
+  showsEnd,
+  identifier,
+  isChosen,
+  onToggle,
+}: InstanceRowProps) {
+  const { processInstanceKey: key, state } = instance;
+  const to = toInstance(key);
+  const words =
+    place === null || place === undefined
+      ? undefined
+      : wordsOf(place, { jobTypes, nameOf: (id) => id, sourcesOf: (ids) => ids, now: Date.now() });
+  const why =
+    state === 'ACTIVE'
+      ? (words?.short ?? '')
+      : `${state === 'COMPLETED' ? 'Finished' : 'Cancelled'} after ${durationText(between(instance.startDate, instance.endDate))}`;
+  const sign =
+    state === 'COMPLETED'
+      ? 'done'
+      : state === 'TERMINATED'
+        ? 'cancelled'
+        : instance.hasIncident
+          ? 'incident'
+          : (words?.state ?? 'active');
+  return (
+    <tr data-row tabIndex={-1} data-open={to} class={isChosen ? 'on' : ''} aria-rowindex={number}>
+      <td class="tick">
+        <input
+          type="checkbox"
+          aria-label={`Select ${key}`}
+          checked={isChosen}
+          onChange={() => onToggle(key)}
+        />
+      </td>
+      <td class="c-key">
+        <State name={sign} size={11} />
+        <a href={to}>
+          <Key value={key} />
+        </a>
+      </td>
+      {showsProcess && <td class="c-process">{processNameOf(instance)}</td>}
+      <td class="num c-time">
+        <Time date={(showsEnd ? instance.endDate : null) ?? instance.startDate} />
+      </td>
+      {identifier !== undefined && (
+        <td class="c-name" title={identifier}>
+          {identifier}
+        </td>
+      )}
+      <td class="c-at">{place?.elementName}</td>
+      <td class="reason" title={why}>
+        {why}
+      </td>
+    </tr>
+  );
+}
+
+export function processNameOf({ processDefinitionName, processDefinitionId }: ProcessInstance): string {
+  return processDefinitionName ?? processDefinitionId;
+}

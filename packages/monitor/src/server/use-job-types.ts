@@ -1,0 +1,13 @@
+/** Open jobs by their type, and the workers that ask for them. Nothing else waits for this: beside a long history it takes time. */
+import type { JobType, Page } from './answers.js';
+import { get } from './request.js';
+import { type Concerns, useAnswer } from './use-answer.js';
+
+/** Undefined until they are known. */
+export function useJobTypes(concerns: Concerns): readonly JobType[] | undefined {
+  return useAnswer('job types', latestJobTypes, concerns).value;
+}
+
+async function latestJobTypes(signal: AbortSignal): Promise<readonly JobType[]> {
+  return (await get<Page<JobType>>('/grevy/job-types', signal)).items;
+}

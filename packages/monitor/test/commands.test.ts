@@ -1,0 +1,25 @@
+/** What a dialog does, as a command that can be pasted into a shell. */
+import { expect, it } from 'vitest';
+import { termsOf } from '../src/instances/filter.js';
+import { resolveCommand, searchCommand } from '../src/words/commands.js';
+
+it.each([
+  ['key:2251799813685251,2251799813685302', 'grevy resolve instance:2251799813685251,2251799813685302'],
+  ['process:order state:incident element:charge', 'grevy resolve process:order element:charge'],
+  ['process:order version:7', 'grevy resolve process:order definition:2251799813685250'],
+  ['error:"timed out"', `grevy resolve 'error:"timed out"'`],
+  ['2251799813685251', 'grevy resolve instance:2251799813685251'],
+  [
+    'process:order var.country="DE" state:active',
+    `grevy instances process:order 'var.country="DE"' state:incident --limit 10000 --json |\n` +
+      `  jq -r '.items[].processInstanceKey' | xargs -n 1 grevy resolve`,
+  ],
+])('retries what %s finds', (text, command) => {
+  expect(resolveCommand(termsOf(text), '2251799813685250')).toBe(command);
+});
+
+it('cancels by the variable that stands for a business key', () => {
+  expect(searchCommand('cancel', termsOf('business:A-1 state:any'))).toBe(
+    `grevy cancel 'var.businessKey="A-1"'`,
+  );
+});
