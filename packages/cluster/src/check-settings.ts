@@ -31,6 +31,15 @@ export function checkSettings(settings: ClusterSettings, ownAddresses = addresse
   checkMemberSettings(settings, ownAddresses);
 }
 
+/** What works, and does not do what it looks like. */
+export function warningOf({ replicationFactor }: ClusterSettings): string | undefined {
+  if (replicationFactor % 2 === 1) return undefined;
+  return (
+    `Replication factor ${replicationFactor} is even: partitions survive the loss of no more brokers than with ` +
+    `${replicationFactor - 1}, since a majority of the copies must be there.`
+  );
+}
+
 /** What holds for brokers and gateways alike. @throws {ClusterError} SETTINGS */
 export function checkMemberSettings(settings: MemberSettings, ownAddresses = addressesOfMachine()): void {
   refuse(problemOfMember(settings, ownAddresses));

@@ -1,5 +1,5 @@
 /** Messages between the processes of a cluster. They may get lost, and arrive at most once. */
-import type { NatsConnection } from '@nats-io/transport-node';
+import type { NatsConnection, Subscription } from '@nats-io/transport-node';
 import { errors } from '@nats-io/transport-node';
 
 /** Status of what the server answers in place of a subscriber. */
@@ -35,8 +35,35 @@ export function channelPrefix(clusterName: string): string {
   return `grevy.${clusterName}.`;
 }
 
+interface SharedSubscription {
+  readonly listeners: Set<(message: ReceivedMessage) => void>;
+  readonly subscription: Subscription;
+}
+
 /** @param prefix keeps clusters on one NATS apart; subjects are relative to it */
 export function natsChannel(connection: NatsConnection, prefix: string): ClusterChannel {
+  /** By subject: what several parts of this process listen to comes once. */
+  const shared = new Map<string, SharedSubscription>();
+
+  const share = (subject: string): SharedSubscription => {
+    const listeners: SharedSubscription['listeners'] = new Set();
+    const subscription = connection.subscribe(prefix + subject, {
+      callback: (error, message) => {
+        if (error !== null) return;
+        const received: ReceivedMessage = {
+          bytes: message.data,
+          subject: message.subject.slice(prefix.length),
+          isUndelivered: message.headers?.code === NO_RESPONDERS,
+          answer: (bytes) => void message.respond(bytes),
+        };
+        for (const listener of listeners) listener(received);
+      },
+    });
+    const created = { listeners, subscription };
+    shared.set(subject, created);
+    return created;
+  };
+
   return {
     publish: (subject, bytes, undelivered) =>
       connection.publish(
@@ -55,18 +82,13 @@ export function natsChannel(connection: NatsConnection, prefix: string): Cluster
       }
     },
     subscribe: (subject, listener) => {
-      const subscription = connection.subscribe(prefix + subject, {
-        callback: (error, message) => {
-          if (error !== null) return;
-          listener({
-            bytes: message.data,
-            subject: message.subject.slice(prefix.length),
-            isUndelivered: message.headers?.code === NO_RESPONDERS,
-            answer: (bytes) => void message.respond(bytes),
-          });
-        },
-      });
-      return () => subscription.unsubscribe();
+      const { listeners, subscription } = shared.get(subject) ?? share(subject);
+      listeners.add(listener);
+      return () => {
+        if (!listeners.delete(listener) || listeners.size > 0) return;
+        shared.delete(subject);
+        subscription.unsubscribe();
+      };
     },
   };
 }

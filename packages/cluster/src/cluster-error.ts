@@ -9,6 +9,8 @@ export type ClusterErrorCode =
   | 'SERVER_FAILED'
   /** A stream is there with another configuration. */
   | 'OTHER_STREAM'
+  /** A log is gone that this broker has the state of. */
+  | 'LOST_LOG'
   /** A broker does not answer a question. */
   | 'UNREACHABLE'
   | 'CLOSED';

@@ -20,7 +20,8 @@ import { Membership, rebalance } from './roles/membership.js';
 
 export interface ClusteredBrokerOptions {
   /** Is closed with it. */
-  readonly cluster: Omit<Cluster, 'hasCaughtUp'> & Partial<Pick<Cluster, 'hasCaughtUp'>>;
+  readonly cluster: Omit<Cluster, 'hasCaughtUp' | 'refuseOtherSettings'> &
+    Partial<Pick<Cluster, 'hasCaughtUp'>>;
   readonly settings: Pick<
     ClusterSettings,
     'nodeId' | 'clusterSize' | 'partitionsCount' | 'replicationFactor'
@@ -91,17 +92,25 @@ export function clusteredBroker(options: ClusteredBrokerOptions): JoinedCluster 
     async openPartition(partition, context, partitionRuntime) {
       const { partitionId } = partition;
       if (membership === undefined) throw new Error('Partitions open after the broker has joined.');
-      const [log, notes, snapshots] = await Promise.all([
-        cluster.log(partitionId),
-        cluster.notes(partitionId),
-        cluster.snapshots(partitionId),
-      ]);
-      await mayJoin?.();
+      const disk = openDisk?.(partitionId) ?? checkpointFiles(partition);
+      const sharedParts = async () => {
+        const log = await cluster.log(partitionId, disk.checkpoints.position);
+        const [notes, snapshots] = await Promise.all([
+          cluster.notes(partitionId),
+          cluster.snapshots(partitionId),
+        ]);
+        await mayJoin?.();
+        return { log, notes, snapshots };
+      };
+      const { log, notes, snapshots } = await sharedParts().catch(async (error: unknown) => {
+        await disk.close();
+        throw error;
+      });
       const replica = {
         settings: partition,
         context,
         runtime: partitionRuntime,
-        disk: openDisk?.(partitionId) ?? checkpointFiles(partition),
+        disk,
         log,
         release: { snapshots, logSize: () => cluster.logSize(partitionId) },
         fillHistory,

@@ -20,8 +20,8 @@ export interface FoundingOptions extends WaitingOptions {
   /** Keeps the note. */
   readonly stream: string;
   readonly subject: string;
-  /** Creates the stream if it is not there. */
-  readonly ensureStream: () => Promise<void>;
+  /** Creates the stream if it is not there; undefined for a broker without a replica of it, which waits for the others. */
+  readonly ensureStream: (() => Promise<void>) | undefined;
 }
 
 /**
@@ -35,6 +35,7 @@ export async function refuseOtherSettings(own: ClusterShape, options: FoundingOp
     async () => {
       const present = await readNote(connection, stream, subject);
       if (present !== undefined) return present;
+      if (ensureStream === undefined) throw new Error('the cluster has not been created yet');
       await ensureStream();
       // Two may come here at once. Only the first one writes, and both read.
       await writeFirst(connection, subject, own);

@@ -1,10 +1,12 @@
 /** A broker becomes one of several, with a `nats-server` beside it. */
 import { randomBytes } from 'node:crypto';
+import { warningOf } from './check-settings.js';
 import type { ClusterSettings } from './cluster-settings.js';
 import { clusteredBroker } from './clustered-broker.js';
 import type { JoinedCluster } from './joined-cluster.js';
 import type { JoiningBroker } from './joining-broker.js';
 import { openCluster } from './open-cluster.js';
+import { partitionsOf } from './partition-distribution.js';
 import { NodeIds } from './roles/node-ids.js';
 import { shareBroker } from './share-broker.js';
 
@@ -18,8 +20,20 @@ export async function joinCluster(settings: ClusterSettings, broker: JoiningBrok
   const { logger, runtime, stopped } = broker;
   const onWaiting = (reason: string) => logger.warn({}, reason);
   const cluster = await openCluster(settings, { runtime, onWaiting, stopped });
+  const warning = warningOf(settings);
+  if (warning !== undefined) logger.warn({}, warning);
   const member = randomBytes(8).toString('hex');
   const { nodeId, clusterSize } = settings;
   const nodeIds = new NodeIds({ nodeId, member, clusterSize, channel: cluster.channel, runtime });
+  // Who opens no partition is checked here, the others with their logs.
+  if (partitionsOf(nodeId, settings).length === 0) {
+    try {
+      await cluster.refuseOtherSettings();
+      await nodeIds.refuseTwin();
+    } catch (error) {
+      await cluster.close();
+      throw error;
+    }
+  }
   return clusteredBroker({ cluster, settings, broker, member, mayJoin: () => nodeIds.refuseTwin() });
 }

@@ -25,6 +25,9 @@ export const STOP_TIMEOUT_MS = 15_000;
 /** After a start, a broker asks its `nats-server` so often whether it has caught up. */
 export const CATCH_UP_PAUSE_MS = 500;
 
+/** A log that is missing, or too short, counts as lost after so long: servers that have just started do not know all at once. */
+export const LOST_LOG_MS = 30_000;
+
 /** The line that says what a start waits for is repeated so often. */
 export const WAITING_LINE_MS = 10_000;
 
@@ -70,10 +73,18 @@ export const BATCH_MARGIN_BYTES = 1024;
 /** Brokers tell each other how they are so often, and at each change. */
 export const BEAT_MS = 250;
 
-/** A follower asks for the leader's process so often. Nobody answers for one that has ended. */
+/** A follower looks so often whether the leader's process is still there. */
 export const PROBE_MS = 75;
-export const PROBE_TIMEOUT_MS = 1000;
+
+/** Nobody was there: it looks again so soon, and believes it after so many times. */
+export const PROBE_AGAIN_MS = 10;
 export const PROBES_UNTIL_GONE = 3;
+
+/** Of a broker that was first heard less than this ago, it is believed only after `NO_LEADER_MS`. */
+export const STEADY_AFTER_MS = 2000;
+
+/** The other brokers are asked for a broker's namesake; those that are there answer sooner. */
+export const NAMESAKE_TIMEOUT_MS = 1000;
 
 /** After a start, so long without a leader is enough to try. */
 export const NO_LEADER_MS = 500;

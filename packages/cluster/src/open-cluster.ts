@@ -8,6 +8,7 @@ import { refuseOtherSettings } from './founding-settings.js';
 import { ensureStream, type StreamShape } from './jetstream/ensure-stream.js';
 import { JetStreamEntries } from './jetstream/jetstream-entries.js';
 import { logSize, type LogSize } from './jetstream/log-size.js';
+import { refuseLostLog } from './jetstream/lost-log.js';
 import { BATCH_MARGIN_BYTES } from './limits.js';
 import { CatchUp } from './nats/catch-up.js';
 import { Refusals } from './nats/refusals.js';
@@ -20,11 +21,18 @@ import type { SnapshotStore } from './snapshots/snapshot-store.js';
 
 export interface Cluster {
   /**
+   * Makes sure that the cluster was created with the settings of this broker, which holds no partition. Those that do are
+   * checked with their logs. Waits for a majority that knows it.
+   * @throws {ClusterError} SETTINGS, CLOSED
+   */
+  refuseOtherSettings(): Promise<void>;
+  /**
    * The log of a partition that this broker holds a replica of. It waits for the majority that the log needs, at the first
    * start of a cluster for all brokers.
-   * @throws {ClusterError} OTHER_STREAM, CLOSED
+   * @param statePosition up to which this broker has the state of the partition: such a log is not created anew
+   * @throws {ClusterError} SETTINGS, OTHER_STREAM, LOST_LOG, CLOSED
    */
-  log(partitionId: number): Promise<PartitionLog>;
+  log(partitionId: number, statePosition?: number): Promise<PartitionLog>;
   /** The snapshots of such a partition; waits and throws as `log`. */
   snapshots(partitionId: number): Promise<SnapshotStore>;
   /** How much the log of such a partition holds. */
@@ -42,7 +50,7 @@ export interface ClusterContext {
   readonly runtime: Runtime;
   /** Called every 10 s with what a start waits for. */
   readonly onWaiting?: (reason: string) => void;
-  /** How long a new leader of a stream may take to know its last entries, before they count as lost; 30 s by default. */
+  /** How long a stream, or its last entries, may be unknown to its servers before they count as lost; 30 s by default. */
   readonly lostAfterMs?: number;
   /** Aborts when nobody waits for the majority of a stream any more. */
   readonly stopped?: AbortSignal | undefined;
@@ -80,16 +88,15 @@ export async function openCluster(
   };
   /** Each partition has the note: one of another partition may be away. */
   const foundings = new Map<number, Promise<void>>();
+  const noteOf = (partitionId: number) => ({
+    stream: shapeOf(partitionId, 'snapshot').name,
+    subject: `${prefix}snapshot.${partitionId}.note.cluster`,
+  });
   const refuseOther = (partitionId: number): Promise<void> => {
-    const shape = shapeOf(partitionId, 'snapshot');
+    const create = () => ensureStream(shapeOf(partitionId, 'snapshot'), waiting);
     const founding =
       foundings.get(partitionId) ??
-      refuseOtherSettings(settings, {
-        ...waiting,
-        stream: shape.name,
-        subject: `${prefix}snapshot.${partitionId}.note.cluster`,
-        ensureStream: () => ensureStream(shape, waiting),
-      });
+      refuseOtherSettings(settings, { ...waiting, ...noteOf(partitionId), ensureStream: create });
     foundings.set(partitionId, founding);
     return founding;
   };
@@ -103,7 +110,23 @@ export async function openCluster(
   return {
     channel: natsChannel(connection, prefix),
     hasCaughtUp: () => catchUp.isDone,
-    async log(partitionId) {
+    async refuseOtherSettings() {
+      const isKnown = new AbortController();
+      const options = {
+        ...waiting,
+        closed: AbortSignal.any([unwanted, isKnown.signal]),
+        ensureStream: undefined,
+      };
+      const partitionIds = Array.from({ length: settings.partitionsCount }, (_, index) => index + 1);
+      const answers = partitionIds.map((id) => refuseOtherSettings(settings, { ...options, ...noteOf(id) }));
+      await Promise.race(answers).finally(() => isKnown.abort());
+      catchUp.begin();
+    },
+    async log(partitionId, statePosition = 0) {
+      if (statePosition > 0) {
+        const { name: stream } = shapeOf(partitionId, 'log');
+        await refuseLostLog({ ...waiting, ...patience, partitionId, statePosition, stream });
+      }
       const { name: stream } = await streamOf(partitionId, 'log');
       catchUp.begin();
       return new StreamLog({

@@ -3,13 +3,13 @@ import { createReadStream } from 'node:fs';
 import { mkdtemp, readdir, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { LogError, logStartAt, type LogCursor, type PartitionLog } from '@grevy/log';
-import { SYSTEM_RUNTIME } from '@grevy/runtime';
+import { LOG_START, LogError, logStartAt, type LogCursor, type PartitionLog } from '@grevy/log';
+import { SYSTEM_RUNTIME, VirtualRuntime } from '@grevy/runtime';
 import { CheckpointStore } from '@grevy/store';
 import { afterEach, beforeEach, describe, expect, test } from 'vitest';
 import { CheckpointFiles } from '../src/replicas/checkpoint-files.js';
 import { followedRecords } from '../src/replicas/followed-records.js';
-import { ReplicaState } from '../src/replicas/replica-state.js';
+import { ReplicaState, type ReplicaStateOptions } from '../src/replicas/replica-state.js';
 import type { SnapshotStore } from '../src/snapshots/snapshot-store.js';
 
 const FIRST_POSITION = 101;
@@ -68,13 +68,17 @@ describe('a replica that was away for too long', () => {
     };
   }
 
-  function open(snapshots: SnapshotStore): ReplicaState {
+  function open(
+    snapshots: SnapshotStore,
+    others: Partial<Pick<ReplicaStateOptions, 'log' | 'runtime'>> = {},
+  ): ReplicaState {
     state = new ReplicaState({
       disk: new CheckpointFiles(join(directory, 'state')),
       log: LOG,
       snapshots,
       runtime: SYSTEM_RUNTIME,
       logger: LOGGER,
+      ...others,
     });
     return state;
   }
@@ -99,6 +103,32 @@ describe('a replica that was away for too long', () => {
     expect(await level.catchUp(OPEN)).toBe(false);
 
     expect(level.checkpoints.position).toBe(110);
+  });
+
+  test('given a log that ends before the checkpoint, then it was created anew, and the replica does not take part', async () => {
+    await checkpointAt(120, 'state');
+    const runtime = new VirtualRuntime();
+    let isOver = false;
+    const log = { partitionId: 1, find: () => Promise.resolve(LOG_START) } as unknown as PartitionLog;
+
+    const refusing = open(snapshotOf('none'), { log, runtime })
+      .refuseLostLog()
+      .finally(() => (isOver = true));
+    const passing = (async () => {
+      while (!isOver) {
+        runtime.runNext();
+        await new Promise((resolve) => setImmediate(resolve));
+      }
+    })();
+
+    await expect(refusing).rejects.toThrow(/log of partition 1 is gone, .* state up to position 120/);
+    await passing;
+  });
+
+  test('given a log that was let go beyond the checkpoint since the replica looked, then it is not taken for lost', async () => {
+    await checkpointAt(50, 'state');
+
+    await expect(open(snapshotOf('leader')).refuseLostLog()).resolves.toBeUndefined();
   });
 
   test('given an exporter that has had what is gone, then it goes on with the oldest record; else it is refused', async () => {

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { CANDIDATE_STEP_MS, PROBES_UNTIL_GONE } from '../src/limits.js';
+import { CANDIDATE_STEP_MS } from '../src/limits.js';
 import { LeaderWatch } from '../src/roles/leader-watch.js';
 
 const REPLICAS = [4, 5, 6];
@@ -13,14 +13,10 @@ function watchOf(nodeId: number, leaderId: number): LeaderWatch {
   return watch;
 }
 
-function lose(watch: LeaderWatch, nowMs: number): void {
-  for (let probe = 0; probe < PROBES_UNTIL_GONE; probe += 1) watch.probeFailed(nowMs);
-}
-
 test('given a leader whose process is gone, then the next in order tries at once, and the others after it', () => {
   const candidates = REPLICAS.slice(1).map((nodeId) => {
     const watch = watchOf(nodeId, 4);
-    lose(watch, 2000);
+    watch.gone(4, 2000);
     return watch.candidateAtMs;
   });
   expect(candidates).toEqual([2000, 2000 + CANDIDATE_STEP_MS]);
@@ -28,8 +24,8 @@ test('given a leader whose process is gone, then the next in order tries at once
 
 test('given another leader than the preferred one, when it is gone, then the preferred one is first again', () => {
   const [first, last] = [watchOf(4, 5), watchOf(6, 5)];
-  lose(first, 2000);
-  lose(last, 2000);
+  first.gone(5, 2000);
+  last.gone(5, 2000);
   expect(first.candidateAtMs).toBe(2000);
   expect(last.candidateAtMs).toBe(2000 + CANDIDATE_STEP_MS);
 });

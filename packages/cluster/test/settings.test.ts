@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { checkSettings } from '../src/check-settings.js';
+import { checkSettings, warningOf } from '../src/check-settings.js';
 import type { ClusterSettings } from '../src/cluster-settings.js';
 import { brokerRole, serverConfiguration } from '../src/nats/server-configuration.js';
 import { partitionsOf, replicasOf } from '../src/partition-distribution.js';
@@ -44,6 +44,13 @@ test.each([
   [{ secret: 'short' }, /has 5 characters, it needs at least 16/],
 ])('given %j, then it is refused', (change, message) => {
   expect(() => checkSettings({ ...SETTINGS, ...change }, PRIVATE)).toThrow(message);
+});
+
+test('given an even number of copies, then a broker says what an odd one would do', () => {
+  expect(warningOf({ ...SETTINGS, replicationFactor: 4 })).toMatch(
+    /4 is even: .* no more brokers than with 3/,
+  );
+  expect(warningOf({ ...SETTINGS, replicationFactor: 3 })).toBeUndefined();
 });
 
 test('given no secret, then a broker starts on private addresses only', () => {

@@ -3,7 +3,8 @@
  * streams that hold the logs, and the network between them, all of which fail.
  *
  * What must hold: every instance whose creation and message were confirmed ends, and once; every job whose completion was
- * confirmed was completed, and once; no key is created twice.
+ * confirmed was completed, and once; no key is created twice; replicas have the same state at the same position, and in the
+ * end they are all at the same one.
  */
 import { drive, VirtualRuntime } from '@grevy/runtime';
 import { ConfirmedEvents } from './confirmed-events.js';
@@ -11,28 +12,49 @@ import { SimulatedBrokers } from './simulated-brokers.js';
 import { SimulatedNetwork } from './simulated-channel.js';
 import { SimulatedClients } from './simulated-clients.js';
 import { SimulatedProcess } from './simulated-process.js';
+import { NO_FAULTS, type StreamFaults } from './simulated-stream.js';
 
 const SIZE = { brokers: 3, partitions: 3 };
-const FAULTY_MS = 60_000;
+const FAULTY_MS = 90_000;
 const LONGEST_RECOVERY_MS = 120_000;
 const START_MS = 1_700_000_000_000;
 
+/** Of the log of a partition, for a while. */
+const SLOW_STREAM: StreamFaults = {
+  maxDelayMs: 1000,
+  lostRequests: 0.05,
+  lostAnswers: 0.05,
+  lostAnnouncements: 0.1,
+  mostBehind: 3,
+  mostMissing: 3,
+};
+
+/** Replicas take checkpoints at the same moment so often, and are compared. */
+const COMPARISON_MS = 10_000;
+
 export interface ClusterSimulationResult {
+  /** Those whose creation and message were confirmed. */
   readonly instances: number;
+  /** On the logs. */
+  readonly commands: number;
   readonly faults: number;
+  /** Leaders that the partitions have had. */
+  readonly epochs: number;
   /** Replicas that began with a snapshot, since the log had been let go. */
   readonly restored: number;
+  /** How often two replicas were at the same position, and had the same state. */
+  readonly compared: number;
 }
 
 /** @throws {Error} what did not hold; the same seed gives the same run */
 export async function simulateCluster(seed: number): Promise<ClusterSimulationResult> {
   const cluster = new SimulatedCluster(new VirtualRuntime({ seed, startMs: START_MS }));
   await cluster.run();
-  return { instances: cluster.instances, faults: cluster.faults, restored: cluster.restored };
+  return cluster.result;
 }
 
 class SimulatedCluster {
-  faults = 0;
+  #faults = 0;
   readonly #network: SimulatedNetwork;
   readonly #brokers: SimulatedBrokers;
   readonly #clients: readonly SimulatedClients[];
@@ -56,24 +78,24 @@ class SimulatedCluster {
     }
   }
 
-  get instances(): number {
-    return this.#clients.reduce((sum, { confirmed }) => sum + confirmed.length, 0);
-  }
-
-  get restored(): number {
-    return this.#brokers.restored;
+  get result(): ClusterSimulationResult {
+    const { epochs, commands } = this.#events;
+    const { restored, comparedStates: compared } = this.#brokers;
+    const instances = this.#clients.reduce((sum, { confirmed }) => sum + confirmed.length, 0);
+    return { instances, commands, faults: this.#faults, epochs, restored, compared };
   }
 
   async run(): Promise<void> {
     const [first] = this.#clients;
     await this.#drive(first?.deploy() ?? Promise.resolve());
     const endMs = this.runtime.monotonicMs() + FAULTY_MS;
-    const ordering = Promise.all(this.#clients.map((clients) => clients.order(endMs, 2000)));
+    this.#compareAgainAndAgain();
+    const ordering = Promise.all(this.#clients.map((clients) => clients.order(endMs)));
     await this.#drive(this.#disturb(endMs));
     this.#calmDown();
     await this.#drive(ordering);
     for (let waitedMs = 0; ; waitedMs += 1000) {
-      const problem = this.#problem();
+      const problem = this.#problem() ?? this.#difference();
       if (problem === undefined) return;
       if (waitedMs >= LONGEST_RECOVERY_MS) throw new Error(problem);
       await this.#drive(this.#pause(1000));
@@ -88,7 +110,7 @@ class SimulatedCluster {
     while (this.runtime.monotonicMs() < endMs) {
       await this.#pause(this.#upTo(6000));
       this.#disturbOnce();
-      this.faults += 1;
+      this.#faults += 1;
     }
   }
 
@@ -98,7 +120,8 @@ class SimulatedCluster {
     const broker = processes[nodeId];
     const all = [...processes, ...this.#clients.map(({ process }) => process)];
     const other = all[Math.floor(this.#upTo(all.length))];
-    if (broker === undefined || other === undefined) return;
+    const stream = streams[Math.floor(this.#upTo(streams.length))];
+    if (broker === undefined || other === undefined || stream === undefined) return;
     const faults = [
       () => this.#restart(nodeId, this.#upTo(5000)),
       () => {
@@ -108,11 +131,22 @@ class SimulatedCluster {
         broker.hang();
         this.runtime.after(this.#upTo(10_000), () => broker.wakeUp());
       },
-      () => streams[Math.floor(this.#upTo(streams.length))]?.elect(this.#upTo(3000)),
+      () => stream.elect(this.#upTo(3000)),
+      () => {
+        stream.faults = { ...SLOW_STREAM, maxDelayMs: this.#upTo(SLOW_STREAM.maxDelayMs) };
+        this.runtime.after(this.#upTo(8000), () => {
+          stream.faults = NO_FAULTS;
+        });
+      },
       () => {
         this.#network.cut(broker, other);
         if (this.runtime.random() < 0.5) this.#network.cut(other, broker);
         this.runtime.after(this.#upTo(8000), () => this.#network.heal());
+      },
+      () => {
+        // What it had on its way arrives when another one leads.
+        for (const each of streams) each.delaysMs.set(broker, this.#upTo(3000));
+        this.runtime.after(this.#upTo(2000), () => this.#restart(nodeId, this.#upTo(5000)));
       },
       () => processes.forEach((_, each) => this.#restart(each, this.#upTo(1000))),
     ];
@@ -131,6 +165,7 @@ class SimulatedCluster {
   #calmDown(): void {
     this.#network.heal();
     for (const process of this.#brokers.processes) process.wakeUp();
+    for (const stream of this.#brokers.streams) stream.faults = NO_FAULTS;
   }
 
   /** What does not hold yet. @throws {Error} what never will */
@@ -145,6 +180,20 @@ class SimulatedCluster {
       if (open !== undefined) return `Instance ${open} was confirmed and does not end.`;
     }
     return undefined;
+  }
+
+  #compareAgainAndAgain(): void {
+    this.runtime.after(COMPARISON_MS, () => {
+      this.#brokers.takeCheckpoints();
+      this.#compareAgainAndAgain();
+    });
+  }
+
+  /** Whether some replica is still behind; the brokers compare those that are not. */
+  #difference(): string | undefined {
+    if (this.#brokers.areLevel) return undefined;
+    this.#brokers.takeCheckpoints();
+    return 'The replicas of a partition do not come to the same position.';
   }
 
   #upTo(limit: number): number {

@@ -7,6 +7,9 @@ export class ConfirmedEvents {
   readonly ended = new Set<string>();
   /** Keys of jobs. */
   readonly completed = new Set<string>();
+  /** Leaders that the logs have had. */
+  epochs = 0;
+  commands = 0;
   readonly #created = new Set<string>();
 
   /**
@@ -14,13 +17,15 @@ export class ConfirmedEvents {
    * @throws {Error} when something has happened twice
    */
   async follow(log: PartitionLog): Promise<never> {
-    for await (const { payload } of log.follow(LOG_START, new AbortController().signal)) {
+    for await (const { payload, leader } of log.follow(LOG_START, new AbortController().signal)) {
+      if (leader !== undefined) this.epochs += 1;
       if (payload.length > 0) decodeRecords(payload).forEach((record) => this.#note(record));
     }
     throw new Error('The log has ended.');
   }
 
   #note(record: AnyRecord): void {
+    if (record.recordType === 'COMMAND') this.commands += 1;
     const seen = this.#eventsLike(record);
     if (seen === undefined) return;
     const key = keyToText(record.key);

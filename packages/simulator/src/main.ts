@@ -2,40 +2,70 @@
  * `npm run simulate`: runs many seeds, prints those that fail, and ends with 1 if there are any. With `--cluster` it is whole
  * clusters with their engines and clients, otherwise the log that they share.
  */
+import { availableParallelism } from 'node:os';
 import { parseArgs } from 'node:util';
-import { simulateCluster } from './cluster-simulation.js';
-import { simulateLog } from './log-simulation.js';
+import { SYSTEM_RUNTIME } from '@grevy/runtime';
+import { runSeeds } from './seed-run.js';
+import type { SeedOutcome } from './seed-thread.js';
+
+const PROGRESS_MS = 10_000;
 
 const { values } = parseArgs({
   options: {
     seeds: { type: 'string', default: '1000' },
     first: { type: 'string', default: '1' },
+    workers: { type: 'string', default: String(availableParallelism()) },
     cluster: { type: 'boolean', default: false },
   },
 });
-const first = Number(values.first);
-const count = Number(values.seeds);
-if (!Number.isSafeInteger(first) || !Number.isSafeInteger(count) || count < 1) {
-  console.error('Usage: npm run simulate -- [--cluster] [--first SEED] [--seeds COUNT]');
+const [first, count, threads] = [values.first, values.seeds, values.workers].map(Number) as [
+  number,
+  number,
+  number,
+];
+if (![first, count, threads].every(Number.isSafeInteger) || count < 1 || threads < 1) {
+  console.error(
+    'Usage: npm run simulate -- [--cluster] [--first SEED] [--seeds COUNT] [--workers COUNT]\n' +
+      'Workers are threads; by default there is one for each processor.',
+  );
   process.exit(2);
 }
 
-/** @returns what happened, by its name */
-const simulate: (seed: number) => Promise<object> = values.cluster ? simulateCluster : simulateLog;
 const totals = new Map<string, number>();
-let failures = 0;
-for (let seed = first; seed < first + count; seed++) {
-  try {
-    for (const [name, number] of Object.entries(await simulate(seed))) {
-      totals.set(name, (totals.get(name) ?? 0) + Number(number));
+const failed: number[] = [];
+let ended = 0;
+let lastLineMs = SYSTEM_RUNTIME.monotonicMs();
+
+function note(outcome: SeedOutcome): void {
+  ended += 1;
+  if ('problem' in outcome) {
+    const { seed, problem } = outcome;
+    failed.push(seed);
+    console.error(`Seed ${seed}: ${problem}`);
+    console.error(
+      `  again: npm run simulate -- ${values.cluster ? '--cluster ' : ''}--first ${seed} --seeds 1`,
+    );
+  } else {
+    for (const [name, number] of Object.entries(outcome.counts)) {
+      totals.set(name, (totals.get(name) ?? 0) + number);
     }
-  } catch (error) {
-    failures += 1;
-    console.error(`Seed ${seed}: ${error instanceof Error ? error.message : String(error)}`);
-    const what = values.cluster ? '--cluster ' : '';
-    console.error(`  again: npm run simulate -- ${what}--first ${seed} --seeds 1`);
   }
+  const nowMs = SYSTEM_RUNTIME.monotonicMs();
+  if (nowMs - lastLineMs < PROGRESS_MS || ended === count) return;
+  lastLineMs = nowMs;
+  console.log(`${ended} of ${count} seeds, ${failed.length} failed`);
 }
+
+await runSeeds({
+  simulation: values.cluster ? 'cluster' : 'log',
+  first,
+  count,
+  threads,
+  onOutcome: note,
+});
+const { user, system } = process.cpuUsage();
 const sums = [...totals].map(([name, number]) => `${name}: ${number}`).join(', ');
-console.log(`${count} seeds, ${failures} failed; ${sums}.`);
-process.exit(failures === 0 ? 0 : 1);
+const seconds = ((user + system) / 1e6 / count).toFixed(2);
+console.log(`${count} seeds, ${failed.length} failed; ${sums}; ${seconds} s of processor time each.`);
+if (failed.length > 0) console.log(`Failed: ${failed.sort((a, b) => a - b).join(', ')}`);
+process.exit(failed.length === 0 ? 0 : 1);

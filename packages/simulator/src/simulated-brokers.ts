@@ -3,6 +3,7 @@ import { Broker } from '@grevy/broker';
 import { clusteredBroker, type Notes } from '@grevy/cluster';
 import { StreamLog } from '@grevy/log';
 import type { Runtime } from '@grevy/protocol';
+import { ReplicaStates } from './replica-states.js';
 import type { SimulatedNetwork } from './simulated-channel.js';
 import { SimulatedDisk } from './simulated-disk.js';
 import { SimulatedProcess } from './simulated-process.js';
@@ -19,7 +20,7 @@ const ELECTION_TIMEOUT_MS = 2500;
 /** The log is let go so often that brokers come back to one that no longer has what they need. */
 const PARTITION_SETTINGS = {
   engine: { zone: 'UTC' },
-  checkpoints: { periodMs: 5000 },
+  checkpoints: { periodMs: 10_000 },
   log: { segmentBytes: 16 * 1024 },
 };
 
@@ -28,10 +29,13 @@ export class SimulatedBrokers {
   readonly streams: readonly SimulatedStream[];
   /** By node id. */
   readonly processes: SimulatedProcess[] = [];
+  /** By node id, those that have started. */
+  readonly #brokers: (Broker | undefined)[] = [];
   readonly #snapshots: readonly SimulatedSnapshots[];
   /** By node id and partition. */
   readonly #disks = new Map<string, SimulatedDisk>();
   readonly #notes = new Map<string, Uint8Array>();
+  readonly #states = new ReplicaStates();
   #starts = 0;
   /** Replicas that had to begin with a snapshot. */
   restored = 0;
@@ -48,6 +52,33 @@ export class SimulatedBrokers {
     for (let nodeId = 0; nodeId < size.brokers; nodeId++) this.start(nodeId);
   }
 
+  /** How often two replicas were found to have the same state at the same position. */
+  get comparedStates(): number {
+    return this.#states.compared;
+  }
+
+  /** Whether the newest checkpoints of all replicas of each partition are of the same position. */
+  get areLevel(): boolean {
+    return this.streams.every((_, index) => {
+      const positions = new Set(
+        this.processes.map((_, nodeId) => this.#diskOf(nodeId, index + 1).newest.position),
+      );
+      return positions.size === 1 && !positions.has(0);
+    });
+  }
+
+  /** Has all replicas take a checkpoint at once, so that those that have read the same can be compared. */
+  takeCheckpoints(): void {
+    this.processes.forEach((process, nodeId) => {
+      process.defer(() => {
+        for (const partition of this.#brokers[nodeId]?.partitions ?? []) {
+          // Who is just losing the partition takes none.
+          partition.checkpoint().catch(() => undefined);
+        }
+      });
+    });
+  }
+
   /** The machine of a broker that was killed loses its data. */
   wipe(nodeId: number): void {
     this.streams.forEach((_, index) => this.#disks.delete(`${nodeId}/${index + 1}`));
@@ -57,6 +88,7 @@ export class SimulatedBrokers {
   start(nodeId: number): void {
     const process = new SimulatedProcess(this.runtime);
     this.processes[nodeId] = process;
+    this.#brokers[nodeId] = undefined;
     this.#starts += 1;
     const quiet = () => undefined;
     const error = (fields: object, message: string) => {
@@ -90,9 +122,14 @@ export class SimulatedBrokers {
           close: () => Promise.resolve(),
         },
       }),
-    }).catch((failure: unknown) => {
-      if (!process.isKilled) this.onError(failure);
-    });
+    }).then(
+      (broker) => {
+        if (this.processes[nodeId] === process) this.#brokers[nodeId] = broker;
+      },
+      (failure: unknown) => {
+        if (!process.isKilled) this.onError(failure);
+      },
+    );
   }
 
   /** As a process has it. */
@@ -111,9 +148,23 @@ export class SimulatedBrokers {
 
   #diskOf(nodeId: number, partitionId: number): SimulatedDisk {
     const name = `${nodeId}/${partitionId}`;
-    const disk = this.#disks.get(name) ?? new SimulatedDisk(() => (this.restored += 1));
+    const known = this.#disks.get(name);
+    if (known !== undefined) return known;
+    const disk = new SimulatedDisk({
+      committed: () => this.#compare(partitionId, disk),
+      restored: () => (this.restored += 1),
+    });
     this.#disks.set(name, disk);
     return disk;
+  }
+
+  #compare(partitionId: number, { newest }: SimulatedDisk): void {
+    const all = this.processes.map((_, nodeId) => this.#diskOf(nodeId, partitionId).newest);
+    try {
+      this.#states.compare(partitionId, newest, all);
+    } catch (difference) {
+      this.onError(difference);
+    }
   }
 
   #notesOf(partitionId: number): Notes {

@@ -3,20 +3,25 @@
  * is known when nobody listens.
  */
 import type { ChannelAnswer, ClusterChannel, ReceivedMessage } from '@grevy/cluster';
-import type { Runtime } from '@grevy/protocol';
+import { NO_BYTES, type Runtime } from '@grevy/protocol';
 import type { SimulatedProcess } from './simulated-process.js';
 
 interface Subscription {
-  /** `a.b`, or `a.>` for all that begins so. */
-  readonly subject: string;
   readonly process: SimulatedProcess;
   readonly listener: (message: ReceivedMessage) => void;
+}
+
+interface DeliveryOptions {
+  /** Whether it tells the sender that nobody has got what it had sent. */
+  readonly isLost?: boolean;
+  readonly answer?: (bytes: Uint8Array, receiver: SimulatedProcess) => void;
 }
 
 export class SimulatedNetwork {
   /** Longest time that a message takes. */
   maxDelayMs = 2;
-  readonly #subscriptions = new Set<Subscription>();
+  /** By subject, with its `>` at the end. */
+  readonly #subscriptions = new Map<string, Set<Subscription>>();
   /** Who does not reach whom. */
   readonly #cuts = new Map<SimulatedProcess, Set<SimulatedProcess>>();
   /** When the last message from one to another arrives: later ones do not overtake it. */
@@ -27,15 +32,22 @@ export class SimulatedNetwork {
   connect(process: SimulatedProcess): ClusterChannel {
     return {
       publish: (subject, bytes, undelivered) => {
-        const receivers = this.#deliver(process, subject, bytes, () => undefined);
-        if (receivers > 0 || undelivered === undefined) return;
-        this.#deliver(process, undelivered, new Uint8Array(0), () => undefined, true);
+        // A promise may go on for a moment where no timer does.
+        if (process.isKilled) return;
+        const receivers = this.#receiversOf(subject);
+        const isLost = receivers.size === 0 && undelivered !== undefined;
+        if (isLost) this.#deliver(process, undelivered, NO_BYTES, this.#receiversOf(undelivered), { isLost });
+        // Who says nothing wants to know only whether somebody is there.
+        else if (undelivered === undefined || bytes.length > 0) {
+          this.#deliver(process, subject, bytes, receivers);
+        }
       },
       request: (subject, bytes, timeoutMs) => this.#request(process, subject, bytes, timeoutMs),
       subscribe: (subject, listener) => {
-        const subscription = { subject, process, listener };
-        this.#subscriptions.add(subscription);
-        return () => this.#subscriptions.delete(subscription);
+        const subscription = { process, listener };
+        const alike = this.#subscriptions.get(subject) ?? new Set();
+        this.#subscriptions.set(subject, alike.add(subscription));
+        return () => alike.delete(subscription);
       },
     };
   }
@@ -64,35 +76,51 @@ export class SimulatedNetwork {
           resolve(answer);
         });
       };
-      const receivers = this.#deliver(sender, subject, bytes, (answer, receiver) => {
-        if (!this.#isCut(receiver, sender)) settle({ kind: 'answer', bytes: answer });
+      if (sender.isKilled) return;
+      const receivers = this.#receiversOf(subject);
+      if (receivers.size === 0) settle({ kind: 'nobody' });
+      this.#deliver(sender, subject, bytes, receivers, {
+        answer: (answer, receiver) => {
+          if (!this.#isCut(receiver, sender)) settle({ kind: 'answer', bytes: answer });
+        },
       });
-      if (receivers === 0) settle({ kind: 'nobody' });
     });
   }
 
-  /** @returns how many there are */
+  #receiversOf(subject: string): ReadonlyMap<SimulatedProcess, readonly Subscription[]> {
+    const receivers = new Map<SimulatedProcess, Subscription[]>();
+    for (const wanted of wantedSubjects(subject)) {
+      const alike = this.#subscriptions.get(wanted);
+      for (const subscription of alike ?? []) {
+        const { process } = subscription;
+        const own = receivers.get(process);
+        if (process.isKilled) alike?.delete(subscription);
+        else if (own === undefined) receivers.set(process, [subscription]);
+        else own.push(subscription);
+      }
+    }
+    return receivers;
+  }
+
   #deliver(
     sender: SimulatedProcess,
     subject: string,
     bytes: Uint8Array,
-    answer: (bytes: Uint8Array, receiver: SimulatedProcess) => void,
-    isUndelivered = false,
-  ): number {
-    // A promise may go on for a moment where no timer does.
-    if (sender.isKilled) return 1;
-    const receivers: Subscription[] = [];
-    for (const subscription of this.#subscriptions) {
-      if (subscription.process.isKilled) this.#subscriptions.delete(subscription);
-      else if (matches(subscription.subject, subject)) receivers.push(subscription);
-    }
-    for (const { process, listener } of receivers) {
+    receivers: ReadonlyMap<SimulatedProcess, readonly Subscription[]>,
+    { isLost = false, answer }: DeliveryOptions = {},
+  ): void {
+    for (const [process, subscriptions] of receivers) {
       if (this.#isCut(sender, process)) continue;
-      process.after(this.#arrivalInMs(sender, process), () =>
-        listener({ bytes, subject, isUndelivered, answer: (given) => answer(given, process) }),
-      );
+      const message: ReceivedMessage = {
+        bytes,
+        subject,
+        isUndelivered: isLost,
+        answer: (given) => answer?.(given, process),
+      };
+      process.after(this.#arrivalInMs(sender, process), () => {
+        for (const { listener } of subscriptions) listener(message);
+      });
     }
-    return receivers.length;
   }
 
   #isCut(from: SimulatedProcess, to: SimulatedProcess): boolean {
@@ -112,6 +140,10 @@ export class SimulatedNetwork {
   }
 }
 
-function matches(wanted: string, subject: string): boolean {
-  return wanted.endsWith('.>') ? subject.startsWith(wanted.slice(0, -1)) : wanted === subject;
+/** What a subscription to `a.b.c` may say: that, `a.b.>` or `a.>`. */
+function* wantedSubjects(subject: string): Generator<string> {
+  yield subject;
+  for (let dot = subject.lastIndexOf('.'); dot > 0; dot = subject.lastIndexOf('.', dot - 1)) {
+    yield `${subject.slice(0, dot)}.>`;
+  }
 }

@@ -6,12 +6,11 @@ import type { Runtime } from '@grevy/protocol';
 import type { SimulatedNetwork } from './simulated-channel.js';
 import { SimulatedProcess } from './simulated-process.js';
 
-const PROCESS_ID = 'order';
 /** A job, then a message, whose subscription is on another partition for most instances. */
 const ORDER = `<?xml version="1.0" encoding="UTF-8"?>
 <bpmn:definitions xmlns:bpmn="http://www.omg.org/spec/BPMN/20100524/MODEL" xmlns:zeebe="http://camunda.org/schema/zeebe/1.0" targetNamespace="t">
   <bpmn:message id="m" name="paid"><bpmn:extensionElements><zeebe:subscription correlationKey="=id" /></bpmn:extensionElements></bpmn:message>
-  <bpmn:process id="${PROCESS_ID}" isExecutable="true">
+  <bpmn:process id="order" isExecutable="true">
     <bpmn:startEvent id="start" />
     <bpmn:sequenceFlow id="a" sourceRef="start" targetRef="charge" />
     <bpmn:serviceTask id="charge"><bpmn:extensionElements><zeebe:taskDefinition type="charge" /></bpmn:extensionElements></bpmn:serviceTask>
@@ -22,6 +21,29 @@ const ORDER = `<?xml version="1.0" encoding="UTF-8"?>
   </bpmn:process>
 </bpmn:definitions>`;
 
+/** A timer, which may be due while its partition has no leader, then a job. */
+const REMINDER = `<?xml version="1.0" encoding="UTF-8"?>
+<bpmn:definitions xmlns:bpmn="http://www.omg.org/spec/BPMN/20100524/MODEL" xmlns:zeebe="http://camunda.org/schema/zeebe/1.0" targetNamespace="t">
+  <bpmn:process id="reminder" isExecutable="true">
+    <bpmn:startEvent id="start" />
+    <bpmn:sequenceFlow id="a" sourceRef="start" targetRef="wait" />
+    <bpmn:intermediateCatchEvent id="wait"><bpmn:timerEventDefinition><bpmn:timeDuration>=wait</bpmn:timeDuration></bpmn:timerEventDefinition></bpmn:intermediateCatchEvent>
+    <bpmn:sequenceFlow id="b" sourceRef="wait" targetRef="remind" />
+    <bpmn:serviceTask id="remind"><bpmn:extensionElements><zeebe:taskDefinition type="charge" /></bpmn:extensionElements></bpmn:serviceTask>
+    <bpmn:sequenceFlow id="c" sourceRef="remind" targetRef="end" />
+    <bpmn:endEvent id="end" />
+  </bpmn:process>
+</bpmn:definitions>`;
+
+const RESOURCES = [
+  { name: 'order.bpmn', content: Buffer.from(ORDER) },
+  { name: 'reminder.bpmn', content: Buffer.from(REMINDER) },
+];
+
+/** Instances that a client creates at once, and the pause after them: what shares batches, and what is alone, fails differently. */
+const MOST_AT_ONCE = 5;
+const LONGEST_PAUSE_MS = 12_000;
+const LONGEST_TIMER_S = 5;
 const DAY_MS = 86_400_000;
 const JOB_TIMEOUT_MS = 10_000;
 const POLL_MS = 5_000;
@@ -66,26 +88,39 @@ export class SimulatedClients {
   }
 
   async deploy(): Promise<void> {
-    await this.#untilDone(() =>
-      this.#client.deployResource({ resources: [{ name: 'order.bpmn', content: Buffer.from(ORDER) }] }),
-    );
+    await this.#untilDone(() => this.#client.deployResource({ resources: RESOURCES }));
   }
 
-  /** Creates instances, one after the other, and sends each its message until that is confirmed. */
-  async order(untilMs: number, pauseMs: number): Promise<void> {
-    for (let number = 0; this.process.monotonicMs() < untilMs; number += 1) {
-      const id = `${this.name}-${number}`;
-      const created = await this.#client
-        .createProcessInstance({ bpmnProcessId: PROCESS_ID, variables: { id } })
-        // Nobody knows whether there is one.
-        .catch(() => undefined);
-      if (created !== undefined) {
-        const message = { name: 'paid', correlationKey: id, messageId: id, timeToLive: DAY_MS };
-        await this.#untilDone(() => this.#client.publishMessage(message));
-        this.confirmed.push(created.processInstanceKey);
-      }
-      await this.#pause(pauseMs * this.process.random());
+  /** Creates instances, some at once and then none for a while. */
+  async order(untilMs: number): Promise<void> {
+    for (let number = 0; this.process.monotonicMs() < untilMs;) {
+      const ids: string[] = [];
+      while (ids.length <= this.#upTo(MOST_AT_ONCE)) ids.push(`${this.name}-${(number += 1)}`);
+      await Promise.all(ids.map((id) => (this.process.random() < 0.3 ? this.#remind() : this.#order(id))));
+      await this.#pause(this.#upTo(LONGEST_PAUSE_MS));
     }
+  }
+
+  /** Sends the instance its message until that is confirmed. */
+  async #order(id: string): Promise<void> {
+    const key = await this.#create('order', { id });
+    if (key === undefined) return;
+    const message = { name: 'paid', correlationKey: id, messageId: id, timeToLive: DAY_MS };
+    await this.#untilDone(() => this.#client.publishMessage(message));
+    this.confirmed.push(key);
+  }
+
+  async #remind(): Promise<void> {
+    const key = await this.#create('reminder', { wait: `PT${Math.floor(this.#upTo(LONGEST_TIMER_S))}S` });
+    if (key !== undefined) this.confirmed.push(key);
+  }
+
+  /** Undefined when nobody knows whether there is an instance. */
+  #create(bpmnProcessId: string, variables: Record<string, string>): Promise<string | undefined> {
+    return this.#client.createProcessInstance({ bpmnProcessId, variables }).then(
+      ({ processInstanceKey }) => processInstanceKey,
+      () => undefined,
+    );
   }
 
   /** What is refused because it was done already is done. */
@@ -99,6 +134,10 @@ export class SimulatedClients {
         await this.#pause(200);
       }
     }
+  }
+
+  #upTo(limit: number): number {
+    return this.process.random() * limit;
   }
 
   #pause(durationMs: number): Promise<void> {

@@ -17,11 +17,22 @@ interface Content {
 
 type Changes = Parameters<NextCheckpoint['write']>;
 
+export interface SimulatedDiskEvents {
+  /** There is another newest checkpoint. */
+  committed(): void;
+  /** A snapshot has taken the place of its checkpoints. */
+  restored(): void;
+}
+
 export class SimulatedDisk {
   #checkpoints = new MemoryCheckpoints();
 
-  /** @param onRestored a snapshot has taken the place of its checkpoints */
-  constructor(private readonly onRestored: () => void) {}
+  constructor(private readonly events: SimulatedDiskEvents) {}
+
+  /** The newest checkpoint. */
+  get newest(): Checkpoints {
+    return this.#checkpoints;
+  }
 
   /** As the process has it that runs now. */
   connect(process: SimulatedProcess): ReplicaDisk {
@@ -35,7 +46,7 @@ export class SimulatedDisk {
         for await (const piece of copy) pieces.push(piece);
         await written(process);
         this.#checkpoints = await restored(deserialize(Buffer.concat(pieces)) as Content);
-        this.onRestored();
+        this.events.restored();
       },
       close: () => Promise.resolve(),
     };
@@ -68,6 +79,7 @@ export class SimulatedDisk {
           commit: async (position, metadata) => {
             await written(process);
             await commit(newest(), changes, position, metadata);
+            this.events.committed();
           },
           abort: () => Promise.resolve(),
         };

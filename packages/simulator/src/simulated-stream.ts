@@ -42,6 +42,8 @@ interface Proposal {
 
 export class SimulatedStream {
   faults: StreamFaults;
+  /** Longest time that messages take which are not those of `faults`, by process. */
+  readonly delaysMs = new WeakMap<Runtime, number>();
   #first = 1;
   #entries: Uint8Array[] = [];
   /** Ordered by the leader, and not yet on a majority. */
@@ -128,12 +130,17 @@ export class SimulatedStream {
     return bytes && { entry: this.#first, bytes };
   }
 
-  /** The entries from one on that a replica has which lacks so many of the newest, and of the oldest. */
-  entriesFrom(from: number, behind: number, missing = 0): readonly StreamEntry[] {
-    const start = Math.max(from, this.#first + missing);
-    return this.#entries
-      .slice(start - this.#first, Math.max(0, this.#entries.length - behind))
-      .map((bytes, index) => ({ entry: start + index, bytes }));
+  /** The entries from one on, up to so many bytes, that a replica has which lacks so many of the newest, and of the oldest. */
+  entriesFrom(from: number, maxBytes: number, behind: number, missing = 0): readonly StreamEntry[] {
+    const found: StreamEntry[] = [];
+    let byteLength = 0;
+    for (let entry = Math.max(from, this.#first + missing); entry <= this.last - behind; entry += 1) {
+      const bytes = this.#entries[entry - this.#first];
+      if (bytes === undefined || byteLength >= maxBytes) break;
+      found.push({ entry, bytes });
+      byteLength += bytes.length;
+    }
+    return found;
   }
 
   purgeBefore(entry: number): void {
@@ -203,16 +210,11 @@ export class SimulatedConnection implements EntryStream {
     const entries = await new Promise<readonly StreamEntry[]>((resolve) => {
       this.#request(() => {
         const behind = Math.floor(this.outside.random() * (this.stream.faults.mostBehind + 1));
-        const found = this.stream.entriesFrom(from, behind, this.#missing());
+        const found = this.stream.entriesFrom(from, maxBytes, behind, this.#missing());
         this.#answer(() => resolve(found));
       });
     });
-    let byteLength = 0;
-    for (const entry of entries) {
-      yield entry;
-      byteLength += entry.bytes.length;
-      if (byteLength >= maxBytes) return;
-    }
+    yield* entries;
   }
 
   onTail(listener: (entry: StreamEntry) => void): () => void {
@@ -264,7 +266,8 @@ export class SimulatedConnection implements EntryStream {
   }
 
   #arrivalMs(notBeforeMs: number): number {
-    const delayMs = this.stream.faults.maxDelayMs * this.outside.random();
+    const { faults, delaysMs } = this.stream;
+    const delayMs = (delaysMs.get(this.process) ?? faults.maxDelayMs) * this.outside.random();
     return Math.max(notBeforeMs, this.outside.monotonicMs() + delayMs);
   }
 }

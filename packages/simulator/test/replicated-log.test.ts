@@ -84,3 +84,28 @@ test('given a log whose first records are in a checkpoint, and replicas that lac
     })(),
   );
 });
+
+test('given a log that takes several reads, then every position is found, and the end', async () => {
+  const runtime = new VirtualRuntime();
+  const stream = new SimulatedStream(runtime);
+  const log = new StreamLog({ partitionId: 1, stream: stream.connect(runtime), runtime });
+  const batches = 200;
+  const payload = new Uint8Array(1024);
+
+  await drive(
+    runtime,
+    (async () => {
+      const leader = { nodeId: 1, member: 'member', version: '1.0.0' };
+      const leadership = await log.lead(LOG_START, leader, 1000);
+      if (leadership.kind !== 'leading') throw new Error(leadership.kind);
+      for (let batch = 0; batch < batches; batch++) {
+        await leadership.writer.append({ firstPosition: 1 + 2 * batch, recordCount: 2, payload });
+      }
+      for (let batch = 0; batch < batches; batch++) {
+        const { position } = await log.find(2 + 2 * batch);
+        expect(position).toBe(2 * batch);
+      }
+      expect((await log.find(Number.MAX_SAFE_INTEGER)).position).toBe(2 * batches);
+    })(),
+  );
+});

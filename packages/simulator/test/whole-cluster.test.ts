@@ -2,18 +2,19 @@
 import { expect, test } from 'vitest';
 import { simulateCluster } from '../src/cluster-simulation.js';
 
-/** As many as take about a minute, while other tests run beside them. */
-const SEEDS = 20;
+/** In the tests of every change; thousands run by the command. */
+const SEEDS = 300;
 const SEEDS_PER_TEST = 10;
 const FIRST_SEEDS = Array.from({ length: SEEDS / SEEDS_PER_TEST }, (_, index) => 1 + index * SEEDS_PER_TEST);
 
 test.each([[24, 'a checkpoint that a take-over had ended was called an error']])(
   'given brokers, network and streams that fail under seed %i (%s), then all that was confirmed ends once',
   async (seed) => {
-    const { instances, faults } = await simulateCluster(seed);
+    const { instances, faults, compared } = await simulateCluster(seed);
 
-    expect(instances).toBeGreaterThan(20);
+    expect(instances).toBeGreaterThan(5);
     expect(faults).toBeGreaterThan(5);
+    expect(compared).toBeGreaterThan(5);
   },
   120_000,
 );
@@ -26,7 +27,7 @@ test.each(FIRST_SEEDS)(
       const { instances, restored } = await simulateCluster(seed).catch((cause: unknown) => {
         throw new Error(`Seed ${seed}: ${String(cause)}`, { cause });
       });
-      expect(instances).toBeGreaterThan(20);
+      expect(instances).toBeGreaterThan(5);
       snapshots += restored;
     }
     expect(snapshots).toBeGreaterThan(0);

@@ -58,8 +58,8 @@ export class ClusterBus implements Bus, CommandTarget {
   readonly #peers = new Map<number, Peer>();
   readonly #streams = new Set<JobStream>();
   readonly #jobsAvailableListeners = new Set<JobsAvailableListener>();
-  /** In which each partition is led, as far as is known. */
-  readonly #epochs = new Map<number, number>();
+  /** Who led each partition last, as far as is known. */
+  readonly #leaders = new Map<number, PartitionLeader>();
   readonly #stopWatching: () => void;
   #own: ClusteredBroker['bus'] | undefined;
   #isClosed = false;
@@ -151,9 +151,13 @@ export class ClusterBus implements Bus, CommandTarget {
     for (const [peerId, member] of members) {
       if (peerId !== nodeId && !this.#peers.has(peerId)) this.#connect(peerId, member);
     }
-    for (const [partitionId, { epoch }] of leaders) {
-      if (this.#epochs.get(partitionId) === epoch) continue;
-      this.#epochs.set(partitionId, epoch);
+    for (const [partitionId, leader] of leaders) {
+      const former = this.#leaders.get(partitionId);
+      const { epoch } = leader;
+      if (former?.epoch === epoch) continue;
+      this.#leaders.set(partitionId, leader);
+      // If its process has ended, that is known at once, and nobody waits for its answers any more.
+      if (former !== undefined) this.#peers.get(former.nodeId)?.channel.signOfLife();
       // One that has resigned still answers, or says that a request came too late: its words may be overtaken by the news.
       this.options.runtime.after(LAST_ANSWERS_MS, () => {
         for (const { client } of this.#peers.values()) client.leaderIs(partitionId, epoch);

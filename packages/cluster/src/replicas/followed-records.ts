@@ -59,6 +59,7 @@ async function findOrOldest(
   }
 }
 
-function isTrimmed(error: unknown): boolean {
+/** Whether what was asked for has been let go. */
+export function isTrimmed(error: unknown): boolean {
   return error instanceof LogError && error.code === 'TRIMMED';
 }

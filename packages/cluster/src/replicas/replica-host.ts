@@ -68,7 +68,10 @@ export class ReplicaHost implements PartitionPort {
   #hasDiskSpace = true;
   #isPaused = false;
 
-  /** @throws when an exporter of this machine cannot be opened, or the log is closed */
+  /**
+   * @throws when an exporter of this machine cannot be opened, or the log is closed
+   * @throws {ClusterError} LOST_LOG
+   */
   static async open(options: ReplicaOptions): Promise<ReplicaHost> {
     const { settings, disk, log, release, runtime, context, membership } = options;
     const { partitionId } = settings;
@@ -85,6 +88,7 @@ export class ReplicaHost implements PartitionPort {
     }));
     try {
       await state.catchUp(new AbortController().signal);
+      await state.refuseLostLog();
       await exporting.open(() => fillGap(options, state));
       return new ReplicaHost(options, state, exporting);
     } catch (error) {

@@ -1,10 +1,12 @@
 /** The checkpoints of a replica. When the log no longer goes back to them, the newest snapshot takes their place. */
 import { neededPosition, type BrokerLogger } from '@grevy/broker';
-import { LogError, type PartitionLog } from '@grevy/log';
+import type { PartitionLog } from '@grevy/log';
 import type { Runtime } from '@grevy/protocol';
 import type { Checkpoints } from '@grevy/store';
-import { SNAPSHOT_RETRY_MS, WAITING_LINE_MS } from '../limits.js';
+import { lostLog } from '../jetstream/lost-log.js';
+import { LOST_LOG_MS, SNAPSHOT_RETRY_MS, WAITING_LINE_MS } from '../limits.js';
 import type { SnapshotStore } from '../snapshots/snapshot-store.js';
+import { isTrimmed } from './followed-records.js';
 import type { ReplicaDisk } from './replica-disk.js';
 
 export interface ReplicaStateOptions {
@@ -29,13 +31,8 @@ export class ReplicaState {
 
   /** Whether the log goes back to the newest checkpoint. */
   async isWithinLog(): Promise<boolean> {
-    try {
-      await this.options.log.find(neededPosition(this.checkpoints));
-      return true;
-    } catch (error) {
-      if (error instanceof LogError && error.code === 'TRIMMED') return false;
-      throw error;
-    }
+    const { position } = await this.options.log.find('start');
+    return position < neededPosition(this.checkpoints);
   }
 
   /**
@@ -73,5 +70,30 @@ export class ReplicaState {
       }
     }
     return isReplaced;
+  }
+
+  /**
+   * Makes sure that the log has what is in the newest checkpoint. One that was created anew has not, and gives its positions to
+   * other records.
+   * @throws {ClusterError} LOST_LOG
+   */
+  async refuseLostLog(): Promise<void> {
+    const { log, runtime } = this.options;
+    const { position } = this.checkpoints;
+    const sinceMs = runtime.monotonicMs();
+    while (position > 0 && (await endsBefore(log, position))) {
+      if (runtime.monotonicMs() - sinceMs >= LOST_LOG_MS) throw lostLog(log.partitionId, position);
+      await new Promise<void>((resolve) => runtime.after(SNAPSHOT_RETRY_MS, resolve));
+    }
+  }
+}
+
+async function endsBefore(log: PartitionLog, position: number): Promise<boolean> {
+  try {
+    return (await log.find(position + 1)).position < position;
+  } catch (error) {
+    // It had it, and has let it go since the replica looked.
+    if (isTrimmed(error)) return false;
+    throw error;
   }
 }

@@ -3,7 +3,7 @@
  *
  * Trying too early costs a mark on the log, never a record: the log decides (ADR 35).
  */
-import { CANDIDATE_STEP_MS, NO_LEADER_MS, PROBES_UNTIL_GONE } from '../limits.js';
+import { CANDIDATE_STEP_MS, NO_LEADER_MS } from '../limits.js';
 
 export interface LeaderWatchSettings {
   /** A leader that says nothing for so long hangs, or is cut off. */
@@ -18,7 +18,6 @@ export class LeaderWatch {
   /** Undefined until one was heard of. */
   #leader: { readonly nodeId: number; readonly epoch: number } | undefined;
   #heardMs: number;
-  #missedProbes = 0;
   /** Since when it is known that nobody leads. */
   #goneSinceMs: number | undefined;
   /** Place among those who may try to lead. */
@@ -47,15 +46,13 @@ export class LeaderWatch {
     // What has gone does not come back in the same epoch, but for a leader that was only slow.
     this.#leader = { nodeId, epoch };
     this.#heardMs = nowMs;
-    this.#missedProbes = 0;
     this.#goneSinceMs = undefined;
     this.#turn = this.settings.rank;
   }
 
-  /** Nobody answers for the leader's process. */
-  probeFailed(nowMs: number): void {
-    this.#missedProbes += 1;
-    if (this.#missedProbes >= PROBES_UNTIL_GONE) this.#goneSinceMs ??= nowMs;
+  /** The process of a broker has ended. */
+  gone(nodeId: number, nowMs: number): void {
+    if (nodeId === this.leaderId) this.#goneSinceMs ??= nowMs;
   }
 
   /**

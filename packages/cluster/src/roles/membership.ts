@@ -1,8 +1,9 @@
 /** Tells the other brokers how this one is, and hears how they are. */
 import { NO_BYTES, type Runtime, type Timer } from '@grevy/protocol';
 import type { ClusterChannel } from '../cluster-channel.js';
-import { BEAT_MS, PROBE_MS, PROBE_TIMEOUT_MS } from '../limits.js';
+import { BEAT_MS } from '../limits.js';
 import { decodeBeat, encodeBeat, type NodeBeat, type PartitionBeat } from './node-beat.js';
+import { ProcessWatch } from './process-watch.js';
 
 /** Subject of the wish that the preferred replicas lead. */
 const REBALANCE = 'rebalance';
@@ -21,19 +22,15 @@ export class Membership {
   readonly #options: MembershipOptions;
   readonly #partitions = new Map<number, () => PartitionBeat>();
   readonly #listeners = new Set<(beat: NodeBeat) => void>();
-  readonly #subscriptions: readonly (() => void)[];
-  /** The last question to each broker. */
-  readonly #probes = new Map<number, { readonly askedMs: number; readonly isThere: Promise<boolean> }>();
+  readonly #unsubscribe: () => void;
+  readonly #processes: ProcessWatch;
   #timer: Timer | undefined;
   #isClosed = false;
 
   constructor(options: MembershipOptions) {
     this.#options = options;
-    const { channel, nodeId } = options;
-    this.#subscriptions = [
-      channel.subscribe('beat', ({ bytes }) => this.#heard(bytes)),
-      channel.subscribe(`node.${nodeId}`, ({ answer }) => answer(NO_BYTES)),
-    ];
+    this.#processes = new ProcessWatch(options);
+    this.#unsubscribe = options.channel.subscribe('beat', ({ bytes }) => this.#heard(bytes));
     this.#beat();
   }
 
@@ -72,25 +69,18 @@ export class Membership {
   }
 
   /**
-   * Whether the process of a broker is there. One that hangs is: only its beats are missing. All partitions share a question,
-   * which is asked once in `PROBE_MS`.
+   * Calls when the process of a broker has ended, again and again while it is away.
+   * @param nodeId the broker that matters at present
    */
-  isThere(nodeId: number): Promise<boolean> {
-    const { channel, runtime } = this.#options;
-    const nowMs = runtime.monotonicMs();
-    const last = this.#probes.get(nodeId);
-    if (last !== undefined && nowMs - last.askedMs < PROBE_MS) return last.isThere;
-    const isThere = channel
-      .request(`node.${nodeId}`, NO_BYTES, PROBE_TIMEOUT_MS)
-      .then(({ kind }) => kind !== 'nobody');
-    this.#probes.set(nodeId, { askedMs: nowMs, isThere });
-    return isThere;
+  whenEnded(nodeId: () => number | undefined, ended: (nodeId: number) => void): () => void {
+    return this.#processes.add(nodeId, ended);
   }
 
   close(): void {
     this.#isClosed = true;
     this.#timer?.cancel();
-    for (const unsubscribe of this.#subscriptions) unsubscribe();
+    this.#processes.close();
+    this.#unsubscribe();
   }
 
   #beat(): void {
@@ -108,6 +98,7 @@ export class Membership {
   #heard(bytes: Uint8Array): void {
     const beat = decodeBeat(bytes);
     if (beat === undefined || beat.nodeId === this.nodeId) return;
+    this.#processes.heard(beat.nodeId);
     for (const listener of this.#listeners) listener(beat);
   }
 }

@@ -39,10 +39,17 @@ export function encodeBeat(beat: NodeBeat): Uint8Array {
   return new TextEncoder().encode(JSON.stringify(beat));
 }
 
+/** What was decoded already: all that listen in a process get the same bytes. */
+const decoded = new WeakMap<Uint8Array, { readonly beat: NodeBeat | undefined }>();
+
 /** Undefined for what is none, or one of a version that cannot be understood. */
 export function decodeBeat(bytes: Uint8Array): NodeBeat | undefined {
-  const beat = parse(bytes);
-  return isBeat(beat) ? beat : undefined;
+  const known = decoded.get(bytes);
+  if (known !== undefined) return known.beat;
+  const parsed = parse(bytes);
+  const beat = isBeat(parsed) ? parsed : undefined;
+  decoded.set(bytes, { beat });
+  return beat;
 }
 
 function parse(bytes: Uint8Array): unknown {

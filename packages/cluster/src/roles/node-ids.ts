@@ -8,7 +8,7 @@ import type { Runtime } from '@grevy/protocol';
 import type { ClusterChannel } from '../cluster-channel.js';
 import { ClusterError } from '../cluster-error.js';
 import { isObject } from '../jetstream/jetstream-api.js';
-import { BEAT_MS, GONE_AFTER_MS, PROBE_TIMEOUT_MS } from '../limits.js';
+import { BEAT_MS, GONE_AFTER_MS, NAMESAKE_TIMEOUT_MS } from '../limits.js';
 import { decodeBeat } from './node-beat.js';
 
 export interface NodeIdsOptions {
@@ -62,7 +62,7 @@ export class NodeIds {
 
   async #twinSince(sinceMs: number): Promise<Sighting | undefined> {
     const { nodeId, member, channel, runtime } = this.options;
-    const answer = await channel.request(`who.${nodeId}`, new Uint8Array(0), PROBE_TIMEOUT_MS);
+    const answer = await channel.request(`who.${nodeId}`, new Uint8Array(0), NAMESAKE_TIMEOUT_MS);
     if (answer.kind !== 'answer') return undefined;
     const sightings: unknown = JSON.parse(new TextDecoder().decode(answer.bytes));
     const agoMs = runtime.monotonicMs() - sinceMs;

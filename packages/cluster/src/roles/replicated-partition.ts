@@ -16,7 +16,7 @@ import {
   type PartitionLog,
 } from '@grevy/log';
 import type { Runtime } from '@grevy/protocol';
-import { LEAD_TIMEOUT_MS, PROBE_MS, UNAVAILABLE_PAUSE_MS } from '../limits.js';
+import { LEAD_TIMEOUT_MS, UNAVAILABLE_PAUSE_MS } from '../limits.js';
 import { LeaderWatch, type LeaderWatchSettings } from './leader-watch.js';
 import type { Membership } from './membership.js';
 import type { NodeBeat, PartitionBeat, ReplicaRole } from './node-beat.js';
@@ -71,8 +71,8 @@ export class ReplicatedPartition {
   #outrun: () => void = () => undefined;
   #beginGivingWay: () => void = () => undefined;
   #givesWay = false;
-  /** Ends the pause of the one who looks after the leader. */
-  #leaderNews: () => void = () => undefined;
+  /** To be called when this replica may be able to lead earlier than it was known. */
+  #news: () => void = () => undefined;
 
   constructor(options: ReplicatedPartitionOptions) {
     this.#options = options;
@@ -81,6 +81,13 @@ export class ReplicatedPartition {
     this.#stopBeats = [
       membership.add(log.partitionId, () => this.#beat()),
       membership.onBeat((beat) => this.#heard(beat)),
+      membership.whenEnded(
+        () => this.#watch.leaderId,
+        (nodeId) => {
+          this.#watch.gone(nodeId, runtime.monotonicMs());
+          this.#news();
+        },
+      ),
       membership.onRebalance(() => {
         // The preferred one has nobody to give way to.
         if (options.rank === 0 || this.#role !== 'leader') return;
@@ -195,42 +202,42 @@ export class ReplicatedPartition {
   async #follow(state: FollowingState, lastEntry: number): Promise<void> {
     const end = new AbortController();
     const stop = () => end.abort();
+    const isLevel = () => state.cursor.entry >= lastEntry;
     this.#closed.signal.addEventListener('abort', stop);
-    void this.#endWithoutLeader(end, () => state.cursor.entry >= lastEntry);
+    void this.#endWithoutLeader(end, isLevel);
     try {
       for await (const batch of this.#options.log.follow(state.cursor, end.signal)) {
+        const wasLevel = isLevel();
         state.apply(batch);
         this.#entry = batch.cursor.entry;
         this.#epoch = batch.epoch;
         const { leader } = batch;
         if (leader !== undefined) this.#marked(leader, batch.epoch);
+        if (!wasLevel && isLevel()) this.#news();
       }
     } finally {
       end.abort();
+      this.#news();
       this.#closed.signal.removeEventListener('abort', stop);
     }
   }
 
-  /** Looks after the leader, and ends the following when it is gone. */
+  /** Ends the following as soon as this replica may try to lead. */
   async #endWithoutLeader(end: AbortController, isLevel: () => boolean): Promise<void> {
-    const { runtime, membership } = this.#options;
+    const { runtime } = this.#options;
     while (!end.signal.aborted) {
-      if (runtime.monotonicMs() >= this.#watch.candidateAtMs && isLevel()) {
+      const waitMs = this.#watch.candidateAtMs - runtime.monotonicMs();
+      if (waitMs <= 0 && isLevel()) {
         end.abort();
         return;
       }
-      const { leaderId } = this.#watch;
-      if (leaderId !== undefined && leaderId !== membership.nodeId && !(await membership.isThere(leaderId))) {
-        this.#watch.probeFailed(runtime.monotonicMs());
-      }
-      await Promise.race([pause(runtime, PROBE_MS), this.#whenLeaderNews()]);
+      const news = new Promise<void>((resolve) => {
+        this.#news = resolve;
+      });
+      const timer = waitMs > 0 ? runtime.after(waitMs, this.#news) : undefined;
+      await news;
+      timer?.cancel();
     }
-  }
-
-  #whenLeaderNews(): Promise<void> {
-    return new Promise((resolve) => {
-      this.#leaderNews = resolve;
-    });
   }
 
   /** A mark of its own that it follows is one whose answer came too late: nobody leads. */
@@ -238,6 +245,7 @@ export class ReplicatedPartition {
     this.#leads(nodeId, epoch);
     if (member !== this.#options.membership.member) return;
     this.#watch.resigned(nodeId, epoch, this.#options.runtime.monotonicMs());
+    this.#news();
   }
 
   #leads(nodeId: number, epoch: number): void {
@@ -258,7 +266,7 @@ export class ReplicatedPartition {
     }
     const isNamed = beat.successor === undefined ? undefined : beat.successor === membership.nodeId;
     this.#watch.resigned(nodeId, beat.epoch, nowMs, isNamed);
-    this.#leaderNews();
+    this.#news();
   }
 
   #become(role: ReplicaRole): void {

@@ -10,15 +10,18 @@ import { ManagementCalls } from '../operations/management-calls.js';
 import { send } from '../rest/rest-calls.js';
 import { startServer, type RunningServer } from '../running-server.js';
 import { GatewayCalls } from '../support/gateway-calls.js';
+import { ChaosReport } from './chaos-report.js';
 import { CheckedLoad } from './checked-load.js';
 import { MAILED_ORDERS, PAID_ORDERS } from './checked-processes.js';
-import { exportedNotes, notingExporter } from './exported-notes.js';
+import { exportedNotes, notingExporter, type ExportedNotes } from './exported-notes.js';
 import { FAULTS, type FaultName } from './faults.js';
 import { CLUSTER_ENVIRONMENT, freePorts, NATS_SERVER, RunningCluster } from './running-cluster.js';
 import { leaderOf, topologyOf } from './seen-topology.js';
 
 const MINUTES = Number(process.env['GREVY_CHAOS_MINUTES'] ?? 0);
 const SEED = Number(process.env['GREVY_SEED'] ?? Date.now() % 1_000_000);
+/** As fast as they can while the tests run, which is short. */
+const ORDERS_PER_SECOND = Number(process.env['GREVY_CHAOS_ORDERS'] ?? Infinity);
 /** Only these, separated by commas. */
 const CHOSEN = process.env['GREVY_FAULTS']?.split(',');
 const PARTITIONS = 3;
@@ -37,6 +40,9 @@ describe.skipIf(NATS_SERVER === undefined)('a cluster under load', () => {
   let cluster: RunningCluster;
   let gateways: readonly RunningServer[] = [];
   let isWhole = false;
+  const report = new ChaosReport();
+  let load: CheckedLoad | undefined;
+  let checkedExports: ExportedNotes | undefined;
   const exported = (nodeId: number) => join(cluster.directory, `exported-${nodeId}.jsonl`);
 
   beforeAll(async () => {
@@ -59,6 +65,7 @@ describe.skipIf(NATS_SERVER === undefined)('a cluster under load', () => {
   afterAll(async () => {
     await Promise.all(gateways.map((gateway) => gateway.stop()));
     await cluster?.destroy(!isWhole);
+    if (MINUTES > 0 && load !== undefined) console.log(report.text(load, checkedExports));
     if (!isWhole) console.log(`What happened, and the logs and data of all brokers: ${cluster?.directory}`);
   }, 60_000);
 
@@ -78,10 +85,13 @@ describe.skipIf(NATS_SERVER === undefined)('a cluster under load', () => {
         { name: 'mailed-orders.bpmn', content: MAILED_ORDERS },
       ];
       await calls.call('DeployResource', { resources });
-      const load = new CheckedLoad(
+      await untilAllKnow(calls, 'paid-orders');
+      const clients = new CheckedLoad(
         gateways.map(({ address }) => address),
         note,
+        ORDERS_PER_SECOND,
       );
+      load = clients;
 
       const random = seededRandom(SEED);
       for (const fault of MINUTES > 0 ? byChance(random) : USUAL) {
@@ -95,20 +105,22 @@ describe.skipIf(NATS_SERVER === undefined)('a cluster under load', () => {
         await FAULTS[fault](cluster, nodeId, random);
         note(fault, 'is over');
         await expect.poll(leaders, { timeout: 60_000 }).toBe(PARTITIONS);
+        report.had(fault);
       }
       await delay(PAUSE_MS);
-      await load.end();
+      await clients.end();
 
-      expect([...load.failures.keys()].filter((code) => !EXPECTED.includes(code))).toEqual([]);
-      expect(load.created.size).toBeGreaterThan(100);
+      expect([...clients.failures.keys()].filter((code) => !EXPECTED.includes(code))).toEqual([]);
+      expect(clients.created.size).toBeGreaterThan(100);
       // Exporters were given every record, and the same end of each instance.
       const notes = async () => exportedNotes([...cluster.ports.keys()].map(exported));
       const notExported = async () => {
         const { ended } = await notes();
-        return [...load.ended].filter((key) => !ended.has(key));
+        return [...clients.ended].filter((key) => !ended.has(key));
       };
       await expect.poll(notExported, { timeout: 60_000, interval: 1000 }).toEqual([]);
-      const { missing, ended } = await notes();
+      checkedExports = await notes();
+      const { missing, ended } = checkedExports;
       expect(missing).toEqual([]);
       expect([...ended].filter(([, records]) => records > 1)).toEqual([]);
       // History has them, too: every replica has written it down, or again after its data was lost.
@@ -118,8 +130,7 @@ describe.skipIf(NATS_SERVER === undefined)('a cluster under load', () => {
         return (answer.body as { readonly page?: { readonly totalItems: number } }).page?.totalItems;
       };
       await expect.poll(inHistory, { timeout: 60_000 }).toBe(ended.size);
-      if (MINUTES > 0) console.log(`${ended.size} instances; refusals by code:`, load.failures);
-      await load.close();
+      await clients.close();
       calls.close();
       history.end();
       isWhole = true;
@@ -127,6 +138,16 @@ describe.skipIf(NATS_SERVER === undefined)('a cluster under load', () => {
     240_000 + MINUTES * 60_000,
   );
 });
+
+/** A message starts an instance only where the process has arrived already. */
+async function untilAllKnow(calls: GatewayCalls, bpmnProcessId: string): Promise<void> {
+  const partitions = new Set<bigint>();
+  while (partitions.size < PARTITIONS) {
+    const request = { bpmnProcessId, version: -1, variables: '{ "id": "nobody" }' };
+    const { processInstanceKey } = await calls.callOnceDeployed('CreateProcessInstance', request);
+    partitions.add(BigInt(String(processInstanceKey)) >> 51n);
+  }
+}
 
 /** The log loses its beginning before a fault, or in the middle of one. Without a leader nothing happens. */
 function takeSnapshots(cluster: RunningCluster): void {

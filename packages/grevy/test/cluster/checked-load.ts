@@ -1,4 +1,5 @@
-// Clients that create, publish and complete without a pause, and know what they were told.
+// Clients that create, publish and complete, and know what they were told.
+import { setTimeout as delay } from 'node:timers/promises';
 import { status } from '@grpc/grpc-js';
 import { expect } from 'vitest';
 import { ZBClient, type ZBWorker } from 'zeebe-node';
@@ -35,18 +36,31 @@ export class CheckedLoad {
   readonly #clients: readonly ZBClient[];
   readonly #workers: readonly Worker[];
   readonly #callers: readonly Promise<void>[];
+  /** Of each caller, after an order. */
+  readonly #pauseMs: number;
   #lastId = 0;
+  #published = 0;
 
-  /** The processes of checked-processes.ts must be deployed. */
+  /**
+   * The processes of checked-processes.ts must be deployed.
+   * @param ordersPerSecond at most, of all clients together
+   */
   constructor(
     addresses: readonly string[],
     private readonly noted: Noted = () => undefined,
+    ordersPerSecond = Infinity,
   ) {
+    this.#pauseMs = (1000 * addresses.length * CALLERS_PER_GATEWAY) / ordersPerSecond;
     this.#clients = addresses.map((address) => new ZBClient(address, { useTLS: false, loglevel: 'NONE' }));
     this.#workers = this.#clients.map((client) => this.#work(client));
     this.#callers = this.#clients.flatMap((client) =>
       Array.from({ length: CALLERS_PER_GATEWAY }, () => this.#order(client)),
     );
+  }
+
+  /** How much clients were told of. */
+  get confirmed(): { readonly created: number; readonly published: number; readonly completed: number } {
+    return { created: this.created.size, published: this.#published, completed: this.#completed.length };
   }
 
   /** How often clients were refused with which code. */
@@ -83,7 +97,7 @@ export class CheckedLoad {
   }
 
   async #order(client: ZBClient): Promise<void> {
-    while (!this.#end.signal.aborted) {
+    for (; !this.#end.signal.aborted; await delay(this.#pauseMs)) {
       this.#lastId += 1;
       const id = `order-${this.#lastId}`;
       if (this.#lastId % 2 === 0) {
@@ -118,6 +132,7 @@ export class CheckedLoad {
         this.#refused(error, id);
       }
     }
+    this.#published += 1;
     this.noted('published', id);
   }
 

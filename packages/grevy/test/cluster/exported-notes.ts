@@ -13,6 +13,8 @@ interface Note {
 }
 
 export interface ExportedNotes {
+  /** How many records there are up to the last one that was exported, of all partitions. */
+  readonly records: number;
   /** Positions that no exporter was given, although it was given later ones; by partition. */
   readonly missing: readonly string[];
   /** How many records say that a process instance was completed, by its key. */
@@ -45,7 +47,8 @@ export async function exportedNotes(files: readonly string[]): Promise<ExportedN
       positions.set(key, (positions.get(key) ?? new Set()).add(position));
     }
   }
-  return { missing, ended: new Map([...positions].map(([key, { size }]) => [key, size])) };
+  const records = [...next.values()].reduce((sum, position) => sum + position - 1, 0);
+  return { records, missing, ended: new Map([...positions].map(([key, { size }]) => [key, size])) };
 }
 
 function parsed(line: string): Note {

@@ -25,23 +25,26 @@ describe.skipIf(NATS_SERVER === undefined)('three brokers with two partitions', 
   }, 60_000);
 
   test('given messages and a deployment while the link is cut, then they come to the other partition', async () => {
-    const deploy = (name: string, content: Buffer) =>
-      calls.call('DeployResource', { resources: [{ name, content }] });
+    const deploy = (gateway: GatewayCalls, name: string, content: Buffer) =>
+      gateway.call('DeployResource', { resources: [{ name, content }] });
     await expect
       .poll(async () => (await topologyOf(calls)).leaders.size, { timeout: 20_000 })
       .toBe(PARTITIONS);
-    await deploy('paid-orders.bpmn', PAID_ORDERS);
-    await deploy('mailed-orders.bpmn', MAILED_ORDERS);
+    await deploy(calls, 'paid-orders.bpmn', PAID_ORDERS);
+    await deploy(calls, 'mailed-orders.bpmn', MAILED_ORDERS);
     const load = new CheckedLoad([cluster.broker(2).address]);
     await expect.poll(() => load.created.size, { timeout: 20_000 }).toBeGreaterThan(10);
     const topology = await topologyOf(calls);
+    const [from, to] = [leaderOf(topology, 1), leaderOf(topology, 2)];
 
-    cluster.network.cut(leaderOf(topology, 1), leaderOf(topology, 2));
-    const deployed = deploy('meanwhile.bpmn', Buffer.from(chargeProcess('meanwhile')));
+    cluster.network.cut(from, to);
+    // Not through the broker that no longer hears the leader of partition 1: that one answers that it has lost it.
+    const beside = new GatewayCalls(cluster.broker(from).address);
+    await deploy(beside, 'meanwhile.bpmn', Buffer.from(chargeProcess('meanwhile')));
     await delay(CUT_MS);
     cluster.network.heal();
+    beside.close();
 
-    await deployed;
     await load.end();
     await load.close();
     const partitions = async () => {

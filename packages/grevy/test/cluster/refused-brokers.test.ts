@@ -11,7 +11,9 @@ describe.skipIf(NATS_SERVER === undefined)('in a cluster of three', () => {
   let cluster: RunningCluster;
 
   beforeAll(async () => {
-    cluster = await RunningCluster.start({ size: 3, partitionsCount: 1 });
+    // The last broker holds no partition.
+    const env = { ZEEBE_BROKER_CLUSTER_REPLICATIONFACTOR: '2' };
+    cluster = await RunningCluster.start({ size: 3, partitionsCount: 1, env });
   }, 120_000);
   afterAll(() => cluster?.destroy(), 60_000);
 
@@ -23,15 +25,28 @@ describe.skipIf(NATS_SERVER === undefined)('in a cluster of three', () => {
     );
   }, 60_000);
 
-  test('given a broker that comes back with other settings of the cluster, then it ends and says which', async () => {
-    await cluster.stopBroker(2);
-    const changed = cluster.startBesides('2', 2, { ZEEBE_BROKER_CLUSTER_CLUSTERSIZE: '4' });
-    await expect(changed).rejects.toThrow(
-      /created with 1 partition, 3 brokers and replication factor 3; this broker is configured with 1 partition, 4 brokers and replication factor 3/,
-    );
-  }, 60_000);
+  test.each([
+    ['with a partition', 1],
+    ['without one', 2],
+  ])(
+    'given a broker %s that comes back with other settings of the cluster, then it ends and says which',
+    async (_, nodeId) => {
+      await cluster.stopBroker(nodeId);
+      const changed = cluster.startBesides(String(nodeId), nodeId, { ZEEBE_BROKER_CLUSTER_CLUSTERSIZE: '4' });
+      await expect(changed).rejects.toThrow(
+        /created with 1 partition, 3 brokers and replication factor 2; this broker is configured with 1 partition, 4 brokers and replication factor 2/,
+      );
+      await cluster.startBroker(nodeId);
+    },
+    60_000,
+  );
+
+  test('given an even number of copies, then each broker says that an odd one is better', () => {
+    expect(cluster.broker(0).output()).toContain('Replication factor 2 is even');
+  });
 
   test('given a broker whose clock is ahead, then the others say so', async () => {
+    await cluster.stopBroker(2);
     const ahead = await cluster.startBesides('2', 2, { NODE_OPTIONS: CLOCK_AHEAD });
     await expect
       .poll(() => cluster.broker(0).output(), { timeout: 20_000 })

@@ -120,7 +120,9 @@ describe.skipIf(NATS_SERVER === undefined)('a rolling restart', () => {
     );
     const stops = await Promise.all(clients.map((client) => client.run()));
     const counts = () => clients.map(({ created }) => created);
-    await expect.poll(() => Math.min(...counts()), { timeout: 30_000 }).toBeGreaterThan(0);
+    const idle = () =>
+      clients.filter(({ created }) => created === 0).map(({ name, errors }) => [name, errors.at(-1)]);
+    await expect.poll(idle, { timeout: 30_000 }).toEqual([]);
 
     // On a busy machine a client may wait too short a time for its very first connection.
     for (const { errors } of clients) errors.length = 0;

@@ -1,6 +1,6 @@
 /** Asks a broker of the cluster. */
 import type { BrokerQuestions } from '@grevy/cluster';
-import { ClusterError } from '@grevy/cluster/gateway';
+import { ClusterError } from '@grevy/cluster/errors';
 import { QueryError, ReadModelError, ReadModelUnavailableError } from '@grevy/read-model';
 import type { BrokerAnswer, BrokerQuestion } from './broker-question.js';
 

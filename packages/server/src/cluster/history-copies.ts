@@ -3,7 +3,7 @@
  * read model, and the broker fetches the copy piece by piece before it opens its own.
  */
 import type { BrokerQuestions } from '@grevy/cluster';
-import { ClusterError } from '@grevy/cluster/gateway';
+import { ClusterError } from '@grevy/cluster/errors';
 import type { Runtime, Timer } from '@grevy/protocol';
 import { ReadModelUnavailableError } from '@grevy/read-model';
 import { open, rename, rm } from 'node:fs/promises';

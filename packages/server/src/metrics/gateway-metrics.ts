@@ -7,9 +7,9 @@ import {
   type StatusCode,
   type UnsentReason,
 } from '@grevy/gateway';
-import { TalliedCounter } from '@grevy/operations';
+import { TalliedCounter, TalliedHistogram } from '@grevy/operations';
 import type { Bus } from '@grevy/protocol';
-import { Counter, Gauge, Histogram, type Registry } from 'prom-client';
+import { Gauge, Histogram, type Registry } from 'prom-client';
 
 const CALL_BUCKETS = [0.001, 0.005, 0.01, 0.05, 0.075, 0.1, 0.25, 0.5, 1, 2, 5, 10];
 const COMMAND_BUCKETS = [0.005, 0.01, 0.025, 0.05, 0.075, 0.1, 0.25, 0.5, 0.75, 1, 2.5, 5, 7.5, 10];
@@ -20,14 +20,14 @@ type Failure = Parameters<GatewayObserver['commandEnded']>[3];
 export class GatewayMetrics implements GatewayObserver {
   readonly #started: TalliedCounter;
   readonly #handled: TalliedCounter;
-  readonly #latency: Histogram<(typeof CALL_LABELS)[number]>;
+  readonly #latency: TalliedHistogram;
   readonly #received: TalliedCounter;
   readonly #sent: TalliedCounter;
   readonly #commands: TalliedCounter;
   readonly #failed: TalliedCounter;
-  readonly #pushes: Counter<'status'>;
+  readonly #pushes: TalliedCounter;
   readonly #streamClients: Histogram;
-  readonly #commandLatency: Histogram<'partition' | 'requestType'>;
+  readonly #commandLatency: TalliedHistogram;
 
   constructor(registry: Registry) {
     const registers = [registry];
@@ -42,7 +42,7 @@ export class GatewayMetrics implements GatewayObserver {
       labelNames: [...CALL_LABELS, 'code', 'grpc_code'],
       registers,
     });
-    this.#latency = new Histogram({
+    this.#latency = new TalliedHistogram({
       name: 'grpc_server_handled_latency_seconds',
       help: 'Seconds that calls take',
       labelNames: CALL_LABELS,
@@ -61,20 +61,20 @@ export class GatewayMetrics implements GatewayObserver {
       labelNames: ['partition', 'requestType', 'error'],
       registers,
     });
-    this.#pushes = new Counter({
+    this.#pushes = new TalliedCounter({
       name: 'zeebe_gateway_job_stream_push_total',
       help: 'Number of jobs pushed to the gateway, by whether a client took them',
       labelNames: ['status'],
       registers,
     });
-    for (const status of ['success', 'failure']) this.#pushes.inc({ status }, 0);
+    for (const status of ['success', 'failure']) this.#pushes.inc([status], 0);
     this.#streamClients = new Histogram({
       name: 'zeebe_gateway_job_stream_aggregated_stream_clients',
       help: 'Clients that share a job stream, whenever one joins or leaves',
       buckets: COMMAND_BUCKETS,
       registers,
     });
-    this.#commandLatency = new Histogram({
+    this.#commandLatency = new TalliedHistogram({
       name: 'zeebe_gateway_request_latency',
       help: 'Seconds from a command to the answer of its partition',
       labelNames: ['partition', 'requestType'],
@@ -95,18 +95,19 @@ export class GatewayMetrics implements GatewayObserver {
 
   callEnded(call: ObservedCall, code: StatusCode, durationMs: number): void {
     const name = statusName(code);
-    this.#handled.inc([...labelValuesOf(call), name, name]);
-    this.#latency.observe(labelsOf(call), durationMs / 1_000);
+    const values = labelValuesOf(call);
+    this.#handled.inc([...values, name, name]);
+    this.#latency.observe(values, durationMs / 1_000);
   }
 
   commandEnded(partitionId: number, requestType: string, durationMs: number, failure: Failure): void {
     if (failure === 'RESOURCE_EXHAUSTED') return;
-    const partition = String(partitionId);
-    this.#commands.inc([partition, requestType]);
-    this.#commandLatency.observe({ partition, requestType }, durationMs / 1_000);
+    const values = [String(partitionId), requestType];
+    this.#commands.inc(values);
+    this.#commandLatency.observe(values, durationMs / 1_000);
     if (failure === undefined) return;
     const isConnectionLost = failure === 'NOT_SENT' || failure === 'OUTCOME_UNKNOWN';
-    this.#failed.inc([partition, requestType, isConnectionLost ? 'UNKNOWN' : failure]);
+    this.#failed.inc([...values, isConnectionLost ? 'UNKNOWN' : failure]);
   }
 
   commandNotSent(partitionId: number, requestType: string, reason: UnsentReason): void {
@@ -116,7 +117,7 @@ export class GatewayMetrics implements GatewayObserver {
   }
 
   jobPushed(taken: boolean): void {
-    this.#pushes.inc({ status: taken ? 'success' : 'failure' });
+    this.#pushes.inc([taken ? 'success' : 'failure']);
   }
 
   jobStreamChanged(clients: number): void {
@@ -184,8 +185,4 @@ export function registerTopology(registry: Registry, bus: Bus): void {
 
 function labelValuesOf({ type, service, method }: ObservedCall): readonly string[] {
   return [type, service, method];
-}
-
-function labelsOf({ type, service, method }: ObservedCall) {
-  return { grpc_type: type, grpc_service: service, grpc_method: method };
 }

@@ -1,0 +1,31 @@
+// What a run of the chaos test says at its end: which faults there were, and how much was checked after them.
+import { status } from '@grpc/grpc-js';
+import type { CheckedLoad } from './checked-load.js';
+import type { ExportedNotes } from './exported-notes.js';
+import type { FaultName } from './faults.js';
+
+export class ChaosReport {
+  readonly #faults = new Map<FaultName, number>();
+
+  had(fault: FaultName): void {
+    this.#faults.set(fault, (this.#faults.get(fault) ?? 0) + 1);
+  }
+
+  /** @param exported undefined when it was not read, since something else was missing before */
+  text({ confirmed, failures }: CheckedLoad, exported: ExportedNotes | undefined): string {
+    const faults = [...this.#faults].map(([name, count]) => `  ${name}: ${count}`);
+    const refusals = [...failures].map(([code, count]) => `${status[Number(code)] ?? String(code)} ${count}`);
+    return [
+      `Faults: ${[...this.#faults.values()].reduce((sum, count) => sum + count, 0)}`,
+      ...faults,
+      'Confirmed to clients, and checked:',
+      `  instances created: ${confirmed.created}`,
+      `  messages published: ${confirmed.published}`,
+      `  jobs completed: ${confirmed.completed}`,
+      exported === undefined
+        ? 'Exports were not checked.'
+        : `Exported, and checked: ${exported.records} records, of them ${exported.ended.size} ends of instances`,
+      `Refused calls: ${refusals.join(', ') || 'none'}`,
+    ].join('\n');
+  }
+}

@@ -1,0 +1,29 @@
+/** A thread that runs seeds: it is sent their numbers and answers each with its `SeedOutcome`. */
+import { parentPort, workerData } from 'node:worker_threads';
+import { simulateCluster } from './cluster-simulation.js';
+import { simulateLog } from './log-simulation.js';
+
+export type SimulationName = 'cluster' | 'log';
+
+/** Either what happened, by its name, or why the seed has failed. */
+export type SeedOutcome = { readonly seed: number } & (
+  { readonly counts: Readonly<Record<string, number>> } | { readonly problem: string }
+);
+
+const SIMULATIONS: Record<SimulationName, (seed: number) => Promise<object>> = {
+  cluster: simulateCluster,
+  log: simulateLog,
+};
+
+async function outcomeOf(seed: number): Promise<SeedOutcome> {
+  try {
+    const counts = await SIMULATIONS[workerData as SimulationName](seed);
+    return { seed, counts: counts as Record<string, number> };
+  } catch (error) {
+    return { seed, problem: error instanceof Error ? error.message : String(error) };
+  }
+}
+
+parentPort?.on('message', (seed: number) => {
+  void outcomeOf(seed).then((outcome) => parentPort?.postMessage(outcome));
+});
