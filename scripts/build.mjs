@@ -4,12 +4,14 @@ import { spawnSync } from 'node:child_process';
 import { createRequire } from 'node:module';
 import { dirname, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
+import { currentSources, noteBuilt } from './built-sources.mjs';
 
 const root = join(dirname(fileURLToPath(import.meta.url)), '..');
 const require = createRequire(import.meta.url);
 const tsc = join(dirname(require.resolve('tsc-native/package.json')), 'bin', 'tsc');
 const targets = process.argv.slice(2).filter((argument) => !argument.startsWith('--'));
 
+const sources = currentSources();
 const result = spawnSync(process.execPath, [tsc, '-b', ...(targets.length > 0 ? targets : ['.'])], {
   cwd: root,
   stdio: 'inherit',
@@ -23,4 +25,5 @@ if (targets.length === 0) {
   await bundleMonitor();
   const { bundleCoveragePage } = await import('./bundle-coverage-page.mjs');
   await bundleCoveragePage();
+  noteBuilt(sources);
 }

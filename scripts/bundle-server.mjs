@@ -1,10 +1,11 @@
 // Bundles the server and the command line into packages/grevy/dist: one folder without other packages of this workspace,
-// which starts faster and is what people install. Packages from outside stay outside.
+// which starts faster and is what people install. What every start loads from outside is in it as well (ADR 99).
 import { readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { build } from 'esbuild';
 import { onlyWorkspace } from './workspace-bundling.mjs';
+import { licencesOf } from './third-party-licences.mjs';
 import { writeTypes } from './workspace-types.mjs';
 
 const packages = fileURLToPath(new URL('../packages/', import.meta.url));
@@ -31,6 +32,25 @@ const ENTRIES = [
 /** The same for `require`; what these import from the folder above stays there. */
 const REQUIRED = ['grevy/src/cjs/index.ts', 'grevy/src/client.ts'];
 
+/** Packages from outside that every start loads, and that have no native parts. */
+const LOADED_AT_START = [
+  '@fastify/busboy',
+  '@noble/hashes',
+  'commander',
+  'crc-32',
+  'fastest-levenshtein',
+  'lossless-json',
+  'pino',
+  'pino-pretty',
+  'prom-client',
+  'protobufjs',
+  'saxes',
+];
+
+/** They are CommonJS, which has `require` for what belongs to Node.js. */
+const WITH_REQUIRE =
+  "import { createRequire as requireFrom } from 'node:module'; const require = requireFrom(import.meta.url);";
+
 export async function bundleServer() {
   rmSync(target, { recursive: true, force: true });
   const { dependencies } = JSON.parse(readFileSync(join(packages, 'grevy/package.json'), 'utf8'));
@@ -42,14 +62,31 @@ export async function bundleServer() {
     sourcemap: 'linked',
     sourcesContent: false,
     logLevel: 'warning',
-    plugins: [onlyWorkspace(dependencies)],
   };
   const entryPoints = ENTRIES.map((entry) => join(packages, entry));
   const chunkNames = '[name]-[hash]';
-  await build({ ...options, entryPoints, chunkNames, outdir: target, splitting: true, format: 'esm' });
+  const { metafile } = await build({
+    ...options,
+    entryPoints,
+    chunkNames,
+    outdir: target,
+    splitting: true,
+    format: 'esm',
+    banner: { js: WITH_REQUIRE },
+    metafile: true,
+    plugins: [onlyWorkspace(dependencies, LOADED_AT_START)],
+  });
+  writeFileSync(join(target, 'third-party-licences.txt'), licencesOf(Object.keys(metafile.inputs)));
   const cjs = join(target, 'cjs');
   const required = REQUIRED.map((entry) => join(packages, entry));
-  await build({ ...options, entryPoints: required, outdir: cjs, format: 'cjs', external: ['../index.js'] });
+  await build({
+    ...options,
+    entryPoints: required,
+    outdir: cjs,
+    format: 'cjs',
+    external: ['../index.js'],
+    plugins: [onlyWorkspace(dependencies)],
+  });
   writeFileSync(join(cjs, 'package.json'), '{ "type": "commonjs" }\n');
   for (const place of [target, cjs]) {
     for (const name of ['index', 'client']) writeTypes(join(packages, 'grevy/types'), name, place);
