@@ -22,6 +22,7 @@ const BENCHMARKS = {
   'read-model': 'read-model/cost.mjs',
   'unit-tests': 'testing/unit-tests.mjs',
   'side-by-side': 'side-by-side/side-by-side.mjs',
+  'many-tasks': 'side-by-side/many-tasks.mjs',
   growth: 'growth/growth.mjs',
   stream: 'growth/stream.mjs',
   throughput: 'end-to-end/throughput.mjs',

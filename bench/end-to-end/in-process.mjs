@@ -1,4 +1,5 @@
-// The engine as a library: client, worker and one partition with fsync in this process, without back-pressure.
+// The engine as a library: client, worker and one partition with fsync in this process, without back-pressure. At ten a second the
+// worker has its jobs pushed.
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -31,7 +32,7 @@ try {
   await deploy(client);
   await runInstances(client, 3_000, 100);
   const throughput = [await measured(client, 100), await measured(client, 1_000)];
-  const latencies = await runSteadily(client, 150, 100);
+  const latencies = await runSteadily(client, 150, 100, { stream: true });
   await client.close();
   await server.stop();
   print({

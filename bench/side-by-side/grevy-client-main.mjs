@@ -1,5 +1,6 @@
 // Client and worker of one Grevy, in a process of their own: both its library and its server are of the commit compared.
 // Arguments: the module of its client, the server's address.
+import { deployManyTasks, runManyTasks } from '../end-to-end/many-tasks.mjs';
 import { deploy, runInstances, runSteadily } from '../end-to-end/workload.mjs';
 
 const [module, address] = process.argv.slice(2);
@@ -16,6 +17,8 @@ const TASKS = {
   run: ({ count, inFlight, variables }) =>
     runInstances(client, count, inFlight, { variables, stream: true }).then(({ seconds }) => seconds),
   steady: ({ count, intervalMs }) => runSteadily(client, count, intervalMs, { stream: true }),
+  deployManyTasks: () => deployManyTasks(client),
+  manyTasks: ({ process: id, ...options }) => runManyTasks(client, id, options),
   close: () => client.close(),
 };
 

@@ -72,6 +72,15 @@ export class Grevy {
     return await this.#ask({ task: 'steady', count, intervalMs });
   }
 
+  /** Seconds that instances with many tasks took; see `runManyTasks`. */
+  async manyTasks(process, options) {
+    return await this.#ask({ task: 'manyTasks', process, ...options });
+  }
+
+  async deployManyTasks() {
+    await this.#ask({ task: 'deployManyTasks' });
+  }
+
   async usage() {
     const { cpuMs, rssMb } = await this.server.ask('usage');
     return { serverCpuMs: cpuMs, allCpuMs: cpuMs + (this.clientCpuMs ?? 0), rssMb };

@@ -48,7 +48,7 @@ it('names no path that is not there', () => {
 
 it('describes every package', () => {
   const table = readText('docs/ARCHITECTURE.md').split('## Packages')[1]?.split('\n## ')[0] ?? '';
-  const described = [...table.matchAll(/^\| `([a-z-]+)(?:\/\*)?` \|/gm)].map(([, name]) => name);
+  const described = [...table.matchAll(/^\| `([a-z0-9-]+)(?:\/\*)?` \|/gm)].map(([, name]) => name);
 
   expect(described.toSorted()).toEqual(readdirSync(PACKAGES).toSorted());
 });
