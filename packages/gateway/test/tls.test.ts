@@ -1,11 +1,13 @@
 /** Encrypted connections. The certificates are made with openssl; without it the tests are skipped. */
 import { execFileSync, spawnSync } from 'node:child_process';
 import { copyFileSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { connect } from 'node:net';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { SYSTEM_RUNTIME } from '@grevy/runtime';
 import { Client, type ServiceError, credentials, status } from '@grpc/grpc-js';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
+import { DEFAULT_CONNECTION_SETTINGS } from '../src/connection-settings.js';
 import { NO_TLS, type TlsKeys, type TlsSettings, readTlsKeys } from '../src/index.js';
 import { SILENT } from '../src/logger.js';
 import { followTlsFiles } from '../src/tls-reload.js';
@@ -72,6 +74,17 @@ describe.skipIf(!hasOpenssl)('with TLS', () => {
     expect(await topologyStatus(trusting(address, 'server'))).toBe(status.OK);
     expect(await topologyStatus(new Client(address, credentials.createSsl()))).toBe(status.UNAVAILABLE);
     expect(await topologyStatus(new Client(address, credentials.createInsecure()))).toBe(status.UNAVAILABLE);
+  });
+
+  test('a connection that never begins its handshake is closed, and leaves its place to others', async () => {
+    const connections = { ...DEFAULT_CONNECTION_SETTINGS, handshakeTimeoutMs: 1_000, maxConnections: 1 };
+    const { address } = await givenGateway({ tls: keysOf(), settings: { connections } });
+
+    const silent = connect(Number(address.split(':')[1]), '127.0.0.1').on('error', () => undefined);
+    silent.resume();
+
+    await expect.poll(() => silent.closed).toBe(true);
+    await expect.poll(() => topologyStatus(trusting(address, 'server'))).toBe(status.OK);
   });
 
   test('with a client authority, a client needs a certificate of it', async () => {

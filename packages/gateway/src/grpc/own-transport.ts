@@ -83,7 +83,8 @@ function createSocketServer(
     if (socket.alpnProtocol === 'h2') accept(socket);
     else socket.destroy();
   });
-  server.on('tlsClientError', ignore);
+  // The platform only tells of a handshake that takes too long: the connection would keep its place for ever.
+  server.on('tlsClientError', (_, socket) => socket.destroy());
   return { server, replaceTlsKeys: (keys) => server.setSecureContext(contextOf(keys)) };
 }
 
