@@ -45,6 +45,7 @@ class IntegerOutOfRange extends Error {}
 const TAB = 0x09;
 const LINE_FEED = 0x0a;
 const CARRIAGE_RETURN = 0x0d;
+const TILDE = 0x7e;
 const SPACE = 0x20;
 const DOUBLE_QUOTE = 0x22;
 const SINGLE_QUOTE = 0x27;
@@ -230,7 +231,7 @@ class CanonicalJsonReader {
     const input = this.#input;
     if (quote === SINGLE_QUOTE) this.#replace(1, '"');
     else this.#at++;
-    while (this.#at < input.length) {
+    while ((this.#at = plainEnd(input, this.#at, quote)) < input.length) {
       const codeUnit = input.charCodeAt(this.#at);
       if (codeUnit === quote) {
         if (quote === SINGLE_QUOTE) this.#replace(1, '"');
@@ -361,4 +362,14 @@ function hexDigit(codeUnit: number): number | undefined {
   if (isDigit(codeUnit)) return codeUnit - DIGIT_0;
   const lower = codeUnit | 0x20;
   return lower >= 0x61 && lower <= 0x66 ? lower - 0x61 + 10 : undefined;
+}
+
+/** Where the printable ASCII ends that a string keeps as it is. */
+function plainEnd(input: string, start: number, quote: number): number {
+  let at = start;
+  for (; at < input.length; at++) {
+    const unit = input.charCodeAt(at);
+    if (unit < SPACE || unit > TILDE || unit === quote || unit === DOUBLE_QUOTE || unit === BACKSLASH) break;
+  }
+  return at;
 }

@@ -13,6 +13,7 @@ import {
   stringSize,
 } from '../message-pack-size.js';
 import type { FieldKind, NamedField } from './description.js';
+import { fieldOfValue, generated } from './generated.js';
 
 type Size = (value: unknown) => number;
 
@@ -106,23 +107,17 @@ export function exactSize(fields: readonly NamedField[]): (value: object) => num
 
 function objectSize(fields: readonly NamedField[], measure: Measure): (value: object) => number {
   let fixed = measure.listHeader(fields.length);
-  const names: string[] = [];
-  const sizes: Size[] = [];
-  for (const [name, field] of fields) {
+  const terms: string[] = [];
+  const scope: Record<string, Size> = {};
+  for (const [index, [name, field]] of fields.entries()) {
     fixed += stringSize(name);
     const size = sizeOf(field.kind, measure);
     if (typeof size === 'number') {
       fixed += size;
     } else {
-      names.push(name);
-      sizes.push(size);
+      scope[`size${index}`] = size;
+      terms.push(`size${index}(${fieldOfValue(name)})`);
     }
   }
-  return (value) => {
-    let total = fixed;
-    for (let i = 0; i < names.length; i++) {
-      total += (sizes[i] as Size)((value as Record<string, unknown>)[names[i] as string]);
-    }
-    return total;
-  };
+  return generated(`function size(value) { return ${[fixed, ...terms].join(' + ')}; }`, scope);
 }

@@ -7,6 +7,7 @@
 import type { BatchWriter } from '../codec/batch-writer.js';
 import type { Key } from '../key.js';
 import type { AnyObjectSchema, FieldKind, NamedField, Variants } from './description.js';
+import { fieldOfValue, generated } from './generated.js';
 
 /** Writes a value of one kind. Only values that TypeScript has checked get here. */
 type WriteValue = (writer: BatchWriter, value: unknown) => void;
@@ -78,36 +79,28 @@ function isEmptySequence(defaultValue: unknown): boolean {
 
 /** Writes objects with these fields. */
 export function objectWriter(fields: readonly NamedField[]): (writer: BatchWriter, value: object) => void {
-  const names = fields.map(([name]) => name);
-  const writers = fields.map(([, field]) => writerOf(field.kind));
-  const defaults = fields.map(([, field]) => field.defaultValue);
   const maskBytes = Math.max(1, Math.ceil(fields.length / 7));
+  const scope: Record<string, unknown> = { writeMask };
+  const steps = fields.map(([name, { kind, defaultValue }], index) => {
+    scope[`write${index}`] = writerOf(kind);
+    scope[`default${index}`] = defaultValue;
+    const field = fieldOfValue(name);
+    const differs = isEmptySequence(defaultValue) ? `${field}.length > 0` : `${field} !== default${index}`;
+    return `if (${differs}) { write${index}(writer, ${field}); mask |= ${1 << index}; }`;
+  });
+  return generated(
+    `function encode(writer, value) {
+      const offset = writer.reserve(${maskBytes});
+      let mask = 0;
+      ${steps.join('\n')}
+      writeMask(writer, offset, ${maskBytes}, mask);
+    }`,
+    scope,
+  );
+}
 
-  const emptyDefaults = defaults.map(isEmptySequence);
-  /** Writes a field unless it has its default. Returns its bit of the mask. */
-  const writeField = (writer: BatchWriter, index: number, value: unknown): number => {
-    if (value === defaults[index]) return 0;
-    if (emptyDefaults[index] === true && (value as { readonly length: number }).length === 0) return 0;
-    (writers[index] as WriteValue)(writer, value);
-    return 1 << index;
-  };
-
-  return (writer, value) => {
-    const object = value as Readonly<Record<string, unknown>>;
-    const maskOffset = writer.reserve(maskBytes);
-    let mask = 0;
-    let index = 0;
-    // Enumerating is three times faster than access by name, as long as the fields are in the described order.
-    for (const name in object) {
-      if (name !== names[index]) break;
-      mask |= writeField(writer, index++, object[name]);
-    }
-    for (; index < names.length; index++) mask |= writeField(writer, index, object[names[index] as string]);
-
-    for (let i = 0; i < maskBytes - 1; i++) {
-      writer.setByte(maskOffset + i, (mask & 0x7f) | 0x80);
-      mask >>>= 7;
-    }
-    writer.setByte(maskOffset + maskBytes - 1, mask);
-  };
+function writeMask(writer: BatchWriter, offset: number, byteLength: number, mask: number): void {
+  const last = byteLength - 1;
+  for (let i = 0; i < last; i++) writer.setByte(offset + i, ((mask >>> (7 * i)) & 0x7f) | 0x80);
+  writer.setByte(offset + last, mask >>> (7 * last));
 }

@@ -34,15 +34,17 @@ export function object<F extends FieldMap>(
     fields,
     new BatchReader(new Uint8Array()),
   );
-  return {
+  // Most threads use few descriptions, so what is generated takes its place with the first call.
+  const schema: { -readonly [Member in keyof ObjectSchema<F>]: ObjectSchema<F>[Member] } = {
     describe,
     create: (input) => creator.create(input) as ValueOfFields<F>,
-    encode: objectWriter(fields),
+    encode: (writer, value) => (schema.encode = objectWriter(fields))(writer, value),
     decode: (source) => reader.read(source) as ValueOfFields<F>,
     toJson: objectToJson(fields, jsonConstants),
     copyJson: objectCopier(fields, jsonConstants),
     skip: objectSkipper(fields),
-    estimateSize: estimatedSize(fields),
-    measureSize: exactSize(fields),
+    estimateSize: (value) => (schema.estimateSize = estimatedSize(fields))(value),
+    measureSize: (value) => (schema.measureSize = exactSize(fields))(value),
   };
+  return schema;
 }
