@@ -79,7 +79,8 @@ export function chainHash(header: Uint8Array, payload: Uint8Array): Uint8Array {
 
 /** The same for a batch in one piece, which takes a third of the time when it is small. */
 export function chainHashOfWhole(batch: Uint8Array): Uint8Array {
-  return hash('sha256', batch, 'buffer').subarray(0, CHAIN_HASH_BYTES);
+  // By way of text: as a buffer, each hash would get memory of its own outside the heap.
+  return Buffer.from(hash('sha256', batch, 'binary').slice(0, CHAIN_HASH_BYTES), 'binary');
 }
 
 export interface DecodedBatch extends BatchHeader {

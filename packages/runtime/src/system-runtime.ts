@@ -8,15 +8,8 @@ export const SYSTEM_RUNTIME: Runtime = {
   now: () => Date.now(),
   monotonicMs: () => performance.now(),
   after(delayMs, callback): Timer {
-    let timer: NodeJS.Timeout;
-    const wait = (restMs: number): void => {
-      const isTooLong = restMs > MAX_TIMER_DELAY_MS;
-      timer = isTooLong
-        ? setTimeout(() => wait(restMs - MAX_TIMER_DELAY_MS), MAX_TIMER_DELAY_MS)
-        : setTimeout(callback, restMs);
-      timer.unref();
-    };
-    wait(delayMs);
+    if (delayMs > MAX_TIMER_DELAY_MS) return afterLong(delayMs, callback);
+    const timer = setTimeout(callback, delayMs).unref();
     return { cancel: () => clearTimeout(timer) };
   },
   defer(callback) {
@@ -24,3 +17,10 @@ export const SYSTEM_RUNTIME: Runtime = {
   },
   random: () => Math.random(),
 };
+
+function afterLong(delayMs: number, callback: () => void): Timer {
+  let timer = SYSTEM_RUNTIME.after(MAX_TIMER_DELAY_MS, () => {
+    timer = SYSTEM_RUNTIME.after(delayMs - MAX_TIMER_DELAY_MS, callback);
+  });
+  return { cancel: () => timer.cancel() };
+}

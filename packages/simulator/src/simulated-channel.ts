@@ -11,6 +11,11 @@ interface Subscription {
   readonly listener: (message: ReceivedMessage) => void;
 }
 
+type Receivers = readonly {
+  readonly process: SimulatedProcess;
+  readonly subscriptions: readonly Subscription[];
+}[];
+
 interface DeliveryOptions {
   /** Whether it tells the sender that nobody has got what it had sent. */
   readonly isLost?: boolean;
@@ -22,6 +27,8 @@ export class SimulatedNetwork {
   maxDelayMs = 2;
   /** By subject, with its `>` at the end. */
   readonly #subscriptions = new Map<string, Set<Subscription>>();
+  /** Who has subscribed to a subject, until somebody else does or one of them is gone. */
+  readonly #receivers = new Map<string, Receivers>();
   /** Who does not reach whom. */
   readonly #cuts = new Map<SimulatedProcess, Set<SimulatedProcess>>();
   /** When the last message from one to another arrives: later ones do not overtake it. */
@@ -35,7 +42,7 @@ export class SimulatedNetwork {
         // A promise may go on for a moment where no timer does.
         if (process.isKilled) return;
         const receivers = this.#receiversOf(subject);
-        const isLost = receivers.size === 0 && undelivered !== undefined;
+        const isLost = receivers.length === 0 && undelivered !== undefined;
         if (isLost) this.#deliver(process, undelivered, NO_BYTES, this.#receiversOf(undelivered), { isLost });
         // Who says nothing wants to know only whether somebody is there.
         else if (undelivered === undefined || bytes.length > 0) {
@@ -47,7 +54,11 @@ export class SimulatedNetwork {
         const subscription = { process, listener };
         const alike = this.#subscriptions.get(subject) ?? new Set();
         this.#subscriptions.set(subject, alike.add(subscription));
-        return () => alike.delete(subscription);
+        this.#receivers.clear();
+        return () => {
+          alike.delete(subscription);
+          this.#receivers.clear();
+        };
       },
     };
   }
@@ -78,7 +89,7 @@ export class SimulatedNetwork {
       };
       if (sender.isKilled) return;
       const receivers = this.#receiversOf(subject);
-      if (receivers.size === 0) settle({ kind: 'nobody' });
+      if (receivers.length === 0) settle({ kind: 'nobody' });
       this.#deliver(sender, subject, bytes, receivers, {
         answer: (answer, receiver) => {
           if (!this.#isCut(receiver, sender)) settle({ kind: 'answer', bytes: answer });
@@ -87,7 +98,15 @@ export class SimulatedNetwork {
     });
   }
 
-  #receiversOf(subject: string): ReadonlyMap<SimulatedProcess, readonly Subscription[]> {
+  #receiversOf(subject: string): Receivers {
+    const known = this.#receivers.get(subject);
+    if (known?.every(({ process }) => !process.isKilled) === true) return known;
+    const found = this.#findReceivers(subject);
+    this.#receivers.set(subject, found);
+    return found;
+  }
+
+  #findReceivers(subject: string): Receivers {
     const receivers = new Map<SimulatedProcess, Subscription[]>();
     for (const wanted of wantedSubjects(subject)) {
       const alike = this.#subscriptions.get(wanted);
@@ -99,17 +118,17 @@ export class SimulatedNetwork {
         else own.push(subscription);
       }
     }
-    return receivers;
+    return [...receivers].map(([process, subscriptions]) => ({ process, subscriptions }));
   }
 
   #deliver(
     sender: SimulatedProcess,
     subject: string,
     bytes: Uint8Array,
-    receivers: ReadonlyMap<SimulatedProcess, readonly Subscription[]>,
+    receivers: Receivers,
     { isLost = false, answer }: DeliveryOptions = {},
   ): void {
-    for (const [process, subscriptions] of receivers) {
+    for (const { process, subscriptions } of receivers) {
       if (this.#isCut(sender, process)) continue;
       const message: ReceivedMessage = {
         bytes,

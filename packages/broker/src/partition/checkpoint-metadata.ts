@@ -6,13 +6,15 @@ export interface CheckpointMetadata {
   readonly keyCounter: number;
 }
 
+const decoder = new TextDecoder();
+
 export function writeCheckpointMetadata(metadata: CheckpointMetadata): Uint8Array {
   return new TextEncoder().encode(JSON.stringify(metadata));
 }
 
 /** @throws Error when the bytes are no metadata: the store has checked them, so this is a bug or a newer format. */
 export function readCheckpointMetadata(bytes: Uint8Array): CheckpointMetadata {
-  const parsed: unknown = JSON.parse(new TextDecoder().decode(bytes));
+  const parsed: unknown = JSON.parse(decoder.decode(bytes));
   if (typeof parsed !== 'object' || parsed === null) throw new Error('The checkpoint has no metadata');
   const { lastProcessedPosition, keyCounter } = parsed as Partial<Record<keyof CheckpointMetadata, unknown>>;
   if (typeof lastProcessedPosition !== 'number' || typeof keyCounter !== 'number') {

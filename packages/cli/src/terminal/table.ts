@@ -64,14 +64,16 @@ function padded(cell: string, width: number): string {
   return cut + ' '.repeat(Math.max(0, width - stringWidth(cut)));
 }
 
-const CHARACTERS = new Intl.Segmenter();
+/** Made when a text is first cut: its tables take megabytes, also in a server. */
+let characters: Intl.Segmenter | undefined;
 
 /** The text, or its beginning with an ellipsis. Characters of several code points stay whole. */
 export function cutToWidth(text: string, width: number): string {
   if (stringWidth(text) <= width) return text;
   let beginning = '';
   let used = 1;
-  for (const { segment } of CHARACTERS.segment(text)) {
+  characters ??= new Intl.Segmenter();
+  for (const { segment } of characters.segment(text)) {
     used += stringWidth(segment);
     if (used > width) break;
     beginning += segment;

@@ -116,8 +116,8 @@ function arrivedOf(frame: Uint8Array): number | undefined {
 }
 
 function frameOf(number: number, bytes: Uint8Array = new Uint8Array(0)): Uint8Array {
-  const frame = new Uint8Array(NUMBER_BYTES + bytes.length);
-  new DataView(frame.buffer).setUint32(0, number, true);
+  const frame = Buffer.allocUnsafe(NUMBER_BYTES + bytes.length);
+  frame.writeUInt32LE(number);
   frame.set(bytes, NUMBER_BYTES);
   return frame;
 }

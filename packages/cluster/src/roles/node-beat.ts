@@ -34,9 +34,10 @@ export interface NodeBeat {
 }
 
 const ROLES: readonly unknown[] = ['leader', 'resigned', 'follower', 'failed'];
+const decoder = new TextDecoder();
 
 export function encodeBeat(beat: NodeBeat): Uint8Array {
-  return new TextEncoder().encode(JSON.stringify(beat));
+  return Buffer.from(JSON.stringify(beat));
 }
 
 /** What was decoded already: all that listen in a process get the same bytes. */
@@ -54,7 +55,7 @@ export function decodeBeat(bytes: Uint8Array): NodeBeat | undefined {
 
 function parse(bytes: Uint8Array): unknown {
   try {
-    return JSON.parse(new TextDecoder().decode(bytes));
+    return JSON.parse(decoder.decode(bytes));
   } catch {
     return undefined;
   }

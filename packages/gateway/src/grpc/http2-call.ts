@@ -220,6 +220,7 @@ export class Http2Call implements ResponseStream, CallListener {
     this.#state = state;
     this.context.open.delete(this);
     this.#deadline?.cancel();
+    this.#deadline = undefined;
     if (state === 'cancelled') for (const listener of this.#cancellationListeners ?? []) listener();
     this.#cancellationListeners = undefined;
   }

@@ -37,7 +37,10 @@ export class RequestReader {
   message(): RequestMessage {
     if (this.#receivedBytes === 0) throw protocolError('Half-closed without a request');
     if (this.#receivedBytes !== this.#frameBytes) throw protocolError('Encountered end-of-stream mid-frame');
-    return { bytes: this.#joined().subarray(PREFIX_BYTES), isCompressed: this.#isCompressed };
+    const bytes = this.#joined().subarray(PREFIX_BYTES);
+    // They are parts of much larger buffers, which a call that waits must not keep.
+    this.#chunks.length = 0;
+    return { bytes, isCompressed: this.#isCompressed };
   }
 
   #readPrefix(): void {

@@ -46,10 +46,7 @@ export class TalliedHistogram {
     const series = this.#series.of(values);
     const { counts } = series;
     let bucket = 0;
-    for (const bound of this.#buckets) {
-      if (value <= bound) break;
-      bucket += 1;
-    }
+    while (value > (this.#buckets[bucket] ?? Infinity)) bucket += 1;
     counts[bucket] = (counts[bucket] ?? 0) + 1;
     series.sum += value;
   }

@@ -8,6 +8,8 @@ import { stringHash } from './string-hash.js';
 
 /** Strings are spread over this many maps, so that growing one of them does not stall. */
 const SHARD_COUNT = 256;
+/** Longest string that keeps its number while nothing refers to it. */
+const KEPT_LENGTH = 256;
 
 interface StringUse {
   readonly id: number;
@@ -19,7 +21,7 @@ export class StringIds {
   readonly #freeIds: number[] = [];
   #nextId = 0;
 
-  /** The number of `text`; `undefined` when nothing refers to it. */
+  /** The number of `text`; it may have none when nothing refers to it. */
   find(text: string): number | undefined {
     return this.#shards[stringHash(text) % SHARD_COUNT]?.get(text)?.id;
   }
@@ -42,6 +44,8 @@ export class StringIds {
     const shard = this.#shards[stringHash(text) % SHARD_COUNT];
     const use = shard?.get(text);
     if (shard === undefined || use === undefined || --use.count > 0) return;
+    // A few names come and go with every instance, and a map that becomes empty is made anew.
+    if (shard.size === 1 && text.length <= KEPT_LENGTH) return;
     shard.delete(text);
     this.#freeIds.push(use.id);
   }

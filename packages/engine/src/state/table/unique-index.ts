@@ -39,12 +39,16 @@ export class UniqueIndex<V extends Entity> implements TableIndex<V> {
     const members = this.#members;
     const keys: number[] = [];
     let position = members.seek(scopeKey, 0, 0);
+    let isAscending = true;
+    let previous = -1;
     while (position !== NO_TUPLE && members.at(position, 0) === scopeKey) {
-      keys.push(members.at(position, 2));
+      const key = members.at(position, 2);
+      isAscending &&= previous < key;
+      keys.push((previous = key));
       position = members.next(position);
     }
     // Name numbers depend on history, keys do not.
-    return keys.length > 1 ? keys.sort((left, right) => left - right) : keys;
+    return isAscending ? keys : keys.sort((left, right) => left - right);
   }
 
   hasAny(scopeKey: number): boolean {
