@@ -46,7 +46,7 @@ const store = EVICTS ? CheckpointStore.open(directory) : undefined;
 const set = new TableSet({
   partitionBase: PARTITION_BASE,
   tracksChanges: true,
-  ...(store === undefined ? {} : { coldReader: (table, key) => store.read(table, key), hotLimit: 100_000 }),
+  ...(store === undefined ? {} : { coldReader: (table, key) => store.read(table, key), budgetBytes: 64e6 }),
 });
 const byParent = new GroupIndex((value) => value.parentKey);
 const byType = new GroupIndex((value) => value.name);
@@ -171,9 +171,10 @@ for (let n = 0; n < WAITING; n += BATCH_INSTANCES) {
   if (isWriting && n % (5 * BATCH_INSTANCES) === 0 && (await writeSlice())) {
     isWriting = false;
     checkpoints++;
+    const eviction = set.evict();
+    while (!stalled('evict', () => eviction.next()).done);
   }
   if (n % 500 === 0) {
-    stalled('evict', () => set.evict(5000));
     await nextTurn();
   }
 }
@@ -207,7 +208,7 @@ console.log(
       benchmark: 'state tables',
       waitingInstances: WAITING,
       entities: elements.size + jobs.size + variables.size,
-      hotEntities: set.hotCount,
+      hotBytes: set.hotBytes,
       evicts: EVICTS,
       growMs: Math.round(growMs),
       shortLivedInstanceNs: {

@@ -33,11 +33,11 @@ export const CHECKPOINT_PERIOD_MS = 60_000;
 /** Entities that are encoded for a checkpoint in one go; between two goes the partition does other work. */
 export const CHECKPOINT_SLICE_ENTITIES = 1_000;
 
-/** Entities of the state that stay in memory; colder ones are read back from the checkpoint when needed. */
-export const HOT_ENTITIES = 300_000;
+/** Memory for the entities of a partition; colder ones are read back from the checkpoint when needed. */
+export const STATE_BUDGET_BYTES = 32 * 1024 * 1024;
 
 /** Entities that are dropped from memory in one go. */
-export const EVICTION_SLICE_ENTITIES = 20_000;
+export const EVICTION_SLICE_ENTITIES = 5_000;
 
 /** Period of the check for distributed commands that were not acknowledged (spec 12 §12.12.2). */
 export const DISTRIBUTION_CHECK_MS = 10_000;

@@ -23,6 +23,8 @@ const PARTITION_SETTINGS = {
   checkpoints: { periodMs: 10_000 },
   log: { segmentBytes: 16 * 1024 },
 };
+/** One broker reads most of its state back from its checkpoints, and must come to the same state as the others. */
+const LITTLE_MEMORY = { ...PARTITION_SETTINGS, state: { budgetBytes: 8 * 1024 } };
 
 export class SimulatedBrokers {
   /** Of each partition, the first one at 0. */
@@ -107,7 +109,7 @@ export class SimulatedBrokers {
       exporters: [],
       logger,
       runtime: process,
-      partitions: PARTITION_SETTINGS,
+      partitions: nodeId === 0 ? LITTLE_MEMORY : PARTITION_SETTINGS,
       cluster: clusteredBroker({
         member: `broker${this.#starts}`,
         settings: { nodeId, clusterSize, partitionsCount, replicationFactor: clusterSize },

@@ -42,6 +42,8 @@ export class CheckpointSchedule {
   /** Of the last checkpoint that was begun, also if it has failed. */
   #begunPosition: number;
   #appendedBytes = 0;
+  /** The least memory that the entities have taken since the last checkpoint was begun. */
+  #leastHotBytes = 0;
   #timer: Timer | undefined;
   #isStopped = false;
   #isHandedOver = false;
@@ -70,14 +72,25 @@ export class CheckpointSchedule {
     return this.#newest;
   }
 
-  /** Takes a checkpoint if the log has grown enough since the last one. */
+  /** Takes a checkpoint if the log or the state has grown enough since the last one. */
   appended({ payload }: Pick<AppendRequest, 'payload'>): void {
     const { core, bytesPerCheckpoint = Infinity } = this.options;
     this.#appendedBytes += payload.length;
     const records = core.lastPosition - this.#begunPosition;
-    if (records >= RECORDS_PER_CHECKPOINT || this.#appendedBytes >= bytesPerCheckpoint) {
+    if (
+      this.#outgrowsBudget() ||
+      records >= RECORDS_PER_CHECKPOINT ||
+      this.#appendedBytes >= bytesPerCheckpoint
+    ) {
       this.#takeInBackground();
     }
+  }
+
+  /** Only what a checkpoint has can leave the memory. After one that has failed or freed little, the state must grow first. */
+  #outgrowsBudget(): boolean {
+    const { hotBytes, budgetBytes } = this.options.core.engine.state.tables;
+    this.#leastHotBytes = Math.min(this.#leastHotBytes, hotBytes);
+    return hotBytes > Math.max(budgetBytes, this.#leastHotBytes + budgetBytes / 2);
   }
 
   /**
@@ -97,6 +110,7 @@ export class CheckpointSchedule {
     }
     this.#begunPosition = position;
     this.#appendedBytes = 0;
+    this.#leastHotBytes = core.engine.state.tables.hotBytes;
     const startedAt = runtime.monotonicMs();
     const persistMs = await this.#checkpointing.take({
       position,

@@ -87,7 +87,13 @@ export class Checkpointing {
   }
 
   async #evictColdEntities(): Promise<void> {
-    while (this.state.tables.evict(EVICTION_SLICE_ENTITIES) > 0) await this.#otherWorkFirst();
+    let inSlice = 0;
+    for (const count of this.state.tables.evict()) {
+      inSlice += count;
+      if (inSlice < EVICTION_SLICE_ENTITIES) continue;
+      inSlice = 0;
+      await this.#otherWorkFirst();
+    }
   }
 
   #otherWorkFirst(): Promise<void> {

@@ -1,7 +1,7 @@
 /** The engine of a partition with an empty state, which reads what is not in memory from the checkpoints. */
 import { Engine, EngineState, type EngineEnvironment, type StateSettings } from '@grevy/engine';
 import type { Checkpoints } from '@grevy/store';
-import { HOT_ENTITIES } from '../limits.js';
+import { STATE_BUDGET_BYTES } from '../limits.js';
 import { ColdEntities } from './cold-entities.js';
 
 export interface PartitionEngine {
@@ -22,8 +22,8 @@ export function newPartitionEngine({
 }: PartitionEngineOptions): PartitionEngine {
   const coldEntities = checkpoints === undefined ? undefined : new ColdEntities(checkpoints);
   const state = new EngineState(environment.partitionId, {
-    hotLimit: HOT_ENTITIES,
     ...settings,
+    budgetBytes: settings?.budgetBytes ?? STATE_BUDGET_BYTES,
     tracksChanges: checkpoints !== undefined,
     ...(coldEntities === undefined ? {} : { coldReader: (table, key) => coldEntities.read(table, key) }),
   });

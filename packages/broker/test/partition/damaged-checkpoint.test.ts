@@ -17,7 +17,7 @@ let fixture: PartitionFixture;
 beforeEach(async () => {
   directory = mkdtempSync(join(tmpdir(), 'grevy-damage-'));
   checkpoints = CheckpointStore.open(directory);
-  fixture = await PartitionFixture.open({ checkpoints, state: { hotLimit: 0 } });
+  fixture = await PartitionFixture.open({ checkpoints, state: { budgetBytes: 0 } });
 });
 afterEach(async () => {
   await fixture.partition.close();
@@ -42,7 +42,7 @@ async function givenADamagedJob(): Promise<Key> {
     await fixture.send('INCIDENT', 'RESOLVE', NO_KEY, {});
     await partition.checkpoint();
   }
-  expect(partition.engine.state.jobs.hotCount).toBe(0);
+  expect(partition.engine.state.jobs.hotBytes).toBe(0);
   overwriteEvery('unlucky');
   return key as Key;
 }

@@ -55,7 +55,7 @@ it.each([false, true])(
       dataDirectory,
       threads,
       exporters: [{ id: 'recording', module: RECORDING_EXPORTER, args: { file } }],
-      partitions: { state: { hotLimit: 0 } },
+      partitions: { state: { budgetBytes: 0 } },
     });
     await fail(broker, dataDirectory);
 

@@ -1,13 +1,12 @@
 /** `grevy start` and `grevy gateway`: run the server, or a gateway without a broker, until Ctrl-C. */
 import { setTimeout as delay } from 'node:timers/promises';
 import { ConfigurationError } from '@grevy/configuration';
+import { limitHeapGrowth } from '@grevy/runtime';
 import { CommandFailure, reportOf, UsageFailure } from '../terminal/failure.js';
 import { MAX_STOP_MS } from '../limits.js';
-import { openToOthers, startServer, startStandaloneGateway, type Server } from '@grevy/server';
-import { configurationFile } from '@grevy/server/configuration';
-import { loadConfiguration, type LoadedConfiguration } from '@grevy/server/configuration';
+import { openToOthers, serverLog, startServer, startStandaloneGateway, type Server } from '@grevy/server';
+import { configurationFile, loadConfiguration, type LoadedConfiguration } from '@grevy/server/configuration';
 import { startFlags, type StartOptions } from './start-flags.js';
-import { serverLog } from '@grevy/server';
 import { stopSignal } from '../terminal/stop-signals.js';
 
 /** @throws CommandFailure when a port is taken, or the data directory is in use, damaged or of a newer format */
@@ -37,6 +36,7 @@ export async function start(options: StartOptions): Promise<void> {
   const server = await Promise.race([starting, signal.then(() => undefined)]).catch((error: unknown) => {
     throw startFailure(error, settings);
   });
+  limitHeapGrowth();
   if (server !== undefined) tellReady(log, server, configuration);
   log.info(`${await signal}: stopping. Calls in progress are answered; Ctrl-C again stops at once.`);
   // A start that was cut off has freed everything when it fails.

@@ -30,6 +30,13 @@ export const DATA_SETTINGS = {
     min: 1024 * 1024,
     documentation: 'Size of one file of the log. Disk space is reserved and freed in these steps.',
   }),
+  'grevy.data.stateMemory': dataSize({
+    field: 'partitions.state.budgetBytes',
+    default: '32MB',
+    min: 16 * 1024,
+    documentation:
+      'Memory for the instances, jobs, variables and messages of each partition. What is beyond it stays on disk and is read when it is needed.',
+  }),
   'zeebe.broker.data.logIndexDensity': integer({
     default: 100,
     documentation: 'Entries of the log per entry of its index.',

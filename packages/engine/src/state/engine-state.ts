@@ -47,7 +47,7 @@ import { variable, type Variable } from './variable.js';
 type ProcessInstanceValue = ValueOf<'PROCESS_INSTANCE'>;
 
 /** How much of the state stays in memory. */
-export interface StateSettings extends Pick<TableSetOptions, 'hotLimit'> {
+export interface StateSettings extends Pick<TableSetOptions, 'budgetBytes'> {
   /** Parsed decision requirements graphs that are kept; all by default. */
   readonly cachedDecisionModels?: number | undefined;
 }
@@ -119,7 +119,11 @@ export class EngineState {
       this.#childrenByScope,
       this.#processInstancesByDefinition,
     ]);
-    this.variables = tables.table('variables', entityCodec(variable), [this.#variablesByName]);
+    this.variables = tables.table(
+      'variables',
+      entityCodec(variable, ({ value }) => value.length),
+      [this.#variablesByName],
+    );
     this.jobs = tables.table('jobs', entityCodec(job), [
       this.#activatableJobs,
       this.jobDeadlines,

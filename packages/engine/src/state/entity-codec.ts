@@ -6,7 +6,10 @@ import type { TableCodec } from './table/table-codec.js';
 /** One for all tables: an entity is written at a time. */
 const writer = new BatchWriter();
 
-export function entityCodec<F extends FieldMap>(schema: ObjectSchema<F>): TableCodec<ValueOfFields<F>> {
+export function entityCodec<F extends FieldMap>(
+  schema: ObjectSchema<F>,
+  documentBytes?: (value: ValueOfFields<F>) => number,
+): TableCodec<ValueOfFields<F>> {
   return {
     encode(value) {
       writer.reset();
@@ -14,5 +17,6 @@ export function entityCodec<F extends FieldMap>(schema: ObjectSchema<F>): TableC
       return writer.bytes().slice();
     },
     decode: (bytes) => schema.decode(new BatchReader(bytes)),
+    documentBytes,
   };
 }

@@ -50,7 +50,12 @@ describe.skipIf(NATS_SERVER === undefined)('a cluster under load', () => {
       size: 3,
       partitionsCount: PARTITIONS,
       isRelayed: true,
-      env: { ZEEBE_BROKER_GATEWAY_ENABLE: 'false', MANAGEMENT_ENDPOINTS_ENABLEDBYDEFAULT: 'true' },
+      env: {
+        ZEEBE_BROKER_GATEWAY_ENABLE: 'false',
+        MANAGEMENT_ENDPOINTS_ENABLEDBYDEFAULT: 'true',
+        // So little that state is evicted and read back while leaders change.
+        GREVY_DATA_STATEMEMORY: '128KB',
+      },
       envOf: (nodeId, directory) => notingExporter(join(directory, `exported-${nodeId}.jsonl`)),
     });
     const start = (port: number) =>

@@ -16,8 +16,8 @@ import type { Entity, TableCodec } from './table-codec.js';
 import type { TableContext } from './table-context.js';
 import type { Undoable } from './undo-journal.js';
 
-/** Pages that one call of `evict` looks at: it never takes long, and the next one goes on where it ended. */
-const PAGES_PER_SWEEP = 256;
+/** What an entity takes of the heap besides its documents, with its place in a page: the mean of a waiting instance. */
+const ENTITY_BYTES = 350;
 
 export abstract class EntityTable<K extends number | string, S extends number | string, V extends Entity>
   implements Undoable, StoredTable
@@ -30,7 +30,7 @@ export abstract class EntityTable<K extends number | string, S extends number | 
   #recentPage: Page<S, V> | undefined;
   #keptPage: Page<S, V> | undefined;
   #size = 0;
-  #hotCount = 0;
+  #hotBytes = 0;
 
   readonly #undoKeys: K[] = [];
   readonly #undoValues: (V | undefined)[] = [];
@@ -40,7 +40,6 @@ export abstract class EntityTable<K extends number | string, S extends number | 
   readonly #dirtyPages: [Page<S, V>[], Page<S, V>[]] = [[], []];
   /** Index of the next frozen page to encode; `undefined` when no checkpoint is being written. */
   #nextFrozenPage: number | undefined;
-  #sweep: Iterator<Page<S, V>> | undefined;
 
   protected constructor(
     context: TableContext,
@@ -69,9 +68,8 @@ export abstract class EntityTable<K extends number | string, S extends number | 
     return this.#size;
   }
 
-  /** How many entities are held in memory. */
-  get hotCount(): number {
-    return this.#hotCount;
+  get hotBytes(): number {
+    return this.#hotBytes;
   }
 
   get(key: K): V | undefined {
@@ -193,25 +191,20 @@ export abstract class EntityTable<K extends number | string, S extends number | 
     page.stored.add(slot);
     if (keep) {
       page.hot.set(slot, value);
-      this.#hotCount++;
+      this.#hotBytes += this.#bytesOf(value);
     }
     this.#size++;
     this.changed(key, undefined, value);
   }
 
-  evict(maxEntities: number, epoch: number): number {
-    let evicted = 0;
-    const pageCount = Math.min(this.#pages.size, PAGES_PER_SWEEP);
-    for (let looked = 0; looked < pageCount && evicted < maxEntities; looked++) {
-      this.#sweep ??= this.#pages.values();
-      const next = this.#sweep.next();
-      if (next.done === true) {
-        this.#sweep = undefined;
-      } else if (next.value.lastUse < epoch) {
-        evicted += this.#evictPage(next.value);
-      }
+  *evict(epoch: number): Generator<number, void, undefined> {
+    for (const page of this.#pages.values()) {
+      if (page.hot.size > 0 && page.lastUse < epoch) yield this.#evictPage(page);
     }
-    return evicted;
+  }
+
+  #bytesOf(value: V | undefined): number {
+    return value === undefined ? 0 : ENTITY_BYTES + (this.#codec.documentBytes?.(value) ?? 0);
   }
 
   get #frozenGeneration(): Generation {
@@ -249,7 +242,7 @@ export abstract class EntityTable<K extends number | string, S extends number | 
     }
     const value = this.#codec.decode(bytes);
     page.hot.set(slot, value);
-    this.#hotCount++;
+    this.#hotBytes += this.#bytesOf(value);
     return value;
   }
 
@@ -270,13 +263,9 @@ export abstract class EntityTable<K extends number | string, S extends number | 
     } else {
       page.hot.set(slot, value);
     }
-    if (previous === undefined && value !== undefined) {
-      this.#size++;
-      this.#hotCount++;
-    } else if (previous !== undefined && value === undefined) {
-      this.#size--;
-      this.#hotCount--;
-    }
+    if (previous === undefined) this.#size++;
+    if (value === undefined) this.#size--;
+    this.#hotBytes += this.#bytesOf(value) - this.#bytesOf(previous);
     this.changed(key, previous, value);
     if (value === undefined) this.#dropIfEmpty(page);
     else this.#keepPage(page);
@@ -341,12 +330,12 @@ export abstract class EntityTable<K extends number | string, S extends number | 
 
   #evictPage(page: Page<S, V>): number {
     let evicted = 0;
-    for (const slot of page.hot.keys()) {
+    for (const [slot, value] of page.hot) {
       if (page.isDirty(slot)) continue;
       page.hot.delete(slot);
+      this.#hotBytes -= this.#bytesOf(value);
       evicted++;
     }
-    this.#hotCount -= evicted;
     return evicted;
   }
 

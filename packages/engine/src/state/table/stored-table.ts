@@ -10,8 +10,8 @@ export interface StoredTable {
   readonly name: string;
   /** How many entities the table holds, evicted ones included. */
   readonly size: number;
-  /** How many entities are held in memory. */
-  readonly hotCount: number;
+  /** About how much memory the entities take that are not evicted. */
+  readonly hotBytes: number;
   /** Freezes the changes since the last checkpoint, in constant time. */
   beginCheckpoint(): void;
   /** The next frozen changes, whole pages until `maxEntries` is reached; empty when all have been given. */
@@ -21,11 +21,10 @@ export interface StoredTable {
   /** Takes an entity of a checkpoint at recovery; `keep` tells whether it stays in memory. */
   load(key: number | string, bytes: Uint8Array, keep: boolean): void;
   /**
-   * Drops clean entities of pages that were last used before `epoch` from memory, until `maxEntities` went
-   * (a page more at most) or a number of pages was looked at. Returns how many went. They are read back when
-   * they are asked for.
+   * Drops clean entities that were last used before `epoch` from memory, a page with each step, and yields how many
+   * went. They are read back when they are asked for. The table may change between two steps.
    */
-  evict(maxEntities: number, epoch: number): number;
+  evict(epoch: number): Iterable<number>;
   /** Every entity as bytes, in ascending order of keys. */
   dump(): Map<number | string, Uint8Array>;
 }

@@ -12,4 +12,6 @@ export type Entity = NonNullable<unknown>;
 export interface TableCodec<V extends Entity> {
   encode(value: V): Uint8Array;
   decode(bytes: Uint8Array): V;
+  /** Length of the variables in an entity, for kinds whose size users decide. It counts against the budget of memory. */
+  readonly documentBytes?: ((value: V) => number) | undefined;
 }

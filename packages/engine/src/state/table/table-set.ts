@@ -17,8 +17,8 @@ export interface TableSetOptions {
   readonly tracksChanges?: boolean;
   /** Where evicted entities are read back from. Without it nothing is evicted. */
   readonly coldReader?: ColdReader;
-  /** How many entities may stay in memory before clean ones are evicted. Default: no limit. */
-  readonly hotLimit?: number;
+  /** About how much memory the entities may take; what is beyond it is evicted (ADR 100). Default: no limit. */
+  readonly budgetBytes?: number | undefined;
 }
 
 /** A slice of a checkpoint: changes of one table. */
@@ -26,9 +26,6 @@ export interface TableChanges {
   readonly table: string;
   readonly changes: readonly TableChange<number | string>[];
 }
-
-/** Pages that were used since this many checkpoints began stay in memory. */
-const EVICTION_AGE_CHECKPOINTS = 2;
 
 /**
  * All tables of one partition.
@@ -38,11 +35,13 @@ const EVICTION_AGE_CHECKPOINTS = 2;
  */
 export class TableSet {
   readonly journal = new UndoJournal();
+  /** Infinite when nothing can be evicted. */
+  readonly budgetBytes: number;
   readonly #context: TableContext & { epoch: number };
-  readonly #hotLimit: number;
   readonly #tables = new Map<string, StoredTable>();
   /** The tables whose frozen changes have not all been given; `undefined` when no checkpoint is written. */
   #unwritten: StoredTable[] | undefined;
+  #keepsLoaded = true;
 
   constructor(options: TableSetOptions) {
     this.#context = {
@@ -52,7 +51,7 @@ export class TableSet {
       coldReader: options.coldReader,
       epoch: 0,
     };
-    this.#hotLimit = options.hotLimit ?? Infinity;
+    this.budgetBytes = options.coldReader === undefined ? Infinity : (options.budgetBytes ?? Infinity);
   }
 
   /** Adds a table with numeric keys. Its name is its name in checkpoints for ever. */
@@ -69,11 +68,11 @@ export class TableSet {
     return this.#register(new StringTable(this.#context, name, codec));
   }
 
-  /** How many entities are held in memory. */
-  get hotCount(): number {
-    let count = 0;
-    for (const table of this.#tables.values()) count += table.hotCount;
-    return count;
+  /** About how much memory the entities take that are not evicted. */
+  get hotBytes(): number {
+    let bytes = 0;
+    for (const table of this.#tables.values()) bytes += table.hotBytes;
+    return bytes;
   }
 
   /** Freezes the changes of all tables. @throws InvariantError inside a batch or during a checkpoint. */
@@ -103,30 +102,33 @@ export class TableSet {
     this.#unwritten = undefined;
   }
 
-  /** Takes one entity of a checkpoint at recovery. It stays in memory while the hot limit allows. */
+  /** Takes one entity of a checkpoint at recovery. It stays in memory while half of the budget is free. */
   load(tableName: string, key: number | string, bytes: Uint8Array): void {
     const table = this.#tables.get(tableName);
     if (table === undefined) throw new InvariantError(`The checkpoint has an unknown table '${tableName}'`);
-    const keep = this.#context.coldReader === undefined || this.hotCount < this.#hotLimit;
-    table.load(key, bytes, keep);
+    this.#keepsLoaded &&= this.#hasRoom;
+    table.load(key, bytes, this.#keepsLoaded);
   }
 
   /**
-   * Drops up to about `maxEntities` entities above the hot limit from memory: such that are in the newest
-   * checkpoint and were not used lately. Returns how many went.
+   * Drops entities that the newest checkpoint has from memory until half of the budget is free, those first that were not
+   * used for longest. Each step takes one page and yields how many went; batches may run between two steps.
    */
-  evict(maxEntities: number): number {
-    if (this.#context.coldReader === undefined) return 0;
-    const unusedSince = this.#context.epoch - EVICTION_AGE_CHECKPOINTS + 1;
-    let evicted = 0;
-    let excess = Math.min(maxEntities, this.hotCount - this.#hotLimit);
-    for (const table of this.#tables.values()) {
-      if (excess <= 0) break;
-      const count = table.evict(excess, unusedSince);
-      evicted += count;
-      excess -= count;
+  *evict(): Generator<number, void, undefined> {
+    const { epoch } = this.#context;
+    if (this.#hasRoom) return;
+    for (const unusedSince of [epoch - 1, epoch, Infinity]) {
+      for (const table of this.#tables.values()) {
+        for (const count of table.evict(unusedSince)) {
+          yield count;
+          if (this.#hasRoom) return;
+        }
+      }
     }
-    return evicted;
+  }
+
+  get #hasRoom(): boolean {
+    return this.hotBytes < this.budgetBytes / 2;
   }
 
   /** Every entity as bytes, by table and key in ascending order: equal states give equal dumps. */

@@ -59,7 +59,7 @@ class World {
       partitionBase: PARTITION_BASE,
       tracksChanges: true,
       coldReader: (table, key) => store.committed.get(Store.id(table, key))?.bytes,
-      hotLimit: 2,
+      budgetBytes: 1500,
     });
     const { byType, byParent, byDueDate, byName } = this.indexes;
     this.things = this.set.table('things', entityCodec, [byType, byParent, byDueDate, byName]);
@@ -139,7 +139,7 @@ const aStep = fc.oneof(
   { weight: 2, arbitrary: fc.record({ do: fc.constant('end checkpoint' as const), succeeds: fc.boolean() }) },
   {
     weight: 2,
-    arbitrary: fc.record({ do: fc.constant('evict' as const), maxEntities: fc.integer({ min: 1, max: 9 }) }),
+    arbitrary: fc.record({ do: fc.constant('evict' as const), pages: fc.integer({ min: 1, max: 9 }) }),
   },
   { weight: 3, arbitrary: fc.record({ do: fc.constant('whole checkpoint' as const) }) },
   { weight: 1, arbitrary: fc.record({ do: fc.constant('crash' as const) }) },
@@ -228,9 +228,11 @@ describe('a set of tables', () => {
               world.set.endCheckpoint(true);
               stored = copy(model);
               break;
-            case 'evict':
-              world.set.evict(step.maxEntities);
+            case 'evict': {
+              const eviction = world.set.evict();
+              for (let page = 0; page < step.pages; page++) eviction.next();
               break;
+            }
             case 'crash':
               store.end(false);
               world = new World(store);

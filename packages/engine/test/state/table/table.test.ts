@@ -130,7 +130,7 @@ describe('eviction', () => {
     const asked: (number | string)[] = [];
     const { set, things, byType } = aSet({
       tracksChanges: true,
-      hotLimit: 0,
+      budgetBytes: 0,
       coldReader: (_table, key) => {
         asked.push(key);
         return stored.get(key);
@@ -144,7 +144,8 @@ describe('eviction', () => {
       set.endCheckpoint(true);
     }
     // When they are evicted
-    expect(set.evict(10)).toBe(3);
+    expect([...set.evict()]).toEqual([3]);
+    expect(set.hotBytes).toBe(0);
     // Then the index knows them, and only one that is wanted is read
     expect(things.size).toBe(3);
     expect([...byType.keysOf('a')]).toEqual([1, 2, 3]);
