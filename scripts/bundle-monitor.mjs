@@ -36,12 +36,20 @@ export async function bundleMonitor() {
     metafile: true,
     logLevel: 'warning',
   });
-  const named = (entryPoint) =>
-    FILES +
-    basename(Object.entries(metafile.outputs).find(([, output]) => output.entryPoint === entryPoint)[0]);
+  const outputOf = (file) =>
+    Object.entries(metafile.outputs).find(
+      ([, { entryPoint }]) => entryPoint === `packages/monitor/src/${file}`,
+    );
+  const [script, { imports }] = outputOf('main.tsx');
+  const [style] = outputOf('style/style.css');
+  // Else the browser learns of them only when it has read the script.
+  const preloads = imports
+    .filter(({ kind }) => kind === 'import-statement')
+    .map(({ path }) => `<link rel="modulepreload" href="${FILES}${basename(path)}" />`);
   const page = readFileSync(join(source, 'index.html'), 'utf8')
-    .replace('./main.tsx', named('packages/monitor/src/main.tsx'))
-    .replace('./style/style.css', named('packages/monitor/src/style/style.css'));
+    .replace('./main.tsx', FILES + basename(script))
+    .replace('./style/style.css', FILES + basename(style))
+    .replace('</head>', `${preloads.join('')}</head>`);
   writeFileSync(join(target, 'index.html'), page);
   writeFileSync(join(target, 'licences.txt'), licences(Object.keys(metafile.inputs)));
   const { ORDER_PROCESS } = await import('../packages/cli/dist/example/order-process.js');

@@ -80,8 +80,6 @@ async function latestTroubles(signal: AbortSignal): Promise<Troubles> {
   return { incidents: groups.items, idle: jobTypes.items.filter((status) => isIdle(status, now)) };
 }
 
-const NAMES = new Intl.Collator();
-
 async function runningProcesses(signal: AbortSignal): Promise<readonly ProcessStatistics[]> {
   const all = { page: { limit: MAX_PROCESSES } };
   const path = '/process-definitions/statistics/process-instances';
@@ -90,7 +88,7 @@ async function runningProcesses(signal: AbortSignal): Promise<readonly ProcessSt
     (a, b) =>
       b.activeInstancesWithIncidentCount - a.activeInstancesWithIncidentCount ||
       runningOf(b) - runningOf(a) ||
-      NAMES.compare(nameOf(a), nameOf(b)),
+      nameOf(a).localeCompare(nameOf(b)),
   );
 }
 

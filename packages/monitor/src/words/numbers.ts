@@ -1,11 +1,12 @@
 /** Numbers as people read them. */
 
-const FORMAT = new Intl.NumberFormat('en-US');
 const LARGE = 10_000;
 
 /** `1,204` */
 export function numberText(value: number): string {
-  return FORMAT.format(value);
+  // The browser's formats take a while to load, and the first picture needs whole numbers only.
+  if (Number.isSafeInteger(value)) return String(value).replace(/\B(?=(\d{3})+$)/g, ',');
+  return value.toLocaleString('en-US');
 }
 
 /** On the diagram only, where room is short: `91k` for 91,204. */
