@@ -25,8 +25,11 @@ describe.skipIf(NATS_SERVER === undefined)('three brokers with two partitions', 
   }, 60_000);
 
   test('given messages and a deployment while the link is cut, then they come to the other partition', async () => {
+    // A leader may be lost while it has the request, and the same deployment again does no harm.
     const deploy = (gateway: GatewayCalls, name: string, content: Buffer) =>
-      gateway.call('DeployResource', { resources: [{ name, content }] });
+      expect
+        .poll(() => gateway.call('DeployResource', { resources: [{ name, content }] }), { timeout: 60_000 })
+        .toHaveProperty('key');
     await expect
       .poll(async () => (await topologyOf(calls)).leaders.size, { timeout: 20_000 })
       .toBe(PARTITIONS);
@@ -40,9 +43,9 @@ describe.skipIf(NATS_SERVER === undefined)('three brokers with two partitions', 
     cluster.network.cut(from, to);
     // Not through the broker that no longer hears the leader of partition 1: that one answers that it has lost it.
     const beside = new GatewayCalls(cluster.broker(from).address);
+    const healed = delay(CUT_MS).then(() => cluster.network.heal());
     await deploy(beside, 'meanwhile.bpmn', Buffer.from(chargeProcess('meanwhile')));
-    await delay(CUT_MS);
-    cluster.network.heal();
+    await healed;
     beside.close();
 
     await load.end();
