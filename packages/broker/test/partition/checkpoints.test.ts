@@ -37,6 +37,28 @@ describe('checkpoints of a partition', () => {
     expect(fixture.partition.checkpointStatus?.exportedPosition).toBe(fixture.log.end.position);
   });
 
+  it('given an exporter that is added later and begins with the oldest record, then checkpoints do not go back', async () => {
+    const before = await PartitionFixture.open({ checkpoints, lowestExportedPosition: () => Infinity });
+    await before.deploy();
+    await before.partition.close();
+    const { position } = checkpoints;
+
+    const after = await PartitionFixture.open({
+      log: before.log,
+      checkpoints,
+      lowestExportedPosition: () => 1,
+    });
+    await after.create();
+    await after.partition.checkpoint();
+
+    expect(position).toBeGreaterThan(0);
+    expect(after.partition.checkpointStatus?.position).toBeGreaterThan(position);
+    const positions = (await after.records()).map((record) => record.position).filter((at) => at > position);
+    expect(positions).toEqual(
+      Array.from({ length: checkpoints.position - position }, (_, at) => position + 1 + at),
+    );
+  });
+
   it('given a checkpoint that has failed, when it is tried again and nothing else has happened, then it is taken', async () => {
     const fixture = await PartitionFixture.open({ checkpoints });
     await fixture.deploy();

@@ -20,6 +20,8 @@ export interface ClusterOptions {
   readonly partitionsCount: number;
   /** Whom a broker knows when it starts: all by default, or only the first, as in many compose files. */
   readonly contactPoints?: 'all' | 'first';
+  /** Of the contact points; 127.0.0.1 by default. */
+  readonly contactHost?: string;
   /** Variables of every broker. */
   readonly env?: Readonly<Record<string, string>>;
   /** Those of one broker, besides. */
@@ -87,7 +89,13 @@ export class RunningCluster {
   }
 
   get contactPoints(): string {
-    return this.publicPorts.map((port) => `127.0.0.1:${port}`).join(',');
+    const { contactHost = '127.0.0.1' } = this.options;
+    return this.publicPorts.map((port) => `${contactHost}:${port}`).join(',');
+  }
+
+  /** Node ids of the brokers that run. */
+  get running(): readonly number[] {
+    return [...this.ports.keys()].filter((nodeId) => this.#brokers[nodeId] !== undefined);
   }
 
   get network(): RelayedNetwork {
@@ -140,8 +148,7 @@ export class RunningCluster {
 
   /** @param keepsFiles whether data and logs stay where they are, for whoever looks for the cause of a failure */
   async destroy(keepsFiles = false): Promise<void> {
-    const running = [...this.ports.keys()].filter((nodeId) => this.#brokers[nodeId] !== undefined);
-    await Promise.all(running.map((nodeId) => this.#end(nodeId, 'SIGKILL')));
+    await Promise.all(this.running.map((nodeId) => this.#end(nodeId, 'SIGKILL')));
     await Promise.all(this.ports.map((_, nodeId) => this.killServer(nodeId)));
     this.relays?.close();
     if (!keepsFiles) await rm(this.directory, { recursive: true, force: true, maxRetries: 3 });

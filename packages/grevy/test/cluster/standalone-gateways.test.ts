@@ -1,4 +1,5 @@
 // Gateways without a broker in front of a cluster, started with a command and with Zeebe's variables.
+import { status } from '@grpc/grpc-js';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { chargeProcess } from '../clients/models/charge-process.js';
 import { startServer, type RunningServer } from '../running-server.js';
@@ -100,4 +101,27 @@ describe.skipIf(NATS_SERVER === undefined)('two gateways in front of three broke
     );
     expect(jobs.map(({ processInstanceKey }) => processInstanceKey)).toEqual([created['processInstanceKey']]);
   }, 120_000);
+
+  test('given a job stream, when all brokers are lost and come back, then the gateway shows it, and jobs are pushed again', async () => {
+    const [first, second] = clients;
+    if (first === undefined || second === undefined) throw new Error('There are two gateways.');
+    const resources = [{ name: 'pushed.bpmn', content: Buffer.from(chargeProcess('pushed')) }];
+    await expect.poll(() => first.call('DeployResource', { resources })).toHaveProperty('key');
+    const pushed = first.follow('StreamActivatedJobs', { type: 'pushed', worker: 'w', timeout: 600_000 });
+    const create = () =>
+      second.call('CreateProcessInstance', { bpmnProcessId: 'pushed', version: -1, variables: '{}' });
+    const brokers = async () => (await topologyOf(second)).brokers;
+
+    await Promise.all(cluster.running.map((nodeId) => cluster.kill(nodeId, { withServer: true })));
+    await expect.poll(brokers).toEqual([]);
+    await expect(create()).rejects.toMatchObject({ code: status.UNAVAILABLE });
+    await Promise.all([0, 1, 2].map((nodeId) => cluster.startBroker(nodeId)));
+
+    await expect.poll(brokers, { timeout: 60_000 }).toEqual([0, 1, 2]);
+    const pushingPartitions = async () => {
+      await create();
+      return new Set(pushed.map(({ key }) => BigInt(String(key)) >> 51n));
+    };
+    await expect.poll(pushingPartitions, { timeout: 60_000, interval: 250 }).toEqual(new Set([1n, 2n]));
+  }, 240_000);
 });

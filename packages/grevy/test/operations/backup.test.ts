@@ -4,6 +4,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, expect, it } from 'vitest';
 import { chargeProcess } from '../clients/models/charge-process.js';
+import { PAID_ORDERS } from '../cluster/checked-processes.js';
 import { CLUSTER_ENVIRONMENT, freePorts, NATS_SERVER, RunningCluster } from '../cluster/running-cluster.js';
 import { shortenLog } from '../cluster/shorten-log.js';
 import { run } from '../run-program.js';
@@ -114,6 +115,61 @@ it('given a backup of a server, then a restored one goes on from there, whatever
   expect(created).not.toContain(newest);
   nextCalls.close();
 }, 120_000);
+
+it('given a backup while deployments, subscriptions and messages pass between partitions, then all arrive after a restore', async () => {
+  const directory = await temporaryDirectory();
+  const env = settings(directory);
+  const server = await startServer(['--data', join(directory, 'data')], env);
+  const calls = new GatewayCalls(server.address);
+  await calls.call('DeployResource', { resources: [{ name: 'paid.bpmn', content: PAID_ORDERS }] });
+  const pay = (gateway: GatewayCalls, id: number) =>
+    gateway.call('PublishMessage', { name: 'paid', correlationKey: `${id}`, timeToLive: 600_000 });
+  let orders = 0;
+  const order = async (): Promise<void> => {
+    const id = orders++;
+    const content = Buffer.from(chargeProcess(`other-${id}`));
+    await calls.call('DeployResource', { resources: [{ name: 'other.bpmn', content }] });
+    const request = { bpmnProcessId: 'paid-orders', version: -1, variables: `{"id":"${id}"}` };
+    await calls.callOnceDeployed('CreateProcessInstance', request);
+    await pay(calls, id);
+  };
+  await Promise.all(Array.from({ length: INSTANCES }, order));
+  const busy = async (): Promise<void> => {
+    while (orders < 10 * INSTANCES) await order();
+  };
+  await Promise.all([backUp(server, 1), busy(), busy(), busy(), busy()]);
+  calls.close();
+  await server.stop();
+
+  const data = join(directory, 'restored');
+  expect(await run('grevy', ['restore', '--backup-id', '1', '--data', data], { env })).toMatchObject({
+    exitCode: 0,
+  });
+  const next = await startServer(['--data', data], env);
+  ending.push(() => next.stop());
+  const nextCalls = new GatewayCalls(next.address);
+
+  // Who paid after the backup has to do so again.
+  for (let id = INSTANCES; id < orders; id++) await pay(nextCalls, id);
+  const search = async (path: string) => {
+    const { body } = await send(next, 'POST', `${path}/search`, { body: { page: { limit: 1000 } } });
+    return (body as { items: readonly Readonly<Record<string, string>>[] }).items;
+  };
+  const restored = (await search('/process-instances')).map(({ processInstanceKey }) => processInstanceKey);
+  expect(restored.length).toBeGreaterThanOrEqual(INSTANCES);
+  expect(await completeJobs(nextCalls, restored.length)).toEqual(new Set(restored));
+  for (const { processDefinitionKey } of await search('/process-definitions')) {
+    const partitionOfNewInstance = async () => {
+      const created = await nextCalls.call('CreateProcessInstance', {
+        processDefinitionKey,
+        variables: '{"id":"new"}',
+      });
+      return BigInt(String(created['processInstanceKey'])) >> 51n;
+    };
+    await expect.poll(partitionOfNewInstance, { timeout: 60_000 }).toBe(2n);
+  }
+  nextCalls.close();
+}, 180_000);
 
 it.skipIf(NATS_SERVER === undefined)(
   'given a backup of three brokers that a gateway was asked for, then two others go on with it',

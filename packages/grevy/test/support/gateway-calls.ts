@@ -64,16 +64,28 @@ export class GatewayCalls {
   /** All messages of a server stream. */
   collect(method: string, request: Message): Promise<readonly Message[]> {
     return new Promise((resolve, reject) => {
-      const invoke = this.#client[method] as (
-        request: Message,
-        metadata: Metadata,
-      ) => ClientReadableStream<Message>;
-      const messages: Message[] = [];
-      const stream = invoke.call(this.#client, request, this.#metadata());
-      stream.on('data', (message: Message) => messages.push(message));
+      const { stream, messages } = this.#open(method, request);
       stream.on('error', reject);
       stream.on('end', () => resolve(messages));
     });
+  }
+
+  /** The messages of a server stream so far; the list grows until the stream ends. */
+  follow(method: string, request: Message): readonly Message[] {
+    const { stream, messages } = this.#open(method, request);
+    stream.on('error', () => undefined);
+    return messages;
+  }
+
+  #open(method: string, request: Message) {
+    const invoke = this.#client[method] as (
+      request: Message,
+      metadata: Metadata,
+    ) => ClientReadableStream<Message>;
+    const messages: Message[] = [];
+    const stream = invoke.call(this.#client, request, this.#metadata());
+    stream.on('data', (message: Message) => messages.push(message));
+    return { stream, messages };
   }
 
   #metadata(): Metadata {
