@@ -45,6 +45,7 @@ const QUICK = {
   TIMERS: '5000',
   MESSAGES: '5000',
   ROUNDS: '1',
+  WORK_SECONDS: '1',
 };
 
 const selected = process.argv.slice(2);

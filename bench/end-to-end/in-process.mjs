@@ -30,7 +30,7 @@ try {
   });
   const client = new GrevyClient({ transport: inProcess(server) });
   await deploy(client);
-  await runInstances(client, 3_000, 100);
+  await runInstances(client, INSTANCES, 100);
   const throughput = [await measured(client, 100), await measured(client, 1_000)];
   const latencies = await runSteadily(client, 150, 100, { stream: true });
   await client.close();

@@ -1,71 +1,57 @@
-// Many waiting instances must not slow new ones down: throughput of an empty engine and beside 200,000 waiting instances.
+// Many waiting instances must not slow new ones down: an empty server and one with WAITING instances work in turn.
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { machine, print } from '../machine.mjs';
+import { Contender, inTurn } from './in-turn.mjs';
 import { BenchServer } from './server.mjs';
-import { connect, deploy, round, runInstances } from './workload.mjs';
+import { HALF_A_KILOBYTE } from './workload.mjs';
 
-const WAITING = Number(process.env.WAITING ?? 200_000);
-const INSTANCES = Number(process.env.INSTANCES ?? 20_000);
+const WAITING = Number(process.env.WAITING ?? 100_000);
 const directory = mkdtempSync(join(tmpdir(), 'grevy-bench-'));
 
-async function createWaiting(client, count) {
+async function createWaiting(client) {
+  const request = { bpmnProcessId: 'wait', version: -1, variables: HALF_A_KILOBYTE };
   let created = 0;
-  await Promise.all(
-    Array.from({ length: 400 }, async () => {
-      while (created < count) {
-        created += 1;
-        await client.createProcessInstance({
-          bpmnProcessId: 'wait',
-          version: -1,
-          variables: '{"a":1,"b":"text"}',
-        });
-      }
-    }),
-  );
+  const lane = async () => {
+    while (created++ < WAITING) await client.createProcessInstance(request);
+  };
+  await Promise.all(Array.from({ length: 256 }, lane));
 }
 
-async function measured(server, client) {
-  const before = await server.usage();
+/** Since the last time. */
+async function stallsAndMemory({ server }) {
+  const { longestLoopDelayMs, longestGcMs, rssMb, heapMb } = await server.usage();
   await server.reset();
-  const { instancesPerSecond } = await runInstances(client, INSTANCES, 200);
-  const after = await server.usage();
-  return {
-    instancesPerSecond: Math.round(instancesPerSecond),
-    serverCpuMsPerInstance: round((after.cpuMs - before.cpuMs) / INSTANCES, 3),
-    longestLoopDelayMs: round(after.longestLoopDelayMs),
-    longestGcMs: round(after.longestGcMs),
-    rssMb: Math.round(after.rssMb),
-  };
+  const figures = Object.entries({ longestLoopDelayMs, longestGcMs, rssMb, heapMb });
+  return Object.fromEntries(figures.map(([name, figure]) => [name, Math.round(figure)]));
 }
 
 try {
-  const server = await BenchServer.start({
-    dataDirectory: join(directory, 'data'),
-    broker: { partitions: { processing: { flowControl: 'none' } } },
-  });
-  const client = await connect(server);
-  await deploy(client);
-  await runInstances(client, 5_000, 200);
-  const empty = await measured(server, client);
-  await createWaiting(client, WAITING);
-  const full = await measured(server, client);
-  await client.close();
-  await server.kill();
-  const recovered = await BenchServer.start({
-    dataDirectory: join(directory, 'data'),
-    broker: { partitions: { processing: { flowControl: 'none' } } },
-  });
+  const dataDirectory = join(directory, 'full');
+  const empty = await Contender.start({ dataDirectory: join(directory, 'empty') });
+  const full = await Contender.start({ dataDirectory });
+  await full.server.reset();
+  await createWaiting(full.client);
+  const filling = await stallsAndMemory(full);
+  await empty.server.reset();
+  const compared = await inTurn(empty, full);
+  const figures = {
+    empty: { ...empty.figures, ...(await stallsAndMemory(empty)) },
+    full: { ...full.figures, ...(await stallsAndMemory(full)) },
+  };
+  await empty.stop();
+  await full.client.close();
+  await full.server.kill();
+  const recovered = await BenchServer.start({ dataDirectory });
   await recovered.kill();
   print({
     benchmark: 'many waiting instances',
     machine: machine(),
     waiting: WAITING,
-    empty,
-    full,
-    relativeThroughput: round(full.instancesPerSecond / empty.instancesPerSecond, 3),
-    relativeServerCpu: round(full.serverCpuMsPerInstance / empty.serverCpuMsPerInstance, 3),
+    filling,
+    ...figures,
+    ...compared,
     startUpAfterKillMs: Math.round(recovered.readyMs),
   });
 } finally {

@@ -18,6 +18,8 @@ export const MODEL = `<?xml version="1.0" encoding="UTF-8"?>
   </bpmn:process>
 </bpmn:definitions>`;
 
+export const HALF_A_KILOBYTE = JSON.stringify({ customer: 'c-4711', note: 'x'.repeat(450), amount: 12.5 });
+
 export async function connect(server) {
   const client = new GrevyClient({ address: server.address });
   return client;

@@ -4,13 +4,11 @@
 import { mkdtempSync, rmSync, statSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
+import { Contender, INSTANCES, inTurn, TURNS } from '../end-to-end/in-turn.mjs';
 import { BenchServer } from '../end-to-end/server.mjs';
-import { connect, deploy, insist, percentiles, round, runInstances } from '../end-to-end/workload.mjs';
+import { insist, percentiles } from '../end-to-end/workload.mjs';
 import { machine, print } from '../machine.mjs';
 
-const INSTANCES = Number(process.env.INSTANCES ?? 5_000);
-const TURNS = 5;
-const IN_FLIGHT = 100;
 const IDLE_MS = 5_000;
 const BUSY_INSTANCES_PER_SECOND = 300;
 const PROBES = { quiet: 50, busy: 300 };
@@ -18,29 +16,21 @@ const PROBE_PAUSE_MS = 20;
 
 const directory = mkdtempSync(join(tmpdir(), 'grevy-cost-'));
 const pause = (ms) => new Promise((resolve) => setTimeout(resolve, ms));
-const median = (values) => percentiles(values).p50;
 
-async function start(name, hasReadModel) {
-  const server = await BenchServer.start({
+function settingsOf(name, hasReadModel) {
+  return {
     dataDirectory: join(directory, name),
-    broker: { partitions: { processing: { flowControl: 'none' } } },
     rest: { host: '127.0.0.1', port: 0, mayUseOtherPort: false, isReadOnly: false, hostNames: [] },
     ...(hasReadModel ? { readModel: {} } : {}),
-  });
-  const client = await connect(server);
-  return { server, client, finished: 0, rates: [], cpuMs: [] };
+  };
 }
 
-async function turn(place, hasReadModel, count) {
-  const { server, client } = place;
-  const { cpuMs } = await server.usage();
-  const began = performance.now();
-  await runInstances(client, count, IN_FLIGHT);
-  if (hasReadModel) await visibleMs(server);
-  const seconds = (performance.now() - began) / 1_000;
-  place.finished += count;
-  place.rates.push(count / seconds);
-  place.cpuMs.push(((await server.usage()).cpuMs - cpuMs) / count);
+async function idleRssMb(settings) {
+  const server = await BenchServer.start(settings);
+  await pause(IDLE_MS);
+  const { rssMb } = await server.usage();
+  await server.stop();
+  return Math.round(rssMb);
 }
 
 /** Creates an instance, and reads it with the position of the command. */
@@ -93,40 +83,29 @@ async function busyProbes({ server, client }) {
 }
 
 try {
-  const on = await start('on', true);
-  const off = await start('off', false);
-  await pause(IDLE_MS);
-  const idleRssMb = { on: (await on.server.usage()).rssMb, off: (await off.server.usage()).rssMb };
-  for (const { client } of [on, off]) await deploy(client);
-  const quiet = await probes(on.server, PROBES.quiet);
-  // The first turn warms up.
-  for (let number = 0; number <= TURNS; number += 1) {
-    if (number === 1) for (const place of [on, off]) Object.assign(place, { rates: [], cpuMs: [] });
-    await turn(on, true, INSTANCES);
-    await turn(off, false, INSTANCES);
-  }
-  await Promise.all([on, off].map(({ client }) => client.close()));
-  await on.server.stop();
+  const [withIt, withoutIt] = [settingsOf('on', true), settingsOf('off', false)];
+  const [idleOn, idleOff] = await Promise.all([withIt, withoutIt].map(idleRssMb));
+  const on = await Contender.start(withIt, visibleMs);
+  const off = await Contender.start(withoutIt);
+  const compared = await inTurn(off, on);
+  await Promise.all([on.stop(), off.stop()]);
   // Closing has written the file whole.
   const { size } = statSync(join(directory, 'on', 'read-model', 'read-model.db'));
-  const busy = await start('busy', true);
-  await deploy(busy.client);
-  await turn(busy, true, 1_000);
-  const busyTimes = await busyProbes(busy);
-  await busy.client.close();
-  await Promise.all([busy.server.stop(), off.server.stop()]);
-  const instancesPerSecond = { on: Math.round(median(on.rates)), off: Math.round(median(off.rates)) };
+  const probed = await Contender.start(settingsOf('probed', true), visibleMs);
+  const quiet = await probes(probed.server, PROBES.quiet);
+  const busy = await busyProbes(probed);
+  await probed.stop();
   print({
     benchmark: 'cost of the read model',
     machine: machine(),
     instancesPerTurn: INSTANCES,
     turns: TURNS,
-    instancesPerSecond,
-    throughputShare: round(median(on.rates) / median(off.rates)),
-    serverCpuMsPerInstance: { on: round(median(on.cpuMs), 3), off: round(median(off.cpuMs), 3) },
-    idleRssMb: { on: round(idleRssMb.on, 0), off: round(idleRssMb.off, 0) },
+    on: on.figures,
+    off: off.figures,
+    ...compared,
+    idleRssMb: { on: idleOn, off: idleOff },
     diskBytesPerFinishedInstance: Math.round(size / on.finished),
-    visibleMs: { quiet, busy: busyTimes },
+    visibleMs: { quiet, busy },
   });
 } finally {
   rmSync(directory, { recursive: true, force: true });

@@ -23,11 +23,15 @@ async function whenListening(port) {
 }
 
 export class Grevy {
-  /** @param args further arguments of `grevy start` */
-  static async start(folder, directory, args = []) {
+  /**
+   * @param args further arguments of `grevy start`
+   * @param variables further ones of server and client
+   */
+  static async start(folder, directory, args = [], variables = {}) {
+    const env = { ...process.env, ZEEBE_BROKER_BACKPRESSURE_ENABLED: 'false', ...variables };
     const [port, managementPort] = [await freePort(), await freePort()];
     const library = pathToFileURL(join(folder, 'packages/client/dist/index.js')).href;
-    const client = new Child(path('./grevy-client-main.mjs'), [library, `127.0.0.1:${port}`]);
+    const client = new Child(path('./grevy-client-main.mjs'), [library, `127.0.0.1:${port}`], { env });
     await client.next();
     const startedAt = performance.now();
     const server = new Child(
@@ -47,7 +51,7 @@ export class Grevy {
       {
         cwd: directory,
         execArgv: ['--import', path('./report-usage.mjs'), ...SERVER_FLAGS],
-        env: { ...process.env, ZEEBE_BROKER_BACKPRESSURE_ENABLED: 'false' },
+        env,
       },
     );
     await whenListening(port);

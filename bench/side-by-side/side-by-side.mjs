@@ -1,11 +1,11 @@
 // This commit beside the released one and other engines, in turn: instances per second, processor time of each, and how
-// long one takes at ten a second. Every commit is on disk before it is answered. ENGINES names some of them, INSTANCES how
-// many each round has, ROUNDS how often all take their turn.
+// long one takes at ten a second. Every commit is on disk before it is answered. ENGINES names some of them, WORK_SECONDS
+// how long each is measured, after twice as long to warm up, ROUNDS how often all take their turn.
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
-import { percentiles, round } from '../end-to-end/workload.mjs';
+import { HALF_A_KILOBYTE, percentiles, round } from '../end-to-end/workload.mjs';
 import { fsyncMs } from '../end-to-end/fsync.mjs';
 import { machine, print } from '../machine.mjs';
 import { Dbos } from './dbos.mjs';
@@ -13,15 +13,18 @@ import { Grevy } from './grevy.mjs';
 import { Operaton } from './operaton.mjs';
 import { buildReleased, RELEASED_COMMIT } from './released.mjs';
 
-const INSTANCES = Number(process.env.INSTANCES ?? 10_000);
+const WORK_SECONDS = Number(process.env.WORK_SECONDS ?? 10);
 const ROUNDS = Number(process.env.ROUNDS ?? 3);
 const STEADY = Number(process.env.STEADY ?? 100);
 const IN_FLIGHT = 256;
-const VARIABLES = JSON.stringify({ customer: 'c-4711', note: 'x'.repeat(450), amount: 12.5 });
 const here = fileURLToPath(new URL('../../', import.meta.url));
 
+const WITHOUT_READ_MODEL = ['--no-read-model', '--rest-port', '0'];
+const PLATFORM_HTTP2 = { ZEEBE_BROKER_GATEWAY_NETWORK_HTTP2: 'platform', ZEEBE_CLIENT_HTTP2: 'platform' };
+
 const ENGINES = {
-  grevy: (directory) => Grevy.start(here, directory, ['--no-read-model', '--rest-port', '0']),
+  grevy: (directory) => Grevy.start(here, directory, WITHOUT_READ_MODEL),
+  'grevy on node:http2': (directory) => Grevy.start(here, directory, WITHOUT_READ_MODEL, PLATFORM_HTTP2),
   'grevy as installed': (directory) => Grevy.start(here, directory, ['--rest-port', '0']),
   [`grevy ${RELEASED_COMMIT}`]: (directory) => Grevy.start(buildReleased(), directory),
   'Operaton on H2': (directory) => Operaton.start(directory, false),
@@ -29,15 +32,27 @@ const ENGINES = {
   'DBOS on PostgreSQL': (directory) => Dbos.start(directory),
 };
 
-async function measured(engine) {
+/** The first instances cost several times more, while the code is compiled. Gives the instances a second at the end. */
+async function warmUp(engine) {
+  let rate = IN_FLIGHT;
+  for (let seconds = 0; seconds < 2 * WORK_SECONDS;) {
+    const count = Math.ceil(2 * rate);
+    const taken = await engine.run(count, IN_FLIGHT, HALF_A_KILOBYTE);
+    rate = count / taken;
+    seconds += taken;
+  }
+  return rate;
+}
+
+async function measured(engine, count) {
   const before = await engine.usage();
-  const seconds = await engine.run(INSTANCES, IN_FLIGHT, VARIABLES);
+  const seconds = await engine.run(count, IN_FLIGHT, HALF_A_KILOBYTE);
   const after = await engine.usage();
   const latencies = await engine.steady(STEADY, 100);
   return {
-    instancesPerSecond: INSTANCES / seconds,
-    cpuMs: (after.allCpuMs - before.allCpuMs) / INSTANCES,
-    serverCpuMs: (after.serverCpuMs - before.serverCpuMs) / INSTANCES,
+    instancesPerSecond: count / seconds,
+    cpuMs: (after.allCpuMs - before.allCpuMs) / count,
+    serverCpuMs: (after.serverCpuMs - before.serverCpuMs) / count,
     latencies,
   };
 }
@@ -52,9 +67,7 @@ async function oneRound(start) {
     const engine = await start(directory);
     if (engine === undefined) return undefined;
     const { rssMb } = await engine.usage();
-    // The first instances cost several times more, while the code is compiled.
-    await engine.run(Math.min(INSTANCES, 5_000), IN_FLIGHT, VARIABLES);
-    const result = await measured(engine);
+    const result = await measured(engine, Math.ceil(WORK_SECONDS * (await warmUp(engine))));
     await engine.stop();
     return { ...result, firstInstanceMs: engine.firstInstanceMs, idleRssMb: rssMb };
   } finally {
@@ -98,7 +111,7 @@ print({
   benchmark: 'side by side',
   machine: machine(),
   fsyncMs: await fsyncMs(tmpdir()),
-  instances: INSTANCES,
+  workSeconds: WORK_SECONDS,
   rounds: ROUNDS,
   results,
 });
