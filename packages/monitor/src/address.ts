@@ -2,7 +2,7 @@
  * The address holds the whole view, so that every view can be shared. Its form is that which other tools open:
  * `/operate/processes?process=ID&version=N`, `/operate/processes/KEY`, `/operate/decisions?name=ID&version=N`.
  */
-import { useEffect, useState } from 'preact/hooks';
+import { SharedValue, useSharedValue } from './parts/shared-value.js';
 
 export const ROOT = '/operate';
 
@@ -12,7 +12,8 @@ export interface Address {
   readonly query: URLSearchParams;
 }
 
-const listeners = new Set<() => void>();
+const address = new SharedValue(current());
+addEventListener('popstate', () => (address.value = current()));
 
 function current(): Address {
   const path = location.pathname.slice(ROOT.length).split('/').filter(Boolean).map(decodeURIComponent);
@@ -20,33 +21,21 @@ function current(): Address {
 }
 
 export function useAddress(): Address {
-  const [address, setAddress] = useState(current);
-  useEffect(() => {
-    const changed = () => setAddress(current());
-    listeners.add(changed);
-    addEventListener('popstate', changed);
-    return () => {
-      listeners.delete(changed);
-      removeEventListener('popstate', changed);
-    };
-  }, []);
-  return address;
+  return useSharedValue(address);
 }
 
 /** Runs when another page is opened, not when the same one shows something else. */
 export function onLeave(listener: () => void): void {
   let page = location.pathname;
-  const check = () => {
+  address.onChange(() => {
     if (location.pathname !== page) listener();
     page = location.pathname;
-  };
-  listeners.add(check);
-  addEventListener('popstate', check);
+  });
 }
 
 export function go(to: string): void {
   history.pushState(null, '', to);
-  for (const listener of listeners) listener();
+  address.value = current();
 }
 
 /** Empty values are taken out. */

@@ -87,6 +87,18 @@ describe.skipIf(CHROMIUM === undefined)('the monitor of a server with sign-in', 
     await page.context().close();
   });
 
+  it('asks to sign in when the refusal comes before the page is first drawn', async () => {
+    const page = await browser.open('');
+    await page.clock.install({ time: 0 });
+    await page.clock.pauseAt(60_000);
+    const refused = page.waitForResponse((response) => response.status() === 401);
+    await page.reload();
+    await (await refused).finished();
+    await page.clock.resume();
+    await expect.poll(() => page.getByRole('heading', { level: 1 }).allTextContents()).toEqual(['Sign in']);
+    await page.context().close();
+  });
+
   it('says what is missing where people cannot sign in yet', async () => {
     const identity = 'ZEEBE_BROKER_GATEWAY_SECURITY_AUTHENTICATION';
     const other = await startServer(['--ephemeral'], {

@@ -1,6 +1,6 @@
 /** One place for the dialog and the notice that are shown, so that any part of a page can ask for them. */
 import type { ComponentChildren } from 'preact';
-import { useEffect, useState } from 'preact/hooks';
+import { SharedValue, useSharedValue } from './shared-value.js';
 
 export interface Notice {
   readonly text: string;
@@ -16,16 +16,14 @@ interface Shown {
   readonly number: number;
 }
 
-let shown: Shown = { dialog: null, notice: undefined, number: 0 };
-const listeners = new Set<(shown: Shown) => void>();
+const shown = new SharedValue<Shown>({ dialog: null, notice: undefined, number: 0 });
 
 function change(part: Partial<Shown>): void {
-  shown = { ...shown, ...part };
-  for (const listener of listeners) listener(shown);
+  shown.value = { ...shown.value, ...part };
 }
 
 export function openDialog(dialog: ComponentChildren): void {
-  change({ dialog, number: shown.number + 1 });
+  change({ dialog, number: shown.value.number + 1 });
 }
 
 export function closeDialog(): void {
@@ -37,10 +35,5 @@ export function tell(notice: Notice | undefined): void {
 }
 
 export function useShown(): Shown {
-  const [now, setNow] = useState(shown);
-  useEffect(() => {
-    listeners.add(setNow);
-    return () => void listeners.delete(setNow);
-  }, []);
-  return now;
+  return useSharedValue(shown);
 }

@@ -1,20 +1,12 @@
 /** Whether the server knows who asks. Every request finds out. */
-import { useEffect, useState } from 'preact/hooks';
+import { SharedValue, useSharedValue } from '../parts/shared-value.js';
 
-let isSignedOut = false;
-const listeners = new Set<(isSignedOut: boolean) => void>();
+const isSignedOut = new SharedValue(false);
 
 export function setSignedOut(is: boolean): void {
-  if (is === isSignedOut) return;
-  isSignedOut = is;
-  for (const listener of listeners) listener(is);
+  isSignedOut.value = is;
 }
 
 export function useSignedOut(): boolean {
-  const [is, setIs] = useState(isSignedOut);
-  useEffect(() => {
-    listeners.add(setIs);
-    return () => void listeners.delete(setIs);
-  }, []);
-  return is;
+  return useSharedValue(isSignedOut);
 }
