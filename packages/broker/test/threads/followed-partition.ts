@@ -92,9 +92,12 @@ export class FollowedPartition implements ClientPartition {
   }
 
   /** Replays what the partition has confirmed by now, as far as it has told its broker. */
-  async catchUp(): Promise<void> {
+  catchUp(): Promise<void> {
     const partition = this.broker.partitions.find(({ partitionId }) => partitionId === this.partitionId);
-    const durablePosition = partition?.status.confirmedPosition ?? 0;
+    return this.replayUpTo(partition?.status.confirmedPosition ?? 0);
+  }
+
+  async replayUpTo(durablePosition: number): Promise<void> {
     for (;;) {
       const batch = await this.cursor.next(durablePosition);
       if (batch === undefined) return;

@@ -5,7 +5,6 @@
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { isDeepStrictEqual } from 'node:util';
 import { DEFAULT_LIMITS, Engine, EngineState, NO_JOB_STREAMS } from '@grevy/engine';
 import { SegmentLog } from '@grevy/log';
 import { SYSTEM_RUNTIME } from '@grevy/runtime';
@@ -68,17 +67,18 @@ it('random processes end on partitions in threads', { timeout: 60_000 + RUNS * 1
   expect(links.faults.repeated).toBeGreaterThan(0);
   expect(links.faults.overtaken).toBeGreaterThan(0);
 
-  await threads.close();
-  cluster = undefined;
+  await threads.stopBroker();
   for (const partition of threads.partitions) {
     const stored = await storedState(partition.partitionId);
-    expect(isDeepStrictEqual(stored.tables.dump(), partition.state.tables.dump())).toBe(true);
-    expect(stored.keys.counter).toBe(partition.state.keys.counter);
+    // A command that a link has delayed may have come after the last look at the log.
+    await partition.replayUpTo(stored.position);
+    expect(stored.state.tables.dump()).toEqual(partition.state.tables.dump());
+    expect(stored.state.keys.counter).toBe(partition.state.keys.counter);
   }
 });
 
-/** The state that a restart would begin with. */
-async function storedState(partitionId: number): Promise<EngineState> {
+/** The state that a restart would begin with, and where the log ends. */
+async function storedState(partitionId: number): Promise<{ state: EngineState; position: number }> {
   const root = join(directory, 'partitions', String(partitionId));
   const checkpoints = CheckpointStore.open(join(root, 'state'));
   const log = await SegmentLog.open({ directory: join(root, 'log'), partitionId });
@@ -101,5 +101,5 @@ async function storedState(partitionId: number): Promise<EngineState> {
   expect(replay.replayedRecords).toBe(0);
   await log.close();
   await checkpoints.close();
-  return engine.state;
+  return { state: engine.state, position: replay.position };
 }

@@ -23,6 +23,7 @@ export class ThreadedCluster implements ClientCluster {
   readonly #followed: FollowedPartition[] = [];
   /** Errors that the broker has logged, and requests that got no answer of the engine. */
   readonly failures: unknown[] = [];
+  #stopped: Promise<void> | undefined;
   #passedMs = 0;
   #checkpoints: Promise<void>[] = [];
 
@@ -129,8 +130,13 @@ export class ThreadedCluster implements ClientCluster {
     if (setting !== undefined) await this.broker.operateAll({ kind: 'set-clock', setting });
   }
 
+  /** The logs can still be read afterwards. */
+  stopBroker(): Promise<void> {
+    return (this.#stopped ??= this.broker.close());
+  }
+
   async close(): Promise<void> {
     for (const partition of this.#followed) await partition.close();
-    await this.broker.close();
+    await this.stopBroker();
   }
 }
