@@ -1,31 +1,16 @@
 // Whatever comes, in whatever pieces: the server ends streams or the connection, and what it says is HTTP/2.
 // `npm run fuzz -- http2` goes on trying.
-import { Duplex } from 'node:stream';
-import type { Socket } from 'node:net';
 import fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { FrameReader } from '../src/frame-reader.js';
 import { HeaderDecoder } from '../src/hpack/header-decoder.js';
 import { HeaderEncoder } from '../src/hpack/header-encoder.js';
 import { ServerConnection } from '../src/index.js';
+import { MemorySocket } from './memory-socket.js';
 import { frame, PREFACE } from './raw-frames.js';
 
 const RUNS = Number(process.env['GREVY_RANDOM_RUNS'] ?? 1_000);
 const REQUEST = { ':method': 'POST', ':scheme': 'http', ':path': '/a', ':authority': 'test', te: 'trailers' };
-
-/** A socket without a network. */
-class MemorySocket extends Duplex {
-  readonly written: Buffer[] = [];
-
-  override _read(): void {
-    // The test pushes.
-  }
-
-  override _write(chunk: Buffer, _encoding: BufferEncoding, callback: () => void): void {
-    this.written.push(chunk);
-    callback();
-  }
-}
 
 interface Frame {
   readonly type: number;
@@ -90,7 +75,7 @@ it('a server survives any frames in any pieces', async () => {
       async (steps, piece) => {
         const socket = new MemorySocket();
         let open = 0;
-        new ServerConnection(socket as unknown as Socket, {
+        new ServerConnection(socket.asSocket, {
           maxStreams: 3,
           onStream: (stream) => {
             open += 1;
@@ -111,11 +96,8 @@ it('a server survives any frames in any pieces', async () => {
           bytesOf({ type: 4, flags: 0, streamId: 0, payload: Buffer.alloc(0) }),
           ...steps.map((of) => bytesOf(frameOf(encoder, of))),
         ]);
-        for (let start = 0; start < sent.length; start += piece)
-          socket.push(sent.subarray(start, start + piece));
-        await new Promise((resolve) => setImmediate(resolve));
-        socket.push(null);
-        if (!socket.closed) await new Promise((resolve) => socket.once('close', resolve));
+        await socket.bring(sent, piece);
+        await socket.hangUp();
 
         expect(open).toBe(0);
         const decoder = new HeaderDecoder();
