@@ -6,6 +6,6 @@ const [minutes = '120'] = process.argv.slice(2);
 const { status } = spawnSync('npx', ['vitest', 'run', 'packages/grevy/test/soak'], {
   stdio: 'inherit',
   shell: process.platform === 'win32',
-  env: { GREVY_HTTP2: 'own', ...process.env, GREVY_SOAK_MINUTES: minutes },
+  env: { ...process.env, GREVY_SOAK_MINUTES: minutes },
 });
 process.exit(status ?? 1);

@@ -4,7 +4,7 @@ import { AnsweringBus } from './answering-bus.mjs';
 
 const bus = new AnsweringBus();
 /** `own` for our own HTTP/2 (ADR 94). */
-const http2 = process.env.GREVY_HTTP2 ?? 'platform';
+const http2 = process.env.GREVY_HTTP2 ?? 'own';
 const gateway = await startGateway({
   bus,
   host: '127.0.0.1',

@@ -20,11 +20,11 @@ const IN_FLIGHT = 256;
 const here = fileURLToPath(new URL('../../', import.meta.url));
 
 const WITHOUT_READ_MODEL = ['--no-read-model', '--rest-port', '0'];
-const OWN_HTTP2 = { ZEEBE_BROKER_GATEWAY_NETWORK_HTTP2: 'own' };
+const PLATFORM_HTTP2 = { ZEEBE_BROKER_GATEWAY_NETWORK_HTTP2: 'platform', ZEEBE_CLIENT_HTTP2: 'platform' };
 
 const ENGINES = {
   grevy: (directory) => Grevy.start(here, directory, WITHOUT_READ_MODEL),
-  'grevy with http2: own': (directory) => Grevy.start(here, directory, WITHOUT_READ_MODEL, OWN_HTTP2),
+  'grevy with http2: platform': (directory) => Grevy.start(here, directory, WITHOUT_READ_MODEL, PLATFORM_HTTP2),
   'grevy as installed': (directory) => Grevy.start(here, directory, ['--rest-port', '0']),
   [`grevy ${RELEASED_COMMIT}`]: (directory) => Grevy.start(buildReleased(), directory),
   'Operaton on H2': (directory) => Operaton.start(directory, false),

@@ -33,7 +33,7 @@ export interface ConnectionSettings {
 }
 
 export const DEFAULT_CONNECTION_SETTINGS: ConnectionSettings = {
-  http2: 'platform',
+  http2: 'own',
   minKeepAliveIntervalMs: DEFAULT_MIN_KEEP_ALIVE_INTERVAL_MS,
   maxConnections: DEFAULT_MAX_CONNECTIONS,
   serverPingIntervalMs: DEFAULT_SERVER_PING_INTERVAL_MS,

@@ -181,9 +181,9 @@ afterEach(async () => {
   }
 });
 
-/** Any test runs over our own HTTP/2 as well: `test/own-http2/`, or `GREVY_HTTP2=own npx vitest run packages/gateway`. */
+/** Any test runs over the platform's HTTP/2 as well: `test/platform-http2/`, or `GREVY_HTTP2=platform npx vitest run packages/gateway`. */
 function settingsOf({ settings }: Partial<GatewayOptions>): Partial<GatewaySettings> {
-  const http2 = process.env['GREVY_HTTP2'] === 'own' ? 'own' : 'platform';
+  const http2 = process.env['GREVY_HTTP2'] === 'platform' ? 'platform' : 'own';
   return { ...settings, connections: { ...DEFAULT_CONNECTION_SETTINGS, ...settings?.connections, http2 } };
 }
 

@@ -74,9 +74,9 @@ export const GATEWAY_SETTINGS = {
   }),
   'zeebe.broker.gateway.network.http2': choice(['platform', 'own'], {
     field: 'gateway.connections.http2',
-    default: 'platform',
+    default: 'own',
     documentation:
-      'Who speaks HTTP/2 with the clients: `platform` is Node.js, `own` the gateway itself, which is new and takes less than a third of the processor time for a call.',
+      'Who speaks HTTP/2 with the clients: `own` is the gateway itself, `platform` is Node.js, which takes three times the processor time for a call.',
   }),
   'zeebe.broker.gateway.network.handshakeTimeout': duration({
     field: 'gateway.connections.handshakeTimeoutMs',

@@ -34,7 +34,7 @@ const bus = {
   send: () => Promise.resolve(noJobs),
 };
 
-const http2 = process.env['GREVY_HTTP2'] === 'own' ? 'own' : 'platform';
+const http2 = process.env['GREVY_HTTP2'] === 'platform' ? 'platform' : 'own';
 const connections = { ...DEFAULT_CONNECTION_SETTINGS, http2 };
 const gateway = await startGateway({ bus, host: '127.0.0.1', port: 0, settings: { connections } });
 process.send({ port: gateway.address.port });

@@ -5,8 +5,8 @@ import { DEFAULT_CONNECTION_SETTINGS } from '@grevy/gateway';
 import { startServer } from '@grevy/server';
 
 const settings = JSON.parse(process.argv[2] ?? '{}');
-/** `GREVY_HTTP2=own` runs any test with a gateway that speaks HTTP/2 itself (ADR 94). */
-const http2 = process.env['GREVY_HTTP2'] === 'own' ? 'own' : 'platform';
+/** `GREVY_HTTP2=platform` runs any test with a gateway on the platform's HTTP/2 (ADR 94). */
+const http2 = process.env['GREVY_HTTP2'] === 'platform' ? 'platform' : 'own';
 const gateway = { settings: { connections: { ...DEFAULT_CONNECTION_SETTINGS, http2 } } };
 const quiet = () => undefined;
 const complain = (fields, message) => console.error(message, fields.error ?? fields);

@@ -1,3 +1,0 @@
-/** The tests of `../abuse.test.ts` over our own framing of HTTP/2. */
-process.env['GREVY_HTTP2'] = 'own';
-await import('../abuse.test.js');

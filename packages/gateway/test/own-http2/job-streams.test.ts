@@ -1,3 +1,0 @@
-/** The tests of `../job-streams.test.ts` over our own framing of HTTP/2. */
-process.env['GREVY_HTTP2'] = 'own';
-await import('../job-streams.test.js');
