@@ -7,9 +7,9 @@ import type { ServerStreamingCalls, UnaryCalls } from '@grevy/protocol/gateway-m
 import type { ClientSettings } from './client-settings.js';
 import { GatewayError, type StatusName } from './gateway-error.js';
 import type { CallInfo, CallName } from './instrumentation.js';
-import { sharedSignal, unlessAborted } from './pause.js';
+import { pause, sharedSignal, unlessAborted } from './pause.js';
+import { Retries } from './retries.js';
 import { isRepeatable, retryPolicy, type RetryPolicy } from './retry-policy.js';
-import { withRetries } from './retrying.js';
 import type { Attempt, Transport } from './transport.js';
 
 export interface CallOptions {
@@ -38,20 +38,22 @@ export class GatewayChannel {
    * @throws GatewayError when the gateway refuses or cannot be reached, and no retry helped
    * @throws TypeError or RangeError for a request that the protocol does not allow
    */
-  async unary<N extends keyof UnaryCalls>(
+  unary<N extends keyof UnaryCalls>(
     name: N,
     request: UnaryCalls[N]['request'],
     options: CallOptions = {},
   ): Promise<UnaryCalls[N]['response']> {
-    sharedSignal(options.signal);
-    const send = this.transport.unary(name, request);
-    const { tracing, requestTimeoutMs } = this.settings;
-    const { timeoutMs = requestTimeoutMs, signal } = options;
-    const info = this.#info(name);
-    const attempt = (): Promise<UnaryCalls[N]['response']> => this.#authorized(send, info, timeoutMs, signal);
-    const run = (): Promise<UnaryCalls[N]['response']> =>
-      this.#measured(name, options, options.isRepeatable ?? isRepeatable(name, request), attempt);
-    return tracing.aroundCall === undefined ? run() : tracing.aroundCall(info, run);
+    try {
+      sharedSignal(options.signal);
+      const send = this.transport.unary(name, request);
+      const mayRepeat = options.isRepeatable ?? isRepeatable(name, request);
+      const info = this.#info(name);
+      const { tracing } = this.settings;
+      if (tracing.aroundCall === undefined) return this.#untilAnswered(send, info, mayRepeat, options);
+      return tracing.aroundCall(info, () => this.#untilAnswered(send, info, mayRepeat, options));
+    } catch (error) {
+      return Promise.reject(error);
+    }
   }
 
   /**
@@ -104,54 +106,45 @@ export class GatewayChannel {
     return { call, address, headers: isTraced ? new Map<string, string>() : NO_HEADERS };
   }
 
-  /** Retries, and tells the metrics about them and the end. */
-  async #measured<T>(
-    call: CallName,
-    { retry, signal }: CallOptions,
-    isRepeatableRequest: boolean,
-    attempt: () => Promise<T>,
-  ): Promise<T> {
-    const { metrics, runtime } = this.settings;
-    const startedMs = runtime.monotonicMs();
-    let attempts = 1;
-    const ended = (code: StatusName | 'OK'): void =>
-      metrics.callEnded?.({ call, code, durationMs: runtime.monotonicMs() - startedMs, attempts });
-    try {
-      const answer = await withRetries(attempt, {
-        policy: retryPolicy(retry, this.settings.retry),
-        isRepeatable: isRepeatableRequest,
-        signal,
-        runtime,
-        onRetry: ({ code }, failedAttempt, delayMs) => {
-          attempts++;
-          metrics.callRetried?.({ call, code, attempt: failedAttempt, delayMs });
-        },
-      });
-      ended('OK');
-      return answer;
-    } catch (error) {
-      if (signal?.aborted === true) ended('CANCELLED');
-      else ended(error instanceof GatewayError ? error.code : 'UNKNOWN');
-      throw error;
-    }
-  }
-
-  /** Once more if the gateway refused the credentials and there are new ones. */
-  async #authorized<T>(
+  /**
+   * Retries, and tells the metrics about them and the end. One function does it all: each further `async` on this way is paid
+   * for by every call.
+   */
+  async #untilAnswered<T>(
     send: (attempt: Attempt) => Promise<T>,
     info: CallInfo,
-    timeoutMs: number | undefined,
-    signal: AbortSignal | undefined,
+    mayRepeat: boolean,
+    { timeoutMs = this.settings.requestTimeoutMs, signal, retry }: CallOptions,
   ): Promise<T> {
+    const { metrics, runtime } = this.settings;
+    const { call } = info;
+    const retries = new Retries(retryPolicy(retry, this.settings.retry), mayRepeat, runtime);
+    let code: StatusName | 'OK' = 'OK';
     try {
-      return await send(await this.#attempt(info, timeoutMs, signal));
+      for (let hasRenewed = false; ;) {
+        try {
+          const attempt = this.#attempt(info, timeoutMs, signal);
+          return await send(attempt instanceof Promise ? await attempt : attempt);
+        } catch (error) {
+          // Once more at once if the gateway refused the credentials and there are new ones.
+          hasRenewed = !hasRenewed && error instanceof GatewayError && (await this.#hasNewCredentials(error));
+          if (hasRenewed) continue;
+          signal?.throwIfAborted();
+          if (!(error instanceof GatewayError)) throw error;
+          const delayMs = retries.delayAfter(error);
+          if (delayMs === undefined) throw error;
+          metrics.callRetried?.({ call, code: error.code, attempt: retries.attempts - 1, delayMs });
+          await pause(delayMs, signal, runtime);
+        }
+      }
     } catch (error) {
-      if (!(error instanceof GatewayError) || !(await this.#hasNewCredentials(error))) throw error;
-      return await send(await this.#attempt(info, timeoutMs, signal));
+      code = signal?.aborted === true ? 'CANCELLED' : error instanceof GatewayError ? error.code : 'UNKNOWN';
+      throw error;
+    } finally {
+      metrics.callEnded?.({ call, code, durationMs: retries.elapsedMs, attempts: retries.attempts });
     }
   }
 
-  /** @throws GatewayError once the client is closed: no retry would help */
   #attempt(
     { call, headers }: CallInfo,
     timeoutMs: number | undefined,
@@ -159,13 +152,17 @@ export class GatewayChannel {
   ): Attempt | Promise<Attempt> {
     const { credentials } = this.settings;
     signal?.throwIfAborted();
-    const ready = (own: ReadonlyMap<string, string>): Attempt => {
-      if (this.#isClosed) throw new GatewayError(call, 'CANCELLED', 'The client is closed');
-      return { headers: lowerCased(own), timeoutMs, signal };
-    };
-    if (credentials === undefined) return ready(headers);
+    if (credentials === undefined) return this.#ready(call, { headers, timeoutMs, signal });
     const own = new Map(headers);
-    return unlessAborted(credentials.applyCredentials(own), signal).then(() => ready(own));
+    return unlessAborted(credentials.applyCredentials(own), signal).then(() =>
+      this.#ready(call, { headers: own, timeoutMs, signal }),
+    );
+  }
+
+  /** @throws GatewayError once the client is closed: no retry would help */
+  #ready(call: CallName, attempt: Attempt): Attempt {
+    if (this.#isClosed) throw new GatewayError(call, 'CANCELLED', 'The client is closed');
+    return attempt.headers.size === 0 ? attempt : { ...attempt, headers: lowerCased(attempt.headers) };
   }
 
   async #hasNewCredentials(error: GatewayError): Promise<boolean> {
@@ -174,7 +171,5 @@ export class GatewayChannel {
 }
 
 function lowerCased(headers: ReadonlyMap<string, string>): ReadonlyMap<string, string> {
-  return headers.size === 0
-    ? headers
-    : new Map(Array.from(headers, ([name, value]) => [name.toLowerCase(), value]));
+  return new Map(Array.from(headers, ([name, value]) => [name.toLowerCase(), value]));
 }

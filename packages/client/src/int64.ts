@@ -11,6 +11,7 @@ export interface Int64Halves {
   readonly unsigned: boolean;
 }
 
+const DIGITS = /^\d+$/;
 const MIN_INT64 = -(2n ** 63n);
 const MAX_INT64 = 2n ** 63n - 1n;
 const MAX_UINT64 = 2n ** 64n - 1n;
@@ -21,6 +22,11 @@ const MAX_UINT64 = 2n ** 64n - 1n;
  * @throws RangeError for an integer that has more than 64 bits
  */
 export function int64Halves(value: unknown, name: string, unsigned: boolean): Int64Halves {
+  // Most are keys of the first partitions, which a number holds exactly.
+  const number = typeof value === 'string' && DIGITS.test(value) ? Number(value) : value;
+  if (typeof number === 'number' && number >= 0 && Number.isSafeInteger(number)) {
+    return { low: number | 0, high: Math.floor(number / 2 ** 32), unsigned };
+  }
   const integer = integerOf(value, name);
   const [least, most] = unsigned ? [0n, MAX_UINT64] : [MIN_INT64, MAX_INT64];
   if (integer < least || integer > most) {

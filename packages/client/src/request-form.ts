@@ -17,7 +17,8 @@ const LONE_SURROGATE = /\p{Surrogate}/gu;
  */
 export function wireMessage(type: protobuf.Type, message: object, path: string): Record<string, unknown> {
   const wire: Record<string, unknown> = {};
-  for (const [name, value] of Object.entries(message) as [string, unknown][]) {
+  for (const name of Object.keys(message)) {
+    const value: unknown = Reflect.get(message, name);
     if (value === undefined) continue;
     const field = type.fields[name];
     if (field === undefined) {
@@ -26,38 +27,43 @@ export function wireMessage(type: protobuf.Type, message: object, path: string):
       );
     }
     const fieldPath = `${path}.${name}`;
-    if (!field.repeated) wire[name] = wireValue(field, value, fieldPath);
-    else if (Array.isArray(value)) wire[name] = value.map((item) => wireValue(field, item, fieldPath));
-    else throw new TypeError(`Expected ${fieldPath} to be a list, but was ${shownValue(value)}`);
+    wire[name] = field.repeated ? wireList(field, value, fieldPath) : wireValue(field, value, fieldPath);
   }
   return wire;
 }
 
+function wireList(field: protobuf.Field, value: unknown, path: string): unknown[] {
+  if (!Array.isArray(value)) throw expected('a list', value, path);
+  return value.map((item) => wireValue(field, item, path));
+}
+
 function wireValue(field: protobuf.Field, value: unknown, path: string): unknown {
-  const expected = (what: string): TypeError =>
-    new TypeError(`Expected ${path} to be ${what}, but was ${shownValue(value)}`);
   switch (field.type) {
     case 'int64':
     case 'uint64':
       return int64Halves(value, path, field.type === 'uint64');
     case 'int32':
       if (typeof value === 'number' && Number.isInteger(value) && value === (value | 0)) return value;
-      throw expected('a 32-bit integer');
+      throw expected('a 32-bit integer', value, path);
     case 'string':
       if (typeof value === 'string') return value;
-      throw expected('a string');
+      throw expected('a string', value, path);
     case 'bool':
       if (typeof value === 'boolean') return value;
-      throw expected('true or false');
+      throw expected('true or false', value, path);
     case 'bytes':
       if (value instanceof Uint8Array) return value;
-      throw expected('bytes (Uint8Array)');
+      throw expected('bytes (Uint8Array)', value, path);
     default:
       if (field.resolvedType instanceof protobuf.Type && typeof value === 'object' && value !== null) {
         return wireMessage(field.resolvedType, value, path);
       }
-      throw expected('an object');
+      throw expected('an object', value, path);
   }
+}
+
+function expected(what: string, value: unknown, path: string): TypeError {
+  return new TypeError(`Expected ${path} to be ${what}, but was ${shownValue(value)}`);
 }
 
 /** The request as a gateway reads it: what the caller left out has the default of its type. */

@@ -18,14 +18,13 @@ const FIRST_STATUS = 100;
 const FIRST_FINAL_STATUS = 200;
 
 export class ClientStream extends Stream {
+  /** Until the end. */
+  #receiver: ResponseReceiver | undefined;
   #hasHeaders = false;
 
-  constructor(
-    body: Buffer,
-    private readonly receiver: ResponseReceiver,
-    connection: StreamConnection,
-  ) {
+  constructor(body: Buffer, receiver: ResponseReceiver, connection: StreamConnection) {
     super(connection);
+    this.#receiver = receiver;
     if (body.length > 0) this.unsent.push({ bytes: body, left: undefined });
     this.ending = 'end';
   }
@@ -39,7 +38,7 @@ export class ClientStream extends Stream {
   arrivedFields(list: HeaderList, isEnd: boolean): boolean {
     const fields = list.byName;
     if (this.#hasHeaders) {
-      if (isEnd) this.tell(() => this.receiver.trailers(fields));
+      if (isEnd) this.tell(() => this.#receiver?.trailers(fields));
       return isEnd;
     }
     const status = Number(fields[':status']);
@@ -47,15 +46,17 @@ export class ClientStream extends Stream {
     // An answer before the answer, as in `100 Continue`.
     if (status < FIRST_FINAL_STATUS) return !isEnd;
     this.#hasHeaders = true;
-    this.tell(() => this.receiver.headers(status, fields, isEnd));
+    this.tell(() => this.#receiver?.headers(status, fields, isEnd));
     return true;
   }
 
   protected dataRead(data: Buffer): void {
-    this.receiver.data(data);
+    this.#receiver?.data(data);
   }
 
   protected ended(end: StreamEnd): void {
-    this.receiver.ended(end);
+    const receiver = this.#receiver;
+    this.#receiver = undefined;
+    receiver?.ended(end);
   }
 }

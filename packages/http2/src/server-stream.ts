@@ -72,7 +72,9 @@ export class ServerStream extends Stream {
   }
 
   protected ended(end: StreamEnd): void {
-    this.receiver.closed(end);
+    const { receiver } = this;
+    this.receiver = NOBODY;
+    receiver.closed(end);
   }
 }
 

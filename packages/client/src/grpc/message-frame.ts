@@ -39,6 +39,10 @@ export class MessageReader {
    * @throws MessageTooLargeError, or Error for a compressed message, which nobody asked for
    */
   add(chunk: Buffer): readonly Buffer[] {
+    // Most chunks are one whole message.
+    const isWhole = this.#bytes === 0 && chunk.length >= PREFIX_BYTES;
+    if (isWhole && chunk.length === PREFIX_BYTES + this.#lengthOf(chunk))
+      return [chunk.subarray(PREFIX_BYTES)];
     this.#chunks.push(chunk);
     this.#bytes += chunk.length;
     if (this.#bytes < this.#wantedBytes) return [];

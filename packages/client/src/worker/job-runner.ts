@@ -88,12 +88,7 @@ export class JobRunner {
       const held = this.#waiting.shift();
       if (held === undefined) return;
       held.place = this.#running.push(held) - 1;
-      void this.#handle(held).finally(() => {
-        held.done.abort();
-        this.#ended(held);
-        this.capacity.release();
-        this.#startHandlers();
-      });
+      void this.#handle(held);
     }
   }
 
@@ -108,8 +103,15 @@ export class JobRunner {
   async #handle(held: HeldJob): Promise<void> {
     const { runtime } = this.settings;
     const startedMs = runtime.monotonicMs();
-    const outcome = await this.#outcomeOf(held);
-    this.settings.metrics.jobsHandled?.(1, outcome, runtime.monotonicMs() - startedMs);
+    try {
+      const outcome = await this.#outcomeOf(held);
+      this.settings.metrics.jobsHandled?.(1, outcome, runtime.monotonicMs() - startedMs);
+    } finally {
+      held.done.abort();
+      this.#ended(held);
+      this.capacity.release();
+      this.#startHandlers();
+    }
   }
 
   async #outcomeOf({ job, useless }: HeldJob): Promise<JobOutcome> {
