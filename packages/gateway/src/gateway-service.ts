@@ -46,19 +46,20 @@ export function gatewayMethods(services: GatewayServices): readonly MethodHandle
 function unaryMethod<N extends keyof UnaryCalls>(rpc: UnaryRpc<N>, services: GatewayServices): MethodHandler {
   const codec = callCodec(rpc.name);
   const calls = new ObservedCalls({ kind: 'unary', path: codec.path }, services.observer, services.runtime);
-  const answer = async (bytes: Uint8Array, caller: Caller): Promise<Uint8Array> => {
-    try {
-      const request = decoded(rpc.name, bytes, codec.decodeRequest);
-      return codec.encodeResponse(await rpc.handle(request, caller, services));
-    } catch (error) {
-      throw grpcErrorOf(error, rpc.name, services.logger);
-    }
-  };
   const handle = async (bytes: Uint8Array, call: ServerCall): Promise<Uint8Array> => {
-    const caller = await callerOf(rpc.name, call, services).catch((error: unknown) => {
-      throw grpcErrorOf(error, rpc.name, services.logger);
-    });
-    return calls.unary(() => answer(bytes, caller));
+    let begunMs: number | undefined;
+    try {
+      const caller = await callerOf(rpc.name, call, services);
+      begunMs = calls.begun();
+      const request = decoded(rpc.name, bytes, codec.decodeRequest);
+      const response = codec.encodeResponse(await rpc.handle(request, caller, services));
+      calls.answered(begunMs);
+      return response;
+    } catch (error) {
+      const failure = grpcErrorOf(error, rpc.name, services.logger);
+      if (begunMs !== undefined) calls.failed(begunMs, failure);
+      throw failure;
+    }
   };
   return { kind: 'unary', path: codec.path, handle };
 }

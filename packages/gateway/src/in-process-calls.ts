@@ -23,10 +23,16 @@ export class InProcessCalls implements GatewayCalls {
   async unary(name: string, request: object, call: LocalCall): Promise<object> {
     if (!isUnary(name)) throw unknownCall(name);
     this.#openCalls += 1;
+    const calls = this.#observedCalls(name, 'unary');
+    let begunMs: number | undefined;
     try {
       const caller = await callerOf(name, call, this.services);
-      return await this.#answer(name, request, caller);
+      begunMs = calls.begun();
+      const response = await this.#answer(name, request, caller);
+      calls.answered(begunMs);
+      return response;
     } catch (error) {
+      if (begunMs !== undefined) calls.failed(begunMs, error);
       throw grpcErrorOf(error, name, this.services.logger);
     } finally {
       this.#openCalls -= 1;
@@ -57,9 +63,7 @@ export class InProcessCalls implements GatewayCalls {
     request: UnaryCalls[N]['request'],
     caller: Caller,
   ): Promise<UnaryCalls[N]['response']> {
-    return this.#observedCalls(name, 'unary').unary(() =>
-      UNARY_RPCS[name].handle(request, caller, this.services),
-    );
+    return UNARY_RPCS[name].handle(request, caller, this.services);
   }
 
   async #serve<N extends keyof ServerStreamingCalls>(

@@ -11,7 +11,17 @@ export function observedMethod(
 ): MethodHandler {
   const calls = new ObservedCalls(method, observer, runtime);
   if (method.kind === 'unary') {
-    const handle: UnaryMethod['handle'] = (request, call) => calls.unary(() => method.handle(request, call));
+    const handle: UnaryMethod['handle'] = async (request, call) => {
+      const begunMs = calls.begun();
+      try {
+        const response = await method.handle(request, call);
+        calls.answered(begunMs);
+        return response;
+      } catch (error) {
+        calls.failed(begunMs, error);
+        throw error;
+      }
+    };
     return { ...method, handle };
   }
   const handle: ServerStreamingMethod['handle'] = (request, stream) =>
@@ -32,23 +42,21 @@ export class ObservedCalls {
     this.#call = { service, method, type: kind === 'unary' ? 'UNARY' : 'SERVER_STREAMING' };
   }
 
-  async unary<Response>(answer: () => Promise<Response>): Promise<Response> {
-    const { observer, runtime } = this;
-    const call = this.#call;
-    if (observer === undefined) return answer();
-    const startMs = runtime.monotonicMs();
-    observer.callStarted(call);
-    let code: StatusCode = StatusCode.OK;
-    try {
-      const response = await answer();
-      observer.messageSent(call);
-      return response;
-    } catch (error) {
-      code = error instanceof GrpcError ? error.code : StatusCode.INTERNAL;
-      throw error;
-    } finally {
-      observer.callEnded(call, code, runtime.monotonicMs() - startMs);
-    }
+  /** A unary call begins. @returns the time, for `answered` or `failed` */
+  begun(): number {
+    if (this.observer === undefined) return 0;
+    this.observer.callStarted(this.#call);
+    return this.runtime.monotonicMs();
+  }
+
+  answered(begunMs: number): void {
+    this.observer?.messageSent(this.#call);
+    this.observer?.callEnded(this.#call, StatusCode.OK, this.runtime.monotonicMs() - begunMs);
+  }
+
+  failed(begunMs: number, error: unknown): void {
+    const code = error instanceof GrpcError ? error.code : StatusCode.INTERNAL;
+    this.observer?.callEnded(this.#call, code, this.runtime.monotonicMs() - begunMs);
   }
 
   streaming<Message>(stream: ResponseStream<Message>): ResponseStream<Message> {

@@ -85,11 +85,7 @@ export class ClientJobStreams {
     const known = this.#shared.get(identity);
     if (known !== undefined) return known;
     const clients: StreamedClient[] = [];
-    const handle = this.bus.openJobStream(spec, async (pushed) => {
-      const taken = await this.#push(clients, pushed, spec.timeoutMs);
-      this.observer?.jobPushed(taken);
-      return taken;
-    });
+    const handle = this.bus.openJobStream(spec, (pushed) => this.#push(clients, pushed, spec.timeoutMs));
     const stream = { spec, clients, handle };
     this.#shared.set(identity, stream);
     return stream;
@@ -101,11 +97,14 @@ export class ClientJobStreams {
     leaseMs: number,
   ): Promise<boolean> {
     const client = anyTaking(clients, this.runtime.random());
-    if (client === undefined) return false;
     const startMs = this.runtime.monotonicMs();
-    const isReceived = await client.deliver(activatedJob(key, job));
-    // What is given back so late could be somebody else's already.
-    return isReceived || this.runtime.monotonicMs() - startMs > leaseMs * LATEST_GIVE_BACK;
+    const isTaken =
+      client !== undefined &&
+      ((await client.deliver(activatedJob(key, job))) ||
+        // What is given back so late could be somebody else's already.
+        this.runtime.monotonicMs() - startMs > leaseMs * LATEST_GIVE_BACK);
+    this.observer?.jobPushed(isTaken);
+    return isTaken;
   }
 
   #leave(identity: string, client: JobStreamClient): void {

@@ -13,10 +13,13 @@ export function busWithDeploymentLog(bus: Bus & CommandTarget, logger: BrokerLog
     onTopologyChange: (listener) => bus.onTopologyChange(listener),
     onJobsAvailable: (listener) => bus.onJobsAvailable(listener),
     openJobStream: (spec, push) => bus.openJobStream(spec, push),
-    async send<V extends ValueType>(request: CommandRequest<V>, timeoutMs: number): Promise<CommandOutcome> {
-      const outcome = await bus.send(request, timeoutMs);
-      look(request, outcome);
-      return outcome;
+    send<V extends ValueType>(request: CommandRequest<V>, timeoutMs: number): Promise<CommandOutcome> {
+      const sent = bus.send(request, timeoutMs);
+      if (request.valueType !== 'DEPLOYMENT') return sent;
+      return sent.then((outcome) => {
+        look(request, outcome);
+        return outcome;
+      });
     },
     submit: (request, respond) =>
       bus.submit(request, (outcome) => {
