@@ -118,7 +118,8 @@ class GatewayProcessMain {
 }
 
 function tell(message: FromGateway): void {
-  if (process.connected) process.send?.(message);
+  // A server that has just been killed is no error: `disconnect` follows.
+  if (process.connected) process.send?.(message, () => undefined);
 }
 
 /** Errors lose their class on the way; their text must not. */
