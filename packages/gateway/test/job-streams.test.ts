@@ -140,6 +140,39 @@ describe('StreamActivatedJobs', () => {
     line.close();
   });
 
+  test('jobs that cross the cancellation of their stream were not taken', async () => {
+    const { address, gateway, push } = await given();
+    const line = await SilentLine.to(address);
+    const client = new GatewayClient(line.address);
+    const stream = client.open('StreamActivatedJobs', STREAM);
+    await until(() => gateway.load.openJobStreams === 1);
+    expect(await push(1)).toBe(true);
+    await stream.received(1);
+
+    line.standStill();
+    const crossing = [push(2), push(3)];
+    stream.cancel();
+    await until(() => line.heldFromClient > 0);
+    line.goOn();
+
+    expect(await Promise.all(crossing)).toEqual([false, false]);
+    expect(stream.messages).toHaveLength(1);
+    client.raw.close();
+    line.close();
+  });
+
+  test('jobs that a client has read before it cancels their stream were taken', async () => {
+    const { client, gateway, push } = await given();
+    const stream = client.open('StreamActivatedJobs', STREAM);
+    await until(() => gateway.load.openJobStreams === 1);
+    stream.stream.on('data', () => stream.messages.length === 3 && stream.cancel());
+
+    const pushes = [push(1), push(2), push(3)];
+
+    expect(await Promise.all(pushes)).toEqual([true, true, true]);
+    await until(() => gateway.load.openJobStreams === 0);
+  });
+
   test('a job on its way to a client whose machine is gone was not taken', async () => {
     const { address, gateway, push } = await given();
     const line = await SilentLine.to(address);

@@ -33,6 +33,11 @@ export class SilentLine {
     for (const socket of this.sockets) socket.pause();
   }
 
+  /** Bytes of the first client that wait while the line stands still. */
+  get heldFromClient(): number {
+    return this.sockets[0]?.readableLength ?? 0;
+  }
+
   goOn(): void {
     for (const socket of this.sockets) socket.resume();
   }

@@ -8,7 +8,7 @@
  */
 import type { IncomingHttpHeaders } from 'node:http2';
 import type { Runtime, Timer } from '@grevy/protocol';
-import type { Receipts } from '../connections/receipts.js';
+import type { Receipts, ReceivingCall } from '../connections/receipts.js';
 import type { RequestBytes } from '../connections/request-bytes.js';
 import type { RequestIntake } from '../connections/request-intake.js';
 import type { UnreadOfCall, UnreadResponses } from '../connections/unread-responses.js';
@@ -45,8 +45,9 @@ const OK_TRAILERS: Fields = { 'grpc-status': String(StatusCode.OK) };
 /** `open` until a status is decided; the rest of an answer may still be on its way after that. */
 type CallState = 'open' | 'answered' | 'cancelled';
 
-export class Http2Call implements ResponseStream, CallListener {
+export class Http2Call implements ResponseStream, CallListener, ReceivingCall {
   #state: CallState = 'open';
+  #isLeft = false;
   readonly #reader: RequestReader;
   readonly #unread: UnreadOfCall;
   #heldBytes = 0;
@@ -80,6 +81,10 @@ export class Http2Call implements ResponseStream, CallListener {
     return this.#state === 'cancelled';
   }
 
+  get isLeft(): boolean {
+    return this.#isLeft;
+  }
+
   get unreadBytes(): number {
     return this.#unread.bytes;
   }
@@ -102,7 +107,7 @@ export class Http2Call implements ResponseStream, CallListener {
     if (!this.#isWritable) return Promise.resolve(false);
     return new Promise((resolve) => {
       this.#write(message, (isTaken) => {
-        if (isTaken) this.context.receipts.ask(this.stream.connection, resolve);
+        if (isTaken) this.context.receipts.ask(this.stream.connection, this, resolve);
         else resolve(false);
       });
     });
@@ -229,7 +234,9 @@ export class Http2Call implements ResponseStream, CallListener {
     this.context.intake.ended(this.stream);
     this.context.requestBytes.free(this.#heldBytes);
     this.#unread.end();
-    if (this.#state === 'open') this.#decided('cancelled');
+    if (this.#state !== 'open') return;
+    this.#isLeft = true;
+    this.#decided('cancelled');
   }
 }
 
