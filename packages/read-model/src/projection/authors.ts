@@ -76,7 +76,10 @@ export class Authors {
 
   #bringerOf(command: AnyRecord): Bringer {
     const { position } = command;
-    const values = new Map(documentsOf(command).flatMap(documentEntries));
+    const values = new Map<string, string>();
+    for (const document of documentsOf(command)) {
+      for (const [name, value] of documentEntries(document)) values.set(name, value);
+    }
     return { position, values, author: authorOf(this.tables, command) };
   }
 }

@@ -80,12 +80,7 @@ function phaseAfterFailure({ retries, retryBackoff }: ValueOf<'JOB'>): number {
 export function applyJobBatch(tables: Tables, event: Told<'JOB_BATCH'>): void {
   if (event.intent !== 'ACTIVATED' || event.value.jobs.length === 0) return;
   const { value, timestamp } = event;
-  tables.statements.add(
-    `INSERT INTO jobActivations (type, activatedMs) VALUES (?, ?)
-     ON CONFLICT (type) DO UPDATE SET activatedMs = max(activatedMs, excluded.activatedMs)`,
-    tables.names.idOf(value.type),
-    timestamp,
-  );
+  tables.jobActivations.add(tables.names.idOf(value.type), timestamp);
   value.jobKeys.forEach((key, index) => {
     const activated = value.jobs[index];
     const job = tables.jobs.find(key);

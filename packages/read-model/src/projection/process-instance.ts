@@ -64,12 +64,11 @@ function startInstance(tables: Tables, event: Event, since: number): ProcessInst
   if (known !== undefined) countInstance(tables, known, -1);
   const parent = keyOrNull(value.parentProcessInstanceKey);
   const row: ProcessInstanceRow = {
-    incidents: 0,
-    tokens: null,
-    state: ACTIVE,
-    endedMs: null,
-    until: null,
-    ...known,
+    incidents: known?.incidents ?? 0,
+    tokens: known?.tokens ?? null,
+    state: known?.state ?? ACTIVE,
+    endedMs: known?.endedMs ?? null,
+    until: known?.until ?? null,
     key,
     definition: value.processDefinitionKey,
     process: tables.processes.idOf(value.bpmnProcessId, value.tenantId),
@@ -101,15 +100,14 @@ function startElement(tables: Tables, event: Event, since: number): ElementInsta
   if (known !== undefined) countElement(tables, known, -1);
   const element = tables.elements.idOf(value.processDefinitionKey, value.elementId);
   const row: ElementInstanceRow = {
-    state: ACTIVE,
-    endedMs: null,
-    until: null,
-    incidents: 0,
-    incident: null,
-    called: null,
-    cardinality: 0,
-    tokens: null,
-    ...known,
+    state: known?.state ?? ACTIVE,
+    endedMs: known?.endedMs ?? null,
+    until: known?.until ?? null,
+    incidents: known?.incidents ?? 0,
+    incident: known?.incident ?? null,
+    called: known?.called ?? null,
+    cardinality: known?.cardinality ?? 0,
+    tokens: known?.tokens ?? null,
     key,
     instance: value.processInstanceKey,
     scope: scopeOf(value),

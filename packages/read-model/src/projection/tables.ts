@@ -24,6 +24,7 @@ import {
 } from '../storage/rows.js';
 import type { Database, Statement } from '../storage/sqlite.js';
 import { Changes } from './changes.js';
+import { JobActivations } from './job-activations.js';
 import { JoinModels } from './join-models.js';
 import { FinishedCounts } from './finished-counts.js';
 import { IncidentNews } from './new-incidents.js';
@@ -41,6 +42,7 @@ export class Tables {
   readonly signalSubscriptions;
   readonly messageSubscriptions;
   readonly takenFlows;
+  readonly jobActivations;
   /** Instances by definition and state; running ones with an incident are `WITH_INCIDENT`. */
   readonly instanceCounts;
   /** The same by element, without multi-instance bodies. */
@@ -86,6 +88,7 @@ export class Tables {
       partitionId,
     );
     this.takenFlows = new TakenFlows(database);
+    this.jobActivations = new JobActivations(database);
     type Pair = [number, number];
     this.instanceCounts = new CounterTable<Pair>(database, 'instanceCounts', ['definition', 'state']);
     this.elementCounts = new CounterTable<Pair>(database, 'elementCounts', ['element', 'state']);
@@ -130,6 +133,7 @@ export class Tables {
       this.signalSubscriptions,
       this.messageSubscriptions,
       this.takenFlows,
+      this.jobActivations,
       this.instanceCounts,
       this.elementCounts,
       this.durationCounts,

@@ -2,9 +2,12 @@
 import { CounterTable } from '../storage/counter-table.js';
 import { Insertion } from '../storage/insertion.js';
 import type { Database, Statement } from '../storage/sqlite.js';
+import { TupleMap } from '../storage/tuple-map.js';
+
+type Row = [instance: number, element: number, taken: number, since: number];
 
 export class TakenFlows {
-  readonly #taken = new Map<string, { instance: number; element: number; taken: number; since: number }>();
+  readonly #taken = new TupleMap<[element: number, instance: number], Row>();
   readonly #add: Insertion;
   readonly #stored: Statement;
   readonly #totals: CounterTable<[number]>;
@@ -22,10 +25,9 @@ export class TakenFlows {
 
   add(instance: number, element: number, position: number): void {
     this.#totals.add(1, element);
-    const text = `${instance}/${element}`;
-    const known = this.#taken.get(text);
-    if (known === undefined) this.#taken.set(text, { instance, element, taken: 1, since: position });
-    else known.taken += 1;
+    const known = this.#taken.get([element, instance]);
+    if (known === undefined) this.#taken.add([element, instance], [instance, element, 1, position]);
+    else known[2] += 1;
   }
 
   /** Takes what a process instance has stored from the totals. */
@@ -36,8 +38,7 @@ export class TakenFlows {
   }
 
   write(): void {
-    const rows = [...this.#taken.values()];
-    this.#add.run(rows.map(({ instance, element, taken, since }) => [instance, element, taken, since]));
+    this.#add.run(this.#taken.values);
     this.#totals.write();
   }
 

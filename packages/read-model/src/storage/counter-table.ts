@@ -1,8 +1,9 @@
 /** Numbers that are kept up to date instead of being counted; changes are added up in memory and written together. */
 import type { Database, SqlValue, Statement } from './sqlite.js';
+import { TupleMap } from './tuple-map.js';
 
 export class CounterTable<Key extends readonly SqlValue[]> {
-  readonly #changes = new Map<string, { readonly key: Key; n: number }>();
+  readonly #changes = new TupleMap<Key, { readonly key: Key; n: number }>();
   readonly #add: Statement;
 
   /** @param columns of the primary key; the number is `n` */
@@ -15,14 +16,13 @@ export class CounterTable<Key extends readonly SqlValue[]> {
   }
 
   add(change: number, ...key: Key): void {
-    const text = key.join('/');
-    const known = this.#changes.get(text);
-    if (known === undefined) this.#changes.set(text, { key, n: change });
+    const known = this.#changes.get(key);
+    if (known === undefined) this.#changes.add(key, { key, n: change });
     else known.n += change;
   }
 
   write(): void {
-    for (const { key, n } of this.#changes.values()) if (n !== 0) this.#add.run(...key, n);
+    for (const { key, n } of this.#changes.values) if (n !== 0) this.#add.run(...key, n);
   }
 
   written(): void {

@@ -3,9 +3,10 @@
  * the record comes again.
  */
 import type { Database, SqlValue, Statement } from './sqlite.js';
+import { TupleMap } from './tuple-map.js';
 
 export class Dictionary<Key extends readonly SqlValue[]> {
-  readonly #ids = new Map<string, number>();
+  readonly #ids = new TupleMap<Key, number>();
   readonly #select: Statement;
   readonly #insert: Statement;
 
@@ -24,13 +25,14 @@ export class Dictionary<Key extends readonly SqlValue[]> {
   }
 
   idOf(...key: Key): number {
-    const text = key.join('\u0000');
-    const known = this.#ids.get(text) ?? this.#stored(key);
-    if (known !== undefined) return this.#keep(text, known);
+    return this.#ids.get(key) ?? this.#keep(key, this.#stored(key) ?? this.#added(key));
+  }
+
+  #added(key: Key): number {
     this.#insert.run(...key);
     const id = this.#stored(key);
-    if (id === undefined) throw new Error(`Expected ${text} to have a number`);
-    return this.#keep(text, id);
+    if (id === undefined) throw new Error(`Expected ${key.join(', ')} to have a number`);
+    return id;
   }
 
   #stored(key: Key): number | undefined {
@@ -38,9 +40,9 @@ export class Dictionary<Key extends readonly SqlValue[]> {
     return id === undefined ? undefined : Number(id);
   }
 
-  #keep(text: string, id: number): number {
-    if (this.#ids.size >= this.maxCached) this.#ids.clear();
-    this.#ids.set(text, id);
+  #keep(key: Key, id: number): number {
+    if (this.#ids.values.length >= this.maxCached) this.#ids.clear();
+    this.#ids.add(key, id);
     return id;
   }
 }

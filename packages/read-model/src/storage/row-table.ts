@@ -18,11 +18,19 @@ export interface TableDescription<Row> {
   readonly changing: readonly (keyof Row & string)[];
 }
 
-export class RowTable<Row extends StoredRow<Row> & { readonly key: number }> {
-  readonly #rows = new Map<number, Row>();
+interface KeptRow<Row> {
+  row: Row;
   /** Whether the whole row is to be written, or only what changes. */
-  readonly #unwritten = new Map<number, 'whole' | 'changes'>();
+  unwritten: 'whole' | 'changes' | 'nothing';
+}
+
+export class RowTable<Row extends StoredRow<Row> & { readonly key: number }> {
+  /** By the distance of their keys from the first one: a `Map` finds small integers several times faster. */
+  readonly #kept = new Map<number, KeptRow<Row>>();
+  readonly #firstKey: number;
+  readonly #unwritten: KeptRow<Row>[] = [];
   readonly #removed = new Set<number>();
+  readonly #columns: readonly (keyof Row & string)[];
   readonly #select: Statement;
   readonly #replace: Insertion;
   readonly #update: Statement;
@@ -36,7 +44,9 @@ export class RowTable<Row extends StoredRow<Row> & { readonly key: number }> {
     partitionId: number,
   ) {
     const { name, fixed, changing } = description;
-    const columns = ['key', ...fixed, ...changing];
+    const columns = ['key' as const, ...fixed, ...changing];
+    this.#columns = columns;
+    this.#firstKey = makeKey(partitionId, 0);
     this.#select = database.prepare(`SELECT ${columns.join(', ')} FROM ${name} WHERE key = ?`);
     // OR REPLACE would have SQLite copy each page that it changes, in case it has to undo the row.
     const replaced = columns.map((column) => `${column} = excluded.${column}`);
@@ -53,79 +63,86 @@ export class RowTable<Row extends StoredRow<Row> & { readonly key: number }> {
     this.#delete = database.prepare(`DELETE FROM ${name} WHERE key = ?`);
     const highest = database
       .prepare(`SELECT max(key) AS key FROM ${name} WHERE key BETWEEN ? AND ?`)
-      .get(makeKey(partitionId, 0), makeKey(partitionId, MAX_KEY_COUNTER));
+      .get(this.#firstKey, makeKey(partitionId, MAX_KEY_COUNTER));
     this.#highestKey = Number(highest?.['key'] ?? 0);
   }
 
   get unwritten(): number {
-    return this.#unwritten.size + this.#removed.size;
+    return this.#unwritten.length + this.#removed.size;
   }
 
-  /** Rows that the next `write` writes whole, in the order in which they were first put. */
+  /** Rows that the next `write` writes whole, in the order in which they were first put or changed. */
   *unwrittenRows(): Iterable<Row> {
-    for (const [key, extent] of this.#unwritten) {
-      const row = extent === 'whole' ? this.#rows.get(key) : undefined;
-      if (row !== undefined) yield row;
-    }
+    for (const { row, unwritten } of this.#unwritten) if (unwritten === 'whole') yield row;
   }
 
   find(key: number): Row | undefined {
-    const known = this.#rows.get(key);
-    if (known !== undefined || key <= 0 || key > this.#highestKey || this.#removed.has(key)) return known;
+    if (key <= 0 || key > this.#highestKey) return undefined;
+    const known = this.#kept.get(key - this.#firstKey);
+    if (known !== undefined || this.#removed.has(key)) return known?.row;
     // The columns are those of the description, and their types those that were written.
     const row = this.#select.get(key) as Row | undefined;
-    if (row !== undefined) this.#rows.set(key, row);
-    return row;
+    return row && this.#keep(row).row;
   }
 
   /** Writes the whole row, new or not. */
   put(row: Row): void {
     this.#highestKey = Math.max(this.#highestKey, row.key);
-    this.#removed.delete(row.key);
-    this.#rows.set(row.key, row);
-    this.#unwritten.set(row.key, 'whole');
+    if (this.#removed.size > 0) this.#removed.delete(row.key);
+    const kept = this.#kept.get(row.key - this.#firstKey) ?? this.#keep(row);
+    if (kept.unwritten === 'nothing') this.#unwritten.push(kept);
+    kept.row = row;
+    kept.unwritten = 'whole';
   }
 
   /** Changes columns of a row that `find` or `put` gave. */
   change(row: Row, changes: Partial<Row>): void {
     Object.assign(row, changes);
-    if (!this.#unwritten.has(row.key)) this.#unwritten.set(row.key, 'changes');
+    const kept = this.#kept.get(row.key - this.#firstKey);
+    if (kept?.unwritten !== 'nothing') return;
+    kept.unwritten = 'changes';
+    this.#unwritten.push(kept);
   }
 
   remove(key: number): void {
-    this.#rows.delete(key);
-    this.#unwritten.delete(key);
+    this.forget(key);
     this.#removed.add(key);
   }
 
   /** Writes what has changed, inside a transaction; `written` says that it has been committed. */
   write(): void {
-    const { fixed, changing } = this.description;
+    const { changing } = this.description;
     for (const key of this.#removed) this.#delete.run(key);
     const whole: SqlValue[][] = [];
-    for (const [key, extent] of this.#unwritten) {
-      const row = this.#rows.get(key);
-      if (row === undefined) continue;
-      const changes = changing.map((column) => row[column]);
-      if (extent === 'changes') this.#update.run(...changes, key);
-      else whole.push([key, ...fixed.map((column) => row[column]), ...changes]);
+    for (const { row, unwritten } of this.#unwritten) {
+      if (unwritten === 'whole') whole.push(this.#columns.map((column) => row[column]));
+      if (unwritten === 'changes') this.#update.run(...changing.map((column) => row[column]), row.key);
     }
     this.#replace.run(whole);
   }
 
   written(): void {
     this.#removed.clear();
-    this.#unwritten.clear();
-    let surplus = this.#rows.size - MAX_CACHED_ROWS;
-    for (const key of this.#rows.keys()) {
+    for (const kept of this.#unwritten.splice(0)) kept.unwritten = 'nothing';
+    let surplus = this.#kept.size - MAX_CACHED_ROWS;
+    for (const place of this.#kept.keys()) {
       if (surplus <= 0) break;
-      this.#rows.delete(key);
+      this.#kept.delete(place);
       surplus -= 1;
     }
   }
 
   /** Drops what is in memory about rows that were removed from the table by other means. */
   forget(key: number): void {
-    this.#rows.delete(key);
+    const kept = this.#kept.get(key - this.#firstKey);
+    if (kept === undefined) return;
+    kept.unwritten = 'nothing';
+    this.#kept.delete(key - this.#firstKey);
+  }
+
+  #keep(row: Row): KeptRow<Row> {
+    const kept: KeptRow<Row> = { row, unwritten: 'nothing' };
+    this.#kept.set(row.key - this.#firstKey, kept);
+    return kept;
   }
 }

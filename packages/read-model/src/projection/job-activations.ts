@@ -1,0 +1,27 @@
+/** When a job of each type was last handed to a worker. */
+import type { Database, Statement } from '../storage/sqlite.js';
+
+export class JobActivations {
+  readonly #latestMs = new Map<number, number>();
+  readonly #note: Statement;
+
+  constructor(database: Database) {
+    this.#note = database.prepare(
+      `INSERT INTO jobActivations (type, activatedMs) VALUES (?, ?)
+       ON CONFLICT (type) DO UPDATE SET activatedMs = max(activatedMs, excluded.activatedMs)`,
+    );
+  }
+
+  /** @param type number in the table `names` */
+  add(type: number, activatedMs: number): void {
+    this.#latestMs.set(type, Math.max(activatedMs, this.#latestMs.get(type) ?? 0));
+  }
+
+  write(): void {
+    for (const [type, activatedMs] of this.#latestMs) this.#note.run(type, activatedMs);
+  }
+
+  written(): void {
+    this.#latestMs.clear();
+  }
+}
