@@ -31,8 +31,9 @@ export function startProgram(
   program: Program,
   args: readonly string[],
   env: RunOptions['env'] = {},
+  entry = ENTRIES[program],
 ): ChildProcess {
-  return spawn(process.execPath, [ENTRIES[program], ...args], {
+  return spawn(process.execPath, [entry, ...args], {
     env: { PATH: process.env['PATH'] ?? '', HOME, TZ: 'UTC', ...env },
     stdio: 'pipe',
   });

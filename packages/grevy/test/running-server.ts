@@ -17,14 +17,18 @@ export interface RunningServer {
   stop(signal?: NodeJS.Signals): Promise<number | null>;
 }
 
-/** Resolves when the log says that the broker is ready; rejects with the output if it ends before. */
+/**
+ * Resolves when the log says that the broker is ready; rejects with the output if it ends before.
+ * @param entry `main.js` of another version
+ */
 export function startServer(
   args: readonly string[],
   env: Readonly<Record<string, string>> = {},
   command: 'start' | 'gateway' = 'start',
+  entry?: string,
 ): Promise<RunningServer> {
   const free = ['--host', '127.0.0.1', '--port', '0', '--management-port', '0', '--rest-port', '0'];
-  const child = startProgram('grevy', [command, ...free, ...args], env);
+  const child = startProgram('grevy', [command, ...free, ...args], env, entry);
   let output = '';
   const ended = new Promise<number | null>((resolve) => child.on('close', resolve));
   return new Promise((resolve, reject) => {

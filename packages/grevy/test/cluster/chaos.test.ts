@@ -1,5 +1,5 @@
 // Three brokers and two gateways under load, of which brokers are lost or cut off: nothing that a client was told is lost or done
-// twice. `npm run chaos` goes on for an hour, with faults by chance; GREVY_SEED repeats them.
+// twice. `npm run chaos` goes on for an hour and 300 faults by chance, whichever is later; GREVY_SEED repeats them.
 import { createWriteStream } from 'node:fs';
 import { join } from 'node:path';
 import { setTimeout as delay } from 'node:timers/promises';
@@ -26,6 +26,8 @@ const ORDERS_PER_SECOND = Number(process.env['GREVY_CHAOS_ORDERS'] ?? Infinity);
 const CHOSEN = process.env['GREVY_FAULTS']?.split(',');
 const PARTITIONS = 3;
 const PAUSE_MS = 3000;
+/** At least, for each minute that was asked for: a busy machine takes longer for them. */
+const FAULTS_PER_MINUTE = 5;
 /** In every run of the tests. */
 const USUAL: readonly FaultName[] = ['data', 'cut off'];
 /** What clients are told while nobody leads a partition, or when its leader was lost with their request. */
@@ -140,7 +142,7 @@ describe.skipIf(NATS_SERVER === undefined)('a cluster under load', () => {
       history.end();
       isWhole = true;
     },
-    240_000 + MINUTES * 60_000,
+    240_000 + 2 * MINUTES * 60_000,
   );
 });
 
@@ -166,5 +168,7 @@ function* byChance(random: () => number): Generator<FaultName> {
   console.log(`GREVY_SEED=${SEED}`);
   const names = (Object.keys(FAULTS) as FaultName[]).filter((name) => CHOSEN?.includes(name) ?? true);
   const end = Date.now() + MINUTES * 60_000;
-  while (Date.now() < end) yield names[Math.floor(random() * names.length)] ?? 'process';
+  for (let count = 0; count < MINUTES * FAULTS_PER_MINUTE || Date.now() < end; count += 1) {
+    yield names[Math.floor(random() * names.length)] ?? 'process';
+  }
 }

@@ -1,5 +1,6 @@
 // Three brokers are restarted one after the other, as in an upgrade, while clients of several languages work through two
 // gateways: none of them sees an error, although none of them calls twice.
+// GREVY_UPGRADE_FROM names the `main.js` of an older version: the brokers begin with it, and the gateways stay with it.
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import type { Client } from '../clients/client.js';
 import { DriverProcess, type Program } from '../clients/driver-process.js';
@@ -14,6 +15,7 @@ import { CLUSTER_ENVIRONMENT, freePorts, NATS_SERVER, RunningCluster } from './r
 import { topologyOf } from './seen-topology.js';
 
 const PARTITIONS = 3;
+const OLDER = process.env['GREVY_UPGRADE_FROM'];
 
 type Open = (address: string) => Promise<Client>;
 
@@ -83,12 +85,13 @@ describe.skipIf(NATS_SERVER === undefined)('a rolling restart', () => {
   beforeAll(async () => {
     // What a busy machine refuses has nothing to do with restarts.
     const env = { ZEEBE_BROKER_GATEWAY_ENABLE: 'false', ZEEBE_BROKER_BACKPRESSURE_ENABLED: 'false' };
-    cluster = await RunningCluster.start({ size: 3, partitionsCount: PARTITIONS, env });
+    cluster = await RunningCluster.start({ size: 3, partitionsCount: PARTITIONS, env, firstEntry: OLDER });
     const start = (port: number) =>
       startServer(
         ['--contact-points', cluster.contactPoints],
         { ...CLUSTER_ENVIRONMENT, ZEEBE_GATEWAY_CLUSTER_PORT: String(port) },
         'gateway',
+        OLDER,
       );
     gateways = await Promise.all((await freePorts(2)).map(start));
   }, 120_000);

@@ -28,6 +28,8 @@ export interface ClusterOptions {
   readonly envOf?: (nodeId: number, directory: string) => Readonly<Record<string, string>>;
   /** Whether the links between brokers can be cut. */
   readonly isRelayed?: boolean;
+  /** `main.js` of the version that the brokers begin with; restarted, they are of this one. */
+  readonly firstEntry?: string | undefined;
 }
 
 export class RunningCluster {
@@ -70,13 +72,18 @@ export class RunningCluster {
   }
 
   async #startAll(): Promise<this> {
-    await Promise.all(this.ports.map((_, nodeId) => this.startBroker(nodeId)));
+    await Promise.all(this.ports.map((_, nodeId) => this.startBroker(nodeId, this.options.firstEntry)));
     return this;
   }
 
   /** Resolves when it is ready: from then on the cluster can do without another one. */
-  async startBroker(nodeId: number): Promise<RunningServer> {
-    const broker = await startServer(['--data', this.#dataOf(nodeId)], this.#environmentOf(nodeId));
+  async startBroker(nodeId: number, entry?: string): Promise<RunningServer> {
+    const broker = await startServer(
+      ['--data', this.#dataOf(nodeId)],
+      this.#environmentOf(nodeId),
+      'start',
+      entry,
+    );
     this.#brokers[nodeId] = broker;
     const management = new ManagementCalls(broker.managementAddress);
     while ((await management.get('/ready')).status !== 204) await delay(READY_PAUSE_MS);
