@@ -5,7 +5,7 @@ import { costOf } from './cost.mjs';
 import { takeOver } from './take-over.mjs';
 
 if (process.platform === 'linux') {
-  const cost = [await costOf(1), await costOf(3)];
+  const cost = [await costOf(1), await costOf(3), await costOf(3, 1)];
   print({ benchmark: 'cluster', cost, ...(await takeOver()), machine: machine() });
 } else {
   console.log(

@@ -9,19 +9,25 @@ const IDLE_MS = 10_000;
 
 const sum = (values, field) => values.reduce((total, value) => total + value[field], 0);
 
-export async function costOf(size) {
+export async function costOf(size, partitionsCount = PARTITIONS) {
   const cluster = await BenchCluster.start({
     size,
-    partitionsCount: PARTITIONS,
+    partitionsCount,
     env: { ZEEBE_BROKER_BACKPRESSURE_ENABLED: 'false' },
   });
   await pause(5_000);
   const idleBefore = cluster.usage();
   await pause(IDLE_MS);
   const idle = cluster.usage();
-  const client = await connect(cluster.brokers[0]);
+  const first = await connect(cluster.brokers[0]);
+  const { brokers } = await first.topology();
+  await first.close();
+  const leads = ({ partitions }) => partitions.some(({ role }) => role === 'LEADER');
+  const followers = brokers.filter((broker) => !leads(broker)).map(({ nodeId }) => nodeId);
+  // A broker that only follows has no calls either, so that all its time is that of following.
+  const client = await connect(cluster.brokers[brokers.find(leads).nodeId]);
   await deploy(client);
-  await runInstances(client, Math.ceil(INSTANCES / 5), IN_FLIGHT);
+  await runInstances(client, INSTANCES, IN_FLIGHT);
   const before = cluster.usage();
   const { instancesPerSecond } = await runInstances(client, INSTANCES, IN_FLIGHT);
   const after = cluster.usage();
@@ -32,10 +38,14 @@ export async function costOf(size) {
   const idlePercent = (kind) => ((sum(idle[kind], 'cpuMs') - sum(idleBefore[kind], 'cpuMs')) / IDLE_MS) * 100;
   return {
     brokers: size,
+    partitions: partitionsCount,
     instancesPerSecond: Math.round(instancesPerSecond),
     cpuMsPerInstance: {
       brokers: round(cpuMs('brokers') / INSTANCES, 3),
       nats: round(cpuMs('nats') / INSTANCES, 3),
+      eachBrokerThatOnlyFollows: followers.map((nodeId) =>
+        round((after.brokers[nodeId].cpuMs - before.brokers[nodeId].cpuMs) / INSTANCES, 3),
+      ),
     },
     createToCompletedMsAt10PerSecond: percentiles(latencies),
     idle: {

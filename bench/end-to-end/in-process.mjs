@@ -1,5 +1,5 @@
-// The engine as a library: client, worker and one partition with fsync in this process, without back-pressure. At ten a second the
-// worker has its jobs pushed.
+// The engine as a library: client, worker and one partition with fsync in this process, without back-pressure. The worker
+// has its jobs pushed.
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -14,7 +14,7 @@ const directory = mkdtempSync(join(tmpdir(), 'grevy-bench-'));
 
 async function measured(client, inFlight) {
   const before = process.cpuUsage();
-  const { instancesPerSecond } = await runInstances(client, INSTANCES, inFlight);
+  const { instancesPerSecond } = await runInstances(client, INSTANCES, inFlight, { stream: true });
   const { user, system } = process.cpuUsage(before);
   return {
     inFlight,
@@ -30,7 +30,7 @@ try {
   });
   const client = new GrevyClient({ transport: inProcess(server) });
   await deploy(client);
-  await runInstances(client, INSTANCES, 100);
+  await runInstances(client, INSTANCES, 100, { stream: true });
   const throughput = [await measured(client, 100), await measured(client, 1_000)];
   const latencies = await runSteadily(client, 150, 100, { stream: true });
   await client.close();

@@ -4,6 +4,7 @@
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
+import { setTimeout as sleep } from 'node:timers/promises';
 import { fileURLToPath } from 'node:url';
 import { HALF_A_KILOBYTE, percentiles, round } from '../end-to-end/workload.mjs';
 import { fsyncMs } from '../end-to-end/fsync.mjs';
@@ -17,6 +18,8 @@ const WORK_SECONDS = Number(process.env.WORK_SECONDS ?? 10);
 const ROUNDS = Number(process.env.ROUNDS ?? 3);
 const STEADY = Number(process.env.STEADY ?? 100);
 const IN_FLIGHT = 256;
+/** V8 gives back what a start has needed when nothing has happened for some seconds. */
+const IDLE_MS = 20_000;
 const here = fileURLToPath(new URL('../../', import.meta.url));
 
 const WITHOUT_READ_MODEL = ['--no-read-model', '--rest-port', '0'];
@@ -24,7 +27,8 @@ const PLATFORM_HTTP2 = { ZEEBE_BROKER_GATEWAY_NETWORK_HTTP2: 'platform', ZEEBE_C
 
 const ENGINES = {
   grevy: (directory) => Grevy.start(here, directory, WITHOUT_READ_MODEL),
-  'grevy with http2: platform': (directory) => Grevy.start(here, directory, WITHOUT_READ_MODEL, PLATFORM_HTTP2),
+  'grevy with http2: platform': (directory) =>
+    Grevy.start(here, directory, WITHOUT_READ_MODEL, PLATFORM_HTTP2),
   'grevy as installed': (directory) => Grevy.start(here, directory, ['--rest-port', '0']),
   [`grevy ${RELEASED_COMMIT}`]: (directory) => Grevy.start(buildReleased(), directory),
   'Operaton on H2': (directory) => Operaton.start(directory, false),
@@ -61,15 +65,17 @@ function median(values) {
   return values.toSorted((a, b) => a - b)[Math.floor(values.length / 2)];
 }
 
-async function oneRound(start) {
+async function oneRound(start, isFirst) {
   const directory = mkdtempSync(join(tmpdir(), 'grevy-bench-'));
   try {
     const engine = await start(directory);
     if (engine === undefined) return undefined;
     const { rssMb } = await engine.usage();
+    if (isFirst) await sleep(IDLE_MS);
+    const idle = await engine.usage();
     const result = await measured(engine, Math.ceil(WORK_SECONDS * (await warmUp(engine))));
     await engine.stop();
-    return { ...result, firstInstanceMs: engine.firstInstanceMs, idleRssMb: rssMb };
+    return { ...result, firstInstanceMs: engine.firstInstanceMs, rssMb, idleRssMb: idle.rssMb };
   } finally {
     rmSync(directory, { recursive: true, force: true });
   }
@@ -83,7 +89,8 @@ function summary(rounds) {
     serverCpuMsPerInstance: round(of('serverCpuMs'), 3),
     createToCompletedMsAt10PerSecond: percentiles(rounds.flatMap(({ latencies }) => latencies)),
     firstInstanceMs: Math.round(of('firstInstanceMs')),
-    idleRssMb: Math.round(of('idleRssMb')),
+    rssMbAfterFirstInstance: Math.round(of('rssMb')),
+    idleRssMb: Math.round(rounds[0].idleRssMb),
   };
 }
 
@@ -91,7 +98,7 @@ const names = process.env.ENGINES?.split(',') ?? Object.keys(ENGINES);
 const rounds = new Map(names.map((name) => [name, []]));
 for (let i = 0; i < ROUNDS; i += 1) {
   for (const name of names) {
-    const result = await oneRound(ENGINES[name]);
+    const result = await oneRound(ENGINES[name], i === 0);
     if (result !== undefined) rounds.get(name).push(result);
   }
 }
