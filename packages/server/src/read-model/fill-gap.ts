@@ -48,14 +48,15 @@ export async function fillGapOfLocalLog(
 
 /** Undefined for a log without records, or one that the partition will refuse. */
 async function firstPositionOf(directory: string): Promise<number | undefined> {
+  let cursor: LocalLogReader | undefined;
   try {
-    const cursor = await LocalLogReader.open({ directory }, 'start');
-    const batch = await cursor.next(Infinity);
-    await cursor.close();
-    return batch?.firstPosition;
+    cursor = await LocalLogReader.open({ directory }, 'start');
+    return (await cursor.next(Infinity))?.firstPosition;
   } catch (error) {
     if (error instanceof LogError) return undefined;
     throw error;
+  } finally {
+    await cursor?.close();
   }
 }
 
