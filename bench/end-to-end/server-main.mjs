@@ -1,5 +1,6 @@
 // The server of a benchmark in a process of its own. It answers questions about itself over the parent's channel.
 import { PerformanceObserver, monitorEventLoopDelay } from 'node:perf_hooks';
+import { limitHeapGrowth } from '../../packages/runtime/dist/index.js';
 import { startServer } from '../../packages/server/dist/index.js';
 
 const settings = JSON.parse(process.argv[2] ?? '{}');
@@ -30,6 +31,8 @@ function watchTurns() {
 }
 
 const server = await startServer({ host: '127.0.0.1', port: 0, managementPort: 0, logger, ...settings });
+// As `grevy start` does.
+limitHeapGrowth();
 process.send({
   ready: true,
   // What passed since the process was created, module loading included.

@@ -5,6 +5,7 @@
 export { AdjustableRuntime, type ClockSetting } from './adjustable-runtime.js';
 export { drive } from './drive.js';
 export { guardedRuntime } from './guarded-runtime.js';
+export { limitHeapGrowth } from './heap-growth.js';
 export { listen, type ListenAddress } from './listen.js';
 export { seededRandom } from './seeded-random.js';
 export { sendWithin } from './send-within.js';
