@@ -123,8 +123,8 @@ export class GatewayChannel {
     try {
       for (let hasRenewed = false; ;) {
         try {
-          const attempt = this.#attempt(info, timeoutMs, signal);
-          return await send(attempt instanceof Promise ? await attempt : attempt);
+          // Awaited even when it is ready, as that of a stream is: calls leave in the order in which they were made.
+          return await send(await this.#attempt(info, timeoutMs, signal));
         } catch (error) {
           // Once more at once if the gateway refused the credentials and there are new ones.
           hasRenewed = !hasRenewed && error instanceof GatewayError && (await this.#hasNewCredentials(error));

@@ -46,6 +46,25 @@ async function until(isTrue: () => boolean): Promise<void> {
   while (!isTrue()) await new Promise((resolve) => setTimeout(resolve, 5));
 }
 
+it('carries calls in the order in which they were made, streams and others alike', async () => {
+  const paths: unknown[] = [];
+  gateway.on('stream', (_stream, headers) => paths.push(headers[':path']));
+  const client = newClient(0);
+
+  const calls = Promise.allSettled([
+    client.streamActivatedJobs({ type: 'work', worker: 'w', timeout: 1_000 }).next(),
+    client.topology(),
+  ]);
+  await until(() => open.length === 2);
+
+  expect(paths).toEqual(
+    ['StreamActivatedJobs', 'Topology'].map((call) => `/gateway_protocol.Gateway/${call}`),
+  );
+  refuse();
+  await calls;
+  await client.close();
+});
+
 it('is pinged while a call is open, and left alone when none is', async () => {
   const client = newClient(50);
   const call = expect(client.topology()).rejects.toMatchObject({ code: 'UNIMPLEMENTED' });
