@@ -22,6 +22,17 @@ async function given() {
   return { ...started, push: async (counter: number) => [...bus.jobStreams][0]?.push(pushed(counter)) };
 }
 
+async function givenOneJobOverLine() {
+  const { address, gateway, push } = await given();
+  const line = await SilentLine.to(address);
+  const client = new GatewayClient(line.address);
+  const stream = client.open('StreamActivatedJobs', STREAM);
+  await until(() => gateway.load.openJobStreams === 1);
+  expect(await push(1)).toBe(true);
+  await stream.received(1);
+  return { line, client, stream, push };
+}
+
 describe('StreamActivatedJobs', () => {
   test('registers the stream with the brokers, and passes jobs on', async () => {
     const { bus, client, push } = await given();
@@ -141,13 +152,7 @@ describe('StreamActivatedJobs', () => {
   });
 
   test('jobs that cross the cancellation of their stream were not taken', async () => {
-    const { address, gateway, push } = await given();
-    const line = await SilentLine.to(address);
-    const client = new GatewayClient(line.address);
-    const stream = client.open('StreamActivatedJobs', STREAM);
-    await until(() => gateway.load.openJobStreams === 1);
-    expect(await push(1)).toBe(true);
-    await stream.received(1);
+    const { line, client, stream, push } = await givenOneJobOverLine();
 
     line.standStill();
     const crossing = [push(2), push(3)];
@@ -174,12 +179,7 @@ describe('StreamActivatedJobs', () => {
   });
 
   test('a job on its way to a client whose machine is gone was not taken', async () => {
-    const { address, gateway, push } = await given();
-    const line = await SilentLine.to(address);
-    const client = new GatewayClient(line.address);
-    const stream = client.open('StreamActivatedJobs', STREAM);
-    await until(() => gateway.load.openJobStreams === 1);
-    expect(await push(1)).toBe(true);
+    const { line, client, stream, push } = await givenOneJobOverLine();
 
     line.goSilent();
     const onItsWay = push(2);
