@@ -89,11 +89,14 @@ describe.skipIf(CHROMIUM === undefined)('the monitor of a server with sign-in', 
 
   it('asks to sign in when the refusal comes before the page is first drawn', async () => {
     const page = await browser.open('');
+    const address = page.url();
+    await page.goto('about:blank');
+    // While the clock stands, nothing is drawn.
     await page.clock.install({ time: 0 });
-    await page.clock.pauseAt(60_000);
-    const refused = page.waitForResponse((response) => response.status() === 401);
-    await page.reload();
-    await (await refused).finished();
+    await page.clock.pauseAt(3_600_000);
+    const refused = page.waitForEvent('requestfinished', (request) => request.resourceType() === 'fetch');
+    await page.goto(address);
+    expect((await (await refused).response())?.status()).toBe(401);
     await page.clock.resume();
     await expect.poll(() => page.getByRole('heading', { level: 1 }).allTextContents()).toEqual(['Sign in']);
     await page.context().close();
