@@ -8,7 +8,7 @@ import { GATEWAY_RESTART_MS } from '../limits.js';
 import { LOG_LEVELS, type LogLevel } from './gateway-messages.js';
 import { GatewayProcess } from './gateway-process.js';
 import { shareOf } from './share-of-limits.js';
-import type { GatewaysOptions, RunningGateways } from './start-gateways.js';
+import type { GatewaysOptions, RunningGateways } from './running-gateways.js';
 
 /** @throws Error if the address cannot be bound, or a gateway cannot serve */
 export async function startGatewayProcesses(

@@ -1,20 +1,6 @@
 /** Starts the gateway of a server: in its own thread, or as several processes on one port. */
-import { startGateway, type GatewayHandle, type GatewayOptions } from '@grevy/gateway';
-import type { Bus, CommandTarget } from '@grevy/protocol';
-
-export interface GatewaysOptions extends Pick<
-  GatewayOptions,
-  'host' | 'port' | 'settings' | 'tls' | 'tlsFiles' | 'logger' | 'observer'
-> {
-  readonly bus: Bus & CommandTarget;
-}
-
-export interface RunningGateways extends Omit<GatewayHandle, 'replaceTlsKeys'> {
-  /** What gateways in other processes have counted. */
-  metrics(): Promise<object[][]>;
-  /** The logger may now let others of its lines pass. */
-  logLevelsChanged(): void;
-}
+import { startGateway } from '@grevy/gateway';
+import type { GatewaysOptions, RunningGateways } from './running-gateways.js';
 
 /**
  * @param processes 1 for none besides this one
