@@ -1,17 +1,20 @@
 /** Clients that reset every stream: the platform would cut their connections after 1,000 calls. */
 import { once } from 'node:events';
 import { type IncomingHttpHeaders, connect, constants } from 'node:http2';
-import { expect, test } from 'vitest';
+import { afterEach, expect, test, vi } from 'vitest';
 import { ZBClient } from 'zeebe-node';
 import { givenGateway, until } from './gateway-client.js';
 
 const CALLS = 1_800;
 const IN_FLIGHT = 100;
 
-test(
-  'zeebe-node makes thousands of calls in a row, and none of them breaks',
+afterEach(() => vi.unstubAllEnvs());
+
+test.for(['own', 'platform'])(
+  'zeebe-node makes thousands of calls in a row, and none of them breaks (http2: %s)',
   { timeout: 60_000 },
-  async () => {
+  async (http2) => {
+    vi.stubEnv('GREVY_HTTP2', http2);
     const { address, client } = await givenGateway();
     const zeebeNode = new ZBClient(address, { retry: false, loglevel: 'NONE', useTLS: false });
     try {
@@ -38,6 +41,7 @@ const HEADERS = {
 };
 
 test('a client is asked to leave, then told which of its calls were the last, and all of them go on', async () => {
+  vi.stubEnv('GREVY_HTTP2', 'platform');
   const { address } = await givenGateway();
   const session = connect(`http://${address}`);
   const goaways: unknown[][] = [];
