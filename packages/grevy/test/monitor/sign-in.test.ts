@@ -96,7 +96,9 @@ describe.skipIf(CHROMIUM === undefined)('the monitor of a server with sign-in', 
     await page.clock.pauseAt(3_600_000);
     const refused = page.waitForEvent('requestfinished', (request) => request.resourceType() === 'fetch');
     await page.goto(address);
-    expect((await (await refused).response())?.status()).toBe(401);
+    await refused;
+    // A further request lets the page read the first answer.
+    expect(await statusOf(page, 'GET', '/topology')).toBe(401);
     await page.clock.resume();
     await expect.poll(() => page.getByRole('heading', { level: 1 }).allTextContents()).toEqual(['Sign in']);
     await page.context().close();
