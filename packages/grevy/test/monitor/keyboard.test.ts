@@ -54,6 +54,19 @@ describe.skipIf(CHROMIUM === undefined)('by keyboard alone', () => {
     expect(address()).toBe('/processes?process=order&q=state:incident element:charge');
   });
 
+  it('keeps the suggestions open for who comes back to the search at once', async () => {
+    await press('/');
+
+    await page.locator('#search').evaluate(async (search) => {
+      search.blur();
+      search.focus();
+      // Due after the timer with which the page closes the list.
+      await new Promise((resolve) => setTimeout(resolve, 500));
+    });
+
+    expect(await page.locator('#search').getAttribute('aria-expanded')).toBe('true');
+  });
+
   it('completes the terms of a search', async () => {
     await press('/');
     await page.keyboard.type('proc');

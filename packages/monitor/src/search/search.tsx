@@ -42,6 +42,9 @@ export function Search() {
     setOpen(false);
     input.current?.blur();
   };
+  const closeUnlessFocused = () => {
+    if (document.activeElement !== input.current) setOpen(false);
+  };
   const take = (item: Suggestion) => {
     if ('to' in item.take) open(item.take.to);
     else {
@@ -91,7 +94,7 @@ export function Search() {
           setOpen(true);
         }}
         onFocus={() => setOpen(true)}
-        onBlur={() => setTimeout(() => setOpen(false), CLOSE_MS)}
+        onBlur={() => setTimeout(closeUnlessFocused, CLOSE_MS)}
         onKeyDown={onKeyDown}
       />
       {!isOpen && <kbd>/</kbd>}
