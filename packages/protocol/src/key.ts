@@ -52,7 +52,7 @@ export function partitionOfKey(key: Key): number {
 
 /** Counter part of the key; -1 for `NO_KEY`. */
 export function counterOfKey(key: Key): number {
-  return key < 0 ? -1 : key % COUNTER_SPAN;
+  return key < 0 ? -1 : key - partitionOfKey(key) * COUNTER_SPAN;
 }
 
 /** The key as the signed 64-bit integer of the wire. */

@@ -1,5 +1,5 @@
 /** What commands and elements do with jobs that exist (spec 13 §2). */
-import { EMPTY_DOCUMENT, type Key, type ValueOf } from '@grevy/protocol';
+import { EMPTY_DOCUMENT, VALUE_TYPES, type Key, type ValueOf } from '@grevy/protocol';
 import type { ElementContext } from '../elements/element.js';
 import { resolveJobIncident } from './incidents.js';
 import { visibleVariables } from '../state/variable-scopes.js';
@@ -24,12 +24,11 @@ export function publishWork(processing: Processing, jobKey: Key, job: ValueOf<'J
     notifyJobsAvailable(processing, job.type);
     return;
   }
-  const pushed = {
-    ...job,
+  const pushed = VALUE_TYPES.JOB.value.with(job, {
     deadline: processing.now + stream.timeoutMs,
     worker: stream.worker,
     variables: EMPTY_DOCUMENT,
-  };
+  });
   processing.newEvent('JOB_BATCH', 'ACTIVATED', {
     type: job.type,
     worker: stream.worker,
@@ -44,7 +43,7 @@ export function publishWork(processing: Processing, jobKey: Key, job: ValueOf<'J
   const variables = visibleVariables(processing.state, job.elementInstanceKey, stream.fetchVariables);
   processing.afterCommit({
     kind: 'push-job',
-    push: { key: jobKey, job: { ...pushed, variables }, streamId: stream.streamId },
+    push: { key: jobKey, job: VALUE_TYPES.JOB.value.with(pushed, { variables }), streamId: stream.streamId },
   });
 }
 

@@ -3,7 +3,7 @@
  * always follows it. Hooks of elements are built from these.
  */
 import type { FlowNode, SequenceFlow } from '@grevy/bpmn';
-import { NO_KEY, type Key, type ValueOf } from '@grevy/protocol';
+import { NO_KEY, VALUE_TYPES, type Key, type ValueOf } from '@grevy/protocol';
 import { InvariantError, isFailure, type Failure } from '../failure.js';
 import type { Processing } from '../kernel/processing.js';
 import type { ElementInstance } from '../state/element-instance.js';
@@ -103,12 +103,12 @@ export function activateChild(scope: ElementContext, child: ExecutableElement): 
 /** Takes a flow: its target will be activated with a key that is reserved here. */
 export function takeSequenceFlow(context: ElementContext, flow: SequenceFlow): void {
   const { processing, value } = context;
-  processing.newEvent('PROCESS_INSTANCE', 'SEQUENCE_FLOW_TAKEN', {
-    ...value,
+  const taken = VALUE_TYPES.PROCESS_INSTANCE.value.with(value, {
     elementId: flow.id,
     bpmnElementType: 'SEQUENCE_FLOW',
     bpmnEventType: 'UNSPECIFIED',
   });
+  processing.newEvent('PROCESS_INSTANCE', 'SEQUENCE_FLOW_TAKEN', taken);
   const target = valueFor(value, flow.target, value.flowScopeKey);
   processing.followUp('PROCESS_INSTANCE', 'ACTIVATE_ELEMENT', processing.newKey(), target);
 }

@@ -1,5 +1,5 @@
 /** JOB and JOB_BATCH events: the life of a job (the table of spec 13 §2.1). */
-import { EMPTY_DOCUMENT, NO_CATCH_EVENT_FOUND, NO_KEY, type Key, type ValueOf } from '@grevy/protocol';
+import { EMPTY_DOCUMENT, NO_CATCH_EVENT_FOUND, NO_KEY, VALUE_TYPES, type Key } from '@grevy/protocol';
 import { InvariantError } from '../failure.js';
 import { copyOf } from '../state/element-instance.js';
 import type { EngineState } from '../state/engine-state.js';
@@ -52,9 +52,11 @@ export const jobErrorThrown: Applier<'JOB'> = (state, key, value, timestampMs) =
 
 /** A job's variables travel in records only; they are collected anew whenever it is handed out. */
 function put(state: EngineState, key: Key, job: Job): void {
-  const value: ValueOf<'JOB'> =
-    job.value.variables === EMPTY_DOCUMENT ? job.value : { ...job.value, variables: EMPTY_DOCUMENT };
-  state.jobs.put(key, { ...job, value });
+  const value =
+    job.value.variables === EMPTY_DOCUMENT
+      ? job.value
+      : VALUE_TYPES.JOB.value.with(job.value, { variables: EMPTY_DOCUMENT });
+  state.jobs.put(key, { state: job.state, backingOff: job.backingOff, value });
 }
 
 function setJobOfElement(state: EngineState, elementInstanceKey: Key, jobKey: Key): void {

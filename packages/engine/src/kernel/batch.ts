@@ -14,28 +14,38 @@ import { SizeBudget } from './size-budget.js';
 const ENTRY_FRAME_BYTES = 20;
 const BATCH_FRAME_BYTES = 8;
 
-function emptyBatchBudget(maxBytes: number): SizeBudget<SizedRecord> {
-  let previous: SizedRecord | undefined;
-  let previousBytes = 0;
-  return new SizeBudget(
-    BATCH_FRAME_BYTES,
-    maxBytes,
-    (record) => {
-      // Many records have the very value of the one before, and nearly all have no reason of a rejection.
-      if (record.value !== previous?.value || record.rejectionReason !== previous.rejectionReason) {
-        previous = record;
-        previousBytes = estimateRecordSize(record) + ENTRY_FRAME_BYTES;
-      }
-      return previousBytes;
-    },
-    (record) => measureRecordSize(record) + ENTRY_FRAME_BYTES,
-  );
-}
+const estimatedEntryBytes = (record: SizedRecord): number => estimateRecordSize(record) + ENTRY_FRAME_BYTES;
+const entryBytes = (record: SizedRecord): number => measureRecordSize(record) + ENTRY_FRAME_BYTES;
 
 /** Whether a batch has room for this record at all. */
 export function fitsIntoBatch(record: SizedRecord, maxBytes: number): boolean {
-  return emptyBatchBudget(maxBytes).take(record);
+  const room = maxBytes - BATCH_FRAME_BYTES;
+  return estimatedEntryBytes(record) <= room || entryBytes(record) <= room;
 }
+
+/**
+ * What is before the first record. It has the shape of records, with no number in it: V8 then lets all records share their keys
+ * and timestamps, which are too large to be kept in place, instead of copying them for each record and each read.
+ */
+const NO_RECORD: Readonly<Record<keyof AnyRecord, undefined>> = {
+  position: undefined,
+  sourceRecordPosition: undefined,
+  key: undefined,
+  timestamp: undefined,
+  recordType: undefined,
+  valueType: undefined,
+  intent: undefined,
+  rejectionType: undefined,
+  rejectionReason: undefined,
+  brokerVersion: undefined,
+  partitionId: undefined,
+  authorizedTenants: undefined,
+  recordVersion: undefined,
+  value: undefined,
+  processedInBatch: undefined,
+  operationReference: undefined,
+  sender: undefined,
+};
 
 export class Batch {
   readonly records: AnyRecord[] = [];
@@ -43,6 +53,7 @@ export class Batch {
   #queueHead = 0;
   readonly #budget: SizeBudget<SizedRecord>;
   #completedCommands = 0;
+  #lastEstimate = 0;
 
   constructor(
     readonly firstPosition: number,
@@ -51,7 +62,7 @@ export class Batch {
     private readonly commandLimit: number,
     private readonly maxBytes: number,
   ) {
-    this.#budget = emptyBatchBudget(maxBytes);
+    this.#budget = new SizeBudget(BATCH_FRAME_BYTES, maxBytes, estimatedEntryBytes, entryBytes);
   }
 
   /** Commands of this batch that were processed to their end. */
@@ -64,8 +75,8 @@ export class Batch {
   }
 
   /** Whether an entry of this size (plus a reserve the caller wants to keep) can still be appended. */
-  hasRoomFor(entryBytes: number): boolean {
-    return this.#budget.hasRoomFor(entryBytes + ENTRY_FRAME_BYTES);
+  hasRoomFor(bytes: number): boolean {
+    return this.#budget.hasRoomFor(bytes + ENTRY_FRAME_BYTES);
   }
 
   /** Bytes that entries may still take, their frames left out. */
@@ -80,13 +91,15 @@ export class Batch {
 
   /** @throws BatchSizeExceededError when the record does not fit; then nothing was appended. */
   append(record: AnyRecord): void {
-    if (!this.#budget.take(record)) {
+    // Many records have the very value of the one before, and nearly all have no reason of a rejection.
+    const last = this.records.at(-1) ?? NO_RECORD;
+    const isLikeLast = record.value === last.value && record.rejectionReason === last.rejectionReason;
+    const estimate = isLikeLast ? this.#lastEstimate : estimatedEntryBytes(record);
+    if (!this.#budget.take(record, estimate)) {
       const usedBytes = this.maxBytes - this.#budget.freeBytes;
-      throw new BatchSizeExceededError(
-        usedBytes + measureRecordSize(record) + ENTRY_FRAME_BYTES,
-        this.maxBytes,
-      );
+      throw new BatchSizeExceededError(usedBytes + entryBytes(record), this.maxBytes);
     }
+    this.#lastEstimate = estimate;
     this.records.push(record);
     if (record.processedInBatch) this.#queue.push(record);
   }

@@ -133,7 +133,7 @@ export class Engine {
 
   #commit(processing: Processing, repetitions = 0, exceptions = NO_EXCEPTIONS): BatchResult {
     this.state.commit();
-    for (const [key, awaited] of processing.newAwaitedResults) this.#awaitedResults.set(key, awaited);
+    processing.newAwaitedResults?.forEach((awaited, key) => this.#awaitedResults.set(key, awaited));
     for (const key of processing.answeredResults) this.#awaitedResults.delete(key);
     const { batch, responses, postCommitTasks } = processing;
     return { records: batch.records, responses, postCommitTasks, repetitions, exceptions };

@@ -45,8 +45,8 @@ export interface AwaitedResult {
 export class Processing {
   readonly responses: EngineResponse[] = [];
   readonly postCommitTasks: PostCommitTask[] = [];
-  /** Results that clients wait for since this batch, by process instance. */
-  readonly newAwaitedResults = new Map<Key, AwaitedResult>();
+  /** Results that clients wait for since this batch, by process instance; most batches have none. */
+  newAwaitedResults: Map<Key, AwaitedResult> | undefined;
   readonly answeredResults: Key[] = [];
   /** The clock of expressions is the batch's timestamp, so replay and simulation see the same `now()`. */
   readonly feelRuntime: FeelRuntime;
@@ -201,6 +201,7 @@ export class Processing {
   /** Remembers that the client of the current command waits for the process to complete. */
   awaitResult(processInstanceKey: Key, fetchVariables: readonly string[]): void {
     if (this.requestId !== undefined) {
+      this.newAwaitedResults ??= new Map();
       this.newAwaitedResults.set(processInstanceKey, { requestId: this.requestId, fetchVariables });
     }
   }
@@ -208,7 +209,7 @@ export class Processing {
   /** The client that waits for this process instance; it waits no longer, whether it is answered now or never. */
   takeAwaitedResult(processInstanceKey: Key): AwaitedResult | undefined {
     const awaited =
-      this.newAwaitedResults.get(processInstanceKey) ?? this.awaitedResults.get(processInstanceKey);
+      this.newAwaitedResults?.get(processInstanceKey) ?? this.awaitedResults.get(processInstanceKey);
     if (awaited !== undefined) this.answeredResults.push(processInstanceKey);
     return awaited;
   }

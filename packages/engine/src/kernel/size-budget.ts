@@ -21,9 +21,8 @@ export class SizeBudget<Item> {
     this.#bytes = usedBytes;
   }
 
-  /** Takes an item if there is room for it. */
-  take(item: Item): boolean {
-    const estimated = this.estimate(item);
+  /** Takes an item if there is room for it. @param estimated its estimate, for who knows it already */
+  take(item: Item, estimated = this.estimate(item)): boolean {
     if (this.#bytes + estimated <= this.maxBytes) {
       this.#bytes += estimated;
       this.#estimated.push(item);

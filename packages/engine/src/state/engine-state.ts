@@ -39,12 +39,15 @@ import { ProcessStartTriggers } from './process-start-triggers.js';
 import { SignalSubscriptions } from './signal-subscriptions.js';
 import { DueIndex } from './table/due-index.js';
 import { GroupIndex } from './table/group-index.js';
+import { IndexesOfPart } from './table/indexes-of-part.js';
 import { TableSet, type TableSetOptions } from './table/table-set.js';
 import { UniqueIndex } from './table/unique-index.js';
 import { Timers } from './timers.js';
 import { variable, type Variable } from './variable.js';
 
 type ProcessInstanceValue = ValueOf<'PROCESS_INSTANCE'>;
+
+const NO_VARIABLES: readonly Variable[] = [];
 
 /** How much of the state stays in memory. */
 export interface StateSettings extends Pick<TableSetOptions, 'budgetBytes'> {
@@ -116,8 +119,10 @@ export class EngineState {
     this.tables = new TableSet({ ...options, partitionBase: makeKey(partitionId, 0) });
     const { tables } = this;
     this.elementInstances = tables.table('element-instances', entityCodec(elementInstance), [
-      this.#childrenByScope,
-      this.#processInstancesByDefinition,
+      new IndexesOfPart<ElementInstance>(
+        ({ value }) => value,
+        [this.#childrenByScope, this.#processInstancesByDefinition],
+      ),
     ]);
     this.variables = tables.table(
       'variables',
@@ -205,13 +210,8 @@ export class EngineState {
   }
 
   localVariables(scopeKey: Key): readonly Variable[] {
-    const variables: Variable[] = [];
-    if (!this.hasLocalVariables(scopeKey)) return variables;
-    for (const key of this.#variablesByName.keysOf(scopeKey)) {
-      const variable = this.variables.get(key);
-      if (variable !== undefined) variables.push(variable);
-    }
-    return variables;
+    if (!this.hasLocalVariables(scopeKey)) return NO_VARIABLES;
+    return this.#variablesByName.keysOf(scopeKey).map((key) => this.variables.getOrThrow(key));
   }
 
   // Events

@@ -9,20 +9,25 @@ import { sharedModel } from './shared-models.js';
 
 export class ProcessModels {
   readonly #byKey = new Map<Key, ExecutableProcess>();
+  /** Each step of an instance asks several times for the same one. */
+  #recent: { readonly key: Key; readonly process: ExecutableProcess } | undefined;
 
   constructor(private readonly resourceOf: (key: Key) => ValueOf<'PROCESS'> | undefined) {}
 
   /** Takes a model that a deployment has just read, so that it is not parsed again. */
   remember(key: Key, process: ExecutableProcess): void {
     this.#byKey.set(key, process);
+    this.#recent = undefined;
   }
 
   forget(key: Key): void {
     this.#byKey.delete(key);
+    this.#recent = undefined;
   }
 
   get(key: Key): ExecutableProcess {
-    return this.#byKey.get(key) ?? this.#read(key);
+    if (this.#recent?.key !== key) this.#recent = { key, process: this.#byKey.get(key) ?? this.#read(key) };
+    return this.#recent.process;
   }
 
   #read(key: Key): ExecutableProcess {

@@ -1,5 +1,11 @@
 /** Reads variables through the scopes of element instances (spec 10 §5.1, spec 13 §8.1). */
-import { documentFromEntries, type JsonDocument, type JsonText, type Key } from '@grevy/protocol';
+import {
+  documentFromEntries,
+  type DocumentEntry,
+  type JsonDocument,
+  type JsonText,
+  type Key,
+} from '@grevy/protocol';
 import { compareStoredText } from './storage-order.js';
 import type { Variable } from './variable.js';
 
@@ -21,7 +27,9 @@ export function variableOf(state: VariableScopes, scopeKey: Key, name: string): 
 
 /** The variables of one scope alone. */
 export function localDocument(state: VariableScopes, scopeKey: Key): JsonDocument {
-  return documentFromEntries(sortedLocalEntries(state, scopeKey));
+  return documentFromEntries(
+    inStorageOrder(state.localVariables(scopeKey)).map(({ name, value }) => [name, value]),
+  );
 }
 
 /**
@@ -34,19 +42,36 @@ export function visibleVariables(
   fetchVariables: readonly string[] = [],
 ): JsonDocument {
   const wanted = fetchVariables.length > 0 ? new Set(fetchVariables) : undefined;
-  const seen = new Set<string>();
-  const entries: (readonly [string, JsonText])[] = [];
+  const entries: DocumentEntry[] = [];
+  // Most variables are those of one scope, where nothing can be hidden.
+  let hidden: Set<string> | undefined;
   for (let scope: Key | undefined = scopeKey; scope !== undefined; scope = state.parentScopeOf(scope)) {
-    for (const entry of sortedLocalEntries(state, scope)) {
-      if (seen.has(entry[0]) || (wanted !== undefined && !wanted.has(entry[0]))) continue;
-      seen.add(entry[0]);
-      entries.push(entry);
+    const variables = inStorageOrder(state.localVariables(scope));
+    if (variables.length > 0 && entries.length > 0) hidden ??= new Set(entries.map(([name]) => name));
+    for (const { name, value } of variables) {
+      if (hidden?.has(name) === true || wanted?.has(name) === false) continue;
+      hidden?.add(name);
+      entries.push([name, value]);
     }
   }
   return documentFromEntries(entries);
 }
 
-function sortedLocalEntries(state: VariableScopes, scopeKey: Key): (readonly [string, JsonText])[] {
-  const entries = state.localVariables(scopeKey).map((variable) => [variable.name, variable.value] as const);
-  return entries.length > 1 ? entries.sort((a, b) => compareStoredText(a[0], b[0])) : entries;
+/** Up to so many variables are put in order one by one: the built-in sort takes a kilobyte to begin. */
+const FEW_VARIABLES = 8;
+
+function inStorageOrder(variables: readonly Variable[]): readonly Variable[] {
+  if (variables.length <= 1) return variables;
+  const sorted = [...variables];
+  if (sorted.length > FEW_VARIABLES) return sorted.sort((a, b) => compareStoredText(a.name, b.name));
+  variables.forEach((variable, count) => {
+    let place = count;
+    for (; place > 0; place -= 1) {
+      const before = sorted[place - 1];
+      if (before === undefined || compareStoredText(before.name, variable.name) < 0) break;
+      sorted[place] = before;
+    }
+    sorted[place] = variable;
+  });
+  return sorted;
 }

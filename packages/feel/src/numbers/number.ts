@@ -131,7 +131,7 @@ export function truncate(value: FeelNumber): number {
 
 /** The low 32 bits of the whole part, as Java's `intValue()`. */
 export function toInt32(value: FeelNumber): number {
-  if (typeof value === 'number') return Number(BigInt.asIntN(32, BigInt(value)));
+  if (typeof value === 'number') return value | 0;
   // Beyond 10^64 all of the low 64 bits are zero.
   if (value.scale < -64) return 0;
   return Number(BigInt.asIntN(32, value.withScale(0, 'DOWN').unscaled));

@@ -5,11 +5,14 @@
 import { isKey, type Key, NO_KEY } from '../key.js';
 import { MAX_DECODED_LENGTH_BYTES } from '../limits.js';
 import { DecodeError } from './decode-error.js';
+import { knownAscii } from './known-texts.js';
 import { decodeUtf8 } from './text-encoding.js';
 import { KEY_ABSENT, KEY_LITERAL, RECENT_KEYS } from './wire.js';
 
 /** Up to here a loop over the bytes is faster than the decoder. */
 const SHORT_STRING_LENGTH = 24;
+/** Longer identifiers are not looked for among those that were read before. */
+const KNOWN_IDENTIFIER_LENGTH = 64;
 const TWO_POW_32 = 2 ** 32;
 
 export class BatchReader {
@@ -118,18 +121,16 @@ export class BatchReader {
   readString(): string {
     const length = this.#readLength();
     const at = this.#take(length);
-    const text =
-      (length <= SHORT_STRING_LENGTH ? this.#shortAscii(at, length) : undefined) ??
-      decodeUtf8(this.#buffer.subarray(at, at + length));
-    if (text === undefined) throw this.error('Expected UTF-8 text, but the bytes are not UTF-8');
-    return text;
+    return (
+      (length <= SHORT_STRING_LENGTH ? this.#shortAscii(at, length) : undefined) ?? this.#utf8(at, length)
+    );
   }
 
   readIdentifier(): string {
     const number = this.readUnsigned();
     if (number === 0) {
       this.#identifierOffsets.push(this.#offset);
-      const text = this.readString();
+      const text = this.#readTextOfIdentifier();
       this.#identifiers.push(text);
       return text;
     }
@@ -162,7 +163,7 @@ export class BatchReader {
   #readSkipped(number: number): string {
     const behind = this.#offset;
     this.#offset = this.#offsetOfIdentifier(number);
-    const text = this.readString();
+    const text = this.#readTextOfIdentifier();
     this.#offset = behind;
     this.#identifiers[number] = text;
     return text;
@@ -196,6 +197,19 @@ export class BatchReader {
   #checkedKey(value: number): Key {
     if (!isKey(value)) throw this.error(`Expected a key, but was ${value}`);
     return value;
+  }
+
+  #readTextOfIdentifier(): string {
+    const length = this.#readLength();
+    const at = this.#take(length);
+    const known = length <= KNOWN_IDENTIFIER_LENGTH ? knownAscii(this.#buffer, at, at + length) : undefined;
+    return known ?? this.#utf8(at, length);
+  }
+
+  #utf8(at: number, length: number): string {
+    const text = decodeUtf8(this.#buffer.subarray(at, at + length));
+    if (text === undefined) throw this.error('Expected UTF-8 text, but the bytes are not UTF-8');
+    return text;
   }
 
   #shortAscii(at: number, length: number): string | undefined {

@@ -142,6 +142,8 @@ export interface ObjectSchema<F extends FieldMap> {
   readonly describe: Describe<F>;
   /** A value with every field: the given ones, and defaults for the rest. */
   create(input: InputOfFields<F>): ValueOfFields<F>;
+  /** A copy with other values in some fields. Where it counts, it is several times cheaper than a spread. */
+  with(original: ValueOfFields<F>, changes: Partial<ValueOfFields<F>>): ValueOfFields<F>;
   /** Writes the binary form. */
   encode(writer: BatchWriter, value: ValueOfFields<F>): void;
   /**

@@ -1,53 +1,34 @@
-/** Words that take from an input: a description that runs with them yields a value with defaults filled in. */
+/** Makes values of a description. They all have one shape, which a spread would not keep, and what reads them stays fast. */
 import type { NamedField } from './description.js';
+import { fieldOfValue, generated } from './generated.js';
 
-export class ObjectCreator {
-  readonly #describe: (words: ObjectCreator) => object;
-  readonly #names: readonly string[];
-  readonly #defaults: readonly unknown[];
-  #input: Readonly<Record<string, unknown>> = {};
-  #index = 0;
+/** Takes each field from an input, or else its default. @throws TypeError if a required one is missing, which the types forbid */
+export function objectCreator(fields: readonly NamedField[]): (input: object) => object {
+  const scope: Record<string, unknown> = { missing };
+  const literal = literalOf(fields, ([name, { defaultValue }], index) => {
+    scope[`default${index}`] = defaultValue;
+    return defaultValue === undefined ? `missing(${JSON.stringify(name)})` : `default${index}`;
+  });
+  return generated(`function create(value) { let given; return ${literal}; }`, scope);
+}
 
-  constructor(describe: (words: ObjectCreator) => object, fields: readonly NamedField[]) {
-    this.#describe = describe;
-    this.#names = fields.map(([name]) => name);
-    this.#defaults = fields.map(([, field]) => field.defaultValue);
-  }
+/** Takes each field from the changes, or else from the original. */
+export function objectChanger(fields: readonly NamedField[]): (original: object, changes: object) => object {
+  const literal = literalOf(fields, ([name]) => `original[${JSON.stringify(name)}]`);
+  return generated(`function change(original, value) { let given; return ${literal}; }`, {});
+}
 
-  /**
-   * A value with every field.
-   * @throws TypeError if a required field is missing, which the types forbid.
-   */
-  create(input: object): object {
-    this.#input = input as Readonly<Record<string, unknown>>;
-    this.#index = 0;
-    return this.#describe(this);
-  }
+function literalOf(
+  fields: readonly NamedField[],
+  otherwise: (field: NamedField, index: number) => string,
+): string {
+  const members = fields.map((field, index) => {
+    const [name] = field;
+    return `${JSON.stringify(name)}: (given = ${fieldOfValue(name)}) !== undefined ? given : ${otherwise(field, index)}`;
+  });
+  return `{ ${members.join(', ')} }`;
+}
 
-  #take(): unknown {
-    const index = this.#index++;
-    const name = this.#names[index] as string;
-    const given = this.#input[name];
-    if (given !== undefined) return given;
-    const defaultValue = this.#defaults[index];
-    if (defaultValue === undefined) throw new TypeError(`Expected the field ${name}, but it is missing`);
-    return defaultValue;
-  }
-
-  string = this.#take;
-  identifier = this.#take;
-  int = this.#take;
-  long = this.#take;
-  key = this.#take;
-  keyOrCount = this.#take;
-  boolean = this.#take;
-  bytes = this.#take;
-  document = this.#take;
-  jsonText = this.#take;
-  enumeration = this.#take;
-  listOf = this.#take;
-  keys = this.#take;
-  identifiers = this.#take;
-  object = this.#take;
-  variant = this.#take;
+function missing(name: string): never {
+  throw new TypeError(`Expected the field ${name}, but it is missing`);
 }

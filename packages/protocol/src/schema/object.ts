@@ -3,7 +3,7 @@ import { BatchReader } from '../codec/batch-reader.js';
 import { MAX_STORED_FIELDS } from '../limits.js';
 import type { Describe, FieldMap, ObjectSchema, ValueOfFields } from './description.js';
 import { describedFields } from './field.js';
-import { ObjectCreator } from './object-creator.js';
+import { objectChanger, objectCreator } from './object-creator.js';
 import { objectToJson } from './object-json.js';
 import { ObjectReader } from './object-reader.js';
 import { estimatedSize, exactSize } from './object-size.js';
@@ -27,8 +27,7 @@ export function object<F extends FieldMap>(
       `Expected at most ${MAX_STORED_FIELDS} fields (MAX_STORED_FIELDS), but were ${fields.length}`,
     );
   }
-  // The words decide what the literal of the description holds: with these two it is the value itself.
-  const creator = new ObjectCreator((words) => describe(words as never), fields);
+  // The words decide what the literal of the description holds: with those of the reader it is the value itself.
   const reader = new ObjectReader(
     (words) => describe(words as never),
     fields,
@@ -37,7 +36,9 @@ export function object<F extends FieldMap>(
   // Most threads use few descriptions, so what is generated takes its place with the first call.
   const schema: { -readonly [Member in keyof ObjectSchema<F>]: ObjectSchema<F>[Member] } = {
     describe,
-    create: (input) => creator.create(input) as ValueOfFields<F>,
+    create: (input) => (schema.create = objectCreator(fields) as ObjectSchema<F>['create'])(input),
+    with: (original, changes) =>
+      (schema.with = objectChanger(fields) as ObjectSchema<F>['with'])(original, changes),
     encode: (writer, value) => (schema.encode = objectWriter(fields))(writer, value),
     decode: (source) => reader.read(source) as ValueOfFields<F>,
     toJson: objectToJson(fields, jsonConstants),

@@ -1,4 +1,5 @@
 /** JOB COMPLETE: a worker has done the job (spec 13 §3.1). */
+import { VALUE_TYPES } from '@grevy/protocol';
 import { storeResult } from '../../behaviours/event-triggers.js';
 import { ELEMENTS } from '../../elements/registry.js';
 import { contextOf, requestCompletion } from '../../elements/transitions.js';
@@ -14,7 +15,7 @@ export const completeJob: CommandHandler<'JOB'> = {
       verbForForeignTenant: 'update retries for',
     });
     if (job === undefined) return;
-    const completed = { ...job.value, variables: value.variables };
+    const completed = VALUE_TYPES.JOB.value.with(job.value, { variables: value.variables });
     processing.event('JOB', 'COMPLETED', key, completed);
     processing.respond('JOB', 'COMPLETED', key, completed);
 

@@ -1,7 +1,14 @@
 /**
  * PROCESS_INSTANCE_CREATION CREATE and CREATE_WITH_AWAITING_RESULT: a client starts a process (spec 10 §3.1, §3.2, §3.3).
  */
-import { keyToText, type Key, type RecordOf, type RejectionType, type ValueOf } from '@grevy/protocol';
+import {
+  keyToText,
+  VALUE_TYPES,
+  type Key,
+  type RecordOf,
+  type RejectionType,
+  type ValueOf,
+} from '@grevy/protocol';
 import { ScopeSubscriptionError } from '../../behaviours/element-activation.js';
 import { mergeLocal } from '../../behaviours/variables.js';
 import { ELEMENTS } from '../../elements/registry.js';
@@ -86,7 +93,12 @@ function create(
     };
     activateStartInstructions(root, value.startInstructions);
   }
-  const created = { ...value, bpmnProcessId, version, processDefinitionKey, processInstanceKey };
+  const created = VALUE_TYPES.PROCESS_INSTANCE_CREATION.value.with(value, {
+    bpmnProcessId,
+    version,
+    processDefinitionKey,
+    processInstanceKey,
+  });
   return { key: processing.newEvent('PROCESS_INSTANCE_CREATION', 'CREATED', created), value: created };
 }
 

@@ -9,8 +9,7 @@
  */
 
 import { InvariantError } from '../../failure.js';
-import { Page, type Generation } from './page.js';
-import type { SlotSet } from './slot-set.js';
+import { Page, type Generation, type PageParts } from './page.js';
 import type { StoredTable, TableChange } from './stored-table.js';
 import type { Entity, TableCodec } from './table-codec.js';
 import type { TableContext } from './table-context.js';
@@ -19,6 +18,9 @@ import type { Undoable } from './undo-journal.js';
 /** What an entity takes of the heap besides its documents, with its place in a page: the mean of a waiting instance. */
 const ENTITY_BYTES = 350;
 
+/** How far back the list of dirty pages is searched for one that has become empty. */
+const RECENTLY_LISTED_PAGES = 32;
+
 export abstract class EntityTable<K extends number | string, S extends number | string, V extends Entity>
   implements Undoable, StoredTable
 {
@@ -26,7 +28,7 @@ export abstract class EntityTable<K extends number | string, S extends number | 
   readonly #context: TableContext;
   readonly #codec: TableCodec<V>;
   readonly #pages = new Map<number, Page<S, V>>();
-  readonly #newSlotSet: () => SlotSet<S>;
+  readonly #pageParts: PageParts<S, V>;
   #recentPage: Page<S, V> | undefined;
   #keptPage: Page<S, V> | undefined;
   #size = 0;
@@ -45,12 +47,12 @@ export abstract class EntityTable<K extends number | string, S extends number | 
     context: TableContext,
     name: string,
     codec: TableCodec<V>,
-    newSlotSet: () => SlotSet<S>,
+    pageParts: PageParts<S, V>,
   ) {
     this.#context = context;
     this.name = name;
     this.#codec = codec;
-    this.#newSlotSet = newSlotSet;
+    this.#pageParts = pageParts;
   }
 
   protected abstract isKey(key: number | string): key is K;
@@ -88,7 +90,7 @@ export abstract class EntityTable<K extends number | string, S extends number | 
     const page = this.#page(this.pageNumber(key));
     if (page === undefined) return false;
     const slot = this.slot(key);
-    return page.hot.has(slot) || page.isEvicted(slot);
+    return page.hot.get(slot) !== undefined || page.isEvicted(slot);
   }
 
   /** Adds an entity under a new key. @throws InvariantError when the key is taken. */
@@ -213,16 +215,16 @@ export abstract class EntityTable<K extends number | string, S extends number | 
 
   #page(number: number): Page<S, V> | undefined {
     const recent = this.#recentPage;
-    const page = recent?.number === number ? recent : this.#pages.get(number);
-    if (page === undefined) return undefined;
-    this.#recentPage = page;
+    if (recent?.number === number) return recent;
+    const page = this.#pages.get(number);
+    if (page !== undefined) this.#recentPage = page;
     return page;
   }
 
   #pageOrNew(number: number): Page<S, V> {
     const existing = this.#page(number);
     if (existing !== undefined) return existing;
-    const page = new Page<S, V>(number, this.#newSlotSet);
+    const page = new Page<S, V>(number, this.#pageParts);
     this.#pages.set(number, page);
     this.#recentPage = page;
     return page;
@@ -302,6 +304,13 @@ export abstract class EntityTable<K extends number | string, S extends number | 
     this.#dirtyPages[generation].push(page);
   }
 
+  /** Most pages are empty again soon after they were listed, and need not be kept until the next checkpoint. */
+  #unlist(page: Page<S, V>): void {
+    const pages = this.#dirtyPages[this.#generation];
+    const place = page.listed[this.#generation] ? pages.indexOf(page, -RECENTLY_LISTED_PAGES) : -1;
+    if (place >= 0) pages.splice(place, 1);
+  }
+
   #encodePage(page: Page<S, V>, changes: TableChange<K>[]): void {
     for (const slot of page.dirty[this.#frozenGeneration]) {
       const value = page.preserved?.has(slot) === true ? page.preserved.get(slot) : page.hot.get(slot);
@@ -330,10 +339,10 @@ export abstract class EntityTable<K extends number | string, S extends number | 
 
   #evictPage(page: Page<S, V>): number {
     let evicted = 0;
-    for (const [slot, value] of page.hot) {
+    for (const slot of page.hot.keys()) {
       if (page.isDirty(slot)) continue;
+      this.#hotBytes -= this.#bytesOf(page.hot.get(slot));
       page.hot.delete(slot);
-      this.#hotBytes -= this.#bytesOf(value);
       evicted++;
     }
     return evicted;
@@ -343,5 +352,6 @@ export abstract class EntityTable<K extends number | string, S extends number | 
     if (!page.isEmpty || page === this.#keptPage || this.#pages.get(page.number) !== page) return;
     this.#pages.delete(page.number);
     if (this.#recentPage === page) this.#recentPage = undefined;
+    this.#unlist(page);
   }
 }

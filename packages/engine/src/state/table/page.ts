@@ -7,16 +7,23 @@
  *  3. A dirty slot is never evicted.
  */
 
+import type { SlotMap } from './slot-map.js';
 import type { SlotSet } from './slot-set.js';
 import type { Entity } from './table-codec.js';
 
 /** Changes are collected in one generation while the other one is frozen and written. */
 export type Generation = 0 | 1;
 
+/** How the pages of a table keep their slots. */
+export interface PageParts<S, V> {
+  newMap(): SlotMap<S, V>;
+  newSet(): SlotSet<S>;
+}
+
 export class Page<S, V extends Entity> {
   readonly number: number;
   /** The entities held in memory. */
-  readonly hot = new Map<S, V>();
+  readonly hot: SlotMap<S, V>;
   /** Slots that exist in the newest checkpoint or in the one that is being written. */
   readonly stored: SlotSet<S>;
   /** Slots changed since the checkpoint of their generation began. */
@@ -30,10 +37,11 @@ export class Page<S, V extends Entity> {
   /** Epoch of the last access; what was not touched for a while may be evicted. */
   lastUse = 0;
 
-  constructor(number: number, slots: () => SlotSet<S>) {
+  constructor(number: number, parts: PageParts<S, V>) {
     this.number = number;
-    this.stored = slots();
-    this.dirty = [slots(), slots()];
+    this.hot = parts.newMap();
+    this.stored = parts.newSet();
+    this.dirty = [parts.newSet(), parts.newSet()];
   }
 
   isDirty(slot: S): boolean {
@@ -42,7 +50,7 @@ export class Page<S, V extends Entity> {
 
   /** Whether the slot holds an entity that is only in the checkpoint. */
   isEvicted(slot: S): boolean {
-    return this.stored.has(slot) && !this.hot.has(slot) && !this.isDirty(slot);
+    return this.stored.has(slot) && this.hot.get(slot) === undefined && !this.isDirty(slot);
   }
 
   /** Whether nothing at all would be lost with this page. */

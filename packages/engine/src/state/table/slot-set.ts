@@ -14,8 +14,8 @@ const BITS_PER_WORD = 32;
 /** A `SlotSet` of the numbers below a fixed capacity, one bit each; iterates in ascending order. */
 export class SlotBitmap implements SlotSet<number> {
   readonly #capacity: number;
-  /** Allocated with the first slot: most sets of most pages stay empty. */
-  #words: Int32Array | undefined;
+  /** Allocated with the first slot: most sets of most pages stay empty. A typed array would cost a call of the allocator. */
+  #words: number[] | undefined;
   #size = 0;
 
   constructor(capacity: number) {
@@ -32,7 +32,7 @@ export class SlotBitmap implements SlotSet<number> {
   }
 
   add(slot: number): void {
-    this.#words ??= new Int32Array(Math.ceil(this.#capacity / BITS_PER_WORD));
+    this.#words ??= new Array<number>(Math.ceil(this.#capacity / BITS_PER_WORD)).fill(0);
     const word = this.#words[slot >> 5] ?? 0;
     const bit = 1 << (slot & 31);
     if ((word & bit) !== 0) return;

@@ -20,15 +20,18 @@ export class StringIds {
   readonly #shards: (Map<string, StringUse> | undefined)[] = [];
   readonly #freeIds: number[] = [];
   #nextId = 0;
+  /** One change asks several times for the same string. */
+  #recentText = '';
+  #recentShard = stringHash('') % SHARD_COUNT;
 
   /** The number of `text`; it may have none when nothing refers to it. */
   find(text: string): number | undefined {
-    return this.#shards[stringHash(text) % SHARD_COUNT]?.get(text)?.id;
+    return this.#shards[this.#shardOf(text)]?.get(text)?.id;
   }
 
   /** Adds a reference to `text` and returns its number. */
   acquire(text: string): number {
-    const shard = (this.#shards[stringHash(text) % SHARD_COUNT] ??= new Map<string, StringUse>());
+    const shard = (this.#shards[this.#shardOf(text)] ??= new Map<string, StringUse>());
     const use = shard.get(text);
     if (use !== undefined) {
       use.count++;
@@ -41,12 +44,17 @@ export class StringIds {
 
   /** Takes a reference away that `acquire` added. */
   release(text: string): void {
-    const shard = this.#shards[stringHash(text) % SHARD_COUNT];
+    const shard = this.#shards[this.#shardOf(text)];
     const use = shard?.get(text);
     if (shard === undefined || use === undefined || --use.count > 0) return;
     // A few names come and go with every instance, and a map that becomes empty is made anew.
     if (shard.size === 1 && text.length <= KEPT_LENGTH) return;
     shard.delete(text);
     this.#freeIds.push(use.id);
+  }
+
+  #shardOf(text: string): number {
+    if (text !== this.#recentText) this.#recentShard = stringHash((this.#recentText = text)) % SHARD_COUNT;
+    return this.#recentShard;
   }
 }

@@ -10,7 +10,7 @@ const PAGE_COUNT = 256;
 
 export class StringTable<V extends Entity> extends EntityTable<string, string, V> {
   constructor(context: TableContext, name: string, codec: TableCodec<V>) {
-    super(context, name, codec, () => new Set<string>());
+    super(context, name, codec, { newMap: () => new Map<string, V>(), newSet: () => new Set<string>() });
   }
 
   protected override isKey(key: number | string): key is string {

@@ -1,12 +1,13 @@
 /** A table of entities with numeric keys and secondary indexes. */
 
 import { EntityTable } from './entity-table.js';
+import { SlotArray } from './slot-map.js';
 import { SlotBitmap } from './slot-set.js';
 import type { Entity, TableCodec } from './table-codec.js';
 import type { TableContext } from './table-context.js';
 import type { TableIndex } from './table-index.js';
 
-/** Keys per page. */
+/** Keys per page; a power of two. */
 const PAGE_SIZE = 1024;
 
 /** Entities by key (`partition * 2^45 + counter`). Keys of other partitions are fine; few are expected. */
@@ -20,7 +21,10 @@ export class Table<V extends Entity> extends EntityTable<number, number, V> {
     codec: TableCodec<V>,
     indexes: readonly TableIndex<V>[] = [],
   ) {
-    super(context, name, codec, () => new SlotBitmap(PAGE_SIZE));
+    super(context, name, codec, {
+      newMap: () => new SlotArray<V>(PAGE_SIZE),
+      newSet: () => new SlotBitmap(PAGE_SIZE),
+    });
     this.#base = context.partitionBase;
     this.#indexes = indexes;
   }
@@ -34,8 +38,7 @@ export class Table<V extends Entity> extends EntityTable<number, number, V> {
   }
 
   protected override slot(key: number): number {
-    const offset = key - this.#base;
-    return offset - Math.floor(offset / PAGE_SIZE) * PAGE_SIZE;
+    return (key - this.#base) & (PAGE_SIZE - 1);
   }
 
   protected override keyAt(pageNumber: number, slot: number): number {

@@ -1,0 +1,25 @@
+/** Indexes that look at one part of their entities only, and need not hear of changes that leave it as it is. */
+
+import type { Entity } from './table-codec.js';
+import type { TableIndex } from './table-index.js';
+
+export class IndexesOfPart<V extends Entity> implements TableIndex<V> {
+  /** @param partOf all that the indexes read of an entity */
+  constructor(
+    private readonly partOf: (value: V) => object,
+    private readonly indexes: readonly TableIndex<V>[],
+  ) {}
+
+  added(key: number, value: V): void {
+    for (const index of this.indexes) index.added(key, value);
+  }
+
+  removed(key: number, value: V): void {
+    for (const index of this.indexes) index.removed(key, value);
+  }
+
+  replaced(key: number, previous: V, value: V): void {
+    if (this.partOf(previous) === this.partOf(value)) return;
+    for (const index of this.indexes) index.replaced(key, previous, value);
+  }
+}
