@@ -40,7 +40,18 @@ export class OpenJobStreams implements JobStreamRegistry {
 
   open(spec: JobStreamSpec, push: (job: PushedJob) => Promise<boolean>): JobStreamHandle {
     this.#lastId += 1;
-    const stream: RegisteredStream = { ...spec, streamId: this.#lastId, push };
+    // Field by field: a spread gives each stream a shape of its own, for which V8 compiles the engine anew.
+    const { jobType, worker, timeoutMs, fetchVariables, tenantIds } = spec;
+    const streamId = this.#lastId;
+    const stream: RegisteredStream = {
+      jobType,
+      worker,
+      timeoutMs,
+      fetchVariables,
+      tenantIds,
+      streamId,
+      push,
+    };
     this.#streams.add(stream);
     for (const listener of this.#listeners) listener.opened(stream);
     return {

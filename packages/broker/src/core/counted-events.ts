@@ -1,11 +1,25 @@
 /** Which events the metrics count one by one, and what they call them (spec 15 §12.1, spec 13 §12). */
 import type { AnyRecord } from '@grevy/protocol';
 
-export const ELEMENT_ACTIONS: Readonly<Record<string, string | undefined>> = {
-  ELEMENT_ACTIVATED: 'activated',
-  ELEMENT_COMPLETED: 'completed',
-  ELEMENT_TERMINATED: 'terminated',
-};
+/**
+ * Is told of such an event when it has happened, before the log has it. Kept until then, the events would be a quarter of what
+ * the garbage collector has to copy.
+ */
+export type CountEvent = (event: AnyRecord) => void;
+
+/** Is asked for most events of a partition, which a table would answer more slowly. */
+export function elementActionOf(intent: string): string | undefined {
+  switch (intent) {
+    case 'ELEMENT_ACTIVATED':
+      return 'activated';
+    case 'ELEMENT_COMPLETED':
+      return 'completed';
+    case 'ELEMENT_TERMINATED':
+      return 'terminated';
+    default:
+      return undefined;
+  }
+}
 
 export const JOB_ACTIONS: Readonly<Record<string, string | undefined>> = {
   CREATED: 'created',
@@ -21,12 +35,15 @@ export function isCountedEvent(record: AnyRecord): boolean {
   if (record.recordType !== 'EVENT') return false;
   switch (record.valueType) {
     case 'PROCESS_INSTANCE':
-      return record.intent in ELEMENT_ACTIONS;
+      return elementActionOf(record.intent) !== undefined;
     case 'JOB':
       return record.intent in JOB_ACTIONS;
+    case 'PROCESS_INSTANCE_CREATION':
+    case 'JOB_BATCH':
+    case 'INCIDENT':
+    case 'DECISION_EVALUATION':
+      return true;
     default:
-      return ['PROCESS_INSTANCE_CREATION', 'JOB_BATCH', 'INCIDENT', 'DECISION_EVALUATION'].includes(
-        record.valueType,
-      );
+      return false;
   }
 }

@@ -22,6 +22,7 @@ import { DEFAULT_FLOW_CONTROL, type FlowControlSettings } from '../flow-control/
 import { KEPT_WRITER_BYTES, MAX_WAITING_COMMANDS, MAX_WAITING_INTERNAL_COMMANDS } from '../limits.js';
 import type { CheckSettings } from './check-settings.js';
 import { Fifo, type IncomingCommand, type LoggedCommand } from './command-queue.js';
+import type { CountEvent } from './counted-events.js';
 import type { Moment } from './moment.js';
 import { ScheduledChecks } from './scheduled-checks.js';
 import { Turn, type TurnResult } from './turn.js';
@@ -196,13 +197,14 @@ export class PartitionCore {
    * @param elapsedMs milliseconds since the turn began, which bound it
    * @throws what reading the state throws: the core must not be used any more
    */
-  turn(at: Moment, elapsedMs: () => number): TurnResult {
+  turn(at: Moment, elapsedMs: () => number, count?: CountEvent): TurnResult {
     if (this.#looksForDue) this.#checks.look(at);
     const start = {
       firstPosition: this.#lastPosition + 1,
       at,
       lastRequestId: this.#lastLoggedRequest,
       tasks: this.#repeated,
+      count,
     };
     this.#repeated = [];
     this.#writer.reset();

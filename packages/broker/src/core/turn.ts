@@ -6,7 +6,7 @@ import { encodeRecord, type AnyRecord, type BatchWriter, type Key } from '@grevy
 import type { Engine, EngineResponse, PostCommitTask, RequestId } from '@grevy/engine';
 import { TURN_BYTES, TURN_MS } from '../limits.js';
 import type { Fifo, IncomingCommand, LoggedCommand } from './command-queue.js';
-import { isCountedEvent } from './counted-events.js';
+import { isCountedEvent, type CountEvent } from './counted-events.js';
 import type { Moment } from './moment.js';
 
 export interface CommandTiming {
@@ -40,8 +40,6 @@ export interface TurnResult {
   readonly processedRequests: readonly RequestId[];
   /** The newest client request whose command is in this batch or one before; ids ascend. */
   readonly lastRequestId: RequestId;
-  /** Events that the metrics count by themselves. */
-  readonly countedEvents: readonly AnyRecord[];
   readonly exceptions: readonly EngineException[];
   /** Commands that were passed over because an operator wants it. */
   readonly skippedCommands: readonly AnyRecord[];
@@ -63,6 +61,7 @@ export interface TurnStart {
   readonly lastRequestId: RequestId;
   /** Tasks that do not come from a command. */
   readonly tasks: readonly PostCommitTask[];
+  readonly count: CountEvent | undefined;
 }
 
 export class Turn {
@@ -71,7 +70,6 @@ export class Turn {
   readonly #processed: AnyRecord[] = [];
   readonly #timings: CommandTiming[] = [];
   readonly #processedRequests: RequestId[] = [];
-  readonly #countedEvents: AnyRecord[] = [];
   readonly #exceptions: EngineException[] = [];
   readonly #skippedCommands: AnyRecord[] = [];
   #lastRequestId: RequestId;
@@ -124,7 +122,6 @@ export class Turn {
       timings: this.#timings,
       processedRequests: this.#processedRequests,
       lastRequestId: this.#lastRequestId,
-      countedEvents: this.#countedEvents,
       exceptions: this.#exceptions,
       skippedCommands: this.#skippedCommands,
       repeatedBatches: this.#repeatedBatches,
@@ -159,7 +156,7 @@ export class Turn {
     for (const written of result.records) {
       this.#append(written);
       if (written.processedInBatch) batchCommands += 1;
-      if (isCountedEvent(written)) this.#countedEvents.push(written);
+      if (isCountedEvent(written)) this.start.count?.(written);
       if (written.recordType === 'COMMAND' && !written.processedInBatch) {
         logged.push({ record: written, requestId: undefined, loggedMs: this.start.at.monotonicMs });
       }

@@ -2,7 +2,7 @@
 import type { PostCommitTask } from '@grevy/engine';
 import type { AnyRecord } from '@grevy/protocol';
 import type { Registry } from 'prom-client';
-import { ELEMENT_ACTIONS, JOB_ACTIONS } from '../core/counted-events.js';
+import { elementActionOf, JOB_ACTIONS } from '../core/counted-events.js';
 import { TalliedCounter } from '@grevy/operations';
 
 export class EventCounters {
@@ -70,7 +70,7 @@ export class EventCounters {
   count(event: AnyRecord): void {
     switch (event.valueType) {
       case 'PROCESS_INSTANCE': {
-        const action = ELEMENT_ACTIONS[event.intent];
+        const action = elementActionOf(event.intent);
         if (action === undefined) return;
         this.#elementInstances.inc([action, event.value.bpmnElementType]);
         if (event.value.bpmnElementType !== 'PROCESS' || event.value.parentProcessInstanceKey > 0) return;

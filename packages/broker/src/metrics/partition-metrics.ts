@@ -1,5 +1,6 @@
 /** What one partition counts and measures. It is collected in the thread of the partition (spec 15 §12.1, §12.2). */
 import type { PartitionStatus } from '@grevy/operations';
+import type { AnyRecord } from '@grevy/protocol';
 import { Registry } from 'prom-client';
 import type { LoopStatus } from '../partition/loop-status.js';
 import type { CheckpointTaken, CommitTiming } from '../partition/partition-listener.js';
@@ -58,14 +59,15 @@ export class PartitionMetrics {
     this.#processing.recovered(recovered, durationMs);
   }
 
+  countEvent(event: AnyRecord): void {
+    this.#events.count(event);
+    this.#executionTimes?.count(event);
+  }
+
   /** Counts a batch that the log has confirmed. */
   committed(result: TurnResult, timing: CommitTiming): void {
     this.#processing.committed(result, timing);
     if (result.recordCount > 0) this.log.committed(result);
-    for (const event of result.countedEvents) {
-      this.#events.count(event);
-      this.#executionTimes?.count(event);
-    }
     for (const task of result.postCommitTasks) this.#events.countTask(task);
   }
 

@@ -1,6 +1,7 @@
 /** What a partition tells its broker. */
 import type { JobPush } from '@grevy/engine';
 import type { CommandRequest } from '@grevy/protocol';
+import type { CountEvent } from '../core/counted-events.js';
 import type { EngineException, TurnResult } from '../core/turn.js';
 import type { Recovered } from './recovery.js';
 
@@ -20,6 +21,7 @@ export interface CheckpointTaken {
 
 export interface PartitionListener {
   recovered(recovered: Recovered): void;
+  readonly countEvent?: CountEvent;
   /** A batch is durable: exporters may read it. */
   committed(result: TurnResult, timing: CommitTiming): void;
   checkpointTaken(taken: CheckpointTaken): void;

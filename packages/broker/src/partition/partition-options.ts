@@ -64,6 +64,7 @@ export function partitionOptions(
         const { replayedRecords } = recovered.replay;
         logger.info({ partitionId, replayedRecords }, 'Partition recovered');
       },
+      countEvent: (event) => metrics.countEvent(event),
       committed(result, timing) {
         metrics.committed(result, timing);
         exporters.notifyCommitted(result.firstPosition + result.recordCount - 1);

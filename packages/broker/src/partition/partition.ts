@@ -302,10 +302,11 @@ export class Partition {
 
   #runTurn(): void {
     if (this.#isDead) return;
-    const at = momentOf(this.options.runtime);
+    const { runtime, listener } = this.options;
+    const at = momentOf(runtime);
     let result: TurnResult;
     try {
-      result = this.core.turn(at, () => this.options.runtime.monotonicMs() - at.monotonicMs);
+      result = this.core.turn(at, () => runtime.monotonicMs() - at.monotonicMs, listener.countEvent);
     } catch (error) {
       this.#fail(error);
       return;
