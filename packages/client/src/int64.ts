@@ -12,6 +12,8 @@ export interface Int64Halves {
 }
 
 const DIGITS = /^\d+$/;
+/** The lower eight digits of a number are below it. */
+const LOWER_DIGITS = 1e8;
 const MIN_INT64 = -(2n ** 63n);
 const MAX_INT64 = 2n ** 63n - 1n;
 const MAX_UINT64 = 2n ** 64n - 1n;
@@ -53,7 +55,14 @@ export function int64Text(value: unknown, unsigned: boolean): string {
   if (typeof value !== 'object' || value === null) return String(value);
   const { low, high } = value as Pick<Int64Halves, 'low' | 'high'>;
   const number = (unsigned ? high >>> 0 : high) * 2 ** 32 + (low >>> 0);
-  if (Number.isSafeInteger(number)) return String(number);
+  if (Number.isSafeInteger(number)) return number < LOWER_DIGITS ? String(number) : longText(number);
   const integer = (BigInt(high) << 32n) | BigInt(low >>> 0);
   return (unsigned ? BigInt.asUintN(64, integer) : integer).toString();
+}
+
+/** In two halves: the platform takes a key for a fraction, and its search for the shortest digits takes several times longer. */
+function longText(number: number): string {
+  const upper = Math.floor(number / LOWER_DIGITS);
+  const lower = number - upper * LOWER_DIGITS;
+  return String(upper | 0) + String((LOWER_DIGITS + lower) | 0).slice(1);
 }

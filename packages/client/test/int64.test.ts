@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { int64Halves } from '../src/int64.js';
+import { int64Halves, int64Text } from '../src/int64.js';
 
 const valueOf = ({ low, high }: { low: number; high: number }): bigint =>
   (BigInt(high) << 32n) | BigInt(low >>> 0);
@@ -26,5 +26,19 @@ describe('64-bit integers of requests', () => {
       'Expected key to be from -9223372036854775808 to 9223372036854775807, but was 9223372036854775808',
     );
     expect(() => int64Halves(-1, 'operationReference', true)).toThrow(RangeError);
+  });
+});
+
+describe('64-bit integers of answers', () => {
+  it('keep every digit, zeros in the middle too', () => {
+    const any = fc.bigInt({ min: -(2n ** 63n), max: 2n ** 63n - 1n });
+    const exact = fc.bigInt({ min: 0n, max: 2n ** 53n });
+    const edges = [10n ** 8n - 1n, 10n ** 8n, 10n ** 8n + 1n, 9n * 10n ** 15n - 1n, 2n ** 53n - 1n];
+    fc.assert(
+      fc.property(fc.oneof(any, exact), (integer) => {
+        expect(int64Text(int64Halves(integer, 'key', false), false)).toBe(String(integer));
+      }),
+      { seed: 1, numRuns: 1_000, examples: edges.map((edge): [bigint] => [edge]) },
+    );
   });
 });

@@ -49,7 +49,8 @@ function unaryMethod<N extends keyof UnaryCalls>(rpc: UnaryRpc<N>, services: Gat
   const handle = async (bytes: Uint8Array, call: ServerCall): Promise<Uint8Array> => {
     let begunMs: number | undefined;
     try {
-      const caller = await callerOf(rpc.name, call, services);
+      const found = callerOf(rpc.name, call, services);
+      const caller = found instanceof Promise ? await found : found;
       begunMs = calls.begun();
       const request = decoded(rpc.name, bytes, codec.decodeRequest);
       const response = codec.encodeResponse(await rpc.handle(request, caller, services));
@@ -77,7 +78,8 @@ function serverStreamingMethod<N extends keyof ServerStreamingCalls>(
   const serve = async (bytes: Uint8Array, unobserved: ResponseStream): Promise<void> => {
     let stream = unobserved;
     try {
-      const caller = await callerOf(rpc.name, stream, services);
+      const found = callerOf(rpc.name, stream, services);
+      const caller = found instanceof Promise ? await found : found;
       stream = calls.streaming(stream);
       const request = decoded(rpc.name, bytes, codec.decodeRequest);
       rpc.handle(request, new StreamResponses(stream, codec.encodeResponse), caller, services);
@@ -92,13 +94,23 @@ function serverStreamingMethod<N extends keyof ServerStreamingCalls>(
   };
 }
 
-/** Comes before everything else: the metrics do not count calls that are denied here (spec 01 §7.5). */
-export async function callerOf(rpc: CallName, call: ServerCall, services: GatewayServices): Promise<Caller> {
+/**
+ * Comes before everything else: the metrics do not count calls that are denied here (spec 01 §7.5). A promise only where
+ * there is something to wait for.
+ */
+export function callerOf(
+  rpc: CallName,
+  call: ServerCall,
+  services: GatewayServices,
+): Caller | Promise<Caller> {
   if (services.closing) throw shuttingDown();
   const authorization = call.header('authorization');
-  const identified = await services.authenticate(authorization);
-  checkRole(rpc, authorization, services.settings.authentication);
-  return new CallerOf(call, identified);
+  const admit = (identified: Identified): Caller => {
+    checkRole(rpc, authorization, services.settings.authentication);
+    return new CallerOf(call, identified);
+  };
+  const identified = services.authenticate(authorization);
+  return 'then' in identified ? identified.then(admit) : admit(identified);
 }
 
 /** @param authorization was verified */

@@ -26,7 +26,8 @@ export class InProcessCalls implements GatewayCalls {
     const calls = this.#observedCalls(name, 'unary');
     let begunMs: number | undefined;
     try {
-      const caller = await callerOf(name, call, this.services);
+      const found = callerOf(name, call, this.services);
+      const caller = found instanceof Promise ? await found : found;
       begunMs = calls.begun();
       const response = await this.#answer(name, request, caller);
       calls.answered(begunMs);
@@ -73,7 +74,8 @@ export class InProcessCalls implements GatewayCalls {
   ): Promise<void> {
     let responses: ResponseStream<object> = new LocalResponses(stream);
     try {
-      const caller = await callerOf(name, stream, this.services);
+      const found = callerOf(name, stream, this.services);
+      const caller = found instanceof Promise ? await found : found;
       responses = this.#observedCalls(name, 'server-streaming').streaming(responses);
       const answers = new StreamResponses<ServerStreamingCalls[N]['response'], object>(
         responses,

@@ -16,16 +16,14 @@ export function observedBus(bus: Bus, observer: GatewayObserver, runtime: Runtim
     onTopologyChange: (listener) => bus.onTopologyChange(listener),
     onJobsAvailable: (listener) => bus.onJobsAvailable(listener),
     openJobStream: (spec, push) => bus.openJobStream(spec, push),
-    async send<V extends ValueType>(request: CommandRequest<V>, timeoutMs: number): Promise<CommandOutcome> {
+    send<V extends ValueType>(request: CommandRequest<V>, timeoutMs: number): Promise<CommandOutcome> {
       const startMs = runtime.monotonicMs();
-      const outcome = await bus.send(request, timeoutMs);
-      observer.commandEnded(
-        request.partitionId,
-        requestTypeOf(request.valueType, request.intent),
-        runtime.monotonicMs() - startMs,
-        failureOf(outcome),
-      );
-      return outcome;
+      const { partitionId } = request;
+      const requestType = requestTypeOf(request.valueType, request.intent);
+      return bus.send(request, timeoutMs).then((outcome) => {
+        observer.commandEnded(partitionId, requestType, runtime.monotonicMs() - startMs, failureOf(outcome));
+        return outcome;
+      });
     },
   };
 }

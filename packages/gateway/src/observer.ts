@@ -36,7 +36,13 @@ export interface GatewayObserver {
 /** TIMEOUT: the partition had no leader in time. */
 export type UnsentReason = 'PARTITION_NOT_FOUND' | 'NO_TOPOLOGY' | 'TIMEOUT';
 
+/** A text that is put together anew has to be read whenever it is looked up. */
+const REQUEST_TYPES: { [V in ValueType]?: Map<string, string> } = {};
+
 /** A command as metrics name it, e.g. `JOB#COMPLETE`. */
 export function requestTypeOf(valueType: ValueType, intent: string): string {
-  return `${valueType}#${intent}`;
+  const byIntent = (REQUEST_TYPES[valueType] ??= new Map<string, string>());
+  let requestType = byIntent.get(intent);
+  if (requestType === undefined) byIntent.set(intent, (requestType = `${valueType}#${intent}`));
+  return requestType;
 }

@@ -21,7 +21,7 @@ export { managementEndpoints, type ManagedServer } from './management-endpoints.
 export { ManagementServer, type ManagementOptions } from './management-server.js';
 export * from './metrics/buckets.js';
 export { CreatedSeries } from './metrics/created-series.js';
-export { TalliedCounter } from './metrics/tallied-counter.js';
+export { type Tally, TalliedCounter } from './metrics/tallied-counter.js';
 export { TalliedHistogram } from './metrics/tallied-histogram.js';
 export type { PartitionOperation } from './partition-operation.js';
 export type {

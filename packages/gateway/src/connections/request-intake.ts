@@ -10,10 +10,17 @@ import { REQUEST_SWEEP_INTERVAL_MS } from '../limits.js';
 import type { Logger } from '../logger.js';
 import { RefusalLog } from '../refusal-log.js';
 import type { RequestBytes } from './request-bytes.js';
+import { NOWHERE, Roster } from './roster.js';
+
+/** A request that has not come in completely. */
+export interface IncompleteRequest {
+  readonly stream: CallStream;
+  readonly startMs: number;
+  place: number;
+}
 
 export class RequestIntake {
-  /** Requests that have not come in completely, with the time when they began, oldest first. */
-  readonly #incomplete = new Map<CallStream, number>();
+  readonly #incomplete = new Roster<IncompleteRequest>();
   readonly #tooSlow: RefusalLog;
   readonly #tooMuch: RefusalLog;
   /** Set while a request is incomplete. */
@@ -41,9 +48,11 @@ export class RequestIntake {
     this.#sweeper?.cancel();
   }
 
-  begun(stream: CallStream): void {
-    this.#incomplete.set(stream, this.runtime.monotonicMs());
+  begun(stream: CallStream): IncompleteRequest {
+    const request = { stream, startMs: this.runtime.monotonicMs(), place: NOWHERE };
+    request.place = this.#incomplete.enter(request);
     this.#sweepLater();
+    return request;
   }
 
   /** Whether the bytes may be kept; they count until `requestBytes.free`. If not, the request is reset. */
@@ -56,8 +65,8 @@ export class RequestIntake {
   }
 
   /** It is complete, or is not waited for any longer. */
-  ended(stream: CallStream): void {
-    this.#incomplete.delete(stream);
+  ended(request: IncompleteRequest): void {
+    this.#incomplete.leave(request.place, request);
   }
 
   #sweepLater(): void {
@@ -70,11 +79,11 @@ export class RequestIntake {
 
   #sweep(): void {
     const latestStartMs = this.runtime.monotonicMs() - this.receiveTimeoutMs;
-    for (const [stream, startMs] of this.#incomplete) {
-      if (startMs > latestStartMs) return;
-      this.#incomplete.delete(stream);
+    for (const request of this.#incomplete) {
+      if (request.startMs > latestStartMs) continue;
+      this.ended(request);
       this.#tooSlow.refused({ receiveTimeoutMs: this.receiveTimeoutMs });
-      stream.reset(constants.NGHTTP2_ENHANCE_YOUR_CALM);
+      request.stream.reset(constants.NGHTTP2_ENHANCE_YOUR_CALM);
     }
   }
 }

@@ -9,6 +9,7 @@ import type { Runtime } from '@grevy/protocol';
 import type { CallConnection } from '../grpc/call-stream.js';
 import type { Logger } from '../logger.js';
 import { RefusalLog } from '../refusal-log.js';
+import { NOWHERE, Roster } from './roster.js';
 
 /** What one call has sent and its connection has not taken. */
 export interface UnreadOfCall {
@@ -21,7 +22,7 @@ export interface UnreadOfCall {
 
 export class UnreadResponses {
   #bytes = 0;
-  readonly #unread = new Set<CallMeter>();
+  readonly #unread = new Roster<CallMeter>();
   readonly #cut: RefusalLog;
 
   constructor(
@@ -42,8 +43,8 @@ export class UnreadResponses {
 
   readonly #changed = (meter: CallMeter, change: number): void => {
     this.#bytes += change;
-    if (meter.bytes === 0) this.#unread.delete(meter);
-    else this.#unread.add(meter);
+    if (meter.bytes === 0) this.#unread.leave(meter.place, meter);
+    else if (meter.bytes === change) meter.place = this.#unread.enter(meter);
     if (change > 0 && this.#bytes > this.maxBytes) this.#cutSlowest();
   };
 
@@ -64,6 +65,8 @@ export class UnreadResponses {
 
 class CallMeter implements UnreadOfCall {
   bytes = 0;
+  /** Among those that have unread bytes. */
+  place = NOWHERE;
   #ended = false;
 
   constructor(

@@ -3,6 +3,7 @@ import type { IncomingHttpHeaders } from 'node:http2';
 import { Receipts } from '../connections/receipts.js';
 import { RequestBytes } from '../connections/request-bytes.js';
 import { RequestIntake } from '../connections/request-intake.js';
+import { Roster } from '../connections/roster.js';
 import { UnreadResponses } from '../connections/unread-responses.js';
 import { methodNotFound } from '../errors.js';
 import type { Http2TransportOptions } from './accepting.js';
@@ -18,7 +19,7 @@ export function callContext(options: Http2TransportOptions): CallContext {
   const requestBytes = new RequestBytes(connections.maxRequestBytes);
   return {
     runtime,
-    open: new Set(),
+    open: new Roster(),
     maxMessageSizeBytes,
     requestBytes,
     intake: new RequestIntake(requestBytes, connections.requestReceiveTimeoutMs, logger, runtime),

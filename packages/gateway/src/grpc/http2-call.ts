@@ -10,7 +10,8 @@ import type { IncomingHttpHeaders } from 'node:http2';
 import type { Runtime, Timer } from '@grevy/protocol';
 import type { Receipts, ReceivingCall } from '../connections/receipts.js';
 import type { RequestBytes } from '../connections/request-bytes.js';
-import type { RequestIntake } from '../connections/request-intake.js';
+import type { IncompleteRequest, RequestIntake } from '../connections/request-intake.js';
+import type { Roster } from '../connections/roster.js';
 import type { UnreadOfCall, UnreadResponses } from '../connections/unread-responses.js';
 import { deadlineExceeded, tooManyRequestBytes } from '../errors.js';
 import type { CallListener, CallStream, Fields } from './call-stream.js';
@@ -25,7 +26,7 @@ import type { MethodHandler, ResponseStream } from './transport.js';
 export interface CallContext {
   readonly runtime: Runtime;
   /** The calls that have no answer yet. */
-  readonly open: Set<Http2Call>;
+  readonly open: Roster<Http2Call>;
   readonly maxMessageSizeBytes: number;
   readonly requestBytes: RequestBytes;
   readonly intake: RequestIntake;
@@ -50,6 +51,8 @@ export class Http2Call implements ResponseStream, CallListener, ReceivingCall {
   #isLeft = false;
   readonly #reader: RequestReader;
   readonly #unread: UnreadOfCall;
+  readonly #request: IncompleteRequest;
+  readonly #place: number;
   #heldBytes = 0;
   #deadline: Timer | undefined;
   #cancellationListeners: (() => void)[] | undefined;
@@ -62,6 +65,8 @@ export class Http2Call implements ResponseStream, CallListener, ReceivingCall {
   ) {
     this.#reader = new RequestReader(context.maxMessageSizeBytes);
     this.#unread = context.unreadResponses.ofCall(stream.connection);
+    this.#request = context.intake.begun(stream);
+    this.#place = context.open.enter(this);
   }
 
   static serve(
@@ -71,9 +76,7 @@ export class Http2Call implements ResponseStream, CallListener, ReceivingCall {
     context: CallContext,
   ): void {
     const call = new Http2Call(stream, headers, method, context);
-    context.intake.begun(stream);
     stream.listen(call);
-    context.open.add(call);
     call.#startDeadline();
   }
 
@@ -161,7 +164,7 @@ export class Http2Call implements ResponseStream, CallListener, ReceivingCall {
   }
 
   requestEnded(): void {
-    this.context.intake.ended(this.stream);
+    this.context.intake.ended(this.#request);
     if (!this.#isWritable) return;
     try {
       const message = this.#reader.message();
@@ -223,7 +226,7 @@ export class Http2Call implements ResponseStream, CallListener, ReceivingCall {
 
   #decided(state: 'answered' | 'cancelled'): void {
     this.#state = state;
-    this.context.open.delete(this);
+    this.context.open.leave(this.#place, this);
     this.#deadline?.cancel();
     this.#deadline = undefined;
     if (state === 'cancelled') for (const listener of this.#cancellationListeners ?? []) listener();
@@ -231,7 +234,7 @@ export class Http2Call implements ResponseStream, CallListener, ReceivingCall {
   }
 
   closed(): void {
-    this.context.intake.ended(this.stream);
+    this.context.intake.ended(this.#request);
     this.context.requestBytes.free(this.#heldBytes);
     this.#unread.end();
     if (this.#state !== 'open') return;

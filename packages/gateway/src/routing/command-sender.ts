@@ -84,7 +84,7 @@ export class CommandSender {
    * Sends to the partition that the key names.
    * @throws GrpcError if the command fails or is rejected; also for a key that no entity can have.
    */
-  async sendByKey<V extends ValueType>(
+  sendByKey<V extends ValueType>(
     command: KeyedCommand<V>,
     entity: Int64,
     caller: Caller,
@@ -99,7 +99,15 @@ export class CommandSender {
         caller,
       );
     }
-    // Not a key of ours. If its partition bits name a partition, the engine there would not know it either.
+    return this.#rejectUnknownKey(command, entity, caller);
+  }
+
+  /** Not a key of ours. If its partition bits name a partition, the engine there would not know it either. */
+  async #rejectUnknownKey<V extends ValueType>(
+    command: KeyedCommand<V>,
+    entity: Int64,
+    caller: Caller,
+  ): Promise<never> {
     await this.#leaderOf(partitionOfInt64(entity), command, this.#deadline(), caller);
     throw rejected({ intent: command.intent, ...command.unknownKey(int64Text(entity)) });
   }
@@ -123,6 +131,7 @@ export class CommandSender {
       }
       const restMs = Math.max(1, deadline - this.runtime.monotonicMs());
       const outcome = await this.#attempt(partitionId, command, caller, restMs);
+      this.#ended(partitionId, outcome, caller);
       if (isUnhandled(outcome)) {
         await this.#leaderNews(deadline, caller, pauseMs);
         pauseMs *= 2;
@@ -170,8 +179,10 @@ export class CommandSender {
       const attempts: Failed[] = [];
       for (const partitionId of ledPartitionsFrom(table, this.#creations.next(table))) {
         let outcome = await this.#attempt(partitionId, command, caller, timeoutMs);
+        this.#ended(partitionId, outcome, caller);
         if (mayNotKnowYet(outcome, partitionId) && table.hasLeader(FIRST_PARTITION)) {
           outcome = await this.#attempt(FIRST_PARTITION, command, caller, timeoutMs);
+          this.#ended(FIRST_PARTITION, outcome, caller);
         }
         if (!isUnhandled(outcome) && !isExhausted(outcome)) return answerOf(answer, outcome, timeoutMs);
         attempts.push(outcome);
@@ -189,7 +200,8 @@ export class CommandSender {
     }
   }
 
-  async #attempt<V extends ValueType>(
+  /** Its outcome is for `#ended`: an `async` that did both would be paid for by every command. */
+  #attempt<V extends ValueType>(
     partitionId: number,
     { valueType, intent, key, value, operationReference }: Command<V>,
     caller: Caller,
@@ -197,15 +209,17 @@ export class CommandSender {
   ): Promise<CommandOutcome> {
     const authorizedTenants = this.tenants.authorizedFor(caller);
     const { sender } = caller;
-    const outcome = await this.bus.send(
+    return this.bus.send(
       { partitionId, valueType, intent, key, value, authorizedTenants, operationReference, sender },
       timeoutMs,
     );
+  }
+
+  #ended(partitionId: number, outcome: CommandOutcome, caller: Caller): void {
     if (outcome.kind !== 'failed') this.#waiting.answered(partitionId);
     if (outcome.kind === 'accepted' && outcome.position !== undefined) {
       caller.answered?.(partitionId, outcome.position);
     }
-    return outcome;
   }
 
   /** Returns when the partition has a leader. */

@@ -5,9 +5,14 @@
 import { Counter, type CounterConfiguration } from 'prom-client';
 import { SeriesByLabels, type LabelsOfSeries, type LabelValues } from './series-by-labels.js';
 
-interface Series {
-  readonly labels: Readonly<Record<string, string>>;
+/** One series of a counter. */
+export interface Tally {
+  /** To be added to. */
   pending: number;
+}
+
+interface Series extends Tally {
+  readonly labels: Readonly<Record<string, string>>;
 }
 
 export interface TalliedCounterOptions
@@ -32,6 +37,11 @@ export class TalliedCounter {
         }
       },
     });
+  }
+
+  /** For who counts the same series again and again. It is shown from now on. */
+  series(values: LabelValues): Tally {
+    return this.#series.of(values);
   }
 
   /** @param values of the labels, in the order of their names */

@@ -7,7 +7,7 @@ import {
   type StatusCode,
   type UnsentReason,
 } from '@grevy/gateway';
-import { TalliedCounter, TalliedHistogram } from '@grevy/operations';
+import { TalliedCounter, TalliedHistogram, type Tally } from '@grevy/operations';
 import type { Bus } from '@grevy/protocol';
 import { Gauge, Histogram, type Registry } from 'prom-client';
 
@@ -17,7 +17,17 @@ const CALL_LABELS = ['grpc_type', 'grpc_service', 'grpc_method'] as const;
 
 type Failure = Parameters<GatewayObserver['commandEnded']>[3];
 
+/** What every call of a method counts; series that it has not counted in yet are not shown. */
+interface TalliesOfMethod {
+  readonly labelValues: readonly string[];
+  readonly started: Tally;
+  readonly received: Tally;
+  sent: Tally | undefined;
+  readonly handled: Map<StatusCode, Tally>;
+}
+
 export class GatewayMetrics implements GatewayObserver {
+  readonly #methods = new WeakMap<ObservedCall, TalliesOfMethod>();
   readonly #started: TalliedCounter;
   readonly #handled: TalliedCounter;
   readonly #latency: TalliedHistogram;
@@ -84,20 +94,26 @@ export class GatewayMetrics implements GatewayObserver {
   }
 
   callStarted(call: ObservedCall): void {
-    const values = labelValuesOf(call);
-    this.#started.inc(values);
-    this.#received.inc(values);
+    const { started, received } = this.#talliesOf(call);
+    started.pending += 1;
+    received.pending += 1;
   }
 
   messageSent(call: ObservedCall): void {
-    this.#sent.inc(labelValuesOf(call));
+    const tallies = this.#talliesOf(call);
+    tallies.sent ??= this.#sent.series(tallies.labelValues);
+    tallies.sent.pending += 1;
   }
 
   callEnded(call: ObservedCall, code: StatusCode, durationMs: number): void {
-    const name = statusName(code);
-    const values = labelValuesOf(call);
-    this.#handled.inc([...values, name, name]);
-    this.#latency.observe(values, durationMs / 1_000);
+    const { labelValues, handled } = this.#talliesOf(call);
+    let tally = handled.get(code);
+    if (tally === undefined) {
+      const name = statusName(code);
+      handled.set(code, (tally = this.#handled.series([...labelValues, name, name])));
+    }
+    tally.pending += 1;
+    this.#latency.observe(labelValues, durationMs / 1_000);
   }
 
   commandEnded(partitionId: number, requestType: string, durationMs: number, failure: Failure): void {
@@ -122,6 +138,18 @@ export class GatewayMetrics implements GatewayObserver {
 
   jobStreamChanged(clients: number): void {
     this.#streamClients.observe(clients);
+  }
+
+  #talliesOf(call: ObservedCall): TalliesOfMethod {
+    let tallies = this.#methods.get(call);
+    if (tallies === undefined) {
+      const labelValues = [call.type, call.service, call.method];
+      const started = this.#started.series(labelValues);
+      const received = this.#received.series(labelValues);
+      tallies = { labelValues, started, received, sent: undefined, handled: new Map() };
+      this.#methods.set(call, tallies);
+    }
+    return tallies;
   }
 }
 
@@ -181,8 +209,4 @@ export function registerTopology(registry: Registry, bus: Bus): void {
       }
     },
   });
-}
-
-function labelValuesOf({ type, service, method }: ObservedCall): readonly string[] {
-  return [type, service, method];
 }
