@@ -24,5 +24,14 @@ export const MAX_ECHOED_INPUT_LENGTH = 2_000;
 /** Bytes after which a packet of a remote bus takes no further entry. */
 export const MAX_PACKET_BYTES = 1024 * 1024;
 
+/** Commands that the other side of a bus must be at work on before further ones wait for each other. */
+export const MIN_COMMANDS_TO_GATHER = 16;
+
+/** Milliseconds that they wait for each command that it is at work on: about what a partition needs for one. */
+export const GATHERING_MS_PER_COMMAND = 0.1;
+
+/** Milliseconds that they wait for each other at most. */
+export const MAX_GATHERING_MS = 25;
+
 /** Entries of a packet: their number is 16 bits. */
 export const MAX_PACKET_ENTRIES = 2 ** 16 - 1;

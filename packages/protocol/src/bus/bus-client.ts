@@ -5,8 +5,10 @@
  *  1. Every request that is not forgotten is answered once. When the channel closes, what has not left was NOT_SENT, and
  *     the outcome of the rest is unknown.
  *  2. Every job that is pushed to this side is answered once: taken or not.
+ *  3. Commands wait for each other only while the other side is at work on more of them, and briefly (ADR 102).
  */
 import type { BatchReader } from '../codec/batch-reader.js';
+import { GATHERING_MS_PER_COMMAND, MAX_GATHERING_MS, MIN_COMMANDS_TO_GATHER } from '../limits.js';
 import { decodeRecord } from '../record-codec.js';
 import { rejectionTypeById } from '../rejections.js';
 import type { Runtime } from '../runtime.js';
@@ -27,6 +29,7 @@ import { ANSWER, COMMAND, JOB_STREAM, NO_POSITION, PUSH_ANSWER } from './entry-f
 import { nextId } from './ids.js';
 import { Outbox } from './outbox.js';
 import { type AnyCommand, commandOf, responseOf, writeCommand } from './packed-records.js';
+import { PassingValues } from './passing-values.js';
 import { readEntry, readJson, readPacket, writeEntry } from './packet.js';
 
 /** What a remote side tells without being asked. */
@@ -47,6 +50,8 @@ interface Waiting {
   readonly respond: Respond;
   /** It left with the send of this number, or a later one. */
   leftWith: number;
+  /** It has left, and its answer comes as soon as the other side gets to it. */
+  isAtWork: boolean;
 }
 
 /** Id of commands for whose outcome nobody waits. */
@@ -54,7 +59,7 @@ const NOBODY = 0;
 
 export class BusClient implements CommandTarget {
   readonly #outbox: Outbox;
-  readonly #waiting = new Map<number, Waiting>();
+  readonly #waiting = new PassingValues<Waiting>();
   readonly #streams = new Map<number, (job: PushedJob) => Promise<boolean>>();
   readonly #streamChanges;
   readonly #commands;
@@ -62,13 +67,14 @@ export class BusClient implements CommandTarget {
   readonly #pushAnswers;
   #lastRequestId = NOBODY;
   #lastStreamId = 0;
+  #commandsAtWork = 0;
 
   constructor(
     channel: Channel,
-    runtime: Pick<Runtime, 'defer'>,
+    runtime: Pick<Runtime, 'after' | 'defer'>,
     private readonly news: BusNews,
   ) {
-    this.#outbox = new Outbox(channel, runtime);
+    this.#outbox = new Outbox(channel, runtime, { runtime, patienceMs: () => this.#patienceMs() });
     this.#streamChanges = this.#outbox.queue<{ id: number; spec?: JobStreamSpec }>(
       'job-streams',
       (writer, { id, spec }) => {
@@ -80,8 +86,7 @@ export class BusClient implements CommandTarget {
       'commands',
       (writer, { id, command }, index) => {
         const { epoch } = command;
-        const waiting = this.#waiting.get(id);
-        if (waiting !== undefined) waiting.leftWith = this.#outbox.sends;
+        this.#leaves(id);
         writeEntry(writer, id, epoch === undefined ? COMMAND.FOR_ANY_LEADER : COMMAND.FOR_EPOCH);
         if (epoch !== undefined) writer.writeUnsigned(epoch);
         writeCommand(writer, command, index);
@@ -107,13 +112,13 @@ export class BusClient implements CommandTarget {
       return undefined;
     }
     const id = (this.#lastRequestId = nextId(this.#lastRequestId, this.#waiting));
-    this.#waiting.set(id, { command, respond, leftWith: 0 });
+    this.#waiting.add(id, { command, respond, leftWith: 0, isAtWork: false });
     this.#commands.push({ id, command });
     return id;
   }
 
   forget(requestId: number): void {
-    if (this.#waiting.delete(requestId)) this.#forgotten.push(requestId);
+    if (this.#take(requestId) !== undefined) this.#forgotten.push(requestId);
   }
 
   /** Sends a command for whose outcome nobody waits; it may get lost. */
@@ -135,7 +140,7 @@ export class BusClient implements CommandTarget {
 
   /** A partition has a newer leader: what an older one has not answered by now, it will not answer any more. */
   leaderIs(partitionId: number, epoch: number): void {
-    for (const [id, { command }] of this.#waiting) {
+    for (const [id, { command }] of this.#waiting.entries()) {
       if (command.partitionId !== partitionId || command.epoch === undefined || command.epoch >= epoch)
         continue;
       this.#answered(id, outcomeUnknown(command));
@@ -145,6 +150,32 @@ export class BusClient implements CommandTarget {
   /** Sends at once what waits for the end of the turn. */
   flush(): void {
     this.#outbox.flush();
+  }
+
+  /** A side that has enough to do loses nothing by the wait, and is woken, writes and syncs once for many commands. */
+  #patienceMs(): number {
+    const atWork = this.#commandsAtWork;
+    if (atWork < MIN_COMMANDS_TO_GATHER || this.#commands.length >= atWork) return 0;
+    return Math.min(Math.ceil(atWork * GATHERING_MS_PER_COMMAND), MAX_GATHERING_MS);
+  }
+
+  #leaves(id: number): void {
+    const waiting = this.#waiting.get(id);
+    if (waiting === undefined) return;
+    waiting.leftWith = this.#outbox.sends;
+    // The answer to such a creation waits for a whole process instance, which keeps nobody busy.
+    if (waiting.isAtWork || waiting.command.intent === 'CREATE_WITH_AWAITING_RESULT') return;
+    waiting.isAtWork = true;
+    this.#commandsAtWork += 1;
+  }
+
+  #take(id: number): Waiting | undefined {
+    const waiting = this.#waiting.take(id);
+    if (waiting?.isAtWork === true) {
+      this.#commandsAtWork -= 1;
+      this.#outbox.reconsider();
+    }
+    return waiting;
   }
 
   #receive(bytes: Uint8Array): void {
@@ -174,9 +205,7 @@ export class BusClient implements CommandTarget {
   }
 
   #answered(id: number, outcome: CommandOutcome): void {
-    const waiting = this.#waiting.get(id);
-    this.#waiting.delete(id);
-    waiting?.respond(outcome);
+    this.#take(id)?.respond(outcome);
   }
 
   #pushed(id: number, reader: BatchReader): void {
@@ -191,7 +220,7 @@ export class BusClient implements CommandTarget {
   #closed(arrived = Infinity): void {
     this.#outbox.close();
     for (const { id, command } of this.#commands.takeUnsent()) this.#answered(id, notSent(command));
-    for (const [id, { command, leftWith }] of this.#waiting) {
+    for (const [id, { command, leftWith }] of this.#waiting.entries()) {
       this.#answered(id, leftWith >= arrived ? notSent(command) : outcomeUnknown(command));
     }
     this.#streams.clear();

@@ -24,6 +24,7 @@ import { ANSWER, COMMAND, JOB_STREAM, NO_POSITION, PUSH_ANSWER } from './entry-f
 import { nextId } from './ids.js';
 import { Outbox } from './outbox.js';
 import { commandOf, writeCommand, writeResponse } from './packed-records.js';
+import { PassingValues } from './passing-values.js';
 import { readEntry, readJson, readPacket, writeEntry } from './packet.js';
 
 /** Gives a job to the other side, which answers once, whether somebody took it. */
@@ -54,7 +55,7 @@ export class BusServer {
   /** The partition's id of a request, by that of the other side. */
   readonly #requests = new Map<number, number>();
   readonly #streams = new Map<number, JobStreamHandle>();
-  readonly #pushes = new Map<number, (isTaken: boolean) => void>();
+  readonly #pushes = new PassingValues<(isTaken: boolean) => void>();
   readonly #topology;
   readonly #commands;
   readonly #answers;
@@ -184,16 +185,14 @@ export class BusServer {
         return;
       }
       const id = (this.#lastPushId = nextId(this.#lastPushId, this.#pushes));
-      this.#pushes.set(id, answer);
+      this.#pushes.add(id, answer);
       this.#pushedJobs.push({ id, streamId, job });
     });
     this.#streams.set(streamId, handle);
   }
 
   #pushAnswered(id: number, isTaken: boolean): void {
-    const answer = this.#pushes.get(id);
-    this.#pushes.delete(id);
-    answer?.(isTaken);
+    this.#pushes.take(id)?.(isTaken);
   }
 
   #closed(): void {
@@ -201,7 +200,7 @@ export class BusServer {
     for (const stream of this.#streams.values()) stream.close();
     this.#streams.clear();
     for (const id of this.#requests.keys()) this.#forget(id);
-    for (const id of this.#pushes.keys()) this.#pushAnswered(id, false);
+    for (const id of this.#pushes.ids()) this.#pushAnswered(id, false);
   }
 }
 

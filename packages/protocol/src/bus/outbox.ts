@@ -1,29 +1,41 @@
 /**
- * What one side of a remote bus has to say, until its turn of the loop ends; then it leaves, packed by kind.
+ * What one side of a remote bus has to say, until its turn of the loop ends; then it leaves, packed by kind. While the other
+ * side is busy anyway, it may wait for more (ADR 102).
  *
  * Invariant: kinds leave in the order in which their queues were made, so that a request never comes behind the news that
  * nobody waits for it.
  */
 import type { BatchWriter } from '../codec/batch-writer.js';
-import type { Runtime } from '../runtime.js';
+import type { Runtime, Timer } from '../runtime.js';
 import type { Channel } from './channel.js';
 import { packetsOf, type PacketKind } from './packet.js';
 
 export interface OutgoingQueue<T> {
+  /** Items that have not left yet. */
+  readonly length: number;
   push(item: T): void;
   /** What has not left yet, and will not any more. */
   takeUnsent(): readonly T[];
 }
 
+export interface Gathering {
+  /** How long what has been gathered so far may wait for more; 0: it leaves now. */
+  patienceMs(): number;
+  readonly runtime: Pick<Runtime, 'after'>;
+}
+
 export class Outbox {
   readonly #flushes: (() => void)[] = [];
   #isFlushScheduled = false;
+  /** Set while something waits for more. */
+  #patience: Timer | undefined;
   #isClosed = false;
   #sends = 0;
 
   constructor(
     private readonly channel: Channel,
     private readonly runtime: Pick<Runtime, 'defer'>,
+    private readonly gathering?: Gathering,
   ) {}
 
   /** @param refused is told of items that cannot be written */
@@ -46,6 +58,9 @@ export class Outbox {
       }
     });
     return {
+      get length() {
+        return items.length;
+      },
       push: (item) => {
         if (this.#isClosed) return;
         items.push(item);
@@ -58,6 +73,7 @@ export class Outbox {
   /** The other side is gone: nothing leaves any more, and nothing is taken. */
   close(): void {
     this.#isClosed = true;
+    this.#patience?.cancel();
   }
 
   /** How often something has left: what is being written leaves with this number or a later one, from 0. */
@@ -72,7 +88,14 @@ export class Outbox {
   /** Sends at once what waits for the end of the turn. */
   flush(): void {
     if (this.#isClosed) return;
+    this.#patience?.cancel();
+    this.#patience = undefined;
     for (const flush of this.#flushes) flush();
+  }
+
+  /** The other side has less to do: what waits for more may have to leave. */
+  reconsider(): void {
+    if (this.#patience !== undefined) this.#scheduleFlush();
   }
 
   #scheduleFlush(): void {
@@ -80,7 +103,9 @@ export class Outbox {
     this.#isFlushScheduled = true;
     this.runtime.defer(() => {
       this.#isFlushScheduled = false;
-      this.flush();
+      const patienceMs = this.gathering?.patienceMs() ?? 0;
+      if (patienceMs === 0) this.flush();
+      else this.#patience ??= this.gathering?.runtime.after(patienceMs, () => this.flush());
     });
   }
 }

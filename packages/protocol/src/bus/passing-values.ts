@@ -41,6 +41,14 @@ export class PassingValues<Value> {
     return value;
   }
 
+  /** Those that are there now and still are when their turn comes, in the order in which they were added. */
+  *entries(): Generator<readonly [number, Value], void, undefined> {
+    for (const id of this.ids()) {
+      const value = this.get(id);
+      if (value !== undefined) yield [id, value];
+    }
+  }
+
   /** The numbers, in the order in which they were added. */
   ids(): readonly number[] {
     return [...this.#places.keys()];

@@ -32,7 +32,7 @@ function sides() {
     onBytes: (listener) => (receivers[side] = listener),
     onClosed: () => undefined,
   });
-  const runtime = { defer: () => undefined };
+  const runtime = { defer: () => undefined, after: () => ({ cancel: () => undefined }) };
   const requests: Respond[] = [];
   const pushes: PushJob[] = [];
   const client = new BusClient(channel('client'), runtime, {

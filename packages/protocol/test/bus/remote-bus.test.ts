@@ -1,11 +1,12 @@
 // Both sides of a remote bus, with a channel between them that ends when told to.
 import fc from 'fast-check';
-import { expect, it } from 'vitest';
+import { describe, expect, it } from 'vitest';
 import type { CommandOutcome, CommandRequest, PushedJob, Respond } from '../../src/bus/bus.js';
 import { BusClient } from '../../src/bus/bus-client.js';
 import { BusServer, type PushJob } from '../../src/bus/bus-server.js';
 import type { Channel } from '../../src/bus/channel.js';
 import { makeKey } from '../../src/key.js';
+import { MIN_COMMANDS_TO_GATHER } from '../../src/limits.js';
 import { VALUE_TYPES } from '../../src/value-types.js';
 import { arbitraryRecord } from '../arbitrary-records.js';
 
@@ -39,7 +40,14 @@ function connected() {
   near.other = far;
   far.other = near;
   const turns: (() => void)[] = [];
-  const runtime = { defer: (callback: () => void) => void turns.push(callback) };
+  const timers = new Set<() => void>();
+  const runtime = {
+    defer: (callback: () => void) => void turns.push(callback),
+    after: (_delayMs: number, callback: () => void) => {
+      timers.add(callback);
+      return { cancel: () => void timers.delete(callback) };
+    },
+  };
   const received: { readonly command: CommandRequest; readonly respond: Respond }[] = [];
   const posted: CommandRequest[] = [];
   const forgotten: number[] = [];
@@ -72,6 +80,7 @@ function connected() {
     settle: () => {
       for (let turn = turns.shift(); turn !== undefined; turn = turns.shift()) turn();
     },
+    timers,
     close: () => [near, far].forEach((end) => end.close()),
   };
 }
@@ -224,4 +233,92 @@ it('given news, then the other side hears of a job type once a turn', () => {
 
   expect([...bus.news].sort()).toEqual(['3 brokers', 'charge on 2', 'charge on 2', 'charge on 3']);
   expect(bus.posted).toEqual([{ ...COMPLETE, operationReference: undefined }]);
+});
+
+describe('commands for a side that is at work', () => {
+  const ANSWER: CommandOutcome = { kind: 'failed', code: 'TIMEOUT', message: '' };
+
+  function atWorkOn(count: number, command: CommandRequest = COMPLETE as CommandRequest) {
+    const bus = connected();
+    const send = (more: number, sent = COMPLETE as CommandRequest): (number | undefined)[] => {
+      const ids = Array.from({ length: more }, () => bus.client.submit(sent, () => undefined));
+      bus.settle();
+      return ids;
+    };
+    const ids = send(count, command);
+    return { ...bus, ids, send, arrivedSince: () => bus.received.length - count };
+  }
+
+  it('given few at work, then the next leaves with the end of its turn', () => {
+    const bus = atWorkOn(MIN_COMMANDS_TO_GATHER - 1);
+
+    bus.send(1);
+
+    expect(bus.arrivedSince()).toBe(1);
+  });
+
+  it('given many at work, then the next ones leave together when they are as many', () => {
+    const bus = atWorkOn(40);
+
+    bus.send(39);
+    expect(bus.arrivedSince()).toBe(0);
+    bus.send(1);
+
+    expect(bus.arrivedSince()).toBe(40);
+    expect(bus.timers.size).toBe(0);
+  });
+
+  it('given some that wait, when the other side answers, then they leave before it runs out of work', () => {
+    const bus = atWorkOn(40);
+    bus.send(30);
+
+    for (const { respond } of bus.received.slice(0, 10)) respond(ANSWER);
+    bus.settle();
+
+    expect(bus.arrivedSince()).toBe(30);
+  });
+
+  it('given one that waits, when those at work are forgotten, then it leaves', () => {
+    const bus = atWorkOn(40);
+    bus.send(1);
+
+    for (const id of bus.ids) bus.client.forget(id ?? 0);
+    bus.settle();
+
+    expect(bus.arrivedSince()).toBe(1);
+  });
+
+  it('given a side that answers nothing, then a command leaves when its time to wait is over', () => {
+    const bus = atWorkOn(40);
+    bus.send(1);
+
+    for (const timer of [...bus.timers]) timer();
+
+    expect(bus.arrivedSince()).toBe(1);
+  });
+
+  it('given clients that wait for the results of their instances, then nobody waits because of them', () => {
+    const bus = atWorkOn(40, {
+      ...COMPLETE,
+      valueType: 'PROCESS_INSTANCE_CREATION',
+      intent: 'CREATE_WITH_AWAITING_RESULT',
+      value: VALUE_TYPES.PROCESS_INSTANCE_CREATION.value.create({}),
+    } as CommandRequest);
+
+    bus.send(1);
+
+    expect(bus.arrivedSince()).toBe(1);
+  });
+
+  it('given one that waits, when the channel closes, then it was not sent, and may be sent elsewhere', () => {
+    const bus = atWorkOn(40);
+    const ended: string[] = [];
+    bus.client.submit(COMPLETE, (outcome) => ended.push(codeOf(outcome)));
+    bus.settle();
+
+    bus.close();
+
+    expect(ended).toEqual(['NOT_SENT']);
+    expect(bus.timers.size).toBe(0);
+  });
 });
