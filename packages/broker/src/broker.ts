@@ -1,7 +1,7 @@
 /**
  * A broker: it owns a data directory and the partitions in it, and offers them on the bus.
  *
- * One partition shares the broker's thread; several have a thread each (ADR 26). The partition code is the same.
+ * One partition shares the broker's thread; several are dealt out to other threads (ADR 26). The partition code is the same.
  */
 import type { PartitionStatus } from '@grevy/operations';
 import type { DueCommand } from '@grevy/engine';
@@ -24,6 +24,7 @@ import { LocalBus } from './local-bus.js';
 import { registerBrokerGauges } from './metrics/broker-gauges.js';
 import { BrokerMetrics } from './metrics/broker-metrics.js';
 import { DIRECT_LINKS, type PartitionLinks } from './partition-links.js';
+import { allOrClosed } from './partition/all-or-closed.js';
 import { PartitionHost } from './partition/partition-host.js';
 import type { PartitionOperation } from '@grevy/operations';
 import type { PartitionPort } from './partition/partition-port.js';
@@ -31,8 +32,8 @@ import type { CommonPartitionSettings, PartitionSettings } from './partition/par
 import type { PartitionContext } from './partition/partition-context.js';
 import type { BrokerCluster } from './replicas/broker-cluster.js';
 import type { Runtime } from '@grevy/protocol';
-import { AdjustableRuntime, SYSTEM_RUNTIME } from '@grevy/runtime';
-import { PartitionThread } from './threads/partition-thread.js';
+import { AdjustableRuntime, SYSTEM_RUNTIME, usableCores } from '@grevy/runtime';
+import { openOnThreads } from './threads/open-on-threads.js';
 
 /**
  * Called when the data directory belongs to this process, so that what is prepared there disturbs no other, and before its
@@ -49,6 +50,8 @@ export interface BrokerOptions {
   readonly partitionCount?: number;
   /** Whether partitions get threads of their own; by default when there is more than one. */
   readonly threads?: boolean;
+  /** How many threads they share, at most; by default one for each core. */
+  readonly maxThreads?: number | undefined;
   /** Version in records and in the topology, `major.minor.patch`. */
   readonly version: string;
   /** Address that the topology shows to clients. */
@@ -182,7 +185,7 @@ export class Broker {
   }
 
   async #open(): Promise<void> {
-    const { dataDirectory, exporters: given, threads = this.#partitionCount > 1, cluster } = this.options;
+    const { dataDirectory, exporters: given, cluster } = this.options;
     if (dataDirectory !== undefined) {
       this.#directory = await DataDirectory.open(dataDirectory, this.#partitionCount);
       await this.#warnOfNetwork(dataDirectory);
@@ -199,21 +202,35 @@ export class Broker {
       serve: (channel) => this.serve(channel),
       partitions: () => this.partitions,
     });
-    const opened = this.#partitionIds.map(async (partitionId, index) => {
-      const settings = this.#settingsOf(partitionId, directories[index], exporters);
-      const context = this.#contextOf(partitionId);
-      if (cluster?.openPartition !== undefined) {
-        return cluster.openPartition(settings, context, this.#runtime);
-      }
-      return threads
-        ? PartitionThread.start(settings, context, this.jobStreams)
-        : PartitionHost.open(settings, context, this.#runtime);
-    });
-    for (const partition of await allOrClosed(opened)) {
+    const partitions = this.#partitionIds.map((partitionId, index) =>
+      this.#settingsOf(partitionId, directories[index], exporters),
+    );
+    for (const partition of await this.#openPartitions(partitions)) {
       this.#partitions.set(partition.partitionId, partition);
       this.#bus.addPartition(partition);
     }
     await this.#watchDisk();
+  }
+
+  #openPartitions(partitions: readonly PartitionSettings[]): Promise<readonly PartitionPort[]> {
+    const { threads = this.#partitionCount > 1, cluster, logger } = this.options;
+    if (threads && cluster?.openPartition === undefined) {
+      return openOnThreads(partitions, this.options.maxThreads ?? Math.ceil(usableCores()), {
+        logger,
+        jobStreams: this.jobStreams,
+        contextOf: (partitionId) => this.#contextOf(partitionId),
+        sendCommand: (command) => this.#send(command),
+      });
+    }
+    return allOrClosed<PartitionPort>(
+      partitions.map(async (settings) => {
+        const context = this.#contextOf(settings.partitionId);
+        return (
+          cluster?.openPartition?.(settings, context, this.#runtime) ??
+          PartitionHost.open(settings, context, this.#runtime)
+        );
+      }),
+    );
   }
 
   async #warnOfNetwork(directory: string): Promise<void> {
@@ -268,13 +285,14 @@ export class Broker {
           this.#partitions.get(partitionId)?.write(commands),
         );
       },
-      sendCommand: (command) => {
-        (this.options.links ?? this.options.cluster?.links ?? DIRECT_LINKS).carry(command, (arrived) =>
-          this.#deliver(arrived),
-        );
-      },
+      sendCommand: (command) => this.#send(command),
       statusChanged: () => this.#bus.topologyChanged(),
     };
+  }
+
+  #send(command: CommandRequest): void {
+    const links = this.options.links ?? this.options.cluster?.links ?? DIRECT_LINKS;
+    links.carry(command, (arrived) => this.#deliver(arrived));
   }
 
   #deliver(command: CommandRequest): void {
@@ -311,14 +329,4 @@ export class Broker {
 /** As the topology knows it (spec 01 §6). */
 function topologyHealth({ health }: PartitionStatus): PartitionTopology['health'] {
   return health === 'RECOVERING' ? 'UNHEALTHY' : health;
-}
-
-/** All partitions, or the first failure after those that did open have been closed again. */
-async function allOrClosed(opening: readonly Promise<PartitionPort>[]): Promise<readonly PartitionPort[]> {
-  const results = await Promise.allSettled(opening);
-  const opened = results.flatMap((result) => (result.status === 'fulfilled' ? [result.value] : []));
-  const failed = results.find((result) => result.status === 'rejected');
-  if (failed === undefined) return opened;
-  await Promise.all(opened.map((partition) => partition.close()));
-  throw failed.reason;
 }

@@ -1,6 +1,6 @@
 /**
  * `@grevy/runtime`: time, timers and randomness, of the platform or virtual (port: `Runtime` of `@grevy/protocol`), and
- * how servers listen.
+ * what servers need of the platform: listening, cores and the heap.
  */
 export { AdjustableRuntime, type ClockSetting } from './adjustable-runtime.js';
 export { drive } from './drive.js';
@@ -12,4 +12,5 @@ export { sendWithin } from './send-within.js';
 export { serveBus, type ServedToBrokers } from './serve-bus.js';
 export { SYSTEM_RUNTIME } from './system-runtime.js';
 export { systemZone, type SystemZone } from './system-zone.js';
+export { usableCores } from './usable-cores.js';
 export { VirtualRuntime, type VirtualRuntimeOptions } from './virtual-runtime.js';

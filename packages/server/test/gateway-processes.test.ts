@@ -3,7 +3,6 @@ import { readConfiguration } from '@grevy/configuration';
 import { DEFAULT_SETTINGS } from '@grevy/gateway';
 import { describe, expect, it } from 'vitest';
 import { gatewayProcesses } from '../src/configuration/gateway-processes.js';
-import { coresOfQuota } from '../src/configuration/usable-cores.js';
 import { shareOf } from '../src/gateways/share-of-limits.js';
 
 function processesOn(cores: number, environment: Readonly<Record<string, string>> = {}): number {
@@ -35,15 +34,6 @@ describe('the number of gateways', () => {
     },
   ])('is $expected with $what', ({ cores, environment, expected }) => {
     expect(processesOn(cores, environment)).toBe(expected);
-  });
-
-  it.each([
-    ['200000 100000\n', 2],
-    ['50000 100000\n', 0.5],
-    ['max 100000\n', Infinity],
-    ['', Infinity],
-  ])('counts the cores of the quota %j as %d', (text, cores) => {
-    expect(coresOfQuota(text)).toBe(cores);
   });
 });
 

@@ -1,4 +1,4 @@
-/** A partition as its broker sees it, wherever it runs: in the broker's own thread or in one of its own. */
+/** A partition as its broker sees it, wherever it runs: in the broker's own thread or in another. */
 import type { PartitionOperation, PartitionStatus } from '@grevy/operations';
 import type { DueCommand, RequestId } from '@grevy/engine';
 import type { LogBatch } from '@grevy/log';

@@ -1,54 +1,54 @@
-/** The thread of one partition: it opens the partition and offers it on the bus to the broker. */
+/** A thread of partitions: it opens them and offers them on the bus to the broker. */
 import { parentPort, workerData, type MessagePort } from 'node:worker_threads';
 import { BusServer } from '@grevy/protocol';
 import { AdjustableRuntime, SYSTEM_RUNTIME } from '@grevy/runtime';
 import type { BrokerLogger } from '../broker-logger.js';
 import { STATUS_PERIOD_MS } from '../limits.js';
 import { OpenJobStreams } from '../open-job-streams.js';
+import { allOrClosed } from '../partition/all-or-closed.js';
 import { PartitionHost } from '../partition/partition-host.js';
 import type { PartitionSettings } from '../partition/partition-settings.js';
 import type { PartitionContext } from '../partition/partition-context.js';
-import { servedPartition } from './served-partition.js';
+import { servedPartitions } from './served-partitions.js';
 import { threadChannel } from './thread-channel.js';
-import type { FromPartitionThread, Question, ToPartitionThread } from './thread-messages.js';
+import type { FromPartitionThread, Question, Statuses, ToPartitionThread } from './thread-messages.js';
 
 class PartitionThreadMain {
   readonly #jobStreams = new OpenJobStreams();
+  readonly #hosts = new Map<number, PartitionHost>();
   readonly #bus: BusServer;
-  #host: PartitionHost | undefined;
 
-  constructor(
-    private readonly port: MessagePort,
-    private readonly settings: PartitionSettings,
-  ) {
-    this.#bus = new BusServer(
-      threadChannel(port),
-      SYSTEM_RUNTIME,
-      servedPartition(() => this.#host, this.#jobStreams),
-    );
+  constructor(private readonly port: MessagePort) {
+    const served = servedPartitions(this.#hosts, this.#jobStreams);
+    this.#bus = new BusServer(threadChannel(port), SYSTEM_RUNTIME, served);
     port.on('message', (message: ToPartitionThread | Uint8Array) => {
       if (!(message instanceof Uint8Array)) void this.#answer(message);
     });
   }
 
-  async open(): Promise<void> {
-    const runtime = this.settings.isClockAdjustable ? new AdjustableRuntime() : SYSTEM_RUNTIME;
+  async open(partitions: readonly PartitionSettings[]): Promise<void> {
     try {
-      this.#host = await PartitionHost.open(this.settings, this.#context(), runtime);
-      this.#post({ kind: 'opened', status: this.#host.status });
+      const hosts = await allOrClosed(
+        partitions.map((settings) => {
+          const runtime = settings.isClockAdjustable ? new AdjustableRuntime() : SYSTEM_RUNTIME;
+          return PartitionHost.open(settings, this.#contextOf(settings.partitionId), runtime);
+        }),
+      );
+      for (const host of hosts) this.#hosts.set(host.partitionId, host);
+      this.#post({ kind: 'opened', statuses: this.#statuses() });
       this.#postStatusAgainAndAgain();
     } catch (error) {
       this.#post({ kind: 'open-failed', message: String(error) });
     }
   }
 
-  #context(): PartitionContext {
-    const { partitionId } = this.settings;
+  #contextOf(partitionId: number): PartitionContext {
     return {
       logger: this.#logger(),
       jobStreams: this.#jobStreams,
       jobsAvailable: (jobType) => this.#bus.jobsAvailable(jobType, partitionId),
-      pushJob: (push) => void this.#jobStreams.pushOrYield(push, (commands) => this.#host?.write(commands)),
+      pushJob: (push) =>
+        void this.#jobStreams.pushOrYield(push, (commands) => this.#hosts.get(partitionId)?.write(commands)),
       sendCommand: (command) => this.#bus.post(command),
       statusChanged: () => this.#postStatus(),
     };
@@ -61,8 +61,12 @@ class PartitionThreadMain {
     return { debug: write('debug'), info: write('info'), warn: write('warn'), error: write('error') };
   }
 
+  #statuses(): Statuses {
+    return new Map([...this.#hosts].map(([partitionId, { status }]) => [partitionId, status]));
+  }
+
   #postStatus(): void {
-    if (this.#host !== undefined) this.#post({ kind: 'status', status: this.#host.status });
+    this.#post({ kind: 'status', statuses: this.#statuses() });
   }
 
   #postStatusAgainAndAgain(): void {
@@ -72,18 +76,17 @@ class PartitionThreadMain {
     });
   }
 
-  async #answer({ id, question }: ToPartitionThread): Promise<void> {
+  async #answer({ id, partitionId, question }: ToPartitionThread): Promise<void> {
     try {
-      const metrics = await this.#carryOut(question);
+      const metrics = await this.#carryOut(this.#hosts.get(partitionId), question);
       this.#post({ kind: 'answer', id, ...(metrics === undefined ? {} : { metrics }) });
     } catch (error) {
       this.#post({ kind: 'answer', id, error: String(error) });
     }
-    if (question.kind === 'close') this.port.close();
+    if (question.kind === 'close') this.#hosts.delete(partitionId);
   }
 
-  async #carryOut(question: Question): Promise<object[] | undefined> {
-    const host = this.#host;
+  async #carryOut(host: PartitionHost | undefined, question: Question): Promise<object[] | undefined> {
     switch (question.kind) {
       case 'metrics':
         return host?.metrics();
@@ -118,5 +121,5 @@ function cloneable(fields: object): object {
 }
 
 if (parentPort !== null) {
-  void new PartitionThreadMain(parentPort, workerData as PartitionSettings).open();
+  void new PartitionThreadMain(parentPort).open(workerData as readonly PartitionSettings[]);
 }

@@ -1,57 +1,56 @@
 /**
- * A partition in a thread of its own, as the broker sees it.
+ * A thread with some of the partitions, as the broker sees it (ADR 26).
  *
  * Invariant: whatever becomes of the thread, every question and every request is answered.
  */
 import { Worker } from 'node:worker_threads';
-import type { DueCommand } from '@grevy/engine';
-import type { LogBatch } from '@grevy/log';
-import type { PartitionOperation, PartitionStatus } from '@grevy/operations';
-import {
-  BusClient,
-  DEFAULT_TENANT_ID,
-  type CommandRequest,
-  type JobStreamHandle,
-  type Respond,
-  type ValueType,
-} from '@grevy/protocol';
+import { BusClient, type JobStreamHandle } from '@grevy/protocol';
 import { SYSTEM_RUNTIME } from '@grevy/runtime';
+import type { BrokerLogger } from '../broker-logger.js';
 import type { OpenJobStreams } from '../open-job-streams.js';
+import type { PartitionContext } from '../partition/partition-context.js';
 import type { PartitionPort } from '../partition/partition-port.js';
 import type { PartitionSettings } from '../partition/partition-settings.js';
-import { readLocalLog } from '../backup/read-local-log.js';
-import type { PartitionDirectories } from '../data-directory/data-directory.js';
-import type { PartitionContext } from '../partition/partition-context.js';
 import { threadChannel } from './thread-channel.js';
-import type { FromPartitionThread, Question, ToPartitionThread } from './thread-messages.js';
+import type {
+  Answer,
+  FromPartitionThread,
+  Question,
+  Statuses,
+  ToPartitionThread,
+} from './thread-messages.js';
+import { ThreadedPartition } from './threaded-partition.js';
 
-const INTERNAL_TENANTS: readonly string[] = [DEFAULT_TENANT_ID];
+/** What the threads of a broker have in common. */
+export interface ThreadSurroundings {
+  readonly logger: BrokerLogger;
+  readonly jobStreams: OpenJobStreams;
+  contextOf(partitionId: number): PartitionContext;
+  readonly sendCommand: PartitionContext['sendCommand'];
+}
 
-type Answer = Omit<Extract<FromPartitionThread, { readonly kind: 'answer' }>, 'kind' | 'id'>;
-
-export class PartitionThread implements PartitionPort {
+export class PartitionThread {
   readonly #bus: BusClient;
+  /** Those that have not been closed. */
+  readonly #partitions = new Map<number, ThreadedPartition>();
   readonly #questions = new Map<number, (answer: Answer) => void>();
   readonly #streams = new Map<number, JobStreamHandle>();
   readonly #stopListening: () => void;
   #lastQuestion = 0;
-  /** Of the thread, not of the partition: one that has failed still exports, and can be asked. */
+  /** Of the thread, not of a partition: one that has failed still exports, and can be asked. */
   #isRunning = true;
-  #isClosing = false;
 
-  /** @throws Error with the thread's reason when the partition cannot be opened */
+  /** @throws Error with the thread's reason when one of the partitions cannot be opened */
   static async start(
-    settings: PartitionSettings,
-    context: PartitionContext,
-    jobStreams: OpenJobStreams,
+    partitions: readonly PartitionSettings[],
+    surroundings: ThreadSurroundings,
   ): Promise<PartitionThread> {
-    const { partitionId } = settings;
     const worker = new Worker(new URL('./partition-thread-main.js', import.meta.url), {
-      workerData: settings,
+      workerData: partitions,
     });
     try {
-      const status = await opened(worker, partitionId, context);
-      return new PartitionThread(partitionId, settings.directories, worker, context, status, jobStreams);
+      const statuses = await opened(worker, partitions, surroundings.logger);
+      return new PartitionThread(worker, partitions, statuses, surroundings);
     } catch (error) {
       await worker.terminate();
       throw error;
@@ -59,21 +58,22 @@ export class PartitionThread implements PartitionPort {
   }
 
   private constructor(
-    readonly partitionId: number,
-    private readonly directories: PartitionDirectories | undefined,
     private readonly worker: Worker,
-    private readonly context: PartitionContext,
-    private currentStatus: PartitionStatus,
-    jobStreams: OpenJobStreams,
+    partitions: readonly PartitionSettings[],
+    statuses: Statuses,
+    private readonly surroundings: ThreadSurroundings,
   ) {
+    const { jobStreams, sendCommand } = surroundings;
     this.#bus = new BusClient(threadChannel(worker), SYSTEM_RUNTIME, {
-      jobsAvailable: (jobType) => context.jobsAvailable(jobType),
-      onCommand: (command) => context.sendCommand(command),
+      jobsAvailable: (jobType, partitionId) =>
+        this.#partitions.get(partitionId)?.context.jobsAvailable(jobType),
+      onCommand: sendCommand,
       topologyChanged: () => undefined,
     });
+    for (const settings of partitions) this.#add(settings, statuses);
     this.#stopListening = jobStreams.listen({
       opened: ({ streamId, push: _push, ...spec }) => {
-        const push = (job: Parameters<typeof _push>[0]) => jobStreams.push({ streamId, ...job });
+        const push = ({ key, job }: Parameters<typeof _push>[0]) => jobStreams.push({ streamId, key, job });
         this.#streams.set(streamId, this.#bus.openJobStream(spec, push));
       },
       closed: (streamId) => {
@@ -85,58 +85,52 @@ export class PartitionThread implements PartitionPort {
       if (!(message instanceof Uint8Array)) this.#receive(message);
     });
     worker.on('error', (error) => this.#ended(error));
-    worker.once('exit', () => this.#ended(endedError(partitionId)));
+    worker.once('exit', () => this.#ended(endedError(partitions)));
   }
 
-  get status(): PartitionStatus {
-    return this.currentStatus;
-  }
-
-  submit<V extends ValueType>(request: CommandRequest<V>, respond: Respond): number | undefined {
-    return this.#bus.submit(request, respond);
-  }
-
-  forget(requestId: number): void {
-    this.#bus.forget(requestId);
-  }
-
-  write(commands: readonly DueCommand[]): void {
-    const { partitionId } = this;
-    for (const command of commands) {
-      this.#bus.post({ ...command, partitionId, authorizedTenants: INTERNAL_TENANTS });
-    }
-  }
-
-  async checkpoint(): Promise<void> {
-    await this.#ask({ kind: 'checkpoint' });
-  }
-
-  async operate(operation: PartitionOperation): Promise<void> {
-    await this.#ask({ kind: 'operate', operation });
-  }
-
-  readLog(lastPosition: number): AsyncIterable<LogBatch> {
-    return readLocalLog(this.directories, lastPosition);
-  }
-
-  async metrics(): Promise<object[]> {
-    return (await this.#ask({ kind: 'metrics' })).metrics ?? [];
+  get partitions(): readonly PartitionPort[] {
+    return [...this.#partitions.values()];
   }
 
   async close(): Promise<void> {
-    this.#isClosing = true;
+    await Promise.all(this.partitions.map((partition) => partition.close()));
+  }
+
+  #add(settings: PartitionSettings, statuses: Statuses): void {
+    const { partitionId } = settings;
+    const status = statuses.get(partitionId);
+    if (status === undefined) throw new Error(`The thread has not opened partition ${partitionId}`);
+    const link = {
+      bus: this.#bus,
+      ask: (question: Question) => this.#ask(partitionId, question),
+      close: () => this.#close(partitionId),
+    };
+    const context = this.surroundings.contextOf(partitionId);
+    this.#partitions.set(partitionId, new ThreadedPartition(settings, context, link, status));
+  }
+
+  async #close(partitionId: number): Promise<void> {
+    const partition = this.#partitions.get(partitionId);
+    if (partition === undefined) return;
     this.#bus.flush();
-    await this.#ask({ kind: 'close' });
-    await this.worker.terminate();
+    try {
+      await this.#ask(partitionId, { kind: 'close' });
+    } finally {
+      this.#partitions.delete(partitionId);
+      partition.statusIs({ ...partition.status, health: 'DEAD' });
+      if (this.#partitions.size === 0) await this.worker.terminate();
+    }
   }
 
   #receive(message: FromPartitionThread): void {
     switch (message.kind) {
       case 'status':
-        this.#statusIs(message.status);
+        for (const [partitionId, status] of message.statuses) {
+          this.#partitions.get(partitionId)?.statusIs(status);
+        }
         return;
       case 'log':
-        this.context.logger[message.level](message.fields, message.message);
+        this.surroundings.logger[message.level](message.fields, message.message);
         return;
       case 'answer':
         this.#questions.get(message.id)?.(message);
@@ -146,14 +140,8 @@ export class PartitionThread implements PartitionPort {
     }
   }
 
-  #statusIs(status: PartitionStatus): void {
-    const changed = status.health !== this.currentStatus.health;
-    this.currentStatus = status;
-    if (changed) this.context.statusChanged();
-  }
-
   /** A thread that has ended has nothing to do and nothing to tell. */
-  #ask(question: Question): Promise<Answer> {
+  #ask(partitionId: number, question: Question): Promise<Answer> {
     if (!this.#isRunning) return Promise.resolve({});
     const id = (this.#lastQuestion += 1);
     return new Promise((resolve, reject) => {
@@ -161,7 +149,7 @@ export class PartitionThread implements PartitionPort {
         if (answer.error === undefined) resolve(answer);
         else reject(new Error(answer.error));
       });
-      this.worker.postMessage({ id, question } satisfies ToPartitionThread);
+      this.worker.postMessage({ id, partitionId, question } satisfies ToPartitionThread);
     });
   }
 
@@ -171,29 +159,33 @@ export class PartitionThread implements PartitionPort {
     this.#stopListening();
     for (const answer of this.#questions.values()) answer({});
     this.#questions.clear();
-    if (!this.#isClosing) {
-      const { partitionId } = this;
-      this.context.logger.error({ error, partitionId }, 'The thread of the partition has failed');
+    for (const [partitionId, partition] of this.#partitions) {
+      this.surroundings.logger.error({ error, partitionId }, 'The thread of the partition has failed');
+      partition.statusIs({ ...partition.status, health: 'DEAD' });
     }
-    this.#statusIs({ ...this.currentStatus, health: 'DEAD' });
   }
 }
 
-/** The partition's first status, once it is open. */
-function opened(worker: Worker, partitionId: number, { logger }: PartitionContext): Promise<PartitionStatus> {
-  return new Promise<PartitionStatus>((resolve, reject) => {
+/** The first status of each partition, once all are open. */
+function opened(
+  worker: Worker,
+  partitions: readonly PartitionSettings[],
+  logger: BrokerLogger,
+): Promise<Statuses> {
+  return new Promise<Statuses>((resolve, reject) => {
     const listen = (message: FromPartitionThread): void => {
       if (message.kind === 'log') logger[message.level](message.fields, message.message);
-      else if (message.kind === 'opened') resolve(message.status);
+      else if (message.kind === 'opened') resolve(message.statuses);
       else if (message.kind === 'open-failed') reject(new Error(message.message));
       if (message.kind === 'opened' || message.kind === 'open-failed') worker.off('message', listen);
     };
     worker.on('message', listen);
     worker.once('error', reject);
-    worker.once('exit', () => reject(endedError(partitionId)));
+    worker.once('exit', () => reject(endedError(partitions)));
   });
 }
 
-function endedError(partitionId: number): Error {
-  return new Error(`The thread of partition ${partitionId} has ended`);
+function endedError(partitions: readonly PartitionSettings[]): Error {
+  const ids = partitions.map(({ partitionId }) => partitionId).join(', ');
+  return new Error(`The thread of partition${partitions.length > 1 ? 's' : ''} ${ids} has ended`);
 }

@@ -14,6 +14,7 @@ it('given partitions that are closed, then nobody listens to job streams any mor
   const broker = await Broker.start({
     dataDirectory,
     partitionCount: 2,
+    maxThreads: 2,
     version: '8.3.13',
     advertisedHost: 'localhost',
     advertisedPort: 26501,

@@ -6,6 +6,7 @@ import {
   duration,
   integer,
   list,
+  optionalInteger,
   optionalText,
   text,
   toggle,
@@ -25,7 +26,7 @@ export const CLUSTER_SETTINGS = {
     min: 1,
     max: MAX_PARTITIONS,
     minError: 'Partition count must not be smaller than 1.',
-    documentation: 'Partitions; more than one have a thread each. Not to be changed after the first start.',
+    documentation: 'Partitions. Not to be changed after the first start.',
   }),
   'zeebe.broker.cluster.replicationFactor': integer({
     field: 'cluster.replicationFactor',
@@ -66,6 +67,12 @@ export const CLUSTER_SETTINGS = {
     default: 'NONE',
     documentation: 'Compression between brokers.',
     effect: NO_BROKER_TRAFFIC,
+  }),
+  'grevy.broker.partitionThreads': optionalInteger({
+    field: 'broker.maxThreads',
+    min: 1,
+    documentation:
+      'Threads that the partitions of a single broker share, when there are several. By default one for each core.',
   }),
   'zeebe.broker.threads.cpuThreadCount': integer({
     default: 2,

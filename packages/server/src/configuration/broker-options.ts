@@ -3,7 +3,10 @@ import type { BrokerOptions, FlowControlSettings } from '@grevy/broker';
 import { sectionsOf, SETTINGS, type Configuration, type Sections } from '@grevy/configuration';
 import { diskWatermarks } from './disk-options.js';
 
-export type ConfiguredBroker = Pick<BrokerOptions, 'partitions' | 'diskWatermarks' | 'isClockAdjustable'>;
+export type ConfiguredBroker = Pick<
+  BrokerOptions,
+  'partitions' | 'maxThreads' | 'diskWatermarks' | 'isClockAdjustable'
+>;
 
 export function brokerOptions(configuration: Configuration): ConfiguredBroker {
   const { broker, partitions, flowControl } = sectionsOf(configuration);

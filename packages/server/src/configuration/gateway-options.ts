@@ -6,10 +6,10 @@ import {
   type AuthenticationSettings,
   type GatewayOptions,
 } from '@grevy/gateway';
+import { usableCores } from '@grevy/runtime';
 import { gatewayProcesses } from './gateway-processes.js';
 import { roleSettings } from './role-settings.js';
 import { tlsKeys } from './tls-keys.js';
-import { usableCores } from './usable-cores.js';
 
 export interface ConfiguredGateway extends Pick<GatewayOptions, 'settings' | 'tls' | 'tlsFiles'> {
   /** Gateways that share the port, each in a process of its own; 1, the default, for one in the server's. */

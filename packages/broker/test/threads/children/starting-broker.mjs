@@ -6,6 +6,7 @@ try {
   await Broker.start({
     dataDirectory: process.argv[2],
     partitionCount: 2,
+    maxThreads: 2,
     version: '8.3.13',
     advertisedHost: 'localhost',
     advertisedPort: 26500,

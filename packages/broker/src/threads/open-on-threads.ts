@@ -1,0 +1,27 @@
+/** Deals the partitions of a broker out to threads (ADR 26). */
+import { allOrClosed } from '../partition/all-or-closed.js';
+import type { PartitionPort } from '../partition/partition-port.js';
+import type { PartitionSettings } from '../partition/partition-settings.js';
+import { PartitionThread, type ThreadSurroundings } from './partition-thread.js';
+
+/**
+ * @param maxThreads at least 1
+ * @returns the partitions in the order of their ids
+ * @throws Error with the reason of the first that cannot be opened; none stays open then
+ */
+export async function openOnThreads(
+  partitions: readonly PartitionSettings[],
+  maxThreads: number,
+  surroundings: ThreadSurroundings,
+): Promise<readonly PartitionPort[]> {
+  const count = Math.min(maxThreads, partitions.length);
+  const threads = await allOrClosed(
+    Array.from({ length: count }, (_, thread) =>
+      PartitionThread.start(
+        partitions.filter((_settings, index) => index % count === thread),
+        surroundings,
+      ),
+    ),
+  );
+  return threads.flatMap((thread) => thread.partitions).sort((a, b) => a.partitionId - b.partitionId);
+}
