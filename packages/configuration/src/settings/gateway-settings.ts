@@ -109,7 +109,7 @@ export const GATEWAY_SETTINGS = {
     min: 1,
     max: MAX_GATEWAY_PROCESSES,
     documentation:
-      'Gateways that share the port, each in a process of its own, so that clients can keep more than one core busy. By default one, and with several partitions, or without a broker, one for every four cores, at most four.',
+      'Gateways that share the port, one in the server and each further one in a process of its own, so that clients can keep more than one core busy. By default one, and with several partitions, or without a broker, one for every four cores, at most four.',
   }),
   'zeebe.broker.gateway.threads.managementThreads': integer({
     default: 1,

@@ -12,14 +12,14 @@ afterEach(async () => {
 });
 
 async function givenServer(env: Readonly<Record<string, string>> = {}): Promise<SeveralGateways> {
-  const server = await startGateways(2, env);
+  const server = await startGateways(3, env);
   ending.push(() => server.stop('SIGKILL'));
   return server;
 }
 
 it('goes on with the other gateways when one is killed, and starts it again', STARTS_A_SERVER, async () => {
   const server = await givenServer();
-  const clients = await connect(server, 4);
+  const clients = await connect(server, 6);
   ending.push(() => Promise.all(clients.map((client) => client.close())));
   const [first] = clients;
   if (first === undefined) throw new Error('There is no client.');

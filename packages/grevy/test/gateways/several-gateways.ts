@@ -1,4 +1,4 @@
-// A server whose gateways share the port, each in a process of its own.
+// A server whose gateways share the port, all but one in a process of its own.
 import { GrevyClient, type ClientOptions } from '@grevy/client';
 import { startServer, type RunningServer } from '../running-server.js';
 

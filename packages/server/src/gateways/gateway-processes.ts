@@ -1,12 +1,20 @@
 /**
- * Several gateways on one port, each in a process of its own: gRPC costs more than everything behind it, and one thread
- * can only use one core (ADR 79). Calls from this process, and those of `/v2`, need no connection and stay here.
+ * Several gateways on one port, one in this process and each further one in a process of its own: one thread can only
+ * use one core (ADR 79). Calls from this process, and those of `/v2`, need no connection and stay here.
  */
-import { type ConnectionSpreader, type Logger, openGateway, SILENT, spreadConnections } from '@grevy/gateway';
+import {
+  type ConnectionSpreader,
+  DEFAULT_SETTINGS,
+  type Logger,
+  SILENT,
+  spreadConnections,
+  startGateway,
+} from '@grevy/gateway';
 import { SYSTEM_RUNTIME } from '@grevy/runtime';
 import { GATEWAY_RESTART_MS } from '../limits.js';
 import { LOG_LEVELS, type LogLevel } from './gateway-messages.js';
 import { GatewayProcess } from './gateway-process.js';
+import { OwnConnections } from './own-connections.js';
 import { shareOf } from './share-of-limits.js';
 import type { GatewaysOptions, RunningGateways } from './running-gateways.js';
 
@@ -15,20 +23,17 @@ export async function startGatewayProcesses(
   options: GatewaysOptions,
   count: number,
 ): Promise<RunningGateways> {
-  const { bus, host, port, tls, tlsFiles, settings, logger = SILENT } = options;
-  const own = openGateway(options);
+  const { bus, host, port, tls, tlsFiles, logger = SILENT } = options;
+  const whole = { ...DEFAULT_SETTINGS, ...options.settings };
+  const settings = { ...options.settings, connections: shareOf(whole, count) };
+  const ownConnections = new OwnConnections();
+  const own = await startGateway({ ...options, settings, accepted: ownConnections.accepted });
   const running = new Set<GatewayProcess>();
   let isClosing = false;
 
   let spreader: ConnectionSpreader | undefined;
 
-  const start = {
-    host,
-    port,
-    settings: { ...settings, connections: shareOf(own.services.settings, count) },
-    tls,
-    tlsFiles,
-  };
+  const start = { host, port, settings, tls, tlsFiles };
   const startOne = async (): Promise<void> => {
     const gateway = await GatewayProcess.start({
       bus,
@@ -62,18 +67,16 @@ export async function startGatewayProcesses(
   const close = async (graceMs: number): Promise<void> => {
     isClosing = true;
     spreader?.close();
-    await own.close(graceMs, async () => {
-      await Promise.all([...running].map((gateway) => gateway.close(graceMs)));
-    });
+    await Promise.all([own, ...running].map((gateway) => gateway.close(graceMs)));
   };
 
   try {
-    await Promise.all(Array.from({ length: count }, startOne));
+    await Promise.all(Array.from({ length: count - 1 }, startOne));
     spreader = await spreadConnections({
       host,
       port,
-      maxConnections: own.services.settings.connections.maxConnections,
-      takers: () => [...running],
+      maxConnections: whole.connections.maxConnections,
+      takers: () => [ownConnections, ...running],
       logger,
       runtime: SYSTEM_RUNTIME,
     });

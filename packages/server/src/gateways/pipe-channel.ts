@@ -12,10 +12,13 @@ export function pipeChannel(pipe: Duplex): Channel {
       if (!pipe.writable) return;
       const length = Buffer.allocUnsafe(LENGTH_BYTES);
       length.writeUInt32LE(bytes.length);
-      pipe.cork();
+      // The packets of one turn leave in one write, and wake the other process once.
+      if (pipe.writableCorked === 0) {
+        pipe.cork();
+        process.nextTick(() => pipe.uncork());
+      }
       pipe.write(length);
       pipe.write(bytes);
-      pipe.uncork();
     },
     onBytes(listener) {
       const packets = new Packets(listener);

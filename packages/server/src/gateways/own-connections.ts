@@ -1,0 +1,24 @@
+/** The share of the connections that the gateway in the server's own process serves. */
+import type { Socket } from 'node:net';
+import type { ConnectionTaker } from '@grevy/gateway';
+
+export class OwnConnections implements ConnectionTaker {
+  #serve: (connection: Socket) => void = (connection) => connection.destroy();
+  #connections = 0;
+
+  /** For the option of the gateway. */
+  readonly accepted = (serve: (connection: Socket) => void): void => {
+    this.#serve = serve;
+  };
+
+  get connections(): number {
+    return this.#connections;
+  }
+
+  take(connection: Socket): void {
+    this.#connections += 1;
+    connection.once('close', () => (this.#connections -= 1));
+    // It was accepted paused, in case another process would read it.
+    this.#serve(connection.resume());
+  }
+}
