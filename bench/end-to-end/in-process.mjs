@@ -40,6 +40,7 @@ try {
     machine: machine(),
     instances: INSTANCES,
     fsyncMs: await fsyncMs(directory),
+    fsyncMsAt10PerSecond: await fsyncMs(directory, 100),
     throughput,
     createToCompletedMsAt10PerSecond: percentiles(latencies),
   });

@@ -1,24 +1,27 @@
 // What an instance costs the server as partitions and gateways are added: `npm run bench -- growth`. Clients have
 // connections enough for all gateways, and keep 50 instances in flight for each partition. Linux only.
 //
-// Every partition and gateway is a thread or process, whose code is compiled while it runs. So the work grows with their
-// number: each has done as much before it is measured, and while it is.
-//
-// PARTITIONS and GATEWAYS name other numbers, ROUNDS repeats everything in turn and shows medians.
+// The servers of a series run side by side and work in turn; the figures are medians. PARTITIONS and GATEWAYS name other
+// numbers.
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { machine, print } from '../machine.mjs';
 import { fsyncMs } from '../end-to-end/fsync.mjs';
 import { BenchServer } from '../end-to-end/server.mjs';
-import { connect, deploy, insist, round } from '../end-to-end/workload.mjs';
+import { connect, deploy, insist, percentiles, round } from '../end-to-end/workload.mjs';
 import { processorTime, usedBetween } from './processor-time.mjs';
 
-/** For each partition or gateway, whichever are more; as many before, to warm up. */
+/** Of one turn. */
 const INSTANCES = Number(process.env.INSTANCES ?? 5_000);
+/** For each thread or process, which compiles its code while it runs. */
+const WARM_UP_INSTANCES = 3 * INSTANCES;
+const PARTITIONS_BEHIND_GATEWAYS = Number(process.env.PARTITIONS_BEHIND_GATEWAYS ?? 12);
 const IN_FLIGHT_PER_PARTITION = 50;
 const CONNECTIONS = 8;
-const ROUNDS = Number(process.env.ROUNDS ?? 3);
+const ROUNDS = Number(process.env.ROUNDS ?? 7);
+/** How well a process was compiled stays with it, and differs by a tenth: each series is started several times. */
+const STARTS = Number(process.env.STARTS ?? 3);
 const PARTITIONS = numbers(process.env.PARTITIONS ?? '1,3,6,12');
 const GATEWAYS = numbers(process.env.GATEWAYS ?? '1,2,4');
 /** The largest rise of the processor time per instance that is asked for. */
@@ -64,7 +67,8 @@ async function runInstances(clients, count, inFlight) {
   return count / seconds;
 }
 
-async function measure(partitions, gateways) {
+/** A server with its clients, which works when it is its turn. */
+async function start(partitions, gateways) {
   const directory = mkdtempSync(join(tmpdir(), 'grevy-growth-'));
   const server = await BenchServer.start({
     dataDirectory: join(directory, 'data'),
@@ -72,63 +76,79 @@ async function measure(partitions, gateways) {
     broker: { partitions: { processing: { flowControl: 'none' } } },
     gateway: { processes: gateways },
   });
-  try {
-    const clients = [];
-    for (let number = 0; number < CONNECTIONS; number += 1) {
-      const client = await connect(server);
-      await client.topology();
-      clients.push(client);
-    }
-    await deploy(clients[0]);
-    const inFlight = IN_FLIGHT_PER_PARTITION * partitions;
-    const count = INSTANCES * Math.max(partitions, gateways);
-    await runInstances(clients, count, inFlight);
-    const before = processorTime(server.child.pid);
-    const instancesPerSecond = await runInstances(clients, count, inFlight);
-    const used = usedBetween(before, processorTime(server.child.pid), count);
-    await Promise.all(clients.map((client) => client.close()));
-    return { instancesPerSecond, ...used, total: used.process + used.children };
-  } finally {
-    await server.stop();
-    rmSync(directory, { recursive: true, force: true });
+  const clients = [];
+  for (let number = 0; number < CONNECTIONS; number += 1) {
+    const client = await connect(server);
+    await client.topology();
+    clients.push(client);
   }
-}
-
-function median(values) {
-  return [...values].sort((a, b) => a - b)[Math.floor(values.length / 2)];
-}
-
-const cases = [
-  ...PARTITIONS.map((partitions) => ({ partitions, gateways: 1 })),
-  ...GATEWAYS.filter((gateways) => gateways > 1).map((gateways) => ({ partitions: 3, gateways })),
-].map((each) => ({ ...each, runs: [] }));
-for (let number = 0; number < ROUNDS; number += 1) {
-  for (const { partitions, gateways, runs } of cases) runs.push(await measure(partitions, gateways));
-}
-const results = cases.map(({ partitions, gateways, runs }) => {
-  const of = (name) => median(runs.map((run) => run[name]));
+  await deploy(clients[0]);
+  const inFlight = IN_FLIGHT_PER_PARTITION * partitions;
+  await runInstances(clients, WARM_UP_INSTANCES * Math.max(2, gateways), inFlight);
+  const turns = [];
   return {
-    partitions,
-    gateways,
-    serverCpuMsPerInstance: round(of('total'), 3),
-    ofThat: {
-      mainThread: round(of('mainThread'), 3),
-      serverProcess: round(of('process'), 3),
-      gatewayProcesses: round(of('children'), 3),
+    turns,
+    async turn() {
+      const before = processorTime(server.child.pid);
+      const instancesPerSecond = await runInstances(clients, INSTANCES, inFlight);
+      const used = usedBetween(before, processorTime(server.child.pid), INSTANCES);
+      turns.push({ instancesPerSecond, ...used, total: used.process + used.children });
     },
-    instancesPerSecond: Math.round(of('instancesPerSecond')),
+    async stop() {
+      await Promise.all(clients.map((client) => client.close()));
+      await server.stop();
+      rmSync(directory, { recursive: true, force: true });
+    },
   };
-});
-const [first] = results;
+}
+
+const median = (values) => percentiles(values.map((value) => value * 1_000)).p50 / 1_000;
+
+/** The turns of each case. */
+async function inTurn(cases) {
+  const servers = [];
+  try {
+    for (const [partitions, gateways] of cases) servers.push(await start(partitions, gateways));
+    for (let number = 0; number < ROUNDS; number += 1) {
+      for (const server of servers) await server.turn();
+    }
+  } finally {
+    for (const server of servers) await server.stop();
+  }
+  return servers.map(({ turns }) => turns);
+}
+
+/** Each turn is compared with that of the first server in the same round: a shared machine is never the same for long. */
+async function series(cases) {
+  const starts = [];
+  for (let number = 0; number < STARTS; number += 1) starts.push(await inTurn(cases));
+  const timesTheFirst = (start, place) => start[place].map(({ total }, turn) => total / start[0][turn].total);
+  return cases.map(([partitions, gateways], place) => {
+    const turns = starts.flatMap((start) => start[place]);
+    const of = (name) => median(turns.map((turn) => turn[name]));
+    return {
+      partitions,
+      gateways,
+      serverCpuMsPerInstance: round(of('total'), 3),
+      ofThat: {
+        mainThread: round(of('mainThread'), 3),
+        serverProcess: round(of('process'), 3),
+        gatewayProcesses: round(of('children'), 3),
+      },
+      instancesPerSecond: Math.round(of('instancesPerSecond')),
+      timesTheFirst: round(median(starts.flatMap((start) => timesTheFirst(start, place)))),
+      ofEachStart: starts.map((start) => round(median(timesTheFirst(start, place)))),
+    };
+  });
+}
+
 print({
   benchmark: 'growth: processor time per instance with more partitions and gateways',
   machine: machine(),
-  instancesEach: INSTANCES,
+  instancesOfATurn: INSTANCES,
   rounds: ROUNDS,
   fsyncMs: await fsyncMs(tmpdir()),
-  target: `at most ${TARGET} times the first`,
-  results: results.map((result) => ({
-    ...result,
-    timesTheFirst: round(result.serverCpuMsPerInstance / first.serverCpuMsPerInstance),
-  })),
+  target: `at most ${TARGET} times the first of its series`,
+  morePartitions: await series(PARTITIONS.map((partitions) => [partitions, 1])),
+  moreGateways: await series(GATEWAYS.map((gateways) => [PARTITIONS_BEHIND_GATEWAYS, gateways])),
 });

@@ -118,6 +118,7 @@ print({
   benchmark: 'side by side',
   machine: machine(),
   fsyncMs: await fsyncMs(tmpdir()),
+  fsyncMsAt10PerSecond: await fsyncMs(tmpdir(), 100),
   workSeconds: WORK_SECONDS,
   rounds: ROUNDS,
   results,
