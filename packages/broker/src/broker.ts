@@ -48,9 +48,9 @@ export interface BrokerOptions {
   /** Where log and checkpoints are; undefined keeps everything in memory. */
   readonly dataDirectory: string | undefined;
   readonly partitionCount?: number;
-  /** Whether partitions get threads of their own; by default when there is more than one. */
+  /** Whether partitions run on other threads; by default when there is more than one. */
   readonly threads?: boolean;
-  /** How many threads they share, at most; by default one for each core. */
+  /** How many threads they share, at most; by default one for each core but one, which is the gateway's. */
   readonly maxThreads?: number | undefined;
   /** Version in records and in the topology, `major.minor.patch`. */
   readonly version: string;
@@ -215,7 +215,7 @@ export class Broker {
   #openPartitions(partitions: readonly PartitionSettings[]): Promise<readonly PartitionPort[]> {
     const { threads = this.#partitionCount > 1, cluster, logger } = this.options;
     if (threads && cluster?.openPartition === undefined) {
-      return openOnThreads(partitions, this.options.maxThreads ?? Math.ceil(usableCores()), {
+      return openOnThreads(partitions, this.options.maxThreads ?? Math.max(1, Math.ceil(usableCores()) - 1), {
         logger,
         jobStreams: this.jobStreams,
         contextOf: (partitionId) => this.#contextOf(partitionId),

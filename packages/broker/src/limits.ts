@@ -96,6 +96,15 @@ export const SPARSE_SHARE = 1 / 8;
 /** Bytes of metadata that an exporter may store. */
 export const MAX_METADATA_BYTES = 1024 * 1024;
 
+/**
+ * Megabytes of young objects for each partition of a thread, V8's own figure for a whole thread. What is in flight should die
+ * young, and there is more of it with each partition. Only a busy thread takes them.
+ */
+export const YOUNG_MB_PER_PARTITION = 48;
+
+/** The same for all partitions of a thread, at most. */
+export const MAX_YOUNG_MB_OF_THREAD = 192;
+
 /** How often the thread of a partition tells the broker how the partition is doing. */
 export const STATUS_PERIOD_MS = 250;
 

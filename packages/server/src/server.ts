@@ -43,7 +43,7 @@ export interface ServerOptions {
   readonly managementPort: number;
   /** Undefined keeps everything in memory. */
   readonly dataDirectory: string | undefined;
-  /** Partitions of the broker; several run on other threads, at most one for each core. Default: 1. */
+  /** Partitions of the broker; several run on other threads. Default: 1. */
   readonly partitionCount?: number;
   /** File to which every record is written as a line of JSON. */
   readonly recordsFile: string | undefined;

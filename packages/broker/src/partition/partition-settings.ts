@@ -1,5 +1,5 @@
 /**
- * What one partition is told when it is opened. Plain data: it is also sent to a thread of its own.
+ * What one partition is told when it is opened. Plain data: it is also sent to another thread.
  *
  * Each section belongs to the part that it goes to, unchanged. A new setting is a field there, and an entry of the table
  * in `@grevy/configuration` that names it.

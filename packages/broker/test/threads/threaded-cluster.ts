@@ -33,6 +33,8 @@ export class ThreadedCluster implements ClientCluster {
     const broker = await Broker.start({
       dataDirectory,
       partitionCount,
+      // Some share a thread and some do not, however many cores there are.
+      maxThreads: 2,
       ...(links === undefined ? {} : { links }),
       version: '8.3.13',
       advertisedHost: 'localhost',

@@ -72,7 +72,7 @@ export const CLUSTER_SETTINGS = {
     field: 'broker.maxThreads',
     min: 1,
     documentation:
-      'Threads that the partitions of a single broker share, when there are several. By default one for each core.',
+      'Threads that the partitions of a single broker share, when there are several. By default one for each core but one.',
   }),
   'zeebe.broker.threads.cpuThreadCount': integer({
     default: 2,
