@@ -100,6 +100,25 @@ describe.skipIf(CHROMIUM === undefined)('by keyboard alone', () => {
     await expect.poll(() => focused(page)).toContain('Approval level');
   });
 
+  it('waits its whole time for the letter after g, however shortly before g was used', async () => {
+    const timed = await browser.open('');
+    await timed.clock.install();
+    await timed.reload();
+    await timed.getByText('3 incidents').waitFor();
+    await timed.clock.pauseAt(Date.now() + 60_000);
+    await timed.keyboard.press('g');
+    await timed.keyboard.press('p');
+    await timed.clock.runFor(700);
+
+    await timed.keyboard.press('g');
+    await timed.clock.runFor(700);
+    await timed.keyboard.press('d');
+
+    await timed.clock.resume();
+    await expect.poll(() => timed.url()).toContain('/decisions');
+    await timed.close();
+  });
+
   it('shows an instance as it was, step by step', async () => {
     await page.goto(`http://${server.restAddress}/operate/processes/${keys.order}`);
     await page.getByText('Waits for 4 things').waitFor();
