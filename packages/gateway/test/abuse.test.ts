@@ -322,9 +322,9 @@ describe('requests', () => {
     const half = request(session, 'CompleteJob');
     half.write(frame(Buffer.alloc(1000)).subarray(0, 500));
 
-    expect(await closeCode(nothing)).toBe(constants.NGHTTP2_ENHANCE_YOUR_CALM);
-    expect(await closeCode(half)).toBe(constants.NGHTTP2_ENHANCE_YOUR_CALM);
+    const codes = await Promise.all([closeCode(nothing), closeCode(half)]);
 
+    expect(codes).toEqual([constants.NGHTTP2_ENHANCE_YOUR_CALM, constants.NGHTTP2_ENHANCE_YOUR_CALM]);
     expect(bus.commands.slice(commandsBefore).filter(({ valueType }) => valueType === 'JOB')).toEqual([]);
     session.destroy();
     await bystander.expectUndisturbed();
