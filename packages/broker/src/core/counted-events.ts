@@ -2,8 +2,8 @@
 import type { AnyRecord } from '@grevy/protocol';
 
 /**
- * Is told of such an event when it has happened, before the log has it. Kept until then, the events would be a quarter of what
- * the garbage collector has to copy.
+ * Is told of such an event when it has happened, before the log has it. Kept until then, events would leave the processor's
+ * cache, and the garbage collector would have to copy them.
  */
 export type CountEvent = (event: AnyRecord) => void;
 
