@@ -110,7 +110,8 @@ export function callerOf(
     return new CallerOf(call, identified);
   };
   const identified = services.authenticate(authorization);
-  return 'then' in identified ? identified.then(admit) : admit(identified);
+  // Callers know a promise by its class, which one of another context does not have.
+  return 'then' in identified ? Promise.resolve(identified).then(admit) : admit(identified);
 }
 
 /** @param authorization was verified */
