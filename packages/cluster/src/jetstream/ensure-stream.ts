@@ -36,7 +36,7 @@ export async function ensureStream(shape: StreamShape, options: EnsureStreamOpti
       if (!(await isFromBefore())) throw await differenceOf(shape, connection);
     }
   };
-  /** Without copies, streams used to be anywhere. They stay there. */
+  /** A stream without copies that was created without a placement stays where it is. */
   const isFromBefore = async (): Promise<boolean> => {
     if (shape.replicas > 1) return false;
     const configuration = configurationOf({ ...shape, isPlaced: false });
