@@ -21,16 +21,18 @@ async function createWaiting(client) {
 
 /** Since the last time. */
 async function stallsAndMemory({ server }) {
-  const { longestLoopDelayMs, longestGcMs, rssMb, heapMb } = await server.usage();
+  const { longestLoopDelayMs, longestGcMs, rssMb, heapMb, longestTurn, longestTurnCpuMs } = await server.usage();
   await server.reset();
   const figures = Object.entries({ longestLoopDelayMs, longestGcMs, rssMb, heapMb });
-  return Object.fromEntries(figures.map(([name, figure]) => [name, Math.round(figure)]));
+  const rounded = Object.fromEntries(figures.map(([name, figure]) => [name, Math.round(figure)]));
+  return { ...rounded, longestTurn, longestTurnCpuMs };
 }
 
 try {
   const dataDirectory = join(directory, 'full');
   const empty = await Contender.start({ dataDirectory: join(directory, 'empty') });
   const full = await Contender.start({ dataDirectory });
+  await Promise.all([empty.server.watchTurns(), full.server.watchTurns()]);
   await full.server.reset();
   await createWaiting(full.client);
   const filling = await stallsAndMemory(full);

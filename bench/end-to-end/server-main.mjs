@@ -2,6 +2,7 @@
 import { PerformanceObserver, monitorEventLoopDelay } from 'node:perf_hooks';
 import { limitHeapGrowth } from '../../packages/runtime/dist/index.js';
 import { startServer } from '../../packages/server/dist/index.js';
+import { TurnWatch } from './turn-watch.mjs';
 
 const settings = JSON.parse(process.argv[2] ?? '{}');
 const quiet = () => undefined;
@@ -14,21 +15,8 @@ new PerformanceObserver((list) => {
   for (const { duration } of list.getEntries()) longestGcMs = Math.max(longestGcMs, duration);
 }).observe({ entryTypes: ['gc'] });
 
-/**
- * Processor time between two turns of the loop, helper threads included: a stall as it would be on an idle machine. What
- * the loop's delay shows is longer when others use the processors too. Only watched when asked for, since looking costs
- * up to five percent of a processor itself.
- */
-let longestTurnCpuMs;
-function watchTurns() {
-  longestTurnCpuMs = 0;
-  let cpuAtTurn = process.cpuUsage();
-  setInterval(() => {
-    const { user, system } = process.cpuUsage(cpuAtTurn);
-    longestTurnCpuMs = Math.max(longestTurnCpuMs, (user + system) / 1_000);
-    cpuAtTurn = process.cpuUsage();
-  }, 10).unref();
-}
+/** Only when asked for, since looking costs processor time itself. */
+let turns;
 
 const server = await startServer({ host: '127.0.0.1', port: 0, managementPort: 0, logger, ...settings });
 // As `grevy start` does.
@@ -50,17 +38,18 @@ process.on('message', (question) => {
       rssMb: process.memoryUsage.rss() / 1e6,
       heapMb: process.memoryUsage().heapTotal / 1e6,
       longestLoopDelayMs: delay.max / 1e6,
-      longestTurnCpuMs,
+      longestTurn: turns?.longest,
+      longestTurnCpuMs: turns?.longestRunningMs,
       longestGcMs,
     });
   } else if (question === 'reset') {
     delay.reset();
     delay.enable();
     longestGcMs = 0;
-    if (longestTurnCpuMs !== undefined) longestTurnCpuMs = 0;
+    turns?.reset();
     process.send({ reset: true });
   } else if (question === 'watchTurns') {
-    watchTurns();
+    turns ??= TurnWatch.start();
     process.send({ watching: true });
   } else if (question === 'stop') {
     void server.stop().then(() => process.exit(0));

@@ -2,7 +2,7 @@
 // connections enough for all gateways, and keep 50 instances in flight for each partition. Linux only.
 //
 // The servers of a series run side by side and work in turn; the figures are medians. PARTITIONS and GATEWAYS name other
-// numbers.
+// numbers, IN_FLIGHT another load for all servers.
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -83,7 +83,7 @@ async function start(partitions, gateways) {
     clients.push(client);
   }
   await deploy(clients[0]);
-  const inFlight = IN_FLIGHT_PER_PARTITION * partitions;
+  const inFlight = Number(process.env.IN_FLIGHT ?? IN_FLIGHT_PER_PARTITION * partitions);
   await runInstances(clients, WARM_UP_INSTANCES * Math.max(2, gateways), inFlight);
   const turns = [];
   return {
