@@ -2,7 +2,7 @@
 // connections enough for all gateways, and keep 50 instances in flight for each partition. Linux only.
 //
 // The servers of a series run side by side and work in turn; the figures are medians. PARTITIONS and GATEWAYS name other
-// numbers, IN_FLIGHT another load for all servers.
+// numbers, IN_FLIGHT another load for all servers. READ_MODEL=1 measures them as they are installed.
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -10,7 +10,7 @@ import { machine, print } from '../machine.mjs';
 import { fsyncMs } from '../end-to-end/fsync.mjs';
 import { BenchServer } from '../end-to-end/server.mjs';
 import { connect, deploy, insist, percentiles, round } from '../end-to-end/workload.mjs';
-import { processorTime, usedBetween } from './processor-time.mjs';
+import { processorTime, untilAtRest, usedBetween } from './processor-time.mjs';
 
 /** Of one turn. */
 const INSTANCES = Number(process.env.INSTANCES ?? 5_000);
@@ -19,6 +19,7 @@ const WARM_UP_INSTANCES = 3 * INSTANCES;
 const PARTITIONS_BEHIND_GATEWAYS = Number(process.env.PARTITIONS_BEHIND_GATEWAYS ?? 12);
 const IN_FLIGHT_PER_PARTITION = 50;
 const CONNECTIONS = 8;
+const HAS_READ_MODEL = process.env.READ_MODEL === '1';
 const ROUNDS = Number(process.env.ROUNDS ?? 7);
 /** How well a process was compiled stays with it, and differs by a tenth: each series is started several times. */
 const STARTS = Number(process.env.STARTS ?? 3);
@@ -75,6 +76,7 @@ async function start(partitions, gateways) {
     partitionCount: partitions,
     broker: { partitions: { processing: { flowControl: 'none' } } },
     gateway: { processes: gateways },
+    ...(HAS_READ_MODEL ? { readModel: {} } : {}),
   });
   const clients = [];
   for (let number = 0; number < CONNECTIONS; number += 1) {
@@ -85,12 +87,14 @@ async function start(partitions, gateways) {
   await deploy(clients[0]);
   const inFlight = Number(process.env.IN_FLIGHT ?? IN_FLIGHT_PER_PARTITION * partitions);
   await runInstances(clients, WARM_UP_INSTANCES * Math.max(2, gateways), inFlight);
+  await untilAtRest(server.child.pid);
   const turns = [];
   return {
     turns,
     async turn() {
       const before = processorTime(server.child.pid);
       const instancesPerSecond = await runInstances(clients, INSTANCES, inFlight);
+      if (HAS_READ_MODEL) await untilAtRest(server.child.pid);
       const used = usedBetween(before, processorTime(server.child.pid), INSTANCES);
       turns.push({ instancesPerSecond, ...used, total: used.process + used.children });
     },
@@ -147,6 +151,7 @@ print({
   machine: machine(),
   instancesOfATurn: INSTANCES,
   rounds: ROUNDS,
+  hasReadModel: HAS_READ_MODEL,
   fsyncMs: await fsyncMs(tmpdir()),
   target: `at most ${TARGET} times the first of its series`,
   morePartitions: await series(PARTITIONS.map((partitions) => [partitions, 1])),

@@ -1,5 +1,9 @@
 // Processor time of a process, of its main thread and of its children, as Linux counts it.
 import { readdirSync, readFileSync } from 'node:fs';
+import { setTimeout as sleep } from 'node:timers/promises';
+
+/** A process rests when it uses less than a tenth of a processor for so long, in ms. */
+const REST_MS = 150;
 
 /** In ms, since they began. Threads that have ended are not in it. */
 export function processorTime(pid) {
@@ -15,6 +19,15 @@ export function processorTime(pid) {
 /** What was used between two looks, for each of `count` things. */
 export function usedBetween(before, after, count) {
   return Object.fromEntries(Object.keys(before).map((name) => [name, (after[name] - before[name]) / count]));
+}
+
+/** Resolves when a process has done what it was behind with. */
+export async function untilAtRest(pid) {
+  for (;;) {
+    const before = processorTime(pid).process;
+    await sleep(REST_MS);
+    if (processorTime(pid).process - before < REST_MS / 10) return;
+  }
 }
 
 function threadTime(pid, thread) {
