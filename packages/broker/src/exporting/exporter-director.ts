@@ -37,6 +37,8 @@ export interface ExporterDirectorOptions {
     | { readonly kind: 'store'; readonly store: LogStore }
     | ({ readonly kind: 'shared' } & SharedLog);
   readonly exporters: readonly ExporterSpec[];
+  /** Reads the files instead of a thread of its own, if all exporters may share one. */
+  readonly sharedThread?: ExporterThread | undefined;
   /** Position of the last record that is committed now. */
   readonly committedPosition: number;
   readonly logger: BrokerLogger;
@@ -103,7 +105,7 @@ export class ExporterDirector {
     };
     director.#host =
       log.kind === 'directory'
-        ? await ExporterThread.start({ start, directories: log }, observer, onDeath)
+        ? await threadFor(options).open({ start, directories: log }, observer, onDeath)
         : await startBesideLog(start, sharedLogOf(log), options.runtime ?? SYSTEM_RUNTIME, observer);
     return director;
   }
@@ -218,6 +220,11 @@ export class ExporterDirector {
     const status = this.status();
     for (const listener of this.#listeners) listener(status);
   }
+}
+
+function threadFor({ exporters, sharedThread }: ExporterDirectorOptions): ExporterThread {
+  const mayShare = exporters.every(({ mayShareThread }) => mayShareThread === true);
+  return mayShare && sharedThread !== undefined ? sharedThread : new ExporterThread();
 }
 
 function sharedLogOf(

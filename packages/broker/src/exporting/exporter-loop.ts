@@ -10,7 +10,6 @@ import { LogError } from '@grevy/log';
 import type { BlockedExport, ExporterStatus } from '@grevy/operations';
 import type { Runtime } from '@grevy/protocol';
 import { RECORDS_PER_EXPORTING_TURN, SPARSE_SHARE } from '../limits.js';
-import { currentExporter } from './current-exporter.js';
 import type { Delivery } from './delivery.js';
 import type { ExporterProgress } from './exporter-progress.js';
 import type { ExportingTiming } from './exporting-timing.js';
@@ -20,6 +19,9 @@ import { RecordSelection } from './record-selection.js';
 import { sleep } from './sleep.js';
 import type { WakeUp } from './wake-up.js';
 
+/** Runs code of an exporter in a way that tells later whose uncaught error it is. */
+export type AsExporter = <Result>(exporterId: string, work: () => Result) => Result;
+
 /** What the exporters of a partition share. */
 export interface ExportingContext {
   readonly partitionId: number;
@@ -28,6 +30,7 @@ export interface ExportingContext {
   readonly timing: ExportingTiming;
   /** Positions of records that no exporter gets. */
   readonly skippedPositions: ReadonlySet<number>;
+  readonly asExporter: AsExporter;
   readonly phase: () => PausablePhase;
   readonly committedPosition: () => number;
   /** Called with records that an exporter has had. */
@@ -98,14 +101,14 @@ export class ExporterLoop {
     const { context, mustOpenAtStart, stop } = this.#options;
     this.#reader = await this.#openReader();
     if (!mustOpenAtStart) return;
-    this.#opening = currentExporter.run(this.id, () => this.#open());
+    this.#opening = context.asExporter(this.id, () => this.#open());
     // Who opens late is waited for by the loop, which sees a failure as well.
     this.#opening.catch(() => undefined);
     await Promise.race([this.#opening, sleep(context.runtime, context.timing.slowExportMs, stop.signal)]);
   }
 
   start(): void {
-    this.#running = currentExporter.run(this.id, () => this.#run());
+    this.#running = this.#options.context.asExporter(this.id, () => this.#run());
   }
 
   changeBlocked(blocked: BlockedExport | undefined): void {
@@ -134,7 +137,7 @@ export class ExporterLoop {
     this.#end();
     await this.#running;
     await this.#reader?.close();
-    await currentExporter.run(this.id, () => this.#options.delivery.close());
+    await this.#options.context.asExporter(this.id, () => this.#options.delivery.close());
   }
 
   #end(): void {

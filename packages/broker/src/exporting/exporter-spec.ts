@@ -14,6 +14,8 @@ export interface ExporterSpec {
   readonly lag?: LagPolicy;
   /** Whether every replica of a partition runs it, and not only the one that leads: what it writes stays on its machine. */
   readonly runsOnEachReplica?: boolean;
+  /** Whether several partitions may load its module in one thread: it keeps nothing there that belongs to one of them. */
+  readonly mayShareThread?: boolean;
   /** The only partition that has it; undefined for all. */
   readonly partitionId?: number;
 }

@@ -1,8 +1,6 @@
-/** Entry of the exporting thread: starts the exporters of a partition and carries their messages. */
-import { parentPort, workerData } from 'node:worker_threads';
-import type { ExporterLogLine } from './exporter-logger.js';
-import type { ExporterThreadData, FromExporterThread, ToExporterThread } from './exporter-thread-messages.js';
-import { startFromDirectories } from './exporting-host.js';
+/** Entry of an exporting thread: starts the exporters of partitions and carries their messages. */
+import { AsyncLocalStorage } from 'node:async_hooks';
+import { parentPort } from 'node:worker_threads';
 import type { ExportingStatus } from '@grevy/operations';
 import { SYSTEM_RUNTIME } from '@grevy/runtime';
 import {
@@ -10,81 +8,126 @@ import {
   EXPORTER_METRICS_PERIOD_MS,
   EXPORTING_STATUS_PERIOD_MS,
 } from '../limits.js';
-import { currentExporter } from './current-exporter.js';
 import { ExporterMetricsRegistry } from './exporter-metrics-registry.js';
+import type {
+  ExporterThreadData,
+  FromExporterThread,
+  FromExporting,
+  ToExporterThread,
+  ToExporting,
+} from './exporter-thread-messages.js';
+import { startFromDirectories } from './exporting-host.js';
 import type { PartitionExporting } from './partition-exporting.js';
+
+/** Stops the exporter that the running code belongs to; false if it cannot. */
+const stopCurrentExporter = new AsyncLocalStorage<(error: unknown) => boolean>();
+
+class ExportingOfPartition {
+  /** Undefined until it is open. */
+  #exporting: PartitionExporting | undefined;
+  #isClosed = false;
+  #unsentStatus: ExportingStatus | undefined;
+  #sentStatusMs = -Infinity;
+
+  constructor(private readonly send: (message: FromExporting) => void) {}
+
+  async open({ start, directories }: ExporterThreadData): Promise<void> {
+    const metrics = new ExporterMetricsRegistry(start.partitionId);
+    try {
+      this.#exporting = await startFromDirectories(start, directories, {
+        metrics,
+        observer: {
+          onStatus: (status) => this.#statusIs(status),
+          log: (line) => this.send({ kind: 'log', line }),
+        },
+        asExporter: (id, work) =>
+          stopCurrentExporter.run((error) => this.#exporting?.fail(id, error) ?? false, work),
+      });
+      this.send({ kind: 'opened' });
+      void this.#sendAgainAndAgain(metrics);
+    } catch (error) {
+      this.send({ kind: 'openFailed', message: error instanceof Error ? error.message : String(error) });
+    }
+  }
+
+  receive(message: ToExporting): void {
+    switch (message.kind) {
+      case 'committed':
+        this.#exporting?.notifyCommitted(message.position);
+        SYSTEM_RUNTIME.after(COMMITTED_NOTICE_PERIOD_MS, () => this.send({ kind: 'committedSeen' }));
+        break;
+      case 'phase':
+        this.#exporting?.setPhase(message.phase);
+        break;
+      case 'giveUp':
+        this.#exporting?.giveUp(message.exporterId);
+        break;
+      case 'close':
+        void this.#close();
+        break;
+    }
+  }
+
+  async #close(): Promise<void> {
+    try {
+      await this.#exporting?.close();
+    } finally {
+      this.#isClosed = true;
+      this.#sendStatus();
+      this.send({ kind: 'closed' });
+    }
+  }
+
+  /** A message costs both threads as much as exporting ten records, so a status waits for the next one while there are many. */
+  #statusIs(status: ExportingStatus): void {
+    if (this.#unsentStatus === undefined) {
+      const waitMs = this.#sentStatusMs + EXPORTING_STATUS_PERIOD_MS - SYSTEM_RUNTIME.monotonicMs();
+      if (waitMs <= 0) SYSTEM_RUNTIME.defer(() => this.#sendStatus());
+      else SYSTEM_RUNTIME.after(waitMs, () => this.#sendStatus());
+    }
+    this.#unsentStatus = status;
+  }
+
+  #sendStatus(): void {
+    if (this.#unsentStatus === undefined) return;
+    this.send({ kind: 'status', status: this.#unsentStatus });
+    this.#unsentStatus = undefined;
+    this.#sentStatusMs = SYSTEM_RUNTIME.monotonicMs();
+  }
+
+  async #sendAgainAndAgain(metrics: ExporterMetricsRegistry): Promise<void> {
+    if (this.#isClosed) return;
+    this.send({ kind: 'metrics', metrics: await metrics.snapshot() });
+    SYSTEM_RUNTIME.after(EXPORTER_METRICS_PERIOD_MS, () => void this.#sendAgainAndAgain(metrics));
+  }
+}
 
 const port = parentPort;
 if (port === null) throw new Error('This module is the entry of a worker thread.');
 
-const send = (message: FromExporterThread) => {
-  port.postMessage(message);
-};
+const partitions = new Map<number, ExportingOfPartition>();
 
-/** A message costs both threads as much as exporting ten records, so a status waits for the next one while there are many. */
-let unsentStatus: ExportingStatus | undefined;
-let sentStatusMs = -Infinity;
-const sendStatus = () => {
-  if (unsentStatus === undefined) return;
-  send({ kind: 'status', status: unsentStatus });
-  unsentStatus = undefined;
-  sentStatusMs = SYSTEM_RUNTIME.monotonicMs();
-};
-const onStatus = (status: ExportingStatus) => {
-  if (unsentStatus === undefined) {
-    const sinceLastMs = SYSTEM_RUNTIME.monotonicMs() - sentStatusMs;
-    if (sinceLastMs >= EXPORTING_STATUS_PERIOD_MS) SYSTEM_RUNTIME.defer(sendStatus);
-    else SYSTEM_RUNTIME.after(EXPORTING_STATUS_PERIOD_MS - sinceLastMs, sendStatus);
-  }
-  unsentStatus = status;
-};
-
-const log = (line: ExporterLogLine) => {
-  send({ kind: 'log', line });
-};
-
-const receive = (exporting: PartitionExporting, message: ToExporterThread) => {
-  switch (message.kind) {
-    case 'committed':
-      exporting.notifyCommitted(message.position);
-      SYSTEM_RUNTIME.after(COMMITTED_NOTICE_PERIOD_MS, () => {
-        send({ kind: 'committedSeen' });
+port.on('message', (order: ToExporterThread) => {
+  switch (order.kind) {
+    case 'open': {
+      const { partitionId } = order.data.start;
+      const partition = new ExportingOfPartition((message) => {
+        port.postMessage({ partitionId, message } satisfies FromExporterThread);
       });
+      partitions.set(partitionId, partition);
+      void partition.open(order.data);
       break;
-    case 'phase':
-      exporting.setPhase(message.phase);
+    }
+    case 'tell':
+      partitions.get(order.partitionId)?.receive(order.message);
       break;
-    case 'giveUp':
-      exporting.giveUp(message.exporterId);
-      break;
-    case 'close':
-      void exporting.close().finally(() => {
-        sendStatus();
-        port.close();
-      });
+    case 'end':
+      port.close();
       break;
   }
-};
+});
 
-const { start, directories } = workerData as ExporterThreadData;
-const metrics = new ExporterMetricsRegistry(start.partitionId);
-const sendMetrics = async () => {
-  send({ kind: 'metrics', metrics: await metrics.snapshot() });
-  SYSTEM_RUNTIME.after(EXPORTER_METRICS_PERIOD_MS, () => void sendMetrics());
-};
-
-try {
-  const exporting = await startFromDirectories(start, directories, metrics, { onStatus, log });
-  port.on('message', (message: ToExporterThread) => {
-    receive(exporting, message);
-  });
-  // What an exporter does not catch must not end the thread of the others.
-  process.on('uncaughtException', (error) => {
-    const id = currentExporter.getStore();
-    if (id === undefined || !exporting.fail(id, error)) throw error;
-  });
-  send({ kind: 'opened' });
-  void sendMetrics();
-} catch (error) {
-  send({ kind: 'openFailed', message: error instanceof Error ? error.message : String(error) });
-}
+// What an exporter does not catch must not end the thread of the others.
+process.on('uncaughtException', (error) => {
+  if (stopCurrentExporter.getStore()?.(error) !== true) throw error;
+});

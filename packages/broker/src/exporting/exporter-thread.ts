@@ -1,132 +1,137 @@
-/** Runs the exporters of one partition in a worker thread, so that a slow one never slows processing. */
-import { Worker } from 'node:worker_threads';
+/**
+ * Runs the exporters of partitions in a worker thread, so that a slow one never slows processing (ADR 26).
+ *
+ * Invariants:
+ *  1. The thread begins with its first partition and ends with its last.
+ *  2. Whatever becomes of the thread, every `open` and every `close` ends.
+ */
+import { Worker, type ResourceLimits } from 'node:worker_threads';
 import { SYSTEM_RUNTIME } from '@grevy/runtime';
-import type { ExporterThreadData, FromExporterThread, ToExporterThread } from './exporter-thread-messages.js';
+import type {
+  ExporterThreadData,
+  FromExporterThread,
+  FromExporting,
+  ToExporterThread,
+} from './exporter-thread-messages.js';
 import type { ExportingHost } from './exporting-host.js';
 import type { ExportingObserver } from './exporting-observer.js';
-import type { PausablePhase } from './pause-file.js';
+import { ThreadedExporting } from './threaded-exporting.js';
 
-export class ExporterThread implements ExportingHost {
-  readonly #worker: Worker;
-  readonly #observer: ExportingObserver;
-  readonly #onDeath: (message: string) => void;
-  readonly #ended: Promise<void>;
-  readonly #closeTimeoutMs: number;
-  #closing = false;
-  /** At most one notice is on its way: the thread may be slower than the log. */
-  #noticeUnderWay = false;
-  #latestCommitted: number | undefined;
-  #metrics: readonly object[] = [];
+/** Who hears what the thread says about a partition. */
+interface Listener {
+  receive(message: FromExporting): void;
+  /** The thread has ended, and the partition has not left it. */
+  died(reason: string): void;
+}
 
-  private constructor(
-    worker: Worker,
-    closeTimeoutMs: number,
-    observer: ExportingObserver,
-    onDeath: (message: string) => void,
-  ) {
-    this.#closeTimeoutMs = closeTimeoutMs;
-    this.#worker = worker;
-    this.#observer = observer;
-    this.#onDeath = onDeath;
-    this.#ended = new Promise((resolve) => {
-      worker.once('exit', () => {
-        resolve();
-      });
-    });
-  }
+export class ExporterThread {
+  #running: RunningThread | undefined;
+
+  constructor(private readonly limits: ResourceLimits = {}) {}
 
   /**
-   * Starts the thread and waits until the exporters are open.
+   * Waits until the exporters of a partition are open.
    * @param onDeath called when the thread ends by itself
    * @throws {Error} with the reason why the exporters could not be opened
    */
-  static async start(
+  async open(
     data: ExporterThreadData,
     observer: ExportingObserver,
-    onDeath: (message: string) => void,
-  ): Promise<ExporterThread> {
-    const worker = new Worker(new URL('./exporter-thread-main.js', import.meta.url), { workerData: data });
-    const thread = new ExporterThread(worker, data.start.timing.closeTimeoutMs, observer, onDeath);
-    const opened = new Promise<void>((resolve, reject) => {
-      worker.on('message', (message: FromExporterThread) => {
-        if (message.kind === 'opened') resolve();
-        else if (message.kind === 'openFailed') reject(new Error(message.message));
-        else thread.#receive(message);
-      });
-      worker.on('error', (error) => {
-        reject(error);
-        thread.#died(
-          `The exporting thread failed: ${error instanceof Error ? error.message : String(error)}`,
-        );
-      });
-      worker.once('exit', (code) => {
-        const message = `The exporting thread ended with code ${code}.`;
-        reject(new Error(message));
-        thread.#died(message);
-      });
-    });
+    onDeath: (reason: string) => void,
+  ): Promise<ExportingHost> {
+    const { partitionId, timing } = data.start;
+    if (this.#running?.isInUse !== true) this.#running = new RunningThread(this.limits);
+    const thread = this.#running;
+    const exporting: ThreadedExporting = new ThreadedExporting(
+      {
+        send: (message) => thread.send({ kind: 'tell', partitionId, message }),
+        close: () => thread.close(partitionId, exporting, timing.closeTimeoutMs),
+      },
+      observer,
+    );
     try {
-      await opened;
-      return thread;
+      await thread.open(data, exporting, onDeath);
+      return exporting;
     } catch (error) {
-      thread.#closing = true;
-      await worker.terminate();
+      await thread.abandon(partitionId);
       throw error;
     }
   }
+}
 
-  notifyCommitted(position: number): void {
-    if (this.#noticeUnderWay) {
-      this.#latestCommitted = position;
-    } else {
-      this.#noticeUnderWay = true;
-      this.#send({ kind: 'committed', position });
-    }
+class RunningThread {
+  readonly #worker: Worker;
+  readonly #ended: Promise<unknown>;
+  readonly #listeners = new Map<number, Listener>();
+
+  constructor(resourceLimits: ResourceLimits) {
+    this.#worker = new Worker(new URL('./exporter-thread-main.js', import.meta.url), { resourceLimits });
+    this.#ended = new Promise((resolve) => this.#worker.once('exit', resolve));
+    this.#worker.on('message', ({ partitionId, message }: FromExporterThread) => {
+      this.#listeners.get(partitionId)?.receive(message);
+    });
+    this.#worker.on('error', (error) => {
+      this.#died(`The exporting thread failed: ${error instanceof Error ? error.message : String(error)}`);
+    });
+    this.#worker.once('exit', (code) => this.#died(`The exporting thread ended with code ${code}.`));
   }
 
-  setPhase(phase: PausablePhase): void {
-    this.#send({ kind: 'phase', phase });
+  get isInUse(): boolean {
+    return this.#listeners.size > 0;
   }
 
-  giveUp(exporterId: string): void {
-    this.#send({ kind: 'giveUp', exporterId });
+  send(order: ToExporterThread): void {
+    this.#worker.postMessage(order);
   }
 
-  metrics(): Promise<readonly object[]> {
-    return Promise.resolve(this.#metrics);
+  open(data: ExporterThreadData, exporting: ThreadedExporting, onDeath: Listener['died']): Promise<void> {
+    return new Promise((resolve, reject) => {
+      this.#listeners.set(data.start.partitionId, {
+        receive: (message) => {
+          if (message.kind === 'opened') resolve();
+          else if (message.kind === 'openFailed') reject(new Error(message.message));
+          else exporting.receive(message);
+        },
+        died: (reason) => {
+          reject(new Error(reason));
+          onDeath(reason);
+        },
+      });
+      this.send({ kind: 'open', data });
+    });
   }
 
-  async close(): Promise<void> {
-    this.#closing = true;
-    this.#send({ kind: 'close' });
+  /** The exporters of a partition could not be opened. */
+  async abandon(partitionId: number): Promise<void> {
+    this.#listeners.delete(partitionId);
+    if (!this.isInUse) await this.#worker.terminate();
+  }
+
+  async close(partitionId: number, exporting: ThreadedExporting, timeoutMs: number): Promise<void> {
     // An exporter that hangs must not keep the process from stopping.
-    const timer = SYSTEM_RUNTIME.after(this.#closeTimeoutMs, () => void this.#worker.terminate());
-    await this.#ended;
+    const timer = SYSTEM_RUNTIME.after(timeoutMs, () => void this.#worker.terminate());
+    if (this.#listeners.has(partitionId)) await this.#untilClosed(partitionId, exporting);
+    this.#listeners.delete(partitionId);
+    if (!this.isInUse) {
+      this.send({ kind: 'end' });
+      await this.#ended;
+    }
     timer.cancel();
   }
 
-  #receive(message: FromExporterThread): void {
-    if (message.kind === 'status') {
-      this.#observer.onStatus(message.status);
-    } else if (message.kind === 'metrics') {
-      this.#metrics = message.metrics;
-    } else if (message.kind === 'log') {
-      this.#observer.log(message.line);
-    } else if (message.kind === 'committedSeen') {
-      const position = this.#latestCommitted;
-      this.#noticeUnderWay = false;
-      this.#latestCommitted = undefined;
-      if (position !== undefined) this.notifyCommitted(position);
-    }
+  #untilClosed(partitionId: number, exporting: ThreadedExporting): Promise<void> {
+    return new Promise((resolve) => {
+      this.#listeners.set(partitionId, {
+        receive: (message) => (message.kind === 'closed' ? resolve() : exporting.receive(message)),
+        died: () => resolve(),
+      });
+      this.send({ kind: 'tell', partitionId, message: { kind: 'close' } });
+    });
   }
 
-  #died(message: string): void {
-    if (this.#closing) return;
-    this.#closing = true;
-    this.#onDeath(message);
-  }
-
-  #send(message: ToExporterThread): void {
-    this.#worker.postMessage(message);
+  #died(reason: string): void {
+    const listeners = [...this.#listeners.values()];
+    this.#listeners.clear();
+    for (const listener of listeners) listener.died(reason);
   }
 }

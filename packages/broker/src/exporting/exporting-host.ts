@@ -1,4 +1,4 @@
-/** Where the export loop of a partition runs: beside the partition, or in a thread of its own. */
+/** Where the export loop of a partition runs: beside the partition, or in an exporting thread. */
 import { join } from 'node:path';
 import type { Runtime } from '@grevy/protocol';
 import { SYSTEM_RUNTIME } from '@grevy/runtime';
@@ -8,7 +8,7 @@ import type { ExportingTiming } from './exporting-timing.js';
 import type { ExporterSpec } from './exporter-spec.js';
 import type { ExportingObserver } from './exporting-observer.js';
 import { loadExporter } from './load-exporter.js';
-import { PartitionExporting } from './partition-exporting.js';
+import { PartitionExporting, type PartitionExportingOptions } from './partition-exporting.js';
 import type { PausablePhase } from './pause-file.js';
 import { FilePositionStore, type PositionStore } from './position-store.js';
 import { refusedRecordsFile, refusedRecordsLog } from './refused-records.js';
@@ -84,18 +84,16 @@ export async function startBesideLog(
 export async function startFromDirectories(
   start: ExportingStart,
   { logDirectory, partitionDirectory }: ExportingDirectories,
-  metrics: ExporterMetricsRegistry,
-  observer: ExportingObserver,
+  ofThread: Pick<PartitionExportingOptions, 'metrics' | 'observer' | 'asExporter'>,
 ): Promise<PartitionExporting> {
   return PartitionExporting.open({
     ...start,
+    ...ofThread,
     exporters: await loadAll(start.exporters),
     openSource: logDirectorySource(logDirectory),
     positions: new FilePositionStore(join(partitionDirectory, 'exporters.json')),
     refusedRecords: (exporterId) => refusedRecordsFile(partitionDirectory, exporterId),
     runtime: SYSTEM_RUNTIME,
-    metrics,
-    observer,
   });
 }
 

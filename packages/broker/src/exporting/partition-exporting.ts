@@ -13,7 +13,7 @@ import type { Runtime } from '@grevy/protocol';
 import { BatchDelivery, DEFAULT_BATCH_LIMITS } from './batch-delivery.js';
 import type { Delivery } from './delivery.js';
 import { exporterLogger } from './exporter-logger.js';
-import { ExporterLoop, type ExportingContext } from './exporter-loop.js';
+import { ExporterLoop, type AsExporter, type ExportingContext } from './exporter-loop.js';
 import type { ExporterMetricsRegistry } from './exporter-metrics-registry.js';
 import { ExporterProgress } from './exporter-progress.js';
 import type { ExporterSpec } from './exporter-spec.js';
@@ -52,6 +52,8 @@ export interface PartitionExportingOptions {
   readonly runtime: Runtime;
   readonly metrics: ExporterMetricsRegistry;
   readonly observer: ExportingObserver;
+  /** Only where uncaught errors are looked at: on Node.js 20 and 22 it slows every promise of the thread. */
+  readonly asExporter?: AsExporter;
 }
 
 export class PartitionExporting {
@@ -80,6 +82,7 @@ export class PartitionExporting {
       runtime,
       timing,
       skippedPositions: new Set(settings.skippedRecords),
+      asExporter: options.asExporter ?? ((_, work) => work()),
       phase: () => this.#phase,
       committedPosition: () => this.#committedPosition,
       onPassed: (records) => this.#tally?.passed(records, this.#slowestPosition()),

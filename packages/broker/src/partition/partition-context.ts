@@ -2,10 +2,13 @@
 import type { JobPush, JobStreamRegistry } from '@grevy/engine';
 import type { CommandRequest } from '@grevy/protocol';
 import type { BrokerLogger } from '../broker-logger.js';
+import type { ExporterThread } from '../exporting/exporter-thread.js';
 
 export interface PartitionContext {
   readonly logger: BrokerLogger;
   readonly jobStreams: JobStreamRegistry;
+  /** Where partitions share a thread, they may share this one, too. */
+  readonly exporterThread?: ExporterThread;
   jobsAvailable(jobType: string): void;
   /** Pushes a job to its stream; when nobody takes it the broker writes YIELD. */
   pushJob(push: JobPush): void;

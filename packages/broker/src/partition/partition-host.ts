@@ -247,7 +247,7 @@ interface OwnParts extends PartitionParts<ExporterDirector> {
 function openExporters(
   { partitionId, directories, exporters, exporting }: PartitionSettings,
   log: OwnLog,
-  { logger }: PartitionContext,
+  { logger, exporterThread }: PartitionContext,
   runtime: Runtime,
 ): Promise<ExporterDirector> {
   return ExporterDirector.open({
@@ -257,6 +257,7 @@ function openExporters(
         ? { kind: 'store', store: exportedLog(log) }
         : { kind: 'directory', logDirectory: directories.log, partitionDirectory: directories.root },
     exporters,
+    sharedThread: exporterThread,
     settings: exporting,
     committedPosition: log.end.position,
     logger,

@@ -3,6 +3,7 @@ import { parentPort, workerData, type MessagePort } from 'node:worker_threads';
 import { BusServer } from '@grevy/protocol';
 import { AdjustableRuntime, SYSTEM_RUNTIME } from '@grevy/runtime';
 import type { BrokerLogger } from '../broker-logger.js';
+import { ExporterThread } from '../exporting/exporter-thread.js';
 import { STATUS_PERIOD_MS } from '../limits.js';
 import { OpenJobStreams } from '../open-job-streams.js';
 import { allOrClosed } from '../partition/all-or-closed.js';
@@ -12,6 +13,7 @@ import type { PartitionContext } from '../partition/partition-context.js';
 import { servedPartitions } from './served-partitions.js';
 import { threadChannel } from './thread-channel.js';
 import type { FromPartitionThread, Question, Statuses, ToPartitionThread } from './thread-messages.js';
+import { limitsOfThreadFor } from './young-generation.js';
 
 class PartitionThreadMain {
   readonly #jobStreams = new OpenJobStreams();
@@ -27,11 +29,12 @@ class PartitionThreadMain {
   }
 
   async open(partitions: readonly PartitionSettings[]): Promise<void> {
+    const exporterThread = new ExporterThread(limitsOfThreadFor(partitions.length));
     try {
       const hosts = await allOrClosed(
         partitions.map((settings) => {
           const runtime = settings.isClockAdjustable ? new AdjustableRuntime() : SYSTEM_RUNTIME;
-          return PartitionHost.open(settings, this.#contextOf(settings.partitionId), runtime);
+          return PartitionHost.open(settings, this.#contextOf(settings.partitionId, exporterThread), runtime);
         }),
       );
       for (const host of hosts) this.#hosts.set(host.partitionId, host);
@@ -42,10 +45,11 @@ class PartitionThreadMain {
     }
   }
 
-  #contextOf(partitionId: number): PartitionContext {
+  #contextOf(partitionId: number, exporterThread: ExporterThread): PartitionContext {
     return {
       logger: this.#logger(),
       jobStreams: this.#jobStreams,
+      exporterThread,
       jobsAvailable: (jobType) => this.#bus.jobsAvailable(jobType, partitionId),
       pushJob: (push) =>
         void this.#jobStreams.pushOrYield(push, (commands) => this.#hosts.get(partitionId)?.write(commands)),

@@ -7,7 +7,6 @@ import { Worker } from 'node:worker_threads';
 import { BusClient, type JobStreamHandle } from '@grevy/protocol';
 import { SYSTEM_RUNTIME } from '@grevy/runtime';
 import type { BrokerLogger } from '../broker-logger.js';
-import { MAX_YOUNG_MB_OF_THREAD, YOUNG_MB_PER_PARTITION } from '../limits.js';
 import type { OpenJobStreams } from '../open-job-streams.js';
 import type { PartitionContext } from '../partition/partition-context.js';
 import type { PartitionPort } from '../partition/partition-port.js';
@@ -21,6 +20,7 @@ import type {
   ToPartitionThread,
 } from './thread-messages.js';
 import { ThreadedPartition } from './threaded-partition.js';
+import { limitsOfThreadFor } from './young-generation.js';
 
 /** What the threads of a broker have in common. */
 export interface ThreadSurroundings {
@@ -48,12 +48,7 @@ export class PartitionThread {
   ): Promise<PartitionThread> {
     const worker = new Worker(new URL('./partition-thread-main.js', import.meta.url), {
       workerData: partitions,
-      resourceLimits: {
-        maxYoungGenerationSizeMb: Math.min(
-          partitions.length * YOUNG_MB_PER_PARTITION,
-          MAX_YOUNG_MB_OF_THREAD,
-        ),
-      },
+      resourceLimits: limitsOfThreadFor(partitions.length),
     });
     try {
       const statuses = await opened(worker, partitions, surroundings.logger);

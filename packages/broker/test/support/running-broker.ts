@@ -2,6 +2,8 @@
 import { Broker, type BrokerLogger, type BrokerOptions } from '@grevy/broker';
 import {
   DEFAULT_TENANT_ID,
+  NO_KEY,
+  partitionOfKey,
   VALUE_TYPES,
   type AnyRecord,
   type CommandIntentOf,
@@ -50,4 +52,20 @@ export function sendTo<V extends ValueType>(
   const value = schema.create(input);
   const request = { partitionId: 1, valueType, intent, key, value, authorizedTenants } as CommandRequest;
   return bus.send(request, REQUEST_TIMEOUT_MS);
+}
+
+/** The partition that has given the message its key, or why there is none. */
+export async function publishOn(
+  { bus }: Broker,
+  partitionId: number,
+  timeoutMs = REQUEST_TIMEOUT_MS,
+): Promise<number | string> {
+  const value = VALUE_TYPES.MESSAGE.value.create({ name: 'paid', correlationKey: 'a', timeToLive: 0 });
+  const authorizedTenants = [DEFAULT_TENANT_ID];
+  const outcome = await bus.send(
+    { partitionId, valueType: 'MESSAGE', intent: 'PUBLISH', key: NO_KEY, value, authorizedTenants },
+    timeoutMs,
+  );
+  if (outcome.kind === 'accepted') return partitionOfKey(outcome.record.key);
+  return outcome.kind === 'failed' ? outcome.code : outcome.reason;
 }

@@ -2,22 +2,8 @@
 import { mkdtemp, readdir, rm, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import type { Broker } from '@grevy/broker';
-import { DEFAULT_TENANT_ID, NO_KEY, partitionOfKey, VALUE_TYPES } from '@grevy/protocol';
 import { expect, it, onTestFinished } from 'vitest';
-import { loggerTo, startBroker } from '../support/running-broker.js';
-
-/** The partition that has given the message its key, or why there is none. */
-async function publishOn({ bus }: Broker, partitionId: number, timeoutMs = 20_000): Promise<number | string> {
-  const value = VALUE_TYPES.MESSAGE.value.create({ name: 'paid', correlationKey: 'a', timeToLive: 0 });
-  const authorizedTenants = [DEFAULT_TENANT_ID];
-  const outcome = await bus.send(
-    { partitionId, valueType: 'MESSAGE', intent: 'PUBLISH', key: NO_KEY, value, authorizedTenants },
-    timeoutMs,
-  );
-  if (outcome.kind === 'accepted') return partitionOfKey(outcome.record.key);
-  return outcome.kind === 'failed' ? outcome.code : outcome.reason;
-}
+import { loggerTo, publishOn, startBroker } from '../support/running-broker.js';
 
 it.each([
   { maxThreads: 1, threads: 1 },

@@ -1,0 +1,9 @@
+/** Memory for the young objects of a thread that works for several partitions. */
+import type { ResourceLimits } from 'node:worker_threads';
+import { MAX_YOUNG_MB_OF_THREAD, YOUNG_MB_PER_PARTITION } from '../limits.js';
+
+export function limitsOfThreadFor(partitionCount: number): ResourceLimits {
+  return {
+    maxYoungGenerationSizeMb: Math.min(partitionCount * YOUNG_MB_PER_PARTITION, MAX_YOUNG_MB_OF_THREAD),
+  };
+}
