@@ -5,7 +5,7 @@ export const WRITE_PAUSE_MS = 50;
 
 /**
  * Such pauses that many changes wait for more, if nobody waits for them: what begins and ends meanwhile is written once.
- * As long as there are only `FEW_ROWS`, nothing is gained by it.
+ * As long as there are only `FEW_ROWS`, of all partitions on the thread together, nothing is gained by it.
  */
 export const MAX_WRITE_PAUSES = 10;
 export const FEW_ROWS = 200;
@@ -13,8 +13,9 @@ export const FEW_ROWS = 200;
 /** Rows that wait to be written; more are written at once. */
 export const MAX_UNWRITTEN_ROWS = 5_000;
 
-/** Rows of one table that stay in memory between two writes. */
+/** Rows of one table that stay in memory between two writes, for all partitions on a thread; each has at least the second. */
 export const MAX_CACHED_ROWS = 4_000;
+export const MIN_CACHED_ROWS = 300;
 
 /** Definitions whose elements stay in memory. */
 export const MAX_CACHED_DEFINITIONS = 200;

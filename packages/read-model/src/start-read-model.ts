@@ -33,13 +33,14 @@ export interface StartedReadModel {
   readonly damagedFile: string | undefined;
   /**
    * The exporter that every partition of this node must have, as its configuration names exporters. Its id belongs to the
-   * file: if the file was lost, the new one gets the log from its beginning. A thread of its own keeps it from slowing
-   * other exporters.
+   * file: if the file was lost, the new one gets the log from its beginning.
    */
   readonly exporter: {
     readonly id: string;
     readonly module: string;
     readonly args: ConfigurationShape;
+    /** Partitions take turns at writing the file anyway. */
+    readonly mayShareThread: true;
     /** The engine never waits for it: what it misses is restored at the next start. */
     readonly lag: { readonly maxRecords: number; readonly then: 'give-up-exporter' };
   };
@@ -80,6 +81,7 @@ export async function startReadModel(options: ReadModelOptions): Promise<Started
       id: `read-model-${identity}`,
       module: EXPORTER_MODULE,
       args: { ...args },
+      mayShareThread: true,
       lag: { maxRecords: MAX_RECORDS_BEHIND, then: 'give-up-exporter' },
     },
     lacks: (partitionId, firstPosition) =>

@@ -69,3 +69,32 @@ it('writes many changes soon when somebody waits for them', async () => {
   expect(exporter.last.position).toBe(position);
   await close();
 });
+
+/** Of partition 2, with the same file. */
+async function neighbour(): Promise<PlayedExporter> {
+  const args = { file, retention: { afterEndMs: Infinity, ofProcess: {} } };
+  return PlayedExporter.start(new ReadModelExporter(), { args, partitionId: 2 });
+}
+
+it('lets a few changes wait while another partition on the thread has many', async () => {
+  const other = await neighbour();
+  await createMany();
+  // given
+  await other.play(scenario.engine.records.slice(0, 1));
+  // when
+  await other.pass(WRITE_PAUSE_MS);
+  // then
+  expect(other.last.position).toBe(-1);
+  await exporter.pass(WRITE_PAUSE_MS * MAX_WRITE_PAUSES);
+  await other.pass(WRITE_PAUSE_MS);
+  expect(other.last.position).toBe(1);
+  await other.stop();
+});
+
+it('goes on writing when another partition on the thread has stopped', async () => {
+  await (await neighbour()).stop();
+  const position = await createMany();
+  await exporter.pass(WRITE_PAUSE_MS * MAX_WRITE_PAUSES);
+  expect(exporter.last.position).toBe(position);
+  expect(exporter.messages).toEqual([]);
+});

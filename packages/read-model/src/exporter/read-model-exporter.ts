@@ -19,11 +19,10 @@ import {
   RETRY_PAUSE_MS,
   WRITE_PAUSE_MS,
 } from '../limits.js';
-import { Projection } from '../projection/projection.js';
+import type { Projection } from '../projection/projection.js';
 import { removeExpired, type Retention } from '../retention/remove-expired.js';
 import { isDamage, markDamaged } from '../storage/damage.js';
-import { openDatabase } from '../storage/open-database.js';
-import type { Database } from '../storage/sqlite.js';
+import { WrittenFile } from './written-file.js';
 import { awaitedChannel, writtenChannel, type Awaited, type Written } from './written.js';
 
 /** Plain data: it goes to the exporting thread. */
@@ -66,7 +65,7 @@ export default class ReadModelExporter implements Exporter {
 }
 
 class OpenReadModel {
-  readonly #database: Database;
+  readonly #file: WrittenFile;
   readonly #projection: Projection;
   readonly #channel: BroadcastChannel;
   readonly #awaited: BroadcastChannel;
@@ -84,8 +83,9 @@ class OpenReadModel {
     private readonly controller: ExporterController,
     private readonly logger: ExporterLogger,
   ) {
-    this.#database = openDatabase(settings.file);
-    this.#projection = new Projection(this.#database, partitionId);
+    const { file, projection } = WrittenFile.join(settings.file, partitionId);
+    this.#file = file;
+    this.#projection = projection;
     this.#channel = writtenChannel(settings.file);
     this.#awaited = awaitedChannel(settings.file);
     this.#awaited.onmessage = (event) => {
@@ -111,7 +111,7 @@ class OpenReadModel {
     } finally {
       this.#channel.close();
       this.#awaited.close();
-      this.#database.close();
+      this.#file.leave(this.#projection);
     }
   }
 
@@ -132,15 +132,13 @@ class OpenReadModel {
 
   /** Whether to write later: then what has changed again by that time is written once. */
   #mayWait(): boolean {
-    const { unwritten, writtenPosition } = this.#projection;
-    return (
-      unwritten > FEW_ROWS && this.#pauses < MAX_WRITE_PAUSES && this.#awaitedPosition <= writtenPosition
-    );
+    const isAwaited = this.#awaitedPosition > this.#projection.writtenPosition;
+    return !isAwaited && this.#pauses < MAX_WRITE_PAUSES && this.#file.unwritten > FEW_ROWS;
   }
 
   #write(): void {
     this.#pauses = 0;
-    const change = this.#projection.write();
+    const change = this.#projection.write(this.#file.cachedRows);
     const incidents = this.#projection.tables.incidentNews.take();
     const written: Written = { progress: this.#projection.progress, change, incidents };
     this.#channel.postMessage(written);

@@ -7,6 +7,7 @@
  *  2. Each counter equals what counting the rows would give.
  */
 import type { AnyRecord } from '@grevy/protocol';
+import { MAX_CACHED_ROWS } from '../limits.js';
 import type { Change, Progress } from '../progress.js';
 import type { Database } from '../storage/sqlite.js';
 import { inTransaction } from '../storage/transaction.js';
@@ -111,10 +112,11 @@ export class Projection {
 
   /**
    * Writes everything that was applied.
+   * @param cachedRows how many of each table stay in memory
    * @returns what it has touched
    * @throws {Error} of SQLite; nothing is lost, and it may be called again
    */
-  write(): Change {
+  write(cachedRows = MAX_CACHED_ROWS): Change {
     inTransaction(this.database, () => {
       this.#tables.write();
       this.database
@@ -134,7 +136,7 @@ export class Projection {
           this.#tables.startOrder.backMs,
         );
     });
-    this.#tables.written();
+    this.#tables.written(cachedRows);
     this.#writtenPosition = this.#position;
     return this.#tables.changes.take();
   }

@@ -167,8 +167,9 @@ export class Tables {
   }
 
   /** The transaction has been committed. */
-  written(): void {
-    for (const table of this.#written) table.written();
+  /** @param cachedRows how many of each table stay in memory */
+  written(cachedRows: number): void {
+    for (const table of this.#written) table.written(cachedRows);
   }
 }
 

@@ -5,7 +5,6 @@
  * Invariant: rows of a table belong to partitions by their keys, so what is in memory here changes nowhere else.
  */
 import { makeKey, MAX_KEY_COUNTER } from '@grevy/protocol';
-import { MAX_CACHED_ROWS } from '../limits.js';
 import { Insertion } from './insertion.js';
 import type { Database, SqlValue, Statement } from './sqlite.js';
 
@@ -121,10 +120,11 @@ export class RowTable<Row extends StoredRow<Row> & { readonly key: number }> {
     this.#replace.run(whole);
   }
 
-  written(): void {
+  /** @param cachedRows how many stay in memory */
+  written(cachedRows: number): void {
     this.#removed.clear();
     for (const kept of this.#unwritten.splice(0)) kept.unwritten = 'nothing';
-    let surplus = this.#kept.size - MAX_CACHED_ROWS;
+    let surplus = this.#kept.size - cachedRows;
     for (const place of this.#kept.keys()) {
       if (surplus <= 0) break;
       this.#kept.delete(place);

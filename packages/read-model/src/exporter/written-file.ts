@@ -1,0 +1,60 @@
+/**
+ * The file of a read model, for all partitions that write it on this thread. They have one connection, since SQLite forgets
+ * the pages that it keeps whenever another one has written.
+ */
+import { MAX_CACHED_ROWS, MIN_CACHED_ROWS } from '../limits.js';
+import { Projection } from '../projection/projection.js';
+import { openDatabase } from '../storage/open-database.js';
+import type { Database } from '../storage/sqlite.js';
+
+const openFiles = new Map<string, WrittenFile>();
+
+export class WrittenFile {
+  readonly #projections = new Set<Projection>();
+
+  /**
+   * Gives a partition its projection, until it calls `leave`.
+   * @throws {Error} when the file cannot be opened or read
+   */
+  static join(
+    path: string,
+    partitionId: number,
+  ): { readonly file: WrittenFile; readonly projection: Projection } {
+    const file = openFiles.get(path) ?? new WrittenFile(path, openDatabase(path));
+    openFiles.set(path, file);
+    try {
+      const projection = new Projection(file.database, partitionId);
+      file.#projections.add(projection);
+      return { file, projection };
+    } finally {
+      file.#closeIfUnused();
+    }
+  }
+
+  private constructor(
+    private readonly path: string,
+    private readonly database: Database,
+  ) {}
+
+  /** Rows of all its partitions that wait to be written, roughly. */
+  get unwritten(): number {
+    let rows = 0;
+    for (const projection of this.#projections) rows += projection.unwritten;
+    return rows;
+  }
+
+  /** The share of each partition in the rows of a table that stay in memory. */
+  get cachedRows(): number {
+    return Math.max(MIN_CACHED_ROWS, Math.floor(MAX_CACHED_ROWS / this.#projections.size));
+  }
+
+  leave(projection: Projection): void {
+    if (this.#projections.delete(projection)) this.#closeIfUnused();
+  }
+
+  #closeIfUnused(): void {
+    if (this.#projections.size > 0) return;
+    openFiles.delete(this.path);
+    this.database.close();
+  }
+}
