@@ -21,7 +21,8 @@ async function createWaiting(client) {
 
 /** Since the last time. */
 async function stallsAndMemory({ server }) {
-  const { longestLoopDelayMs, longestGcMs, rssMb, heapMb, longestTurn, longestTurnCpuMs } = await server.usage();
+  const { longestLoopDelayMs, longestGcMs, rssMb, heapMb, longestTurn, longestTurnCpuMs } =
+    await server.usage();
   await server.reset();
   const figures = Object.entries({ longestLoopDelayMs, longestGcMs, rssMb, heapMb });
   const rounded = Object.fromEntries(figures.map(([name, figure]) => [name, Math.round(figure)]));

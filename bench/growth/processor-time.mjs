@@ -2,8 +2,8 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { setTimeout as sleep } from 'node:timers/promises';
 
-/** A process rests when it uses less than a tenth of a processor for so long, in ms. */
-const REST_MS = 150;
+/** A process rests when it uses less than a tenth of a processor for so long, in ms. The read model writes after 500. */
+const REST_MS = 550;
 
 /** In ms, since they began. Threads that have ended are not in it. */
 export function processorTime(pid) {
