@@ -12,14 +12,14 @@ import { BenchServer } from '../end-to-end/server.mjs';
 import { connect, deploy, insist, percentiles, round } from '../end-to-end/workload.mjs';
 import { processorTime, untilAtRest, usedBetween } from './processor-time.mjs';
 
-/** Of one turn. */
-const INSTANCES = Number(process.env.INSTANCES ?? 5_000);
+const HAS_READ_MODEL = process.env.READ_MODEL === '1';
+/** Of one turn. With the read model a server rests after each, and the first second after a rest costs more. */
+const INSTANCES = Number(process.env.INSTANCES ?? (HAS_READ_MODEL ? 12_000 : 5_000));
 /** For each thread or process, which compiles its code while it runs. */
-const WARM_UP_INSTANCES = 3 * INSTANCES;
+const WARM_UP_INSTANCES = Math.min(3 * INSTANCES, 15_000);
 const PARTITIONS_BEHIND_GATEWAYS = Number(process.env.PARTITIONS_BEHIND_GATEWAYS ?? 12);
 const IN_FLIGHT_PER_PARTITION = 50;
 const CONNECTIONS = 8;
-const HAS_READ_MODEL = process.env.READ_MODEL === '1';
 const ROUNDS = Number(process.env.ROUNDS ?? 7);
 /** How well a process was compiled stays with it, and differs by a tenth: each series is started several times. */
 const STARTS = Number(process.env.STARTS ?? 3);
