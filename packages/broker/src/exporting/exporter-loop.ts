@@ -17,10 +17,8 @@ import type { PausablePhase } from './pause-file.js';
 import type { FeedReader, RecordFeed } from './record-feed.js';
 import { RecordSelection } from './record-selection.js';
 import { sleep } from './sleep.js';
+import { confined } from './uncaught-errors.js';
 import type { WakeUp } from './wake-up.js';
-
-/** Runs code of an exporter in a way that tells later whose uncaught error it is. */
-export type AsExporter = <Result>(exporterId: string, work: () => Result) => Result;
 
 /** What the exporters of a partition share. */
 export interface ExportingContext {
@@ -30,7 +28,8 @@ export interface ExportingContext {
   readonly timing: ExportingTiming;
   /** Positions of records that no exporter gets. */
   readonly skippedPositions: ReadonlySet<number>;
-  readonly asExporter: AsExporter;
+  /** Whether what an exporter does not catch stops it alone (uncaught-errors.ts). */
+  readonly confinesErrors: boolean;
   readonly phase: () => PausablePhase;
   readonly committedPosition: () => number;
   /** Called with records that an exporter has had. */
@@ -101,14 +100,14 @@ export class ExporterLoop {
     const { context, mustOpenAtStart, stop } = this.#options;
     this.#reader = await this.#openReader();
     if (!mustOpenAtStart) return;
-    this.#opening = context.asExporter(this.id, () => this.#open());
+    this.#opening = this.#asExporter(() => this.#open());
     // Who opens late is waited for by the loop, which sees a failure as well.
     this.#opening.catch(() => undefined);
     await Promise.race([this.#opening, sleep(context.runtime, context.timing.slowExportMs, stop.signal)]);
   }
 
   start(): void {
-    this.#running = this.#options.context.asExporter(this.id, () => this.#run());
+    this.#running = this.#asExporter(() => this.#run());
   }
 
   changeBlocked(blocked: BlockedExport | undefined): void {
@@ -137,7 +136,11 @@ export class ExporterLoop {
     this.#end();
     await this.#running;
     await this.#reader?.close();
-    await this.#options.context.asExporter(this.id, () => this.#options.delivery.close());
+    await this.#asExporter(() => this.#options.delivery.close());
+  }
+
+  #asExporter<Result>(work: () => Result): Result {
+    return this.#options.context.confinesErrors ? confined((error) => this.fail(error), work) : work();
   }
 
   #end(): void {

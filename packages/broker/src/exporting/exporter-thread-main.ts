@@ -1,5 +1,4 @@
 /** Entry of an exporting thread: starts the exporters of partitions and carries their messages. */
-import { AsyncLocalStorage } from 'node:async_hooks';
 import { parentPort } from 'node:worker_threads';
 import type { ExportingStatus } from '@grevy/operations';
 import { SYSTEM_RUNTIME } from '@grevy/runtime';
@@ -19,9 +18,6 @@ import type {
 import { startFromDirectories } from './exporting-host.js';
 import type { PartitionExporting } from './partition-exporting.js';
 
-/** Stops the exporter that the running code belongs to; false if it cannot. */
-const stopCurrentExporter = new AsyncLocalStorage<(error: unknown) => boolean>();
-
 class ExportingOfPartition {
   /** Undefined until it is open. */
   #exporting: PartitionExporting | undefined;
@@ -34,14 +30,9 @@ class ExportingOfPartition {
   async open({ start, directories }: ExporterThreadData): Promise<void> {
     const metrics = new ExporterMetricsRegistry(start.partitionId);
     try {
-      this.#exporting = await startFromDirectories(start, directories, {
-        metrics,
-        observer: {
-          onStatus: (status) => this.#statusIs(status),
-          log: (line) => this.send({ kind: 'log', line }),
-        },
-        asExporter: (id, work) =>
-          stopCurrentExporter.run((error) => this.#exporting?.fail(id, error) ?? false, work),
+      this.#exporting = await startFromDirectories(start, directories, metrics, {
+        onStatus: (status) => this.#statusIs(status),
+        log: (line) => this.send({ kind: 'log', line }),
       });
       this.send({ kind: 'opened' });
       void this.#sendAgainAndAgain(metrics);
@@ -125,9 +116,4 @@ port.on('message', (order: ToExporterThread) => {
       port.close();
       break;
   }
-});
-
-// What an exporter does not catch must not end the thread of the others.
-process.on('uncaughtException', (error) => {
-  if (stopCurrentExporter.getStore()?.(error) !== true) throw error;
 });

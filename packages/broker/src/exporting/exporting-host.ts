@@ -8,7 +8,7 @@ import type { ExportingTiming } from './exporting-timing.js';
 import type { ExporterSpec } from './exporter-spec.js';
 import type { ExportingObserver } from './exporting-observer.js';
 import { loadExporter } from './load-exporter.js';
-import { PartitionExporting, type PartitionExportingOptions } from './partition-exporting.js';
+import { PartitionExporting } from './partition-exporting.js';
 import type { PausablePhase } from './pause-file.js';
 import { FilePositionStore, type PositionStore } from './position-store.js';
 import { refusedRecordsFile, refusedRecordsLog } from './refused-records.js';
@@ -45,12 +45,14 @@ export interface ExportingDirectories {
 export interface SharedLog {
   readonly openSource: OpenRecordSource;
   readonly positions: PositionStore;
+  /** Whether what an exporter does not catch stops it alone; it makes promises slower. By default it ends the process. */
+  readonly confinesErrors?: boolean;
 }
 
 /** Exports in the thread that calls. */
 export async function startBesideLog(
   start: ExportingStart,
-  { openSource, positions }: SharedLog,
+  { openSource, positions, confinesErrors = false }: SharedLog,
   runtime: Runtime,
   observer: ExportingObserver,
 ): Promise<ExportingHost> {
@@ -60,6 +62,7 @@ export async function startBesideLog(
     exporters: await loadAll(start.exporters),
     openSource,
     positions,
+    confinesErrors,
     refusedRecords: (_, logger) => refusedRecordsLog(logger),
     runtime,
     metrics,
@@ -84,16 +87,19 @@ export async function startBesideLog(
 export async function startFromDirectories(
   start: ExportingStart,
   { logDirectory, partitionDirectory }: ExportingDirectories,
-  ofThread: Pick<PartitionExportingOptions, 'metrics' | 'observer' | 'asExporter'>,
+  metrics: ExporterMetricsRegistry,
+  observer: ExportingObserver,
 ): Promise<PartitionExporting> {
   return PartitionExporting.open({
     ...start,
-    ...ofThread,
     exporters: await loadAll(start.exporters),
     openSource: logDirectorySource(logDirectory),
     positions: new FilePositionStore(join(partitionDirectory, 'exporters.json')),
     refusedRecords: (exporterId) => refusedRecordsFile(partitionDirectory, exporterId),
     runtime: SYSTEM_RUNTIME,
+    metrics,
+    observer,
+    confinesErrors: true,
   });
 }
 

@@ -13,7 +13,7 @@ import type { Runtime } from '@grevy/protocol';
 import { BatchDelivery, DEFAULT_BATCH_LIMITS } from './batch-delivery.js';
 import type { Delivery } from './delivery.js';
 import { exporterLogger } from './exporter-logger.js';
-import { ExporterLoop, type AsExporter, type ExportingContext } from './exporter-loop.js';
+import { ExporterLoop, type ExportingContext } from './exporter-loop.js';
 import type { ExporterMetricsRegistry } from './exporter-metrics-registry.js';
 import { ExporterProgress } from './exporter-progress.js';
 import type { ExporterSpec } from './exporter-spec.js';
@@ -33,6 +33,7 @@ import { RecordTally } from './record-tally.js';
 import { DEFAULT_REFUSAL_POLICY } from './refusal-policy.js';
 import type { RefusedRecords } from './refused-records.js';
 import { sleep } from './sleep.js';
+import { unconfined } from './uncaught-errors.js';
 import { WakeUp } from './wake-up.js';
 
 export interface PartitionExportingOptions {
@@ -52,8 +53,8 @@ export interface PartitionExportingOptions {
   readonly runtime: Runtime;
   readonly metrics: ExporterMetricsRegistry;
   readonly observer: ExportingObserver;
-  /** Only where uncaught errors are looked at: on Node.js 20 and 22 it slows every promise of the thread. */
-  readonly asExporter?: AsExporter;
+  /** Whether what an exporter does not catch stops it alone (uncaught-errors.ts). */
+  readonly confinesErrors?: boolean;
 }
 
 export class PartitionExporting {
@@ -82,7 +83,7 @@ export class PartitionExporting {
       runtime,
       timing,
       skippedPositions: new Set(settings.skippedRecords),
-      asExporter: options.asExporter ?? ((_, work) => work()),
+      confinesErrors: options.confinesErrors ?? false,
       phase: () => this.#phase,
       committedPosition: () => this.#committedPosition,
       onPassed: (records) => this.#tally?.passed(records, this.#slowestPosition()),
@@ -132,13 +133,6 @@ export class PartitionExporting {
   /** The log keeps nothing more for this exporter: it stops. */
   giveUp(exporterId: string): void {
     this.#loops.find(({ id }) => id === exporterId)?.giveUp();
-  }
-
-  /** An error that nobody has caught came from this exporter. False if there is none with this id. */
-  fail(exporterId: string, error: unknown): boolean {
-    const loop = this.#loops.find(({ id }) => id === exporterId);
-    loop?.fail(error);
-    return loop !== undefined;
   }
 
   status(): ExportingStatus {
@@ -277,6 +271,6 @@ export class PartitionExporting {
   }
 
   #publish(): void {
-    this.#options.observer.onStatus(this.status());
+    unconfined(() => this.#options.observer.onStatus(this.status()));
   }
 }

@@ -144,7 +144,13 @@ export class ReplicaExporting {
     const { partitionId } = log;
     const director = await ExporterDirector.open({
       partitionId,
-      log: { kind: 'shared', openSource: followedRecords(log, passedPosition), positions },
+      log: {
+        kind: 'shared',
+        openSource: followedRecords(log, passedPosition),
+        positions,
+        // Else the mistake of a user's exporter would end each broker that leads next. Those of a replica are our own.
+        confinesErrors: !isForEachReplica,
+      },
       exporters: exporters.filter(({ runsOnEachReplica = false }) => runsOnEachReplica === isForEachReplica),
       settings,
       committedPosition: this.#committedPosition,
