@@ -11,6 +11,7 @@ export {
 } from './exporting/position-store.js';
 export type { OpenRecordSource } from './exporting/record-source.js';
 export { ExporterLoadError } from './exporting/load-exporter.js';
+export { validateExporters } from './exporting/validate-exporters.js';
 export { Broker, type BrokerOptions, type PrepareExporters } from './broker.js';
 export type { PartitionDirectories } from './data-directory/data-directory.js';
 export type { BrokerLogger } from './broker-logger.js';

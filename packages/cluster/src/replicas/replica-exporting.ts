@@ -7,6 +7,7 @@
 import {
   ExporterDirector,
   ExporterLoadError,
+  validateExporters,
   watchExporters,
   type ExporterSpec,
   type PartitionSettings,
@@ -43,6 +44,12 @@ export class ReplicaExporting {
 
   constructor(options: ReplicaExportingOptions) {
     this.#options = options;
+  }
+
+  /** @throws {ExporterLoadError} when one of those that run where the partition is led could not start */
+  validate(): Promise<void> {
+    const { log, runtime } = this.#options;
+    return validateExporters(this.#specs(false), log.partitionId, runtime);
   }
 
   /**
@@ -140,7 +147,7 @@ export class ReplicaExporting {
     positions: PositionStore,
     passedPosition?: number,
   ): Promise<ExporterDirector> {
-    const { log, exporters, settings, logger, runtime } = this.#options;
+    const { log, settings, logger, runtime } = this.#options;
     const { partitionId } = log;
     const director = await ExporterDirector.open({
       partitionId,
@@ -151,7 +158,7 @@ export class ReplicaExporting {
         // Else the mistake of a user's exporter would end each broker that leads next. Those of a replica are our own.
         confinesErrors: !isForEachReplica,
       },
-      exporters: exporters.filter(({ runsOnEachReplica = false }) => runsOnEachReplica === isForEachReplica),
+      exporters: this.#specs(isForEachReplica),
       settings,
       committedPosition: this.#committedPosition,
       logger,
@@ -159,6 +166,12 @@ export class ReplicaExporting {
     });
     watchExporters(director, partitionId, logger);
     return director;
+  }
+
+  #specs(isForEachReplica: boolean): readonly ExporterSpec[] {
+    return this.#options.exporters.filter(
+      ({ runsOnEachReplica = false }) => runsOnEachReplica === isForEachReplica,
+    );
   }
 
   #failed(error: unknown): void {

@@ -87,6 +87,7 @@ export class ReplicaHost implements PartitionPort {
       neededPosition: 0,
     }));
     try {
+      await exporting.validate();
       await state.catchUp(new AbortController().signal);
       await state.refuseLostLog();
       await exporting.open(() => fillGap(options, state));

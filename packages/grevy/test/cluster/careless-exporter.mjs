@@ -4,8 +4,8 @@ process.once('SIGUSR2', () => {
 });
 
 export default class CarelessExporter {
-  configure() {
-    // It has no arguments.
+  configure({ configuration }) {
+    if ('wrong' in configuration.args) throw new Error('it takes no arguments');
   }
 
   exportBatch() {

@@ -9,36 +9,46 @@ import { leaderOf, topologyOf } from './seen-topology.js';
 const EXPORTER = fileURLToPath(new URL('careless-exporter.mjs', import.meta.url));
 const PATIENCE = { timeout: 30_000 };
 
-describe.skipIf(NATS_SERVER === undefined)(
-  'three brokers with an exporter that does not catch an error',
-  () => {
-    let cluster: RunningCluster;
-    let calls: GatewayCalls;
+describe.skipIf(NATS_SERVER === undefined)('three brokers with a careless exporter', () => {
+  let cluster: RunningCluster;
+  let calls: GatewayCalls;
 
-    beforeAll(async () => {
-      const env = { ZEEBE_BROKER_EXPORTERS_CARELESS_JARPATH: EXPORTER };
-      cluster = await RunningCluster.start({ size: 3, partitionsCount: 1, env });
-      calls = new GatewayCalls(cluster.broker(0).address);
-    }, 120_000);
-    afterAll(async () => {
-      calls?.close();
-      await cluster?.destroy();
-    }, 60_000);
+  beforeAll(async () => {
+    const env = { ZEEBE_BROKER_EXPORTERS_CARELESS_JARPATH: EXPORTER };
+    cluster = await RunningCluster.start({ size: 3, partitionsCount: 1, env });
+    calls = new GatewayCalls(cluster.broker(0).address);
+  }, 120_000);
+  afterAll(async () => {
+    calls?.close();
+    await cluster?.destroy();
+  }, 60_000);
 
-    test('given a record, then the exporter stops and the leader goes on, until it has an error of its own', async () => {
-      await expect.poll(async () => (await topologyOf(calls)).leaders.size, PATIENCE).toBe(1);
-      const leader = cluster.broker(leaderOf(await topologyOf(calls), 1));
-      const resources = [{ name: 'charge.bpmn', content: Buffer.from(chargeProcess('order')) }];
+  test('given arguments that it refuses, then a broker does not start, although it would not lead', async () => {
+    await cluster.stopBroker(2);
 
-      await calls.call('DeployResource', { resources });
+    const starting = cluster.startBesides('misconfigured', 2, {
+      ZEEBE_BROKER_EXPORTERS_CARELESS_ARGS_WRONG: '1',
+    });
 
-      await expect.poll(() => leader.output(), PATIENCE).toContain('The exporter has stopped');
-      const request = { bpmnProcessId: 'order', version: -1, variables: '{}' };
-      expect(await calls.call('CreateProcessInstance', request)).toMatchObject({ bpmnProcessId: 'order' });
-      expect(leader.process.exitCode).toBeNull();
+    await expect(starting).rejects.toThrow(
+      'Cannot load exporter [careless]: failed validation: it takes no arguments',
+    );
+    await cluster.startBroker(2);
+  }, 120_000);
 
-      expect(await leader.stop('SIGUSR2')).toBeGreaterThan(0);
-      expect(leader.output()).toContain('a mistake of the broker');
-    }, 120_000);
-  },
-);
+  test('given an error that it does not catch, then the exporter stops and the leader goes on, until it has an error of its own', async () => {
+    await expect.poll(async () => (await topologyOf(calls)).leaders.size, PATIENCE).toBe(1);
+    const leader = cluster.broker(leaderOf(await topologyOf(calls), 1));
+    const resources = [{ name: 'charge.bpmn', content: Buffer.from(chargeProcess('order')) }];
+
+    await calls.call('DeployResource', { resources });
+
+    await expect.poll(() => leader.output(), PATIENCE).toContain('The exporter has stopped');
+    const request = { bpmnProcessId: 'order', version: -1, variables: '{}' };
+    expect(await calls.call('CreateProcessInstance', request)).toMatchObject({ bpmnProcessId: 'order' });
+    expect(leader.process.exitCode).toBeNull();
+
+    expect(await leader.stop('SIGUSR2')).toBeGreaterThan(0);
+    expect(leader.output()).toContain('a mistake of the broker');
+  }, 120_000);
+});

@@ -1,0 +1,28 @@
+/** Tries exporters at the start of a broker that opens them only later, on instances that are thrown away (spec 04 §A2). */
+import type { Runtime } from '@grevy/protocol';
+import { exporterLogger } from './exporter-logger.js';
+import { ExporterMetricsRegistry } from './exporter-metrics-registry.js';
+import type { ExporterSpec } from './exporter-spec.js';
+import { configureExporter, loadExporter } from './load-exporter.js';
+
+/** @throws {ExporterLoadError} for the first that cannot be loaded, or refuses its configuration */
+export async function validateExporters(
+  specs: readonly ExporterSpec[],
+  partitionId: number,
+  runtime: Runtime,
+): Promise<void> {
+  for (const spec of specs) {
+    await configureExporter(await loadExporter(spec), spec, {
+      partitionId,
+      logger: exporterLogger(spec.id, ignore),
+      metrics: new ExporterMetricsRegistry(partitionId),
+      runtime,
+      setFilter: ignore,
+      setBatchLimits: ignore,
+    });
+  }
+}
+
+function ignore(): void {
+  // The instance that exports says it again.
+}
