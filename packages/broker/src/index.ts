@@ -10,6 +10,7 @@ export {
   type PositionStore,
 } from './exporting/position-store.js';
 export type { OpenRecordSource } from './exporting/record-source.js';
+export { commandsWait } from './exporting/lag-policy.js';
 export { ExporterLoadError } from './exporting/load-exporter.js';
 export { validateExporters } from './exporting/validate-exporters.js';
 export { Broker, type BrokerOptions, type PrepareExporters } from './broker.js';

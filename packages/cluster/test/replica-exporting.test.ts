@@ -1,43 +1,110 @@
 import { MemoryPositionStore, type PositionStore } from '@grevy/broker';
-import { VolatileLog } from '@grevy/log';
+import { encodeRecords, VolatileLog } from '@grevy/log';
 import { SYSTEM_RUNTIME } from '@grevy/runtime';
-import { devNull } from 'node:os';
-import { fileURLToPath } from 'node:url';
-import { expect, test } from 'vitest';
-import { ReplicaExporting } from '../src/replicas/replica-exporting.js';
+import { mkdtemp, readFile, rm } from 'node:fs/promises';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { afterEach, beforeEach, expect, test } from 'vitest';
+import { RECORDING_EXPORTER, timerRecord } from '../../broker/test/exporting/exporting-partition.js';
+import { ReplicaExporting, type ReplicaExportingOptions } from '../src/replicas/replica-exporting.js';
 
-const EXPORTER = fileURLToPath(
-  new URL('../../broker/test/exporting/exporters/recording-exporter.mjs', import.meta.url),
-);
+const PATIENCE = { timeout: 20_000 };
+
+let directory: string;
+let log: VolatileLog;
+let errors: string[];
+let exporting: ReplicaExporting;
+
+beforeEach(async () => {
+  directory = await mkdtemp(join(tmpdir(), 'grevy-exporting-'));
+  log = new VolatileLog({ partitionId: 1 });
+  errors = [];
+});
+afterEach(async () => {
+  await exporting.close();
+  await rm(directory, { recursive: true });
+});
+
+function recording(args = {}): ReplicaExportingOptions['exporters'][number] {
+  return { id: 'recording', module: RECORDING_EXPORTER, args: { file: join(directory, 'notes'), ...args } };
+}
+
+function notes(): Promise<string> {
+  return readFile(join(directory, 'notes'), 'utf8').catch(() => '');
+}
+
+async function open(options: Partial<ReplicaExportingOptions>): Promise<void> {
+  const ignore = () => undefined;
+  exporting = new ReplicaExporting({
+    log,
+    exporters: [recording()],
+    settings: undefined,
+    sharedPositions: new MemoryPositionStore(),
+    ownPositions: new MemoryPositionStore(),
+    directory,
+    logger: { debug: ignore, info: ignore, warn: ignore, error: (_, message) => errors.push(message) },
+    runtime: SYSTEM_RUNTIME,
+    ...options,
+  });
+  await exporting.open(() => Promise.resolve(Infinity));
+}
+
+/** Each in a batch of its own. */
+async function writeRecords(count: number): Promise<void> {
+  const leadership = await log.lead(log.end);
+  if (leadership.kind !== 'leading') throw new Error('Nobody else writes this log.');
+  for (let position = 1; position <= count; position += 1) {
+    const payload = encodeRecords([timerRecord(position)]);
+    await leadership.writer.append({ firstPosition: position, recordCount: 1, payload });
+  }
+}
 
 test('given positions that cannot be read when a replica begins to lead, then its exporters start as soon as they can', async () => {
-  const errors: string[] = [];
   const stored = new MemoryPositionStore();
   let isReachable = false;
   const sharedPositions: PositionStore = {
     load: () => (isReachable ? stored.load() : Promise.reject(new Error('timeout'))),
     save: (positions) => stored.save(positions),
   };
-  const exporting = new ReplicaExporting({
-    log: new VolatileLog({ partitionId: 1 }),
-    exporters: [{ id: 'recording', module: EXPORTER, args: { file: devNull } }],
-    settings: undefined,
-    sharedPositions,
-    ownPositions: new MemoryPositionStore(),
-    logger: {
-      debug: () => undefined,
-      info: () => undefined,
-      warn: () => undefined,
-      error: (_, message) => errors.push(message),
-    },
-    runtime: SYSTEM_RUNTIME,
-  });
+  await open({ sharedPositions });
 
   exporting.leads(true);
   await expect.poll(() => errors[0]).toMatch(/exporters of partition 1 do not start.*timeout/);
   expect(exporting.status().phase).toBe('CLOSED');
   isReachable = true;
 
-  await expect.poll(() => exporting.status().phase, { timeout: 10_000 }).toBe('EXPORTING');
-  await exporting.close();
+  await expect.poll(() => exporting.status().phase, PATIENCE).toBe('EXPORTING');
+  expect(await notes()).toContain('open');
+});
+
+test('given a log that has let go of more than an exporter may lag, then one that is new on this machine is not given up', async () => {
+  await writeRecords(100);
+  await log.releaseBefore(96);
+  const lag = { maxRecords: 10, then: 'give-up-exporter' } as const;
+
+  await open({ exporters: [{ ...recording(), lag, runsOnEachReplica: true }] });
+  exporting.notifyCommitted(100);
+
+  await expect.poll(() => exporting.ownPosition, PATIENCE).toBe(100);
+  expect(errors).toEqual([]);
+});
+
+test('given a record that its target refuses, then it is kept in the directory of the partition', async () => {
+  await writeRecords(3);
+  await open({ exporters: [{ ...recording({ refuses: 2 }), refusal: { then: 'file', tries: 1 } }] });
+
+  exporting.leads(true);
+
+  await expect.poll(notes, PATIENCE).toContain('3\n');
+  const refused = await readFile(join(directory, 'refused-records', 'recording.jsonl'), 'utf8');
+  expect(JSON.parse(refused)).toMatchObject({ reason: 'not this one', record: { position: 2 } });
+});
+
+test('given a pause that comes while a replica begins to lead, then its exporters are paused', async () => {
+  await open({});
+
+  exporting.leads(true);
+  await exporting.operate('pause-exporting');
+
+  expect(exporting.status()).toMatchObject({ phase: 'PAUSED', exporters: [{ id: 'recording' }] });
 });

@@ -6,6 +6,7 @@ export {
   type BackupState,
   type PartitionBackupInfo,
 } from './endpoints/backups.js';
+export { banHere } from './endpoints/banning.js';
 export type { GatewayState } from './endpoints/actuator-health.js';
 export { LOGGER_LEVELS, type LoggerLevel, type Loggers } from './endpoints/loggers.js';
 export {
@@ -17,6 +18,7 @@ export {
   type ExportingStatus,
 } from './exporting-status.js';
 export type { ManagedBroker, ManagedPartition } from './managed-broker.js';
+export type { ExportingOperation, ManagedCluster } from './managed-cluster.js';
 export { managementEndpoints, type ManagedServer } from './management-endpoints.js';
 export { ManagementServer, type ManagementOptions } from './management-server.js';
 export * from './metrics/buckets.js';

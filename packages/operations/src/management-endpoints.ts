@@ -1,5 +1,6 @@
 /** All endpoints of the management server. */
 import type { ManagedBroker } from './managed-broker.js';
+import type { ManagedCluster } from './managed-cluster.js';
 import { actuatorHealth, type GatewayState } from './endpoints/actuator-health.js';
 import { backups, type Backups } from './endpoints/backups.js';
 import { banning } from './endpoints/banning.js';
@@ -16,6 +17,8 @@ import type { Endpoint } from './endpoint.js';
 export interface ManagedServer {
   /** Undefined until it has started. */
   broker(): ManagedBroker | undefined;
+  /** Undefined, or absent, when this broker has all partitions to itself. */
+  cluster?(): ManagedCluster | undefined;
   gatewayState(): GatewayState;
   /** Undefined, or absent, when there is no store for them. */
   backups?(): Backups | undefined;
@@ -33,6 +36,7 @@ export interface ManagementEndpoints {
 
 export function managementEndpoints(server: ManagedServer): ManagementEndpoints {
   const { broker, gatewayState } = server;
+  const cluster = () => server.cluster?.();
   // The gateway is one of the broker's steps: without it nobody is served.
   const isServing = () => gatewayState() === 'RUNNING';
   const exposition = () => broker()?.metrics.exposition() ?? Promise.resolve('');
@@ -45,8 +49,8 @@ export function managementEndpoints(server: ManagedServer): ManagementEndpoints 
     health.endpoint,
     ...(server.loggers === undefined ? [] : [loggers(server.loggers)]),
     partitions(broker),
-    exporting(broker),
-    banning(broker),
+    exporting(broker, cluster),
+    banning(broker, cluster),
     jobStreams(broker),
     clock(broker),
     rebalance(broker),

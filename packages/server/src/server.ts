@@ -19,6 +19,7 @@ import { COMMAND_API_PORT, COMPATIBLE_VERSION } from './compatible-version.js';
 import type { EmbeddedServer } from './embedded-server.js';
 import { builtInExporter } from './exporters/built-in-exporters.js';
 import { answerQuestions } from './cluster/answer-questions.js';
+import { operatedCluster } from './cluster/operated-cluster.js';
 import { workClaims } from './cluster/work-claims.js';
 import type { RunningGateways } from './gateways/running-gateways.js';
 import { startGateways } from './gateways/start-gateways.js';
@@ -149,6 +150,7 @@ class StartingServer {
     const { host, managementHost, managementPort, loggers, isEndpointEnabled } = this.options;
     this.#endpoints = managementEndpoints({
       broker: () => this.#broker,
+      cluster: () => this.#cluster && operatedCluster(this.#cluster.questions),
       gatewayState: () => this.#gatewayState,
       backups: () => this.#backups,
       loggers,
@@ -176,6 +178,7 @@ class StartingServer {
     this.#backups = this.#startBackups(broker);
     if (cluster !== undefined) {
       const asked = {
+        managed: broker,
         backups: () => this.#backups,
         readModelOf: (partitionId: number) => this.#history?.ownReadModel(partitionId),
         historyCopies: () => this.#history?.copies,

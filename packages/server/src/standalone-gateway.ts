@@ -12,6 +12,7 @@ import { AggregatorRegistry, Registry } from 'prom-client';
 import { backupsOfBrokers } from './backup/backups-of-brokers.js';
 import { clusterReadModel } from './cluster/cluster-read-model.js';
 import { partitionsOfCluster } from './cluster/cluster-state.js';
+import { operatedCluster } from './cluster/operated-cluster.js';
 import { workClaims } from './cluster/work-claims.js';
 import type { StandaloneGatewaySettings } from './configuration/cluster-options.js';
 import type { RunningGateways } from './gateways/running-gateways.js';
@@ -108,7 +109,9 @@ class StandaloneGateway {
   #startManagement(): Promise<ManagementServer> {
     const { host, managementHost, managementPort, loggers, isEndpointEnabled } = this.options;
     this.#endpoints = managementEndpoints({
-      broker: () => this.#membership && withoutPartitions(this.#membership, () => this.#metrics()),
+      broker: () =>
+        this.#membership && withoutPartitions(this.#membership, this.#gateway, () => this.#metrics()),
+      cluster: () => this.#membership && operatedCluster(this.#membership.questions),
       gatewayState: () => this.#state,
       backups: () => this.#membership && backupsOfBrokers(this.#membership.questions),
       loggers,
@@ -122,6 +125,7 @@ class StandaloneGateway {
 /** What the endpoints can say without a broker. It is ready when it knows a partition that is led (spec 15 §11). */
 function withoutPartitions(
   { bus, rebalance }: GatewayMembership,
+  gateway: RunningGateways | undefined,
   exposition: () => Promise<string>,
 ): ManagedBroker {
   const knowsLeader = () =>
@@ -136,7 +140,10 @@ function withoutPartitions(
     partitions: [],
     adjustableClock: undefined,
     bus,
-    jobStreams: [],
+    get jobStreams() {
+      const streams = gateway?.services.jobStreams.all() ?? [];
+      return streams.map(({ spec }, index) => ({ ...spec, streamId: index + 1 }));
+    },
     metrics: { exposition },
     rebalance,
     operateAll: () =>

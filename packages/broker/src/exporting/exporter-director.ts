@@ -82,7 +82,7 @@ export class ExporterDirector {
    */
   static async open(options: ExporterDirectorOptions): Promise<ExporterDirector> {
     const { log, exporters, partitionId, committedPosition } = options;
-    const partitionDirectory = log.kind === 'directory' ? log.partitionDirectory : undefined;
+    const partitionDirectory = log.kind === 'store' ? undefined : log.partitionDirectory;
     const phase = partitionDirectory === undefined ? 'EXPORTING' : await readPauseFile(partitionDirectory);
     const director = new ExporterDirector(options, partitionDirectory, initialStatus(exporters, phase));
     if (exporters.length === 0) return director;

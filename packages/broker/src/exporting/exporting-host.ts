@@ -45,6 +45,8 @@ export interface ExportingDirectories {
 export interface SharedLog {
   readonly openSource: OpenRecordSource;
   readonly positions: PositionStore;
+  /** Holds a pause, and records that were refused; without it the first ends with the process, and these are logged. */
+  readonly partitionDirectory?: string | undefined;
   /** Whether what an exporter does not catch stops it alone; it makes promises slower. By default it ends the process. */
   readonly confinesErrors?: boolean;
 }
@@ -52,7 +54,7 @@ export interface SharedLog {
 /** Exports in the thread that calls. */
 export async function startBesideLog(
   start: ExportingStart,
-  { openSource, positions, confinesErrors = false }: SharedLog,
+  { openSource, positions, partitionDirectory, confinesErrors = false }: SharedLog,
   runtime: Runtime,
   observer: ExportingObserver,
 ): Promise<ExportingHost> {
@@ -63,7 +65,10 @@ export async function startBesideLog(
     openSource,
     positions,
     confinesErrors,
-    refusedRecords: (_, logger) => refusedRecordsLog(logger),
+    refusedRecords: (exporterId, logger) =>
+      partitionDirectory === undefined
+        ? refusedRecordsLog(logger)
+        : refusedRecordsFile(partitionDirectory, exporterId),
     runtime,
     metrics,
     observer,

@@ -83,9 +83,14 @@ export class BrokerQuestions {
     });
   }
 
+  /** Brokers, those that are away included; undefined until one has said it. */
+  get clusterSize(): number | undefined {
+    return this.#options.view.topology?.clusterSize;
+  }
+
   /** Whether a single broker has everything. */
   get isOneBroker(): boolean {
-    return this.#options.view.topology?.clusterSize === 1;
+    return this.clusterSize === 1;
   }
 
   /** Answers what others ask this broker. */

@@ -2,7 +2,7 @@
  * The exporters of a replica. Most run where the partition is led, and begin where those of the leader before have stopped;
  * some belong to a machine and follow the log on each replica.
  *
- * Invariant: one change of role after the other; the last one counts.
+ * Invariant: changes of the role, pauses and openings happen one after the other; the last role counts.
  */
 import {
   ExporterDirector,
@@ -14,7 +14,7 @@ import {
   type PositionStore,
 } from '@grevy/broker';
 import type { PartitionLog } from '@grevy/log';
-import type { PartitionOperation } from '@grevy/operations';
+import type { ExportingOperation } from '@grevy/operations';
 import type { Runtime } from '@grevy/protocol';
 import type { BrokerLogger } from '@grevy/broker';
 import { EXPORTERS_RETRY_MS } from '../limits.js';
@@ -28,6 +28,8 @@ export interface ReplicaExportingOptions {
   readonly sharedPositions: PositionStore;
   /** Of those that run on each replica. */
   readonly ownPositions: PositionStore;
+  /** Of the partition on this machine: it keeps a pause over restarts and changes of the role. */
+  readonly directory: string | undefined;
   readonly logger: BrokerLogger;
   readonly runtime: Runtime;
 }
@@ -41,6 +43,7 @@ export class ReplicaExporting {
   #isLeader = false;
   #change: Promise<void> = Promise.resolve();
   #committedPosition = 0;
+  #onAdmission: () => void = () => undefined;
 
   constructor(options: ReplicaExportingOptions) {
     this.#options = options;
@@ -57,19 +60,31 @@ export class ReplicaExporting {
    * @param fillGap gives them what they have missed; resolves to `passedPosition` of `followedRecords`
    * @throws when one of them cannot be opened
    */
-  async open(fillGap: () => Promise<number>): Promise<void> {
-    await this.#own?.close();
-    this.#own = undefined;
-    const passedPosition = await fillGap();
-    const { position } = await this.#options.log.find(Number.MAX_SAFE_INTEGER);
-    this.#committedPosition = Math.max(this.#committedPosition, position);
-    this.#own = await this.#start(true, this.#options.ownPositions, passedPosition);
+  open(fillGap: () => Promise<number>): Promise<void> {
+    return this.#inTurn(async () => {
+      await this.#own?.close();
+      this.#own = undefined;
+      const passedPosition = await fillGap();
+      const { position } = await this.#options.log.find(Number.MAX_SAFE_INTEGER);
+      this.#committedPosition = Math.max(this.#committedPosition, position);
+      this.#own = await this.#start(true, this.#options.ownPositions, passedPosition);
+    });
   }
 
   /** Whether this replica leads from now on. */
   leads(isLeader: boolean): void {
     this.#isLeader = isLeader;
-    this.#change = this.#change.then(() => this.#changeRole()).catch((error: unknown) => this.#failed(error));
+    this.#inTurn(() => this.#changeRole()).catch((error: unknown) => this.#failed(error));
+  }
+
+  /** Whether an exporter is so far behind that commands must wait for it. */
+  get stopsCommands(): boolean {
+    return this.#led?.stopsCommands === true;
+  }
+
+  /** Calls back when `stopsCommands` may have changed; there is one listener. */
+  onAdmission(listener: () => void): void {
+    this.#onAdmission = listener;
   }
 
   notifyCommitted(position: number): void {
@@ -95,12 +110,14 @@ export class ReplicaExporting {
     return { ...led, exporters: [...led.exporters, ...own.exporters], failure: led.failure ?? own.failure };
   }
 
-  async operate(kind: PartitionOperation['kind']): Promise<void> {
-    for (const director of [this.#own, this.#led]) {
-      if (kind === 'pause-exporting') await director?.pause();
-      else if (kind === 'soft-pause-exporting') await director?.softPause();
-      else if (kind === 'resume-exporting') await director?.resume();
-    }
+  operate(kind: ExportingOperation['kind']): Promise<void> {
+    return this.#inTurn(async () => {
+      for (const director of [this.#own, this.#led]) {
+        if (kind === 'pause-exporting') await director?.pause();
+        else if (kind === 'soft-pause-exporting') await director?.softPause();
+        else await director?.resume();
+      }
+    });
   }
 
   async metrics(): Promise<readonly object[]> {
@@ -116,15 +133,23 @@ export class ReplicaExporting {
     await this.#own?.close();
   }
 
+  #inTurn(work: () => Promise<void>): Promise<void> {
+    const done = this.#change.then(work);
+    this.#change = done.catch(() => undefined);
+    return done;
+  }
+
   async #changeRole(): Promise<void> {
     if (this.#isLeader === (this.#led !== undefined)) return;
     if (this.#isLeader) {
       this.#led = await this.#startLed();
+      this.#led?.onCommandsStopped(() => this.#onAdmission());
       this.notifyCommitted(this.#committedPosition);
     } else {
       await this.#led?.close();
       this.#led = undefined;
     }
+    this.#onAdmission();
   }
 
   /** When a machine was lost, the positions that are shared may be without a leader for longer than the partition. */
@@ -147,20 +172,24 @@ export class ReplicaExporting {
     positions: PositionStore,
     passedPosition?: number,
   ): Promise<ExporterDirector> {
-    const { log, settings, logger, runtime } = this.#options;
+    const { log, settings, directory, logger, runtime } = this.#options;
     const { partitionId } = log;
+    // An exporter that is new here does not lag by what is gone. Later on, only what it has had is let go.
+    const extent = { firstPosition: (await log.find('start')).position + 1, fill: 0 };
     const director = await ExporterDirector.open({
       partitionId,
       log: {
         kind: 'shared',
         openSource: followedRecords(log, passedPosition),
         positions,
+        partitionDirectory: directory,
         // Else the mistake of a user's exporter would end each broker that leads next. Those of a replica are our own.
         confinesErrors: !isForEachReplica,
       },
       exporters: this.#specs(isForEachReplica),
       settings,
       committedPosition: this.#committedPosition,
+      extent: () => extent,
       logger,
       runtime,
     });

@@ -1,5 +1,6 @@
 /** A replica of a partition with everything that belongs to it: its state on this disk, its role, and its exporters. */
 import {
+  commandsWait,
   BackupHold,
   FilePositionStore,
   isProcessingPaused,
@@ -108,6 +109,7 @@ export class ReplicaHost implements PartitionPort {
     this.#exporting = exporting;
     const { settings, context, membership, replicas } = options;
     const { partitionId } = settings;
+    exporting.onAdmission(() => this.#admitCommands());
     const statePosition = () => neededPosition(state.checkpoints);
     this.#demand = new LogDemand({ ...options, partitionId, exporting, statePosition });
     this.#metrics = new PartitionMetrics(partitionId, settings.metrics);
@@ -160,6 +162,10 @@ export class ReplicaHost implements PartitionPort {
   }
 
   submit<V extends ValueType>(request: CommandRequest<V>, respond: Respond): RequestId | undefined {
+    if (this.#partition !== undefined && this.#exporting.stopsCommands) {
+      respond({ kind: 'failed', code: 'RESOURCE_EXHAUSTED', message: commandsWait(this.partitionId) });
+      return undefined;
+    }
     if (this.#partition !== undefined) return this.#partition.submit(request, respond);
     const message = `Partition ${this.partitionId} is not led by this broker.`;
     respond({ kind: 'failed', code: 'PARTITION_LEADER_MISMATCH', message });
@@ -193,8 +199,7 @@ export class ReplicaHost implements PartitionPort {
         return this.#storePaused();
       case 'disk-space':
         this.#hasDiskSpace = operation.isEnough;
-        this.#partition?.diskSpace(operation.isEnough);
-        return;
+        return this.#admitCommands();
       case 'begin-backup':
         this.#demand.isBackedUp = true;
         this.#backupPosition = neededPosition(this.#state.checkpoints);
@@ -304,6 +309,11 @@ export class ReplicaHost implements PartitionPort {
     };
   }
 
+  /** Nothing is written while the disk is full or an exporter is too far behind. */
+  #admitCommands(): void {
+    this.#partition?.diskSpace(this.#hasDiskSpace && !this.#exporting.stopsCommands);
+  }
+
   async #storePaused(): Promise<void> {
     const { directories } = this.#options.settings;
     if (directories !== undefined) await storeProcessingPaused(directories.root, this.#isPaused);
@@ -311,7 +321,7 @@ export class ReplicaHost implements PartitionPort {
 
   #leads(partition: Partition | undefined): void {
     this.#partition = partition;
-    if (!this.#hasDiskSpace) partition?.diskSpace(false);
+    this.#admitCommands();
     if (this.#isPaused) partition?.pause();
     this.#exporting.leads(partition !== undefined);
     this.#release?.stop();
@@ -350,6 +360,7 @@ function exportingOf({ settings, context, log, runtime, sharedPositions }: Repli
       directories === undefined
         ? new MemoryPositionStore()
         : new FilePositionStore(join(directories.root, 'exporters.json')),
+    directory: directories?.root,
     logger: context.logger,
     runtime,
   });

@@ -1,9 +1,13 @@
 /** `/actuator/banning/{processInstanceKey}`: drops a process instance that does harm (spec 15 §11). */
-import { keyFromText, NO_KEY, partitionOfKey } from '@grevy/protocol';
+import { keyFromText, NO_KEY, partitionOfKey, type Key } from '@grevy/protocol';
 import type { ManagedBroker } from '../managed-broker.js';
+import type { ManagedCluster } from '../managed-cluster.js';
 import { json, NO_CONTENT, NOT_FOUND, NOT_STARTED, type Endpoint } from '../endpoint.js';
 
-export function banning(broker: () => ManagedBroker | undefined): Endpoint {
+export function banning(
+  broker: () => ManagedBroker | undefined,
+  cluster: () => ManagedCluster | undefined,
+): Endpoint {
   return {
     id: 'banning',
     path: '/actuator/banning',
@@ -16,12 +20,23 @@ export function banning(broker: () => ManagedBroker | undefined): Endpoint {
       if (key === undefined || key === NO_KEY) {
         return json({ message: `Expected the key of a process instance, but got '${text}'.` }, 400);
       }
-      const partition = running.partitions.find(({ partitionId }) => partitionId === partitionOfKey(key));
-      if (partition === undefined) {
+      const topology = running.bus.topology();
+      if (topology === undefined) return NOT_STARTED;
+      if (partitionOfKey(key) < 1 || partitionOfKey(key) > topology.partitionsCount) {
         return json({ message: `No partition has keys such as ${text}.` }, 400);
       }
-      await partition.operate({ kind: 'ban-instance', processInstanceKey: key });
+      await (cluster()?.ban(key) ?? banHere(running, key));
       return NO_CONTENT;
     },
   };
+}
+
+/** @throws Error when this broker does not lead the partition of the instance */
+export async function banHere({ partitions }: ManagedBroker, processInstanceKey: Key): Promise<void> {
+  const partitionId = partitionOfKey(processInstanceKey);
+  const partition = partitions.find((each) => each.partitionId === partitionId);
+  if (partition === undefined || partition.status.isFollower === true) {
+    throw new Error(`Partition ${partitionId} has no leader there now.`);
+  }
+  await partition.operate({ kind: 'ban-instance', processInstanceKey });
 }

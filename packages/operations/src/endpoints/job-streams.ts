@@ -32,7 +32,9 @@ export function jobStreams(broker: () => ManagedBroker | undefined): Endpoint {
   };
 }
 
-function remote({ jobStreams: streams }: ManagedBroker) {
+function remote({ jobStreams: streams, partitions }: ManagedBroker) {
+  // A gateway alone pushes no jobs of its own.
+  if (partitions.length === 0) return [];
   return [...streams].map((stream) => ({
     jobType: stream.jobType,
     metadata: metadataOf(stream),
@@ -40,12 +42,13 @@ function remote({ jobStreams: streams }: ManagedBroker) {
   }));
 }
 
-function client({ jobStreams: streams }: ManagedBroker) {
+function client({ jobStreams: streams, bus }: ManagedBroker) {
+  const connectedTo = bus.topology()?.brokers.map(({ nodeId }) => nodeId) ?? [];
   return [...streams].map((stream) => ({
     jobType: stream.jobType,
     id: uuidOf(stream.streamId),
     metadata: metadataOf(stream),
-    connectedTo: [0],
+    connectedTo,
   }));
 }
 

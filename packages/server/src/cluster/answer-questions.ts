@@ -1,5 +1,6 @@
 /** A broker answers what the gateways of its cluster ask. */
 import type { BrokerQuestions } from '@grevy/cluster';
+import { banHere, type ManagedBroker } from '@grevy/operations';
 import { answerRequest, QueryError, type ReadModel } from '@grevy/read-model';
 import type { PartitionState } from '@grevy/rest';
 import type { Runtime } from '@grevy/protocol';
@@ -10,6 +11,7 @@ import type { HistoryCopies } from './history-copies.js';
 import { ClaimedWork } from './work-claims.js';
 
 export interface AskedBroker {
+  readonly managed: ManagedBroker;
   /** Of a partition that this broker has; undefined when it keeps none. */
   readModelOf(partitionId: number): ReadModel | undefined;
   /** For brokers that have lost theirs; undefined when it keeps none. */
@@ -54,6 +56,10 @@ async function answerTo(
         if (backups === undefined) return { kind: 'unavailable', message: 'has no store for backups' };
         return { kind: 'answer', answer: await backups.carryOut(question.step, question.backupId) };
       }
+      case 'exporting':
+        return { kind: 'answer', answer: await broker.managed.operateAll(question.operation) };
+      case 'ban':
+        return { kind: 'answer', answer: await banHere(broker.managed, question.processInstanceKey) };
       case 'claim':
         return { kind: 'answer', answer: work.claim(question) };
       default:

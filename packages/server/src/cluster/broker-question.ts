@@ -1,5 +1,6 @@
 /** What the gateways of a cluster ask its brokers besides commands. The questions travel as JSON. */
-import type { Backups } from '@grevy/operations';
+import type { Backups, ExportingOperation } from '@grevy/operations';
+import type { Key } from '@grevy/protocol';
 import type { PositionRequest, ReadModelRequest } from '@grevy/read-model';
 import type { BackupStep } from '../backup/broker-backup.js';
 
@@ -33,6 +34,10 @@ export type BrokerQuestion =
   | HistoryQuestion
   /** How the partitions are that the broker leads. */
   | { readonly kind: 'partitions' }
+  /** For all replicas that the broker has. */
+  | { readonly kind: 'exporting'; readonly operation: ExportingOperation }
+  /** For the leader of the instance's partition. */
+  | { readonly kind: 'ban'; readonly processInstanceKey: Key }
   /** Whether a gateway may work on a bulk operation: see `work-claims.ts`. */
   | {
       readonly kind: 'claim';

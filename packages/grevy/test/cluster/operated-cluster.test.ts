@@ -1,0 +1,137 @@
+// What an operator asks of one gateway or broker reaches the brokers that it is for, and holds when another one leads.
+import { rm, writeFile } from 'node:fs/promises';
+import { join } from 'node:path';
+import { status } from '@grpc/grpc-js';
+import { afterAll, beforeAll, describe, expect, test } from 'vitest';
+import { RECORDING_EXPORTER } from '../../../broker/test/exporting/exporting-partition.js';
+import { chargeProcess } from '../clients/models/charge-process.js';
+import { ManagementCalls } from '../operations/management-calls.js';
+import { startServer, type RunningServer } from '../running-server.js';
+import { GatewayCalls } from '../support/gateway-calls.js';
+import { CLUSTER_ENVIRONMENT, freePorts, NATS_SERVER, RunningCluster } from './running-cluster.js';
+import { topologyOf } from './seen-topology.js';
+
+const INSTANCE = { bpmnProcessId: 'orders', version: -1, variables: '{}' };
+const ENDPOINTS = { MANAGEMENT_ENDPOINTS_ENABLEDBYDEFAULT: 'true' };
+const PATIENCE = { timeout: 40_000, interval: 200 };
+const MAX_LAG = 200;
+
+interface ShownPartition {
+  readonly exporterPhase: string;
+  readonly exportedPosition: number;
+}
+
+describe.skipIf(NATS_SERVER === undefined)('a gateway in front of three brokers with an exporter', () => {
+  let cluster: RunningCluster;
+  let gateway: RunningServer;
+  let calls: GatewayCalls;
+
+  beforeAll(async () => {
+    cluster = await RunningCluster.start({
+      size: 3,
+      partitionsCount: 1,
+      env: { ...ENDPOINTS, GREVY_EXPORTING_MAXLAG: String(MAX_LAG) },
+      envOf: (_, directory) => ({
+        ZEEBE_BROKER_EXPORTERS_NOTES_JARPATH: RECORDING_EXPORTER,
+        ZEEBE_BROKER_EXPORTERS_NOTES_ARGS_FILE: join(directory, 'notes'),
+        ZEEBE_BROKER_EXPORTERS_NOTES_ARGS_FAILWHILEEXISTS: join(directory, 'target-is-down'),
+      }),
+    });
+    const [port] = await freePorts(1);
+    const env = { ...CLUSTER_ENVIRONMENT, ...ENDPOINTS, ZEEBE_GATEWAY_CLUSTER_PORT: String(port) };
+    gateway = await startServer(['--contact-points', cluster.contactPoints], env, 'gateway');
+    calls = new GatewayCalls(gateway.address);
+    const resources = [{ name: 'orders.bpmn', content: Buffer.from(chargeProcess('orders')) }];
+    await calls.call('DeployResource', { resources });
+  }, 120_000);
+  afterAll(async () => {
+    calls?.close();
+    await gateway?.stop();
+    await cluster?.destroy();
+  }, 60_000);
+
+  const manage = ({ managementAddress }: RunningServer) => new ManagementCalls(managementAddress);
+  const create = async () =>
+    String((await calls.call('CreateProcessInstance', INSTANCE))['processInstanceKey']);
+  const shownAt = async (nodeId: number) => {
+    const { body } = await manage(cluster.broker(nodeId)).get('/actuator/partitions');
+    return (body as Readonly<Record<string, ShownPartition>>)['1'];
+  };
+  async function leader(but?: number): Promise<number> {
+    const known = async () => (await topologyOf(calls)).leaders.get(1) ?? but;
+    await expect.poll(known, PATIENCE).not.toBe(but);
+    return (await known()) ?? 0;
+  }
+
+  test('given a ban at the gateway and one at a follower, then the leader has both', async () => {
+    const leading = await leader();
+    const follower = cluster.broker((leading + 1) % 3);
+
+    for (const asked of [gateway, follower]) {
+      expect(await manage(asked).post(`/actuator/banning/${await create()}`)).toMatchObject({ status: 204 });
+    }
+
+    const banned = () => manage(cluster.broker(leading)).metric('zeebe_banned_instances_total');
+    await expect.poll(banned, PATIENCE).toBe(2);
+    const ofSecondPartition = String((2n << 51n) + 1n);
+    expect(await manage(gateway).post(`/actuator/banning/${ofSecondPartition}`)).toMatchObject({
+      status: 400,
+    });
+  }, 60_000);
+
+  test('given a worker that streams, then the gateway shows its stream and the brokers that have it', async () => {
+    const worker = new GatewayCalls(gateway.address);
+
+    worker.follow('StreamActivatedJobs', { type: 'mail', worker: 'w', timeout: 1000 });
+
+    await expect
+      .poll(async () => (await manage(gateway).get('/actuator/jobstreams')).body, PATIENCE)
+      .toMatchObject({ remote: [], client: [{ jobType: 'mail', connectedTo: [0, 1, 2] }] });
+    worker.close();
+  }, 60_000);
+
+  test('given an exporter that lags by as much as it may, then commands are refused until it has caught up', async () => {
+    const down = join(cluster.directory, 'target-is-down');
+    await writeFile(down, '');
+    const outcome = () =>
+      create().then(
+        () => 'created',
+        (error: unknown) => error,
+      );
+
+    await expect
+      .poll(outcome, { ...PATIENCE, interval: 1 })
+      .toMatchObject({ code: status.RESOURCE_EXHAUSTED });
+    await rm(down);
+
+    await expect.poll(outcome, PATIENCE).toBe('created');
+  }, 120_000);
+
+  test('given a pause at the gateway, then the next leader and a restarted one are paused, until it is resumed', async () => {
+    expect(await manage(gateway).post('/actuator/exporting/pause')).toMatchObject({ status: 204 });
+    const first = await leader();
+
+    await cluster.stopBroker(first);
+    const next = await leader(first);
+    await create();
+
+    await expect.poll(() => shownAt(next), PATIENCE).toMatchObject({ exporterPhase: 'PAUSED' });
+    const refused = await manage(gateway).post('/actuator/exporting/pause');
+    expect(refused).toMatchObject({
+      status: 500,
+      text: expect.stringContaining(`Broker ${first}`) as string,
+    });
+    await cluster.startBroker(first);
+    expect(await shownAt(first)).toMatchObject({ exporterPhase: 'PAUSED' });
+    const paused = (await shownAt(next))?.exportedPosition ?? 0;
+
+    const resume = async () =>
+      (await manage(cluster.broker(first)).post('/actuator/exporting/resume')).status;
+    await expect.poll(resume, PATIENCE).toBe(204);
+
+    for (const nodeId of cluster.ports.keys()) {
+      expect(await shownAt(nodeId)).toMatchObject({ exporterPhase: 'EXPORTING' });
+    }
+    await expect.poll(async () => (await shownAt(next))?.exportedPosition, PATIENCE).toBeGreaterThan(paused);
+  }, 180_000);
+});

@@ -1,0 +1,34 @@
+/** Brings what an operator asks of one broker or gateway to the brokers that it is for (spec 15 §11). */
+import type { BrokerQuestions } from '@grevy/cluster';
+import type { ManagedCluster } from '@grevy/operations';
+import { partitionOfKey } from '@grevy/protocol';
+import { askBroker } from './ask-broker.js';
+
+export function operatedCluster(questions: BrokerQuestions): ManagedCluster {
+  return {
+    async operateAll(operation) {
+      const { clusterSize } = questions;
+      if (clusterSize === undefined) throw new Error('No broker is known yet.');
+      const outcomes = await Promise.allSettled(
+        Array.from({ length: clusterSize }, (_, nodeId) =>
+          askBroker(questions, nodeId, { kind: 'exporting', operation }),
+        ),
+      );
+      const failures = outcomes.flatMap((outcome) =>
+        outcome.status === 'rejected' ? [textOf(outcome.reason)] : [],
+      );
+      if (failures.length === 0) return;
+      throw new Error(`Not all brokers have done it; ask again when all are there. ${failures.join(' ')}`);
+    },
+    async ban(processInstanceKey) {
+      const partitionId = partitionOfKey(processInstanceKey);
+      const nodeId = questions.partitions?.[partitionId - 1]?.nodeIds[0];
+      if (nodeId === undefined) throw new Error(`No broker with partition ${partitionId} is there.`);
+      await askBroker(questions, nodeId, { kind: 'ban', processInstanceKey });
+    },
+  };
+}
+
+function textOf(error: unknown): string {
+  return error instanceof Error ? error.message : String(error);
+}
