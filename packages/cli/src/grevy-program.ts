@@ -145,6 +145,7 @@ function addServerCommands(program: Command): void {
     .option('--no-read-model', 'do not remember what happens: less work, but nothing can be searched')
     .option('--no-monitor', 'do not serve the monitor under /operate')
     .option('--records <file>', 'write every record to this file as a line of JSON')
+    .option('--nats-url <list>', 'servers of a NATS that you run yourself (GREVY_NATS_URL)')
     .option('--json', 'write the log as lines of JSON')
     .option(
       '--config <file>',
@@ -167,6 +168,7 @@ function addServerCommands(program: Command): void {
     .option('--management-port <port>', 'port for health and metrics (SERVER_PORT, default 9600)')
     .option('--rest-port <port>', 'port for the API /v2 (GREVY_REST_PORT, default 8080 or the next free one)')
     .option('--read-only', 'let the API /v2 only show, and change nothing')
+    .option('--nats-url <list>', 'servers of a NATS that you run yourself (GREVY_NATS_URL)')
     .option('--json', 'write the log as lines of JSON')
     .option(
       '--config <file>',

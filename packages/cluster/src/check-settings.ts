@@ -41,7 +41,10 @@ export function warningOf({ replicationFactor }: ClusterSettings): string | unde
 }
 
 /** What holds for brokers and gateways alike. @throws {ClusterError} SETTINGS */
-export function checkMemberSettings(settings: MemberSettings, ownAddresses = addressesOfMachine()): void {
+export function checkMemberSettings(
+  settings: Omit<MemberSettings, 'directory'>,
+  ownAddresses = addressesOfMachine(),
+): void {
   refuse(problemOfMember(settings, ownAddresses));
 }
 
@@ -63,12 +66,14 @@ function problemOfBroker({ nodeId, clusterSize, replicationFactor }: ClusterSett
 }
 
 function problemOfMember(
-  { clusterName, secret, tls, internalApi }: MemberSettings,
+  { clusterName, secret, tls, internalApi, existingNats }: Omit<MemberSettings, 'directory'>,
   ownAddresses: readonly string[],
 ): string | undefined {
   if (!/^[A-Za-z0-9_-]+$/.test(clusterName)) {
     return `Cluster name '${clusterName}' may contain letters, digits, '-' and '_' only.`;
   }
+  // Who may join is up to that NATS then.
+  if (existingNats !== undefined) return undefined;
   if (secret !== undefined && secret.length < MIN_SECRET_LENGTH) {
     return `The secret of the cluster has ${secret.length} characters, it needs at least ${MIN_SECRET_LENGTH}.`;
   }

@@ -23,7 +23,27 @@ export interface MemberSettings {
   readonly directory: string;
   /** Path of the `nats-server` program; it is looked for when undefined. */
   readonly natsServer?: string;
+  /** With it, no `nats-server` is started, and nothing listens on the internal port. */
+  readonly existingNats?: ExistingNats;
 }
+
+/** A NATS that somebody else runs. */
+export interface ExistingNats {
+  /** Of its servers, such as `nats://host:4222`; at least one. */
+  readonly urls: readonly string[];
+  readonly login: NatsLogin;
+  /** PEM file of those whose certificates are trusted; it asks for TLS. */
+  readonly caFile?: string | undefined;
+  /** Copies of each stream; the replication factor by default. */
+  readonly replicas?: number | undefined;
+  /** How it is known that its servers write to disk before they confirm: a user of the system account asks them, or the operator says so. */
+  readonly syncs: { readonly kind: 'asked'; readonly login: NatsLogin } | { readonly kind: 'promised' };
+}
+
+export type NatsLogin =
+  | { readonly kind: 'none' }
+  | { readonly kind: 'password'; readonly user: string; readonly password: string }
+  | { readonly kind: 'credentials'; readonly file: string };
 
 export interface ClusterSettings extends MemberSettings {
   /** From 0; it must never change for a data directory. */

@@ -20,8 +20,8 @@ import { Membership, rebalance } from './roles/membership.js';
 
 export interface ClusteredBrokerOptions {
   /** Is closed with it. */
-  readonly cluster: Omit<Cluster, 'hasCaughtUp' | 'refuseOtherSettings'> &
-    Partial<Pick<Cluster, 'hasCaughtUp'>>;
+  readonly cluster: Omit<Cluster, 'hasCaughtUp' | 'leadStreamHere' | 'refuseOtherSettings'> &
+    Partial<Pick<Cluster, 'hasCaughtUp' | 'leadStreamHere'>>;
   readonly settings: Pick<
     ClusterSettings,
     'nodeId' | 'clusterSize' | 'partitionsCount' | 'replicationFactor'
@@ -113,6 +113,7 @@ export function clusteredBroker(options: ClusteredBrokerOptions): JoinedCluster 
         disk,
         log,
         release: { snapshots, logSize: () => cluster.logSize(partitionId) },
+        leadStreamHere: async () => cluster.leadStreamHere?.(partitionId),
         fillHistory,
         membership,
         sharedPositions: sharedPositions(notes, partitionId),

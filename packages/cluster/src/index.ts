@@ -6,7 +6,7 @@ export { joinCluster } from './join-cluster.js';
 export { BrokerQuestions, type PartitionHolders } from './bus/broker-questions.js';
 export type { JoinedCluster } from './joined-cluster.js';
 export type { JoiningBroker } from './joining-broker.js';
-export type { ClusterSettings, MemberSettings } from './cluster-settings.js';
+export type { ClusterSettings, ExistingNats, MemberSettings, NatsLogin } from './cluster-settings.js';
 export { untilAllAre } from './until-all-are.js';
 export { ClusterError, type ClusterErrorCode } from './cluster-error.js';
 export type { ChannelAnswer, ClusterChannel, ReceivedMessage } from './cluster-channel.js';

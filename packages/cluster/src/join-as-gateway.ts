@@ -10,8 +10,10 @@ import { checkMemberSettings } from './check-settings.js';
 import { channelPrefix, natsChannel } from './cluster-channel.js';
 import { clusteredGateway } from './clustered-gateway.js';
 import type { MemberSettings } from './cluster-settings.js';
+import type { WaitingOptions } from './jetstream/until-answered.js';
+import { connectToExisting } from './nats/existing-nats.js';
 import { Refusals } from './nats/refusals.js';
-import { startConnected } from './nats/start-connected.js';
+import { startConnected, type ConnectedServer } from './nats/start-connected.js';
 
 export { ClusterError } from './cluster-error.js';
 
@@ -24,34 +26,56 @@ export interface GatewayMembership {
   close(): Promise<void>;
 }
 
+type GatewaySettings = Omit<MemberSettings, 'directory'> & { readonly memberId: string };
+
 /**
  * @param logger is told why brokers do not let it join, if they do not
- * @throws {ClusterError} SETTINGS, NO_SERVER, SERVER_FAILED
+ * @param stopped ends the wait for a NATS that somebody else runs
+ * @throws {ClusterError} SETTINGS, NO_SERVER, SERVER_FAILED, CLOSED
  */
 export async function joinAsGateway(
-  settings: Omit<MemberSettings, 'directory'> & { readonly memberId: string },
+  settings: GatewaySettings,
   runtime: Runtime,
   logger: Pick<BrokerLogger, 'error' | 'warn'>,
+  stopped: AbortSignal = new AbortController().signal,
 ): Promise<GatewayMembership> {
-  const directory = await mkdtemp(join(tmpdir(), 'grevy-gateway-'));
+  checkMemberSettings(settings);
   const member = randomBytes(8).toString('hex');
-  const own = { ...settings, directory };
+  const waiting = { runtime, onWaiting: (reason: string) => logger.warn({}, reason), closed: stopped };
+  const nats = await natsOfGateway(settings, member, waiting);
+  const channel = natsChannel(nats.connection, channelPrefix(settings.clusterName));
+  const gateway = clusteredGateway({ member, channel, runtime, logger });
+  return {
+    bus: gateway.bus,
+    questions: gateway.questions,
+    rebalance: () => gateway.rebalance(),
+    async close() {
+      gateway.close();
+      await nats.close();
+    },
+  };
+}
+
+async function natsOfGateway(
+  settings: GatewaySettings,
+  member: string,
+  waiting: WaitingOptions,
+): Promise<Pick<ConnectedServer, 'connection' | 'close'>> {
+  if (settings.existingNats !== undefined) {
+    const connection = await connectToExisting(settings.existingNats, settings, waiting);
+    return { connection, close: () => connection.close() };
+  }
+  const directory = await mkdtemp(join(tmpdir(), 'grevy-gateway-'));
   const removeDirectory = () => rm(directory, { recursive: true, force: true });
   try {
-    checkMemberSettings(own);
     // The name may be that of another gateway.
     const role = { name: `gateway-${settings.memberId}-${member}`, tags: [], hasStreams: false, brokers: 0 };
-    const server = await startConnected(own, role, runtime);
-    const refusals = new Refusals(directory, runtime, (reason) => logger.warn({}, reason));
-    const channel = natsChannel(server.connection, channelPrefix(settings.clusterName));
-    const gateway = clusteredGateway({ member, channel, runtime, logger });
+    const server = await startConnected({ ...settings, directory }, role, waiting.runtime);
+    const refusals = new Refusals(directory, waiting.runtime, waiting.onWaiting);
     return {
-      bus: gateway.bus,
-      questions: gateway.questions,
-      rebalance: () => gateway.rebalance(),
+      connection: server.connection,
       async close() {
         refusals.close();
-        gateway.close();
         await server.close();
         await removeDirectory();
       },

@@ -16,7 +16,7 @@ import { shareBroker } from './share-broker.js';
  * @throws {ClusterError} SETTINGS, NO_SERVER, SERVER_FAILED
  */
 export async function joinCluster(settings: ClusterSettings, broker: JoiningBroker): Promise<JoinedCluster> {
-  if (settings.clusterSize === 1) return shareBroker(settings, broker);
+  if (settings.clusterSize === 1 && settings.existingNats === undefined) return shareBroker(settings, broker);
   const { logger, runtime, stopped } = broker;
   const onWaiting = (reason: string) => logger.warn({}, reason);
   const cluster = await openCluster(settings, { runtime, onWaiting, stopped });

@@ -123,3 +123,10 @@ export const QUESTION_TIMEOUT_MS = 60_000;
 
 /** Clocks of brokers that differ by more are worth a warning. */
 export const MAX_CLOCK_DIFFERENCE_MS = 1000;
+
+/** A log that confirms nothing for so long makes its partition unhealthy. */
+export const STALL_MS = 1000;
+
+/** So long after it has begun to lead, a broker has the stream of the log led beside it; then it looks once in the period. */
+export const STREAM_FOLLOWS_AFTER_MS = 5000;
+export const STREAM_FOLLOWS_PERIOD_MS = 60_000;

@@ -10,11 +10,7 @@ import { JetStreamEntries } from './jetstream/jetstream-entries.js';
 import { logSize, type LogSize } from './jetstream/log-size.js';
 import { refuseLostLog } from './jetstream/lost-log.js';
 import { BATCH_MARGIN_BYTES } from './limits.js';
-import { CatchUp } from './nats/catch-up.js';
-import { Refusals } from './nats/refusals.js';
-import { refuseOtherNode } from './nats/same-node.js';
-import { brokerRole } from './nats/server-configuration.js';
-import { startConnected } from './nats/start-connected.js';
+import { natsOfBroker } from './nats/nats-of-broker.js';
 import { JetStreamSnapshots } from './snapshots/jetstream-snapshots.js';
 import { JetStreamNotes, type Notes } from './snapshots/notes.js';
 import type { SnapshotStore } from './snapshots/snapshot-store.js';
@@ -33,6 +29,8 @@ export interface Cluster {
    * @throws {ClusterError} SETTINGS, OTHER_STREAM, LOST_LOG, CLOSED
    */
   log(partitionId: number, statePosition?: number): Promise<PartitionLog>;
+  /** Has the stream of such a log led on this machine, if it has a copy that is up to date. @throws when that fails */
+  leadStreamHere(partitionId: number): Promise<void>;
   /** The snapshots of such a partition; waits and throws as `log`. */
   snapshots(partitionId: number): Promise<SnapshotStore>;
   /** How much the log of such a partition holds. */
@@ -57,7 +55,7 @@ export interface ClusterContext {
 }
 
 /**
- * Starts the `nats-server` beside this broker, and connects to it.
+ * Connects to NATS: to the `nats-server` beside this broker, which it starts, or to one that exists.
  * @throws {ClusterError} SETTINGS, NO_SERVER, SERVER_FAILED
  */
 export async function openCluster(
@@ -65,13 +63,13 @@ export async function openCluster(
   { runtime, onWaiting = () => undefined, stopped, ...patience }: ClusterContext,
 ): Promise<Cluster> {
   checkSettings(settings);
-  await refuseOtherNode(settings);
-  const { connection, client, close } = await startConnected(settings, brokerRole(settings), runtime);
-  const refusals = new Refusals(settings.directory, runtime, onWaiting);
-  const catchUp = new CatchUp(client, runtime, onWaiting);
   const closed = new AbortController();
   const unwanted = stopped === undefined ? closed.signal : AbortSignal.any([closed.signal, stopped]);
+  const nats = await natsOfBroker(settings, { runtime, onWaiting, closed: unwanted });
+  const { connection, catchUp } = nats;
   const prefix = channelPrefix(settings.clusterName);
+  /** Of the log that was opened last for each partition. */
+  const entriesOf = new Map<number, JetStreamEntries>();
 
   const waiting = { connection, runtime, onWaiting, closed: unwanted };
   const shapeOf = (partitionId: number, kind: 'log' | 'snapshot'): StreamShape => {
@@ -79,8 +77,8 @@ export async function openCluster(
     return {
       name: `grevy_${settings.clusterName}_${kind}_${partitionId}`,
       partitionId,
-      replicas: settings.replicationFactor,
-      isPlaced: settings.clusterSize > 1,
+      replicas: nats.replicas,
+      isPlaced: nats.isBesideBrokers,
       ...(kind === 'log'
         ? { subjects: [subject], tailSubject: `${prefix}tail.${partitionId}` }
         : { subjects: [`${subject}.>`] }),
@@ -129,18 +127,23 @@ export async function openCluster(
       }
       const { name: stream } = await streamOf(partitionId, 'log');
       catchUp.begin();
+      const entries = new JetStreamEntries({
+        connection,
+        stream,
+        subject: `${prefix}log.${partitionId}`,
+        tailSubject: `${prefix}tail.${partitionId}`,
+      });
+      entriesOf.set(partitionId, entries);
       return new StreamLog({
         ...patience,
         partitionId,
         runtime,
         maxPayloadBytes: (connection.info?.max_payload ?? 0) - BATCH_MARGIN_BYTES,
-        stream: new JetStreamEntries({
-          connection,
-          stream,
-          subject: `${prefix}log.${partitionId}`,
-          tailSubject: `${prefix}tail.${partitionId}`,
-        }),
+        stream: entries,
       });
+    },
+    async leadStreamHere(partitionId) {
+      if (nats.isBesideBrokers) await entriesOf.get(partitionId)?.leadHere();
     },
     async snapshots(partitionId) {
       const { name } = await streamOf(partitionId, 'snapshot');
@@ -153,9 +156,7 @@ export async function openCluster(
     },
     async close() {
       closed.abort();
-      refusals.close();
-      catchUp.close();
-      await close();
+      await nats.close();
     },
   };
 }

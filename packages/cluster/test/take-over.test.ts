@@ -10,6 +10,7 @@ import {
   readUpTo,
   textOf,
 } from '../../log/test/conformance/partition-log.js';
+import { leaderOfStream } from './log-extent.js';
 import { NATS_SERVER } from './nats-program.js';
 import { TestCluster } from './test-cluster.js';
 
@@ -65,6 +66,31 @@ describe.skipIf(NATS_SERVER === undefined)('a replicated log', () => {
     const texts = (await readRecords(reader, await reader.find('start'), at.position)).map(textOf);
     expect(texts).toEqual(confirmed);
     expect(fenced.length).toBeGreaterThan(0);
+  }, 120_000);
+
+  test('given a leader that writes, when its stream is led on each machine in turn, then every append is there once', async () => {
+    const { writer, at } = await leadAtEnd(logAt(logs, 0));
+    const texts: string[] = [];
+    const moved = new AbortController();
+    const writing = (async () => {
+      while (!moved.signal.aborted) {
+        const next = Array.from({ length: 8 }, (_, index) => String(texts.length + index));
+        expect(new Set(await appendAll(writer, texts.length + 1, next))).toEqual(new Set(['durable']));
+        texts.push(...next);
+      }
+    })();
+
+    for (const nodeId of [1, 0, 2, 0]) {
+      const leader = async () => {
+        await cluster.brokers[nodeId]?.leadStreamHere(1);
+        return leaderOfStream(cluster.settings(nodeId).directory, 'grevy_test_log_1');
+      };
+      await expect.poll(leader, { timeout: 20_000 }).toBe(`broker-${nodeId}`);
+    }
+    moved.abort();
+    await writing;
+
+    expect((await readRecords(logAt(logs, 1), at, texts.length)).map(textOf)).toEqual(texts);
   }, 120_000);
 
   test('given a leader that writes, when servers are killed one after the other, then it goes on and nothing is lost', async () => {

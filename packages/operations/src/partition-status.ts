@@ -1,7 +1,7 @@
 /** What can be seen of a partition from outside; of one in a thread of its own it is a little late. */
 import type { ExportingStatus } from './exporting-status.js';
 
-/** UNHEALTHY: it is there, but takes no commands for the time being, because the disk is full. */
+/** UNHEALTHY: it is there, but takes no commands for the time being, because the disk is full or the log does not answer. */
 export type PartitionHealth = 'RECOVERING' | 'HEALTHY' | 'UNHEALTHY' | 'DEAD';
 
 /** What the loop of a partition does, by the names of the reference (spec 15 §11). */

@@ -51,11 +51,16 @@ class StandaloneGateway {
   constructor(private readonly options: ServerOptions) {}
 
   async start(cluster: StandaloneGatewaySettings): Promise<Omit<Server, 'readModel'>> {
-    const { host, port, rest, logger, gatewayLogger = logger, loggers } = this.options;
+    const { host, port, rest, logger, gatewayLogger = logger, loggers, stopped } = this.options;
     const { processes = 1, ...settings } = this.options.gateway ?? {};
     const management = (this.#management = await this.#startManagement());
     this.#state = 'STARTING';
-    const { bus, questions } = (this.#membership = await joinAsGateway(cluster, SYSTEM_RUNTIME, logger));
+    const { bus, questions } = (this.#membership = await joinAsGateway(
+      cluster,
+      SYSTEM_RUNTIME,
+      logger,
+      stopped,
+    ));
     const observer = new GatewayMetrics(this.#registry);
     const gateway = await startGateways(
       { bus, host, port, logger: gatewayLogger, observer, ...settings },

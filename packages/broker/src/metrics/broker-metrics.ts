@@ -40,13 +40,13 @@ export class BrokerMetrics {
     );
     this.#gauge(
       'zeebe_health',
-      '1 healthy, 0 an exporter is blocked or the disk is full, -1 dead',
+      '1 healthy, 0 an exporter is blocked, the disk is full or the log does not answer, -1 dead',
       healthNumber,
     );
     this.#raftGauge(
       'atomix_role',
-      'Role of this broker in each partition: 3 leads it, 0 does not',
-      ({ health }) => (health === 'DEAD' ? 0 : 3),
+      'Role of this broker in each partition: 3 leads it, 1 follows, 0 has stopped',
+      ({ health, isFollower }) => (health === 'DEAD' ? 0 : isFollower === true ? 1 : 3),
     );
     this.#raftGauge(
       'atomix_partition_raft_commit_index',

@@ -20,6 +20,7 @@ export interface StartOptions {
   /** Only a gateway, without a broker. */
   readonly isGatewayAlone?: boolean;
   readonly contactPoints?: string;
+  readonly natsUrl?: string;
 }
 
 /** @throws UsageFailure for flags that contradict each other */
@@ -41,5 +42,6 @@ export function startFlags(options: StartOptions): Flags {
     '--json': options.json === true ? 'JSON' : undefined,
     '--standalone-gateway': options.isGatewayAlone === true ? 'true' : undefined,
     '--contact-points': options.contactPoints,
+    '--nats-url': options.natsUrl,
   };
 }

@@ -88,9 +88,13 @@ export class BrokerQuestions {
     return this.#options.view.topology?.clusterSize;
   }
 
-  /** Whether a single broker has everything. */
+  /** Whether a single broker has everything on its own disk: only such a one leads without an epoch. */
   get isOneBroker(): boolean {
-    return this.clusterSize === 1;
+    const [broker] = this.#options.view.topology?.brokers ?? [];
+    return (
+      this.clusterSize === 1 &&
+      broker?.partitions.some(({ leader, epoch = 0 }) => leader && epoch === 0) === true
+    );
   }
 
   /** Answers what others ask this broker. */

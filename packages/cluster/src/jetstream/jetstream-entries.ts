@@ -1,6 +1,7 @@
 /** The stream of a partition's log on NATS JetStream: one message for each entry, its sequence is the entry's number. */
 import type { EntryStream, PublishOutcome, StreamEntry } from '@grevy/log';
 import { headers, type NatsConnection } from '@nats-io/transport-node';
+import { HeldAppends } from './held-appends.js';
 import { LostAnswers } from './lost-answers.js';
 import { entryOf, readOnce } from './read-subject.js';
 import {
@@ -11,6 +12,7 @@ import {
   requestJetStream,
   WRONG_LAST_SEQUENCE,
 } from './jetstream-api.js';
+import { leadStreamHere } from './stream-leader.js';
 
 export interface JetStreamEntriesOptions {
   readonly connection: NatsConnection;
@@ -23,12 +25,22 @@ export interface JetStreamEntriesOptions {
 
 export class JetStreamEntries implements EntryStream {
   readonly #lostAnswers: LostAnswers;
+  readonly #appends = new HeldAppends();
 
   constructor(private readonly options: JetStreamEntriesOptions) {
     this.#lostAnswers = new LostAnswers(options.connection, options.stream);
   }
 
-  async publish(bytes: Uint8Array, expectedLast: number, timeoutMs: number): Promise<PublishOutcome> {
+  /** @throws as `leadStreamHere` */
+  leadHere(): Promise<void> {
+    return leadStreamHere(this.options.connection, this.options.stream, this.#appends);
+  }
+
+  publish(bytes: Uint8Array, expectedLast: number, timeoutMs: number): Promise<PublishOutcome> {
+    return this.#appends.pass(() => this.#publish(bytes, expectedLast, timeoutMs));
+  }
+
+  async #publish(bytes: Uint8Array, expectedLast: number, timeoutMs: number): Promise<PublishOutcome> {
     const { connection, subject } = this.options;
     const expectation = headers();
     expectation.set('Nats-Expected-Last-Sequence', String(expectedLast));

@@ -3,14 +3,14 @@
  * the one before does not answer for what it had in hand.
  */
 import type { NatsConnection } from '@nats-io/transport-node';
+import { electionSubject } from './stream-leader.js';
 
 export class LostAnswers {
   readonly #waiting = new Set<(error: Error) => void>();
 
   constructor(connection: NatsConnection, stream: string) {
     void this.#watch(connection);
-    // https://docs.nats.io/reference/jetstream/advisory/stream-leader-elected
-    connection.subscribe(`$JS.EVENT.ADVISORY.STREAM.LEADER_ELECTED.${stream}`, {
+    connection.subscribe(electionSubject(stream), {
       callback: (error) => {
         if (error === null) this.#endWaiting('the stream has a new leader');
       },

@@ -40,11 +40,16 @@ async function versionOf(program: string): Promise<string> {
   return (await promisify(execFile)(program, ['--version'], { timeout: VERSION_TIMEOUT_MS })).stdout;
 }
 
-function refuseOld(program: string, output: string): void {
-  const version = /(\d+)\.(\d+)\.(\d+)/.exec(output)?.slice(1).map(Number) ?? [];
+/** @param text has the version somewhere */
+export function isTooOld(text: string): boolean {
+  const version = /(\d+)\.(\d+)\.(\d+)/.exec(text)?.slice(1).map(Number) ?? [];
   const difference =
     OLDEST.map((part, index) => (version[index] ?? 0) - part).find((each) => each !== 0) ?? 0;
-  if (difference >= 0) return;
+  return difference < 0;
+}
+
+function refuseOld(program: string, output: string): void {
+  if (!isTooOld(output)) return;
   throw new ClusterError(
     'NO_SERVER',
     `${program} is ${output.trim()}, which can lose acknowledged records: use 2.15 or newer.`,

@@ -18,12 +18,18 @@ import {
   storeProcessingPaused,
 } from '@grevy/broker';
 import type { DueCommand, RequestId } from '@grevy/engine';
-import type { LogBatch, PartitionLog } from '@grevy/log';
+import type { LogBatch, PartitionLog, LogWriter } from '@grevy/log';
 import { isHealthy, type PartitionOperation, type PartitionStatus } from '@grevy/operations';
-import type { CommandRequest, Runtime, ValueType } from '@grevy/protocol';
+import type { CommandRequest, Runtime, ValueType, Timer } from '@grevy/protocol';
 import { AdjustableRuntime } from '@grevy/runtime';
 import { join } from 'node:path';
-import { RELEASED_LOG_BYTES, RELEASE_PERIOD_MS, STOP_PATIENCE_MS } from '../limits.js';
+import {
+  RELEASED_LOG_BYTES,
+  RELEASE_PERIOD_MS,
+  STOP_PATIENCE_MS,
+  STREAM_FOLLOWS_AFTER_MS,
+  STREAM_FOLLOWS_PERIOD_MS,
+} from '../limits.js';
 import { loadEngineState, type EngineState } from '../roles/engine-state.js';
 import type { Membership } from '../roles/membership.js';
 import { ReplicatedPartition, type FollowingState } from '../roles/replicated-partition.js';
@@ -34,6 +40,7 @@ import { readLog } from './read-log.js';
 import { ReplicaExporting } from './replica-exporting.js';
 import type { ReplicaDisk } from './replica-disk.js';
 import { ReplicaState } from './replica-state.js';
+import { StallWatch } from '../roles/stall-watch.js';
 import { statusOfFollower } from './replica-status.js';
 
 export interface ReplicaOptions {
@@ -43,6 +50,8 @@ export interface ReplicaOptions {
   readonly log: PartitionLog;
   readonly disk: ReplicaDisk;
   readonly release: Pick<LogReleaseOptions, 'snapshots' | 'logSize'>;
+  /** @throws when it does not succeed */
+  readonly leadStreamHere: () => Promise<void>;
   readonly fillHistory: FillHistory | undefined;
   readonly membership: Membership;
   readonly sharedPositions: PositionStore;
@@ -62,6 +71,8 @@ export class ReplicaHost implements PartitionPort {
   /** While this broker leads. */
   #partition: Partition | undefined;
   #release: LogRelease | undefined;
+  #stalls: StallWatch | undefined;
+  #streamTimer: Timer | undefined;
   #following: EngineState | undefined;
   readonly #hold: BackupHold;
   /** What the checkpoint of the newest backup needs of the log. */
@@ -123,6 +134,7 @@ export class ReplicaHost implements PartitionPort {
       rank: replicas.indexOf(membership.nodeId),
       load: () => this.#load(),
       neededPosition: () => this.#demand.ownPosition,
+      isUnhealthy: () => this.#isStalled || this.#partition?.health === 'UNHEALTHY',
       onRole: (role, epoch) => {
         context.logger.info(
           { partitionId, role, epoch },
@@ -158,7 +170,12 @@ export class ReplicaHost implements PartitionPort {
             this.#role.role === 'failed',
           )
         : statusOfLeader(this.#partition);
-    return { ...status, exporting, exportersHealthy: isHealthy(exporting) };
+    const health = this.#isStalled && status.health === 'HEALTHY' ? 'UNHEALTHY' : status.health;
+    return { ...status, health, exporting, exportersHealthy: isHealthy(exporting) };
+  }
+
+  get #isStalled(): boolean {
+    return this.#stalls?.isStalled === true;
   }
 
   submit<V extends ValueType>(request: CommandRequest<V>, respond: Respond): RequestId | undefined {
@@ -303,7 +320,11 @@ export class ReplicaHost implements PartitionPort {
         state.apply(batch);
         this.#exporting.notifyCommitted(batch.lastPosition);
       },
-      lead: (writer) => state.lead(writer),
+      lead: (writer) => {
+        const leading = state.lead(writer);
+        this.#watchLog(writer);
+        return leading;
+      },
       close: () => state.close(),
       abandon: () => state.abandon(),
     };
@@ -321,11 +342,38 @@ export class ReplicaHost implements PartitionPort {
 
   #leads(partition: Partition | undefined): void {
     this.#partition = partition;
+    this.#stalls?.stop();
+    this.#stalls = undefined;
+    this.#streamTimer?.cancel();
     this.#admitCommands();
     if (this.#isPaused) partition?.pause();
     this.#exporting.leads(partition !== undefined);
     this.#release?.stop();
     this.#release = partition && this.#startRelease(partition);
+  }
+
+  /** While this broker leads. */
+  #watchLog(writer: LogWriter): void {
+    const { context, runtime } = this.#options;
+    const onChange = () => context.statusChanged();
+    this.#stalls = new StallWatch({
+      partitionId: this.partitionId,
+      writer,
+      runtime,
+      logger: context.logger,
+      onChange,
+    });
+    this.#leadStreamHereAfter(STREAM_FOLLOWS_AFTER_MS);
+  }
+
+  #leadStreamHereAfter(delayMs: number): void {
+    const { runtime, context, leadStreamHere } = this.#options;
+    this.#streamTimer = runtime.after(delayMs, () => {
+      this.#leadStreamHereAfter(STREAM_FOLLOWS_PERIOD_MS);
+      leadStreamHere().catch((error: unknown) => {
+        context.logger.debug({ error, partitionId: this.partitionId }, 'The stream stays where it is led');
+      });
+    });
   }
 
   #startRelease(partition: Partition): LogRelease {

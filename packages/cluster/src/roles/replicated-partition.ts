@@ -52,6 +52,8 @@ export interface ReplicatedPartitionOptions extends LeaderWatchSettings {
   readonly load: () => Promise<FollowingState>;
   /** Position from which on this replica still has to read the log. */
   readonly neededPosition?: () => number;
+  /** Whether it takes no commands for the time being. */
+  readonly isUnhealthy?: () => boolean;
   readonly onRole?: (role: ReplicaRole, epoch: number) => void;
   /** Called once, when the replica has failed. */
   readonly onFailure: (error: unknown) => void;
@@ -276,7 +278,7 @@ export class ReplicatedPartition {
   }
 
   #beat(): PartitionBeat {
-    const { log, neededPosition } = this.#options;
+    const { log, neededPosition, isUnhealthy } = this.#options;
     // Who gives way leaves it to the order of the replicas.
     const isClosing = this.#role === 'resigned' && this.#closed.signal.aborted;
     const successor = isClosing ? this.#successors.best(this.#options.runtime.monotonicMs()) : undefined;
@@ -287,6 +289,7 @@ export class ReplicatedPartition {
       entry: this.#entry,
       ...(successor === undefined ? {} : { successor }),
       ...(neededPosition === undefined ? {} : { neededPosition: neededPosition() }),
+      ...(isUnhealthy?.() === true ? { isUnhealthy: true } : {}),
     };
   }
 }

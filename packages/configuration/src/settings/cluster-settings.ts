@@ -116,4 +116,34 @@ export const CLUSTER_SETTINGS = {
     documentation:
       'Path of the program `nats-server`, which several brokers need; by default it is looked for on the PATH.',
   }),
+  'grevy.nats.url': list({
+    alias: '--nats-url',
+    documentation:
+      'Servers of a NATS that you run yourself, such as `nats://host:4222`. With them no `nats-server` is started, and the logs are there.',
+  }),
+  'grevy.nats.user': optionalText({ documentation: 'User of that NATS.' }),
+  'grevy.nats.password': optionalText({ documentation: 'Its password.' }),
+  'grevy.nats.credentialsFile': optionalText({
+    documentation: 'A `.creds` file instead of user and password.',
+  }),
+  'grevy.nats.caFile': optionalText({
+    documentation:
+      'PEM file of those who may have signed the certificates of that NATS. With it, TLS is required.',
+  }),
+  'grevy.nats.replicas': optionalInteger({
+    min: 1,
+    max: 5,
+    documentation:
+      'Copies of each log in that NATS; the replication factor by default. Not to be changed after the first start.',
+  }),
+  'grevy.nats.systemUser': optionalText({
+    documentation:
+      'User of its system account, as whom a broker asks at its start whether all servers write to disk before they confirm.',
+  }),
+  'grevy.nats.systemPassword': optionalText({ documentation: 'Its password.' }),
+  'grevy.nats.synced': toggle({
+    default: false,
+    documentation:
+      'Instead of a system user: you have made sure that all servers have `sync_interval: always`.',
+  }),
 };

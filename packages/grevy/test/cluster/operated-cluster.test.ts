@@ -4,6 +4,7 @@ import { join } from 'node:path';
 import { status } from '@grpc/grpc-js';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { RECORDING_EXPORTER } from '../../../broker/test/exporting/exporting-partition.js';
+import { leaderOfStream } from '../../../cluster/test/log-extent.js';
 import { chargeProcess } from '../clients/models/charge-process.js';
 import { ManagementCalls } from '../operations/management-calls.js';
 import { startServer, type RunningServer } from '../running-server.js';
@@ -15,6 +16,8 @@ const INSTANCE = { bpmnProcessId: 'orders', version: -1, variables: '{}' };
 const ENDPOINTS = { MANAGEMENT_ENDPOINTS_ENABLEDBYDEFAULT: 'true' };
 const PATIENCE = { timeout: 40_000, interval: 200 };
 const MAX_LAG = 200;
+/** Its number in the contract. */
+const UNHEALTHY = 1;
 
 interface ShownPartition {
   readonly exporterPhase: string;
@@ -79,6 +82,17 @@ describe.skipIf(NATS_SERVER === undefined)('a gateway in front of three brokers 
     });
   }, 60_000);
 
+  test('given one leader, then metrics and endpoints show the others as followers', async () => {
+    const leading = await leader();
+
+    for (const nodeId of cluster.ports.keys()) {
+      expect(await manage(cluster.broker(nodeId)).metric('atomix_role')).toBe(nodeId === leading ? 3 : 1);
+      expect(await shownAt(nodeId)).toMatchObject({
+        streamProcessorPhase: nodeId === leading ? 'PROCESSING' : 'REPLAY',
+      });
+    }
+  }, 60_000);
+
   test('given a worker that streams, then the gateway shows its stream and the brokers that have it', async () => {
     const worker = new GatewayCalls(gateway.address);
 
@@ -133,5 +147,35 @@ describe.skipIf(NATS_SERVER === undefined)('a gateway in front of three brokers 
       expect(await shownAt(nodeId)).toMatchObject({ exporterPhase: 'EXPORTING' });
     }
     await expect.poll(async () => (await shownAt(next))?.exportedPosition, PATIENCE).toBeGreaterThan(paused);
+  }, 180_000);
+
+  test('given a new leader, then the stream of its log comes to be led on its machine', async () => {
+    const first = await leader();
+    const streamLeader = () =>
+      leaderOfStream(join(cluster.directory, String(first), 'nats'), 'grevy_zeebe-cluster_log_1');
+    await expect.poll(streamLeader, PATIENCE).toBe(`broker-${first}`);
+
+    await cluster.kill(first, { withServer: false });
+
+    await expect.poll(streamLeader, PATIENCE).toBe(`broker-${await leader(first)}`);
+    await cluster.startBroker(first);
+  }, 180_000);
+
+  test('given a leader whose log has no majority, then it says so and is unhealthy, until the others are back', async () => {
+    const leading = await leader();
+    const broker = cluster.broker(leading);
+    const others = cluster.running.filter((nodeId) => nodeId !== leading);
+    const health = async () => (await manage(broker).get('/health')).status;
+    for (const nodeId of others) await cluster.kill(nodeId, { withServer: true });
+
+    create().catch(() => undefined);
+
+    await expect.poll(health, PATIENCE).toBe(503);
+    expect(broker.output()).toContain('Partition 1 waits for its log');
+    await expect
+      .poll(() => calls.call('Topology', {}), PATIENCE)
+      .toMatchObject({ brokers: [{ nodeId: leading, partitions: [{ health: UNHEALTHY }] }] });
+    await Promise.all(others.map((nodeId) => cluster.startBroker(nodeId)));
+    await expect.poll(health, PATIENCE).toBe(204);
   }, 180_000);
 });

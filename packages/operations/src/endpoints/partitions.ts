@@ -61,7 +61,7 @@ function shownPartition(status: PartitionStatus) {
     processedPosition: lastProcessedPosition,
     snapshotId: checkpoint === undefined ? null : snapshotId(checkpoint),
     processedPositionInSnapshot: checkpoint?.processedPosition ?? null,
-    streamProcessorPhase: phase,
+    streamProcessorPhase: roleOf(status) === 'FOLLOWER' ? 'REPLAY' : phase,
     exporterPhase: exporting.phase,
     exportedPosition: exportedPosition(exporting),
   };

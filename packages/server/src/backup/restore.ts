@@ -40,7 +40,10 @@ export async function restoreBackup(options: RestoreOptions): Promise<void> {
   }
   const directory = await DataDirectory.open(dataDirectory, partitionCount);
   try {
-    if (cluster !== undefined && cluster.settings.clusterSize > 1)
+    if (
+      cluster !== undefined &&
+      (cluster.settings.clusterSize > 1 || cluster.settings.existingNats !== undefined)
+    )
       await restoreCluster(options, cluster, store, manifests);
     else for (const manifest of manifests) await restorePartition(directory, store, manifest);
   } catch (error) {

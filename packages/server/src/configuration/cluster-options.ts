@@ -1,6 +1,7 @@
 /** The settings of a broker that is one of several (spec 15 §3, §8). */
 import type { ClusterSettings, MemberSettings } from '@grevy/cluster';
 import { ConfigurationError, sectionsOf, SETTINGS, type Configuration } from '@grevy/configuration';
+import { existingNatsOptions } from './existing-nats-options.js';
 
 export interface ConfiguredCluster {
   readonly settings: Omit<ClusterSettings, 'directory'>;
@@ -16,7 +17,8 @@ const USUAL_CONTACT_POINT = '127.0.0.1:26502';
 export function clusterOptions(configuration: Configuration): ConfiguredCluster | undefined {
   const { cluster } = sectionsOf(configuration);
   const hasGateway = configuration.value(SETTINGS['zeebe.broker.gateway.enable']);
-  if (cluster.clusterSize === 1 && hasGateway) return undefined;
+  const existing = existingNatsOptions(configuration);
+  if (cluster.clusterSize === 1 && hasGateway && existing.existingNats === undefined) return undefined;
   return {
     electionTimeoutMs: configuration.value(SETTINGS['zeebe.broker.cluster.electionTimeout']),
     settings: {
@@ -24,6 +26,7 @@ export function clusterOptions(configuration: Configuration): ConfiguredCluster 
       internalApi: internalApi(configuration),
       ...common(configuration),
       ...tls(configuration, 'zeebe.broker.network.security'),
+      ...existing,
     },
   };
 }
@@ -51,6 +54,7 @@ export function standaloneGatewayOptions(
     },
     ...common(configuration),
     ...tls(configuration, 'zeebe.broker.gateway.cluster.security'),
+    ...existingNatsOptions(configuration),
   };
 }
 
