@@ -78,7 +78,8 @@ export function clusteredBroker(options: ClusteredBrokerOptions): JoinedCluster 
       const clocks = new ClockWatch((message) => logger.warn({}, message));
       membership.onBeat((beat) => clocks.heard(beat.nodeId, beat.wallMs, runtime.now()));
     },
-    async hasLog(partitionId) {
+    async othersMayHaveHistory(partitionId) {
+      if (replicationFactor === 1) return false;
       const log = await cluster.log(partitionId);
       try {
         return (await whileStarting(log, () => log.find(Number.MAX_SAFE_INTEGER))).entry > 0;

@@ -6,10 +6,10 @@ import type { FillHistory } from './replicas/missed-history.js';
 export interface JoinedCluster extends BrokerCluster {
   readonly questions: BrokerQuestions;
   /**
-   * Whether the log of a partition has anything yet; it waits for the majority that the log needs. Undefined where the log is
-   * on this disk.
+   * Whether a partition has other replicas, and its log anything yet; it waits for the majority that the log needs. Undefined
+   * where the log is on this disk.
    */
-  readonly hasLog?: (partitionId: number) => Promise<boolean>;
+  readonly othersMayHaveHistory?: (partitionId: number) => Promise<boolean>;
   /** Call it before the partitions open. Undefined where the log is on this disk, so that nothing of it is missed. */
   readonly fillHistoryWith?: (fill: FillHistory) => void;
 }

@@ -128,7 +128,7 @@ export const CLUSTER_SETTINGS = {
   }),
   'grevy.nats.caFile': optionalText({
     documentation:
-      'PEM file of those who may have signed the certificates of that NATS. With it, TLS is required.',
+      'PEM file of those who may have signed the certificates of that NATS. With it, TLS is required; the URLs must name hosts, not addresses.',
   }),
   'grevy.nats.replicas': optionalInteger({
     min: 1,

@@ -56,7 +56,7 @@ export async function startServerHistory(options: ServerHistoryOptions): Promise
 async function startReplicaHistories(
   settings: ReadModelSettings,
   dataDirectory: string,
-  { partitionIds, questions, hasLog, fillHistoryWith }: JoinedCluster,
+  { partitionIds, questions, othersMayHaveHistory, fillHistoryWith }: JoinedCluster,
   logger: BrokerLogger,
 ): Promise<ServerHistory> {
   const incidents = new IncidentLog(logger, () => SYSTEM_RUNTIME.now());
@@ -68,7 +68,7 @@ async function startReplicaHistories(
     await mkdir(directory, { recursive: true });
     const file = join(directory, READ_MODEL_FILE);
     // At the first start of a cluster, nobody has any.
-    const isMissing = !existsSync(file) && (await hasLog?.(partitionId)) === true;
+    const isMissing = !existsSync(file) && (await othersMayHaveHistory?.(partitionId)) === true;
     if (isMissing && (await fetchHistory(questions, partitionId, file, SYSTEM_RUNTIME))) {
       logger.info({ partitionId }, `The history of partition ${partitionId} was fetched from another broker`);
     }
