@@ -12,5 +12,6 @@ export { sectionsOf, type Sections } from './sections.js';
 export { SETTINGS } from './settings/settings.js';
 export type { Environment } from './sources/environment-variables.js';
 export type { Flags } from './sources/flags.js';
+export { decodeText } from './text-file.js';
 export type { Setting } from './values/setting.js';
 export { isTree, leavesOf, relaxed, type SettingTree } from './values/setting-tree.js';

@@ -40,6 +40,19 @@ describe('creating process instances', () => {
     expect(bus.commands.map(({ partitionId }) => partitionId)).toEqual([1, 3, 1]);
   });
 
+  test.each([
+    { unhealthy: [2], asked: [1, 3, 1] },
+    { unhealthy: [1, 2, 3], asked: [1, 2, 3] },
+  ])('asks partitions $asked while $unhealthy are unhealthy', async ({ unhealthy, asked }) => {
+    const { bus, client } = await givenGateway();
+    bus.setTopology(topologyOf(3, () => true, unhealthy));
+    bus.script = () => created();
+
+    for (let call = 0; call < 3; call++) await client.call('CreateProcessInstance', CREATE);
+
+    expect(bus.commands.map(({ partitionId }) => partitionId)).toEqual(asked);
+  });
+
   test.each(['RESOURCE_EXHAUSTED', 'NOT_SENT', 'PARTITION_LEADER_MISMATCH'] as const)(
     'goes on to the next partition after %s, around the end',
     async (code) => {

@@ -18,7 +18,11 @@ export interface OpenJobStream {
 }
 
 /** One broker that leads all partitions. */
-export function topologyOf(partitionsCount: number, led: (partitionId: number) => boolean = () => true) {
+export function topologyOf(
+  partitionsCount: number,
+  led: (partitionId: number) => boolean = () => true,
+  unhealthy: readonly number[] = [],
+) {
   const ids = Array.from({ length: partitionsCount }, (_, index) => index + 1);
   return {
     clusterSize: 1,
@@ -33,7 +37,7 @@ export function topologyOf(partitionsCount: number, led: (partitionId: number) =
         partitions: ids.map((partitionId) => ({
           partitionId,
           leader: led(partitionId),
-          health: 'HEALTHY' as const,
+          health: unhealthy.includes(partitionId) ? ('UNHEALTHY' as const) : ('HEALTHY' as const),
         })),
       },
     ],

@@ -108,6 +108,9 @@ export const CLUSTER_SETTINGS = {
     documentation:
       'A text of at least 16 characters that all brokers and gateways of a cluster share. Who does not know it cannot join.',
   }),
+  'grevy.cluster.secretFile': optionalText({
+    documentation: 'A file with that text instead; white space around it does not count.',
+  }),
   'grevy.cluster.tlsHostNames': toggle({
     default: true,
     documentation: 'Whether the certificates of other brokers must name their hosts.',

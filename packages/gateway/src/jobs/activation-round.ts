@@ -8,7 +8,7 @@ import { type Bus, type CommandRequest, NO_KEY, VALUE_TYPES, type ValueOf } from
 import { CLIENT_GONE, rejected } from '../errors.js';
 import type { GrpcError } from '../grpc/status.js';
 import type { Logger } from '../logger.js';
-import { type PartitionTable, ledPartitionsFrom } from '../routing/partitions.js';
+import { type PartitionTable, eligiblePartitionsFrom } from '../routing/partitions.js';
 import type { GatewaySettings } from '../settings.js';
 import { activatedJob } from './activated-job.js';
 import type { UndeliveredJobs } from './undelivered-jobs.js';
@@ -39,7 +39,7 @@ export class ActivationRounds {
     let delivered = false;
     let exhausted = false;
     if (remaining < 1) return { kind: 'empty', exhausted };
-    for (const partitionId of ledPartitionsFrom(table, this.startPartitions.next(jobType, table))) {
+    for (const partitionId of eligiblePartitionsFrom(table, this.startPartitions.next(jobType, table))) {
       let truncated = true;
       while (truncated && remaining > 0) {
         if (poll.client.gone) return { kind: 'client-gone' };

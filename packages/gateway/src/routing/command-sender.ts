@@ -30,7 +30,7 @@ import { type Int64, int64Text, keyOfInt64, partitionOfInt64 } from '../grpc/int
 import { FIRST_RESEND_PAUSE_MS } from '../limits.js';
 import { type GatewayObserver, type UnsentReason, requestTypeOf } from '../observer.js';
 import type { Tenants } from '../tenants.js';
-import { type Partitions, ledPartitionsFrom } from './partitions.js';
+import { type Partitions, eligiblePartitionsFrom } from './partitions.js';
 import { FIRST_PARTITION, RoundRobin } from './round-robin.js';
 import type { RefusedCommand } from './room-queue.js';
 import { ANY_PARTITION, WaitingCommands } from './waiting-commands.js';
@@ -177,7 +177,7 @@ export class CommandSender {
         throw noTopologyForCreate();
       }
       const attempts: Failed[] = [];
-      for (const partitionId of ledPartitionsFrom(table, this.#creations.next(table))) {
+      for (const partitionId of eligiblePartitionsFrom(table, this.#creations.next(table))) {
         let outcome = await this.#attempt(partitionId, command, caller, timeoutMs);
         this.#ended(partitionId, outcome, caller);
         if (mayNotKnowYet(outcome, partitionId) && table.hasLeader(FIRST_PARTITION)) {

@@ -5,6 +5,8 @@ export interface PartitionTable {
   /** Partition ids 1 … n, ascending. Never empty. */
   readonly ids: readonly number[];
   hasLeader(partitionId: number): boolean;
+  /** Whether it gets commands that any partition could take: it has a leader, and a healthy one if any partition has. */
+  isEligible(partitionId: number): boolean;
 }
 
 export class Partitions {
@@ -27,21 +29,26 @@ export class Partitions {
 function tableOf({ partitionsCount, brokers }: ClusterTopology): PartitionTable | undefined {
   if (partitionsCount < 1) return undefined;
   const led = new Set<number>();
-  for (const broker of brokers) {
-    for (const partition of broker.partitions)
-      if (partition.leader && partition.partitionId <= partitionsCount) led.add(partition.partitionId);
+  const healthy = new Set<number>();
+  for (const { leader, partitionId, health } of brokers.flatMap(({ partitions }) => partitions)) {
+    if (!leader || partitionId > partitionsCount) continue;
+    led.add(partitionId);
+    if (health === 'HEALTHY') healthy.add(partitionId);
   }
+  // A leader whose log does not answer would keep a command until the request times out.
+  const eligible = healthy.size > 0 ? healthy : led;
   return {
     ids: Array.from({ length: partitionsCount }, (_, index) => index + 1),
     hasLeader: (partitionId) => led.has(partitionId),
+    isEligible: (partitionId) => eligible.has(partitionId),
   };
 }
 
-/** All partitions with a leader, in ascending order from the given one, wrapping around. */
-export function* ledPartitionsFrom(table: PartitionTable, start: number): Generator<number> {
+/** All eligible partitions, in ascending order from the given one, wrapping around. */
+export function* eligiblePartitionsFrom(table: PartitionTable, start: number): Generator<number> {
   const offset = Math.max(0, table.ids.indexOf(start));
   for (let step = 0; step < table.ids.length; step++) {
     const partitionId = table.ids[(offset + step) % table.ids.length];
-    if (partitionId !== undefined && table.hasLeader(partitionId)) yield partitionId;
+    if (partitionId !== undefined && table.isEligible(partitionId)) yield partitionId;
   }
 }

@@ -7,11 +7,11 @@ export const FIRST_PARTITION = 1;
 export class RoundRobin {
   #counter = 0;
 
-  /** The next partition that has a leader; the first partition if none has. Skipped partitions count as visited. */
+  /** The next eligible partition; the first partition if none has a leader. Skipped partitions count as visited. */
   next(table: PartitionTable): number {
     for (let tries = 0; tries < table.ids.length; tries++) {
       const partitionId = table.ids[this.#counter++ % table.ids.length];
-      if (partitionId !== undefined && table.hasLeader(partitionId)) return partitionId;
+      if (partitionId !== undefined && table.isEligible(partitionId)) return partitionId;
     }
     return FIRST_PARTITION;
   }

@@ -7,6 +7,7 @@ import { ForeignNats, LOGIN, SYSTEM_LOGIN } from '../../../cluster/test/foreign-
 import { chargeProcess } from '../clients/models/charge-process.js';
 import { ManagementCalls } from '../operations/management-calls.js';
 import { send } from '../rest/rest-calls.js';
+import { run } from '../run-program.js';
 import { startServer, type RunningServer } from '../running-server.js';
 import { GatewayCalls } from '../support/gateway-calls.js';
 import { NATS_SERVER } from './running-cluster.js';
@@ -44,8 +45,10 @@ describe.skipIf(NATS_SERVER === undefined)('a NATS that exists', { timeout: 180_
 
   const dataOf = (clusterName: string, nodeId: number) => join(nats.directory, `${clusterName}-${nodeId}`);
 
-  function startBroker(clusterName: string, nodeId: number, size: number): Promise<RunningServer> {
-    return start('start', ['--data', dataOf(clusterName, nodeId)], {
+  function settingsOf(clusterName: string, nodeId: number, size: number): Readonly<Record<string, string>> {
+    return {
+      ZEEBE_BROKER_DATA_BACKUP_STORE: 'FILESYSTEM',
+      ZEEBE_BROKER_DATA_BACKUP_FILESYSTEM_BASEPATH: join(nats.directory, 'backups'),
       GREVY_NATS_SYSTEMUSER: SYSTEM_LOGIN.user,
       GREVY_NATS_SYSTEMPASSWORD: SYSTEM_LOGIN.password,
       GREVY_NATS_REPLICAS: '3',
@@ -55,7 +58,11 @@ describe.skipIf(NATS_SERVER === undefined)('a NATS that exists', { timeout: 180_
       ZEEBE_BROKER_CLUSTER_CLUSTERSIZE: String(size),
       ZEEBE_BROKER_CLUSTER_REPLICATIONFACTOR: String(size),
       ZEEBE_BROKER_CLUSTER_PARTITIONSCOUNT: '2',
-    });
+    };
+  }
+
+  function startBroker(clusterName: string, nodeId: number, size: number): Promise<RunningServer> {
+    return start('start', ['--data', dataOf(clusterName, nodeId)], settingsOf(clusterName, nodeId, size));
   }
 
   async function clientOf({ address }: RunningServer): Promise<GatewayCalls> {
@@ -110,6 +117,26 @@ describe.skipIf(NATS_SERVER === undefined)('a NATS that exists', { timeout: 180_
 
     const calls = await clientOf(second);
     await expectFound(second, keys);
+    for (const processInstanceKey of keys) await calls.call('CancelProcessInstance', { processInstanceKey });
+  });
+
+  test('given a backup of a broker with logs on its disk, then it is restored into NATS', async () => {
+    const local = await startServer(['--data', dataOf('local', 0)], settingsOf('local', 0, 1));
+    cleanUp.push(() => local.stop('SIGKILL'));
+    const keys = await createInstances(await clientOf(local));
+    const management = new ManagementCalls(local.managementAddress);
+    await management.post('/actuator/backups', { backupId: 1 });
+    await expect
+      .poll(async () => (await management.get('/actuator/backups/1')).body, PATIENCE)
+      .toMatchObject({ state: 'COMPLETED' });
+
+    const env = { ...USER, ...settingsOf('moved', 0, 1), GREVY_NATS_URL: nats.urls.join(',') };
+    const restored = await run('grevy', ['restore', '--backup-id', '1', '--data', dataOf('moved', 0)], {
+      env,
+    });
+
+    expect(restored, restored.stderr).toMatchObject({ exitCode: 0 });
+    const calls = await clientOf(await startBroker('moved', 0, 1));
     for (const processInstanceKey of keys) await calls.call('CancelProcessInstance', { processInstanceKey });
   });
 

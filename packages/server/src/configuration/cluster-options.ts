@@ -1,6 +1,13 @@
 /** The settings of a broker that is one of several (spec 15 §3, §8). */
+import { readFileSync } from 'node:fs';
 import type { ClusterSettings, MemberSettings } from '@grevy/cluster';
-import { ConfigurationError, sectionsOf, SETTINGS, type Configuration } from '@grevy/configuration';
+import {
+  ConfigurationError,
+  decodeText,
+  sectionsOf,
+  SETTINGS,
+  type Configuration,
+} from '@grevy/configuration';
 import { existingNatsOptions } from './existing-nats-options.js';
 
 export interface ConfiguredCluster {
@@ -59,13 +66,27 @@ export function standaloneGatewayOptions(
 }
 
 function common(configuration: Configuration) {
-  const secret = configuration.value(SETTINGS['grevy.cluster.secret']);
+  const secret = secretOf(configuration);
   const natsServer = configuration.value(SETTINGS['grevy.nats.server']);
   return {
     maxMessageSize: configuration.value(SETTINGS['zeebe.broker.network.maxMessageSize']),
     ...(secret === undefined ? {} : { secret }),
     ...(natsServer === undefined ? {} : { natsServer }),
   };
+}
+
+/** @throws ConfigurationError when there are two, or the file cannot be read */
+function secretOf(configuration: Configuration): string | undefined {
+  const secret = configuration.value(SETTINGS['grevy.cluster.secret']);
+  const file = configuration.value(SETTINGS['grevy.cluster.secretFile']);
+  if (file === undefined) return secret;
+  if (secret !== undefined)
+    throw new ConfigurationError(['Set either grevy.cluster.secret or grevy.cluster.secretFile.']);
+  try {
+    return decodeText(readFileSync(file)).trim();
+  } catch (error) {
+    throw new ConfigurationError([`grevy.cluster.secretFile cannot be read: ${String(error)}`]);
+  }
 }
 
 function internalApi(configuration: Configuration): ClusterSettings['internalApi'] {
