@@ -50,6 +50,21 @@ describe('a request without jobs', () => {
     expect(stream.messages).toMatchObject([{ jobs: [{ key: '2251799813685249' }] }]);
   });
 
+  test('passes an unhealthy partition over, and gets its job as soon as it is well', async () => {
+    const { bus, client } = await given();
+    bus.setTopology(topologyOf(2, () => true, [2]));
+    bus.script = ({ partitionId }) => (partitionId === 2 ? batch([makeKey(2, 1)]) : NO_JOBS);
+    const stream = client.open('ActivateJobs', WAIT);
+    await until(() => bus.commands.length === 1);
+    await client.call('Topology', {});
+    expect(bus.commands.map(({ partitionId }) => partitionId)).toEqual([1]);
+
+    bus.setTopology(topologyOf(2));
+
+    expect((await stream.ended).code).toBe(status.OK);
+    expect(stream.messages).toMatchObject([{ jobs: [{ key: '4503599627370497' }] }]);
+  });
+
   test.each(['1', '50'])('ends without a message after its time (%s ms)', async (requestTimeout) => {
     const { bus, client, gateway } = await given();
 

@@ -7,7 +7,7 @@ import type { Bus, Runtime } from '@grevy/protocol';
 import { clientGone, shuttingDown, tooManyPolls, unexpected } from '../errors.js';
 import { MAX_OPEN_POLLS } from '../limits.js';
 import type { Logger } from '../logger.js';
-import type { Partitions } from '../routing/partitions.js';
+import type { Partitions, PartitionTable } from '../routing/partitions.js';
 import type { GatewaySettings } from '../settings.js';
 import { ActivationRounds, type RoundResult } from './activation-round.js';
 import { CountedPoll } from './counted-poll.js';
@@ -24,6 +24,8 @@ export class LongPolling {
   /** Requests that came before the cluster was known; they run as soon as it is. */
   readonly #awaitingTopology = new Map<Poll, () => void>();
   readonly #unsubscribe: readonly (() => void)[];
+  /** As of the last change of the topology. */
+  #table: PartitionTable | undefined;
   #open = 0;
   #closed = false;
   readonly #pollEnded = (): void => {
@@ -39,6 +41,7 @@ export class LongPolling {
     private readonly runtime: Runtime,
   ) {
     this.#rounds = new ActivationRounds(bus, new StartPartitions(), undelivered, settings, logger);
+    this.#table = partitions.current();
     this.#unsubscribe = [
       bus.onJobsAvailable((jobType) => this.#jobsAvailable(jobType)),
       bus.onTopologyChange(() => this.#topologyChanged()),
@@ -140,7 +143,13 @@ export class LongPolling {
   }
 
   #topologyChanged(): void {
-    if (this.partitions.current() === undefined) return;
+    const before = this.#table;
+    const table = (this.#table = this.partitions.current());
+    if (table === undefined) return;
+    // Rounds have passed such a partition over, whatever it has announced.
+    if (table.ids.some((id) => table.isEligible(id) && before?.isEligible(id) === false)) {
+      for (const jobType of [...this.#queues.keys()]) this.#jobsAvailable(jobType);
+    }
     const begin = [...this.#awaitingTopology.values()];
     this.#awaitingTopology.clear();
     for (const beginPoll of begin) beginPoll();
