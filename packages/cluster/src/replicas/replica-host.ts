@@ -1,7 +1,7 @@
 /** A replica of a partition with everything that belongs to it: its state on this disk, its role, and its exporters. */
 import {
-  commandsWait,
   BackupHold,
+  commandsWait,
   FilePositionStore,
   isProcessingPaused,
   MemoryPositionStore,
@@ -18,29 +18,23 @@ import {
   storeProcessingPaused,
 } from '@grevy/broker';
 import type { DueCommand, RequestId } from '@grevy/engine';
-import type { LogBatch, PartitionLog, LogWriter } from '@grevy/log';
+import type { LogBatch, LogWriter, PartitionLog } from '@grevy/log';
 import { isHealthy, type PartitionOperation, type PartitionStatus } from '@grevy/operations';
-import type { CommandRequest, Runtime, ValueType, Timer } from '@grevy/protocol';
+import type { CommandRequest, Runtime, ValueType } from '@grevy/protocol';
 import { AdjustableRuntime } from '@grevy/runtime';
 import { join } from 'node:path';
-import {
-  RELEASED_LOG_BYTES,
-  RELEASE_PERIOD_MS,
-  STOP_PATIENCE_MS,
-  STREAM_FOLLOWS_AFTER_MS,
-  STREAM_FOLLOWS_PERIOD_MS,
-} from '../limits.js';
+import { RELEASED_LOG_BYTES, RELEASE_PERIOD_MS, STOP_PATIENCE_MS } from '../limits.js';
 import { loadEngineState, type EngineState } from '../roles/engine-state.js';
 import type { Membership } from '../roles/membership.js';
 import { ReplicatedPartition, type FollowingState } from '../roles/replicated-partition.js';
 import { LogDemand } from './log-demand.js';
 import { LogRelease, type LogReleaseOptions } from './log-release.js';
 import { fillMissedHistory, type FillHistory } from './missed-history.js';
+import { LedLog } from './led-log.js';
 import { readLog } from './read-log.js';
 import { ReplicaExporting } from './replica-exporting.js';
 import type { ReplicaDisk } from './replica-disk.js';
 import { ReplicaState } from './replica-state.js';
-import { StallWatch } from '../roles/stall-watch.js';
 import { statusOfFollower } from './replica-status.js';
 
 export interface ReplicaOptions {
@@ -71,8 +65,7 @@ export class ReplicaHost implements PartitionPort {
   /** While this broker leads. */
   #partition: Partition | undefined;
   #release: LogRelease | undefined;
-  #stalls: StallWatch | undefined;
-  #streamTimer: Timer | undefined;
+  #ledLog: LedLog | undefined;
   #following: EngineState | undefined;
   readonly #hold: BackupHold;
   /** What the checkpoint of the newest backup needs of the log. */
@@ -175,7 +168,7 @@ export class ReplicaHost implements PartitionPort {
   }
 
   get #isStalled(): boolean {
-    return this.#stalls?.isStalled === true;
+    return this.#ledLog?.isStalled === true;
   }
 
   submit<V extends ValueType>(request: CommandRequest<V>, respond: Respond): RequestId | undefined {
@@ -322,7 +315,7 @@ export class ReplicaHost implements PartitionPort {
       },
       lead: (writer) => {
         const leading = state.lead(writer);
-        this.#watchLog(writer);
+        this.#ledLog = this.#lookAfterLog(writer);
         return leading;
       },
       close: () => state.close(),
@@ -342,9 +335,8 @@ export class ReplicaHost implements PartitionPort {
 
   #leads(partition: Partition | undefined): void {
     this.#partition = partition;
-    this.#stalls?.stop();
-    this.#stalls = undefined;
-    this.#streamTimer?.cancel();
+    this.#ledLog?.stop();
+    this.#ledLog = undefined;
     this.#admitCommands();
     if (this.#isPaused) partition?.pause();
     this.#exporting.leads(partition !== undefined);
@@ -352,28 +344,11 @@ export class ReplicaHost implements PartitionPort {
     this.#release = partition && this.#startRelease(partition);
   }
 
-  /** While this broker leads. */
-  #watchLog(writer: LogWriter): void {
-    const { context, runtime } = this.#options;
+  #lookAfterLog(writer: LogWriter): LedLog {
+    const { context, runtime, leadStreamHere } = this.#options;
+    const { partitionId } = this;
     const onChange = () => context.statusChanged();
-    this.#stalls = new StallWatch({
-      partitionId: this.partitionId,
-      writer,
-      runtime,
-      logger: context.logger,
-      onChange,
-    });
-    this.#leadStreamHereAfter(STREAM_FOLLOWS_AFTER_MS);
-  }
-
-  #leadStreamHereAfter(delayMs: number): void {
-    const { runtime, context, leadStreamHere } = this.#options;
-    this.#streamTimer = runtime.after(delayMs, () => {
-      this.#leadStreamHereAfter(STREAM_FOLLOWS_PERIOD_MS);
-      leadStreamHere().catch((error: unknown) => {
-        context.logger.debug({ error, partitionId: this.partitionId }, 'The stream stays where it is led');
-      });
-    });
+    return new LedLog({ partitionId, writer, runtime, leadStreamHere, logger: context.logger, onChange });
   }
 
   #startRelease(partition: Partition): LogRelease {
