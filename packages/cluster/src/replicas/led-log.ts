@@ -2,7 +2,7 @@
 import type { BrokerLogger } from '@grevy/broker';
 import type { Timer } from '@grevy/protocol';
 import { STREAM_FOLLOWS_AFTER_MS, STREAM_FOLLOWS_PERIOD_MS } from '../limits.js';
-import { StallWatch, type StallWatchOptions } from '../roles/stall-watch.js';
+import { StallWatch, type StallWatchOptions } from './stall-watch.js';
 
 export interface LedLogOptions extends StallWatchOptions {
   readonly logger: BrokerLogger;
