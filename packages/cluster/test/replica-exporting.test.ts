@@ -108,3 +108,14 @@ test('given a pause that comes while a replica begins to lead, then its exporter
 
   expect(exporting.status()).toMatchObject({ phase: 'PAUSED', exporters: [{ id: 'recording' }] });
 });
+
+test('given an exporter that lags by more than it may, then it is given up once, and the log is free', async () => {
+  await writeRecords(20);
+  const lag = { maxRecords: 10, then: 'give-up-exporter' } as const;
+
+  await open({ exporters: [{ ...recording({ acknowledge: false }), lag, runsOnEachReplica: true }] });
+  exporting.notifyCommitted(20);
+
+  await expect.poll(() => exporting.ownPosition, { timeout: 8_000 }).toBe(Infinity);
+  expect(errors).toEqual([expect.stringContaining('is given up')]);
+}, 20_000);

@@ -127,6 +127,8 @@ export class ExporterLoop {
 
   /** Stops this exporter, and has the log keep nothing more for it. */
   giveUp(): void {
+    // Who hears of the change asks again, until it has been stored.
+    if (this.isGivenUp && this.#options.stop.signal.aborted) return;
     this.progress.giveUp();
     this.#end();
   }
