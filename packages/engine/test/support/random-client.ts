@@ -203,7 +203,8 @@ export class RandomClient {
     const answer = this.cluster
       .partition(1)
       .send('RESOURCE_DELETION', 'DELETE', resourceKey, { resourceKey });
-    if (answer?.kind === 'accepted') this.#hasDeleted = true;
+    // A partition in a thread answers later, and may well have deleted it.
+    if (answer === undefined || answer.kind === 'accepted') this.#hasDeleted = true;
   }
 
   #variables(key: string = this.#one(CORRELATION_KEYS)): JsonDocument {
