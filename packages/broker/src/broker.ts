@@ -243,13 +243,14 @@ export class Broker {
   }
 
   async #watchDisk(): Promise<void> {
-    const { diskWatermarks, dataDirectory, freeBytes, logger } = this.options;
+    const { diskWatermarks, dataDirectory, freeBytes, logger, cluster } = this.options;
     if (diskWatermarks === undefined || dataDirectory === undefined) return;
     this.#diskSpace = await DiskSpaceMonitor.start({
       watermarks: diskWatermarks,
       directory: dataDirectory,
       freeBytes: freeBytes ?? freeBytesOf,
       logger,
+      onRoomForLogs: cluster?.roomForLogs,
       onChange: (isEnough) => {
         void this.operateAll({ kind: 'disk-space', isEnough })
           .then(() => this.#bus.topologyChanged())

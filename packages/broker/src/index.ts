@@ -42,4 +42,5 @@ export type { BackupStore } from './backup/backup-store.js';
 export { FileBackupStore } from './backup/file-backup-store.js';
 export { BackupHold } from './backup/backup-hold.js';
 export { appendAll, decodeLog, encodeLog } from './backup/log-copy.js';
+export { writeFileAtomically } from './data-directory/atomic-file.js';
 export { DataDirectory } from './data-directory/data-directory.js';

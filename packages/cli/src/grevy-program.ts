@@ -22,9 +22,7 @@ import type { FeelOptions } from './commands/feel.js';
 import { addCompleteCommand, addCompletionCommand } from './completion/completion-commands.js';
 import type { ManyOptions } from './commands/many.js';
 import { addMonitoringCommands, onRest } from './commands/monitoring-commands.js';
-import type { RestoreCommandOptions } from './commands/restore.js';
-import type { StartOptions } from './commands/start-flags.js';
-import type { ConfigOptions } from './commands/config.js';
+import { addServerCommands } from './commands/server-commands.js';
 import type { CoverageOptions } from './commands/coverage.js';
 import type { ReplayOptions } from './commands/replay.js';
 import type { SimulateOptions } from './commands/simulate.js';
@@ -125,94 +123,6 @@ function asUsageFailure(error: unknown): unknown {
     error instanceof ZbctlFailure ||
     error instanceof CommanderError;
   return isUsage ? new UsageFailure(error.message.replace(/^error: /, '')) : error;
-}
-
-function addServerCommands(program: Command): void {
-  program
-    .command('start')
-    .summary('Run the server')
-    .description('Run the server until Ctrl-C. A second Ctrl-C stops it at once.')
-    .option(
-      '--data <directory>',
-      'where everything is kept (ZEEBE_BROKER_DATA_DIRECTORY, default ./grevy-data)',
-    )
-    .option('--ephemeral', 'keep everything in memory only')
-    .option('--host <host>', 'address to listen on (ZEEBE_GATEWAY_NETWORK_HOST, default 0.0.0.0)')
-    .option('--port <port>', 'port for clients (ZEEBE_GATEWAY_NETWORK_PORT, default 26500)')
-    .option('--management-port <port>', 'port for health and metrics (SERVER_PORT, default 9600)')
-    .option('--rest-port <port>', 'port for the API /v2 (GREVY_REST_PORT, default 8080 or the next free one)')
-    .option('--read-only', 'let the API /v2 only show, and change nothing')
-    .option('--no-read-model', 'do not remember what happens: less work, but nothing can be searched')
-    .option('--no-monitor', 'do not serve the monitor under /operate')
-    .option('--records <file>', 'write every record to this file as a line of JSON')
-    .option('--nats-url <list>', 'servers of a NATS that you run yourself (GREVY_NATS_URL)')
-    .option('--json', 'write the log as lines of JSON')
-    .option(
-      '--config <file>',
-      'YAML file with settings (GREVY_CONFIG, default config/application.yaml if it exists)',
-    )
-    .action(async (options: StartOptions) => {
-      const { start } = await import('./commands/start.js');
-      await start(options);
-    });
-  program
-    .command('gateway')
-    .summary('Run a gateway without a broker')
-    .description('Run a gateway in front of the brokers of a cluster until Ctrl-C. It keeps nothing.')
-    .option(
-      '--contact-points <list>',
-      'host:port of brokers, with their internal port (ZEEBE_GATEWAY_CLUSTER_INITIALCONTACTPOINTS, default 127.0.0.1:26502)',
-    )
-    .option('--host <host>', 'address to listen on (ZEEBE_GATEWAY_NETWORK_HOST, default 0.0.0.0)')
-    .option('--port <port>', 'port for clients (ZEEBE_GATEWAY_NETWORK_PORT, default 26500)')
-    .option('--management-port <port>', 'port for health and metrics (SERVER_PORT, default 9600)')
-    .option('--rest-port <port>', 'port for the API /v2 (GREVY_REST_PORT, default 8080 or the next free one)')
-    .option('--read-only', 'let the API /v2 only show, and change nothing')
-    .option('--nats-url <list>', 'servers of a NATS that you run yourself (GREVY_NATS_URL)')
-    .option('--json', 'write the log as lines of JSON')
-    .option(
-      '--config <file>',
-      'YAML file with settings (GREVY_CONFIG, default config/application.yaml if it exists)',
-    )
-    .action(async (options: StartOptions) => {
-      const { start } = await import('./commands/start.js');
-      await start({ ...options, isGatewayAlone: true });
-    });
-  program
-    .command('restore')
-    .summary('Restore a backup')
-    .description(
-      'Put a backup into an empty data directory. The brokers of a cluster restore at the same time, each with its own settings.',
-    )
-    .requiredOption('--backup-id <number>', 'the backup, as GET /actuator/backups names it')
-    .option(
-      '--data <directory>',
-      'where everything is kept (ZEEBE_BROKER_DATA_DIRECTORY, default ./grevy-data)',
-    )
-    .option(
-      '--config <file>',
-      'YAML file with settings (GREVY_CONFIG, default config/application.yaml if it exists)',
-    )
-    .action(async (options: RestoreCommandOptions) => {
-      const { restore } = await import('./commands/restore.js');
-      await restore(options);
-    });
-  program
-    .command('config')
-    .summary('Show the configuration')
-    .description(
-      'Show every setting with its value and where it comes from: a file, a variable or the default. Secrets are masked.',
-    )
-    .option(
-      '--config <file>',
-      'YAML file with settings (GREVY_CONFIG, default config/application.yaml if it exists)',
-    )
-    .option('--schema', 'print a JSON schema of the file instead')
-    .option('--json', 'print JSON')
-    .action(async (options: ConfigOptions) => {
-      const { config } = await import('./commands/config.js');
-      config(options);
-    });
 }
 
 function addTestCommands(program: Command): void {

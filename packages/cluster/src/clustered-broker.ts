@@ -16,12 +16,15 @@ import type { ReplicaDisk } from './replicas/replica-disk.js';
 import { ReplicaHost } from './replicas/replica-host.js';
 import { sharedPositions } from './replicas/shared-positions.js';
 import { ClockWatch } from './roles/clock-watch.js';
+import { FullDisk } from './roles/full-disk.js';
 import { Membership, rebalance } from './roles/membership.js';
+
+/** What only real servers have. */
+type OfServers = 'hasCaughtUp' | 'leadStreamHere' | 'missingCopies' | 'keepCopies';
 
 export interface ClusteredBrokerOptions {
   /** Is closed with it. */
-  readonly cluster: Omit<Cluster, 'hasCaughtUp' | 'leadStreamHere' | 'refuseOtherSettings'> &
-    Partial<Pick<Cluster, 'hasCaughtUp' | 'leadStreamHere'>>;
+  readonly cluster: Omit<Cluster, OfServers | 'refuseOtherSettings'> & Partial<Pick<Cluster, OfServers>>;
   readonly settings: Pick<
     ClusterSettings,
     'nodeId' | 'clusterSize' | 'partitionsCount' | 'replicationFactor'
@@ -46,6 +49,7 @@ export function clusteredBroker(options: ClusteredBrokerOptions): JoinedCluster 
   const questions = new BrokerQuestions({ member, channel, view, runtime, nodeId });
   const shape = { clusterSize, partitionsCount, replicationFactor };
   let membership: Membership | undefined;
+  let fullDisk: FullDisk | undefined;
   let fillHistory: FillHistory | undefined;
 
   /** What waits for a log without a majority ends when the broker is stopped. */
@@ -75,6 +79,8 @@ export function clusteredBroker(options: ClusteredBrokerOptions): JoinedCluster 
       bus.joined(own.bus);
       // From now on the others know of it, and may send commands.
       membership = new Membership({ nodeId, member, version, host, port, shape, channel, runtime });
+      const { keepCopies } = cluster;
+      fullDisk = new FullDisk({ membership, hasOthers: replicationFactor > 1, keepCopies, runtime, logger });
       const clocks = new ClockWatch((message) => logger.warn({}, message));
       membership.onBeat((beat) => clocks.heard(beat.nodeId, beat.wallMs, runtime.now()));
     },
@@ -114,7 +120,10 @@ export function clusteredBroker(options: ClusteredBrokerOptions): JoinedCluster 
         disk,
         log,
         release: { snapshots, logSize: () => cluster.logSize(partitionId) },
-        leadStreamHere: async () => cluster.leadStreamHere?.(partitionId),
+        stream: {
+          leadHere: async () => cluster.leadStreamHere?.(partitionId),
+          missingCopies: async () => cluster.missingCopies?.(partitionId) ?? [],
+        },
         fillHistory,
         membership,
         sharedPositions: sharedPositions(notes, partitionId),
@@ -124,6 +133,7 @@ export function clusteredBroker(options: ClusteredBrokerOptions): JoinedCluster 
       return whileStarting(log, () => ReplicaHost.open(replica));
     },
     rebalance: () => rebalance(channel),
+    roomForLogs: (hasRoom) => fullDisk?.roomIs(hasRoom),
     async close() {
       questions.close();
       bus.close();

@@ -10,6 +10,7 @@ export type { ClusterSettings, ExistingNats, MemberSettings, NatsLogin } from '.
 export { untilAllAre } from './until-all-are.js';
 export { ClusterError, type ClusterErrorCode } from './cluster-error.js';
 export type { ChannelAnswer, ClusterChannel, ReceivedMessage } from './cluster-channel.js';
+export { acceptEndOfLog } from './replicas/accept-loss.js';
 export type { FillHistory, KnownPast } from './replicas/missed-history.js';
 export type { CheckpointCopy, ReplicaDisk } from './replicas/replica-disk.js';
 export type { LogSize } from './jetstream/log-size.js';

@@ -130,3 +130,10 @@ export const STALL_MS = 1000;
 /** So long after it has begun to lead, a broker has the stream of the log led beside it; then it looks once in the period. */
 export const STREAM_FOLLOWS_AFTER_MS = 5000;
 export const STREAM_FOLLOWS_PERIOD_MS = 60_000;
+
+/** A leader looks so often at the copies of its log, and tells of one that has not come closer for so long. */
+export const COPIES_PERIOD_MS = 10_000;
+export const COPY_BEHIND_MS = 60_000;
+
+/** A replica notes so often which batch of the log it has seen last. */
+export const SEEN_BATCH_PERIOD_MS = 5000;

@@ -9,8 +9,9 @@ import { ensureStream, type StreamShape } from './jetstream/ensure-stream.js';
 import { JetStreamEntries } from './jetstream/jetstream-entries.js';
 import { logSize, type LogSize } from './jetstream/log-size.js';
 import { refuseLostLog } from './jetstream/lost-log.js';
+import { missingCopies, type MissingCopy } from './jetstream/missing-copies.js';
 import { BATCH_MARGIN_BYTES } from './limits.js';
-import { natsOfBroker } from './nats/nats-of-broker.js';
+import { natsOfBroker, type NatsOfBroker } from './nats/nats-of-broker.js';
 import { JetStreamSnapshots } from './snapshots/jetstream-snapshots.js';
 import { JetStreamNotes, type Notes } from './snapshots/notes.js';
 import type { SnapshotStore } from './snapshots/snapshot-store.js';
@@ -25,12 +26,17 @@ export interface Cluster {
   /**
    * The log of a partition that this broker holds a replica of. It waits for the majority that the log needs, at the first
    * start of a cluster for all brokers.
-   * @param statePosition up to which this broker has the state of the partition: such a log is not created anew
+   * @param statePosition up to which this broker has the state of the partition: such a log is not created anew, nor is one
+   * that is said to be `existing`
    * @throws {ClusterError} SETTINGS, OTHER_STREAM, LOST_LOG, CLOSED
    */
-  log(partitionId: number, statePosition?: number): Promise<PartitionLog>;
+  log(partitionId: number, statePosition?: number | 'existing'): Promise<PartitionLog>;
   /** Has the stream of such a log led on this machine, if it has a copy that is up to date. @throws when that fails */
   leadStreamHere(partitionId: number): Promise<void>;
+  /** The copies of such a log that are away or behind. @throws when it has no leader at the moment */
+  missingCopies(partitionId: number): Promise<readonly MissingCopy[]>;
+  /** Has this machine keep its copies of the logs, or leave them as they are; undefined where they are elsewhere. */
+  readonly keepCopies: NatsOfBroker['keepCopies'];
   /** The snapshots of such a partition; waits and throws as `log`. */
   snapshots(partitionId: number): Promise<SnapshotStore>;
   /** How much the log of such a partition holds. */
@@ -121,7 +127,7 @@ export async function openCluster(
       catchUp.begin();
     },
     async log(partitionId, statePosition = 0) {
-      if (statePosition > 0) {
+      if (statePosition !== 0) {
         const { name: stream } = shapeOf(partitionId, 'log');
         await refuseLostLog({ ...waiting, ...patience, partitionId, statePosition, stream });
       }
@@ -149,7 +155,9 @@ export async function openCluster(
       const { name } = await streamOf(partitionId, 'snapshot');
       return new JetStreamSnapshots(connection, name, `${prefix}snapshot.${partitionId}`, runtime);
     },
-    logSize: (partitionId) => logSize(connection, `grevy_${settings.clusterName}_log_${partitionId}`),
+    logSize: (partitionId) => logSize(connection, shapeOf(partitionId, 'log').name),
+    missingCopies: (partitionId) => missingCopies(connection, shapeOf(partitionId, 'log').name),
+    keepCopies: nats.keepCopies,
     async notes(partitionId) {
       const { name } = await streamOf(partitionId, 'snapshot');
       return new JetStreamNotes(connection, name, `${prefix}snapshot.${partitionId}.note`);

@@ -4,7 +4,7 @@ import type { ClusterChannel } from './cluster-channel.js';
 import type { ClusterSettings } from './cluster-settings.js';
 import { BEAT_MS, GONE_AFTER_MS } from './limits.js';
 
-/** @param state names how far they shall be: letters */
+/** @param state names how far they shall be: letters and digits */
 export async function untilAllAre(
   state: string,
   { nodeId, clusterSize }: Pick<ClusterSettings, 'nodeId' | 'clusterSize'>,

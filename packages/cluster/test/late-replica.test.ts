@@ -121,7 +121,7 @@ describe('a replica that was away for too long', () => {
       }
     })();
 
-    await expect(refusing).rejects.toThrow(/log of partition 1 is gone, .* state up to position 120/);
+    await expect(refusing).rejects.toThrow(/log of partition 1 has lost records: it lacks position 120/);
     await passing;
   });
 

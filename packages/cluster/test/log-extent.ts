@@ -4,6 +4,7 @@ import { join } from 'node:path';
 import { connect, type NatsConnection } from '@nats-io/transport-node';
 import { isObject, requestJetStream } from '../src/jetstream/jetstream-api.js';
 import { logSize, type LogSize } from '../src/jetstream/log-size.js';
+import { missingCopies, type MissingCopy } from '../src/jetstream/missing-copies.js';
 
 interface Configuration {
   readonly listen: string;
@@ -13,6 +14,10 @@ interface Configuration {
 /** @param directory that the broker keeps of its cluster */
 export function logExtent(directory: string, stream: string): Promise<LogSize> {
   return askServer(directory, (connection) => logSize(connection, stream));
+}
+
+export function copiesMissed(directory: string, stream: string): Promise<readonly MissingCopy[]> {
+  return askServer(directory, (connection) => missingCopies(connection, stream));
 }
 
 /** The name of the server that leads the stream. */

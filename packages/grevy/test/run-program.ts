@@ -23,6 +23,8 @@ export interface RunOptions {
   readonly input?: string;
   /** Variables beside an environment that has none of ours. */
   readonly env?: Readonly<Record<string, string>>;
+  /** Asks it to end. */
+  readonly stopped?: AbortSignal | undefined;
 }
 
 const HOME = mkdtempSync(join(tmpdir(), 'grevy-home-'));
@@ -42,6 +44,7 @@ export function startProgram(
 /** Runs a program to its end. */
 export function run(program: Program, args: readonly string[], options: RunOptions = {}): Promise<Finished> {
   const child = startProgram(program, args, options.env);
+  options.stopped?.addEventListener('abort', () => child.kill());
   let stdout = '';
   let stderr = '';
   child.stdout?.setEncoding('utf8').on('data', (text: string) => (stdout += text));

@@ -2,6 +2,18 @@
 import type { ChildProcess } from 'node:child_process';
 import { startProgram } from './run-program.js';
 
+/** Flags of a server that takes any ports which are free. */
+export const FREE_PORTS = [
+  '--host',
+  '127.0.0.1',
+  '--port',
+  '0',
+  '--management-port',
+  '0',
+  '--rest-port',
+  '0',
+];
+
 export interface RunningServer {
   readonly process: ChildProcess;
   /** `host:port` of the gateway. */
@@ -27,8 +39,7 @@ export function startServer(
   command: 'start' | 'gateway' = 'start',
   entry?: string,
 ): Promise<RunningServer> {
-  const free = ['--host', '127.0.0.1', '--port', '0', '--management-port', '0', '--rest-port', '0'];
-  const child = startProgram('grevy', [command, ...free, ...args], env, entry);
+  const child = startProgram('grevy', [command, ...FREE_PORTS, ...args], env, entry);
   let output = '';
   const ended = new Promise<number | null>((resolve) => child.on('close', resolve));
   return new Promise((resolve, reject) => {

@@ -113,6 +113,8 @@ export interface LogWriter {
   append(request: AppendRequest): Promise<AppendOutcome>;
   /** When the log last made progress, in monotonic milliseconds, while appends wait for it; undefined when none waits. */
   readonly stalledSince: number | undefined;
+  /** Behind its last append that is durable. Only the writer of a log that others share tells it. */
+  readonly confirmed?: LogCursor | undefined;
   /** Refuses what comes and waits for what is in flight. The log can still be followed. */
   close(): Promise<void>;
 }

@@ -1,5 +1,6 @@
 /** `@grevy/server`: an embeddable server. Its settings are `@grevy/server/configuration`. */
 import type { restoreBackup as RestoreBackup } from './backup/restore.js';
+import type { acceptLoss as AcceptLoss } from './cluster/accept-loss.js';
 import type { startStandaloneGateway as StartStandaloneGateway } from './standalone-gateway.js';
 
 export { serverLog } from './logging/server-log.js';
@@ -13,6 +14,10 @@ export { startServer } from './start-server.js';
 /** See `standalone-gateway.ts`, which is loaded when it is needed: a server with a broker starts without it. */
 export const startStandaloneGateway: typeof StartStandaloneGateway = async (...options) =>
   (await import('./standalone-gateway.js')).startStandaloneGateway(...options);
+
+/** See `cluster/accept-loss.ts`. */
+export const acceptLoss: typeof AcceptLoss = async (options) =>
+  (await import('./cluster/accept-loss.js')).acceptLoss(options);
 
 /** See `backup/restore.ts`. */
 export const restoreBackup: typeof RestoreBackup = async (options) =>

@@ -23,6 +23,7 @@ const BROKER = {
 
 export interface Replica<State> {
   readonly process: SimulatedProcess;
+  readonly membership: Membership;
   readonly partition: ReplicatedPartition;
   readonly roles: readonly ReplicaRole[];
   /** What it follows or leads with today. */
@@ -89,9 +90,10 @@ export class Replicas<State> {
     const log = new StreamLog({ partitionId: 1, stream: this.#stream.connect(process), runtime: process });
     const roles: ReplicaRole[] = [];
     let state = this.newState(process, log);
+    const membership = new Membership({ ...BROKER, nodeId, member, channel, runtime: process });
     const partition = new ReplicatedPartition({
       log,
-      membership: new Membership({ ...BROKER, nodeId, member, channel, runtime: process }),
+      membership,
       runtime: process,
       electionTimeoutMs: 2500,
       rank: nodeId,
@@ -104,6 +106,7 @@ export class Replicas<State> {
     });
     return {
       process,
+      membership,
       partition,
       roles,
       get state() {

@@ -102,6 +102,37 @@ test('given a leader that is not the preferred one, when the cluster is balanced
   expect(next.partition.role).toBe('leader');
 });
 
+test('given brokers that stand aside, then they give way and do not lead, until one takes part again', async () => {
+  const preferred = await replicas.leader();
+  await replicas.drive(preferred.state.add('one'));
+
+  for (const { membership } of replicas.all) membership.standAside(true);
+
+  const untilMs = replicas.runtime.monotonicMs() + 10_000;
+  await replicas.until(() => replicas.runtime.monotonicMs() > untilMs);
+  expect(replicas.all.map(({ roles }) => roles)).toEqual([['leader', 'resigned', 'follower'], [], []]);
+
+  replicas.all[2]?.membership.standAside(false);
+
+  const next = await replicas.leader();
+  expect(next).toBe(replicas.all[2]);
+  expect(next.state.texts).toEqual(['one']);
+});
+
+test('given a follower that stands aside, then it reads nothing until it takes part again', async () => {
+  const leader = await replicas.leader();
+  const [, aside, other] = replicas.all;
+  aside?.membership.standAside(true);
+
+  await replicas.drive(leader.state.add('one'));
+  await replicas.drive(leader.state.add('two'));
+  await replicas.until(() => other?.state.texts.length === 2);
+  expect(aside?.state.texts).toEqual([]);
+
+  aside?.membership.standAside(false);
+  await replicas.until(() => aside?.state.texts.length === 2);
+});
+
 test('given leaders that are killed and started again and again, then nothing confirmed is lost', async () => {
   const texts = Array.from({ length: 30 }, (_, turn) => `turn ${turn}`);
   for (const text of texts) {

@@ -11,6 +11,8 @@ export interface DiskSpaceMonitorOptions {
   readonly logger: BrokerLogger;
   /** Called when commands may no longer be taken, or may be again. */
   readonly onChange: (isEnough: boolean) => void;
+  /** Called when the log should no longer grow, or may again. */
+  readonly onRoomForLogs?: ((hasRoom: boolean) => void) | undefined;
 }
 
 export class DiskSpaceMonitor {
@@ -58,9 +60,12 @@ export class DiskSpaceMonitor {
   #levelIs(level: DiskLevel): void {
     if (level === this.#level) return;
     const wasEnough = this.isEnough;
+    const hadRoom = this.#level !== 'below-replication';
+    const hasRoom = level !== 'below-replication';
     this.#level = level;
     this.#report(level);
     if (wasEnough !== this.isEnough) this.options.onChange(this.isEnough);
+    if (hadRoom !== hasRoom) this.options.onRoomForLogs?.(hasRoom);
   }
 
   #report(level: DiskLevel): void {

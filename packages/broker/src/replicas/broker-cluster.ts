@@ -33,6 +33,8 @@ export interface BrokerCluster {
   ) => Promise<PartitionPort>;
   /** Has all leaders give way that are not the preferred ones; undefined when there is nobody to give way to. */
   readonly rebalance?: () => void;
+  /** Is told when the disk has hardly room for the logs, and when it has again; undefined where no log is shared. */
+  readonly roomForLogs?: (hasRoom: boolean) => void;
   /** Called when the partitions are closed. */
   close(): Promise<void>;
 }

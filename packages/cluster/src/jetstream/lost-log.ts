@@ -12,8 +12,8 @@ export interface LostLogOptions extends WaitingOptions {
   readonly connection: NatsConnection;
   readonly stream: string;
   readonly partitionId: number;
-  /** Up to which this broker has the state. */
-  readonly statePosition: number;
+  /** Up to which this broker has the state; `existing` when it only knows that there was a log. */
+  readonly statePosition: number | 'existing';
   /** 30 s by default. */
   readonly lostAfterMs?: number | undefined;
 }
@@ -38,10 +38,20 @@ export async function refuseLostLog(options: LostLogOptions): Promise<void> {
   );
 }
 
-export function lostLog(partitionId: number, statePosition: number): ClusterError {
+const WAYS_BACK =
+  "Nothing was changed. Give the brokers their old 'nats' directories back, or restore a backup.";
+
+function lostLog(partitionId: number, statePosition: LostLogOptions['statePosition']): ClusterError {
+  const but =
+    statePosition === 'existing' ? '' : `, but this broker has its state up to position ${statePosition}`;
+  return new ClusterError('LOST_LOG', `The log of partition ${partitionId} is gone${but}. ${WAYS_BACK}`);
+}
+
+/** The log is there, but ends before a position or has other records up to it. */
+export function lostRecords(partitionId: number, position: number): ClusterError {
   return new ClusterError(
     'LOST_LOG',
-    `The log of partition ${partitionId} is gone, but this broker has its state up to position ${statePosition}. Nothing was ` +
-      "changed. Give the brokers their old 'nats' directories back, or restore a backup.",
+    `The log of partition ${partitionId} has lost records: it lacks position ${position} as this broker has read it. ` +
+      `${WAYS_BACK} "grevy log accept-loss --partition ${partitionId}" goes on without them.`,
   );
 }

@@ -5,7 +5,8 @@
 import type { NatsConnection } from '@nats-io/transport-node';
 import { REQUEST_TIMEOUT_MS } from '../limits.js';
 import type { HeldAppends } from './held-appends.js';
-import { isObject, requestJetStream } from './jetstream-api.js';
+import { requestJetStream } from './jetstream-api.js';
+import { followersOf } from './missing-copies.js';
 
 /** Where the servers tell who leads a stream from now on. */
 export function electionSubject(stream: string): string {
@@ -24,7 +25,8 @@ export async function leadStreamHere(
   appends: HeldAppends,
 ): Promise<void> {
   const preferred = connection.info?.server_name;
-  if (preferred === undefined || !(await isCurrentFollower(connection, stream, preferred))) return;
+  const followers = await followersOf(connection, stream);
+  if (!followers.some(({ name, current }) => name === preferred && current === true)) return;
   await appends.during(async () => {
     const elections = connection.subscribe(electionSubject(stream), { max: 1, timeout: REQUEST_TIMEOUT_MS });
     try {
@@ -36,19 +38,4 @@ export async function leadStreamHere(
       elections.unsubscribe();
     }
   });
-}
-
-async function isCurrentFollower(
-  connection: NatsConnection,
-  stream: string,
-  server: string,
-): Promise<boolean> {
-  const { cluster } = await requestJetStream(connection, `STREAM.INFO.${stream}`);
-  const followers: unknown = isObject(cluster) ? cluster['replicas'] : undefined;
-  return (
-    Array.isArray(followers) &&
-    followers.some(
-      (follower) => isObject(follower) && follower['name'] === server && follower['current'] === true,
-    )
-  );
 }

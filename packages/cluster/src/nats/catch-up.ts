@@ -9,7 +9,8 @@ import { connectTo } from './connection.js';
 import { SYSTEM_USER, type ClientAccess } from './server-configuration.js';
 
 export class CatchUp {
-  #hasBegun = false;
+  /** Ends the questions; undefined before they have begun. */
+  #asking: AbortController | undefined;
   #isDone = false;
   #isClosed = false;
 
@@ -27,18 +28,27 @@ export class CatchUp {
 
   /** Begins to ask, once there are streams that it could lack. */
   begin(): void {
-    if (!this.#hasBegun) void this.#ask();
-    this.#hasBegun = true;
+    if (this.#asking !== undefined) return;
+    this.#asking = new AbortController();
+    void this.#ask(this.#asking.signal);
+  }
+
+  /** The server keeps no streams until the next `begin`. */
+  forget(): void {
+    this.#asking?.abort();
+    this.#asking = undefined;
+    this.#isDone = false;
   }
 
   close(): void {
     this.#isClosed = true;
   }
 
-  async #ask(): Promise<void> {
+  async #ask(forgotten: AbortSignal): Promise<void> {
     let lastLineMs = this.runtime.monotonicMs();
     while (!this.#isClosed) {
       const problem = await problemOf(this.server).catch(String);
+      if (forgotten.aborted) return;
       if (problem === undefined) {
         this.#isDone = true;
         return;

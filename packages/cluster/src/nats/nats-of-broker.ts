@@ -16,6 +16,8 @@ export interface NatsOfBroker {
   /** Of each stream. */
   readonly replicas: number;
   readonly catchUp: Pick<CatchUp, 'begin' | 'isDone'>;
+  /** Has this machine keep its copies, or leave them as they are; undefined where it has none. */
+  readonly keepCopies: ((isKeeping: boolean) => Promise<void>) | undefined;
   close(): Promise<void>;
 }
 
@@ -27,7 +29,7 @@ export function natsOfBroker(settings: ClusterSettings, waiting: WaitingOptions)
 
 async function own(settings: ClusterSettings, { runtime, onWaiting }: WaitingOptions): Promise<NatsOfBroker> {
   await refuseOtherNode(settings);
-  const { connection, client, close } = await startConnected(settings, brokerRole(settings), runtime);
+  const { connection, client, keepStreams, close } = await startConnected(settings, brokerRole(settings), runtime);
   const refusals = new Refusals(settings.directory, runtime, onWaiting);
   const catchUp = new CatchUp(client, runtime, onWaiting);
   return {
@@ -35,6 +37,11 @@ async function own(settings: ClusterSettings, { runtime, onWaiting }: WaitingOpt
     isBesideBrokers: settings.clusterSize > 1,
     replicas: settings.replicationFactor,
     catchUp,
+    async keepCopies(isKeeping) {
+      if (!isKeeping) catchUp.forget();
+      await keepStreams(isKeeping);
+      if (isKeeping) catchUp.begin();
+    },
     async close() {
       refusals.close();
       catchUp.close();
@@ -59,6 +66,7 @@ async function existing(
     replicas: nats.replicas ?? settings.replicationFactor,
     // This broker holds no copy of a log that others could miss.
     catchUp: { begin: () => undefined, isDone: true },
+    keepCopies: undefined,
     close: () => connection.close(),
   };
 }

@@ -15,15 +15,27 @@ import { ClusterError } from '../cluster-error.js';
 import type { MemberSettings } from '../cluster-settings.js';
 import { RESTART_PAUSES_MS, STOP_TIMEOUT_MS } from '../limits.js';
 import { stopOrphan } from './orphaned-server.js';
-import { serverConfiguration, type ClientAccess, type ServerRole } from './server-configuration.js';
+import {
+  serverConfiguration,
+  withoutStreams,
+  type ClientAccess,
+  type ServerRole,
+} from './server-configuration.js';
 import { findServerProgram } from './server-program.js';
+
+const CONFIGURATION = 'server.conf';
+/** It is written at the start: when it is needed, the disk may be full. */
+const CONFIGURATION_WITHOUT_STREAMS = 'server-without-streams.conf';
 
 export class NatsServer {
   readonly client: ClientAccess;
   readonly #program: string;
   readonly #directory: string;
   readonly #runtime: Runtime;
+  #configuration = CONFIGURATION;
+  /** Undefined once it is told to end. */
   #child: ChildProcess | undefined;
+  #ending: Promise<void> = Promise.resolve();
   #restarts = 0;
   #isStopping = false;
 
@@ -44,9 +56,10 @@ export class NatsServer {
     await mkdir(directory, { recursive: true, mode: 0o700 });
     await stopOrphan(directory, runtime);
     const client = { port: await freePort(), password: randomBytes(24).toString('base64url') };
-    await writeFile(join(directory, 'server.conf'), serverConfiguration(settings, role, client), {
-      mode: 0o600,
-    });
+    const write = (name: string, as: ServerRole) =>
+      writeFile(join(directory, name), serverConfiguration(settings, as, client), { mode: 0o600 });
+    await write(CONFIGURATION, role);
+    if (role.hasStreams) await write(CONFIGURATION_WITHOUT_STREAMS, withoutStreams(role));
     const server = new NatsServer(program, directory, client, runtime);
     server.#spawn();
     return server;
@@ -70,35 +83,49 @@ export class NatsServer {
     );
   }
 
+  /**
+   * Starts a server that has streams anew, with them or without. Without, it leaves their files alone, and only connects its
+   * broker with the others.
+   */
+  async keepStreams(isKeeping: boolean): Promise<void> {
+    await this.#end();
+    this.#configuration = isKeeping ? CONFIGURATION : CONFIGURATION_WITHOUT_STREAMS;
+    if (!this.#isStopping) this.#spawn();
+  }
+
   /** Lets it hand over what it leads, then ends it. */
-  async stop(): Promise<void> {
+  stop(): Promise<void> {
     this.#isStopping = true;
+    return this.#end();
+  }
+
+  #end(): Promise<void> {
     const child = this.#child;
-    if (child === undefined || child.exitCode !== null || child.signalCode !== null) return;
-    const ended = once(child, 'exit');
-    child.kill('SIGTERM');
+    this.#child = undefined;
+    if (child?.pid === undefined || child.exitCode !== null || child.signalCode !== null) return this.#ending;
     const timer = this.#runtime.after(STOP_TIMEOUT_MS, () => child.kill('SIGKILL'));
-    await ended;
-    timer.cancel();
+    this.#ending = once(child, 'exit').then(() => timer.cancel());
+    child.kill('SIGTERM');
+    return this.#ending;
   }
 
   #spawn(): void {
     // In a group of its own: an interrupt of the terminal is for the broker, which stops it in good order.
-    const child = spawn(this.#program, ['-c', join(this.#directory, 'server.conf')], {
+    const child = spawn(this.#program, ['-c', join(this.#directory, this.#configuration)], {
       stdio: 'ignore',
       detached: true,
     });
     this.#child = child;
-    child.once('error', () => this.#restart());
-    child.once('exit', () => this.#restart());
+    child.once('error', () => this.#restart(child));
+    child.once('exit', () => this.#restart(child));
   }
 
-  #restart(): void {
-    if (this.#isStopping) return;
+  #restart(ended: ChildProcess): void {
+    if (this.#child !== ended) return;
     const pauseMs = RESTART_PAUSES_MS[this.#restarts] ?? RESTART_PAUSES_MS.at(-1) ?? 0;
     this.#restarts += 1;
     this.#runtime.after(pauseMs, () => {
-      if (!this.#isStopping) this.#spawn();
+      if (this.#child === ended) this.#spawn();
     });
   }
 }

@@ -36,6 +36,11 @@ export function brokerRole(settings: ClusterSettings): ServerRole {
   };
 }
 
+/** The server of a broker that keeps no streams for a time. Under its own name, the others would count on it. */
+export function withoutStreams(role: ServerRole): ServerRole {
+  return { ...role, name: `gateway-of-${role.name}`, tags: [], hasStreams: false };
+}
+
 export function brokerName(nodeId: number): string {
   return `broker-${nodeId}`;
 }

@@ -10,6 +10,8 @@ import type { ClientAccess, ServerRole } from './server-configuration.js';
 export interface ConnectedServer {
   readonly client: ClientAccess;
   readonly connection: NatsConnection;
+  /** See `NatsServer.keepStreams`. The connection finds the server again. */
+  keepStreams(isKeeping: boolean): Promise<void>;
   /** Ends both. */
   close(): Promise<void>;
 }
@@ -26,6 +28,7 @@ export async function startConnected(
     return {
       client: server.client,
       connection,
+      keepStreams: (isKeeping) => server.keepStreams(isKeeping),
       async close() {
         await connection.close();
         await server.stop();

@@ -54,8 +54,13 @@ export class LogDemand {
 
   #heard({ nodeId, partitions }: NodeBeat): void {
     const beat = partitions.find(({ partitionId }) => partitionId === this.#options.partitionId);
-    // One that has failed reads nothing before it is started again.
-    if (beat === undefined || beat.role === 'failed') return;
+    // One that has failed, or stands aside, reads nothing for as long as that takes: it is as good as away.
+    if (
+      beat === undefined ||
+      beat.role === 'failed' ||
+      (beat.role === 'follower' && beat.isUnhealthy === true)
+    )
+      return;
     this.#others.heard(nodeId, beat.neededPosition, this.#options.runtime.monotonicMs());
   }
 }

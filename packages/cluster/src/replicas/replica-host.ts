@@ -30,12 +30,13 @@ import { ReplicatedPartition, type FollowingState } from '../roles/replicated-pa
 import { LogDemand } from './log-demand.js';
 import { LogRelease, type LogReleaseOptions } from './log-release.js';
 import { fillMissedHistory, type FillHistory } from './missed-history.js';
-import { LedLog } from './led-log.js';
+import { LedLog, type LogStream } from './led-log.js';
 import { readLog } from './read-log.js';
 import { ReplicaExporting } from './replica-exporting.js';
 import type { ReplicaDisk } from './replica-disk.js';
 import { ReplicaState } from './replica-state.js';
 import { statusOfFollower } from './replica-status.js';
+import { readSeenBatch, SeenBatchFile } from './seen-batch.js';
 
 export interface ReplicaOptions {
   readonly settings: PartitionSettings;
@@ -44,8 +45,7 @@ export interface ReplicaOptions {
   readonly log: PartitionLog;
   readonly disk: ReplicaDisk;
   readonly release: Pick<LogReleaseOptions, 'snapshots' | 'logSize'>;
-  /** @throws when it does not succeed */
-  readonly leadStreamHere: () => Promise<void>;
+  readonly stream: LogStream;
   readonly fillHistory: FillHistory | undefined;
   readonly membership: Membership;
   readonly sharedPositions: PositionStore;
@@ -61,6 +61,8 @@ export class ReplicaHost implements PartitionPort {
   readonly #exporting: ReplicaExporting;
   readonly #role: ReplicatedPartition;
   readonly #demand: LogDemand;
+  /** Undefined without a directory. */
+  readonly #seen: SeenBatchFile | undefined;
   readonly #closed = new AbortController();
   /** While this broker leads. */
   #partition: Partition | undefined;
@@ -79,7 +81,7 @@ export class ReplicaHost implements PartitionPort {
    */
   static async open(options: ReplicaOptions): Promise<ReplicaHost> {
     const { settings, disk, log, release, runtime, context, membership } = options;
-    const { partitionId } = settings;
+    const { partitionId, directories } = settings;
     const { snapshots } = release;
     const state = new ReplicaState({ disk, log, snapshots, runtime, logger: context.logger });
     const exporting = exportingOf(options);
@@ -94,7 +96,7 @@ export class ReplicaHost implements PartitionPort {
     try {
       await exporting.validate();
       await state.catchUp(new AbortController().signal);
-      await state.refuseLostLog();
+      await state.refuseLostLog(directories && (await readSeenBatch(directories.root)));
       await exporting.open(() => fillGap(options, state));
       return new ReplicaHost(options, state, exporting);
     } catch (error) {
@@ -112,7 +114,8 @@ export class ReplicaHost implements PartitionPort {
     this.#state = state;
     this.#exporting = exporting;
     const { settings, context, membership, replicas } = options;
-    const { partitionId } = settings;
+    const { partitionId, directories } = settings;
+    this.#seen = directories && new SeenBatchFile(directories.root, options.runtime);
     exporting.onAdmission(() => this.#admitCommands());
     const statePosition = () => neededPosition(state.checkpoints);
     this.#demand = new LogDemand({ ...options, partitionId, exporting, statePosition });
@@ -127,7 +130,7 @@ export class ReplicaHost implements PartitionPort {
       rank: replicas.indexOf(membership.nodeId),
       load: () => this.#load(),
       neededPosition: () => this.#demand.ownPosition,
-      isUnhealthy: () => this.#isStalled || this.#partition?.health === 'UNHEALTHY',
+      isUnhealthy: () => this.#isHeldUp || this.#partition?.health === 'UNHEALTHY',
       onRole: (role, epoch) => {
         context.logger.info(
           { partitionId, role, epoch },
@@ -163,12 +166,13 @@ export class ReplicaHost implements PartitionPort {
             this.#role.role === 'failed',
           )
         : statusOfLeader(this.#partition);
-    const health = this.#isStalled && status.health === 'HEALTHY' ? 'UNHEALTHY' : status.health;
+    const health = this.#isHeldUp && status.health === 'HEALTHY' ? 'UNHEALTHY' : status.health;
     return { ...status, health, exporting, exportersHealthy: isHealthy(exporting) };
   }
 
-  get #isStalled(): boolean {
-    return this.#ledLog?.isStalled === true;
+  /** By a log that does not answer, or by a disk without room for it. */
+  get #isHeldUp(): boolean {
+    return this.#ledLog?.isStalled === true || this.#options.membership.standsAside;
   }
 
   submit<V extends ValueType>(request: CommandRequest<V>, respond: Respond): RequestId | undefined {
@@ -264,6 +268,7 @@ export class ReplicaHost implements PartitionPort {
   async #end(): Promise<void> {
     await this.#role.close();
     this.#demand.close();
+    await this.#seen?.close();
     await this.#exporting.close();
   }
 
@@ -311,10 +316,12 @@ export class ReplicaHost implements PartitionPort {
       },
       apply: (batch) => {
         state.apply(batch);
+        if (batch.payload.length > 0) this.#seen?.follows(batch.cursor);
         this.#exporting.notifyCommitted(batch.lastPosition);
       },
       lead: (writer) => {
         const leading = state.lead(writer);
+        this.#seen?.leads(writer);
         this.#ledLog = this.#lookAfterLog(writer);
         return leading;
       },
@@ -345,10 +352,10 @@ export class ReplicaHost implements PartitionPort {
   }
 
   #lookAfterLog(writer: LogWriter): LedLog {
-    const { context, runtime, leadStreamHere } = this.#options;
+    const { context, runtime, stream } = this.#options;
     const { partitionId } = this;
     const onChange = () => context.statusChanged();
-    return new LedLog({ partitionId, writer, runtime, leadStreamHere, logger: context.logger, onChange });
+    return new LedLog({ partitionId, writer, runtime, stream, logger: context.logger, onChange });
   }
 
   #startRelease(partition: Partition): LogRelease {

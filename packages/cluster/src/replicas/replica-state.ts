@@ -3,11 +3,12 @@ import { neededPosition, type BrokerLogger } from '@grevy/broker';
 import type { PartitionLog } from '@grevy/log';
 import type { Runtime } from '@grevy/protocol';
 import type { Checkpoints } from '@grevy/store';
-import { lostLog } from '../jetstream/lost-log.js';
+import { lostRecords } from '../jetstream/lost-log.js';
 import { LOST_LOG_MS, SNAPSHOT_RETRY_MS, WAITING_LINE_MS } from '../limits.js';
 import type { SnapshotStore } from '../snapshots/snapshot-store.js';
 import { isTrimmed } from './followed-records.js';
 import type { ReplicaDisk } from './replica-disk.js';
+import { hasOtherBatch, type SeenBatch } from './seen-batch.js';
 
 export interface ReplicaStateOptions {
   readonly disk: ReplicaDisk;
@@ -73,18 +74,20 @@ export class ReplicaState {
   }
 
   /**
-   * Makes sure that the log has what is in the newest checkpoint. One that was created anew has not, and gives its positions to
-   * other records.
+   * Makes sure that the log has what is in the newest checkpoint, and what the replica has seen last. One that has lost its
+   * end, or was created anew, gives their positions to other records.
    * @throws {ClusterError} LOST_LOG
    */
-  async refuseLostLog(): Promise<void> {
+  async refuseLostLog(seen?: SeenBatch): Promise<void> {
     const { log, runtime } = this.options;
-    const { position } = this.checkpoints;
+    const position = Math.max(this.checkpoints.position, seen?.position ?? 0);
     const sinceMs = runtime.monotonicMs();
     while (position > 0 && (await endsBefore(log, position))) {
-      if (runtime.monotonicMs() - sinceMs >= LOST_LOG_MS) throw lostLog(log.partitionId, position);
+      if (runtime.monotonicMs() - sinceMs >= LOST_LOG_MS) throw lostRecords(log.partitionId, position);
       await new Promise<void>((resolve) => runtime.after(SNAPSHOT_RETRY_MS, resolve));
     }
+    if (seen !== undefined && (await hasOtherBatch(log, seen)))
+      throw lostRecords(log.partitionId, seen.position);
   }
 }
 

@@ -22,9 +22,11 @@ export class Membership {
   readonly #options: MembershipOptions;
   readonly #partitions = new Map<number, () => PartitionBeat>();
   readonly #listeners = new Set<(beat: NodeBeat) => void>();
+  readonly #standAsideListeners = new Set<() => void>();
   readonly #unsubscribe: () => void;
   readonly #processes: ProcessWatch;
   #timer: Timer | undefined;
+  #standsAside = false;
   #isClosed = false;
 
   constructor(options: MembershipOptions) {
@@ -44,6 +46,26 @@ export class Membership {
 
   get version(): string {
     return this.#options.version;
+  }
+
+  /** Whether this broker leaves it to the others to lead. */
+  get standsAside(): boolean {
+    return this.#standsAside;
+  }
+
+  get leadsAny(): boolean {
+    return [...this.#partitions.values()].some((state) => state().role === 'leader');
+  }
+
+  standAside(standsAside: boolean): void {
+    this.#standsAside = standsAside;
+    for (const listener of this.#standAsideListeners) listener();
+  }
+
+  /** Calls when `standsAside` has been set. */
+  onStandAside(listener: () => void): () => void {
+    this.#standAsideListeners.add(listener);
+    return () => this.#standAsideListeners.delete(listener);
   }
 
   /** Adds a partition to the beats. @returns a function that takes it out */

@@ -6,6 +6,8 @@
  * | follower | the leader is gone (leader-watch.ts): it tries to write the next mark |
  * | leader | another mark is on the log: its state holds what was never confirmed, so it begins anew as a follower |
  * | failed | never: its state or the log cannot be read |
+ *
+ * While its broker stands aside (full-disk.ts), it is a follower that reads nothing.
  */
 import {
   LogError,
@@ -92,9 +94,11 @@ export class ReplicatedPartition {
       ),
       membership.onRebalance(() => {
         // The preferred one has nobody to give way to.
-        if (options.rank === 0 || this.#role !== 'leader') return;
-        this.#givesWay = true;
-        this.#beginGivingWay();
+        if (options.rank > 0) this.#askToGiveWay();
+      }),
+      membership.onStandAside(() => {
+        if (membership.standsAside) this.#askToGiveWay();
+        this.#news();
       }),
     ];
     this.#running = this.#run().catch((error: unknown) => {
@@ -117,6 +121,7 @@ export class ReplicatedPartition {
   /** Resigns, so that another replica leads at once. */
   async close(): Promise<void> {
     this.#closed.abort();
+    this.#news();
     await this.#running;
     // The next leader need not wait for the last checkpoint of this one.
     await this.#leading?.resign();
@@ -127,6 +132,10 @@ export class ReplicatedPartition {
 
   async #run(): Promise<void> {
     while (!this.#closed.signal.aborted) {
+      if (this.#options.membership.standsAside) {
+        await this.#whenTakingPart();
+        continue;
+      }
       const state = await this.#options.load();
       const leading = await this.#followUntilLeading(state).catch(async (error: unknown) => {
         await state.abandon?.();
@@ -155,6 +164,15 @@ export class ReplicatedPartition {
     }
   }
 
+  /** Or when it is closed. */
+  async #whenTakingPart(): Promise<void> {
+    while (this.#options.membership.standsAside && !this.#closed.signal.aborted) {
+      await new Promise<void>((resolve) => {
+        this.#news = resolve;
+      });
+    }
+  }
+
   /** Another one leads a later epoch, so its mark is on the log. Who has nothing to append would not notice. */
   #whenOutrun(): Promise<void> {
     return new Promise((resolve) => {
@@ -162,12 +180,19 @@ export class ReplicatedPartition {
     });
   }
 
-  /** Somebody wants the preferred replica to lead. */
+  /** Somebody wants the preferred replica to lead, or its broker stands aside, which it may have begun during the take-over. */
   #whenGivingWay(): Promise<void> {
     this.#givesWay = false;
     return new Promise((resolve) => {
       this.#beginGivingWay = resolve;
+      if (this.#options.membership.standsAside) this.#askToGiveWay();
     });
+  }
+
+  #askToGiveWay(): void {
+    if (this.#role !== 'leader') return;
+    this.#givesWay = true;
+    this.#beginGivingWay();
   }
 
   async #giveWay(leading: LeadingState): Promise<void> {
@@ -187,6 +212,10 @@ export class ReplicatedPartition {
     while (!this.#closed.signal.aborted) {
       await this.#follow(state, lastEntry);
       if (this.#closed.signal.aborted) return undefined;
+      if (membership.standsAside) {
+        await this.#whenTakingPart();
+        continue;
+      }
       const leadership = await log.lead(state.cursor, { nodeId, member, version }, LEAD_TIMEOUT_MS);
       if (leadership.kind === 'leading') {
         this.#epoch = leadership.writer.epoch;
@@ -224,12 +253,12 @@ export class ReplicatedPartition {
     }
   }
 
-  /** Ends the following as soon as this replica may try to lead. */
+  /** Ends the following as soon as this replica may try to lead, or has to stand aside. */
   async #endWithoutLeader(end: AbortController, isLevel: () => boolean): Promise<void> {
-    const { runtime } = this.#options;
+    const { runtime, membership } = this.#options;
     while (!end.signal.aborted) {
       const waitMs = this.#watch.candidateAtMs - runtime.monotonicMs();
-      if (waitMs <= 0 && isLevel()) {
+      if (membership.standsAside || (waitMs <= 0 && isLevel())) {
         end.abort();
         return;
       }

@@ -13,8 +13,8 @@ interface Replica {
 export class Successors {
   readonly #followers = new Map<number, Replica>();
 
-  heard(nodeId: number, { role, entry }: PartitionBeat, nowMs: number): void {
-    if (role === 'follower') this.#followers.set(nodeId, { entry, heardMs: nowMs });
+  heard(nodeId: number, { role, entry, isUnhealthy = false }: PartitionBeat, nowMs: number): void {
+    if (role === 'follower' && !isUnhealthy) this.#followers.set(nodeId, { entry, heardMs: nowMs });
     else this.#followers.delete(nodeId);
   }
 

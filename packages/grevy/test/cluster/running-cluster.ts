@@ -4,10 +4,10 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { setTimeout as delay } from 'node:timers/promises';
 import { ManagementCalls } from '../operations/management-calls.js';
-import { run } from '../run-program.js';
+import { run, type Finished } from '../run-program.js';
 import { startServer, type RunningServer } from '../running-server.js';
 import { freePort } from '../../../cluster/test/free-port.js';
-import { logExtent } from '../../../cluster/test/log-extent.js';
+import { copiesMissed, logExtent } from '../../../cluster/test/log-extent.js';
 import { NATS_SERVER } from '../../../cluster/test/nats-program.js';
 import { RelayedNetwork } from './relayed-network.js';
 
@@ -52,10 +52,9 @@ export class RunningCluster {
   /** The same with the data of a backup, which all of them restore at once. */
   static async restore(options: ClusterOptions, backupId: number): Promise<RunningCluster> {
     const cluster = await RunningCluster.#prepare(options);
-    const restoring = cluster.ports.map((_, nodeId) => {
-      const args = ['restore', '--backup-id', String(backupId), '--data', cluster.#dataOf(nodeId)];
-      return run('grevy', args, { env: cluster.#environmentOf(nodeId) });
-    });
+    const restoring = cluster.ports.map((_, nodeId) =>
+      cluster.run(nodeId, ['restore', '--backup-id', String(backupId)]),
+    );
     for (const { exitCode, stderr } of await Promise.all(restoring)) {
       if (exitCode !== 0) throw new Error(`grevy restore ended with ${exitCode}: ${stderr}`);
     }
@@ -88,6 +87,14 @@ export class RunningCluster {
     const management = new ManagementCalls(broker.managementAddress);
     while ((await management.get('/ready')).status !== 204) await delay(READY_PAUSE_MS);
     return broker;
+  }
+
+  /** Runs a command of `grevy` with the settings and the data of a broker. */
+  run(nodeId: number, args: readonly string[], stopped?: AbortSignal): Promise<Finished> {
+    return run('grevy', [...args, '--data', this.#dataOf(nodeId)], {
+      env: this.#environmentOf(nodeId),
+      stopped,
+    });
   }
 
   /** One more process with a node id, with data of its own name; whoever starts it stops it. */
@@ -124,7 +131,12 @@ export class RunningCluster {
 
   /** What the log of a partition holds, as the `nats-server` of a broker says. */
   logOf(nodeId: number, partitionId: number): ReturnType<typeof logExtent> {
-    return logExtent(join(this.#dataOf(nodeId), 'nats'), `grevy_zeebe-cluster_log_${partitionId}`);
+    return logExtent(join(this.#dataOf(nodeId), 'nats'), streamOf(partitionId));
+  }
+
+  /** The copies of that log which are away or behind. */
+  missingCopiesOf(nodeId: number, partitionId: number): ReturnType<typeof copiesMissed> {
+    return copiesMissed(join(this.#dataOf(nodeId), 'nats'), streamOf(partitionId));
   }
 
   /** Stops its process for a time, as a machine that is too busy does. */
@@ -178,6 +190,8 @@ export class RunningCluster {
             ZEEBE_BROKER_NETWORK_INTERNALAPI_ADVERTISEDHOST: '127.0.0.1',
             ZEEBE_BROKER_NETWORK_INTERNALAPI_ADVERTISEDPORT: String(this.publicPorts[nodeId]),
           }),
+      // Of several partitions, the first broker has them as usual, the next on one thread, the last on two.
+      ...(nodeId === 0 ? {} : { GREVY_BROKER_PARTITIONTHREADS: String(nodeId) }),
       ...env,
       ...envOf?.(nodeId, this.directory),
     };
@@ -199,6 +213,10 @@ export class RunningCluster {
       // It has ended already.
     }
   }
+}
+
+function streamOf(partitionId: number): string {
+  return `grevy_zeebe-cluster_log_${partitionId}`;
 }
 
 /** What all processes of a test's cluster share. */

@@ -64,7 +64,8 @@ export function lostEntry(partitionId: number, entry: number): LogError {
   return new LogError(
     'LOST',
     `The log of partition ${partitionId} does not have entry ${entry} as it was read or confirmed: the stream has lost ` +
-      'acknowledged records. Nothing was changed. Bring the missing replicas back, or restore a backup.',
+      'acknowledged records. Nothing was changed. Bring the missing replicas back, restore a backup, or go on without ' +
+      `them by "grevy log accept-loss --partition ${partitionId}".`,
   );
 }
 

@@ -28,7 +28,8 @@ import { damagedEntry, decodeEntry, nextBatch } from './stream-batch.js';
 
 interface PendingAppend {
   readonly bytes: Uint8Array;
-  readonly entry: number;
+  /** Behind it. */
+  readonly cursor: LogCursor;
   isSent: boolean;
   isStored: boolean;
   readonly resolve: (outcome: AppendOutcome) => void;
@@ -43,6 +44,7 @@ export class StreamWriter implements LogWriter {
   #onTheWay = 0;
   /** Behind the last append. */
   #end: LogCursor;
+  #confirmed: LogCursor | undefined;
   #progressMs = 0;
   #failure: unknown;
   #closing: Promise<void> | undefined;
@@ -62,6 +64,10 @@ export class StreamWriter implements LogWriter {
     return this.#pending.length === 0 ? undefined : this.#progressMs;
   }
 
+  get confirmed(): LogCursor | undefined {
+    return this.#confirmed;
+  }
+
   async append(request: AppendRequest): Promise<AppendOutcome> {
     this.#refuse(request);
     if (this.#state === 'fenced') return 'fenced';
@@ -77,8 +83,7 @@ export class StreamWriter implements LogWriter {
     this.#end = cursor;
     if (this.#pending.length === 0) this.#progressMs = runtime.monotonicMs();
     return new Promise((resolve, reject) => {
-      const { entry } = cursor;
-      this.#pending.push({ bytes, entry, isSent: false, isStored: false, resolve, reject });
+      this.#pending.push({ bytes, cursor, isSent: false, isStored: false, resolve, reject });
       this.#sendAhead();
     });
   }
@@ -130,7 +135,11 @@ export class StreamWriter implements LogWriter {
   async #send(append: PendingAppend): Promise<void> {
     append.isSent = true;
     this.#onTheWay += 1;
-    const answer = await this.access.stream.publish(append.bytes, append.entry - 1, PUBLISH_TIMEOUT_MS);
+    const answer = await this.access.stream.publish(
+      append.bytes,
+      append.cursor.entry - 1,
+      PUBLISH_TIMEOUT_MS,
+    );
     this.#onTheWay -= 1;
     if (answer.kind === 'stored') append.isStored = true;
     else if (this.#state === 'flowing') this.#state = 'settling';
@@ -141,6 +150,7 @@ export class StreamWriter implements LogWriter {
 
   #release(): void {
     while (this.#pending[0]?.isStored === true) {
+      this.#confirmed = this.#pending[0].cursor;
       this.#pending.shift()?.resolve('durable');
       this.#progressMs = this.access.runtime.monotonicMs();
     }
@@ -160,11 +170,8 @@ export class StreamWriter implements LogWriter {
   async #probeOldest(): Promise<boolean> {
     const oldest = this.#pending[0];
     if (oldest === undefined) return this.#flow();
-    const settled = await this.access.settle(
-      oldest.bytes,
-      oldest.entry - 1,
-      () => this.#failure === undefined,
-    );
+    const { entry } = oldest.cursor;
+    const settled = await this.access.settle(oldest.bytes, entry - 1, () => this.#failure === undefined);
     if (settled.kind === 'given-up') return false;
     if (settled.kind === 'stored') {
       oldest.isStored = true;
@@ -173,13 +180,9 @@ export class StreamWriter implements LogWriter {
       return settled.isNew ? this.#flow() : true;
     }
     const { partitionId } = this.access;
-    const { epoch } = decodeEntry(partitionId, oldest.entry, settled.bytes);
+    const { epoch } = decodeEntry(partitionId, entry, settled.bytes);
     if (epoch <= this.epoch) {
-      throw damagedEntry(
-        partitionId,
-        oldest.entry,
-        `epoch ${epoch} has written behind the mark of ${this.epoch}`,
-      );
+      throw damagedEntry(partitionId, entry, `epoch ${epoch} has written behind the mark of ${this.epoch}`);
     }
     this.#state = 'fenced';
     for (const { resolve } of this.#pending.splice(0)) resolve('fenced');

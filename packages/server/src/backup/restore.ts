@@ -8,7 +8,7 @@ import { appendAll, type BackupStore, DataDirectory, decodeLog } from '@grevy/br
 import { LogError, type LogCursor, logStartAt, type PartitionLog, SegmentLog } from '@grevy/log';
 import { SYSTEM_RUNTIME } from '@grevy/runtime';
 import { DATA_FILE } from '@grevy/store';
-import type { ConfiguredCluster } from '../configuration/cluster-options.js';
+import { sharesLogs, type ConfiguredCluster } from '../configuration/cluster-options.js';
 import { COMPATIBLE_VERSION } from '../compatible-version.js';
 import { type BackupSettings, openBackupStore } from './open-backup-store.js';
 import { type Manifest, manifestOf, nameOf, readManifests } from './manifest.js';
@@ -40,11 +40,7 @@ export async function restoreBackup(options: RestoreOptions): Promise<void> {
   }
   const directory = await DataDirectory.open(dataDirectory, partitionCount);
   try {
-    if (
-      cluster !== undefined &&
-      (cluster.settings.clusterSize > 1 || cluster.settings.existingNats !== undefined)
-    )
-      await restoreCluster(options, cluster, store, manifests);
+    if (sharesLogs(cluster)) await restoreCluster(options, cluster, store, manifests);
     else for (const manifest of manifests) await restorePartition(directory, store, manifest);
   } catch (error) {
     for (const name of ['partitions', 'nats', 'format.json']) {

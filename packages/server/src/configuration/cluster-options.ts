@@ -15,6 +15,13 @@ export interface ConfiguredCluster {
   readonly electionTimeoutMs: number;
 }
 
+/** Whether the logs are in NATS; otherwise a broker has them on its disk, though gateways may be elsewhere. */
+export function sharesLogs(cluster: ConfiguredCluster | undefined): cluster is ConfiguredCluster {
+  return (
+    cluster !== undefined && (cluster.settings.clusterSize > 1 || cluster.settings.existingNats !== undefined)
+  );
+}
+
 export type StandaloneGatewaySettings = Omit<MemberSettings, 'directory'> & { readonly memberId: string };
 
 /** Where a gateway looks for brokers when nobody says where they are (spec 15 §9). */

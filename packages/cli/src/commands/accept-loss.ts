@@ -1,0 +1,28 @@
+/** `grevy log accept-loss`: a partition of a cluster goes on with what is left of its log. */
+import { acceptLoss as accept } from '@grevy/server';
+import { sharesLogs } from '@grevy/server/configuration';
+import { UsageFailure } from '../terminal/failure.js';
+import { failCommand, settingsOfServer, type StoppedServerOptions } from './stopped-server.js';
+
+export interface AcceptLossCommandOptions extends StoppedServerOptions {
+  readonly partition: string;
+}
+
+/** @throws CommandFailure when no state can be rebuilt, or the broker still runs */
+export async function acceptLoss(options: AcceptLossCommandOptions): Promise<void> {
+  const { dataDirectory, cluster } = settingsOfServer(options);
+  if (!sharesLogs(cluster) || dataDirectory === undefined) {
+    throw new UsageFailure(
+      'These are not the settings of a broker in a cluster. A broker alone has the only copy of its log: restore a backup.',
+    );
+  }
+  const { partitionsCount } = cluster.settings;
+  const partitionId = /^\d+$/.test(options.partition) ? Number(options.partition) : 0;
+  if (partitionId < 1 || partitionId > partitionsCount) {
+    throw new UsageFailure(
+      `--partition is a number from 1 to ${partitionsCount}, not '${options.partition}'`,
+    );
+  }
+  const report = (text: string): void => console.log(text);
+  await accept({ partitionId, dataDirectory, cluster, report }).catch(failCommand);
+}

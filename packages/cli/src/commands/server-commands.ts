@@ -1,0 +1,101 @@
+/** The commands that run a server, or work on its data and settings. Each is loaded when it runs. */
+import type { Command } from 'commander';
+import type { AcceptLossCommandOptions } from './accept-loss.js';
+import type { ConfigOptions } from './config.js';
+import type { RestoreCommandOptions } from './restore.js';
+import type { StartOptions } from './start-flags.js';
+
+const DATA = [
+  '--data <directory>',
+  'where everything is kept (ZEEBE_BROKER_DATA_DIRECTORY, default ./grevy-data)',
+] as const;
+const CONFIG = [
+  '--config <file>',
+  'YAML file with settings (GREVY_CONFIG, default config/application.yaml if it exists)',
+] as const;
+
+export function addServerCommands(program: Command): void {
+  program
+    .command('start')
+    .summary('Run the server')
+    .description('Run the server until Ctrl-C. A second Ctrl-C stops it at once.')
+    .option(...DATA)
+    .option('--ephemeral', 'keep everything in memory only')
+    .option('--host <host>', 'address to listen on (ZEEBE_GATEWAY_NETWORK_HOST, default 0.0.0.0)')
+    .option('--port <port>', 'port for clients (ZEEBE_GATEWAY_NETWORK_PORT, default 26500)')
+    .option('--management-port <port>', 'port for health and metrics (SERVER_PORT, default 9600)')
+    .option('--rest-port <port>', 'port for the API /v2 (GREVY_REST_PORT, default 8080 or the next free one)')
+    .option('--read-only', 'let the API /v2 only show, and change nothing')
+    .option('--no-read-model', 'do not remember what happens: less work, but nothing can be searched')
+    .option('--no-monitor', 'do not serve the monitor under /operate')
+    .option('--records <file>', 'write every record to this file as a line of JSON')
+    .option('--nats-url <list>', 'servers of a NATS that you run yourself (GREVY_NATS_URL)')
+    .option('--json', 'write the log as lines of JSON')
+    .option(...CONFIG)
+    .action(async (options: StartOptions) => {
+      const { start } = await import('./start.js');
+      await start(options);
+    });
+  program
+    .command('gateway')
+    .summary('Run a gateway without a broker')
+    .description('Run a gateway in front of the brokers of a cluster until Ctrl-C. It keeps nothing.')
+    .option(
+      '--contact-points <list>',
+      'host:port of brokers, with their internal port (ZEEBE_GATEWAY_CLUSTER_INITIALCONTACTPOINTS, default 127.0.0.1:26502)',
+    )
+    .option('--host <host>', 'address to listen on (ZEEBE_GATEWAY_NETWORK_HOST, default 0.0.0.0)')
+    .option('--port <port>', 'port for clients (ZEEBE_GATEWAY_NETWORK_PORT, default 26500)')
+    .option('--management-port <port>', 'port for health and metrics (SERVER_PORT, default 9600)')
+    .option('--rest-port <port>', 'port for the API /v2 (GREVY_REST_PORT, default 8080 or the next free one)')
+    .option('--read-only', 'let the API /v2 only show, and change nothing')
+    .option('--nats-url <list>', 'servers of a NATS that you run yourself (GREVY_NATS_URL)')
+    .option('--json', 'write the log as lines of JSON')
+    .option(...CONFIG)
+    .action(async (options: StartOptions) => {
+      const { start } = await import('./start.js');
+      await start({ ...options, isGatewayAlone: true });
+    });
+  program
+    .command('restore')
+    .summary('Restore a backup')
+    .description(
+      'Put a backup into an empty data directory. The brokers of a cluster restore at the same time, each with its own settings.',
+    )
+    .requiredOption('--backup-id <number>', 'the backup, as GET /actuator/backups names it')
+    .option(...DATA)
+    .option(...CONFIG)
+    .action(async (options: RestoreCommandOptions) => {
+      const { restore } = await import('./restore.js');
+      await restore(options);
+    });
+  program
+    .command('log')
+    .summary('Mend the log of a cluster')
+    .description('Mend the log of a partition in a cluster whose brokers are stopped.')
+    .command('accept-loss')
+    .summary('Go on without records that are lost')
+    .description(
+      'Let a partition go on with what is left of its log. All brokers run it at the same time, each with its own settings.',
+    )
+    .requiredOption('--partition <number>', 'the partition whose log has lost records')
+    .option(...DATA)
+    .option(...CONFIG)
+    .action(async (options: AcceptLossCommandOptions) => {
+      const { acceptLoss } = await import('./accept-loss.js');
+      await acceptLoss(options);
+    });
+  program
+    .command('config')
+    .summary('Show the configuration')
+    .description(
+      'Show every setting with its value and where it comes from: a file, a variable or the default. Secrets are masked.',
+    )
+    .option(...CONFIG)
+    .option('--schema', 'print a JSON schema of the file instead')
+    .option('--json', 'print JSON')
+    .action(async (options: ConfigOptions) => {
+      const { config } = await import('./config.js');
+      config(options);
+    });
+}

@@ -1,0 +1,81 @@
+/**
+ * Lets a partition go on with what is left of its log, after the log has lost acknowledged records. All brokers do it at the
+ * same time, as they restore a backup: so none runs meanwhile, no copy of the log is away, and none keeps a state that has
+ * what is lost.
+ */
+import { existsSync } from 'node:fs';
+import { mkdir, rename } from 'node:fs/promises';
+import { join } from 'node:path';
+import { DataDirectory } from '@grevy/broker';
+import { syncDirectory } from '@grevy/log';
+import { SYSTEM_RUNTIME } from '@grevy/runtime';
+import type { ConfiguredCluster } from '../configuration/cluster-options.js';
+import { historyDirectory } from '../read-model/start-history.js';
+
+export interface AcceptLossOptions {
+  readonly partitionId: number;
+  readonly dataDirectory: string;
+  readonly cluster: ConfiguredCluster;
+  /** Is told what is being done. */
+  readonly report: (text: string) => void;
+}
+
+/**
+ * Waits for all brokers. What this one has of the partition is moved aside; its next start rebuilds it.
+ * @throws Error which says why no state can be rebuilt, or that the broker still runs
+ */
+export async function acceptLoss(options: AcceptLossOptions): Promise<void> {
+  const { dataDirectory, cluster } = options;
+  if (!existsSync(dataDirectory)) throw new Error(`There is no data directory ${dataDirectory}.`);
+  const directory = await DataDirectory.open(dataDirectory, cluster.settings.partitionsCount);
+  try {
+    await withAllBrokers(options);
+  } finally {
+    await directory.close();
+  }
+}
+
+async function withAllBrokers(options: AcceptLossOptions): Promise<void> {
+  const { partitionId, dataDirectory, report } = options;
+  const { acceptEndOfLog, openCluster, partitionsOf, untilAllAre } = await import('@grevy/cluster');
+  const settings = { ...options.cluster.settings, directory: join(dataDirectory, 'nats') };
+  const cluster = await openCluster(settings, { runtime: SYSTEM_RUNTIME, onWaiting: report });
+  const untilAll = (state: string) =>
+    untilAllAre(`${state}${partitionId}`, settings, cluster.channel, SYSTEM_RUNTIME);
+  try {
+    report(`Waits until all ${settings.clusterSize} brokers run this command for partition ${partitionId}.`);
+    await untilAll('accepting');
+    try {
+      if (partitionsOf(settings.nodeId, settings).includes(partitionId)) {
+        const end = await acceptEndOfLog(cluster, partitionId, join(dataDirectory, 'snapshot-to-check'));
+        const aside = await moveAside(dataDirectory, partitionId);
+        report(
+          `Partition ${partitionId} goes on after position ${end}. What this broker had of it is in ${aside}.`,
+        );
+      } else report(`This broker has no copy of partition ${partitionId}.`);
+    } finally {
+      // A broker that leaves earlier takes the majority away that the others still need.
+      await untilAll('accepted');
+    }
+  } finally {
+    await cluster.close();
+  }
+}
+
+/** The history goes first: if this is cut short, the state that is left still stops the start. @returns where they are */
+async function moveAside(dataDirectory: string, partitionId: number): Promise<string> {
+  const moment = new Date(SYSTEM_RUNTIME.now()).toISOString().replaceAll(/[:.]/g, '-');
+  const aside = join(dataDirectory, `before-loss-${partitionId}-${moment}`);
+  await mkdir(aside);
+  const parents = {
+    'read-model': historyDirectory(dataDirectory),
+    partition: join(dataDirectory, 'partitions'),
+  };
+  for (const [name, parent] of Object.entries(parents)) {
+    const own = join(parent, String(partitionId));
+    if (!existsSync(own)) continue;
+    await rename(own, join(aside, name));
+    await syncDirectory(parent);
+  }
+  return aside;
+}
