@@ -18,6 +18,7 @@ const ENTRIES = [
   'grevy/src/index.ts',
   'grevy/src/client.ts',
   'broker/dist/threads/partition-thread-main.js',
+  'server/dist/cluster/replica-thread-main.js',
   'server/dist/gateways/gateway-process-main.js',
   'broker/dist/exporting/exporter-thread-main.js',
   'store/dist/checkpoint-worker.js',

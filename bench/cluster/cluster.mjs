@@ -1,5 +1,5 @@
 // Three brokers on this machine: what they cost beside one, and how long the partitions of a lost one take no writes.
-// ROUNDS losses of each kind; INSTANCES for the cost.
+// ROUNDS losses of each kind; INSTANCES for the cost; THREADS of partitions in each broker.
 import { machine, print } from '../machine.mjs';
 import { costOf } from './cost.mjs';
 import { takeOver } from './take-over.mjs';

@@ -28,6 +28,9 @@ async function freePort() {
   }
 }
 
+/** Of partitions, in each broker; as usual by default. */
+const { THREADS } = process.env;
+
 async function startProgram(args, env) {
   const free = ['--host', '127.0.0.1', '--port', '0', '--management-port', '0', '--rest-port', '0'];
   const child = spawn(process.execPath, [MAIN, ...args, ...free], {
@@ -35,6 +38,7 @@ async function startProgram(args, env) {
       PATH: process.env.PATH,
       HOME: tmpdir(),
       GREVY_NATS_SERVER: process.env.GREVY_NATS_SERVER ?? '',
+      ...(THREADS === undefined ? {} : { GREVY_BROKER_PARTITIONTHREADS: THREADS }),
       ...env,
     },
     stdio: ['ignore', 'pipe', 'pipe'],

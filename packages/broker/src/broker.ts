@@ -33,7 +33,8 @@ import type { PartitionContext } from './partition/partition-context.js';
 import type { BrokerCluster } from './replicas/broker-cluster.js';
 import type { Runtime } from '@grevy/protocol';
 import { AdjustableRuntime, SYSTEM_RUNTIME, usableCores } from '@grevy/runtime';
-import { openOnThreads } from './threads/open-on-threads.js';
+import { openOnThreads, usualThreads } from './threads/open-on-threads.js';
+import type { StartWorker } from './threads/partition-thread.js';
 
 /**
  * Called when the data directory belongs to this process, so that what is prepared there disturbs no other, and before its
@@ -50,7 +51,7 @@ export interface BrokerOptions {
   readonly partitionCount?: number;
   /** Whether partitions run on other threads; by default when there is more than one. */
   readonly threads?: boolean;
-  /** How many threads they share, at most; by default one for each core but one, which is the gateway's. */
+  /** How many threads they share, at most; 0 for none. By default one for each core but one, which is the gateway's. */
   readonly maxThreads?: number | undefined;
   /** Version in records and in the topology, `major.minor.patch`. */
   readonly version: string;
@@ -63,7 +64,7 @@ export interface BrokerOptions {
   /** Only without threads. */
   readonly runtime?: Runtime;
   readonly links?: PartitionLinks;
-  /** Other brokers and gateways; undefined when there are none. Replicated partitions share the broker's thread. */
+  /** Other brokers and gateways; undefined when there are none. */
   readonly cluster?: BrokerCluster | undefined;
   /** Free space that the disk must have; undefined for no watching. */
   readonly diskWatermarks?: DiskWatermarks | undefined;
@@ -213,14 +214,20 @@ export class Broker {
   }
 
   #openPartitions(partitions: readonly PartitionSettings[]): Promise<readonly PartitionPort[]> {
-    const { threads = this.#partitionCount > 1, cluster, logger } = this.options;
-    if (threads && cluster?.openPartition === undefined) {
-      return openOnThreads(partitions, this.options.maxThreads ?? Math.max(1, Math.ceil(usableCores()) - 1), {
+    const { threads = partitions.length > 1, cluster, logger } = this.options;
+    const isReplicated = cluster?.openPartition !== undefined;
+    const { maxThreads = usualThreads(usableCores(), isReplicated) } = this.options;
+    const open = (startWorker?: StartWorker) =>
+      openOnThreads(partitions, maxThreads, {
+        startWorker,
         logger,
         jobStreams: this.jobStreams,
         contextOf: (partitionId) => this.#contextOf(partitionId),
         sendCommand: (command) => this.#send(command),
       });
+    if (threads && maxThreads > 0) {
+      if (!isReplicated) return open();
+      if (cluster.openOnThreads !== undefined) return cluster.openOnThreads(open);
     }
     return allOrClosed<PartitionPort>(
       partitions.map(async (settings) => {

@@ -37,6 +37,8 @@ export { isProcessingPaused, storeProcessingPaused } from './partition/processin
 export { PartitionFollower } from './partition/partition-follower.js';
 export type { PartitionListener } from './partition/partition-listener.js';
 export type { PartitionPort } from './partition/partition-port.js';
+export type { StartWorker } from './threads/partition-thread.js';
+export { ServingThread } from './threads/serving-thread.js';
 export { threadChannel } from './threads/thread-channel.js';
 export type { BackupStore } from './backup/backup-store.js';
 export { FileBackupStore } from './backup/file-backup-store.js';

@@ -131,3 +131,6 @@ export const BACKUP_HOLD_MS = 5_000;
 
 /** Batches that a restored log is given at once. */
 export const APPENDS_OF_RESTORE = 64;
+
+/** A thread of partitions gives its broker so much of a log at a time, for a backup. */
+export const LOG_PIECE_BYTES = 1024 * 1024;

@@ -3,28 +3,22 @@ import { BrokerQuestions } from './bus/broker-questions.js';
 import { ClusterBus } from './bus/cluster-bus.js';
 import { ClusterView } from './bus/cluster-view.js';
 import { MemberChannels } from './bus/member-channels.js';
-import type { PartitionSettings } from '@grevy/broker';
-import type { PartitionLog } from '@grevy/log';
 import type { ClusterSettings } from './cluster-settings.js';
 import type { JoinedCluster } from './joined-cluster.js';
 import type { JoiningBroker } from './joining-broker.js';
 import type { Cluster } from './open-cluster.js';
-import { partitionsOf, replicasOf } from './partition-distribution.js';
-import type { FillHistory } from './replicas/missed-history.js';
-import { CheckpointFiles } from './replicas/checkpoint-files.js';
-import type { ReplicaDisk } from './replicas/replica-disk.js';
-import { ReplicaHost } from './replicas/replica-host.js';
-import { sharedPositions } from './replicas/shared-positions.js';
+import { partitionsOf } from './partition-distribution.js';
+import { openReplica, untilStopped, type ReplicaSurroundings } from './replicas/open-replica.js';
 import { ClockWatch } from './roles/clock-watch.js';
 import { FullDisk } from './roles/full-disk.js';
 import { Membership, rebalance } from './roles/membership.js';
+import type { ReplicaThreads } from './threads/replica-threads.js';
 
-/** What only real servers have. */
-type OfServers = 'hasCaughtUp' | 'leadStreamHere' | 'missingCopies' | 'keepCopies';
-
-export interface ClusteredBrokerOptions {
+export interface ClusteredBrokerOptions extends Pick<ReplicaSurroundings, 'mayJoin' | 'openDisk'> {
   /** Is closed with it. */
-  readonly cluster: Omit<Cluster, OfServers | 'refuseOtherSettings'> & Partial<Pick<Cluster, OfServers>>;
+  readonly cluster: ReplicaSurroundings['cluster'] &
+    Pick<Cluster, 'channel' | 'close'> &
+    Partial<Pick<Cluster, 'hasCaughtUp' | 'keepCopies'>>;
   readonly settings: Pick<
     ClusterSettings,
     'nodeId' | 'clusterSize' | 'partitionsCount' | 'replicationFactor'
@@ -32,15 +26,13 @@ export interface ClusteredBrokerOptions {
   readonly broker: JoiningBroker;
   /** Tells the starts of a broker apart: letters and digits. */
   readonly member: string;
-  /** Called when the others can be reached, before a partition opens; rejects when this broker cannot take part. */
-  readonly mayJoin?: () => Promise<void>;
-  /** Where the replica of a partition keeps its checkpoints; in the data directory by default. */
-  readonly openDisk?: (partitionId: number) => ReplicaDisk;
+  /** Without them, replicas stay on the broker's thread. */
+  readonly threads?: ReplicaThreads | undefined;
 }
 
 export function clusteredBroker(options: ClusteredBrokerOptions): JoinedCluster {
-  const { cluster, settings, broker, member, mayJoin, openDisk } = options;
-  const { version, host, port, electionTimeoutMs, logger, runtime, stopped } = broker;
+  const { cluster, settings, broker, member, mayJoin, openDisk, threads } = options;
+  const { version, host, port, logger, runtime, stopped } = broker;
   const { channel } = cluster;
   const { nodeId, clusterSize, partitionsCount, replicationFactor } = settings;
   const channels = new MemberChannels({ member, channel, runtime, logger });
@@ -50,18 +42,9 @@ export function clusteredBroker(options: ClusteredBrokerOptions): JoinedCluster 
   const shape = { clusterSize, partitionsCount, replicationFactor };
   let membership: Membership | undefined;
   let fullDisk: FullDisk | undefined;
-  let fillHistory: FillHistory | undefined;
-
-  /** What waits for a log without a majority ends when the broker is stopped. */
-  const whileStarting = async <T>(log: PartitionLog, starting: () => Promise<T>): Promise<T> => {
-    const close = () => void log.close();
-    stopped?.addEventListener('abort', close);
-    if (stopped?.aborted === true) close();
-    try {
-      return await starting();
-    } finally {
-      stopped?.removeEventListener('abort', close);
-    }
+  const joined = (): Membership => {
+    if (membership === undefined) throw new Error('Partitions open after the broker has joined.');
+    return membership;
   };
 
   return {
@@ -88,50 +71,14 @@ export function clusteredBroker(options: ClusteredBrokerOptions): JoinedCluster 
       if (replicationFactor === 1) return false;
       const log = await cluster.log(partitionId);
       try {
-        return (await whileStarting(log, () => log.find(Number.MAX_SAFE_INTEGER))).entry > 0;
+        return (await untilStopped(log, stopped, () => log.find(Number.MAX_SAFE_INTEGER))).entry > 0;
       } finally {
         await log.close();
       }
     },
-    fillHistoryWith(fill) {
-      fillHistory = fill;
-    },
-    async openPartition(partition, context, partitionRuntime) {
-      const { partitionId } = partition;
-      if (membership === undefined) throw new Error('Partitions open after the broker has joined.');
-      const disk = openDisk?.(partitionId) ?? checkpointFiles(partition);
-      const sharedParts = async () => {
-        const log = await cluster.log(partitionId, disk.checkpoints.position);
-        const [notes, snapshots] = await Promise.all([
-          cluster.notes(partitionId),
-          cluster.snapshots(partitionId),
-        ]);
-        await mayJoin?.();
-        return { log, notes, snapshots };
-      };
-      const { log, notes, snapshots } = await sharedParts().catch(async (error: unknown) => {
-        await disk.close();
-        throw error;
-      });
-      const replica = {
-        settings: partition,
-        context,
-        runtime: partitionRuntime,
-        disk,
-        log,
-        release: { snapshots, logSize: () => cluster.logSize(partitionId) },
-        stream: {
-          leadHere: async () => cluster.leadStreamHere?.(partitionId),
-          missingCopies: async () => cluster.missingCopies?.(partitionId) ?? [],
-        },
-        fillHistory,
-        membership,
-        sharedPositions: sharedPositions(notes, partitionId),
-        replicas: replicasOf(partitionId, settings),
-        electionTimeoutMs,
-      };
-      return whileStarting(log, () => ReplicaHost.open(replica));
-    },
+    openPartition: (...partition) =>
+      openReplica({ ...broker, cluster, shape, membership: joined(), mayJoin, openDisk }, ...partition),
+    ...(threads && { openOnThreads: (dealOut) => threads.open(joined(), dealOut) }),
     rebalance: () => rebalance(channel),
     roomForLogs: (hasRoom) => fullDisk?.roomIs(hasRoom),
     async close() {
@@ -143,10 +90,4 @@ export function clusteredBroker(options: ClusteredBrokerOptions): JoinedCluster 
       await cluster.close();
     },
   };
-}
-
-/** @throws when the checkpoint is damaged */
-function checkpointFiles({ directories }: PartitionSettings): CheckpointFiles {
-  if (directories === undefined) throw new Error('A replica needs a data directory.');
-  return new CheckpointFiles(directories.state);
 }

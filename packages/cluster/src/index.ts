@@ -11,6 +11,8 @@ export { untilAllAre } from './until-all-are.js';
 export { ClusterError, type ClusterErrorCode } from './cluster-error.js';
 export type { ChannelAnswer, ClusterChannel, ReceivedMessage } from './cluster-channel.js';
 export { acceptEndOfLog } from './replicas/accept-loss.js';
+export { serveReplicas } from './threads/serve-replicas.js';
+export type { ReplicaProgram, ReplicaThreadData } from './threads/replica-messages.js';
 export type { FillHistory, KnownPast } from './replicas/missed-history.js';
 export type { CheckpointCopy, ReplicaDisk } from './replicas/replica-disk.js';
 export type { LogSize } from './jetstream/log-size.js';

@@ -9,6 +9,7 @@ import { openCluster } from './open-cluster.js';
 import { partitionsOf } from './partition-distribution.js';
 import { NodeIds } from './roles/node-ids.js';
 import { shareBroker } from './share-broker.js';
+import { ReplicaThreads } from './threads/replica-threads.js';
 
 /**
  * Starts the `nats-server` beside the broker. The partitions that it opens then wait for the majority of the brokers, at the
@@ -35,5 +36,8 @@ export async function joinCluster(settings: ClusterSettings, broker: JoiningBrok
       throw error;
     }
   }
-  return clusteredBroker({ cluster, settings, broker, member, mayJoin: () => nodeIds.refuseTwin() });
+  const mayJoin = () => nodeIds.refuseTwin();
+  const { replicaProgram: program } = broker;
+  const threads = program && new ReplicaThreads({ ...broker, cluster, settings, program, mayJoin });
+  return clusteredBroker({ cluster, settings, broker, member, mayJoin, threads });
 }

@@ -1,7 +1,6 @@
 /** What a broker has of the cluster that it has joined. */
 import type { BrokerCluster } from '@grevy/broker';
 import type { BrokerQuestions } from './bus/broker-questions.js';
-import type { FillHistory } from './replicas/missed-history.js';
 
 export interface JoinedCluster extends BrokerCluster {
   readonly questions: BrokerQuestions;
@@ -10,6 +9,4 @@ export interface JoinedCluster extends BrokerCluster {
    * where the log is on this disk.
    */
   readonly othersMayHaveHistory?: (partitionId: number) => Promise<boolean>;
-  /** Call it before the partitions open. Undefined where the log is on this disk, so that nothing of it is missed. */
-  readonly fillHistoryWith?: (fill: FillHistory) => void;
 }

@@ -1,6 +1,8 @@
 /** What a broker says of itself when it comes to others. */
 import type { BrokerLogger } from '@grevy/broker';
 import type { Runtime } from '@grevy/protocol';
+import type { FillHistory } from './replicas/missed-history.js';
+import type { ReplicaProgram } from './threads/replica-messages.js';
 
 export interface JoiningBroker {
   readonly version: string;
@@ -9,6 +11,10 @@ export interface JoiningBroker {
   readonly port: number;
   /** Silence of a leader after which another broker tries to lead. */
   readonly electionTimeoutMs: number;
+  /** For replicas on the broker's thread; undefined when it keeps no history. */
+  readonly fillHistory?: FillHistory | undefined;
+  /** For replicas on other threads; without it there are none. */
+  readonly replicaProgram?: ReplicaProgram;
   readonly logger: BrokerLogger;
   readonly runtime: Runtime;
   /** Aborts when the broker stops before its partitions are open: it waits for no other broker then. */

@@ -137,3 +137,6 @@ export const COPY_BEHIND_MS = 60_000;
 
 /** A replica notes so often which batch of the log it has seen last. */
 export const SEEN_BATCH_PERIOD_MS = 5000;
+
+/** The replicas of a thread that says nothing for so long are left out of the beats: it hangs. */
+export const SILENT_THREAD_MS = 1000;

@@ -7,6 +7,7 @@ import type { ClusterSettings } from './cluster-settings.js';
 import { refuseOtherSettings } from './founding-settings.js';
 import { ensureStream, type StreamShape } from './jetstream/ensure-stream.js';
 import { JetStreamEntries } from './jetstream/jetstream-entries.js';
+import type { WaitingOptions } from './jetstream/until-answered.js';
 import { logSize, type LogSize } from './jetstream/log-size.js';
 import { refuseLostLog } from './jetstream/lost-log.js';
 import { missingCopies, type MissingCopy } from './jetstream/missing-copies.js';
@@ -44,8 +45,12 @@ export interface Cluster {
   /** What its replicas tell those that come after them; waits and throws as `log`. */
   notes(partitionId: number): Promise<Notes>;
   readonly channel: ClusterChannel;
+  /** How other threads reach the `nats-server` beside the broker; undefined where it has none. */
+  readonly server: NatsOfBroker['server'];
   /** Whether this broker has the logs as the others have them; before, no other one should be stopped. */
   hasCaughtUp(): boolean;
+  /** For a broker whose logs were opened on other threads: from now on it looks whether it has caught up. */
+  beginCatchingUp(): void;
   /** Logs must be closed before. */
   close(): Promise<void>;
 }
@@ -64,14 +69,23 @@ export interface ClusterContext {
  * Connects to NATS: to the `nats-server` beside this broker, which it starts, or to one that exists.
  * @throws {ClusterError} SETTINGS, NO_SERVER, SERVER_FAILED
  */
-export async function openCluster(
+export async function openCluster(settings: ClusterSettings, context: ClusterContext): Promise<Cluster> {
+  checkSettings(settings);
+  return clusterOn(settings, context, (waiting) => natsOfBroker(settings, waiting));
+}
+
+/** @throws as `connect` */
+export async function clusterOn(
   settings: ClusterSettings,
   { runtime, onWaiting = () => undefined, stopped, ...patience }: ClusterContext,
+  connect: (waiting: WaitingOptions) => Promise<NatsOfBroker>,
 ): Promise<Cluster> {
-  checkSettings(settings);
+  const { existingNats, clusterSize, replicationFactor } = settings;
+  // Whether copies of the logs are on the machines of their brokers.
+  const isBesideBrokers = existingNats === undefined && clusterSize > 1;
   const closed = new AbortController();
   const unwanted = stopped === undefined ? closed.signal : AbortSignal.any([closed.signal, stopped]);
-  const nats = await natsOfBroker(settings, { runtime, onWaiting, closed: unwanted });
+  const nats = await connect({ runtime, onWaiting, closed: unwanted });
   const { connection, catchUp } = nats;
   const prefix = channelPrefix(settings.clusterName);
   /** Of the log that was opened last for each partition. */
@@ -83,8 +97,8 @@ export async function openCluster(
     return {
       name: `grevy_${settings.clusterName}_${kind}_${partitionId}`,
       partitionId,
-      replicas: nats.replicas,
-      isPlaced: nats.isBesideBrokers,
+      replicas: existingNats?.replicas ?? replicationFactor,
+      isPlaced: isBesideBrokers,
       ...(kind === 'log'
         ? { subjects: [subject], tailSubject: `${prefix}tail.${partitionId}` }
         : { subjects: [`${subject}.>`] }),
@@ -113,7 +127,9 @@ export async function openCluster(
 
   return {
     channel: natsChannel(connection, prefix),
+    server: nats.server,
     hasCaughtUp: () => catchUp.isDone,
+    beginCatchingUp: () => catchUp.begin(),
     async refuseOtherSettings() {
       const isKnown = new AbortController();
       const options = {
@@ -149,7 +165,7 @@ export async function openCluster(
       });
     },
     async leadStreamHere(partitionId) {
-      if (nats.isBesideBrokers) await entriesOf.get(partitionId)?.leadHere();
+      if (isBesideBrokers) await entriesOf.get(partitionId)?.leadHere();
     },
     async snapshots(partitionId) {
       const { name } = await streamOf(partitionId, 'snapshot');

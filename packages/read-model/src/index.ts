@@ -4,8 +4,10 @@ export type { Change, Progress } from './progress.js';
 export * from './query.js';
 export * from './read-model.js';
 export {
+  gapsOf,
   READ_MODEL_FILE,
   startReadModel,
+  type Gaps,
   type ReadModelOptions,
   type StartedReadModel,
 } from './start-read-model.js';

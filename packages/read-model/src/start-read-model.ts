@@ -27,7 +27,15 @@ export interface ReadModelOptions {
   readonly runtime: Runtime;
 }
 
-export interface StartedReadModel {
+/** What a read model has missed of a partition. */
+export interface Gaps {
+  /** Whether records are missing up to the oldest one that the log of a partition still has. */
+  lacks(partitionId: number, firstPosition: number): Promise<boolean>;
+  /** Fills the gap, before the partition's exporter opens. */
+  restore(partitionId: number, past: Past): Promise<void>;
+}
+
+export interface StartedReadModel extends Gaps {
   readonly readModel: ReadModel;
   /** Where the former file is now, if it was damaged and had to be replaced. */
   readonly damagedFile: string | undefined;
@@ -44,10 +52,6 @@ export interface StartedReadModel {
     /** The engine never waits for it: what it misses is restored at the next start. */
     readonly lag: { readonly maxRecords: number; readonly then: 'give-up-exporter' };
   };
-  /** Whether records are missing up to the oldest one that the log of a partition still has. */
-  lacks(partitionId: number, firstPosition: number): Promise<boolean>;
-  /** Fills the gap, before the partition's exporter opens. */
-  restore(partitionId: number, past: Past): Promise<void>;
   /** Copies the file as it is now; the target must not exist. A new read model may begin with it. */
   copyInto(target: string): Promise<void>;
   /** Calls when incidents have come up, a moment later; there is one listener. */
@@ -84,10 +88,7 @@ export async function startReadModel(options: ReadModelOptions): Promise<Started
       mayShareThread: true,
       lag: { maxRecords: MAX_RECORDS_BEHIND, then: 'give-up-exporter' },
     },
-    lacks: (partitionId, firstPosition) =>
-      withProjection(file, partitionId, (projection) => projection.lacks(firstPosition)),
-    restore: (partitionId, past) =>
-      withProjection(file, partitionId, (projection) => restore(projection, past, runtime.now())),
+    ...gapsOf(file, runtime),
     async copyInto(target) {
       // Searches do not wait for it.
       const thread = new AnsweringThread(file);
@@ -104,6 +105,16 @@ export async function startReadModel(options: ReadModelOptions): Promise<Started
       await readModel.close();
       if (directory === undefined) await rm(place, { recursive: true, force: true });
     },
+  };
+}
+
+/** Of a file that `startReadModel` has opened, on whichever thread. */
+export function gapsOf(file: string, runtime: Runtime): Gaps {
+  return {
+    lacks: (partitionId, firstPosition) =>
+      withProjection(file, partitionId, (projection) => projection.lacks(firstPosition)),
+    restore: (partitionId, past) =>
+      withProjection(file, partitionId, (projection) => restore(projection, past, runtime.now())),
   };
 }
 

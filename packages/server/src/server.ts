@@ -20,6 +20,7 @@ import type { EmbeddedServer } from './embedded-server.js';
 import { builtInExporter } from './exporters/built-in-exporters.js';
 import { answerQuestions } from './cluster/answer-questions.js';
 import { operatedCluster } from './cluster/operated-cluster.js';
+import { replicaProgram } from './cluster/replica-program.js';
 import { workClaims } from './cluster/work-claims.js';
 import type { RunningGateways } from './gateways/running-gateways.js';
 import { startGateways } from './gateways/start-gateways.js';
@@ -27,7 +28,9 @@ import { STOP_GRACE_MS } from './limits.js';
 import { busWithDeploymentLog } from './logging/deployment-log.js';
 import { StepTimes } from './metrics/step-times.js';
 import { GatewayMetrics, registerGatewayLoad, registerTopology } from './metrics/gateway-metrics.js';
+import { fillReplicaHistory } from './read-model/fill-gap.js';
 import { type ServerHistory, startServerHistory } from './read-model/server-history.js';
+import { historyDirectory } from './read-model/start-history.js';
 import { ledPartitions, restServerState } from './rest-server-state.js';
 import { registerReadModelMetrics } from './metrics/read-model-metrics.js';
 
@@ -209,19 +212,22 @@ class StartingServer {
   }
 
   async #joinCluster(): Promise<JoinedCluster | undefined> {
-    const { cluster, dataDirectory, logger, stopped } = this.options;
+    const { cluster, dataDirectory, readModel, logger, stopped } = this.options;
     if (cluster === undefined) return undefined;
     if (dataDirectory === undefined) {
       throw new Error('Several brokers need a data directory each: start without --ephemeral.');
     }
     // A broker that is alone does not wait for what only several need.
     const { joinCluster } = await import('@grevy/cluster');
+    const history = readModel && historyDirectory(dataDirectory);
     return joinCluster(
       { ...cluster.settings, directory: join(dataDirectory, 'nats') },
       {
         ...this.#advertisedAddress,
         version: COMPATIBLE_VERSION,
         electionTimeoutMs: cluster.electionTimeoutMs,
+        fillHistory: fillReplicaHistory(history, logger),
+        replicaProgram: replicaProgram(history),
         logger,
         runtime: SYSTEM_RUNTIME,
         stopped,

@@ -2,8 +2,16 @@
 import type { PartitionOperation, PartitionStatus } from '@grevy/operations';
 import type { DueCommand, RequestId } from '@grevy/engine';
 import type { LogBatch } from '@grevy/log';
-import type { CommandRequest, ValueType } from '@grevy/protocol';
+import type { CommandRequest, Runtime, ValueType } from '@grevy/protocol';
+import type { PartitionContext } from './partition-context.js';
+import type { PartitionSettings } from './partition-settings.js';
 import type { Respond } from './waiting-requests.js';
+
+export type OpenPartition = (
+  settings: PartitionSettings,
+  context: PartitionContext,
+  runtime: Runtime,
+) => Promise<PartitionPort>;
 
 export interface PartitionPort {
   readonly partitionId: number;

@@ -1,9 +1,8 @@
 /** What makes a broker one of several. Without it, a broker has all partitions, and each has its log on this disk. */
-import type { Bus, Channel, CommandTarget, Runtime } from '@grevy/protocol';
+import type { Bus, Channel, CommandTarget } from '@grevy/protocol';
 import type { PartitionLinks } from '../partition-links.js';
-import type { PartitionPort } from '../partition/partition-port.js';
-import type { PartitionSettings } from '../partition/partition-settings.js';
-import type { PartitionContext } from '../partition/partition-context.js';
+import type { OpenPartition, PartitionPort } from '../partition/partition-port.js';
+import type { StartWorker } from '../threads/partition-thread.js';
 
 /** This broker, as its cluster uses it. */
 export interface ClusteredBroker {
@@ -26,11 +25,11 @@ export interface BrokerCluster {
   /** Called once, before the first partition opens. */
   joined(broker: ClusteredBroker): void;
   /** Undefined when the broker has the partitions to itself: only gateways are elsewhere. */
-  readonly openPartition?: (
-    settings: PartitionSettings,
-    context: PartitionContext,
-    runtime: Runtime,
-  ) => Promise<PartitionPort>;
+  readonly openPartition?: OpenPartition;
+  /** Takes the place of `openPartition` for partitions on other threads. */
+  readonly openOnThreads?: (
+    dealOut: (startWorker: StartWorker) => Promise<readonly PartitionPort[]>,
+  ) => Promise<readonly PartitionPort[]>;
   /** Has all leaders give way that are not the preferred ones; undefined when there is nobody to give way to. */
   readonly rebalance?: () => void;
   /** Is told when the disk has hardly room for the logs, and when it has again; undefined where no log is shared. */

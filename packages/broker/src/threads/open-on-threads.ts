@@ -5,6 +5,16 @@ import type { PartitionSettings } from '../partition/partition-settings.js';
 import { PartitionThread, type ThreadSurroundings } from './partition-thread.js';
 
 /**
+ * One for each core but the gateway's. Beside replicas, `nats-server` needs a core as well: on two, they stay on the broker's
+ * thread (ADR 104).
+ */
+export function usualThreads(cores: number, isReplicated: boolean): number {
+  const others = Math.ceil(cores) - 1;
+  if (isReplicated) return others > 1 ? others : 0;
+  return Math.max(1, others);
+}
+
+/**
  * @param maxThreads at least 1
  * @returns the partitions in the order of their ids
  * @throws Error with the reason of the first that cannot be opened; none stays open then

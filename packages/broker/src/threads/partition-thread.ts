@@ -3,7 +3,7 @@
  *
  * Invariant: whatever becomes of the thread, every question and every request is answered.
  */
-import { Worker } from 'node:worker_threads';
+import { Worker, type ResourceLimits } from 'node:worker_threads';
 import { BusClient, type JobStreamHandle } from '@grevy/protocol';
 import { SYSTEM_RUNTIME } from '@grevy/runtime';
 import type { BrokerLogger } from '../broker-logger.js';
@@ -22,8 +22,19 @@ import type {
 import { ThreadedPartition } from './threaded-partition.js';
 import { limitsOfThreadFor } from './young-generation.js';
 
+/** Starts a thread that opens partitions with a `ServingThread`. */
+export type StartWorker = (
+  partitions: readonly PartitionSettings[],
+  resourceLimits: ResourceLimits,
+) => Worker;
+
+const withLocalLogs: StartWorker = (workerData, resourceLimits) =>
+  new Worker(new URL('./partition-thread-main.js', import.meta.url), { workerData, resourceLimits });
+
 /** What the threads of a broker have in common. */
 export interface ThreadSurroundings {
+  /** By default, the logs of the partitions are on this disk. */
+  readonly startWorker?: StartWorker | undefined;
   readonly logger: BrokerLogger;
   readonly jobStreams: OpenJobStreams;
   contextOf(partitionId: number): PartitionContext;
@@ -46,10 +57,8 @@ export class PartitionThread {
     partitions: readonly PartitionSettings[],
     surroundings: ThreadSurroundings,
   ): Promise<PartitionThread> {
-    const worker = new Worker(new URL('./partition-thread-main.js', import.meta.url), {
-      workerData: partitions,
-      resourceLimits: limitsOfThreadFor(partitions.length),
-    });
+    const { startWorker = withLocalLogs } = surroundings;
+    const worker = startWorker(partitions, limitsOfThreadFor(partitions.length));
     try {
       const statuses = await opened(worker, partitions, surroundings.logger);
       return new PartitionThread(worker, partitions, statuses, surroundings);
@@ -72,7 +81,7 @@ export class PartitionThread {
       onCommand: sendCommand,
       topologyChanged: () => undefined,
     });
-    for (const settings of partitions) this.#add(settings, statuses);
+    for (const { partitionId } of partitions) this.#add(partitionId, statuses);
     this.#stopListening = jobStreams.listen({
       opened: ({ streamId, push: _push, ...spec }) => {
         const push = ({ key, job }: Parameters<typeof _push>[0]) => jobStreams.push({ streamId, key, job });
@@ -98,8 +107,7 @@ export class PartitionThread {
     await Promise.all(this.partitions.map((partition) => partition.close()));
   }
 
-  #add(settings: PartitionSettings, statuses: Statuses): void {
-    const { partitionId } = settings;
+  #add(partitionId: number, statuses: Statuses): void {
     const status = statuses.get(partitionId);
     if (status === undefined) throw new Error(`The thread has not opened partition ${partitionId}`);
     const link = {
@@ -108,7 +116,7 @@ export class PartitionThread {
       close: () => this.#close(partitionId),
     };
     const context = this.surroundings.contextOf(partitionId);
-    this.#partitions.set(partitionId, new ThreadedPartition(settings, context, link, status));
+    this.#partitions.set(partitionId, new ThreadedPartition(partitionId, context, link, status));
   }
 
   async #close(partitionId: number): Promise<void> {
@@ -119,7 +127,7 @@ export class PartitionThread {
       await this.#ask(partitionId, { kind: 'close' });
     } finally {
       this.#partitions.delete(partitionId);
-      partition.statusIs({ ...partition.status, health: 'DEAD' });
+      partition.ended();
       if (this.#partitions.size === 0) await this.worker.terminate();
     }
   }
@@ -151,7 +159,7 @@ export class PartitionThread {
         if (answer.error === undefined) resolve(answer);
         else reject(new Error(answer.error));
       });
-      this.worker.postMessage({ id, partitionId, question } satisfies ToPartitionThread);
+      this.worker.postMessage({ kind: 'question', id, partitionId, question } satisfies ToPartitionThread);
     });
   }
 
@@ -163,7 +171,7 @@ export class PartitionThread {
     this.#questions.clear();
     for (const [partitionId, partition] of this.#partitions) {
       this.surroundings.logger.error({ error, partitionId }, 'The thread of the partition has failed');
-      partition.statusIs({ ...partition.status, health: 'DEAD' });
+      partition.ended();
     }
   }
 }

@@ -19,7 +19,7 @@ export function servedPartitions(
       return undefined;
     },
     forget: (requestId) => requests.forget(requestId),
-    epochOf: () => undefined,
+    epochOf: (partitionId) => partitions.get(partitionId)?.epoch,
     // Nobody sends a command here that is no command of the engine.
     post: (command) => partitions.get(command.partitionId)?.write([command as DueCommand]),
     openJobStream: (spec, push) =>

@@ -1,28 +1,38 @@
 /**
- * What a broker and a thread of its partitions tell each other besides the packets of the bus, which are bytes.
+ * What a broker and a thread of its partitions tell each other besides the packets of the bus, which are bytes. Messages of
+ * other kinds may share the port.
  */
-import type { PartitionOperation, PartitionStatus } from '@grevy/operations';
+import type { LogBatch } from '@grevy/log';
+import type { PartitionOperation } from '@grevy/operations';
 import type { BrokerLogger } from '../broker-logger.js';
+import type { PartitionPort } from '../partition/partition-port.js';
 
 /** What the broker wants of a partition; each is answered. */
 export type Question =
   | { readonly kind: 'operate'; readonly operation: PartitionOperation }
+  /** The number tells the readings of a thread apart. */
+  | { readonly kind: 'read-log'; readonly reading: number; readonly lastPosition: number }
+  | { readonly kind: 'end-reading'; readonly reading: number }
   | { readonly kind: 'checkpoint' | 'metrics' | 'close' };
 
 export interface Answer {
   readonly metrics?: object[];
+  readonly batches?: readonly LogBatch[];
   readonly error?: string;
 }
 
 export interface ToPartitionThread {
+  readonly kind: 'question';
   /** The answer has the same number. */
   readonly id: number;
   readonly partitionId: number;
   readonly question: Question;
 }
 
+export type ToldStatus = Pick<PartitionPort, 'status' | 'epoch'>;
+
 /** By the id of the partition. */
-export type Statuses = ReadonlyMap<number, PartitionStatus>;
+export type Statuses = ReadonlyMap<number, ToldStatus>;
 
 export type FromPartitionThread =
   | { readonly kind: 'opened'; readonly statuses: Statuses }

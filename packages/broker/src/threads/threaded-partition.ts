@@ -9,13 +9,13 @@ import {
   type Respond,
   type ValueType,
 } from '@grevy/protocol';
-import { readLocalLog } from '../backup/read-local-log.js';
 import type { PartitionContext } from '../partition/partition-context.js';
 import type { PartitionPort } from '../partition/partition-port.js';
-import type { PartitionSettings } from '../partition/partition-settings.js';
-import type { Answer, Question } from './thread-messages.js';
+import type { Answer, Question, ToldStatus } from './thread-messages.js';
 
 const INTERNAL_TENANTS: readonly string[] = [DEFAULT_TENANT_ID];
+
+let lastReading = 0;
 
 /** The way to the thread, which other partitions may share. */
 export interface ThreadLink {
@@ -27,24 +27,29 @@ export interface ThreadLink {
 
 export class ThreadedPartition implements PartitionPort {
   constructor(
-    private readonly settings: PartitionSettings,
+    readonly partitionId: number,
     readonly context: PartitionContext,
     private readonly thread: ThreadLink,
-    private currentStatus: PartitionStatus,
+    private told: ToldStatus,
   ) {}
 
-  get partitionId(): number {
-    return this.settings.partitionId;
+  get epoch(): number | undefined {
+    return this.told.epoch;
   }
 
   get status(): PartitionStatus {
-    return this.currentStatus;
+    return this.told.status;
   }
 
-  statusIs(status: PartitionStatus): void {
-    const changed = status.health !== this.currentStatus.health;
-    this.currentStatus = status;
+  statusIs(told: ToldStatus): void {
+    const changed = told.status.health !== this.status.health;
+    this.told = told;
     if (changed) this.context.statusChanged();
+  }
+
+  /** It was closed, or its thread has ended. */
+  ended(): void {
+    this.statusIs({ status: { ...this.status, health: 'DEAD' } });
   }
 
   submit<V extends ValueType>(request: CommandRequest<V>, respond: Respond): number | undefined {
@@ -70,8 +75,18 @@ export class ThreadedPartition implements PartitionPort {
     await this.thread.ask({ kind: 'operate', operation });
   }
 
-  readLog(lastPosition: number): AsyncIterable<LogBatch> {
-    return readLocalLog(this.settings.directories, lastPosition);
+  async *readLog(lastPosition: number): AsyncGenerator<LogBatch> {
+    const reading = (lastReading += 1);
+    try {
+      for (;;) {
+        const { batches } = await this.thread.ask({ kind: 'read-log', reading, lastPosition });
+        if (batches === undefined) throw new Error(`Partition ${this.partitionId} has stopped.`);
+        if (batches.length === 0) return;
+        yield* batches;
+      }
+    } finally {
+      await this.thread.ask({ kind: 'end-reading', reading });
+    }
   }
 
   async metrics(): Promise<object[]> {

@@ -2,7 +2,13 @@
 import { NO_BYTES, type Runtime, type Timer } from '@grevy/protocol';
 import type { ClusterChannel } from '../cluster-channel.js';
 import { BEAT_MS } from '../limits.js';
-import { decodeBeat, encodeBeat, type NodeBeat, type PartitionBeat } from './node-beat.js';
+import {
+  decodeBeat,
+  encodeBeat,
+  type BrokerIdentity,
+  type NodeBeat,
+  type PartitionBeat,
+} from './node-beat.js';
 import { ProcessWatch } from './process-watch.js';
 
 /** Subject of the wish that the preferred replicas lead. */
@@ -13,14 +19,20 @@ export function rebalance(channel: ClusterChannel): void {
   channel.publish(REBALANCE, NO_BYTES);
 }
 
-export interface MembershipOptions extends Omit<NodeBeat, 'partitions' | 'wallMs'> {
+export interface MembershipOptions extends BrokerIdentity {
   readonly channel: ClusterChannel;
   readonly runtime: Runtime;
+  /** On a thread that has some of the partitions: it does not beat itself, but tells the thread that does. */
+  readonly thread?: {
+    /** Unique in the cluster: letters and digits. */
+    readonly name: string;
+    tell(partitions: readonly PartitionBeat[], isNews: boolean): void;
+  };
 }
 
 export class Membership {
   readonly #options: MembershipOptions;
-  readonly #partitions = new Map<number, () => PartitionBeat>();
+  readonly #partitions = new Map<number, () => PartitionBeat | undefined>();
   readonly #listeners = new Set<(beat: NodeBeat) => void>();
   readonly #standAsideListeners = new Set<() => void>();
   readonly #unsubscribe: () => void;
@@ -31,7 +43,11 @@ export class Membership {
 
   constructor(options: MembershipOptions) {
     this.#options = options;
-    this.#processes = new ProcessWatch(options);
+    const { thread } = options;
+    this.#processes = new ProcessWatch({
+      ...options,
+      ...(thread && { member: thread.name, onlyWatches: true }),
+    });
     this.#unsubscribe = options.channel.subscribe('beat', ({ bytes }) => this.#heard(bytes));
     this.#beat();
   }
@@ -44,6 +60,11 @@ export class Membership {
     return this.#options.member;
   }
 
+  get identity(): BrokerIdentity {
+    const { nodeId, member, version, host, port, shape } = this.#options;
+    return { nodeId, member, version, host, port, shape };
+  }
+
   get version(): string {
     return this.#options.version;
   }
@@ -54,7 +75,7 @@ export class Membership {
   }
 
   get leadsAny(): boolean {
-    return [...this.#partitions.values()].some((state) => state().role === 'leader');
+    return this.#beats().some(({ role }) => role === 'leader');
   }
 
   standAside(standsAside: boolean): void {
@@ -68,15 +89,19 @@ export class Membership {
     return () => this.#standAsideListeners.delete(listener);
   }
 
-  /** Adds a partition to the beats. @returns a function that takes it out */
-  add(partitionId: number, state: () => PartitionBeat): () => void {
+  /** Adds a partition to the beats, as long as its state is known. @returns a function that takes it out */
+  add(partitionId: number, state: () => PartitionBeat | undefined): () => void {
     this.#partitions.set(partitionId, state);
-    return () => this.#partitions.delete(partitionId);
+    return () => {
+      this.#partitions.delete(partitionId);
+      // The thread may end before its next beat.
+      this.#options.thread?.tell(this.#beats(), false);
+    };
   }
 
   /** Something has changed that the others wait for. */
   announce(): void {
-    if (!this.#isClosed) this.#options.channel.publish('beat', this.#encodeOwn());
+    this.#tell(true);
   }
 
   /** Calls with the beats of other brokers. */
@@ -106,15 +131,20 @@ export class Membership {
   }
 
   #beat(): void {
-    this.announce();
+    this.#tell(false);
     this.#timer = this.#options.runtime.after(BEAT_MS, () => this.#beat());
   }
 
-  #encodeOwn(): Uint8Array {
-    const { nodeId, member, version, host, port, shape, runtime } = this.#options;
-    const partitions = [...this.#partitions.values()].map((state) => state());
-    const wallMs = runtime.now();
-    return encodeBeat({ nodeId, member, version, host, port, wallMs, shape, partitions });
+  #tell(isNews: boolean): void {
+    if (this.#isClosed) return;
+    const { thread, channel, runtime } = this.#options;
+    const partitions = this.#beats();
+    if (thread !== undefined) thread.tell(partitions, isNews);
+    else channel.publish('beat', encodeBeat({ ...this.identity, wallMs: runtime.now(), partitions }));
+  }
+
+  #beats(): readonly PartitionBeat[] {
+    return [...this.#partitions.values()].map((state) => state()).filter((beat) => beat !== undefined);
   }
 
   #heard(bytes: Uint8Array): void {

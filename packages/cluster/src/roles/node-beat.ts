@@ -33,6 +33,9 @@ export interface NodeBeat {
   readonly partitions: readonly PartitionBeat[];
 }
 
+/** What all beats of a process say. */
+export type BrokerIdentity = Omit<NodeBeat, 'partitions' | 'wallMs'>;
+
 const ROLES: readonly unknown[] = ['leader', 'resigned', 'follower', 'failed'];
 const decoder = new TextDecoder();
 

@@ -12,6 +12,8 @@ import { NO_LEADER_MS, PROBE_AGAIN_MS, PROBE_MS, PROBES_UNTIL_GONE, STEADY_AFTER
 export interface ProcessWatchOptions {
   readonly nodeId: number;
   readonly member: string;
+  /** Whether another thread of this process shows that it is there. */
+  readonly onlyWatches?: boolean;
   readonly channel: ClusterChannel;
   readonly runtime: Runtime;
 }
@@ -39,10 +41,10 @@ export class ProcessWatch {
 
   constructor(options: ProcessWatchOptions) {
     this.#options = options;
-    const { nodeId, member, channel } = options;
+    const { nodeId, member, channel, onlyWatches = false } = options;
     this.#subscriptions = [
       // As long as somebody subscribes, the process is there. Older versions wait for an answer.
-      channel.subscribe(`node.${nodeId}`, ({ answer }) => answer(NO_BYTES)),
+      ...(onlyWatches ? [] : [channel.subscribe(`node.${nodeId}`, ({ answer }) => answer(NO_BYTES))]),
       channel.subscribe(`ended.${member}.>`, ({ subject, isUndelivered = false }) => {
         if (isUndelivered) this.#missed(Number(subject.split('.').at(-1)));
       }),

@@ -70,9 +70,9 @@ export const CLUSTER_SETTINGS = {
   }),
   'grevy.broker.partitionThreads': optionalInteger({
     field: 'broker.maxThreads',
-    min: 1,
+    min: 0,
     documentation:
-      'Threads that the partitions of a single broker share, when there are several. By default one for each core but one.',
+      'Threads that the partitions of a broker share, when it has several; with 0 they stay on its main thread. By default one for each core but one, in a cluster on two cores 0.',
   }),
   'zeebe.broker.threads.cpuThreadCount': integer({
     default: 2,

@@ -66,7 +66,8 @@ export const DATA_SETTINGS = {
   'zeebe.broker.data.disk.freeSpace.replication': dataSize({
     default: '1GB',
     min: 0,
-    documentation: 'Below this much free space the log should not grow any more; it is reported as an error.',
+    documentation:
+      'Below this much free space the log should not grow any more; it is reported as an error, and a broker of a cluster leads nothing and keeps no copies.',
   }),
   'zeebe.broker.data.diskUsageMonitoringEnabled': toggle({
     default: true,

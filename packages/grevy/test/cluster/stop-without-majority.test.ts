@@ -44,9 +44,9 @@ describe.skipIf(NATS_SERVER === undefined)('a broker without a majority', () => 
   test('given one whose others are lost, when it is stopped, then it ends in good order', async () => {
     const cluster = await RunningCluster.start({ size: 3, partitionsCount: 3 });
     cleanUp.push(() => cluster.destroy());
+    await cluster.kill(0, { withServer: true });
     await cluster.kill(1, { withServer: true });
-    await cluster.kill(2, { withServer: true });
 
-    expect(await cluster.stopBroker(0)).toBe(0);
+    expect(await cluster.stopBroker(2)).toBe(0);
   }, 120_000);
 });

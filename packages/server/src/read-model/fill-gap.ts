@@ -2,17 +2,19 @@
  * Restores what the read model has missed: its file was lost, or it was switched off while the log went on. What the log
  * still has becomes history; what ran at the newest checkpoint comes from the engine's state.
  */
+import { join } from 'node:path';
 import { EngineState } from '@grevy/engine';
-import type { PartitionDirectories } from '@grevy/broker';
-import type { KnownPast } from '@grevy/cluster';
+import type { BrokerLogger, PartitionDirectories } from '@grevy/broker';
+import type { FillHistory, KnownPast } from '@grevy/cluster';
 import { decodeRecords, LocalLogReader, LogError } from '@grevy/log';
-import type { StartedReadModel } from '@grevy/read-model';
+import { gapsOf, READ_MODEL_FILE, type Gaps } from '@grevy/read-model';
+import { SYSTEM_RUNTIME } from '@grevy/runtime';
 import { CheckpointStore } from '@grevy/store';
 import { runningState } from './running-state.js';
 
 /** @returns whether there was a gap */
-export async function fillGap(
-  readModel: StartedReadModel,
+async function fillGap(
+  readModel: Gaps,
   { partitionId, firstPosition, checkpoints, records }: KnownPast,
 ): Promise<boolean> {
   const { position } = checkpoints;
@@ -29,9 +31,26 @@ export async function fillGap(
   return true;
 }
 
-/** The same for a partition whose log is on this disk. */
+/** For replicas. @param directory with the read model of each; undefined when the server keeps none */
+export function fillReplicaHistory(
+  directory: string | undefined,
+  logger: BrokerLogger,
+): FillHistory | undefined {
+  if (directory === undefined) return undefined;
+  return async (past) => {
+    const { partitionId } = past;
+    const file = join(directory, String(partitionId), READ_MODEL_FILE);
+    if (!(await fillGap(gapsOf(file, SYSTEM_RUNTIME), past))) return;
+    logger.warn(
+      { partitionId },
+      `This broker has missed records of partition ${partitionId}: its history of what has ended begins anew, and what runs is complete`,
+    );
+  };
+}
+
+/** For a partition whose log is on this disk. @returns whether there was a gap */
 export async function fillGapOfLocalLog(
-  readModel: StartedReadModel,
+  readModel: Gaps,
   partitionId: number,
   directories: PartitionDirectories,
 ): Promise<boolean> {

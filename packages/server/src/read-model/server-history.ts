@@ -10,7 +10,6 @@ import { clusterReadModel } from '../cluster/cluster-read-model.js';
 import { fetchHistory, HistoryCopies } from '../cluster/history-copies.js';
 import type { ReadModelSettings } from '../configuration/read-model-options.js';
 import { IncidentLog } from '../logging/incident-log.js';
-import { fillGap } from './fill-gap.js';
 import { historyDirectory, openHistory, startHistory } from './start-history.js';
 
 export interface ServerHistory {
@@ -56,7 +55,7 @@ export async function startServerHistory(options: ServerHistoryOptions): Promise
 async function startReplicaHistories(
   settings: ReadModelSettings,
   dataDirectory: string,
-  { partitionIds, questions, othersMayHaveHistory, fillHistoryWith }: JoinedCluster,
+  { partitionIds, questions, othersMayHaveHistory }: JoinedCluster,
   logger: BrokerLogger,
 ): Promise<ServerHistory> {
   const incidents = new IncidentLog(logger, () => SYSTEM_RUNTIME.now());
@@ -90,15 +89,6 @@ async function startReplicaHistories(
     },
     SYSTEM_RUNTIME,
   );
-  fillHistoryWith?.(async (past) => {
-    const started = histories.get(past.partitionId);
-    if (started === undefined || !(await fillGap(started, past))) return;
-    const { partitionId } = past;
-    logger.warn(
-      { partitionId },
-      `This broker has missed records of partition ${partitionId}: its history of what has ended begins anew, and what runs is complete`,
-    );
-  });
   return {
     readModel: clusterReadModel(questions),
     ownReadModel: (partitionId) => histories.get(partitionId)?.readModel,

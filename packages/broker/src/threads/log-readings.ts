@@ -1,0 +1,30 @@
+/** The log of a partition on its way to the broker's thread, for a backup: piece by piece, as fast as that asks. */
+import type { LogBatch } from '@grevy/log';
+import { LOG_PIECE_BYTES } from '../limits.js';
+import type { PartitionPort } from '../partition/partition-port.js';
+
+export class LogReadings {
+  readonly #readings = new Map<number, AsyncIterator<LogBatch>>();
+
+  /** The next batches of a reading, which begins with its first piece; none at its end. @throws as `readLog` */
+  async piece(reading: number, partition: PartitionPort, lastPosition: number): Promise<readonly LogBatch[]> {
+    const batches = this.#readings.get(reading) ?? partition.readLog(lastPosition)[Symbol.asyncIterator]();
+    this.#readings.set(reading, batches);
+    const piece: LogBatch[] = [];
+    for (let bytes = 0; bytes < LOG_PIECE_BYTES;) {
+      const next = await batches.next();
+      if (next.done === true) break;
+      const { firstPosition, lastPosition: last, epoch, batchNumber, payload } = next.value;
+      // With a view, all of its buffer would be sent.
+      piece.push({ firstPosition, lastPosition: last, epoch, batchNumber, payload: new Uint8Array(payload) });
+      bytes += payload.length;
+    }
+    return piece;
+  }
+
+  async end(reading: number): Promise<void> {
+    const batches = this.#readings.get(reading);
+    this.#readings.delete(reading);
+    await batches?.return?.();
+  }
+}

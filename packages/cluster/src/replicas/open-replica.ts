@@ -1,0 +1,98 @@
+/** Opens the replica of a partition with what it needs of its cluster, on whichever thread. */
+import type { PartitionContext, PartitionPort, PartitionSettings } from '@grevy/broker';
+import type { PartitionLog } from '@grevy/log';
+import type { Runtime } from '@grevy/protocol';
+import type { Cluster } from '../open-cluster.js';
+import { replicasOf, type ClusterShape } from '../partition-distribution.js';
+import type { Membership } from '../roles/membership.js';
+import { CheckpointFiles } from './checkpoint-files.js';
+import type { FillHistory } from './missed-history.js';
+import type { ReplicaDisk } from './replica-disk.js';
+import { ReplicaHost } from './replica-host.js';
+import { sharedPositions } from './shared-positions.js';
+
+/** What the replicas of a broker have in common. */
+export interface ReplicaSurroundings {
+  /** A simulation has no servers that lead streams or keep copies. */
+  readonly cluster: Pick<Cluster, 'log' | 'logSize' | 'notes' | 'snapshots'> &
+    Partial<Pick<Cluster, 'leadStreamHere' | 'missingCopies'>>;
+  readonly shape: ClusterShape;
+  readonly membership: Membership;
+  readonly electionTimeoutMs: number;
+  readonly fillHistory?: FillHistory | undefined;
+  /** Called when the others can be reached, before the replica takes part; rejects when this broker cannot. */
+  readonly mayJoin?: (() => Promise<void>) | undefined;
+  /** Where a replica keeps its checkpoints; in the data directory by default. */
+  readonly openDisk?: ((partitionId: number) => ReplicaDisk) | undefined;
+  /** Aborts when the broker is stopped. */
+  readonly stopped?: AbortSignal | undefined;
+}
+
+/** Waits for the majority of its log. @throws as `Cluster.log` and `ReplicaHost.open` */
+export async function openReplica(
+  surroundings: ReplicaSurroundings,
+  settings: PartitionSettings,
+  context: PartitionContext,
+  runtime: Runtime,
+): Promise<PartitionPort> {
+  const { cluster, shape, membership, electionTimeoutMs, fillHistory, mayJoin, openDisk, stopped } =
+    surroundings;
+  const { partitionId } = settings;
+  const disk = openDisk?.(partitionId) ?? checkpointFiles(settings);
+  const sharedParts = async () => {
+    const log = await cluster.log(partitionId, disk.checkpoints.position);
+    const [notes, snapshots] = await Promise.all([
+      cluster.notes(partitionId),
+      cluster.snapshots(partitionId),
+    ]);
+    await mayJoin?.();
+    return { log, notes, snapshots };
+  };
+  const { log, notes, snapshots } = await sharedParts().catch(async (error: unknown) => {
+    await disk.close();
+    throw error;
+  });
+  return untilStopped(log, stopped, () =>
+    ReplicaHost.open({
+      settings,
+      context,
+      runtime,
+      disk,
+      log,
+      release: { snapshots, logSize: () => cluster.logSize(partitionId) },
+      stream: {
+        leadHere: async () => cluster.leadStreamHere?.(partitionId),
+        missingCopies: async () => cluster.missingCopies?.(partitionId) ?? [],
+      },
+      fillHistory,
+      membership,
+      sharedPositions: sharedPositions(notes, partitionId),
+      replicas: replicasOf(partitionId, shape),
+      electionTimeoutMs,
+    }),
+  );
+}
+
+/** What waits for a log without a majority ends when the broker is stopped. */
+export async function untilStopped<T>(
+  log: PartitionLog,
+  stopped: AbortSignal | undefined,
+  waiting: () => Promise<T>,
+): Promise<T> {
+  const close = () => void log.close();
+  // Node.js warns of more than ten listeners on one signal, and a broker may have more partitions.
+  const own = stopped && AbortSignal.any([stopped]);
+  own?.addEventListener('abort', close);
+  if (own?.aborted === true) close();
+  try {
+    return await waiting();
+  } finally {
+    own?.removeEventListener('abort', close);
+  }
+}
+
+/** @throws when the checkpoint is damaged */
+function checkpointFiles({ directories }: PartitionSettings): CheckpointFiles {
+  if (directories === undefined) throw new Error('A replica needs a data directory.');
+  return new CheckpointFiles(directories.state);
+}

@@ -1,0 +1,34 @@
+/** What a broker and a thread of its replicas tell each other besides what every thread of partitions is told (ADR 104). */
+import type { PartitionSettings } from '@grevy/broker';
+import type { ClusterSettings } from '../cluster-settings.js';
+import type { ClientAccess } from '../nats/server-configuration.js';
+import type { BrokerIdentity, PartitionBeat } from '../roles/node-beat.js';
+
+/** The program that runs a thread of replicas by `serveReplicas`, and plain data for it. */
+export interface ReplicaProgram<Own = unknown> {
+  readonly entry: URL;
+  readonly own: Own;
+}
+
+/** What the thread begins with. */
+export interface ReplicaThreadData<Own = unknown> {
+  readonly partitions: readonly PartitionSettings[];
+  readonly settings: ClusterSettings;
+  /** Of the `nats-server` beside the broker; undefined where it has none. */
+  readonly server: ClientAccess | undefined;
+  readonly identity: BrokerIdentity;
+  readonly electionTimeoutMs: number;
+  readonly own: Own;
+}
+
+export type ToReplicas =
+  | { readonly kind: 'stand-aside'; readonly standsAside: boolean }
+  /** Those that have not opened yet wait for no other broker any more. */
+  | { readonly kind: 'stop-waiting' };
+
+export interface FromReplicas {
+  readonly kind: 'beats';
+  readonly partitions: readonly PartitionBeat[];
+  /** Whether the other brokers wait for it. */
+  readonly isNews: boolean;
+}

@@ -1,0 +1,74 @@
+/** Starts the threads of a broker's replicas, and keeps them and the broker informed of each other (ADR 104). */
+import { Worker } from 'node:worker_threads';
+import type { PartitionPort, StartWorker } from '@grevy/broker';
+import type { ClusterSettings } from '../cluster-settings.js';
+import type { JoiningBroker } from '../joining-broker.js';
+import type { Cluster } from '../open-cluster.js';
+import { partitionsOf } from '../partition-distribution.js';
+import type { Membership } from '../roles/membership.js';
+import type { FromReplicas, ReplicaProgram, ReplicaThreadData, ToReplicas } from './replica-messages.js';
+import { ThreadBeats } from './thread-beats.js';
+
+export interface ReplicaThreadsOptions extends Pick<
+  JoiningBroker,
+  'electionTimeoutMs' | 'runtime' | 'stopped'
+> {
+  readonly cluster: Pick<Cluster, 'server' | 'notes' | 'beginCatchingUp'>;
+  readonly settings: ClusterSettings;
+  readonly program: ReplicaProgram;
+  /** Called when the others can be reached; rejects when this broker cannot take part. */
+  readonly mayJoin: () => Promise<void>;
+}
+
+export class ReplicaThreads {
+  readonly #workers: Worker[] = [];
+
+  constructor(private readonly options: ReplicaThreadsOptions) {}
+
+  /** See `BrokerCluster.openOnThreads`. */
+  async open(
+    membership: Membership,
+    dealOut: (startWorker: StartWorker) => Promise<readonly PartitionPort[]>,
+  ): Promise<readonly PartitionPort[]> {
+    const { cluster, settings, mayJoin, stopped } = this.options;
+    // The others can be reached when a stream answers. Only its replica may create a log: it knows whether there was one.
+    await Promise.all(
+      partitionsOf(settings.nodeId, settings).map((partitionId) => cluster.notes(partitionId)),
+    );
+    await mayJoin();
+    stopped?.throwIfAborted();
+    stopped?.addEventListener('abort', () => this.#tell({ kind: 'stop-waiting' }));
+    membership.onStandAside(() => this.#tell({ kind: 'stand-aside', standsAside: membership.standsAside }));
+    const partitions = await dealOut((...options) => this.#start(membership, ...options));
+    cluster.beginCatchingUp();
+    return partitions;
+  }
+
+  #start(membership: Membership, ...[partitions, resourceLimits]: Parameters<StartWorker>): Worker {
+    const { cluster, settings, program, electionTimeoutMs, runtime } = this.options;
+    const workerData: ReplicaThreadData = {
+      partitions,
+      settings,
+      server: cluster.server,
+      identity: membership.identity,
+      electionTimeoutMs,
+      own: program.own,
+    };
+    const worker = new Worker(program.entry, { workerData, resourceLimits });
+    const beats = new ThreadBeats(
+      partitions.map(({ partitionId }) => partitionId),
+      membership,
+      runtime,
+    );
+    worker.on('message', (message: FromReplicas | { readonly kind?: undefined }) => {
+      if (message.kind === 'beats') beats.told(message);
+    });
+    worker.once('exit', () => beats.ended());
+    this.#workers.push(worker);
+    return worker;
+  }
+
+  #tell(message: ToReplicas): void {
+    for (const worker of this.#workers) worker.postMessage(message);
+  }
+}
