@@ -3,6 +3,7 @@ export type {
   AppendOutcome,
   AppendRequest,
   FollowedBatch,
+  HandOver,
   LeaderInfo,
   Leadership,
   LogBatch,

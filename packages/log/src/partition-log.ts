@@ -55,6 +55,9 @@ export interface LeaderInfo {
   readonly version: string;
 }
 
+/** The last entry of an epoch whose writer has nothing on its way, and sends nothing any more. */
+export type HandOver = Pick<LogCursor, 'epoch' | 'entry'>;
+
 export type Leadership =
   | {
       readonly kind: 'leading';
@@ -86,9 +89,10 @@ export interface PartitionLog {
   /**
    * Tries once to lead behind `at`; the leader before is fenced. It settles within about `timeoutMs`, unless the mark is
    * on the log by then.
+   * @param handedOver what a writer before has said when it was closed; it spares fencing that one
    * @throws {LogError} CORRUPT, LOST, CLOSED, DISK_FULL, IO_FAILED
    */
-  lead(at: LogCursor, leader: LeaderInfo, timeoutMs: number): Promise<Leadership>;
+  lead(at: LogCursor, leader: LeaderInfo, timeoutMs: number, handedOver?: HandOver): Promise<Leadership>;
   /** Lets go of what lies wholly below the position. More may be kept than asked. */
   releaseBefore(position: number): Promise<void>;
   /** Waits for the appends in flight, then frees everything. Later calls fail with CLOSED. */
@@ -115,6 +119,8 @@ export interface LogWriter {
   readonly stalledSince: number | undefined;
   /** Behind its last append that is durable. Only the writer of a log that others share tells it. */
   readonly confirmed?: LogCursor | undefined;
+  /** Of a writer of a shared log that was closed with all its appends confirmed. */
+  readonly handOver?: HandOver | undefined;
   /** Refuses what comes and waits for what is in flight. The log can still be followed. */
   close(): Promise<void>;
 }

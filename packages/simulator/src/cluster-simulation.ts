@@ -149,6 +149,7 @@ class SimulatedCluster {
         this.runtime.after(this.#upTo(2000), () => this.#restart(nodeId, this.#upTo(5000)));
       },
       () => processes.forEach((_, each) => this.#restart(each, this.#upTo(1000))),
+      () => this.#brokers.rebalance(nodeId),
     ];
     faults[Math.floor(this.#upTo(faults.length))]?.();
   }

@@ -81,6 +81,11 @@ export class SimulatedBrokers {
     });
   }
 
+  /** Has all leaders hand over that are not the preferred ones. */
+  rebalance(nodeId: number): void {
+    this.processes[nodeId]?.defer(() => this.#brokers[nodeId]?.rebalance());
+  }
+
   /** The machine of a broker that was killed loses its data. */
   wipe(nodeId: number): void {
     this.streams.forEach((_, index) => this.#disks.delete(`${nodeId}/${index + 1}`));

@@ -51,6 +51,10 @@ export class Replicas<State> {
     this.all[nodeId] = this.#start(nodeId);
   }
 
+  delayAppendsOf({ process }: Replica<State>, delayMs: number): void {
+    this.#stream.delaysMs.set(process, delayMs);
+  }
+
   rebalance(): void {
     rebalance(this.#network.connect(new SimulatedProcess(this.runtime)));
   }

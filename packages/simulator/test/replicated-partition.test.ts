@@ -1,6 +1,6 @@
 /** Who leads a partition, with a state that is the list of what was appended. */
 import type { FollowingState, LeadingState } from '@grevy/cluster';
-import { LOG_START, type FollowedBatch, type LogCursor, type LogWriter } from '@grevy/log';
+import { LOG_START, type FollowedBatch, type HandOver, type LogCursor, type LogWriter } from '@grevy/log';
 import { beforeEach, expect, test } from 'vitest';
 import { Replicas } from './replicas.js';
 
@@ -13,6 +13,8 @@ class List implements FollowingState, LeadingState {
   });
   #writer: LogWriter | undefined;
   #position = 0;
+  /** The mark, and what has fenced the leader before. */
+  entriesToLead = 0;
 
   apply(batch: FollowedBatch): void {
     this.cursor = batch.cursor;
@@ -22,6 +24,7 @@ class List implements FollowingState, LeadingState {
   lead(writer: LogWriter, at: LogCursor): LeadingState {
     this.#writer = writer;
     this.#position = at.position;
+    this.entriesToLead = at.entry - this.cursor.entry;
     return this;
   }
 
@@ -35,8 +38,9 @@ class List implements FollowingState, LeadingState {
     return isDurable;
   }
 
-  resign(): Promise<void> {
-    return Promise.resolve();
+  async resign(): Promise<HandOver | undefined> {
+    await this.#writer?.close();
+    return this.#writer?.handOver;
   }
 
   close(): Promise<void> {
@@ -73,9 +77,10 @@ test('given a leader that hangs, then another one leads, and it follows when it 
   await replicas.until(() => first.partition.role === 'follower' && first.state.texts.length === 2);
   expect(first.state.texts).toEqual(['one', 'two']);
   expect(second.partition.role).toBe('leader');
+  expect(second.state.entriesToLead).toBe(8);
 });
 
-test('given a leader that is closed, then it resigns and the next one leads', async () => {
+test('given a leader that is closed, then it resigns and the next one leads with its mark alone', async () => {
   const first = await replicas.leader();
   await replicas.drive(first.state.add('one'));
   await replicas.drive(first.partition.close());
@@ -83,6 +88,18 @@ test('given a leader that is closed, then it resigns and the next one leads', as
 
   const second = await replicas.leader(first);
   expect(second.state.texts).toEqual(['one']);
+  expect(second.state.entriesToLead).toBe(1);
+});
+
+test('given a leader that is closed with an append on its way, then the next one fences it', async () => {
+  const first = await replicas.leader();
+  replicas.delayAppendsOf(first, 8000);
+  const adding = first.state.add('late').catch(() => false);
+
+  await replicas.drive(first.partition.close());
+
+  expect(await adding).toBe(false);
+  expect((await replicas.leader(first)).state.entriesToLead).toBe(8);
 });
 
 test('given a leader that is not the preferred one, when the cluster is balanced, then the preferred one leads', async () => {

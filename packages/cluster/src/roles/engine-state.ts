@@ -5,7 +5,7 @@ import {
   type PartitionListener,
   type PartitionOptions,
 } from '@grevy/broker';
-import { LogError, type FollowedBatch, type LogCursor, type LogWriter } from '@grevy/log';
+import { LogError, type FollowedBatch, type HandOver, type LogCursor, type LogWriter } from '@grevy/log';
 import type { CheckpointStatus } from '@grevy/operations';
 import type { Runtime } from '@grevy/protocol';
 import { RESIGN_TIMEOUT_MS } from '../limits.js';
@@ -70,12 +70,14 @@ export class EngineState implements FollowingState {
   lead(writer: LogWriter): LeadingState {
     const partition = this.follower.lead(writer);
     this.onPartition(partition);
-    const resign = async (): Promise<void> => {
+    const resign = async (): Promise<HandOver | undefined> => {
       this.onPartition(undefined);
       // Without a majority the log confirms nothing. Whoever leads next goes on with what it has.
       const timer = this.runtime.after(RESIGN_TIMEOUT_MS, () => void writer.close());
       await partition.drain();
       timer.cancel();
+      await writer.close();
+      return writer.handOver;
     };
     return {
       fenced: this.fenced,
@@ -83,7 +85,6 @@ export class EngineState implements FollowingState {
       close: async () => {
         await resign();
         await partition.close();
-        await writer.close();
       },
     };
   }

@@ -13,6 +13,8 @@ export interface PartitionBeat {
   readonly entry: number;
   /** The broker that is to lead next; a leader that resigns names it. */
   readonly successor?: number;
+  /** The last entry of its epoch; a leader that resigns with nothing on its way says it. */
+  readonly finalEntry?: number;
   /** Position from which on it still has to read the log; undefined when it does not say. */
   readonly neededPosition?: number;
   /** Whether it takes no commands for the time being. */

@@ -12,6 +12,7 @@
 import {
   LogError,
   type FollowedBatch,
+  type HandOver,
   type LeaderInfo,
   type LogCursor,
   type LogWriter,
@@ -41,7 +42,7 @@ export interface LeadingState {
   /** Resolves when an append was fenced; rejects when the partition has failed. */
   readonly fenced: Promise<void>;
   /** Takes no more commands; resolves when those it has are on the log, so that another replica may lead. */
-  resign(): Promise<void>;
+  resign(): Promise<HandOver | undefined>;
   /** Resigns, and keeps its state for the next start. */
   close(): Promise<void>;
 }
@@ -71,6 +72,8 @@ export class ReplicatedPartition {
   #epoch = 0;
   #entry = 0;
   #leading: LeadingState | undefined;
+  /** Of the leader that has resigned last, which may be this one. */
+  #handOver: HandOver | undefined;
   readonly #successors = new Successors();
   #outrun: () => void = () => undefined;
   #beginGivingWay: () => void = () => undefined;
@@ -124,7 +127,7 @@ export class ReplicatedPartition {
     this.#news();
     await this.#running;
     // The next leader need not wait for the last checkpoint of this one.
-    await this.#leading?.resign();
+    this.#handOver = await this.#leading?.resign();
     if (this.#role === 'leader') this.#become('resigned');
     await this.#leading?.close();
     for (const stop of this.#stopBeats) stop();
@@ -197,7 +200,7 @@ export class ReplicatedPartition {
 
   async #giveWay(leading: LeadingState): Promise<void> {
     const { membership, runtime } = this.#options;
-    await leading.resign();
+    this.#handOver = await leading.resign();
     this.#become('resigned');
     const nowMs = runtime.monotonicMs();
     this.#watch.leads(membership.nodeId, this.#epoch, nowMs);
@@ -216,7 +219,12 @@ export class ReplicatedPartition {
         await this.#whenTakingPart();
         continue;
       }
-      const leadership = await log.lead(state.cursor, { nodeId, member, version }, LEAD_TIMEOUT_MS);
+      const leadership = await log.lead(
+        state.cursor,
+        { nodeId, member, version },
+        LEAD_TIMEOUT_MS,
+        this.#handOver,
+      );
       if (leadership.kind === 'leading') {
         this.#epoch = leadership.writer.epoch;
         this.#entry = leadership.at.entry;
@@ -295,6 +303,8 @@ export class ReplicatedPartition {
       if (beat.epoch > this.#epoch) this.#outrun();
       return;
     }
+    const { epoch, finalEntry } = beat;
+    if (finalEntry !== undefined) this.#handOver = { epoch, entry: finalEntry };
     const isNamed = beat.successor === undefined ? undefined : beat.successor === membership.nodeId;
     this.#watch.resigned(nodeId, beat.epoch, nowMs, isNamed);
     this.#news();
@@ -311,12 +321,14 @@ export class ReplicatedPartition {
     // Who gives way leaves it to the order of the replicas.
     const isClosing = this.#role === 'resigned' && this.#closed.signal.aborted;
     const successor = isClosing ? this.#successors.best(this.#options.runtime.monotonicMs()) : undefined;
+    const handOver = this.#role === 'resigned' ? this.#handOver : undefined;
     return {
       partitionId: log.partitionId,
       role: this.#role,
       epoch: this.#epoch,
       entry: this.#entry,
       ...(successor === undefined ? {} : { successor }),
+      ...(handOver?.epoch === this.#epoch ? { finalEntry: handOver.entry } : {}),
       ...(neededPosition === undefined ? {} : { neededPosition: neededPosition() }),
       ...(isUnhealthy?.() === true ? { isUnhealthy: true } : {}),
     };

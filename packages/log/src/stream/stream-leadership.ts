@@ -6,11 +6,11 @@
  *     deposed leader knew it. What it still had on its way expects an entry before that end, so none of it can match later.
  *
  * An expected sequence number alone would not fence it: behind an entry of its own that was lost or refused, its later
- * ones match again.
+ * ones match again. Step 2 is left out behind a leader that has handed over: nothing of it is on its way.
  */
 import { NO_BYTES } from '@grevy/protocol';
 import { MAX_STREAM_APPENDS_IN_FLIGHT } from '../limits.js';
-import type { LeaderInfo, Leadership, LogCursor } from '../partition-log.js';
+import type { HandOver, LeaderInfo, Leadership, LogCursor } from '../partition-log.js';
 import { encodeMark } from './mark.js';
 import type { StreamAccess } from './stream-access.js';
 import { damagedEntry, decodeEntry, nextBatch, sameBytes, type StreamBatch } from './stream-batch.js';
@@ -37,7 +37,7 @@ export class StreamLeadership {
   constructor(private readonly access: StreamAccess) {}
 
   /** @throws {LogError} CORRUPT, LOST, CLOSED */
-  async take(at: LogCursor, leader: LeaderInfo, timeoutMs: number): Promise<TakeOver> {
+  async take(at: LogCursor, leader: LeaderInfo, timeoutMs: number, handedOver?: HandOver): Promise<TakeOver> {
     const { runtime, closed } = this.access;
     const deadlineMs = runtime.monotonicMs() + timeoutMs;
     const inTime = () => runtime.monotonicMs() < deadlineMs && !closed.aborted;
@@ -53,7 +53,8 @@ export class StreamLeadership {
       return { kind: 'behind', lastEntry: last?.entry ?? marked.entry };
     }
     this.#attempt = undefined;
-    return this.#clear(marked.cursor);
+    const isClear = handedOver?.epoch === at.epoch && handedOver.entry === at.entry;
+    return isClear ? { kind: 'leading', at: marked.cursor } : this.#clear(marked.cursor);
   }
 
   #markAt(at: LogCursor, leader: LeaderInfo): StreamBatch {

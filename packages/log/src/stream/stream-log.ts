@@ -4,7 +4,14 @@ import { SYSTEM_RUNTIME } from '@grevy/runtime';
 import type { EntryStream } from '../entry-stream.js';
 import { MAX_BATCH_PAYLOAD_BYTES } from '../limits.js';
 import { LogError } from '../log-error.js';
-import type { FollowedBatch, LeaderInfo, Leadership, LogCursor, PartitionLog } from '../partition-log.js';
+import type {
+  FollowedBatch,
+  HandOver,
+  LeaderInfo,
+  Leadership,
+  LogCursor,
+  PartitionLog,
+} from '../partition-log.js';
 import { StreamAccess } from './stream-access.js';
 import { followStream } from './stream-follower.js';
 import { StreamLeadership } from './stream-leadership.js';
@@ -51,9 +58,14 @@ export class StreamLog implements PartitionLog {
     return findInStream(this.#access, position);
   }
 
-  async lead(at: LogCursor, leader: LeaderInfo, timeoutMs: number): Promise<Leadership> {
+  async lead(
+    at: LogCursor,
+    leader: LeaderInfo,
+    timeoutMs: number,
+    handedOver?: HandOver,
+  ): Promise<Leadership> {
     this.#access.refuseClosed();
-    const takeOver = await this.#leadership.take(at, leader, timeoutMs);
+    const takeOver = await this.#leadership.take(at, leader, timeoutMs, handedOver);
     if (takeOver.kind !== 'leading') return takeOver;
     const writer = new StreamWriter(this.#access, takeOver.at, this.#maxPayloadBytes);
     this.#writer = writer;

@@ -21,7 +21,7 @@ import {
   PUBLISH_TIMEOUT_MS,
 } from '../limits.js';
 import { LogError } from '../log-error.js';
-import type { AppendOutcome, AppendRequest, LogCursor, LogWriter } from '../partition-log.js';
+import type { AppendOutcome, AppendRequest, HandOver, LogCursor, LogWriter } from '../partition-log.js';
 import { pause } from './patience.js';
 import type { StreamAccess } from './stream-access.js';
 import { damagedEntry, decodeEntry, nextBatch } from './stream-batch.js';
@@ -66,6 +66,11 @@ export class StreamWriter implements LogWriter {
 
   get confirmed(): LogCursor | undefined {
     return this.#confirmed;
+  }
+
+  get handOver(): HandOver | undefined {
+    const isWhole = this.#pending.length === 0 && this.#failure === undefined && this.#state !== 'fenced';
+    return this.#closing !== undefined && isWhole ? { epoch: this.epoch, entry: this.#end.entry } : undefined;
   }
 
   async append(request: AppendRequest): Promise<AppendOutcome> {
