@@ -7,7 +7,10 @@ const SEEDS = 300;
 const SEEDS_PER_TEST = 10;
 const FIRST_SEEDS = Array.from({ length: SEEDS / SEEDS_PER_TEST }, (_, index) => 1 + index * SEEDS_PER_TEST);
 
-test.each([[24, 'a checkpoint that a take-over had ended was called an error']])(
+test.each([
+  [24, 'a checkpoint that a take-over had ended was called an error'],
+  [263, 'so was one of a leader that resigned while its log did not answer'],
+])(
   'given brokers, network and streams that fail under seed %i (%s), then all that was confirmed ends once',
   async (seed) => {
     const { instances, faults, compared } = await simulateCluster(seed);

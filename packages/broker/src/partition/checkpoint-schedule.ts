@@ -128,8 +128,8 @@ export class CheckpointSchedule {
     try {
       await this.take();
     } catch (error) {
-      // Another broker leads, so the state is thrown away: that is no fault.
-      if (error instanceof LogError && error.code === 'FENCED') return;
+      // Another broker leads, or this one has resigned without its log, so the state is thrown away: that is no fault.
+      if (error instanceof LogError && (error.code === 'FENCED' || error.code === 'CLOSED')) return;
       this.options.listener.checkpointFailed(error);
     }
   }
