@@ -9,9 +9,10 @@ function maxThreadsWith(environment: Readonly<Record<string, string>>): number |
 
 it('given a number of threads, then the broker gets it; else it chooses itself', () => {
   expect(maxThreadsWith({ GREVY_BROKER_PARTITIONTHREADS: '3' })).toBe(3);
+  expect(maxThreadsWith({ GREVY_BROKER_PARTITIONTHREADS: '0' })).toBe(0);
   expect(maxThreadsWith({})).toBeUndefined();
 });
 
-it('given no thread at all, then the error names the setting', () => {
-  expect(() => maxThreadsWith({ GREVY_BROKER_PARTITIONTHREADS: '0' })).toThrow(/partitionThreads/i);
+it('given fewer threads than none, then the error names the setting', () => {
+  expect(() => maxThreadsWith({ GREVY_BROKER_PARTITIONTHREADS: '-1' })).toThrow(/partitionThreads/i);
 });

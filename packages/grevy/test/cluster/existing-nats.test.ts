@@ -58,6 +58,8 @@ describe.skipIf(NATS_SERVER === undefined)('a NATS that exists', { timeout: 180_
       ZEEBE_BROKER_CLUSTER_CLUSTERSIZE: String(size),
       ZEEBE_BROKER_CLUSTER_REPLICATIONFACTOR: String(size),
       ZEEBE_BROKER_CLUSTER_PARTITIONSCOUNT: '2',
+      // Threads have connections of their own.
+      GREVY_BROKER_PARTITIONTHREADS: String(nodeId),
     };
   }
 

@@ -1,4 +1,4 @@
-// A broker whose disk has no room for the logs leaves its partition to the others, and takes part again when there is room.
+// A broker whose disk has no room for the logs leaves its partitions to the others, and takes part again when there is room.
 import { rm, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
@@ -34,8 +34,8 @@ describe.skipIf(NATS_SERVER === undefined)('three brokers, and the disk of the l
   beforeAll(async () => {
     cluster = await RunningCluster.start({
       size: 3,
-      partitionsCount: 1,
-      env: { NODE_OPTIONS: DISK_THAT_FILLS },
+      partitionsCount: 2,
+      env: { NODE_OPTIONS: DISK_THAT_FILLS, GREVY_BROKER_PARTITIONTHREADS: '1' },
     });
     calls = new GatewayCalls(cluster.broker(0).address);
     await calls.call('DeployResource', { resources: RESOURCES });
