@@ -11,6 +11,12 @@ function summary(values) {
   return { count: values.length, ...percentiles(values), longest: round(Math.max(...values)) };
 }
 
+function summaries(byKind) {
+  return Object.fromEntries(
+    Object.entries(byKind).map(([kind, values]) => [kind, values.length === 0 ? 'none' : summary(values)]),
+  );
+}
+
 export async function takeOver() {
   const cluster = await BenchCluster.start({
     size: 3,
@@ -26,10 +32,7 @@ export async function takeOver() {
 
   /** From the loss of a broker to the first write that another one has confirmed, for each partition that it led. */
   async function lose(nodeId, withServer, times) {
-    const { brokers } = await probes.client.topology();
-    const led = brokers
-      .find((broker) => broker.nodeId === nodeId)
-      .partitions.flatMap(({ role, partitionId }) => (role === 'LEADER' ? [partitionId] : []));
+    const led = await ledBy(probes.client, nodeId);
     const { leaders } = await cluster.streams(nodeId);
     const lostMs = performance.now();
     await cluster.kill(nodeId, { withServer });
@@ -48,27 +51,35 @@ export async function takeOver() {
     for (const withServer of [false, true]) await lose(await leaderOfMost(probes.client), withServer, times);
   }
 
-  const pauses = [];
+  const pauses = { ofPartitionsThatItLed: [], ofOthers: [] };
   const errorsBefore = probes.errors.length;
   for (let round = 0; round < Math.ceil(ROUNDS / 4); round += 1) {
     for (const nodeId of cluster.ports.keys()) {
+      const led = await ledBy(probes.client, nodeId);
       const stoppedMs = performance.now();
       await cluster.brokers[nodeId].stop();
       await cluster.startBroker(nodeId);
       await steady();
-      for (const partitionId of probes.writes.keys())
-        pauses.push(probes.longestPauseSince(partitionId, stoppedMs));
+      for (const partitionId of probes.writes.keys()) {
+        const kind = led.includes(partitionId) ? 'ofPartitionsThatItLed' : 'ofOthers';
+        pauses[kind].push(probes.longestPauseSince(partitionId, stoppedMs));
+      }
     }
   }
   const errors = probes.errors.length - errorsBefore;
   await probes.end();
   await cluster.destroy();
   return {
-    firstWriteAfterLossMs: Object.fromEntries(
-      Object.entries(times).map(([kind, values]) => [kind, values.length === 0 ? 'none' : summary(values)]),
-    ),
-    rollingRestart: { longestPauseOfEachPartitionMs: summary(pauses), errors },
+    firstWriteAfterLossMs: summaries(times),
+    rollingRestart: { longestPauseMs: summaries(pauses), errors },
   };
+}
+
+async function ledBy(client, nodeId) {
+  const { brokers } = await client.topology();
+  return brokers
+    .find((broker) => broker.nodeId === nodeId)
+    .partitions.flatMap(({ role, partitionId }) => (role === 'LEADER' ? [partitionId] : []));
 }
 
 async function leaderOfMost(client) {
