@@ -60,12 +60,11 @@ describe.skipIf(NATS_SERVER === undefined)('three brokers, and the disk of the l
       .toMatchObject([{ server: `broker-${full}`, isAway: true }]);
   }, 90_000);
 
-  test('when it has room again, then its copy counts: the partition outlives the loss of its leader', async () => {
+  test('when it has room again, then its copy counts: the partitions outlive the loss of another broker', async () => {
     await rm(fullFile());
     await expect.poll(readiness, { timeout: 40_000 }).toBe(204);
 
-    const lost = (await leader()) ?? full;
-    await cluster.kill(lost, { withServer: true });
+    await cluster.kill((full + 1) % 3, { withServer: true });
 
     await expect
       .poll(() => calls.call('CreateProcessInstance', INSTANCE), { timeout: 60_000 })

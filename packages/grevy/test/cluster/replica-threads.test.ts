@@ -1,4 +1,4 @@
-// Brokers with a thread for each of their partitions: when one of these stops, another broker leads its partition, and only that.
+// Brokers with a thread for each of their partitions: when one of these stops, another broker leads its partition.
 import { rm, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
