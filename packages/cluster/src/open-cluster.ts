@@ -74,7 +74,7 @@ export async function openCluster(settings: ClusterSettings, context: ClusterCon
   return clusterOn(settings, context, (waiting) => natsOfBroker(settings, waiting));
 }
 
-/** @throws as `connect` */
+/** The cluster over one connection; each thread of replicas has its own. @throws as `connect` */
 export async function clusterOn(
   settings: ClusterSettings,
   { runtime, onWaiting = () => undefined, stopped, ...patience }: ClusterContext,

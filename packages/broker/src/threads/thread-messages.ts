@@ -29,6 +29,7 @@ export interface ToPartitionThread {
   readonly question: Question;
 }
 
+/** How a partition was when its thread last said so. */
 export type ToldStatus = Pick<PartitionPort, 'status' | 'epoch'>;
 
 /** By the id of the partition. */

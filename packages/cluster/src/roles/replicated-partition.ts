@@ -167,7 +167,7 @@ export class ReplicatedPartition {
     }
   }
 
-  /** Or when it is closed. */
+  /** Resolves when its broker takes part again, or it is closed. */
   async #whenTakingPart(): Promise<void> {
     while (this.#options.membership.standsAside && !this.#closed.signal.aborted) {
       await new Promise<void>((resolve) => {

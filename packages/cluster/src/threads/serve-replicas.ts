@@ -12,7 +12,7 @@ import { openReplica, type ReplicaSurroundings } from '../replicas/open-replica.
 import { Membership } from '../roles/membership.js';
 import type { FromReplicas, ReplicaThreadData, ToReplicas } from './replica-messages.js';
 
-/** @param fillHistoryWith is given the logger of the thread */
+/** Opens the replicas of this thread; how that ends, the broker is told over the port. */
 export function serveReplicas(
   port: MessagePort,
   data: ReplicaThreadData,
