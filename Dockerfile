@@ -1,5 +1,5 @@
 # Grevy's server and command line, built from this folder: docker build --tag grevy .
-# The engine for tests in Java (docs/testing.md): docker build --target test-engine --tag grevy-test-engine .
+# The engine for tests in Java (docs/guides/testing.md): docker build --target test-engine --tag grevy-test-engine .
 #
 # The directories are those of Zeebe's image, so that volumes and mounted settings made for it fit.
 

@@ -1,7 +1,7 @@
 # Three brokers and two gateways: GREVY_CLUSTER_SECRET=… docker compose -f compose.cluster.yaml up --build
 #
-# On one machine it is for trying out; docs/cluster.md says how to spread it over several. Ports are open to this machine
-# only, because nobody is asked for a password. docs/security.md says how to change both.
+# On one machine it is for trying out; docs/guides/cluster.md says how to spread it over several. Ports are open to this machine
+# only, because nobody is asked for a password. docs/guides/security.md says how to change both.
 x-secret: &secret # Whoever knows it can join. Keep it: every later start needs the same one.
   GREVY_CLUSTER_SECRET: ${GREVY_CLUSTER_SECRET:?Set it to a text of at least 16 characters, such as that of openssl rand -hex 16}
 

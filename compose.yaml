@@ -1,6 +1,6 @@
 # One broker on this machine: docker compose up --build
 #
-# Ports are open to this machine only, because nobody is asked for a password. docs/security.md says how to change both.
+# Ports are open to this machine only, because nobody is asked for a password. docs/guides/security.md says how to change both.
 services:
   grevy:
     build: .

@@ -1,4 +1,4 @@
-// Writes docs/compatibility.md from the golden transcripts of the engine. Build first: the transcripts are read with the
+// Writes docs/reference/bpmn.md from the golden transcripts of the engine. Build first: the transcripts are read with the
 // BPMN reader of @grevy/bpmn.
 import { spawnSync } from 'node:child_process';
 import { fileURLToPath } from 'node:url';

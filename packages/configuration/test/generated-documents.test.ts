@@ -6,8 +6,8 @@ import { describe, expect, it } from 'vitest';
 import { configurationSchema } from '../src/report/configuration-schema.js';
 import { settingsDocument } from '../src/report/settings-document.js';
 
-const SCHEMA = fileURLToPath(new URL('../../../docs/configuration.schema.json', import.meta.url));
-const SETTINGS_PAGE = fileURLToPath(new URL('../../../docs/settings.md', import.meta.url));
+const SCHEMA = fileURLToPath(new URL('../../../docs/reference/configuration.schema.json', import.meta.url));
+const SETTINGS_PAGE = fileURLToPath(new URL('../../../docs/reference/settings.md', import.meta.url));
 const BEGIN = '<!-- settings: generated from the table in packages/configuration -->\n';
 const END = '<!-- end of settings -->';
 /** Set to write the files anew. */
@@ -18,13 +18,13 @@ async function formatted(text: string, file: string): Promise<string> {
 }
 
 describe('documents made from the table', () => {
-  it('has a current docs/configuration.schema.json (UPDATE_DOCUMENTS=true writes it)', async () => {
+  it('has a current docs/reference/configuration.schema.json (UPDATE_DOCUMENTS=true writes it)', async () => {
     const current = await formatted(JSON.stringify(configurationSchema()), SCHEMA);
     if (UPDATE) writeFileSync(SCHEMA, current);
     expect(readFileSync(SCHEMA, 'utf8')).toBe(current);
   });
 
-  it('has a current table in docs/settings.md (UPDATE_DOCUMENTS=true writes it)', () => {
+  it('has a current table in docs/reference/settings.md (UPDATE_DOCUMENTS=true writes it)', () => {
     const document = readFileSync(SETTINGS_PAGE, 'utf8');
     const [before = '', after = ''] = [document.split(BEGIN)[0], document.split(END)[1]];
     const current = `${before}${BEGIN}\n${settingsDocument()}\n${END}${after}`;

@@ -1,4 +1,4 @@
-// The example in docs/dmn.md must give what the page says.
+// The example in docs/reference/dmn.md must give what the page says.
 import { readFileSync } from 'node:fs';
 import { isNumber, toJson, type FeelValue } from '@grevy/feel';
 import { describe, expect, it } from 'vitest';
@@ -6,7 +6,7 @@ import { evaluateDecision, readDmn, type DecisionEvaluation } from '../src/index
 import { RUNTIME } from './facts.js';
 import { bytes, variables } from './models.js';
 
-const PAGE = readFileSync(new URL('../../../docs/dmn.md', import.meta.url), 'utf8');
+const PAGE = readFileSync(new URL('../../../docs/reference/dmn.md', import.meta.url), 'utf8');
 
 function block(language: string): string {
   return new RegExp(`\`\`\`${language}\n(.*?)\`\`\``, 's').exec(PAGE)?.[1] ?? '';
@@ -21,7 +21,7 @@ function evaluateExample(): DecisionEvaluation {
 
 const plain = (value: FeelValue): unknown => (isNumber(value) ? Number(String(value)) : value);
 
-describe('the example in docs/dmn.md', () => {
+describe('the example in docs/reference/dmn.md', () => {
   it('has the result that the page shows', () => {
     const evaluation = evaluateExample();
     const shown = /json: '(.*?)'/.exec(block('ts'))?.[1];

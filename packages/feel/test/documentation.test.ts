@@ -1,4 +1,4 @@
-// Every example of docs/feel.md is run, and every built-in function has one.
+// Every example of docs/reference/feel.md is run, and every built-in function has one.
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
@@ -6,7 +6,7 @@ import { BUILTINS } from '../src/builtins/registry.js';
 import { textOf } from '../src/index.js';
 import { evaluate, test } from './evaluate.js';
 
-const PAGE = readFileSync(join(import.meta.dirname, '../../../docs/feel.md'), 'utf8');
+const PAGE = readFileSync(join(import.meta.dirname, '../../../docs/reference/feel.md'), 'utf8');
 
 /** The rows of all tables with this header, as the texts of their cells. */
 function rowsBelow(header: string): string[][] {

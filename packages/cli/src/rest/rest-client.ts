@@ -1,4 +1,4 @@
-/** The API `/v2` of a server, which knows what has happened (docs/rest.md). */
+/** The API `/v2` of a server, which knows what has happened (docs/reference/rest.md). */
 import type { ClientSettings } from '@grevy/client';
 import { readFileSync } from 'node:fs';
 import { request as plainRequest, type IncomingMessage, type RequestOptions } from 'node:http';

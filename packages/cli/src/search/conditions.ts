@@ -1,4 +1,4 @@
-/** What the values of search terms ask of a field, in the form that `/v2` has for it (docs/rest.md). */
+/** What the values of search terms ask of a field, in the form that `/v2` has for it (docs/reference/rest.md). */
 import { canonicalJson } from '@grevy/protocol';
 import { UsageFailure } from '../terminal/failure.js';
 import { isInt64 } from '../terminal/key-argument.js';

@@ -1,4 +1,4 @@
-// The examples of the READMEs of client and grevy, and of docs/clients.md: each is a program that compiles, runs, and prints what its
+// The examples of the READMEs of client and grevy, and of docs/guides/workers.md: each is a program that compiles, runs, and prints what its
 // comments say.
 import { GrevyClient } from '@grevy/client';
 import { execFile } from 'node:child_process';
@@ -14,7 +14,9 @@ import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { ServerProcess } from '../support/server-process.js';
 
 const pathOf = (relative: string): string => fileURLToPath(new URL(relative, import.meta.url));
-const documents = ['../../../client/README.md', '../../README.md', '../../../../docs/clients.md'].map(pathOf);
+const documents = ['../../../client/README.md', '../../README.md', '../../../../docs/guides/workers.md'].map(
+  pathOf,
+);
 const model = readFileSync(pathOf('../models/order.bpmn'));
 /** Where the examples run: they may write files. */
 const workingDirectory = mkdtempSync(join(tmpdir(), 'grevy-examples-'));

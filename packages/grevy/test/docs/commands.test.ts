@@ -52,7 +52,7 @@ async function type(command: string): Promise<string> {
   return stdout;
 }
 
-describe.each(['command-line.md', 'rest.md', 'operations.md'])('docs/%s', async (page) => {
+describe.each(['reference/cli.md', 'reference/rest.md', 'guides/production.md'])('docs/%s', async (page) => {
   const commands = await commandsOf(page);
 
   it.each(commands)('$text', { timeout: 60_000 }, async ({ text, output }) => {

@@ -13,7 +13,7 @@ import { consoleSteps, patternOf } from './console-session.js';
 const run = promisify(execFile);
 const ROOT = fileURLToPath(new URL('../../../../', import.meta.url));
 
-describe.each(['README.md', 'docs/first-hour.md'])('%s', (page) => {
+describe.each(['README.md', 'docs/guides/getting-started.md'])('%s', (page) => {
   it('prints what it shows', { timeout: 300_000 }, async () => {
     // Given
     const steps = (await consoleSteps(join(ROOT, page))).filter(({ command }) => !isStart(command));

@@ -12,7 +12,7 @@ import { startServer } from '../running-server.js';
 import { consoleSteps } from './console-session.js';
 
 const ROOT = fileURLToPath(new URL('../../../../', import.meta.url));
-const PAGE = join(ROOT, 'docs/own-exporters.md');
+const PAGE = join(ROOT, 'docs/guides/custom-exporters.md');
 const TEMPLATE = join(ROOT, 'packages/exporter-api/template');
 
 it('shows the exporter of the template and its test', async () => {

@@ -11,7 +11,7 @@ const pathOf = (relative: string): string => fileURLToPath(new URL(relative, imp
 
 it('leads from a worker that throws to an order that is done', { timeout: 120_000 }, async () => {
   // Given
-  const page = await readFile(pathOf('../../../../docs/first-hour.md'), 'utf8');
+  const page = await readFile(pathOf('../../../../docs/guides/getting-started.md'), 'utf8');
   const [, source = ''] = /^```js\n(.*?)^```$/ms.exec(page) ?? [];
   const retry = /^npx grevy (retry KEY .*)$/m.exec(page)?.[1];
   // Within the package, so that the worker finds the client.

@@ -1,4 +1,4 @@
-// docs/testing.md, followed by a newcomer: what the page has installed, in a new folder, with the examples saved as it says.
+// docs/guides/testing.md, followed by a newcomer: what the page has installed, in a new folder, with the examples saved as it says.
 import { execFile } from 'node:child_process';
 import { mkdtemp, readFile, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
@@ -11,7 +11,7 @@ import { run } from '../run-program.js';
 import { startServer } from '../running-server.js';
 import { consoleSteps, type ConsoleStep } from './console-session.js';
 
-const PATH = fileURLToPath(new URL('../../../../docs/testing.md', import.meta.url));
+const PATH = fileURLToPath(new URL('../../../../docs/guides/testing.md', import.meta.url));
 const PAGE = await readFile(PATH, 'utf8');
 
 /** All blocks of a language, in order. */
@@ -30,7 +30,7 @@ function session(words: string): ConsoleStep {
   return step;
 }
 
-describe('docs/testing.md', { timeout: 120_000 }, () => {
+describe('docs/guides/testing.md', { timeout: 120_000 }, () => {
   let folder: string;
 
   async function shell(command: string): Promise<string> {

@@ -1,4 +1,4 @@
-/** Writes steps as a test for Vitest, as somebody would who begins with docs/testing.md. */
+/** Writes steps as a test for Vitest, as somebody would who begins with docs/guides/testing.md. */
 import { EXACT_JSON } from '@grevy/client';
 import type { ProcessInstance } from '../process/process-instance.js';
 import type { ElementPlace, Modification, Step } from './step.js';

@@ -1,4 +1,4 @@
-// Writes docs/compatibility.md: every symbol of BPMN 2.0, what is done with it, and the transcripts that show it.
+// Writes docs/reference/bpmn.md: every symbol of BPMN 2.0, what is done with it, and the transcripts that show it.
 import { EVENT_CELLS, EVENT_TYPES, POSITIONS, type CellState, type EventCell } from './events.js';
 import { TranscriptEvidence } from './evidence.js';
 import { GROUPS, type Proof } from './symbols.js';
