@@ -12,14 +12,17 @@ RUN npm ci --no-audit --no-fund \
 
 FROM node:22-bookworm-slim AS test-engine
 COPY --from=package /usr/local/zeebe /usr/local/zeebe
+COPY LICENSE NOTICE /usr/share/doc/grevy/
 USER node
 EXPOSE 26500 26501
 ENTRYPOINT ["/usr/local/zeebe/bin/grevy", "test-engine", "--host", "0.0.0.0"]
 
 FROM node:22-bookworm-slim
 COPY --from=package /usr/local/zeebe /usr/local/zeebe
-# Brokers of a cluster share their logs through it.
-COPY --from=nats:2.15.1 /nats-server /usr/local/bin/nats-server
+COPY LICENSE NOTICE /usr/share/doc/grevy/
+# Brokers of a cluster share their logs through it. Its official image has no copy of its licence.
+COPY --from=nats:2.15.3 /nats-server /usr/local/bin/nats-server
+COPY container/nats-server.LICENSE /usr/share/doc/nats-server/LICENSE
 COPY container/broker container/gateway /usr/local/zeebe/bin/
 COPY container/startup.sh /usr/local/bin/startup.sh
 # Unless a setting names another directory, data is on the volume.

@@ -7,7 +7,7 @@ import { ClusterError } from '../cluster-error.js';
 const OLDEST = [2, 12, 3] as const;
 const VERSION_TIMEOUT_MS = 10_000;
 
-/** On the PATH: the build with shorter election times first (scripts/nats-server), then the stock one. */
+/** Names on the PATH. The first lets an operator give brokers another server than the rest of the machine uses. */
 const PROGRAMS = ['grevy-nats-server', 'nats-server'] as const;
 
 /**
