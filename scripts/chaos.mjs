@@ -4,7 +4,7 @@
 import { spawnSync } from 'node:child_process';
 
 const [minutes = '60', orders = '20'] = process.argv.slice(2);
-const { status } = spawnSync('npx', ['vitest', 'run', 'packages/grevy/test/cluster/chaos.test.ts'], {
+const { status } = spawnSync('npx', ['vitest', 'run', 'packages/grevy/test/cluster/chaos.extended.test.ts'], {
   stdio: 'inherit',
   shell: process.platform === 'win32',
   env: { ...process.env, GREVY_CHAOS_MINUTES: minutes, GREVY_CHAOS_ORDERS: orders },

@@ -1,0 +1,80 @@
+// `grevy coverage` around a program that uses a test engine, and its page in a browser without a network.
+import { mkdtemp, rm, writeFile } from 'node:fs/promises';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { fileURLToPath, pathToFileURL } from 'node:url';
+import { chromium } from 'playwright-core';
+import { afterAll, beforeAll, describe, expect, it } from 'vitest';
+import { CHROMIUM, expectMarkIsVisible } from '../../monitor/test/browser/browser.js';
+import { run } from '../../grevy/test/run-program.js';
+
+const PACKAGE = new URL('../../testing/dist/index.js', import.meta.url).href;
+const ORDER = fileURLToPath(new URL('../../grevy/test/models/order.bpmn', import.meta.url));
+const SCRIPT = '</script><img src="x" onerror="document.title=1">';
+
+let folder: string;
+let program: string;
+beforeAll(async () => {
+  folder = await mkdtemp(join(tmpdir(), 'grevy-coverage-page-'));
+  program = join(folder, 'program.mjs');
+  await writeFile(
+    program,
+    `import { readFile } from 'node:fs/promises';
+import { TestEngine } from ${JSON.stringify(PACKAGE)};
+const engine = await TestEngine.start();
+const content = await readFile(${JSON.stringify(ORDER)});
+await engine.deploy({ name: ${JSON.stringify(`${SCRIPT}.bpmn`)}, content });
+await engine.start('order');
+await engine.close();
+`,
+  );
+});
+afterAll(() => rm(folder, { recursive: true }));
+
+function coverage(...options: readonly string[]) {
+  return run('grevy', [
+    'coverage',
+    '--output',
+    join(folder, 'report'),
+    ...options,
+    process.execPath,
+    program,
+  ]);
+}
+
+describe('grevy coverage', () => {
+  it('fails when the tests pass less than they should', async () => {
+    expect(await coverage('--min', '10')).toMatchObject({ exitCode: 0 });
+    const { exitCode, stderr } = await coverage('--min', '100');
+    expect(exitCode).toBe(1);
+    expect(stderr).toContain('--min asks for 100 %');
+  });
+
+  it('fails as the tests do, and when they use no engine', async () => {
+    const failed = await run('grevy', ['coverage', process.execPath, '-e', 'process.exit(3)']);
+    expect(failed).toMatchObject({ exitCode: 1, stderr: 'grevy: The tests have failed.\n' });
+    const { stderr } = await run('grevy', ['coverage', process.execPath, '-e', '0']);
+    expect(stderr).toContain('have used no engine');
+  });
+
+  it.skipIf(CHROMIUM === undefined)('draws a page that works alone, and shows names as text', async () => {
+    // Given
+    await coverage();
+    const browser = await chromium.launch({ executablePath: CHROMIUM ?? '', args: ['--no-sandbox'] });
+    const requests: string[] = [];
+
+    // When
+    const page = await browser.newPage();
+    page.on('request', (request) => requests.push(request.url()));
+    await page.goto(pathToFileURL(join(folder, 'report/index.html')).href);
+    await page.locator('.diagram[data-drawn=true]').waitFor();
+
+    // Then
+    expect(await page.locator('h2').textContent()).toBe(`${SCRIPT}.bpmn`);
+    expect(await page.title()).toBe('Coverage of processes');
+    expect(await page.locator('.djs-element.passed').count()).toBeGreaterThan(0);
+    await expectMarkIsVisible(page);
+    expect(requests.filter((url) => !/^(file|data):/.test(url))).toEqual([]);
+    await browser.close();
+  });
+});

@@ -1,0 +1,68 @@
+// A started server with the process `order`, one instance of which has an incident, and the command line beside it.
+import { GrevyClient } from '@grevy/client';
+import { readFile } from 'node:fs/promises';
+import { run, type Finished, type RunOptions } from '../../grevy/test/run-program.js';
+import { startServer, type RunningServer } from '../../grevy/test/running-server.js';
+
+const ORDER = new URL('../../grevy/test/models/order.bpmn', import.meta.url);
+
+export class Scene {
+  private constructor(
+    readonly server: RunningServer,
+    readonly client: GrevyClient,
+  ) {}
+
+  static async start(): Promise<Scene> {
+    const server = await startServer(['--ephemeral']);
+    const client = new GrevyClient({ address: server.address });
+    await client.deployResource({ resources: [{ name: 'order.bpmn', content: await readFile(ORDER) }] });
+    return new Scene(server, client);
+  }
+
+  grevy(...args: readonly string[]): Promise<Finished> {
+    return this.run(args);
+  }
+
+  run(args: readonly string[], options: RunOptions = {}): Promise<Finished> {
+    const env = { ZEEBE_ADDRESS: this.server.address, ZEEBE_REST_ADDRESS: this.server.restAddress };
+    return run('grevy', args, { ...options, env: { ...env, ...options.env } });
+  }
+
+  async create(variables: object = {}): Promise<string> {
+    const created = await this.client.createProcessInstance({
+      bpmnProcessId: 'order',
+      variables: JSON.stringify(variables),
+    });
+    return created.processInstanceKey;
+  }
+
+  /** An instance whose only job has failed for good. */
+  async fail(errorMessage: string, variables: object = {}): Promise<string> {
+    const key = await this.create(variables);
+    const job = await this.jobOf(key);
+    await this.client.failJob({ jobKey: job, retries: 0, errorMessage });
+    return key;
+  }
+
+  /** Activates the jobs of all instances until the one of this instance is among them. */
+  async jobOf(processInstanceKey: string): Promise<string> {
+    for (;;) {
+      const request = { type: 'work', worker: 'till', timeout: 60_000, maxJobsToActivate: 1 };
+      for await (const { jobs } of this.client.activateJobs(request)) {
+        const job = jobs.find((each) => each.processInstanceKey === processInstanceKey);
+        if (job !== undefined) return job.key;
+      }
+    }
+  }
+
+  /** Resolves when the server can show the instance; what happened before is then there, too. */
+  async seen(processInstanceKey: string): Promise<void> {
+    const address = `http://${this.server.restAddress}/v2/process-instances/${processInstanceKey}`;
+    while (!(await fetch(address)).ok) await new Promise((resolve) => setTimeout(resolve, 20));
+  }
+
+  async stop(): Promise<void> {
+    await this.client.close();
+    await this.server.stop();
+  }
+}

@@ -1,0 +1,174 @@
+// Three brokers and two gateways under load, of which brokers are lost or cut off: nothing that a client was told is lost or done
+// twice. `npm run chaos` goes on for an hour and 300 faults by chance, whichever is later; GREVY_SEED repeats them.
+import { createWriteStream } from 'node:fs';
+import { join } from 'node:path';
+import { setTimeout as delay } from 'node:timers/promises';
+import { status } from '@grpc/grpc-js';
+import { seededRandom } from '@grevy/runtime';
+import { afterAll, beforeAll, describe, expect, test } from 'vitest';
+import { ManagementCalls } from '../operations/management-calls.js';
+import { send } from '../../../rest/test/rest-calls.js';
+import { startServer, type RunningServer } from '../running-server.js';
+import { GatewayCalls } from '../support/gateway-calls.js';
+import { ChaosReport } from './chaos-report.js';
+import { CheckedLoad } from './checked-load.js';
+import { MAILED_ORDERS, PAID_ORDERS } from './checked-processes.js';
+import { exportedNotes, notingExporter, type ExportedNotes } from './exported-notes.js';
+import { FAULTS, type FaultName } from './faults.js';
+import { CLUSTER_ENVIRONMENT, freePorts, NATS_SERVER, RunningCluster } from './running-cluster.js';
+import { leaderOf, topologyOf } from './seen-topology.js';
+
+const MINUTES = Number(process.env['GREVY_CHAOS_MINUTES'] ?? 0);
+const SEED = Number(process.env['GREVY_SEED'] ?? Date.now() % 1_000_000);
+/** As fast as they can while the tests run, which is short. */
+const ORDERS_PER_SECOND = Number(process.env['GREVY_CHAOS_ORDERS'] ?? Infinity);
+/** Only these, separated by commas. */
+const CHOSEN = process.env['GREVY_FAULTS']?.split(',');
+const PARTITIONS = 3;
+const PAUSE_MS = 3000;
+/** At least, for each minute that was asked for: a busy machine takes longer for them. */
+const FAULTS_PER_MINUTE = 5;
+/** In every run of the tests. */
+const USUAL: readonly FaultName[] = ['data', 'cut off'];
+/** What clients are told while nobody leads a partition, or when its leader was lost with their request. */
+const EXPECTED: readonly unknown[] = [
+  status.ABORTED,
+  status.UNAVAILABLE,
+  status.DEADLINE_EXCEEDED,
+  status.RESOURCE_EXHAUSTED,
+];
+
+describe.skipIf(NATS_SERVER === undefined)('a cluster under load', () => {
+  let cluster: RunningCluster;
+  let gateways: readonly RunningServer[] = [];
+  let isWhole = false;
+  const report = new ChaosReport();
+  let load: CheckedLoad | undefined;
+  let checkedExports: ExportedNotes | undefined;
+  const exported = (nodeId: number) => join(cluster.directory, `exported-${nodeId}.jsonl`);
+
+  beforeAll(async () => {
+    cluster = await RunningCluster.start({
+      size: 3,
+      partitionsCount: PARTITIONS,
+      isRelayed: true,
+      env: {
+        ZEEBE_BROKER_GATEWAY_ENABLE: 'false',
+        MANAGEMENT_ENDPOINTS_ENABLEDBYDEFAULT: 'true',
+        // So little that state is evicted and read back while leaders change.
+        GREVY_DATA_STATEMEMORY: '128KB',
+      },
+      envOf: (nodeId, directory) => notingExporter(join(directory, `exported-${nodeId}.jsonl`)),
+    });
+    const start = (port: number) =>
+      startServer(
+        ['--contact-points', cluster.contactPoints],
+        { ...CLUSTER_ENVIRONMENT, ZEEBE_GATEWAY_CLUSTER_PORT: String(port) },
+        'gateway',
+      );
+    gateways = await Promise.all((await freePorts(2)).map(start));
+  }, 120_000);
+
+  afterAll(async () => {
+    await Promise.all(gateways.map((gateway) => gateway.stop()));
+    await cluster?.destroy(!isWhole);
+    if (MINUTES > 0 && load !== undefined) console.log(report.text(load, checkedExports));
+    if (!isWhole) console.log(`What happened, and the logs and data of all brokers: ${cluster?.directory}`);
+  }, 60_000);
+
+  test(
+    'given clients that create, publish and complete, when brokers are lost, then all that was confirmed ends once',
+    async () => {
+      const [first] = gateways;
+      if (first === undefined) throw new Error('There are two gateways.');
+      const history = createWriteStream(join(cluster.directory, 'history.txt'));
+      const note = (...words: readonly unknown[]) =>
+        history.write(`${[new Date().toISOString(), ...words].join(' ')}\n`);
+      const calls = new GatewayCalls(first.address);
+      const leaders = async () => (await topologyOf(calls)).leaders.size;
+      await expect.poll(leaders, { timeout: 20_000 }).toBe(PARTITIONS);
+      const resources = [
+        { name: 'paid-orders.bpmn', content: PAID_ORDERS },
+        { name: 'mailed-orders.bpmn', content: MAILED_ORDERS },
+      ];
+      await calls.call('DeployResource', { resources });
+      await untilAllKnow(calls, 'paid-orders');
+      const clients = new CheckedLoad(
+        gateways.map(({ address }) => address),
+        note,
+        ORDERS_PER_SECOND,
+      );
+      load = clients;
+
+      const random = seededRandom(SEED);
+      for (const fault of MINUTES > 0 ? byChance(random) : USUAL) {
+        await delay(PAUSE_MS);
+        // The leader of a partition is what clients miss most.
+        const partitionId = 1 + Math.floor(random() * PARTITIONS);
+        const nodeId = leaderOf(await topologyOf(calls), partitionId);
+        takeSnapshots(cluster);
+        if (MINUTES > 0) console.log(`${new Date().toISOString()} ${fault}: broker ${nodeId}`);
+        note(fault, 'begins: broker', nodeId);
+        await FAULTS[fault](cluster, nodeId, random);
+        note(fault, 'is over');
+        await expect.poll(leaders, { timeout: 60_000 }).toBe(PARTITIONS);
+        report.had(fault);
+      }
+      await delay(PAUSE_MS);
+      await clients.end();
+
+      expect([...clients.failures.keys()].filter((code) => !EXPECTED.includes(code))).toEqual([]);
+      expect(clients.created.size).toBeGreaterThan(100);
+      // Exporters were given every record, and the same end of each instance.
+      const notes = async () => exportedNotes([...cluster.ports.keys()].map(exported));
+      const notExported = async () => {
+        const { ended } = await notes();
+        return [...clients.ended].filter((key) => !ended.has(key));
+      };
+      await expect.poll(notExported, { timeout: 60_000, interval: 1000 }).toEqual([]);
+      checkedExports = await notes();
+      const { missing, ended } = checkedExports;
+      expect(missing).toEqual([]);
+      expect([...ended].filter(([, records]) => records > 1)).toEqual([]);
+      // History has them, too: every replica has written it down, or again after its data was lost.
+      const inHistory = async () => {
+        const body = { filter: { state: 'COMPLETED' }, page: { limit: 1 } };
+        const answer = await send(first, 'POST', '/process-instances/search', { body });
+        return (answer.body as { readonly page?: { readonly totalItems: number } }).page?.totalItems;
+      };
+      await expect.poll(inHistory, { timeout: 60_000 }).toBe(ended.size);
+      await clients.close();
+      calls.close();
+      history.end();
+      isWhole = true;
+    },
+    240_000 + 2 * MINUTES * 60_000,
+  );
+});
+
+/** A message starts an instance only where the process has arrived already. */
+async function untilAllKnow(calls: GatewayCalls, bpmnProcessId: string): Promise<void> {
+  const partitions = new Set<bigint>();
+  while (partitions.size < PARTITIONS) {
+    const request = { bpmnProcessId, version: -1, variables: '{ "id": "nobody" }' };
+    const { processInstanceKey } = await calls.callOnceDeployed('CreateProcessInstance', request);
+    partitions.add(BigInt(String(processInstanceKey)) >> 51n);
+  }
+}
+
+/** The log loses its beginning before a fault, or in the middle of one. Without a leader nothing happens. */
+function takeSnapshots(cluster: RunningCluster): void {
+  for (const nodeId of cluster.ports.keys()) {
+    const management = new ManagementCalls(cluster.broker(nodeId).managementAddress);
+    management.post('/actuator/partitions/takeSnapshot').catch(() => undefined);
+  }
+}
+
+function* byChance(random: () => number): Generator<FaultName> {
+  console.log(`GREVY_SEED=${SEED}`);
+  const names = (Object.keys(FAULTS) as FaultName[]).filter((name) => CHOSEN?.includes(name) ?? true);
+  const end = Date.now() + MINUTES * 60_000;
+  for (let count = 0; count < MINUTES * FAULTS_PER_MINUTE || Date.now() < end; count += 1) {
+    yield names[Math.floor(random() * names.length)] ?? 'process';
+  }
+}

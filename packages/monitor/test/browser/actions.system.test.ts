@@ -1,0 +1,138 @@
+// Every button that moves an instance, on both widths: what it says, and what comes of it.
+import type { Page } from 'playwright-core';
+import { afterAll, beforeAll, describe, expect, it } from 'vitest';
+import { startServer, type RunningServer } from '../../../grevy/test/running-server.js';
+import { CHROMIUM, drawn, MonitorBrowser, NARROW, WIDE } from './browser.js';
+import { CARD_ERROR, Shop } from './shop.js';
+
+let server: RunningServer;
+let shop: Shop;
+let browser: MonitorBrowser;
+
+describe.skipIf(CHROMIUM === undefined)('what people do to an instance', () => {
+  beforeAll(async () => {
+    server = await startServer(['--ephemeral']);
+    shop = new Shop(server);
+    await shop.deploy('shipping.bpmn', 'order.bpmn', 'waits.bpmn');
+    browser = await MonitorBrowser.start(server.restAddress);
+  });
+  afterAll(async () => {
+    await browser.close();
+    await server.stop();
+  });
+
+  describe.each([
+    ['wide', WIDE],
+    ['narrow', NARROW],
+  ])('on a %s screen', (_name, viewport) => {
+    async function opened(process: string, variables: object = {}): Promise<readonly [Page, string]> {
+      const key = await shop.start(process, variables);
+      return [await browser.open(`/processes/${key}`, viewport), key];
+    }
+    async function closed(page: Page): Promise<void> {
+      expect(browser.takeProblems()).toEqual([]);
+      await page.close();
+    }
+
+    it('completes a job with variables, fails one, and throws an error', async () => {
+      const [page] = await opened('order', { orderId: 'A-1', total: 10 });
+      await page.getByRole('button', { name: 'Complete job…' }).click();
+      const dialog = page.getByRole('dialog');
+      await dialog.getByLabel('Variables').fill('{"total": tall}');
+      await dialog.getByText('Not JSON. Variables look like this: {"total": 10}').waitFor();
+      await dialog.getByLabel('Variables').fill('{"total": 12345678901234567890}');
+      await dialog.getByText('Same as command and API call').click();
+      await dialog.getByText('grevy complete job').waitFor();
+      await dialog.getByRole('button', { name: 'Complete job' }).click();
+      await page.getByText('Completed. The instance went on.').waitFor();
+      await page.getByText('12345678901234567890').first().waitFor();
+
+      await place(page, 'charge-card').getByRole('button', { name: 'Fail job…' }).click();
+      await dialog.getByLabel('Reason').fill(CARD_ERROR);
+      await dialog.getByText('Raises an incident, because no tries are left.').waitFor();
+      await dialog.getByRole('button', { name: 'Fail job' }).click();
+      await page.getByText('Charge card failed').waitFor();
+
+      await place(page, 'reserve-slot').getByRole('button', { name: 'Throw error…' }).click();
+      await dialog.getByLabel('Code').fill('FULL');
+      await dialog.getByRole('button', { name: 'Throw error' }).click();
+      await page
+        .getByText('Reserve delivery slot cannot go on')
+        .or(page.getByText('Reserve delivery slot failed'))
+        .waitFor();
+      await closed(page);
+    });
+
+    it('publishes the message and broadcasts the signal that an instance waits for', async () => {
+      const [page] = await opened('waits', { orderId: 'A-2' });
+      await page.getByText('Waits for the message ‘paid’').waitFor();
+      await page.getByRole('button', { name: 'Publish message…' }).click();
+      await page.getByRole('dialog').getByRole('button', { name: 'Publish', exact: true }).click();
+      await page.getByText('Waits for the signal ‘stock-counted’').waitFor();
+      await page.getByRole('button', { name: 'Broadcast signal…' }).click();
+      await page.getByRole('dialog').getByRole('button', { name: 'Broadcast', exact: true }).click();
+      await page.getByText('It has ended.').waitFor();
+      await closed(page);
+    });
+
+    it('moves a token that is dragged, but not if that is undone in time', async () => {
+      const [page] = await opened('order', { orderId: 'A-3', total: 10 });
+      await drawn(page);
+      await drag(page, 'check-stock', 'pack');
+      const dialog = page.getByRole('dialog', { name: 'Move tokens' });
+      await dialog.getByText('Ends Check stock and starts Pick and pack.').waitFor();
+      await dialog.getByRole('button', { name: 'Move 1 token' }).click();
+      await page.getByRole('button', { name: 'Undo' }).click();
+      await page.getByText('Undone. Nothing was sent.').waitFor();
+      await page.getByText('No worker asks for ‘check-stock’').waitFor();
+
+      await page.getByRole('button', { name: 'Move tokens…' }).click();
+      await dialog.getByLabel(/^To/).selectOption('Notify customer');
+      await dialog.getByText('Same as command and API call').click();
+      await dialog.getByText(/^grevy move \d+ \d+ notify$/).waitFor();
+      await dialog.getByRole('button', { name: 'Move 1 token' }).click();
+      await page.getByText('Moved. Notify customer has started.').waitFor();
+      await page.getByText('No worker asks for ‘send-mail’').waitFor();
+      await closed(page);
+    });
+
+    it('changes variables, and cancels the instance after five seconds', async () => {
+      const [page, key] = await opened('order', { orderId: 'A-4', total: 10 });
+      await page.getByRole('button', { name: 'Change…' }).click();
+      const change = page.getByRole('dialog', { name: 'Change variables' });
+      await change.getByLabel('total').fill('11');
+      await change.getByText('Changes 1 of 2 variables.').waitFor();
+      await change.getByRole('button', { name: 'Change' }).click();
+      await page.getByText('Variables are changed.').waitFor();
+      await page.getByRole('button', { name: 'total' }).click();
+      await page.locator('.var-more li').nth(1).waitFor();
+
+      await page.getByRole('button', { name: 'Cancel…' }).click();
+      await page
+        .getByRole('dialog')
+        .getByText(/^Ends Check stock\. No other process was called\./)
+        .waitFor();
+      await page.getByRole('dialog').getByRole('button', { name: 'Cancel instance' }).click();
+      await page.getByText('Cancelling the instance').waitFor();
+      expect((await shop.instance(key)).state).toBe('ACTIVE');
+      await page.getByText('Cancelled.', { exact: true }).waitFor();
+      expect((await shop.instance(key)).state).toBe('TERMINATED');
+      await closed(page);
+    });
+  });
+});
+
+/** What waits for a worker of this type. */
+function place(page: Page, jobType: string) {
+  return page.getByRole('listitem').filter({ hasText: jobType });
+}
+
+async function drag(page: Page, from: string, to: string): Promise<void> {
+  const token = await page.locator(`.badge[data-token="${from}"]`).boundingBox();
+  const target = await page.locator(`.djs-shape[data-element-id="${to}"]`).boundingBox();
+  if (token === null || target === null) throw new Error('The diagram shows no such token or element');
+  await page.mouse.move(token.x + token.width / 2, token.y + token.height / 2);
+  await page.mouse.down();
+  await page.mouse.move(target.x + target.width / 2, target.y + target.height / 2, { steps: 8 });
+  await page.mouse.up();
+}

@@ -1,0 +1,46 @@
+// From an empty server to the first finished instance, with clicks alone and without any worker.
+import { afterEach, beforeEach, describe, expect, it } from 'vitest';
+import { startServer, type RunningServer } from '../../../grevy/test/running-server.js';
+import { CHROMIUM, drawn, MonitorBrowser, NARROW, WIDE } from './browser.js';
+
+let server: RunningServer;
+let browser: MonitorBrowser;
+
+describe.skipIf(CHROMIUM === undefined)('an empty server', () => {
+  beforeEach(async () => {
+    server = await startServer(['--ephemeral']);
+    browser = await MonitorBrowser.start(server.restAddress);
+  });
+  afterEach(async () => {
+    await browser.close();
+    await server.stop();
+  });
+
+  it.each([
+    ['a wide', WIDE],
+    ['a narrow', NARROW],
+  ])('leads to the first finished instance on %s screen', async (_name, viewport) => {
+    const page = await browser.open('', viewport);
+    await page.getByRole('heading', { name: 'No process yet' }).waitFor();
+    await page.getByRole('button', { name: 'Deploy the example' }).click();
+    await page.getByRole('heading', { name: 'No instance yet' }).waitFor();
+    await page.getByRole('button', { name: 'Start an instance…' }).click();
+    await page.getByRole('dialog').getByRole('button', { name: 'Start instance' }).click();
+    await drawn(page);
+
+    const step = page.locator('[data-step]').first();
+    const finished = page.getByText('It has ended.');
+    for (let steps = 0; steps < 10 && !(await finished.isVisible()); steps += 1) {
+      await step.or(finished).first().waitFor();
+      if (await finished.isVisible()) break;
+      const why = await page.getByRole('region', { name: 'Why it waits' }).innerText();
+      await step.click();
+      await expect
+        .poll(() => page.getByRole('region', { name: 'Why it waits' }).innerText(), { timeout: 20_000 })
+        .not.toBe(why);
+    }
+    await finished.waitFor();
+    await page.getByText('Finished', { exact: true }).waitFor();
+    expect(browser.takeProblems()).toEqual([]);
+  });
+});

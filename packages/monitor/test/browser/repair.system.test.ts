@@ -1,0 +1,51 @@
+// Something is wrong: from the start page to the repaired instance, without a key that is typed by hand.
+import { afterAll, beforeAll, describe, expect, it } from 'vitest';
+import { startServer, type RunningServer } from '../../../grevy/test/running-server.js';
+import { CHROMIUM, drawn, expectMarkIsVisible, MonitorBrowser, NARROW, WIDE } from './browser.js';
+import { CARD_ERROR, Shop } from './shop.js';
+
+let server: RunningServer;
+let shop: Shop;
+let browser: MonitorBrowser;
+
+describe.skipIf(CHROMIUM === undefined)('a broken order is repaired with the mouse alone', () => {
+  beforeAll(async () => {
+    server = await startServer(['--ephemeral']);
+    shop = new Shop(server);
+    await shop.deploy('shipping.bpmn', 'order.bpmn');
+    browser = await MonitorBrowser.start(server.restAddress);
+  });
+  afterAll(async () => {
+    await browser.close();
+    await server.stop();
+  });
+
+  it.each([
+    ['a wide', WIDE],
+    ['a narrow', NARROW],
+  ])('on %s screen', async (_name, viewport) => {
+    const order = await shop.start('order', { orderId: 'A-1', total: 10 });
+    await shop.complete('check-stock');
+    await shop.fail('charge-card', CARD_ERROR);
+
+    const page = await browser.open('', viewport);
+    await page.getByRole('link', { name: CARD_ERROR }).waitFor();
+    await page.getByRole('link', { name: 'Fix and retry…' }).click();
+    const dialog = page.getByRole('dialog', { name: 'Fix and retry Charge card' });
+    await dialog.getByLabel('endpoint').waitFor();
+    await dialog.getByRole('button', { name: 'Retry' }).click();
+    await page.getByText('Charge card runs again.').waitFor();
+    expect(page.url()).toContain(order);
+
+    // A worker can take it again, and the page shows it without being asked.
+    await shop.complete('charge-card');
+    await page.getByText(/^Finished after/).waitFor();
+    await page.getByRole('button', { name: 'Show all reasons' }).click();
+    await page.getByText('book-payment').first().waitFor();
+    await drawn(page);
+    await expectMarkIsVisible(page);
+    expect(browser.takeProblems()).toEqual([]);
+    await page.close();
+    await shop.post(`/process-instances/${order}/cancellation`, {});
+  });
+});

@@ -1,0 +1,154 @@
+/// <reference lib="dom" />
+// People sign in with a browser at a real issuer, and may do what their role says: the server checks it, not the page.
+import { afterAll, beforeAll, describe, expect, it } from 'vitest';
+import { startServer, type RunningServer } from '../../../grevy/test/running-server.js';
+import { seriousFindings } from './accessibility.js';
+import { CHROMIUM, MonitorBrowser, NARROW } from './browser.js';
+import { CLIENT_ID, CLIENT_SECRET, PeoplesIssuer, signIn } from './people.js';
+
+let issuer: PeoplesIssuer;
+let server: RunningServer;
+let browser: MonitorBrowser;
+
+describe.skipIf(CHROMIUM === undefined)('the monitor of a server with sign-in', () => {
+  beforeAll(async () => {
+    issuer = await PeoplesIssuer.start();
+    const identity = 'ZEEBE_BROKER_GATEWAY_SECURITY_AUTHENTICATION';
+    server = await startServer(['--ephemeral'], {
+      [`${identity}_MODE`]: 'identity',
+      [`${identity}_IDENTITY_ISSUERBACKENDURL`]: issuer.url,
+      GREVY_MONITOR_SIGNIN_CLIENTID: CLIENT_ID,
+      GREVY_MONITOR_SIGNIN_CLIENTSECRET: CLIENT_SECRET,
+      GREVY_REST_ROLES_CLAIM: 'realm.roles',
+    });
+    await issuer.know(server.restAddress);
+    browser = await MonitorBrowser.start(server.restAddress, issuer.url);
+  });
+  afterAll(async () => {
+    await browser.close();
+    await server.stop();
+    await issuer.stop();
+  });
+
+  it(
+    'lets an admin in, keeps the session when its token expires, and lets them out',
+    { timeout: 120_000 },
+    async () => {
+      const page = await browser.open('/operations');
+      await page.getByRole('heading', { name: 'Sign in' }).waitFor();
+      expect(await seriousFindings(page)).toEqual([]);
+      await signIn(page, 'admin.ada');
+      await page.getByText('No operation runs').waitFor();
+      expect(new URL(page.url()).pathname).toBe('/operate/operations');
+      const cookies = await page.context().cookies();
+      expect(cookies.filter(({ domain }) => domain === '127.0.0.1')).toContainEqual(
+        expect.objectContaining({ name: 'grevy-session', httpOnly: true, sameSite: 'Strict' }),
+      );
+      expect(
+        await page.evaluate(() => [document.cookie, { ...sessionStorage }, { ...localStorage }]),
+      ).toEqual(['', {}, {}]);
+
+      await expect.poll(() => issuer.renewals, { timeout: 30_000 }).toBeGreaterThan(0);
+      await page.getByRole('link', { name: 'Home', exact: true }).click();
+      await page.getByRole('button', { name: 'Deploy the example' }).click();
+      await page.getByText('Deployed order, version 1.').waitFor();
+
+      await page.getByRole('button', { name: 'Signed in as admin.ada' }).click();
+      expect(await seriousFindings(page)).toEqual([]);
+      await page.getByRole('button', { name: 'Sign out' }).click();
+      await page.getByRole('heading', { name: 'Sign in' }).waitFor();
+      expect(await statusOf(page, 'GET', '/topology')).toBe(401);
+      await page.context().close();
+    },
+  );
+
+  it.each([
+    ['viewer.eve', 403, 403],
+    ['operator.tom', 200, 403],
+  ])('gives %s what the role allows', async (name, starting, deploying) => {
+    const page = await browser.open('', NARROW);
+    await signIn(page, name);
+    await page.getByRole('button', { name: `Signed in as ${name}` }).waitFor();
+    expect(await statusOf(page, 'GET', '/topology')).toBe(200);
+    expect(await statusOf(page, 'POST', '/process-instances', { processDefinitionId: 'order' })).toBe(
+      starting,
+    );
+    expect(await statusOf(page, 'POST', '/resources/1/deletion', {})).toBe(deploying);
+    await page.context().close();
+  });
+
+  it('tells who has no role that they have no access', async () => {
+    const page = await browser.open('');
+    await signIn(page, 'stranger');
+    await page.getByText("stranger has no role here: the claim 'realm.roles' names none of").waitFor();
+    expect(await seriousFindings(page)).toEqual([]);
+    await page.getByRole('button', { name: 'Sign in as somebody else' }).click();
+    await page.getByRole('heading', { name: 'Sign in' }).waitFor();
+    await page.context().close();
+  });
+
+  it('asks to sign in when the refusal comes before the page is first drawn', async () => {
+    const page = await browser.open('');
+    const address = page.url();
+    await page.goto('about:blank');
+    // While the clock stands, nothing is drawn.
+    await page.clock.install({ time: 0 });
+    await page.clock.pauseAt(3_600_000);
+    const refused = page.waitForEvent('requestfinished', (request) => request.resourceType() === 'fetch');
+    await page.goto(address);
+    await refused;
+    // A further request lets the page read the first answer.
+    expect(await statusOf(page, 'GET', '/topology')).toBe(401);
+    await page.clock.resume();
+    await expect.poll(() => page.getByRole('heading', { level: 1 }).allTextContents()).toEqual(['Sign in']);
+    await page.context().close();
+  });
+
+  it('says what is missing where people cannot sign in yet', async () => {
+    const identity = 'ZEEBE_BROKER_GATEWAY_SECURITY_AUTHENTICATION';
+    const other = await startServer(['--ephemeral'], {
+      [`${identity}_MODE`]: 'identity',
+      [`${identity}_IDENTITY_ISSUERBACKENDURL`]: issuer.url,
+    });
+    const elsewhere = await MonitorBrowser.start(other.restAddress);
+    const page = await elsewhere.open('');
+    await page.getByRole('link', { name: 'Sign in' }).click();
+    await page.getByText('grevy.monitor.signIn.clientId').waitFor();
+    await elsewhere.close();
+    await other.stop();
+  });
+
+  it('says what to do when a sign-in took too long, and sends nobody to another site', async () => {
+    const page = await browser.open('/signed-in?code=old&state=old');
+    await page.getByRole('alert').getByText('That took too long. Try again.').waitFor();
+    const answer = await fetch(
+      `http://${server.restAddress}/operate/sign-in?to=//elsewhere.example/operate`,
+      {
+        redirect: 'manual',
+      },
+    );
+    const begun = /grevy-sign-in=([^;]+)/.exec(answer.headers.get('set-cookie') ?? '')?.[1] ?? '';
+    expect(JSON.parse(Buffer.from(begun, 'base64url').toString())).toMatchObject({ to: '/operate' });
+    await page.context().close();
+  });
+});
+
+function statusOf(
+  page: Awaited<ReturnType<MonitorBrowser['open']>>,
+  method: string,
+  path: string,
+  body?: object,
+): Promise<number> {
+  return page.evaluate(
+    async ([method, path, text]) => {
+      const headers = { 'content-type': 'application/json' };
+      const { status } = await fetch(`/v2${path}`, {
+        method,
+        headers,
+        ...(text === '' ? {} : { body: text }),
+      });
+      return status;
+    },
+    [method, path, body === undefined ? '' : JSON.stringify(body)] as const,
+  );
+}

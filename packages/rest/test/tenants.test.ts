@@ -1,0 +1,149 @@
+// Two tenants at one API: what belongs to the other looks as if it did not exist, whichever read asks for it.
+import { afterAll, beforeAll, describe, expect, it } from 'vitest';
+import { chargeProcess } from '../../grevy/test/clients/models/charge-process.js';
+import { startEmbeddedApi, type EmbeddedApi } from './embedded-api.js';
+import { deployed, send, type Reply } from './rest-calls.js';
+
+const OWNER = { authorization: 'tenant-a' };
+const OTHER = { authorization: 'tenant-b,<default>' };
+
+let server: EmbeddedApi;
+let keys: { readonly processInstanceKey: string; readonly processDefinitionKey: string };
+
+const ask = (
+  headers: Readonly<Record<string, string>>,
+  method: string,
+  path: string,
+  body?: unknown,
+): Promise<Reply> => send(server, method, path, body === undefined ? { headers } : { headers, body });
+
+beforeAll(async () => {
+  server = await startEmbeddedApi({
+    settings: { multiTenancyEnabled: true },
+    // The callers' tenants are what their header says; how tokens prove it is tested with the gateway.
+    authenticate: (authorization) => ({ tenants: authorization?.split(',') }),
+  });
+
+  await deployed(server, chargeProcess('payment'), 'payment.bpmn', OWNER, 'tenant-a');
+  const created = await ask(OWNER, 'POST', '/process-instances', {
+    processDefinitionId: 'payment',
+    tenantId: 'tenant-a',
+    variables: { secret: 1 },
+  });
+  keys = created.body as typeof keys;
+  const activated = await ask(OWNER, 'POST', '/jobs/activation', {
+    type: 'payment',
+    timeout: 60_000,
+    maxJobsToActivate: 1,
+    tenantIds: ['tenant-a'],
+  });
+  const { jobs } = activated.body as { jobs: readonly { jobKey: string }[] };
+  await ask(OWNER, 'POST', `/jobs/${jobs[0]?.jobKey}/failure`, { errorMessage: 'secret' });
+});
+afterAll(() => server.stop());
+
+describe('two tenants at one API', () => {
+  it.each([
+    'process-definitions',
+    'process-instances',
+    'element-instances',
+    'variables',
+    'incidents',
+    'jobs',
+    'audit-logs',
+  ])('only the owner finds %s', async (kind) => {
+    const totalFor = async (headers: typeof OWNER): Promise<number> => {
+      const { body } = await ask(headers, 'POST', `/${kind}/search`);
+      return (body as { page: { totalItems: number } }).page.totalItems;
+    };
+    expect(await totalFor(OWNER)).toBeGreaterThan(0);
+    expect(await totalFor(OTHER)).toBe(0);
+  });
+
+  it('only the owner gets what has a key', async () => {
+    const paths = [
+      `/process-instances/${keys.processInstanceKey}`,
+      `/process-instances/${keys.processInstanceKey}/call-hierarchy`,
+      `/process-definitions/${keys.processDefinitionKey}/xml`,
+      `/grevy/process-instances/${keys.processInstanceKey}/waiting-reasons`,
+      `/grevy/process-instances/${keys.processInstanceKey}/moment?position=1000000`,
+      `/grevy/entities/${keys.processInstanceKey}`,
+    ];
+    for (const path of paths) {
+      expect([path, (await ask(OWNER, 'GET', path)).status]).toEqual([path, 200]);
+      expect([path, (await ask(OTHER, 'GET', path)).status]).toEqual([path, 404]);
+    }
+  });
+
+  it.each(['incidents/groups', 'job-types', 'commands'])('only the owner is shown %s', async (list) => {
+    const itemsFor = async (headers: typeof OWNER): Promise<readonly unknown[]> =>
+      ((await ask(headers, 'GET', `/grevy/${list}`)).body as { items: readonly unknown[] }).items;
+    expect(await itemsFor(OWNER)).not.toEqual([]);
+    expect(await itemsFor(OTHER)).toEqual([]);
+  });
+
+  it('only the owner controls a bulk operation', async () => {
+    // Suspended, because one that is at work would have ended before anybody else asks.
+    const { batchOperations } = server.readModel;
+    const begun = {
+      batchOperationKey: '17',
+      batchOperationType: 'CANCEL_PROCESS_INSTANCE',
+      actorId: null,
+      nowMs: 0,
+    };
+    const action = { type: 'CANCEL_PROCESS_INSTANCE', filter: { kind: 'any', filters: [] } };
+    const tenantIds = ['tenant-a'];
+    const plan = { action, selectedAt: '2026-01-01T00:00:00.000Z', tenantIds };
+    await batchOperations.create({ ...begun, tenantIds, plan: JSON.stringify(plan) });
+    await batchOperations.setState('17', 'SUSPENDED', 0);
+    expect((await ask(OTHER, 'POST', '/batch-operations/17/cancellation')).status).toBe(404);
+    expect((await ask(OWNER, 'POST', '/batch-operations/17/cancellation')).status).toBe(204);
+  });
+
+  it.each([
+    ['other tenants too', ['tenant-a', 'tenant-c']],
+    ['all tenants', undefined],
+  ])(
+    'given a bulk operation on %s, then nobody who may see fewer is told its numbers',
+    async (_, tenantIds) => {
+      const batchOperationKey = tenantIds === undefined ? '19' : '18';
+      await server.readModel.batchOperations.create({
+        batchOperationKey,
+        batchOperationType: 'CANCEL_PROCESS_INSTANCE',
+        actorId: null,
+        nowMs: 0,
+        tenantIds,
+        plan: '{}',
+      });
+      await server.readModel.batchOperations.addItems(batchOperationKey, [
+        { itemKey: keys.processInstanceKey, processInstanceKey: keys.processInstanceKey },
+      ]);
+      await server.readModel.batchOperations.setState(batchOperationKey, 'CANCELED', 0);
+      const body = { filter: { batchOperationKey } };
+      const seenBy = async (headers: typeof OWNER): Promise<readonly number[]> => {
+        const { status } = await ask(headers, 'GET', `/batch-operations/${batchOperationKey}`);
+        const found = ['batch-operations', 'batch-operation-items'].map(async (kind) => {
+          const { body: answer } = await ask(headers, 'POST', `/${kind}/search`, body);
+          return (answer as { page: { totalItems: number } }).page.totalItems;
+        });
+        return [status, ...(await Promise.all(found))];
+      };
+      expect(await seenBy(OWNER)).toEqual([404, 0, 0]);
+      const everybody = { authorization: 'tenant-a,tenant-b,tenant-c,<default>' };
+      expect(await seenBy(everybody)).toEqual(tenantIds === undefined ? [404, 0, 0] : [200, 1, 1]);
+    },
+  );
+
+  it('given a filter that lets everything through, then a bulk operation touches only the own instances', async () => {
+    const begun = await ask(OTHER, 'POST', '/process-instances/cancellation', { filter: {} });
+    const { batchOperationKey } = begun.body as { batchOperationKey: string };
+    let state = '';
+    while (state !== 'COMPLETED') {
+      const { body } = await ask(OTHER, 'GET', `/batch-operations/${batchOperationKey}`);
+      ({ state } = body as { state: string });
+    }
+    expect((await ask(OWNER, 'GET', `/process-instances/${keys.processInstanceKey}`)).body).toMatchObject({
+      state: 'ACTIVE',
+    });
+  });
+});
