@@ -13,5 +13,6 @@ export { SETTINGS } from './settings/settings.js';
 export type { Environment } from './sources/environment-variables.js';
 export type { Flags } from './sources/flags.js';
 export { decodeText } from './text-file.js';
+export { checkEmbeddedEnvironment } from './unsupported/embedded-environment.js';
 export type { Setting } from './values/setting.js';
 export { isTree, leavesOf, relaxed, type SettingTree } from './values/setting-tree.js';

@@ -12,6 +12,9 @@ export const MAX_YAML_ALIASES = 100;
 /** Edits between an unknown setting and the known one that is suggested for it, per ten characters. */
 export const MAX_SUGGESTION_EDITS_PER_TEN = 3;
 
+/** Edits up to which an unknown name counts as a typo of a known one. */
+export const MAX_MISSPELLING_EDITS = 2;
+
 /** Unknown settings that are named one by one; the rest is counted. */
 export const MAX_NAMED_UNKNOWN_SETTINGS = 50;
 

@@ -1,23 +1,28 @@
 /** Reads all sources and checks them: defaults ← file ← environment ← flags (spec 15 §8). */
-import { readFileSync, statSync } from 'node:fs';
 import { Configuration, type GivenTree, type GivenValue } from './configuration.js';
 import { ConfigurationError } from './configuration-error.js';
 import { locate } from './known-paths.js';
-import { MAX_FILE_BYTES } from './limits.js';
-import { noticesOf, type IgnoredSetting, type UnknownSetting } from './report/notices.js';
+import { MASK, SECRET_NAME } from './report/effective-settings.js';
+import { noticesOf, type IgnoredSetting } from './report/notices.js';
 import { RULES } from './rules.js';
 import { isTreeSetting, SETTING_ENTRIES, type AnySetting } from './settings/settings.js';
 import { settingsOfEnvironment, type Environment } from './sources/environment-variables.js';
 import { settingsOfFlags, type Flags } from './sources/flags.js';
 import { originText, type GivenSetting, type Origin } from './sources/given-setting.js';
-import { settingsOfYaml } from './sources/yaml-file.js';
-import { decodeText } from './text-file.js';
+import { activeProfiles, isUnconditional, settingsOfProfiles } from './sources/profiles.js';
+import { readSettingsFile } from './sources/settings-file.js';
+import { flatName } from './sources/spelling.js';
+import { settingsOfFurtherFiles, settingsOfJavaVariables } from './sources/unread-sources.js';
+import { documentsOfYaml } from './sources/yaml-file.js';
+import { SettingsJudge } from './unsupported/judge-settings.js';
 import { ValueFailure } from './values/raw-value.js';
 import { leavesOf, withLeaf } from './values/setting-tree.js';
 
 export interface ConfigurationSources {
   /** Path of a YAML file, if there is one. */
   readonly file?: string | undefined;
+  /** Where Spring would look for further files. Those are not read, but what they ask for may stop the start. */
+  readonly directories?: readonly string[];
   readonly environment?: Environment;
   readonly flags?: Flags;
 }
@@ -30,51 +35,58 @@ export interface ReadConfiguration {
 
 /** @throws ConfigurationError with every problem, when the file cannot be read or a setting cannot work */
 export function readConfiguration(sources: ConfigurationSources): ReadConfiguration {
-  const { file, environment = {}, flags = {} } = sources;
+  const { given, unread, profiles } = settingsOf(sources);
   const collected = new CollectedSettings();
-  const given = [
-    ...(file === undefined ? [] : settingsOfYaml(textOf(file), file, environment)),
-    ...settingsOfEnvironment(environment),
-    ...settingsOfFlags(flags),
-  ];
   for (const setting of given) collected.add(setting);
-  return collected.checked();
+  const { configuration, unsupported } = collected;
+  const judge = new SettingsJudge(configuration, [...unread, ...given]);
+  const invalid = collected.invalidValues();
+  if (invalid.length > 0) throw new ConfigurationError(invalid);
+
+  const verdicts = [
+    ...unsupported.map((setting) => judge.unsupported(setting)),
+    ...unread.map((setting) => judge.unread(setting)),
+  ];
+  const problems = [
+    ...verdicts.flatMap((verdict) => (verdict.kind === 'stop' ? [verdict.problem] : [])),
+    ...[...profiles].flatMap((profile) => judge.problemOfProfile(profile) ?? []),
+    ...RULES.flatMap((rule) => rule(configuration) ?? []),
+    ...collected.refusals(),
+  ];
+  if (problems.length > 0) throw new ConfigurationError(problems);
+  const unknown = verdicts.filter((verdict) => verdict.kind === 'unknown');
+  const ignored = verdicts.filter((verdict) => verdict.kind === 'ignored');
+  return { configuration, notices: noticesOf(unknown, [...collected.withoutEffect(), ...ignored]) };
+}
+
+/** The settings that apply, those of sources that are not read, and the profiles that chose among documents. */
+function settingsOf({ file, directories = [], environment = {}, flags = {} }: ConfigurationSources) {
+  const documents = file === undefined ? [] : documentsOfYaml(readSettingsFile(file), file, environment);
+  const variables = settingsOfEnvironment(environment);
+  const java = settingsOfJavaVariables(environment);
+  const profiles = activeProfiles([...documents.filter(isUnconditional).flat(), ...variables, ...java]);
+  const given = [...settingsOfProfiles(documents, profiles), ...variables, ...settingsOfFlags(flags)];
+  const further = settingsOfFurtherFiles({ file, directories, settings: [...given, ...java], profiles });
+  return { given, unread: [...further, ...java], profiles };
 }
 
 class CollectedSettings {
   readonly #values = new Map<AnySetting, GivenValue>();
   readonly #trees = new Map<AnySetting, GivenTree>();
-  readonly #unknown: UnknownSetting[] = [];
-  readonly #foreign: IgnoredSetting[] = [];
+  /** By flat name, so that a later source overrides an earlier one in any spelling. */
+  readonly #unsupported = new Map<string, GivenSetting>();
+  readonly configuration = new Configuration(this.#values, this.#trees);
 
-  add({ path, raw, origin }: GivenSetting): void {
-    const located = locate(path);
-    const written = origin.kind === 'environment' ? origin.variable : path.join('.');
-    switch (located.kind) {
-      case 'setting': {
-        const { setting, below } = located;
-        if (isTreeSetting(setting)) this.#addLeaf(setting, below, raw, origin);
-        else this.#values.set(setting, { raw, origin });
-        return;
-      }
-      case 'foreign':
-        this.#foreign.push({ name: written, reason: 'they belong to a framework that is not used here' });
-        return;
-      case 'unknown':
-        this.#unknown.push({ name: written, origin, suggestion: located.suggestion });
-        return;
-    }
+  get unsupported(): readonly GivenSetting[] {
+    return [...this.#unsupported.values()];
   }
 
-  checked(): ReadConfiguration {
-    const problems = this.#invalidValues();
-    const configuration = new Configuration(this.#values, this.#trees);
-    if (problems.length === 0) {
-      problems.push(...RULES.flatMap((rule) => rule(configuration) ?? []));
-      if (problems.length === 0) problems.push(...this.#refusals(configuration));
-    }
-    if (problems.length > 0) throw new ConfigurationError(problems);
-    return { configuration, notices: noticesOf(this.#unknown, [...this.#ignored(), ...this.#foreign]) };
+  add(given: GivenSetting): void {
+    const { path, raw, origin } = given;
+    const located = locate(path);
+    if (located.kind !== 'setting') this.#unsupported.set(flatName(path), given);
+    else if (isTreeSetting(located.setting)) this.#addLeaf(located.setting, located.below, raw, origin);
+    else this.#values.set(located.setting, { raw, origin });
   }
 
   #addLeaf(setting: AnySetting, below: readonly string[], raw: GivenSetting['raw'], origin: Origin): void {
@@ -88,7 +100,7 @@ class CollectedSettings {
     });
   }
 
-  #invalidValues(): string[] {
+  invalidValues(): string[] {
     return SETTING_ENTRIES.flatMap(([path, setting]) => {
       const given = this.#values.get(setting);
       if (given === undefined || isTreeSetting(setting)) return [];
@@ -97,13 +109,17 @@ class CollectedSettings {
         return [];
       } catch (error) {
         if (!(error instanceof ValueFailure)) throw error;
-        return [`${path} (${originText(given.origin)}): ${error.message}`];
+        const reason = SECRET_NAME.test(path)
+          ? error.message.replace(String(given.raw).trim(), MASK)
+          : error.message;
+        return [`${path} (${originText(given.origin)}): ${reason}`];
       }
     });
   }
 
   /** Settings that would change what the user relies on, so that they cannot just be passed over. */
-  #refusals(configuration: Configuration): readonly string[] {
+  refusals(): readonly string[] {
+    const { configuration } = this;
     return SETTING_ENTRIES.flatMap(([path, setting]) => {
       if (isTreeSetting(setting) || setting.effect.kind !== 'refused') return [];
       const given = configuration.given(setting);
@@ -113,7 +129,7 @@ class CollectedSettings {
     });
   }
 
-  #ignored(): readonly IgnoredSetting[] {
+  withoutEffect(): readonly IgnoredSetting[] {
     return SETTING_ENTRIES.flatMap(([path, setting]): readonly IgnoredSetting[] => {
       const { effect } = setting;
       if (effect.kind !== 'none') return [];
@@ -121,19 +137,6 @@ class CollectedSettings {
       const leaves = leavesOf(this.#trees.get(setting)?.content ?? {}).map(([name]) => `${path}.${name}`);
       return [...names, ...leaves].map((name) => ({ name, reason: effect.reason }));
     });
-  }
-}
-
-function textOf(file: string): string {
-  try {
-    if (statSync(file).size > MAX_FILE_BYTES) {
-      throw new ConfigurationError([`${file} is larger than ${MAX_FILE_BYTES} bytes (MAX_FILE_BYTES).`]);
-    }
-    return decodeText(readFileSync(file));
-  } catch (error) {
-    if (error instanceof ConfigurationError) throw error;
-    const reason = error instanceof Error ? error.message : String(error);
-    throw new ConfigurationError([`The configuration file ${file} cannot be read: ${reason}`]);
   }
 }
 

@@ -3,6 +3,7 @@ import { accessSync, constants } from 'node:fs';
 import type { Configuration } from './configuration.js';
 import { MAX_PORT } from './limits.js';
 import { SETTINGS } from './settings/settings.js';
+import { originText } from './sources/given-setting.js';
 import { isTree } from './values/setting-tree.js';
 
 /** The problem, or undefined when the rule holds. */
@@ -85,6 +86,42 @@ const INTERCEPTORS: Rule = (configuration) => {
   return `Cannot load interceptor [${String(id ?? index)}]: ${setting.effect.reason}.`;
 };
 
+type Path = keyof typeof SETTINGS;
+
+const TOKENS = 'zeebe.broker.gateway.security.authentication.mode';
+
+/** Settings that protect only together with another one. Setting that one, even to off, shows what is meant. */
+const NEEDED_WITH: readonly (readonly [protection: Path, needed: Path, alternative?: Path])[] = [
+  ['zeebe.broker.gateway.security.clientCaPath', 'zeebe.broker.gateway.security.enabled'],
+  ['server.ssl.certificatePrivateKey', 'server.ssl.certificate', 'server.ssl.enabled'],
+  ['server.ssl.trustCertificate', 'server.ssl.certificate', 'server.ssl.enabled'],
+  ['server.ssl.clientAuth', 'server.ssl.certificate', 'server.ssl.enabled'],
+  ['grevy.rest.roles.claim', TOKENS],
+  ['grevy.monitor.signIn.clientId', TOKENS],
+];
+
+const INCOMPLETE_PROTECTIONS: readonly Rule[] = NEEDED_WITH.map(
+  ([protection, needed, alternative = needed]) =>
+    (configuration) => {
+      const given = (path: Path) => configuration.given(SETTINGS[path]);
+      const value = given(protection)?.raw.toString().toLowerCase() ?? 'none';
+      if (value === 'none' || given(needed) !== undefined || given(alternative) !== undefined)
+        return undefined;
+      return `${protection} protects nothing without ${needed}; set that too.`;
+    },
+);
+
+const ENDPOINT_ACCESS: Rule = (configuration) => {
+  const restricted = configuration
+    .givenLeaves(SETTINGS['management.endpoint'])
+    .find(({ name, raw }) => /\.access$/i.test(name) && raw.toString().toLowerCase() !== 'unrestricted');
+  return (
+    restricted &&
+    `management.endpoint.${restricted.name} (${originText(restricted.origin)}) is about security and is not ` +
+      'supported. Use management.endpoint.<id>.enabled instead.'
+  );
+};
+
 export const RULES: readonly Rule[] = [
   GATEWAY_PORT,
   INTERCEPTORS,
@@ -94,6 +131,8 @@ export const RULES: readonly Rule[] = [
   BROKER_TLS,
   AIMD_BOUNDS,
   BACKUP_STORE,
+  ENDPOINT_ACCESS,
+  ...INCOMPLETE_PROTECTIONS,
 ];
 
 function isReadable(path: string): boolean {

@@ -292,11 +292,11 @@ describe('what stops the start', () => {
 
 describe('what the user is told', () => {
   it('names an unknown setting, where it is, and what was meant', () => {
-    const file = yaml('zeebe:\n  broker:\n    netwrok:\n      host: a\n');
-    const { notices } = readConfiguration({ file, environment: { ZEEBE_BROKER_DATA_DIRECTROY: 'x' } });
+    const file = yaml('zeebe:\n  broker:\n    netwrok:\n      maxMessageSize: 1MB\n');
+    const { notices } = readConfiguration({ file, environment: { ZEEBE_BROKER_DATA_SNAPSHOTPERIDO: '5m' } });
     expect(notices).toEqual([
-      `Unknown setting zeebe.broker.netwrok.host (${file}:4) is ignored. Did you mean zeebe.broker.network.host?`,
-      'Unknown setting ZEEBE_BROKER_DATA_DIRECTROY is ignored. Did you mean zeebe.broker.data.directory?',
+      `Unknown setting zeebe.broker.netwrok.maxMessageSize (${file}:4) is ignored. Did you mean zeebe.broker.network.maxMessageSize?`,
+      'Unknown setting ZEEBE_BROKER_DATA_SNAPSHOTPERIDO is ignored. Did you mean zeebe.broker.data.snapshotPeriod?',
     ]);
   });
 

@@ -64,6 +64,8 @@ export interface ServerOptions {
   readonly backups?: BackupSettings | undefined;
   /** Whether a management endpoint answers; all do by default. */
   readonly isEndpointEnabled?: (id: string) => boolean;
+  /** The start fails if one of these variables asks for a protection that the options lack; `process.env` by default. */
+  readonly environment?: Readonly<Record<string, string | undefined>>;
   readonly logger: Logger & BrokerLogger;
   /** That of the gateway; `logger` by default. */
   readonly gatewayLogger?: Logger;

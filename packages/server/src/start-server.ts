@@ -9,11 +9,12 @@ import type { Server, ServerOptions } from './server.js';
  * Starts everything; it serves when the promise resolves. The probes answer from the beginning.
  *
  * Without a port the server listens nowhere: its clients are in the same process.
- * @throws when a port is taken, or the data directory is locked, damaged or of a newer format
+ * @throws when an option is not supported, a port is taken, or the data directory is locked, damaged or of a newer format
  */
 export function startServer(options: ServerOptions): Promise<Server>;
 export function startServer(options: EmbeddedOptions): Promise<EmbeddedServer>;
 export async function startServer(options: ServerOptions | EmbeddedOptions): Promise<EmbeddedServer> {
+  (await import('./check-options.js')).checkOptions(options);
   if ('port' in options) return (await import('./server.js')).startListening(options);
   return (await import('./embedded-server.js')).startEmbedded(options);
 }

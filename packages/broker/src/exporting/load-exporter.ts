@@ -1,13 +1,9 @@
 /** Loads the module of an exporter and makes an instance (spec 04 §A9). */
 import { isAbsolute } from 'node:path';
 import { pathToFileURL } from 'node:url';
-import {
-  ExporterConfiguration,
-  type BatchExporter,
-  type BatchExporterContext,
-  type Exporter,
-} from '@grevy/exporter-api';
+import type { BatchExporter, BatchExporterContext, Exporter } from '@grevy/exporter-api';
 import type { ExporterSpec } from './exporter-spec.js';
+import { ObservedConfiguration } from './unknown-arguments.js';
 
 export class ExporterLoadError extends Error {
   override readonly name = 'ExporterLoadError';
@@ -55,11 +51,13 @@ export async function configureExporter(
   { id, args }: Pick<ExporterSpec, 'id' | 'args'>,
   context: Omit<BatchExporterContext, 'configuration'>,
 ): Promise<void> {
+  const configuration = new ObservedConfiguration(id, args);
   try {
-    await exporter.configure({ ...context, configuration: new ExporterConfiguration(id, args) });
+    await exporter.configure({ ...context, configuration });
   } catch (cause) {
     throw new ExporterLoadError(`Cannot load exporter [${id}]: failed validation: ${text(cause)}`, { cause });
   }
+  for (const warning of configuration.warnings()) context.logger.warn(warning);
 }
 
 function instance(id: string, factory: NewableFunction | CallableFunction): unknown {

@@ -1,8 +1,7 @@
 /** `grevy config`: the configuration that `grevy start` would run with, and where each value comes from. */
 import { ConfigurationError, configurationSchema, type EffectiveSetting } from '@grevy/configuration';
 import { UsageFailure } from '../terminal/failure.js';
-import { configurationFile } from '@grevy/server/configuration';
-import { loadConfiguration } from '@grevy/server/configuration';
+import { configurationSources, loadConfiguration } from '@grevy/server/configuration';
 
 export interface ConfigOptions {
   readonly config?: string;
@@ -23,10 +22,7 @@ export function config(options: ConfigOptions): void {
 
 function loaded(options: ConfigOptions) {
   try {
-    return loadConfiguration({
-      file: configurationFile(options.config, process.env),
-      environment: process.env,
-    });
+    return loadConfiguration(configurationSources(options.config, process.env));
   } catch (error) {
     if (error instanceof ConfigurationError) throw new UsageFailure(error.message);
     throw error;

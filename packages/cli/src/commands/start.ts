@@ -5,7 +5,11 @@ import { limitHeapGrowth } from '@grevy/runtime';
 import { CommandFailure, reportOf, UsageFailure } from '../terminal/failure.js';
 import { MAX_STOP_MS } from '../limits.js';
 import { openToOthers, serverLog, startServer, startStandaloneGateway, type Server } from '@grevy/server';
-import { configurationFile, loadConfiguration, type LoadedConfiguration } from '@grevy/server/configuration';
+import {
+  configurationSources,
+  loadConfiguration,
+  type LoadedConfiguration,
+} from '@grevy/server/configuration';
 import { startFlags, type StartOptions } from './start-flags.js';
 import { stopSignal } from '../terminal/stop-signals.js';
 
@@ -80,8 +84,7 @@ function whereDataIs(dataDirectory: string | undefined): string {
 function configured(options: StartOptions): LoadedConfiguration {
   try {
     return loadConfiguration({
-      file: configurationFile(options.config, process.env),
-      environment: process.env,
+      ...configurationSources(options.config, process.env),
       flags: startFlags(options),
     });
   } catch (error) {

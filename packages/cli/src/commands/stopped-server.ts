@@ -1,6 +1,6 @@
 /** What the commands have in common that work on the data of a server which does not run. */
 import { ConfigurationError } from '@grevy/configuration';
-import { configurationFile, loadConfiguration } from '@grevy/server/configuration';
+import { configurationSources, loadConfiguration } from '@grevy/server/configuration';
 import { CommandFailure, UsageFailure } from '../terminal/failure.js';
 
 export interface StoppedServerOptions {
@@ -11,8 +11,8 @@ export interface StoppedServerOptions {
 /** @throws UsageFailure when the settings are wrong */
 export function settingsOfServer({ data, config }: StoppedServerOptions) {
   try {
-    const file = configurationFile(config, process.env);
-    return loadConfiguration({ file, environment: process.env, flags: { '--data': data } }).server;
+    return loadConfiguration({ ...configurationSources(config, process.env), flags: { '--data': data } })
+      .server;
   } catch (error) {
     if (error instanceof ConfigurationError) throw new UsageFailure(error.message, { cause: error });
     throw error;

@@ -13,11 +13,14 @@ export interface EffectiveSetting {
   readonly hasEffect: boolean;
 }
 
-const MASK = '***';
+export const MASK = '***';
 /** Names whose values are secret. */
-const SECRET_NAME = /password|passwd|secret|token|credential|access-?_?key|api-?_?key|private-?_?key$/i;
-/** `https://user:password@host` */
-const USER_INFO = /\/\/[^/@\s]*:[^/@\s]*@/g;
+export const SECRET_NAME =
+  /password|passwd|secret|token|credential|authorization|access-?_?key|api-?_?key|private-?_?key$/i;
+/** `https://user:password@host` or `nats://token@host` */
+const USER_INFO = /\/\/[^/\s]*@/g;
+/** A secret within a value, as in the properties of a Kafka client or the query of a URL. */
+const INNER_SECRET = /(password|secret|token|key)\w*\s*=/i;
 
 export function effectiveSettings(configuration: Configuration): readonly EffectiveSetting[] {
   return SETTING_ENTRIES.flatMap(([path, setting]): readonly EffectiveSetting[] => {
@@ -38,5 +41,7 @@ export function effectiveSettings(configuration: Configuration): readonly Effect
 }
 
 function shown(raw: RawValue): string {
-  return (typeof raw === 'string' ? raw : raw.join(', ')).replaceAll(USER_INFO, `//${MASK}@`);
+  const text = (typeof raw === 'string' ? raw : raw.join(', ')).replaceAll(USER_INFO, `//${MASK}@`);
+  const secret = INNER_SECRET.exec(text);
+  return secret === null ? text : text.slice(0, secret.index + secret[0].length) + MASK;
 }

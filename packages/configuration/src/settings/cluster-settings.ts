@@ -94,10 +94,6 @@ export const CLUSTER_SETTINGS = {
     documentation: 'Largest append to a follower.',
     effect: NO_RAFT,
   }),
-  'zeebe.broker.experimental.partitioning': tree({
-    documentation: 'Which broker has which partition.',
-    effect: NO_BROKER_TRAFFIC,
-  }),
   'zeebe.broker.experimental.raft': tree({ documentation: 'Time-outs of Raft.', effect: NO_RAFT }),
   'zeebe.broker.experimental.queryApi.enabled': toggle({
     default: false,

@@ -53,13 +53,6 @@ export const REST_SETTINGS = {
   'server.ssl.trustCertificate': optionalText({
     documentation: 'PEM file of authorities that sign the certificates of clients.',
   }),
-  'server.ssl.keyStore': optionalText({
-    documentation: 'Java key store with the certificate.',
-    effect: {
-      kind: 'none',
-      reason: 'certificates are read from PEM files, see server.ssl.certificate',
-    },
-  }),
   'grevy.monitor.enabled': toggle({
     default: true,
     alias: '--no-monitor',

@@ -2,7 +2,7 @@
  * The process itself: management endpoints, logs, clock, and what Grevy has beyond the reference (spec 15 §10, §11).
  */
 import { MAX_PORT } from '../limits.js';
-import { choice, integer, optionalText, text, toggle } from '../values/setting-types.js';
+import { choice, integer, list, optionalText, text, toggle } from '../values/setting-types.js';
 import { tree } from '../values/setting-tree.js';
 import { NO_BROKER_TRAFFIC, START_SCRIPT } from './effects.js';
 
@@ -23,6 +23,13 @@ export const SERVER_SETTINGS = {
     alias: 'MANAGEMENT_ENDPOINTS_ENABLED_BY_DEFAULT',
     documentation:
       'Whether all endpoints below `/actuator` answer. Without it only health, prometheus and loggers do, and clock if it is controlled.',
+  }),
+  'management.endpoints.web.exposure.include': list({
+    documentation:
+      'Ids of the only endpoints below `/actuator` that may answer, besides health; `*` or nothing for all.',
+  }),
+  'management.endpoints.web.exposure.exclude': list({
+    documentation: 'Ids of endpoints that do not answer, whatever else is set; `*` for all but health.',
   }),
   'management.endpoint': tree({
     documentation: 'Single endpoints: `<id>.enabled`, such as `management.endpoint.clock.enabled`.',

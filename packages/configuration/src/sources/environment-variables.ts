@@ -5,20 +5,25 @@
 import { GATEWAY_ALIAS, isTreeSetting, SETTING_ENTRIES, type AnySetting } from '../settings/settings.js';
 import { relaxed } from '../values/setting-tree.js';
 import type { GivenSetting } from './given-setting.js';
+import { isForAnotherProgram, isServiceAddress } from './other-programs.js';
 
 export type Environment = Readonly<Record<string, string | undefined>>;
 
-/** Variables with these prefixes that fit no setting are mistakes. */
-const OWN_PREFIXES = ['ZEEBE_BROKER_', 'ZEEBE_GATEWAY_'];
+/** Variables with these prefixes are meant for this server: one that fits no setting gets a warning at least. */
+const OWN_PREFIXES = [
+  ...['ZEEBE_BROKER', 'ZEEBE_GATEWAY', 'CAMUNDA', 'DOCUMENT_STORE', 'DOCUMENT_DEFAULT_STORE'],
+  ...['SERVER_SSL', 'SERVER_SERVLET', 'MANAGEMENT_SERVER', 'MANAGEMENT_ENDPOINTS', 'MANAGEMENT_SECURITY'],
+  ...['SPRING_SECURITY', 'SPRING_SSL', 'SPRING_CONFIG', 'SPRING_PROFILES'],
+  ...SETTING_ENTRIES.filter(([path]) => path.startsWith('grevy.')).map(([path]) =>
+    variableOf(path.split('.', 2).join('.')),
+  ),
+];
+
+/** Clients and tools share these prefixes, so only a name that is about security, the cluster or data counts. */
+const SHARED_PREFIX = /^(ZEEBE|GREVY)_/;
 
 /** The name of a setting itself is a variable as well, which containers can have though shells cannot. */
-const WRITTEN_OUT = /^(zeebe|grevy)\./i;
-
-/** What Kubernetes tells a container of a service named `zeebe-gateway` or `zeebe-broker`. */
-const SERVICE_LINK = /^ZEEBE_(BROKER|GATEWAY)_(SERVICE_(HOST|PORT(_\w+)?)|PORT(_\d+_(TCP|UDP|SCTP)\w*)?)$/;
-
-/** What it says of a service named `server` in `SERVER_PORT`: where that is, not where to listen. */
-const SERVICE_ADDRESS = /^(tcp|udp|sctp):\/\/\S+:\d+$/;
+const WRITTEN_OUT = /^(zeebe|grevy|camunda|spring|server|management)\./i;
 
 interface Named {
   readonly path: readonly string[];
@@ -70,7 +75,7 @@ export function settingsOfEnvironment(environment: Environment): readonly GivenS
   for (const [variable, text = ''] of Object.entries(environment).sort(byAliasThenName)) {
     const value = valueIn(text);
     if (value === '') continue;
-    if (variable.endsWith('_PORT') && SERVICE_ADDRESS.test(value)) continue;
+    if (isServiceAddress(variable, value)) continue;
     const origin = { kind: 'environment', variable } as const;
     const item = listItemOf(variable);
     const path = pathOf(variable);
@@ -79,15 +84,25 @@ export function settingsOfEnvironment(environment: Environment): readonly GivenS
       list.items[item.index] = value;
       listItems.set(item.path.join('.'), list);
     } else if (path !== undefined) given.push({ path, raw: value, origin });
-    else if (OWN_PREFIXES.some((prefix) => variable.startsWith(prefix)) && !SERVICE_LINK.test(variable)) {
-      given.push({ path: variable.toLowerCase().split('_'), raw: value, origin });
-    }
+    else if (mayBeSetting(variable))
+      given.push({ path: variable.toLowerCase().split(/[_.]/), raw: value, origin });
   }
   for (const [path, { variable, items }] of listItems) {
     const origin = { kind: 'environment', variable } as const;
     given.push({ path: path.split('.'), raw: items.filter((item) => item !== undefined), origin });
   }
   return given;
+}
+
+/** Spring takes variables in any case. */
+export function isOwnVariable(variable: string): boolean {
+  const name = variable.toUpperCase();
+  return WRITTEN_OUT.test(name) || OWN_PREFIXES.some((prefix) => name.startsWith(`${prefix}_`));
+}
+
+function mayBeSetting(variable: string): boolean {
+  const name = variable.toUpperCase();
+  return (isOwnVariable(name) || SHARED_PREFIX.test(name)) && !isForAnotherProgram(name);
 }
 
 function pathOf(variable: string): readonly string[] | undefined {

@@ -2,7 +2,8 @@
 import type { RawValue } from '../values/raw-value.js';
 
 export type Origin =
-  | { readonly kind: 'file'; readonly file: string; readonly line: number }
+  /** `file` may also be a variable that holds many settings, and then there are no lines. */
+  | { readonly kind: 'file'; readonly file: string; readonly line: number | undefined }
   | { readonly kind: 'environment'; readonly variable: string }
   | { readonly kind: 'flag'; readonly flag: string };
 
@@ -16,10 +17,27 @@ export interface GivenSetting {
 export function originText(origin: Origin): string {
   switch (origin.kind) {
     case 'file':
-      return `${origin.file}:${origin.line}`;
+      return origin.line === undefined ? origin.file : `${origin.file}:${origin.line}`;
     case 'environment':
       return origin.variable;
     case 'flag':
       return origin.flag;
   }
+}
+
+/** The name as the user has written it. */
+export function writtenName({ path, origin }: GivenSetting): string {
+  return origin.kind === 'environment' ? origin.variable : path.join('.');
+}
+
+/** The name as the user has written it, and where. */
+export function nameOf(setting: GivenSetting): string {
+  const { origin } = setting;
+  return origin.kind === 'environment' ? origin.variable : `${writtenName(setting)} (${originText(origin)})`;
+}
+
+/** The items of a list, or of a text with commas. */
+export function itemsOf({ raw }: GivenSetting): readonly string[] {
+  const items = typeof raw === 'string' ? raw.split(',') : raw;
+  return items.map((item) => item.trim()).filter((item) => item !== '');
 }

@@ -1,19 +1,62 @@
-/** Documents of a file that count for some profiles only: `spring.config.activate.on-profile: production, test`. */
-import { relaxed } from '../values/setting-tree.js';
-import type { Environment } from './environment-variables.js';
-import type { GivenSetting } from './given-setting.js';
+/** Spring's profiles, and the documents of a file that count for some of them only (`spring.config.activate.on-profile`). */
+import { ConfigurationError } from '../configuration-error.js';
+import { itemsOf, originText, type GivenSetting } from './given-setting.js';
+import { flatName } from './spelling.js';
 
-const CONDITION = 'spring.config.activate.onprofile';
+const CONDITION = flatName('spring.config.activate.on-profile');
 
-/** Whether a document counts: it names no profile, or one that `SPRING_PROFILES_ACTIVE` has. */
-export function isOfActiveProfile(document: readonly GivenSetting[], environment: Environment): boolean {
-  const condition = document.find(({ path }) => path.map(relaxed).join('.') === CONDITION);
-  if (condition === undefined) return true;
-  const active = new Set(namesIn(environment['SPRING_PROFILES_ACTIVE'] ?? ''));
-  const named = typeof condition.raw === 'string' ? namesIn(condition.raw) : condition.raw;
-  return named.some((name) => active.has(name));
+/** The settings of one YAML document. */
+export type SettingsDocument = readonly GivenSetting[];
+
+/** @param settings of all sources, later ones win */
+export function activeProfiles(settings: readonly GivenSetting[]): ReadonlySet<string> {
+  const named = (name: string): readonly GivenSetting[] =>
+    settings.filter(({ path }) => flatName(path).replace(/\d+$/, '') === flatName(name).replace(/\d+$/, ''));
+  const lastOf = (name: string): readonly string[] => {
+    // A list may come item by item, as `…_0` and `…_1`.
+    const byName = new Map(named(name).map((setting) => [flatName(setting.path), setting]));
+    return [...byName.values()].flatMap(itemsOf);
+  };
+  const given = [...lastOf('spring.profiles.active'), ...named('spring.profiles.include').flatMap(itemsOf)];
+  const defaults = lastOf('spring.profiles.default');
+  const active = new Set(given.length > 0 ? given : defaults.length > 0 ? defaults : ['default']);
+  // The iteration of a set also visits what is added meanwhile, so groups may hold groups.
+  for (const profile of active) {
+    for (const member of lastOf(`spring.profiles.group.${profile}`)) active.add(member);
+  }
+  return active;
 }
 
-function namesIn(list: string): readonly string[] {
-  return list.split(',').map((name) => name.trim());
+export function isUnconditional(document: SettingsDocument): boolean {
+  return conditionOf(document) === undefined;
+}
+
+/** The settings of the documents that name no profile, or whose condition the active profiles meet. */
+export function settingsOfProfiles(
+  documents: readonly SettingsDocument[],
+  active: ReadonlySet<string>,
+): readonly GivenSetting[] {
+  return documents
+    .filter((document) => {
+      const condition = conditionOf(document);
+      return condition === undefined || itemsOf(condition).some((each) => isMet(each, active, condition));
+    })
+    .flat();
+}
+
+function conditionOf(document: SettingsDocument): GivenSetting | undefined {
+  return document.find(({ path }) => flatName(path) === CONDITION);
+}
+
+/** Evaluates `production & !test` or `eu | us`. */
+function isMet(expression: string, active: ReadonlySet<string>, { origin }: GivenSetting): boolean {
+  if (/[()]/.test(expression)) {
+    throw new ConfigurationError([
+      `spring.config.activate.on-profile (${originText(origin)}): parentheses are not supported; ` +
+        'write the alternatives as a list, such as "a & b, a & c".',
+    ]);
+  }
+  const holds = (term: string): boolean =>
+    term.startsWith('!') ? !active.has(term.slice(1).trim()) : active.has(term);
+  return expression.split('|').some((all) => all.split('&').every((term) => holds(term.trim())));
 }

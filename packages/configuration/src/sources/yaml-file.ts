@@ -1,12 +1,12 @@
 /**
  * Settings of a YAML file, read as Spring reads it: nested or dotted names, `${VARIABLE:default}` from the environment,
- * several documents (later ones win; those of a profile count while it is active), merged maps (`<<`).
+ * several documents, merged maps (`<<`).
  */
 import type { Document, LineCounter, Node, Pair, YAMLMap } from 'yaml';
 import { ConfigurationError } from '../configuration-error.js';
 import { invisibleCharacter } from '../invisible-character.js';
 import { MAX_FILE_DEPTH, MAX_YAML_ALIASES } from '../limits.js';
-import { isOfActiveProfile } from './profiles.js';
+import type { SettingsDocument } from './profiles.js';
 import { withPlaceholders } from './placeholders.js';
 import type { Environment } from './environment-variables.js';
 import type { GivenSetting } from './given-setting.js';
@@ -14,23 +14,27 @@ import { isAlias, isMap, isScalar, isSeq, parseYaml } from './yaml-parser.js';
 
 /**
  * @param file name for messages
+ * @param environment undefined leaves placeholders as they are
  * @throws ConfigurationError when it is no YAML, nests too deep, or a value has no meaning
  */
-export function settingsOfYaml(
+export function documentsOfYaml(
   text: string,
   file: string,
-  environment: Environment,
-): readonly GivenSetting[] {
+  environment: Environment | undefined,
+): readonly SettingsDocument[] {
+  if (text === '') return [];
   // A carriage return alone ends a line too, which the parser does not know.
   const { documents, lines } = parseYaml(text.replaceAll(/\r\n?/g, '\n'));
-  return documents.flatMap((document) => {
+  return documents.map((document) => {
     const [problem] = document.errors;
     if (problem !== undefined) {
-      throw new ConfigurationError([`${file} is no valid YAML: ${problem.message}${hiddenCause(text)}`]);
+      // The parser goes on to quote the lines around the error, which may hold a secret.
+      const reason = problem.message.replace(/:?\n.*/s, '');
+      throw new ConfigurationError([`${file} is no valid YAML: ${reason}${hiddenCause(text)}`]);
     }
     const reader = new YamlSettings(file, lines, document, environment);
     reader.read(document.contents, []);
-    return isOfActiveProfile(reader.given, environment) ? reader.given : [];
+    return reader.given;
   });
 }
 
@@ -45,7 +49,7 @@ class YamlSettings {
     private readonly file: string,
     private readonly lines: LineCounter,
     private readonly document: Document,
-    private readonly environment: Environment,
+    private readonly environment: Environment | undefined,
   ) {}
 
   read(node: Node | null, path: readonly string[]): void {
@@ -122,7 +126,7 @@ class YamlSettings {
     const isGroupedInteger = isScalar(node) && node.type === 'PLAIN' && GROUPED_INTEGER.test(source);
     const written = isGroupedInteger ? source.replaceAll('_', '') : source;
     try {
-      return withPlaceholders(written, this.environment);
+      return this.environment === undefined ? written : withPlaceholders(written, this.environment);
     } catch (error) {
       throw this.#error(node, error instanceof Error ? error.message : String(error));
     }

@@ -41,8 +41,8 @@ export function readRedisConfiguration(
     const value = environment[`ZEEBE_REDIS_${name.replace(/[A-Z]/g, '_$&').toUpperCase()}`];
     return value === undefined ? [] : [[name, value] as const];
   });
-  const args = { ...configuration.args, ...Object.fromEntries(fromEnvironment) };
-  const settings = new ExporterConfiguration(configuration.id, args).instantiate(DEFAULTS);
+  const variables = new ExporterConfiguration(configuration.id, Object.fromEntries(fromEnvironment));
+  const settings = variables.instantiate(configuration.instantiate(DEFAULTS));
   const format = settings.format.toLowerCase();
   if (format !== 'protobuf' && format !== 'json')
     throw new Error(`Expected argument 'format' to be protobuf or json, but was '${settings.format}'.`);

@@ -1,4 +1,4 @@
 /** The settings of a server, read from file, environment and flags; without the server itself, so that it loads quickly. */
 export { sharesLogs } from './cluster-options.js';
-export { configurationFile } from './configuration-file.js';
+export { configurationFile, configurationSources } from './configuration-file.js';
 export { loadConfiguration, type LoadedConfiguration } from './load-configuration.js';

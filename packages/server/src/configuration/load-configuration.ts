@@ -2,6 +2,7 @@
 import {
   effectiveSettings,
   readConfiguration,
+  relaxed,
   SETTINGS,
   type Configuration,
   type ConfigurationSources,
@@ -42,9 +43,24 @@ export function loadConfiguration(sources: ConfigurationSources): LoadedConfigur
     server: serverOptions(configuration),
     standaloneGateway: standaloneGatewayOptions(configuration),
     log: logSettings(configuration),
-    notices: [...notices, ...zoneNotices(sources.environment?.['TZ'])],
+    notices: [...notices, ...unknownLeafNotices(configuration), ...zoneNotices(sources.environment?.['TZ'])],
     effective: effectiveSettings(configuration),
   };
+}
+
+/** The table takes any name below these prefixes, but only some of them mean something. */
+const KNOWN_LEAVES = [
+  ['zeebe.broker.exporters', /^[^.]+\.(classname|jarpath|args\..+)$/],
+  ['management.endpoint', /^[^.]+\.enabled$/],
+] as const;
+
+function unknownLeafNotices(configuration: Configuration): readonly string[] {
+  return KNOWN_LEAVES.flatMap(([prefix, known]) =>
+    configuration
+      .givenLeaves(SETTINGS[prefix])
+      .filter(({ name }) => !known.test(relaxed(name)))
+      .map(({ name }) => `Unknown setting ${prefix}.${name} is ignored.`),
+  );
 }
 
 function zoneNotices(zone: string | undefined): readonly string[] {
@@ -85,6 +101,8 @@ function serverOptions(configuration: Configuration): Omit<ServerOptions, 'logge
     readModel: readModelOptions(configuration),
     backups: backupOptions(configuration),
     isEndpointEnabled: isEndpointEnabled(configuration),
+    // The variables have been judged, together with the file and the flags that may override them.
+    environment: {},
   };
 }
 

@@ -14,7 +14,14 @@ export function isEndpointEnabled(configuration: Configuration): (id: string) =>
       value,
     ]),
   );
+  const included = configuration.value(SETTINGS['management.endpoints.web.exposure.include']).map(relaxed);
+  const excluded = configuration.value(SETTINGS['management.endpoints.web.exposure.exclude']).map(relaxed);
+  const names = (ids: readonly string[], id: string): boolean =>
+    ids.includes('*') || ids.includes(relaxed(id));
   return (id) => {
+    const isExposed = (included.length === 0 || names(included, id)) && !names(excluded, id);
+    // Probes need health, and it tells nothing about processes.
+    if (!isExposed && id !== 'health') return false;
     const given = single.get(`${id}.enabled`);
     if (given !== undefined) return given.toString().toLowerCase() === 'true';
     // A clock that is to be controlled needs its endpoint; nobody would say so twice.

@@ -1,0 +1,19 @@
+/** The text of a file with settings. */
+import { readFileSync, statSync } from 'node:fs';
+import { ConfigurationError } from '../configuration-error.js';
+import { MAX_FILE_BYTES } from '../limits.js';
+import { decodeText } from '../text-file.js';
+
+/** @throws ConfigurationError when it is too large or cannot be read */
+export function readSettingsFile(file: string): string {
+  try {
+    if (statSync(file).size > MAX_FILE_BYTES) {
+      throw new ConfigurationError([`${file} is larger than ${MAX_FILE_BYTES} bytes (MAX_FILE_BYTES).`]);
+    }
+    return decodeText(readFileSync(file));
+  } catch (error) {
+    if (error instanceof ConfigurationError) throw error;
+    const reason = error instanceof Error ? error.message : String(error);
+    throw new ConfigurationError([`The configuration file ${file} cannot be read: ${reason}`]);
+  }
+}

@@ -1,0 +1,117 @@
+/**
+ * The places where Spring finds settings and Grevy does not: Java options, `SPRING_APPLICATION_JSON` and further files.
+ * Their settings never apply. They are collected only to tell the user so, or to stop the start.
+ */
+import { existsSync, statSync } from 'node:fs';
+import { join, parse, resolve } from 'node:path';
+import { ConfigurationError } from '../configuration-error.js';
+import { readSettingsFile } from './settings-file.js';
+import type { Environment } from './environment-variables.js';
+import { itemsOf, nameOf, type GivenSetting } from './given-setting.js';
+import { settingsOfProfiles } from './profiles.js';
+import { flatName, startsWithAny } from './spelling.js';
+import { documentsOfYaml } from './yaml-file.js';
+
+const JAVA_OPTIONS = [
+  'JAVA_OPTS',
+  'JAVA_TOOL_OPTIONS',
+  'JDK_JAVA_OPTIONS',
+  '_JAVA_OPTIONS',
+  'EXTRA_JVM_OPTS',
+];
+const SYSTEM_PROPERTY =
+  /(?:^|\s)["']?-D((?:zeebe|camunda|grevy|spring|server|management)[._][^\s=]+)=(\S*)/gi;
+const APPLICATION_JSON = 'SPRING_APPLICATION_JSON';
+const EXTENSIONS = ['.yaml', '.yml', '.properties'];
+const LOCATIONS = ['spring.config.location', 'spring.config.additional-location', 'spring.config.import'];
+
+/** @throws ConfigurationError when `SPRING_APPLICATION_JSON` is no JSON */
+export function settingsOfJavaVariables(environment: Environment): readonly GivenSetting[] {
+  const json = documentsOfYaml(environment[APPLICATION_JSON] ?? '', APPLICATION_JSON, undefined).flat();
+  const properties = JAVA_OPTIONS.flatMap((variable) =>
+    [...(environment[variable] ?? '').matchAll(SYSTEM_PROPERTY)].map(
+      ([, name = '', value = '']): GivenSetting => ({
+        path: name.split('.'),
+        raw: value.replaceAll(/^["']|["']$/g, ''),
+        origin: { kind: 'file', file: variable, line: undefined },
+      }),
+    ),
+  );
+  return [...json, ...properties];
+}
+
+export interface FurtherFiles {
+  /** The one file that is read. */
+  readonly file: string | undefined;
+  /** Directories in which Spring looks for `application.yaml` and its variants. */
+  readonly directories: readonly string[];
+  /** Settings that may name more files. */
+  readonly settings: readonly GivenSetting[];
+  readonly profiles: ReadonlySet<string>;
+}
+
+/** @throws ConfigurationError for a location that cannot be inspected, since it might ask for protection */
+export function settingsOfFurtherFiles(further: FurtherFiles): readonly GivenSetting[] {
+  const { file, directories, settings, profiles } = further;
+  const name = settings.findLast(({ path }) => flatName(path) === flatName('spring.config.name'));
+  const baseNames = name === undefined ? ['application'] : itemsOf(name);
+  const withProfiles = (path: string): readonly string[] => {
+    const { dir, name: base } = parse(path);
+    const variants = [...profiles].flatMap((profile) => EXTENSIONS.map((end) => `${base}-${profile}${end}`));
+    return [path, ...variants.map((variant) => join(dir, variant))];
+  };
+  const filesAt = (path: string): readonly string[] =>
+    statSync(path, { throwIfNoEntry: false })?.isDirectory() === true
+      ? baseNames.flatMap((base) => EXTENSIONS.flatMap((end) => withProfiles(join(path, base + end))))
+      : withProfiles(path);
+
+  const usual = [...directories.filter((each) => existsSync(each)), ...(file === undefined ? [] : [file])];
+  const paths = new Set(
+    [...usual, ...locationsIn(settings, file)].flatMap(filesAt).map((each) => resolve(each)),
+  );
+  const found: GivenSetting[] = [];
+  // The iteration of a set also visits what is added meanwhile, so files may import files.
+  for (const path of paths) {
+    if (!existsSync(path) || (file !== undefined && path === resolve(file))) continue;
+    const ofFile = settingsOfFile(path, profiles);
+    found.push(...ofFile);
+    for (const imported of locationsIn(ofFile, path).flatMap(filesAt)) paths.add(resolve(imported));
+  }
+  return found;
+}
+
+/** @param file an import is relative to the file that names it, or to the working directory */
+function locationsIn(settings: readonly GivenSetting[], file: string | undefined): readonly string[] {
+  return settings
+    .filter(({ path }) => startsWithAny(flatName(path), LOCATIONS))
+    .flatMap((setting) =>
+      itemsOf(setting)
+        .flatMap((group) => group.split(';'))
+        .flatMap((location) => pathsOf(location, setting, file)),
+    );
+}
+
+function pathsOf(location: string, setting: GivenSetting, file: string | undefined): readonly string[] {
+  const required = location.replace(/^optional:/, '');
+  // The class path holds the defaults of Camunda's distribution, not settings of the user.
+  if (required.startsWith('classpath:')) return [];
+  const path = required.replace(/^file:(\/\/(?=\/))?/, '');
+  const existing = [path, resolve(parse(file ?? '').dir, path)].filter((each) => existsSync(each));
+  const isPlainPath = !/^\w{2,}:|[*[]/.test(path);
+  if (existing.length > 0 || (isPlainPath && required !== location)) return existing;
+  throw new ConfigurationError([
+    `${nameOf(setting)} names settings that Grevy cannot read, and they might be about security. ` +
+      'Put them into one YAML file and name it with --config or GREVY_CONFIG.',
+  ]);
+}
+
+function settingsOfFile(file: string, profiles: ReadonlySet<string>): readonly GivenSetting[] {
+  const text = readSettingsFile(file);
+  if (!file.endsWith('.properties'))
+    return settingsOfProfiles(documentsOfYaml(text, file, undefined), profiles);
+  return text.split(/\r\n|\r|\n/).flatMap((line, index): readonly GivenSetting[] => {
+    const [, name, value = ''] = /^\s*([^\s#!=:][^\s=:]*)\s*[=:\s]\s*(.*)$/.exec(line) ?? [];
+    if (name === undefined || value === '') return [];
+    return [{ path: name.split('.'), raw: value.trim(), origin: { kind: 'file', file, line: index + 1 } }];
+  });
+}

@@ -1,0 +1,45 @@
+/** The environment of an application that starts a server as a library, which takes its settings from options alone. */
+import { Configuration } from '../configuration.js';
+import { ConfigurationError } from '../configuration-error.js';
+import { locate } from '../known-paths.js';
+import { SETTINGS, type AnySetting } from '../settings/settings.js';
+import { settingsOfEnvironment, type Environment } from '../sources/environment-variables.js';
+import { writtenName } from '../sources/given-setting.js';
+import { flatName, startsWithAny } from '../sources/spelling.js';
+import { SettingsJudge } from './judge-settings.js';
+import type { SettingPath } from './newer-names.js';
+
+/** Variables of Spring and of HTTP servers may belong to the application. */
+const FOR_THE_ENGINE = ['zeebe', 'camunda', 'grevy'];
+
+/**
+ * @param protections the settings that the options of the server amount to
+ * @throws ConfigurationError when a variable asks for a protection that the server will not have
+ */
+export function checkEmbeddedEnvironment(
+  environment: Environment,
+  protections: Readonly<Partial<Record<SettingPath, string>>>,
+): void {
+  const table: Readonly<Record<string, AnySetting>> = SETTINGS;
+  const origin = { kind: 'flag', flag: 'options' } as const;
+  const values = Object.entries(protections).flatMap(([path, raw]) => {
+    const setting = table[path];
+    return setting === undefined ? [] : [[setting, { raw, origin }] as const];
+  });
+  const given = settingsOfEnvironment(environment).filter(({ path }) => {
+    const located = locate(path);
+    // An application may read the other supported variables itself and pass them on as options.
+    const isJudged = located.kind !== 'setting' || located.path in protections;
+    return isJudged && startsWithAny(flatName(path), FOR_THE_ENGINE);
+  });
+  const judge = new SettingsJudge(new Configuration(new Map(values), new Map()), given);
+  const problems = given.flatMap((setting) => {
+    const verdict = judge.unread(setting);
+    if (verdict.kind !== 'stop' || verdict.topic !== 'security') return [];
+    return [
+      `${writtenName(setting)} is about security, but startServer takes its settings from its options alone. ` +
+        'Use gateway.settings.authentication and gateway.tls, or pass `environment: {}` to ignore the variable.',
+    ];
+  });
+  if (problems.length > 0) throw new ConfigurationError(problems);
+}

@@ -1,0 +1,217 @@
+/**
+ * Decides what happens with settings that do not apply, because Grevy lacks them or does not read their source.
+ *
+ * Invariants: a setting about security, the shape of the cluster or where data is stored stops the start, unless it asks
+ * for what holds anyway. No message repeats a value, since any of them may be a secret.
+ */
+import type { Configuration } from '../configuration.js';
+import { locate } from '../known-paths.js';
+import type { IgnoredSetting, UnknownSetting } from '../report/notices.js';
+import { isTreeSetting, SETTINGS, type AnySetting } from '../settings/settings.js';
+import { isOwnVariable } from '../sources/environment-variables.js';
+import { itemsOf, nameOf, writtenName, type GivenSetting } from '../sources/given-setting.js';
+import { flatName, startsWithAny } from '../sources/spelling.js';
+import { ValueFailure } from '../values/raw-value.js';
+import {
+  ALTERNATIVES,
+  AUTHENTICATION_MODE,
+  EQUIVALENTS,
+  HARMLESS,
+  OF_STANDALONE_GATEWAY,
+  USE_TOKENS,
+  type SettingPath,
+} from './newer-names.js';
+import { misspelledSetting, topicOfSetting, topicOfUnknown, type Topic } from './topics.js';
+
+export type Verdict =
+  | { readonly kind: 'stop'; readonly topic: Topic; readonly problem: string }
+  | ({ readonly kind: 'ignored' } & IgnoredSetting)
+  | ({ readonly kind: 'unknown' } & UnknownSetting)
+  | { readonly kind: 'silent' };
+
+const EQUIVALENT_BY_FLAT_NAME = new Map(
+  Object.entries(EQUIVALENTS).map(([name, path]) => [flatName(name), path]),
+);
+
+const AUTHENTICATION = 'camunda.security.authentication';
+const OPEN_API = [
+  `${AUTHENTICATION}.unprotected-api`,
+  `${AUTHENTICATION}.basic.allow-unauthenticated-api-access`,
+];
+/** With `enabled: false`, nothing else in these sections counts. */
+const TLS_SECTIONS = [
+  'server.ssl',
+  'management.server.ssl',
+  'camunda.api.grpc.ssl',
+  'camunda.security.transport-layer-security.cluster',
+];
+/** Profiles of Camunda that put a sign-in in front of its API or its pages: `identity-auth`, `auth-basic`. */
+const SIGN_IN_PROFILE = /(^|-)auth($|-)/;
+/** These say which documents and files count, which is decided before anything is judged. */
+const ABOUT_SOURCES = ['spring.profiles', 'spring.config'];
+const OFF = /^(false|no|off|0|none|disabled)$/i;
+const ON = /^(true|yes|on|1)$/i;
+const ALL_ADDRESSES = ['0.0.0.0', '::'];
+
+export class SettingsJudge {
+  /** The value that each name has in the end, supported or not. */
+  readonly #values: ReadonlyMap<string, string>;
+
+  /** @param given the settings of all sources, later ones win */
+  constructor(
+    private readonly configuration: Configuration,
+    given: readonly GivenSetting[],
+  ) {
+    this.#values = new Map(given.map((setting) => [flatName(setting.path), valueOf(setting)]));
+  }
+
+  /** Judges a setting that Grevy does not have. */
+  unsupported(setting: GivenSetting): Verdict {
+    const flat = flatName(setting.path);
+    if (startsWithAny(flat, ABOUT_SOURCES)) return { kind: 'silent' };
+    const harmless = HARMLESS.find(([prefixes]) => startsWithAny(flat, prefixes));
+    if (harmless !== undefined) return ignored(setting, harmless[1]);
+    if (this.#isBelowDisabledTls(flat)) return ignored(setting, 'TLS is switched off there');
+    // The items of a list may come one by one, each with its index.
+    const equivalent = EQUIVALENT_BY_FLAT_NAME.get(flat.replace(/\d+$/, ''));
+    if (equivalent !== undefined) return this.#withEquivalent(setting, equivalent);
+    const topic = topicOfUnknown(setting.path);
+    if (topic === undefined) return warningFor(setting);
+    if (this.#asksForNothingMore(flat, valueOf(setting))) {
+      return ignored(setting, `${AUTHENTICATION_MODE} and the other supported settings decide`);
+    }
+    return notSupported(setting, topic, adviceFor(setting));
+  }
+
+  /** Judges a setting from a source that Grevy does not read. */
+  unread(setting: GivenSetting): Verdict {
+    const located = locate(setting.path);
+    if (located.kind !== 'setting') return this.unsupported(setting);
+    const topic = located.setting.effect.kind === 'none' ? undefined : topicOfSetting(located.path);
+    if (topic === undefined || this.#holds(setting, located.setting)) {
+      return ignored(setting, 'Grevy does not read the place where they are set');
+    }
+    const problem =
+      `${nameOf(setting)} is about ${topic}, but Grevy does not read settings from there. ` +
+      'Set it as an environment variable, or in the one YAML file that --config or GREVY_CONFIG names.';
+    return { kind: 'stop', topic, problem };
+  }
+
+  /** The problem with an active profile that asks for another kind of server; undefined for every other profile. */
+  problemOfProfile(profile: string): string | undefined {
+    const name = `The profile ${profile} (spring.profiles.active)`;
+    if (SIGN_IN_PROFILE.test(profile) && !this.#asksForTokens && !this.#isApiOpen) {
+      return `${name} asks for a sign-in and is not supported. ${USE_TOKENS}`;
+    }
+    if (profile === 'gateway' && !this.#isStandaloneGateway) {
+      return `${name} is not supported. Use \`grevy gateway\` or zeebe.standalone.gateway=true instead.`;
+    }
+    return undefined;
+  }
+
+  get #asksForTokens(): boolean {
+    return this.configuration.value(SETTINGS[AUTHENTICATION_MODE]) === 'identity';
+  }
+
+  get #isStandaloneGateway(): boolean {
+    return this.configuration.value(SETTINGS['zeebe.standalone.gateway']);
+  }
+
+  /** Whether the settings say that the API needs no credentials. */
+  get #isApiOpen(): boolean {
+    return ON.test(this.#valueOf(`${AUTHENTICATION}.unprotected-api`));
+  }
+
+  #withEquivalent(setting: GivenSetting, ofBroker: SettingPath): Verdict {
+    const path = (this.#isStandaloneGateway ? OF_STANDALONE_GATEWAY[ofBroker] : undefined) ?? ofBroker;
+    const topic = topicOfSetting(path);
+    // An issuer or an audience protects nothing while no token is asked for.
+    const needsTokens = /\.identity\.|\.signIn\./.test(path) && !this.#asksForTokens;
+    if (topic === undefined || (!needsTokens && this.#holds(setting, SETTINGS[path]))) {
+      return ignored(setting, `${path} decides`);
+    }
+    return notSupported(setting, topic, `Use ${path} instead.${needsTokens ? ` ${USE_TOKENS}` : ''}`);
+  }
+
+  /** Whether the value is the one that the supported setting has, or asks for no protection at all. */
+  #holds(given: GivenSetting, setting: AnySetting): boolean {
+    if (isTreeSetting(setting)) return false;
+    const actual = this.configuration.value(setting);
+    if (Array.isArray(actual)) return itemsOf(given).every((item) => actual.includes(item));
+    try {
+      const wanted = setting.parse(valueOf(given));
+      return wanted === actual || wanted === false || ALL_ADDRESSES.includes(String(wanted));
+    } catch (error) {
+      if (error instanceof ValueFailure) return false;
+      throw error;
+    }
+  }
+
+  #isBelowDisabledTls(flat: string): boolean {
+    return TLS_SECTIONS.some(
+      (section) => startsWithAny(flat, [section]) && OFF.test(this.#valueOf(`${section}.enabled`)),
+    );
+  }
+
+  /** Whether the server already is at least as protected as the value asks for. */
+  #asksForNothingMore(flat: string, value: string): boolean {
+    const is = (...names: readonly string[]): boolean => names.some((name) => flat === flatName(name));
+    if (is(...OPEN_API)) return ON.test(value) || this.#asksForTokens;
+    if (is(`${AUTHENTICATION}.method`)) {
+      const method = value.toLowerCase();
+      return method === 'oidc'
+        ? this.#asksForTokens
+        : method === 'none' || (method === 'basic' && this.#isApiOpen);
+    }
+    // The published examples create a demo user even though their API is open.
+    if (startsWithAny(flat, ['camunda.security.initialization'])) return this.#isApiOpen;
+    if (startsWithAny(flat, ['server.ssl.key'])) return this.#valueOf('server.ssl.certificate') !== '';
+    if (startsWithAny(flat, ['management.endpoint']) && flat.includes('access')) {
+      return value.toLowerCase() === 'unrestricted';
+    }
+    if (startsWithAny(flat, ['zeebe.broker.experimental.partitioning', 'camunda.cluster.partitioning'])) {
+      const schemes = [
+        'zeebe.broker.experimental.partitioning.scheme',
+        'camunda.cluster.partitioning.scheme',
+      ];
+      return schemes.every((name) => ['', 'roundrobin'].includes(flatName(this.#valueOf(name))));
+    }
+    return /enabled$|enableauthorizations?$/.test(flat) && OFF.test(value);
+  }
+
+  #valueOf(name: string): string {
+    return this.#values.get(flatName(name)) ?? '';
+  }
+}
+
+function valueOf({ raw }: GivenSetting): string {
+  return [raw].flat().join().trim();
+}
+
+function ignored(setting: GivenSetting, reason: string): Verdict {
+  return { kind: 'ignored', name: writtenName(setting), reason };
+}
+
+function notSupported(setting: GivenSetting, topic: Topic, advice: string): Verdict {
+  const problem = `${nameOf(setting)} is about ${topic} and is not supported. ${advice}`;
+  return { kind: 'stop', topic, problem };
+}
+
+function adviceFor({ path }: GivenSetting): string {
+  const flat = flatName(path);
+  const located = locate(path);
+  const misspelled = located.kind === 'setting' ? undefined : misspelledSetting(flat);
+  const alternative = ALTERNATIVES.find(([prefixes]) => startsWithAny(flat, prefixes))?.[1];
+  const meant =
+    misspelled ?? (alternative === undefined && located.kind === 'unknown' ? located.suggestion : undefined);
+  if (meant !== undefined) return `Did you mean ${meant}?`;
+  return alternative ?? 'Remove it to start without it; `grevy config` lists the supported settings.';
+}
+
+function warningFor(setting: GivenSetting): Verdict {
+  const { path, origin } = setting;
+  if (origin.kind === 'environment' && !isOwnVariable(origin.variable)) return { kind: 'silent' };
+  const located = locate(path);
+  if (located.kind !== 'unknown') return ignored(setting, 'Grevy does not support them');
+  return { kind: 'unknown', name: writtenName(setting), origin, suggestion: located.suggestion };
+}

@@ -1,0 +1,50 @@
+/** The checks of `startServer`, whose callers may have no compiler: nothing that protects or stores is silently dropped. */
+import { checkEmbeddedEnvironment, ConfigurationError } from '@grevy/configuration';
+import type { EmbeddedOptions } from './embedded-server.js';
+import type { ServerOptions } from './server.js';
+
+/** Names about security, the shape of the cluster or where data is stored. */
+const UNSAFE_TO_IGNORE = /secur|auth|tls|ssl|tenan|role|mask|cluster|replica|partition|^data|dir|backup/i;
+
+const OF_EVERY_SERVER = ['dataDirectory', 'partitionCount', 'gateway.settings.authentication'];
+const SUPPORTED_WITHOUT_PORT = [...OF_EVERY_SERVER, 'gateway.settings.multiTenancyEnabled'];
+const SUPPORTED_WITH_PORT = [
+  ...SUPPORTED_WITHOUT_PORT,
+  'cluster',
+  'backups',
+  'gateway.tls',
+  'gateway.tlsFiles',
+];
+
+/** @throws ConfigurationError for an option or a variable that the server would ignore, although that is unsafe */
+export function checkOptions(options: ServerOptions | EmbeddedOptions): void {
+  const listens = 'port' in options;
+  const supported = listens ? SUPPORTED_WITH_PORT : SUPPORTED_WITHOUT_PORT;
+  const settings = options.gateway?.settings;
+  const given = [
+    ...namesIn(options, ''),
+    ...namesIn(options.gateway, 'gateway.'),
+    ...namesIn(settings, 'gateway.settings.'),
+  ];
+  const problems = given
+    .filter((name) => UNSAFE_TO_IGNORE.test(name) && !supported.includes(name))
+    .map((name) => `The option ${name} of startServer is not supported. It has ${supported.join(', ')}.`);
+  const mode: string = settings?.authentication?.mode ?? 'none';
+  if (mode !== 'none' && mode !== 'identity') {
+    problems.push(`gateway.settings.authentication.mode must be none or identity, but is ${mode}.`);
+  }
+  if (problems.length > 0) throw new ConfigurationError(problems);
+  // Nobody outside of the process reaches a server without a port.
+  if (!listens) return;
+  checkEmbeddedEnvironment(options.environment ?? process.env, {
+    'zeebe.broker.gateway.security.authentication.mode': mode,
+    'zeebe.broker.gateway.security.enabled': String(options.gateway?.tls !== undefined),
+    'zeebe.broker.gateway.multiTenancy.enabled': String(settings?.multiTenancyEnabled === true),
+  });
+}
+
+function namesIn(section: object | undefined, prefix: string): readonly string[] {
+  return Object.entries(section ?? {}).flatMap(([name, value]) =>
+    value === undefined ? [] : [prefix + name],
+  );
+}
