@@ -2,7 +2,8 @@
 import { execFile } from 'node:child_process';
 import { promisify } from 'node:util';
 import { describe, expect, it } from 'vitest';
-import { ENTRIES, run } from '../../grevy/test/run-program.js';
+import { ENTRIES } from '../../grevy/test/run-program.js';
+import { run } from './run-in-process.js';
 
 describe('completion', () => {
   it.each([

@@ -2,8 +2,9 @@ import { mkdtempSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-import { run, type Finished, type RunOptions } from '../../grevy/test/run-program.js';
+import { run as runProgram, type Finished, type RunOptions } from '../../grevy/test/run-program.js';
 import { startServer, type RunningServer } from '../../grevy/test/running-server.js';
+import { run } from './run-in-process.js';
 
 const ORDER = new URL('../../grevy/test/models/order.bpmn', import.meta.url).pathname;
 
@@ -71,7 +72,7 @@ Brokers:
       '--requestTimeout',
       '60s',
     ];
-    const waiting = grevy(args);
+    const waiting = runProgram('grevy', args, { env: { ZEEBE_ADDRESS: server.address } });
     let completed = false;
     while (!completed) {
       const { stdout } = await grevy([

@@ -1,8 +1,9 @@
 // A started server with the process `order`, one instance of which has an incident, and the command line beside it.
 import { GrevyClient } from '@grevy/client';
 import { readFile } from 'node:fs/promises';
-import { run, type Finished, type RunOptions } from '../../grevy/test/run-program.js';
+import type { Finished, RunOptions } from '../../grevy/test/run-program.js';
 import { startServer, type RunningServer } from '../../grevy/test/running-server.js';
+import { run } from './run-in-process.js';
 
 const ORDER = new URL('../../grevy/test/models/order.bpmn', import.meta.url);
 

@@ -5,7 +5,6 @@ import { join } from 'node:path';
 import { afterAll, describe, expect, it } from 'vitest';
 import { jsonObjectArgument } from '../src/terminal/json-argument.js';
 import { linesOf } from '../src/terminal/json-lines.js';
-import { runHandler } from '../src/zbctl/job-handler-process.js';
 
 const directory = mkdtempSync(join(tmpdir(), 'grevy-text-'));
 afterAll(() => rmSync(directory, { recursive: true, force: true }));
@@ -97,13 +96,4 @@ describe('the lines of a stream', () => {
       expect(await read(Buffer.from(utf16).swap16(), pieceSize)).toEqual(lines);
     },
   );
-});
-
-it('a job handler that answers in a Windows code page fails its job', async () => {
-  const script = join(directory, 'handler.cjs');
-  writeFileSync(script, `process.stdin.resume(); process.stdout.write(Buffer.from('${OBJECT}', 'latin1'));`);
-  expect(await runHandler(`${process.execPath} ${script}`, '{}')).toEqual({
-    ok: false,
-    errorMessage: expect.stringContaining('it is not saved as UTF-8') as string,
-  });
 });

@@ -3,7 +3,7 @@ import { mkdir, mkdtemp, readFile, rm, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-import { run } from '../../grevy/test/run-program.js';
+import { run } from './run-in-process.js';
 import { Scene } from './scene.js';
 
 const ORDER = new URL('../../grevy/test/models/order.bpmn', import.meta.url);

@@ -2,8 +2,9 @@ import { mkdtemp, writeFile, chmod } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-import { run, startProgram, type Finished } from '../../grevy/test/run-program.js';
+import { run as runProgram, startProgram, type Finished } from '../../grevy/test/run-program.js';
 import { startServer, type RunningServer } from '../../grevy/test/running-server.js';
+import { run } from './run-in-process.js';
 
 const ORDER = new URL('../../grevy/test/models/order.bpmn', import.meta.url).pathname;
 
@@ -242,7 +243,7 @@ else { process.stderr.write('no luck'); process.exit(3); }
 `,
     );
     await chmod(handler, 0o755);
-    const good = run('grevy', [
+    const good = runProgram('grevy', [
       'create',
       'order',
       '--variables',

@@ -34,8 +34,9 @@ export function startProgram(
   args: readonly string[],
   env: RunOptions['env'] = {},
   entry = ENTRIES[program],
+  node = process.execPath,
 ): ChildProcess {
-  return spawn(process.execPath, [entry, ...args], {
+  return spawn(node, [entry, ...args], {
     env: { PATH: process.env['PATH'] ?? '', HOME, TZ: 'UTC', ...env },
     stdio: 'pipe',
   });

@@ -29,17 +29,18 @@ export interface RunningServer {
   stop(signal?: NodeJS.Signals): Promise<number | null>;
 }
 
-/**
- * Resolves when the log says that the broker is ready; rejects with the output if it ends before.
- * @param entry `main.js` of another version
- */
+/** @param entry `main.js` of another version */
 export function startServer(
   args: readonly string[],
   env: Readonly<Record<string, string>> = {},
   command: 'start' | 'gateway' = 'start',
   entry?: string,
 ): Promise<RunningServer> {
-  const child = startProgram('grevy', [command, ...FREE_PORTS, ...args], env, entry);
+  return whenReady(startProgram('grevy', [command, ...FREE_PORTS, ...args], env, entry));
+}
+
+/** Resolves when the log says that the broker is ready; rejects with the output if it ends before. */
+export function whenReady(child: ChildProcess): Promise<RunningServer> {
   let output = '';
   const ended = new Promise<number | null>((resolve) => child.on('close', resolve));
   return new Promise((resolve, reject) => {

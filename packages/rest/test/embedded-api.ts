@@ -17,6 +17,8 @@ export interface EmbeddedApi {
 interface Options extends Pick<GatewayOptions, 'settings' | 'authenticate'> {
   /** Whether the API knows the read model. */
   readonly isReadable?: boolean;
+  /** Two by default, because what happens in one shows in the other a little later. */
+  readonly partitionCount?: number;
   /** Any free port by default. */
   readonly port?: number;
   readonly mayUseOtherPort?: boolean;
@@ -24,6 +26,7 @@ interface Options extends Pick<GatewayOptions, 'settings' | 'authenticate'> {
 
 export async function startEmbeddedApi({
   isReadable = true,
+  partitionCount = 2,
   port = 0,
   mayUseOtherPort = false,
   ...options
@@ -35,8 +38,7 @@ export async function startEmbeddedApi({
   });
   const broker = await Broker.start({
     dataDirectory: undefined,
-    // Two, because what happens in one shows in the other a little later.
-    partitionCount: 2,
+    partitionCount,
     threads: false,
     version: '8.3.13',
     advertisedHost: '127.0.0.1',

@@ -13,6 +13,12 @@ beforeAll(async () => {
 });
 afterAll(async () => void (await server.stop()));
 
+it('reports the health of the partitions of a started server', async () => {
+  const { body } = await send(server, 'GET', '/grevy/health');
+
+  expect(body).toMatchObject({ partitions: [{ partitionId: 1, health: 'HEALTHY' }] });
+});
+
 describe('a request that is wrong', () => {
   it.each([
     ['no JSON', '{"filter": ', 'Bad Request', /no JSON: see character 12/],

@@ -19,18 +19,24 @@ export interface KafkaServer {
   stop(): Promise<void>;
 }
 
+/** A folder with the server's archives, which the first call downloads. */
+export async function installKafka(): Promise<string> {
+  const libraries = join(tmpdir(), `grevy-test-kafka-${VERSION}`);
+  if (existsSync(libraries)) return libraries;
+  const unfinished = await mkdtemp(`${libraries}-`);
+  await copyMavenArtifacts(unfinished, [
+    ['org.apache.kafka', 'kafka_2.13', VERSION],
+    ['org.slf4j', 'slf4j-nop', '1.7.36'],
+  ]);
+  await rename(unfinished, libraries).catch(() => rm(unfinished, { recursive: true }));
+  return libraries;
+}
+
 /** @returns the reason when there can be none here */
 export async function startKafka(): Promise<KafkaServer | string> {
-  const libraries = join(tmpdir(), `grevy-test-kafka-${VERSION}`);
+  let libraries: string;
   try {
-    if (!existsSync(libraries)) {
-      const unfinished = await mkdtemp(`${libraries}-`);
-      await copyMavenArtifacts(unfinished, [
-        ['org.apache.kafka', 'kafka_2.13', VERSION],
-        ['org.slf4j', 'slf4j-nop', '1.7.36'],
-      ]);
-      await rename(unfinished, libraries).catch(() => rm(unfinished, { recursive: true }));
-    }
+    libraries = await installKafka();
   } catch (error) {
     return `Kafka needs java and mvn, and Maven's repository: ${error instanceof Error ? error.message : String(error)}`;
   }

@@ -1,5 +1,5 @@
-// Builds the drivers with the tools that are installed, into a cache outside of the repository. Without a tool, or without
-// the network on the first run, there is no driver: the reason is printed and the suite is skipped.
+// Builds the drivers with the tools that are installed, into a cache outside of the repository. Without a tool there is no
+// driver: the reason is printed and the suite is skipped. A driver that cannot be built fails its tests.
 import { execFile } from 'node:child_process';
 import { createHash } from 'node:crypto';
 import { copyFile, mkdir, readdir, readFile, rm, stat } from 'node:fs/promises';
@@ -7,7 +7,7 @@ import { homedir } from 'node:os';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { promisify } from 'node:util';
-import { installed } from '../install/node-versions.js';
+import { canInstallNode, NEWEST_NODE, nodeProgram } from '../support/node-programs.js';
 import type { Program } from './driver-process.js';
 
 const run = promisify(execFile);
@@ -57,17 +57,17 @@ export function javaRestDriver(): Promise<Program | undefined> {
 }
 
 /** c8ctl, whose version package.json names, with a version of Node that it takes. */
-export function c8ctl(): Promise<Program | undefined> {
+export async function c8ctl(): Promise<Program | undefined> {
+  if (!canInstallNode) return undefined;
   const source = join(DRIVERS, 'c8ctl');
   return available('c8ctl', ['npm'], async () => {
-    const node = await installed('24');
-    if (node === undefined) throw new Error('it needs Node 22.18 or newer');
+    const node = await nodeProgram(NEWEST_NODE[24]);
     const built = await cached('c8ctl', source, async (directory) => {
       await copyFile(join(source, 'package.json'), join(directory, 'package.json'));
       await execute('npm', ['install', '--no-audit', '--no-fund', '--ignore-scripts'], directory);
     });
     const main = join(built, 'node_modules', '@camunda8', 'cli', 'dist', 'index.js');
-    return { command: join(node.bin, 'node'), args: [main] };
+    return { command: node, args: [main] };
   });
 }
 
@@ -125,14 +125,8 @@ async function available(
     console.log(`Skipped ${client}: '${tool}' is not installed`);
     return undefined;
   }
-  try {
-    await mkdir(CACHE, { recursive: true });
-    return await build();
-  } catch (error) {
-    const text = error instanceof Error ? error.message : String(error);
-    console.log(`Skipped ${client}: its driver cannot be built: ${text.slice(0, 2_000)}`);
-    return undefined;
-  }
+  await mkdir(CACHE, { recursive: true });
+  return build();
 }
 
 async function isInstalled(tool: string): Promise<boolean> {
@@ -203,5 +197,11 @@ async function execute(
   cwd: string,
   environment: Readonly<Record<string, string>> = {},
 ): Promise<void> {
-  await run(command, args, { cwd, env: { ...process.env, ...environment }, timeout: BUILD_TIMEOUT_MS });
+  try {
+    await run(command, args, { cwd, env: { ...process.env, ...environment }, timeout: BUILD_TIMEOUT_MS });
+  } catch (error) {
+    // Maven reports the compiler's errors on its standard output, which the error's message leaves out.
+    const { message, stdout } = error as Error & { stdout: string };
+    throw new Error(`${message}\n${stdout}`, { cause: error });
+  }
 }

@@ -31,7 +31,7 @@ export interface SearchServer {
 export async function startSearchServer(kind: SearchServerKind): Promise<SearchServer | string> {
   let installation: string;
   try {
-    installation = await install(kind);
+    installation = await installSearchServer(kind);
   } catch (error) {
     return `${kind} needs java, javac and mvn, and Maven's repository: ${error instanceof Error ? error.message : String(error)}`;
   }
@@ -61,7 +61,7 @@ export async function startSearchServer(kind: SearchServerKind): Promise<SearchS
 }
 
 /** A folder with the server's archives and the launcher. */
-async function install(kind: SearchServerKind): Promise<string> {
+export async function installSearchServer(kind: SearchServerKind): Promise<string> {
   const version = VERSIONS[kind];
   const directory = join(tmpdir(), `grevy-test-${kind}-${version}-log4j-${LOG4J_VERSION}`);
   if (existsSync(directory)) return directory;

@@ -48,11 +48,9 @@ export function reconnectTests(definition: ClientDefinition): void {
   };
 
   it('a polling worker goes on', () => works(false), PATIENCE_MS + 30_000);
-  it.skipIf(!definition.features.includes('streams and polls'))(
-    'a streaming worker goes on',
-    () => works(true),
-    PATIENCE_MS + 30_000,
-  );
+  if (definition.features.includes('streams and polls')) {
+    it('a streaming worker goes on', () => works(true), PATIENCE_MS + 30_000);
+  }
 }
 
 /** The keys of all jobs that were completed, once there are at least that many. */

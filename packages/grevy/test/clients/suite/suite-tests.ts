@@ -1,4 +1,4 @@
-// Declares tests for what a client has, and skips those for what it has not.
+// Declares tests for the calls and features that a client has.
 import { it } from 'vitest';
 import type { ClientDefinition, Feature, Rpc } from '../client.js';
 import type { Scene } from './scene.js';
@@ -16,8 +16,7 @@ export class SuiteTests {
 
   /** A test of calls that the client may have or not. */
   it(title: string, needs: Needs, test: (scene: Scene) => Promise<void>): void {
-    const lacks = !this.has(needs);
-    it.skipIf(lacks)(title, () => test(this.scene()));
+    if (this.has(needs)) it(title, () => test(this.scene()));
   }
 
   has({ rpcs = [], features = [] }: Needs): boolean {

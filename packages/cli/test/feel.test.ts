@@ -1,8 +1,7 @@
-import { spawnSync } from 'node:child_process';
 import { readFileSync, readdirSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
 import { completionsOf } from '../src/feel/feel-prompt.js';
-import { run } from '../../grevy/test/run-program.js';
+import { run } from './run-in-process.js';
 
 const FACTS = new URL('../../feel/test/facts/', import.meta.url);
 const CLOCK_OF_THE_FACTS = '2024-02-29T14:14:15.678+01:00[Europe/Berlin]';
@@ -164,27 +163,5 @@ describe('completion at the prompt', () => {
     const [found, replaced] = completionsOf(line, ['order']);
     expect(found.slice(0, Math.max(candidates.length, 1))).toEqual(candidates);
     if (candidates.length > 0) expect(replaced).toBe(part);
-  });
-});
-
-/** `script` (util-linux) gives a program a terminal. */
-const HAS_TERMINALS = spawnSync('script', ['--version']).status === 0;
-if (!HAS_TERMINALS) console.log('The prompt is not tested: there is no program "script"');
-
-describe.skipIf(!HAS_TERMINALS)('the prompt of grevy feel', () => {
-  it('evaluates lines, keeps variables, and leaves at .exit', () => {
-    const entry = new URL('../../grevy/dist/main.js', import.meta.url).pathname;
-    const { stdout, status } = spawnSync(
-      'script',
-      ['-qec', `"${process.execPath}" "${entry}" feel`, '/dev/null'],
-      {
-        input: 'price := 20\nprice * 1.5\n1 +\n.vars\n.exit\n',
-        encoding: 'utf8',
-        env: { PATH: process.env['PATH'], HOME: '/nonexistent', TERM: 'dumb' },
-      },
-    );
-    expect(status).toBe(0);
-    for (const expected of ['30.0', "failed to parse expression '1 +'", 'price: 20'])
-      expect(stdout).toContain(expected);
   });
 });

@@ -1,15 +1,15 @@
 // What Camunda Modeler does to test one task of a diagram: it starts right there, and ends the instance behind it.
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { taskProcess } from '../../grevy/test/clients/models/task-process.js';
-import { startServer, type RunningServer } from '../../grevy/test/running-server.js';
+import { startEmbeddedApi, type EmbeddedApi } from './embedded-api.js';
 import { deployed, send } from './rest-calls.js';
 
-let server: RunningServer;
+let server: EmbeddedApi;
 
 beforeAll(async () => {
-  server = await startServer(['--ephemeral']);
+  server = await startEmbeddedApi({ partitionCount: 1 });
 });
-afterAll(async () => void (await server.stop()));
+afterAll(() => server.stop());
 
 describe('testing one task', () => {
   it('starts an instance at the task, and ends it when the task is done', async () => {

@@ -1,17 +1,17 @@
 // What a monitor asks beyond the contract, over one instance that needs help.
 import { afterAll, beforeAll, describe, expect, it, onTestFinished } from 'vitest';
 import { chargeProcess } from '../../grevy/test/clients/models/charge-process.js';
-import { startServer, type RunningServer } from '../../grevy/test/running-server.js';
+import { startEmbeddedApi, type EmbeddedApi } from './embedded-api.js';
 import { deployed, send } from './rest-calls.js';
 
-let server: RunningServer;
+let server: EmbeddedApi;
 let processInstanceKey: string;
 let processDefinitionKey: string;
 
 const get = async (path: string): Promise<unknown> => (await send(server, 'GET', `/grevy${path}`)).body;
 
 beforeAll(async () => {
-  server = await startServer(['--ephemeral']);
+  server = await startEmbeddedApi({ partitionCount: 1 });
   await deployed(server, chargeProcess('payment'));
   const created = await send(server, 'POST', '/process-instances', {
     body: { processDefinitionId: 'payment', variables: { amount: 1 } },
@@ -28,7 +28,7 @@ beforeAll(async () => {
     body: { errorMessage: 'card 17 refused' },
   });
 });
-afterAll(async () => void (await server.stop()));
+afterAll(() => server.stop());
 
 describe('the API for a monitor', () => {
   it('says why an instance waits', async () => {
@@ -112,9 +112,8 @@ describe('the API for a monitor', () => {
     });
   });
 
-  it('finds what has a key, and how the server is', async () => {
+  it('finds what has a key', async () => {
     expect(await get(`/entities/${processInstanceKey}`)).toMatchObject({ kind: 'process-instances' });
-    expect(await get('/health')).toMatchObject({ partitions: [{ partitionId: 1, health: 'HEALTHY' }] });
   });
 
   it('answers several questions with one request, each as if it were alone', async () => {

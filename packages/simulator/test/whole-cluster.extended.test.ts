@@ -1,0 +1,23 @@
+/** Whole clusters under the first seeds. `npm run simulate -- --cluster` runs as many others as one likes. */
+import { expect, test } from 'vitest';
+import { simulateCluster } from '../src/cluster-simulation.js';
+
+const SEEDS = 40;
+const SEEDS_PER_TEST = 10;
+const FIRST_SEEDS = Array.from({ length: SEEDS / SEEDS_PER_TEST }, (_, index) => 1 + index * SEEDS_PER_TEST);
+
+test.each(FIRST_SEEDS)(
+  'given ten seeds from %i on, then all that was confirmed ends once, also with replicas that begin with a snapshot',
+  async (first) => {
+    let snapshots = 0;
+    for (let seed = first; seed < first + SEEDS_PER_TEST; seed++) {
+      const { instances, restored } = await simulateCluster(seed).catch((cause: unknown) => {
+        throw new Error(`Seed ${seed}: ${String(cause)}`, { cause });
+      });
+      expect(instances).toBeGreaterThan(5);
+      snapshots += restored;
+    }
+    expect(snapshots).toBeGreaterThan(0);
+  },
+  300_000,
+);
