@@ -1,0 +1,57 @@
+// Downloads and builds, side by side, what the extended tests would otherwise fetch one by one when they first run: the
+// drivers of foreign clients, the targets of exporters and other versions of Node.
+import { fileURLToPath } from 'node:url';
+import { runnerImport } from 'vite';
+
+async function load(path) {
+  const { module } = await runnerImport(fileURLToPath(new URL(`../packages/${path}`, import.meta.url)));
+  return module;
+}
+
+const drivers = await load('grevy/test/clients/toolchains.ts');
+const { NODE_VERSIONS, nodeProgram } = await load('grevy/test/support/node-programs.ts');
+const { installed, SUPPORTED_NODES } = await load('grevy/test/install/node-versions.ts');
+const { installKafka } = await load('exporters/kafka/test/kafka-server.ts');
+const { installSearchServer } = await load('exporters/elasticsearch/test/search-server/search-server.ts');
+
+// One after the other, because Maven does not lock its local repository.
+async function withMaven() {
+  await drivers.javaDriver('8.3.22', false);
+  await drivers.javaDriver('8.5.25', true);
+  await drivers.javaRestDriver();
+  await drivers.javaProcessTests();
+  await installKafka();
+  await installSearchServer('opensearch');
+  await installSearchServer('elasticsearch');
+}
+
+async function withGo() {
+  await drivers.zbctl('8.3.0');
+  await drivers.goDriver();
+}
+
+async function withNpm() {
+  for (const version of NODE_VERSIONS) await nodeProgram(version);
+  await drivers.c8ctl();
+}
+
+// The tests of installs need npm beside Node. Version 18 is the one that the server refuses.
+async function withMicromamba() {
+  for (const version of [...SUPPORTED_NODES, '18']) {
+    if ((await installed(version)) === undefined) throw new Error(`Node ${version} could not be installed.`);
+  }
+}
+
+// All come to their end before one failure ends the program: a build that is cut off would block the next attempt.
+const outcomes = await Promise.allSettled([
+  withMaven(),
+  withGo(),
+  withNpm(),
+  drivers.pythonDriver(),
+  withMicromamba(),
+]);
+for (const { status, reason } of outcomes) {
+  if (status === 'fulfilled') continue;
+  console.error(reason);
+  process.exitCode = 1;
+}
