@@ -39,6 +39,20 @@ export const STATE_BUDGET_BYTES = 32 * 1024 * 1024;
 /** Entities that are dropped from memory in one go. */
 export const EVICTION_SLICE_ENTITIES = 5_000;
 
+/**
+ * Commands, and their bytes, that may be on their way to one other partition without an acknowledgement; further ones wait in
+ * the outbox.
+ */
+export const DELIVERY_WINDOW_COMMANDS = 4096;
+export const DELIVERY_WINDOW_BYTES = 8 * 1024 * 1024;
+
+/** A partition waits so long before it acknowledges a command of another one, so that one acknowledgement covers many. */
+export const ACKNOWLEDGEMENT_DELAY_MS = 50;
+
+/** Commands to another partition are sent again after this time without an acknowledgement; it doubles up to the maximum. */
+export const RETRANSMISSION_TIMEOUT_MS = 1000;
+export const MAX_RETRANSMISSION_TIMEOUT_MS = 4000;
+
 /** Period of the check for distributed commands that were not acknowledged (spec 12 §12.12.2). */
 export const DISTRIBUTION_CHECK_MS = 10_000;
 

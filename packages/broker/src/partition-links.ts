@@ -1,6 +1,6 @@
 /**
- * The way of commands from one partition to another. It may lose, delay, repeat or reorder them: the engine's protocols
- * between partitions live with that (spec 12 §12.6, §12.12), and tests make it happen.
+ * The way of commands from one partition to another. It may lose, delay, repeat or reorder them: the partitions make each
+ * take effect exactly once all the same (core/command-exchange.ts), and tests make those faults happen.
  */
 import type { CommandRequest } from '@grevy/protocol';
 

@@ -5,6 +5,8 @@ export { NO_JOB_STREAMS, type JobStreamRegistry, type OpenJobStream } from './ke
 export type { EngineResponse, JobPush, PostCommitTask, RequestId } from './kernel/responses.js';
 export { DEFAULT_LIMITS, type EngineLimits } from './limits.js';
 export { EngineState, type EngineStateOptions, type StateSettings } from './state/engine-state.js';
+export { bytesOfEntry, commandOfEntry } from './state/outbox.js';
+export { EMPTY_ATTACHMENT, type Attachment } from './delivery/attachment.js';
 export { dueKeysOf, type DueCheck, type DueCommand, type DueCommands } from './checks/due-command.js';
 export { dueJobBackoffs } from './checks/job-backoffs.js';
 export { dueJobTimeouts } from './checks/job-timeouts.js';

@@ -30,6 +30,12 @@ export const MAX_KEPT_CHARACTERS = 256;
 /** Bytes that a batch must have left besides an entry itself, for jobs and termination batches (spec 13 §4.3). */
 export const BATCH_RESERVE_BYTES = 8 * 1024;
 
+/**
+ * Bytes that the attachment of a batch may take beyond the limit of the batch; the log has a margin for them. What a larger
+ * attachment exceeds them by counts as part of the batch.
+ */
+export const ATTACHMENT_RESERVE_BYTES = 256 * 1024;
+
 /** Bytes of a job in the gateway's answer besides its texts, at the most: tags, lengths, keys and numbers. */
 export const ANSWERED_JOB_BYTES = 256;
 

@@ -5,6 +5,8 @@
  * the gRPC contract is `@grevy/protocol/gateway.proto`, its messages as types are `@grevy/protocol/gateway-messages/…`.
  */
 export type * from './bus/bus.js';
+export type { CommandSequence, Delivery, DeliveryAcknowledgement } from './bus/delivery.js';
+export * from './feature-level.js';
 export { BusClient, type BusNews } from './bus/bus-client.js';
 export { BusServer, type PushJob, type ServedPartitions } from './bus/bus-server.js';
 export type { Channel } from './bus/channel.js';

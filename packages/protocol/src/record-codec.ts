@@ -4,6 +4,8 @@
  * Most records of a batch share their envelope with the record before, but for the position, which is the next;
  * one flag says so. And many carry the very value object that the record before of their value type had (an
  * element instance on its way through its life cycle); another flag says so, and the reader shares the object, too.
+ *
+ * A record may have an attachment: bytes that are no part of it, for whoever wrote the batch. Other readers ignore them.
  */
 import type { BatchReader } from './codec/batch-reader.js';
 import type { BatchWriter } from './codec/batch-writer.js';
@@ -29,7 +31,9 @@ const SAME_VALUE = 1 << 7;
 const OPERATION_REFERENCE = 1 << 2;
 const SENT_BY_USER = 1 << 3;
 const SENT_BY_CLIENT = 1 << 4;
-const KNOWN_EXTENSIONS = RECORD_TYPE_MASK | OPERATION_REFERENCE | SENT_BY_USER | SENT_BY_CLIENT;
+/** From feature level EXACTLY_ONCE_DELIVERY on. */
+const ATTACHMENT = 1 << 5;
+const KNOWN_EXTENSIONS = RECORD_TYPE_MASK | OPERATION_REFERENCE | SENT_BY_USER | SENT_BY_CLIENT | ATTACHMENT;
 
 /** Any of them: there is more between envelope and value. */
 const WITH_DETAILS = REJECTION | OTHER_TENANTS | OTHER_RECORD_VERSION;
@@ -69,7 +73,7 @@ export interface RecordHeader {
  * Appends a record to a batch.
  * @throws RangeError if a number is no safe integer. The batch holds half a record then: `reset` the writer.
  */
-export function encodeRecord(writer: BatchWriter, record: AnyRecord): void {
+export function encodeRecord(writer: BatchWriter, record: AnyRecord, attachment?: Uint8Array): void {
   const { authorizedTenants, valueType, value, operationReference, sender } = record;
   const { id: valueTypeId, value: schema, intents } = valueTypeDescription(valueType);
   const intent = intents[record.intent];
@@ -78,7 +82,7 @@ export function encodeRecord(writer: BatchWriter, record: AnyRecord): void {
   const envelopeContinues = continuesEnvelope(writer, record);
   const sameValue = writer.previousValues[valueTypeId] === value;
 
-  const extended = operationReference !== undefined || sender !== undefined;
+  const extended = operationReference !== undefined || sender !== undefined || attachment !== undefined;
   writer.writeByte(
     (extended ? EXTENDED : recordTypeId(record.recordType)) |
       (record.processedInBatch ? PROCESSED_IN_BATCH : 0) |
@@ -92,6 +96,7 @@ export function encodeRecord(writer: BatchWriter, record: AnyRecord): void {
     writer.writeByte(
       recordTypeId(record.recordType) |
         (operationReference === undefined ? 0 : OPERATION_REFERENCE) |
+        (attachment === undefined ? 0 : ATTACHMENT) |
         (sender === undefined ? 0 : sender.kind === 'user' ? SENT_BY_USER : SENT_BY_CLIENT),
     );
   }
@@ -111,6 +116,7 @@ export function encodeRecord(writer: BatchWriter, record: AnyRecord): void {
   if (record.recordVersion !== FIRST_RECORD_VERSION) writer.writeUnsigned(record.recordVersion);
   if (operationReference !== undefined) writeInt64(writer, operationReference);
   if (sender !== undefined) writer.writeIdentifier(sender.name);
+  if (attachment !== undefined) writer.writeBytes(attachment);
   if (!sameValue) {
     schema.encode(writer, value);
     writer.previousValues[valueTypeId] = value;
@@ -118,7 +124,7 @@ export function encodeRecord(writer: BatchWriter, record: AnyRecord): void {
 }
 
 /**
- * Reads the next record of a batch.
+ * Reads the next record of a batch. Its attachment is in `reader.previous` afterwards.
  * @throws DecodeError if the bytes are damaged, or if a newer version wrote the record.
  */
 export function decodeRecord(reader: BatchReader): AnyRecord {
@@ -159,6 +165,7 @@ export function readHeader(reader: BatchReader): RecordHeader {
   previous.hasSameValue = (flags & SAME_VALUE) !== 0;
   const hasDetails = extended || (flags & WITH_DETAILS) !== 0;
   const details = hasDetails ? readDetails(reader, flags, extension) : NO_DETAILS;
+  previous.attachment = (extension & ATTACHMENT) === 0 ? undefined : reader.readBytes();
   const kind = recordKind(recordTypeId, valueTypeId, intentNumber);
   if (kind === undefined) throw unknownKind(reader, valueTypeId, intentNumber, details.recordVersion);
   return { kind, key, processedInBatch: (flags & PROCESSED_IN_BATCH) !== 0, details };

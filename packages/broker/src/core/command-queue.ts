@@ -4,8 +4,11 @@
  * Invariant: commands are processed in log order; a follow-up command that a batch left unprocessed waits behind the
  * commands that were on the log before it (spec 10 §1.2).
  */
-import type { AnyRecord, Sender } from '@grevy/protocol';
+import type { AnyRecord, CommandSequence, Delivery, Sender } from '@grevy/protocol';
 import type { DueCommand, RequestId } from '@grevy/engine';
+
+/** A command for which nobody waits: of the broker, or of another partition. */
+export type ReceivedCommand = DueCommand & { readonly delivery?: Delivery | undefined };
 
 /** A command that has no position yet. */
 export interface IncomingCommand {
@@ -14,6 +17,8 @@ export interface IncomingCommand {
   readonly requestId: RequestId | undefined;
   readonly operationReference?: bigint | undefined;
   readonly sender?: Sender | undefined;
+  /** Of a command from the outbox of another partition. */
+  readonly sequence?: CommandSequence | undefined;
 }
 
 /** A command of the log that is still to be processed. */

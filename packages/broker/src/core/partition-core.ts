@@ -12,16 +12,20 @@ import type { DueCommand, Engine, PostCommitTask, RequestId } from '@grevy/engin
 import {
   BatchWriter,
   DEFAULT_TENANT_ID,
+  FEATURE_LEVELS,
   type CommandOutcome,
   type CommandRequest,
+  type CommandSequence,
   type Key,
   type ValueType,
 } from '@grevy/protocol';
 import { CommandLimiter } from '../flow-control/command-limiter.js';
 import { DEFAULT_FLOW_CONTROL, type FlowControlSettings } from '../flow-control/flow-control-settings.js';
 import { KEPT_WRITER_BYTES, MAX_WAITING_COMMANDS, MAX_WAITING_INTERNAL_COMMANDS } from '../limits.js';
+import type { CheckOutlet } from './check-outlet.js';
 import type { CheckSettings } from './check-settings.js';
-import { Fifo, type IncomingCommand, type LoggedCommand } from './command-queue.js';
+import { CommandExchange } from './command-exchange.js';
+import { Fifo, type IncomingCommand, type LoggedCommand, type ReceivedCommand } from './command-queue.js';
 import type { CountEvent } from './counted-events.js';
 import type { Moment } from './moment.js';
 import { ScheduledChecks } from './scheduled-checks.js';
@@ -33,6 +37,8 @@ export interface CoreSettings {
   readonly checks?: CheckSettings | undefined;
   /** Positions of commands that are passed over. */
   readonly skippedCommands?: readonly number[] | undefined;
+  /** The highest feature level that every broker can read at present; the initial one by default. */
+  readonly clusterFeatureLevel?: (() => number) | undefined;
 }
 
 /** Where a core begins. */
@@ -63,6 +69,7 @@ export class PartitionCore {
   /** All turns write with it, so that its buffer has grown to their size. */
   #writer = new BatchWriter();
   readonly #limiter: CommandLimiter;
+  readonly #exchange: CommandExchange;
   readonly #checks: ScheduledChecks;
   readonly #skippedCommands: ReadonlySet<number>;
   /** Commands that the checks send to other partitions in the next turn. */
@@ -80,7 +87,12 @@ export class PartitionCore {
   constructor(
     readonly engine: Engine,
     { position, lastProcessedPosition, logged }: CoreStart,
-    { flowControl = DEFAULT_FLOW_CONTROL, checks, skippedCommands }: CoreSettings,
+    {
+      flowControl = DEFAULT_FLOW_CONTROL,
+      checks,
+      skippedCommands,
+      clusterFeatureLevel = () => FEATURE_LEVELS.INITIAL,
+    }: CoreSettings,
     at: Moment,
   ) {
     this.#lastPosition = position;
@@ -88,13 +100,18 @@ export class PartitionCore {
     this.#logged = logged;
     this.#limiter = new CommandLimiter(flowControl === 'none' ? undefined : flowControl);
     this.#skippedCommands = new Set(skippedCommands);
-    this.#checks = new ScheduledChecks(
-      engine.state,
-      (commands) => this.#push(commands),
-      (command) => this.#repeated.push({ kind: 'send-command', command }),
-      checks,
-      at,
-    );
+    this.#exchange = new CommandExchange(engine, position, clusterFeatureLevel);
+    const outlet: CheckOutlet = {
+      write: (commands) => commands.forEach((command) => this.#push(command)),
+      send: (command) => this.#repeated.push({ kind: 'send-command', command }),
+      barrier: () => {
+        const isSettled = this.#exchange.barrier();
+        // What a partition sends to itself is on its log at once.
+        return (partitionId) =>
+          partitionId === this.partitionId ? this.#logged.length === 0 : isSettled(partitionId);
+      },
+    };
+    this.#checks = new ScheduledChecks(engine.state, outlet, checks, at);
   }
 
   get partitionId(): number {
@@ -154,9 +171,15 @@ export class PartitionCore {
    * Takes commands for which nobody waits, from other partitions and the broker. They may get lost: what matters is repeated
    * by its sender, which also bounds how many of them can wait here.
    */
-  receive(commands: readonly DueCommand[]): void {
+  receive(commands: readonly ReceivedCommand[], at: Moment): void {
     if (this.#phase !== 'LEADING') return;
-    this.#push(commands.slice(0, Math.max(MAX_WAITING_INTERNAL_COMMANDS - this.waitingCommands, 0)));
+    for (const command of commands) {
+      if (command.delivery !== undefined) {
+        this.#exchange.receive(command, command.delivery, at, (next, sequence) => this.#push(next, sequence));
+      } else if (this.waitingCommands < MAX_WAITING_INTERNAL_COMMANDS) {
+        this.#push(command);
+      }
+    }
   }
 
   /** Drops the commands of a process instance from now on. */
@@ -188,7 +211,11 @@ export class PartitionCore {
   /** Milliseconds until a turn has something to do; undefined while only a call from outside can change that. */
   dueInMs(at: Moment): number | undefined {
     if (this.hasCommands) return 0;
-    return this.#looksForDue ? this.#checks.restMs(at) : undefined;
+    if (this.#phase !== 'LEADING' || !this.#hasDiskSpace) return undefined;
+    // A paused partition still delivers what it has sent.
+    const checksRestMs = this.#isPaused ? undefined : this.#checks.restMs(at);
+    const restMs = Math.min(checksRestMs ?? Infinity, this.#exchange.restMs(at));
+    return restMs === Infinity ? undefined : restMs;
   }
 
   /**
@@ -208,7 +235,7 @@ export class PartitionCore {
     };
     this.#repeated = [];
     this.#writer.reset();
-    const turn = new Turn(this.engine, start, this.#skippedCommands, this.#writer);
+    const turn = new Turn(this.engine, this.#exchange, start, this.#skippedCommands, this.#writer);
     const queues = { bans: this.#bans, incoming: this.#incoming, logged: this.#logged };
     const result = turn.run(queues, !this.#isPaused, elapsedMs);
     for (const command of result.processed) this.#checks.commandProcessed(command);
@@ -263,14 +290,9 @@ export class PartitionCore {
     return this.#phase === 'LEADING' && !this.#isPaused && this.#hasDiskSpace;
   }
 
-  #push(commands: readonly DueCommand[]): void {
-    for (const command of commands) {
-      this.#incoming.push({
-        command,
-        authorizedTenants: TENANTS_OF_INTERNAL_COMMANDS,
-        requestId: undefined,
-      });
-    }
+  #push(command: DueCommand, sequence?: CommandSequence): void {
+    const authorizedTenants = TENANTS_OF_INTERNAL_COMMANDS;
+    this.#incoming.push({ command, authorizedTenants, requestId: undefined, sequence });
   }
 
   #refusal(command: DueCommand): CommandFailure | undefined {

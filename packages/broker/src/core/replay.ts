@@ -2,7 +2,7 @@
  * Follows the log of a partition: a restart reads what is there, a follower what another broker writes. Both may take over.
  *
  * Invariants:
- *  1. Only events change the state; commands are never executed again.
+ *  1. Only events and attachments change the state; commands are never executed again.
  *  2. After the same records all replays have the same state and the same unprocessed commands.
  */
 import type { Engine } from '@grevy/engine';
@@ -69,6 +69,8 @@ export class Replay {
       const record = decodeRecord(reader);
       if (position > this.#position) {
         this.engine.replay(record);
+        const { attachment } = reader.previous;
+        if (attachment !== undefined) this.engine.replayAttachment(attachment);
         this.#position = position;
         this.#replayedRecords += 1;
       }

@@ -15,12 +15,13 @@ import {
   expiredMessages,
   type DueCheck,
   type DistributionCycles,
-  type DueCommand,
   type EngineState,
 } from '@grevy/engine';
-import type { AnyRecord, CommandRequest } from '@grevy/protocol';
+import type { AnyRecord } from '@grevy/protocol';
 import { COMMANDS_PER_CHECK, DISTRIBUTION_CHECK_MS, DUE_DATE_RESOLUTION_MS } from '../limits.js';
+import type { CheckOutlet } from './check-outlet.js';
 import { DEFAULT_CHECKS, type CheckSettings } from './check-settings.js';
+import type { DeliveryBarrier } from './command-exchange.js';
 import type { Moment } from './moment.js';
 import { Period } from './period.js';
 import { SubscriptionRepeater } from './subscription-repeater.js';
@@ -51,6 +52,8 @@ export class ScheduledChecks {
   /** Checks whose commands have been processed and that have more to write. */
   readonly #continuing = new Set<CheckName>();
   readonly #distributionCycles: DistributionCycles = new Map();
+  /** Behind the distributions that the last cycle has seen. */
+  #distributionBarrier: DeliveryBarrier;
   readonly #distributions: Period;
   readonly #jobTimeouts: Period;
   readonly #messageExpiry: Period;
@@ -58,18 +61,17 @@ export class ScheduledChecks {
   /** The earliest date at which a timer or a backoff ends, and the pause before it is looked for. */
   #next: { readonly dueDate: number; readonly pause: Period } | undefined;
 
-  /** `write` appends to the own log, `send` goes to another partition and may get lost. */
   constructor(
     private readonly state: EngineState,
-    private readonly write: (commands: readonly DueCommand[]) => void,
-    private readonly send: (command: CommandRequest) => void,
+    private readonly outlet: CheckOutlet,
     private readonly settings: CheckSettings = DEFAULT_CHECKS,
     at: Moment,
   ) {
+    this.#distributionBarrier = outlet.barrier();
     this.#distributions = new Period(DISTRIBUTION_CHECK_MS, at);
     this.#jobTimeouts = new Period(settings.jobTimeoutPeriodMs, at);
     this.#messageExpiry = new Period(settings.messageExpiryPeriodMs, at);
-    this.#repeater = new SubscriptionRepeater(state, write, send, at);
+    this.#repeater = new SubscriptionRepeater(state, outlet, at);
     this.dueAt(earlier(state.jobBackoffs.earliest, state.timers.dueDates.earliest), at);
   }
 
@@ -113,9 +115,7 @@ export class ScheduledChecks {
     const continuing = [...this.#continuing];
     this.#continuing.clear();
     for (const name of continuing) this.#run(name, at);
-    if (this.#distributions.isOver(at)) {
-      for (const command of distributionsToResend(this.state, this.#distributionCycles)) this.send(command);
-    }
+    if (this.#distributions.isOver(at)) this.#repeatDistributions();
     if (this.#jobTimeouts.isOver(at)) this.#run('TIME_OUT', at);
     if (this.#messageExpiry.isOver(at)) this.#run('EXPIRE', at);
     this.#repeater.look(at);
@@ -133,6 +133,13 @@ export class ScheduledChecks {
     if (pass.waiting > 0) return;
     if (pass.isUnfinished) this.#continuing.add(name);
     else this.#passes.delete(name);
+  }
+
+  #repeatDistributions(): void {
+    for (const command of distributionsToResend(this.state, this.#distributionCycles)) {
+      if (this.#distributionBarrier(command.partitionId)) this.outlet.send(command);
+    }
+    this.#distributionBarrier = this.outlet.barrier();
   }
 
   #lookForDueDates(at: Moment): void {
@@ -156,7 +163,7 @@ export class ScheduledChecks {
     pass.isUnfinished = due.more;
     if (pass.waiting > 0) this.#passes.set(name, pass);
     else this.#passes.delete(name);
-    if (due.commands.length > 0) this.write(due.commands);
+    if (due.commands.length > 0) this.outlet.write(due.commands);
   }
 
   #limitOf(name: CheckName): number {

@@ -3,6 +3,8 @@
  *
  * When a command was sent is known in memory only, and not exactly: it counts as sent when it is first seen unanswered. So
  * it is looked often, and repeated in every third look or so. What is unanswered at a start counts as sent then.
+ *
+ * The outbox loses nothing (ADR 106). This is for commands that were sent without it, or that their receiver has failed on.
  */
 import {
   pendingSubscriptions,
@@ -10,7 +12,7 @@ import {
   type EngineState,
   type PendingSubscription,
 } from '@grevy/engine';
-import { DEFAULT_TENANT_ID, type CommandRequest } from '@grevy/protocol';
+import { DEFAULT_TENANT_ID } from '@grevy/protocol';
 import {
   COMMANDS_PER_CHECK,
   PENDING_SUBSCRIPTION_CHECK_MS,
@@ -18,6 +20,8 @@ import {
   PENDING_SUBSCRIPTION_RESEND_MS,
   TIMER_SLACK_MS,
 } from '../limits.js';
+import type { CheckOutlet } from './check-outlet.js';
+import type { DeliveryBarrier } from './command-exchange.js';
 import { passedMs, type Moment } from './moment.js';
 import { Period } from './period.js';
 
@@ -35,17 +39,18 @@ export class SubscriptionRepeater {
   readonly #repeats: Period;
   /** By command, of those that the last pass has seen. */
   #sentAt: ReadonlyMap<string, Moment> = new Map();
+  /** Behind the commands that the last pass has seen. */
+  #barrier: DeliveryBarrier;
   #pass: Pass | undefined;
   /** Whether something may be unanswered that was answered, or not there, in the last look. */
   #hasChanged = false;
 
-  /** `write` appends to the own log, `send` goes to another partition and may get lost. */
   constructor(
     private readonly state: EngineState,
-    private readonly write: (commands: readonly DueCommand[]) => void,
-    private readonly send: (command: CommandRequest) => void,
+    private readonly outlet: CheckOutlet,
     at: Moment,
   ) {
+    this.#barrier = outlet.barrier();
     this.#looks = new Period(PENDING_SUBSCRIPTION_LOOK_MS, at);
     this.#repeats = new Period(PENDING_SUBSCRIPTION_CHECK_MS - TIMER_SLACK_MS, at);
     this.#pass = this.#begin(at, false);
@@ -70,6 +75,7 @@ export class SubscriptionRepeater {
     }
     if (this.#pass === undefined || this.#lookAtSome(this.#pass, at)) return;
     this.#sentAt = this.#pass.sentAt;
+    this.#barrier = this.outlet.barrier();
     this.#pass = undefined;
   }
 
@@ -88,15 +94,19 @@ export class SubscriptionRepeater {
         break;
       }
       const id = idOf(next.value);
-      const lastSentAt = this.#sentAt.get(id) ?? begunAt;
-      const isDue = repeats && passedMs(lastSentAt, at) >= PENDING_SUBSCRIPTION_RESEND_MS - TIMER_SLACK_MS;
-      sentAt.set(id, isDue ? at : lastSentAt);
-      if (!isDue) continue;
       const { partitionId, command } = next.value;
+      const lastSentAt = this.#sentAt.get(id);
+      const isDue =
+        repeats &&
+        lastSentAt !== undefined &&
+        passedMs(lastSentAt, at) >= PENDING_SUBSCRIPTION_RESEND_MS - TIMER_SLACK_MS &&
+        this.#barrier(partitionId);
+      sentAt.set(id, isDue ? at : (lastSentAt ?? begunAt));
+      if (!isDue) continue;
       if (partitionId === this.state.partitionId) own.push(command);
-      else this.send({ partitionId, ...command, authorizedTenants: [DEFAULT_TENANT_ID] });
+      else this.outlet.send({ partitionId, ...command, authorizedTenants: [DEFAULT_TENANT_ID] });
     }
-    if (own.length > 0) this.write(own);
+    if (own.length > 0) this.outlet.write(own);
     return more;
   }
 }

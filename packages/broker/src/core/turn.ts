@@ -5,6 +5,7 @@
 import { encodeRecord, type AnyRecord, type BatchWriter, type Key } from '@grevy/protocol';
 import type { Engine, EngineResponse, PostCommitTask, RequestId } from '@grevy/engine';
 import { TURN_BYTES, TURN_MS } from '../limits.js';
+import type { CommandExchange } from './command-exchange.js';
 import type { Fifo, IncomingCommand, LoggedCommand } from './command-queue.js';
 import { isCountedEvent, type CountEvent } from './counted-events.js';
 import type { Moment } from './moment.js';
@@ -78,6 +79,7 @@ export class Turn {
 
   constructor(
     private readonly engine: Engine,
+    private readonly exchange: CommandExchange,
     private readonly start: TurnStart,
     private readonly skipped: ReadonlySet<number>,
     /** Empty; what it has written is copied at the end of the turn. */
@@ -111,6 +113,9 @@ export class Turn {
         batchCommands,
       });
     }
+    this.exchange.transmit(logged.first?.record.position ?? Infinity, this.start.at, (command) => {
+      this.#postCommitTasks.push({ kind: 'send-command', command });
+    });
     return {
       firstPosition: this.start.firstPosition,
       recordCount: this.#recordCount,
@@ -141,7 +146,7 @@ export class Turn {
       const next = incoming.shift();
       if (next === undefined) return;
       const record = this.#commandRecord(next);
-      this.#append(record);
+      this.#append(record, this.exchange.logged(record.position, next.sequence));
       logged.push({ record, requestId: next.requestId, loggedMs: this.start.at.monotonicMs });
       this.#lastRequestId = next.requestId ?? this.#lastRequestId;
     }
@@ -153,8 +158,9 @@ export class Turn {
     const result = this.engine.process(record, nextPosition, this.start.at.nowMs, requestId);
     this.#repeatedBatches += result.repetitions;
     let batchCommands = 1;
+    const last = result.records.at(-1);
     for (const written of result.records) {
-      this.#append(written);
+      this.#append(written, written === last ? result.attachment : undefined);
       if (written.processedInBatch) batchCommands += 1;
       if (isCountedEvent(written)) this.start.count?.(written);
       if (written.recordType === 'COMMAND' && !written.processedInBatch) {
@@ -181,8 +187,8 @@ export class Turn {
     if (requestId !== undefined) this.#processedRequests.push(requestId);
   }
 
-  #append(record: AnyRecord): void {
-    encodeRecord(this.writer, record);
+  #append(record: AnyRecord, attachment?: Uint8Array): void {
+    encodeRecord(this.writer, record, attachment);
     this.#recordCount += 1;
   }
 

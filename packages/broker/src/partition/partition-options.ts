@@ -1,7 +1,7 @@
 /** What a partition is opened with, from its settings and what is around it. */
 import { DEFAULT_LIMITS } from '@grevy/engine';
 import { VolatileLog, type PartitionLog } from '@grevy/log';
-import type { Runtime } from '@grevy/protocol';
+import { LATEST_FEATURE_LEVEL, type Runtime } from '@grevy/protocol';
 import { AdjustableRuntime, SYSTEM_RUNTIME, systemZone } from '@grevy/runtime';
 import { CheckpointCorruptionError, type Checkpoints } from '@grevy/store';
 import type { ExporterDirector } from '../exporting/exporter-director.js';
@@ -21,6 +21,8 @@ export interface PartitionParts<Exporters = ExportersOfPartition> {
   readonly metrics: PartitionMetrics;
   readonly context: PartitionContext;
   readonly runtime: Runtime;
+  /** The highest feature level that every broker can read; left out where no other broker reads the log. */
+  readonly clusterFeatureLevel?: () => number;
 }
 
 export function partitionOptions(
@@ -33,7 +35,15 @@ export function partitionOptions(
     processing,
     checkpoints: checkpointing,
   }: PartitionSettings,
-  { log, checkpoints, exporters, metrics, context, runtime }: PartitionParts,
+  {
+    log,
+    checkpoints,
+    exporters,
+    metrics,
+    context,
+    runtime,
+    clusterFeatureLevel = () => LATEST_FEATURE_LEVEL,
+  }: PartitionParts,
 ): Omit<PartitionOptions, 'leader'> {
   const { logger } = context;
   const openedAt = runtime.monotonicMs();
@@ -52,7 +62,7 @@ export function partitionOptions(
     log,
     checkpoints,
     runtime,
-    processing,
+    processing: { ...processing, clusterFeatureLevel },
     state,
     checkpointing,
     bytesPerCheckpoint:

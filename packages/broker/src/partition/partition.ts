@@ -190,7 +190,7 @@ export class Partition {
 
   /** Writes commands of the broker or of other partitions; nobody waits for them, and they may get lost. */
   write(commands: readonly DueCommand[]): void {
-    this.core.receive(commands);
+    this.core.receive(commands, momentOf(this.options.runtime));
     this.#wake();
   }
 

@@ -1,5 +1,5 @@
 // Partitions with followers, for random clients. Time is virtual.
-import type { CommandRequest } from '@grevy/protocol';
+import { LATEST_FEATURE_LEVEL, type CommandRequest } from '@grevy/protocol';
 import type { ClientCluster } from '../../../engine/test/support/client-cluster.js';
 import type { Roll } from '../../../engine/test/support/random-client.js';
 import { ReplicatedPartition } from './replicated-partition.js';
@@ -12,14 +12,22 @@ const UNANSWERED_MS = 60_000;
 /** Turns of a leader among which the last one is chosen. */
 const TURNS_BEFORE_LOSS = 6;
 
+/** Time passes in steps of this length, so that the partitions retransmit as they would in real time. */
+const STEP_MS = 500;
+
+const AT_ONCE = () => [0];
+
 export class ReplicatedCluster implements ClientCluster {
   readonly partitions: readonly ReplicatedPartition[];
-  readonly #sent: CommandRequest[] = [];
+  /** What the links do with a command: the delay of each copy that arrives. */
+  delaysOf: (command: CommandRequest) => readonly number[] = AT_ONCE;
+  readonly #sent: { readonly command: CommandRequest; readonly arrivalMs: number }[] = [];
   #passedMs = 0;
 
   constructor(
     partitionCount: number,
     private readonly roll: Roll,
+    clusterFeatureLevel = LATEST_FEATURE_LEVEL,
   ) {
     this.partitions = Array.from(
       { length: partitionCount },
@@ -27,9 +35,13 @@ export class ReplicatedCluster implements ClientCluster {
         new ReplicatedPartition({
           partitionId: index + 1,
           partitionCount,
+          clusterFeatureLevel,
           roll,
           now: () => ({ nowMs: START_TIME + this.#passedMs, monotonicMs: this.#passedMs }),
-          send: (command) => this.#sent.push(command),
+          send: (command) => {
+            for (const delayMs of this.delaysOf(command))
+              this.#sent.push({ command, arrivalMs: this.#passedMs + delayMs });
+          },
         }),
     );
   }
@@ -42,7 +54,10 @@ export class ReplicatedCluster implements ClientCluster {
 
   deliver(): void {
     for (const partition of this.partitions) partition.work();
-    for (let command = this.#sent.shift(); command !== undefined; command = this.#sent.shift()) {
+    for (;;) {
+      const index = this.#sent.findIndex(({ arrivalMs }) => arrivalMs <= this.#passedMs);
+      if (index < 0) return;
+      const [{ command }] = this.#sent.splice(index, 1);
       const partition = this.partition(command.partitionId);
       partition.receive(command);
       partition.work();
@@ -52,6 +67,17 @@ export class ReplicatedCluster implements ClientCluster {
   advance(milliseconds: number): void {
     this.#passedMs += milliseconds;
     this.deliver();
+  }
+
+  /** As `advance`, without a jump. */
+  pass(milliseconds: number): void {
+    this.deliver();
+    for (let passedMs = 0; passedMs < milliseconds; passedMs += STEP_MS) this.advance(STEP_MS);
+  }
+
+  /** What is on its way is still late. */
+  heal(): void {
+    this.delaysOf = AT_ONCE;
   }
 
   /** Its leader is lost in the middle of what comes next. */

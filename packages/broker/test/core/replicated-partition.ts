@@ -31,6 +31,7 @@ const MAX_IN_FLIGHT = 3;
 export interface ReplicatedPartitionOptions {
   readonly partitionId: number;
   readonly partitionCount: number;
+  readonly clusterFeatureLevel: number;
   roll: Roll;
   now(): Moment;
   send(command: CommandRequest): void;
@@ -48,6 +49,7 @@ export class ReplicatedPartition implements ClientPartition {
   takeOvers = 0;
   /** Requests that were sent again because no log has them. */
   notSent = 0;
+  clusterFeatureLevel: number;
   readonly #log: { readonly firstPosition: number; readonly payload: Uint8Array }[] = [];
   #follower: Replay;
   #leader: PartitionCore;
@@ -59,7 +61,8 @@ export class ReplicatedPartition implements ClientPartition {
   #answer: EngineResponse | undefined;
 
   constructor(private readonly options: ReplicatedPartitionOptions) {
-    this.#leader = this.#newReplay().takeOver({ flowControl: 'none' }, options.now());
+    this.clusterFeatureLevel = options.clusterFeatureLevel;
+    this.#leader = this.#lead(this.#newReplay());
     this.#follower = this.#newReplay();
   }
 
@@ -76,6 +79,26 @@ export class ReplicatedPartition implements ClientPartition {
       while (!reader.atEnd) records.push(decodeRecord(reader));
       return records;
     });
+  }
+
+  get batchCount(): number {
+    return this.#log.length;
+  }
+
+  get largestBatchBytes(): number {
+    return Math.max(...this.#log.map(({ payload }) => payload.length));
+  }
+
+  /** How many records of the log have an attachment. */
+  get attachments(): number {
+    let count = 0;
+    for (const reader of this.#log.map(({ payload }) => new BatchReader(payload))) {
+      while (!reader.atEnd) {
+        decodeRecord(reader);
+        if (reader.previous.attachment !== undefined) count += 1;
+      }
+    }
+    return count;
   }
 
   /** Commands that clients have sent, each with an operation reference of its own. */
@@ -109,8 +132,25 @@ export class ReplicatedPartition implements ClientPartition {
     return this.send('PROCESS_INSTANCE_CREATION', 'CREATE', NO_KEY, { bpmnProcessId, variables: document });
   }
 
-  receive({ valueType, intent, key, value }: CommandRequest): void {
-    this.#leader.receive([{ valueType, intent, key, value } as never]);
+  receive(command: CommandRequest): void {
+    this.#leader.receive([command as never], this.options.now());
+  }
+
+  pause(): void {
+    this.#leader.pause();
+  }
+
+  resume(): void {
+    this.#leader.resume();
+  }
+
+  /** All replicas lose the batches from this one on, although they were confirmed. */
+  loseLogFrom(batchIndex: number): void {
+    this.#log.length = batchIndex;
+    this.#follower = this.#newReplay();
+    for (const batch of this.#log) this.#follower.apply(batch);
+    this.#durablePosition = this.#follower.position;
+    this.loseLeader();
   }
 
   /** The leader will be lost after so many turns. */
@@ -127,7 +167,7 @@ export class ReplicatedPartition implements ClientPartition {
       const turn = this.#leader.turn(now(), () => (roll(3) === 0 ? TURN_MS : 0));
       this.#inFlight.push({ turn, state: this.#leaderState() });
       this.#turnsUntilLoss -= 1;
-      if (this.#turnsUntilLoss <= 0) this.#loseLeader();
+      if (this.#turnsUntilLoss <= 0) this.loseLeader();
       else if (this.#inFlight.length >= MAX_IN_FLIGHT || roll(2) === 0) this.#confirm(this.#inFlight.length);
     }
     this.#confirm(this.#inFlight.length);
@@ -166,7 +206,7 @@ export class ReplicatedPartition implements ClientPartition {
     }
   }
 
-  #loseLeader(): void {
+  loseLeader(): void {
     this.#turnsUntilLoss = Infinity;
     this.takeOvers += 1;
     this.#append(this.options.roll(this.#inFlight.length + 1));
@@ -174,7 +214,7 @@ export class ReplicatedPartition implements ClientPartition {
     const whatIsKnown = this.#leader.end(this.#durablePosition);
     const unanswered = [...this.#waiting];
     this.#waiting.clear();
-    this.#leader = this.#follower.takeOver({ flowControl: 'none' }, this.options.now());
+    this.#leader = this.#lead(this.#follower);
     this.#follower = this.#newReplay();
     for (const batch of this.#log) this.#follower.apply(batch);
     for (const [requestId, request] of unanswered) {
@@ -182,6 +222,11 @@ export class ReplicatedPartition implements ClientPartition {
       this.notSent += 1;
       this.#offer(request);
     }
+  }
+
+  #lead(replay: Replay): PartitionCore {
+    const clusterFeatureLevel = () => this.clusterFeatureLevel;
+    return replay.takeOver({ flowControl: 'none', clusterFeatureLevel }, this.options.now());
   }
 
   #leaderState(): unknown {
@@ -199,6 +244,7 @@ export class ReplicatedPartition implements ClientPartition {
         jobStreams: NO_JOB_STREAMS,
         zone: 'UTC',
         random: () => 0.5,
+        systemTimeMs: () => this.options.now().nowMs,
       }),
     );
   }

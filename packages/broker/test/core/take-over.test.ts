@@ -2,7 +2,11 @@
 // leaders are lost again and again, all end. GREVY_RANDOM_RUNS sets how many are tried.
 import fc from 'fast-check';
 import { expect, it } from 'vitest';
-import { leftovers, violationsOf } from '../../../engine/test/support/nothing-twice.js';
+import {
+  leftovers,
+  messagesCorrelatedTwice,
+  violationsOf,
+} from '../../../engine/test/support/nothing-twice.js';
 import { processArbitrary } from '../../../engine/test/support/random-block.js';
 import { RandomClient, type Roll } from '../../../engine/test/support/random-client.js';
 import { ReplicatedCluster } from './replicated-cluster.js';
@@ -45,7 +49,8 @@ it('given leaders that are lost at any moment, then followers take over and ever
           takeOvers += partition.takeOvers;
           notSent += partition.notSent;
         }
-        expect(violationsOf(cluster.partitions.flatMap(({ records }) => records))).toEqual([]);
+        const journal = cluster.partitions.flatMap(({ records }) => records);
+        expect([...violationsOf(journal), ...messagesCorrelatedTwice(journal)]).toEqual([]);
       },
     ),
     { numRuns: RUNS, endOnFailure: true },

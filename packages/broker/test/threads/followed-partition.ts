@@ -105,6 +105,8 @@ export class FollowedPartition implements ClientPartition {
       for (let position = batch.firstPosition; position <= batch.lastPosition; position += 1) {
         const record = decodeRecord(reader);
         this.#engine.replay(record);
+        const { attachment } = reader.previous;
+        if (attachment !== undefined) this.#engine.replayAttachment(attachment);
         this.onRecord(record);
       }
     }

@@ -11,7 +11,11 @@ import { SYSTEM_RUNTIME } from '@grevy/runtime';
 import { CheckpointStore } from '@grevy/store';
 import fc from 'fast-check';
 import { afterEach, expect, it } from 'vitest';
-import { leftovers, violationsOf } from '../../../engine/test/support/nothing-twice.js';
+import {
+  leftovers,
+  messagesCorrelatedTwice,
+  violationsOf,
+} from '../../../engine/test/support/nothing-twice.js';
 import { processArbitrary } from '../../../engine/test/support/random-block.js';
 import { RandomClient, type Roll } from '../../../engine/test/support/random-client.js';
 import { recover } from '../../src/partition/recovery.js';
@@ -59,6 +63,7 @@ it('random processes end on partitions in threads', { timeout: 60_000 + RUNS * 1
 
       expect(threads.failures).toEqual([]);
       expect(violationsOf(threads.journal.slice(begin))).toEqual([]);
+      expect(messagesCorrelatedTwice(threads.journal.slice(begin))).toEqual([]);
       for (const { state } of threads.partitions) expect(leftovers(state.tables.dump())).toEqual([]);
     }),
     { numRuns: RUNS, endOnFailure: true },

@@ -302,6 +302,7 @@ export class ReplicaHost implements PartitionPort {
       metrics: this.#metrics,
       context,
       runtime,
+      clusterFeatureLevel: () => membership.clusterFeatureLevel,
     });
     const state = await loadEngineState({
       ...options,

@@ -1,7 +1,8 @@
 /** Tells the other brokers how this one is, and hears how they are. */
-import { NO_BYTES, type Runtime, type Timer } from '@grevy/protocol';
+import { LATEST_FEATURE_LEVEL, NO_BYTES, type Runtime, type Timer } from '@grevy/protocol';
 import type { ClusterChannel } from '../cluster-channel.js';
 import { BEAT_MS } from '../limits.js';
+import { ClusterFeatureLevel } from './cluster-feature-level.js';
 import {
   decodeBeat,
   encodeBeat,
@@ -37,12 +38,14 @@ export class Membership {
   readonly #standAsideListeners = new Set<() => void>();
   readonly #unsubscribe: () => void;
   readonly #processes: ProcessWatch;
+  readonly #featureLevel: ClusterFeatureLevel;
   #timer: Timer | undefined;
   #standsAside = false;
   #isClosed = false;
 
   constructor(options: MembershipOptions) {
     this.#options = options;
+    this.#featureLevel = new ClusterFeatureLevel(options.nodeId, options.shape.clusterSize);
     const { thread } = options;
     this.#processes = new ProcessWatch({
       ...options,
@@ -67,6 +70,11 @@ export class Membership {
 
   get version(): string {
     return this.#options.version;
+  }
+
+  /** The highest feature level that every broker can read. */
+  get clusterFeatureLevel(): number {
+    return this.#featureLevel.level;
   }
 
   /** Whether this broker leaves it to the others to lead. */
@@ -139,8 +147,12 @@ export class Membership {
     if (this.#isClosed) return;
     const { thread, channel, runtime } = this.#options;
     const partitions = this.#beats();
-    if (thread !== undefined) thread.tell(partitions, isNews);
-    else channel.publish('beat', encodeBeat({ ...this.identity, wallMs: runtime.now(), partitions }));
+    if (thread !== undefined) {
+      thread.tell(partitions, isNews);
+      return;
+    }
+    const beat = { ...this.identity, wallMs: runtime.now(), featureLevel: LATEST_FEATURE_LEVEL, partitions };
+    channel.publish('beat', encodeBeat(beat));
   }
 
   #beats(): readonly PartitionBeat[] {
@@ -151,6 +163,7 @@ export class Membership {
     const beat = decodeBeat(bytes);
     if (beat === undefined || beat.nodeId === this.nodeId) return;
     this.#processes.heard(beat.nodeId);
+    this.#featureLevel.announced(beat.nodeId, beat.featureLevel);
     for (const listener of this.#listeners) listener(beat);
   }
 }

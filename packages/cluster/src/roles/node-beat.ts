@@ -31,12 +31,14 @@ export interface NodeBeat {
   readonly port: number;
   /** Its clock when it said so. */
   readonly wallMs?: number;
+  /** The highest feature level that it can read; a broker that names none reads the initial one. */
+  readonly featureLevel?: number;
   readonly shape: ClusterShape;
   readonly partitions: readonly PartitionBeat[];
 }
 
 /** What all beats of a process say. */
-export type BrokerIdentity = Omit<NodeBeat, 'partitions' | 'wallMs'>;
+export type BrokerIdentity = Omit<NodeBeat, 'partitions' | 'wallMs' | 'featureLevel'>;
 
 const ROLES: readonly unknown[] = ['leader', 'resigned', 'follower', 'failed'];
 const decoder = new TextDecoder();

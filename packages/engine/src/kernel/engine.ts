@@ -9,6 +9,8 @@
 import type { AnyRecord, Key } from '@grevy/protocol';
 import type { DueCommand } from '../checks/due-command.js';
 import { handlerOf } from '../commands/handlers.js';
+import { applyAttachment, ATTACHMENT_CODEC, type Attachment } from '../delivery/attachment.js';
+import { enqueueCommands } from '../delivery/enqueue-commands.js';
 import { applyEvent } from '../events/appliers.js';
 import { rememberRejection } from '../events/rejections.js';
 import { checkedLimits } from '../limits.js';
@@ -25,6 +27,8 @@ import { handleUnexpectedError, rejectLastResort, rejectWithEmptiedValue } from 
 /** What one batch has brought. It is acknowledged to nobody before the log has it. */
 export interface BatchResult {
   readonly records: readonly AnyRecord[];
+  /** To be written with the last record. */
+  readonly attachment: Uint8Array | undefined;
   readonly responses: readonly EngineResponse[];
   readonly postCommitTasks: readonly PostCommitTask[];
   /** How often the batch was rolled back and begun anew because it grew too large. */
@@ -87,6 +91,19 @@ export class Engine {
     this.state.commit();
   }
 
+  /** Applies an attachment to the state, and returns the bytes that are to be written with its record. */
+  attach(attachment: Attachment): Uint8Array {
+    applyAttachment(this.state, attachment);
+    this.state.commit();
+    return ATTACHMENT_CODEC.encode(attachment);
+  }
+
+  /** Applies the attachment of the record that was replayed last. */
+  replayAttachment(bytes: Uint8Array): void {
+    applyAttachment(this.state, ATTACHMENT_CODEC.decode(bytes));
+    this.state.commit();
+  }
+
   /** Bans a process instance because an operator wants it: its commands are dropped from now on (spec 15 §11). */
   ban(processInstanceKey: Key, position: number, now: number): AnyRecord {
     const record = bannedFromOutside(this.environment, processInstanceKey, position, now);
@@ -132,11 +149,18 @@ export class Engine {
   }
 
   #commit(processing: Processing, repetitions = 0, exceptions = NO_EXCEPTIONS): BatchResult {
+    const enqueued = enqueueCommands(processing);
     this.state.commit();
     processing.newAwaitedResults?.forEach((awaited, key) => this.#awaitedResults.set(key, awaited));
     for (const key of processing.answeredResults) this.#awaitedResults.delete(key);
-    const { batch, responses, postCommitTasks } = processing;
-    return { records: batch.records, responses, postCommitTasks, repetitions, exceptions };
+    return {
+      records: processing.batch.records,
+      attachment: enqueued?.attachment,
+      responses: processing.responses,
+      postCommitTasks: (enqueued ?? processing).postCommitTasks,
+      repetitions,
+      exceptions,
+    };
   }
 
   /** The error belongs to the command that began the batch, whichever follow-up raised it (spec 10 §1.5.1). */
@@ -168,6 +192,7 @@ export class Engine {
       attempt((processing) => rejectWithEmptiedValue(processing, error)) ??
       attempt(rejectLastResort) ?? {
         records: [],
+        attachment: undefined,
         responses: [],
         postCommitTasks: [],
         repetitions: 0,

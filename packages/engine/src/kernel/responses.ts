@@ -33,7 +33,7 @@ export type PostCommitTask =
   /** Wake waiting job-activation requests of the type (spec 13 §2.3). */
   | { readonly kind: 'jobs-available'; readonly jobType: string }
   | { readonly kind: 'push-job'; readonly push: JobPush }
-  /** Write a command on another partition; it may get lost, the sender's checks repeat it (spec 12 §12.6, §12.12). */
+  /** Send a command to another partition. It may get lost: the outbox, or else a check, sends it again (ADR 106). */
   | { readonly kind: 'send-command'; readonly command: CommandRequest }
   /** The scheduled checks may have new work that is due at this time (epoch ms). */
   | { readonly kind: 'due-date'; readonly dueDate: number };

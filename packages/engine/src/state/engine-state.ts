@@ -2,9 +2,9 @@
  * The whole state of a partition: its tables, and the questions that handlers ask of them.
  *
  * Invariants:
- *  1. Only event appliers (events/) change a table.
- *  2. Everything here is a fold over the events of the log, but for the key counter, which also counts follow-up
- *     commands.
+ *  1. Only event appliers (events/) and attachments (delivery/attachment.ts) change a table.
+ *  2. Everything here is a fold over the events and attachments of the log, but for the key counter, which also counts
+ *     follow-up commands.
  */
 import type { ExecutableProcess, FlowNode } from '@grevy/bpmn';
 import { isKey, makeKey, type Key, type ValueOf } from '@grevy/protocol';
@@ -19,13 +19,16 @@ import { entityCodec } from './entity-codec.js';
 import { elementInstance, type ElementInstance } from './element-instance.js';
 import { isBoundaryTarget } from './event-scope-rules.js';
 import type { EventTrigger } from './event-scope.js';
+import { FeatureLevel } from './feature-level.js';
 import { form, formVersions, type Form } from './form.js';
+import { Inbox } from './inbox.js';
 import { incident, type Incident } from './incident.js';
 import { activatableGroup, job, type Job } from './job.js';
 import { KeyGenerator } from './key-generator.js';
 import { MessageStartEventSubscriptions } from './message-start-event-subscriptions.js';
 import { MessageSubscriptions } from './message-subscriptions.js';
 import { Messages } from './messages.js';
+import { Outbox } from './outbox.js';
 import { pendingDistribution } from './pending-distribution.js';
 import {
   processDefinition,
@@ -108,6 +111,9 @@ export class EngineState {
   readonly processStartTriggers: ProcessStartTriggers;
   readonly pendingDistributions;
   readonly deletedResources;
+  readonly featureLevel: FeatureLevel;
+  readonly outbox: Outbox;
+  readonly inbox: Inbox;
   readonly processModels: ProcessModels;
   readonly decisionModels: DecisionModels;
 
@@ -159,6 +165,9 @@ export class EngineState {
     this.timers = new Timers(tables);
     this.signalSubscriptions = new SignalSubscriptions(tables);
     this.processStartTriggers = new ProcessStartTriggers(tables);
+    this.featureLevel = new FeatureLevel(tables);
+    this.outbox = new Outbox(tables);
+    this.inbox = new Inbox(tables);
     this.processModels = new ProcessModels((key) => this.processDefinitions.get(key)?.value);
     this.decisionModels = new DecisionModels(
       (key) => this.decisionRequirements.get(key)?.value.resource,

@@ -1,7 +1,7 @@
 // What a log must show whatever was delayed, lost, repeated or restarted.
 import type { AnyRecord } from '@grevy/protocol';
 
-/** What remains when all has ended: what was deployed. */
+/** What remains when all has ended: what was deployed, and the bookkeeping of the commands between partitions. */
 const LASTING_TABLES: ReadonlySet<string> = new Set([
   'process-definitions',
   'process-versions',
@@ -14,6 +14,11 @@ const LASTING_TABLES: ReadonlySet<string> = new Set([
   'forms',
   'form-versions',
   'deleted-resources',
+  'feature-level',
+  'inbox',
+  'outbox-queues',
+  // The last entries leave with the next command.
+  'outbox-entries',
 ]);
 
 /** Every violation found in the records of all partitions; empty if there is none. */
@@ -35,8 +40,8 @@ export function violationsOf(journal: readonly AnyRecord[]): readonly string[] {
 }
 
 /**
- * Messages that one process got more than once. Between partitions that is possible when an answer gets lost (spec 12
- * §12.6), else it is not.
+ * Messages that one process got more than once. That is possible only between engines without the exactly-once
+ * delivery of their brokers, when an answer gets lost (spec 12 §12.6).
  */
 export function messagesCorrelatedTwice(journal: readonly AnyRecord[]): readonly string[] {
   const correlations = journal.flatMap((record) => {

@@ -28,7 +28,7 @@ import type { Channel } from './channel.js';
 import { ANSWER, COMMAND, JOB_STREAM, NO_POSITION, PUSH_ANSWER } from './entry-flags.js';
 import { nextId } from './ids.js';
 import { Outbox } from './outbox.js';
-import { type AnyCommand, commandOf, responseOf, writeCommand } from './packed-records.js';
+import { type AnyCommand, readCommand, responseOf, writeCommand } from './packed-records.js';
 import { PassingValues } from './passing-values.js';
 import { readEntry, readJson, readPacket, writeEntry } from './packet.js';
 
@@ -193,7 +193,7 @@ export class BusClient implements CommandTarget {
           this.news.jobsAvailable(reader.readIdentifier(), id);
           break;
         case 'commands':
-          this.news.onCommand(commandOf(decodeRecord(reader)));
+          this.news.onCommand(readCommand(reader));
           break;
         case 'topology':
           this.news.topologyChanged(readJson(reader) as ClusterTopology);

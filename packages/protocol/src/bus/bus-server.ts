@@ -7,7 +7,6 @@
  */
 import type { BatchReader } from '../codec/batch-reader.js';
 import type { BatchWriter } from '../codec/batch-writer.js';
-import { decodeRecord } from '../record-codec.js';
 import { REJECTION_TYPES } from '../rejections.js';
 import type { Runtime } from '../runtime.js';
 import type {
@@ -23,7 +22,7 @@ import type { Channel } from './channel.js';
 import { ANSWER, COMMAND, JOB_STREAM, NO_POSITION, PUSH_ANSWER } from './entry-flags.js';
 import { nextId } from './ids.js';
 import { Outbox } from './outbox.js';
-import { commandOf, writeCommand, writeResponse } from './packed-records.js';
+import { readCommand, writeCommand, writeResponse } from './packed-records.js';
 import { PassingValues } from './passing-values.js';
 import { readEntry, readJson, readPacket, writeEntry } from './packet.js';
 
@@ -132,7 +131,7 @@ export class BusServer {
       const { id, flags } = readEntry(reader);
       switch (kind) {
         case 'commands':
-          this.#received(id, readCommand(reader, flags));
+          this.#received(id, readCommandEntry(reader, flags));
           break;
         case 'forgotten-requests':
           this.#forget(id);
@@ -204,9 +203,9 @@ export class BusServer {
   }
 }
 
-function readCommand(reader: BatchReader, flags: number): CommandRequest {
+function readCommandEntry(reader: BatchReader, flags: number): CommandRequest {
   const epoch = flags === COMMAND.FOR_EPOCH ? reader.readUnsigned() : undefined;
-  const command = commandOf(decodeRecord(reader));
+  const command = readCommand(reader);
   return epoch === undefined ? command : { ...command, epoch };
 }
 

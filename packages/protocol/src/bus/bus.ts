@@ -3,6 +3,7 @@ import type { Key } from '../key.js';
 import type { ResponseRecord, Sender } from '../record.js';
 import type { RejectionType } from '../rejections.js';
 import type { CommandIntentOf, ValueOf, ValueType } from '../value-types.js';
+import type { Delivery } from './delivery.js';
 
 export interface PartitionTopology {
   readonly partitionId: number;
@@ -43,6 +44,8 @@ export interface CommandRequest<V extends ValueType = ValueType> {
   readonly operationReference?: bigint | undefined;
   /** Undefined where clients do not sign in. */
   readonly sender?: Sender | undefined;
+  /** Only between partitions, once the cluster has the feature level for it. */
+  readonly delivery?: Delivery | undefined;
 }
 
 /**

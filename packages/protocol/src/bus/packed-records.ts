@@ -1,9 +1,11 @@
 /** Commands and answers as records, so that the codec of the log packs them, too. */
+import type { BatchReader } from '../codec/batch-reader.js';
 import type { BatchWriter } from '../codec/batch-writer.js';
 import { DEFAULT_TENANT_ID } from '../enums.js';
 import type { AnyRecord, RecordType, ResponseRecord } from '../record.js';
-import { encodeRecord } from '../record-codec.js';
+import { decodeRecord, encodeRecord } from '../record-codec.js';
 import type { CommandRequest } from './bus.js';
+import { decodeDelivery, encodeDelivery } from './delivery.js';
 
 /** A command whose value type is not known here: one of each type is. */
 export type AnyCommand = Omit<CommandRequest, 'intent' | 'value'> & {
@@ -16,12 +18,14 @@ const DEFAULT_TENANTS: readonly string[] = [DEFAULT_TENANT_ID];
 
 /** @param index place in the packet: as with positions of the log, records that follow each other share an envelope */
 export function writeCommand(writer: BatchWriter, command: AnyCommand, index: number): void {
-  encodeRecord(writer, recordOf('COMMAND', command, index, command));
+  const attachment = command.delivery && encodeDelivery(command.delivery);
+  encodeRecord(writer, recordOf('COMMAND', command, index, command), attachment);
 }
 
-export function commandOf(record: AnyRecord): CommandRequest {
+export function readCommand(reader: BatchReader): CommandRequest {
   const { partitionId, valueType, intent, key, value, authorizedTenants, operationReference, sender } =
-    record;
+    decodeRecord(reader);
+  const { attachment } = reader.previous;
   // The parts of the union were read together.
   return {
     partitionId,
@@ -32,6 +36,7 @@ export function commandOf(record: AnyRecord): CommandRequest {
     authorizedTenants,
     operationReference,
     sender,
+    delivery: attachment && decodeDelivery(attachment),
   } as CommandRequest;
 }
 

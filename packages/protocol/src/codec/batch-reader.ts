@@ -25,6 +25,8 @@ export class BatchReader {
     brokerVersion: '',
     /** Whether the value of the record that was read last is that of the one before it of the same value type. */
     hasSameValue: false,
+    /** The attachment of the record that was read last. */
+    attachment: undefined as Uint8Array | undefined,
   };
   /** The last value of each value type id. Used by the record codec. */
   readonly previousValues: unknown[] = [];

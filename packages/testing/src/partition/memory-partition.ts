@@ -152,7 +152,7 @@ export class MemoryPartition implements CommandTarget {
 
   /** Writes commands for which nobody waits. */
   write(commands: readonly DueCommand[]): void {
-    this.#core.receive(commands);
+    this.#core.receive(commands, this.#at);
     this.run();
   }
 
@@ -259,7 +259,7 @@ export class MemoryPartition implements CommandTarget {
         void this.options.jobStreams.pushOrYield(task.push, (commands) => this.write(commands));
         break;
       case 'send-command':
-        if (this.options.send === undefined) this.#core.receive([task.command as DueCommand]);
+        if (this.options.send === undefined) this.#core.receive([task.command as DueCommand], this.#at);
         else this.options.send(task.command);
         break;
       // Every look finds all that is due.

@@ -31,7 +31,7 @@ export function createDistributedDeployment(processing: Processing, command: Rec
     processing.event('DECISION', 'CREATED', decision.decisionKey, decision);
   }
   for (const { duplicate, ...metadata } of value.formMetadata) {
-    if (duplicate) continue;
+    if (duplicate || deletedResources.has(metadata.formKey)) continue;
     const resource = resourceOf(value, metadata);
     processing.event('FORM', 'CREATED', metadata.formKey, { ...metadata, resource });
   }

@@ -1,0 +1,147 @@
+/**
+ * Delivers the commands between this partition and the others exactly once and in order, over links that lose, delay,
+ * repeat and reorder them (ADR 106). It has a sender and a receiver for each other partition, and it writes what they have
+ * to remember into the attachments of the records.
+ */
+import { EMPTY_ATTACHMENT, type Attachment, type Engine } from '@grevy/engine';
+import {
+  DEFAULT_TENANT_ID,
+  EMPTY_COMMAND_VALUE,
+  FEATURE_LEVELS,
+  NO_KEY,
+  type CommandRequest,
+  type CommandSequence,
+  type Delivery,
+  type DeliveryAcknowledgement,
+} from '@grevy/protocol';
+import type { ReceivedCommand } from './command-queue.js';
+import { CommandReceiver } from './command-receiver.js';
+import { CommandSender } from './command-sender.js';
+import type { Moment } from './moment.js';
+
+interface Peer {
+  readonly partitionId: number;
+  readonly sender: CommandSender;
+  readonly receiver: CommandReceiver;
+}
+
+/** Whether a partition has processed all that was sent to it before some moment, and this one all its responses. */
+export type DeliveryBarrier = (partitionId: number) => boolean;
+
+export class CommandExchange {
+  readonly #peers: Peer[] = [];
+
+  /**
+   * @param position of the last record on the log
+   * @param clusterFeatureLevel the highest level that every broker can read
+   */
+  constructor(
+    private readonly engine: Engine,
+    position: number,
+    private readonly clusterFeatureLevel: () => number,
+  ) {
+    const { state, environment } = engine;
+    for (let partitionId = 1; partitionId <= environment.partitionCount; partitionId += 1) {
+      if (partitionId === environment.partitionId) continue;
+      const receiver = new CommandReceiver({ position, sequence: state.inbox.lastSequenceFrom(partitionId) });
+      this.#peers.push({ partitionId, sender: new CommandSender(state, partitionId), receiver });
+    }
+  }
+
+  /** Takes what another partition has sent, and calls `accept` for each command that is to be written to the log. */
+  receive(
+    command: ReceivedCommand,
+    delivery: Delivery,
+    at: Moment,
+    accept: (command: ReceivedCommand, sequence: CommandSequence) => void,
+  ): void {
+    const peer = this.#peerOf(delivery.fromPartitionId);
+    if (delivery.kind === 'command') {
+      peer?.receiver.receive({ ...command, delivery }, at, (next) => accept(next, next.delivery));
+    } else {
+      peer?.sender.acknowledged(delivery, at);
+      peer?.sender.responsesProcessed(peer.receiver.processedSequence);
+    }
+  }
+
+  /**
+   * A command is written to the log. Returns its attachment, which has been applied to the state; most have none.
+   * @param sequence if it is a command of another partition
+   */
+  logged(position: number, sequence: CommandSequence | undefined): Uint8Array | undefined {
+    // A single partition needs none of this, so its log stays readable for the release before.
+    if (this.#peers.length === 0) return undefined;
+    const { outbox, featureLevel } = this.engine.state;
+    let attachment: Attachment = EMPTY_ATTACHMENT;
+    let level = this.clusterFeatureLevel();
+    if (sequence !== undefined) {
+      const { fromPartitionId: partitionId } = sequence;
+      this.#peerOf(partitionId)?.receiver.logged({ position, sequence: sequence.sequence });
+      attachment = { ...attachment, received: [{ partitionId, sequence: sequence.sequence }] };
+      // The sender has heard from every broker, also if this one has not.
+      level = Math.max(level, FEATURE_LEVELS.EXACTLY_ONCE_DELIVERY);
+    }
+    if (level > featureLevel.current) attachment = { ...attachment, featureLevel: level };
+    for (const { partitionId, sender } of this.#peers) {
+      if (sender.settledIndex === outbox.queueOf(partitionId).firstIndex) continue;
+      const truncation = { partitionId, firstIndex: sender.settledIndex };
+      attachment = { ...attachment, truncated: [...attachment.truncated, truncation] };
+    }
+    return attachment === EMPTY_ATTACHMENT ? undefined : this.engine.attach(attachment);
+  }
+
+  /**
+   * Ends a turn. What it sends must leave only when the log has the turn.
+   * @param unprocessedPosition of the first command on the log that still waits; infinite if none does
+   */
+  transmit(unprocessedPosition: number, at: Moment, send: (command: CommandRequest) => void): void {
+    for (const { partitionId, sender, receiver } of this.#peers) {
+      receiver.processedBefore(unprocessedPosition, at);
+      sender.responsesProcessed(receiver.processedSequence);
+      sender.transmit(at, send);
+      if (receiver.restMs(at) > 0) continue;
+      receiver.acknowledgementSent();
+      send(
+        acknowledgementTo(partitionId, {
+          kind: 'acknowledgement',
+          fromPartitionId: this.engine.environment.partitionId,
+          sequence: receiver.processedSequence,
+          responseSequence: sender.lastUnacknowledgedSequence,
+        }),
+      );
+    }
+  }
+
+  /** Milliseconds until `transmit` has something to send; infinite while all is acknowledged in both directions. */
+  restMs(at: Moment): number {
+    let restMs = Infinity;
+    for (const { sender, receiver } of this.#peers) {
+      restMs = Math.min(restMs, sender.restMs(at), receiver.restMs(at));
+    }
+    return restMs;
+  }
+
+  /** A barrier behind all that has been sent until now. */
+  barrier(): DeliveryBarrier {
+    const endIndexes = new Map(this.#peers.map(({ partitionId, sender }) => [partitionId, sender.endIndex]));
+    return (partitionId) =>
+      (this.#peerOf(partitionId)?.sender.settledIndex ?? 0) >= (endIndexes.get(partitionId) ?? 0);
+  }
+
+  #peerOf(partitionId: number): Peer | undefined {
+    return this.#peers.find((peer) => peer.partitionId === partitionId);
+  }
+}
+
+/** The links carry nothing but commands, so an acknowledgement travels as one without content. */
+function acknowledgementTo(partitionId: number, delivery: DeliveryAcknowledgement): CommandRequest {
+  return {
+    partitionId,
+    valueType: 'COMMAND_DISTRIBUTION',
+    intent: 'ACKNOWLEDGE',
+    key: NO_KEY,
+    value: { partitionId, valueType: 'NULL_VAL', intent: 'UNKNOWN', commandValue: EMPTY_COMMAND_VALUE },
+    authorizedTenants: [DEFAULT_TENANT_ID],
+    delivery,
+  } satisfies CommandRequest<'COMMAND_DISTRIBUTION'>;
+}

@@ -1,0 +1,91 @@
+/**
+ * Takes the commands of one other partition once each and in the order in which they were sent (ADR 106). Duplicates never
+ * reach the log, so the engine and the exporters see what they would see on a network without faults.
+ */
+import type { CommandSequence } from '@grevy/protocol';
+import { ACKNOWLEDGEMENT_DELAY_MS, DELIVERY_WINDOW_COMMANDS } from '../limits.js';
+import { Fifo, type ReceivedCommand } from './command-queue.js';
+import type { Moment } from './moment.js';
+import { Period } from './period.js';
+
+type SequencedCommand = ReceivedCommand & { readonly delivery: CommandSequence };
+
+interface LoggedSequence {
+  readonly position: number;
+  readonly sequence: number;
+}
+
+export class CommandReceiver {
+  /** The last command that is on the log or queued for it. */
+  #acceptedSequence: number;
+  #processedSequence = 0;
+  /** Commands that have overtaken another one, by the sequence of that one. */
+  readonly #early = new Map<number, SequencedCommand>();
+  readonly #unprocessed = new Fifo<LoggedSequence>();
+  /** Undefined while the sender knows all. */
+  #acknowledgementDelay: Period | undefined;
+
+  /** @param start the last command of the sender that the log has, and a position at or behind it */
+  constructor(start: LoggedSequence) {
+    this.#acceptedSequence = start.sequence;
+    if (start.sequence > 0) this.#unprocessed.push(start);
+  }
+
+  get processedSequence(): number {
+    return this.#processedSequence;
+  }
+
+  /** Calls `accept` for the command if it is the next one, and then for those that have waited for it. */
+  receive(command: SequencedCommand, at: Moment, accept: (command: SequencedCommand) => void): void {
+    const { sequence, previousSequence } = command.delivery;
+    if (sequence <= this.#acceptedSequence) {
+      // The sender has missed the acknowledgement, or has a new leader.
+      this.#acknowledgeSoon(at);
+    } else if (previousSequence > this.#acceptedSequence) {
+      // More than a window are leftovers of a sender that has lost records. What matters is retransmitted.
+      if (this.#early.size >= DELIVERY_WINDOW_COMMANDS) this.#early.clear();
+      this.#early.set(previousSequence, command);
+    } else {
+      for (let next: SequencedCommand | undefined = command; next !== undefined; next = this.#takeEarly()) {
+        this.#acceptedSequence = next.delivery.sequence;
+        accept(next);
+      }
+    }
+  }
+
+  logged(command: LoggedSequence): void {
+    this.#unprocessed.push(command);
+  }
+
+  /** All commands of the log before a position have been processed. */
+  processedBefore(position: number, at: Moment): void {
+    for (
+      let next = this.#unprocessed.first;
+      next && next.position < position;
+      next = this.#unprocessed.first
+    ) {
+      this.#unprocessed.shift();
+      this.#processedSequence = next.sequence;
+      this.#acknowledgeSoon(at);
+    }
+  }
+
+  /** Milliseconds until an acknowledgement is due; infinite if none is. */
+  restMs(at: Moment): number {
+    return this.#acknowledgementDelay?.restMs(at) ?? Infinity;
+  }
+
+  acknowledgementSent(): void {
+    this.#acknowledgementDelay = undefined;
+  }
+
+  #acknowledgeSoon(at: Moment): void {
+    this.#acknowledgementDelay ??= new Period(ACKNOWLEDGEMENT_DELAY_MS, at);
+  }
+
+  #takeEarly(): SequencedCommand | undefined {
+    const next = this.#early.get(this.#acceptedSequence);
+    this.#early.delete(this.#acceptedSequence);
+    return next;
+  }
+}

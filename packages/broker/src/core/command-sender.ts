@@ -1,0 +1,128 @@
+/**
+ * Sends the outbox to one other partition, in order, and retransmits what that partition does not acknowledge (ADR 106).
+ *
+ * An entry goes through three stages, each marked by an index into the queue:
+ *  1. sent: it is on its way;
+ *  2. acknowledged: the receiver has processed it, so it is not sent again;
+ *  3. settled: this partition has processed the response too, so the entry may leave the outbox.
+ *
+ * None of this is stored. A new leader sends all that the outbox has, and the receiver drops the duplicates.
+ */
+import { bytesOfEntry, commandOfEntry, type EngineState } from '@grevy/engine';
+import { DEFAULT_TENANT_ID, type CommandRequest, type DeliveryAcknowledgement } from '@grevy/protocol';
+import {
+  DELIVERY_WINDOW_BYTES,
+  DELIVERY_WINDOW_COMMANDS,
+  MAX_RETRANSMISSION_TIMEOUT_MS,
+  RETRANSMISSION_TIMEOUT_MS,
+} from '../limits.js';
+import type { Moment } from './moment.js';
+import { Period } from './period.js';
+
+/** The entries before `index` are settled once this partition has processed the receiver's commands up to a sequence. */
+interface AwaitedResponses {
+  readonly index: number;
+  readonly responseSequence: number;
+}
+
+const AUTHORIZED_TENANTS: readonly string[] = [DEFAULT_TENANT_ID];
+
+export class CommandSender {
+  #sentIndex: number;
+  #acknowledgedIndex: number;
+  #settledIndex: number;
+  #bytesInFlight = 0;
+  /** The oldest and the newest. The oldest stays until it is met, so that a steady load cannot keep it out of reach. */
+  #awaited: AwaitedResponses[] = [];
+  #timeoutMs = RETRANSMISSION_TIMEOUT_MS;
+  /** It counts only while commands are in flight. */
+  #timeout: Period | undefined;
+
+  constructor(
+    private readonly state: EngineState,
+    private readonly receiverId: number,
+  ) {
+    const { firstIndex } = state.outbox.queueOf(receiverId);
+    this.#sentIndex = this.#acknowledgedIndex = this.#settledIndex = firstIndex;
+  }
+
+  get endIndex(): number {
+    return this.state.outbox.queueOf(this.receiverId).endIndex;
+  }
+
+  get settledIndex(): number {
+    return this.#settledIndex;
+  }
+
+  /** The sequence of the last command, or 0 if the receiver has acknowledged all. */
+  get lastUnacknowledgedSequence(): number {
+    const { endIndex, lastSequence } = this.state.outbox.queueOf(this.receiverId);
+    return this.#acknowledgedIndex < endIndex ? lastSequence : 0;
+  }
+
+  /** Milliseconds until `transmit` has something to send; infinite while everything is acknowledged. */
+  restMs(at: Moment): number {
+    if (this.#canSend) return 0;
+    return this.#inFlight > 0 ? (this.#timeout?.restMs(at) ?? 0) : Infinity;
+  }
+
+  /** Sends what the window has room for; after a timeout, from the first unacknowledged command on. */
+  transmit(at: Moment, send: (command: CommandRequest) => void): void {
+    if (this.#inFlight > 0 && this.#timeout?.restMs(at) === 0) {
+      this.#sentIndex = this.#acknowledgedIndex;
+      this.#bytesInFlight = 0;
+      this.#timeoutMs = Math.min(this.#timeoutMs * 2, MAX_RETRANSMISSION_TIMEOUT_MS);
+    }
+    if (this.#inFlight === 0 && this.#canSend) this.#timeout = new Period(this.#timeoutMs, at);
+    while (this.#canSend) send(this.#next());
+  }
+
+  acknowledged({ sequence, responseSequence }: DeliveryAcknowledgement, at: Moment): void {
+    const before = this.#acknowledgedIndex;
+    for (const { endIndex } = this; this.#acknowledgedIndex < endIndex; this.#acknowledgedIndex += 1) {
+      const entry = this.state.outbox.entryAt(this.receiverId, this.#acknowledgedIndex);
+      if (entry.sequence > sequence) break;
+      if (this.#inFlight > 0) this.#bytesInFlight -= bytesOfEntry(entry);
+    }
+    if (this.#acknowledgedIndex === before) return;
+    this.#sentIndex = Math.max(this.#sentIndex, this.#acknowledgedIndex);
+    this.#timeoutMs = RETRANSMISSION_TIMEOUT_MS;
+    this.#timeout = new Period(this.#timeoutMs, at);
+    this.#awaited = [...this.#awaited.slice(0, 1), { index: this.#acknowledgedIndex, responseSequence }];
+  }
+
+  /** This partition has processed the receiver's commands up to a sequence. */
+  responsesProcessed(sequence: number): void {
+    const met = this.#awaited.findLast(({ responseSequence }) => responseSequence <= sequence);
+    if (met === undefined) return;
+    this.#settledIndex = met.index;
+    this.#awaited = this.#awaited.filter(({ index }) => index > met.index);
+  }
+
+  get #inFlight(): number {
+    return this.#sentIndex - this.#acknowledgedIndex;
+  }
+
+  get #canSend(): boolean {
+    return (
+      this.#inFlight < DELIVERY_WINDOW_COMMANDS &&
+      this.#bytesInFlight < DELIVERY_WINDOW_BYTES &&
+      this.#sentIndex < this.endIndex
+    );
+  }
+
+  #next(): CommandRequest {
+    const { outbox, partitionId: fromPartitionId } = this.state;
+    const entry = outbox.entryAt(this.receiverId, this.#sentIndex);
+    const previousSequence =
+      this.#inFlight === 0 ? 0 : outbox.entryAt(this.receiverId, this.#sentIndex - 1).sequence;
+    this.#sentIndex += 1;
+    this.#bytesInFlight += bytesOfEntry(entry);
+    return {
+      ...commandOfEntry(entry),
+      partitionId: this.receiverId,
+      authorizedTenants: AUTHORIZED_TENANTS,
+      delivery: { kind: 'command', fromPartitionId, sequence: entry.sequence, previousSequence },
+    };
+  }
+}

@@ -1,0 +1,24 @@
+// A cluster uses a feature only when every broker has announced that it can read it.
+import { FEATURE_LEVELS, LATEST_FEATURE_LEVEL } from '@grevy/protocol';
+import { expect, it } from 'vitest';
+import { ClusterFeatureLevel } from '../src/roles/cluster-feature-level.js';
+
+it('stays at the initial level while a broker has not been heard, or announces none', () => {
+  const cluster = new ClusterFeatureLevel(0, 3);
+
+  cluster.announced(1, LATEST_FEATURE_LEVEL);
+  cluster.announced(3, LATEST_FEATURE_LEVEL);
+  expect(cluster.level).toBe(FEATURE_LEVELS.INITIAL);
+  cluster.announced(2, undefined);
+  expect(cluster.level).toBe(FEATURE_LEVELS.INITIAL);
+  cluster.announced(2, LATEST_FEATURE_LEVEL);
+  expect(cluster.level).toBe(LATEST_FEATURE_LEVEL);
+});
+
+it('does not go beyond the level of this broker', () => {
+  const cluster = new ClusterFeatureLevel(0, 2);
+
+  cluster.announced(1, LATEST_FEATURE_LEVEL + 1);
+
+  expect(cluster.level).toBe(LATEST_FEATURE_LEVEL);
+});

@@ -1,0 +1,39 @@
+/**
+ * The bookkeeping that a partition attaches to a record: its feature level, and the commands that it exchanges with other
+ * partitions (ADR 106). An attachment changes the state as an event does, right after its record. It has no position of
+ * its own, so exporters see neither a new record nor a gap.
+ */
+import { object, type Infer } from '@grevy/protocol/schema';
+import type { EngineState } from '../state/engine-state.js';
+import { entityCodec } from '../state/entity-codec.js';
+import { outboxEntry } from '../state/outbox.js';
+import { withPayload } from './sent-commands.js';
+
+const receipt = object((field) => ({ partitionId: field.int(), sequence: field.long() }));
+const truncation = object((field) => ({ partitionId: field.int(), firstIndex: field.long() }));
+
+const attachment = object((field) => ({
+  /** The level from here on; 0 leaves it as it is. */
+  featureLevel: field.int(0),
+  /** The record is this command of another partition. At most one. */
+  received: field.listOf(receipt),
+  /** What the batch that ends with the record sends to other partitions. */
+  sent: field.listOf(outboxEntry),
+  /** Sent commands that need not be kept any longer. */
+  truncated: field.listOf(truncation),
+}));
+export type Attachment = Infer<typeof attachment>;
+
+export const EMPTY_ATTACHMENT: Attachment = { featureLevel: 0, received: [], sent: [], truncated: [] };
+
+export const ATTACHMENT_CODEC = entityCodec(attachment);
+
+export function applyAttachment(
+  state: EngineState,
+  { featureLevel, received, sent, truncated }: Attachment,
+): void {
+  state.featureLevel.raise(featureLevel);
+  for (const { partitionId, sequence } of received) state.inbox.received(partitionId, sequence);
+  for (const entry of sent) state.outbox.append(withPayload(state, entry));
+  for (const { partitionId, firstIndex } of truncated) state.outbox.truncate(partitionId, firstIndex);
+}

@@ -1,0 +1,40 @@
+/** Moves the commands that a batch sends to other partitions from its post-commit tasks into the outbox (ADR 106). */
+import { FEATURE_LEVELS } from '@grevy/protocol';
+import { BatchSizeExceededError } from '../kernel/errors.js';
+import type { Processing } from '../kernel/processing.js';
+import type { PostCommitTask } from '../kernel/responses.js';
+import { ATTACHMENT_RESERVE_BYTES } from '../limits.js';
+import { applyAttachment, ATTACHMENT_CODEC, EMPTY_ATTACHMENT } from './attachment.js';
+import { entriesOf } from './sent-commands.js';
+
+export interface EnqueuedCommands {
+  /** The tasks that are left. */
+  readonly postCommitTasks: readonly PostCommitTask[];
+  /** For the last record of the batch. */
+  readonly attachment: Uint8Array;
+}
+
+/**
+ * Undefined if the tasks stay as they are. That is also so for a batch without records: it has changed nothing, and only
+ * repeats an acknowledgement.
+ * @throws BatchSizeExceededError if the log has no room for the batch with its attachment
+ */
+export function enqueueCommands(processing: Processing): EnqueuedCommands | undefined {
+  const { state, environment, batch, postCommitTasks } = processing;
+  if (!postCommitTasks.some(isCommand) || batch.records.length === 0) return undefined;
+  if (state.featureLevel.current < FEATURE_LEVELS.EXACTLY_ONCE_DELIVERY) return undefined;
+  const commands = postCommitTasks.filter(isCommand).map(({ command }) => command);
+  const sent = { ...EMPTY_ATTACHMENT, sent: entriesOf(state, commands, environment.systemTimeMs?.() ?? 0) };
+  const attachment = ATTACHMENT_CODEC.encode(sent);
+  const excessBytes = attachment.length - ATTACHMENT_RESERVE_BYTES;
+  if (excessBytes > 0 && !batch.hasRoomFor(excessBytes)) {
+    const { maxBatchBytes } = environment.limits;
+    throw new BatchSizeExceededError(maxBatchBytes - batch.freeBytes + excessBytes, maxBatchBytes);
+  }
+  applyAttachment(state, sent);
+  return { postCommitTasks: postCommitTasks.filter((task) => !isCommand(task)), attachment };
+}
+
+function isCommand(task: PostCommitTask): task is Extract<PostCommitTask, { kind: 'send-command' }> {
+  return task.kind === 'send-command';
+}

@@ -1,0 +1,34 @@
+/** The feature level of the partition: what may be written to its log (ADR 107). */
+import { FEATURE_LEVELS, LATEST_FEATURE_LEVEL } from '@grevy/protocol';
+import { object, type Infer } from '@grevy/protocol/schema';
+import { UnknownEventError } from '../kernel/errors.js';
+import { entityCodec } from './entity-codec.js';
+import type { StringTable } from './table/string-table.js';
+import type { TableSet } from './table/table-set.js';
+
+const storedLevel = object((field) => ({ level: field.int() }));
+
+const ONLY_ROW = 'partition';
+
+export class FeatureLevel {
+  readonly #table: StringTable<Infer<typeof storedLevel>>;
+
+  constructor(tables: TableSet) {
+    this.#table = tables.stringTable('feature-level', entityCodec(storedLevel));
+  }
+
+  get current(): number {
+    return this.#table.get(ONLY_ROW)?.level ?? FEATURE_LEVELS.INITIAL;
+  }
+
+  /** @throws UnknownEventError if this version does not know the level */
+  raise(level: number): void {
+    if (level > LATEST_FEATURE_LEVEL) {
+      throw new UnknownEventError(
+        `The log has feature level ${level}, and this version of Grevy reads up to ${LATEST_FEATURE_LEVEL}. ` +
+          `Start a newer version on this data.`,
+      );
+    }
+    if (level > this.current) this.#table.put(ONLY_ROW, { level });
+  }
+}

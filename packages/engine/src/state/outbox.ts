@@ -1,0 +1,90 @@
+/**
+ * The commands that this partition has sent to other partitions, until they have been processed there (ADR 106). Each
+ * receiver has a queue of its own.
+ */
+import { estimateRecordSize, makeKey, VALUE_TYPES, type AnyRecord } from '@grevy/protocol';
+import { object, type Infer } from '@grevy/protocol/schema';
+import type { DueCommand } from '../checks/due-command.js';
+import { entityCodec } from './entity-codec.js';
+import type { Table } from './table/table.js';
+import type { TableSet } from './table/table-set.js';
+
+/** The values of all commands that travel between partitions. The order is stored: append only. */
+export const SENT_VALUES = {
+  /** Only on the log, for a value that the state has (delivery/sent-commands.ts). */
+  OMITTED: object(() => ({})),
+  COMMAND_DISTRIBUTION: VALUE_TYPES.COMMAND_DISTRIBUTION.value,
+  DEPLOYMENT: VALUE_TYPES.DEPLOYMENT.value,
+  MESSAGE_SUBSCRIPTION: VALUE_TYPES.MESSAGE_SUBSCRIPTION.value,
+  PROCESS_MESSAGE_SUBSCRIPTION: VALUE_TYPES.PROCESS_MESSAGE_SUBSCRIPTION.value,
+  RESOURCE_DELETION: VALUE_TYPES.RESOURCE_DELETION.value,
+  SIGNAL: VALUE_TYPES.SIGNAL.value,
+} as const;
+
+export const outboxEntry = object((field) => ({
+  /** The receiver. */
+  partitionId: field.int(),
+  sequence: field.long(),
+  intent: field.identifier(),
+  key: field.key(),
+  content: field.variant(SENT_VALUES),
+}));
+export type OutboxEntry = Infer<typeof outboxEntry>;
+
+const outboxQueue = object((field) => ({
+  /** The queue has the entries from `firstIndex` up to, but without, `endIndex`. */
+  firstIndex: field.long(),
+  endIndex: field.long(),
+  lastSequence: field.long(),
+}));
+export type OutboxQueue = Infer<typeof outboxQueue>;
+
+const UNUSED_QUEUE: OutboxQueue = { firstIndex: 0, endIndex: 0, lastSequence: 0 };
+
+export class Outbox {
+  /** By receiver and index. */
+  readonly #entries: Table<OutboxEntry>;
+  /** By receiver. */
+  readonly #queues: Table<OutboxQueue>;
+
+  constructor(tables: TableSet) {
+    this.#entries = tables.table('outbox-entries', entityCodec(outboxEntry, bytesOfEntry));
+    this.#queues = tables.table('outbox-queues', entityCodec(outboxQueue));
+  }
+
+  queueOf(partitionId: number): OutboxQueue {
+    return this.#queues.get(makeKey(partitionId, 0)) ?? UNUSED_QUEUE;
+  }
+
+  /** An entry that must be in the queue. */
+  entryAt(partitionId: number, index: number): OutboxEntry {
+    return this.#entries.getOrThrow(makeKey(partitionId, index));
+  }
+
+  append(entry: OutboxEntry): void {
+    const { partitionId, sequence: lastSequence } = entry;
+    const { firstIndex, endIndex } = this.queueOf(partitionId);
+    this.#entries.put(makeKey(partitionId, endIndex), entry);
+    this.#queues.put(makeKey(partitionId, 0), { firstIndex, endIndex: endIndex + 1, lastSequence });
+  }
+
+  /** Removes the entries before an index. */
+  truncate(partitionId: number, firstIndex: number): void {
+    const queue = this.queueOf(partitionId);
+    for (let index = queue.firstIndex; index < firstIndex; index += 1) {
+      this.#entries.delete(makeKey(partitionId, index));
+    }
+    this.#queues.put(makeKey(partitionId, 0), { ...queue, firstIndex });
+  }
+}
+
+export function commandOfEntry({ intent, key, content }: OutboxEntry): DueCommand {
+  // Type, intent and value were taken from one command.
+  return { valueType: content?.type, intent, key, value: content?.value } as DueCommand;
+}
+
+/** About how large the command is. */
+export function bytesOfEntry(entry: OutboxEntry): number {
+  const { valueType, value } = commandOfEntry(entry);
+  return estimateRecordSize({ valueType, value, rejectionReason: '' } as AnyRecord);
+}

@@ -1,0 +1,46 @@
+/** The sequence numbers and acknowledgements with which commands between partitions are delivered exactly once (ADR 106). */
+import { BatchReader } from '../codec/batch-reader.js';
+import { BatchWriter } from '../codec/batch-writer.js';
+
+/** The place of a command among those that one partition sends to another. Sequence numbers ascend, with gaps. */
+export interface CommandSequence {
+  readonly kind: 'command';
+  readonly fromPartitionId: number;
+  readonly sequence: number;
+  /** The command that has to be taken before this one; 0 if the receiver has acknowledged all earlier ones. */
+  readonly previousSequence: number;
+}
+
+/** A receiver reports how far it has processed a sender's commands. It is never written to a log. */
+export interface DeliveryAcknowledgement {
+  readonly kind: 'acknowledgement';
+  readonly fromPartitionId: number;
+  readonly sequence: number;
+  /** The receiver's last unacknowledged command in the other direction, or 0: its responses are no later than this. */
+  readonly responseSequence: number;
+}
+
+export type Delivery = CommandSequence | DeliveryAcknowledgement;
+
+const KIND_IDS = { command: 0, acknowledgement: 1 } as const satisfies Record<Delivery['kind'], number>;
+
+const writer = new BatchWriter();
+
+export function encodeDelivery(delivery: Delivery): Uint8Array {
+  writer.reset();
+  writer.writeByte(KIND_IDS[delivery.kind]);
+  writer.writeUnsigned(delivery.fromPartitionId);
+  writer.writeUnsigned(delivery.sequence);
+  writer.writeUnsigned(delivery.kind === 'command' ? delivery.previousSequence : delivery.responseSequence);
+  return writer.bytes().slice();
+}
+
+export function decodeDelivery(bytes: Uint8Array): Delivery {
+  const reader = new BatchReader(bytes);
+  const kindId = reader.readByte();
+  const fromPartitionId = reader.readUnsigned();
+  const sequence = reader.readUnsigned();
+  return kindId === KIND_IDS.command
+    ? { kind: 'command', fromPartitionId, sequence, previousSequence: reader.readUnsigned() }
+    : { kind: 'acknowledgement', fromPartitionId, sequence, responseSequence: reader.readUnsigned() };
+}

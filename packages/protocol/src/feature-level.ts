@@ -1,0 +1,16 @@
+/**
+ * Feature levels: what a partition may write to its log (ADR 107).
+ *
+ * A follower stops for good at a record that it cannot read. So a leader uses a new feature only when every broker of the
+ * cluster has announced that it can read it. The level of a partition is on its log and never goes down.
+ */
+
+export const FEATURE_LEVELS = {
+  /** What a broker can read that announces no level. */
+  INITIAL: 1,
+  /** Records have attachments, and commands between partitions have sequence numbers (ADR 106). */
+  EXACTLY_ONCE_DELIVERY: 2,
+} as const;
+
+/** The highest level that this version can read and write. */
+export const LATEST_FEATURE_LEVEL: number = Math.max(...Object.values(FEATURE_LEVELS));
