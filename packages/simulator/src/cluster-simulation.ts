@@ -3,11 +3,12 @@
  * streams that hold the logs, and the network between them, all of which fail.
  *
  * What must hold: every instance whose creation and message were confirmed ends, and once; every job whose completion was
- * confirmed was completed, and once; no key is created twice; replicas have the same state at the same position, and in the
- * end they are all at the same one.
+ * confirmed was completed, and once; no key is created twice; every message, signal, deployment and deletion takes effect
+ * exactly once; replicas have the same state at the same position, and in the end they are all at the same one.
  */
 import { drive, VirtualRuntime } from '@grevy/runtime';
 import { ConfirmedEvents } from './confirmed-events.js';
+import { DeliveredCommands } from './delivered-commands.js';
 import { SimulatedBrokers } from './simulated-brokers.js';
 import { SimulatedNetwork } from './simulated-channel.js';
 import { SimulatedClients } from './simulated-clients.js';
@@ -17,6 +18,10 @@ import { NO_FAULTS, type StreamFaults } from './simulated-stream.js';
 const SIZE = { brokers: 3, partitions: 3 };
 const FAULTY_MS = 90_000;
 const LONGEST_RECOVERY_MS = 120_000;
+/** Longer than a partition waits for a response before a check would repeat its command. */
+const LONGEST_LATENESS_MS = 50_000;
+/** After this time every broker that a fault has stopped or killed runs again. */
+const LAST_FAULT_MS = 10_000;
 const START_MS = 1_700_000_000_000;
 
 /** Of the log of a partition, for a while. */
@@ -37,6 +42,8 @@ export interface ClusterSimulationResult {
   readonly instances: number;
   /** On the logs. */
   readonly commands: number;
+  /** Messages, and signals, deployments and deletions on each partition, that took effect. */
+  readonly deliveries: number;
   readonly faults: number;
   /** Leaders that the partitions have had. */
   readonly epochs: number;
@@ -58,7 +65,7 @@ class SimulatedCluster {
   readonly #network: SimulatedNetwork;
   readonly #brokers: SimulatedBrokers;
   readonly #clients: readonly SimulatedClients[];
-  readonly #events = new ConfirmedEvents();
+  readonly #events = new ConfirmedEvents(new DeliveredCommands(SIZE.partitions));
   readonly #failed: Promise<never>;
 
   constructor(private readonly runtime: VirtualRuntime) {
@@ -79,23 +86,58 @@ class SimulatedCluster {
   }
 
   get result(): ClusterSimulationResult {
-    const { epochs, commands } = this.#events;
+    const { epochs, commands, deliveries } = this.#events;
     const { restored, comparedStates: compared } = this.#brokers;
     const instances = this.#clients.reduce((sum, { confirmed }) => sum + confirmed.length, 0);
-    return { instances, commands, faults: this.#faults, epochs, restored, compared };
+    return {
+      instances,
+      commands,
+      deliveries: deliveries.count,
+      faults: this.#faults,
+      epochs,
+      restored,
+      compared,
+    };
   }
 
   async run(): Promise<void> {
     const [first] = this.#clients;
     await this.#drive(first?.deploy() ?? Promise.resolve());
+    await this.#until(() =>
+      this.#events.deliveries.count === 0 ? 'Nothing was deployed.' : this.#problem(),
+    );
+    await this.#drive(Promise.all(this.#clients.map(({ broadcaster }) => broadcaster.startListeners())));
     const endMs = this.runtime.monotonicMs() + FAULTY_MS;
     this.#compareAgainAndAgain();
-    const ordering = Promise.all(this.#clients.map((clients) => clients.order(endMs)));
+    const ordering = Promise.all(
+      this.#clients.flatMap((clients) => [clients.order(endMs), clients.broadcaster.sendUntil(endMs)]),
+    );
     await this.#drive(this.#disturb(endMs));
     this.#calmDown();
-    await this.#drive(ordering);
+    await this.#drive(Promise.all([ordering, this.#pause(LAST_FAULT_MS)]));
+    for (let nodeId = 0; nodeId < SIZE.brokers; nodeId++) await this.#leadAlone(nodeId);
+    await this.#until(() => this.#problem() ?? this.#difference());
+  }
+
+  /** A fault in the state of a follower shows only when it leads. So each broker leads all partitions, with work to do. */
+  async #leadAlone(nodeId: number): Promise<void> {
+    const others = this.#brokers.processes.filter((_, each) => each !== nodeId);
+    for (const other of others) other.hang();
+    await this.#until(() =>
+      this.#brokers.leadsAll(nodeId) ? undefined : `Broker ${nodeId} does not take over.`,
+    );
+    await this.#drive(
+      Promise.all(this.#clients.flatMap((clients) => [clients.orderOnce(), clients.broadcaster.sendBurst()])),
+    );
+    for (const other of others) other.wakeUp();
+    // They learn that they were deposed.
+    await this.#drive(this.#pause(1000));
+  }
+
+  /** @param problemOf says what does not hold yet */
+  async #until(problemOf: () => string | undefined): Promise<void> {
     for (let waitedMs = 0; ; waitedMs += 1000) {
-      const problem = this.#problem() ?? this.#difference();
+      const problem = problemOf();
       if (problem === undefined) return;
       if (waitedMs >= LONGEST_RECOVERY_MS) throw new Error(problem);
       await this.#drive(this.#pause(1000));
@@ -150,6 +192,13 @@ class SimulatedCluster {
       },
       () => processes.forEach((_, each) => this.#restart(each, this.#upTo(1000))),
       () => this.#brokers.rebalance(nodeId),
+      () => {
+        const partitionId = streams.indexOf(stream) + 1;
+        this.#brokers.setPaused(partitionId, true);
+        this.runtime.after(this.#upTo(LONGEST_LATENESS_MS), () =>
+          this.#brokers.setPaused(partitionId, false),
+        );
+      },
     ];
     faults[Math.floor(this.#upTo(faults.length))]?.();
   }
@@ -167,6 +216,8 @@ class SimulatedCluster {
     this.#network.heal();
     for (const process of this.#brokers.processes) process.wakeUp();
     for (const stream of this.#brokers.streams) stream.faults = NO_FAULTS;
+    for (let partitionId = 1; partitionId <= SIZE.partitions; partitionId++)
+      this.#brokers.setPaused(partitionId, false);
   }
 
   /** What does not hold yet. @throws {Error} what never will */
@@ -180,7 +231,8 @@ class SimulatedCluster {
       const open = confirmed.find((key) => !ended.has(key));
       if (open !== undefined) return `Instance ${open} was confirmed and does not end.`;
     }
-    return undefined;
+    const { missing } = this.#events.deliveries;
+    return missing === undefined ? undefined : `${missing} does not take effect.`;
   }
 
   #compareAgainAndAgain(): void {

@@ -1,6 +1,7 @@
 /** What the logs of a simulated cluster say that has happened, and that it has happened once. */
 import { decodeRecords, LOG_START, type PartitionLog } from '@grevy/log';
 import { keyToText, type AnyRecord } from '@grevy/protocol';
+import type { DeliveredCommands } from './delivered-commands.js';
 
 export class ConfirmedEvents {
   /** Keys of process instances. */
@@ -11,6 +12,8 @@ export class ConfirmedEvents {
   epochs = 0;
   commands = 0;
   readonly #created = new Set<string>();
+
+  constructor(readonly deliveries: DeliveredCommands) {}
 
   /**
    * Reads a log as it grows, since its beginning is let go.
@@ -26,6 +29,7 @@ export class ConfirmedEvents {
 
   #note(record: AnyRecord): void {
     if (record.recordType === 'COMMAND') this.commands += 1;
+    this.deliveries.note(record);
     const seen = this.#eventsLike(record);
     if (seen === undefined) return;
     const key = keyToText(record.key);

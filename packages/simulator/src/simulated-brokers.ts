@@ -1,5 +1,5 @@
 /** The brokers of a cluster with their engines, each in a process that may be lost; what they share outlives them. */
-import { Broker } from '@grevy/broker';
+import { Broker, type PartitionLinks } from '@grevy/broker';
 import { clusteredBroker, type Notes } from '@grevy/cluster';
 import { StreamLog } from '@grevy/log';
 import type { Runtime } from '@grevy/protocol';
@@ -25,6 +25,10 @@ const PARTITION_SETTINGS = {
 };
 /** One broker reads most of its state back from its checkpoints, and must come to the same state as the others. */
 const LITTLE_MEMORY = { ...PARTITION_SETTINGS, state: { budgetBytes: 8 * 1024 } };
+
+/** The share of the commands between partitions that arrive once more, and how much later at most. */
+const REPEATED_COMMANDS = 0.1;
+const LATEST_REPETITION_MS = 60_000;
 
 export class SimulatedBrokers {
   /** Of each partition, the first one at 0. */
@@ -86,6 +90,21 @@ export class SimulatedBrokers {
     this.processes[nodeId]?.defer(() => this.#brokers[nodeId]?.rebalance());
   }
 
+  /** A paused partition writes the commands that it gets, but does not process them. A broker that restarts resumes it. */
+  setPaused(partitionId: number, isPaused: boolean): void {
+    const kind = isPaused ? 'pause-processing' : 'resume-processing';
+    this.processes.forEach((process, nodeId) => {
+      process.defer(() => {
+        const replica = this.#brokers[nodeId]?.partitions.find((each) => each.partitionId === partitionId);
+        replica?.operate({ kind }).catch(this.onError);
+      });
+    });
+  }
+
+  leadsAll(nodeId: number): boolean {
+    return this.#brokers[nodeId]?.partitions.every(({ epoch }) => epoch !== undefined) ?? false;
+  }
+
   /** The machine of a broker that was killed loses its data. */
   wipe(nodeId: number): void {
     this.streams.forEach((_, index) => this.#disks.delete(`${nodeId}/${index + 1}`));
@@ -104,6 +123,20 @@ export class SimulatedBrokers {
     const logger = { debug: quiet, info: quiet, warn: quiet, error };
     const { brokers: clusterSize, partitions: partitionsCount } = this.size;
     const joining = { version: VERSION, host: 'simulated', port: 26501, logger, runtime: process };
+    const cluster = clusteredBroker({
+      member: `broker${this.#starts}`,
+      settings: { nodeId, clusterSize, partitionsCount, replicationFactor: clusterSize },
+      broker: { ...joining, electionTimeoutMs: ELECTION_TIMEOUT_MS },
+      openDisk: (partitionId) => this.#diskOf(nodeId, partitionId).connect(process),
+      cluster: {
+        channel: this.network.connect(process),
+        log: (partitionId) => Promise.resolve(this.log(partitionId, process)),
+        logSize: (partitionId) => Promise.resolve(this.#stream(partitionId).size),
+        snapshots: (partitionId) => Promise.resolve(this.#snapshotsOf(partitionId).connect(process)),
+        notes: (partitionId) => Promise.resolve(this.#notesOf(partitionId)),
+        close: () => Promise.resolve(),
+      },
+    });
     Broker.start({
       dataDirectory: undefined,
       threads: false,
@@ -115,20 +148,8 @@ export class SimulatedBrokers {
       logger,
       runtime: process,
       partitions: nodeId === 0 ? LITTLE_MEMORY : PARTITION_SETTINGS,
-      cluster: clusteredBroker({
-        member: `broker${this.#starts}`,
-        settings: { nodeId, clusterSize, partitionsCount, replicationFactor: clusterSize },
-        broker: { ...joining, electionTimeoutMs: ELECTION_TIMEOUT_MS },
-        openDisk: (partitionId) => this.#diskOf(nodeId, partitionId).connect(process),
-        cluster: {
-          channel: this.network.connect(process),
-          log: (partitionId) => Promise.resolve(this.log(partitionId, process)),
-          logSize: (partitionId) => Promise.resolve(this.#stream(partitionId).size),
-          snapshots: (partitionId) => Promise.resolve(this.#snapshotsOf(partitionId).connect(process)),
-          notes: (partitionId) => Promise.resolve(this.#notesOf(partitionId)),
-          close: () => Promise.resolve(),
-        },
-      }),
+      cluster,
+      links: repeating(cluster.links, process),
     }).then(
       (broker) => {
         if (this.processes[nodeId] === process) this.#brokers[nodeId] = broker;
@@ -183,6 +204,16 @@ export class SimulatedBrokers {
       },
     };
   }
+}
+
+function repeating(links: PartitionLinks, process: SimulatedProcess): PartitionLinks {
+  return {
+    carry(command, deliver) {
+      links.carry(command, deliver);
+      if (process.random() >= REPEATED_COMMANDS) return;
+      process.after(process.random() * LATEST_REPETITION_MS, () => links.carry(command, deliver));
+    },
+  };
 }
 
 function ofPartition<T>(all: readonly T[], partitionId: number): T {

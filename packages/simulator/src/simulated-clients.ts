@@ -3,6 +3,7 @@ import { GrevyClient, inProcess } from '@grevy/client';
 import { clusteredGateway } from '@grevy/cluster';
 import { openGateway } from '@grevy/gateway';
 import type { Runtime } from '@grevy/protocol';
+import { LISTENER, SimulatedBroadcaster } from './simulated-broadcaster.js';
 import type { SimulatedNetwork } from './simulated-channel.js';
 import { SimulatedProcess } from './simulated-process.js';
 
@@ -38,6 +39,7 @@ const REMINDER = `<?xml version="1.0" encoding="UTF-8"?>
 const RESOURCES = [
   { name: 'order.bpmn', content: Buffer.from(ORDER) },
   { name: 'reminder.bpmn', content: Buffer.from(REMINDER) },
+  LISTENER,
 ];
 
 /** Instances that a client creates at once, and the pause after them: what shares batches, and what is alone, fails differently. */
@@ -54,7 +56,9 @@ export class SimulatedClients {
   readonly confirmed: string[] = [];
   /** Keys of jobs whose completion was confirmed. */
   readonly completedJobs: string[] = [];
+  readonly broadcaster: SimulatedBroadcaster;
   readonly #client: GrevyClient;
+  #orders = 0;
 
   constructor(
     private readonly name: string,
@@ -74,6 +78,7 @@ export class SimulatedClients {
       runtime: process,
       environment: {},
     }));
+    this.broadcaster = new SimulatedBroadcaster(name, client, process);
     client.openWorker({
       type: 'charge',
       timeoutMs: JOB_TIMEOUT_MS,
@@ -93,12 +98,16 @@ export class SimulatedClients {
 
   /** Creates instances, some at once and then none for a while. */
   async order(untilMs: number): Promise<void> {
-    for (let number = 0; this.process.monotonicMs() < untilMs;) {
-      const ids: string[] = [];
-      while (ids.length <= this.#upTo(MOST_AT_ONCE)) ids.push(`${this.name}-${(number += 1)}`);
-      await Promise.all(ids.map((id) => (this.process.random() < 0.3 ? this.#remind() : this.#order(id))));
-      await this.#pause(this.#upTo(LONGEST_PAUSE_MS));
+    while (this.process.monotonicMs() < untilMs) {
+      await this.orderOnce();
+      await this.process.sleep(this.#upTo(LONGEST_PAUSE_MS));
     }
+  }
+
+  async orderOnce(): Promise<void> {
+    const ids: string[] = [];
+    while (ids.length <= this.#upTo(MOST_AT_ONCE)) ids.push(`${this.name}-order-${(this.#orders += 1)}`);
+    await Promise.all(ids.map((id) => (this.process.random() < 0.3 ? this.#remind() : this.#order(id))));
   }
 
   /** Sends the instance its message until that is confirmed. */
@@ -131,18 +140,12 @@ export class SimulatedClients {
         return;
       } catch (error) {
         if (String(error).includes('ALREADY_EXISTS')) return;
-        await this.#pause(200);
+        await this.process.sleep(200);
       }
     }
   }
 
   #upTo(limit: number): number {
     return this.process.random() * limit;
-  }
-
-  #pause(durationMs: number): Promise<void> {
-    return new Promise((resolve) => {
-      this.process.after(durationMs, resolve);
-    });
   }
 }

@@ -35,6 +35,13 @@ export class SimulatedProcess implements Runtime {
     };
   }
 
+  /** Never resolves if the process is killed meanwhile. */
+  sleep(durationMs: number): Promise<void> {
+    return new Promise((resolve) => {
+      this.after(durationMs, resolve);
+    });
+  }
+
   defer(callback: () => void): void {
     this.after(0, callback);
   }

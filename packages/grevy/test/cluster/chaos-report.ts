@@ -24,7 +24,7 @@ export class ChaosReport {
       `  jobs completed: ${confirmed.completed}`,
       exported === undefined
         ? 'Exports were not checked.'
-        : `Exported, and checked: ${exported.records} records, of them ${exported.ended.size} ends of instances`,
+        : `Exported, and checked: ${exported.records} records, of them ${exported.ended.size} ends of instances and ${exported.deliveries.size} deliveries of messages and signals`,
       `Refused calls: ${refusals.join(', ') || 'none'}`,
     ].join('\n');
   }

@@ -11,8 +11,9 @@ import { send } from '../../../rest/test/rest-calls.js';
 import { startServer, type RunningServer } from '../running-server.js';
 import { GatewayCalls } from '../support/gateway-calls.js';
 import { ChaosReport } from './chaos-report.js';
+import { CheckedDeliveries } from './checked-deliveries.js';
 import { CheckedLoad } from './checked-load.js';
-import { MAILED_ORDERS, PAID_ORDERS } from './checked-processes.js';
+import { LISTENER, MAILED_ORDERS, PAID_ORDERS } from './checked-processes.js';
 import { exportedNotes, notingExporter, type ExportedNotes } from './exported-notes.js';
 import { FAULTS, type FaultName } from './faults.js';
 import { CLUSTER_ENVIRONMENT, freePorts, NATS_SERVER, RunningCluster } from './running-cluster.js';
@@ -90,9 +91,12 @@ describe.skipIf(NATS_SERVER === undefined)('a cluster under load', () => {
       const resources = [
         { name: 'paid-orders.bpmn', content: PAID_ORDERS },
         { name: 'mailed-orders.bpmn', content: MAILED_ORDERS },
+        { name: 'listener.bpmn', content: LISTENER },
       ];
       await calls.call('DeployResource', { resources });
       await untilAllKnow(calls, 'paid-orders');
+      const deliveries = new CheckedDeliveries(first.address, PARTITIONS);
+      await deliveries.start();
       const clients = new CheckedLoad(
         gateways.map(({ address }) => address),
         note,
@@ -114,13 +118,23 @@ describe.skipIf(NATS_SERVER === undefined)('a cluster under load', () => {
         await expect.poll(leaders, { timeout: 60_000 }).toBe(PARTITIONS);
         report.had(fault);
       }
-      await delay(PAUSE_MS);
-      await clients.end();
+      // A fault in the state of a follower shows only when it leads.
+      for (const nodeId of cluster.ports.keys()) {
+        note('broker', nodeId, 'is to lead all partitions');
+        await cluster.whileOthersHang(nodeId, async () => {
+          const ledPartitions = async () =>
+            [...(await topologyOf(calls)).leaders.values()].filter((id) => id === nodeId).length;
+          await expect.poll(ledPartitions, { timeout: 60_000 }).toBe(PARTITIONS);
+          await delay(PAUSE_MS);
+        });
+        await delay(PAUSE_MS);
+      }
+      const notes = async () => exportedNotes([...cluster.ports.keys()].map(exported));
+      await Promise.all([clients.end(), deliveries.end(notes)]);
 
       expect([...clients.failures.keys()].filter((code) => !EXPECTED.includes(code))).toEqual([]);
       expect(clients.created.size).toBeGreaterThan(100);
       // Exporters were given every record, and the same end of each instance.
-      const notes = async () => exportedNotes([...cluster.ports.keys()].map(exported));
       const notExported = async () => {
         const { ended } = await notes();
         return [...clients.ended].filter((key) => !ended.has(key));
@@ -142,7 +156,7 @@ describe.skipIf(NATS_SERVER === undefined)('a cluster under load', () => {
       history.end();
       isWhole = true;
     },
-    240_000 + 2 * MINUTES * 60_000,
+    360_000 + 4 * MINUTES * 60_000,
   );
 });
 

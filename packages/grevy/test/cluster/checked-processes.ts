@@ -1,4 +1,4 @@
-// What the clients of a checked load run: both processes end with a job of the type `orders`.
+// What the clients of a checked load run: the orders end with a job of the type `orders`.
 
 const job = `<bpmn:serviceTask id="task">
       <bpmn:extensionElements><zeebe:taskDefinition type="orders" /></bpmn:extensionElements>
@@ -37,4 +37,30 @@ export const MAILED_ORDERS = definitions(
     ${job}
   </bpmn:process>`,
   '<bpmn:message id="message" name="mailed" />',
+);
+
+/** Never ends, and gets any number of the message `note` for its variable `id` and of the signal `alarm`. */
+export const LISTENER = definitions(
+  `<bpmn:process id="listener" isExecutable="true">
+    <bpmn:startEvent id="start" />
+    <bpmn:sequenceFlow id="go" sourceRef="start" targetRef="listen" />
+    <bpmn:serviceTask id="listen">
+      <bpmn:extensionElements><zeebe:taskDefinition type="listen" /></bpmn:extensionElements>
+    </bpmn:serviceTask>
+    <bpmn:boundaryEvent id="noted" attachedToRef="listen" cancelActivity="false">
+      <bpmn:outgoing>after-note</bpmn:outgoing>
+      <bpmn:messageEventDefinition messageRef="message" />
+    </bpmn:boundaryEvent>
+    <bpmn:boundaryEvent id="alarmed" attachedToRef="listen" cancelActivity="false">
+      <bpmn:outgoing>after-alarm</bpmn:outgoing>
+      <bpmn:signalEventDefinition signalRef="signal" />
+    </bpmn:boundaryEvent>
+    <bpmn:sequenceFlow id="after-note" sourceRef="noted" targetRef="end" />
+    <bpmn:sequenceFlow id="after-alarm" sourceRef="alarmed" targetRef="end" />
+    <bpmn:endEvent id="end" />
+  </bpmn:process>`,
+  `<bpmn:message id="message" name="note">
+    <bpmn:extensionElements><zeebe:subscription correlationKey="=id" /></bpmn:extensionElements>
+  </bpmn:message>
+  <bpmn:signal id="signal" name="alarm" />`,
 );

@@ -10,6 +10,8 @@ interface Note {
   readonly gap?: number;
   /** Process instances that were completed, and the positions of the records that say so. */
   readonly ended: readonly (readonly [key: string, position: number])[];
+  /** Messages and signals that took effect, and the places of those records. */
+  readonly deliveries: readonly (readonly [delivery: string, place: string])[];
 }
 
 export interface ExportedNotes {
@@ -19,6 +21,8 @@ export interface ExportedNotes {
   readonly missing: readonly string[];
   /** How many records say that a process instance was completed, by its key. */
   readonly ended: ReadonlyMap<string, number>;
+  /** How often each message, and each signal on each partition, took effect. */
+  readonly deliveries: ReadonlyMap<string, number>;
 }
 
 /** Variables that have a broker export to a file. */
@@ -35,20 +39,22 @@ export async function exportedNotes(files: readonly string[]): Promise<ExportedN
   const notes = texts.flatMap((text) => text.split('\n').filter((line) => line.endsWith('}'))).map(parsed);
   const missing: string[] = [];
   const next = new Map<number, number>();
-  const positions = new Map<string, Set<number>>();
-  for (const { partitionId, first, last, gap, ended } of notes.sort(
-    (one, other) => one.first - other.first,
-  )) {
+  for (const { partitionId, first, last, gap } of notes.sort((one, other) => one.first - other.first)) {
     const expected = next.get(partitionId) ?? 1;
     if (first > expected) missing.push(`partition ${partitionId}: ${expected} to ${first - 1}`);
     if (gap !== undefined) missing.push(`partition ${partitionId}: before ${gap}`);
     next.set(partitionId, Math.max(expected, last + 1));
-    for (const [key, position] of ended) {
-      positions.set(key, (positions.get(key) ?? new Set()).add(position));
-    }
   }
   const records = [...next.values()].reduce((sum, position) => sum + position - 1, 0);
-  return { records, missing, ended: new Map([...positions].map(([key, { size }]) => [key, size])) };
+  const ended = countRecords(notes.flatMap((note) => note.ended));
+  return { records, missing, ended, deliveries: countRecords(notes.flatMap((note) => note.deliveries)) };
+}
+
+/** A record that was exported again after a failover counts once. */
+function countRecords(found: readonly (readonly [subject: string, place: unknown])[]): Map<string, number> {
+  const places = new Map<string, Set<unknown>>();
+  for (const [subject, place] of found) places.set(subject, (places.get(subject) ?? new Set()).add(place));
+  return new Map([...places].map(([subject, { size }]) => [subject, size]));
 }
 
 function parsed(line: string): Note {

@@ -1,5 +1,6 @@
 // What goes wrong in a cluster, and is over when the promise resolves.
 import { setTimeout as delay } from 'node:timers/promises';
+import { ManagementCalls } from '../operations/management-calls.js';
 import type { RunningCluster } from './running-cluster.js';
 
 type Fault = (cluster: RunningCluster, nodeId: number, random: () => number) => Promise<unknown>;
@@ -67,6 +68,13 @@ export const FAULTS = {
   'one-way link': async (cluster, nodeId, random) => {
     cluster.network.cut(nodeId, (nodeId + 1) % cluster.ports.length);
     await healedLater(cluster, random);
+  },
+  /** Its partitions write the commands that they get, and process them up to 50 s later. */
+  late: async (cluster, nodeId, random) => {
+    const management = new ManagementCalls(cluster.broker(nodeId).managementAddress);
+    await management.post('/actuator/partitions/pauseProcessing');
+    await delay(5000 + random() * 45_000);
+    await management.post('/actuator/partitions/resumeProcessing');
   },
   everything: async (cluster) => {
     const all = cluster.ports.map((_, nodeId) => nodeId);

@@ -23,7 +23,21 @@ export default class NotingExporter {
       last: positions.at(-1),
       gap,
       ended,
+      deliveries: records.flatMap(deliveryOf),
     };
     appendFileSync(this.file, `${JSON.stringify(note)}\n`);
   }
+}
+
+/** A message or a signal that takes effect, with the place of the record that says so. */
+function deliveryOf(exported) {
+  const { valueType, intent, partitionId, position } = exported.record;
+  const place = `${partitionId}:${position}`;
+  if (valueType === 'PROCESS_MESSAGE_SUBSCRIPTION' && intent === 'CORRELATED') {
+    return [[`message ${exported.readable.value.messageKey}`, place]];
+  }
+  if (valueType === 'SIGNAL' && intent === 'BROADCASTED') {
+    return [[`signal ${exported.readable.key} on partition ${partitionId}`, place]];
+  }
+  return [];
 }

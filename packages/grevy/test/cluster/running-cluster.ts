@@ -147,6 +147,19 @@ export class RunningCluster {
     child.kill('SIGCONT');
   }
 
+  /** Stops the processes of all other brokers while something is done; their `nats-server`s go on. */
+  async whileOthersHang(nodeId: number, action: () => Promise<void>): Promise<void> {
+    const others = this.running
+      .filter((other) => other !== nodeId)
+      .map((other) => this.broker(other).process);
+    for (const child of others) child.kill('SIGSTOP');
+    try {
+      await action();
+    } finally {
+      for (const child of others) child.kill('SIGCONT');
+    }
+  }
+
   /** Removes everything that a broker which does not run has kept. */
   async wipe(nodeId: number): Promise<void> {
     await rm(this.#dataOf(nodeId), { recursive: true, force: true, maxRetries: 3 });

@@ -1,0 +1,71 @@
+// A client that sends messages and signals to non-interrupting events on all partitions, and knows which were acknowledged.
+import { setTimeout as delay } from 'node:timers/promises';
+import { GrevyClient } from '@grevy/client';
+import { expect } from 'vitest';
+import type { ExportedNotes } from './exported-notes.js';
+
+/** For each partition, so that most of them have their subscription on another one. */
+const LISTENERS_PER_PARTITION = 2;
+const PAUSE_MS = 200;
+const DAY_MS = 86_400_000;
+
+export class CheckedDeliveries {
+  /** What has to take effect, as noting-exporter.mjs names it. */
+  readonly #expected: string[] = [];
+  readonly #client: GrevyClient;
+  #isEnding = false;
+  #sending: Promise<unknown> = Promise.resolve();
+
+  constructor(
+    address: string,
+    private readonly partitionCount: number,
+  ) {
+    this.#client = new GrevyClient({ address, environment: {} });
+  }
+
+  /** The process `listener` of checked-processes.ts must have reached all partitions. */
+  async start(): Promise<void> {
+    const ids = Array.from(
+      { length: LISTENERS_PER_PARTITION * this.partitionCount },
+      (_, n) => `listener-${n}`,
+    );
+    for (const id of ids)
+      await this.#client.createProcessInstance({ bpmnProcessId: 'listener', variables: { id } });
+    this.#sending = Promise.all([
+      ...ids.map((id) => this.#repeat(() => this.#publish(id))),
+      this.#repeat(() => this.#broadcast()),
+    ]);
+  }
+
+  /** Stops sending, and checks that all that was acknowledged has taken effect, and nothing twice. */
+  async end(notes: () => Promise<ExportedNotes>): Promise<void> {
+    this.#isEnding = true;
+    await this.#sending;
+    await this.#client.close();
+    const missing = async () => {
+      const { deliveries } = await notes();
+      return this.#expected.filter((delivery) => !deliveries.has(delivery));
+    };
+    await expect.poll(missing, { timeout: 90_000, interval: 1000 }).toEqual([]);
+    expect([...(await notes()).deliveries].filter(([, count]) => count > 1)).toEqual([]);
+    for (const kind of ['message', 'signal']) {
+      expect(this.#expected.filter((delivery) => delivery.startsWith(kind)).length).toBeGreaterThan(10);
+    }
+  }
+
+  /** A call that fails may have taken effect or not. */
+  async #repeat(send: () => Promise<void>): Promise<void> {
+    for (; !this.#isEnding; await delay(PAUSE_MS)) await send().catch(() => undefined);
+  }
+
+  async #publish(correlationKey: string): Promise<void> {
+    const { key } = await this.#client.publishMessage({ name: 'note', correlationKey, timeToLive: DAY_MS });
+    this.#expected.push(`message ${key}`);
+  }
+
+  async #broadcast(): Promise<void> {
+    const { key } = await this.#client.broadcastSignal({ signalName: 'alarm' });
+    for (let id = 1; id <= this.partitionCount; id += 1)
+      this.#expected.push(`signal ${key} on partition ${id}`);
+  }
+}
