@@ -125,3 +125,28 @@ it('writes nothing unless it is asked to', async () => {
   await pass(5);
   expect(await readdir(directory)).toEqual([]);
 });
+
+it('counts the flow from an event-based gateway to the event that has occurred', async () => {
+  // Given
+  const model = `
+process wait
+  start: startEvent
+  gateway: eventBasedGateway
+  soon: intermediateCatchEvent timeDuration=PT1S
+  late: intermediateCatchEvent timeDuration=PT1H
+  f1: start -> gateway
+  f2: gateway -> soon
+  f3: gateway -> late
+`;
+  const engine = await TestEngine.start();
+  await engine.deploy({ name: 'wait.bpmn', content: modelToXml(model) });
+
+  // When
+  await engine.start('wait');
+  await engine.advance('PT1S');
+  await engine.close();
+
+  // Then
+  const [wait] = coverageOf(await readCoverage(directory));
+  expect(wait && missed(wait)).toEqual(['late', 'f3']);
+});

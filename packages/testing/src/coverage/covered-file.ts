@@ -70,7 +70,10 @@ function processParts(root: XmlElement, file: PassedFile): readonly CoveredPart[
       if (element.elementType !== 'SEQUENCE_FLOW') {
         return [{ kind: 'element', id, line, passes: file.passes.get(passOfElement(id)) ?? 0 }];
       }
-      const taken: CoveredPart = { kind: 'flow', id, line, passes: file.passes.get(passOfFlow(id)) ?? 0 };
+      // No record names a flow out of an event-based gateway, but it is the only way to the event that it leads to.
+      const isUnrecorded = element.source.elementType === 'EVENT_BASED_GATEWAY';
+      const pass = isUnrecorded ? passOfElement(element.target.id) : passOfFlow(id);
+      const taken: CoveredPart = { kind: 'flow', id, line, passes: file.passes.get(pass) ?? 0 };
       if (!isDecided(element)) return [taken];
       const outcomes = outcomesOf(element, choices.get(element.source.id) ?? []);
       const conditions = [true, false].map((outcome): CoveredPart => {
