@@ -1,4 +1,5 @@
 /** A call that failed: the gRPC status of the gateway, or of the connection to it. */
+import { recognizeAcrossCopies } from '@grevy/protocol/across-copies';
 
 /** Names of the gRPC status codes (https://grpc.io/docs/guides/status-codes/) by their numbers; 0 is OK. */
 const STATUS_NAMES = [
@@ -31,6 +32,10 @@ export interface StatusDetail {
 }
 
 export class GatewayError extends Error {
+  static {
+    recognizeAcrossCopies(this, 'GatewayError');
+  }
+
   override readonly name = 'GatewayError';
 
   constructor(

@@ -9,9 +9,14 @@ import {
   type RecordType,
   type ValueType,
 } from '@grevy/protocol';
+import { recognizeAcrossCopies } from '@grevy/protocol/across-copies';
 import { readableRecord, type ReadableRecord } from './readable-record.js';
 
 export class ExportedRecord {
+  static {
+    recognizeAcrossCopies(this, 'ExportedRecord');
+  }
+
   readonly position: number;
   /** Epoch milliseconds. */
   readonly timestamp: number;

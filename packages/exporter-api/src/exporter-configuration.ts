@@ -1,6 +1,11 @@
 /** The arguments of an exporter, and how they are laid over its defaults (spec 04 §A2 `instantiate`). */
+import { recognizeAcrossCopies } from '@grevy/protocol/across-copies';
 
 export class ExporterConfigurationError extends Error {
+  static {
+    recognizeAcrossCopies(this, 'ExporterConfigurationError');
+  }
+
   override readonly name = 'ExporterConfigurationError';
 }
 
@@ -8,6 +13,10 @@ export class ExporterConfigurationError extends Error {
 export type ConfigurationShape = Readonly<Record<string, unknown>>;
 
 export class ExporterConfiguration {
+  static {
+    recognizeAcrossCopies(this, 'ExporterConfiguration');
+  }
+
   /**
    * @param id of the exporter
    * @param args as parsed from the configuration
