@@ -298,7 +298,16 @@ const house = {
 };
 
 export default tseslint.config(
-  { ignores: ['**/dist/**', '**/node_modules/**', 'grevy-data/**', '.cache/**', '**/facts/**'] },
+  {
+    ignores: [
+      '**/dist/**',
+      '**/node_modules/**',
+      'grevy-data/**',
+      '.cache/**',
+      '**/facts/**',
+      'packages/grevy/{template,examples}/**',
+    ],
+  },
   eslint.configs.recommended,
   ...tseslint.configs.strict,
   {

@@ -2,7 +2,7 @@
 import { defineConfig } from 'vitest/config';
 
 const TESTS = 'packages/**/test/**/*';
-const NO_TESTS = ['**/node_modules/**', '**/dist/**'];
+const NO_TESTS = ['**/node_modules/**', '**/dist/**', 'packages/grevy/{template,examples}/**'];
 
 export default defineConfig({
   test: {

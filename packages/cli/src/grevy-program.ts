@@ -15,7 +15,7 @@ import {
   type GatewayOptions,
 } from './terminal/gateway-options.js';
 import { addGatewayFlags, addServerFlags, formatHelp } from './terminal/help-layout.js';
-import type { OutputOptions } from './terminal/output.js';
+import { printFailure, type OutputOptions } from './terminal/output.js';
 import type { CreateOptions } from './commands/create.js';
 import type { DmnOptions } from './commands/dmn.js';
 import type { FeelOptions } from './commands/feel.js';
@@ -27,7 +27,6 @@ import type { CoverageOptions } from './commands/coverage.js';
 import type { ReplayOptions } from './commands/replay.js';
 import type { SimulateOptions } from './commands/simulate.js';
 import type { TestEngineOptions } from './commands/test-engine.js';
-import { shownLines } from './terminal/shown-text.js';
 import { GREVY_VERSION } from './version.js';
 import { GROUPED_COMMANDS } from './zbctl/commands.js';
 import { createWorker } from './zbctl/create-worker.js';
@@ -48,11 +47,8 @@ export async function runGrevy(args: readonly string[]): Promise<number> {
     // Without --json, commander has printed it.
     if (error instanceof CommanderError && !isJson) return ExitCode.USAGE;
     const report = reportOf(asUsageFailure(error));
-    const { exitCode, code } = report;
-    const message = inPlainWords(report.message);
-    const json = { error: { message, ...(code === undefined ? {} : { code }) } };
-    process.stderr.write(`${shownLines(isJson ? JSON.stringify(json) : `grevy: ${message}`)}\n`);
-    return exitCode;
+    printFailure({ json: isJson }, { ...report, message: inPlainWords(report.message) });
+    return report.exitCode;
   }
 }
 
@@ -130,7 +126,7 @@ function addTestCommands(program: Command): void {
     .command('coverage')
     .summary('Show what the tests pass in processes')
     .description(
-      'Run tests that use @grevy/testing, and show which elements, sequence flows, conditions and decision rules they pass: grevy coverage npx vitest run',
+      'Run tests that use grevy/testing, and show which elements, sequence flows, conditions and decision rules they pass: grevy coverage npx vitest run',
     )
     .argument('<command...>', 'the command that runs the tests, with its arguments')
     .option('--min <percent>', 'fail when the tests pass less', '0')
@@ -152,7 +148,7 @@ function addTestCommands(program: Command): void {
     )
     .option('--paths <number>', 'how many ways to try (default 1000)')
     .option('--seed <number>', 'show one path only')
-    .option('--as-test', 'write this path as a test for @grevy/testing')
+    .option('--as-test', 'write this path as a test for grevy/testing')
     .option('--message-ttl <duration>', 'how long messages wait for their receiver, such as 1h', '0s')
     .option('--json', 'print JSON')
     .action(async (files: readonly string[], options: SimulateOptions) => {
@@ -167,7 +163,7 @@ function addTestCommands(program: Command): void {
     )
     .argument('<file>', 'records as lines of JSON')
     .argument('[models...]', 'processes and decisions to use instead of those in the records')
-    .option('--as-test', 'write a test for @grevy/testing')
+    .option('--as-test', 'write a test for grevy/testing')
     .option('--instance <key>', 'the process instance, if the file has several')
     .action(async (file: string, models: readonly string[], options: ReplayOptions) => {
       const { replay } = await import('./commands/replay.js');
@@ -206,10 +202,22 @@ function addGatewayCommands(program: Command): void {
       '<files...>',
       'files, or folders with .bpmn, .dmn and .form files; their paths become the names of the resources',
     )
+    .option('--watch', 'deploy again whenever a model changes, until Ctrl-C')
     .option('--json', 'print JSON')
-    .action(async (files: readonly string[], options: OutputOptions, self: Command) => {
-      const command = await import('./commands/deploy.js');
-      await command.deploy(files, gatewayOf(self), options);
+    .action(async (files: readonly string[], options: OutputOptions & { watch?: true }, self: Command) => {
+      const run = options.watch
+        ? (await import('./commands/deploy-watch.js')).deployOnChange
+        : (await import('./commands/deploy.js')).deploy;
+      await run(files, gatewayOf(self), options);
+    });
+  program
+    .command('init')
+    .summary('Create a TypeScript project')
+    .description('Create a small TypeScript project with a model, a worker and tests. No file is replaced.')
+    .argument('[folder]', 'where the project is written', '.')
+    .action(async (folder: string) => {
+      const { init } = await import('./commands/init.js');
+      await init(folder);
     });
   program
     .command('example')

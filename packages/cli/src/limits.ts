@@ -48,8 +48,15 @@ export const BUSY_PAUSE_MS = 200;
 /** Answers "busy" to one change before it counts as failed. */
 export const MAX_BUSY_ANSWERS = 50;
 
-/** Models of one `grevy deploy` of folders. One deployment takes at most 4 MB, so more would not fit. */
-export const MAX_DEPLOYED_FILES = 1_000;
+/** How often `grevy deploy --watch` polls the models, and how often it retries while the gateway is unreachable, in ms. */
+export const MODEL_POLL_MS = 250;
+export const DEPLOY_RETRY_MS = 2_000;
+
+/** Timeout of a request to the management port, in ms. Deleting a large backup takes longest. */
+export const MANAGEMENT_TIMEOUT_MS = 120_000;
+
+/** How often `grevy backup create` polls the state of its backup, in ms. */
+export const BACKUP_POLL_MS = 250;
 
 /** How long a worker waits until the server shows the incident of a job, in ms, and the pause between two looks. */
 export const INCIDENT_WAIT_MS = 2_000;

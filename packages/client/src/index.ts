@@ -33,6 +33,7 @@ export {
   type JsonValue,
   type Variables,
 } from './json-mapper.js';
+export { findModelFiles, readModelFiles, type ModelFile } from './model-files.js';
 export type * from '@grevy/protocol/gateway-messages/client';
 export { DEFAULT_TOKEN_CACHE_FILE } from './oauth/token-cache.js';
 export { TokenError } from './oauth/token-error.js';

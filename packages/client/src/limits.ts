@@ -93,3 +93,6 @@ export const DEFAULT_TOKEN_LIFETIME_MS = 5 * 60 * 1000;
 
 /** Answers that a stream in the same process may have unread before the gateway turns to other clients. */
 export const MAX_UNREAD_ANSWERS = 128;
+
+/** Models in one folder that is deployed. One deployment takes at most 4 MB, so more would not fit. */
+export const MAX_DEPLOYED_FILES = 1_000;

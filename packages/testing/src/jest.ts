@@ -1,5 +1,5 @@
-/** `import '@grevy/testing/jest'` gives `expect` of Jest the matchers for process instances. */
-import { processMatchers, type ProcessMatchers } from './matchers/matchers.js';
+/** `import 'grevy/testing/jest'` gives `expect` of Jest the matchers for process instances. */
+import { processMatchers, type ProcessMatchers } from './index.js';
 
 declare global {
   // Where @types/jest has its matchers.

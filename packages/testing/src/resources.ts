@@ -1,9 +1,12 @@
-/** What a test deploys: files by their paths, or content that it has already. */
-import { readFile } from 'node:fs/promises';
-import { basename } from 'node:path';
+/** What a test deploys: files and folders by their paths, or content that it has already. */
+import { findModelFiles, readModelFiles } from '@grevy/client';
+import { basename, relative } from 'node:path';
 import { fileURLToPath } from 'node:url';
 
-/** A path, from the current directory on, or a URL such as `new URL('./order.bpmn', import.meta.url)`, or content. */
+/**
+ * A file or a folder, by its path from the current directory or by a URL such as `new URL('./order.bpmn', import.meta.url)`,
+ * or content. A folder stands for all processes, decisions and forms below it.
+ */
 export type TestResource = string | URL | { readonly name: string; readonly content: string | Uint8Array };
 
 export interface ReadResource {
@@ -13,11 +16,18 @@ export interface ReadResource {
   readonly path?: string;
 }
 
-export async function readResource(resource: TestResource): Promise<ReadResource> {
+/** A file is named without its folders; the files of a folder are named by their paths within it. */
+export async function readResources(resource: TestResource): Promise<readonly ReadResource[]> {
   if (typeof resource === 'string' || resource instanceof URL) {
     const path = resource instanceof URL ? fileURLToPath(resource) : resource;
-    return { name: basename(path), content: await readFile(path), path };
+    const files: ReadResource[] = [];
+    for (const file of await findModelFiles(path)) {
+      for (const { name, content } of await readModelFiles(file)) {
+        files.push({ name: file === path ? basename(name) : relative(path, name), content, path: file });
+      }
+    }
+    return files;
   }
   const { name, content } = resource;
-  return { name, content: typeof content === 'string' ? Buffer.from(content) : content };
+  return [{ name, content: typeof content === 'string' ? Buffer.from(content) : content }];
 }

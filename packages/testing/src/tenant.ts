@@ -1,6 +1,6 @@
 /** What an application does in a test engine: for one tenant, whose application sees nothing of the others. */
 import { GrevyClient, type ClientOptions, type Transport, type Variables } from '@grevy/client';
-import { readResource, type ReadResource, type TestResource } from './resources.js';
+import { readResources, type ReadResource, type TestResource } from './resources.js';
 import type { ProcessInstance } from './process/process-instance.js';
 
 /** What the clients of a test engine are made with. */
@@ -39,6 +39,7 @@ export class Tenant {
   /** A client for everything that there is no method for, and for workers. */
   readonly client: GrevyClient;
 
+  /** @internal */
   constructor(
     private readonly engine: TenantEngine,
     connection: Connection,
@@ -52,7 +53,7 @@ export class Tenant {
    * @throws GatewayError with what is wrong in a model
    */
   async deploy(...resources: readonly TestResource[]): Promise<void> {
-    const files = await Promise.all(resources.map(readResource));
+    const files = (await Promise.all(resources.map(readResources))).flat();
     await this.client.deployResource({ resources: files.map(({ name, content }) => ({ name, content })) });
     this.engine.deployed(files);
     await this.engine.idle();

@@ -179,7 +179,7 @@ export class TestEngine {
   }
 
   /**
-   * Deploys files together.
+   * Deploys files, and the models in folders, together.
    * @throws GatewayError with what is wrong in a model
    */
   deploy(...resources: readonly TestResource[]): Promise<void> {

@@ -1,6 +1,6 @@
-/** `import '@grevy/testing/vitest'` gives `expect` of Vitest the matchers for process instances. */
+/** `import 'grevy/testing/vitest'` gives `expect` of Vitest the matchers for process instances. */
 import { expect } from 'vitest';
-import { processMatchers, type ProcessMatchers } from './matchers/matchers.js';
+import { processMatchers, type ProcessMatchers } from './index.js';
 
 declare module 'vitest' {
   // The declaration that this one adds to has a parameter.

@@ -1,12 +1,10 @@
 /** `grevy deploy FILE|FOLDER…`: deploys processes, decisions and forms, all or none. */
-import type { Deployment, Resource } from '@grevy/client';
+import { findModelFiles, readModelFiles, type Deployment, type Resource } from '@grevy/client';
 import { modelNotes } from '@grevy/server/model-notes';
-import { readFile } from 'node:fs/promises';
 import { CommandFailure, isGatewayError, reportOf } from '../terminal/failure.js';
 import { GREVY_CLIENT, withClient, type GatewayOptions } from '../terminal/gateway-options.js';
 import { ProgressLine } from '../terminal/progress-line.js';
 import { printResult, type OutputOptions } from '../terminal/output.js';
-import { deployedFiles, withLowerCaseEnding } from './deployed-files.js';
 
 /** A resource is named after its path as given: the same path again is a new version of the same resource. */
 export async function deploy(
@@ -15,12 +13,12 @@ export async function deploy(
   options: OutputOptions,
 ): Promise<void> {
   const progress = new ProgressLine(options.json !== true);
-  const files = await deployedFiles(paths);
+  const files = await findModelFiles(...paths);
   const resources: Resource[] = [];
   try {
     for (const [index, file] of files.entries()) {
       progress.show(`Reading ${index + 1} of ${files.length}: ${file}`);
-      resources.push(await resourceOf(file));
+      resources.push(...(await readModelFiles(file)));
     }
   } finally {
     progress.clear();
@@ -53,14 +51,6 @@ function note({ name, content }: Resource): void {
   for (const each of content === undefined ? [] : modelNotes(content)) {
     process.stderr.write(`note: ${name} ${each}\n`);
   }
-}
-
-async function resourceOf(path: string): Promise<Resource> {
-  const content = await readFile(path).catch((error: unknown) => {
-    throw new CommandFailure(`${path} cannot be read: ${error instanceof Error ? error.message : ''}`);
-  });
-  // Servers know the kind of a file by its ending, in lower case; some systems save ORDER.BPMN.
-  return { name: withLowerCaseEnding(path), content };
 }
 
 function shownDeployment({ process, decision, decisionRequirements, form }: Deployment): string {

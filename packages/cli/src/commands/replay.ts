@@ -9,7 +9,7 @@ import {
 } from '@grevy/testing/replay';
 import { MAX_REPLAYED_BYTES } from '../limits.js';
 import { CommandFailure } from '../terminal/failure.js';
-import { readResources, writeTest } from './test-files.js';
+import { readResources, testingPackage, writeTest } from './test-files.js';
 
 export interface ReplayOptions {
   readonly instance?: string;
@@ -28,7 +28,12 @@ export async function replay(
   const text = await textOf(file);
   const resources = models.length === 0 ? undefined : await readResources(models);
   const replayed = run(() =>
-    replayInstance(text, { instanceKey, nameOf: ownName, ...(resources === undefined ? {} : { resources }) }),
+    replayInstance(text, {
+      instanceKey,
+      nameOf: ownName,
+      importFrom: testingPackage(),
+      ...(resources === undefined ? {} : { resources }),
+    }),
   );
   const { key, processId } = replayed;
   if (!asTest) {

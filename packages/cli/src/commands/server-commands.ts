@@ -1,6 +1,7 @@
 /** The commands that run a server, or work on its data and settings. Each is loaded when it runs. */
 import type { Command } from 'commander';
 import type { AcceptLossCommandOptions } from './accept-loss.js';
+import { addBackupCommands } from './backup-commands.js';
 import type { ConfigOptions } from './config.js';
 import type { RestoreCommandOptions } from './restore.js';
 import type { StartOptions } from './start-flags.js';
@@ -56,13 +57,14 @@ export function addServerCommands(program: Command): void {
       const { start } = await import('./start.js');
       await start({ ...options, isGatewayAlone: true });
     });
+  addBackupCommands(program);
   program
     .command('restore')
     .summary('Restore a backup')
     .description(
       'Put a backup into an empty data directory. The brokers of a cluster restore at the same time, each with its own settings.',
     )
-    .requiredOption('--backup-id <number>', 'the backup, as GET /actuator/backups names it')
+    .requiredOption('--backup-id <number>', 'the backup, as "grevy backup list" shows it')
     .option(...DATA)
     .option(...CONFIG)
     .action(async (options: RestoreCommandOptions) => {

@@ -1,4 +1,5 @@
 /** `grevy simulate FILE…`: tries many ways through processes, and tells what can go wrong on them. */
+import { findModelFiles } from '@grevy/client';
 import { basename } from 'node:path';
 import {
   DEFAULT_SIMULATED_PATHS,
@@ -14,8 +15,7 @@ import {
 import { parseDuration } from '../terminal/duration.js';
 import { CommandFailure, UsageFailure } from '../terminal/failure.js';
 import { printResult, type OutputOptions } from '../terminal/output.js';
-import { deployedFiles } from './deployed-files.js';
-import { readResources, writeTest } from './test-files.js';
+import { readResources, testingPackage, writeTest } from './test-files.js';
 
 export interface SimulateOptions extends OutputOptions {
   readonly paths?: string;
@@ -35,7 +35,7 @@ export async function simulate(paths: readonly string[], options: SimulateOption
   if (options.asTest === true && seed === undefined) {
     throw new UsageFailure('--as-test needs --seed: it makes a test of one path');
   }
-  const files = await readResources(await deployedFiles(paths));
+  const files = await readResources(await findModelFiles(...paths));
   if (seed !== undefined) return showPath(files, seed, messageTtlMs, options);
   const command = `grevy simulate ${paths.join(' ')}${messageTtlMs === 0 ? '' : ` --message-ttl ${options.messageTtl}`}`;
   const { findings, processIds, paths: tried } = simulatePaths(files, { paths: count, messageTtlMs });
@@ -53,7 +53,7 @@ async function showPath(
   messageTtlMs: number,
   options: SimulateOptions,
 ): Promise<void> {
-  const path = repeated(() => repeatPath(files, seed, { messageTtlMs }));
+  const path = repeated(() => repeatPath(files, seed, { messageTtlMs, importFrom: testingPackage() }));
   if (options.asTest === true) {
     await writeTest(`${basename(path.processId)}-seed-${seed}.test.ts`, path.test);
     return;

@@ -1,5 +1,7 @@
 /** The files that `grevy simulate` and `grevy replay` read and write. */
 import { readFile, writeFile } from 'node:fs/promises';
+import { createRequire } from 'node:module';
+import { resolve } from 'node:path';
 import type { ScenarioResource } from '@grevy/testing/simulation';
 import { CommandFailure } from '../terminal/failure.js';
 import { shownLines } from '../terminal/shown-text.js';
@@ -13,6 +15,16 @@ export async function readResources(paths: readonly string[]): Promise<readonly 
       return { name, content };
     }),
   );
+}
+
+/** Where a test in the current directory gets the test engine: from its own package if the project has that. */
+export function testingPackage(): string {
+  try {
+    createRequire(resolve('package.json')).resolve('@grevy/testing');
+    return '@grevy/testing';
+  } catch {
+    return 'grevy/testing';
+  }
 }
 
 /** Writes a new file into the current directory, and says so. @throws CommandFailure when there is one already */

@@ -1,4 +1,5 @@
 /** What commands print: text for people, or JSON for programs. */
+import type { FailureReport } from './failure.js';
 import { shownLines } from './shown-text.js';
 
 export interface OutputOptions {
@@ -8,6 +9,12 @@ export interface OutputOptions {
 /** Prints a result in the form that was asked for. Text of users in it cannot do anything to the terminal. */
 export function printResult(options: OutputOptions, text: string, json: unknown): void {
   process.stdout.write(shownLines(options.json === true ? prettyJson(json) : `${text}\n`));
+}
+
+/** Prints a failure to the error output, in the form that was asked for. */
+export function printFailure(options: OutputOptions, { message, code }: FailureReport): void {
+  const json = { error: { message, ...(code === undefined ? {} : { code }) } };
+  process.stderr.write(`${shownLines(options.json === true ? JSON.stringify(json) : `grevy: ${message}`)}\n`);
 }
 
 const USUAL_WIDTH = 80;

@@ -6,6 +6,7 @@ import type { TestJob } from './test-job.js';
 
 /** Each method declares a new stand-in, which replaces the one before; further ways may follow (see `StandIn`). */
 export class JobsOfType {
+  /** @internal */
   constructor(
     private readonly type: string,
     private readonly standIns: StandIns,

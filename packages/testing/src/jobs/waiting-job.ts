@@ -5,7 +5,10 @@ import type { Key, ValueOf } from '@grevy/protocol';
 import type { JobEnd } from './test-job.js';
 
 export class WaitingJob {
-  /** @param end ends the job, and resolves when the process is at rest again */
+  /**
+   * @param end ends the job, and resolves when the process is at rest again
+   * @internal
+   */
   constructor(
     private readonly end: (end: JobEnd) => Promise<void>,
     private readonly setRetries: (retries: number) => Promise<void>,

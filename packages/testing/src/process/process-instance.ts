@@ -21,11 +21,16 @@ export interface PassedElement {
 }
 
 export class ProcessInstance {
+  readonly processId: string;
+
+  /** @internal */
   constructor(
     private readonly partition: Pick<MemoryPartition, 'records' | 'state'>,
     private readonly instanceKey: Key,
-    readonly processId: string,
-  ) {}
+    processId: string,
+  ) {
+    this.processId = processId;
+  }
 
   get key(): string {
     return keyToText(this.instanceKey);

@@ -15,6 +15,8 @@ export interface ReplayOptions {
   readonly resources?: readonly ScenarioResource[];
   /** What a file out of the records of this instance is called beside the test. */
   readonly nameOf?: (name: string, instanceKey: string) => string;
+  /** What the test imports the test engine from; `@grevy/testing` by default. */
+  readonly importFrom?: string | undefined;
 }
 
 export interface ReplayedInstance {
@@ -69,6 +71,7 @@ export function replay(text: string, options: ReplayOptions = {}): ReplayedInsta
   }
   const nameOf = options.resources === undefined ? options.nameOf : undefined;
   const test = scenarioTest({
+    importFrom: options.importFrom,
     title: `goes as instance ${key} did`,
     processId,
     startMs,

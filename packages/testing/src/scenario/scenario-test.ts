@@ -12,13 +12,16 @@ export interface Scenario {
   readonly steps: readonly Step[];
   /** What the test expects of the instance: `toHaveCompleted()`. */
   readonly expectations: readonly string[];
+  /** What the test imports the test engine from; `@grevy/testing` by default. */
+  readonly importFrom?: string | undefined;
 }
 
 /** As long as `engine.publish` lets messages wait. */
 const USUAL_TTL_MS = 60 * 60_000;
 const DAY_MS = 86_400_000;
 
-export function scenarioTest({ title, processId, startMs, paths, steps, expectations }: Scenario): string {
+export function scenarioTest(scenario: Scenario): string {
+  const { title, processId, startMs, paths, steps, expectations, importFrom = '@grevy/testing' } = scenario;
   const name = variableName(processId);
   const isStarted = steps.some(({ kind }) => kind === 'start');
   const lines = steps.map((step) => `  ${stepLine(step, name)}`);
@@ -27,8 +30,8 @@ export function scenarioTest({ title, processId, startMs, paths, steps, expectat
   }
   const files = paths.map((path) => `new URL(${text(relativeUrl(path))}, import.meta.url)`);
   return [
-    "import { TestEngine } from '@grevy/testing';",
-    "import '@grevy/testing/vitest';",
+    `import { TestEngine } from '${importFrom}';`,
+    `import '${importFrom}/vitest';`,
     "import { expect, it } from 'vitest';",
     '',
     `it(${text(title)}, async () => {`,

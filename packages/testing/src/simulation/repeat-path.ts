@@ -16,14 +16,19 @@ export interface RepeatedPath {
   readonly test: string;
 }
 
-/**
- * @param pathOf what the test calls a file of this name when it deploys it
- * @throws RefusedStep when the files cannot be deployed
- */
+export interface RepeatOptions {
+  readonly messageTtlMs?: number | undefined;
+  /** What the test calls a file of this name when it deploys it. */
+  readonly pathOf?: ((name: string) => string) | undefined;
+  /** What the test imports the test engine from; `@grevy/testing` by default. */
+  readonly importFrom?: string | undefined;
+}
+
+/** @throws RefusedStep when the files cannot be deployed */
 export function repeatPath(
   resources: readonly ScenarioResource[],
   seed: number,
-  { messageTtlMs = 0, pathOf = (name: string) => name } = {},
+  { messageTtlMs = 0, pathOf = (name) => name, importFrom }: RepeatOptions = {},
 ): RepeatedPath {
   const model = new SimulatedModel(resources);
   const path = simulatedPath(model, seed, messageTtlMs);
@@ -37,6 +42,7 @@ export function repeatPath(
     startMs: SIMULATION_START_MS,
     paths: resources.map(({ name }) => pathOf(name)),
     steps,
+    importFrom,
     expectations:
       finding !== undefined ? [wished(finding)] : instance === undefined ? [] : observed(instance),
   });

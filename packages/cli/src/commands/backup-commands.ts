@@ -1,0 +1,41 @@
+/** The group `grevy backup`. Its commands are loaded when they run. */
+import type { Command } from 'commander';
+import type { BackupOptions, CreateBackupOptions } from './backup.js';
+
+export function addBackupCommands(program: Command): void {
+  const backup = program
+    .command('backup')
+    .summary('Create, list and delete backups')
+    .description(
+      'Create, list and delete the backups of a running server. It needs a backup store (zeebe.broker.data.backup.store) and MANAGEMENT_ENDPOINT_BACKUPS_ENABLED=true. "grevy restore" restores one.',
+    );
+  backup
+    .command('create')
+    .description('Take a backup while the server keeps working, and wait until it is complete')
+    .argument('[id]', 'a number that is higher than the id of every earlier backup (default: the time in ms)')
+    .option('--no-wait', 'return as soon as the backup has started')
+    .action(async (id: string | undefined, options: CreateBackupOptions) => {
+      const { createBackup } = await import('./backup.js');
+      await createBackup(id, options);
+    });
+  backup
+    .command('list')
+    .description('List the backups, the newest first')
+    .action(async (options: BackupOptions) => {
+      const { listBackups } = await import('./backup.js');
+      await listBackups(options);
+    });
+  backup
+    .command('delete')
+    .description('Delete a backup from the store')
+    .argument('<id>', 'the backup, as "grevy backup list" shows it')
+    .action(async (id: string, options: BackupOptions) => {
+      const { deleteBackup } = await import('./backup.js');
+      await deleteBackup(id, options);
+    });
+  for (const command of backup.commands) {
+    command
+      .option('--management-address <address>', 'management port of a broker', '127.0.0.1:9600')
+      .option('--json', 'print JSON');
+  }
+}

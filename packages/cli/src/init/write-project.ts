@@ -1,0 +1,70 @@
+/** Writes the files of a new project. It replaces none, and only adds to a `package.json` that is there. */
+import { existsSync } from 'node:fs';
+import { mkdir, readdir, readFile, writeFile } from 'node:fs/promises';
+import { basename, dirname, join, resolve } from 'node:path';
+import { ORDER_PROCESS } from '../example/order-process.js';
+import { CommandFailure } from '../terminal/failure.js';
+import { prettyJson } from '../terminal/output.js';
+import { grevyDependency } from './grevy-dependency.js';
+import { projectManifest, type Manifest } from './project-manifest.js';
+
+const CODE = ['tsconfig.json', 'src/main.ts', 'src/workers.ts', 'test/order.test.ts'];
+const MODEL = 'models/order.bpmn';
+/** A new repository often has these. The project works with any content of theirs. */
+const OPTIONAL = { 'README.md': 'README.md', '.gitignore': 'gitignore' };
+
+/**
+ * @param grevyFolder the package `grevy`, which has the template
+ * @returns the files that were written
+ * @throws CommandFailure before anything is written, when the folder holds another project
+ */
+export async function writeProject(folder: string, grevyFolder: string): Promise<readonly string[]> {
+  const template = join(grevyFolder, 'template');
+  const existing = await readManifest(folder);
+  await checkFolder(folder, existing);
+
+  const files = new Map([[MODEL, ORDER_PROCESS]]);
+  for (const file of CODE) files.set(file, await readFile(join(template, file), 'utf8'));
+  for (const [file, source] of Object.entries(OPTIONAL)) {
+    if (!existsSync(join(folder, file))) files.set(file, await readFile(join(template, source), 'utf8'));
+  }
+  const grevy = await grevyDependency(folder, existing, grevyFolder);
+  const manifest = projectManifest(basename(resolve(folder)), await readManifest(template), existing, grevy);
+  files.set('package.json', prettyJson(manifest));
+
+  for (const [file, text] of files) {
+    await mkdir(dirname(join(folder, file)), { recursive: true });
+    await writeFile(join(folder, file), text);
+  }
+  return [...files.keys()].sort();
+}
+
+async function checkFolder(folder: string, existing: Manifest): Promise<void> {
+  if (!existsSync(folder)) return;
+  const advice = 'Nothing was written. Name a new folder: grevy init my-project';
+  const entries = await readdir(folder).catch((cause: unknown) => {
+    throw new CommandFailure(`${folder} is no folder that can be read. ${advice}`, { cause });
+  });
+  const taken = [...CODE, MODEL].map((file) => join(folder, file)).filter((path) => existsSync(path));
+  if (taken.length > 0) throw new CommandFailure(`The project would replace ${taken.join(', ')}. ${advice}`);
+  const hasCode = entries.some((entry) => entry === 'src' || entry === 'lib' || entry.endsWith('.js'));
+  if (hasCode && existing.type !== 'module') {
+    throw new CommandFailure(
+      `The project needs "type": "module", which could break the code in ${resolve(folder)}. ${advice}`,
+    );
+  }
+}
+
+async function readManifest(folder: string): Promise<Manifest> {
+  const file = join(folder, 'package.json');
+  if (!existsSync(file)) return {};
+  try {
+    const manifest: unknown = JSON.parse(await readFile(file, 'utf8'));
+    if (typeof manifest === 'object' && manifest !== null && !Array.isArray(manifest)) return manifest;
+    throw new Error('it is no JSON object');
+  } catch (cause) {
+    throw new CommandFailure(`${file} cannot be read: ${cause instanceof Error ? cause.message : ''}`, {
+      cause,
+    });
+  }
+}

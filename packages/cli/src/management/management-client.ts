@@ -1,0 +1,65 @@
+/** Requests to the management port of a server. */
+import { MANAGEMENT_TIMEOUT_MS } from '../limits.js';
+import { CommandFailure, UsageFailure } from '../terminal/failure.js';
+
+export interface ManagementOptions {
+  /** `host`, `host:port` or a URL. */
+  readonly managementAddress: string;
+}
+
+const DEFAULT_PORT = '9600';
+const ADDRESS_ADVICE =
+  'Start a server with "grevy start"; its log says where the management port is. Name it with --management-address.';
+
+/**
+ * @param path as in `/actuator/backups`
+ * @returns the JSON of the response; undefined when it has no content
+ * @throws CommandFailure with the server's reason, or when it does not answer
+ */
+export async function managementRequest<Result>(
+  { managementAddress }: ManagementOptions,
+  method: 'GET' | 'POST' | 'DELETE',
+  path: string,
+  body?: object,
+): Promise<Result> {
+  const root = rootOf(managementAddress);
+  const content =
+    body === undefined ? {} : { body: JSON.stringify(body), headers: { 'content-type': 'application/json' } };
+  const response = await fetch(root + path, {
+    method,
+    ...content,
+    signal: AbortSignal.timeout(MANAGEMENT_TIMEOUT_MS),
+  }).catch((error: unknown) => {
+    throw new CommandFailure(
+      `The management port does not answer at ${root} (${reasonOf(error)}).\n${ADDRESS_ADVICE}`,
+    );
+  });
+  const result: unknown = await response.json().catch(() => undefined);
+  if (response.ok && (result !== undefined || response.status === 204)) return result as Result;
+  if (typeof result === 'object' && result !== null && 'message' in result) {
+    throw new CommandFailure(String(result.message));
+  }
+  const [, , endpoint = ''] = path.split('/');
+  throw new CommandFailure(
+    `${root} does not serve /actuator/${endpoint} (status ${response.status}).\n` +
+      `Enable it on the server with MANAGEMENT_ENDPOINT_${endpoint.toUpperCase()}_ENABLED=true, or check --management-address.`,
+  );
+}
+
+function rootOf(address: string): string {
+  const isUrl = /^https?:\/\//i.test(address);
+  const text = isUrl ? address : `http://${address}${/:\d+$/.test(address) ? '' : `:${DEFAULT_PORT}`}`;
+  if (!URL.canParse(text)) {
+    throw new UsageFailure(
+      `--management-address needs an address such as localhost:9600, but got "${address}"`,
+    );
+  }
+  const { origin, pathname } = new URL(text);
+  return origin + pathname.replace(/\/$/, '');
+}
+
+function reasonOf(error: unknown): string {
+  if (!(error instanceof Error)) return String(error);
+  if (error.cause !== undefined) return reasonOf(error.cause);
+  return 'code' in error && typeof error.code === 'string' ? error.code : error.message;
+}

@@ -1,0 +1,87 @@
+// What `grevy init` writes into a folder that has installed Grevy. Installing and running a project is an install test.
+import { mkdir, mkdtemp, readdir, readFile, rm, symlink, writeFile } from 'node:fs/promises';
+import { tmpdir } from 'node:os';
+import { dirname, join } from 'node:path';
+import { fileURLToPath } from 'node:url';
+import { expect, it, onTestFinished } from 'vitest';
+import { projectManifest } from '../src/init/project-manifest.js';
+import { writeProject } from '../src/init/write-project.js';
+
+const GREVY = fileURLToPath(new URL('../../grevy/', import.meta.url));
+const SOURCE = 'git+https://example.com/grevy.git';
+
+async function folderWith(files: Record<string, string>): Promise<string> {
+  const folder = await mkdtemp(join(tmpdir(), 'grevy-init-'));
+  onTestFinished(() => rm(folder, { recursive: true }));
+  await mkdir(join(folder, 'node_modules'));
+  await symlink(GREVY, join(folder, 'node_modules/grevy'));
+  const manifest = JSON.stringify({ dependencies: { grevy: SOURCE } });
+  for (const [name, text] of Object.entries({ 'package.json': manifest, ...files })) {
+    await mkdir(dirname(join(folder, name)), { recursive: true });
+    await writeFile(join(folder, name), text);
+  }
+  return folder;
+}
+
+it('extends the manifest of npm init, and keeps where Grevy came from', async () => {
+  const scripts = { test: 'echo "Error: no test specified" && exit 1', lint: 'eslint' };
+  const existing = {
+    name: 'mine',
+    type: 'commonjs',
+    scripts,
+    devDependencies: { grevy: SOURCE, vitest: '4' },
+  };
+  const folder = await folderWith({ 'package.json': JSON.stringify(existing) });
+
+  await writeProject(folder, GREVY);
+
+  const manifest: unknown = JSON.parse(await readFile(join(folder, 'package.json'), 'utf8'));
+  expect(manifest).toMatchObject({
+    name: 'mine',
+    type: 'module',
+    scripts: { test: 'vitest run', lint: 'eslint' },
+    dependencies: { grevy: SOURCE },
+    devDependencies: { vitest: '4' },
+  });
+  expect(manifest).not.toHaveProperty('devDependencies.grevy');
+  expect(await readdir(folder)).not.toContain('vendor');
+});
+
+it('keeps a README that is there', async () => {
+  const folder = await folderWith({ 'README.md': 'Mine' });
+
+  const written = await writeProject(folder, GREVY);
+
+  expect(written).toEqual([
+    '.gitignore',
+    'models/order.bpmn',
+    'package.json',
+    'src/main.ts',
+    'src/workers.ts',
+    'test/order.test.ts',
+    'tsconfig.json',
+  ]);
+  expect(await readFile(join(folder, 'README.md'), 'utf8')).toBe('Mine');
+});
+
+it.each([
+  { files: { 'models/order.bpmn': 'Mine' }, reason: /would replace .*order\.bpmn/ },
+  { files: { 'index.js': 'module.exports = 1' }, reason: /needs "type": "module"/ },
+  { files: { 'package.json': '{' }, reason: /package\.json cannot be read/ },
+  { files: { 'package.json': 'null' }, reason: /package\.json cannot be read/ },
+])('writes nothing into a folder with $files', async ({ files, reason }) => {
+  const folder = await folderWith(files);
+  const before = await readdir(folder);
+
+  await expect(writeProject(folder, GREVY)).rejects.toThrow(reason);
+
+  expect(await readdir(folder)).toEqual(before);
+});
+
+it.each([
+  ['My Shop!', 'my-shop'],
+  ['grevy', 'grevy-project'],
+  ['商店', 'grevy-project'],
+])('names the project in the folder %s %s', (folder, name) => {
+  expect(projectManifest(folder, {}, {}, SOURCE).name).toBe(name);
+});

@@ -1,0 +1,46 @@
+import { mkdir, mkdtemp, readFile, rm, writeFile } from 'node:fs/promises';
+import { tmpdir } from 'node:os';
+import { dirname, join } from 'node:path';
+import { pathToFileURL } from 'node:url';
+import { expect, it, onTestFinished } from 'vitest';
+import { TestEngine } from '../src/index.js';
+
+const ORDER = await readFile(new URL('../../grevy/test/models/order.bpmn', import.meta.url), 'utf8');
+
+async function folderWith(files: Record<string, string>): Promise<string> {
+  const folder = await mkdtemp(join(tmpdir(), 'grevy-models-'));
+  onTestFinished(() => rm(folder, { recursive: true }));
+  for (const [name, text] of Object.entries(files)) {
+    await mkdir(dirname(join(folder, name)), { recursive: true });
+    await writeFile(join(folder, name), text);
+  }
+  return folder;
+}
+
+it.each([String, pathToFileURL])(
+  'deploys all models below a folder, and nothing else (%#)',
+  async (named) => {
+    const folder = await folderWith({
+      'order.bpmn': ORDER,
+      'returns/order.BPMN': ORDER.replaceAll('"order"', '"return"'),
+      'notes.txt': 'no model',
+      '.drafts/broken.bpmn': 'no model',
+      'node_modules/other/broken.bpmn': 'no model',
+    });
+    await using engine = await TestEngine.start();
+
+    await engine.deploy(named(folder));
+
+    const names = engine.records.flatMap((record) =>
+      record.valueType === 'PROCESS' ? record.value.resourceName : [],
+    );
+    expect(names).toEqual(['order.bpmn', join('returns', 'order.bpmn')]);
+  },
+);
+
+it('rejects a folder without models', async () => {
+  const folder = await folderWith({ 'notes.txt': 'no model' });
+  await using engine = await TestEngine.start();
+
+  await expect(engine.deploy(folder)).rejects.toThrow(`${folder} has no files .bpmn, .dmn or .form`);
+});
