@@ -3,6 +3,7 @@ import { createHash } from 'node:crypto';
 import { existsSync, mkdirSync, readdirSync, readFileSync, statSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
+import { LICENCE_FILES } from './copy-licence.mjs';
 
 const root = fileURLToPath(new URL('../', import.meta.url));
 const SOURCES = ['packages', 'scripts', 'package-lock.json', 'tsconfig.base.json', 'tsconfig.json'];
@@ -21,7 +22,7 @@ export function currentSources() {
     for (const entry of readdirSync(join(root, folder), { withFileTypes: true })) {
       const path = `${folder}/${entry.name}`;
       if (!entry.isDirectory()) {
-        if (!entry.name.endsWith('.tsbuildinfo')) add(path);
+        if (!entry.name.endsWith('.tsbuildinfo') && !LICENCE_FILES.includes(entry.name)) add(path);
       } else if (!OTHER_FOLDERS.has(entry.name)) {
         addFolder(path);
       }

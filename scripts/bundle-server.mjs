@@ -4,9 +4,9 @@ import { readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { build } from 'esbuild';
+import { markAsCommonJs } from './generated-files.mjs';
 import { onlyWorkspace } from './workspace-bundling.mjs';
 import { licencesOf } from './third-party-licences.mjs';
-import { writeTypes } from './workspace-types.mjs';
 
 const packages = fileURLToPath(new URL('../packages/', import.meta.url));
 const target = join(packages, 'grevy/dist');
@@ -16,7 +16,6 @@ const ENTRIES = [
   'grevy/src/main.ts',
   'grevy/src/zbctl-main.ts',
   'grevy/src/index.ts',
-  'grevy/src/client.ts',
   'broker/dist/threads/partition-thread-main.js',
   'server/dist/cluster/replica-thread-main.js',
   'server/dist/gateways/gateway-process-main.js',
@@ -29,9 +28,6 @@ const ENTRIES = [
     .filter((file) => file.endsWith('.js'))
     .map((file) => `server/dist/exporters/${file}`),
 ];
-
-/** The same for `require`; what these import from the folder above stays there. */
-const REQUIRED = ['grevy/src/cjs/index.ts', 'grevy/src/client.ts'];
 
 /** Packages from outside that every start loads, and that have no native parts. */
 const LOADED_AT_START = [
@@ -47,6 +43,9 @@ const LOADED_AT_START = [
   'protobufjs',
   'saxes',
 ];
+
+/** A package that it needs names only Node.js 22 in `engines`, so installing it would warn on Node.js 20, where it works. */
+const NATS_CLIENT = '@nats-io/transport-node';
 
 /** They are CommonJS, which has `require` for what belongs to Node.js. */
 const WITH_REQUIRE =
@@ -75,21 +74,16 @@ export async function bundleServer() {
     format: 'esm',
     banner: { js: WITH_REQUIRE },
     metafile: true,
-    plugins: [onlyWorkspace(dependencies, LOADED_AT_START)],
+    plugins: [onlyWorkspace(dependencies, [...LOADED_AT_START, NATS_CLIENT])],
   });
   writeFileSync(join(target, 'third-party-licences.txt'), licencesOf(Object.keys(metafile.inputs)));
   const cjs = join(target, 'cjs');
-  const required = REQUIRED.map((entry) => join(packages, entry));
   await build({
     ...options,
-    entryPoints: required,
+    entryPoints: [join(packages, 'grevy/src/cjs/index.ts')],
     outdir: cjs,
     format: 'cjs',
     external: ['../index.js'],
-    plugins: [onlyWorkspace(dependencies)],
   });
-  writeFileSync(join(cjs, 'package.json'), '{ "type": "commonjs" }\n');
-  for (const place of [target, cjs]) {
-    for (const name of ['index', 'client']) writeTypes(join(packages, 'grevy/types'), name, place);
-  }
+  markAsCommonJs(cjs);
 }

@@ -9,8 +9,8 @@ const root = dirname(dirname(fileURLToPath(import.meta.url)));
 const isOwnInstallation = process.env['npm_config_local_prefix'] === root;
 
 if (!isOwnInstallation) {
-  if (!existsSync('dist/index.js')) installClone();
-  // The ordinary build has ES modules alone.
+  if (!existsSync(join(root, 'packages/grevy/dist/main.js'))) installClone();
+  // In this folder, the ordinary build has ES modules alone.
   run(process.execPath, [join(root, 'scripts/pack-library.mjs'), 'commonjs'], {});
 }
 

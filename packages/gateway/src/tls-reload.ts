@@ -36,12 +36,12 @@ export function followTlsFiles(
 
 function sameKeys(one: TlsKeys, other: TlsKeys): boolean {
   return (
-    one.certificateChain.equals(other.certificateChain) &&
-    one.privateKey.equals(other.privateKey) &&
+    sameFile(one.certificateChain, other.certificateChain) &&
+    sameFile(one.privateKey, other.privateKey) &&
     sameFile(one.clientCa, other.clientCa)
   );
 }
 
-function sameFile(one: Buffer | undefined, other: Buffer | undefined): boolean {
-  return one === undefined || other === undefined ? one === other : one.equals(other);
+function sameFile(one: Uint8Array | undefined, other: Uint8Array | undefined): boolean {
+  return one === undefined || other === undefined ? one === other : Buffer.compare(one, other) === 0;
 }

@@ -22,14 +22,15 @@ export const NO_TLS: TlsSettings = {
 
 /** PEM texts of a server with TLS; with `clientCa`, clients must present a certificate signed by it. */
 export interface TlsKeys {
-  readonly certificateChain: Buffer;
-  readonly privateKey: Buffer;
-  readonly clientCa?: Buffer;
+  readonly certificateChain: Uint8Array;
+  readonly privateKey: Uint8Array;
+  readonly clientCa?: Uint8Array;
 }
 
 /** The keys as the platform takes them. */
 export function contextOf({ certificateChain, privateKey, clientCa }: TlsKeys): SecureContextOptions {
-  return { cert: certificateChain, key: privateKey, ...(clientCa === undefined ? {} : { ca: clientCa }) };
+  const own = { cert: Buffer.from(certificateChain), key: Buffer.from(privateKey) };
+  return clientCa === undefined ? own : { ...own, ca: Buffer.from(clientCa) };
 }
 
 /**

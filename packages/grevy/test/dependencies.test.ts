@@ -4,6 +4,8 @@ import { filesBelow, readText } from './support/reference/repository.js';
 
 interface Manifest {
   readonly name: string;
+  readonly exports?: Readonly<Record<string, unknown>>;
+  readonly typesVersions?: object;
   readonly dependencies?: Readonly<Record<string, string>>;
   readonly devDependencies?: Readonly<Record<string, string>>;
   /** npm takes them for peers, too. */
@@ -16,7 +18,7 @@ interface Package {
 }
 
 const PACKAGES = new Map(
-  // Those of the tests are no packages, nor is the template, which users copy.
+  // Those of the tests are no packages, nor are the templates, which users copy.
   filesBelow('packages', /^package\.json$/)
     .filter((path) => !/\/(test|template)\//.test(path))
     .map((path): readonly [string, Package] => {
@@ -76,4 +78,12 @@ it('installs the same from a clone as from the registry', () => {
   const clone = JSON.parse(readText('package.json')) as Manifest;
 
   expect(clone.dependencies).toEqual(PACKAGES.get('grevy')?.manifest.dependencies);
+});
+
+it('has the same import paths when installed from a clone', () => {
+  const clone = JSON.parse(readText('package.json').replaceAll('./packages/grevy/', './')) as Manifest;
+  const { exports, typesVersions } = PACKAGES.get('grevy')?.manifest ?? {};
+
+  expect(clone.exports).toEqual({ ...exports, './packages/*': './packages/*' });
+  expect(clone.typesVersions).toEqual(typesVersions);
 });

@@ -1,52 +1,80 @@
 // An application outside the repository, into which packages are installed as users do it.
 import { execFile, spawn, type ChildProcess } from 'node:child_process';
-import { mkdtemp, writeFile } from 'node:fs/promises';
+import { mkdir, mkdtemp, rm, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
-import { delimiter, join } from 'node:path';
+import { delimiter, dirname, join } from 'node:path';
 import { promisify } from 'node:util';
 import type { NodeVersion } from './node-versions.js';
 
 const run = promisify(execFile);
 const INSTALL_TIMEOUT_MS = 900_000;
-const RUN_TIMEOUT_MS = 60_000;
+const RUN_TIMEOUT_MS = 120_000;
+
+/** What a TypeScript project with tests installs. */
+export const TOOLS = ['@types/node@20.19.43', 'tsx@4.23.16', 'typescript@6.0.3', 'vitest@4.1.12'];
 
 export interface Application {
   readonly directory: string;
-  /** Runs a program of Node's own directory, or of the application's packages. Resolves with what it printed. */
+  /**
+   * Runs a program of Node's own directory, or of the application's packages. Resolves with what it printed.
+   * @param node undefined for the one that runs the tests
+   */
   run(node: NodeVersion | undefined, program: string, ...args: readonly string[]): Promise<string>;
-  start(node: NodeVersion, program: string, ...args: readonly string[]): ChildProcess;
+  start(node: NodeVersion | undefined, program: string, ...args: readonly string[]): ChildProcess;
+  /** @param packages as `npm install` takes them: archives, directories, addresses of repositories; also its flags */
+  install(...packages: readonly string[]): Promise<void>;
+  write(files: Readonly<Record<string, string>>): Promise<void>;
+  remove(): Promise<void>;
 }
 
-/** @param packages as `npm install` takes them: archives, directories, addresses of repositories */
+/** An application in a new temporary folder. */
 export async function applicationWith(
   packages: readonly string[],
   files: Readonly<Record<string, string>> = {},
 ): Promise<Application> {
-  const directory = await mkdtemp(join(tmpdir(), 'grevy-application-'));
-  await writeFile(join(directory, 'package.json'), '{ "name": "application", "private": true }\n');
-  for (const [name, text] of Object.entries(files)) await writeFile(join(directory, name), text);
+  const application = applicationIn(await mkdtemp(join(tmpdir(), 'grevy-application-')));
+  await application.write({ 'package.json': '{ "name": "application", "private": true }\n', ...files });
+  await application.install(...packages);
+  return application;
+}
+
+/** @param variables of the environment of its programs */
+export function applicationIn(directory: string, variables: NodeJS.ProcessEnv = {}): Application {
+  const options = (node: NodeVersion | undefined) => {
+    const path = [node?.bin ?? [], join(directory, 'node_modules/.bin'), process.env['PATH'] ?? []].flat();
+    return { cwd: directory, env: { ...userEnvironment(), ...variables, PATH: path.join(delimiter) } };
+  };
   const application: Application = {
     directory,
-    run: async (node, program, ...args) => {
+    async run(node, program, ...args) {
       const timeout = program === 'npm' ? INSTALL_TIMEOUT_MS : RUN_TIMEOUT_MS;
-      const { stdout } = await run(program, args, {
-        cwd: directory,
-        env: environment(directory, node),
-        timeout,
-      });
+      const { stdout } = await run(program, args, { ...options(node), timeout }).catch(withOutput);
       return stdout;
     },
-    start: (node, program, ...args) =>
-      spawn(program, args, { cwd: directory, env: environment(directory, node), stdio: 'pipe' }),
+    start: (node, program, ...args) => spawn(program, args, { ...options(node), stdio: 'pipe' }),
+    async install(...packages) {
+      const flags = ['--no-audit', '--no-fund', '--prefer-offline'];
+      await application.run(undefined, 'npm', 'install', ...flags, ...packages);
+    },
+    async write(files) {
+      for (const [name, text] of Object.entries(files)) {
+        await mkdir(dirname(join(directory, name)), { recursive: true });
+        await writeFile(join(directory, name), text);
+      }
+    },
+    remove: () => rm(directory, { recursive: true, force: true }),
   };
-  await application.run(undefined, 'npm', 'install', '--no-audit', '--no-fund', ...packages);
   return application;
 }
 
 /** Without what npm tells the scripts that run the tests: an application knows nothing of the repository. */
-function environment(directory: string, node: NodeVersion | undefined): NodeJS.ProcessEnv {
+export function userEnvironment(): NodeJS.ProcessEnv {
   const kept = Object.entries(process.env).filter(([name]) => !/^(npm_|node_|vitest)/i.test(name));
-  const path = [join(directory, 'node_modules/.bin'), process.env['PATH'] ?? ''];
-  if (node !== undefined) path.unshift(node.bin);
-  return { ...Object.fromEntries(kept), PATH: path.join(delimiter) };
+  return { ...Object.fromEntries(kept), NO_COLOR: '1' };
+}
+
+/** Compilers and test runners say on their standard output why they fail. */
+function withOutput(error: unknown): never {
+  if (error instanceof Error && 'stdout' in error) error.message += `\n${String(error.stdout)}`;
+  throw error;
 }

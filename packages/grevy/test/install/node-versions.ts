@@ -1,29 +1,22 @@
-// The versions of Node that installed packages are tried with: the one that runs the tests, and others where conda-forge's
-// installer is at hand. The reason for a missing one is printed.
+// The versions of Node that installed packages are tried with. They come from conda-forge, by `micromamba`.
 import { execFile } from 'node:child_process';
 import { existsSync } from 'node:fs';
 import { homedir } from 'node:os';
-import { dirname, join } from 'node:path';
+import { join } from 'node:path';
 import { promisify } from 'node:util';
 
 const run = promisify(execFile);
 const CACHE = process.env['GREVY_TEST_NODES_CACHE'] ?? join(homedir(), '.cache', 'grevy-test-nodes');
-/** The oldest line that is supported, and those that Node's makers maintain. */
-const SUPPORTED = ['20', '22', '24', '26'];
+
+/** The oldest version that `engines` allows and conda-forge has. It cannot `require` ES modules. */
+export const OLDEST_NODE = '20.17.0';
+/** The oldest such version and the newest one of each line with long-term support. */
+export const SUPPORTED_NODES = [OLDEST_NODE, '20', '22.3.0', '22', '24.3.0', '24', '26.1.0', '26'];
 
 export interface NodeVersion {
   readonly version: string;
   /** The directory of `node` and `npm`. */
   readonly bin: string;
-}
-
-export async function supportedNodes(): Promise<readonly NodeVersion[]> {
-  const nodes = [{ version: process.versions.node, bin: dirname(process.execPath) }];
-  for (const version of SUPPORTED) {
-    const node = await installed(version);
-    if (node !== undefined) nodes.push(node);
-  }
-  return nodes;
 }
 
 /** Node in that version; undefined, with the reason printed, where it cannot be had. */

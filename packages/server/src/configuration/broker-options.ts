@@ -1,12 +1,15 @@
 /** The settings of the broker. Most go to its parts as the table has them; the others are worked out here. */
-import type { BrokerOptions, FlowControlSettings } from '@grevy/broker';
+import type { CommonPartitionSettings, DiskWatermarks, FlowControlSettings } from '@grevy/broker';
 import { sectionsOf, SETTINGS, type Configuration, type Sections } from '@grevy/configuration';
 import { diskWatermarks } from './disk-options.js';
 
-export type ConfiguredBroker = Pick<
-  BrokerOptions,
-  'partitions' | 'maxThreads' | 'diskWatermarks' | 'isClockAdjustable'
->;
+/** Spelled out, because picking from `BrokerOptions` would make all of the broker's types public. */
+export interface ConfiguredBroker {
+  readonly partitions?: CommonPartitionSettings;
+  readonly maxThreads?: number | undefined;
+  readonly diskWatermarks?: DiskWatermarks | undefined;
+  readonly isClockAdjustable?: boolean;
+}
 
 export function brokerOptions(configuration: Configuration): ConfiguredBroker {
   const { broker, partitions, flowControl } = sectionsOf(configuration);

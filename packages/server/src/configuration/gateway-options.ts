@@ -4,14 +4,21 @@ import {
   DEFAULT_SETTINGS,
   NO_AUTHENTICATION,
   type AuthenticationSettings,
-  type GatewayOptions,
+  type GatewaySettings,
+  type TlsKeys,
+  type TlsSettings,
 } from '@grevy/gateway';
 import { usableCores } from '@grevy/runtime';
 import { gatewayProcesses } from './gateway-processes.js';
 import { roleSettings } from './role-settings.js';
 import { tlsKeys } from './tls-keys.js';
 
-export interface ConfiguredGateway extends Pick<GatewayOptions, 'settings' | 'tls' | 'tlsFiles'> {
+export interface ConfiguredGateway {
+  readonly settings?: Partial<GatewaySettings>;
+  /** Encrypted connections only, with these keys. */
+  readonly tls?: TlsKeys;
+  /** The files that `tls` was read from: they are followed, so that renewed certificates need no restart. */
+  readonly tlsFiles?: TlsSettings;
   /** Gateways that share the port, each in a process of its own; 1, the default, for one in the server's. */
   readonly processes?: number;
 }

@@ -1,18 +1,17 @@
 // `npm install CLONE/packages/client`: npm links the folder of a clone that nobody has built yet.
 import { execFile } from 'node:child_process';
-import { mkdtemp } from 'node:fs/promises';
+import { mkdtemp, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { fileURLToPath } from 'node:url';
 import { promisify } from 'node:util';
-import { expect, it } from 'vitest';
+import { expect, it, onTestFinished } from 'vitest';
 import { applicationWith } from './application.js';
-
-const ROOT = fileURLToPath(new URL('../../../../', import.meta.url));
+import { ROOT } from './archives.js';
 
 it('is imported and required from the folder of a fresh clone', { timeout: 900_000 }, async () => {
   // Given
-  const clone = join(await mkdtemp(join(tmpdir(), 'grevy-clone-')), 'grevy');
+  const clone = await mkdtemp(join(tmpdir(), 'grevy-clone-'));
+  onTestFinished(() => rm(clone, { recursive: true }));
   await promisify(execFile)('git', ['clone', '--quiet', '--depth', '1', `file://${ROOT}`, clone]);
 
   // When
@@ -20,6 +19,7 @@ it('is imported and required from the folder of a fresh clone', { timeout: 900_0
     'imports.mjs': `import { GrevyClient } from '@grevy/client'; console.log(typeof GrevyClient);`,
     'requires.cjs': `console.log(typeof require('@grevy/client').GrevyClient);`,
   });
+  onTestFinished(() => application.remove());
 
   // Then
   expect(await application.run(undefined, 'node', 'imports.mjs')).toBe('function\n');

@@ -1,25 +1,22 @@
 // The image's start command with the environment of compose.yaml, in the directories of the image but without a container
 // engine: an image is not built here.
 import { execFile, spawn } from 'node:child_process';
-import { copyFile, mkdtemp, readdir, readFile } from 'node:fs/promises';
+import { copyFile, mkdtemp, readdir, readFile, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { fileURLToPath } from 'node:url';
 import { promisify } from 'node:util';
-import { expect, it } from 'vitest';
+import { expect, it, onTestFinished } from 'vitest';
 import { parse } from 'yaml';
-import { packed } from './archives.js';
+import { packed, ROOT, trackedFiles } from './archives.js';
 import { gatewayOf } from './started-gateway.js';
 
 const run = promisify(execFile);
-const ROOT = fileURLToPath(new URL('../../../../', import.meta.url));
 
 interface ComposeFile {
   readonly services: Readonly<Record<string, { readonly environment: Readonly<Record<string, string>> }>>;
 }
 
 it('builds the image from every file of the repository', async () => {
-  const { stdout } = await run('git', ['ls-files'], { cwd: ROOT, maxBuffer: 64 * 1024 * 1024 });
   const ignored = (await readFile(join(ROOT, '.dockerignore'), 'utf8'))
     .split('\n')
     .filter((line) => line !== '')
@@ -31,14 +28,24 @@ it('builds the image from every file of the repository', async () => {
     );
   const leftOut = new RegExp(`^(?:${ignored.join('|')})(?:/|$)`);
   expect(leftOut.test('packages/feel/dist/index.js')).toBe(true);
-  expect(stdout.split('\n').filter((file) => leftOut.test(file))).toEqual([]);
+  expect((await trackedFiles()).filter((file) => leftOut.test(file))).toEqual([]);
 });
 
 it('starts as the container does', { timeout: 600_000 }, async () => {
   // Given
   const image = await mkdtemp(join(tmpdir(), 'grevy-image-'));
+  onTestFinished(() => rm(image, { recursive: true }));
   const [archive = ''] = await packed('grevy');
-  await run('npm', ['install', '--global', '--prefix', image, '--no-audit', '--no-fund', archive]);
+  await run('npm', [
+    'install',
+    '--global',
+    '--prefix',
+    image,
+    '--no-audit',
+    '--no-fund',
+    '--prefer-offline',
+    archive,
+  ]);
   await copyFile(join(ROOT, 'container/broker'), join(image, 'bin/broker'));
   const [, folders = ''] =
     /^RUN (mkdir [^]*?)\\\n && chown/m.exec(await readFile(join(ROOT, 'Dockerfile'), 'utf8')) ?? [];
