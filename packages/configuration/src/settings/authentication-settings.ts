@@ -6,24 +6,24 @@ import { tree } from '../values/setting-tree.js';
 export const AUTHENTICATION_SETTINGS = {
   'zeebe.broker.gateway.security.authentication.mode': choice(['none', 'identity'], {
     default: 'none',
-    documentation: 'Whether every call needs a token (a JWT) of the issuer.',
+    documentation: 'With `identity`, every call needs a JWT from the OpenID Connect provider.',
   }),
   'zeebe.broker.gateway.security.authentication.identity.issuerBackendUrl': optionalText({
     field: 'identity.issuerBackendUrl',
-    documentation: 'Address of the issuer of tokens, below which its discovery document is found.',
+    documentation: 'URL of the OpenID Connect provider, below which its discovery document is found.',
   }),
   'zeebe.broker.gateway.security.authentication.identity.issuer': optionalText({
     field: 'identity.issuer',
-    documentation: 'What the claim `iss` must be; what the discovery document says by default.',
+    documentation: 'Expected `iss` claim. Defaults to the value in the discovery document.',
   }),
   'zeebe.broker.gateway.security.authentication.identity.jwksUrl': optionalText({
     field: 'identity.jwksUrl',
-    documentation: 'Address of the keys of the issuer; what the discovery document says by default.',
+    documentation: 'URL of the provider’s signing keys. Defaults to the value in the discovery document.',
   }),
   'zeebe.broker.gateway.security.authentication.identity.audience': text({
     field: 'identity.audience',
     default: 'zeebe-api',
-    documentation: 'What the claim `aud` must be or contain.',
+    documentation: 'Value that the `aud` claim must equal or contain.',
   }),
   'zeebe.broker.gateway.security.authentication.identity.clockSkew': duration({
     field: 'identity.clockSkewMs',
@@ -48,13 +48,13 @@ export const AUTHENTICATION_SETTINGS = {
   'zeebe.broker.gateway.security.authentication.identity.baseUrl': optionalText({
     field: 'identity.baseUrl',
     documentation:
-      'Address of an Identity service, which is asked for the tenants of a caller instead of claim and `ofClients`.',
+      'URL of an Identity service that provides the tenants of a caller, instead of the claim and `ofClients`.',
   }),
   'zeebe.broker.gateway.security.authentication.identity.tenantLookupTimeout': duration({
     field: 'identity.tenantLookupTimeoutMs',
     default: '5s',
     min: 1,
     max: MAX_TIMER_MS,
-    documentation: 'Time for the Identity service to answer.',
+    documentation: 'Timeout of a call to the Identity service.',
   }),
 };

@@ -18,7 +18,7 @@ export const CLUSTER_SETTINGS = {
   'zeebe.broker.cluster.nodeId': integer({
     field: 'cluster.nodeId',
     default: 0,
-    documentation: 'Number of this broker, from 0.',
+    documentation: 'ID of this broker, counted from 0.',
   }),
   'zeebe.broker.cluster.partitionsCount': integer({
     field: 'cluster.partitionsCount',
@@ -26,18 +26,18 @@ export const CLUSTER_SETTINGS = {
     min: 1,
     max: MAX_PARTITIONS,
     minError: 'Partition count must not be smaller than 1.',
-    documentation: 'Partitions. Not to be changed after the first start.',
+    documentation: 'Number of partitions. It cannot change after the first start.',
   }),
   'zeebe.broker.cluster.replicationFactor': integer({
     field: 'cluster.replicationFactor',
     default: 1,
     documentation:
-      'Copies of every partition, each at another broker. Not to be changed after the first start.',
+      'Number of replicas of each partition, each on a different broker. It cannot change after the first start.',
   }),
   'zeebe.broker.cluster.clusterSize': integer({
     field: 'cluster.clusterSize',
     default: 1,
-    documentation: 'Number of brokers. Not to be changed after the first start.',
+    documentation: 'Number of brokers. It cannot change after the first start.',
   }),
   'zeebe.broker.cluster.clusterName': text({
     field: 'cluster.clusterName',
@@ -46,7 +46,8 @@ export const CLUSTER_SETTINGS = {
   }),
   'zeebe.broker.cluster.initialContactPoints': list({
     field: 'cluster.initialContactPoints',
-    documentation: '`host:port` of other brokers, with the port of `network.internalApi`; some are enough.',
+    documentation:
+      '`host:port` of other brokers, with their `network.internalApi` port. The list does not have to be complete.',
   }),
   'zeebe.broker.cluster.heartbeatInterval': duration({
     default: '250ms',
@@ -56,7 +57,7 @@ export const CLUSTER_SETTINGS = {
   'zeebe.broker.cluster.electionTimeout': duration({
     default: '2500ms',
     min: 1,
-    documentation: 'Silence of the leader of a partition after which another broker leads it.',
+    documentation: 'Time without a heartbeat from the leader of a partition before a failover.',
   }),
   'zeebe.broker.cluster.raft': tree({ documentation: 'Flushing and elections.', effect: NO_RAFT }),
   'zeebe.broker.cluster.membership': tree({
@@ -72,7 +73,7 @@ export const CLUSTER_SETTINGS = {
     field: 'broker.maxThreads',
     min: 0,
     documentation:
-      'Threads that the partitions of a broker share, when it has several; with 0 they stay on its main thread. By default one for each core but one, in a cluster on two cores 0.',
+      'Worker threads for a broker with several partitions; 0 keeps them on the main thread. Defaults to the number of cores minus one, or 0 in a cluster on two cores.',
   }),
   'zeebe.broker.threads.cpuThreadCount': integer({
     default: 2,
@@ -94,7 +95,7 @@ export const CLUSTER_SETTINGS = {
     documentation: 'Largest append to a follower.',
     effect: NO_RAFT,
   }),
-  'zeebe.broker.experimental.raft': tree({ documentation: 'Time-outs of Raft.', effect: NO_RAFT }),
+  'zeebe.broker.experimental.raft': tree({ documentation: 'Timeouts of Raft.', effect: NO_RAFT }),
   'zeebe.broker.experimental.queryApi.enabled': toggle({
     default: false,
     documentation: 'Queries between brokers.',
@@ -102,47 +103,47 @@ export const CLUSTER_SETTINGS = {
   }),
   'grevy.cluster.secret': optionalText({
     documentation:
-      'A text of at least 16 characters that all brokers and gateways of a cluster share. Who does not know it cannot join.',
+      'A string of at least 16 characters that all brokers and gateways need to join the cluster.',
   }),
   'grevy.cluster.secretFile': optionalText({
-    documentation: 'A file with that text instead; white space around it does not count.',
+    documentation: 'A file that contains the secret. Surrounding whitespace is ignored.',
   }),
   'grevy.cluster.tlsHostNames': toggle({
     default: true,
-    documentation: 'Whether the certificates of other brokers must name their hosts.',
+    documentation: 'Whether the certificates of other brokers must match their host names.',
   }),
   'grevy.nats.server': optionalText({
     documentation:
-      'Path of the program `nats-server`, which several brokers need; by default it is looked for on the PATH.',
+      'Path of the `nats-server` program, which a cluster needs. By default it is found on the PATH.',
   }),
   'grevy.nats.url': list({
     alias: '--nats-url',
     documentation:
-      'Servers of a NATS that you run yourself, such as `nats://host:4222`. With them no `nats-server` is started, and the logs are there.',
+      'Servers of an external NATS, such as `nats://host:4222`. The logs are then stored there, and no `nats-server` is started.',
   }),
-  'grevy.nats.user': optionalText({ documentation: 'User of that NATS.' }),
-  'grevy.nats.password': optionalText({ documentation: 'Its password.' }),
+  'grevy.nats.user': optionalText({ documentation: 'User for the external NATS.' }),
+  'grevy.nats.password': optionalText({ documentation: 'Password of that user.' }),
   'grevy.nats.credentialsFile': optionalText({
     documentation: 'A `.creds` file instead of user and password.',
   }),
   'grevy.nats.caFile': optionalText({
     documentation:
-      'PEM file of those who may have signed the certificates of that NATS. With it, TLS is required; the URLs must name hosts, not addresses.',
+      'PEM file with the certificate authorities of the external NATS. It makes TLS mandatory, and the URLs must use host names instead of IP addresses.',
   }),
   'grevy.nats.replicas': optionalInteger({
     min: 1,
     max: 5,
     documentation:
-      'Copies of each log in that NATS; the replication factor by default. Not to be changed after the first start.',
+      'Replicas of each log in the external NATS. Defaults to the replication factor. It cannot change after the first start.',
   }),
   'grevy.nats.systemUser': optionalText({
     documentation:
-      'User of its system account, as whom a broker asks at its start whether all servers write to disk before they confirm.',
+      'User of the system account, with which a broker checks at startup that all servers sync each write to disk.',
   }),
-  'grevy.nats.systemPassword': optionalText({ documentation: 'Its password.' }),
+  'grevy.nats.systemPassword': optionalText({ documentation: 'Password of the system user.' }),
   'grevy.nats.synced': toggle({
     default: false,
     documentation:
-      'Instead of a system user: you have made sure that all servers have `sync_interval: always`.',
+      'Skips that check. Set it only if you have verified that all servers have `sync_interval: always`.',
   }),
 };

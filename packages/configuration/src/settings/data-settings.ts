@@ -18,7 +18,7 @@ export const DATA_SETTINGS = {
   'zeebe.broker.data.directory': text({
     default: './grevy-data',
     alias: '--data',
-    documentation: 'Directory of log, state and exporter positions.',
+    documentation: 'Directory for the log, the state and the exporter positions.',
   }),
   'zeebe.broker.data.runtimeDirectory': optionalText({
     documentation: 'Directory of the runtime state.',
@@ -28,14 +28,14 @@ export const DATA_SETTINGS = {
     field: 'partitions.log.segmentBytes',
     default: '64MB',
     min: 1024 * 1024,
-    documentation: 'Size of one file of the log. Disk space is reserved and freed in these steps.',
+    documentation: 'Size of one log segment. Disk space is reserved and freed in steps of this size.',
   }),
   'grevy.data.stateMemory': dataSize({
     field: 'partitions.state.budgetBytes',
     default: '32MB',
     min: 16 * 1024,
     documentation:
-      'Memory for the instances, jobs, variables and messages of each partition. What is beyond it stays on disk and is read when it is needed.',
+      'Memory for the instances, jobs, variables and messages of each partition. The rest stays on disk and is read on demand.',
   }),
   'zeebe.broker.data.logIndexDensity': integer({
     default: 100,
@@ -47,54 +47,56 @@ export const DATA_SETTINGS = {
     default: '1m',
     min: ONE_MINUTE_MS,
     boundsError: 'Snapshot period {} needs to be larger then or equals to one minute.',
-    documentation: 'How often the state is written to disk, so that a restart replays little.',
+    documentation:
+      'How often a checkpoint of the state is written. A restart replays the log from the last one.',
   }),
   'zeebe.broker.data.disk.enableMonitoring': toggle({
     default: true,
-    documentation: 'Whether free disk space is watched.',
+    documentation: 'Whether free disk space is monitored.',
   }),
   'zeebe.broker.data.disk.monitoringInterval': duration({
     default: '1s',
     min: 1,
-    documentation: 'How often free disk space is looked at.',
+    documentation: 'How often free disk space is checked.',
   }),
   'zeebe.broker.data.disk.freeSpace.processing': dataSize({
     default: '2GB',
     min: 0,
-    documentation: 'Below this much free space commands are refused and processing pauses.',
+    documentation: 'Below this much free space, commands are rejected and processing pauses.',
   }),
   'zeebe.broker.data.disk.freeSpace.replication': dataSize({
     default: '1GB',
     min: 0,
     documentation:
-      'Below this much free space the log should not grow any more; it is reported as an error, and a broker of a cluster leads nothing and keeps no copies.',
+      'Below this much free space, an error is logged, and a broker in a cluster stops leading and replicating.',
   }),
   'zeebe.broker.data.diskUsageMonitoringEnabled': toggle({
     default: true,
-    documentation: 'Deprecated: `disk.enableMonitoring`, which counts if both are given.',
+    documentation: 'Deprecated. Use `disk.enableMonitoring`, which takes precedence.',
   }),
   'zeebe.broker.data.diskUsageCommandWatermark': decimal({
     default: 0.97,
     min: 0,
     max: 1,
     documentation:
-      'Deprecated: used share of the disk instead of `disk.freeSpace.processing`, which counts if both are given.',
+      'Deprecated: a threshold as the used share of the disk. Use `disk.freeSpace.processing`, which takes precedence.',
   }),
   'zeebe.broker.data.diskUsageReplicationWatermark': decimal({
     default: 0.99,
     min: 0,
     max: 1,
     documentation:
-      'Deprecated: used share of the disk instead of `disk.freeSpace.replication`, which counts if both are given.',
+      'Deprecated: a threshold as the used share of the disk. Use `disk.freeSpace.replication`, which takes precedence.',
   }),
   'zeebe.broker.data.diskUsageMonitoringInterval': duration({
     default: '1s',
     min: 1,
-    documentation: 'Deprecated: `disk.monitoringInterval`, which counts if both are given.',
+    documentation: 'Deprecated. Use `disk.monitoringInterval`, which takes precedence.',
   }),
   'zeebe.broker.data.backup.store': choice(['NONE', 'FILESYSTEM', 'S3', 'GCS', 'AZURE'], {
     default: 'NONE',
-    documentation: 'Where backups go: `FILESYSTEM` is a directory. GCS and AZURE stop the start.',
+    documentation:
+      'Where backups are stored. `FILESYSTEM` is a directory. GCS and AZURE are not supported and prevent the start.',
   }),
   'zeebe.broker.data.backup.filesystem.basePath': optionalText({
     documentation: 'Directory for backups; the brokers of a cluster share it.',
@@ -103,30 +105,30 @@ export const DATA_SETTINGS = {
     documentation: 'Bucket for backups.',
   }),
   'zeebe.broker.data.backup.s3.endpoint': optionalText({
-    documentation: 'URL of an S3 server that is not Amazon’s.',
+    documentation: 'URL of an S3-compatible server, if it is not Amazon S3.',
   }),
   'zeebe.broker.data.backup.s3.region': text({
     default: 'us-east-1',
     documentation: 'Region of the bucket.',
   }),
   'zeebe.broker.data.backup.s3.accessKey': optionalText({
-    documentation: 'Id of the key with which backups are written.',
+    documentation: 'Access key ID.',
   }),
   'zeebe.broker.data.backup.s3.secretKey': optionalText({
-    documentation: 'The key itself.',
+    documentation: 'Secret access key.',
   }),
   'zeebe.broker.data.backup.s3.basePath': optionalText({
-    documentation: 'In front of the names of all objects, so that clusters can share a bucket.',
+    documentation: 'Prefix for all object names, so that several clusters can share a bucket.',
   }),
   'zeebe.broker.data.backup.s3.forcePathStyleAccess': toggle({
     default: false,
     documentation:
-      'Whether the bucket stands in the path and not in the name of the host, as many servers want it.',
+      'Whether to put the bucket in the URL path instead of the host name, as many S3-compatible servers require.',
   }),
   'zeebe.broker.data.backup.s3.apiCallTimeout': duration({
     default: 'PT180S',
     min: 1,
-    documentation: 'How long one call may take.',
+    documentation: 'Timeout of one S3 call.',
   }),
   'zeebe.broker.data.backup.s3.compression': optionalText({
     documentation: 'Compression of backups.',

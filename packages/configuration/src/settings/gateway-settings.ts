@@ -19,7 +19,7 @@ export const GATEWAY_SETTINGS = {
   'zeebe.broker.gateway.enable': toggle({
     default: true,
     documentation:
-      'Whether clients reach the gateway of the broker. Otherwise it listens on a free port of this machine alone, and gateways without a broker serve them.',
+      'Whether clients can reach the broker’s own gateway. If not, it listens on a free loopback port, and standalone gateways serve the clients.',
   }),
   'zeebe.broker.gateway.network.host': optionalText({
     alias: '--host',
@@ -37,7 +37,7 @@ export const GATEWAY_SETTINGS = {
     default: '30s',
     min: 1,
     boundsError: 'Minimum keep alive interval must be positive.',
-    documentation: 'Clients that ping more often are sent away.',
+    documentation: 'Clients that ping more often than this are disconnected.',
   }),
   'zeebe.broker.gateway.network.maxMessageSize': dataSize({
     default: '4MB',
@@ -50,66 +50,68 @@ export const GATEWAY_SETTINGS = {
     field: 'gateway.requestTimeoutMs',
     default: '15s',
     min: 1,
-    documentation: 'How long a gateway waits for the answer of a partition.',
+    documentation: 'How long a gateway waits for a partition to respond.',
   }),
   'zeebe.broker.gateway.network.maxConnections': integer({
     field: 'gateway.connections.maxConnections',
     default: 10_000,
     min: 1,
-    documentation: 'Connections of clients at the same time; further ones are closed at once.',
+    documentation: 'Maximum number of client connections. Further ones are closed immediately.',
   }),
   'zeebe.broker.gateway.network.serverPingInterval': duration({
     field: 'gateway.connections.serverPingIntervalMs',
     default: '2h',
     min: 1,
     max: MAX_TIMER_MS,
-    documentation: 'How often clients are pinged; one that stands still for less is kept.',
+    documentation: 'How often the gateway pings its clients.',
   }),
   'zeebe.broker.gateway.network.serverPingTimeout': duration({
     field: 'gateway.connections.serverPingTimeoutMs',
     default: '20s',
     min: 1,
     max: MAX_TIMER_MS,
-    documentation: 'Clients that do not answer a ping for so long are dropped.',
+    documentation: 'Clients that do not respond to a ping within this time are disconnected.',
   }),
   'zeebe.broker.gateway.network.http2': choice(['platform', 'own'], {
     field: 'gateway.connections.http2',
     default: 'own',
     documentation:
-      'Who speaks HTTP/2 with the clients: `own` is the gateway itself, `platform` is Node.js, which takes three times the processor time for a call.',
+      'HTTP/2 implementation. `platform` is `node:http2`, which takes about three times the CPU per call.',
   }),
   'zeebe.broker.gateway.network.handshakeTimeout': duration({
     field: 'gateway.connections.handshakeTimeoutMs',
     default: '10s',
     min: 1,
     max: MAX_TIMER_MS,
-    documentation: 'Time for the handshakes of a new connection.',
+    documentation: 'Timeout for the TLS and HTTP/2 handshakes of a new connection.',
   }),
   'zeebe.broker.gateway.network.requestReceiveTimeout': duration({
     field: 'gateway.connections.requestReceiveTimeoutMs',
     default: '30s',
     min: 1,
     max: MAX_TIMER_MS,
-    documentation: 'Time for a request to arrive completely.',
+    documentation: 'Timeout for receiving a complete request.',
   }),
   'zeebe.broker.gateway.network.maxRequestBytes': dataSize({
     field: 'gateway.connections.maxRequestBytes',
     default: '256MB',
     min: 1,
-    documentation: 'All requests that are received or served at the same time; further ones are refused.',
+    documentation:
+      'Memory for all requests that are being received or served. Further requests are rejected.',
   }),
   'zeebe.broker.gateway.network.maxUnreadResponseBytes': dataSize({
     field: 'gateway.connections.maxUnreadResponseBytes',
     default: '256MB',
     min: 1,
-    documentation: 'All responses that clients have not read; beyond it the slowest connection is cut.',
+    documentation:
+      'Memory for all responses that clients have not read. Beyond it, the slowest connection is closed.',
   }),
   ...alone(),
   'grevy.gateway.processes': optionalInteger({
     min: 1,
     max: MAX_GATEWAY_PROCESSES,
     documentation:
-      'Gateways that share the port, one in the server and each further one in a process of its own, so that clients can keep more than one core busy. By default one, and with several partitions, or without a broker, one for every four cores, at most four.',
+      'Gateway processes that share the port, including the server’s own. Defaults to one for every four cores, with at most four and at most one per partition.',
   }),
   'zeebe.broker.gateway.threads.managementThreads': integer({
     default: 1,
@@ -129,7 +131,7 @@ export const GATEWAY_SETTINGS = {
   'zeebe.broker.gateway.security.enabled': toggle({
     field: 'tls.enabled',
     default: false,
-    documentation: 'TLS for clients.',
+    documentation: 'Whether the gRPC port uses TLS.',
   }),
   'zeebe.broker.gateway.security.certificateChainPath': optionalText({
     field: 'tls.certificateChainPath',
@@ -141,36 +143,37 @@ export const GATEWAY_SETTINGS = {
   }),
   'zeebe.broker.gateway.security.clientCaPath': optionalText({
     field: 'tls.clientCaPath',
-    documentation: 'PEM file of authorities; clients must then present a certificate signed by one of them.',
+    documentation:
+      'PEM file with certificate authorities. Clients must then present a certificate signed by one of them.',
   }),
   ...AUTHENTICATION_SETTINGS,
   'zeebe.broker.gateway.longPolling.enabled': toggle({
     field: 'gateway.longPolling.enabled',
     default: true,
-    documentation: 'Whether requests for jobs wait until there are some.',
+    documentation: 'Whether job activation requests wait until jobs are available.',
   }),
   'zeebe.broker.gateway.longPolling.timeout': duration({
     field: 'gateway.longPolling.timeoutMs',
     default: '10s',
     min: 1,
-    documentation: 'How long a request for jobs waits that does not say so itself.',
+    documentation: 'Duration of a long poll that sets no timeout of its own.',
   }),
   'zeebe.broker.gateway.longPolling.probeTimeout': duration({
     field: 'gateway.longPolling.probeTimeoutMs',
     default: '10s',
     min: 1,
-    documentation: 'After so long without news, one waiting request looks for jobs anyway.',
+    documentation: 'After this time without a job notification, one waiting poll checks for jobs anyway.',
   }),
   'zeebe.broker.gateway.longPolling.minEmptyResponses': integer({
     field: 'gateway.longPolling.minEmptyResponses',
     default: 3,
     min: 1,
-    documentation: 'Empty answers after which requests for a job type wait for news.',
+    documentation: 'Number of empty responses after which polls for a job type wait for a notification.',
   }),
   'zeebe.broker.gateway.multiTenancy.enabled': toggle({
     field: 'gateway.multiTenancyEnabled',
     default: false,
-    documentation: 'Whether calls name tenants.',
+    documentation: 'Whether multi-tenancy is on.',
   }),
   'zeebe.broker.gateway.interceptors': tree({
     documentation: 'Interceptors of calls.',
@@ -184,35 +187,35 @@ function alone() {
     'zeebe.broker.gateway.cluster.initialContactPoints': list({
       alias: '--contact-points',
       documentation:
-        '`host:port` of brokers for a gateway that runs alone; one name for all of them is enough.',
+        '`host:port` of brokers for a standalone gateway. One DNS name for all of them is enough.',
     }),
     'zeebe.broker.gateway.cluster.contactPoint': optionalText({
       documentation: 'Deprecated: a single contact point instead of `initialContactPoints`.',
     }),
     'zeebe.broker.gateway.cluster.clusterName': text({
       default: 'zeebe-cluster',
-      documentation: 'Name of the cluster that a gateway alone belongs to.',
+      documentation: 'Name of the cluster that a standalone gateway joins.',
     }),
     'zeebe.broker.gateway.cluster.memberId': text({
       default: 'gateway',
-      documentation: 'Name of a gateway alone in its cluster; several may have the same.',
+      documentation: 'Name of a standalone gateway in its cluster. It does not have to be unique.',
     }),
     'zeebe.broker.gateway.cluster.host': optionalText({
-      documentation: 'Address on which a gateway alone listens for brokers.',
+      documentation: 'Address on which a standalone gateway listens for brokers.',
     }),
     'zeebe.broker.gateway.cluster.port': integer({
       default: 26502,
       min: 1,
       max: MAX_PORT,
-      documentation: 'Port on which a gateway alone listens for brokers.',
+      documentation: 'Port on which a standalone gateway listens for brokers.',
     }),
     'zeebe.broker.gateway.cluster.advertisedHost': optionalText({
-      documentation: 'Host that brokers are told.',
+      documentation: 'Host at which brokers reach a standalone gateway.',
     }),
     'zeebe.broker.gateway.cluster.advertisedPort': optionalInteger({
       min: 0,
       max: MAX_PORT,
-      documentation: 'Port that brokers are told.',
+      documentation: 'Port at which brokers reach a standalone gateway.',
     }),
     'zeebe.broker.gateway.cluster.messageCompression': choice(['NONE', 'GZIP', 'SNAPPY'], {
       default: 'NONE',
@@ -225,7 +228,7 @@ function alone() {
     }),
     'zeebe.broker.gateway.cluster.security.enabled': toggle({
       default: false,
-      documentation: 'Whether a gateway alone talks to brokers over TLS.',
+      documentation: 'Whether a standalone gateway connects to brokers over TLS.',
     }),
     'zeebe.broker.gateway.cluster.security.certificateChainPath': optionalText({
       documentation: 'PEM file with the certificate of the gateway and of the brokers that it trusts.',

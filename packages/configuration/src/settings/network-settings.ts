@@ -8,15 +8,16 @@ const PORT = { min: 0, max: MAX_PORT } as const;
 export const NETWORK_SETTINGS = {
   'zeebe.broker.network.host': text({
     default: '0.0.0.0',
-    documentation: 'Address to listen on, for every port that has none of its own.',
+    documentation: 'Address to listen on, for every port that does not set its own.',
   }),
   'zeebe.broker.network.advertisedHost': optionalText({
-    documentation: 'Host that the topology shows to clients; the host to listen on by default.',
+    documentation: 'Host that the topology reports to clients. Defaults to the host to listen on.',
   }),
   'zeebe.broker.network.portOffset': integer({
     default: 0,
     min: 0,
-    documentation: 'Ten times this is added to the gateway port, and to the port that the topology shows.',
+    documentation:
+      'Ten times this value is added to the gateway port and to the port that the topology reports.',
   }),
   'zeebe.broker.network.maxMessageSize': dataSize({
     field: 'partitions.engine.limits.maxBatchBytes',
@@ -32,14 +33,14 @@ export const NETWORK_SETTINGS = {
   'zeebe.broker.network.commandApi.port': integer({
     default: 26501,
     ...PORT,
-    documentation: 'Port of the broker that the topology shows to clients. Nothing listens there.',
+    documentation: 'Broker port that the topology reports to clients. Nothing listens on it.',
   }),
   'zeebe.broker.network.commandApi.advertisedHost': optionalText({
-    documentation: 'Host that the topology shows to clients, instead of `network.advertisedHost`.',
+    documentation: 'Host that the topology reports to clients, instead of `network.advertisedHost`.',
   }),
   'zeebe.broker.network.commandApi.advertisedPort': optionalInteger({
     ...PORT,
-    documentation: 'Port that the topology shows to clients, instead of `commandApi.port`.',
+    documentation: 'Port that the topology reports to clients, instead of `commandApi.port`.',
   }),
   'zeebe.broker.network.internalApi.host': optionalText({
     documentation: 'Address to listen on for other brokers and gateways.',
@@ -47,21 +48,21 @@ export const NETWORK_SETTINGS = {
   'zeebe.broker.network.internalApi.port': integer({
     default: 26502,
     ...PORT,
-    documentation: 'Port for other brokers and gateways, the only one between machines.',
+    documentation: 'Port for other brokers and gateways. It is the only port used between machines.',
   }),
   'zeebe.broker.network.internalApi.advertisedHost': optionalText({
-    documentation: 'Host that other brokers are told.',
+    documentation: 'Host at which other brokers reach this one.',
   }),
   'zeebe.broker.network.internalApi.advertisedPort': optionalInteger({
     ...PORT,
-    documentation: 'Port that other brokers are told.',
+    documentation: 'Port at which other brokers reach this one.',
   }),
   'zeebe.broker.network.security.enabled': toggle({
     default: false,
     documentation: 'Whether brokers and gateways talk to each other over TLS, each with a certificate.',
   }),
   'zeebe.broker.network.security.certificateChainPath': optionalText({
-    documentation: 'PEM file with the certificate of this broker and of those that it trusts.',
+    documentation: 'PEM file with the certificate of this broker and the certificates that it trusts.',
   }),
   'zeebe.broker.network.security.privateKeyPath': optionalText({
     documentation: 'PEM file with the private key of the certificate.',

@@ -12,7 +12,8 @@ export const PROCESSING_SETTINGS = {
     default: 100,
     min: 1,
     boundsError: 'maxCommandsInBatch must be >= 1 but was {}',
-    documentation: 'Commands that are processed together; 1 ends the batching of follow-up commands.',
+    documentation:
+      'Maximum number of commands that are processed as one batch; 1 turns the batching of follow-up commands off.',
   }),
   'zeebe.broker.processing.enableAsyncScheduledTasks': toggle({
     default: true,
@@ -22,11 +23,11 @@ export const PROCESSING_SETTINGS = {
   'zeebe.broker.processing.skipPositions': positions({
     field: 'partitions.processing.skippedCommands',
     documentation:
-      'Positions of commands that are passed over when they are due, in every partition. For commands that do harm.',
+      'Log positions of commands to skip, in every partition. Use it for commands that harm the server.',
   }),
   'zeebe.broker.exporting.skipRecords': positions({
     field: 'partitions.exporting.skippedRecords',
-    documentation: 'Positions of records that no exporter gets, in every partition.',
+    documentation: 'Log positions of records that are not exported, in every partition.',
   }),
   'zeebe.broker.exporters': tree({
     documentation:
@@ -36,30 +37,30 @@ export const PROCESSING_SETTINGS = {
     field: 'exporters.refusal.then',
     default: 'file',
     documentation:
-      'What happens to a record that the target of an exporter refuses for good. `file`: it goes into `refused-records/` in the directory of the partition, and exporting goes on. `file-on-any-error`: the same for any error with a single record, for exporters that do not tell errors apart; a target that is away for long then costs records. `wait`: it is tried for ever.',
+      'What to do with a record that an exporter’s target permanently rejects. `file`: write it to `refused-records/` in the partition’s directory and continue. `file-on-any-error`: do so after any error on a single record, for exporters that do not classify errors; this also catches an unreachable target. `wait`: retry forever.',
   }),
   'grevy.exporting.refusedRecordTries': integer({
     field: 'exporters.refusal.tries',
     default: 5,
     min: 1,
-    documentation: 'How often a record must be refused before it goes into the file.',
+    documentation: 'Number of attempts before a rejected record is written to the file.',
   }),
   'grevy.exporting.maxLag': integer({
     field: 'exporters.lag.maxRecords',
     default: 100_000_000,
     min: 1,
     documentation:
-      'Records that the log of a partition keeps for an exporter that is behind; 100 million take about 20 GB. The log of the server warns at 50 and 80 %.',
+      'Records that a partition’s log keeps for an exporter that is behind; 100 million take about 20 GB. The server warns at 50% and 80%.',
   }),
   'grevy.exporting.onMaxLag': choice(['stop-commands', 'give-up-exporter'], {
     field: 'exporters.lag.then',
     default: 'stop-commands',
     documentation:
-      'What happens then. `stop-commands`: the partition refuses commands until the exporter has caught up to 90 %. `give-up-exporter`: the exporter stops until the next start, and its target misses records.',
+      'What happens at `maxLag`. `stop-commands`: the partition rejects commands until the lag is down to 90%. `give-up-exporter`: the exporter stops until the next start, and its target misses records.',
   }),
   'zeebe.broker.backpressure.enabled': toggle({
     default: true,
-    documentation: 'Whether commands beyond a limit per partition are refused with RESOURCE_EXHAUSTED.',
+    documentation: 'Whether each partition rejects commands beyond its limit with RESOURCE_EXHAUSTED.',
   }),
   'zeebe.broker.backpressure.useWindowed': toggle({
     field: 'flowControl.windowed',
@@ -69,7 +70,7 @@ export const PROCESSING_SETTINGS = {
   'zeebe.broker.backpressure.algorithm': choice(['aimd', 'fixed', 'vegas', 'gradient', 'gradient2'], {
     default: 'aimd',
     otherwise: 'vegas',
-    documentation: 'How the limit is found. Any other word means vegas.',
+    documentation: 'Algorithm that adapts the limit. Any other value means `vegas`.',
   }),
   'zeebe.broker.backpressure.aimd.requestTimeout': duration({
     field: 'flowControl.aimd.requestTimeoutMs',
@@ -81,7 +82,7 @@ export const PROCESSING_SETTINGS = {
     field: 'flowControl.aimd.initialLimit',
     default: 100,
     ...POSITIVE,
-    documentation: 'First limit.',
+    documentation: 'Initial limit.',
   }),
   'zeebe.broker.backpressure.aimd.minLimit': integer({
     field: 'flowControl.aimd.minLimit',
@@ -101,7 +102,7 @@ export const PROCESSING_SETTINGS = {
     min: 0.5,
     max: 0.999_999,
     boundsError: 'Backoff ratio must be in the range [0.5, 1.0), but was {}',
-    documentation: 'What the limit is multiplied with when it falls.',
+    documentation: 'Factor by which the limit falls.',
   }),
   'zeebe.broker.backpressure.fixed.limit': integer({
     field: 'flowControl.fixed.limit',
@@ -125,7 +126,7 @@ export const PROCESSING_SETTINGS = {
     field: 'flowControl.vegas.initialLimit',
     default: 20,
     ...POSITIVE,
-    documentation: 'First limit.',
+    documentation: 'Initial limit.',
   }),
   'zeebe.broker.backpressure.gradient.minLimit': integer({
     field: 'flowControl.gradient.minLimit',
@@ -137,13 +138,13 @@ export const PROCESSING_SETTINGS = {
     field: 'flowControl.gradient.initialLimit',
     default: 20,
     ...POSITIVE,
-    documentation: 'First limit.',
+    documentation: 'Initial limit.',
   }),
   'zeebe.broker.backpressure.gradient.rttTolerance': decimal({
     field: 'flowControl.gradient.rttTolerance',
     default: 2,
     ...POSITIVE,
-    documentation: 'How many times the shortest latency is still fine.',
+    documentation: 'Tolerated latency, as a multiple of the lowest latency.',
   }),
   'zeebe.broker.backpressure.gradient2.minLimit': integer({
     field: 'flowControl.gradient2.minLimit',
@@ -155,19 +156,19 @@ export const PROCESSING_SETTINGS = {
     field: 'flowControl.gradient2.initialLimit',
     default: 20,
     ...POSITIVE,
-    documentation: 'First limit.',
+    documentation: 'Initial limit.',
   }),
   'zeebe.broker.backpressure.gradient2.rttTolerance': decimal({
     field: 'flowControl.gradient2.rttTolerance',
     default: 2,
     ...POSITIVE,
-    documentation: 'How many times the usual latency is still fine.',
+    documentation: 'Tolerated latency, as a multiple of the average latency.',
   }),
   'zeebe.broker.backpressure.gradient2.longWindow': integer({
     field: 'flowControl.gradient2.longWindow',
     default: 600,
     ...POSITIVE,
-    documentation: 'Samples over which the usual latency is averaged.',
+    documentation: 'Number of samples in the average latency.',
   }),
   'zeebe.bp': tree({
     documentation: 'Back-pressure of appends to the log: `appender` and what lies below it.',
@@ -176,7 +177,7 @@ export const PROCESSING_SETTINGS = {
   'zeebe.broker.executionMetricsExporterEnabled': toggle({
     field: 'partitions.metrics.measuresExecutionTimes',
     default: false,
-    documentation: 'Whether the histograms of instance, job life and job activation times are kept.',
+    documentation: 'Whether to record histograms of instance duration, job lifetime and job activation time.',
   }),
   'zeebe.broker.experimental.rocksdb': tree({
     documentation: 'Memory and files of RocksDB.',
@@ -196,35 +197,35 @@ export const PROCESSING_SETTINGS = {
     field: 'partitions.processing.checks.messagesPerExpiryCheck',
     default: INT_MAX,
     ...POSITIVE,
-    documentation: 'Messages that one check removes before other commands have their turn; at most 200.',
+    documentation: 'Messages that expire in one step, before other commands run. At most 200 take effect.',
   }),
   'zeebe.broker.experimental.engine.messages.ttlCheckerInterval': duration({
     field: 'partitions.processing.checks.messageExpiryPeriodMs',
     default: '1m',
     ...POSITIVE,
-    documentation: 'Period of the check for outdated messages.',
+    documentation: 'How often expired messages are removed.',
   }),
   'zeebe.broker.experimental.engine.caches.drgCacheCapacity': integer({
     field: 'partitions.state.cachedDecisionModels',
     default: 1000,
     ...POSITIVE,
-    documentation: 'Parsed decision requirements graphs in memory; the others are parsed anew when needed.',
+    documentation: 'Number of parsed decision requirements graphs that are cached.',
   }),
   'zeebe.broker.experimental.engine.jobs.timeoutCheckerPollingInterval': duration({
     field: 'partitions.processing.checks.jobTimeoutPeriodMs',
     default: '1s',
     ...POSITIVE,
-    documentation: 'Period of the check for timed-out jobs.',
+    documentation: 'How often jobs are checked for timeouts.',
   }),
   'zeebe.broker.experimental.engine.jobs.timeoutCheckerBatchLimit': integer({
     field: 'partitions.processing.checks.jobsPerTimeoutCheck',
     default: INT_MAX,
     ...POSITIVE,
-    documentation: 'Jobs that one check times out before other commands have their turn; at most 200.',
+    documentation: 'Jobs that time out in one step, before other commands run. At most 200 take effect.',
   }),
   'zeebe.broker.experimental.features.enableStraightThroughProcessingLoopDetector': toggle({
     default: true,
-    documentation: 'Whether processes that would run in circles without ever waiting are refused.',
+    documentation: 'Whether to reject processes that would loop forever without a wait state.',
   }),
   'zeebe.broker.experimental.features.enableYieldingDueDateChecker': toggle({
     default: true,

@@ -6,15 +6,14 @@ export const READ_MODEL_SETTINGS = {
   'grevy.readModel.enabled': toggle({
     default: true,
     alias: '--no-read-model',
-    documentation:
-      'Whether the server remembers what happens, so that it can be searched. Without it only commands work.',
+    documentation: 'Whether the read model is kept. Without it, commands work but searches do not.',
   }),
   'grevy.readModel.retention': durationOrUnlimited({
     default: '30d',
-    documentation: 'How long a process instance can be looked at after its end; `unlimited` for ever.',
+    documentation: 'How long a process instance stays in the history after it ends, or `unlimited`.',
   }),
   'grevy.readModel.retentionOfProcess': tree({
     documentation:
-      'The same for single processes by their id, such as `grevy.readModel.retentionOfProcess.order: 7d`. Only in a file: variables cannot spell every id.',
+      'Retention per process ID, such as `grevy.readModel.retentionOfProcess.order: 7d`. Set it in a file, because environment variables cannot spell every ID.',
   }),
 };

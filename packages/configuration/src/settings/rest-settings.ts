@@ -5,11 +5,10 @@ import { choice, integer, list, optionalText, toggle } from '../values/setting-t
 export const REST_SETTINGS = {
   'grevy.rest.enabled': toggle({
     default: true,
-    documentation: 'Whether the API `/v2` is served.',
+    documentation: 'Whether the REST API is served.',
   }),
   'grevy.rest.host': optionalText({
-    documentation:
-      'Address to listen on for the API `/v2`; that of the flag `--host`, else only this machine (127.0.0.1), by default.',
+    documentation: 'Address of the REST API and the monitor. Defaults to `--host`, or else 127.0.0.1.',
   }),
   'grevy.rest.port': integer({
     default: 8080,
@@ -17,7 +16,7 @@ export const REST_SETTINGS = {
     max: MAX_PORT,
     alias: '--rest-port',
     documentation:
-      'Port of the API `/v2`; 0 takes any free one. Where nobody has set it, the next free one is used if it is taken.',
+      'Port of the REST API and the monitor; 0 picks a free one. If it is not set and the default is taken, the next free port is used.',
   }),
   'grevy.rest.hostNames': list({
     field: 'rest.hostNames',
@@ -26,21 +25,20 @@ export const REST_SETTINGS = {
   }),
   'grevy.rest.maskedVariables': list({
     documentation:
-      'Names of variables whose values the API `/v2` and the monitor do not show; `*` stands for any characters. Workers get them all the same.',
+      'Names of variables whose values the REST API and the monitor hide; `*` is a wildcard. Workers still get the values.',
   }),
   'grevy.rest.readOnly': toggle({
     field: 'rest.isReadOnly',
     default: false,
     alias: '--read-only',
-    documentation: 'Whether the API `/v2` refuses everything that changes something.',
+    documentation: 'Whether the REST API rejects every request that changes something.',
   }),
   'server.ssl.enabled': toggle({
     default: true,
-    documentation:
-      'Whether the API `/v2` and the monitor are served over TLS once `server.ssl.certificate` is named.',
+    documentation: 'Whether the REST API and the monitor use TLS when `server.ssl.certificate` is set.',
   }),
   'server.ssl.certificate': optionalText({
-    documentation: 'PEM file with the certificate chain of the API `/v2` and the monitor.',
+    documentation: 'PEM file with the certificate chain of the REST API and the monitor.',
   }),
   'server.ssl.certificatePrivateKey': optionalText({
     documentation: 'PEM file with the private key (PKCS #8) of this certificate.',
@@ -48,19 +46,19 @@ export const REST_SETTINGS = {
   'server.ssl.clientAuth': choice(['none', 'want', 'need'], {
     default: 'none',
     documentation:
-      '`need`: clients must present a certificate signed by an authority in `server.ssl.trustCertificate`.',
+      'With `need`, clients must present a certificate signed by a CA in `server.ssl.trustCertificate`.',
   }),
   'server.ssl.trustCertificate': optionalText({
-    documentation: 'PEM file of authorities that sign the certificates of clients.',
+    documentation: 'PEM file with the certificate authorities of client certificates.',
   }),
   'grevy.monitor.enabled': toggle({
     default: true,
     alias: '--no-monitor',
-    documentation: 'Whether the monitor is served under `/operate`, on the port of the API `/v2`.',
+    documentation: 'Whether the monitor is served at `/operate` on the REST port.',
   }),
   'grevy.monitor.signIn.clientId': optionalText({
     documentation:
-      'Id of the monitor as a client of the issuer of tokens. With it, people sign in to the monitor where the authentication mode is `identity`.',
+      'OpenID Connect client ID of the monitor. It enables sign-in when the authentication mode is `identity`.',
   }),
   'grevy.monitor.signIn.clientSecret': optionalText({
     documentation: 'Secret of that client; a public client has none.',
@@ -70,19 +68,20 @@ export const REST_SETTINGS = {
   }),
   'grevy.monitor.signIn.serverAddress': optionalText({
     documentation:
-      'Address of this server for browsers, such as `https://grevy.example.com`; by default the one that the browser has asked for.',
+      'Public URL of this server, such as `https://grevy.example.com`. Defaults to the URL that the browser requested.',
   }),
   'grevy.rest.roles.claim': optionalText({
     documentation:
-      'Claim of tokens with the roles of a caller, of the API `/v2` and of the gRPC port; dots reach into objects, as in `realm_access.roles`. Without it, every token may do everything.',
+      'Token claim with the caller’s roles, for REST and gRPC; dots reach into objects, as in `realm_access.roles`. Without it, every token may do everything.',
   }),
   'grevy.rest.roles.viewer': list({
-    documentation: 'Names of the role that only looks, as they stand in that claim; by default `viewer`.',
+    documentation: 'Claim values that grant the read-only role. Defaults to `viewer`.',
   }),
   'grevy.rest.roles.operator': list({
-    documentation: 'The same for the role that starts, repairs and ends instances; by default `operator`.',
+    documentation:
+      'Claim values that grant the role that starts, repairs and cancels instances. Defaults to `operator`.',
   }),
   'grevy.rest.roles.admin': list({
-    documentation: 'The same for the role that also deploys and deletes; by default `admin`.',
+    documentation: 'Claim values that grant the role that also deploys and deletes. Defaults to `admin`.',
   }),
 };

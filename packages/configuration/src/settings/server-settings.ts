@@ -8,28 +8,27 @@ import { NO_BROKER_TRAFFIC, START_SCRIPT } from './effects.js';
 
 export const SERVER_SETTINGS = {
   'server.address': optionalText({
-    documentation:
-      'Address of the management endpoints; that of the flag `--host`, else 0.0.0.0, by default.',
+    documentation: 'Address of the management endpoints. Defaults to `--host`, or else 0.0.0.0.',
   }),
   'server.port': integer({
     default: 9600,
     min: 0,
     max: MAX_PORT,
     alias: '--management-port',
-    documentation: 'Port of the management endpoints; 0 takes any free one.',
+    documentation: 'Port of the management endpoints; 0 picks a free one.',
   }),
   'management.endpoints.enabledByDefault': toggle({
     default: false,
     alias: 'MANAGEMENT_ENDPOINTS_ENABLED_BY_DEFAULT',
     documentation:
-      'Whether all endpoints below `/actuator` answer. Without it only health, prometheus and loggers do, and clock if it is controlled.',
+      'Whether all endpoints below `/actuator` are enabled. Otherwise only health, prometheus and loggers are, and clock if it is controlled.',
   }),
   'management.endpoints.web.exposure.include': list({
     documentation:
-      'Ids of the only endpoints below `/actuator` that may answer, besides health; `*` or nothing for all.',
+      'IDs of the only endpoints below `/actuator` that are exposed, besides health. `*` or no value exposes all.',
   }),
   'management.endpoints.web.exposure.exclude': list({
-    documentation: 'Ids of endpoints that do not answer, whatever else is set; `*` for all but health.',
+    documentation: 'IDs of endpoints that are never exposed. `*` excludes all but health.',
   }),
   'management.endpoint': tree({
     documentation: 'Single endpoints: `<id>.enabled`, such as `management.endpoint.clock.enabled`.',
@@ -39,7 +38,7 @@ export const SERVER_SETTINGS = {
   }),
   'zeebe.log.level': choice(['trace', 'debug', 'info', 'warn', 'error', 'off'], {
     default: 'info',
-    documentation: 'Level of the log.',
+    documentation: 'Log level.',
   }),
   'atomix.log.level': text({
     default: 'warn',
@@ -74,7 +73,7 @@ export const SERVER_SETTINGS = {
   'zeebe.standalone.gateway': toggle({
     default: false,
     alias: '--standalone-gateway',
-    documentation: 'Whether to run a gateway without a broker, as `grevy gateway` does.',
+    documentation: 'Whether to run a standalone gateway, as `grevy gateway` does.',
   }),
   'zeebe.restore.from.backup.id': optionalText({
     documentation: 'The backup to restore.',
@@ -96,7 +95,7 @@ export const SERVER_SETTINGS = {
   'grevy.data.ephemeral': toggle({
     default: false,
     alias: '--ephemeral',
-    documentation: 'Whether everything is kept in memory and gone after a stop.',
+    documentation: 'Whether all data is kept in memory and lost when the server stops.',
   }),
   'grevy.records.file': optionalText({
     alias: '--records',

@@ -34,5 +34,5 @@ export const SETTING_ENTRIES: readonly (readonly [string, AnySetting])[] =
   Object.entries<AnySetting>(SETTINGS);
 
 export function isTreeSetting(setting: AnySetting): setting is TreeSetting {
-  return setting.type === 'names and values';
+  return setting.type === 'map';
 }

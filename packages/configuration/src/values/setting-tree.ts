@@ -14,13 +14,13 @@ export interface SettingTree {
 
 /** A prefix of the table. */
 export interface TreeSetting {
-  readonly type: 'names and values';
+  readonly type: 'map';
   readonly documentation: string;
   readonly effect: Effect;
 }
 
 export function tree(entry: { readonly documentation: string; readonly effect?: Effect }): TreeSetting {
-  return { type: 'names and values', documentation: entry.documentation, effect: entry.effect ?? APPLIED };
+  return { type: 'map', documentation: entry.documentation, effect: entry.effect ?? APPLIED };
 }
 
 export function isTree(value: RawValue | SettingTree | undefined): value is SettingTree {

@@ -30,7 +30,7 @@ export function text<Field extends string = never>(
 ): Setting<string, Field> {
   return setting(
     entry,
-    'text',
+    'string',
     entry.default,
     entry.default,
     { type: ['string', 'number', 'boolean'] },
@@ -43,7 +43,7 @@ export function optionalText<Field extends string = never>(
   entry: Entry<Field>,
 ): Setting<string | undefined, Field> {
   const schema = { type: ['string', 'number', 'boolean'] };
-  return setting<string | undefined, Field>(entry, 'text', undefined, '', schema, (raw) => {
+  return setting<string | undefined, Field>(entry, 'string', undefined, '', schema, (raw) => {
     const given = oneText(raw, 'a text');
     return given === '' ? undefined : given;
   });
@@ -54,7 +54,7 @@ export function toggle<Field extends string = never>(
 ): Setting<boolean, Field> {
   return setting(
     entry,
-    'true or false',
+    'boolean',
     entry.default,
     String(entry.default),
     { type: ['boolean', 'string'] },
