@@ -7,6 +7,9 @@ import type { CanvasService, EventBusService, OverlaysService, RegistryService }
 /** Style classes by element or flow. */
 export type Marks = Readonly<Record<string, readonly string[]>>;
 
+/** Modelers size the box of a label for this font. In a wider one, short words such as "no" would be split. */
+const LABEL_FONT = { fontFamily: 'Arial, sans-serif', fontSize: 11 };
+
 const COLOURS = {
   defaultFillColor: 'var(--d-fill)',
   defaultStrokeColor: 'var(--d-line)',
@@ -33,7 +36,7 @@ export class Canvas {
     this.#viewer = new NavigatedViewer({
       container: box,
       bpmnRenderer: COLOURS,
-      textRenderer: { defaultStyle: { fontFamily, fontSize: 13 }, externalStyle: { fontSize: 12 } },
+      textRenderer: { defaultStyle: { fontFamily, fontSize: 13 }, externalStyle: LABEL_FONT },
     });
     this.#viewer.get<EventBusService>('eventBus').on('element.click', ({ element }) => {
       const isPicked = (element.parent ?? undefined) !== undefined && element.waypoints === undefined;
