@@ -54,7 +54,7 @@ export async function runGrevy(args: readonly string[]): Promise<number> {
 
 function buildProgram(isJson: boolean): Command {
   const program = new Command('grevy')
-    .description('Runs BPMN processes, and looks after them. "grevy start" is where to begin.')
+    .description('A BPMN workflow engine. Run "grevy start" to start a server.')
     .version(GREVY_VERSION, '-V, --version')
     .enablePositionalOptions()
     .configureHelp({ subcommandTerm: (command) => command.name(), formatHelp })
@@ -63,10 +63,10 @@ function buildProgram(isJson: boolean): Command {
   if (isJson) program.configureOutput({ writeErr: () => undefined });
   addServerCommands(program.commandsGroup('Server:'));
   addGatewayCommands(program.commandsGroup('Processes:'));
-  addMonitoringCommands(program.commandsGroup('What happens:'));
+  addMonitoringCommands(program.commandsGroup('Inspect and repair:'));
   addLanguageCommands(program.commandsGroup('Expressions and decisions:'));
   addTestCommands(program.commandsGroup('Tests:'));
-  program.commandsGroup('As zbctl has them:');
+  program.commandsGroup('Compatible with zbctl:');
   const own = new Set(program.commands);
   for (const definition of GROUPED_COMMANDS) {
     const command = mountCommand(program, definition, GREVY_CLIENT);
@@ -124,12 +124,12 @@ function asUsageFailure(error: unknown): unknown {
 function addTestCommands(program: Command): void {
   program
     .command('coverage')
-    .summary('Show what the tests pass in processes')
+    .summary('Measure the process coverage of tests')
     .description(
-      'Run tests that use grevy/testing, and show which elements, sequence flows, conditions and decision rules they pass: grevy coverage npx vitest run',
+      'Run tests that use grevy/testing, and show which elements, sequence flows, conditions and decision rules they cover: grevy coverage npx vitest run',
     )
     .argument('<command...>', 'the command that runs the tests, with its arguments')
-    .option('--min <percent>', 'fail when the tests pass less', '0')
+    .option('--min <percent>', 'fail if the coverage is lower', '0')
     .option('--output <directory>', 'where index.html and lcov.info are written', 'coverage/processes')
     .passThroughOptions()
     .action(async (command: readonly string[], options: CoverageOptions) => {
@@ -138,18 +138,18 @@ function addTestCommands(program: Command): void {
     });
   program
     .command('simulate')
-    .summary('Find out what can go wrong in a process')
+    .summary('Simulate a process to find dead ends')
     .description(
-      'Try many ways through processes: what workers answer, when messages come, which time-outs pass. Tell what gets stuck, is never reached, or fails.',
+      'Explore many paths through processes, with different worker results, message timing and timeouts. Report deadlocks, unreachable elements and incidents.',
     )
     .argument(
       '<files...>',
       'processes with the decisions, forms and processes that they need, or folders with them',
     )
-    .option('--paths <number>', 'how many ways to try (default 1000)')
+    .option('--paths <number>', 'number of paths to explore (default 1000)')
     .option('--seed <number>', 'show one path only')
     .option('--as-test', 'write this path as a test for grevy/testing')
-    .option('--message-ttl <duration>', 'how long messages wait for their receiver, such as 1h', '0s')
+    .option('--message-ttl <duration>', 'time to live of messages, such as 1h', '0s')
     .option('--json', 'print JSON')
     .action(async (files: readonly string[], options: SimulateOptions) => {
       const { simulate } = await import('./commands/simulate.js');
@@ -157,7 +157,7 @@ function addTestCommands(program: Command): void {
     });
   program
     .command('replay')
-    .summary('Make a test of what has happened on a server')
+    .summary('Turn a recorded process instance into a test')
     .description(
       'Repeat a process instance from its records, which "grevy start --records FILE" writes, and make a test of it.',
     )
@@ -221,8 +221,8 @@ function addGatewayCommands(program: Command): void {
     });
   program
     .command('example')
-    .summary('Print a process to begin with')
-    .description('Print a process to begin with: grevy example > order.bpmn')
+    .summary('Print an example process')
+    .description('Print an example process: grevy example > order.bpmn')
     .action(async () => {
       const { ORDER_PROCESS } = await import('./example/order-process.js');
       process.stdout.write(ORDER_PROCESS);
@@ -247,7 +247,7 @@ function addGatewayCommands(program: Command): void {
     .description('Cancel a process instance, or all that a search finds')
     .argument('<key...>', 'key of the process instance, or search terms as for "grevy instances"')
     .option('--dry-run', 'only show what would be cancelled')
-    .option('--yes', 'do not ask')
+    .option('--yes', 'do not ask for confirmation')
     .option('--json', 'print JSON')
     .action(async (words: readonly string[], options: ManyOptions, self: Command) => {
       const command = await import('./commands/cancel.js');

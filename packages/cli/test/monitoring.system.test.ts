@@ -68,7 +68,7 @@ describe('the command line shows', () => {
     const incident = /^(\d+)/m.exec((await scene.grevy('incidents')).stdout)?.[1] ?? '';
     const inTrouble = await scene.grevy('instance', incident);
     expect(inTrouble.stdout).toContain(`work      incident ${incident}: JOB_NO_RETRIES: card 17 refused`);
-    expect(inTrouble.stdout).toContain(`When the cause is mended: grevy retry ${failed}\n`);
+    expect(inTrouble.stdout).toContain(`When the cause is fixed: grevy retry ${failed}\n`);
   });
 
   it('an instance until it ends', async () => {

@@ -115,7 +115,7 @@ describe('a worker whose handler fails', () => {
     ];
     const { stderr } = await scene.grevy(...worker);
     expect(stderr).toContain(`'${handler}' ended with exit code 3 and wrote no error`);
-    expect(stderr).toMatch(/Job \d+ has 2 tries left\n/);
+    expect(stderr).toMatch(/Job \d+ has 2 retries left\n/);
     const [, incident] = new RegExp(`incident (\\d+) stops instance ${key} at work\\.`).exec(stderr) ?? [];
     expect((await scene.grevy('incidents', key)).stdout).toContain(`\n${incident} `);
   });

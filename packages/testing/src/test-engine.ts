@@ -417,7 +417,7 @@ function unfinished(types: readonly string[], patienceMs: number): string {
   const jobs = types.map((type) => `'${type}'`).join(', ');
   return (
     `After ${patienceMs} ms, a worker still has a job of type ${jobs}, or has not taken it. ` +
-    `To test a time-out, let a stand-in have the job: engine.jobs('…').keep()`
+    `To test a timeout, let a mock worker keep the job: engine.jobs('…').keep()`
   );
 }
 

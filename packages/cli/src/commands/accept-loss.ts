@@ -13,7 +13,7 @@ export async function acceptLoss(options: AcceptLossCommandOptions): Promise<voi
   const { dataDirectory, cluster } = settingsOfServer(options);
   if (!sharesLogs(cluster) || dataDirectory === undefined) {
     throw new UsageFailure(
-      'These are not the settings of a broker in a cluster. A broker alone has the only copy of its log: restore a backup.',
+      'These are not the settings of a broker in a cluster. A single broker has the only replica of its log: restore a backup.',
     );
   }
   const { partitionsCount } = cluster.settings;

@@ -46,7 +46,7 @@ export async function coverage(command: readonly string[], options: CoverageOpti
     );
   }
   const all = percentOf(shareOf(files.flatMap(({ parts }) => parts)));
-  if (all < min) throw new CommandFailure(`The tests pass ${all} % of the models; --min asks for ${min} %.`);
+  if (all < min) throw new CommandFailure(`The tests cover ${all} % of the models; --min asks for ${min} %.`);
 }
 
 function percentFrom(text: string): number {
@@ -82,12 +82,12 @@ async function report(files: readonly CoveredFile[], directory: string): Promise
   const table = tableText(
     [
       { title: 'FILE', cell: ({ name }) => name },
-      { title: 'PASSED', cell: ({ parts }) => `${percentOf(shareOf(parts))} %` },
+      { title: 'COVERED', cell: ({ parts }) => `${percentOf(shareOf(parts))} %` },
       { title: 'ELEMENTS', cell: share('element') },
       { title: 'FLOWS', cell: share('flow') },
       { title: 'CONDITIONS', cell: share('condition') },
       { title: 'RULES', cell: share('rule') },
-      { title: 'NOT PASSED', cell: missed, canBeCut: true },
+      { title: 'NOT COVERED', cell: missed, canBeCut: true },
     ],
     files,
     lineWidth(),

@@ -103,7 +103,7 @@ async function shownView(view: InstanceView, rest: RestClient): Promise<string> 
       variables,
       width,
     ),
-    incidents.length === 0 ? '' : `When the cause is mended: grevy retry ${key}`,
+    incidents.length === 0 ? '' : `When the cause is fixed: grevy retry ${key}`,
   ];
   return sections.filter((section) => section !== '').join('\n\n');
 }

@@ -13,7 +13,7 @@ import type { ListingOptions } from './listing.js';
 import type { ResolveOptions, RetryOptions } from './resolve.js';
 
 export function addMonitoringCommands(program: Command): void {
-  const processes = listing(program, 'processes', 'Show processes, and how many instances run')
+  const processes = listing(program, 'processes', 'Show processes and their running instances')
     .description(
       'Show the latest version of each process, or all versions of one, and how many instances run',
     )
@@ -30,22 +30,22 @@ export function addMonitoringCommands(program: Command): void {
   );
   const instance = program
     .command('instance')
-    .summary('Show where a process instance stands, and why')
+    .summary('Show what a process instance is waiting for')
     .description('Show what a process instance waits for, its variables and its incidents')
     .argument('<key>', 'key of the instance, or of a job, incident or element instance in it')
-    .option('--watch', 'go on showing it until it ends')
+    .option('--watch', 'keep showing it until it ends')
     .option('--json', 'print JSON')
     .action(async (key: string, options: InstanceOptions, self: Command) => {
       const command = await import('./instance.js');
       await onRest(self, (rest) => command.instance(key, rest, options));
     });
-  const incidents = searching(program, 'incidents', 'Show what stands still, and why', INCIDENT_TERMS).action(
+  const incidents = searching(program, 'incidents', 'Show incidents and their causes', INCIDENT_TERMS).action(
     async (words: readonly string[], options: ListingOptions, self: Command) => {
       const command = await import('./incidents.js');
       await onRest(self, (rest) => command.incidents(words, rest, options));
     },
   );
-  const jobs = searching(program, 'jobs', 'Show jobs, and who has them', JOB_TERMS).action(
+  const jobs = searching(program, 'jobs', 'Show jobs and their workers', JOB_TERMS).action(
     async (words: readonly string[], options: ListingOptions, self: Command) => {
       const command = await import('./jobs.js');
       await onRest(self, (rest) => command.jobs(words, rest, options));
@@ -53,15 +53,15 @@ export function addMonitoringCommands(program: Command): void {
   );
   const resolve = changing(program, 'resolve', 'Resolve incidents')
     .description(
-      'Resolve incidents: those of an instance, or all that a search finds. Failed jobs get another try.',
+      'Resolve incidents: those of an instance, or all that a search finds. Failed jobs are retried.',
     )
     .action(async (words: readonly string[], options: ResolveOptions, self: Command) => {
       const command = await import('./resolve.js');
       await onRest(self, (rest) => command.resolve(words, rest, options));
     });
-  const retry = changing(program, 'retry', 'Give failed jobs another try')
-    .description('Give failed jobs another try: those of an instance, or all that a search finds')
-    .option('--retries <number>', 'tries for each job (default 1)')
+  const retry = changing(program, 'retry', 'Retry failed jobs')
+    .description('Retry failed jobs: those of an instance, or all that a search finds')
+    .option('--retries <number>', 'retries for each job (default 1)')
     .action(async (words: readonly string[], options: RetryOptions, self: Command) => {
       const command = await import('./resolve.js');
       await onRest(self, (rest) => command.retry(words, rest, options));
@@ -92,7 +92,7 @@ function changing(program: Command, name: string, summary: string): Command {
     .argument('<key...>', 'key of an instance, incident or job, or search terms as for "grevy incidents"')
     .option('--variables <json>', 'set these variables of the instance before: a JSON object, @FILE, or -')
     .option('--dry-run', 'only show what would be done')
-    .option('--yes', 'do not ask')
+    .option('--yes', 'do not ask for confirmation')
     .option('--json', 'print JSON');
 }
 
@@ -102,7 +102,7 @@ function listing(program: Command, name: string, summary: string): Command {
     .summary(summary)
     .description(summary)
     .option('--limit <number>', 'rows to show (default 100)')
-    .option('--json', 'print JSON, as the API /v2 answers it');
+    .option('--json', 'print the JSON response of the REST API');
 }
 
 function searching(program: Command, name: string, summary: string, terms: Terms): Command {

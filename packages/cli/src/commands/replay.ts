@@ -38,7 +38,7 @@ export async function replay(
   const { key, processId } = replayed;
   if (!asTest) {
     process.stdout.write(
-      `Instance ${key} of ${processId} goes the same way again. Write a test of it with --as-test.\n`,
+      `Instance ${key} of ${processId} takes the same path again. Write a test of it with --as-test.\n`,
     );
     return;
   }

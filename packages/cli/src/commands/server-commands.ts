@@ -8,7 +8,7 @@ import type { StartOptions } from './start-flags.js';
 
 const DATA = [
   '--data <directory>',
-  'where everything is kept (ZEEBE_BROKER_DATA_DIRECTORY, default ./grevy-data)',
+  'data directory (ZEEBE_BROKER_DATA_DIRECTORY, default ./grevy-data)',
 ] as const;
 const CONFIG = [
   '--config <file>',
@@ -25,12 +25,15 @@ export function addServerCommands(program: Command): void {
     .option('--host <host>', 'address to listen on (ZEEBE_GATEWAY_NETWORK_HOST, default 0.0.0.0)')
     .option('--port <port>', 'port for clients (ZEEBE_GATEWAY_NETWORK_PORT, default 26500)')
     .option('--management-port <port>', 'port for health and metrics (SERVER_PORT, default 9600)')
-    .option('--rest-port <port>', 'port for the API /v2 (GREVY_REST_PORT, default 8080 or the next free one)')
-    .option('--read-only', 'let the API /v2 only show, and change nothing')
-    .option('--no-read-model', 'do not remember what happens: less work, but nothing can be searched')
+    .option(
+      '--rest-port <port>',
+      'port for the REST API and the monitor (GREVY_REST_PORT, default 8080 or the next free one)',
+    )
+    .option('--read-only', 'reject changes through the REST API and the monitor')
+    .option('--no-read-model', 'keep no history: faster, but searches do not work')
     .option('--no-monitor', 'do not serve the monitor under /operate')
     .option('--records <file>', 'write every record to this file as a line of JSON')
-    .option('--nats-url <list>', 'servers of a NATS that you run yourself (GREVY_NATS_URL)')
+    .option('--nats-url <list>', 'servers of an external NATS (GREVY_NATS_URL)')
     .option('--json', 'write the log as lines of JSON')
     .option(...CONFIG)
     .action(async (options: StartOptions) => {
@@ -39,8 +42,8 @@ export function addServerCommands(program: Command): void {
     });
   program
     .command('gateway')
-    .summary('Run a gateway without a broker')
-    .description('Run a gateway in front of the brokers of a cluster until Ctrl-C. It keeps nothing.')
+    .summary('Run a standalone gateway')
+    .description('Run a gateway in front of the brokers of a cluster until Ctrl-C. It stores no data.')
     .option(
       '--contact-points <list>',
       'host:port of brokers, with their internal port (ZEEBE_GATEWAY_CLUSTER_INITIALCONTACTPOINTS, default 127.0.0.1:26502)',
@@ -48,9 +51,12 @@ export function addServerCommands(program: Command): void {
     .option('--host <host>', 'address to listen on (ZEEBE_GATEWAY_NETWORK_HOST, default 0.0.0.0)')
     .option('--port <port>', 'port for clients (ZEEBE_GATEWAY_NETWORK_PORT, default 26500)')
     .option('--management-port <port>', 'port for health and metrics (SERVER_PORT, default 9600)')
-    .option('--rest-port <port>', 'port for the API /v2 (GREVY_REST_PORT, default 8080 or the next free one)')
-    .option('--read-only', 'let the API /v2 only show, and change nothing')
-    .option('--nats-url <list>', 'servers of a NATS that you run yourself (GREVY_NATS_URL)')
+    .option(
+      '--rest-port <port>',
+      'port for the REST API and the monitor (GREVY_REST_PORT, default 8080 or the next free one)',
+    )
+    .option('--read-only', 'reject changes through the REST API and the monitor')
+    .option('--nats-url <list>', 'servers of an external NATS (GREVY_NATS_URL)')
     .option('--json', 'write the log as lines of JSON')
     .option(...CONFIG)
     .action(async (options: StartOptions) => {
@@ -73,12 +79,12 @@ export function addServerCommands(program: Command): void {
     });
   program
     .command('log')
-    .summary('Mend the log of a cluster')
-    .description('Mend the log of a partition in a cluster whose brokers are stopped.')
+    .summary('Repair the log of a cluster')
+    .description('Repair the log of a partition in a cluster whose brokers are stopped.')
     .command('accept-loss')
-    .summary('Go on without records that are lost')
+    .summary('Continue without the lost records')
     .description(
-      'Let a partition go on with what is left of its log. All brokers run it at the same time, each with its own settings.',
+      'Let a partition continue with what is left of its log. All brokers run it at the same time, each with its own settings.',
     )
     .requiredOption('--partition <number>', 'the partition whose log has lost records')
     .option(...DATA)

@@ -22,7 +22,7 @@ export async function start(options: StartOptions): Promise<void> {
   for (const notice of configuration.notices) log.warn(notice);
   // On a terminal a hundred settings would hide everything else.
   const settingsLevel = configuration.log.format === 'text' ? 'debug' : 'info';
-  log[settingsLevel]({ settings: configuration.effective }, 'The configuration that holds');
+  log[settingsLevel]({ settings: configuration.effective }, 'The effective configuration');
   const signal = stopSignal(() => log.warn('Stopping at once: what was not confirmed is lost'));
   const stop = new AbortController();
   void signal.then(() => stop.abort());

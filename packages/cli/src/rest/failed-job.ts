@@ -9,12 +9,12 @@ import type { RestClient } from './rest-client.js';
 /** @param job as it was activated; its failure has been reported */
 export async function failedJobNote(job: ActivatedJob, rest: RestClient): Promise<string> {
   const triesLeft = job.retries - 1;
-  if (triesLeft > 0) return `Job ${job.key} has ${triesLeft} ${triesLeft === 1 ? 'try' : 'tries'} left`;
+  if (triesLeft > 0) return `Job ${job.key} has ${triesLeft} ${triesLeft === 1 ? 'retry' : 'retries'} left`;
   const incident = await incidentOf(job.key, rest);
   const named = incident === undefined ? 'an incident' : `incident ${incident}`;
   return (
-    `Job ${job.key} has no tries left: ${named} stops instance ${job.processInstanceKey} at ${job.elementId}. ` +
-    `When the cause is mended: grevy retry ${job.processInstanceKey}`
+    `Job ${job.key} has no retries left: ${named} stops instance ${job.processInstanceKey} at ${job.elementId}. ` +
+    `When the cause is fixed: grevy retry ${job.processInstanceKey}`
   );
 }
 

@@ -6,7 +6,7 @@ export const INCIDENT_TERMS: Terms = {
   named: {
     process: {
       value: 'ID',
-      meaning: 'id of the process; * stands for any characters',
+      meaning: 'id of the process; * is a wildcard',
       filter: (value) => ({ processDefinitionId: textCondition(value) }),
     },
     definition: {
@@ -16,7 +16,7 @@ export const INCIDENT_TERMS: Terms = {
     },
     element: {
       value: 'ID',
-      meaning: 'id of the element that stands still',
+      meaning: 'id of the blocked element',
       filter: (value) => ({ elementId: textCondition(value) }),
     },
     error: {
@@ -46,7 +46,7 @@ export const INCIDENT_TERMS: Terms = {
     },
     created: {
       value: 'DATE',
-      meaning: 'day or, with < or >, moment when it came up: >2026-12-01',
+      meaning: 'day, or time with < or >, of its creation: >2026-12-01',
       filter: (value, term) => ({ creationTime: dateCondition(value, term) }),
     },
   },

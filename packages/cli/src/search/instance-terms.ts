@@ -22,7 +22,7 @@ export const INSTANCE_TERMS: Terms = {
     state: { value: 'STATE', meaning: Object.keys(STATES).join(', '), filter: stateFilter },
     process: {
       value: 'ID',
-      meaning: 'id of the process; * stands for any characters',
+      meaning: 'id of the process; * is a wildcard',
       filter: (value) => ({ processDefinitionId: textCondition(value) }),
     },
     version: {
@@ -54,7 +54,7 @@ export const INSTANCE_TERMS: Terms = {
     },
     started: {
       value: 'DATE',
-      meaning: 'day or, with < or >, moment of the start: >2026-12-01',
+      meaning: 'day, or time with < or >, of the start: >2026-12-01',
       filter: (value, term) => ({ startDate: dateCondition(value, term) }),
     },
     ended: {

@@ -18,7 +18,7 @@ export const JOB_TERMS: Terms = {
   named: {
     type: {
       value: 'TYPE',
-      meaning: 'type of the job; * stands for any characters',
+      meaning: 'type of the job; * is a wildcard',
       filter: (value) => ({ type: textCondition(value) }),
     },
     state: {

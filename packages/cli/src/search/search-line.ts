@@ -1,5 +1,5 @@
 /**
- * The search line: terms such as `state:incident process:order var.country=DE`, which must all hold. Each kind of entity has
+ * The search line: terms such as `state:incident process:order var.country=DE`, which must all match. Each kind of entity has
  * a table of its terms; together they become the filter of a search of `/v2`.
  */
 import { UsageFailure } from '../terminal/failure.js';
@@ -120,7 +120,7 @@ export function searchHelp({ named, variable, ofNumber, ofWord }: Terms): string
   if (variable !== undefined) lines.push(['var.NAME=VALUE', 'value of a variable of the whole instance']);
   const width = Math.max(...lines.map(([term]) => term.length));
   return [
-    'Search terms, which must all hold; a comma between values means "or":',
+    'Search terms, which must all match; a comma between values means "or":',
     ...lines.map(([term, meaning]) => `  ${term.padEnd(width)}  ${meaning}`),
     `A number alone means ${ofNumber}:NUMBER, another word alone ${ofWord}:WORD.`,
   ].join('\n');

@@ -32,7 +32,7 @@ export class ConnectionGuard {
     logger: Logger,
     private readonly runtime: Runtime,
   ) {
-    this.#sentAway = new RefusalLog(logger, 'A client was sent away', runtime);
+    this.#sentAway = new RefusalLog(logger, 'A client was disconnected', runtime);
     this.#tooMany = new RefusalLog(logger, 'A connection was refused: there are too many', runtime);
   }
 

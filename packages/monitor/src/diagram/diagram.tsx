@@ -80,7 +80,7 @@ export function Diagram({ model, look, marks, badges, focus, onPick, moves, labe
   useEffect(() => canvas.current?.show(marks, badges), [drawing, shown]);
 
   if (drawing === 'impossible') {
-    return <p class="nothing no-diagram">This process was deployed without a picture.</p>;
+    return <p class="nothing no-diagram">This process was deployed without a diagram.</p>;
   }
   return (
     <section class={`diagram ${look}`} aria-label={label} data-drawing={drawing}>

@@ -192,19 +192,19 @@ function VariableField({
 function Tries({ tries, onChange }: { tries: number; onChange: (tries: number) => void }) {
   return (
     <div class="field tries">
-      <span>Tries</span>
+      <span>Retries</span>
       <div class="stepper">
         <button
           type="button"
           class="square"
-          aria-label="Fewer tries"
+          aria-label="Fewer retries"
           disabled={tries === 1}
           onClick={() => onChange(tries - 1)}
         >
           <Icon name="minus" size={11} />
         </button>
         <output class="num">{tries}</output>
-        <button type="button" class="square" aria-label="More tries" onClick={() => onChange(tries + 1)}>
+        <button type="button" class="square" aria-label="More retries" onClick={() => onChange(tries + 1)}>
           <Icon name="plus" size={11} />
         </button>
       </div>
@@ -291,6 +291,6 @@ function effectOf(tries: number | undefined, changed: readonly Field[], count: n
   }
   const times = tries === 1 ? 'once more' : `up to ${tries} times`;
   return changed.length === 0
-    ? `Tries ${times}.`
-    : `Changes ${changed.map(({ name }) => name).join(', ')}, then tries ${times}.`;
+    ? `Retries ${times}.`
+    : `Changes ${changed.map(({ name }) => name).join(', ')}, then retries ${times}.`;
 }

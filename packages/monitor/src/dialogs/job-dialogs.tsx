@@ -57,7 +57,7 @@ export function FailJob({ jobKey, elementName }: JobDialogProps) {
         <ActionFoot
           effect={
             retries === 0
-              ? 'Raises an incident, because no tries are left.'
+              ? 'Raises an incident, because no retries are left.'
               : 'Another worker may take it at once.'
           }
           action="Fail job"
@@ -68,7 +68,7 @@ export function FailJob({ jobKey, elementName }: JobDialogProps) {
     >
       <TextField name="Reason" value={reason} onChange={setReason} />
       <TextField
-        name="Tries left"
+        name="Retries left"
         value={tries}
         onChange={setTries}
         complaint={retries === undefined ? 'Needs a whole number, 0 or more.' : undefined}

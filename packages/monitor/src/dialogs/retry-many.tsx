@@ -79,7 +79,7 @@ export function RetryInstances({ count, filter, where, message, command }: Retry
         </div>
       )}
       <ul class="plain">
-        <li>Each failed job gets 1 more try.</li>
+        <li>Each failed job gets 1 more retry.</li>
         <li>Only instances that are in the list when it starts, none that fail later.</li>
         <li>You can pause or stop at any time.</li>
       </ul>

@@ -45,6 +45,6 @@ function newsOf({
       `You see the state of ${shown}. Instances run normally; numbers catch up by themselves.`,
     ];
   }
-  if (state === 'bad') return ['incident', `${word}.`, 'Its instances stand still. Nothing is lost.'];
+  if (state === 'bad') return ['incident', `${word}.`, 'Its instances are blocked. Nothing is lost.'];
   return undefined;
 }

@@ -105,7 +105,7 @@ export function HealthDialog({ health }: { health: Health }) {
   const limit = partitions.reduce((sum, { backPressure }) => sum + (backPressure?.limit ?? 0), 0);
   const line =
     state === 'bad'
-      ? `${health.word}. Its instances stand still; nothing is lost.`
+      ? `${health.word}. Its instances are blocked; nothing is lost.`
       : `${partitions.length === 1 ? 'The partition works' : `All ${partitions.length} partitions work`}. This page is ${behindMs === 0 ? 'up to date' : `${durationText(behindMs)} behind`}.`;
   return (
     <Dialog title="Server" subtitle={line}>

@@ -87,7 +87,7 @@ function wordsOf(
     case 'ELEMENT_TERMINATED':
       return `${name} was ended`;
     case 'JOB_FAILED':
-      return `${name} failed, ${retriesLeft === 1 ? '1 try' : `${retriesLeft ?? 0} tries`} left`;
+      return `${name} failed, ${retriesLeft === 1 ? '1 retry' : `${retriesLeft ?? 0} retries`} left`;
     case 'INCIDENT_CREATED':
       return `${name}: ${text}`;
     case 'INCIDENT_RESOLVED':

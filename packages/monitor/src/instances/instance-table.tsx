@@ -178,7 +178,7 @@ export function InstanceTable({
                 {order.field === 'endDate' ? 'Ended' : 'Started'} {order.order === 'ASC' ? '↑' : '↓'}
               </th>
               {identifiers.name !== undefined && <th class="c-name">{identifiers.name}</th>}
-              <th class="c-at">Stands at</th>
+              <th class="c-at">Current element</th>
               <th>Waits for</th>
             </tr>
           </thead>

@@ -38,7 +38,7 @@ const COMMANDS: Readonly<Record<string, string>> = {
   'JOB COMPLETE': 'Complete job',
   'JOB FAIL': 'Fail job',
   'JOB THROW_ERROR': 'Throw error',
-  'JOB UPDATE_RETRIES': 'Change tries of job',
+  'JOB UPDATE_RETRIES': 'Change retries of job',
   'JOB UPDATE_TIMEOUT': 'Change time of job',
   'VARIABLE_DOCUMENT UPDATE': 'Set variables',
   'MESSAGE PUBLISH': 'Publish message',

@@ -58,7 +58,7 @@ export function Operations() {
       )}
       {finished.length > 0 && <Finished operations={finished} />}
       <section>
-        <h2>What people did</h2>
+        <h2>Audit log</h2>
         <table class="list log">
           <thead>
             <tr>

@@ -57,8 +57,8 @@ export function wordsOf({ elementName, reason }: WaitingPlace, around: MonitorCo
     case 'JOB_BACKOFF':
       return {
         state: 'active',
-        title: `${elementName} tries again ${dueIn(reason.retryDate, around.now)}`,
-        short: `Tries again ${dueIn(reason.retryDate, around.now)}`,
+        title: `${elementName} retries ${dueIn(reason.retryDate, around.now)}`,
+        short: `Retries ${dueIn(reason.retryDate, around.now)}`,
         detail: `${triesText(reason)} ${reason.errorMessage}`.trim(),
         actions: [],
       };
@@ -247,7 +247,7 @@ function whoHas({
 /** `Failed once, 2 tries left.` */
 function triesText({ failures, retries }: { failures: number; retries: number }): string {
   const times = failures === 1 ? 'once' : `${numberText(failures)} times`;
-  return `Failed ${times}, ${retries === 1 ? '1 try' : `${retries} tries`} left.`;
+  return `Failed ${times}, ${retries === 1 ? '1 retry' : `${retries} retries`} left.`;
 }
 
 function dueIn(date: string, now: number): string {

@@ -49,7 +49,7 @@ describe.skipIf(CHROMIUM === undefined)('what people do to an instance', () => {
 
       await place(page, 'charge-card').getByRole('button', { name: 'Fail job…' }).click();
       await dialog.getByLabel('Reason').fill(CARD_ERROR);
-      await dialog.getByText('Raises an incident, because no tries are left.').waitFor();
+      await dialog.getByText('Raises an incident, because no retries are left.').waitFor();
       await dialog.getByRole('button', { name: 'Fail job' }).click();
       await page.getByText('Charge card failed').waitFor();
 

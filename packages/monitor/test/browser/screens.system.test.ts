@@ -52,7 +52,7 @@ const SCREENS: readonly Screen[] = [
     shows: 'because rule 4 matched',
     hasDiagram: true,
   },
-  { name: 'operations', path: () => '/operations', shows: 'What people did', hasDiagram: false },
+  { name: 'operations', path: () => '/operations', shows: 'Audit log', hasDiagram: false },
   { name: 'unknown instance', path: () => '/processes/17', shows: 'There is no instance', hasDiagram: false },
 ];
 

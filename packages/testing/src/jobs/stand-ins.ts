@@ -73,7 +73,7 @@ export class StandIns {
       });
     } catch (error) {
       this.#failure ??= new Error(
-        `The stand-in for jobs of type '${job.type}' has failed: ${String(error)}`,
+        `The mock worker for jobs of type '${job.type}' has failed: ${String(error)}`,
         {
           cause: error,
         },

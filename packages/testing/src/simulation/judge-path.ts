@@ -73,7 +73,7 @@ function waitingForEver({ state, process, early }: SimulatedPath): readonly Foun
     processId: process.id,
     elementIds: [elementId],
     message:
-      `The message '${messageName}' may come before '${elementId}' waits for it. Then it is lost, and the instance waits for ever. ` +
+      `The message '${messageName}' may come before '${elementId}' waits for it. Then it is lost, and the instance waits forever. ` +
       `Let the sender give it a time to live, or let the process wait with a time limit.`,
   }));
 }

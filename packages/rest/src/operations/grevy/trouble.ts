@@ -116,7 +116,7 @@ export const TROUBLE_OPERATIONS = [
   operation({
     method: 'GET',
     path: '/grevy/jobs/{jobKey}/failures',
-    summary: 'The tries of a job that have failed, the newest first',
+    summary: 'The failed attempts of a job, newest first',
     writes: false,
     isShared: true,
     query: { limit: pageLimit },
