@@ -26,6 +26,15 @@ export const OTHER_BROKERS_PAUSE_MS = 50;
 /** Objects of a backup travel to S3 in parts of about this size. */
 export const S3_PART_BYTES = 16 * 1024 * 1024;
 
+/** A connection to S3 on which no byte moves for so long is closed. */
+export const S3_SILENCE_TIMEOUT_MS = 10_000;
+
+/** The pauses before a request to S3 is sent again, after a broken connection or an error of the server. */
+export const S3_RETRY_DELAYS_MS: readonly number[] = [200, 1_000, 3_000];
+
+/** A larger file is not a manifest of a backup, whatever its name. */
+export const MAX_MANIFEST_BYTES = 64 * 1024;
+
 /** A gateway whose process has ended is started again after so long. */
 export const GATEWAY_RESTART_MS = 1_000;
 

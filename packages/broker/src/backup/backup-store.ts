@@ -6,6 +6,6 @@ export interface BackupStore {
   read(name: string): AsyncIterable<Uint8Array>;
   /** Names that begin so. */
   list(prefix: string): Promise<readonly string[]>;
-  /** Does nothing when there is none. */
+  /** Removes the object, and what an interrupted `write` has left of it. Does nothing when there is none. */
   remove(name: string): Promise<void>;
 }

@@ -1,7 +1,7 @@
 /** Backups in a directory. The brokers of a cluster share it, as on a network file system. */
 import { createReadStream } from 'node:fs';
-import { mkdir, open, readdir, rename, rm } from 'node:fs/promises';
-import { dirname, join, relative, sep } from 'node:path';
+import { mkdir, open, readdir, rename, rm, rmdir } from 'node:fs/promises';
+import { dirname, join } from 'node:path';
 import { syncDirectory, systemErrorCode } from '@grevy/log';
 import type { BackupStore } from './backup-store.js';
 
@@ -16,7 +16,7 @@ export class FileBackupStore implements BackupStore {
     await mkdir(dirname(path), { recursive: true });
     const file = await open(path + UNFINISHED, 'w', 0o600);
     try {
-      for await (const piece of bytes) await file.write(piece);
+      for await (const piece of bytes) await file.appendFile(piece);
       await file.sync();
     } finally {
       await file.close();
@@ -30,21 +30,40 @@ export class FileBackupStore implements BackupStore {
   }
 
   async list(prefix: string): Promise<readonly string[]> {
-    const entries = await readdir(this.directory, { recursive: true, withFileTypes: true }).catch(
-      (error: unknown) => {
-        if (systemErrorCode(error) === 'ENOENT') return [];
-        throw error;
-      },
-    );
-    return entries
-      .filter((entry) => entry.isFile() && !entry.name.endsWith(UNFINISHED))
-      .map((entry) => relative(this.directory, join(entry.parentPath, entry.name)).split(sep).join('/'))
-      .filter((name) => name.startsWith(prefix))
-      .sort();
+    return (await this.#namesBelow('', prefix)).sort();
   }
 
   async remove(name: string): Promise<void> {
     await rm(this.#pathOf(name), { force: true });
+    await rm(this.#pathOf(name) + UNFINISHED, { force: true });
+    await this.#removeEmptyDirectories(name);
+  }
+
+  /** Enters only directories that can hold a name with the prefix: others may be large, or not ours to read. */
+  async #namesBelow(parent: string, prefix: string): Promise<string[]> {
+    const entries = await readdir(this.#pathOf(parent), { withFileTypes: true }).catch((error: unknown) => {
+      if (systemErrorCode(error) === 'ENOENT') return [];
+      throw error;
+    });
+    const names: string[][] = [];
+    for (const entry of entries) {
+      const name = parent + entry.name;
+      if (entry.isDirectory() && (name.startsWith(prefix) || prefix.startsWith(`${name}/`))) {
+        names.push(await this.#namesBelow(`${name}/`, prefix));
+      } else if (entry.isFile() && name.startsWith(prefix) && !name.endsWith(UNFINISHED)) {
+        names.push([name]);
+      }
+    }
+    return names.flat();
+  }
+
+  /** The topmost one stays, because another backup may be about to write into it. */
+  async #removeEmptyDirectories(name: string): Promise<void> {
+    const parts = name.split('/');
+    for (let length = parts.length - 1; length > 1; length--) {
+      // It fails for a directory that holds anything.
+      await rmdir(join(this.directory, ...parts.slice(0, length))).catch(() => undefined);
+    }
   }
 
   #pathOf(name: string): string {

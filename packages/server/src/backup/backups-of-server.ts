@@ -32,7 +32,8 @@ export function serverBackups(options: ServerBackupOptions): ServerBackups {
     brokerId: questions?.nodeId ?? 0,
     brokerVersion: COMPATIBLE_VERSION,
     partitionsCount,
-    directory: join(dataDirectory, 'backup'),
+    // Not `backup`: people choose that name for the store itself, whose directories are also named by partition.
+    directory: join(dataDirectory, 'checkpoint-copies.tmp'),
     logger,
   });
   own.failInterrupted().catch((error: unknown) => {

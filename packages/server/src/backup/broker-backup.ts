@@ -8,7 +8,7 @@
  * | hold | the partitions stand still; their logs count up to here |
  * | release | they go on; it fails unless all have stood still until now |
  * | copy | writes logs and checkpoints into the store, in the background |
- * | cancel | ends it at any point |
+ * | cancel | ends it at any point; nothing is written into the store afterwards |
  */
 import { createReadStream } from 'node:fs';
 import { mkdir, readdir, rm } from 'node:fs/promises';
@@ -28,7 +28,7 @@ export interface BrokerBackupOptions {
   readonly brokerId: number;
   readonly brokerVersion: string;
   readonly partitionsCount: number;
-  /** For copies of checkpoints. */
+  /** For copies of checkpoints; what is in it is deleted. */
   readonly directory: string;
   readonly logger: BrokerLogger;
 }
@@ -41,6 +41,8 @@ interface PartitionBackup {
 export class BrokerBackup {
   #parts: readonly PartitionBackup[] = [];
   #backupId: number | undefined;
+  #copying: Promise<void> | undefined;
+  #isCancelled = false;
 
   constructor(private readonly options: BrokerBackupOptions) {}
 
@@ -79,7 +81,7 @@ export class BrokerBackup {
         await this.#operate({ kind: 'release-from-backup' });
         break;
       case 'copy':
-        void this.#copy();
+        this.#copying = this.#copy();
         break;
       case 'cancel':
         await this.#cancel();
@@ -124,7 +126,8 @@ export class BrokerBackup {
     const directory = this.#copyOf(partition);
     const snapshotFiles = await readdir(directory);
     for (const file of snapshotFiles) {
-      await store.write(nameOf(manifest, `snapshot/${file}`), createReadStream(join(directory, file)));
+      const bytes = createReadStream(join(directory, file));
+      await store.write(nameOf(manifest, `snapshot/${file}`), this.#untilCancelled(bytes));
     }
     let firstPosition: number | undefined;
     const batches = async function* () {
@@ -133,13 +136,25 @@ export class BrokerBackup {
         yield batch;
       }
     };
-    await store.write(nameOf(manifest, 'log'), encodeLog(batches()));
+    await store.write(nameOf(manifest, 'log'), this.#untilCancelled(encodeLog(batches())));
     // Without records, the checkpoint has everything.
     firstPosition ??= (manifest.checkpointPosition ?? 0) + 1;
     await this.#note(part, { state: 'COMPLETED', snapshotFiles, firstPosition });
   }
 
+  async *#untilCancelled(bytes: AsyncIterable<Uint8Array>): AsyncGenerator<Uint8Array> {
+    for await (const piece of bytes) {
+      if (this.#isCancelled) throw new Error('The backup was cancelled.');
+      yield piece;
+    }
+  }
+
   async #cancel(): Promise<void> {
+    if (this.#copying !== undefined) {
+      // A copy that went on would bring back a backup that is being deleted.
+      this.#isCancelled = true;
+      return this.#copying;
+    }
     await this.#each(async (part) => {
       await part.partition.operate({ kind: 'release-from-backup' }).catch(() => undefined);
       if (part.manifest.state === 'IN_PROGRESS') await this.#fail(part, 'a partition did not take part');
@@ -153,7 +168,8 @@ export class BrokerBackup {
       await rm(this.#copyOf(partition), { recursive: true, force: true });
     });
     this.#parts = [];
-    this.#backupId = undefined;
+    this.#backupId = this.#copying = undefined;
+    this.#isCancelled = false;
   }
 
   async #fail(part: PartitionBackup, failureReason: string): Promise<void> {

@@ -5,7 +5,7 @@
 import type { BackupStore, BrokerLogger } from '@grevy/broker';
 import { BackupRefusal, type BackupInfo, type Backups } from '@grevy/operations';
 import type { BackupStep } from './broker-backup.js';
-import { backupInfos, readManifests } from './manifest.js';
+import { backupInfos, readManifests, removePartitionBackup } from './manifest.js';
 
 /** All brokers with partitions. */
 export interface BackedUpBrokers {
@@ -47,12 +47,8 @@ export class CoordinatedBackups implements Backups {
 
   async remove(backupId: number): Promise<void> {
     await this.#cancel(backupId);
-    const names = (await this.store.list('')).filter((name) => name.split('/')[1] === String(backupId));
-    // The manifests first: what is left after a failure is no backup.
-    for (const name of names.sort(
-      (one, other) => Number(other.endsWith('.json')) - Number(one.endsWith('.json')),
-    )) {
-      await this.store.remove(name);
+    for (const manifest of await readManifests(this.store)) {
+      if (manifest.backupId === backupId) await removePartitionBackup(this.store, manifest);
     }
   }
 

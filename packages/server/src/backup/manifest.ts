@@ -1,6 +1,8 @@
 /** What a backup says of one partition, and what all of them say together (spec 15 §13.3). */
 import type { BackupStore } from '@grevy/broker';
 import type { BackupInfo, BackupState, PartitionBackupInfo } from '@grevy/operations';
+import { DATA_FILE } from '@grevy/store';
+import { MAX_MANIFEST_BYTES } from '../limits.js';
 
 export interface Manifest extends PartitionBackupInfo {
   readonly backupId: number;
@@ -12,6 +14,12 @@ export interface Manifest extends PartitionBackupInfo {
   readonly snapshotFiles: readonly string[];
 }
 
+const MANIFEST = 'manifest.json';
+const MANIFEST_NAME = /^\d+\/\d+\/\d+\/manifest\.json$/;
+
+/** Every name begins with a partition id, so whatever else shares the store is not even listed. */
+const FIRST_DIGITS = ['1', '2', '3', '4', '5', '6', '7', '8', '9'];
+
 /** Objects of a backup are below the partition, the id and the broker that made it. */
 export function nameOf(
   { partitionId, backupId, brokerId }: Pick<Manifest, 'partitionId' | 'backupId' | 'brokerId'>,
@@ -22,20 +30,57 @@ export function nameOf(
 
 export async function writeManifest(store: BackupStore, manifest: Manifest): Promise<void> {
   const text = new TextEncoder().encode(`${JSON.stringify(manifest, undefined, 2)}\n`);
-  await store.write(nameOf(manifest, 'manifest.json'), once(text));
+  await store.write(nameOf(manifest, MANIFEST), once(text));
 }
 
-/** Those of all backups. */
+/** Those of all backups. Files of others that have the name of a manifest are ignored. */
 export async function readManifests(store: BackupStore): Promise<readonly Manifest[]> {
-  const names = (await store.list('')).filter((name) => /^\d+\/\d+\/\d+\/manifest\.json$/.test(name));
-  return Promise.all(names.map((name) => readManifest(store, name)));
+  const listed = await Promise.all(FIRST_DIGITS.map((digit) => store.list(digit)));
+  const names = listed.flat().filter((name) => MANIFEST_NAME.test(name));
+  const manifests = await Promise.all(names.map((name) => readManifest(store, name)));
+  return manifests.filter((manifest) => manifest !== undefined);
 }
 
-async function readManifest(store: BackupStore, name: string): Promise<Manifest> {
+/** Removes the objects that a manifest names and then the manifest, so that an interrupted removal can be repeated. */
+export async function removePartitionBackup(store: BackupStore, manifest: Manifest): Promise<void> {
+  const failureReason = 'an interrupted deletion. Delete the backup again';
+  // A store that is full must still let backups be deleted.
+  await writeManifest(store, { ...manifest, state: 'FAILED', failureReason }).catch(() => undefined);
+  // A manifest lists the files of its checkpoint only once they are all stored.
+  const snapshotFiles = new Set([DATA_FILE, ...manifest.snapshotFiles]);
+  for (const object of [...[...snapshotFiles].map((file) => `snapshot/${file}`), 'log', MANIFEST]) {
+    await store.remove(nameOf(manifest, object));
+  }
+}
+
+async function readManifest(store: BackupStore, name: string): Promise<Manifest | undefined> {
   const pieces: Uint8Array[] = [];
-  for await (const piece of store.read(name)) pieces.push(piece);
-  // Written by `writeManifest`.
-  return JSON.parse(Buffer.concat(pieces).toString()) as Manifest;
+  let length = 0;
+  for await (const piece of store.read(name)) {
+    length += piece.length;
+    if (length > MAX_MANIFEST_BYTES) return undefined;
+    pieces.push(piece);
+  }
+  try {
+    const content: unknown = JSON.parse(Buffer.concat(pieces).toString());
+    return isManifest(content) && nameOf(content, MANIFEST) === name ? content : undefined;
+  } catch {
+    return undefined;
+  }
+}
+
+function isManifest(content: unknown): content is Manifest {
+  if (typeof content !== 'object' || content === null) return false;
+  const { partitionId, backupId, brokerId, partitionsCount, state, snapshotFiles } = content as Partial<
+    Record<keyof Manifest, unknown>
+  >;
+  return (
+    [partitionId, backupId, brokerId, partitionsCount].every((number) => Number.isSafeInteger(number)) &&
+    typeof state === 'string' &&
+    Array.isArray(snapshotFiles) &&
+    // A path could lead out of the backup, and out of the data directory at a restore.
+    snapshotFiles.every((file) => typeof file === 'string' && /^\w[\w.-]*$/.test(file))
+  );
 }
 
 /** The newest backup first. */

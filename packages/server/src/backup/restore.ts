@@ -38,12 +38,17 @@ export async function restoreBackup(options: RestoreOptions): Promise<void> {
   if (present.length > 0) {
     throw new Error(`The data directory ${dataDirectory} has partitions already: restore into an empty one.`);
   }
+  const existing: readonly string[] = await readdir(dataDirectory).catch(() => []);
   const directory = await DataDirectory.open(dataDirectory, partitionCount);
   try {
     if (sharesLogs(cluster)) await restoreCluster(options, cluster, store, manifests);
     else for (const manifest of manifests) await restorePartition(directory, store, manifest);
   } catch (error) {
-    for (const name of ['partitions', 'nats', 'format.json']) {
+    // What was there before, such as the replicated logs of an earlier cluster, is not ours to remove.
+    for (const name of [
+      'partitions',
+      ...['nats', 'format.json'].filter((each) => !existing.includes(each)),
+    ]) {
       await rm(join(dataDirectory, name), { recursive: true, force: true });
     }
     throw error;

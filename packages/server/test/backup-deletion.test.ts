@@ -1,0 +1,151 @@
+// Deleting a backup removes what its manifests name, and nothing else that shares the store.
+import { mkdirSync, mkdtempSync, readdirSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { dirname, join, relative } from 'node:path';
+import { FileBackupStore } from '@grevy/broker';
+import { afterEach, beforeEach, expect, it, vi } from 'vitest';
+import { serverBackups } from '../src/backup/backups-of-server.js';
+import { CoordinatedBackups } from '../src/backup/coordinated-backups.js';
+import { restoreBackup } from '../src/backup/restore.js';
+
+const logger = { debug: vi.fn(), info: vi.fn(), warn: vi.fn(), error: vi.fn() };
+
+let directory: string;
+beforeEach(() => {
+  directory = mkdtempSync(join(tmpdir(), 'grevy-backup-deletion-'));
+});
+afterEach(() => rmSync(directory, { recursive: true }));
+
+function put(files: Record<string, string>) {
+  for (const [name, content] of Object.entries(files)) {
+    mkdirSync(dirname(join(directory, name)), { recursive: true });
+    writeFileSync(join(directory, name), content);
+  }
+}
+
+const files = () =>
+  readdirSync(directory, { recursive: true, withFileTypes: true })
+    .filter((entry) => entry.isFile())
+    .map((entry) => relative(directory, join(entry.parentPath, entry.name)))
+    .sort();
+
+function backup(backupId: number, base = '', changes = {}) {
+  const manifest = { partitionId: 1, backupId, brokerId: 0, partitionsCount: 1, state: 'COMPLETED' };
+  return {
+    [`${base}1/${backupId}/0/manifest.json`]: JSON.stringify({
+      ...manifest,
+      snapshotFiles: ['data.mdb'],
+      ...changes,
+    }),
+    [`${base}1/${backupId}/0/snapshot/data.mdb`]: 'state',
+    [`${base}1/${backupId}/0/log`]: 'records',
+  };
+}
+
+const backupsIn = (store = new FileBackupStore(directory)) =>
+  new CoordinatedBackups(store, { partitionsCount: 1, leaders: () => '', carryOut: async () => [] }, logger);
+
+/** A server with one partition, whose log is as long as `readLog` says. */
+function serverWith(store: string, readLog: () => AsyncIterable<unknown>) {
+  const partition = {
+    partitionId: 1,
+    status: { confirmedPosition: 1 },
+    operate: async () => undefined,
+    readLog,
+  };
+  return serverBackups({
+    settings: { directory: join(directory, store) },
+    broker: { partitions: [partition] } as never,
+    questions: undefined,
+    partitionsCount: 1,
+    dataDirectory: directory,
+    logger,
+  });
+}
+
+it('keeps other backups, those of servers with a nested base path, and the files of strangers', async () => {
+  const others = {
+    ...backup(11),
+    ...backup(1, 'prod/'),
+    ...backup(1, '2/'),
+    'photos/1/cat.jpg': 'a cat',
+    '1/1/0/notes.txt': 'in the directory of the backup',
+    '2024/1/5/manifest.json': '{"name":"an app"}',
+    '2024/1/5/log': 'of that app',
+    '7/1/0/manifest.json': 'not JSON',
+  };
+  put({ ...backup(1), ...others });
+  expect(await backupsIn().all()).toMatchObject([{ backupId: 11 }, { backupId: 1 }]);
+
+  await backupsIn().remove(1);
+
+  expect(files()).toEqual(Object.keys(others).sort());
+  expect(await backupsIn().all()).toMatchObject([{ backupId: 11 }]);
+});
+
+it('removes what a failed backup has written, although its manifest lists no checkpoint yet', async () => {
+  put({ ...backup(3, '', { state: 'FAILED', snapshotFiles: [] }), '1/3/0/log.unfinished': 'half' });
+  await backupsIn().remove(3);
+  expect(readdirSync(join(directory, '1'))).toEqual([]);
+});
+
+it('does not follow a path in a manifest', async () => {
+  put({ ...backup(3, '', { snapshotFiles: ['../../../../precious'] }), precious: 'data' });
+  await backupsIn().remove(3);
+  expect(files()).toContain('precious');
+});
+
+it('shows a backup whose deletion was interrupted as failed, and deletes the rest next time', async () => {
+  put(backup(3));
+  const store = new FileBackupStore(directory);
+  vi.spyOn(store, 'remove').mockRejectedValueOnce(new Error('the store is down'));
+  await expect(backupsIn(store).remove(3)).rejects.toThrow('the store is down');
+  expect(await backupsIn().all()).toMatchObject([{ backupId: 3, state: 'FAILED' }]);
+
+  await backupsIn().remove(3);
+  expect(files()).toEqual([]);
+});
+
+it('stops a backup that is being copied, so that it does not come back', async () => {
+  let [batches, hasEnded] = [0, false];
+  const backups = serverWith('store', async function* () {
+    try {
+      for (;;)
+        yield { firstPosition: ++batches, lastPosition: batches, payload: new Uint8Array(1024 * 1024) };
+    } finally {
+      hasEnded = true;
+    }
+  });
+  await backups.schedule(1);
+  await expect.poll(() => batches, { interval: 1 }).toBeGreaterThan(2);
+
+  await backups.remove(1);
+
+  expect(hasEnded).toBe(true);
+  expect(files()).toEqual([]);
+});
+
+it('keeps earlier backups when the store is the directory `backup` in the data directory', async () => {
+  put(backup(1, 'backup/'));
+  const backups = serverWith('backup', async function* () {});
+  await backups.schedule(2);
+  await expect
+    .poll(() => backups.all())
+    .toMatchObject([{ backupId: 2, state: 'COMPLETED' }, { backupId: 1 }]);
+  await backups.remove(2);
+  expect(files()).toEqual(Object.keys(backup(1, 'backup/')).sort());
+});
+
+it('keeps what the data directory held before a restore that fails', async () => {
+  put({ ...backup(1, 'store/'), 'data/nats/stream': 'of an earlier cluster' });
+  const restoring = restoreBackup({
+    backupId: 1,
+    backups: { directory: join(directory, 'store') },
+    dataDirectory: join(directory, 'data'),
+    partitionCount: 1,
+    cluster: undefined,
+    report: () => undefined,
+  });
+  await expect(restoring).rejects.toThrow();
+  expect(files().filter((name) => name.startsWith('data/'))).toEqual(['data/lock', 'data/nats/stream']);
+});
