@@ -7,6 +7,7 @@
  *     `exportBatch` is fulfilled; after a crash what was exported last comes again, perhaps cut into other batches.
  *     `(partitionId, position)` identifies a record.
  *  3. A batch whose export fails is passed again, with the same records, until it succeeds.
+ *  4. Only an operator breaks the order, by having refused records exported again: see `RecordBatch.isRetry`.
  */
 import type { Runtime } from '@grevy/protocol';
 import type { ExporterContext } from './exporter-context.js';
@@ -55,6 +56,11 @@ export interface RecordBatch {
   readonly metadata: Uint8Array | undefined;
   /** Aborted when the exporter must end at once; pass it to whatever waits. */
   readonly signal: AbortSignal;
+  /**
+   * True when these records were refused earlier and an operator has them exported again. Their positions are below those
+   * of the batch before: an exporter that keeps its position in the target must leave it as it is.
+   */
+  readonly isRetry?: boolean;
 }
 
 /** A record that the target does not take because of what is in it. */

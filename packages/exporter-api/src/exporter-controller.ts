@@ -20,4 +20,9 @@ export interface ExporterController {
    * stops this exporter until the server is restarted.
    */
   scheduleCancellableTask(delayMs: number, task: () => void | Promise<void>): ScheduledTask;
+  /**
+   * For an exporter that writes in scheduled tasks, where it must not throw: says why it gets no further, or with undefined
+   * that it does again. The server is unhealthy in between. Servers always have it; a controller of a test need not.
+   */
+  reportBlocked?(reason: string | undefined): void;
 }

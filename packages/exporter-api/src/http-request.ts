@@ -22,6 +22,8 @@ export class HttpStatusError extends Error {
   constructor(
     readonly status: number,
     message: string,
+    /** What the server has said, without the address and advice of the message. */
+    readonly reason = '',
   ) {
     super(message);
   }
@@ -65,9 +67,11 @@ export async function httpRequest(url: URL, request: HttpRequest): Promise<strin
   }
   const { status, body } = answer;
   if (status >= 200 && status < 300) return body;
+  const reason = reasonOf(body);
   throw new HttpStatusError(
     status,
-    `${url.origin} answered ${status}: ${reasonOf(body)}${STATUS_ADVICE[status] ?? ''}`,
+    `${url.origin} answered ${status}: ${reason}${STATUS_ADVICE[status] ?? ''}`,
+    reason,
   );
 }
 

@@ -23,3 +23,4 @@ export {
   type ConfigurationShape,
 } from './exporter-configuration.js';
 export { ACCEPT_ALL, type RecordFilter } from './record-filter.js';
+export { repairUnfinishedLine, type AppendedFile } from './unfinished-line.js';

@@ -7,10 +7,8 @@
 import type { ExportedRecord, Exporter, ExporterContext, ExporterController } from '@grevy/exporter-api';
 import { JsonBytes, utf8Bytes } from '@grevy/protocol';
 import { readJsonlConfiguration, type JsonlConfiguration } from './jsonl-configuration.js';
+import { MAX_GATHERED_BYTES } from './limits.js';
 import { RotatedFile } from './rotated-file.js';
-
-/** Bytes that are gathered before they are written. */
-const MAX_GATHERED_BYTES = 256 * 1024;
 
 const LINE_FEED = utf8Bytes('\n');
 
@@ -53,7 +51,6 @@ export class JsonlExporter implements Exporter {
     try {
       await this.#flush();
     } finally {
-      await this.#running?.file.close();
       this.#running = undefined;
     }
   }
@@ -77,11 +74,12 @@ export class JsonlExporter implements Exporter {
     this.#running?.controller.scheduleCancellableTask(delayMs, async () => {
       try {
         await this.#flush();
+        this.#running?.controller.reportBlocked?.(undefined);
       } catch (error) {
         // The lines stay gathered; the next flush or a failing export tries again.
-        this.#reportFailure(
-          `Error on writing records: ${error instanceof Error ? error.message : String(error)}`,
-        );
+        const reason = `Error on writing records: ${error instanceof Error ? error.message : String(error)}`;
+        this.#reportFailure(reason);
+        this.#running?.controller.reportBlocked?.(reason);
       }
       this.#scheduleFlush(delayMs);
     });

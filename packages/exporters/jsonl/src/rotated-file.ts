@@ -1,12 +1,15 @@
 /**
- * A text file that is begun anew when it has grown large; the full ones are kept as `<path>.1`, `<path>.2`, … in the
- * order of time.
+ * A file of records that is begun anew when it has grown large; the full ones are kept as `<path>.1`, `<path>.2`, … in the
+ * order of time. Any number of instances may share a path: each changes the files only while it holds the lock.
  *
- * Invariant: after a start the file ends with a whole line. What a killed process left of a line is cut; the record
- * of that line was not acknowledged and comes again.
+ * Invariant: lines are appended only behind a whole line. What a killed process or a failed write left of a line is cut;
+ * the record of that line was not acknowledged and comes again.
  */
 import { mkdir, open, readdir, rename, rm, type FileHandle } from 'node:fs/promises';
 import { basename, dirname } from 'node:path';
+import { repairUnfinishedLine } from '@grevy/exporter-api';
+import { withLockedFile } from './file-lock.js';
+import { MAX_ROTATION_DIGITS } from './limits.js';
 
 export interface RotatedFileOptions {
   readonly path: string;
@@ -15,81 +18,106 @@ export interface RotatedFileOptions {
   readonly maxFiles: number;
 }
 
-const LINE_FEED = 0x0a;
-const TAIL_BYTES = 64 * 1024;
+/** The JSON of every record begins with this. */
+const RECORD_START = '{"position":';
+
+const ROTATION_NUMBER = new RegExp(`^[1-9]\\d{0,${MAX_ROTATION_DIGITS - 1}}$`);
 
 export class RotatedFile {
-  readonly #options: RotatedFileOptions;
-  #handle: FileHandle;
-  #size: number;
-  /** A failed write may have left a part of a line behind `#size`. */
-  #torn = false;
+  /** Whether the name of the file is known to be durable. */
+  #isNameSynced = false;
 
-  private constructor(options: RotatedFileOptions, handle: FileHandle, size: number) {
-    this.#options = options;
-    this.#handle = handle;
-    this.#size = size;
-  }
+  private constructor(private readonly options: RotatedFileOptions) {}
 
   static async open(options: RotatedFileOptions): Promise<RotatedFile> {
     await mkdir(dirname(options.path), { recursive: true });
-    const handle = await open(options.path, 'a+');
-    try {
-      const size = await sizeOfWholeLines(handle);
-      await handle.truncate(size);
-      return new RotatedFile(options, handle, size);
-    } catch (error) {
-      await handle.close();
-      throw error;
-    }
+    await withLockedFile(options.path, (file) => repairUnfinishedLine(file, RECORD_START));
+    return new RotatedFile(options);
   }
 
   /** Appends whole lines, each with its line feed. They are durable after the next `sync`. */
   async append(lines: Uint8Array): Promise<void> {
-    if (this.#size > 0 && this.#size + lines.length > this.#options.maxFileBytes) await this.#rotate();
-    if (this.#torn) await this.#handle.truncate(this.#size);
-    this.#torn = true;
-    await this.#handle.appendFile(lines);
-    this.#torn = false;
-    this.#size += lines.length;
+    let isWritten = false;
+    while (!isWritten) {
+      isWritten = await withLockedFile(this.options.path, (file) => this.#appendOrRotate(file, lines));
+    }
   }
 
-  sync(): Promise<void> {
-    return this.#handle.datasync();
-  }
-
-  close(): Promise<void> {
-    return this.#handle.close();
-  }
-
-  async #rotate(): Promise<void> {
-    const { path, maxFiles } = this.#options;
-    await this.#handle.sync();
-    const rotated = await rotatedNumbers(path);
-    // It is missing when an attempt before could not begin the new file, on a full disk for instance.
-    await rename(path, `${path}.${(rotated.at(-1) ?? 0) + 1}`).catch(unlessMissing);
-    const full = this.#handle;
-    this.#handle = await open(path, 'a+');
-    this.#size = 0;
-    await full.close();
+  /** Lines that have been rotated away since they were appended were synced by the writer that rotated. */
+  async sync(): Promise<void> {
+    const { path } = this.options;
+    const file = await open(path, 'a');
+    await file.datasync().finally(() => file.close());
+    if (this.#isNameSynced) return;
     await syncDirectory(dirname(path));
-    if (maxFiles === 0) return;
-    const surplus = rotated.slice(0, Math.max(rotated.length + 1 - maxFiles, 0));
+    this.#isNameSynced = true;
+  }
+
+  /** @returns false when the file was full and has been rotated instead */
+  async #appendOrRotate(file: FileHandle, lines: Uint8Array): Promise<boolean> {
+    const size = await repairUnfinishedLine(file, RECORD_START);
+    if (size > 0 && size + lines.length > this.options.maxFileBytes) {
+      await this.#rotate(file);
+      return false;
+    }
+    if (size === 0) this.#isNameSynced = false;
+    try {
+      await file.appendFile(lines);
+      return true;
+    } catch (error) {
+      // All of these lines come again, and readers must not find a part of one meanwhile.
+      await file.truncate(size).catch(() => undefined);
+      throw error;
+    }
+  }
+
+  /** The rename comes last: from then on the next writer may lock a new file. */
+  async #rotate(file: FileHandle): Promise<void> {
+    const { path, maxFiles } = this.options;
+    await file.sync();
+    const numbers = await numbersBeside(path);
+    const own = await newestRotations(path, numbers, maxFiles === 0 ? 1 : Infinity);
+    let next = (own[0] ?? 0) + 1;
+    while (numbers.includes(next)) next += 1;
+    const surplus = maxFiles === 0 ? [] : own.slice(maxFiles - 1);
     for (const number of surplus) await rm(`${path}.${number}`, { force: true });
+    await rename(path, `${path}.${next}`);
+    await syncDirectory(dirname(path));
   }
 }
 
-function unlessMissing(error: unknown): void {
-  if (!(error instanceof Error && 'code' in error && error.code === 'ENOENT')) throw error;
-}
-
-/** Numbers of the full files, ascending. */
-async function rotatedNumbers(path: string): Promise<readonly number[]> {
+/** The numbers of all files that are named like rotated ones, the highest first. */
+async function numbersBeside(path: string): Promise<readonly number[]> {
   const prefix = `${basename(path)}.`;
   return (await readdir(dirname(path)))
     .filter((name) => name.startsWith(prefix) && /^[1-9]\d*$/.test(name.slice(prefix.length)))
     .map((name) => Number(name.slice(prefix.length)))
-    .sort((a, b) => a - b);
+    .sort((a, b) => b - a);
+}
+
+/** Up to `count` of the numbers whose files hold records. The other files are somebody else's, and are never deleted. */
+async function newestRotations(
+  path: string,
+  numbers: readonly number[],
+  count: number,
+): Promise<readonly number[]> {
+  const own: number[] = [];
+  for (const number of numbers) {
+    if (own.length === count) break;
+    if (ROTATION_NUMBER.test(String(number)) && (await holdsRecords(`${path}.${number}`))) own.push(number);
+  }
+  return own;
+}
+
+async function holdsRecords(path: string): Promise<boolean> {
+  try {
+    const file = await open(path, 'r');
+    const start = Buffer.alloc(RECORD_START.length);
+    await file.read(start, 0, start.length, 0).finally(() => file.close());
+    return start.toString() === RECORD_START;
+  } catch {
+    return false;
+  }
 }
 
 /** Makes the new names durable. Windows has no such call and needs none. */
@@ -97,18 +125,4 @@ async function syncDirectory(directory: string): Promise<void> {
   if (process.platform === 'win32') return;
   const handle = await open(directory, 'r');
   await handle.sync().finally(() => handle.close());
-}
-
-/** Length of the file up to and including its last line feed. */
-async function sizeOfWholeLines(handle: FileHandle): Promise<number> {
-  let end = (await handle.stat()).size;
-  while (end > 0) {
-    const start = Math.max(0, end - TAIL_BYTES);
-    const tail = Buffer.alloc(end - start);
-    await handle.read(tail, 0, tail.length, start);
-    const lastLineFeed = tail.lastIndexOf(LINE_FEED);
-    if (lastLineFeed !== -1) return start + lastLineFeed + 1;
-    end = start;
-  }
-  return 0;
 }

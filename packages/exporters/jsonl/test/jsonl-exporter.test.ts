@@ -48,11 +48,16 @@ function record(position: number): AnyRecord {
 
 /** A controller that keeps the acknowledgements and runs scheduled tasks when told. */
 function controllerByHand() {
-  const state = { acknowledged: [] as number[], tasks: [] as (() => void | Promise<void>)[] };
+  const state = {
+    blocked: undefined as string | undefined,
+    acknowledged: [] as number[],
+    tasks: [] as (() => void | Promise<void>)[],
+  };
   const controller: ExporterController = {
     updateLastExportedRecordPosition: (position) => state.acknowledged.push(position),
     getLastExportedRecordPosition: () => -1,
     readMetadata: () => undefined,
+    reportBlocked: (reason) => (state.blocked = reason),
     scheduleCancellableTask: (_delayMs, task) => {
       state.tasks.push(task);
       return { cancel: () => undefined };
@@ -127,10 +132,12 @@ describe('writing', () => {
     const refused = position - 1;
     await runTask();
     expect(warnings).toEqual([expect.stringContaining('Error on writing records')]);
-    expect(state.acknowledged).toEqual([1]);
+    expect(state).toMatchObject({ acknowledged: [1], blocked: expect.stringContaining('ENOENT') as string });
 
     await rename(`${directory}-away`, directory);
     await exporter.export(new ExportedRecord(record(refused)));
+    await runTask();
+    expect(state.blocked).toBeUndefined();
     await exporter.close();
 
     expect((await linesOf(file())).map((line) => JSON.parse(line).position)).toEqual(
@@ -190,6 +197,56 @@ describe('rotation', () => {
     await exporter.close();
     expect(await readdir(directory)).toHaveLength(3);
     expect(JSON.parse((await linesOf(file())).at(-1) ?? '{}').position).toBe(30);
+  });
+});
+
+describe('a file that several partitions share', () => {
+  test('given large records and rotation, then every line is whole and there once', async () => {
+    const writers = await Promise.all([0, 1, 2].map(() => start({ maxFileBytes: 3_000_000 })));
+    const large = (position: number) => ({ ...record(position), rejectionReason: 'x'.repeat(700_000) });
+    await Promise.all(
+      writers.map(async ({ exporter }, writer) => {
+        for (let index = 1; index <= 6; index++)
+          await exporter.export(new ExportedRecord(large(writer * 6 + index)));
+        await exporter.close();
+      }),
+    );
+    const names = await readdir(directory);
+    const lines = (await Promise.all(names.map((name) => linesOf(join(directory, name))))).flat();
+    expect(names).toHaveLength(5);
+    expect(lines.map((line) => JSON.parse(line).position).sort((a, b) => a - b)).toEqual(
+      Array.from({ length: 18 }, (_, index) => index + 1),
+    );
+  });
+
+  test('given another writer that died in the middle of a line, then that line is cut', async () => {
+    const { exporter } = await start();
+    await writeFile(file(), '{"position":1}\n{"position":7,"va');
+    await exporter.export(new ExportedRecord(record(2)));
+    await exporter.close();
+    expect((await linesOf(file())).map((line) => JSON.parse(line).position)).toEqual([1, 2]);
+  });
+});
+
+describe('what others have written', () => {
+  test('given files with names like rotated ones, then they are neither deleted nor replaced', async () => {
+    const others = { 1: 'notes\n', 3: 'more notes\n', 20240131: '{"position":1}\n' };
+    for (const [suffix, text] of Object.entries(others)) await writeFile(`${file()}.${suffix}`, text);
+    const { exporter, runTask } = await start({ maxFileBytes: 1024, maxFiles: 1 });
+    for (let position = 1; position <= 12; position++) {
+      await exporter.export(new ExportedRecord(record(position)));
+      await runTask();
+    }
+    await exporter.close();
+    for (const [suffix, text] of Object.entries(others))
+      expect(await readFile(`${file()}.${suffix}`, 'utf8')).toBe(text);
+    expect(await readdir(directory)).toHaveLength(5);
+  });
+
+  test('given a file whose last line is no record and has no line feed, then it is kept', async () => {
+    await writeFile(file(), 'a heading');
+    await (await start()).exporter.close();
+    expect(await linesOf(file())).toEqual(['a heading']);
   });
 });
 

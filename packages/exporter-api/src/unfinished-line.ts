@@ -1,0 +1,52 @@
+/** For exporters that append lines to a file: repairs what a crash or a full disk has left at its end. */
+
+/** What is needed of a `FileHandle` of Node.js that was opened with `a+`. */
+export interface AppendedFile {
+  stat(): Promise<{ readonly size: number }>;
+  read(
+    target: Uint8Array,
+    offset: number,
+    length: number,
+    position: number,
+  ): Promise<{ readonly bytesRead: number }>;
+  truncate(length: number): Promise<void>;
+  appendFile(text: string): Promise<void>;
+}
+
+const LINE_FEED = 0x0a;
+const TAIL_BYTES = 64 * 1024;
+
+/**
+ * Makes the file end with a whole line. The beginning of one of the caller's own lines is cut off; other text is kept, and
+ * gets a line feed. Nobody else may write meanwhile.
+ * @param lineStart what each of the caller's lines begins with
+ * @returns the size of the file afterwards
+ */
+export async function repairUnfinishedLine(file: AppendedFile, lineStart: string): Promise<number> {
+  const { size } = await file.stat();
+  if (size === 0 || (await bytesAt(file, size - 1, 1))[0] === LINE_FEED) return size;
+  const start = await startOfLastLine(file, size);
+  // After a power failure, blocks that were not written yet read as zeros.
+  const [beginning = ''] = (await bytesAt(file, start, lineStart.length)).toString().split('\0');
+  if (lineStart.startsWith(beginning)) {
+    await file.truncate(start);
+    return start;
+  }
+  await file.appendFile('\n');
+  return size + 1;
+}
+
+async function startOfLastLine(file: AppendedFile, size: number): Promise<number> {
+  for (let end = size; end > 0; end -= TAIL_BYTES) {
+    const start = Math.max(0, end - TAIL_BYTES);
+    const lastLineFeed = (await bytesAt(file, start, end - start)).lastIndexOf(LINE_FEED);
+    if (lastLineFeed !== -1) return start + lastLineFeed + 1;
+  }
+  return 0;
+}
+
+async function bytesAt(file: AppendedFile, position: number, length: number): Promise<Buffer> {
+  const buffer = Buffer.alloc(length);
+  const { bytesRead } = await file.read(buffer, 0, length, position);
+  return buffer.subarray(0, bytesRead);
+}

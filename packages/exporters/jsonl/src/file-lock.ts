@@ -1,0 +1,37 @@
+/**
+ * One writer at a time for a file that partitions on several threads, or several brokers, share. The lock is the operating
+ * system's, so it ends with a process or thread that dies.
+ */
+import { open, stat, type FileHandle } from 'node:fs/promises';
+import { setTimeout as sleep } from 'node:timers/promises';
+import { tryLock } from 'fs-native-extensions';
+import { LOCK_RETRY_MS, LOCK_TIMEOUT_MS } from './limits.js';
+
+/**
+ * Opens the file for appending, and holds its lock during `work`. A missing file is created.
+ * @throws {Error} when another writer keeps the lock for too long
+ */
+export async function withLockedFile<Result>(
+  path: string,
+  work: (file: FileHandle) => Promise<Result>,
+): Promise<Result> {
+  for (let waitedMs = 0; waitedMs < LOCK_TIMEOUT_MS; waitedMs += LOCK_RETRY_MS) {
+    const file = await open(path, 'a+');
+    try {
+      if (tryLock(file.fd) && (await isStillAt(path, file))) return await work(file);
+    } finally {
+      await file.close();
+    }
+    await sleep(LOCK_RETRY_MS);
+  }
+  throw new Error(`Another writer has kept ${path} locked for more than ${LOCK_TIMEOUT_MS} ms.`);
+}
+
+/** The writer before may have rotated the file after it was opened here. */
+async function isStillAt(path: string, file: FileHandle): Promise<boolean> {
+  const [named, opened] = await Promise.all([
+    stat(path, { bigint: true }).catch(() => undefined),
+    file.stat({ bigint: true }),
+  ]);
+  return named?.ino === opened.ino;
+}
