@@ -1,18 +1,10 @@
 /** Sends records as documents in requests for many (spec 04 §B5, §B6). */
 import { HttpStatusError, type RefusedRecord } from '@grevy/exporter-api';
+import { isDocumentFault, type ItemError } from './document-faults.js';
 import type { Documents } from './documents.js';
 import type { SearchClient } from './search-client.js';
 
 const TOO_LARGE = 413;
-
-/** Errors that come from what is in a document, so that the same one is refused again. */
-const DOCUMENT_ERRORS: ReadonlySet<string> = new Set([
-  'document_parsing_exception',
-  'illegal_argument_exception',
-  'mapper_parsing_exception',
-  'max_bytes_length_exceeded_exception',
-  'strict_dynamic_mapping_exception',
-]);
 
 /** What can be done about errors that are not the document's. */
 const ADVICE: Readonly<Record<string, string>> = {
@@ -23,11 +15,7 @@ const ADVICE: Readonly<Record<string, string>> = {
 interface ItemAnswer {
   readonly index?: {
     readonly status: number;
-    readonly error?: {
-      readonly type: string;
-      readonly reason: string;
-      readonly caused_by?: { readonly reason?: string };
-    };
+    readonly error?: ItemError;
   };
 }
 
@@ -69,23 +57,28 @@ export async function sendBulk(
 }
 
 function refusedRecords(documents: Documents, answer: unknown): readonly RefusedRecord[] {
-  const { errors, items: answers = [] } = answer as {
-    readonly errors: boolean;
+  const { errors, items: answers = [] } = (answer ?? {}) as {
+    readonly errors?: boolean;
     readonly items?: readonly ItemAnswer[];
   };
-  if (!errors) return [];
+  if (errors === false) return [];
+  if (errors !== true || !answers.some(({ index }) => index?.error !== undefined)) {
+    throw new Error(
+      "Failed to flush bulk: the response does not say whether the documents were stored. Check the argument 'url'",
+    );
+  }
   const refused: RefusedRecord[] = [];
   const others = new Map<string, { count: number; readonly reason: string }>();
   answers.forEach(({ index }, place) => {
     const error = index?.error;
     const record = documents.records[place];
     if (error === undefined || record === undefined) return;
-    const { type, reason, caused_by: cause } = error;
-    if (DOCUMENT_ERRORS.has(type)) {
-      const details = cause?.reason === undefined ? '' : ` (${cause.reason})`;
+    const { type, caused_by: cause } = error;
+    const reason = (error.reason ?? '') + (typeof cause?.reason === 'string' ? ` (${cause.reason})` : '');
+    if (isDocumentFault(error)) {
       refused.push({
         position: record.position,
-        reason: `the index ${documents.indexOf(record)} refuses it: ${type}: ${reason}${details}`,
+        reason: `the index ${documents.indexOf(record)} refuses it: ${type}: ${reason}`,
       });
       return;
     }

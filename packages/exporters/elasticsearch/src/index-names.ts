@@ -24,6 +24,14 @@ export class IndexNames {
     return `${this.#prefix}_${dashed(valueType)}_${INDEX_VERSION}`;
   }
 
+  /**
+   * Matches the indices of a value type, also those of other 8.x versions. A prefix has no underscore, so the pattern
+   * cannot match the indices of a server whose prefix is longer.
+   */
+  pattern(valueType: ValueType): string {
+    return `${this.#prefix}_${dashed(valueType)}_8.*.*_2*-*-*`;
+  }
+
   /** @param timestamp of the record, in milliseconds; the date is that of UTC */
   index(valueType: ValueType, timestamp: number): string {
     const day = Math.floor(timestamp / DAY_MS);

@@ -5,6 +5,10 @@ import type { SearchClient } from './search-client.js';
 import type { SearchConfiguration } from './search-configuration.js';
 import type { SearchProduct } from './search-product.js';
 import { componentTemplate, indexTemplate } from './templates.js';
+import { EXPORTED_VALUE_TYPES } from './value-mappings.js';
+
+/** Servers take request lines of up to 4,096 bytes (`http.max_initial_line_length`). */
+const MAX_PATTERN_LIST_LENGTH = 3_000;
 
 export interface ServerPreparation {
   readonly client: SearchClient;
@@ -50,17 +54,31 @@ export async function prepareServer(preparation: ServerPreparation): Promise<voi
   if (product.hasLifecycle) await attachPolicy(preparation, retention.enabled ? retention.policyName : null);
 }
 
-/** Indices that are there already follow the policy as well, or none any more. */
+/** The exporter's own indices that are there already follow the policy as well, or none any more. */
 async function attachPolicy(preparation: ServerPreparation, policyName: string | null): Promise<void> {
-  const path = `/${encodeURIComponent(preparation.configuration.index.prefix)}*/_settings?allow_no_indices=true`;
   const settings = { index: { lifecycle: { name: policyName } } };
   try {
-    await put(preparation, 'update indices lifecycle settings', path, settings);
+    for (const patterns of ownIndexPatterns(preparation.names)) {
+      const path = `/${patterns}/_settings?allow_no_indices=true`;
+      await put(preparation, 'update indices lifecycle settings', path, settings);
+    }
   } catch (error) {
     // A server without lifecycle policies has none to take away.
     if (policyName !== null) throw error;
     preparation.logger.debug(error instanceof Error ? error.message : String(error));
   }
+}
+
+/** Lists of patterns with commas between, each short enough for the path of a request. */
+function ownIndexPatterns(names: IndexNames): readonly string[] {
+  const lists: string[] = [];
+  for (const valueType of EXPORTED_VALUE_TYPES) {
+    const pattern = encodeURIComponent(names.pattern(valueType));
+    const last = lists.at(-1);
+    if (last === undefined || last.length + pattern.length > MAX_PATTERN_LIST_LENGTH) lists.push(pattern);
+    else lists[lists.length - 1] = `${last},${pattern}`;
+  }
+  return lists;
 }
 
 async function put(

@@ -57,6 +57,12 @@ export function readSearchConfiguration(
   const { index, retention, bulk } = given;
   if (index.prefix.includes('_'))
     throw new Error(`${name} prefix must not contain underscore. Current value: ${index.prefix}`);
+  // In a pattern, these would name the indices of others. No index can have them in its name.
+  if (/^$|^[-+]|[*?,]/.test(index.prefix)) {
+    throw new Error(
+      `${name} prefix must not be empty, begin with - or +, or contain *, ? or a comma. Current value: ${index.prefix}`,
+    );
+  }
   if (index.numberOfShards < 1)
     throw new Error(`${name} numberOfShards must be >= 1. Current value: ${index.numberOfShards}`);
   if (index.numberOfReplicas < 0)

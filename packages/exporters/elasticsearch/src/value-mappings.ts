@@ -4,7 +4,10 @@
  */
 import type { ValueType } from '@grevy/protocol';
 
-/** `disabled` fields are kept, but cannot be searched; `longKeyword` is searched up to 8,191 characters. */
+/**
+ * `disabled` fields are kept, but cannot be searched. `longKeyword` is for free text: a value above 8,191 characters is kept
+ * but not searched, where a `keyword` would have the whole document refused.
+ */
 export type FieldKind =
   | 'keyword'
   | 'longKeyword'
@@ -29,7 +32,8 @@ export const VALUE_MAPPINGS = {
   JOB: {
     shards: 3,
     fields: {
-      keyword: 'type bpmnProcessId worker tenantId',
+      keyword: 'bpmnProcessId tenantId',
+      longKeyword: 'type worker',
       text: 'elementId errorMessage errorCode',
       long: `
         elementInstanceKey processInstanceKey processDefinitionKey retries retryBackoff recurringTime
@@ -41,7 +45,8 @@ export const VALUE_MAPPINGS = {
   },
   JOB_BATCH: {
     fields: {
-      keyword: 'type worker jobs.type jobs.bpmnProcessId jobs.worker jobs.tenantId tenantIds',
+      keyword: 'jobs.bpmnProcessId jobs.tenantId tenantIds',
+      longKeyword: 'type worker jobs.type jobs.worker',
       long: `
         timeout jobKeys jobs.elementInstanceKey jobs.processInstanceKey jobs.processDefinitionKey
         jobs.retries jobs.retryBackoff jobs.recurringTime
@@ -61,11 +66,13 @@ export const VALUE_MAPPINGS = {
       `,
       keyword: `
         processesMetadata.bpmnProcessId processesMetadata.tenantId
-        decisionRequirementsMetadata.decisionRequirementsId
+        decisionRequirementsMetadata.decisionRequirementsId decisionRequirementsMetadata.tenantId
+        decisionsMetadata.decisionId decisionsMetadata.decisionRequirementsId decisionsMetadata.tenantId
+        formMetadata.formId formMetadata.tenantId tenantId
+      `,
+      longKeyword: `
         decisionRequirementsMetadata.decisionRequirementsName decisionRequirementsMetadata.namespace
-        decisionRequirementsMetadata.tenantId decisionsMetadata.decisionId decisionsMetadata.decisionName
-        decisionsMetadata.decisionRequirementsId decisionsMetadata.tenantId formMetadata.formId
-        formMetadata.tenantId tenantId
+        decisionsMetadata.decisionName
       `,
       long: `
         processesMetadata.version processesMetadata.processDefinitionKey
@@ -99,14 +106,16 @@ export const VALUE_MAPPINGS = {
   },
   DECISION: {
     fields: {
-      keyword: 'decisionId decisionName decisionRequirementsId tenantId',
+      keyword: 'decisionId decisionRequirementsId tenantId',
+      longKeyword: 'decisionName',
       long: 'version decisionKey decisionRequirementsKey',
       boolean: 'duplicate',
     },
   },
   DECISION_REQUIREMENTS: {
     fields: {
-      keyword: 'decisionRequirementsId decisionRequirementsName namespace tenantId',
+      keyword: 'decisionRequirementsId tenantId',
+      longKeyword: 'decisionRequirementsName namespace',
       long: 'decisionRequirementsVersion decisionRequirementsKey',
       text: 'resourceName',
       disabled: 'resource checksum',
@@ -125,12 +134,15 @@ export const VALUE_MAPPINGS = {
   DECISION_EVALUATION: {
     fields: {
       keyword: `
-        decisionId decisionName decisionRequirementsId bpmnProcessId elementId evaluationFailureMessage
-        failedDecisionId evaluatedDecisions.decisionId evaluatedDecisions.decisionName
-        evaluatedDecisions.decisionType evaluatedDecisions.tenantId
-        evaluatedDecisions.evaluatedInputs.inputId evaluatedDecisions.evaluatedInputs.inputName
-        evaluatedDecisions.matchedRules.ruleId evaluatedDecisions.matchedRules.evaluatedOutputs.outputId
-        evaluatedDecisions.matchedRules.evaluatedOutputs.outputName tenantId
+        decisionId decisionRequirementsId bpmnProcessId elementId failedDecisionId
+        evaluatedDecisions.decisionId evaluatedDecisions.decisionType evaluatedDecisions.tenantId
+        evaluatedDecisions.evaluatedInputs.inputId evaluatedDecisions.matchedRules.ruleId
+        evaluatedDecisions.matchedRules.evaluatedOutputs.outputId tenantId
+      `,
+      longKeyword: `
+        decisionName evaluationFailureMessage evaluatedDecisions.decisionName
+        evaluatedDecisions.evaluatedInputs.inputName
+        evaluatedDecisions.matchedRules.evaluatedOutputs.outputName
       `,
       long: `
         decisionVersion decisionKey decisionRequirementsKey processDefinitionKey processInstanceKey
@@ -196,8 +208,8 @@ export const VALUE_MAPPINGS = {
   },
   VARIABLE: {
     fields: {
-      keyword: 'name bpmnProcessId tenantId',
-      longKeyword: 'value',
+      keyword: 'bpmnProcessId tenantId',
+      longKeyword: 'name value',
       long: 'scopeKey processInstanceKey processDefinitionKey',
     },
   },
@@ -217,7 +229,8 @@ export const VALUE_MAPPINGS = {
   },
   MESSAGE: {
     fields: {
-      keyword: 'name messageId tenantId',
+      keyword: 'tenantId',
+      longKeyword: 'name messageId',
       text: 'correlationKey',
       long: 'timeToLive deadline',
       disabled: 'variables',
@@ -232,7 +245,8 @@ export const VALUE_MAPPINGS = {
     fields: {
       integer: 'processInstancePartitionId',
       long: 'processInstanceKey elementInstanceKey messageKey',
-      keyword: 'messageName bpmnProcessId tenantId',
+      keyword: 'bpmnProcessId tenantId',
+      longKeyword: 'messageName',
       text: 'correlationKey',
       disabled: 'variables',
       boolean: 'interrupting',
@@ -241,7 +255,8 @@ export const VALUE_MAPPINGS = {
   PROCESS_MESSAGE_SUBSCRIPTION: {
     fields: {
       long: 'processInstanceKey elementInstanceKey messageKey',
-      keyword: 'messageName bpmnProcessId correlationKey tenantId',
+      keyword: 'bpmnProcessId tenantId',
+      longKeyword: 'messageName correlationKey',
       disabled: 'variables',
       text: 'elementId',
       boolean: 'interrupting',
@@ -250,7 +265,8 @@ export const VALUE_MAPPINGS = {
   MESSAGE_START_EVENT_SUBSCRIPTION: {
     fields: {
       long: 'processDefinitionKey processInstanceKey messageKey',
-      keyword: 'messageName bpmnProcessId startEventId tenantId',
+      keyword: 'bpmnProcessId startEventId tenantId',
+      longKeyword: 'messageName',
       text: 'correlationKey',
       disabled: 'variables',
     },
@@ -264,20 +280,23 @@ export const VALUE_MAPPINGS = {
   },
   SIGNAL: {
     fields: {
-      keyword: 'signalName tenantId',
+      keyword: 'tenantId',
+      longKeyword: 'signalName',
       disabled: 'variables',
     },
   },
   SIGNAL_SUBSCRIPTION: {
     fields: {
-      keyword: 'bpmnProcessId catchEventId signalName tenantId',
+      keyword: 'bpmnProcessId catchEventId tenantId',
+      longKeyword: 'signalName',
       long: 'processDefinitionKey catchEventInstanceKey',
     },
   },
   ESCALATION: {
     fields: {
       long: 'processInstanceKey',
-      keyword: 'escalationCode throwElementId catchElementId tenantId',
+      keyword: 'throwElementId catchElementId tenantId',
+      longKeyword: 'escalationCode',
     },
   },
   ERROR: {

@@ -68,9 +68,90 @@ describe('the first record', () => {
     const exporter = await start({ url, index: { createTemplate: false, numberofshards: '2' } });
     await exporter.play(timers(1));
     expect(seen.map(({ request }) => request.split('?')[0])).toEqual([
-      'PUT /zeebe-record*/_settings',
+      expect.stringMatching(/^PUT \/zeebe-record_job_.*\/_settings$/),
       'POST /_bulk',
     ]);
+  });
+});
+
+describe('the retention policy', () => {
+  const matches = (pattern: string, index: string) =>
+    new RegExp(`^${pattern.replaceAll('.', '\\.').replaceAll('*', '.*')}$`).test(index);
+
+  test.each(['zeebe', 'a-prefix-as-long-as-people-make-them-'.repeat(4)])(
+    'given the prefix %s, then it is attached to the indices of this exporter and to no others',
+    async (prefix) => {
+      const { seen, url } = await answering(() => ({}));
+      const exporter = await start({ url, index: { prefix }, retention: { enabled: true } });
+      await exporter.play(timers(1));
+
+      const requests = seen.map(({ request }) => request).filter((request) => request.includes('/_settings'));
+      const patterns = requests.flatMap((request) => request.split('/')[1]?.split(',') ?? []);
+      const own = ['_job_8.3.13_2024-05-01', '_checkpoint_8.2.7_2023-01-31'];
+      const foreign = [
+        '-prod_job_8.3.13_2024-05-01',
+        's',
+        '_notes',
+        '_job_archive',
+        '_audit_8.3.13_2024-05-01',
+      ];
+      const attached = [...own, ...foreign].filter((name) =>
+        patterns.some((each) => matches(each, prefix + name)),
+      );
+      expect(attached).toEqual(own);
+      expect(Math.max(...requests.map(({ length }) => length))).toBeLessThan(4_096);
+    },
+  );
+});
+
+describe('an item that fails', () => {
+  async function exporterThatGets(error: object) {
+    const body = { errors: true, items: [{ index: { status: 400, error } }] };
+    return start({ url: (await answering((seen) => (isBulk(seen) ? { body } : {}))).url });
+  }
+
+  test.each([
+    [
+      'illegal_argument_exception',
+      'Validation Failed: 1: this action would add [3] total shards, but this cluster',
+    ],
+    ['illegal_argument_exception', 'no write index is defined for alias [zeebe-record-timer]'],
+    ['illegal_argument_exception', 'pipeline with id [enrich] does not exist'],
+    ['illegal_argument_exception', 'Limit of total fields [10] has been exceeded'],
+    ['mapper_parsing_exception', 'Failed to parse mapping: analyzer [words] has not been configured'],
+    ['routing_missing_exception', 'routing is required'],
+    ['index_closed_exception', 'closed'],
+  ])('given %s: %s, then the records are retried', async (type, reason) => {
+    const exporter = await exporterThatGets({ type, reason });
+    await expect(exporter.play(timers(1))).rejects.toThrow(reason);
+    expect(exporter.refused).toEqual([]);
+  });
+
+  test('given a parsing error that a limit of the index has caused, then the records are retried', async () => {
+    const cause = {
+      type: 'illegal_argument_exception',
+      reason: 'Limit of total fields [10] has been exceeded',
+    };
+    const exporter = await exporterThatGets({
+      type: 'document_parsing_exception',
+      reason: 'failed',
+      caused_by: cause,
+    });
+    await expect(exporter.play(timers(1))).rejects.toThrow(cause.reason);
+  });
+
+  test.each([
+    ['illegal_argument_exception', 'Document contains at least one immense term in field="value.elementId"'],
+    ['mapper_parsing_exception', 'failed to parse field [value.dueDate] of type [integer]'],
+  ])('given %s: %s, then the record is refused', async (type, reason) => {
+    const exporter = await exporterThatGets({ type, reason });
+    await exporter.play(timers(1));
+    expect(exporter.refused).toMatchObject([{ position: 1 }]);
+  });
+
+  test('given another service that answers 200 to everything, then nothing counts as exported', async () => {
+    const exporter = await start({ url: (await answering(() => ({ body: { ok: true } }))).url });
+    await expect(exporter.play(timers(1))).rejects.toThrow("Check the argument 'url'");
   });
 });
 
@@ -180,6 +261,7 @@ describe('a server that does not take records', () => {
 
 test.each([
   [{ index: { prefix: 'a_b' } }, 'Elasticsearch prefix must not contain underscore. Current value: a_b'],
+  [{ index: { prefix: 'logs*' } }, 'Elasticsearch prefix must not be empty, begin with - or +, or contain *'],
   [{ index: { numberOfShards: 0 } }, 'Elasticsearch numberOfShards must be >= 1. Current value: 0'],
   [{ index: { numberOfReplicas: '-1' } }, 'Elasticsearch numberOfReplicas must be >= 0. Current value: -1'],
   [

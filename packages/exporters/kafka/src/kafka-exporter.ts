@@ -17,11 +17,16 @@ import { readClientProperties } from './client-properties.js';
 import { readKafkaConfiguration, topicOf, type KafkaConfiguration } from './kafka-configuration.js';
 import { describedFailure, failureKind } from './kafka-failure.js';
 
+/** The only errors that can come from what is in a record. */
+const TOO_LARGE: ReadonlySet<string> = new Set(['MESSAGE_TOO_LARGE', 'RECORD_LIST_TOO_LARGE']);
+
 export class KafkaExporter implements BatchExporter {
   #configuration: KafkaConfiguration | undefined;
   #kafka: Kafka | undefined;
   #producer: Producer | undefined;
   #partitionId = 0;
+  /** A batch comes again when a part of it has failed; the other parts are not sent twice. */
+  readonly #sent = new WeakSet<ExportedRecord>();
 
   configure(context: BatchExporterContext): void {
     const configuration = readKafkaConfiguration(context.configuration);
@@ -50,7 +55,7 @@ export class KafkaExporter implements BatchExporter {
   }
 
   async exportBatch({ records }: RecordBatch): Promise<BatchResult> {
-    return { refused: await this.#send(records) };
+    return { refused: await this.#send(records.filter((record) => !this.#sent.has(record))) };
   }
 
   /** What is too large for one request goes in several. @returns records that are too large by themselves */
@@ -60,15 +65,16 @@ export class KafkaExporter implements BatchExporter {
     const messages = messagesByTopic(records, configuration);
     if (messages.size === 0) return [];
     try {
-      const producer = (this.#producer ??= await this.#connect());
+      const producer = this.#producer ?? (await this.#connect());
       const topicMessages = [...messages].map(([topic, ofTopic]) => ({ topic, messages: ofTopic }));
       await producer.sendBatch({ acks: -1, topicMessages });
+      for (const record of records) this.#sent.add(record);
       return [];
     } catch (error) {
       // A new producer begins with new sequence numbers, which an uncertain one could not.
       await this.close();
       const failure = describedFailure(error, configuration.producer.servers, messages.keys());
-      if (failureKind(error) !== 'MESSAGE_TOO_LARGE') throw failure;
+      if (!TOO_LARGE.has(failureKind(error))) throw failure;
       const [first, ...others] = records;
       if (first === undefined) return [];
       if (others.length === 0) return [{ position: first.position, reason: failure.message }];
@@ -93,6 +99,8 @@ export class KafkaExporter implements BatchExporter {
         ({ partitionMetadata }) =>
           this.#partitionId % partitionMetadata.length,
     });
+    // Known before it connects, so that `close` also ends the sockets of an attempt that fails.
+    this.#producer = producer;
     await producer.connect();
     return producer;
   }

@@ -83,6 +83,25 @@ describe('Kafka', () => {
     ]);
   }, 120_000);
 
+  test('given a server that falls silent, then the export fails, and works again when it is back', async (context) => {
+    if (typeof server === 'string') return context.skip(server);
+    const { address, freeze } = server;
+    const args = {
+      producer: { servers: address, requestTimeoutMs: 1_000 },
+      records: { defaults: { topic: 'silence' } },
+    };
+    const exporter = await PlayedExporter.start(new KafkaExporter(), { args });
+    const exported = (position: number) =>
+      exporter.play([exampleRecord('JOB', { position })]).then(() => 'exported', String);
+    await expect.poll(() => exported(1)).toBe('exported');
+
+    freeze(true);
+    expect(await exported(2).finally(() => freeze(false))).toMatch(/timed out|timeout/);
+
+    await expect.poll(() => exported(2)).toBe('exported');
+    await exporter.stop();
+  }, 120_000);
+
   test('given a topic that there cannot be, then the reason names it and what to do', async (context) => {
     if (typeof server === 'string') return context.skip(server);
     const args = { producer: { servers: server.address }, records: { defaults: { topic: 'my topic' } } };

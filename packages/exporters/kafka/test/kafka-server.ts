@@ -16,6 +16,8 @@ const CLUSTER_ID = 'MkU3OEVBNTcwNTJENDM2Qg';
 
 export interface KafkaServer {
   readonly address: string;
+  /** A frozen server keeps its connections, and answers nothing. */
+  freeze(isFrozen: boolean): void;
   stop(): Promise<void>;
 }
 
@@ -71,6 +73,7 @@ transaction.state.log.min.isr=1
   }
   return {
     address,
+    freeze: (isFrozen) => void server.kill(isFrozen ? 'SIGSTOP' : 'SIGCONT'),
     async stop() {
       server.kill('SIGKILL');
       await once(server, 'exit');

@@ -121,6 +121,36 @@ describe.each(['opensearch', 'elasticsearch'] satisfies SearchServerKind[])('%s'
     await ask('/refused*/_refresh');
     expect((await ask('/refused*/_search')).hits.hits).toHaveLength(2);
   });
+
+  test('given free text that is too long for a term, then its record is indexed', async (context) => {
+    if (typeof server === 'string') return context.skip(server);
+    const args = { url: server.url, index: { prefix: 'long' } };
+    const exporter = await PlayedExporter.start(new Exporter(), { args });
+    const text = 'x'.repeat(40_000);
+    await exporter.play([
+      exampleRecord('DECISION_EVALUATION', { position: 1, value: { evaluationFailureMessage: text } }),
+      exampleRecord('MESSAGE', { position: 2, value: { name: text, messageId: text } }),
+      exampleRecord('PROCESS_MESSAGE_SUBSCRIPTION', { position: 3, value: { correlationKey: text } }),
+    ]);
+    expect(exporter.refused).toEqual([]);
+  });
+
+  test('given a cluster at its shard limit, then records wait until the limit is raised', async (context) => {
+    if (typeof server === 'string') return context.skip(server);
+    const args = { url: server.url, index: { prefix: 'shards' } };
+    const exporter = await PlayedExporter.start(new Exporter(), { args });
+    await exporter.play([exampleRecord('TIMER', { position: 1 })]);
+    const limitShards = (limit: number | null) =>
+      put('/_cluster/settings', { persistent: { 'cluster.max_shards_per_node': limit } });
+    await limitShards(1);
+
+    const jobs = [exampleRecord('JOB', { position: 2 })];
+    await expect(exporter.play(jobs).finally(() => limitShards(null))).rejects.toThrow(/maximum shards open/);
+
+    await exporter.play(jobs);
+    expect(exporter).toMatchObject({ refused: [], last: { position: 2 } });
+  });
+
   test('given an index with another mapping, then the reason names index and field', async (context) => {
     if (typeof server === 'string') return context.skip(server);
     const index = 'other_timer_8.3.13_2023-11-14';

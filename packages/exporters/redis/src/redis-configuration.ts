@@ -21,6 +21,8 @@ const DEFAULTS = {
   deleteAfterAcknowledge: false,
   batchSize: 250,
   batchCycleMillis: 500,
+  /** A connection on which no reply arrives for so long is replaced. */
+  requestTimeoutMs: 5_000,
 };
 
 export interface RedisConfiguration extends Omit<typeof DEFAULTS, 'format'> {
@@ -49,6 +51,11 @@ export function readRedisConfiguration(
   if (!/^rediss?:\/\//.test(settings.remoteAddress)) {
     throw new Error(
       `Expected argument 'remoteAddress' to be like redis://localhost:6379, but was '${settings.remoteAddress}'.`,
+    );
+  }
+  if (!(settings.requestTimeoutMs >= 1)) {
+    throw new Error(
+      `Expected argument 'requestTimeoutMs' to be at least 1, but was ${settings.requestTimeoutMs}.`,
     );
   }
   const valueTypes = words(settings.enabledValueTypes);

@@ -1,10 +1,20 @@
 /**
  * Exports records into Redis streams, one for each value type, in the form that readers of the community's exporter know
  * (spec 21 §4).
+ *
+ * Invariant: after any failure the connection is replaced. After a failover the old one leads to a read-only replica, or to
+ * nothing, and only a new one finds the primary behind the address.
  */
-import type { BatchExporter, BatchExporterContext, ExporterLogger, RecordBatch } from '@grevy/exporter-api';
+import type {
+  BatchExporter,
+  BatchExporterContext,
+  ExportedRecord,
+  ExporterLogger,
+  RecordBatch,
+} from '@grevy/exporter-api';
 import type { Runtime, Timer } from '@grevy/protocol';
 import { Redis } from 'ioredis';
+import { CONNECT_TIMEOUT_MS, KEEP_ALIVE_MS } from './limits.js';
 import { encodeRecord, hasMessage } from './record-messages.js';
 import { readRedisConfiguration, type RedisConfiguration } from './redis-configuration.js';
 import { cleanStreams } from './stream-cleanup.js';
@@ -22,6 +32,8 @@ export class RedisExporter implements BatchExporter {
   #connectionFailure: Error | undefined;
   #cleanup: Timer | undefined;
   readonly #streams = new Set<string>();
+  /** A batch comes again when a part of it has failed; the entries that were added are not added twice. */
+  readonly #added = new WeakSet<ExportedRecord>();
 
   configure(context: BatchExporterContext): void {
     const { logger, runtime } = context;
@@ -46,24 +58,29 @@ export class RedisExporter implements BatchExporter {
   async exportBatch({ records }: RecordBatch): Promise<void> {
     const { configuration, runtime } = this.#configured();
     const { name, format, acceptIntent } = configuration;
-    const redis = (this.#redis ??= this.#connect());
+    const wanted = records.filter((record) => acceptIntent(record.envelope) && !this.#added.has(record));
     const now = String(runtime.now());
-    const pipeline = redis.pipeline();
-    for (const exported of records) {
-      const { envelope } = exported;
-      if (!acceptIntent(envelope)) continue;
-      const stream = `${name}:${envelope.valueType}`;
+    const pipeline = this.#connection().pipeline();
+    if (this.#cleanup === undefined) this.#scheduleCleanup();
+    for (const exported of wanted) {
+      const stream = `${name}:${exported.valueType}`;
       this.#streams.add(stream);
       const value = format === 'json' ? exported.toJson() : Buffer.from(encodeRecord(exported));
       pipeline.xadd(stream, '*', now, value);
     }
-    const failure = (await pipeline.exec())?.find(([error]) => error !== null)?.[0];
-    if (failure) throw this.#described(failure);
+    const replies = (await pipeline.exec()) ?? [];
+    const failure = replies.find(([error]) => error !== null)?.[0];
+    if (!failure) return;
+    for (const [index, record] of wanted.entries()) if (replies[index]?.[0] === null) this.#added.add(record);
+    const described = this.#described(failure);
+    this.#disconnect();
+    throw described;
   }
 
   close(): void {
     this.#cleanup?.cancel();
-    this.#redis?.disconnect();
+    this.#cleanup = undefined;
+    this.#disconnect();
   }
 
   #configured(): Running {
@@ -71,18 +88,27 @@ export class RedisExporter implements BatchExporter {
     return this.#running;
   }
 
-  #connect(): Redis {
-    const { configuration } = this.#configured();
-    // The engine tries again itself, and says so.
-    const redis = new Redis(configuration.remoteAddress, { maxRetriesPerRequest: 1 });
+  #connection(): Redis {
+    if (this.#redis !== undefined && this.#redis.status !== 'end') return this.#redis;
+    const { remoteAddress, requestTimeoutMs } = this.#configured().configuration;
+    const redis = new Redis(remoteAddress, {
+      connectTimeout: CONNECT_TIMEOUT_MS,
+      socketTimeout: requestTimeoutMs,
+      keepAlive: KEEP_ALIVE_MS,
+      // The engine retries, and reports it. The client would hide the outage and send commands twice.
+      retryStrategy: () => null,
+    });
     redis.on('error', (error: Error) => {
-      this.#connectionFailure = error;
+      if (this.#redis === redis) this.#connectionFailure = error;
     });
-    redis.on('ready', () => {
-      this.#connectionFailure = undefined;
-    });
-    this.#scheduleCleanup(redis);
+    this.#connectionFailure = undefined;
+    this.#redis = redis;
     return redis;
+  }
+
+  #disconnect(): void {
+    this.#redis?.disconnect();
+    this.#redis = undefined;
   }
 
   #described(failure: Error): Error {
@@ -94,15 +120,16 @@ export class RedisExporter implements BatchExporter {
     return new Error(`${address} has not taken the records: ${message}${advice}`, { cause: failure });
   }
 
-  #scheduleCleanup(redis: Redis): void {
+  #scheduleCleanup(): void {
     const { configuration, logger, runtime } = this.#configured();
     this.#cleanup = runtime.after(configuration.cleanupCycleInSeconds * 1_000, () => {
-      cleanStreams(redis, this.#streams, configuration, runtime.now())
+      cleanStreams(this.#connection(), this.#streams, configuration, runtime.now())
         .catch((error: unknown) => {
           logger.warn(`Old entries could not be removed: ${String(error)}`);
+          this.#disconnect();
         })
         .finally(() => {
-          this.#scheduleCleanup(redis);
+          if (this.#cleanup !== undefined) this.#scheduleCleanup();
         });
     });
   }

@@ -1,12 +1,14 @@
 import { spawn, spawnSync } from 'node:child_process';
 import { once } from 'node:events';
 import { mkdtemp, rm } from 'node:fs/promises';
+import { connect, createServer, type AddressInfo, type Socket } from 'node:net';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
+import { ExportedRecord } from '@grevy/exporter-api';
 import { exampleRecord, exampleRecords, PlayedExporter } from '@grevy/exporter-api/testing';
 import { Redis } from 'ioredis';
 import protobuf from 'protobufjs';
-import { afterAll, beforeAll, beforeEach, describe, expect, test } from 'vitest';
+import { afterAll, beforeAll, beforeEach, describe, expect, onTestFinished, test } from 'vitest';
 import { freePorts } from '../../elasticsearch/test/free-ports.js';
 import { RedisExporter } from '../src/redis-exporter.js';
 
@@ -130,6 +132,62 @@ describe.skipIf(!hasRedis)('Redis', () => {
       await exporter.stop();
       await redis.config('SET', 'requirepass', '');
     }
+  });
+
+  /** An exporter behind an address that leads to the server, as that of a load balancer does. */
+  async function exporterBehindProxy() {
+    const clients: Socket[] = [];
+    const proxy = createServer((client) => {
+      clients.push(client.on('error', () => undefined));
+      const server = connect(Number(new URL(url).port), '127.0.0.1').on('error', () => undefined);
+      client
+        .on('close', () => server.destroy())
+        .pipe(server)
+        .pipe(client);
+    }).listen(0, '127.0.0.1');
+    await once(proxy, 'listening');
+    const remoteAddress = `redis://127.0.0.1:${(proxy.address() as AddressInfo).port}`;
+    const exporter = await PlayedExporter.start(new RedisExporter(), {
+      args: { remoteAddress, requestTimeoutMs: 2_000 },
+    });
+    onTestFinished(async () => {
+      await exporter.stop();
+      for (const client of clients) client.destroy();
+      proxy.close();
+    });
+    await exporter.play([exampleRecord('JOB', { position: 1 })]);
+    return { exporter, connection: clients[0]!.unpipe() };
+  }
+
+  test.each([
+    ['falls silent', () => undefined, /timeout/i],
+    [
+      'leads to a replica after a failover',
+      (socket: Socket) => socket.write('-READONLY a replica\r\n'),
+      /READONLY/,
+    ],
+  ])('given a connection that %s, then the next attempt takes a new one', async (_, respond, reason) => {
+    const { exporter, connection } = await exporterBehindProxy();
+    connection.on('data', () => respond(connection)).resume();
+    const second = [exampleRecord('JOB', { position: 2 })];
+    await expect(exporter.play(second)).rejects.toThrow(reason);
+    await exporter.play(second);
+    expect(await redis.xlen('zeebe:JOB')).toBe(2);
+  });
+
+  test('given one stream that cannot be written, then the entries of the others are not added again', async () => {
+    await redis.set('zeebe:TIMER', 'not a stream');
+    const exporter = new RedisExporter();
+    const played = await PlayedExporter.start(exporter, { args: { remoteAddress: url } });
+    const records = [exampleRecord('JOB'), exampleRecord('TIMER')].map(
+      (record) => new ExportedRecord(record),
+    );
+    const batch = { records, metadata: undefined, signal: new AbortController().signal };
+    await expect(exporter.exportBatch(batch)).rejects.toThrow('WRONGTYPE');
+    await redis.del('zeebe:TIMER');
+    await exporter.exportBatch(batch);
+    await played.stop();
+    expect([await redis.xlen('zeebe:JOB'), await redis.xlen('zeebe:TIMER')]).toEqual([1, 1]);
   });
 
   test('given no server, then the reason says so', async () => {

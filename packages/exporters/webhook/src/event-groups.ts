@@ -26,8 +26,7 @@ export interface EventGroups {
 export function groupEvents(records: readonly ExportedRecord[]): EventGroups {
   const groups = new Map<string, EventGroup>();
   for (const first of records) {
-    const { valueType, intent, value } = first.record;
-    const common = { valueType, intent, ...sharedFields(value) };
+    const common = commonFields(first);
     const id = JSON.stringify(common);
     const group = groups.get(id);
     if (group === undefined) groups.set(id, { ...common, count: 1, first });
@@ -38,6 +37,21 @@ export function groupEvents(records: readonly ExportedRecord[]): EventGroups {
     groups: sorted.slice(0, MAX_GROUPS),
     others: sorted.slice(MAX_GROUPS).reduce((sum, { count }) => sum + count, 0),
   };
+}
+
+/** Divides the events into two parts without dividing a group; undefined when all are of one group. */
+export function splitByGroup(
+  records: readonly ExportedRecord[],
+): readonly (readonly ExportedRecord[])[] | undefined {
+  const idOf = (record: ExportedRecord) => JSON.stringify(commonFields(record));
+  const ids = [...new Set(records.map(idOf))];
+  if (ids.length < 2) return undefined;
+  const firstHalf = new Set(ids.slice(0, ids.length / 2));
+  return [true, false].map((isFirst) => records.filter((record) => firstHalf.has(idOf(record)) === isFirst));
+}
+
+function commonFields({ record }: ExportedRecord): Omit<EventGroup, 'count' | 'first'> {
+  return { valueType: record.valueType, intent: record.intent, ...sharedFields(record.value) };
 }
 
 function sharedFields(value: object): Partial<Record<'bpmnProcessId' | 'elementId' | 'errorType', string>> {

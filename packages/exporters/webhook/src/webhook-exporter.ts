@@ -5,23 +5,22 @@
  */
 import {
   httpRequest,
-  HttpStatusError,
   type BatchExporter,
   type BatchExporterContext,
   type BatchResult,
   type ExportedPosition,
+  type ExportedRecord,
   type RecordBatch,
+  type RefusedRecord,
 } from '@grevy/exporter-api';
 import type { Runtime } from '@grevy/protocol';
-import { groupEvents } from './event-groups.js';
+import { groupEvents, splitByGroup } from './event-groups.js';
 import { messageBody, signatureHeaders } from './message.js';
+import { isMessageFault } from './message-faults.js';
 import { readWebhookConfiguration, type WebhookConfiguration } from './webhook-configuration.js';
 
 /** Gathered at most: enough for a burst of incidents, whose records are small. */
 const MAX_GATHERED = { records: 50_000, jsonLength: 64 * 1024 * 1024 };
-
-/** Answers that say that the message itself is wrong. */
-const REFUSALS: ReadonlySet<number> = new Set([400, 413, 422]);
 
 interface Running extends WebhookConfiguration {
   readonly partitionId: number;
@@ -32,6 +31,8 @@ export class WebhookExporter implements BatchExporter {
   #running: Running | undefined;
   /** Epoch milliseconds; earlier events are not reported. */
   #since = 0;
+  /** A batch comes again when a part of it has failed; the other parts are not posted twice. */
+  readonly #posted = new WeakSet<ExportedRecord>();
 
   configure(context: BatchExporterContext): void {
     const { partitionId, runtime } = context;
@@ -51,36 +52,53 @@ export class WebhookExporter implements BatchExporter {
   }
 
   async exportBatch({ records, signal }: RecordBatch): Promise<BatchResult> {
-    if (this.#running === undefined) throw new Error('The exporter was not configured.');
-    const { url, events, key, authorization, requestTimeoutMs, partitionId, runtime } = this.#running;
-    const metadata = Buffer.from(String(this.#since));
-    const wanted = records.filter(
-      ({ record: { valueType, intent, timestamp } }) =>
-        timestamp >= this.#since && events.get(valueType)?.has(intent) === true,
-    );
-    const [first] = wanted;
-    if (first === undefined) return { metadata };
-    const now = runtime.now();
-    const body = messageBody(groupEvents(wanted), partitionId, now);
-    // The same when the message is sent again, so that receivers can tell.
-    const id = `${partitionId}-${first.record.position}-${wanted.length}`;
+    const { events } = this.#configured();
+    const wanted = records.filter((exported) => {
+      const { valueType, intent, timestamp } = exported.record;
+      const isReported = timestamp >= this.#since && events.get(valueType)?.has(intent) === true;
+      return isReported && !this.#posted.has(exported);
+    });
+    const refused = wanted.length === 0 ? [] : await this.#deliver(wanted, signal);
+    return { metadata: Buffer.from(String(this.#since)), refused };
+  }
+
+  /** A message that is rejected is divided, until it is known which group is at fault. @returns the events of those */
+  async #deliver(records: readonly ExportedRecord[], signal: AbortSignal): Promise<readonly RefusedRecord[]> {
     try {
-      await httpRequest(url, {
-        method: 'POST',
-        headers: {
-          'content-type': 'application/json',
-          ...(authorization === '' ? {} : { authorization }),
-          ...signatureHeaders(id, body, key, now),
-        },
-        body,
-        timeoutMs: requestTimeoutMs,
-        signal,
-      });
+      await this.#post(records, signal);
+      for (const record of records) this.#posted.add(record);
+      return [];
     } catch (error) {
-      if (!(error instanceof HttpStatusError) || !REFUSALS.has(error.status)) throw error;
-      const reason = error.message;
-      return { metadata, refused: wanted.map(({ record: { position } }) => ({ position, reason })) };
+      if (!isMessageFault(error)) throw error;
+      const parts = splitByGroup(records);
+      if (parts === undefined) return records.map(({ position }) => ({ position, reason: error.message }));
+      const refused: (readonly RefusedRecord[])[] = [];
+      for (const part of parts) refused.push(await this.#deliver(part, signal));
+      return refused.flat();
     }
-    return { metadata };
+  }
+
+  async #post(records: readonly ExportedRecord[], signal: AbortSignal): Promise<void> {
+    const { url, key, authorization, requestTimeoutMs, partitionId, runtime } = this.#configured();
+    const now = runtime.now();
+    const body = messageBody(groupEvents(records), partitionId, now);
+    // The same when the message is sent again, so that receivers can tell.
+    const id = [partitionId, records[0]?.position, records.length].join('-');
+    await httpRequest(url, {
+      method: 'POST',
+      headers: {
+        'content-type': 'application/json',
+        ...(authorization === '' ? {} : { authorization }),
+        ...signatureHeaders(id, body, key, now),
+      },
+      body,
+      timeoutMs: requestTimeoutMs,
+      signal,
+    });
+  }
+
+  #configured(): Running {
+    if (this.#running === undefined) throw new Error('The exporter was not configured.');
+    return this.#running;
   }
 }

@@ -3,6 +3,7 @@ import { once } from 'node:events';
 import { createServer, type IncomingHttpHeaders } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import { text } from 'node:stream/consumers';
+import { ExportedRecord } from '@grevy/exporter-api';
 import { exampleRecord, PlayedExporter } from '@grevy/exporter-api/testing';
 import { expect, onTestFinished, test } from 'vitest';
 import { WebhookExporter } from '../src/webhook-exporter.js';
@@ -12,12 +13,12 @@ interface Message {
   readonly body: string;
 }
 
-async function receiver(status = 204) {
+async function receiver(status: number | ((body: string) => number) = 204, reason = '') {
   const messages: Message[] = [];
   const server = createServer((request, response) => {
     void text(request).then((body) => {
       messages.push({ headers: request.headers, body });
-      response.writeHead(status).end();
+      response.writeHead(typeof status === 'number' ? status : status(body)).end(reason);
     });
   }).listen(0, '127.0.0.1');
   await once(server, 'listening');
@@ -92,6 +93,33 @@ test('given a receiver that is away, then the message stays due; one that refuse
   });
   await strict.play([incident(1)]);
   expect(strict.refused).toMatchObject([{ position: 1 }]);
+});
+
+test.each([
+  [404, 'no such route'],
+  [401, ''],
+  [400, 'invalid signature'],
+  [400, 'Client sent an HTTP request to an HTTPS server.'],
+  [400, '<html><body>Bad Request</body></html>'],
+])(
+  'given the response %i %s, which is not about the events, then they are retried',
+  async (status, reason) => {
+    const { url } = await receiver(status, reason);
+    const exporter = await PlayedExporter.start(new WebhookExporter(), { args: { url } });
+    await expect(exporter.play([incident(1)])).rejects.toThrow(`answered ${status}`);
+  },
+);
+
+test('given one event that the receiver rejects, then the others are posted, and only once', async () => {
+  const { messages, url } = await receiver((body) => (body.includes('poison') ? 422 : 204));
+  const exporter = new WebhookExporter();
+  await PlayedExporter.start(exporter, { args: { url } });
+  const records = ['pack', 'poison', 'ship'].map((id, index) => new ExportedRecord(incident(index + 1, id)));
+  const batch = { records, metadata: undefined, signal: new AbortController().signal };
+  await exporter.exportBatch(batch);
+  expect((await exporter.exportBatch(batch)).refused).toMatchObject([{ position: 2 }]);
+  const taken = messages.filter(({ body }) => !body.includes('poison'));
+  expect(taken.map(({ body }) => /element (\w+)/.exec(body)?.[1])).toEqual(['pack', 'ship']);
 });
 
 test.each([
