@@ -12,12 +12,12 @@ export {
   type StartedReadModel,
 } from './start-read-model.js';
 export { MergedReadModel } from './merging/merged-read-model.js';
-export { ReadModelUnavailableError, type Part, type PartSource } from './merging/parts.js';
+export type { Part, PartSource } from './merging/parts.js';
 export { answerRequest } from './requests/answer-request.js';
 export type { PositionRequest, Request as ReadModelRequest } from './requests/request.js';
 export { RequestingReadModel } from './requests/requesting-read-model.js';
 export { like } from './search/pattern.js';
-export { ReadModelError } from './storage/open-database.js';
+export { ReadModelError, ReadModelUnavailableError } from './storage/open-database.js';
 export type { NewIncident, NewIncidents } from './projection/new-incidents.js';
 export type { Past } from './restoring/restore.js';
 export type * from './restoring/running-state.js';

@@ -52,6 +52,10 @@ export interface StartedReadModel extends Gaps {
     /** The engine never waits for it: what it misses is restored at the next start. */
     readonly lag: { readonly maxRecords: number; readonly then: 'give-up-exporter' };
   };
+  /** Why it cannot be written or read at present; undefined while it works. */
+  failure(): string | undefined;
+  /** Gives it the state of its exporters, which only the broker knows. While they fail, queries are rejected. */
+  watchWriting(writeFailure: () => string | undefined): void;
   /** Copies the file as it is now; the target must not exist. A new read model may begin with it. */
   copyInto(target: string): Promise<void>;
   /** Calls when incidents have come up, a moment later; there is one listener. */
@@ -89,6 +93,10 @@ export async function startReadModel(options: ReadModelOptions): Promise<Started
       lag: { maxRecords: MAX_RECORDS_BEHIND, then: 'give-up-exporter' },
     },
     ...gapsOf(file, runtime),
+    failure: () => readModel.failure,
+    watchWriting: (writeFailure) => {
+      readModel.watchWriting(writeFailure);
+    },
     async copyInto(target) {
       // Searches do not wait for it.
       const thread = new AnsweringThread(file);

@@ -164,7 +164,9 @@ class OpenReadModel {
       work();
       if (this.#isFailing) this.logger.info('The read model is written again.');
       this.#isFailing = false;
+      this.controller.reportBlocked?.(undefined);
     } catch (error) {
+      this.controller.reportBlocked?.(this.#complaint(error));
       if (isDamage(error)) markDamaged(this.settings.file);
       if (!this.#isFailing) this.logger.error(this.#complaint(error));
       this.#isFailing = true;
@@ -176,7 +178,7 @@ class OpenReadModel {
     const message = error instanceof Error ? error.message : String(error);
     const advice = isDamage(error)
       ? 'The file is damaged. The next start of the server moves it aside and begins a new one.'
-      : 'Searches show nothing newer until it succeeds; it is tried again every second.';
+      : 'Searches are unavailable until it succeeds; it is retried every second.';
     return `Cannot write the read model ${this.settings.file}: ${message}. ${advice}`;
   }
 }

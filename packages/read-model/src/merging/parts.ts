@@ -3,7 +3,7 @@ import type { Change } from '../progress.js';
 import { keyFromText, partitionOfKey } from '@grevy/protocol';
 import type { Questions } from '../questions/questions.js';
 import type { ReadModel } from '../read-model.js';
-import { ReadModelError } from '../storage/open-database.js';
+import { ReadModelUnavailableError } from '../storage/open-database.js';
 
 export interface Part {
   readonly partitionIds: readonly number[];
@@ -20,9 +20,6 @@ export interface PartSource {
   onChange(listener: (change: Change) => void): () => void;
   close(): Promise<void>;
 }
-
-/** It is there, but whoever has it cannot be asked now. */
-export class ReadModelUnavailableError extends ReadModelError {}
 
 /** Definitions are deployed there, and have their keys from there. */
 const DEPLOYMENT_PARTITION = 1;

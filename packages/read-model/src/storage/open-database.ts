@@ -10,6 +10,9 @@ export class ReadModelError extends Error {
   override readonly name = 'ReadModelError';
 }
 
+/** It cannot answer at present: its file cannot be read or written, or the broker that has it is unreachable. */
+export class ReadModelUnavailableError extends ReadModelError {}
+
 /**
  * Opens the file for writing; a missing one is made.
  * @throws {ReadModelError} when it belongs to a newer version, or is no read model

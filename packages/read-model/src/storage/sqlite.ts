@@ -2,6 +2,7 @@
  * SQLite: the one that is built into Node.js where there is one, else the same interface from a package (ADR 48).
  * The only file that knows which.
  */
+import { withPlainParameters } from './numbered-parameters.js';
 
 export type SqlValue = null | number | bigint | string | Uint8Array;
 export type SqlRow = Record<string, SqlValue>;
@@ -29,7 +30,25 @@ const { DatabaseSync } = await load();
 
 /** @throws {Error} of SQLite when the file cannot be opened or is no database */
 export function connect(file: string, readOnly: boolean): Database {
-  return new DatabaseSync(file, { readOnly });
+  const database = new DatabaseSync(file, { readOnly });
+  return {
+    exec: (sql) => database.exec(sql),
+    prepare: (sql) => prepare(database, sql),
+    function: (name, call) => database.function(name, call),
+    close: () => database.close(),
+  };
+}
+
+function prepare(database: Database, sql: string): Statement {
+  const plain = withPlainParameters(sql);
+  if (plain === undefined) return database.prepare(sql);
+  const statement = database.prepare(plain.sql);
+  const spread = (given: readonly SqlValue[]) => plain.argumentIndexes.map((index) => given[index] ?? null);
+  return {
+    run: (...given) => statement.run(...spread(given)),
+    get: (...given) => statement.get(...spread(given)),
+    all: (...given) => statement.all(...spread(given)),
+  };
 }
 
 /** Node.js warns that its module is experimental; that tells the people who run a server nothing. */

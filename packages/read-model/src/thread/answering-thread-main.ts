@@ -2,6 +2,7 @@
 import { parentPort, workerData } from 'node:worker_threads';
 import { QueryError } from '../query.js';
 import { LongSearch } from '../storage/long-search.js';
+import { exceedsStatementLimit, isStorageFailure } from '../storage/storage-failure.js';
 import { Answers } from './answers.js';
 import type { FromThread, ToThread } from './messages.js';
 
@@ -14,13 +15,18 @@ port.on('message', ({ id, request }: ToThread) => {
   try {
     message = { id, ok: true, answer: answers.to(request) };
   } catch (error) {
-    const text = error instanceof Error ? error.message : String(error);
-    message = { id, ok: false, error: kindOf(error), message: text };
+    message = { id, ok: false, ...failureOf(error) };
   }
   port.postMessage(message);
 });
 
-function kindOf(error: unknown) {
-  if (error instanceof LongSearch) return 'LongSearch';
-  return error instanceof QueryError ? 'QueryError' : undefined;
+function failureOf(error: unknown): Pick<Extract<FromThread, { ok: false }>, 'error' | 'message'> {
+  const message = error instanceof Error ? error.message : String(error);
+  if (error instanceof LongSearch) return { error: 'LongSearch', message };
+  if (error instanceof QueryError) return { error: 'QueryError', message };
+  if (exceedsStatementLimit(error)) {
+    const advice = 'The search has too many values or conditions; divide it into several';
+    return { error: 'QueryError', message: `${advice} (a limit of SQLite: ${message}).` };
+  }
+  return { error: isStorageFailure(error) ? 'StorageFailure' : undefined, message };
 }

@@ -2,7 +2,7 @@
 import { Worker } from 'node:worker_threads';
 import { QueryError } from '../query.js';
 import { LongSearch } from '../storage/long-search.js';
-import { ReadModelError } from '../storage/open-database.js';
+import { ReadModelError, ReadModelUnavailableError } from '../storage/open-database.js';
 import { YOUNG_GENERATION_MB } from '../limits.js';
 import type { FromThread, ThreadRequest, ToThread } from './messages.js';
 
@@ -26,7 +26,9 @@ export class AnsweringThread {
       this.#receive(message);
     });
     this.#worker.on('error', (error) => {
-      this.#end(new ReadModelError(`The read model has failed: ${String(error)}`, { cause: error }));
+      this.#end(
+        new ReadModelUnavailableError(`The read model has failed: ${String(error)}`, { cause: error }),
+      );
     });
     this.#worker.on('exit', () => {
       this.#end(new ReadModelError('The read model is closed.'));
@@ -34,7 +36,11 @@ export class AnsweringThread {
     this.#worker.unref();
   }
 
-  /** @throws {QueryError} for a request that makes no sense, {LongSearch} for a search that others would wait for, {ReadModelError} when there is no answer */
+  get hasEnded(): boolean {
+    return this.#endedBecause !== undefined;
+  }
+
+  /** @throws {QueryError} for a request that makes no sense, {LongSearch} for a search that others would wait for, {ReadModelUnavailableError} when the file or the thread fails, {ReadModelError} when there is no answer */
   ask<Answer>(request: ThreadRequest): Promise<Answer> {
     if (this.#endedBecause !== undefined) return Promise.reject(this.#endedBecause);
     this.#lastId += 1;
@@ -59,6 +65,8 @@ export class AnsweringThread {
     if (message.ok) waiting?.resolve(message.answer);
     else if (message.error === 'QueryError') waiting?.reject(new QueryError(message.message));
     else if (message.error === 'LongSearch') waiting?.reject(new LongSearch(message.message));
+    else if (message.error === 'StorageFailure')
+      waiting?.reject(new ReadModelUnavailableError(`The read model cannot be read: ${message.message}`));
     else waiting?.reject(new ReadModelError(`The read model could not answer: ${message.message}`));
   }
 

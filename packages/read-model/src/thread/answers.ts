@@ -11,18 +11,35 @@ import { copyInto } from '../storage/copy.js';
 import { quickly } from '../storage/long-search.js';
 import { openForReading } from '../storage/open-database.js';
 import type { Database } from '../storage/sqlite.js';
+import { isStorageFailure } from '../storage/storage-failure.js';
 import type { Reading, ThreadRequest } from './messages.js';
 
 export class Answers {
-  readonly #database: Database;
+  #connection: Database | undefined;
   #batchOperations: StoredBatchOperations | undefined;
 
-  constructor(private readonly file: string) {
-    this.#database = openForReading(file);
-  }
+  constructor(private readonly file: string) {}
 
   /** @throws {QueryError} for a request that makes no sense, {LongSearch} for one that others would wait for */
   to(request: ThreadRequest): unknown {
+    try {
+      return this.#answer(request);
+    } catch (error) {
+      if (isStorageFailure(error)) {
+        // The next request opens the file anew, without the pages and the transaction of this connection.
+        const failed = this.#connection;
+        this.#connection = undefined;
+        failed?.close();
+      }
+      throw error;
+    }
+  }
+
+  get #database(): Database {
+    return (this.#connection ??= openForReading(this.file));
+  }
+
+  #answer(request: ThreadRequest): unknown {
     if (request.kind === 'batchOperations') {
       this.#batchOperations ??= new StoredBatchOperations(this.file);
       return this.#batchOperations.call(request.method, request.arguments);
@@ -32,12 +49,17 @@ export class Answers {
       return undefined;
     }
     this.#database.exec('BEGIN');
+    let isIntact = true;
     try {
       if (request.kind === 'long') return this.#read(request.request);
       if (request.kind === 'count') return countAll(this.#database, ENTITIES[request.entity], request);
       return quickly(() => this.#read(request));
+    } catch (error) {
+      isIntact = !isStorageFailure(error);
+      throw error;
     } finally {
-      this.#database.exec('COMMIT');
+      // SQLite may have rolled back by itself, and the error of a commit would then hide the real one.
+      if (isIntact) this.#database.exec('COMMIT');
     }
   }
 

@@ -26,6 +26,6 @@ export type FromThread =
       readonly id: number;
       readonly ok: false;
       /** Undefined for what should not happen. */
-      readonly error: 'QueryError' | 'LongSearch' | undefined;
+      readonly error: 'QueryError' | 'LongSearch' | 'StorageFailure' | undefined;
       readonly message: string;
     };

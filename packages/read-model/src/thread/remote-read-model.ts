@@ -8,10 +8,12 @@ import type { Change, Progress } from '../progress.js';
 import { type ReadModel } from '../read-model.js';
 import type { Request } from '../requests/request.js';
 import { RequestingReadModel } from '../requests/requesting-read-model.js';
+import { isDamage, markDamaged } from '../storage/damage.js';
 import { LongSearch } from '../storage/long-search.js';
-import { ReadModelError } from '../storage/open-database.js';
+import { ReadModelError, ReadModelUnavailableError } from '../storage/open-database.js';
 import { AnsweringThread } from './answering-thread.js';
 import { OccasionalThread } from './occasional-thread.js';
+import { ReadingHealth } from './reading-health.js';
 import { shownAnswer } from './shown-answer.js';
 import { Totals } from './totals.js';
 
@@ -27,6 +29,8 @@ export class RemoteReadModel extends RequestingReadModel implements ReadModel {
   readonly #positions = new Map<number, number>();
   /** Who waits for a position. */
   readonly #awaited = new Set<() => void>();
+  readonly #reading: ReadingHealth;
+  #writeFailure: () => string | undefined = () => undefined;
   #isClosed = false;
 
   /** @param hasUnfinishedOperations whether an earlier run of the server has left bulk operations */
@@ -37,12 +41,23 @@ export class RemoteReadModel extends RequestingReadModel implements ReadModel {
   ) {
     super();
     this.#longSearches = new OccasionalThread(file);
+    this.#reading = new ReadingHealth(runtime);
     this.#totals = new Totals(file, runtime);
     this.#channel = writtenChannel(file);
     this.#awaitedChannel = awaitedChannel(file);
     this.#channel.onmessage = (event) => {
       this.#hear((event as { readonly data: Written }).data);
     };
+  }
+
+  /** Why it cannot be written or read at present; undefined while it works. */
+  get failure(): string | undefined {
+    return this.#writeFailure() ?? this.#reading.failure;
+  }
+
+  /** While `writeFailure` gives a reason, queries are rejected with it: their results would silently lack what has happened. */
+  watchWriting(writeFailure: () => string | undefined): void {
+    this.#writeFailure = writeFailure;
   }
 
   override async search(entity: EntityKind, query: Query): Promise<Page> {
@@ -84,6 +99,7 @@ export class RemoteReadModel extends RequestingReadModel implements ReadModel {
 
   async close(): Promise<void> {
     this.#isClosed = true;
+    this.#reading.close();
     this.#channel.close();
     this.#awaitedChannel.close();
     await Promise.all([this.#thread?.close(), this.#longSearches.close(), this.#totals.close()]);
@@ -94,7 +110,24 @@ export class RemoteReadModel extends RequestingReadModel implements ReadModel {
     // Every server asks this once it has started, and with nothing to go on with that is no reason for a thread.
     const isAnswerKnown = this.#thread === undefined && !this.hasUnfinishedOperations;
     if (isAnswerKnown && request.kind === 'batchOperations' && request.method === 'unfinished') return [];
-    this.#thread ??= new AnsweringThread(this.file);
+    const isQuery = request.kind !== 'progress' && request.kind !== 'batchOperations';
+    const writeFailure = isQuery ? this.#writeFailure() : undefined;
+    if (writeFailure !== undefined) throw new ReadModelUnavailableError(writeFailure);
+    try {
+      return await this.#answer(request);
+    } catch (error) {
+      if (!(error instanceof ReadModelUnavailableError)) throw error;
+      // A query that has ended its thread is not repeated.
+      const probe: Request = isQuery && this.#thread?.hasEnded === false ? request : { kind: 'progress' };
+      this.#reading.failed(error, () => this.#answer(probe));
+      // The next start then replaces the file.
+      if (isDamage(error)) markDamaged(this.file);
+      throw error;
+    }
+  }
+
+  async #answer(request: Request): Promise<unknown> {
+    if (this.#thread === undefined || this.#thread.hasEnded) this.#thread = new AnsweringThread(this.file);
     try {
       return shownAnswer(request, await this.#thread.ask(request));
     } catch (error) {

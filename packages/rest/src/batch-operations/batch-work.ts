@@ -149,7 +149,7 @@ export class BatchWork {
       },
     });
     const ended = this.#selectAndExecute(batchOperationKey, plan, running)
-      .catch((error: unknown) => this.#failed(batchOperationKey, error))
+      .catch((error: unknown) => this.#failed(batchOperationKey, error, running))
       .finally(() => {
         held.end();
         this.#running.delete(batchOperationKey);
@@ -223,9 +223,16 @@ export class BatchWork {
     }
   }
 
-  async #failed(batchOperationKey: string, error: unknown): Promise<void> {
-    // A broker was lost; `watchOthers` goes on with it.
-    if (error instanceof ReadModelUnavailableError) return;
+  async #failed(
+    batchOperationKey: string,
+    error: unknown,
+    running: Pick<Running, 'isStopped'>,
+  ): Promise<void> {
+    if (error instanceof ReadModelUnavailableError) {
+      // A broker was lost, or a read model fails; `watchOthers` goes on with the operation when it is back.
+      if (this.#resuming === undefined && !running.isStopped) this.watchOthers();
+      return;
+    }
     this.gateway.logger.error({ error, batchOperationKey }, 'An operation on many entities has failed');
     await this.readModel.batchOperations
       .setState(batchOperationKey, 'FAILED', this.runtime.now())

@@ -1,0 +1,28 @@
+/**
+ * Statements with numbered parameters (`?1`). The `node:sqlite` of Node.js 22.13 to 22.19 and 24.0 to 24.6 does not bind
+ * them to positional arguments, so on every version they are replaced by plain ones, with the arguments repeated.
+ */
+
+export interface PlainStatement {
+  readonly sql: string;
+  /** For each `?` in `sql`, the index of its argument. */
+  readonly argumentIndexes: readonly number[];
+}
+
+const LITERAL_OR_PARAMETER = /'[^']*'|"[^"]*"|\?\d*/g;
+
+/** Undefined for a statement that has no numbered parameter. */
+export function withPlainParameters(numbered: string): PlainStatement | undefined {
+  if (!/\?\d/.test(numbered)) return undefined;
+  const argumentIndexes: number[] = [];
+  let highest = 0;
+  const sql = numbered.replaceAll(LITERAL_OR_PARAMETER, (token) => {
+    if (!token.startsWith('?')) return token;
+    // SQLite gives a plain `?` the number after the highest one so far.
+    const number = token === '?' ? highest + 1 : Number(token.slice(1));
+    highest = Math.max(highest, number);
+    argumentIndexes.push(number - 1);
+    return '?';
+  });
+  return { sql, argumentIndexes };
+}
