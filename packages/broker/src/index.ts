@@ -10,6 +10,7 @@ export {
   type PositionStore,
 } from './exporting/position-store.js';
 export type { OpenRecordSource } from './exporting/record-source.js';
+export { RefusedBacklog, type RefusedClaim, type RefusedLines } from './exporting/refused-backlog.js';
 export { commandsWait } from './exporting/lag-policy.js';
 export { ExporterLoadError } from './exporting/load-exporter.js';
 export { validateExporters } from './exporting/validate-exporters.js';
@@ -45,4 +46,4 @@ export { FileBackupStore } from './backup/file-backup-store.js';
 export { BackupHold } from './backup/backup-hold.js';
 export { appendAll, decodeLog, encodeLog } from './backup/log-copy.js';
 export { writeFileAtomically } from './data-directory/atomic-file.js';
-export { DataDirectory } from './data-directory/data-directory.js';
+export { DataDirectory, partitionRoot } from './data-directory/data-directory.js';

@@ -148,3 +148,7 @@ export const APPENDS_OF_RESTORE = 64;
 
 /** A thread of partitions gives its broker so much of a log at a time, for a backup. */
 export const LOG_PIECE_BYTES = 1024 * 1024;
+
+/** Refused records are retried in steps of so many records or bytes, whichever comes first. */
+export const RETRIED_RECORDS_PER_STEP = 1_000;
+export const RETRIED_BYTES_PER_STEP = 1024 * 1024;

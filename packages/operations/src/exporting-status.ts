@@ -60,14 +60,19 @@ export function lowestStoredPosition(exporters: readonly ExporterStatus[]): numb
   );
 }
 
+/** Why an exporter gets no further; undefined while it does. */
+export function exporterProblem(exporter: ExporterStatus, exporting: ExportingStatus): string | undefined {
+  const givenUp =
+    exporter.isGivenUp === true ? 'It was too far behind, and is given up until the next start.' : undefined;
+  return exporter.failure ?? exporting.failure ?? exporter.blocked?.message ?? givenUp;
+}
+
 /** Whether exporting does what it should: it does not while the log would grow without end. */
-export function isHealthy({ exporters, storeFailure, failure }: ExportingStatus): boolean {
+export function isHealthy(exporting: ExportingStatus): boolean {
+  const { exporters, storeFailure, failure } = exporting;
   return (
     failure === undefined &&
     storeFailure === undefined &&
-    exporters.every(
-      (exporter) =>
-        exporter.blocked === undefined && exporter.failure === undefined && exporter.isGivenUp !== true,
-    )
+    exporters.every((exporter) => exporterProblem(exporter, exporting) === undefined)
   );
 }

@@ -9,7 +9,13 @@ export {
 export { banHere } from './endpoints/banning.js';
 export type { GatewayState } from './endpoints/actuator-health.js';
 export { LOGGER_LEVELS, type LoggerLevel, type Loggers } from './endpoints/loggers.js';
+export type {
+  RefusedRecordsControl,
+  RefusedRecordsFile,
+  RefusedRecordsReport,
+} from './endpoints/refused-records.js';
 export {
+  exporterProblem,
   isHealthy,
   lowestStoredPosition,
   type BlockedExport,

@@ -1,5 +1,5 @@
 /** All endpoints of the management server. */
-import type { ManagedBroker } from './managed-broker.js';
+import { brokerHealth, type ObservedBroker } from './broker-health.js';
 import type { ManagedCluster } from './managed-cluster.js';
 import { actuatorHealth, type GatewayState } from './endpoints/actuator-health.js';
 import { backups, type Backups } from './endpoints/backups.js';
@@ -12,16 +12,17 @@ import { partitions } from './endpoints/partitions.js';
 import { probe } from './endpoints/probe.js';
 import { prometheus } from './endpoints/prometheus.js';
 import { rebalance } from './endpoints/rebalance.js';
+import { refusedRecords, type RefusedRecordsControl } from './endpoints/refused-records.js';
 import type { Endpoint } from './endpoint.js';
 
-export interface ManagedServer {
-  /** Undefined until it has started. */
-  broker(): ManagedBroker | undefined;
+export interface ManagedServer extends ObservedBroker {
   /** Undefined, or absent, when this broker has all partitions to itself. */
   cluster?(): ManagedCluster | undefined;
   gatewayState(): GatewayState;
   /** Undefined, or absent, when there is no store for them. */
   backups?(): Backups | undefined;
+  /** Those of all brokers; undefined until the server has started. */
+  refusedRecords?(): RefusedRecordsControl | undefined;
   /** Undefined when levels cannot be changed. */
   readonly loggers: Loggers | undefined;
   /** Whether the settings leave an endpoint on; probes are always. */
@@ -44,11 +45,12 @@ export function managementEndpoints(server: ManagedServer): ManagementEndpoints 
   const endpoints: readonly Endpoint[] = [
     probe('/startup', () => isServing() || gatewayState() === 'SHUTDOWN'),
     probe('/ready', () => isServing() && broker()?.isReady === true),
-    probe('/health', () => isServing() && broker()?.isHealthy === true),
+    probe('/health', async () => isServing() && (await brokerHealth(server)).status === 'UP'),
     prometheus(exposition),
     health.endpoint,
     ...(server.loggers === undefined ? [] : [loggers(server.loggers)]),
     partitions(broker),
+    refusedRecords(() => server.refusedRecords?.()),
     exporting(broker, cluster),
     banning(broker, cluster),
     jobStreams(broker),

@@ -10,6 +10,8 @@ export type PartitionOperation =
   /** Goes on exporting, but keeps the stored positions, so that the log stays as it is. */
   | { readonly kind: 'soft-pause-exporting' }
   | { readonly kind: 'resume-exporting' }
+  /** Exports lines of a file of refused records; those that are refused again go into this broker's file. */
+  | { readonly kind: 'retry-refused-records'; readonly exporterId: string; readonly lines: readonly string[] }
   /** Without disk space clients' commands are refused and nothing is processed or written. */
   | { readonly kind: 'disk-space'; readonly isEnough: boolean }
   | { readonly kind: 'ban-instance'; readonly processInstanceKey: Key }

@@ -29,3 +29,15 @@ export function base64(input: Uint8Array): string {
   }
   return chunks.join('');
 }
+
+/** The bytes of a text that `base64` has written. */
+export function fromBase64(text: string): Uint8Array {
+  const digits = text.replace(/={1,2}$/, '');
+  const bytes = new Uint8Array((digits.length * 3) >> 2);
+  for (let index = 0; index < bytes.length; index++) {
+    const first = Math.floor((index * 8) / 6);
+    const pair = (ALPHABET.indexOf(digits.charAt(first)) << 6) | ALPHABET.indexOf(digits.charAt(first + 1));
+    bytes[index] = pair >> (4 - ((index * 8) % 6));
+  }
+  return bytes;
+}

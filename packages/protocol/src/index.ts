@@ -39,6 +39,7 @@ export * from './limits.js';
 export { utf8Size } from './message-pack-size.js';
 export * from './record.js';
 export { decodeRecord, encodeRecord } from './record-codec.js';
+export { recordFromJson } from './record-from-json.js';
 export { recordToJson } from './record-json.js';
 export { estimateRecordSize, measureRecordSize, type SizedRecord } from './record-size.js';
 export * from './rejections.js';

@@ -18,6 +18,7 @@ import type { ReadModelSettings } from './configuration/read-model-options.js';
 import { COMMAND_API_PORT, COMPATIBLE_VERSION } from './compatible-version.js';
 import type { EmbeddedServer } from './embedded-server.js';
 import { builtInExporter } from './exporters/built-in-exporters.js';
+import { ServerRefusedRecords } from './exporters/server-refused-records.js';
 import { answerQuestions } from './cluster/answer-questions.js';
 import { operatedCluster } from './cluster/operated-cluster.js';
 import { replicaProgram } from './cluster/replica-program.js';
@@ -97,6 +98,7 @@ export async function startListening(options: ServerOptions): Promise<Server> {
 
 class StartingServer {
   readonly #steps = new StepTimes();
+  readonly #refusedRecords: ServerRefusedRecords;
   #management: ManagementServer | undefined;
   #endpoints: ReturnType<typeof managementEndpoints> | undefined;
   #broker: Broker | undefined;
@@ -107,7 +109,9 @@ class StartingServer {
   #rest: RestApi | undefined;
   #gatewayState: GatewayState = 'INITIAL';
 
-  constructor(private readonly options: ServerOptions) {}
+  constructor(private readonly options: ServerOptions) {
+    this.#refusedRecords = new ServerRefusedRecords(options.dataDirectory);
+  }
 
   async start(): Promise<Server> {
     const steps = this.#steps;
@@ -147,6 +151,7 @@ class StartingServer {
     ]);
     if (broker !== undefined) await this.#steps.closing('broker', () => broker.close());
     if (history !== undefined) await this.#steps.closing('read-model', () => history.close());
+    await this.#refusedRecords.close();
     this.#endpoints?.close();
     await this.#management?.close();
   }
@@ -158,6 +163,9 @@ class StartingServer {
       cluster: () => this.#cluster && operatedCluster(this.#cluster.questions),
       gatewayState: () => this.#gatewayState,
       backups: () => this.#backups,
+      readModelFailure: () => this.#history?.failure(),
+      ownRefusedRecords: () => this.#refusedRecords.own?.list(),
+      refusedRecords: () => this.#refusedRecords.control,
       loggers,
       isEnabled: isEndpointEnabled ?? (() => true),
     });
@@ -180,10 +188,13 @@ class StartingServer {
       logger: this.options.logger,
       ...this.options.broker,
     });
+    this.#history?.watch(broker);
     this.#backups = this.#startBackups(broker);
+    const refusedRecords = this.#refusedRecords.start(broker, cluster?.questions);
     if (cluster !== undefined) {
       const asked = {
         managed: broker,
+        refusedRecords,
         backups: () => this.#backups,
         readModelOf: (partitionId: number) => this.#history?.ownReadModel(partitionId),
         historyCopies: () => this.#history?.copies,
@@ -245,11 +256,8 @@ class StartingServer {
         startServerHistory({ settings, dataDirectory, partitions, cluster, logger }),
       );
     }
-    return [
-      ...exporters,
-      ...(recordsFile === undefined ? [] : [recordsExporter(recordsFile)]),
-      ...(this.#history?.exporters ?? []),
-    ];
+    const configured = [...exporters, ...(recordsFile === undefined ? [] : [recordsExporter(recordsFile)])];
+    return [...this.#refusedRecords.register(configured), ...(this.#history?.exporters ?? [])];
   }
 
   #startRest(settings: RestServerSettings, gateway: RunningGateways, broker: Broker): Promise<RestApi> {

@@ -12,6 +12,7 @@ import { AggregatorRegistry, Registry } from 'prom-client';
 import { backupsOfBrokers } from './backup/backups-of-brokers.js';
 import { clusterReadModel } from './cluster/cluster-read-model.js';
 import { partitionsOfCluster } from './cluster/cluster-state.js';
+import { brokersOfCluster, CoordinatedRefusedRecords } from './exporters/coordinated-refused-records.js';
 import { operatedCluster } from './cluster/operated-cluster.js';
 import { workClaims } from './cluster/work-claims.js';
 import type { StandaloneGatewaySettings } from './configuration/cluster-options.js';
@@ -119,6 +120,8 @@ class StandaloneGateway {
       cluster: () => this.#membership && operatedCluster(this.#membership.questions),
       gatewayState: () => this.#state,
       backups: () => this.#membership && backupsOfBrokers(this.#membership.questions),
+      refusedRecords: () =>
+        this.#membership && new CoordinatedRefusedRecords(brokersOfCluster(this.#membership.questions)),
       loggers,
       isEnabled: isEndpointEnabled ?? (() => true),
     });

@@ -26,6 +26,10 @@ export interface PartitionDirectories {
   readonly state: string;
 }
 
+export function partitionRoot(dataDirectory: string, partitionId: number): string {
+  return join(dataDirectory, 'partitions', String(partitionId));
+}
+
 export class DataDirectory {
   readonly #lock: FileHandle;
 
@@ -57,7 +61,7 @@ export class DataDirectory {
 
   /** The directories of a partition; they are created. */
   async partition(partitionId: number): Promise<PartitionDirectories> {
-    const root = join(this.path, 'partitions', String(partitionId));
+    const root = partitionRoot(this.path, partitionId);
     const directories = { root, log: join(root, 'log'), state: join(root, 'state') };
     await createDirectory(directories.log);
     await createDirectory(directories.state);

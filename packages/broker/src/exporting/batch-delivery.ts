@@ -85,6 +85,17 @@ export class BatchDelivery implements Delivery {
     return undefined;
   }
 
+  async retry(records: readonly ExportedRecord[]): Promise<void> {
+    const { limits, persistence, progress } = this.#options;
+    for (let start = 0; start < records.length; start += limits.records) {
+      const [first, ...others] = records.slice(start, start + limits.records);
+      if (first === undefined) return;
+      this.#metadata = undefined;
+      await persistence.once([first, ...others], this.#export([first, ...others], true));
+      progress.replaceMetadata(this.#metadata);
+    }
+  }
+
   settle(): Promise<void> | undefined {
     const isDue = this.#isDue || this.#options.limits.delayMs === 0;
     return isDue && this.#gathered.length > 0 ? this.#flush() : undefined;
@@ -120,9 +131,9 @@ export class BatchDelivery implements Delivery {
     if (outcome !== 'stopped') this.#taken();
   }
 
-  async #export(records: readonly ExportedRecord[]): Promise<void> {
+  async #export(records: readonly ExportedRecord[], isRetry = false): Promise<void> {
     const { exporter, progress, signal } = this.#options;
-    const batch: RecordBatch = { records, metadata: progress.acknowledged.metadata, signal };
+    const batch: RecordBatch = { records, metadata: progress.acknowledged.metadata, signal, isRetry };
     const { metadata, refused = [] }: BatchResult = (await exporter.exportBatch(batch)) ?? {};
     const metadataBytes = metadata?.length ?? 0;
     if (metadataBytes > MAX_METADATA_BYTES) {

@@ -9,6 +9,11 @@ export interface Delivery {
   open(): Promise<number | undefined>;
   /** Passes a record that the exporter wants; a promise only if it takes time. */
   offer(record: ExportedRecord): Promise<void> | undefined;
+  /**
+   * Passes records once more that were refused earlier. Those that are refused again are set aside again.
+   * @throws {Error} when the target fails for another reason; it is not retried
+   */
+  retry(records: readonly ExportedRecord[]): Promise<void>;
   /** Called when there is nothing to read at present, and now and then in between. */
   settle(): Promise<void> | undefined;
   /** Lets the exporter finish; what it acknowledges meanwhile counts. */

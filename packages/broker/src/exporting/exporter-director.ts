@@ -162,6 +162,16 @@ export class ExporterDirector {
     return this.#changePhase('EXPORTING');
   }
 
+  /**
+   * Exports lines of a file of refused records. When it resolves, each record is in the target or refused again.
+   * @throws {Error} when the exporter is not exporting, or its target fails
+   */
+  async retryRefused(exporterId: string, lines: readonly string[]): Promise<void> {
+    if (this.#host === undefined || this.#status.failure !== undefined)
+      throw new Error('The exporter has stopped.');
+    await this.#host.retryRefused(exporterId, lines);
+  }
+
   /** What the exporters count themselves, in the form of the metrics library. */
   async metrics(): Promise<readonly object[]> {
     return (await this.#host?.metrics()) ?? [];

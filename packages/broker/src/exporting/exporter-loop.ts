@@ -51,6 +51,12 @@ export interface ExporterLoopOptions {
   readonly stop: AbortController;
 }
 
+interface Retry {
+  readonly records: readonly ExportedRecord[];
+  resolve(): void;
+  reject(error: unknown): void;
+}
+
 export class ExporterLoop {
   readonly id: string;
   readonly progress: ExporterProgress;
@@ -61,6 +67,10 @@ export class ExporterLoop {
   #reader: FeedReader | undefined;
   #running: Promise<void> = Promise.resolve();
   #blocked: BlockedExport | undefined;
+  /** What the exporter has reported itself. */
+  #reported: BlockedExport | undefined;
+  /** Retries of refused records that wait until the loop is between two records. */
+  readonly #retries: Retry[] = [];
   #refusedRecords = 0;
   #failure: string | undefined;
   #recordsInTurn = 0;
@@ -84,7 +94,7 @@ export class ExporterLoop {
       exportedPosition: progress.exportedPosition,
       acknowledgedPosition: progress.effective.position,
       storedPosition: progress.stored.position,
-      blocked: this.#blocked,
+      blocked: this.#blocked ?? this.#reported,
       refusedRecords: this.#refusedRecords,
       failure: this.#failure,
       // The log may go on only when a restart will know it too.
@@ -112,7 +122,28 @@ export class ExporterLoop {
 
   changeBlocked(blocked: BlockedExport | undefined): void {
     this.#blocked = blocked;
+    this.#rejectRetriesIfStuck();
     this.#options.context.onChange();
+  }
+
+  reportBlocked(message: string | undefined): void {
+    if (message === undefined && this.#reported === undefined) return;
+    const position = this.progress.acknowledged.position + 1;
+    const attempts = (this.#reported?.attempts ?? 0) + 1;
+    this.#reported = message === undefined ? undefined : { position, attempts, message };
+    this.#options.context.onChange();
+  }
+
+  /**
+   * Passes records once more that were refused earlier, as far as the exporter still wants them.
+   * @throws {Error} when the exporter is not exporting, or its target fails
+   */
+  retry(records: readonly ExportedRecord[]): Promise<void> {
+    return new Promise((resolve, reject) => {
+      this.#retries.push({ records: records.filter((each) => this.#selection.has(each)), resolve, reject });
+      this.#rejectRetriesIfStuck();
+      this.#options.wakeUp.call();
+    });
   }
 
   countRefused(count: number): void {
@@ -147,8 +178,23 @@ export class ExporterLoop {
 
   #end(): void {
     this.#options.stop.abort();
+    this.#rejectRetriesIfStuck();
     this.#options.context.onChange();
     this.#options.wakeUp.call();
+  }
+
+  /** An operator waits for a retry, so it fails at once where ordinary records would wait. */
+  #rejectRetriesIfStuck(): void {
+    const obstacle = this.#obstacleToRetries();
+    if (obstacle === undefined) return;
+    for (const { reject } of this.#retries.splice(0)) reject(new Error(obstacle));
+  }
+
+  #obstacleToRetries(): string | undefined {
+    const { stop, context } = this.#options;
+    if (stop.signal.aborted) return 'The exporter has stopped.';
+    if (context.phase() !== 'EXPORTING') return 'Exporting is paused; resume it first.';
+    return this.#blocked && `The exporter is blocked: ${this.#blocked.message}`;
   }
 
   async #openReader(): Promise<FeedReader> {
@@ -217,6 +263,8 @@ export class ExporterLoop {
     const { context, delivery, stop, wakeUp } = this.#options;
     const { phase, committedPosition, onChange } = context;
     while (!stop.signal.aborted) {
+      const retry = this.#retries.shift();
+      if (retry !== undefined) await delivery.retry(retry.records).then(retry.resolve, retry.reject);
       const records = phase() === 'PAUSED' ? undefined : await this.#reader?.next(committedPosition());
       if (records !== undefined) {
         await this.#exportAll(records);
@@ -224,7 +272,7 @@ export class ExporterLoop {
       }
       const settling = delivery.settle();
       if (settling !== undefined) await settling;
-      else {
+      else if (this.#retries.length === 0) {
         onChange();
         await wakeUp.sleep();
       }
@@ -262,6 +310,7 @@ export class ExporterLoop {
   async #mayGoOn(): Promise<boolean> {
     const { context, delivery, stop, wakeUp } = this.#options;
     while (context.phase() === 'PAUSED' && !stop.signal.aborted) {
+      this.#rejectRetriesIfStuck();
       await delivery.settle();
       await wakeUp.sleep();
     }

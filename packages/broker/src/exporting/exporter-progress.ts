@@ -89,6 +89,13 @@ export class ExporterProgress {
     this.#acknowledge(this.#exportedPosition, metadata, deliveredPosition);
   }
 
+  /** A retry of refused records changes the metadata, such as counters, but not the position. */
+  replaceMetadata(metadata: Uint8Array | undefined): void {
+    if (metadata === undefined) return;
+    this.#acknowledged = { ...this.#acknowledged, metadata };
+    if (!this.#holds) this.#count(this.#acknowledged);
+  }
+
   #acknowledge(
     position: number,
     metadata: Uint8Array | undefined,

@@ -11,6 +11,8 @@ export interface ExporterSpec {
   readonly exportName?: string;
   readonly args?: ConfigurationShape;
   readonly refusal?: RefusalPolicy;
+  /** Stands in for the data directory as the place of refused records. Without either, they are only logged. */
+  readonly refusedRecordsDirectory?: string;
   readonly lag?: LagPolicy;
   /** Whether every replica of a partition runs it, and not only the one that leads: what it writes stays on its machine. */
   readonly runsOnEachReplica?: boolean;

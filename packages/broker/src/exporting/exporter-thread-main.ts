@@ -53,9 +53,25 @@ class ExportingOfPartition {
       case 'giveUp':
         this.#exporting?.giveUp(message.exporterId);
         break;
+      case 'retryRefused':
+        void this.#retryRefused(message);
+        break;
       case 'close':
         void this.#close();
         break;
+    }
+  }
+
+  async #retryRefused({
+    id,
+    exporterId,
+    lines,
+  }: Extract<ToExporting, { kind: 'retryRefused' }>): Promise<void> {
+    try {
+      await this.#exporting?.retryRefused(exporterId, lines);
+      this.send({ kind: 'retried', id, failure: undefined });
+    } catch (error) {
+      this.send({ kind: 'retried', id, failure: error instanceof Error ? error.message : String(error) });
     }
   }
 

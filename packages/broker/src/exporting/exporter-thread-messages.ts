@@ -14,6 +14,12 @@ export type ToExporting =
   | { readonly kind: 'committed'; readonly position: number }
   | { readonly kind: 'phase'; readonly phase: PausablePhase }
   | { readonly kind: 'giveUp'; readonly exporterId: string }
+  | {
+      readonly kind: 'retryRefused';
+      readonly id: number;
+      readonly exporterId: string;
+      readonly lines: readonly string[];
+    }
   | { readonly kind: 'close' };
 
 export type FromExporting =
@@ -22,6 +28,7 @@ export type FromExporting =
   | { readonly kind: 'status'; readonly status: ExportingStatus }
   | { readonly kind: 'metrics'; readonly metrics: readonly object[] }
   | { readonly kind: 'log'; readonly line: ExporterLogLine }
+  | { readonly kind: 'retried'; readonly id: number; readonly failure: string | undefined }
   | { readonly kind: 'opened' }
   | { readonly kind: 'openFailed'; readonly message: string }
   | { readonly kind: 'closed' };

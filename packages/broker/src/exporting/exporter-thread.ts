@@ -94,6 +94,7 @@ class RunningThread {
         },
         died: (reason) => {
           reject(new Error(reason));
+          exporting.failRetries(reason);
           onDeath(reason);
         },
       });

@@ -2,6 +2,7 @@
 import { join } from 'node:path';
 import type { Runtime } from '@grevy/protocol';
 import { SYSTEM_RUNTIME } from '@grevy/runtime';
+import { partitionRoot } from '../data-directory/data-directory.js';
 import { ExporterMetricsRegistry } from './exporter-metrics-registry.js';
 import type { ExportingSettings } from './exporting-settings.js';
 import type { ExportingTiming } from './exporting-timing.js';
@@ -19,6 +20,8 @@ export interface ExportingHost {
   setPhase(phase: PausablePhase): void;
   /** Stops an exporter and lets the log go on without it. */
   giveUp(exporterId: string): void;
+  /** See `PartitionExporting.retryRefused`. */
+  retryRefused(exporterId: string, lines: readonly string[]): Promise<void>;
   /** What the exporters have counted, as metrics; of a thread it is a little late. */
   metrics(): Promise<readonly object[]>;
   close(): Promise<void>;
@@ -65,10 +68,13 @@ export async function startBesideLog(
     openSource,
     positions,
     confinesErrors,
-    refusedRecords: (exporterId, logger) =>
-      partitionDirectory === undefined
-        ? refusedRecordsLog(logger)
-        : refusedRecordsFile(partitionDirectory, exporterId),
+    refusedRecords: ({ id, refusedRecordsDirectory }, logger) => {
+      const directory =
+        refusedRecordsDirectory === undefined
+          ? partitionDirectory
+          : partitionRoot(refusedRecordsDirectory, start.partitionId);
+      return directory === undefined ? refusedRecordsLog(logger) : refusedRecordsFile(directory, id);
+    },
     runtime,
     metrics,
     observer,
@@ -83,6 +89,7 @@ export async function startBesideLog(
     giveUp: (exporterId) => {
       exporting.giveUp(exporterId);
     },
+    retryRefused: (exporterId, lines) => exporting.retryRefused(exporterId, lines),
     metrics: () => metrics.snapshot(),
     close: () => exporting.close(),
   };
@@ -100,7 +107,7 @@ export async function startFromDirectories(
     exporters: await loadAll(start.exporters),
     openSource: logDirectorySource(logDirectory),
     positions: new FilePositionStore(join(partitionDirectory, 'exporters.json')),
-    refusedRecords: (exporterId) => refusedRecordsFile(partitionDirectory, exporterId),
+    refusedRecords: ({ id }) => refusedRecordsFile(partitionDirectory, id),
     runtime: SYSTEM_RUNTIME,
     metrics,
     observer,

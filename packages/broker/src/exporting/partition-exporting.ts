@@ -31,6 +31,7 @@ import { RecordSelection } from './record-selection.js';
 import type { OpenRecordSource } from './record-source.js';
 import { RecordTally } from './record-tally.js';
 import { DEFAULT_REFUSAL_POLICY } from './refusal-policy.js';
+import { recordOfRefusedLine } from './refused-line.js';
 import type { RefusedRecords } from './refused-records.js';
 import { sleep } from './sleep.js';
 import { unconfined } from './uncaught-errors.js';
@@ -39,12 +40,15 @@ import { WakeUp } from './wake-up.js';
 export interface PartitionExportingOptions {
   readonly partitionId: number;
   readonly exporters: readonly {
-    readonly spec: Pick<ExporterSpec, 'id' | 'args' | 'refusal'>;
+    readonly spec: Pick<ExporterSpec, 'id' | 'args' | 'refusal' | 'refusedRecordsDirectory'>;
     readonly exporter: LoadedExporter;
   }[];
   readonly openSource: OpenRecordSource;
   readonly positions: PositionStore;
-  readonly refusedRecords: (exporterId: string, logger: ExporterLogger) => RefusedRecords;
+  readonly refusedRecords: (
+    spec: Pick<ExporterSpec, 'id' | 'refusedRecordsDirectory'>,
+    logger: ExporterLogger,
+  ) => RefusedRecords;
   readonly phase: PausablePhase;
   readonly settings: ExportingSettings;
   /** Position of the last record that is committed now. */
@@ -135,6 +139,18 @@ export class PartitionExporting {
     this.#loops.find(({ id }) => id === exporterId)?.giveUp();
   }
 
+  /**
+   * Exports lines of a file of refused records. When it resolves, each record is in the target or refused again.
+   * @throws {Error} when the exporter is not exporting, or its target fails
+   */
+  async retryRefused(exporterId: string, lines: readonly string[]): Promise<void> {
+    const loop = this.#loops.find(({ id }) => id === exporterId);
+    if (loop === undefined) throw new Error(`The leader of the partition has no exporter '${exporterId}'.`);
+    await loop.retry(lines.map(recordOfRefusedLine));
+    // The metadata counts these records, and must do so after a crash too.
+    await this.#positions.storeNow();
+  }
+
   status(): ExportingStatus {
     const phase: ExporterPhase = this.#isClosed ? 'CLOSED' : this.#phase;
     const exporters = this.#loops.map((loop) => loop.status());
@@ -214,7 +230,7 @@ export class PartitionExporting {
       runtime,
       logger,
       refusal,
-      refusedRecords: refusedRecords(id, logger),
+      refusedRecords: refusedRecords(spec, logger),
       onBlocked: (blocked) => {
         loop.changeBlocked(blocked);
       },
@@ -238,6 +254,9 @@ export class PartitionExporting {
         : new RecordDelivery({
             ...common,
             exporter: loaded.exporter,
+            onReported: (reason) => {
+              loop.reportBlocked(reason);
+            },
             onTaskFailure: (error) => {
               const message = error instanceof Error ? error.message : String(error);
               loop.fail(`A scheduled task of the exporter failed: ${message}`);

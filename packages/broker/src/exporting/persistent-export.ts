@@ -78,6 +78,23 @@ export class PersistentExport {
     }
   }
 
+  /**
+   * Waits for a single attempt with records that were refused earlier, and sets aside those that are refused again.
+   * @throws {Error} of the attempt, when it is no refusal or the records cannot be set aside
+   */
+  async once(
+    records: readonly [ExportedRecord, ...ExportedRecord[]],
+    running: Promise<unknown>,
+  ): Promise<void> {
+    try {
+      await running;
+    } catch (error) {
+      const refused = this.#refusedBy(error, records);
+      if (refused.length === 0) throw error;
+      await this.#setAside(refused);
+    }
+  }
+
   #refusedBy(
     error: unknown,
     records: readonly [ExportedRecord, ...ExportedRecord[]],
@@ -92,24 +109,29 @@ export class PersistentExport {
 
   /** Puts records aside; false if that fails too, and then they are tried on. */
   async #keep(entries: readonly RefusedEntry[], attempts: number): Promise<boolean> {
-    const { refusedRecords, runtime, logger, onRefused } = this.#options;
-    const [first] = entries;
     try {
-      await refusedRecords.add(entries, runtime.now());
+      await this.#setAside(entries);
+      return true;
     } catch (error) {
-      const place = `Refused records cannot be written to ${refusedRecords.place}`;
+      const [first] = entries;
+      const place = `Refused records cannot be written to ${this.#options.refusedRecords.place}`;
       if (first !== undefined) this.#report(first.record, attempts, `${place}: ${messageOf(error)}`);
       return false;
     }
+  }
+
+  async #setAside(entries: readonly RefusedEntry[]): Promise<void> {
+    const { refusedRecords, runtime, logger, onRefused } = this.#options;
+    await refusedRecords.add(entries, runtime.now());
     onRefused(entries.length);
     for (const { record, reason } of entries) {
       const { position, key, valueType, intent } = record.envelope;
       logger.error(
         `Record refused for good, exporting goes on without it: position ${position}, ${valueType} ${intent}, ` +
-          `key ${keyToText(key)}: ${reason}. It is kept in ${refusedRecords.place}`,
+          `key ${keyToText(key)}: ${reason}. It is kept in ${refusedRecords.place}; ` +
+          '`grevy refused retry` exports it again',
       );
     }
-    return true;
   }
 
   #report({ position, envelope: { key } }: ExportedRecord, attempts: number, error: unknown): void {

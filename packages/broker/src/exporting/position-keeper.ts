@@ -85,6 +85,11 @@ export class PositionKeeper {
     });
   }
 
+  /** Stores without waiting for the interval. A failure shows in `failure`. */
+  storeNow(): Promise<void> {
+    return this.#store();
+  }
+
   /** Stores what has been acknowledged last. */
   async close(): Promise<void> {
     this.#intervalMs = undefined;

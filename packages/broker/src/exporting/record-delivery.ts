@@ -26,6 +26,8 @@ export interface RecordDeliveryOptions {
   readonly logger: ExporterLogger;
   /** Called with the error of a scheduled task: the exporter must stop. */
   readonly onTaskFailure: (error: unknown) => void;
+  /** Called when the exporter itself says that it is blocked, or no longer. */
+  readonly onReported: (reason: string | undefined) => void;
 }
 
 export class RecordDelivery implements Delivery {
@@ -52,6 +54,12 @@ export class RecordDelivery implements Delivery {
     if (running !== undefined) return this.#untilTaken(exported, running);
     progress.passed(position);
     return undefined;
+  }
+
+  async retry(records: readonly ExportedRecord[]): Promise<void> {
+    for (const exported of records) {
+      await this.#options.persistence.once([exported], this.#export(exported) ?? Promise.resolve());
+    }
   }
 
   settle(): undefined {
@@ -89,7 +97,7 @@ export class RecordDelivery implements Delivery {
   }
 
   #controller(): ExporterController {
-    const { id, progress } = this.#options;
+    const { id, progress, onReported } = this.#options;
     return {
       updateLastExportedRecordPosition: (position, metadata) => {
         const metadataBytes = metadata?.length ?? 0;
@@ -106,6 +114,7 @@ export class RecordDelivery implements Delivery {
       getLastExportedRecordPosition: () => progress.effective.position,
       readMetadata: () => progress.effective.metadata,
       scheduleCancellableTask: (delayMs, task) => this.#schedule(delayMs, task),
+      reportBlocked: onReported,
     };
   }
 

@@ -1,11 +1,14 @@
 /**
- * Records that a target refuses for good, whole, so that nothing is lost when exporting goes on without them.
+ * Records that a target refuses for good, whole, so that nothing is lost when exporting goes on without them. This is the
+ * exporter's side, which only appends; `refused-backlog.ts` takes them out again.
  *
  * Invariant: `add` is over only when the records are durable. After a crash a record may be there twice.
  */
-import { mkdir, open } from 'node:fs/promises';
+import { open, stat } from 'node:fs/promises';
 import { dirname, join } from 'node:path';
-import type { ExportedRecord, ExporterLogger } from '@grevy/exporter-api';
+import { type ExportedRecord, type ExporterLogger, repairUnfinishedLine } from '@grevy/exporter-api';
+import { createDirectory, syncDirectory } from '@grevy/log';
+import { REFUSED_LINE_START, refusedLine } from './refused-line.js';
 
 export interface RefusedEntry {
   readonly record: ExportedRecord;
@@ -18,22 +21,37 @@ export interface RefusedRecords {
   add(entries: readonly RefusedEntry[], now: number): Promise<void>;
 }
 
+export function refusedRecordsPath(partitionDirectory: string, exporterId: string): string {
+  return join(partitionDirectory, 'refused-records', `${encodeURIComponent(exporterId)}.jsonl`);
+}
+
 /** One line of JSON for each record, in a file for each exporter. */
 export function refusedRecordsFile(partitionDirectory: string, exporterId: string): RefusedRecords {
-  const path = join(partitionDirectory, 'refused-records', `${encodeURIComponent(exporterId)}.jsonl`);
+  const path = refusedRecordsPath(partitionDirectory, exporterId);
   return {
     place: path,
     async add(entries, now) {
-      await mkdir(dirname(path), { recursive: true });
-      const file = await open(path, 'a');
-      try {
-        await file.appendFile(entries.map((entry) => `${line(entry, now)}\n`).join(''));
-        await file.datasync();
-      } finally {
-        await file.close();
-      }
+      const lines = entries.map(({ record, reason }) => `${refusedLine(record, reason, now)}\n`).join('');
+      await createDirectory(dirname(path));
+      let isStored = false;
+      while (!isStored) isStored = await appendLines(path, lines);
+      await syncDirectory(dirname(path));
     },
   };
+}
+
+/** @returns false when a retry has renamed the file meanwhile, and may have read it without these lines */
+async function appendLines(path: string, lines: string): Promise<boolean> {
+  const file = await open(path, 'a+', 0o600);
+  try {
+    await repairUnfinishedLine(file, REFUSED_LINE_START);
+    await file.appendFile(lines);
+    await file.datasync();
+    const named = await stat(path, { bigint: true }).catch(() => undefined);
+    return named?.ino === (await file.stat({ bigint: true })).ino;
+  } finally {
+    await file.close();
+  }
 }
 
 /** For a partition without a directory. */
@@ -41,12 +59,9 @@ export function refusedRecordsLog(logger: ExporterLogger): RefusedRecords {
   return {
     place: 'the log',
     add(entries, now) {
-      for (const entry of entries) logger.error(`Refused record: ${line(entry, now)}`);
+      for (const { record, reason } of entries)
+        logger.error(`Refused record: ${refusedLine(record, reason, now)}`);
       return Promise.resolve();
     },
   };
-}
-
-function line({ record, reason }: RefusedEntry, now: number): string {
-  return `{"refusedAt":${now},"reason":${JSON.stringify(reason)},"record":${record.toJson()}}`;
 }

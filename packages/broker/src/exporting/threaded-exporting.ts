@@ -16,6 +16,9 @@ export class ThreadedExporting implements ExportingHost {
   #noticeUnderWay = false;
   #latestCommitted: number | undefined;
   #metrics: readonly object[] = [];
+  /** Who waits for a retry of refused records, by its id. */
+  readonly #retries = new Map<number, (failure: string | undefined) => void>();
+  #lastRetryId = 0;
 
   constructor(
     private readonly link: ExportingLink,
@@ -43,8 +46,23 @@ export class ThreadedExporting implements ExportingHost {
     return Promise.resolve(this.#metrics);
   }
 
-  close(): Promise<void> {
-    return this.link.close();
+  async close(): Promise<void> {
+    await this.link.close();
+    this.failRetries('The exporter has stopped.');
+  }
+
+  retryRefused(exporterId: string, lines: readonly string[]): Promise<void> {
+    const id = ++this.#lastRetryId;
+    return new Promise((resolve, reject) => {
+      this.#retries.set(id, (failure) => (failure === undefined ? resolve() : reject(new Error(failure))));
+      this.link.send({ kind: 'retryRefused', id, exporterId, lines });
+    });
+  }
+
+  /** The thread will not answer any more. */
+  failRetries(reason: string): void {
+    for (const settle of this.#retries.values()) settle(reason);
+    this.#retries.clear();
   }
 
   receive(message: FromExporting): void {
@@ -54,6 +72,9 @@ export class ThreadedExporting implements ExportingHost {
       this.#metrics = message.metrics;
     } else if (message.kind === 'log') {
       this.observer.log(message.line);
+    } else if (message.kind === 'retried') {
+      this.#retries.get(message.id)?.(message.failure);
+      this.#retries.delete(message.id);
     } else if (message.kind === 'committedSeen') {
       const position = this.#latestCommitted;
       this.#noticeUnderWay = false;

@@ -112,7 +112,7 @@ function registerExporterMetrics(registry: Registry, partition: string, status: 
   );
   perExporter(
     'grevy_exporter_refused_records',
-    'Records that the target has refused for good since the start; they are in the file of refused records',
+    'Records that the target has refused for good since the start; `grevy refused list` shows those that still wait',
     ({ refusedRecords = 0 }) => refusedRecords,
   );
   new Counter({

@@ -172,6 +172,8 @@ export class PartitionHost implements PartitionPort {
         return exporters.softPause();
       case 'resume-exporting':
         return exporters.resume();
+      case 'retry-refused-records':
+        return exporters.retryRefused(operation.exporterId, operation.lines);
       case 'disk-space':
         this.#hasDiskSpace = operation.isEnough;
         return this.#admitCommands();

@@ -83,6 +83,10 @@ export class SimulatedExporting {
     return this.status().exporters.find((exporter) => exporter.id === id);
   }
 
+  async retryRefused(exporterId: string, lines: readonly string[]): Promise<void> {
+    await this.#exporting?.retryRefused(exporterId, lines);
+  }
+
   /** Lets so much time pass, with all that is done in it. */
   async pass(durationMs: number): Promise<void> {
     const end = this.runtime.monotonicMs() + durationMs;

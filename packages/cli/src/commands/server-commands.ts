@@ -3,6 +3,7 @@ import type { Command } from 'commander';
 import type { AcceptLossCommandOptions } from './accept-loss.js';
 import { addBackupCommands } from './backup-commands.js';
 import type { ConfigOptions } from './config.js';
+import { addRefusedCommands } from './refused-commands.js';
 import type { RestoreCommandOptions } from './restore.js';
 import type { StartOptions } from './start-flags.js';
 
@@ -93,6 +94,7 @@ export function addServerCommands(program: Command): void {
       const { acceptLoss } = await import('./accept-loss.js');
       await acceptLoss(options);
     });
+  addRefusedCommands(program);
   program
     .command('config')
     .summary('Show the configuration')

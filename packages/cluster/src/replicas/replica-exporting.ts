@@ -120,6 +120,12 @@ export class ReplicaExporting {
     });
   }
 
+  /** @throws when this replica does not lead, or its exporter gets no further */
+  async retryRefused(exporterId: string, lines: readonly string[]): Promise<void> {
+    if (this.#led === undefined) throw new Error('The leader of the partition is changing; try again.');
+    await this.#led.retryRefused(exporterId, lines);
+  }
+
   async metrics(): Promise<readonly object[]> {
     const metrics = await Promise.all(
       [this.#own, this.#led].map((director) => director?.metrics() ?? Promise.resolve([])),

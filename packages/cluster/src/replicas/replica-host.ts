@@ -225,6 +225,8 @@ export class ReplicaHost implements PartitionPort {
         return this.#hold.begin(this.#partition);
       case 'release-from-backup':
         return this.#hold.release(this.#partition);
+      case 'retry-refused-records':
+        return this.#exporting.retryRefused(operation.exporterId, operation.lines);
       case 'ban-instance':
         this.#partition?.ban(operation.processInstanceKey);
         return;

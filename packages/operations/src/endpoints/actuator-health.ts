@@ -2,16 +2,15 @@
 import { getHeapStatistics } from 'node:v8';
 import type { Timer } from '@grevy/protocol';
 import { SYSTEM_RUNTIME } from '@grevy/runtime';
+import { brokerHealth, type ObservedBroker } from '../broker-health.js';
 import { HEALTH_SAMPLE_PERIOD_MS, MAX_FORGIVEN_DOWNTIME_MS } from '../limits.js';
-import type { ManagedBroker } from '../managed-broker.js';
 import { json, NOT_FOUND, type Endpoint, type ManagementResponse } from '../endpoint.js';
 import { aggregated, upOrDown, type ComponentHealth, type HealthCheck } from '../health-component.js';
 import { SampledHealth } from '../sampled-health.js';
 
 export type GatewayState = 'INITIAL' | 'STARTING' | 'RUNNING' | 'SHUTDOWN';
 
-export interface ObservedServer {
-  broker(): ManagedBroker | undefined;
+export interface ObservedServer extends ObservedBroker {
   gatewayState(): GatewayState;
 }
 
@@ -47,14 +46,15 @@ export function actuatorHealth(server: ObservedServer): ActuatorHealth {
   };
   sampleLater();
   const liveness = () => Object.fromEntries(sampled.map(([name, health]) => [name, health.health()]));
-  const all = () => ({
+  const all = async () => ({
     ...Object.fromEntries(Object.entries(checks).map(([name, check]) => [name, check()])),
+    brokerStatus: await brokerHealth(server),
     ...liveness(),
   });
-  const answer = (group: string): ManagementResponse => {
+  const answer = async (group: string): Promise<ManagementResponse> => {
     switch (group) {
       case '':
-        return shown(all(), { groups: ['liveness', 'readiness', 'startup'] });
+        return shown(await all(), { groups: ['liveness', 'readiness', 'startup'] });
       case 'startup':
         return shownStatus([checks.gatewayStarted(), checks.brokerStartup()]);
       case 'readiness':
@@ -89,7 +89,6 @@ function checksOf({ broker, gatewayState }: ObservedServer) {
     memory: () => memory(LITTLE_MEMORY),
     brokerStartup: () => upOrDown(broker() !== undefined),
     brokerReady: () => upOrDown(broker()?.isReady ?? false),
-    brokerStatus: () => upOrDown(broker()?.isHealthy ?? false),
   } satisfies Readonly<Record<string, HealthCheck>>;
 }
 

@@ -1,12 +1,13 @@
 /** A broker answers what the gateways of its cluster ask. */
 import type { BrokerQuestions } from '@grevy/cluster';
 import { banHere, type ManagedBroker } from '@grevy/operations';
-import { answerRequest, QueryError, type ReadModel } from '@grevy/read-model';
+import { answerRequest, QueryError, type ReadModel, ReadModelUnavailableError } from '@grevy/read-model';
 import type { PartitionState } from '@grevy/rest';
 import type { Runtime } from '@grevy/protocol';
 import type { BrokerAnswer, BrokerQuestion } from './broker-question.js';
 import { answerOfBackups } from '../backup/backups-of-brokers.js';
 import type { ServerBackups } from '../backup/backups-of-server.js';
+import type { BrokerRefusedRecords } from '../exporters/broker-refused-records.js';
 import type { HistoryCopies } from './history-copies.js';
 import { ClaimedWork } from './work-claims.js';
 
@@ -18,6 +19,7 @@ export interface AskedBroker {
   historyCopies(): HistoryCopies | undefined;
   /** Undefined when it has no store for them. */
   backups(): ServerBackups | undefined;
+  readonly refusedRecords: BrokerRefusedRecords;
   /** Those that it leads. */
   partitions(): readonly PartitionState[];
 }
@@ -58,6 +60,8 @@ async function answerTo(
       }
       case 'exporting':
         return { kind: 'answer', answer: await broker.managed.operateAll(question.operation) };
+      case 'refused-records':
+        return { kind: 'answer', answer: await broker.refusedRecords.carryOut(question.step) };
       case 'ban':
         return { kind: 'answer', answer: await banHere(broker.managed, question.processInstanceKey) };
       case 'claim':
@@ -67,6 +71,9 @@ async function answerTo(
     }
   } catch (error) {
     const message = error instanceof Error ? error.message : String(error);
+    // The gateway then asks another replica.
+    if (error instanceof ReadModelUnavailableError)
+      return { kind: 'unavailable', message: `cannot answer. ${message}` };
     return { kind: error instanceof QueryError ? 'query-error' : 'failure', message };
   }
 }

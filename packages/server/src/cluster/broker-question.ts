@@ -3,6 +3,7 @@ import type { Backups, ExportingOperation } from '@grevy/operations';
 import type { Key } from '@grevy/protocol';
 import type { PositionRequest, ReadModelRequest } from '@grevy/read-model';
 import type { BackupStep } from '../backup/broker-backup.js';
+import type { RefusedRecordsStep } from '../exporters/broker-refused-records.js';
 
 /** Of a gateway whose operator wants a backup. */
 export interface BackupQuestion {
@@ -36,6 +37,8 @@ export type BrokerQuestion =
   | { readonly kind: 'partitions' }
   /** For all replicas that the broker has. */
   | { readonly kind: 'exporting'; readonly operation: ExportingOperation }
+  /** Its part in listing, retrying or discarding refused records: see `broker-refused-records.ts`. */
+  | { readonly kind: 'refused-records'; readonly step: RefusedRecordsStep }
   /** For the leader of the instance's partition. */
   | { readonly kind: 'ban'; readonly processInstanceKey: Key }
   /** Whether a gateway may work on a bulk operation: see `work-claims.ts`. */

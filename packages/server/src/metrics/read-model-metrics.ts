@@ -22,7 +22,9 @@ export function registerReadModelMetrics(broker: Broker, readModel: ShownHistory
       labelNames: ['partition'],
       registers: [broker.metrics.registry],
       async collect() {
-        const all = await readModel.progress();
+        // A read model that fails must not take the other metrics with it.
+        const all = await readModel.progress().catch(() => undefined);
+        if (all === undefined) return;
         for (const partition of broker.partitions) {
           const progress = all.find(({ partitionId }) => partitionId === partition.partitionId);
           this.set({ partition: String(partition.partitionId) }, read(partition, progress));

@@ -10,9 +10,10 @@ import { clusterReadModel } from '../cluster/cluster-read-model.js';
 import { fetchHistory, HistoryCopies } from '../cluster/history-copies.js';
 import type { ReadModelSettings } from '../configuration/read-model-options.js';
 import { IncidentLog } from '../logging/incident-log.js';
+import { healthOf, type ReadModelHealth } from './read-model-health.js';
 import { historyDirectory, openHistory, startHistory } from './start-history.js';
 
-export interface ServerHistory {
+export interface ServerHistory extends ReadModelHealth {
   /** Answers for every partition, wherever it is led. */
   readonly readModel: ReadModel;
   /** That of a partition which this broker has. */
@@ -47,6 +48,7 @@ export async function startServerHistory(options: ServerHistoryOptions): Promise
     readModel,
     ownReadModel: () => readModel,
     progress: () => readModel.progress(),
+    ...healthOf([started]),
     exporters: [exporter],
     close: () => started.close(),
   };
@@ -96,6 +98,7 @@ async function startReplicaHistories(
       const all = await Promise.all([...histories.values()].map(({ readModel }) => readModel.progress()));
       return all.flat();
     },
+    ...healthOf([...histories.values()]),
     exporters: [...histories].map(([partitionId, { exporter }]) => ({
       ...exporter,
       partitionId,

@@ -1,0 +1,148 @@
+/**
+ * The refused records of one exporter and partition on this broker, as an operator deals with them. The exporter appends to
+ * its file on another thread, so a retry claims the file by renaming it, and records that are refused again go into a new one.
+ *
+ * Invariants:
+ *  1. A line leaves the claimed file only after the retry has reported it as exported or refused again.
+ *  2. Only the latest claim counts, so two retries at once cannot remove each other's lines.
+ */
+import { createReadStream, createWriteStream } from 'node:fs';
+import { rename, rm, stat } from 'node:fs/promises';
+import { pipeline } from 'node:stream/promises';
+import { systemErrorCode } from '@grevy/log';
+import { RETRIED_BYTES_PER_STEP, RETRIED_RECORDS_PER_STEP } from '../limits.js';
+import { refusedRecordsPath } from './refused-records.js';
+
+const LINE_FEED = 0x0a;
+
+export interface RefusedClaim {
+  readonly claimId: number;
+  /** The claimed file is the rest of an earlier retry; newer records wait for the next claim. */
+  readonly isRest: boolean;
+}
+
+export interface RefusedLines {
+  /** None at the end of the file. */
+  readonly lines: readonly string[];
+  /** Where the next line begins. */
+  readonly offset: number;
+}
+
+export class RefusedBacklog {
+  readonly path: string;
+  readonly #claimedPath: string;
+  /** Health asks often, and the files change seldom. */
+  readonly #counts = new Map<string, { readonly version: string; readonly count: number }>();
+  #claimId = 0;
+  #lastStep: Promise<unknown> = Promise.resolve();
+
+  constructor(partitionDirectory: string, exporterId: string) {
+    this.path = refusedRecordsPath(partitionDirectory, exporterId);
+    this.#claimedPath = `${this.path}.retrying`;
+  }
+
+  count(): Promise<number> {
+    return this.#inTurn(
+      async () => (await this.#countOf(this.path)) + (await this.#countOf(this.#claimedPath)),
+    );
+  }
+
+  claim(): Promise<RefusedClaim> {
+    return this.#inTurn(async () => {
+      const isRest = (await stat(this.#claimedPath).catch(unlessMissing)) !== undefined;
+      if (!isRest) await rename(this.path, this.#claimedPath).catch(unlessMissing);
+      return { claimId: ++this.#claimId, isRest };
+    });
+  }
+
+  /** The next lines of the claimed file: a few, and at least one. */
+  read(claimId: number, from: number): Promise<RefusedLines> {
+    return this.#inTurn(async () => {
+      this.#requireLatest(claimId);
+      const lines: string[] = [];
+      let offset = from;
+      for await (const line of wholeLines(this.#claimedPath, from)) {
+        offset += line.length;
+        if (!isBlank(line)) lines.push(line.toString().trim());
+        if (lines.length >= RETRIED_RECORDS_PER_STEP || offset - from >= RETRIED_BYTES_PER_STEP) break;
+      }
+      return { lines, offset };
+    });
+  }
+
+  /** Ends a claim, and removes the lines before `offset`. */
+  release(claimId: number, offset: number): Promise<void> {
+    return this.#inTurn(async () => {
+      this.#requireLatest(claimId);
+      this.#claimId += 1;
+      const rest = wholeLines(this.#claimedPath, offset);
+      const isFinished = (await rest.next()).done === true;
+      await rest.return(undefined);
+      if (isFinished) return rm(this.#claimedPath, { force: true });
+      if (offset === 0) return;
+      const shortened = `${this.#claimedPath}.tmp`;
+      await pipeline(
+        wholeLines(this.#claimedPath, offset),
+        createWriteStream(shortened, { mode: 0o600, flush: true }),
+      );
+      await rename(shortened, this.#claimedPath);
+    });
+  }
+
+  /** The records no longer count, but their files are kept under another name. */
+  discard(nowMs: number): Promise<void> {
+    return this.#inTurn(async () => {
+      this.#claimId += 1;
+      for (const path of [this.path, this.#claimedPath]) {
+        await rename(path, `${path}.discarded-${nowMs}`).catch(unlessMissing);
+      }
+    });
+  }
+
+  async #countOf(path: string): Promise<number> {
+    const file = await stat(path).catch(unlessMissing);
+    if (file === undefined) return 0;
+    const version = `${file.ino} ${file.size} ${file.mtimeMs}`;
+    const known = this.#counts.get(path);
+    if (known?.version === version) return known.count;
+    let count = 0;
+    for await (const line of wholeLines(path, 0)) if (!isBlank(line)) count += 1;
+    this.#counts.set(path, { version, count });
+    return count;
+  }
+
+  #requireLatest(claimId: number): void {
+    if (claimId !== this.#claimId) throw new Error('Another command has taken over these records.');
+  }
+
+  #inTurn<Result>(step: () => Promise<Result>): Promise<Result> {
+    const result = this.#lastStep.then(step);
+    this.#lastStep = result.catch(() => undefined);
+    return result;
+  }
+}
+
+/** Each with its line feed. An unfinished last line is left out: its record was not acknowledged, and comes again. */
+async function* wholeLines(path: string, start: number): AsyncGenerator<Buffer, void> {
+  let unfinished: Buffer[] = [];
+  try {
+    for await (const piece of createReadStream(path, { start }) as AsyncIterable<Buffer>) {
+      let from = 0;
+      for (let end = piece.indexOf(LINE_FEED); end !== -1; end = piece.indexOf(LINE_FEED, from)) {
+        yield Buffer.concat([...unfinished, piece.subarray(from, end + 1)]);
+        [unfinished, from] = [[], end + 1];
+      }
+      unfinished.push(piece.subarray(from));
+    }
+  } catch (error) {
+    unlessMissing(error);
+  }
+}
+
+function isBlank(line: Buffer): boolean {
+  return line.length <= '\r\n'.length;
+}
+
+function unlessMissing(error: unknown): undefined {
+  if (systemErrorCode(error) !== 'ENOENT') throw error;
+}

@@ -1,0 +1,37 @@
+/** One line of a file of refused records: `{"refusedAt":…,"reason":"…","record":{…}}`. */
+import { ExportedRecord } from '@grevy/exporter-api';
+import { documentEntries, type JsonDocument, recordFromJson } from '@grevy/protocol';
+
+export const REFUSED_LINE_START = '{"refusedAt":';
+
+export function refusedLine(record: ExportedRecord, reason: string, nowMs: number): string {
+  return `${REFUSED_LINE_START}${nowMs},"reason":${JSON.stringify(reason)},"record":${record.toJson()}}`;
+}
+
+/** @throws {Error} for a line that was not written by `refusedLine`, or has been reformatted */
+export function recordOfRefusedLine(line: string): ExportedRecord {
+  try {
+    const members = new Map(documentEntries(withoutTornStart(line) as JsonDocument));
+    return new ExportedRecord(recordFromJson(members.get('record') ?? ''));
+  } catch (cause) {
+    const reason = cause instanceof Error ? cause.message : String(cause);
+    throw new Error(`A line of the file of refused records cannot be read: ${reason}`, { cause });
+  }
+}
+
+/** After a crash, earlier versions appended to an unfinished line. Its record came again, so only the last part counts. */
+function withoutTornStart(line: string): string {
+  for (let start = 0; start !== -1; start = line.indexOf(REFUSED_LINE_START, start + 1)) {
+    if (isJson(line.slice(start))) return line.slice(start);
+  }
+  throw new Error('it is not JSON');
+}
+
+function isJson(text: string): boolean {
+  try {
+    JSON.parse(text);
+    return true;
+  } catch {
+    return false;
+  }
+}

@@ -1,0 +1,30 @@
+/** The group `grevy refused`. Its commands are loaded when they run. */
+import type { Command } from 'commander';
+import type { RefusedAction, RefusedOptions } from './refused.js';
+
+const DESCRIPTIONS: readonly (readonly [RefusedAction, string])[] = [
+  ['list', 'Show how many records each exporter has set aside, and in which files'],
+  ['retry', 'Export them again; those that the target still refuses stay set aside'],
+  ['discard', 'Give them up, so that the broker is healthy again; their files are renamed, not deleted'],
+];
+
+export function addRefusedCommands(program: Command): void {
+  const group = program
+    .command('refused')
+    .summary('List, retry and discard refused records')
+    .description(
+      'Deal with the records that the target of an exporter has refused, on all brokers. The server needs MANAGEMENT_ENDPOINT_EXPORTING_ENABLED=true.',
+    );
+  for (const [action, description] of DESCRIPTIONS) {
+    group
+      .command(action)
+      .description(description)
+      .option('--exporter <id>', 'only the records of this exporter')
+      .option('--management-address <address>', 'management port of a broker or gateway', '127.0.0.1:9600')
+      .option('--json', 'print JSON')
+      .action(async (options: RefusedOptions) => {
+        const { refused } = await import('./refused.js');
+        await refused(action, options);
+      });
+  }
+}

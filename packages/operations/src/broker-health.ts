@@ -1,0 +1,45 @@
+/** What `/health` and the component `brokerStatus` of `/actuator/health` say, with the reasons when it is down. */
+import type { RefusedRecordsFile } from './endpoints/refused-records.js';
+import { exporterProblem } from './exporting-status.js';
+import { upOrDown, type ComponentHealth } from './health-component.js';
+import type { ManagedBroker } from './managed-broker.js';
+
+export interface ObservedBroker {
+  /** Undefined until it has started. */
+  broker(): ManagedBroker | undefined;
+  /** Why a read model of this broker cannot be written or read at present. */
+  readModelFailure?(): string | undefined;
+  /** The files of this broker that hold refused records. */
+  ownRefusedRecords?(): Promise<readonly RefusedRecordsFile[]> | undefined;
+}
+
+export async function brokerHealth(observed: ObservedBroker): Promise<ComponentHealth> {
+  const broker = observed.broker();
+  if (broker === undefined) return upOrDown(false);
+  // Read before the files: an exporter stops being blocked only after it has written them.
+  const { isHealthy } = broker;
+  const exporters = exporterProblems(broker);
+  const readModel = observed.readModelFailure?.();
+  const refusedRecords = ((await observed.ownRefusedRecords?.()) ?? []).map(
+    ({ partitionId, exporterId, records }) => ({ partitionId, exporterId, records }),
+  );
+  const details = {
+    ...(exporters.length === 0 ? {} : { exporters }),
+    ...(refusedRecords.length === 0 ? {} : { refusedRecords }),
+    ...(readModel === undefined ? {} : { readModel }),
+  };
+  return Object.keys(details).length === 0 ? upOrDown(isHealthy) : { status: 'DOWN', details };
+}
+
+/** Without the target's own words: they may quote a record, and anybody who reaches the port may ask for health. */
+function exporterProblems({ partitions }: ManagedBroker): readonly object[] {
+  return partitions.flatMap(({ partitionId, status: { exporting } }) =>
+    exporting.exporters
+      .filter((exporter) => exporterProblem(exporter, exporting) !== undefined)
+      .map(({ id, blocked }) => ({
+        partitionId,
+        exporterId: id,
+        state: blocked === undefined ? 'STOPPED' : 'BLOCKED',
+      })),
+  );
+}

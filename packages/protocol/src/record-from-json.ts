@@ -1,0 +1,125 @@
+/** Reads a record back from the JSON that `recordToJson` has written. Fields that JSON does not show get their defaults. */
+import { fromBase64 } from './base64.js';
+import { documentEntries } from './documents.js';
+import { endOfValue } from './json-scanner.js';
+import type { JsonDocument } from './json-text.js';
+import { keyFromText } from './key.js';
+import type { AnyRecord, RecordEnvelope, Sender } from './record.js';
+import type { AnyObjectSchema, FieldKind, Variants } from './schema/description.js';
+import { describedFields } from './schema/field.js';
+import { VALUE_TYPE_NAMES, valueTypeDescription } from './value-types.js';
+
+/** The JSON text of each member of an object. Numbers stay text, because keys do not fit into a double. */
+type Members = ReadonlyMap<string, string>;
+
+interface Authorizations {
+  readonly authorized_tenants: readonly string[];
+  readonly authorized_username?: string;
+  readonly authorized_client_id?: string;
+}
+
+/** @throws Error when the text is not that of a record, exactly as it was written */
+export function recordFromJson(json: string): AnyRecord {
+  const members = membersOf(json);
+  const plain = (name: keyof RecordEnvelope | 'authorizations'): unknown =>
+    JSON.parse(required(members, name));
+  const valueType = VALUE_TYPE_NAMES.find((name) => name === plain('valueType'));
+  if (valueType === undefined)
+    throw new TypeError(`Expected a value type, but was ${members.get('valueType')}`);
+  const authorizations = plain('authorizations') as Authorizations;
+  const operationReference = members.get('operationReference');
+  const record: Record<keyof AnyRecord, unknown> = {
+    position: plain('position'),
+    sourceRecordPosition: plain('sourceRecordPosition'),
+    key: readField({ name: 'key' }, required(members, 'key')),
+    timestamp: plain('timestamp'),
+    recordType: plain('recordType'),
+    valueType,
+    intent: plain('intent'),
+    rejectionType: plain('rejectionType'),
+    rejectionReason: plain('rejectionReason'),
+    brokerVersion: plain('brokerVersion'),
+    partitionId: plain('partitionId'),
+    authorizedTenants: authorizations.authorized_tenants,
+    recordVersion: plain('recordVersion'),
+    value: readObject(valueTypeDescription(valueType).value, membersOf(required(members, 'value'))),
+    processedInBatch: false,
+    operationReference: operationReference === undefined ? undefined : BigInt(operationReference),
+    sender: senderOf(authorizations),
+  };
+  // The value was read by the schema of its value type.
+  return record as AnyRecord;
+}
+
+function senderOf(authorizations: Authorizations): Sender | undefined {
+  const { authorized_username: user, authorized_client_id: client } = authorizations;
+  if (user !== undefined) return { kind: 'user', name: user };
+  return client === undefined ? undefined : { kind: 'client', name: client };
+}
+
+function readObject(schema: AnyObjectSchema, members: Members): object {
+  return Object.fromEntries(
+    describedFields(schema.describe).map(([name, { kind, presence, defaultValue }]) => [
+      name,
+      presence === 'defaulted' && !members.has(name)
+        ? defaultValue
+        : readField(kind, required(members, name)),
+    ]),
+  );
+}
+
+function readField(kind: FieldKind, json: string): unknown {
+  switch (kind.name) {
+    case 'string':
+    case 'identifier':
+    case 'jsonText':
+    case 'int':
+    case 'long':
+    case 'boolean':
+    case 'enumeration':
+      return JSON.parse(json);
+    case 'key':
+    case 'keyOrCount':
+      return keyFromText(json) ?? Number(json);
+    case 'bytes':
+      return fromBase64(json.slice(1, -1));
+    case 'document':
+      return json;
+    case 'list':
+      return elementsOf(json).map((element) => readField(kind.element, element));
+    case 'object':
+      return readObject(kind.schema, membersOf(json));
+    case 'variant':
+      return json === 'null' ? null : readVariant(kind.variants, membersOf(json));
+  }
+}
+
+/** JSON does not name the type of a variant, so it is the one whose fields differ least from the members. */
+function readVariant(variants: Variants, members: Members): object | null {
+  const distance = (schema: AnyObjectSchema) => {
+    const names = describedFields(schema.describe).map(([name]) => name);
+    return names.length + members.size - 2 * names.filter((name) => members.has(name)).length;
+  };
+  const [nearest] = Object.entries(variants).sort(([, one], [, other]) => distance(one) - distance(other));
+  return nearest === undefined ? null : { type: nearest[0], value: readObject(nearest[1], members) };
+}
+
+function membersOf(json: string): Members {
+  return new Map(documentEntries(json as JsonDocument));
+}
+
+function elementsOf(json: string): readonly string[] {
+  const elements: string[] = [];
+  for (let start = 1; start < json.length - 1;) {
+    const end = endOfValue(json, start);
+    elements.push(json.slice(start, end));
+    start = end + 1;
+  }
+  return elements;
+}
+
+function required(members: Members, name: string): string {
+  const json = members.get(name);
+  if (json === undefined) throw new TypeError(`Expected the field '${name}' in the JSON of a record`);
+  return json;
+}

@@ -1,0 +1,112 @@
+/**
+ * One broker's part in dealing with refused records. They lie with the broker that led their partition at the time, and
+ * only the present leader has a running exporter, so the leader fetches them from that broker piece by piece.
+ */
+import { type Broker, RefusedBacklog, type RefusedClaim, type RefusedLines } from '@grevy/broker';
+import type { RefusedRecordsFile } from '@grevy/operations';
+import { SYSTEM_RUNTIME } from '@grevy/runtime';
+
+export type FileId = Pick<RefusedRecordsFile, 'brokerId' | 'partitionId' | 'exporterId'>;
+
+interface FilePosition {
+  readonly file: FileId;
+  readonly claimId: number;
+  readonly offset: number;
+}
+
+/** What each step is given and returns. They travel between brokers as JSON. */
+interface Steps {
+  list: { given: object; result: readonly RefusedRecordsFile[] };
+  claim: { given: { readonly file: FileId }; result: RefusedClaim };
+  read: { given: FilePosition; result: RefusedLines };
+  /** For the leader: exports the lines at the position. */
+  export: { given: FilePosition; result: { readonly records: number; readonly offset: number } };
+  release: { given: FilePosition; result: unknown };
+  discard: { given: { readonly file: FileId }; result: unknown };
+}
+
+export type RefusedRecordsStep = {
+  [Name in keyof Steps]: { readonly name: Name } & Steps[Name]['given'];
+}[keyof Steps];
+
+/** Has a broker carry out a step, which may be this one. */
+export type SendStep = (brokerId: number, step: RefusedRecordsStep) => Promise<unknown>;
+
+export function sendStep<Step extends RefusedRecordsStep>(
+  send: SendStep,
+  brokerId: number,
+  step: Step,
+): Promise<Steps[Step['name']]['result']> {
+  // `carryOut` gives it.
+  return send(brokerId, step);
+}
+
+export interface BrokerRefusedRecordsOptions {
+  readonly brokerId: number;
+  readonly partitions: readonly Pick<Broker['partitions'][number], 'partitionId' | 'operate'>[];
+  readonly exporterIds: readonly string[];
+  readonly directoryOf: (partitionId: number) => string;
+  readonly send: SendStep;
+}
+
+export class BrokerRefusedRecords {
+  readonly #backlogs: readonly { readonly file: FileId; readonly backlog: RefusedBacklog }[];
+
+  constructor(private readonly options: BrokerRefusedRecordsOptions) {
+    const { brokerId, partitions, exporterIds, directoryOf } = options;
+    this.#backlogs = partitions.flatMap(({ partitionId }) =>
+      exporterIds.map((exporterId) => ({
+        file: { brokerId, partitionId, exporterId },
+        backlog: new RefusedBacklog(directoryOf(partitionId), exporterId),
+      })),
+    );
+  }
+
+  /** The files that hold records. */
+  async list(): Promise<readonly RefusedRecordsFile[]> {
+    const files = await Promise.all(
+      this.#backlogs.map(async ({ file, backlog }) => ({
+        ...file,
+        records: await backlog.count(),
+        path: backlog.path,
+      })),
+    );
+    return files.filter(({ records }) => records > 0);
+  }
+
+  async carryOut(step: RefusedRecordsStep): Promise<unknown> {
+    switch (step.name) {
+      case 'list':
+        return this.list();
+      case 'claim':
+        return this.#backlogOf(step.file).claim();
+      case 'read':
+        return this.#backlogOf(step.file).read(step.claimId, step.offset);
+      case 'export':
+        return this.#export(step);
+      case 'release':
+        return this.#backlogOf(step.file).release(step.claimId, step.offset);
+      case 'discard':
+        return this.#backlogOf(step.file).discard(SYSTEM_RUNTIME.now());
+    }
+  }
+
+  async #export({ file, claimId, offset }: FilePosition): Promise<Steps['export']['result']> {
+    const { partitions, send } = this.options;
+    const { brokerId, partitionId, exporterId } = file;
+    const partition = partitions.find((each) => each.partitionId === partitionId);
+    if (partition === undefined) throw new Error(`This broker does not have partition ${partitionId}.`);
+    const { lines, offset: next } = await sendStep(send, brokerId, { name: 'read', file, claimId, offset });
+    if (lines.length > 0) await partition.operate({ kind: 'retry-refused-records', exporterId, lines });
+    return { records: lines.length, offset: next };
+  }
+
+  #backlogOf({ partitionId, exporterId }: FileId): RefusedBacklog {
+    const found = this.#backlogs.find(
+      ({ file }) => file.partitionId === partitionId && file.exporterId === exporterId,
+    );
+    if (found === undefined)
+      throw new Error(`This broker has no exporter '${exporterId}' of partition ${partitionId}.`);
+    return found.backlog;
+  }
+}

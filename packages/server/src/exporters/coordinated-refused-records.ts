@@ -1,0 +1,99 @@
+/** Lists, retries and discards the refused records of all brokers, from whichever broker or gateway an operator asks. */
+import type { BrokerQuestions } from '@grevy/cluster';
+import type { RefusedRecordsControl, RefusedRecordsFile, RefusedRecordsReport } from '@grevy/operations';
+import { askBroker } from '../cluster/ask-broker.js';
+import { type FileId, type SendStep, sendStep } from './broker-refused-records.js';
+
+export interface RefusingBrokers {
+  /** Their ids go from 0; undefined while none is known. */
+  count(): number | undefined;
+  leaderOf(partitionId: number): number | undefined;
+  readonly send: SendStep;
+}
+
+export function brokersOfCluster(questions: BrokerQuestions): RefusingBrokers {
+  return {
+    count: () => questions.clusterSize,
+    leaderOf: (partitionId) => questions.partitions?.[partitionId - 1]?.nodeIds[0],
+    send: (brokerId, step) => askBroker(questions, brokerId, { kind: 'refused-records', step }),
+  };
+}
+
+export class CoordinatedRefusedRecords implements RefusedRecordsControl {
+  constructor(private readonly brokers: RefusingBrokers) {}
+
+  async list(exporterId: string | undefined): Promise<RefusedRecordsReport> {
+    const count = this.brokers.count() ?? 0;
+    const problems = count === 0 ? ['No broker is known yet.'] : [];
+    const lists = await Promise.all(
+      Array.from({ length: count }, (_, brokerId) =>
+        sendStep(this.brokers.send, brokerId, { name: 'list' }).catch((error: unknown) => {
+          problems.push(`The records of broker ${brokerId} are left out: ${sentenceOf(error)}`);
+          return [];
+        }),
+      ),
+    );
+    const files = lists.flat().filter((file) => exporterId === undefined || file.exporterId === exporterId);
+    return { resolved: 0, files, problems };
+  }
+
+  retry(exporterId: string | undefined): Promise<RefusedRecordsReport> {
+    return this.#forEachFile(exporterId, async (file) => {
+      const hasMore = await this.#retryClaimed(file);
+      if (hasMore) await this.#retryClaimed(file);
+    });
+  }
+
+  discard(exporterId: string | undefined): Promise<RefusedRecordsReport> {
+    return this.#forEachFile(exporterId, (file) =>
+      sendStep(this.brokers.send, file.brokerId, { name: 'discard', file }),
+    );
+  }
+
+  async #forEachFile(
+    exporterId: string | undefined,
+    work: (file: FileId) => Promise<unknown>,
+  ): Promise<RefusedRecordsReport> {
+    const before = await this.list(exporterId);
+    const problems = [...before.problems];
+    for (const file of before.files) {
+      await work(file).catch((error: unknown) => {
+        problems.push(`Exporter '${file.exporterId}' of partition ${file.partitionId}: ${sentenceOf(error)}`);
+      });
+    }
+    const after = await this.list(exporterId);
+    // A broker that has stopped answering still has its records.
+    const isComparable = after.problems.length <= before.problems.length;
+    return {
+      resolved: isComparable ? Math.max(recordsIn(before.files) - recordsIn(after.files), 0) : 0,
+      files: after.files,
+      problems: [...new Set([...problems, ...after.problems])],
+    };
+  }
+
+  /** @returns whether it was the rest of an earlier retry, behind which more records may wait */
+  async #retryClaimed(file: FileId): Promise<boolean> {
+    const { send } = this.brokers;
+    const leader = this.brokers.leaderOf(file.partitionId);
+    if (leader === undefined) throw new Error('The partition has no leader.');
+    const { claimId, isRest } = await sendStep(send, file.brokerId, { name: 'claim', file });
+    let offset = 0;
+    try {
+      for (let records = 1; records > 0;) {
+        ({ records, offset } = await sendStep(send, leader, { name: 'export', file, claimId, offset }));
+      }
+    } finally {
+      await sendStep(send, file.brokerId, { name: 'release', file, claimId, offset });
+    }
+    return isRest;
+  }
+}
+
+function recordsIn(files: readonly RefusedRecordsFile[]): number {
+  return files.reduce((sum, { records }) => sum + records, 0);
+}
+
+function sentenceOf(error: unknown): string {
+  const message = error instanceof Error ? error.message : String(error);
+  return message.endsWith('.') ? message : `${message}.`;
+}

@@ -1,0 +1,60 @@
+/** The refused records of a server: where its exporters put them, and who deals with them once the broker runs. */
+import { randomUUID } from 'node:crypto';
+import { rm } from 'node:fs/promises';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { type Broker, type ExporterSpec, partitionRoot } from '@grevy/broker';
+import type { BrokerQuestions } from '@grevy/cluster';
+import type { RefusedRecordsControl } from '@grevy/operations';
+import { BrokerRefusedRecords } from './broker-refused-records.js';
+import {
+  brokersOfCluster,
+  CoordinatedRefusedRecords,
+  type RefusingBrokers,
+} from './coordinated-refused-records.js';
+
+export class ServerRefusedRecords {
+  /** This broker's part; undefined until it has started. */
+  own: BrokerRefusedRecords | undefined;
+  /** For all brokers; undefined until this one has started. */
+  control: RefusedRecordsControl | undefined;
+  readonly #directory: string;
+  readonly #isTemporary: boolean;
+  #exporterIds: readonly string[] = [];
+
+  /** Without a data directory, a temporary one is created with the first refused record. */
+  constructor(dataDirectory: string | undefined) {
+    this.#isTemporary = dataDirectory === undefined;
+    this.#directory = dataDirectory ?? join(tmpdir(), `grevy-refused-${randomUUID()}`);
+  }
+
+  /** @returns the exporters as the broker is to start them */
+  register(exporters: readonly ExporterSpec[]): readonly ExporterSpec[] {
+    this.#exporterIds = exporters.map(({ id }) => id);
+    if (!this.#isTemporary) return exporters;
+    return exporters.map((spec) => ({ ...spec, refusedRecordsDirectory: this.#directory }));
+  }
+
+  start({ partitions }: Broker, questions: BrokerQuestions | undefined): BrokerRefusedRecords {
+    const brokers: RefusingBrokers =
+      questions === undefined
+        ? { count: () => 1, leaderOf: () => 0, send: (_, step) => own.carryOut(step) }
+        : brokersOfCluster(questions);
+    const own = new BrokerRefusedRecords({
+      brokerId: questions?.nodeId ?? 0,
+      partitions,
+      exporterIds: this.#exporterIds,
+      directoryOf: (partitionId) => partitionRoot(this.#directory, partitionId),
+      send: brokers.send,
+    });
+    this.own = own;
+    this.control = new CoordinatedRefusedRecords(brokers);
+    return own;
+  }
+
+  /** Close the partitions first. A temporary directory stays while it holds records: the log has named their files. */
+  async close(): Promise<void> {
+    if (!this.#isTemporary || (await this.own?.list())?.length !== 0) return;
+    await rm(this.#directory, { recursive: true, force: true });
+  }
+}
