@@ -2,6 +2,7 @@
 //  - the pure packages, and the partition's core, know no clock, randomness, timers, process, node:* or async code;
 //  - the other packages of a server have time and randomness from a `Runtime` only;
 //  - packages import in one direction only (docs/ARCHITECTURE.md).
+// Each rule looks at one file alone, so results can be cached. The rules that need types are in .oxlintrc.json.
 import eslint from '@eslint/js';
 import tseslint from 'typescript-eslint';
 
@@ -240,32 +241,6 @@ const pure = {
   },
 };
 
-/** What the types know: above all, that no promise is left alone or taken for its value. */
-const typed = {
-  files: ['packages/**/src/**/*.{ts,tsx}'],
-  extends: [tseslint.configs.strictTypeCheckedOnly],
-  languageOptions: { parserOptions: { projectService: true, tsconfigRootDir: import.meta.dirname } },
-  rules: {
-    '@typescript-eslint/restrict-template-expressions': [
-      'error',
-      { allowNumber: true, allowBoolean: true, allow: [{ from: 'file', name: ['Key', 'Decimal'] }] },
-    ],
-    // What somebody else has thrown is passed on as it is.
-    '@typescript-eslint/only-throw-error': 'off',
-    '@typescript-eslint/prefer-promise-reject-errors': ['error', { allowThrowingUnknown: true }],
-    // The rest of the set mistakes what is meant here: fields that others change during an `await`, interfaces whose
-    // functions need no `this`, functions that answer nothing, messages without fields, columns that are texts or numbers.
-    '@typescript-eslint/no-unnecessary-condition': 'off',
-    '@typescript-eslint/unbound-method': 'off',
-    '@typescript-eslint/no-confusing-void-expression': 'off',
-    '@typescript-eslint/no-generated-empty-object-type': 'off',
-    '@typescript-eslint/no-base-to-string': 'off',
-    // An async function rejects where another one would throw.
-    '@typescript-eslint/require-await': 'off',
-    '@typescript-eslint/no-unnecessary-type-parameters': 'off',
-  },
-};
-
 /** What no rule of a library says. */
 const HOUSE_RULES = {
   purpose: {
@@ -341,7 +316,6 @@ export default tseslint.config(
       },
     },
   },
-  typed,
   house,
   ...direction,
   coreDirection,

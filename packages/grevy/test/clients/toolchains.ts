@@ -56,7 +56,10 @@ export function javaRestDriver(): Promise<Program | undefined> {
   );
 }
 
-/** c8ctl, whose version package.json names, with a version of Node that it takes. */
+/**
+ * c8ctl, whose version package.json names, with a version of Node that it takes. It depends on a prerelease of Camunda's SDK,
+ * which mirrors of the registry may lack; then it is skipped.
+ */
 export async function c8ctl(): Promise<Program | undefined> {
   if (!canInstallNode) return undefined;
   const source = join(DRIVERS, 'c8ctl');
@@ -68,6 +71,10 @@ export async function c8ctl(): Promise<Program | undefined> {
     });
     const main = join(built, 'node_modules', '@camunda8', 'cli', 'dist', 'index.js');
     return { command: node, args: [main] };
+  }).catch((error: unknown) => {
+    if (!String(error).includes('ETARGET')) throw error;
+    console.log('Skipped c8ctl: the registry lacks a package that it depends on');
+    return undefined;
   });
 }
 

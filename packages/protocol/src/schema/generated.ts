@@ -7,7 +7,7 @@
 
 /** The function that `source` is, which sees the members of `scope` by their names. */
 export function generated<F>(source: string, scope: Readonly<Record<string, unknown>>): F {
-  // eslint-disable-next-line @typescript-eslint/no-implied-eval -- the one place, under the invariant above
+  // oxlint-disable-next-line typescript/no-implied-eval -- the one place, under the invariant above
   const make = new Function(...Object.keys(scope), `'use strict'; return ${source};`);
   return (make as (...values: unknown[]) => F)(...Object.values(scope));
 }

@@ -109,7 +109,7 @@ export class Issuer {
       clientSecret === undefined ? client.None() : undefined,
     );
     configuration.timeout = ISSUER_TIMEOUT_S;
-    // eslint-disable-next-line @typescript-eslint/no-deprecated -- only who configures an address without TLS gets it
+    // oxlint-disable-next-line typescript/no-deprecated -- only who configures an address without TLS gets it
     if (url.startsWith('http:')) client.allowInsecureRequests(configuration);
     return configuration;
   }
