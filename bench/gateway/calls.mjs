@@ -34,7 +34,7 @@ export async function ownCpuMicrosPerCall(requests) {
     let best = Infinity;
     for (let round = 0; round < ROUNDS; round++) {
       const before = process.cpuUsage();
-      for (let count = 0; count < CALLS; count++) await method.handle(bytes, call);
+      for (let count = 0; count < CALLS; count++) await method.admit(call).handle(bytes, call);
       const { user, system } = process.cpuUsage(before);
       best = Math.min(best, (user + system) / CALLS);
     }

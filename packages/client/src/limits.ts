@@ -21,8 +21,8 @@ export const DEFAULT_TOKEN_TIMEOUT_MS = 10_000;
 /** A token counts as expired so long before it does, so that it is still good when a call arrives; in ms. */
 export const TOKEN_EXPIRY_MARGIN_MS = 5_000;
 
-/** Largest answer of a token endpoint, in characters. */
-export const MAX_TOKEN_ANSWER_LENGTH = 64 * 1024;
+/** Largest answer of a token endpoint, in bytes. */
+export const MAX_TOKEN_RESPONSE_BYTES = 64 * 1024;
 
 /** How much of a text of the caller an error shows, in characters. */
 export const MAX_SHOWN_VALUE_LENGTH = 60;

@@ -5,7 +5,8 @@
  */
 import { request as openHttp, type ClientRequest } from 'node:http';
 import { request as openHttps } from 'node:https';
-import { text } from 'node:stream/consumers';
+import { readAll } from '@grevy/runtime/memory';
+import { MAX_RESPONSE_BYTES } from './limits.js';
 
 export interface HttpRequest {
   readonly method: 'GET' | 'PUT' | 'POST';
@@ -91,10 +92,10 @@ async function answered(url: URL, request: HttpRequest): Promise<Answer> {
         running.destroy(new Error(`no answer within ${timeoutMs} ms`));
       });
       running.on('response', (response) => {
-        text(response).then((read) => {
+        readAll(response, MAX_RESPONSE_BYTES, responseTooLarge).then((read) => {
           // Who is answered before all was sent may use the body for something else.
           if (!running.writableFinished) running.destroy();
-          resolve({ status: response.statusCode ?? 0, body: read });
+          resolve({ status: response.statusCode ?? 0, body: new TextDecoder().decode(read) });
         }, reject);
       });
       running.end(body);
@@ -104,6 +105,10 @@ async function answered(url: URL, request: HttpRequest): Promise<Answer> {
     if (wasIdle(running, error)) return await answered(url, request);
     throw error;
   }
+}
+
+function responseTooLarge(): Error {
+  return new Error(`its response is larger than ${MAX_RESPONSE_BYTES} bytes (MAX_RESPONSE_BYTES)`);
 }
 
 function wasIdle({ reusedSocket }: ClientRequest, error: unknown): boolean {

@@ -12,7 +12,7 @@ import { callCodec } from './grpc/contract.js';
 import type { ServerStreamingCalls, UnaryCalls } from './grpc/messages.js';
 import { ObservedCalls } from './grpc/observed-method.js';
 import { GrpcError, StatusCode, statusName } from './grpc/status.js';
-import type { MethodHandler, ResponseStream, ServerCall } from './grpc/transport.js';
+import type { GuardedMethod, MethodHandler, ResponseStream, ServerCall } from './grpc/transport.js';
 import type { Logger } from './logger.js';
 import type { GatewayObserver } from './observer.js';
 import { type CallName, NEEDED_ROLES } from './rpc/needed-roles.js';
@@ -32,10 +32,10 @@ export interface GatewayServices extends RpcServices, StreamingServices {
 }
 
 /** All calls. */
-export function gatewayMethods(services: GatewayServices): readonly MethodHandler[] {
-  const unary = <N extends keyof UnaryCalls>(name: N): MethodHandler =>
+export function gatewayMethods(services: GatewayServices): readonly GuardedMethod[] {
+  const unary = <N extends keyof UnaryCalls>(name: N): GuardedMethod =>
     unaryMethod<N>(UNARY_RPCS[name], services);
-  const streaming = <N extends keyof ServerStreamingCalls>(name: N): MethodHandler =>
+  const streaming = <N extends keyof ServerStreamingCalls>(name: N): GuardedMethod =>
     serverStreamingMethod<N>(STREAMING_RPCS[name], services);
   return [
     ...(Object.keys(UNARY_RPCS) as (keyof UnaryCalls)[]).map((name) => unary(name)),
@@ -43,55 +43,72 @@ export function gatewayMethods(services: GatewayServices): readonly MethodHandle
   ];
 }
 
-function unaryMethod<N extends keyof UnaryCalls>(rpc: UnaryRpc<N>, services: GatewayServices): MethodHandler {
-  const codec = callCodec(rpc.name);
-  const calls = new ObservedCalls({ kind: 'unary', path: codec.path }, services.observer, services.runtime);
-  const handle = async (bytes: Uint8Array, call: ServerCall): Promise<Uint8Array> => {
-    let begunMs: number | undefined;
+function unaryMethod<N extends keyof UnaryCalls>(rpc: UnaryRpc<N>, services: GatewayServices): GuardedMethod {
+  const { path, decodeRequest, encodeResponse } = callCodec(rpc.name);
+  const calls = new ObservedCalls({ kind: 'unary', path }, services.observer, services.runtime);
+  // Only this function sees the bytes, so a call that waits for its response does not keep them.
+  const start = async (bytes: Uint8Array, caller: Caller): Promise<UnaryCalls[N]['response']> => {
+    if (services.closing) throw shuttingDown();
+    return rpc.handle(decoded(rpc.name, bytes, decodeRequest), caller, services);
+  };
+  const finish = async (begunMs: number, result: Promise<UnaryCalls[N]['response']>): Promise<Uint8Array> => {
     try {
-      const found = callerOf(rpc.name, call, services);
-      const caller = found instanceof Promise ? await found : found;
-      begunMs = calls.begun();
-      const request = decoded(rpc.name, bytes, codec.decodeRequest);
-      const response = codec.encodeResponse(await rpc.handle(request, caller, services));
+      const response = encodeResponse(await result);
       calls.answered(begunMs);
       return response;
     } catch (error) {
       const failure = grpcErrorOf(error, rpc.name, services.logger);
-      if (begunMs !== undefined) calls.failed(begunMs, failure);
+      calls.failed(begunMs, failure);
       throw failure;
     }
   };
-  return { kind: 'unary', path: codec.path, handle };
+  return guardedMethod(rpc.name, path, services, (caller) => ({
+    kind: 'unary',
+    path,
+    handle: (bytes) => finish(calls.begun(), start(bytes, caller)),
+  }));
 }
 
 function serverStreamingMethod<N extends keyof ServerStreamingCalls>(
   rpc: (typeof STREAMING_RPCS)[N],
   services: GatewayServices,
-): MethodHandler {
-  const codec = callCodec(rpc.name);
-  const calls = new ObservedCalls(
-    { kind: 'server-streaming', path: codec.path },
-    services.observer,
-    services.runtime,
-  );
-  const serve = async (bytes: Uint8Array, unobserved: ResponseStream): Promise<void> => {
-    let stream = unobserved;
+): GuardedMethod {
+  const { path, decodeRequest, encodeResponse } = callCodec(rpc.name);
+  const calls = new ObservedCalls({ kind: 'server-streaming', path }, services.observer, services.runtime);
+  const serve = (bytes: Uint8Array, stream: ResponseStream, caller: Caller): void => {
     try {
-      const found = callerOf(rpc.name, stream, services);
-      const caller = found instanceof Promise ? await found : found;
-      stream = calls.streaming(stream);
-      const request = decoded(rpc.name, bytes, codec.decodeRequest);
-      rpc.handle(request, new StreamResponses(stream, codec.encodeResponse), caller, services);
+      if (services.closing) throw shuttingDown();
+      const request = decoded(rpc.name, bytes, decodeRequest);
+      rpc.handle(request, new StreamResponses(stream, encodeResponse), caller, services);
     } catch (error) {
       stream.fail(grpcErrorOf(error, rpc.name, services.logger));
     }
   };
-  return {
+  return guardedMethod(rpc.name, path, services, (caller) => ({
     kind: 'server-streaming',
-    path: codec.path,
-    handle: (bytes, stream) => void serve(bytes, stream),
+    path,
+    handle: (bytes, stream) => serve(bytes, calls.streaming(stream), caller),
+  }));
+}
+
+function guardedMethod(
+  rpc: CallName,
+  path: string,
+  services: GatewayServices,
+  handlerFor: (caller: Caller) => MethodHandler,
+): GuardedMethod {
+  const deny = (error: unknown): never => {
+    throw grpcErrorOf(error, rpc, services.logger);
   };
+  const admit = (call: ServerCall): MethodHandler | Promise<MethodHandler> => {
+    try {
+      const caller = callerOf(rpc, call, services);
+      return caller instanceof Promise ? caller.then(handlerFor, deny) : handlerFor(caller);
+    } catch (error) {
+      return deny(error);
+    }
+  };
+  return { kind: 'guarded', path, admit };
 }
 
 /**

@@ -118,7 +118,20 @@ export const DEFAULT_REQUEST_RECEIVE_TIMEOUT_MS = 30_000;
 /** How often requests that take too long are looked for, in ms. */
 export const REQUEST_SWEEP_INTERVAL_MS = 1_000;
 
-/** Bytes of requests that are being received or served at the same time; further ones are reset until some have left. */
+/**
+ * The share of the heap that open calls may take for their objects and headers. Beyond it, the calls that have waited
+ * longest for their client are reset, and if there are none, the new one is.
+ */
+export const OPEN_CALLS_HEAP_SHARE = 1 / 4;
+
+/** What the objects of an open call cost, without its headers, in bytes. Those of `node:http2` cost more than ours. */
+export const OWN_CALL_OVERHEAD_BYTES = 2 * 1024;
+export const PLATFORM_CALL_OVERHEAD_BYTES = 5 * 1024;
+
+/** Largest request to the health service, in bytes. It needs no token, so it must not take the memory of other requests. */
+export const MAX_HEALTH_REQUEST_BYTES = 1024;
+
+/** Memory of requests that are being received or served at the same time; further ones are reset until some have left. */
 export const DEFAULT_MAX_REQUEST_BYTES = 256 * 1024 * 1024;
 
 /**
@@ -138,6 +151,9 @@ export const MAX_CLOCK_SKEW_MS = 300_000;
 
 /** Time for an issuer to answer, in ms. */
 export const ISSUER_TIMEOUT_MS = 5_000;
+
+/** Largest response of an issuer or an Identity service, in bytes. Documents, keys and tokens take a few thousand. */
+export const MAX_ISSUER_RESPONSE_BYTES = 4 * 1024 * 1024;
 
 /** After a failure, the issuer is not asked again for so long, in ms. */
 export const ISSUER_RETRY_MS = 1_000;

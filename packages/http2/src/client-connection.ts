@@ -6,13 +6,14 @@
 import type { Socket } from 'node:net';
 import { ClientStream, type ResponseReceiver } from './client-stream.js';
 import { broken, Connection } from './connection.js';
-import { CLIENT_PREFACE, ErrorCode, FrameType, Setting } from './frames.js';
+import { CLIENT_PREFACE, ConnectionError, ErrorCode, FrameType, Setting } from './frames.js';
 import type { HeaderFields, HeaderList } from './hpack/header-list.js';
 import {
   CONNECTION_WINDOW_BYTES,
   DEFAULT_WINDOW_BYTES,
   MAX_HEADER_LIST_BYTES,
   MAX_STREAMS,
+  MAX_USELESS_FRAMES,
 } from './limits.js';
 import type { Stream } from './stream.js';
 
@@ -28,6 +29,8 @@ export class ClientConnection extends Connection<ClientStream> {
   #waiting: WaitingRequest[] = [];
   #lastStreamId = -1;
   #maxStreams = Infinity;
+  /** Frames that may need a reply and came while the server did not read. */
+  #unsentReplies = 0;
 
   private constructor(
     socket: Socket,
@@ -106,6 +109,13 @@ export class ClientConnection extends Connection<ClientStream> {
 
   protected override endIfIdle(): void {
     if (this.#waiting.length === 0) super.endIfIdle();
+  }
+
+  protected override useless(): void {
+    super.useless();
+    this.#unsentReplies = this.out.isBlocked ? this.#unsentReplies + 1 : 0;
+    if (this.#unsentReplies <= MAX_USELESS_FRAMES) return;
+    throw new ConnectionError(ErrorCode.ENHANCE_YOUR_CALM, 'It does not read what is sent to it');
   }
 
   protected get lastPeerStreamId(): number {

@@ -1,55 +1,31 @@
 /** Finds the frames in what a connection brings, however it is cut (RFC 9113, section 4.1). */
+import { type FrameFormat, FrameSplitter } from '@grevy/runtime/memory';
 import { ConnectionError, ErrorCode, FRAME_HEADER_BYTES } from './frames.js';
 import { MAX_FRAME_BYTES } from './limits.js';
 
-/** @param payload is only good until the next chunk comes, unless it is copied */
+/** @param payload is a slice of a larger buffer: whoever keeps it copies it */
 export type OnFrame = (type: number, flags: number, streamId: number, payload: Buffer) => void;
 
 const NOTHING = Buffer.alloc(0);
 
-export class FrameReader {
-  /** A frame that has begun and not ended. */
-  #chunks: Buffer[] = [];
-  #bytes = 0;
-  #wantedBytes = FRAME_HEADER_BYTES;
+const FORMAT: FrameFormat = {
+  headerBytes: FRAME_HEADER_BYTES,
+  payloadBytes(data, start) {
+    const length = uint24(data, start);
+    if (length <= MAX_FRAME_BYTES) return length;
+    throw new ConnectionError(ErrorCode.FRAME_SIZE_ERROR, `A frame has ${length} bytes`);
+  },
+};
 
-  constructor(private readonly onFrame: OnFrame) {}
-
-  /** @throws ConnectionError for a frame that is too large, and what `onFrame` throws */
-  add(chunk: Buffer): void {
-    let data = chunk;
-    if (this.#bytes > 0) {
-      this.#chunks.push(chunk);
-      this.#bytes += chunk.length;
-      if (this.#bytes < this.#wantedBytes) return;
-      data = Buffer.concat(this.#chunks, this.#bytes);
-    }
-    const rest = this.#readFrames(data);
-    // A copy, as the chunk that it came with may be much larger, and the next one may not come soon.
-    this.#chunks = rest.length === 0 ? [] : [Buffer.from(rest)];
-    this.#bytes = rest.length;
-  }
-
-  #readFrames(data: Buffer): Buffer {
-    let start = 0;
-    this.#wantedBytes = FRAME_HEADER_BYTES;
-    while (data.length - start >= FRAME_HEADER_BYTES) {
-      const length = uint24(data, start);
-      if (length > MAX_FRAME_BYTES) {
-        throw new ConnectionError(ErrorCode.FRAME_SIZE_ERROR, `A frame has ${length} bytes`);
-      }
+/** `add` throws a ConnectionError for a frame that is too large, and what `onFrame` throws. */
+export class FrameReader extends FrameSplitter {
+  constructor(onFrame: OnFrame) {
+    super(FORMAT, (data, start, end) => {
       const payloadStart = start + FRAME_HEADER_BYTES;
-      const end = payloadStart + length;
-      if (data.length < end) {
-        this.#wantedBytes = end - start;
-        break;
-      }
       const streamId = (((data[start + 5] ?? 0) & 0x7f) << 24) | uint24(data, start + 6);
-      const payload = length === 0 ? NOTHING : data.subarray(payloadStart, end);
-      this.onFrame(data[start + 3] ?? 0, data[start + 4] ?? 0, streamId, payload);
-      start = end;
-    }
-    return start === 0 ? data : data.subarray(start);
+      const payload = payloadStart === end ? NOTHING : data.subarray(payloadStart, end);
+      onFrame(data[start + 3] ?? 0, data[start + 4] ?? 0, streamId, payload);
+    });
   }
 }
 

@@ -1,12 +1,13 @@
 /** A block of header fields that came in one frame or in several (RFC 9113, section 4.3). */
+import { ByteAccumulator } from '@grevy/runtime/memory';
 import { ConnectionError, ErrorCode, MAX_31_BITS, StreamError } from './frames.js';
 import { MAX_CONTINUATIONS, MAX_HEADER_BLOCK_BYTES } from './limits.js';
 
 export const PRIORITY_BYTES = 5;
 
 export class HeaderBlock {
-  readonly #parts: Buffer[] = [];
-  #bytes = 0;
+  readonly #bytes = new ByteAccumulator();
+  #frames = 0;
 
   constructor(
     readonly streamId: number,
@@ -18,15 +19,15 @@ export class HeaderBlock {
 
   /** @throws ConnectionError for more than anybody needs */
   add(part: Buffer): void {
-    this.#parts.push(Buffer.from(part));
-    this.#bytes += part.length;
-    if (this.#bytes > MAX_HEADER_BLOCK_BYTES || this.#parts.length > 1 + MAX_CONTINUATIONS) {
+    this.#bytes.add(part, MAX_HEADER_BLOCK_BYTES);
+    this.#frames += 1;
+    if (this.#bytes.length > MAX_HEADER_BLOCK_BYTES || this.#frames > 1 + MAX_CONTINUATIONS) {
       throw new ConnectionError(ErrorCode.ENHANCE_YOUR_CALM, 'Its header fields are too large');
     }
   }
 
   get bytes(): Buffer {
-    return Buffer.concat(this.#parts);
+    return this.#bytes.bytes;
   }
 }
 

@@ -22,11 +22,15 @@ export const MAX_INDEXED_VALUES = 8;
 export const MAX_COUNTED_NAMES = 256;
 
 /** Blocks of header fields that are remembered with what they mean while the compression's memory does not change. */
-export const MAX_KNOWN_BLOCKS = 64;
+export const MAX_KNOWN_BLOCKS = 16;
+export const MAX_KNOWN_BLOCK_FIELDS = 16;
 export const MAX_KNOWN_BLOCK_BYTES = 64;
 
 /** Streams that this side has reset and still knows, so that it ignores what was on its way. */
 export const MAX_LEFT_STREAMS = 256;
+
+/** A paused stream joins the data of its frames until a piece has so many bytes, since each piece costs objects. */
+export const MIN_WAITING_DATA_BYTES = 1_024;
 
 /** Buffers for frames that are kept for the next connection that writes. */
 export const MAX_SPARE_BUFFERS = 16;

@@ -8,6 +8,7 @@
  *     byte at a time cost no more than that byte.
  */
 import type { Socket } from 'node:net';
+import { compacted } from '@grevy/runtime/memory';
 import { FrameWriter } from './frame-writer.js';
 import { MAX_31_BITS } from './frames.js';
 import { HeaderEncoder } from './hpack/header-encoder.js';
@@ -33,6 +34,11 @@ export class Outbox {
     private readonly onSent: (stream: Stream) => void,
   ) {}
 
+  /** Whether the socket has more than the other side reads. */
+  get isBlocked(): boolean {
+    return this.#isBlocked;
+  }
+
   /** As much of what the stream has as may go out now. */
   send(stream: Stream): void {
     while (this.#sendNext(stream));
@@ -56,16 +62,21 @@ export class Outbox {
     this.#isFlushing = true;
     setImmediate(() => {
       this.#isFlushing = false;
-      this.flush();
+      // Each write that waits at the socket costs objects, so small frames gather here until it has room.
+      if (!this.#isBlocked) this.flush();
     });
   }
 
   flush(): void {
     if (this.writer.length === 0 || !this.socket.writable) return;
-    if (this.socket.write(this.writer.take()) || this.#isBlocked) return;
+    const frames = this.writer.take();
+    // A slice that waits behind other writes would keep the whole buffer of the writer alive.
+    if (this.socket.write(this.socket.writableLength > 0 ? compacted(frames) : frames) || this.#isBlocked)
+      return;
     this.#isBlocked = true;
     this.socket.once('drain', () => {
       this.#isBlocked = false;
+      this.flushLater();
       this.#sendWaiting(this.#forSocket);
       this.#sendWaiting(this.#forWindow);
     });

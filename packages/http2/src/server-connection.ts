@@ -60,7 +60,7 @@ export class ServerConnection extends Connection<ServerStream> {
   protected override read(chunk: Buffer): void {
     if (this.#preface === undefined) {
       super.read(chunk);
-      if (this.socket.writableLength <= MAX_UNSENT_BYTES) return;
+      if (this.socket.writableLength + this.writer.length <= MAX_UNSENT_BYTES) return;
       this.fail(new ConnectionError(ErrorCode.ENHANCE_YOUR_CALM, 'It does not read what is sent to it'));
       return;
     }
@@ -89,7 +89,7 @@ export class ServerConnection extends Connection<ServerStream> {
     if (!this.isOpen || this.streams.size >= this.options.maxStreams) {
       throw new StreamError(ErrorCode.REFUSED_STREAM, 'There are too many streams');
     }
-    const stream = new ServerStream(list.byName, this);
+    const stream = new ServerStream(list.byName, list.bytes, this);
     stream.id = streamId;
     stream.sendWindow = this.streamWindow;
     stream.isRemoteEnded = isEnd;

@@ -21,6 +21,8 @@ export class ServerStream extends Stream {
   constructor(
     /** Of the request. */
     readonly requestHeaders: HeaderFields,
+    /** Their size as HTTP/2 counts it (RFC 9113, section 6.5.2). */
+    readonly requestHeaderBytes: number,
     connection: StreamConnection,
   ) {
     super(connection);

@@ -4,8 +4,10 @@
  * Invariant: what arrives while the stream is paused waits here, in order, and is not acknowledged: the sender stops at the
  * window.
  */
+import { ByteAccumulator } from '@grevy/runtime/memory';
 import { ErrorCode } from './frames.js';
 import type { HeaderFields } from './hpack/header-list.js';
+import { MIN_WAITING_DATA_BYTES } from './limits.js';
 
 export interface StreamEnd {
   /** 0 if the stream ended without a reset. */
@@ -32,8 +34,16 @@ interface Chunk {
   readonly left: ((isSent: boolean) => void) | undefined;
 }
 
+/** The data of one or more frames that arrived while the stream was paused. */
+class WaitingData extends ByteAccumulator {
+  /** With padding, as the window counts them. */
+  frameBytes = 0;
+}
+
+type Waiting = WaitingData | (() => void);
+
 /** Most streams are never paused. */
-const NONE: (() => void)[] = [];
+const NONE: Waiting[] = [];
 
 export abstract class Stream {
   /** 0 until the stream is open. */
@@ -54,7 +64,8 @@ export abstract class Stream {
   #isOver = false;
   #isPaused = false;
   /** What has arrived since the stream is paused. */
-  #waiting: (() => void)[] = NONE;
+  #waiting = NONE;
+  #onGrowth: ((bytes: number) => void) | undefined;
 
   constructor(protected readonly connection: StreamConnection) {
     this.#receiveWindow = connection.receiveWindow;
@@ -73,16 +84,20 @@ export abstract class Stream {
     if (!this.#isOver) this.connection.reset(this, code);
   }
 
-  pause(): void {
+  /** @param onGrowth is told by how many bytes the memory for waiting data grows, until the stream is resumed */
+  pause(onGrowth?: (bytes: number) => void): void {
     this.#isPaused = true;
+    this.#onGrowth = onGrowth;
   }
 
   resume(): void {
     this.#isPaused = false;
+    this.#onGrowth = undefined;
     while (!this.#isPaused) {
       const next = this.#waiting.shift();
       if (next === undefined) return;
-      next();
+      if (next instanceof WaitingData) this.#read(next.take(), next.frameBytes);
+      else next();
     }
   }
 
@@ -93,11 +108,8 @@ export abstract class Stream {
   arrivedData(data: Buffer, frameBytes: number): boolean {
     this.#receiveWindow -= frameBytes;
     if (this.#receiveWindow < 0) return false;
-    if (this.#isPaused || this.#waiting.length > 0) {
-      // The chunk that it came with may be much larger.
-      const copy = Buffer.from(data);
-      this.#wait(() => this.#read(copy, frameBytes));
-    } else this.#read(data, frameBytes);
+    if (this.#isPaused || this.#waiting.length > 0) this.#keep(data, frameBytes);
+    else this.#read(data, frameBytes);
     return true;
   }
 
@@ -124,7 +136,18 @@ export abstract class Stream {
     else event();
   }
 
-  #wait(event: () => void): void {
+  #keep(data: Buffer, frameBytes: number): void {
+    const last = this.#waiting.at(-1);
+    const piece =
+      last instanceof WaitingData && last.length < MIN_WAITING_DATA_BYTES ? last : new WaitingData();
+    if (piece !== last) this.#wait(piece);
+    const before = piece.memoryBytes;
+    piece.add(data, MIN_WAITING_DATA_BYTES);
+    piece.frameBytes += frameBytes;
+    this.#onGrowth?.(piece.memoryBytes - before);
+  }
+
+  #wait(event: Waiting): void {
     if (this.#waiting === NONE) this.#waiting = [];
     this.#waiting.push(event);
   }

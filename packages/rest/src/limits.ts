@@ -6,11 +6,14 @@ export const MAX_UPLOAD_OVERHEAD_BYTES = 256 * 1024;
 /** Parts of one upload. */
 export const MAX_UPLOAD_PARTS = 10_000;
 
-/** Bytes of request bodies that are held at the same time; further requests get RESOURCE_EXHAUSTED. */
+/** An upload is parsed in slices of this size, in bytes, so that parsing ends soon after the last allowed part. */
+export const UPLOAD_SLICE_BYTES = 16 * 1024;
+
+/** Memory of request bodies that are held at the same time; further requests get RESOURCE_EXHAUSTED. */
 export const MAX_HELD_BODY_BYTES = 256 * 1024 * 1024;
 
-/** What is still read of a body that is refused, so that its client gets the answer; beyond it the connection ends. */
-export const MAX_DISCARDED_BODY_BYTES = 64 * 1024 * 1024;
+/** The share of the heap that open requests may take for their objects and headers. */
+export const OPEN_REQUESTS_HEAP_SHARE = 1 / 8;
 
 /** Line and headers of a request, in bytes. Tokens with many claims take a few thousand. */
 export const MAX_HEADER_BYTES = 32 * 1024;

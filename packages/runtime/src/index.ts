@@ -1,11 +1,14 @@
 /**
  * `@grevy/runtime`: time, timers and randomness, of the platform or virtual (port: `Runtime` of `@grevy/protocol`), and
- * what servers need of the platform: listening, cores and the heap.
+ * what servers need of the platform: listening, HTTP requests, cores and the heap.
  */
 export { AdjustableRuntime, type ClockSetting } from './adjustable-runtime.js';
 export { drive } from './drive.js';
 export { guardedRuntime } from './guarded-runtime.js';
 export { limitHeapGrowth } from './heap-growth.js';
+export { BodyRejection, type IncomingRequest } from './http/incoming-request.js';
+export { hostNameOf, isFromOtherOrigin, isOwnHostName } from './http/other-sites.js';
+export { serveRequests } from './http/serve-requests.js';
 export { listen, type ListenAddress } from './listen.js';
 export { seededRandom } from './seeded-random.js';
 export { sendWithin } from './send-within.js';

@@ -1,5 +1,6 @@
 /** The API `/v2` of a server, which knows what has happened (docs/reference/rest.md). */
 import type { ClientSettings } from '@grevy/client';
+import { readAll } from '@grevy/runtime/memory';
 import { readFileSync } from 'node:fs';
 import { request as plainRequest, type IncomingMessage, type RequestOptions } from 'node:http';
 import { request as encryptedRequest } from 'node:https';
@@ -121,19 +122,11 @@ const ADDRESS_ADVICE =
   'Start a server with "grevy start"; its log says where the API /v2 is. Name it with --restAddress (or ZEEBE_REST_ADDRESS).';
 
 async function readText(response: IncomingMessage): Promise<string> {
-  const chunks: Buffer[] = [];
-  let size = 0;
-  for await (const chunk of response as AsyncIterable<Buffer>) {
-    size += chunk.length;
-    if (size > MAX_REST_ANSWER_BYTES) {
-      response.destroy();
-      throw new CommandFailure(
-        `The answer is longer than ${MAX_REST_ANSWER_BYTES} bytes (MAX_REST_ANSWER_BYTES); ask for less with --limit.`,
-      );
-    }
-    chunks.push(chunk);
-  }
-  return Buffer.concat(chunks).toString('utf8');
+  const tooLong = (): Error =>
+    new CommandFailure(
+      `The answer is longer than ${MAX_REST_ANSWER_BYTES} bytes (MAX_REST_ANSWER_BYTES); ask for less with --limit.`,
+    );
+  return (await readAll(response, MAX_REST_ANSWER_BYTES, tooLong)).toString('utf8');
 }
 
 function parsed(text: string): unknown {

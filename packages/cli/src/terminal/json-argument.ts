@@ -1,6 +1,7 @@
 /** Arguments that hold a JSON object: the text itself, `@FILE`, or `-` for standard input. */
 import { decodeText, UndecodableText } from '@grevy/configuration/text-file';
 import { canonicalJson, parseDocument, type JsonDocument } from '@grevy/protocol';
+import { readAll } from '@grevy/runtime/memory';
 import { open, type FileHandle } from 'node:fs/promises';
 import { MAX_ARGUMENT_BYTES } from '../limits.js';
 import { UsageFailure } from './failure.js';
@@ -59,13 +60,13 @@ function problemIn(text: string, message: string): string {
 
 /** The text that an argument stands for. */
 export async function textOfArgument(argument: string, option: string): Promise<string> {
-  if (argument === '-') return readAll(process.stdin, option);
+  if (argument === '-') return readText(process.stdin, option);
   if (!argument.startsWith('@')) return argument;
   const path = argument.slice(1);
   let file: FileHandle | undefined;
   try {
     file = await open(path);
-    return await readAll(file.createReadStream({ autoClose: false }), option);
+    return await readText(file.createReadStream({ autoClose: false }), option);
   } catch (error) {
     if (error instanceof UsageFailure) throw error;
     throw new UsageFailure(
@@ -76,19 +77,12 @@ export async function textOfArgument(argument: string, option: string): Promise<
   }
 }
 
-async function readAll(stream: AsyncIterable<unknown>, option: string): Promise<string> {
-  const chunks: Buffer[] = [];
-  let size = 0;
-  for await (const chunk of stream) {
-    const bytes = Buffer.isBuffer(chunk) ? chunk : Buffer.from(String(chunk));
-    size += bytes.length;
-    if (size > MAX_ARGUMENT_BYTES) {
-      throw new UsageFailure(`${option} is longer than ${MAX_ARGUMENT_BYTES} bytes (MAX_ARGUMENT_BYTES)`);
-    }
-    chunks.push(bytes);
-  }
+async function readText(stream: AsyncIterable<Uint8Array | string>, option: string): Promise<string> {
+  const tooLong = (): Error =>
+    new UsageFailure(`${option} is longer than ${MAX_ARGUMENT_BYTES} bytes (MAX_ARGUMENT_BYTES)`);
+  const bytes = await readAll(stream, MAX_ARGUMENT_BYTES, tooLong);
   try {
-    return decodeText(Buffer.concat(chunks));
+    return decodeText(bytes);
   } catch (error) {
     if (!(error instanceof UndecodableText)) throw error;
     throw new UsageFailure(`${option} cannot be read: ${error.message}`);

@@ -1,5 +1,6 @@
 /** JSON Lines: one JSON text per line, separated by line feeds alone (a JSON string may hold U+2028). */
 import { decodeText, encodingOf, UndecodableText, type TextEncoding } from '@grevy/configuration/text-file';
+import { ByteAccumulator } from '@grevy/runtime/memory';
 import { MAX_JSON_LINE_BYTES } from '../limits.js';
 import { UsageFailure } from './failure.js';
 
@@ -19,32 +20,30 @@ const LINE_FEEDS: Readonly<Record<TextEncoding, Buffer>> = {
 /** The lines of a stream, each as soon as it is there. */
 export async function* linesOf(stream: AsyncIterable<Uint8Array | string>): AsyncGenerator<JsonLine> {
   let encoding: TextEncoding | undefined;
-  /** Pieces of the line that has not ended. */
-  let pieces: Uint8Array[] = [];
-  let size = 0;
+  /** The line that has not ended. */
+  const pending = new ByteAccumulator();
   let number = 0;
   for await (const chunk of stream) {
     const piece = Buffer.from(chunk);
-    pieces.push(piece);
-    size += piece.length;
-    if (size > MAX_JSON_LINE_BYTES) {
+    // A line feed of UTF-16 may come in two pieces.
+    const mayEndLine = piece.includes(0x0a) || pending.bytes.at(-1) === 0x0a;
+    pending.add(piece, MAX_JSON_LINE_BYTES);
+    if (pending.length > MAX_JSON_LINE_BYTES) {
       throw new UsageFailure(
         `Line ${number + 1} is longer than ${MAX_JSON_LINE_BYTES} bytes (MAX_JSON_LINE_BYTES)`,
       );
     }
-    // A line feed of UTF-16 may come in two pieces.
-    if (!piece.includes(0x0a) && pieces.at(-2)?.at(-1) !== 0x0a) continue;
-    let rest = Buffer.concat(pieces);
+    if (!mayEndLine) continue;
+    let rest = pending.take();
     encoding ??= encodingOf(rest);
     for (let end = endOfLine(rest, encoding); end > 0; end = endOfLine(rest, encoding)) {
       number++;
       yield lineOf(number, rest.subarray(0, end), encoding);
       rest = rest.subarray(end);
     }
-    pieces = [rest];
-    size = rest.length;
+    pending.add(rest);
   }
-  const last = Buffer.concat(pieces);
+  const last = pending.take();
   yield lineOf(number + 1, last, encoding ?? encodingOf(last));
 }
 

@@ -3,6 +3,7 @@
  * (spec 02 §1.6). Never run by a shell.
  */
 import { decodeText, UndecodableText } from '@grevy/configuration/text-file';
+import { ByteAccumulator } from '@grevy/runtime/memory';
 import { spawn } from 'node:child_process';
 import { MAX_HANDLER_OUTPUT_BYTES } from '../limits.js';
 
@@ -80,12 +81,12 @@ function outcomeOf(command: string, output: Uint8Array): HandlerOutcome {
 }
 
 function collect(stream: NodeJS.ReadableStream, tooLong: () => void): () => Buffer {
-  const chunks: Buffer[] = [];
+  const output = new ByteAccumulator();
   let size = 0;
   stream.on('data', (chunk: Buffer) => {
     size += chunk.length;
     if (size > MAX_HANDLER_OUTPUT_BYTES) tooLong();
-    else chunks.push(chunk);
+    else output.add(chunk, MAX_HANDLER_OUTPUT_BYTES);
   });
-  return () => Buffer.concat(chunks);
+  return () => output.bytes;
 }

@@ -1,4 +1,5 @@
 /** Messages on the wire: a flag for compression, four bytes of length, the message (gRPC over HTTP/2). */
+import { FrameSplitter } from '@grevy/runtime/memory';
 
 const PREFIX_BYTES = 5;
 
@@ -22,16 +23,19 @@ export function framed(message: Uint8Array, maxMessageSizeBytes: number): Buffer
 
 /** Finds the messages in the data of a response, however it is cut. */
 export class MessageReader {
-  #chunks: Buffer[] = [];
-  #bytes = 0;
-  /** There is nothing to find before so many bytes have come. */
-  #wantedBytes = PREFIX_BYTES;
+  readonly #splitter: FrameSplitter;
+  readonly #complete: Buffer[] = [];
 
-  constructor(private readonly maxMessageSizeBytes: number) {}
+  constructor(private readonly maxMessageSizeBytes: number) {
+    this.#splitter = new FrameSplitter(
+      { headerBytes: PREFIX_BYTES, payloadBytes: (data, start) => this.#lengthOf(data, start) },
+      (data, start, end) => this.#complete.push(data.subarray(start + PREFIX_BYTES, end)),
+    );
+  }
 
   /** Whether a message has begun and not ended. */
   get isWithinMessage(): boolean {
-    return this.#bytes > 0;
+    return this.#splitter.isWithinFrame;
   }
 
   /**
@@ -39,38 +43,18 @@ export class MessageReader {
    * @throws MessageTooLargeError, or Error for a compressed message, which nobody asked for
    */
   add(chunk: Buffer): readonly Buffer[] {
-    // Most chunks are one whole message.
-    const isWhole = this.#bytes === 0 && chunk.length >= PREFIX_BYTES;
-    if (isWhole && chunk.length === PREFIX_BYTES + this.#lengthOf(chunk))
-      return [chunk.subarray(PREFIX_BYTES)];
-    this.#chunks.push(chunk);
-    this.#bytes += chunk.length;
-    if (this.#bytes < this.#wantedBytes) return [];
-    const messages: Buffer[] = [];
-    let rest = this.#chunks.length === 1 ? chunk : Buffer.concat(this.#chunks);
-    this.#wantedBytes = PREFIX_BYTES;
-    while (rest.length >= PREFIX_BYTES) {
-      const frameBytes = PREFIX_BYTES + this.#lengthOf(rest);
-      if (rest.length < frameBytes) {
-        this.#wantedBytes = frameBytes;
-        break;
-      }
-      messages.push(rest.subarray(PREFIX_BYTES, frameBytes));
-      rest = rest.subarray(frameBytes);
-    }
-    this.#chunks = rest.length === 0 ? [] : [rest];
-    this.#bytes = rest.length;
-    return messages;
+    this.#splitter.add(chunk);
+    return this.#complete.splice(0);
   }
 
-  #lengthOf(frame: Buffer): number {
-    const length = frame.readUInt32BE(1);
+  #lengthOf(data: Buffer, start: number): number {
+    const length = data.readUInt32BE(start + 1);
     if (length > this.maxMessageSizeBytes) {
       throw new MessageTooLargeError(
         `Received message larger than max (${length} vs ${this.maxMessageSizeBytes})`,
       );
     }
-    if (frame.readUInt8(0) !== 0) throw new Error('Received a compressed message without asking for one');
+    if (data.readUInt8(start) !== 0) throw new Error('Received a compressed message without asking for one');
     return length;
   }
 }

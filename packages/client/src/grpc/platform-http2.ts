@@ -6,6 +6,7 @@ import {
   type IncomingHttpHeaders,
 } from 'node:http2';
 import type { Socket } from 'node:net';
+import { holdBack } from '@grevy/runtime/memory';
 import { MAX_STREAMS_PER_CONNECTION } from '../limits.js';
 import {
   Http2ErrorCode,
@@ -103,6 +104,9 @@ class PlatformConnection implements Http2Connection {
 }
 
 class PlatformStream implements Http2Stream {
+  /** Set while the stream is paused. */
+  #release: (() => void) | undefined;
+
   constructor(private readonly stream: ClientHttp2Stream) {}
 
   cancel(): void {
@@ -111,9 +115,12 @@ class PlatformStream implements Http2Stream {
 
   pause(): void {
     this.stream.pause();
+    this.#release ??= holdBack(this.stream);
   }
 
   resume(): void {
+    this.#release?.();
+    this.#release = undefined;
     this.stream.resume();
   }
 }

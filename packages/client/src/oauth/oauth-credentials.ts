@@ -4,9 +4,10 @@
  *
  * Invariant: at most one token request is under way.
  */
+import { fetchWithin } from '@grevy/runtime/memory';
 import type { CredentialsProvider } from '../credentials-provider.js';
 import type { GatewayError } from '../gateway-error.js';
-import { DEFAULT_TOKEN_LIFETIME_MS, MAX_TOKEN_ANSWER_LENGTH, TOKEN_EXPIRY_MARGIN_MS } from '../limits.js';
+import { DEFAULT_TOKEN_LIFETIME_MS, MAX_TOKEN_RESPONSE_BYTES, TOKEN_EXPIRY_MARGIN_MS } from '../limits.js';
 import { TokenCache, type AccessToken } from './token-cache.js';
 import { TokenError } from './token-error.js';
 
@@ -75,13 +76,15 @@ export class OAuthCredentials implements CredentialsProvider {
       grant_type: 'client_credentials',
       ...(scope === undefined ? {} : { scope }),
     });
-    const response = await fetch(authorizationUrl, {
+    const response = await fetchWithin(MAX_TOKEN_RESPONSE_BYTES, authorizationUrl, {
       method: 'POST',
       body: form,
       headers: { accept: 'application/json' },
       signal: AbortSignal.timeout(timeoutMs),
     }).catch((error: unknown) => {
-      throw new TokenError(`No access token: ${authorizationUrl} cannot be reached (${causeOf(error)})`, {
+      const problem =
+        error instanceof RangeError ? 'answered without a usable access_token' : 'cannot be reached';
+      throw new TokenError(`No access token: ${authorizationUrl} ${problem} (${causeOf(error)})`, {
         cause: error,
       });
     });
@@ -112,7 +115,6 @@ export class OAuthCredentials implements CredentialsProvider {
 }
 
 function tokenOf(text: string): AccessToken | undefined {
-  if (text.length > MAX_TOKEN_ANSWER_LENGTH) return undefined;
   try {
     const answer: unknown = JSON.parse(text);
     if (typeof answer !== 'object' || answer === null || !('access_token' in answer)) return undefined;

@@ -6,7 +6,13 @@
  * by digests of their tokens, and the oldest ones leave first.
  */
 import type { Runtime } from '@grevy/protocol';
-import { IDENTITY_RETRY_MS, MAX_VERIFIED_TOKENS, TENANTS_MAX_AGE_MS } from '../limits.js';
+import { fetchWithin } from '@grevy/runtime/memory';
+import {
+  IDENTITY_RETRY_MS,
+  MAX_ISSUER_RESPONSE_BYTES,
+  MAX_VERIFIED_TOKENS,
+  TENANTS_MAX_AGE_MS,
+} from '../limits.js';
 import { reasonOf } from './issuer-fetch.js';
 import { digestOf } from './verified-tokens.js';
 
@@ -50,15 +56,12 @@ export class IdentityTenants {
 
   async #ask(token: string): Promise<readonly string[]> {
     try {
-      const response = await fetch(this.#url, {
+      const response = await fetchWithin(MAX_ISSUER_RESPONSE_BYTES, this.#url, {
         headers: { authorization: `Bearer ${token}`, accept: 'application/json' },
         signal: AbortSignal.timeout(this.timeoutMs),
         redirect: 'manual',
       });
-      if (response.status !== 200) {
-        await response.body?.cancel();
-        throw new Error(`it answered with status ${response.status}`);
-      }
+      if (response.status !== 200) throw new Error(`it answered with status ${response.status}`);
       return tenantIdsOf(await response.json());
     } catch (cause) {
       throw new Error(`Cannot read tenants from ${this.#url}: ${reasonOf(cause)}`, { cause });

@@ -1,6 +1,7 @@
 /** Requests to the issuer of tokens. After a failure none is sent for a moment, so that a flood of calls is no flood there. */
 import type { Runtime } from '@grevy/protocol';
-import { ISSUER_RETRY_MS, ISSUER_TIMEOUT_MS } from '../limits.js';
+import { fetchWithin } from '@grevy/runtime/memory';
+import { ISSUER_RETRY_MS, ISSUER_TIMEOUT_MS, MAX_ISSUER_RESPONSE_BYTES } from '../limits.js';
 
 export class IssuerFetch {
   #failure: { readonly error: unknown; readonly atMs: number } | undefined;
@@ -13,7 +14,7 @@ export class IssuerFetch {
       throw this.#failure.error;
     }
     try {
-      const response = await fetch(url, {
+      const response = await fetchWithin(MAX_ISSUER_RESPONSE_BYTES, url, {
         signal: AbortSignal.timeout(ISSUER_TIMEOUT_MS),
         redirect: 'error',
         ...options,

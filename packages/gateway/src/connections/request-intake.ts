@@ -1,15 +1,15 @@
 /**
- * The requests that are being received: bounds the time one may take to come in, and the bytes that all of them hold
- * until they are answered. A request beyond a bound is reset (ENHANCE_YOUR_CALM, which gRPC clients know as
- * RESOURCE_EXHAUSTED); the ones before it go on.
+ * The requests that are being received: bounds the time one may take to come in, and the memory that all of them hold
+ * until their streams close. A request beyond a bound is reset (ENHANCE_YOUR_CALM, which gRPC clients know as
+ * RESOURCE_EXHAUSTED).
  */
 import { constants } from 'node:http2';
 import type { Runtime, Timer } from '@grevy/protocol';
+import { type ByteBudget, type RequestSlot, RequestSlots } from '@grevy/runtime/memory';
 import type { CallStream } from '../grpc/call-stream.js';
-import { REQUEST_SWEEP_INTERVAL_MS } from '../limits.js';
+import { OPEN_CALLS_HEAP_SHARE, REQUEST_SWEEP_INTERVAL_MS } from '../limits.js';
 import type { Logger } from '../logger.js';
 import { RefusalLog } from '../refusal-log.js';
-import type { RequestBytes } from './request-bytes.js';
 import { NOWHERE, Roster } from './roster.js';
 
 /** A request that has not come in completely. */
@@ -21,17 +21,24 @@ export interface IncompleteRequest {
 
 export class RequestIntake {
   readonly #incomplete = new Roster<IncompleteRequest>();
+  readonly #slots = RequestSlots.ofHeap(OPEN_CALLS_HEAP_SHARE);
+  readonly #tooMany: RefusalLog;
   readonly #tooSlow: RefusalLog;
   readonly #tooMuch: RefusalLog;
   /** Set while a request is incomplete. */
   #sweeper: Timer | undefined;
 
   constructor(
-    private readonly requestBytes: RequestBytes,
+    private readonly requestBytes: ByteBudget,
     private readonly receiveTimeoutMs: number,
     logger: Logger,
     private readonly runtime: Runtime,
   ) {
+    this.#tooMany = new RefusalLog(
+      logger,
+      'A request was reset: open calls take too much of the heap',
+      runtime,
+    );
     this.#tooSlow = new RefusalLog(
       logger,
       'A request was reset: it did not come in completely in time',
@@ -46,6 +53,17 @@ export class RequestIntake {
 
   close(): void {
     this.#sweeper?.cancel();
+  }
+
+  /** Counts the memory of a new stream until its slot is released. If there is no room, the stream is reset. */
+  slotFor(stream: CallStream): RequestSlot | undefined {
+    const evict = (): void => {
+      this.#tooMany.refused({ maxBytes: this.#slots.maxBytes });
+      stream.reset(constants.NGHTTP2_ENHANCE_YOUR_CALM);
+    };
+    const slot = this.#slots.take(stream.memoryBytes, evict);
+    if (slot === undefined) evict();
+    return slot;
   }
 
   begun(stream: CallStream): IncompleteRequest {

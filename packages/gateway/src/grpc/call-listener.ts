@@ -1,7 +1,7 @@
 /** Gives each stream of HTTP/2 to the method that it calls, or refuses it. */
 import type { IncomingHttpHeaders } from 'node:http2';
+import { ByteBudget } from '@grevy/runtime/memory';
 import { Receipts } from '../connections/receipts.js';
-import { RequestBytes } from '../connections/request-bytes.js';
 import { RequestIntake } from '../connections/request-intake.js';
 import { Roster } from '../connections/roster.js';
 import { UnreadResponses } from '../connections/unread-responses.js';
@@ -11,12 +11,12 @@ import type { CallStream } from './call-stream.js';
 import { type CallContext, Http2Call, refuse } from './http2-call.js';
 import { MessageInflation } from './message-inflation.js';
 import { encodingError, refusalOf } from './request-headers.js';
-import type { MethodHandler } from './transport.js';
+import type { ServedMethod } from './transport.js';
 
 /** What all calls of a server share. */
 export function callContext(options: Http2TransportOptions): CallContext {
   const { connections, maxMessageSizeBytes, logger, runtime } = options;
-  const requestBytes = new RequestBytes(connections.maxRequestBytes);
+  const requestBytes = new ByteBudget(connections.maxRequestBytes);
   return {
     runtime,
     open: new Roster(),
@@ -25,29 +25,31 @@ export function callContext(options: Http2TransportOptions): CallContext {
     intake: new RequestIntake(requestBytes, connections.requestReceiveTimeoutMs, logger, runtime),
     unreadResponses: new UnreadResponses(connections.maxUnreadResponseBytes, logger, runtime),
     receipts: new Receipts(),
-    inflation: new MessageInflation(maxMessageSizeBytes),
+    inflation: new MessageInflation(),
   };
 }
 
 export function callListener(
-  methods: readonly MethodHandler[],
+  methods: readonly ServedMethod[],
   context: CallContext,
 ): (stream: CallStream, headers: IncomingHttpHeaders) => void {
   const methodByPath = new Map(methods.map((method) => [method.path, method]));
   return (stream, headers) => {
+    const slot = context.intake.slotFor(stream);
+    if (slot === undefined) return;
     const refusal = refusalOf(headers);
     if (refusal !== undefined) {
-      refuse(stream, refusal.httpStatus, refusal.error);
+      refuse(stream, slot, refusal.httpStatus, refusal.error);
       return;
     }
     const path = headers[':path'] ?? '';
     const method = methodByPath.get(path);
     if (method === undefined) {
-      refuse(stream, 200, methodNotFound(path));
+      refuse(stream, slot, 200, methodNotFound(path));
       return;
     }
     const error = encodingError(headers);
-    if (error === undefined) Http2Call.serve(stream, headers, method, context);
-    else refuse(stream, 200, error);
+    if (error === undefined) Http2Call.serve(stream, slot, headers, method, context);
+    else refuse(stream, slot, 200, error);
   };
 }

@@ -25,7 +25,15 @@ export interface CallStream {
   /** Whether an answer can be sent, or the rest of one. */
   readonly isWritable: boolean;
   readonly headersSent: boolean;
+  /** An estimate of what the stream, its headers and its call take, without the request message. */
+  readonly memoryBytes: number;
   listen(listener: CallListener): void;
+  /**
+   * The listener gets no data until `resume`, and the client may send no more than its flow-control window.
+   * @param onGrowth is told by how many bytes the memory for data that waits grows
+   */
+  pause(onGrowth: (bytes: number) => void): void;
+  resume(): void;
   respond(headers: Fields): void;
   /** @param left is told when the connection has taken the bytes, or that it never will */
   write(bytes: Buffer, left: (isTaken: boolean) => void): void;

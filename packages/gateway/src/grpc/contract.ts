@@ -5,6 +5,7 @@
  * throw. Unknown fields are ignored, absent ones have their proto3 default, 64-bit integers stay exact.
  */
 import { GATEWAY_CONTRACT } from '@grevy/protocol/gateway-messages/contract';
+import { compacted } from '@grevy/runtime/memory';
 import protobuf from 'protobufjs';
 import type { ActivatedJob, ServerStreamingCalls, UnaryCalls } from './messages.js';
 
@@ -52,11 +53,20 @@ export function callCodec<N extends keyof Calls>(name: N): CallCodec<N> {
   if (method === undefined) throw new Error(`gateway.proto has no call ${name}`);
   const request = service.lookupType(method.requestType);
   const response = service.lookupType(method.responseType);
+  // Decoded bytes are slices of the request, and would keep the buffer that it came in alive while a command waits.
+  const keepsSlices = hasBytes(request);
   return {
     path: `/${GATEWAY_SERVICE}/${name}`,
-    decodeRequest: (bytes) => request.decode(bytes),
+    decodeRequest: (bytes) => request.decode(keepsSlices ? compacted(bytes) : bytes),
     encodeResponse: (message) => response.encode(message).finish(),
   };
+}
+
+function hasBytes({ fieldsArray }: protobuf.Type): boolean {
+  return fieldsArray.some(
+    ({ type, resolvedType }) =>
+      type === 'bytes' || (resolvedType instanceof protobuf.Type && hasBytes(resolvedType)),
+  );
 }
 
 /** Bytes of a job as a message of its own (without the tag and length around it). */

@@ -3,6 +3,7 @@
  * look at brokers, and needs no authentication.
  */
 import protobuf from 'protobufjs';
+import { MAX_HEALTH_REQUEST_BYTES } from '../limits.js';
 import { GrpcError, StatusCode } from './status.js';
 import type { MethodHandler, ResponseStream } from './transport.js';
 
@@ -34,11 +35,13 @@ export class HealthService {
     {
       kind: 'unary',
       path: '/grpc.health.v1.Health/Check',
+      maxMessageSizeBytes: MAX_HEALTH_REQUEST_BYTES,
       handle: async (request) => this.#check(serviceOf(request)),
     },
     {
       kind: 'server-streaming',
       path: '/grpc.health.v1.Health/Watch',
+      maxMessageSizeBytes: MAX_HEALTH_REQUEST_BYTES,
       handle: (request, stream) => this.#watch(request, stream),
     },
   ];

@@ -1,26 +1,28 @@
 /**
- * One call of gRPC on a stream of HTTP/2: takes the request in, calls the handler, sends the answer (gRPC over HTTP/2).
+ * One call of gRPC on a stream of HTTP/2: admits the caller, takes the request in, calls the handler, sends the answer
+ * (gRPC over HTTP/2).
  *
  * Invariants:
  *  1. The handler is called at most once, with the whole request, and not after the call is over.
  *  2. A call gets one status at most: what comes after it is ignored.
  *  3. When the stream closes, all that the call has held is free, and who waits for a cancellation knows of it.
+ *  4. The request of a guarded method is not read before its caller is admitted.
  */
 import type { IncomingHttpHeaders } from 'node:http2';
 import type { Runtime, Timer } from '@grevy/protocol';
+import type { ByteBudget, RequestSlot } from '@grevy/runtime/memory';
 import type { Receipts, ReceivingCall } from '../connections/receipts.js';
-import type { RequestBytes } from '../connections/request-bytes.js';
 import type { IncompleteRequest, RequestIntake } from '../connections/request-intake.js';
 import type { Roster } from '../connections/roster.js';
 import type { UnreadOfCall, UnreadResponses } from '../connections/unread-responses.js';
 import { deadlineExceeded, tooManyRequestBytes } from '../errors.js';
 import type { CallListener, CallStream, Fields } from './call-stream.js';
-import { RequestReader, type RequestMessage, framed } from './message-frame.js';
+import { RequestReader, framed } from './message-frame.js';
 import type { MessageInflation } from './message-inflation.js';
 import { timeoutMsOf } from './request-headers.js';
 import { GrpcError, StatusCode } from './status.js';
 import { statusTrailers } from './status-details.js';
-import type { MethodHandler, ResponseStream } from './transport.js';
+import type { MethodHandler, ResponseStream, ServedMethod } from './transport.js';
 
 /** What all calls of a server share. */
 export interface CallContext {
@@ -28,7 +30,7 @@ export interface CallContext {
   /** The calls that have no answer yet. */
   readonly open: Roster<Http2Call>;
   readonly maxMessageSizeBytes: number;
-  readonly requestBytes: RequestBytes;
+  readonly requestBytes: ByteBudget;
   readonly intake: RequestIntake;
   readonly unreadResponses: UnreadResponses;
   readonly receipts: Receipts;
@@ -49,21 +51,31 @@ type CallState = 'open' | 'answered' | 'cancelled';
 export class Http2Call implements ResponseStream, CallListener, ReceivingCall {
   #state: CallState = 'open';
   #isLeft = false;
+  #isClosed = false;
+  /** Undefined until the caller is admitted. */
+  #handler: MethodHandler | undefined;
   readonly #reader: RequestReader;
+  readonly #maxMessageSizeBytes: number;
   readonly #unread: UnreadOfCall;
   readonly #request: IncompleteRequest;
   readonly #place: number;
+  /** What this call has taken of `context.requestBytes`. */
   #heldBytes = 0;
+  /** Whether authentication is under way. It keeps the call in memory, even if the stream closes. */
+  #isAdmitting = false;
   #deadline: Timer | undefined;
   #cancellationListeners: (() => void)[] | undefined;
 
   private constructor(
     private readonly stream: CallStream,
+    private readonly slot: RequestSlot,
     private readonly headers: IncomingHttpHeaders,
-    private readonly method: MethodHandler,
+    private readonly method: ServedMethod,
     private readonly context: CallContext,
   ) {
-    this.#reader = new RequestReader(context.maxMessageSizeBytes);
+    const ownLimit = method.kind === 'guarded' ? undefined : method.maxMessageSizeBytes;
+    this.#maxMessageSizeBytes = ownLimit ?? context.maxMessageSizeBytes;
+    this.#reader = new RequestReader(this.#maxMessageSizeBytes);
     this.#unread = context.unreadResponses.ofCall(stream.connection);
     this.#request = context.intake.begun(stream);
     this.#place = context.open.enter(this);
@@ -71,13 +83,19 @@ export class Http2Call implements ResponseStream, CallListener, ReceivingCall {
 
   static serve(
     stream: CallStream,
+    slot: RequestSlot,
     headers: IncomingHttpHeaders,
-    method: MethodHandler,
+    method: ServedMethod,
     context: CallContext,
   ): void {
-    const call = new Http2Call(stream, headers, method, context);
+    const call = new Http2Call(stream, slot, headers, method, context);
     stream.listen(call);
-    call.#startDeadline();
+    try {
+      call.#startDeadline();
+      call.#admit();
+    } catch (error) {
+      call.fail(grpcErrorOf(error));
+    }
   }
 
   get cancelled(): boolean {
@@ -144,58 +162,91 @@ export class Http2Call implements ResponseStream, CallListener, ReceivingCall {
   }
 
   #startDeadline(): void {
+    const timeoutMs = timeoutMsOf(this.headers);
+    if (timeoutMs === undefined) return;
+    this.#deadline = this.context.runtime.after(timeoutMs, () => this.#deadlinePassed());
+  }
+
+  #admit(): void {
+    const { method } = this;
+    const handler = method.kind === 'guarded' ? method.admit(this) : method;
+    if (handler instanceof Promise) void this.#awaitAdmission(handler);
+    else this.#handler = handler;
+  }
+
+  async #awaitAdmission(handler: Promise<MethodHandler>): Promise<void> {
+    this.#isAdmitting = true;
+    this.slot.protect();
+    this.stream.pause((bytes) => this.#hold(bytes));
     try {
-      const timeoutMs = timeoutMsOf(this.headers);
-      if (timeoutMs === undefined) return;
-      this.#deadline = this.context.runtime.after(timeoutMs, () => this.#deadlinePassed());
+      this.#handler = await handler;
+    } catch (error) {
+      this.fail(grpcErrorOf(error));
+    }
+    this.#isAdmitting = false;
+    if (this.#isClosed) this.slot.release();
+    else this.slot.expose();
+    // The data that has waited is counted again when it is read.
+    this.#freeHeldBytes();
+    this.stream.resume();
+  }
+
+  data(chunk: Buffer): void {
+    if (!this.#isWritable) return;
+    try {
+      this.#reader.add(chunk);
+      this.#hold(this.#reader.memoryBytes - this.#heldBytes);
     } catch (error) {
       this.fail(grpcErrorOf(error));
     }
   }
 
-  data(chunk: Buffer): void {
-    if (this.#state !== 'open' || !this.context.intake.received(this.stream, chunk.length)) return;
-    this.#heldBytes += chunk.length;
-    try {
-      this.#reader.add(chunk);
-    } catch (error) {
-      this.fail(grpcErrorOf(error));
-    }
+  /** Counts memory until the stream closes. If there is no room, the stream is reset. */
+  #hold(bytes: number): void {
+    if (this.context.intake.received(this.stream, bytes)) this.#heldBytes += bytes;
+    else if (this.#state === 'open') this.#decided('cancelled');
+  }
+
+  #freeHeldBytes(): void {
+    this.context.requestBytes.free(this.#heldBytes);
+    this.#heldBytes = 0;
   }
 
   requestEnded(): void {
     this.context.intake.ended(this.#request);
-    if (!this.#isWritable) return;
+    const handler = this.#handler;
+    if (!this.#isWritable || handler === undefined) return;
     try {
-      const message = this.#reader.message();
-      if (!message.isCompressed) this.#handle(message.bytes);
-      else void this.#handleInflated(message);
+      const { bytes, isCompressed } = this.#reader.message();
+      if (isCompressed) this.#handleCompressed(handler, bytes);
+      else this.#handle(handler, bytes);
     } catch (error) {
       this.fail(grpcErrorOf(error));
     }
   }
 
-  async #handleInflated({ bytes }: RequestMessage): Promise<void> {
+  #handleCompressed(handler: MethodHandler, packed: Buffer): void {
     const { inflation, requestBytes } = this.context;
-    try {
-      if (this.headers['grpc-encoding'] !== 'gzip') throw compressionNotAnnounced();
-      const request = await inflation.inflate(bytes);
-      if (!this.#isWritable) return;
-      if (!requestBytes.hold(request.length)) throw tooManyRequestBytes(requestBytes.maxBytes);
-      this.#heldBytes += request.length;
-      this.#handle(request);
-    } catch (error) {
-      this.fail(grpcErrorOf(error));
-    }
+    if (this.headers['grpc-encoding'] !== 'gzip') throw compressionNotAnnounced();
+    inflation
+      .inflate(packed, this.#maxMessageSizeBytes, this)
+      .then((request) => {
+        if (request === undefined || !this.#isWritable) return;
+        if (!requestBytes.hold(request.length)) throw tooManyRequestBytes(requestBytes.maxBytes);
+        this.#heldBytes += request.length;
+        this.#handle(handler, request);
+      })
+      .catch((error: unknown) => this.fail(grpcErrorOf(error)));
   }
 
-  #handle(request: Uint8Array): void {
-    const { method } = this;
-    if (method.kind === 'server-streaming') {
-      method.handle(request, this);
+  #handle(handler: MethodHandler, request: Uint8Array): void {
+    // A client repeats a call that was reset, so none is evicted once it may have had an effect. Health checks have none.
+    if (this.method.kind === 'guarded') this.slot.protect();
+    if (handler.kind === 'server-streaming') {
+      handler.handle(request, this);
       return;
     }
-    method.handle(request, this).then(
+    handler.handle(request, this).then(
       (response) => this.#answer(response),
       (error: unknown) => this.fail(grpcErrorOf(error)),
     );
@@ -227,6 +278,7 @@ export class Http2Call implements ResponseStream, CallListener, ReceivingCall {
   #decided(state: 'answered' | 'cancelled'): void {
     this.#state = state;
     this.context.open.leave(this.#place, this);
+    this.#reader.discard();
     this.#deadline?.cancel();
     this.#deadline = undefined;
     if (state === 'cancelled') for (const listener of this.#cancellationListeners ?? []) listener();
@@ -234,8 +286,10 @@ export class Http2Call implements ResponseStream, CallListener, ReceivingCall {
   }
 
   closed(): void {
+    this.#isClosed = true;
     this.context.intake.ended(this.#request);
-    this.context.requestBytes.free(this.#heldBytes);
+    this.#freeHeldBytes();
+    if (!this.#isAdmitting) this.slot.release();
     this.#unread.end();
     if (this.#state !== 'open') return;
     this.#isLeft = true;
@@ -244,7 +298,8 @@ export class Http2Call implements ResponseStream, CallListener, ReceivingCall {
 }
 
 /** Refuses a request that does not become a call. */
-export function refuse(stream: CallStream, httpStatus: number, error: GrpcError): void {
+export function refuse(stream: CallStream, slot: RequestSlot, httpStatus: number, error: GrpcError): void {
+  stream.listen({ data: ignore, requestEnded: ignore, closed: () => slot.release() });
   stream.endAtOnce({ ...RESPONSE_HEADERS, ':status': String(httpStatus), ...errorTrailers(error) });
 }
 
@@ -265,7 +320,7 @@ function grpcErrorOf(error: unknown): GrpcError {
 }
 
 function ignore(): void {
-  // Whether it arrives does not matter.
+  // Nobody needs to know.
 }
 
 function compressionNotAnnounced(): GrpcError {

@@ -14,6 +14,7 @@ import {
 } from 'node:http2';
 import type { Server as NetServer } from 'node:net';
 import type { Server as TlsServer } from 'node:tls';
+import { holdBack } from '@grevy/runtime/memory';
 import { ConnectionGuard } from '../connections/connection-guard.js';
 import { ConnectionHandover } from '../connections/connection-handover.js';
 import { watchLiveness } from '../connections/liveness.js';
@@ -24,7 +25,7 @@ import { begin, type Http2TransportOptions } from './accepting.js';
 import { callContext, callListener } from './call-listener.js';
 import { PlatformConnection, PlatformStream } from './platform-stream.js';
 import { FIELD_OVERHEAD, headerListBytes } from './request-headers.js';
-import type { MethodHandler, Transport } from './transport.js';
+import type { ServedMethod, Transport } from './transport.js';
 
 const HTTP2_OPTIONS: ServerOptions = {
   settings: { maxConcurrentStreams: MAX_CALLS_PER_CONNECTION, maxHeaderListSize: MAX_REQUEST_HEADER_BYTES },
@@ -40,7 +41,7 @@ const HTTP2_OPTIONS: ServerOptions = {
  */
 export async function startHttp2Transport(
   options: Http2TransportOptions,
-  methods: readonly MethodHandler[],
+  methods: readonly ServedMethod[],
 ): Promise<Transport> {
   const { host, connections, logger, runtime } = options;
   const context = callContext(options);
@@ -67,22 +68,30 @@ export async function startHttp2Transport(
   });
   const handover = new ConnectionHandover(connections, runtime);
   const serveCall = callListener(methods, context);
-  const serve = (stream: ServerHttp2Stream, headers: IncomingHttpHeaders): void => {
+  const serve = (stream: ServerHttp2Stream, headers: IncomingHttpHeaders, headerBytes: number): void => {
     const connection =
       stream.session === undefined ? undefined : known.get(stream.session as ServerHttp2Session);
-    if (connection !== undefined) serveCall(new PlatformStream(stream, connection), headers);
+    if (connection !== undefined) serveCall(new PlatformStream(stream, connection, headerBytes), headers);
   };
   server.on(
     'stream',
     (stream: ServerHttp2Stream, headers: IncomingHttpHeaders, _flags: number, fields: string[]) => {
       stream.on('error', ignore); // it closes, and the call hears of that
-      if (exceedsNewLimit(stream, fields)) {
-        stream.close(constants.NGHTTP2_ENHANCE_YOUR_CALM);
+      const headerBytes = headerListBytes(fields);
+      if (exceedsNewLimit(stream, headerBytes)) {
+        stream.resume().close(constants.NGHTTP2_ENHANCE_YOUR_CALM);
         return;
       }
       const turn = handover.begun(stream, headers);
-      if (turn === undefined) serve(stream, headers);
-      else void turn.then(() => (stream.destroyed ? undefined : serve(stream, headers)));
+      if (turn === undefined) {
+        serve(stream, headers, headerBytes);
+        return;
+      }
+      const release = holdBack(stream);
+      void turn.then(() => {
+        release();
+        if (!stream.destroyed) serve(stream, headers, headerBytes);
+      });
     },
   );
   // A broken connection or handshake ends by itself; its calls hear of it when their streams close.
@@ -121,8 +130,8 @@ function createHttp2Server({ tls, connections }: Http2TransportOptions): {
 }
 
 /** The platform holds a client to the limit of headers as soon as it has acknowledged it, and not before. */
-function exceedsNewLimit({ session }: ServerHttp2Stream, fields: readonly string[]): boolean {
-  return session?.pendingSettingsAck === true && headerListBytes(fields) > MAX_REQUEST_HEADER_BYTES;
+function exceedsNewLimit({ session }: ServerHttp2Stream, headerBytes: number): boolean {
+  return session?.pendingSettingsAck === true && headerBytes > MAX_REQUEST_HEADER_BYTES;
 }
 
 function ignore(): void {

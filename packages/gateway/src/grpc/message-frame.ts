@@ -2,6 +2,7 @@
  * Messages as they travel: one byte that tells whether the message is compressed, four of length, then the message (gRPC
  * over HTTP/2, "Length-Prefixed-Message").
  */
+import { ByteAccumulator } from '@grevy/runtime/memory';
 import { messageTooLarge } from '../errors.js';
 import { GrpcError, StatusCode } from './status.js';
 
@@ -15,47 +16,52 @@ export interface RequestMessage {
 
 /** Puts the one message of a request together. Takes no more than a message of the largest size. */
 export class RequestReader {
-  readonly #chunks: Buffer[] = [];
-  #receivedBytes = 0;
+  readonly #received = new ByteAccumulator();
   /** Of the whole frame; unknown until its prefix is there. */
   #frameBytes: number | undefined;
   #isCompressed = false;
 
   constructor(private readonly maxMessageSizeBytes: number) {}
 
+  /** The memory that the incomplete message takes. */
+  get memoryBytes(): number {
+    return this.#received.memoryBytes;
+  }
+
   /** @throws GrpcError if this is not one message, or a too large one */
   add(chunk: Buffer): void {
-    this.#chunks.push(chunk);
-    this.#receivedBytes += chunk.length;
-    if (this.#frameBytes === undefined && this.#receivedBytes >= PREFIX_BYTES) this.#readPrefix();
-    if (this.#frameBytes !== undefined && this.#receivedBytes > this.#frameBytes) {
+    const received = this.#received;
+    received.add(chunk, this.#frameBytes);
+    if (this.#frameBytes === undefined && received.length >= PREFIX_BYTES) this.#readPrefix();
+    if (this.#frameBytes !== undefined && received.length > this.#frameBytes) {
       throw protocolError('Too many requests');
     }
   }
 
-  /** The client has sent everything. @throws GrpcError if that is not a whole message */
+  /**
+   * The client has sent everything. The bytes may be a slice of a much larger buffer, which a call that waits must not keep.
+   * @throws GrpcError if that is not a whole message
+   */
   message(): RequestMessage {
-    if (this.#receivedBytes === 0) throw protocolError('Half-closed without a request');
-    if (this.#receivedBytes !== this.#frameBytes) throw protocolError('Encountered end-of-stream mid-frame');
-    const bytes = this.#joined().subarray(PREFIX_BYTES);
-    // They are parts of much larger buffers, which a call that waits must not keep.
-    this.#chunks.length = 0;
-    return { bytes, isCompressed: this.#isCompressed };
+    const frame = this.#received.take();
+    if (frame.length === 0) throw protocolError('Half-closed without a request');
+    if (frame.length !== this.#frameBytes) throw protocolError('Encountered end-of-stream mid-frame');
+    return { bytes: frame.subarray(PREFIX_BYTES), isCompressed: this.#isCompressed };
+  }
+
+  /** Frees what has arrived of a request that will not be served. */
+  discard(): void {
+    this.#received.take();
   }
 
   #readPrefix(): void {
-    const prefix = this.#joined();
+    const prefix = this.#received.bytes;
     const flags = prefix.readUInt8(0);
     const length = prefix.readUInt32BE(1);
     if (flags > 1) throw protocolError('gRPC frame header malformed: reserved bits not zero');
     if (length > this.maxMessageSizeBytes) throw messageTooLarge(length, this.maxMessageSizeBytes);
     this.#isCompressed = flags === 1;
     this.#frameBytes = PREFIX_BYTES + length;
-  }
-
-  #joined(): Buffer {
-    const [first] = this.#chunks;
-    return first !== undefined && this.#chunks.length === 1 ? first : Buffer.concat(this.#chunks);
   }
 }
 

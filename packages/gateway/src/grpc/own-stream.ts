@@ -1,7 +1,9 @@
 /** Streams and connections of our own framing of HTTP/2, as calls need them. */
 import type { Socket } from 'node:net';
 import type { ServerConnection, ServerStream } from '@grevy/http2';
+import { OWN_CALL_OVERHEAD_BYTES } from '../limits.js';
 import type { CallConnection, CallListener, CallStream, Fields } from './call-stream.js';
+import { headerMemoryBytes } from './request-headers.js';
 
 export class OwnConnection implements CallConnection {
   readonly peer: string | undefined;
@@ -43,8 +45,20 @@ export class OwnStream implements CallStream {
     return this.stream.headersSent;
   }
 
+  get memoryBytes(): number {
+    return OWN_CALL_OVERHEAD_BYTES + headerMemoryBytes(this.stream.requestHeaderBytes);
+  }
+
   listen(listener: CallListener): void {
     this.stream.receiver = listener;
+  }
+
+  pause(onGrowth: (bytes: number) => void): void {
+    this.stream.pause(onGrowth);
+  }
+
+  resume(): void {
+    this.stream.resume();
   }
 
   respond(headers: Fields): void {

@@ -10,7 +10,7 @@ import { contextOf, type TlsKeys } from '../tls.js';
 import { begin, type Http2TransportOptions } from './accepting.js';
 import { callContext, callListener } from './call-listener.js';
 import { OwnConnection, OwnStream } from './own-stream.js';
-import type { MethodHandler, Transport } from './transport.js';
+import type { ServedMethod, Transport } from './transport.js';
 
 /**
  * Starts a server that offers the methods.
@@ -18,7 +18,7 @@ import type { MethodHandler, Transport } from './transport.js';
  */
 export async function startOwnTransport(
   options: Http2TransportOptions,
-  methods: readonly MethodHandler[],
+  methods: readonly ServedMethod[],
 ): Promise<Transport> {
   const { host, connections, logger, runtime } = options;
   const context = callContext(options);

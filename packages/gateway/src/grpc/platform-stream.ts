@@ -1,7 +1,10 @@
 /** Streams and connections of the platform's HTTP/2, as calls need them. */
 import type { ServerHttp2Session, ServerHttp2Stream } from 'node:http2';
 import type { Runtime } from '@grevy/protocol';
+import { holdBack } from '@grevy/runtime/memory';
+import { PLATFORM_CALL_OVERHEAD_BYTES } from '../limits.js';
 import type { CallConnection, CallListener, CallStream, Fields } from './call-stream.js';
+import { headerMemoryBytes } from './request-headers.js';
 
 export class PlatformConnection implements CallConnection {
   constructor(
@@ -30,12 +33,19 @@ export class PlatformConnection implements CallConnection {
 }
 
 export class PlatformStream implements CallStream {
+  readonly memoryBytes: number;
   #trailers: Fields | undefined;
+  /** Set while the stream is paused. */
+  #release: (() => void) | undefined;
 
+  /** @param headerBytes of the request, as HTTP/2 counts them */
   constructor(
     private readonly stream: ServerHttp2Stream,
     readonly connection: CallConnection,
-  ) {}
+    headerBytes: number,
+  ) {
+    this.memoryBytes = PLATFORM_CALL_OVERHEAD_BYTES + headerMemoryBytes(headerBytes);
+  }
 
   get isWritable(): boolean {
     return !this.stream.destroyed && !this.stream.closed;
@@ -51,6 +61,17 @@ export class PlatformStream implements CallStream {
     stream.on('end', () => listener.requestEnded());
     stream.on('close', () => listener.closed());
     stream.on('wantTrailers', () => stream.sendTrailers({ ...this.#trailers }));
+  }
+
+  pause(onGrowth: (bytes: number) => void): void {
+    this.stream.pause();
+    this.#release = holdBack(this.stream, onGrowth);
+  }
+
+  resume(): void {
+    this.#release?.();
+    this.#release = undefined;
+    this.stream.resume();
   }
 
   respond(headers: Fields): void {
@@ -75,6 +96,8 @@ export class PlatformStream implements CallStream {
 
   reset(code: number): void {
     this.stream.close(code);
+    // The platform keeps a stream, and does not tell that it has closed, until all of its data has been read.
+    this.resume();
   }
 
   /** What is still to come of the request is not read any more (RFC 9113, section 8.1). */

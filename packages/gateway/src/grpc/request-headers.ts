@@ -44,6 +44,11 @@ export function headerListBytes(fields: readonly string[]): number {
   );
 }
 
+/** The heap that header fields take, estimated from their size as HTTP/2 counts it: short ones cost the most. */
+export function headerMemoryBytes(listBytes: number): number {
+  return 2 * listBytes;
+}
+
 function refusal(httpStatus: number, message: string): Refusal {
   return { httpStatus, error: new GrpcError(StatusCode.INTERNAL, message, [], 'plain') };
 }

@@ -44,7 +44,24 @@ export interface ServerStreamingMethod {
   readonly handle: (request: Uint8Array, stream: ResponseStream) => void;
 }
 
-export type MethodHandler = UnaryMethod | ServerStreamingMethod;
+export type MethodHandler = (UnaryMethod | ServerStreamingMethod) & {
+  /** Largest request, in bytes, for a method that takes less than the server's limit. */
+  readonly maxMessageSizeBytes?: number;
+};
+
+/** A call that only some callers may make. Its request is not read before the caller has been admitted. */
+export interface GuardedMethod {
+  readonly kind: 'guarded';
+  /** `/package.Service/Method` */
+  readonly path: string;
+  /**
+   * Returns the handler for this caller, who is known from the headers alone; a promise only if there is something to wait
+   * for. Throws, or rejects with, a `GrpcError`.
+   */
+  readonly admit: (call: ServerCall) => MethodHandler | Promise<MethodHandler>;
+}
+
+export type ServedMethod = MethodHandler | GuardedMethod;
 
 /** A running gRPC server. */
 export interface Transport {

@@ -9,6 +9,7 @@ import {
   HEADER_TABLE_BYTES,
   MAX_HEADER_LIST_BYTES,
   MAX_KNOWN_BLOCK_BYTES,
+  MAX_KNOWN_BLOCK_FIELDS,
   MAX_KNOWN_BLOCKS,
 } from '../limits.js';
 import { DynamicTable, fieldBytes } from './dynamic-table.js';
@@ -27,7 +28,8 @@ export class HeaderDecoder {
     const known = this.#known.get(text);
     if (known !== undefined) return known;
     const { list, isRepeatable } = this.#read(block);
-    if (isRepeatable && this.#known.size < MAX_KNOWN_BLOCKS) this.#known.set(text, list);
+    const hasRoom = this.#known.size < MAX_KNOWN_BLOCKS && list.fields.length <= MAX_KNOWN_BLOCK_FIELDS;
+    if (isRepeatable && hasRoom) this.#known.set(text, list);
     return list;
   }
 

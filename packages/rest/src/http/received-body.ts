@@ -1,61 +1,23 @@
-/** Receives bodies within bounds: one may not exceed what a command may have, nor all together what the server can hold. */
-import type { IncomingMessage } from 'node:http';
-import { MAX_DISCARDED_BODY_BYTES, MAX_HELD_BODY_BYTES } from '../limits.js';
+/** The body of a request for an operation: read within limits, and rejected with a problem beyond them. */
+import { BodyRejection, type IncomingRequest } from '@grevy/runtime';
+import { MAX_HELD_BODY_BYTES, MAX_UPLOAD_OVERHEAD_BYTES } from '../limits.js';
 import { Problem } from '../problem.js';
 import type { RequestBody } from './request-body.js';
 
-/** The bytes of all requests that are being served. */
-export class HeldBodies {
-  #bytes = 0;
-
-  /** The body of a request. Its bytes count until `release` is called. */
-  of(request: IncomingMessage, maxBytes: number): RequestBody & { release(): void } {
-    let held = 0;
-    const release = (): void => {
-      this.#bytes -= held;
-      held = 0;
-    };
-    return {
-      contentType: request.headers['content-type'] ?? '',
-      release,
-      // Listeners, because a loop that ends early would cut the connection before the problem is sent.
-      bytes: () =>
-        new Promise((resolve, reject) => {
-          const chunks: Buffer[] = [];
-          const stop = (problem: Problem): void => {
-            request.off('data', take);
-            request.off('end', finish);
-            release();
-            chunks.length = 0;
-            discardRest(request, () => reject(problem));
-          };
-          const take = (chunk: Buffer): void => {
-            held += chunk.length;
-            this.#bytes += chunk.length;
-            chunks.push(chunk);
-            if (held > maxBytes) stop(tooLarge(maxBytes));
-            else if (this.#bytes > MAX_HELD_BODY_BYTES) stop(tooMuchAtOnce());
-          };
-          const finish = (): void => resolve(Buffer.concat(chunks));
-          request.on('data', take);
-          request.once('end', finish);
-          request.once('error', reject);
-        }),
-    };
-  }
-}
-
-/**
- * Most clients read an answer only when they have sent everything, and a connection that ends before takes it from them.
- * Calls back when nothing is left, or more than anybody sends by mistake.
- */
-function discardRest(request: IncomingMessage, discarded: () => void): void {
-  let bytes = 0;
-  request.on('data', (chunk: Buffer) => {
-    bytes += chunk.length;
-    if (bytes > MAX_DISCARDED_BODY_BYTES) discarded();
-  });
-  request.once('end', discarded);
+/** Nothing is read before `bytes` is called. */
+export function bodyOf(incoming: IncomingRequest, maxMessageSizeBytes: number): RequestBody {
+  const contentType = incoming.request.headers['content-type'] ?? '';
+  const maxBytes = maxMessageSizeBytes + (/^multipart\//i.test(contentType) ? MAX_UPLOAD_OVERHEAD_BYTES : 0);
+  return {
+    contentType,
+    bytes: () =>
+      incoming.readBody(maxBytes).catch(async (error: unknown) => {
+        if (!(error instanceof BodyRejection)) throw error;
+        // The problem closes the connection.
+        await incoming.discardBody();
+        throw error.reason === 'too-large' ? tooLarge(maxBytes) : tooMuchAtOnce();
+      }),
+  };
 }
 
 function tooLarge(maxBytes: number): Problem {

@@ -1,15 +1,9 @@
 /**
  * The HTTP server of the API: from a request to the operation that answers it.
  *
- * Invariant: no operation is looked for before the caller is known to be allowed in.
+ * Invariant: no operation is looked for, and no body is read, before the caller is known to be allowed in.
  */
-import {
-  createServer,
-  type IncomingMessage,
-  type RequestListener,
-  type Server,
-  type ServerResponse,
-} from 'node:http';
+import { createServer, type IncomingMessage, type Server } from 'node:http';
 import { createServer as createTlsServer, type Server as TlsServer } from 'node:https';
 import type { AddressInfo } from 'node:net';
 import {
@@ -21,7 +15,7 @@ import {
   type TlsKeys,
   type TlsSettings,
 } from '@grevy/gateway';
-import { listen } from '@grevy/runtime';
+import { type IncomingRequest, listen, serveRequests } from '@grevy/runtime';
 import { EventsAnswer } from '../answer.js';
 import { Call, type CallOrigin, type SignIn } from '../call.js';
 import { EVENT_HEADER } from '../change-news.js';
@@ -29,7 +23,8 @@ import {
   KEEP_ALIVE_MS,
   MAX_CONNECTIONS,
   MAX_HEADER_BYTES,
-  MAX_UPLOAD_OVERHEAD_BYTES,
+  MAX_HELD_BODY_BYTES,
+  OPEN_REQUESTS_HEAP_SHARE,
   REQUEST_RECEIVE_TIMEOUT_MS,
 } from '../limits.js';
 import type { Operation } from '../operation.js';
@@ -40,7 +35,7 @@ import { BrowserSignIn, type BrowserSignInSettings } from '../sign-in/browser-si
 import { EventStreams } from './event-streams.js';
 import { readableTo } from './older-clients.js';
 import { Pages } from './pages.js';
-import { HeldBodies } from './received-body.js';
+import { bodyOf } from './received-body.js';
 import { RecentCommands } from './recent-commands.js';
 import { sendAnswer, sendProblem } from './responses.js';
 import { Router } from './router.js';
@@ -74,7 +69,6 @@ export class RestServer {
   readonly #server: Server | TlsServer;
   #stopFollowingFiles: () => void = () => undefined;
   readonly #router: Router;
-  readonly #bodies = new HeldBodies();
   readonly #events = new EventStreams();
   readonly #recentCommands = new RecentCommands();
   readonly #browserSignIn: BrowserSignIn | undefined;
@@ -91,7 +85,9 @@ export class RestServer {
     this.#browserSignIn =
       settings.browserSignIn &&
       new BrowserSignIn(settings.browserSignIn, gateway.authenticate, logger, runtime);
-    this.#server = this.#createServer((request, response) => void this.#serve(request, response));
+    this.#server = this.#createServer();
+    const limits = { maxBodyBytes: MAX_HELD_BODY_BYTES, heapShare: OPEN_REQUESTS_HEAP_SHARE };
+    serveRequests(this.#server, limits, (incoming) => this.#serve(incoming));
     this.#server.maxConnections = MAX_CONNECTIONS;
   }
 
@@ -125,7 +121,7 @@ export class RestServer {
     cut.cancel();
   }
 
-  #createServer(listener: RequestListener): Server | TlsServer {
+  #createServer(): Server | TlsServer {
     const options = {
       keepAliveTimeout: KEEP_ALIVE_MS,
       headersTimeout: REQUEST_RECEIVE_TIMEOUT_MS,
@@ -133,20 +129,17 @@ export class RestServer {
       maxHeaderSize: MAX_HEADER_BYTES,
     };
     const { tls } = this.settings;
-    if (tls === undefined) return createServer(options, listener);
+    if (tls === undefined) return createServer(options);
     const { keys, files } = tls;
     const clientsNeedCertificates = keys.clientCa !== undefined;
-    const server = createTlsServer(
-      {
-        ...options,
-        ...contextOf(keys),
-        minVersion: 'TLSv1.2',
-        handshakeTimeout: REQUEST_RECEIVE_TIMEOUT_MS,
-        requestCert: clientsNeedCertificates,
-        rejectUnauthorized: clientsNeedCertificates,
-      },
-      listener,
-    );
+    const server = createTlsServer({
+      ...options,
+      ...contextOf(keys),
+      minVersion: 'TLSv1.2',
+      handshakeTimeout: REQUEST_RECEIVE_TIMEOUT_MS,
+      requestCert: clientsNeedCertificates,
+      rejectUnauthorized: clientsNeedCertificates,
+    });
     const { logger, runtime } = this.services;
     const replace = (renewed: TlsKeys): void => server.setSecureContext(contextOf(renewed));
     this.#stopFollowingFiles = followTlsFiles(files, keys, replace, logger, runtime);
@@ -175,7 +168,8 @@ export class RestServer {
     }
   }
 
-  async #serve(request: IncomingMessage, response: ServerResponse): Promise<void> {
+  async #serve(incoming: IncomingRequest): Promise<void> {
+    const { request, response } = incoming;
     // Clients keep their connections, so the last answer must end them.
     response.once('close', () => {
       if (this.#isClosing) this.services.runtime.defer(() => this.#server.closeIdleConnections());
@@ -184,13 +178,12 @@ export class RestServer {
     const { pathname, searchParams } = address;
     if (this.#browserSignIn?.answer(request, response, address) === true) return;
     if (this.pages?.answer(request, response, pathname) === true) return;
-    const isUpload = /^multipart\//i.test(request.headers['content-type'] ?? '');
-    const maxBytes = this.services.gateway.settings.maxMessageSizeBytes;
-    const body = this.#bodies.of(request, maxBytes + (isUpload ? MAX_UPLOAD_OVERHEAD_BYTES : 0));
     try {
       const { tenants, sender, signIn } = await this.#admit(request);
       const { operation, pathValues } = this.#operationOf(request, pathname);
       if (signIn !== undefined) checkRole(signIn, this.settings.roles, operation.needs);
+      incoming.admitted();
+      const body = bodyOf(incoming, this.services.gateway.settings.maxMessageSizeBytes);
       const reached = new Positions();
       const heard = this.services.news?.heardBy(request.headers[EVENT_HEADER]);
       const call = new Call(this.services, {
@@ -223,10 +216,6 @@ export class RestServer {
       const problem = problemOf(error);
       if (problem.status === 500) this.services.logger.error({ error, path: pathname }, 'A request failed');
       sendProblem(response, problem, pathname);
-      // What is left of a refused body would be taken for the next request.
-      request.resume();
-    } finally {
-      body.release();
     }
   }
 

@@ -4,7 +4,7 @@
  * rebinding).
  */
 import type { IncomingHttpHeaders } from 'node:http';
-import { isIP } from 'node:net';
+import { hostNameOf, isFromOtherOrigin, isOwnHostName } from '@grevy/runtime';
 import { forbidden, type Problem } from '../problem.js';
 
 export interface SiteGuardSettings {
@@ -21,32 +21,16 @@ export function refusalOfHost(
 ): Problem | undefined {
   if (hasSignIn) return undefined;
   const name = hostNameOf(host);
-  if (name !== undefined && (isLocal(name) || hostNames.some((each) => each.toLowerCase() === name))) {
-    return undefined;
-  }
+  if (name !== undefined && isOwnHostName(name, hostNames)) return undefined;
   return forbidden(
     `This server has no sign-in, so it answers only under localhost, addresses and configured host names, but was ` +
       `asked as '${host ?? ''}'. Add the name to the setting grevy.rest.hostNames.`,
   );
 }
 
-/** Why a request that changes something is refused. Browsers say from which site it comes; other clients do not. */
-export function refusalOfOrigin({ origin, host, ...headers }: IncomingHttpHeaders): Problem | undefined {
-  const site = headers['sec-fetch-site'];
-  const isForeignSite = site === 'cross-site' || site === 'same-site';
-  const isForeignOrigin = origin !== undefined && (!URL.canParse(origin) || new URL(origin).host !== host);
-  return isForeignSite || isForeignOrigin
-    ? forbidden(`A page of another origin (${origin ?? site ?? ''}) may not change anything here.`)
-    : undefined;
-}
-
-function hostNameOf(host: string | undefined): string | undefined {
-  const address = `http://${host ?? ''}`;
-  if (host === undefined || !URL.canParse(address)) return undefined;
-  return new URL(address).hostname.toLowerCase().replace(/\.$/, '');
-}
-
-/** An address is no name, so nobody can point it elsewhere. */
-function isLocal(name: string): boolean {
-  return name === 'localhost' || name.endsWith('.localhost') || isIP(name.replace(/^\[|\]$/g, '')) !== 0;
+/** Why a request that changes something is refused. */
+export function refusalOfOrigin(headers: IncomingHttpHeaders): Problem | undefined {
+  if (!isFromOtherOrigin(headers)) return undefined;
+  const origin = headers.origin ?? headers['sec-fetch-site'] ?? '';
+  return forbidden(`A page of another origin (${origin}) may not change anything here.`);
 }

@@ -1,6 +1,7 @@
 /** `multipart/form-data`, read by a library; the bytes were received and counted before. */
 import { Busboy } from '@fastify/busboy';
-import { MAX_UPLOAD_PARTS } from '../limits.js';
+import { ByteAccumulator, compacted } from '@grevy/runtime/memory';
+import { MAX_UPLOAD_PARTS, UPLOAD_SLICE_BYTES } from '../limits.js';
 import { badRequest } from '../problem.js';
 
 export interface UploadedFile {
@@ -18,7 +19,9 @@ export interface Upload {
 /** @throws Problem for a form that cannot be read */
 export function readUpload(contentType: string, bytes: Uint8Array): Promise<Upload> {
   return new Promise((resolve, reject) => {
+    let isRefused = false;
     const refuse = (error: unknown): void => {
+      isRefused = true;
       const cause = error instanceof Error ? error.message : String(error);
       reject(badRequest(`The upload cannot be read: ${cause}`));
     };
@@ -31,18 +34,25 @@ export function readUpload(contentType: string, bytes: Uint8Array): Promise<Uplo
         limits: { parts: MAX_UPLOAD_PARTS, fieldSize: bytes.length },
       });
       form.on('file', (field, stream, fileName) => {
-        const chunks: Buffer[] = [];
-        stream.on('data', (chunk: Buffer) => chunks.push(chunk));
+        const content = new ByteAccumulator();
+        stream.on('data', (chunk: Buffer) => content.add(chunk));
         stream.on('error', refuse);
         stream.on('end', () =>
-          files.push({ field, fileName: fileName ?? '', content: Buffer.concat(chunks) }),
+          files.push({ field, fileName: fileName ?? '', content: compacted(content.take()) }),
         );
       });
       form.on('field', (name, value) => texts.set(name, value));
       form.on('partsLimit', () => refuse(`it has more than ${MAX_UPLOAD_PARTS} parts (MAX_UPLOAD_PARTS)`));
       form.on('error', refuse);
       form.on('finish', () => resolve({ files, texts }));
-      form.end(bytes);
+      // The library makes a stream for each part that it is given, also beyond its limit.
+      const writeFrom = (start: number): void => {
+        if (isRefused) return;
+        const end = start + UPLOAD_SLICE_BYTES;
+        if (end >= bytes.length) form.end(bytes.subarray(start));
+        else form.write(bytes.subarray(start, end), () => writeFrom(end));
+      };
+      writeFrom(0);
     } catch (error) {
       refuse(error);
     }

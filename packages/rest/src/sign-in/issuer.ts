@@ -2,7 +2,9 @@
  * The issuer of tokens as a browser's sign-in needs it: OpenID Connect with an authorization code and PKCE (RFC 7636).
  * The library is loaded with the first sign-in, because most servers never see one.
  */
+import { MAX_ISSUER_RESPONSE_BYTES } from '@grevy/gateway';
 import type { Runtime } from '@grevy/protocol';
+import { fetchWithin } from '@grevy/runtime/memory';
 import type { Configuration, ServerMetadata, TokenEndpointResponse } from 'openid-client';
 import { ISSUER_TIMEOUT_S } from '../limits.js';
 
@@ -109,6 +111,8 @@ export class Issuer {
       clientSecret === undefined ? client.None() : undefined,
     );
     configuration.timeout = ISSUER_TIMEOUT_S;
+    configuration[client.customFetch] = (endpoint, { body = null, ...options }) =>
+      fetchWithin(MAX_ISSUER_RESPONSE_BYTES, endpoint, { ...options, body });
     // oxlint-disable-next-line typescript/no-deprecated -- only who configures an address without TLS gets it
     if (url.startsWith('http:')) client.allowInsecureRequests(configuration);
     return configuration;
@@ -118,7 +122,7 @@ export class Issuer {
     const patience = new AbortController();
     const timer = this.runtime.after(ISSUER_TIMEOUT_S * 1000, () => patience.abort());
     try {
-      const response = await fetch(address, { signal: patience.signal });
+      const response = await fetchWithin(MAX_ISSUER_RESPONSE_BYTES, address, { signal: patience.signal });
       if (!response.ok) throw new Error(`${address} answered with status ${response.status}`);
       return (await response.json()) as ServerMetadata;
     } finally {

@@ -1,8 +1,13 @@
 /** The bus between two processes: on a pipe, each packet behind its length in bytes (`u32`, little-endian). */
 import type { Duplex } from 'node:stream';
 import type { Channel } from '@grevy/protocol';
+import { type FrameFormat, FrameSplitter } from '@grevy/runtime/memory';
 
 const LENGTH_BYTES = 4;
+const PACKET: FrameFormat = {
+  headerBytes: LENGTH_BYTES,
+  payloadBytes: (data, start) => data.readUInt32LE(start),
+};
 
 export function pipeChannel(pipe: Duplex): Channel {
   // Whatever breaks a pipe closes it.
@@ -21,7 +26,9 @@ export function pipeChannel(pipe: Duplex): Channel {
       pipe.write(bytes);
     },
     onBytes(listener) {
-      const packets = new Packets(listener);
+      const packets = new FrameSplitter(PACKET, (data, start, end) =>
+        listener(data.subarray(start + LENGTH_BYTES, end)),
+      );
       pipe.on('data', (chunk: Buffer) => {
         try {
           packets.add(chunk);
@@ -32,33 +39,4 @@ export function pipeChannel(pipe: Duplex): Channel {
     },
     onClosed: (listener) => void pipe.once('close', () => listener()),
   };
-}
-
-/** Puts packets together from what the pipe brings. */
-class Packets {
-  #chunks: Buffer[] = [];
-  #held = 0;
-  #needed = LENGTH_BYTES;
-  #isInPacket = false;
-
-  constructor(private readonly listener: (packet: Uint8Array) => void) {}
-
-  add(chunk: Buffer): void {
-    this.#chunks.push(chunk);
-    this.#held += chunk.length;
-    while (this.#held >= this.#needed) {
-      const bytes = this.#take(this.#needed);
-      this.#needed = this.#isInPacket ? LENGTH_BYTES : bytes.readUInt32LE();
-      this.#isInPacket = !this.#isInPacket;
-      if (!this.#isInPacket) this.listener(bytes);
-    }
-  }
-
-  #take(length: number): Buffer {
-    const [first = Buffer.alloc(0)] = this.#chunks;
-    const all = this.#chunks.length === 1 ? first : Buffer.concat(this.#chunks, this.#held);
-    this.#held -= length;
-    this.#chunks = this.#held === 0 ? [] : [all.subarray(length)];
-    return all.subarray(0, length);
-  }
 }

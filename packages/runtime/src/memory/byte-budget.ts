@@ -1,10 +1,10 @@
-/** Bytes of the requests that are being received or served, of all connections together. */
-export class RequestBytes {
+/** The memory that the requests of all connections may hold together. */
+export class ByteBudget {
   #held = 0;
 
   constructor(readonly maxBytes: number) {}
 
-  /** Counts bytes that came in, until they are freed. False, and not counted, if there would be too many. */
+  /** Counts the bytes until they are freed. Returns false, and counts nothing, if they would exceed the budget. */
   hold(bytes: number): boolean {
     if (this.#held + bytes > this.maxBytes) return false;
     this.#held += bytes;

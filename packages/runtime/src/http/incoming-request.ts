@@ -1,0 +1,142 @@
+/** One request of HTTP/1, whose body is read only when the server asks for it. */
+import type { IncomingMessage, ServerResponse } from 'node:http';
+import { MAX_DISCARDED_BODY_BYTES } from '../limits.js';
+import { ByteAccumulator, type ByteBudget, holdBack, type RequestSlot } from '../memory/index.js';
+
+/** A body was not read: it is `too-large` itself, or all bodies together are `over-budget`. */
+export class BodyRejection extends Error {
+  override readonly name = 'BodyRejection';
+
+  constructor(readonly reason: 'too-large' | 'over-budget') {
+    super(`The request body was rejected: ${reason}`);
+  }
+}
+
+export class IncomingRequest {
+  /** Undefined for a request without a body. */
+  readonly #releaseBody: (() => void) | undefined;
+  #heldBytes = 0;
+  /** Set when the first bytes did not fit the budget; they and the rest are discarded. */
+  #isOverBudget = false;
+
+  /** @param awaitsContinue whether the client sends its body only after `100 Continue` */
+  constructor(
+    readonly request: IncomingMessage,
+    readonly response: ServerResponse,
+    private readonly slot: RequestSlot,
+    private readonly bodies: ByteBudget,
+    private awaitsContinue: boolean,
+  ) {
+    const { 'content-length': length = '0', 'transfer-encoding': encoding } = request.headers;
+    if (length === '0' && encoding === undefined) return;
+    // Node.js parses all that came in one read with the headers, whether anybody wants the body or not.
+    this.#releaseBody = holdBack(request, (bytes) => {
+      if (!this.#hold(bytes)) this.#dropBody();
+    });
+  }
+
+  /** The caller may use the server, so a flood of other requests does not evict this one while it is served. */
+  admitted(): void {
+    this.slot.protect();
+  }
+
+  /**
+   * Reads the body. Its memory counts until the request is over.
+   * @throws BodyRejection, or Error if the client goes away
+   */
+  async readBody(maxBytes: number): Promise<Buffer> {
+    const { request } = this;
+    if (this.#releaseBody === undefined) return Buffer.alloc(0);
+    this.slot.expose();
+    try {
+      if (this.#isOverBudget) throw new BodyRejection('over-budget');
+      const announcedBytes = Number(request.headers['content-length'] ?? maxBytes);
+      if (announcedBytes > maxBytes) throw new BodyRejection('too-large');
+      if (this.awaitsContinue) this.response.writeContinue();
+      this.awaitsContinue = false;
+      const body = await this.#receive(announcedBytes);
+      this.slot.protect();
+      return body;
+    } catch (error) {
+      this.#freeBody();
+      throw error;
+    }
+  }
+
+  /**
+   * Most clients read a response only when they have sent everything, and lose it if the connection ends before.
+   * Resolves when nothing is left of the body, or if it is more than anybody sends by mistake.
+   */
+  discardBody(): Promise<void> {
+    const { request } = this;
+    const isTooLarge = Number(request.headers['content-length']) > MAX_DISCARDED_BODY_BYTES;
+    if (request.destroyed || this.awaitsContinue || isTooLarge) return Promise.resolve();
+    return new Promise((resolve) => {
+      let bytes = 0;
+      request.on('data', (chunk: Buffer) => {
+        bytes += chunk.length;
+        if (bytes > MAX_DISCARDED_BODY_BYTES) resolve();
+      });
+      request.once('close', resolve);
+      this.#discard();
+    });
+  }
+
+  /** The response has been sent. What is left of the body is discarded, so that the connection can go on. */
+  answered(): void {
+    this.#freeBody();
+    this.slot.expose();
+    this.#discard();
+  }
+
+  /** Frees all that the request holds. */
+  end(): void {
+    this.#freeBody();
+    this.slot.release();
+  }
+
+  /** Uses listeners, because a loop that ends early would cut the connection before the client has heard why. */
+  #receive(maxBytes: number): Promise<Buffer> {
+    const { request } = this;
+    return new Promise((resolve, reject) => {
+      const body = new ByteAccumulator();
+      const stop = (error?: Error): void => {
+        request.off('data', take).off('end', stop).off('close', closed);
+        const bytes = body.take();
+        if (error === undefined) resolve(bytes);
+        else reject(error);
+      };
+      const closed = (): void => stop(new Error('The client went away before it had sent the whole body.'));
+      const take = (chunk: Buffer): void => {
+        if (body.length + chunk.length > maxBytes) return stop(new BodyRejection('too-large'));
+        body.add(chunk, maxBytes);
+        if (!this.#hold(body.memoryBytes - this.#heldBytes)) stop(new BodyRejection('over-budget'));
+      };
+      if (request.destroyed) return closed();
+      request.on('data', take).on('end', stop).on('close', closed);
+      this.#releaseBody?.();
+    });
+  }
+
+  #dropBody(): void {
+    this.#isOverBudget = true;
+    this.#freeBody();
+    this.#discard();
+  }
+
+  #discard(): void {
+    this.request.resume();
+    this.#releaseBody?.();
+  }
+
+  #hold(bytes: number): boolean {
+    if (!this.bodies.hold(bytes)) return false;
+    this.#heldBytes += bytes;
+    return true;
+  }
+
+  #freeBody(): void {
+    this.bodies.free(this.#heldBytes);
+    this.#heldBytes = 0;
+  }
+}

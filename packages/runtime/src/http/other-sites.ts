@@ -1,0 +1,29 @@
+/**
+ * Recognizes requests that web pages of other sites make. A browser can reach a port for any page: directly, or by a host
+ * name that the page's owner points to the server's address (DNS rebinding).
+ */
+import type { IncomingHttpHeaders } from 'node:http';
+import { isIP } from 'node:net';
+
+/** The name in a `Host` header, in lower case and without port; undefined if it has none. */
+export function hostNameOf(host: string | undefined): string | undefined {
+  const address = `http://${host ?? ''}`;
+  if (host === undefined || !URL.canParse(address)) return undefined;
+  return new URL(address).hostname.toLowerCase().replace(/\.$/, '');
+}
+
+/** Whether no stranger can point the name elsewhere: it is `localhost`, an address, or one of the configured names. */
+export function isOwnHostName(name: string, hostNames: readonly string[]): boolean {
+  return (
+    name === 'localhost' ||
+    name.endsWith('.localhost') ||
+    isIP(name.replace(/^\[|\]$/g, '')) !== 0 ||
+    hostNames.some((each) => each.toLowerCase() === name)
+  );
+}
+
+/** Browsers say from which site a request comes; other clients do not. */
+export function isFromOtherOrigin({ origin, host, 'sec-fetch-site': site }: IncomingHttpHeaders): boolean {
+  if (site === 'cross-site' || site === 'same-site') return true;
+  return origin !== undefined && (!URL.canParse(origin) || new URL(origin).host !== host);
+}

@@ -1,0 +1,22 @@
+/** Every limit of the code that reads from the network, in one place. */
+
+/** Smallest buffer into which chunks are copied, in bytes. */
+export const MIN_ACCUMULATOR_BYTES = 64;
+
+/** Chunks that are kept without a copy at the same time. Each can keep the whole read buffer of a socket alive. */
+export const MAX_BORROWED_CHUNKS = 256;
+
+/** Requests that a connection of HTTP/1 may have sent without an answer (pipelining); with more, it is closed. */
+export const MAX_PIPELINED_REQUESTS = 64;
+
+/** Header fields of an HTTP/1 request that are read; Node.js ignores further ones. */
+export const MAX_HEADER_FIELDS = 256;
+
+/** What the objects of an open HTTP/1 request cost on the heap, without its headers, in bytes. */
+export const HTTP_REQUEST_OVERHEAD_BYTES = 4 * 1024;
+
+/** What a header field costs on the heap besides its text, in bytes. */
+export const HEADER_FIELD_OVERHEAD_BYTES = 128;
+
+/** What is still read of a rejected body, so that its client gets the response; beyond it the connection ends. */
+export const MAX_DISCARDED_BODY_BYTES = 64 * 1024 * 1024;

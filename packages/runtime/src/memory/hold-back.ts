@@ -1,0 +1,35 @@
+/**
+ * Pauses a stream of `node:http` or `node:http2` with bounded memory. `Readable.pause` alone keeps an object for each
+ * chunk that still arrives, and a sender can make tens of thousands of them from one read or one flow-control window.
+ */
+import type { Readable } from 'node:stream';
+import { ByteAccumulator } from './byte-accumulator.js';
+
+/**
+ * Collects what the source pushes in one buffer and asks the source to stop. The stream gets the bytes as one chunk when
+ * it is released or when its source ends.
+ * @param onGrowth is told by how many bytes the memory for them grows
+ * @returns the function that releases the stream
+ */
+export function holdBack(stream: Readable, onGrowth?: (bytes: number) => void): () => void {
+  const held = new ByteAccumulator();
+  const { push } = stream;
+  let isHeld = true;
+  const release = (): void => {
+    if (!isHeld) return;
+    isHeld = false;
+    stream.push = push;
+    if (held.length > 0) stream.push(held.take());
+  };
+  stream.push = (chunk: Buffer | null): boolean => {
+    if (chunk === null) {
+      release();
+      return stream.push(null);
+    }
+    const before = held.memoryBytes;
+    held.add(chunk);
+    if (held.memoryBytes > before) onGrowth?.(held.memoryBytes - before);
+    return false;
+  };
+  return release;
+}

@@ -1,0 +1,7 @@
+/** `@grevy/runtime/memory`: reading from others in such a way that a limit on bytes is a limit on memory (ADR 114). */
+export { ByteAccumulator, compacted } from './byte-accumulator.js';
+export { ByteBudget } from './byte-budget.js';
+export { type FrameFormat, FrameSplitter } from './frame-splitter.js';
+export { holdBack } from './hold-back.js';
+export { type RequestSlot, RequestSlots } from './request-slots.js';
+export { fetchWithin, readAll } from './read-all.js';

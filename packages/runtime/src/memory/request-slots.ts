@@ -1,0 +1,105 @@
+/**
+ * Bounds the heap that open requests take for their objects and headers, over all connections. A request without a single
+ * byte of body costs kilobytes, so limits on bodies alone bound nothing.
+ *
+ * When the budget is full, the oldest unprotected requests are evicted: those that are incomplete, and those that were
+ * rejected but whose client does not read. Requests that the server has begun to serve stay. So a flood from clients that were
+ * never admitted displaces itself instead of locking others out.
+ */
+import { getHeapStatistics } from 'node:v8';
+import { ByteBudget } from './byte-budget.js';
+
+/** The share of the budget that one request holds. It starts as evictable. */
+export interface RequestSlot {
+  /** The server is working on the request, so it is not evicted. */
+  protect(): void;
+  /** The request waits for its client again, so it may be evicted. */
+  expose(): void;
+  /** The request is over. Further calls do nothing. */
+  release(): void;
+}
+
+export class RequestSlots {
+  readonly #budget: ByteBudget;
+  readonly #evictable = new SlotQueue();
+
+  constructor(readonly maxBytes: number) {
+    this.#budget = new ByteBudget(maxBytes);
+  }
+
+  /** @param share of the largest size that the heap of this thread may have, from 0 to 1 */
+  static ofHeap(share: number): RequestSlots {
+    return new RequestSlots(Math.floor(getHeapStatistics().heap_size_limit * share));
+  }
+
+  /**
+   * @param evict ends the request; its slot has been released by then
+   * @returns undefined if protected requests fill the budget
+   */
+  take(bytes: number, evict: () => void): RequestSlot | undefined {
+    while (!this.#budget.hold(bytes)) {
+      const { oldest } = this.#evictable;
+      if (oldest === undefined) return undefined;
+      oldest.release();
+      oldest.evict();
+    }
+    const slot = new Slot(bytes, evict, this.#budget, this.#evictable);
+    slot.expose();
+    return slot;
+  }
+}
+
+class Slot implements RequestSlot {
+  older: Slot | undefined;
+  newer: Slot | undefined;
+  #state: 'protected' | 'evictable' | 'released' = 'protected';
+
+  constructor(
+    private readonly bytes: number,
+    readonly evict: () => void,
+    private readonly budget: ByteBudget,
+    private readonly evictable: SlotQueue,
+  ) {}
+
+  protect(): void {
+    if (this.#state !== 'evictable') return;
+    this.#state = 'protected';
+    this.evictable.remove(this);
+  }
+
+  expose(): void {
+    if (this.#state !== 'protected') return;
+    this.#state = 'evictable';
+    this.evictable.append(this);
+  }
+
+  release(): void {
+    if (this.#state === 'released') return;
+    this.protect();
+    this.#state = 'released';
+    this.budget.free(this.bytes);
+  }
+}
+
+/** A linked list, because the old tables of a `Set` keep requests from the garbage collector long after they have ended. */
+class SlotQueue {
+  oldest: Slot | undefined;
+  #newest: Slot | undefined;
+
+  append(slot: Slot): void {
+    slot.older = this.#newest;
+    if (this.#newest === undefined) this.oldest = slot;
+    else this.#newest.newer = slot;
+    this.#newest = slot;
+  }
+
+  remove(slot: Slot): void {
+    const { older, newer } = slot;
+    if (older === undefined) this.oldest = newer;
+    else older.newer = newer;
+    if (newer === undefined) this.#newest = older;
+    else newer.older = older;
+    slot.older = undefined;
+    slot.newer = undefined;
+  }
+}
