@@ -22,7 +22,7 @@ describe('probes of a broker whose partitions are healthy', () => {
   it.each<[GatewayState, Readonly<Record<string, number>>]>([
     ['STARTING', { '/startup': 503, '/ready': 503, '/health': 503 }],
     ['RUNNING', { '/startup': 204, '/ready': 204, '/health': 204 }],
-    ['SHUTDOWN', { '/startup': 204, '/ready': 503, '/health': 503 }],
+    ['SHUTDOWN', { '/startup': 503, '/ready': 503, '/health': 503 }],
   ])('given a gateway in state %s, then they answer %o', async (state, expected) => {
     const { endpoints, close } = managementEndpoints({
       broker: () => broker,

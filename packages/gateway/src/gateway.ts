@@ -20,11 +20,15 @@ export interface GatewayOptions extends GatewayCoreOptions {
   readonly tls?: TlsKeys;
   /** The files that `tls` was read from: they are followed, so that renewed certificates need no restart. */
   readonly tlsFiles?: TlsSettings;
+  /** Whether the health service answers NOT_SERVING until `reportServing`, because the server has more ports to open. */
+  readonly isPartOfServer?: boolean;
 }
 
 export interface GatewayHandle extends Pick<GatewayCore, 'services' | 'calls' | 'load'> {
   /** Where it listens, with the real port. */
   readonly address: { readonly host: string; readonly port: number };
+  /** The whole server has started: the health service answers SERVING from now until `close`. */
+  reportServing(): void;
   /** New connections get these keys, for certificates that are about to expire. The open ones keep theirs. */
   replaceTlsKeys(keys: TlsKeys): void;
   /**
@@ -67,7 +71,7 @@ export async function startGateway(options: GatewayOptions): Promise<GatewayHand
     services.longPolling.close();
     throw error;
   });
-  health.serve();
+  if (options.isPartOfServer !== true) health.serve();
   const { tlsFiles } = options;
   const stopFollowing =
     tls === undefined || tlsFiles === undefined
@@ -85,6 +89,7 @@ export async function startGateway(options: GatewayOptions): Promise<GatewayHand
     services,
     calls: gateway.calls,
     load: gateway.load,
+    reportServing: () => health.serve(),
     replaceTlsKeys: (keys) => transport.replaceTlsKeys(keys),
     close: (graceMs) => (closed ??= close(graceMs)),
   };

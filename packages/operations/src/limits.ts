@@ -3,6 +3,18 @@
 /** Largest body of a request to the management server. */
 export const MAX_MANAGEMENT_BODY_BYTES = 64 * 1024;
 
+/** Memory of all such bodies that are being received or served, in bytes. */
+export const MAX_HELD_BODY_BYTES = 16 * 1024 * 1024;
+
+/** The share of the heap that open requests may take for their objects and headers. */
+export const OPEN_REQUESTS_HEAP_SHARE = 1 / 32;
+
+/** Connections at the same time; further ones are closed at once. */
+export const MAX_CONNECTIONS = 10_000;
+
+/** Time for a request to arrive completely, in ms. */
+export const REQUEST_RECEIVE_TIMEOUT_MS = 30_000;
+
 /** Period in which the checks behind liveness are sampled (spec 01 §8.7). */
 export const HEALTH_SAMPLE_PERIOD_MS = 5_000;
 

@@ -38,12 +38,12 @@ export interface ManagementEndpoints {
 export function managementEndpoints(server: ManagedServer): ManagementEndpoints {
   const { broker, gatewayState } = server;
   const cluster = () => server.cluster?.();
-  // The gateway is one of the broker's steps: without it nobody is served.
+  // The state is RUNNING from when all ports serve until the shutdown begins.
   const isServing = () => gatewayState() === 'RUNNING';
   const exposition = () => broker()?.metrics.exposition() ?? Promise.resolve('');
   const health = actuatorHealth(server);
   const endpoints: readonly Endpoint[] = [
-    probe('/startup', () => isServing() || gatewayState() === 'SHUTDOWN'),
+    probe('/startup', isServing),
     probe('/ready', () => isServing() && broker()?.isReady === true),
     probe('/health', async () => isServing() && (await brokerHealth(server)).status === 'UP'),
     prometheus(exposition),

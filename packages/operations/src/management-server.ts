@@ -1,12 +1,19 @@
 /**
  * The management HTTP server (spec 01 §8.7, spec 15 §11): finds the endpoint of a request and sends what it answers.
  */
-import { createServer, type IncomingMessage, type Server, type ServerResponse } from 'node:http';
-import { listen } from '@grevy/runtime';
-import { MAX_MANAGEMENT_BODY_BYTES } from './limits.js';
+import { createServer, type Server, type ServerResponse } from 'node:http';
+import { BodyRejection, type IncomingRequest, listen, serveRequests } from '@grevy/runtime';
+import {
+  MAX_CONNECTIONS,
+  MAX_HELD_BODY_BYTES,
+  MAX_MANAGEMENT_BODY_BYTES,
+  OPEN_REQUESTS_HEAP_SHARE,
+  REQUEST_RECEIVE_TIMEOUT_MS,
+} from './limits.js';
 import { json, NOT_FOUND, type Endpoint, type ManagementResponse } from './endpoint.js';
+import { rejectionOfSite, type SiteGuardSettings } from './site-guard.js';
 
-export interface ManagementOptions {
+export interface ManagementOptions extends SiteGuardSettings {
   readonly host: string;
   /** 0 for any free port. */
   readonly port: number;
@@ -21,8 +28,15 @@ export class ManagementServer {
 
   /** @throws Error when the address cannot be bound */
   static async start(options: ManagementOptions): Promise<ManagementServer> {
-    const server = createServer((request, response) => {
-      answer(options.endpoints, request)
+    const server = createServer({
+      headersTimeout: REQUEST_RECEIVE_TIMEOUT_MS,
+      requestTimeout: REQUEST_RECEIVE_TIMEOUT_MS,
+    });
+    server.maxConnections = MAX_CONNECTIONS;
+    const limits = { maxBodyBytes: MAX_HELD_BODY_BYTES, heapShare: OPEN_REQUESTS_HEAP_SHARE };
+    serveRequests(server, limits, async (incoming) => {
+      const { request, response } = incoming;
+      await answer(options, incoming)
         .catch((error: unknown) => {
           const message = error instanceof Error ? error.message : String(error);
           return json({ message }, error instanceof BodyError ? error.status : 500);
@@ -45,26 +59,26 @@ export class ManagementServer {
 /** A body that cannot be taken. */
 class BodyError extends Error {
   constructor(
-    readonly status: 400 | 413,
+    readonly status: 400 | 413 | 503,
     message: string,
   ) {
     super(message);
   }
 }
 
-async function answer(endpoints: readonly Endpoint[], request: IncomingMessage): Promise<ManagementResponse> {
+async function answer(options: ManagementOptions, incoming: IncomingRequest): Promise<ManagementResponse> {
+  const { request } = incoming;
   const { pathname, searchParams } = new URL(request.url ?? '/', 'http://management');
-  const endpoint = endpointOf(endpoints, pathname);
+  const endpoint = endpointOf(options.endpoints, pathname);
+  const rejection = rejectionOfSite(request, endpoint, options);
+  if (rejection !== undefined) return rejection;
   if (endpoint === undefined) return NOT_FOUND;
   const method = request.method === 'HEAD' ? 'GET' : (request.method ?? 'GET');
   if (!endpoint.methods.some((allowed) => allowed === method)) {
     return json({ message: `${method} is not allowed here, only ${endpoint.methods.join(', ')}.` }, 405);
   }
-  if (method !== 'GET' && isFromElsewhere(request)) {
-    return json({ message: 'A page of another origin may not change anything here.' }, 403);
-  }
   const below = pathname.slice(endpoint.path.length).split('/').filter(Boolean).map(decodeName);
-  const body = method === 'GET' ? undefined : await jsonBody(request);
+  const body = method === 'GET' ? undefined : await jsonBody(incoming);
   return endpoint.answer({ method, below, query: searchParams, body });
 }
 
@@ -78,12 +92,6 @@ function endpointOf(endpoints: readonly Endpoint[], pathname: string): Endpoint 
     );
 }
 
-/** Browsers send the origin of the page with every request that changes something; other clients send none. */
-function isFromElsewhere({ headers: { origin, host } }: IncomingMessage): boolean {
-  if (origin === undefined) return false;
-  return !URL.canParse(origin) || new URL(origin).host !== host;
-}
-
 function decodeName(name: string): string {
   try {
     return decodeURIComponent(name);
@@ -92,21 +100,17 @@ function decodeName(name: string): string {
   }
 }
 
-async function jsonBody(request: IncomingMessage): Promise<unknown> {
-  const chunks: Buffer[] = [];
-  let bytes = 0;
-  for await (const chunk of request) {
-    if (!Buffer.isBuffer(chunk)) continue;
-    bytes += chunk.length;
-    if (bytes > MAX_MANAGEMENT_BODY_BYTES) {
-      throw new BodyError(
-        413,
-        `A body may have ${MAX_MANAGEMENT_BODY_BYTES} bytes (MAX_MANAGEMENT_BODY_BYTES).`,
-      );
-    }
-    chunks.push(chunk);
-  }
-  const text = Buffer.concat(chunks).toString('utf8');
+async function jsonBody(incoming: IncomingRequest): Promise<unknown> {
+  const bytes = await incoming.readBody(MAX_MANAGEMENT_BODY_BYTES).catch((error: unknown) => {
+    if (!(error instanceof BodyRejection)) throw error;
+    throw error.reason === 'too-large'
+      ? new BodyError(413, `A body may have ${MAX_MANAGEMENT_BODY_BYTES} bytes (MAX_MANAGEMENT_BODY_BYTES).`)
+      : new BodyError(
+          503,
+          `All bodies together may have ${MAX_HELD_BODY_BYTES} bytes (MAX_HELD_BODY_BYTES).`,
+        );
+  });
+  const text = bytes.toString('utf8');
   if (text.trim() === '') return undefined;
   try {
     return JSON.parse(text) as unknown;

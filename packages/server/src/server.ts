@@ -2,7 +2,12 @@
  * The Grevy server: a broker with its partitions, a gateway in front of it, and the management endpoints, in one process.
  */
 import { Broker, type BrokerLogger, type ExporterSpec, type PartitionDirectories } from '@grevy/broker';
-import { managementEndpoints, ManagementServer, type GatewayState, type Loggers } from '@grevy/operations';
+import {
+  managementEndpoints,
+  type GatewayState,
+  type Loggers,
+  type ManagementServer,
+} from '@grevy/operations';
 import type { Logger } from '@grevy/gateway';
 import type { JoinedCluster } from '@grevy/cluster';
 import type { ReadModel } from '@grevy/read-model';
@@ -27,6 +32,7 @@ import type { RunningGateways } from './gateways/running-gateways.js';
 import { startGateways } from './gateways/start-gateways.js';
 import { STOP_GRACE_MS } from './limits.js';
 import { busWithDeploymentLog } from './logging/deployment-log.js';
+import { openManagementPort } from './management-port.js';
 import { StepTimes } from './metrics/step-times.js';
 import { GatewayMetrics, registerGatewayLoad, registerTopology } from './metrics/gateway-metrics.js';
 import { fillReplicaHistory } from './read-model/fill-gap.js';
@@ -46,6 +52,8 @@ export interface ServerOptions {
   /** `host` by default. */
   readonly managementHost?: string | undefined;
   readonly managementPort: number;
+  /** Further names under which the management port answers; those of `rest` by default. */
+  readonly managementHostNames?: readonly string[] | undefined;
   /** Undefined keeps everything in memory. */
   readonly dataDirectory: string | undefined;
   /** Partitions of the broker; several run on other threads. Default: 1. */
@@ -122,10 +130,14 @@ class StartingServer {
     if (history !== undefined) registerReadModelMetrics(broker, history, () => SYSTEM_RUNTIME.now());
     this.#gatewayState = 'STARTING';
     const gateway = (this.#gateway = await steps.starting('gateway', () => this.#startGateway(broker)));
-    this.#gatewayState = 'RUNNING';
     const { rest: settings } = this.options;
     if (settings !== undefined) {
       this.#rest = await steps.starting('rest', () => this.#startRest(settings, gateway, broker));
+    }
+    // A server that was told to stop while it started is never ready.
+    if (this.options.stopped?.aborted !== true) {
+      gateway.reportServing();
+      this.#gatewayState = 'RUNNING';
     }
     return {
       calls: gateway.calls,
@@ -157,7 +169,7 @@ class StartingServer {
   }
 
   #startManagement(): Promise<ManagementServer> {
-    const { host, managementHost, managementPort, loggers, isEndpointEnabled } = this.options;
+    const { loggers, isEndpointEnabled } = this.options;
     this.#endpoints = managementEndpoints({
       broker: () => this.#broker,
       cluster: () => this.#cluster && operatedCluster(this.#cluster.questions),
@@ -169,8 +181,7 @@ class StartingServer {
       loggers,
       isEnabled: isEndpointEnabled ?? (() => true),
     });
-    const { endpoints } = this.#endpoints;
-    return ManagementServer.start({ host: managementHost ?? host, port: managementPort, endpoints });
+    return openManagementPort(this.options, this.#endpoints.endpoints);
   }
 
   async #startBroker(): Promise<Broker> {

@@ -2,9 +2,9 @@
 import { joinAsGateway, type GatewayMembership } from '@grevy/cluster/gateway';
 import {
   managementEndpoints,
-  ManagementServer,
   type GatewayState,
   type ManagedBroker,
+  type ManagementServer,
 } from '@grevy/operations';
 import { type RestApi, startRestApi } from '@grevy/rest';
 import { SYSTEM_RUNTIME } from '@grevy/runtime';
@@ -19,6 +19,7 @@ import type { StandaloneGatewaySettings } from './configuration/cluster-options.
 import type { RunningGateways } from './gateways/running-gateways.js';
 import { startGateways } from './gateways/start-gateways.js';
 import { STOP_GRACE_MS } from './limits.js';
+import { openManagementPort } from './management-port.js';
 import { GatewayMetrics, registerGatewayLoad, registerTopology } from './metrics/gateway-metrics.js';
 import type { Server, ServerOptions } from './server.js';
 
@@ -87,7 +88,11 @@ class StandaloneGateway {
         logger: gatewayLogger,
       });
     }
-    this.#state = 'RUNNING';
+    // A gateway that was told to stop while it started is never ready.
+    if (stopped?.aborted !== true) {
+      gateway.reportServing();
+      this.#state = 'RUNNING';
+    }
     return {
       calls: gateway.calls,
       gatewayAddress: gateway.address,
@@ -113,7 +118,7 @@ class StandaloneGateway {
   }
 
   #startManagement(): Promise<ManagementServer> {
-    const { host, managementHost, managementPort, loggers, isEndpointEnabled } = this.options;
+    const { loggers, isEndpointEnabled } = this.options;
     this.#endpoints = managementEndpoints({
       broker: () =>
         this.#membership && withoutPartitions(this.#membership, this.#gateway, () => this.#metrics()),
@@ -125,8 +130,7 @@ class StandaloneGateway {
       loggers,
       isEnabled: isEndpointEnabled ?? (() => true),
     });
-    const { endpoints } = this.#endpoints;
-    return ManagementServer.start({ host: managementHost ?? host, port: managementPort, endpoints });
+    return openManagementPort(this.options, this.#endpoints.endpoints);
   }
 }
 

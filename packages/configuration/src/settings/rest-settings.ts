@@ -21,7 +21,7 @@ export const REST_SETTINGS = {
   'grevy.rest.hostNames': list({
     field: 'rest.hostNames',
     documentation:
-      'Names under which clients reach the API, besides localhost and addresses. Other names are refused as long as callers need no sign-in.',
+      'Names under which clients reach the API and the management port, besides localhost and addresses. The API rejects other names unless callers need a token. The management port also accepts private names, and any name from probes and scrapers, unless it listens on loopback.',
   }),
   'grevy.rest.maskedVariables': list({
     documentation:

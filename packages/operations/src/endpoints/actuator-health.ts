@@ -69,6 +69,7 @@ export function actuatorHealth(server: ObservedServer): ActuatorHealth {
     endpoint: {
       id: 'health',
       path: '/actuator/health',
+      isMonitoring: true,
       methods: ['GET'],
       answer: ({ below }) => answer(below.join('/')),
     },

@@ -7,6 +7,7 @@ export function probe(
 ): Endpoint {
   return {
     path,
+    isMonitoring: true,
     methods: ['GET'],
     answer: async ({ below }) =>
       below.length > 0 ? { status: 404 } : (await isUp()) ? NO_CONTENT : { status: 503 },

@@ -8,6 +8,7 @@ export function prometheus(exposition: () => Promise<string>): Endpoint {
   return {
     id: 'prometheus',
     path: '/actuator/prometheus',
+    isMonitoring: true,
     methods: ['GET'],
     answer: async ({ below }) =>
       below.length > 0 ? NOT_FOUND : { status: 200, contentType: CONTENT_TYPE, body: await exposition() },

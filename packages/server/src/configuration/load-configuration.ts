@@ -90,6 +90,7 @@ function serverOptions(configuration: Configuration): Omit<ServerOptions, 'logge
       configuration.value(SETTINGS['zeebe.broker.network.commandApi.port']) + offset,
     managementHost: managementHost(configuration),
     managementPort: configuration.value(SETTINGS['server.port']),
+    managementHostNames: configuration.value(SETTINGS['grevy.rest.hostNames']),
     dataDirectory: isEphemeral ? undefined : configuration.value(SETTINGS['zeebe.broker.data.directory']),
     partitionCount: configuration.value(SETTINGS['zeebe.broker.cluster.partitionsCount']),
     recordsFile: configuration.value(SETTINGS['grevy.records.file']),

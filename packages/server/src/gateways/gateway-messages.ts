@@ -17,6 +17,8 @@ export interface GatewayStart {
 
 export type ToGateway =
   | { readonly kind: 'start'; readonly start: GatewayStart }
+  /** All ports of the server serve. */
+  | { readonly kind: 'server-ready' }
   /** Comes with a connection, unless that has ended on the way. */
   | { readonly kind: 'connection' }
   /** What is below the level is not sent; undefined: nothing is. */

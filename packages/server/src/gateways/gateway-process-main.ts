@@ -34,6 +34,9 @@ class GatewayProcessMain {
       case 'start':
         void this.#start(message.start);
         return;
+      case 'server-ready':
+        this.#gateway?.reportServing();
+        return;
       case 'connection':
         this.#serve(connection);
         return;
@@ -59,6 +62,7 @@ class GatewayProcessMain {
         ...(tls === undefined ? {} : { tls }),
         ...(tlsFiles === undefined ? {} : { tlsFiles }),
         bus: this.#bus,
+        isPartOfServer: true,
         accepted: (take) => {
           this.#take = take;
         },

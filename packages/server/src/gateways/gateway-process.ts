@@ -91,6 +91,11 @@ export class GatewayProcess implements ConnectionTaker {
     this.#tell({ kind: 'connection' }, connection);
   }
 
+  /** Connections that it takes afterwards find it SERVING, because messages arrive in order. */
+  reportServing(): void {
+    this.#tell({ kind: 'server-ready' });
+  }
+
   logLevelIs(level: LogLevel | undefined): void {
     this.#tell({ kind: 'log-level', level });
   }

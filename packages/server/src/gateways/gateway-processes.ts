@@ -27,8 +27,14 @@ export async function startGatewayProcesses(
   const whole = { ...DEFAULT_SETTINGS, ...options.settings };
   const settings = { ...options.settings, connections: shareOf(whole, count) };
   const ownConnections = new OwnConnections();
-  const own = await startGateway({ ...options, settings, accepted: ownConnections.accepted });
+  const own = await startGateway({
+    ...options,
+    settings,
+    accepted: ownConnections.accepted,
+    isPartOfServer: true,
+  });
   const running = new Set<GatewayProcess>();
+  let isServing = false;
   let isClosing = false;
 
   let spreader: ConnectionSpreader | undefined;
@@ -44,6 +50,7 @@ export async function startGatewayProcesses(
         for (const worker of seen) own.services.longPolling.workers.add(worker);
       },
     });
+    if (isServing) gateway.reportServing();
     running.add(gateway);
     void gateway.ended.then(() => {
       running.delete(gateway);
@@ -85,6 +92,10 @@ export async function startGatewayProcesses(
       services: own.services,
       calls: own.calls,
       load: own.load,
+      reportServing: () => {
+        isServing = true;
+        for (const gateway of [own, ...running]) gateway.reportServing();
+      },
       metrics: () => Promise.all([...running].map((gateway) => gateway.metrics())),
       logLevelsChanged: () => {
         for (const gateway of running) gateway.logLevelIs(lowestLevel(logger));

@@ -1,0 +1,56 @@
+/**
+ * Keeps web pages of other sites away from the management port, which has no sign-in (ADR 114). A page can reach it under a
+ * host name that the page's owner points to this machine (DNS rebinding), so only names that no stranger controls are served.
+ */
+import type { IncomingMessage } from 'node:http';
+import { hostNameOf, isFromOtherOrigin, isOwnHostName } from '@grevy/runtime';
+import { json, type Endpoint, type ManagementResponse } from './endpoint.js';
+
+export interface SiteGuardSettings {
+  /** Names under which the port is reached, besides localhost and addresses. */
+  readonly hostNames: readonly string[];
+  /** Whether the port listens on a loopback address only. */
+  readonly isLoopback: boolean;
+}
+
+/** Domains of Kubernetes, container engines and local networks, in which nobody can register a public name. */
+const PRIVATE_DOMAINS = ['.svc', '.local', '.internal', '.home.arpa'];
+
+/** The response for a request that may not reach the endpoint; undefined if it may. */
+export function rejectionOfSite(
+  request: IncomingMessage,
+  endpoint: Endpoint | undefined,
+  settings: SiteGuardSettings,
+): ManagementResponse | undefined {
+  const { method, headers } = request;
+  if (!isServedHost(request, endpoint, settings)) {
+    const message =
+      `The management port does not answer this request under the name '${headers.host ?? ''}'. ` +
+      'Use localhost or an address, or add the name to the setting grevy.rest.hostNames.';
+    return json({ message }, 403);
+  }
+  if (method !== 'GET' && method !== 'HEAD' && isFromOtherOrigin(headers)) {
+    return json({ message: 'A page of another origin may not change anything here.' }, 403);
+  }
+  return undefined;
+}
+
+function isServedHost(
+  { headers }: IncomingMessage,
+  endpoint: Endpoint | undefined,
+  { hostNames, isLoopback }: SiteGuardSettings,
+): boolean {
+  // Health checks of load balancers speak HTTP/1.0 and name no host. Browsers always name one.
+  if (headers.host === undefined) return true;
+  const name = hostNameOf(headers.host);
+  if (name === undefined) return false;
+  if (isOwnHostName(name, hostNames)) return true;
+  if (isLoopback) return false;
+  const isBrowser = headers.origin !== undefined || headers['user-agent']?.startsWith('Mozilla/') === true;
+  return isPrivateName(name) || (endpoint?.isMonitoring === true && !isBrowser);
+}
+
+/** Besides the private domains: a service of Compose has no domain, and a network of Compose an underscore in its name. */
+function isPrivateName(name: string): boolean {
+  return /^[^.]+$|_[^.]*$/.test(name) || PRIVATE_DOMAINS.some((domain) => name.endsWith(domain));
+}

@@ -1,0 +1,89 @@
+// A server says that it is ready only while all of its ports serve.
+import { once } from 'node:events';
+import { connect } from 'node:http2';
+import { ManagementServer } from '@grevy/operations';
+import { startRestApi } from '@grevy/rest';
+import { pino } from 'pino';
+import { afterEach, expect, it, onTestFinished, vi } from 'vitest';
+import { startListening } from '../src/server.js';
+import { startGateways } from '../src/gateways/start-gateways.js';
+
+vi.mock('@grevy/rest', { spy: true });
+vi.mock('../src/gateways/start-gateways.js', { spy: true });
+afterEach(() => void vi.resetAllMocks());
+
+const PROBES = ['/startup', '/ready', '/actuator/health/startup', '/actuator/health/readiness'];
+const SERVING = 1;
+
+/** Starts a server whose API `/v2` waits before it listens and before it closes. */
+async function givenServerWithSlowApi(stopped?: AbortSignal) {
+  const management = vi.spyOn(ManagementServer, 'start');
+  const actual = await vi.importActual<{ startRestApi: typeof startRestApi }>('@grevy/rest');
+  let goOn: (() => void) | undefined;
+  const gate = () => new Promise<void>((resolve) => (goOn = resolve));
+  vi.mocked(startRestApi).mockImplementation(async (options) => {
+    await gate();
+    const api = await actual.startRestApi(options);
+    return { ...api, address: api.address, close: (graceMs) => gate().then(() => api.close(graceMs)) };
+  });
+  const local = { host: '127.0.0.1', port: 0 };
+  const starting = startListening({
+    ...local,
+    managementPort: 0,
+    dataDirectory: undefined,
+    recordsFile: undefined,
+    rest: { ...local, mayUseOtherPort: false, isReadOnly: false, hasSignIn: false, hostNames: [] },
+    logger: pino({ level: 'silent' }),
+    stopped,
+  });
+  await expect.poll(() => goOn).toBeDefined();
+  const { port } = (await management.mock.results[0]?.value).address;
+  return {
+    starting,
+    goOn: () => goOn?.(),
+    gatewayPort: (await vi.mocked(startGateways).mock.results[0]?.value).address.port,
+    passedProbes: async () => {
+      const responses = await Promise.all(PROBES.map((path) => fetch(`http://127.0.0.1:${port}${path}`)));
+      return PROBES.filter((_, index) => responses[index]?.ok);
+    },
+  };
+}
+
+async function isServingOverGrpc(port: number): Promise<boolean> {
+  const session = connect(`http://127.0.0.1:${port}`);
+  const headers = { ':method': 'POST', ':path': '/grpc.health.v1.Health/Check' };
+  const call = session.request({ ...headers, 'content-type': 'application/grpc' }).end(Buffer.alloc(5));
+  const [message] = await once(call, 'data');
+  session.close();
+  return message.at(-1) === SERVING;
+}
+
+it('is not ready before /v2 listens, and not after the shutdown has begun', async () => {
+  const { starting, goOn, passedProbes, gatewayPort } = await givenServerWithSlowApi();
+  expect(await passedProbes()).toEqual([]);
+  expect(await isServingOverGrpc(gatewayPort)).toBe(false);
+
+  goOn();
+  const server = await starting;
+  expect(await passedProbes()).toEqual(PROBES);
+  expect(await isServingOverGrpc(gatewayPort)).toBe(true);
+
+  const stopping = server.stop();
+  onTestFinished(() => stopping);
+  expect(await passedProbes()).toEqual([]);
+  goOn();
+});
+
+it('is never ready if it is told to stop while it starts', async () => {
+  const stop = new AbortController();
+  const { starting, goOn, passedProbes } = await givenServerWithSlowApi(stop.signal);
+
+  stop.abort();
+  goOn();
+  const server = await starting;
+
+  expect(await passedProbes()).toEqual([]);
+  const stopping = server.stop();
+  goOn();
+  await stopping;
+});
