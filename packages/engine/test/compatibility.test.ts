@@ -1,20 +1,19 @@
-// docs/reference/bpmn.md says what the golden transcripts show. `node scripts/compatibility.mjs` writes the page anew.
+// The pages about BPMN say what the golden transcripts show. `node scripts/compatibility.mjs` regenerates them.
 import { readFileSync, writeFileSync } from 'node:fs';
-import { fileURLToPath } from 'node:url';
-import { describe, expect, it } from 'vitest';
-import { compatibilityPage } from './support/compatibility/page.js';
+import { expect, it } from 'vitest';
+import { compatibilityPages } from './support/compatibility/page.js';
 
-const PAGE = fileURLToPath(new URL('../../../docs/reference/bpmn.md', import.meta.url));
+const { reference, evidence, unproven } = compatibilityPages();
 
-describe('docs/reference/bpmn.md', () => {
-  const { text, unproven } = compatibilityPage();
+it('has a transcript for every symbol of BPMN', () => {
+  expect(unproven).toEqual([]);
+});
 
-  it('has a transcript for every symbol of BPMN', () => {
-    expect(unproven).toEqual([]);
-  });
-
-  it('is what the transcripts show', () => {
-    if (process.env['UPDATE_COMPATIBILITY'] === '1') writeFileSync(PAGE, text);
-    expect(readFileSync(PAGE, 'utf8'), 'Run node scripts/compatibility.mjs').toBe(text);
-  });
+it.each([
+  ['docs/reference/bpmn.md', reference],
+  ['docs/contributing/bpmn-evidence.md', evidence],
+])('has a current %s', (path, text) => {
+  const page = new URL(`../../../${path}`, import.meta.url);
+  if (process.env['UPDATE_COMPATIBILITY'] === '1') writeFileSync(page, text);
+  expect(readFileSync(page, 'utf8'), 'Run node scripts/compatibility.mjs').toBe(text);
 });

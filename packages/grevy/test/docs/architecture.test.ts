@@ -23,13 +23,14 @@ function exists(path: string): boolean {
   );
 }
 
-/** A path may begin where the one before it in the same line is, or at the sources of its package. */
+/** A path may begin where the one before it in the same line is, at the sources of its package, or at the root. */
 function missingIn(line: string): readonly string[] {
   let before = '';
   return [...line.matchAll(PATH)].flatMap(([, path = '']) => {
     const [name] = before.split('/src/');
     const found = [
       path,
+      join('..', path),
       join(before.endsWith('/') ? before : dirname(before), path),
       join(name ?? '', 'src', path),
     ].find(exists);

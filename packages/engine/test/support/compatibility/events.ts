@@ -3,7 +3,7 @@ import type { Proof } from './symbols.js';
 import type { RunElement } from './evidence.js';
 
 /** What a cell of the table shows. */
-export type CellState = 'executed' | 'acts as none' | 'one definition wins' | 'never triggered' | 'refused';
+export type CellState = 'executed' | 'acts as none' | 'one definition wins' | 'never triggered' | 'rejected';
 
 export interface EventCell {
   readonly eventType: string;
@@ -86,7 +86,7 @@ function executed(
 function accepted(
   eventType: string,
   position: Position,
-  state: Exclude<CellState, 'executed' | 'refused'>,
+  state: Exclude<CellState, 'executed' | 'rejected'>,
   file: string,
 ): EventCell {
   return { eventType, position, state, proof: { kind: 'accepted', file: `elements/${file}.bpmn` } };
@@ -114,7 +114,7 @@ function refused(
     eventType,
     position,
     ...(detail === undefined ? {} : { detail }),
-    state: 'refused',
+    state: 'rejected',
     proof: { kind: 'refused', file: `elements/${REFUSED_AT[position]}/refused#${file}.bpmn` },
   }));
 }

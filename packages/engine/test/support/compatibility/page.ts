@@ -1,7 +1,7 @@
-// Writes docs/reference/bpmn.md: every symbol of BPMN 2.0, what is done with it, and the transcripts that show it.
+// Writes the pages about BPMN: what the engine does with every symbol, and the transcripts that show it.
 import { EVENT_CELLS, EVENT_TYPES, POSITIONS, type CellState, type EventCell } from './events.js';
 import { TranscriptEvidence } from './evidence.js';
-import { GROUPS, type Proof } from './symbols.js';
+import { GROUPS, type Proof, type SymbolRow } from './symbols.js';
 
 /** More transcripts than these are not named. */
 const MAX_NAMED_TRANSCRIPTS = 3;
@@ -11,60 +11,84 @@ const MARKS: Readonly<Record<CellState, string>> = {
   'acts as none': '○',
   'one definition wins': '◐',
   'never triggered': '–',
-  refused: '✗',
+  rejected: '✗',
 };
 
-export interface CompatibilityPage {
-  readonly text: string;
+export interface CompatibilityPages {
+  /** For users: what the engine does with each symbol. */
+  readonly reference: string;
+  /** For contributors: the transcripts that show it. */
+  readonly evidence: string;
   /** What no transcript shows. */
   readonly unproven: readonly string[];
 }
 
-export function compatibilityPage(): CompatibilityPage {
-  const evidence = TranscriptEvidence.read();
-  const unproven: string[] = [];
-  const evidenceFor = (name: string, proof: Proof): string => {
-    const text = evidenceText(evidence, proof);
-    if (text === undefined) unproven.push(name);
-    return text ?? 'none';
-  };
-  const groups = GROUPS.map(({ title, rows }) => {
-    const lines = rows.map(({ symbol, behaviour, proof }) => [symbol, behaviour, evidenceFor(symbol, proof)]);
-    return `## ${title}\n\n${table(['Symbol', 'Behaviour', 'Shown by'], lines)}`;
+export function compatibilityPages(): CompatibilityPages {
+  const transcripts = TranscriptEvidence.read();
+  const rows = [...GROUPS.flatMap((group) => group.rows), ...EVENT_CELLS.map(rowOfEvent)].map((row) => ({
+    ...row,
+    shownBy: evidenceText(transcripts, row.proof),
+  }));
+  const groups = GROUPS.map((group) => {
+    const lines = group.rows.map(({ symbol, behaviour }) => [symbol, behaviour]);
+    return `## ${group.title}\n\n${table(['Symbol', 'Behavior'], lines)}`;
   });
-  const events = EVENT_TYPES.flatMap((eventType) =>
-    POSITIONS.flatMap((position) =>
-      cellsOf(eventType, position).map((cell) => [
-        eventType,
-        cell.detail === undefined ? position : `${position}: ${cell.detail}`,
-        cell.state,
-        evidenceFor(`${eventType} event, ${position} ${cell.detail ?? ''}`, cell.proof),
-      ]),
-    ),
+  const events = table(['Event', ...POSITIONS], EVENT_TYPES.map(overviewRow));
+  const evidence = table(
+    ['Symbol', 'Behavior', 'Shown by'],
+    rows.map(({ symbol, behaviour, shownBy = 'none' }) => [symbol, behaviour, shownBy]),
   );
-  const text = [
-    INTRODUCTION,
-    ...groups,
-    '## Events',
-    EVENTS_INTRODUCTION,
-    table(['Event', ...POSITIONS], EVENT_TYPES.map(overviewRow)),
-    '### Evidence',
-    table(['Event', 'Position', 'Behaviour', 'Shown by'], events),
-  ].join('\n\n');
-  return { text: `${text}\n`, unproven };
+  return {
+    reference: `${[INTRODUCTION, ...groups, EVENTS_INTRODUCTION, events, WARNINGS].join('\n\n')}\n`,
+    evidence: `${EVIDENCE_INTRODUCTION}\n\n${evidence}\n`,
+    unproven: rows.filter(({ shownBy }) => shownBy === undefined).map(({ symbol }) => symbol),
+  };
 }
 
-const INTRODUCTION = `# Compatibility with BPMN 2.0 and Zeebe 8.3
+const GENERATED = '<!-- Generated from the golden transcripts by `node scripts/compatibility.mjs`. -->';
 
-<!-- Written by \`node scripts/compatibility.mjs\`; a test fails when this page is not what the transcripts show. -->
+const INTRODUCTION = `# BPMN
 
-Grevy does with each symbol of BPMN 2.0 what Zeebe 8.3 does: it executes it, accepts it without effect, or refuses the
-deployment. Each line names what shows it: golden transcripts below \`packages/engine/test/transcripts\`, which hold a model, the
-commands of a client, and every record that the engine writes. For what is refused, the reason is quoted.`;
+${GENERATED}
 
-const EVENTS_INTRODUCTION = `✓ executed · ○ accepted, acts as a none event · ◐ accepted, one of the definitions
-wins · – accepted, never triggered · ✗ refused. A sub-process that is not triggered
-by an event has a none start event, and only that.`;
+Grevy treats each BPMN 2.0 symbol as Zeebe 8.3 does: it executes it, accepts it without effect, or rejects the deployment. For the features that later versions of Camunda have added, see [Moving from Camunda 8](../guides/moving-from-camunda.md#what-is-missing).`;
+
+const EVENTS_INTRODUCTION = `## Events
+
+✓ executed · ○ accepted, acts as a none event · ◐ accepted, one of the definitions wins · – accepted, never triggered · ✗ rejected
+
+An embedded sub-process must have exactly one start event, a none start event.`;
+
+const WARNINGS = `## Warnings
+
+A model can contain parts that deploy but are not executed. The deployment then succeeds with a warning that names the file, the line and the element, and says what happens instead. There are warnings for:
+
+- Features of later Camunda versions: execution and task listeners, \`zeebe:userTask\` (the task runs as a job), bindings other than \`latest\`, version tags, priorities, linked resources and external forms.
+- Unknown \`zeebe:\` extensions, and known ones on an element that does not apply them.
+- Camunda 7 extensions that carry behavior, such as \`camunda:class\`.
+- Standard loop and compensation markers, loop cardinality, default flows and conditions outside of gateways, \`bpmn:script\`, performers, data assignments and DMN decision services.
+- Calls of FEEL functions that do not exist with those arguments, and therefore give null.
+
+Processes that are not executable are not checked. A deployment reports at most 1,000 warnings, and the gateway also logs them.
+
+| Deployed with | Warnings appear |
+| --- | --- |
+| \`grevy deploy\`, \`zbctl deploy\` | On standard error as \`note: …\`, or as \`warnings\` with \`grevy deploy --json\`. The exit code is still 0. |
+| The monitor | In a dialog |
+| \`client.deployResource\` | As \`warnings\` in the result; \`omittedWarnings\` counts any that did not fit |
+| The REST API | As \`warnings\` in the first item of \`deployments\` for each file, with \`resourceName\`, \`elementId\`, \`line\` and \`message\` |
+| Other gRPC clients | As a JSON list of up to 6 KB in the trailer \`grevy-warnings\`; \`grevy-warnings-omitted\` counts the rest |`;
+
+const EVIDENCE_INTRODUCTION = `# BPMN evidence
+
+${GENERATED}
+
+Each statement of the [BPMN reference](../reference/bpmn.md) is backed by golden transcripts in \`packages/engine/test/transcripts\`. A transcript contains a model, the commands of a client and every record that the engine writes. For a rejected symbol, the table quotes the reason.`;
+
+function rowOfEvent({ eventType, position, detail, state, proof }: EventCell): SymbolRow {
+  const symbol = `${eventType} event, ${position}${detail === undefined ? '' : `: ${detail}`}`;
+  return { symbol, behaviour: state, proof };
+}
 
 function overviewRow(eventType: string): string[] {
   return [

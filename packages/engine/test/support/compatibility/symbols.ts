@@ -46,7 +46,7 @@ const ignored = (symbol: string, how = 'accepted, ignored'): SymbolRow => ({
 });
 const rejected = (symbol: string, file: string): SymbolRow => ({
   symbol,
-  behaviour: 'refused',
+  behaviour: 'rejected',
   proof: refused(file),
 });
 

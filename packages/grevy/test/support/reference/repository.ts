@@ -6,7 +6,7 @@ import { headingsOf, linksOf } from './markdown.js';
 const REPOSITORY = fileURLToPath(new URL('../../../../../', import.meta.url));
 const NOT_OURS = new Set(['node_modules', 'dist', 'facts']);
 
-export const readText = (path: string): string => readFileSync(join(REPOSITORY, path), 'utf8');
+export const readText = (path: string, root = REPOSITORY): string => readFileSync(join(root, path), 'utf8');
 
 /** Files below a directory whose names end so; paths from the top of the repository. */
 export function filesBelow(directory: string, ending: RegExp): readonly string[] {
@@ -18,15 +18,16 @@ export function filesBelow(directory: string, ending: RegExp): readonly string[]
 }
 
 /** The links of a page that lead to no file, or to no heading of it. Addresses of other sites are not followed. */
-export function brokenLinks(path: string): readonly string[] {
-  return linksOf(readText(path))
+export function brokenLinks(path: string, root = REPOSITORY): readonly string[] {
+  return linksOf(readText(path, root))
     .filter((target) => !/^[a-z]+:/.test(target))
     .filter((target) => {
       const [file = '', anchor] = target.split('#');
       const linked = file === '' ? path : join(dirname(path), file);
-      if (!existsSync(join(REPOSITORY, linked))) return true;
+      if (!existsSync(join(root, linked))) return true;
       return (
-        anchor !== undefined && !headingsOf(readText(linked)).some((heading) => heading.anchor === anchor)
+        anchor !== undefined &&
+        !headingsOf(readText(linked, root)).some((heading) => heading.anchor === anchor)
       );
     });
 }

@@ -1,0 +1,111 @@
+// Takes the screenshots in docs/images from the built product: a real server with some orders, and a real coverage run.
+import { execFileSync, spawn } from 'node:child_process';
+import { once } from 'node:events';
+import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { setTimeout as sleep } from 'node:timers/promises';
+import { fileURLToPath, pathToFileURL } from 'node:url';
+import { GrevyClient } from '@grevy/client';
+import { freePort } from '../bench/free-port.mjs';
+import { startBrowser } from '../bench/monitor/browser.mjs';
+
+const GREVY = fileURLToPath(new URL('../packages/grevy/dist/main.js', import.meta.url));
+const IMAGES = fileURLToPath(new URL('../docs/images/', import.meta.url));
+const WIDTH = 1200;
+const ORDERS = 120;
+/** Time for a page to finish its queries and animations once its content is there. */
+const SETTLE_MS = 2_500;
+
+/** Covers only the path of small orders, so that the report shows both colors. */
+const PARTIAL_TEST = `
+import { TestEngine } from '${import.meta.resolve('@grevy/testing')}';
+const engine = await TestEngine.start();
+await engine.deploy('order.bpmn');
+engine.jobs('charge-card').complete();
+await engine.start('order', { total: 10 });
+await engine.close();
+`;
+
+const folder = mkdtempSync(join(tmpdir(), 'grevy-screenshots-'));
+const grevy = (...args) => execFileSync(process.execPath, [GREVY, ...args], { cwd: folder });
+
+async function startServer(port, restPort) {
+  const ports = ['--port', port, '--rest-port', restPort, '--management-port', 0].map(String);
+  const server = spawn(process.execPath, [GREVY, 'start', '--host', '127.0.0.1', ...ports], {
+    cwd: folder,
+    stdio: ['ignore', 'pipe', 'inherit'],
+  });
+  await new Promise((resolve, reject) => {
+    server.stdout.on('data', (text) => String(text).includes('is ready!') && resolve());
+    server.on('exit', (code) => reject(new Error(`The server exited with ${code}`)));
+  });
+  return server;
+}
+
+/** Most orders complete or wait for their check; some fail. Returns the key of one with an incident. */
+async function placeOrders(client) {
+  const keys = [];
+  for (let number = 1; number <= ORDERS; number++) {
+    const variables = { orderId: `A-${1000 + number}`, total: 10 + ((number * 37) % 120) };
+    keys.push((await client.createProcessInstance({ bpmnProcessId: 'order', variables })).processInstanceKey);
+  }
+  const request = { type: 'charge-card', worker: 'payments', timeout: 60_000, maxJobsToActivate: ORDERS };
+  for await (const { jobs } of client.activateJobs(request)) {
+    for (const [index, { key: jobKey }] of jobs.entries()) {
+      const errorMessage = failureOf(index);
+      if (errorMessage === undefined) await client.completeJob({ jobKey, variables: { charged: true } });
+      else await client.failJob({ jobKey, retries: 0, errorMessage });
+    }
+  }
+  return keys[0];
+}
+
+function failureOf(index) {
+  if (index % 17 === 0) return 'The payment provider did not respond within 10 s';
+  return index % 41 === 0 ? 'The card has expired' : undefined;
+}
+
+async function open(browser, url, height, selector) {
+  const page = await browser.newPage({ viewport: { width: WIDTH, height }, colorScheme: 'light' });
+  await page.goto(url);
+  await page.waitForSelector(selector, { timeout: 120_000 });
+  await sleep(SETTLE_MS);
+  return page;
+}
+
+const save = (page, name, options) => page.screenshot({ path: join(IMAGES, `${name}.png`), ...options });
+
+/** Only the elements of the diagram, with a margin. */
+async function saveDiagram(page, name) {
+  const { x, y, width, height } = await page.locator('.djs-container .viewport').boundingBox();
+  await save(page, name, { clip: { x: x - 12, y: y - 12, width: width + 24, height: height + 24 } });
+}
+
+const [port, restPort] = [await freePort(), await freePort()];
+const monitor = `http://127.0.0.1:${restPort}/operate`;
+const server = await startServer(port, restPort);
+const client = new GrevyClient({ address: `127.0.0.1:${port}`, environment: {} });
+const browser = await startBrowser();
+try {
+  const model = grevy('example');
+  writeFileSync(join(folder, 'order.bpmn'), model);
+  await client.deployResource({ resources: [{ name: 'order.bpmn', content: model }] });
+  const processPage = `${monitor}/processes?process=order`;
+  await saveDiagram(await open(browser, processPage, 720, '.djs-element'), 'example-process');
+
+  const blockedKey = await placeOrders(client);
+  await save(await open(browser, processPage, 720, '.badge'), 'monitor-process');
+  await save(await open(browser, monitor, 340, 'text=The card has expired'), 'monitor-home');
+  await save(await open(browser, `${monitor}/processes/${blockedKey}`, 720, '.badge'), 'monitor-instance');
+
+  writeFileSync(join(folder, 'test.mjs'), PARTIAL_TEST);
+  grevy('coverage', process.execPath, 'test.mjs');
+  const report = pathToFileURL(join(folder, 'coverage/processes/index.html')).href;
+  await save(await open(browser, report, 650, '.djs-element'), 'coverage');
+} finally {
+  await Promise.all([browser.close(), client.close()]);
+  server.kill();
+  await once(server, 'exit');
+  rmSync(folder, { recursive: true });
+}
