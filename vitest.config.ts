@@ -2,35 +2,39 @@
 import { defineConfig } from 'vitest/config';
 
 const TESTS = 'packages/**/test/**/*';
-const NO_TESTS = ['**/node_modules/**', '**/dist/**', 'packages/grevy/{template,examples}/**'];
+
+const EVERY_TIER = {
+  exclude: ['**/node_modules/**', '**/dist/**'],
+  setupFiles: ['test-setup/property-seed.ts'],
+  testTimeout: 30_000,
+  hookTimeout: 60_000,
+  // The default of one second is too short for a busy machine.
+  expect: { poll: { timeout: 20_000 } },
+  // What is built runs as it is: transforming it again would take longer than most tests.
+  server: { deps: { external: [/\/packages\/.*\/dist\//] } },
+};
 
 export default defineConfig({
   test: {
-    setupFiles: ['test-setup/property-seed.ts'],
-    testTimeout: 30_000,
-    hookTimeout: 60_000,
-    // The default of one second is too short for a busy machine.
-    expect: { poll: { timeout: 20_000 } },
-    // What is built runs as it is: transforming it again would take longer than most tests.
-    server: { deps: { external: [/\/packages\/.*\/dist\//] } },
-    pool: 'forks',
+    // The projects do not extend this configuration, so that `--maxWorkers` applies to them.
     maxWorkers: 2,
     projects: [
       {
-        extends: true,
         test: {
+          ...EVERY_TIER,
           name: 'unit',
           include: [`${TESTS}.test.ts`],
-          exclude: [...NO_TESTS, `${TESTS}.{system,extended}.test.ts`],
-          setupFiles: ['test-setup/fresh-state.ts', 'test-setup/no-child-processes.ts'],
+          exclude: [...EVERY_TIER.exclude, `${TESTS}.{system,extended}.test.ts`],
+          setupFiles: [
+            ...EVERY_TIER.setupFiles,
+            'test-setup/fresh-state.ts',
+            'test-setup/no-child-processes.ts',
+          ],
           isolate: false,
         },
       },
-      { extends: true, test: { name: 'system', include: [`${TESTS}.system.test.ts`], exclude: NO_TESTS } },
-      {
-        extends: true,
-        test: { name: 'extended', include: [`${TESTS}.extended.test.ts`], exclude: NO_TESTS },
-      },
+      { test: { ...EVERY_TIER, name: 'system', include: [`${TESTS}.system.test.ts`] } },
+      { test: { ...EVERY_TIER, name: 'extended', include: [`${TESTS}.extended.test.ts`] } },
     ],
   },
 });
