@@ -14,6 +14,8 @@ const run = promisify(execFile);
 const BUILD_TIMEOUT_MS = 240_000;
 const CACHE = process.env['GREVY_TEST_CLIENTS_CACHE'] ?? join(homedir(), '.cache', 'grevy-test-clients');
 const DRIVERS = fileURLToPath(new URL('./drivers/', import.meta.url));
+const REPOSITORY = fileURLToPath(new URL('../../../../', import.meta.url));
+const RELEASED_COMMIT = '194e4764';
 
 /** The driver of the Go client, which go.mod names. */
 export function goDriver(): Promise<Program | undefined> {
@@ -76,6 +78,23 @@ export async function c8ctl(): Promise<Program | undefined> {
     console.log('Skipped c8ctl: the registry lacks a package that it depends on');
     return undefined;
   });
+}
+
+/** `main.js` of the last release, built from the history of this repository; undefined in a clone without that history. */
+export async function releasedServer(): Promise<string | undefined> {
+  const hasHistory = await execute('git', ['cat-file', '-e', RELEASED_COMMIT], REPOSITORY).then(
+    () => true,
+    () => false,
+  );
+  if (!hasHistory) return undefined;
+  await mkdir(CACHE, { recursive: true });
+  const built = await cached(`grevy-${RELEASED_COMMIT}`, undefined, async (directory) => {
+    const archive = join(directory, 'source.tar');
+    await execute('git', ['archive', '--output', archive, RELEASED_COMMIT], REPOSITORY);
+    await execute('tar', ['-xf', archive], directory);
+    await execute('npm', ['ci', '--no-audit', '--no-fund'], directory);
+  });
+  return join(built, 'packages', 'grevy', 'dist', 'main.js');
 }
 
 async function mavenProgram(

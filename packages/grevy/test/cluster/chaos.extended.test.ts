@@ -13,7 +13,7 @@ import { GatewayCalls } from '../support/gateway-calls.js';
 import { ChaosReport } from './chaos-report.js';
 import { CheckedDeliveries } from './checked-deliveries.js';
 import { CheckedLoad } from './checked-load.js';
-import { LISTENER, MAILED_ORDERS, PAID_ORDERS } from './checked-processes.js';
+import { LISTENER, MAILED_ORDERS, PAID_ORDERS, untilAllKnow } from './checked-processes.js';
 import { exportedNotes, notingExporter, type ExportedNotes } from './exported-notes.js';
 import { FAULTS, type FaultName } from './faults.js';
 import { CLUSTER_ENVIRONMENT, freePorts, NATS_SERVER, RunningCluster } from './running-cluster.js';
@@ -94,7 +94,7 @@ describe.skipIf(NATS_SERVER === undefined)('a cluster under load', () => {
         { name: 'listener.bpmn', content: LISTENER },
       ];
       await calls.call('DeployResource', { resources });
-      await untilAllKnow(calls, 'paid-orders');
+      await untilAllKnow(calls, 'paid-orders', PARTITIONS);
       const deliveries = new CheckedDeliveries(first.address, PARTITIONS);
       await deliveries.start();
       const clients = new CheckedLoad(
@@ -159,16 +159,6 @@ describe.skipIf(NATS_SERVER === undefined)('a cluster under load', () => {
     360_000 + 4 * MINUTES * 60_000,
   );
 });
-
-/** A message starts an instance only where the process has arrived already. */
-async function untilAllKnow(calls: GatewayCalls, bpmnProcessId: string): Promise<void> {
-  const partitions = new Set<bigint>();
-  while (partitions.size < PARTITIONS) {
-    const request = { bpmnProcessId, version: -1, variables: '{ "id": "nobody" }' };
-    const { processInstanceKey } = await calls.callOnceDeployed('CreateProcessInstance', request);
-    partitions.add(BigInt(String(processInstanceKey)) >> 51n);
-  }
-}
 
 /** The log loses its beginning before a fault, or in the middle of one. Without a leader nothing happens. */
 function takeSnapshots(cluster: RunningCluster): void {

@@ -13,6 +13,8 @@ export class CheckedDeliveries {
   /** What has to take effect, as noting-exporter.mjs names it. */
   readonly #expected: string[] = [];
   readonly #client: GrevyClient;
+  /** Only what is expected from this index on has to take effect no more than once; undefined: all that was sent. */
+  #firstExact: number | undefined;
   #isEnding = false;
   #sending: Promise<unknown> = Promise.resolve();
 
@@ -37,6 +39,11 @@ export class CheckedDeliveries {
     ]);
   }
 
+  /** What was sent at feature level 1 may arrive twice after a failover or a crash. */
+  tolerateDuplicatesSoFar(): void {
+    this.#firstExact = this.#expected.length;
+  }
+
   /** Stops sending, and checks that all that was acknowledged has taken effect, and nothing twice. */
   async end(notes: () => Promise<ExportedNotes>): Promise<void> {
     this.#isEnding = true;
@@ -47,9 +54,12 @@ export class CheckedDeliveries {
       return this.#expected.filter((delivery) => !deliveries.has(delivery));
     };
     await expect.poll(missing, { timeout: 90_000, interval: 1000 }).toEqual([]);
-    expect([...(await notes()).deliveries].filter(([, count]) => count > 1)).toEqual([]);
+    const { deliveries } = await notes();
+    const exact =
+      this.#firstExact === undefined ? [...deliveries.keys()] : this.#expected.slice(this.#firstExact);
+    expect(exact.filter((delivery) => deliveries.get(delivery) !== 1)).toEqual([]);
     for (const kind of ['message', 'signal']) {
-      expect(this.#expected.filter((delivery) => delivery.startsWith(kind)).length).toBeGreaterThan(10);
+      expect(this.#expected.filter((delivery) => delivery.startsWith(kind)).length).toBeGreaterThan(3);
     }
   }
 

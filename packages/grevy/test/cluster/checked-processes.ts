@@ -1,4 +1,5 @@
 // What the clients of a checked load run: the orders end with a job of the type `orders`.
+import type { GatewayCalls } from '../support/gateway-calls.js';
 
 const job = `<bpmn:serviceTask id="task">
       <bpmn:extensionElements><zeebe:taskDefinition type="orders" /></bpmn:extensionElements>
@@ -64,3 +65,17 @@ export const LISTENER = definitions(
   </bpmn:message>
   <bpmn:signal id="signal" name="alarm" />`,
 );
+
+/** A message starts an instance only where the process has arrived already. */
+export async function untilAllKnow(
+  calls: GatewayCalls,
+  bpmnProcessId: string,
+  partitionCount: number,
+): Promise<void> {
+  const partitions = new Set<bigint>();
+  while (partitions.size < partitionCount) {
+    const request = { bpmnProcessId, version: -1, variables: '{ "id": "nobody" }' };
+    const { processInstanceKey } = await calls.callOnceDeployed('CreateProcessInstance', request);
+    partitions.add(BigInt(String(processInstanceKey)) >> 51n);
+  }
+}
