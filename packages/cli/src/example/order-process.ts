@@ -44,14 +44,14 @@ export const ORDER_PROCESS = `<?xml version="1.0" encoding="UTF-8"?>
       </bpmndi:BPMNShape>
       <bpmndi:BPMNShape id="size-shape" bpmnElement="size" isMarkerVisible="true">
         <dc:Bounds x="395" y="95" width="50" height="50" />
-        <bpmndi:BPMNLabel><dc:Bounds x="387" y="71" width="66" height="14" /></bpmndi:BPMNLabel>
+        <bpmndi:BPMNLabel><dc:Bounds x="380" y="71" width="80" height="14" /></bpmndi:BPMNLabel>
       </bpmndi:BPMNShape>
       <bpmndi:BPMNShape id="check-shape" bpmnElement="check">
         <dc:Bounds x="500" y="190" width="100" height="80" />
       </bpmndi:BPMNShape>
       <bpmndi:BPMNShape id="shipped-shape" bpmnElement="shipped">
         <dc:Bounds x="662" y="102" width="36" height="36" />
-        <bpmndi:BPMNLabel><dc:Bounds x="644" y="78" width="73" height="14" /></bpmndi:BPMNLabel>
+        <bpmndi:BPMNLabel><dc:Bounds x="636" y="78" width="88" height="14" /></bpmndi:BPMNLabel>
       </bpmndi:BPMNShape>
       <bpmndi:BPMNEdge id="to-charge-edge" bpmnElement="to-charge">
         <di:waypoint x="188" y="120" /><di:waypoint x="240" y="120" />
@@ -61,11 +61,11 @@ export const ORDER_PROCESS = `<?xml version="1.0" encoding="UTF-8"?>
       </bpmndi:BPMNEdge>
       <bpmndi:BPMNEdge id="small-edge" bpmnElement="small">
         <di:waypoint x="445" y="120" /><di:waypoint x="662" y="120" />
-        <bpmndi:BPMNLabel><dc:Bounds x="548" y="102" width="13" height="14" /></bpmndi:BPMNLabel>
+        <bpmndi:BPMNLabel><dc:Bounds x="545" y="102" width="20" height="14" /></bpmndi:BPMNLabel>
       </bpmndi:BPMNEdge>
       <bpmndi:BPMNEdge id="large-edge" bpmnElement="large">
         <di:waypoint x="420" y="145" /><di:waypoint x="420" y="230" /><di:waypoint x="500" y="230" />
-        <bpmndi:BPMNLabel><dc:Bounds x="427" y="185" width="17" height="14" /></bpmndi:BPMNLabel>
+        <bpmndi:BPMNLabel><dc:Bounds x="425" y="185" width="24" height="14" /></bpmndi:BPMNLabel>
       </bpmndi:BPMNEdge>
       <bpmndi:BPMNEdge id="checked-edge" bpmnElement="checked">
         <di:waypoint x="600" y="230" /><di:waypoint x="680" y="230" /><di:waypoint x="680" y="138" />
