@@ -102,7 +102,7 @@ try {
   writeFileSync(join(folder, 'test.mjs'), PARTIAL_TEST);
   grevy('coverage', process.execPath, 'test.mjs');
   const report = pathToFileURL(join(folder, 'coverage/processes/index.html')).href;
-  await save(await open(browser, report, 650, '.djs-element'), 'coverage');
+  await save(await open(browser, report, 644, '.djs-element'), 'coverage');
 } finally {
   await Promise.all([browser.close(), client.close()]);
   server.kill();
