@@ -26,7 +26,7 @@
  *  4. A batch without records is a mark: the first batch of a leader's epoch and the last one of a clean stop. It
  *     proves that all before it was durable.
  */
-import { createHash, hash } from 'node:crypto';
+import crypto, { createHash } from 'node:crypto';
 import { crc32 } from './checksum.js';
 import { LogError } from './log-error.js';
 import { readUint64, writeUint64 } from './uint64.js';
@@ -80,7 +80,10 @@ export function chainHash(header: Uint8Array, payload: Uint8Array): Uint8Array {
 /** The same for a batch in one piece, which takes a third of the time when it is small. */
 export function chainHashOfWhole(batch: Uint8Array): Uint8Array {
   // By way of text: as a buffer, each hash would get memory of its own outside the heap.
-  return Buffer.from(hash('sha256', batch, 'binary').slice(0, CHAIN_HASH_BYTES), 'binary');
+  // The call without an object is faster, but Node 21 has it only from 21.7 on.
+  const digest =
+    crypto.hash?.('sha256', batch, 'binary') ?? createHash('sha256').update(batch).digest('binary');
+  return Buffer.from(digest.slice(0, CHAIN_HASH_BYTES), 'binary');
 }
 
 export interface DecodedBatch extends BatchHeader {

@@ -4,7 +4,12 @@
  * The checksum covers the entry's key too, so a value that turns up under a wrong key is noticed.
  */
 
-import { crc32 } from 'node:zlib';
+import zlib from 'node:zlib';
+import tableCrc from 'crc-32';
+
+/** Node 21, 22.0 and 22.1 have no `zlib.crc32`. */
+const crc32: (bytes: Uint8Array, seed: number) => number =
+  zlib.crc32 ?? ((bytes: Uint8Array, seed: number) => tableCrc.buf(bytes, seed | 0) >>> 0);
 
 const CHECKSUM_BYTES = 4;
 const KEY_LENGTH_BYTES = 4;
