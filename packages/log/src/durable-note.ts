@@ -62,7 +62,6 @@ export class DurableNote {
   #notedPosition = 0;
   #writing: Promise<void> | undefined;
   #pause: Timer | undefined;
-  #hasFailed = false;
 
   private constructor(
     private readonly file: SegmentFile,
@@ -100,13 +99,13 @@ export class DurableNote {
     this.#write();
     await this.#writing;
     this.#pause?.cancel();
-    if (!this.#hasFailed) await this.file.sync().catch(() => undefined);
+    await this.file.sync().catch(() => undefined);
     await this.file.close();
   }
 
   #write(): void {
     const position = this.#position;
-    if (this.#hasFailed || position === this.#notedPosition) return;
+    if (position === this.#notedPosition) return;
     const offset = SLOT_OFFSETS[this.slot] ?? 0;
     this.#writing = this.file.write([encodeSlot({ salt: this.salt, position })], offset).then(
       () => {
@@ -115,8 +114,8 @@ export class DurableNote {
         this.#writing = undefined;
         this.#pauseBeforeNext();
       },
+      // The next position tries again: the disk may have been full only for a moment.
       () => {
-        this.#hasFailed = true;
         this.#writing = undefined;
       },
     );

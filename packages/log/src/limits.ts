@@ -67,3 +67,6 @@ export const MAX_TAIL_BYTES = 16 * 1024 * 1024;
 
 /** A log that closes waits so long for a stream that does not answer. */
 export const CLOSE_TIMEOUT_MS = 5000;
+
+/** Pause before a write that has found the disk full is retried. */
+export const FULL_DISK_RETRY_MS = 250;

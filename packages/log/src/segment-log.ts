@@ -6,8 +6,8 @@
  *
  * Invariants:
  *  1. One write (a group) is in flight at a time, and the next one begins only after the sync of the one before.
- *  2. After a failed write or sync the log stops for good: the system may have dropped the bytes and would report the
- *     next sync as successful.
+ *  2. A failed sync is never repeated alone: the system may have dropped the bytes and would report the next one as
+ *     successful. On a full disk the whole group may be written again (full-disk-retry.ts); otherwise the log stops.
  *  3. Opening writes the last group again and syncs it, since a process that died after a failed sync leaves bytes that
  *     can be read but are not on the disk. So all that a follower sees is durable.
  */
@@ -18,6 +18,7 @@ import { createDirectory, syncDirectory } from './directories.js';
 import { BATCH_HEADER_BYTES, CHAIN_START, chainHash, encodeBatchHeader } from './batch-format.js';
 import { cursorAt, followedBatch, type ChainPosition } from './chain-position.js';
 import { DurableNote, readDurableNote } from './durable-note.js';
+import { FullDiskRetry } from './full-disk-retry.js';
 import type { PendingAppend } from './group-commit-writer.js';
 import { MAX_BATCH_PAYLOAD_BYTES, MAX_READ_BYTES, MIN_SEGMENT_BYTES, SEGMENT_BYTES } from './limits.js';
 import { LocalLeadership, lostBefore } from './local-leadership.js';
@@ -58,6 +59,8 @@ export interface LogObserver {
 
 export class SegmentLog implements PartitionLog {
   readonly partitionId: number;
+  /** Lets appends wait for free space instead of failing; off until it is enabled. */
+  readonly fullDiskRetry: FullDiskRetry;
   readonly #directory: string;
   readonly #segmentBytes: number;
   readonly #openFile: OpenSegmentFile;
@@ -88,6 +91,7 @@ export class SegmentLog implements PartitionLog {
     this.#segmentBytes = options.segmentBytes ?? SEGMENT_BYTES;
     this.#openFile = options.openFile ?? openSegmentFile;
     this.#runtime = options.runtime ?? SYSTEM_RUNTIME;
+    this.fullDiskRetry = new FullDiskRetry(this.#runtime);
     this.#spares = spares;
     this.#observer = options.observer;
     this.#salt = recovered.salt;
@@ -227,6 +231,7 @@ export class SegmentLog implements PartitionLog {
 
   async #close(): Promise<void> {
     this.#progress.advance();
+    this.fullDiskRetry.disable();
     await this.#leadership.close();
     await this.#trimming;
     await this.#spares.settle();
@@ -246,7 +251,7 @@ export class SegmentLog implements PartitionLog {
   async #commit(pending: readonly PendingAppend[], epoch: number): Promise<number> {
     const first = pending[0];
     if (first === undefined) return 0;
-    if (!this.#fits(first, 0)) await this.#startSegment();
+    if (!this.#fits(first, 0)) await this.fullDiskRetry.run(() => this.#startSegment());
 
     const parts: Uint8Array[] = [];
     let chain = this.#chain;
@@ -279,12 +284,7 @@ export class SegmentLog implements PartitionLog {
       byteLength += header.length + payload.length;
       count += 1;
     }
-    const startedAt = this.#runtime.monotonicMs();
-    await this.#file.write(parts, this.#offset);
-    const writtenAt = this.#runtime.monotonicMs();
-    await this.#file.sync();
-    this.#observer?.written(writtenAt - startedAt);
-    this.#observer?.synced(this.#runtime.monotonicMs() - writtenAt);
+    await this.fullDiskRetry.run(() => this.#writeDurably(parts));
     this.#chain = chain;
     this.#offset += byteLength;
     this.#note.durableUpTo(chain.nextPosition - 1);
@@ -293,20 +293,35 @@ export class SegmentLog implements PartitionLog {
     return count;
   }
 
+  async #writeDurably(parts: readonly Uint8Array[]): Promise<void> {
+    const startedAt = this.#runtime.monotonicMs();
+    await this.#file.write(parts, this.#offset);
+    const writtenAt = this.#runtime.monotonicMs();
+    await this.#file.sync();
+    this.#observer?.written(writtenAt - startedAt);
+    this.#observer?.synced(this.#runtime.monotonicMs() - writtenAt);
+  }
+
   #fits(append: PendingAppend, groupBytes: number): boolean {
     const end = this.#offset + groupBytes + BATCH_HEADER_BYTES + append.payload.length;
     return end <= this.#segmentBytes;
   }
 
-  /** The segment is full: begins the next one. */
+  /** The segment is full: begins the next one. It may be called again after a failure. */
   async #startSegment(): Promise<void> {
     const segmentNumber = (this.#segments.at(-1) ?? this.#segments[0]).segmentNumber + 1;
-    const reused = await this.#spares.take(segmentNumber);
+    const { segments } = await listSegmentDirectory(this.#directory);
+    const exists = segments.includes(segmentNumber) || (await this.#spares.take(segmentNumber));
     const file = await this.#openFile(
       segmentPath(this.#directory, segmentNumber),
-      reused ? 'write' : 'create',
+      exists ? 'write' : 'create',
     );
-    await beginSegment(file, this.#directory, this.#segmentBytes, segmentNumber, this.#salt, this.#chain);
+    try {
+      await beginSegment(file, this.#directory, this.#segmentBytes, segmentNumber, this.#salt, this.#chain);
+    } catch (error) {
+      await file.close().catch(() => undefined);
+      throw error;
+    }
     await this.#file.close();
     this.#file = file;
     this.#offset = SEGMENT_HEADER_BYTES;

@@ -51,13 +51,17 @@ function readPart(descriptor: number, position: number): Buffer {
   return part;
 }
 
-/** Notes the size of the data file, which is on disk. */
+/** Notes the size of the data file, which is on disk. On a full disk the older note stays, which is still a lower bound. */
 export function recordDataSize(directory: string): void {
   const { size } = statSync(join(directory, DATA_FILE));
   if (size === recordedSize(directory)) return;
   const file = join(directory, SIZE_FILE);
-  writeFileSync(`${file}.new`, `${size}\n`);
-  renameSync(`${file}.new`, file);
+  try {
+    writeFileSync(`${file}.new`, `${size}\n`);
+    renameSync(`${file}.new`, file);
+  } catch {
+    // The checkpoint is committed, and must not be reported as failed.
+  }
 }
 
 /** A size that cannot be read is as good as none: it only guards against a rare case. */

@@ -39,6 +39,8 @@ interface Closable {
 export class PartitionHost implements PartitionPort {
   readonly #hold: BackupHold;
   #hasDiskSpace = true;
+  /** A write has found the disk full before the watermarks did, and waits. */
+  #isLogWaiting = false;
 
   /**
    * Opens the log, recovers the state and starts the exporters and the loop.
@@ -110,7 +112,10 @@ export class PartitionHost implements PartitionPort {
       () => host.status,
       () => partition.loopStatus,
     );
-    if (log instanceof SegmentLog) metrics.observeSegments(() => log.segmentCount);
+    if (log instanceof SegmentLog) {
+      metrics.observeSegments(() => log.segmentCount);
+      host.#waitWhenDiskIsFull(log, context);
+    }
     metrics.observeCheckpoint(() => checkpoints.sizeBytes);
     return host;
   }
@@ -203,9 +208,29 @@ export class PartitionHost implements PartitionPort {
     return [...(await this.counted.registry.getMetricsAsJSON()), ...(await this.exporters.metrics())];
   }
 
+  #waitWhenDiskIsFull(log: SegmentLog, context: PartitionContext): void {
+    const { partitionId } = this;
+    const setWaiting = (isWaiting: boolean): void => {
+      this.#isLogWaiting = isWaiting;
+      this.#admitCommands();
+      context.statusChanged();
+    };
+    log.fullDiskRetry.enable({
+      full(error) {
+        const message = `Out of disk space: partition ${partitionId} rejects commands until its log can be written`;
+        context.logger.error({ error, partitionId }, message);
+        setWaiting(true);
+      },
+      recovered() {
+        context.logger.info({ partitionId }, `The log of partition ${partitionId} can be written again`);
+        setWaiting(false);
+      },
+    });
+  }
+
   /** Nothing is written while the disk is full or an exporter is too far behind. */
   #admitCommands(): void {
-    this.partition.diskSpace(this.#hasDiskSpace && !this.exporters.stopsCommands);
+    this.partition.diskSpace(this.#hasDiskSpace && !this.#isLogWaiting && !this.exporters.stopsCommands);
   }
 
   async #storePaused(isPaused: boolean): Promise<void> {
@@ -214,6 +239,8 @@ export class PartitionHost implements PartitionPort {
   }
 
   async close(): Promise<void> {
+    // The partition waits for its appends, and a stop must not wait for free space.
+    if (this.log instanceof SegmentLog) this.log.fullDiskRetry.disable();
     await this.partition.close();
     await this.exporters.close();
     await this.checkpoints.close();

@@ -2,7 +2,7 @@
  * The log of the server: readable lines, or JSON for collectors. Lines are written at once, so none is lost at the end.
  */
 import { pino, stdSerializers, type DestinationStream, type Logger, type LoggerOptions } from 'pino';
-import pretty from 'pino-pretty';
+import { prettyFactory } from 'pino-pretty';
 import { LogLevels } from './log-levels.js';
 import type { LogSettings } from './log-settings.js';
 import { stackdriverOptions } from './stackdriver-lines.js';
@@ -30,12 +30,14 @@ export function serverLog(settings: LogSettings, destination?: DestinationStream
 }
 
 function standardOutput({ format }: LogSettings): DestinationStream {
-  if (format !== 'text') return pino.destination({ fd: 1, sync: true });
-  return pretty({
-    destination: 1,
-    sync: true,
+  const output = pino.destination({ fd: 1, sync: true });
+  // The output may be a file on a full disk. A line that cannot be written is kept, and goes out with the next one.
+  output.on('error', () => undefined);
+  if (format !== 'text') return output;
+  const asText = prettyFactory({
     colorize: process.stdout.isTTY,
     translateTime: 'SYS:yyyy-mm-dd HH:MM:ss.l',
     ignore: 'pid,hostname',
   });
+  return { write: (line) => void output.write(asText(line)) };
 }
