@@ -1,6 +1,6 @@
 /** Refuses settings with which a cluster could not start, or would let strangers in. */
 import { BlockList, isIP } from 'node:net';
-import { networkInterfaces } from 'node:os';
+import { hostname, networkInterfaces } from 'node:os';
 import { ClusterError } from './cluster-error.js';
 import type { ClusterSettings, MemberSettings } from './cluster-settings.js';
 import { MAX_REPLICATION_FACTOR, MIN_SECRET_LENGTH } from './limits.js';
@@ -25,6 +25,9 @@ for (const [network, prefix] of [
   PRIVATE.addSubnet(network, prefix, 'ipv6');
 }
 
+/** A host, or `host:port`. */
+const LOOPBACK = /^(?:localhost|127(?:\.\d+){3}|\[?::1\]?)(?::\d+)?$/;
+
 /** @throws {ClusterError} SETTINGS */
 export function checkSettings(settings: ClusterSettings, ownAddresses = addressesOfMachine()): void {
   refuse(problemOfBroker(settings));
@@ -37,6 +40,18 @@ export function warningOf({ replicationFactor }: ClusterSettings): string | unde
   return (
     `Replication factor ${replicationFactor} is even: partitions survive the loss of no more brokers than with ` +
     `${replicationFactor - 1}, since a majority of the copies must be there.`
+  );
+}
+
+/** The others dial the address that a process advertises, so on loopback only those of the same machine reach it. */
+export function loopbackWarningOf(settings: Omit<MemberSettings, 'directory'>): string | undefined {
+  const { internalApi, initialContactPoints } = settings;
+  const remote = initialContactPoints.find((point) => point.trim() !== '' && !LOOPBACK.test(point.trim()));
+  if (remote === undefined || internalApi.advertised !== undefined || !LOOPBACK.test(internalApi.host))
+    return undefined;
+  return (
+    `Port ${internalApi.port} listens on ${internalApi.host} only, so brokers on other machines, such as ${remote.trim()}, ` +
+    'cannot connect to it. Set zeebe.broker.network.internalApi.host, or zeebe.gateway.cluster.host for a standalone gateway.'
   );
 }
 
@@ -86,10 +101,10 @@ function problemOfMember(
   return undefined;
 }
 
-/** A name counts as public: what it stands for may change. */
+/** A name counts as public, since what it stands for may change. That of the machine may stand for any of its addresses. */
 function listensPrivately(host: string, ownAddresses: readonly string[]): boolean {
   if (host === 'localhost') return true;
-  return host === '0.0.0.0' || host === '::' ? ownAddresses.every(isPrivate) : isPrivate(host);
+  return ['0.0.0.0', '::', hostname()].includes(host) ? ownAddresses.every(isPrivate) : isPrivate(host);
 }
 
 function isPrivate(address: string): boolean {

@@ -28,3 +28,26 @@ describe('the gateway', () => {
     expect(loadConfiguration({ environment }).server).toMatchObject({ host, port });
   });
 });
+
+describe('the port between brokers', () => {
+  const hostsOf = (environment: Record<string, string>, host?: string) => {
+    const flags = host === undefined ? {} : { '--host': host };
+    const load = (more: Record<string, string>) =>
+      loadConfiguration({ environment: { ...environment, ...more }, flags });
+    return {
+      broker: load({ ZEEBE_BROKER_CLUSTER_CLUSTERSIZE: '3' }).server.cluster?.settings.internalApi.host,
+      gateway: load({ ZEEBE_STANDALONE_GATEWAY: 'true' }).standaloneGateway?.internalApi.host,
+    };
+  };
+
+  it.each([
+    [{}, undefined, '0.0.0.0'],
+    [{}, '127.0.0.1', '127.0.0.1'],
+    [{ ZEEBE_BROKER_NETWORK_HOST: '0.0.0.0' }, '127.0.0.1', '127.0.0.1'],
+    [{ ZEEBE_BROKER_NETWORK_HOST: '10.0.0.5' }, '0.0.0.0', '10.0.0.5'],
+    [{ ZEEBE_GATEWAY_NETWORK_HOST: '127.0.0.1' }, undefined, '0.0.0.0'],
+    [{ ZEEBE_BROKER_NETWORK_INTERNALAPI_HOST: '::', ZEEBE_GATEWAY_CLUSTER_HOST: '::' }, '127.0.0.1', '::'],
+  ])('given %o and --host %s, then brokers and gateways listen on %s', (environment, flag, host) => {
+    expect(hostsOf(environment, flag)).toEqual({ broker: host, gateway: host });
+  });
+});

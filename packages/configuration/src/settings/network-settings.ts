@@ -43,7 +43,8 @@ export const NETWORK_SETTINGS = {
     documentation: 'Port that the topology reports to clients, instead of `commandApi.port`.',
   }),
   'zeebe.broker.network.internalApi.host': optionalText({
-    documentation: 'Address to listen on for other brokers and gateways.',
+    documentation:
+      'Address to listen on for other brokers and gateways; `network.host` if that names one address, else that of the flag `--host`, else 0.0.0.0, by default.',
   }),
   'zeebe.broker.network.internalApi.port': integer({
     default: 26502,

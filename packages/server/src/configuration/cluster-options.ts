@@ -9,6 +9,7 @@ import {
   type Configuration,
 } from '@grevy/configuration';
 import { existingNatsOptions } from './existing-nats-options.js';
+import { clusterHost } from './listen-hosts.js';
 
 export interface ConfiguredCluster {
   readonly settings: Omit<ClusterSettings, 'directory'>;
@@ -61,9 +62,7 @@ export function standaloneGatewayOptions(
     initialContactPoints: points.length > 0 ? points : [single ?? USUAL_CONTACT_POINT],
     internalApi: {
       port,
-      host:
-        configuration.value(SETTINGS['zeebe.broker.gateway.cluster.host']) ??
-        configuration.value(SETTINGS['zeebe.broker.network.host']),
+      host: configuration.value(SETTINGS['zeebe.broker.gateway.cluster.host']) ?? clusterHost(configuration),
       ...(advertisedHost === undefined ? {} : { advertised: `${advertisedHost}:${advertisedPort}` }),
     },
     ...common(configuration),
@@ -100,8 +99,7 @@ function internalApi(configuration: Configuration): ClusterSettings['internalApi
   const offset = configuration.value(SETTINGS['zeebe.broker.network.portOffset']) * 10;
   const port = configuration.value(SETTINGS['zeebe.broker.network.internalApi.port']) + offset;
   const host =
-    configuration.value(SETTINGS['zeebe.broker.network.internalApi.host']) ??
-    configuration.value(SETTINGS['zeebe.broker.network.host']);
+    configuration.value(SETTINGS['zeebe.broker.network.internalApi.host']) ?? clusterHost(configuration);
   const advertisedHost =
     configuration.value(SETTINGS['zeebe.broker.network.internalApi.advertisedHost']) ??
     configuration.value(SETTINGS['zeebe.broker.network.advertisedHost']);

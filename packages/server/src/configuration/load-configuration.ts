@@ -20,6 +20,7 @@ import {
 } from './cluster-options.js';
 import { exporterSpecs } from './exporter-specs.js';
 import { gatewayOptions } from './gateway-options.js';
+import { hostFlag } from './listen-hosts.js';
 import { isEndpointEnabled } from './management-options.js';
 import { logSettings } from './log-options.js';
 import { restOptions } from './rest-options.js';
@@ -88,7 +89,7 @@ function serverOptions(configuration: Configuration): Omit<ServerOptions, 'logge
     advertisedPort:
       configuration.value(SETTINGS['zeebe.broker.network.commandApi.advertisedPort']) ??
       configuration.value(SETTINGS['zeebe.broker.network.commandApi.port']) + offset,
-    managementHost: managementHost(configuration),
+    managementHost: configuration.value(SETTINGS['server.address']) ?? hostFlag(configuration) ?? '0.0.0.0',
     managementPort: configuration.value(SETTINGS['server.port']),
     managementHostNames: configuration.value(SETTINGS['grevy.rest.hostNames']),
     dataDirectory: isEphemeral ? undefined : configuration.value(SETTINGS['zeebe.broker.data.directory']),
@@ -105,15 +106,4 @@ function serverOptions(configuration: Configuration): Omit<ServerOptions, 'logge
     // The variables have been judged, together with the file and the flags that may override them.
     environment: {},
   };
-}
-
-/** `--host` is where the whole server listens; the settings of broker and gateway speak for themselves only. */
-function managementHost(configuration: Configuration): string {
-  const gatewayHost = SETTINGS['zeebe.broker.gateway.network.host'];
-  const isFlag = configuration.given(gatewayHost)?.origin.kind === 'flag';
-  return (
-    configuration.value(SETTINGS['server.address']) ??
-    (isFlag ? configuration.value(gatewayHost) : undefined) ??
-    '0.0.0.0'
-  );
 }

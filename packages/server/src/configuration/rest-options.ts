@@ -2,6 +2,7 @@
 import { sectionsOf, SETTINGS, type Configuration } from '@grevy/configuration';
 import type { BrowserSignInSettings, RestServerSettings } from '@grevy/rest';
 import { monitorDirectory } from '../monitor-directory.js';
+import { hostFlag } from './listen-hosts.js';
 import { restTls } from './rest-tls.js';
 import { roleSettings } from './role-settings.js';
 
@@ -11,15 +12,10 @@ import { roleSettings } from './role-settings.js';
  */
 export function restOptions(configuration: Configuration): RestServerSettings | undefined {
   if (!configuration.value(SETTINGS['grevy.rest.enabled'])) return undefined;
-  const gatewayHost = SETTINGS['zeebe.broker.gateway.network.host'];
-  const isHostNamed = configuration.given(gatewayHost)?.origin.kind === 'flag';
   const port = SETTINGS['grevy.rest.port'];
   return {
     ...sectionsOf(configuration).rest,
-    host:
-      configuration.value(SETTINGS['grevy.rest.host']) ??
-      (isHostNamed ? configuration.value(gatewayHost) : undefined) ??
-      '127.0.0.1',
+    host: configuration.value(SETTINGS['grevy.rest.host']) ?? hostFlag(configuration) ?? '127.0.0.1',
     port: configuration.value(port),
     mayUseOtherPort: configuration.given(port) === undefined,
     hasSignIn: hasSignIn(configuration),

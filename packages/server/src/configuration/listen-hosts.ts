@@ -1,0 +1,19 @@
+/** Which address each port listens on. `--host` applies to all of them, unless a more specific setting says otherwise. */
+import { SETTINGS, type Configuration } from '@grevy/configuration';
+
+const ALL_ADDRESSES: readonly string[] = ['0.0.0.0', '::'];
+
+/** The value of `--host`. From a file or a variable, the same setting is that of the gateway's port alone. */
+export function hostFlag(configuration: Configuration): string | undefined {
+  const setting = SETTINGS['zeebe.broker.gateway.network.host'];
+  return configuration.given(setting)?.origin.kind === 'flag' ? configuration.value(setting) : undefined;
+}
+
+/**
+ * For the port between brokers, when it has no address of its own. A `network.host` that names one address wins, so that
+ * `--host 0.0.0.0` never opens this port further than the settings do.
+ */
+export function clusterHost(configuration: Configuration): string {
+  const networkHost = configuration.value(SETTINGS['zeebe.broker.network.host']);
+  return ALL_ADDRESSES.includes(networkHost) ? (hostFlag(configuration) ?? networkHost) : networkHost;
+}
