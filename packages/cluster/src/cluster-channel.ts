@@ -1,6 +1,7 @@
 /** Messages between the processes of a cluster. They may get lost, and arrive at most once. */
-import type { NatsConnection, Subscription } from '@nats-io/transport-node';
+import type { NatsConnection } from '@nats-io/transport-node';
 import { errors } from '@nats-io/transport-node';
+import { subscribeLasting } from './nats/lasting-subscription.js';
 
 /** Status of what the server answers in place of a subscriber. */
 const NO_RESPONDERS = 503;
@@ -37,7 +38,7 @@ export function channelPrefix(clusterName: string): string {
 
 interface SharedSubscription {
   readonly listeners: Set<(message: ReceivedMessage) => void>;
-  readonly subscription: Subscription;
+  readonly unsubscribe: () => void;
 }
 
 /** @param prefix keeps clusters on one NATS apart; subjects are relative to it */
@@ -47,29 +48,28 @@ export function natsChannel(connection: NatsConnection, prefix: string): Cluster
 
   const share = (subject: string): SharedSubscription => {
     const listeners: SharedSubscription['listeners'] = new Set();
-    const subscription = connection.subscribe(prefix + subject, {
-      callback: (error, message) => {
-        if (error !== null) return;
-        const received: ReceivedMessage = {
-          bytes: message.data,
-          subject: message.subject.slice(prefix.length),
-          isUndelivered: message.headers?.code === NO_RESPONDERS,
-          answer: (bytes) => void message.respond(bytes),
-        };
-        for (const listener of listeners) listener(received);
-      },
+    const unsubscribe = subscribeLasting(connection, prefix + subject, (message) => {
+      const received: ReceivedMessage = {
+        bytes: message.data,
+        subject: message.subject.slice(prefix.length),
+        isUndelivered: message.headers?.code === NO_RESPONDERS,
+        answer: (bytes) => sendOrDrop(() => message.respond(bytes)),
+      };
+      for (const listener of listeners) listener(received);
     });
-    const created = { listeners, subscription };
+    const created = { listeners, unsubscribe };
     shared.set(subject, created);
     return created;
   };
 
   return {
     publish: (subject, bytes, undelivered) =>
-      connection.publish(
-        prefix + subject,
-        bytes,
-        undelivered === undefined ? {} : { reply: prefix + undelivered },
+      sendOrDrop(() =>
+        connection.publish(
+          prefix + subject,
+          bytes,
+          undelivered === undefined ? {} : { reply: prefix + undelivered },
+        ),
       ),
     request: async (subject, bytes, timeoutMs) => {
       try {
@@ -82,15 +82,28 @@ export function natsChannel(connection: NatsConnection, prefix: string): Cluster
       }
     },
     subscribe: (subject, listener) => {
-      const { listeners, subscription } = shared.get(subject) ?? share(subject);
+      const { listeners, unsubscribe } = shared.get(subject) ?? share(subject);
       listeners.add(listener);
       return () => {
         if (!listeners.delete(listener) || listeners.size > 0) return;
         shared.delete(subject);
-        subscription.unsubscribe();
+        unsubscribe();
       };
     },
   };
+}
+
+/**
+ * The client throws when it is closed, or has reconnected to a server with a smaller `max_payload`. Such a message is lost like
+ * any other, which the protocols on this channel cope with; senders are timers and listeners that could not handle an error.
+ */
+function sendOrDrop(send: () => unknown): void {
+  try {
+    send();
+  } catch (error) {
+    if (!(error instanceof errors.ClosedConnectionError || error instanceof errors.InvalidArgumentError))
+      throw error;
+  }
 }
 
 function isNobody(error: unknown): boolean {

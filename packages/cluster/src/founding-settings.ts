@@ -3,7 +3,10 @@
  * with others is refused. It would look for partitions where they are not, or found new ones beside them.
  */
 import { headers, type NatsConnection } from '@nats-io/transport-node';
+import { channelPrefix } from './cluster-channel.js';
 import { ClusterError } from './cluster-error.js';
+import type { ClusterSettings } from './cluster-settings.js';
+import { streamName } from './jetstream/ensure-stream.js';
 import {
   isObject,
   JetStreamError,
@@ -11,9 +14,10 @@ import {
   requestJetStream,
   WRONG_LAST_SEQUENCE,
 } from './jetstream/jetstream-api.js';
+import { readOnce } from './jetstream/read-subject.js';
 import { untilAnswered, type WaitingOptions } from './jetstream/until-answered.js';
-import { REQUEST_TIMEOUT_MS } from './limits.js';
-import type { ClusterShape } from './partition-distribution.js';
+import { FOUNDING_NOTE_BYTES, REQUEST_TIMEOUT_MS } from './limits.js';
+import { formatShape, isSameShape, isShape, shapeOf, type ClusterShape } from './partition-distribution.js';
 
 export interface FoundingOptions extends WaitingOptions {
   readonly connection: NatsConnection;
@@ -43,17 +47,46 @@ export async function refuseOtherSettings(own: ClusterShape, options: FoundingOp
     },
     options,
   );
-  if (noted === undefined || describe(noted) === describe(own)) return;
-  throw new ClusterError(
-    'SETTINGS',
-    `This cluster was created with ${describe(noted)}; this broker is configured with ${describe(own)}. They cannot be changed.`,
+  if (noted === undefined || isSameShape(noted, own)) return;
+  throw new ClusterError('SETTINGS', otherSettingsMessage(noted, own));
+}
+
+export function otherSettingsMessage(createdWith: ClusterShape, own: ClusterShape): string {
+  return (
+    `This cluster was created with ${formatShape(createdWith)}; this broker is configured with ${formatShape(own)}. ` +
+    'They cannot be changed.'
   );
 }
 
-function describe({ partitionsCount, clusterSize, replicationFactor }: ClusterShape): string {
-  const partitions = partitionsCount === 1 ? '1 partition' : `${partitionsCount} partitions`;
-  const brokers = clusterSize === 1 ? '1 broker' : `${clusterSize} brokers`;
-  return `${partitions}, ${brokers} and replication factor ${replicationFactor}`;
+/** Each partition has the note, since the replicas of another one may be down. */
+export function foundingNoteOf(
+  clusterName: string,
+  partitionId: number,
+): { stream: string; subject: string } {
+  return {
+    stream: streamName(clusterName, 'snapshot', partitionId),
+    subject: `${channelPrefix(clusterName)}snapshot.${partitionId}.note.cluster`,
+  };
+}
+
+/**
+ * What the cluster was created with; undefined when no replica says it. The note never changes, so one replica is enough, and
+ * neither a majority nor JetStream on this machine is needed.
+ */
+export function readFromAnyReplica(
+  connection: NatsConnection,
+  { clusterName, partitionsCount }: ClusterSettings,
+): Promise<ClusterShape | undefined> {
+  const read = async (partitionId: number): Promise<ClusterShape> => {
+    const request = { ...foundingNoteOf(clusterName, partitionId), from: 1, maxBytes: FOUNDING_NOTE_BYTES };
+    for await (const { bytes } of readOnce(connection, request)) {
+      const note: unknown = JSON.parse(new TextDecoder().decode(bytes));
+      if (isShape(note)) return note;
+    }
+    throw new Error('The replica has no note.');
+  };
+  const answers = Array.from({ length: partitionsCount }, (_, index) => read(index + 1));
+  return Promise.any(answers).catch(() => undefined);
 }
 
 /** Undefined when there is none. */
@@ -73,14 +106,10 @@ async function readNote(
   }
 }
 
-async function writeFirst(
-  connection: NatsConnection,
-  subject: string,
-  { partitionsCount, clusterSize, replicationFactor }: ClusterShape,
-): Promise<void> {
+async function writeFirst(connection: NatsConnection, subject: string, shape: ClusterShape): Promise<void> {
   const expectation = headers();
   expectation.set('Nats-Expected-Last-Subject-Sequence', '0');
-  const note = JSON.stringify({ partitionsCount, clusterSize, replicationFactor });
+  const note = JSON.stringify(shapeOf(shape));
   const answer = await connection.request(subject, note, {
     headers: expectation,
     timeout: REQUEST_TIMEOUT_MS,

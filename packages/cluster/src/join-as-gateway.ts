@@ -6,7 +6,7 @@ import { join } from 'node:path';
 import type { BrokerLogger } from '@grevy/broker';
 import type { Bus, CommandTarget, Runtime } from '@grevy/protocol';
 import type { BrokerQuestions } from './bus/broker-questions.js';
-import { checkMemberSettings } from './check-settings.js';
+import { checkMemberSettings, loopbackWarningOf } from './check-settings.js';
 import { channelPrefix, natsChannel } from './cluster-channel.js';
 import { clusteredGateway } from './clustered-gateway.js';
 import type { MemberSettings } from './cluster-settings.js';
@@ -40,6 +40,8 @@ export async function joinAsGateway(
   stopped: AbortSignal = new AbortController().signal,
 ): Promise<GatewayMembership> {
   checkMemberSettings(settings);
+  const warning = loopbackWarningOf(settings);
+  if (warning !== undefined) logger.warn({}, warning);
   const member = randomBytes(8).toString('hex');
   const waiting = { runtime, onWaiting: (reason: string) => logger.warn({}, reason), closed: stopped };
   const nats = await natsOfGateway(settings, member, waiting);
@@ -70,7 +72,9 @@ async function natsOfGateway(
   try {
     // The name may be that of another gateway.
     const role = { name: `gateway-${settings.memberId}-${member}`, tags: [], hasStreams: false, brokers: 0 };
-    const server = await startConnected({ ...settings, directory }, role, waiting.runtime);
+    const server = await startConnected({ ...settings, directory }, role, waiting.runtime, {
+      onProblem: waiting.onWaiting,
+    });
     const refusals = new Refusals(directory, waiting.runtime, waiting.onWaiting);
     return {
       connection: server.connection,

@@ -1,6 +1,6 @@
 /** A broker becomes one of several, with a `nats-server` beside it. */
 import { randomBytes } from 'node:crypto';
-import { warningOf } from './check-settings.js';
+import { loopbackWarningOf, warningOf } from './check-settings.js';
 import type { ClusterSettings } from './cluster-settings.js';
 import { clusteredBroker } from './clustered-broker.js';
 import type { JoinedCluster } from './joined-cluster.js';
@@ -12,8 +12,8 @@ import { shareBroker } from './share-broker.js';
 import { ReplicaThreads } from './threads/replica-threads.js';
 
 /**
- * Starts the `nats-server` beside the broker. The partitions that it opens then wait for the majority of the brokers, at the
- * first start of a cluster for all of them.
+ * Starts the `nats-server` beside the broker and waits for its admission, at the first start of a cluster for all brokers. The
+ * partitions that it opens then wait for their majority.
  * @throws {ClusterError} SETTINGS, NO_SERVER, SERVER_FAILED
  */
 export async function joinCluster(settings: ClusterSettings, broker: JoiningBroker): Promise<JoinedCluster> {
@@ -21,8 +21,15 @@ export async function joinCluster(settings: ClusterSettings, broker: JoiningBrok
   const { logger, runtime, stopped } = broker;
   const onWaiting = (reason: string) => logger.warn({}, reason);
   const cluster = await openCluster(settings, { runtime, onWaiting, stopped });
-  const warning = warningOf(settings);
-  if (warning !== undefined) logger.warn({}, warning);
+  for (const warning of [warningOf(settings), loopbackWarningOf(settings)]) {
+    if (warning !== undefined) logger.warn({}, warning);
+  }
+  try {
+    await cluster.admitted;
+  } catch (error) {
+    await cluster.close();
+    throw error;
+  }
   const member = randomBytes(8).toString('hex');
   const { nodeId, clusterSize } = settings;
   const nodeIds = new NodeIds({ nodeId, member, clusterSize, channel: cluster.channel, runtime });

@@ -140,3 +140,57 @@ export const SEEN_BATCH_PERIOD_MS = 5000;
 
 /** The replicas of a thread that says nothing for so long are left out of the beats: it hangs. */
 export const SILENT_THREAD_MS = 1000;
+
+/** A broker that wants to join listens so long after its first contact, so that it hears a broker with the same node id. */
+export const ADMISSION_LISTEN_MS = 2 * BEAT_MS;
+
+/** So long it waits for a replica to say what the cluster was created with, before it goes by what the brokers say. */
+export const ADMISSION_TIMEOUT_MS = 5000;
+
+/** The note of what a cluster was created with is read with this limit. */
+export const FOUNDING_NOTE_BYTES = 4096;
+
+/** A broker checks so often for voters that do not belong; an election has had its time after so many checks. */
+export const VOTER_CHECK_PERIOD_MS = 3000;
+export const LEADERLESS_CHECKS_UNTIL_RESCUE = 4;
+
+/** A broker checks the health of its `nats-server` so often, and restarts it after so many checks without an answer. */
+export const SERVER_CHECK_PERIOD_MS = 2000;
+export const UNANSWERED_CHECKS_UNTIL_RESTART = 8;
+
+/** One request to the system account of the `nats-server` beside a broker. */
+export const SYSTEM_REQUEST_TIMEOUT_MS = 2000;
+
+/** A `nats-server` that could not write is restarted when a file of this size can be written beside it. */
+export const DISK_PROBE_BYTES = 4 * 1024 * 1024;
+
+/** A client pings its server so often. It reconnects when so many pings are unanswered, which is after five seconds. */
+export const CLIENT_PING_INTERVAL_MS = 1000;
+export const CLIENT_UNANSWERED_PINGS = 4;
+
+/** One attempt to connect to a server of an existing NATS, with TLS and login. */
+export const REMOTE_CONNECT_TIMEOUT_MS = 2000;
+
+/** Pause before a subscription that the server has ended is renewed. */
+export const RESUBSCRIBE_MS = 1000;
+
+/** What the `nats-server` beside a process is configured with, so that none of its defaults decides. */
+export const NATS_SERVER_LIMITS = {
+  /** More than any disk: the broker's own watermarks decide. By default it stops at three quarters of the free space. */
+  storeBytes: 2 ** 50,
+  /** What may wait for one connection or one stream: so many of the largest messages, and at least so many bytes. */
+  pendingMessages: 16,
+  minPendingBytes: 256 * 1024 * 1024,
+  /** Messages that may wait for one stream, and requests for the API of JetStream. */
+  queuedMessages: 100_000,
+  /** Only this process connects, once for each thread. */
+  connections: 4096,
+  controlLineBytes: 16 * 1024,
+  /** A client that reads nothing for so long is disconnected, and reconnects. */
+  writeDeadlineMs: 10_000,
+  /** A silent route or client is closed after twelve seconds. */
+  pingIntervalMs: 2000,
+  unansweredPings: 5,
+  /** A lost route to a server that is no contact point is dialled once a second, so many times. By default it is given up. */
+  routeRetries: 86_400,
+} as const;

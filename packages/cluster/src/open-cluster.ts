@@ -4,20 +4,26 @@ import type { Runtime } from '@grevy/protocol';
 import { checkSettings } from './check-settings.js';
 import { channelPrefix, natsChannel, type ClusterChannel } from './cluster-channel.js';
 import type { ClusterSettings } from './cluster-settings.js';
-import { refuseOtherSettings } from './founding-settings.js';
-import { ensureStream, type StreamShape } from './jetstream/ensure-stream.js';
+import { foundingNoteOf, refuseOtherSettings } from './founding-settings.js';
+import { ensureStream, streamName, type StreamShape } from './jetstream/ensure-stream.js';
 import { JetStreamEntries } from './jetstream/jetstream-entries.js';
 import type { WaitingOptions } from './jetstream/until-answered.js';
 import { logSize, type LogSize } from './jetstream/log-size.js';
 import { refuseLostLog } from './jetstream/lost-log.js';
 import { missingCopies, type MissingCopy } from './jetstream/missing-copies.js';
 import { BATCH_MARGIN_BYTES } from './limits.js';
+import { throttledLog } from './nats/connection-log.js';
 import { natsOfBroker, type NatsOfBroker } from './nats/nats-of-broker.js';
 import { JetStreamSnapshots } from './snapshots/jetstream-snapshots.js';
 import { JetStreamNotes, type Notes } from './snapshots/notes.js';
 import type { SnapshotStore } from './snapshots/snapshot-store.js';
 
 export interface Cluster {
+  /**
+   * Resolves when the `nats-server` of this broker takes part in JetStream. Logs, notes and snapshots wait for it by themselves.
+   * @throws {ClusterError} SETTINGS when the broker does not belong to the cluster, SERVER_FAILED, CLOSED
+   */
+  readonly admitted: Promise<void>;
   /**
    * Makes sure that the cluster was created with the settings of this broker, which holds no partition. Those that do are
    * checked with their logs. Waits for a majority that knows it.
@@ -86,7 +92,7 @@ export async function clusterOn(
   const closed = new AbortController();
   const unwanted = stopped === undefined ? closed.signal : AbortSignal.any([closed.signal, stopped]);
   const nats = await connect({ runtime, onWaiting, closed: unwanted });
-  const { connection, catchUp } = nats;
+  const { connection, catchUp, admitted } = nats;
   const prefix = channelPrefix(settings.clusterName);
   /** Of the log that was opened last for each partition. */
   const entriesOf = new Map<number, JetStreamEntries>();
@@ -95,7 +101,7 @@ export async function clusterOn(
   const shapeOf = (partitionId: number, kind: 'log' | 'snapshot'): StreamShape => {
     const subject = `${prefix}${kind}.${partitionId}`;
     return {
-      name: `grevy_${settings.clusterName}_${kind}_${partitionId}`,
+      name: streamName(settings.clusterName, kind, partitionId),
       partitionId,
       replicas: existingNats?.replicas ?? replicationFactor,
       isPlaced: isBesideBrokers,
@@ -104,12 +110,8 @@ export async function clusterOn(
         : { subjects: [`${subject}.>`] }),
     };
   };
-  /** Each partition has the note: one of another partition may be away. */
   const foundings = new Map<number, Promise<void>>();
-  const noteOf = (partitionId: number) => ({
-    stream: shapeOf(partitionId, 'snapshot').name,
-    subject: `${prefix}snapshot.${partitionId}.note.cluster`,
-  });
+  const noteOf = (partitionId: number) => foundingNoteOf(settings.clusterName, partitionId);
   const refuseOther = (partitionId: number): Promise<void> => {
     const create = () => ensureStream(shapeOf(partitionId, 'snapshot'), waiting);
     const founding =
@@ -119,18 +121,23 @@ export async function clusterOn(
     return founding;
   };
   const streamOf = async (partitionId: number, kind: 'log' | 'snapshot'): Promise<StreamShape> => {
+    await admitted;
     await refuseOther(partitionId);
     const shape = shapeOf(partitionId, kind);
     await ensureStream(shape, waiting);
     return shape;
   };
 
+  const onLimit = throttledLog(waiting);
+
   return {
+    admitted,
     channel: natsChannel(connection, prefix),
     server: nats.server,
     hasCaughtUp: () => catchUp.isDone,
     beginCatchingUp: () => catchUp.begin(),
     async refuseOtherSettings() {
+      await admitted;
       const isKnown = new AbortController();
       const options = {
         ...waiting,
@@ -143,6 +150,7 @@ export async function clusterOn(
       catchUp.begin();
     },
     async log(partitionId, statePosition = 0) {
+      await admitted;
       if (statePosition !== 0) {
         const { name: stream } = shapeOf(partitionId, 'log');
         await refuseLostLog({ ...waiting, ...patience, partitionId, statePosition, stream });
@@ -154,13 +162,14 @@ export async function clusterOn(
         stream,
         subject: `${prefix}log.${partitionId}`,
         tailSubject: `${prefix}tail.${partitionId}`,
+        onLimit,
       });
       entriesOf.set(partitionId, entries);
       return new StreamLog({
         ...patience,
         partitionId,
         runtime,
-        maxPayloadBytes: (connection.info?.max_payload ?? 0) - BATCH_MARGIN_BYTES,
+        maxPayloadBytes: nats.maxPayloadBytes - BATCH_MARGIN_BYTES,
         stream: entries,
       });
     },

@@ -25,6 +25,7 @@ export async function shareBroker(
     settings,
     { ...brokerRole(settings), hasStreams: false },
     runtime,
+    { onProblem: (message) => logger.warn({}, message) },
   );
   const { nodeId, clusterSize, partitionsCount, replicationFactor } = settings;
   const partitionIds = partitionsOf(nodeId, settings);

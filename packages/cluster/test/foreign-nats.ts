@@ -1,7 +1,7 @@
 /** A NATS on this machine as an operator would run it: no broker starts or configures it. */
 import { spawn, type ChildProcess } from 'node:child_process';
 import { once } from 'node:events';
-import { mkdtemp, rm, writeFile } from 'node:fs/promises';
+import { mkdtemp, readFile, rm, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { freePort } from './free-port.js';
@@ -19,8 +19,10 @@ const PERMISSIONS = {
 export interface ForeignNatsOptions {
   readonly size?: number;
   /** Changes the configuration of a server, which is fit for Grevy. */
-  readonly change?: (fit: Configuration, index: number) => object;
+  readonly change?: Change;
 }
+
+type Change = (fit: Configuration, index: number) => object;
 
 export type Configuration = ReturnType<typeof fitConfiguration>;
 
@@ -29,6 +31,7 @@ export class ForeignNats {
     readonly directory: string,
     readonly urls: readonly string[],
     private readonly servers: readonly ChildProcess[],
+    private readonly configure: (index: number, change: Change) => Promise<string>,
   ) {}
 
   /** Does not wait until they answer. */
@@ -38,26 +41,52 @@ export class ForeignNats {
     while (free.size < 2 * size) free.add(await freePort());
     const addresses = [...free].map((port) => `127.0.0.1:${port}`);
     const [clients, routes] = [addresses.slice(0, size), addresses.slice(size)];
-    const servers: ChildProcess[] = [];
-    for (const [index, listen] of clients.entries()) {
+    const configure = async (index: number, changed: Change): Promise<string> => {
       const cluster = {
         name: 'foreign',
         listen: routes[index],
         routes: routes.map((route) => `nats://${route}`),
       };
-      const configuration = change(fitConfiguration(`server-${index}`, listen, directory), index);
+      const configuration = changed(
+        fitConfiguration(`server-${index}`, clients[index] ?? '', directory),
+        index,
+      );
       const file = join(directory, `${index}.conf`);
       await writeFile(
         file,
         JSON.stringify({ ...configuration, ...(size > 1 ? { cluster } : {}) }, undefined, 2),
       );
-      servers.push(spawn(NATS_SERVER ?? '', ['-c', file], { stdio: 'ignore' }));
+      return file;
+    };
+    const servers: ChildProcess[] = [];
+    for (const index of clients.keys()) {
+      servers.push(spawn(NATS_SERVER ?? '', ['-c', await configure(index, change)], { stdio: 'ignore' }));
     }
     return new ForeignNats(
       directory,
       clients.map((address) => `nats://${address}`),
       servers,
+      configure,
     );
+  }
+
+  /** Has the running servers load a changed configuration; the fit one by default. */
+  async reload(change: Change = (fit) => fit): Promise<void> {
+    for (const [index, server] of this.servers.entries()) {
+      await this.configure(index, change);
+      server.kill('SIGHUP');
+    }
+  }
+
+  /** Its sockets stay open, and nothing answers on them. */
+  freeze(index: number): void {
+    this.servers[index]?.kill('SIGSTOP');
+  }
+
+  /** How many lines in the log of the first server match. */
+  async logCount(pattern: RegExp): Promise<number> {
+    const log = await readFile(join(this.directory, 'server-0.log'), 'utf8');
+    return log.split('\n').filter((line) => pattern.test(line)).length;
   }
 
   async kill(index: number): Promise<void> {
@@ -78,6 +107,7 @@ function fitConfiguration(name: string, listen: string, directory: string) {
   return {
     server_name: name,
     listen,
+    log_file: join(directory, `${name}.log`),
     max_payload: 8 * 1024 * 1024,
     jetstream: { store_dir: join(directory, name), sync_interval: 'always' },
     accounts: {

@@ -1,7 +1,8 @@
+import { hostname } from 'node:os';
 import { expect, test } from 'vitest';
-import { checkSettings, warningOf } from '../src/check-settings.js';
+import { checkSettings, loopbackWarningOf, warningOf } from '../src/check-settings.js';
 import type { ClusterSettings } from '../src/cluster-settings.js';
-import { brokerRole, serverConfiguration } from '../src/nats/server-configuration.js';
+import { brokerRole, serverConfiguration, withPaddedRoutes } from '../src/nats/server-configuration.js';
 import { partitionsOf, replicasOf } from '../src/partition-distribution.js';
 
 const SETTINGS: ClusterSettings = {
@@ -62,6 +63,7 @@ test('given no secret, then a broker starts on private addresses only', () => {
 
   expect(on('0.0.0.0')).not.toThrow();
   expect(on('10.1.2.3', isPublic)).not.toThrow();
+  expect(on(hostname())).not.toThrow();
   for (const refused of [on('0.0.0.0', isPublic), on('::', isPublic), on('203.0.113.7'), on('example.com')]) {
     expect(refused).toThrow(/Port 26502 would be open to everybody.*GREVY_CLUSTER_SECRET/);
   }
@@ -91,6 +93,33 @@ test('given fewer contact points than brokers, then there are as many routes, si
   expect(JSON.parse(serverConfiguration(settings, brokerRole(settings), CLIENT)).cluster.routes).toHaveLength(
     3,
   );
+});
+
+test('given an empty server that joins, then it has more routes than twice the brokers', () => {
+  const role = withPaddedRoutes(brokerRole(SETTINGS));
+  const { routes } = JSON.parse(serverConfiguration(SETTINGS, role, CLIENT)).cluster;
+
+  expect(new Set(routes).size).toBe(7);
+});
+
+test('given very large messages, then no limit of the server is below them or below the disk', () => {
+  const settings = { ...SETTINGS, maxMessageSize: 100 * 1024 * 1024 };
+  const configuration = JSON.parse(serverConfiguration(settings, brokerRole(settings), CLIENT));
+
+  expect(configuration.max_payload).toBeGreaterThan(settings.maxMessageSize);
+  expect(configuration.max_pending).toBeGreaterThan(8 * configuration.max_payload);
+  expect(configuration.jetstream.max_buffered_size).toBeGreaterThan(8 * configuration.max_payload);
+  expect(configuration.jetstream.max_file_store).toBeGreaterThan(1e15);
+});
+
+test('given a port on loopback and brokers elsewhere, then a warning says that they cannot connect', () => {
+  const onLoopback = { ...SETTINGS, internalApi: { host: '127.0.0.1', port: 26502 } };
+
+  expect(loopbackWarningOf(onLoopback)).toContain('such as zeebe-0:26502, cannot connect');
+  expect(
+    loopbackWarningOf({ ...onLoopback, initialContactPoints: ['localhost:1', '[::1]:2', ''] }),
+  ).toBeUndefined();
+  expect(loopbackWarningOf(SETTINGS)).toBeUndefined();
 });
 
 test('given another secret or another name, then the routes have another password', () => {

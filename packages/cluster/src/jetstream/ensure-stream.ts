@@ -22,6 +22,10 @@ export interface EnsureStreamOptions extends WaitingOptions {
 
 const NAME_IN_USE = 10058;
 
+export function streamName(clusterName: string, kind: 'log' | 'snapshot', partitionId: number): string {
+  return `grevy_${clusterName}_${kind}_${partitionId}`;
+}
+
 /**
  * Waits for the majority that a stream needs, at the first start for all brokers.
  * @throws {ClusterError} OTHER_STREAM, CLOSED

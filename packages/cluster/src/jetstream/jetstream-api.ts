@@ -1,6 +1,7 @@
 /** Requests to JetStream, whose answers are JSON. */
 import type { NatsConnection } from '@nats-io/transport-node';
 import { REQUEST_TIMEOUT_MS } from '../limits.js';
+import { jetStreamLimit, withLimit } from '../nats/nats-limits.js';
 
 /** An answer that refuses the request. */
 export class JetStreamError extends Error {
@@ -12,7 +13,7 @@ export class JetStreamError extends Error {
     readonly code: number,
     message: string,
   ) {
-    super(message);
+    super(withLimit(message, jetStreamLimit(code)));
   }
 }
 

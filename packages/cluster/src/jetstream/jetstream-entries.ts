@@ -1,6 +1,8 @@
 /** The stream of a partition's log on NATS JetStream: one message for each entry, its sequence is the entry's number. */
 import type { EntryStream, PublishOutcome, StreamEntry } from '@grevy/log';
 import { headers, type NatsConnection } from '@nats-io/transport-node';
+import { subscribeLasting } from '../nats/lasting-subscription.js';
+import { jetStreamLimit } from '../nats/nats-limits.js';
 import { HeldAppends } from './held-appends.js';
 import { LostAnswers } from './lost-answers.js';
 import { entryOf, readOnce } from './read-subject.js';
@@ -21,6 +23,8 @@ export interface JetStreamEntriesOptions {
   readonly subject: string;
   /** Where the stream repeats what it has stored. */
   readonly tailSubject: string;
+  /** Is told why an entry was rejected, when a limit of NATS is the reason. The log retries by itself. */
+  readonly onLimit: (message: string) => void;
 }
 
 export class JetStreamEntries implements EntryStream {
@@ -41,7 +45,7 @@ export class JetStreamEntries implements EntryStream {
   }
 
   async #publish(bytes: Uint8Array, expectedLast: number, timeoutMs: number): Promise<PublishOutcome> {
-    const { connection, subject } = this.options;
+    const { connection, stream, subject, onLimit } = this.options;
     const expectation = headers();
     expectation.set('Nats-Expected-Last-Sequence', String(expectedLast));
     try {
@@ -50,6 +54,9 @@ export class JetStreamEntries implements EntryStream {
       );
       return { kind: 'stored', entry: Number(readAnswer(answer.data)['seq']) };
     } catch (error) {
+      if (error instanceof JetStreamError && jetStreamLimit(error.code) !== undefined) {
+        onLimit(`NATS rejects writes to stream ${stream}: ${error.message}. Retrying until it accepts them.`);
+      }
       return outcomeOf(error);
     }
   }
@@ -69,12 +76,7 @@ export class JetStreamEntries implements EntryStream {
 
   onTail(listener: (entry: StreamEntry) => void): () => void {
     const { connection, tailSubject } = this.options;
-    const subscription = connection.subscribe(tailSubject, {
-      callback: (error, message) => {
-        if (error === null) listener(entryOf(message));
-      },
-    });
-    return () => subscription.unsubscribe();
+    return subscribeLasting(connection, tailSubject, (message) => listener(entryOf(message)));
   }
 
   async purgeBefore(entry: number): Promise<void> {

@@ -3,6 +3,7 @@
  * the one before does not answer for what it had in hand.
  */
 import type { NatsConnection } from '@nats-io/transport-node';
+import { subscribeLasting } from '../nats/lasting-subscription.js';
 import { electionSubject } from './stream-leader.js';
 
 export class LostAnswers {
@@ -10,11 +11,9 @@ export class LostAnswers {
 
   constructor(connection: NatsConnection, stream: string) {
     void this.#watch(connection);
-    connection.subscribe(electionSubject(stream), {
-      callback: (error) => {
-        if (error === null) this.#endWaiting('the stream has a new leader');
-      },
-    });
+    subscribeLasting(connection, electionSubject(stream), () =>
+      this.#endWaiting('the stream has a new leader'),
+    );
   }
 
   /** The answer, or a rejection as soon as it cannot come any more. */

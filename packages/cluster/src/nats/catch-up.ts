@@ -3,10 +3,8 @@
  * takes a while; until then its vote does not count, and a log has no majority when one more server is lost.
  */
 import type { Runtime } from '@grevy/protocol';
-import { isObject } from '../jetstream/jetstream-api.js';
-import { CATCH_UP_PAUSE_MS, CONNECT_TIMEOUT_MS, REQUEST_TIMEOUT_MS, WAITING_LINE_MS } from '../limits.js';
-import { connectTo } from './connection.js';
-import { SYSTEM_USER, type ClientAccess } from './server-configuration.js';
+import { CATCH_UP_PAUSE_MS, WAITING_LINE_MS } from '../limits.js';
+import type { SystemAccount } from './system-account.js';
 
 export class CatchUp {
   /** Ends the questions; undefined before they have begun. */
@@ -16,7 +14,7 @@ export class CatchUp {
 
   /** @param onWaiting is called now and then with what is missing */
   constructor(
-    private readonly server: ClientAccess,
+    private readonly server: Pick<SystemAccount, 'healthProblem'>,
     private readonly runtime: Runtime,
     private readonly onWaiting: (reason: string) => void,
   ) {}
@@ -40,6 +38,13 @@ export class CatchUp {
     this.#isDone = false;
   }
 
+  /** The server has been restarted, and may have missed something. */
+  again(): void {
+    if (this.#asking === undefined) return;
+    this.forget();
+    this.begin();
+  }
+
   close(): void {
     this.#isClosed = true;
   }
@@ -47,7 +52,7 @@ export class CatchUp {
   async #ask(forgotten: AbortSignal): Promise<void> {
     let lastLineMs = this.runtime.monotonicMs();
     while (!this.#isClosed) {
-      const problem = await problemOf(this.server).catch(String);
+      const problem = await this.server.healthProblem().catch(String);
       if (forgotten.aborted) return;
       if (problem === undefined) {
         this.#isDone = true;
@@ -59,24 +64,5 @@ export class CatchUp {
       }
       await new Promise<void>((resolve) => this.runtime.after(CATCH_UP_PAUSE_MS, resolve));
     }
-  }
-}
-
-/** The server's own judgement, which those who update a cluster of NATS go by. Undefined when all is well. */
-async function problemOf(server: ClientAccess): Promise<string | undefined> {
-  const connection = await connectTo(server, {
-    user: SYSTEM_USER,
-    isLasting: false,
-    timeoutMs: CONNECT_TIMEOUT_MS,
-  });
-  try {
-    const subject = `$SYS.REQ.SERVER.${connection.info?.server_id}.HEALTHZ`;
-    const { data } = await connection.request(subject, '{}', { timeout: REQUEST_TIMEOUT_MS });
-    const answer: unknown = JSON.parse(new TextDecoder().decode(data));
-    const health = isObject(answer) ? answer['data'] : undefined;
-    if (!isObject(health)) return 'nats-server does not say how it is';
-    return health['status'] === 'ok' ? undefined : String(health['error'] ?? health['status']);
-  } finally {
-    await connection.close();
   }
 }

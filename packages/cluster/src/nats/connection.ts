@@ -1,5 +1,8 @@
-/** The connection of a process to the `nats-server` beside it. */
-import { connect, type NatsConnection } from '@nats-io/transport-node';
+/** Connections to NATS that notice a silent server within seconds and reconnect for as long as it takes. */
+import { Socket } from 'node:net';
+import { connect, type NatsConnection, type NodeConnectionOptions } from '@nats-io/transport-node';
+import { isObject } from '../jetstream/jetstream-api.js';
+import { CLIENT_PING_INTERVAL_MS, CLIENT_UNANSWERED_PINGS } from '../limits.js';
 import { CLIENT_USER, type ClientAccess } from './server-configuration.js';
 
 export interface ConnectOptions {
@@ -9,26 +12,51 @@ export interface ConnectOptions {
   readonly timeoutMs: number;
 }
 
-/** A connection that looks for its servers again for as long as it takes, and for no others. */
-export const LASTING = {
+const RECONNECTING = {
   maxReconnectAttempts: -1,
   reconnectTimeWait: 100,
   reconnectJitter: 50,
+  // Otherwise the client closes for good when its login is rejected twice.
+  ignoreAuthErrorAbort: true,
+  pingInterval: CLIENT_PING_INTERVAL_MS,
+  maxPingOut: CLIENT_UNANSWERED_PINGS,
+  // It uses the servers that it was given, and no others.
   ignoreClusterUpdates: true,
   noAsyncTraces: true,
 } as const;
 
-/** @throws when nobody answers in time, or refuses the password */
+/** To the `nats-server` beside this process. @throws when nobody answers in time, or refuses the password */
 export function connectTo(
   { port, password }: ClientAccess,
   { user = CLIENT_USER, isLasting, timeoutMs }: ConnectOptions,
 ): Promise<NatsConnection> {
-  return connect({
-    ...LASTING,
+  return openConnection({
     servers: `127.0.0.1:${port}`,
     user,
     pass: password,
     timeout: timeoutMs,
     reconnect: isLasting,
   });
+}
+
+/** @throws when none of the servers answers in time and accepts the login */
+export async function openConnection(options: NodeConnectionOptions): Promise<NatsConnection> {
+  const connection = await connect({ ...RECONNECTING, ...options });
+  void dropStaleSockets(connection);
+  return connection;
+}
+
+/**
+ * The client flushes a stale socket before it reconnects. With a frozen server and a full send buffer that never ends, and the
+ * client has no public way to skip it. A test with a frozen server guards this use of its internals.
+ */
+async function dropStaleSockets(connection: NatsConnection): Promise<void> {
+  for await (const { type } of connection.status()) {
+    if (type !== 'staleConnection') continue;
+    const socket = ['protocol', 'transport', 'socket'].reduce<unknown>(
+      (parent, name) => (isObject(parent) ? parent[name] : undefined),
+      connection,
+    );
+    if (socket instanceof Socket) socket.destroy();
+  }
 }

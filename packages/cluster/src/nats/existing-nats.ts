@@ -1,8 +1,8 @@
 /** The connection to a NATS that somebody else runs, and what it must be like to keep logs (ADR 103). */
+import { readFileSync } from 'node:fs';
 import { readFile } from 'node:fs/promises';
 import {
   AuthorizationError,
-  connect,
   credsAuthenticator,
   type NatsConnection,
   type NodeConnectionOptions,
@@ -11,9 +11,12 @@ import { ClusterError } from '../cluster-error.js';
 import type { ExistingNats, MemberSettings, NatsLogin } from '../cluster-settings.js';
 import { isObject, JetStreamError, requestJetStream } from '../jetstream/jetstream-api.js';
 import { untilAnswered, type WaitingOptions } from '../jetstream/until-answered.js';
-import { CONNECT_TIMEOUT_MS, PAYLOAD_MARGIN_BYTES, REQUEST_TIMEOUT_MS } from '../limits.js';
-import { LASTING } from './connection.js';
+import { PAYLOAD_MARGIN_BYTES, REMOTE_CONNECT_TIMEOUT_MS } from '../limits.js';
+import { logConnection } from './connection-log.js';
+import { openConnection } from './connection.js';
+import { connectionLimit, withLimit } from './nats-limits.js';
 import { isTooOld } from './server-program.js';
+import { SystemAccount } from './system-account.js';
 
 const JETSTREAM_NOT_ENABLED = [10039, 10076];
 
@@ -27,19 +30,27 @@ export async function connectToExisting(
   waiting: WaitingOptions,
 ): Promise<NatsConnection> {
   const connection = await logIn(nats, nats.login, waiting);
+  const problemOfServer = () => payloadProblem(connection.info?.max_payload, maxMessageSize);
+  const problem = problemOfServer();
+  if (problem !== undefined) {
+    await connection.close();
+    throw refusal(problem);
+  }
+  void logConnection(connection, waiting, problemOfServer);
+  return connection;
+}
+
+function payloadProblem(accepted: unknown, maxMessageSize: number): string | undefined {
   const needed = maxMessageSize + PAYLOAD_MARGIN_BYTES;
-  const accepted = connection.info?.max_payload ?? 0;
-  if (accepted >= needed) return connection;
-  await connection.close();
-  throw refusal(
-    `NATS accepts messages of ${accepted} bytes, ${needed} are needed: raise max_payload or lower network.maxMessageSize.`,
-  );
+  if (typeof accepted !== 'number' || accepted >= needed) return undefined;
+  return `NATS accepts messages of ${accepted} bytes, ${needed} are needed: raise max_payload or lower network.maxMessageSize.`;
 }
 
 /** @throws {ClusterError} SETTINGS when it could lose what it has confirmed, or keeps no streams for this user; CLOSED */
 export async function refuseUnsafeNats(
   nats: ExistingNats,
   connection: NatsConnection,
+  { maxMessageSize }: Pick<MemberSettings, 'maxMessageSize'>,
   waiting: WaitingOptions,
 ): Promise<void> {
   refuseOld(connection.info?.server_name, connection.info?.version);
@@ -47,7 +58,7 @@ export async function refuseUnsafeNats(
   if (nats.syncs.kind === 'promised') return;
   const system = await logIn(nats, nats.syncs.login, waiting);
   try {
-    await refuseUnsynced(system);
+    await refuseUnfitServers(system, maxMessageSize);
   } finally {
     await system.close();
   }
@@ -55,20 +66,33 @@ export async function refuseUnsafeNats(
 
 async function logIn(nats: ExistingNats, login: NatsLogin, waiting: WaitingOptions): Promise<NatsConnection> {
   const options: NodeConnectionOptions = {
-    ...LASTING,
     ...(await optionsOf(login)),
     ...(nats.caFile === undefined ? {} : { tls: { ca: (await fileOf(nats.caFile)).toString() } }),
     servers: [...nats.urls],
-    timeout: CONNECT_TIMEOUT_MS,
+    timeout: REMOTE_CONNECT_TIMEOUT_MS,
   };
   const attempt = () =>
-    connect(options).catch((error: unknown) => {
-      if (!(error instanceof AuthorizationError)) throw error;
-      throw refusal(
-        `NATS refuses ${login.kind === 'password' ? `user '${login.user}'` : 'this process'}: ${error.message}.`,
-      );
+    openConnection(options).catch(async (error: unknown) => {
+      // A login that took too long was not rejected.
+      if (error instanceof AuthorizationError && !/timeout/i.test(error.message)) {
+        const who = login.kind === 'password' ? `user '${login.user}'` : 'this process';
+        throw refusal(`NATS refuses ${who}: ${error.message}.`);
+      }
+      throw (await limitError(options)) ?? error;
     });
   return untilAnswered('NATS', attempt, waiting);
+}
+
+/** The client passes on why a server has turned it away only if it does not reconnect. */
+async function limitError(options: NodeConnectionOptions): Promise<Error | undefined> {
+  try {
+    await (await openConnection({ ...options, reconnect: false })).close();
+    return undefined;
+  } catch (error) {
+    const message = error instanceof Error ? error.message : String(error);
+    const limit = connectionLimit(message);
+    return limit === undefined ? undefined : new Error(withLimit(message, limit));
+  }
 }
 
 async function optionsOf(login: NatsLogin): Promise<NodeConnectionOptions> {
@@ -78,8 +102,21 @@ async function optionsOf(login: NatsLogin): Promise<NodeConnectionOptions> {
     case 'password':
       return { user: login.user, pass: login.password };
     case 'credentials':
-      return { authenticator: credsAuthenticator(await fileOf(login.file)) };
+      return { authenticator: credsAuthenticator(await currentContent(login.file)) };
   }
+}
+
+/** Credentials expire and are replaced, so each login reads the file. While that fails, the last content is used. */
+async function currentContent(path: string): Promise<() => Uint8Array> {
+  let content = await fileOf(path);
+  return () => {
+    try {
+      content = readFileSync(path);
+    } catch {
+      // The file is being replaced.
+    }
+    return content;
+  };
 }
 
 function fileOf(path: string): Promise<Buffer> {
@@ -97,16 +134,9 @@ async function refuseWithoutStreams(connection: NatsConnection): Promise<void> {
 }
 
 /** Asks every server that is there now. */
-async function refuseUnsynced(system: NatsConnection): Promise<void> {
-  const reports: unknown[] = [];
-  try {
-    const answers = await system.requestMany('$SYS.REQ.SERVER.PING.VARZ', '{}', {
-      maxWait: REQUEST_TIMEOUT_MS,
-    });
-    for await (const answer of answers) reports.push(memberOf(answer.json(), 'data'));
-  } catch {
-    // Nobody answers a user of another account.
-  }
+async function refuseUnfitServers(system: NatsConnection, maxMessageSize: number): Promise<void> {
+  // Nobody answers a user of another account.
+  const reports = await new SystemAccount(system).askAllServers('VARZ').catch(() => []);
   if (reports.length === 0) {
     throw refusal(
       'No NATS server tells GREVY_NATS_SYSTEMUSER how it is set up: name a user of the system account.',
@@ -117,6 +147,8 @@ async function refuseUnsynced(system: NatsConnection): Promise<void> {
     if (configuration === undefined) continue;
     const name = memberOf(report, 'server_name');
     refuseOld(name, memberOf(report, 'version'));
+    const problem = payloadProblem(memberOf(report, 'max_payload'), maxMessageSize);
+    if (problem !== undefined) throw refusal(problem);
     if (memberOf(configuration, 'sync_always') === true) continue;
     throw refusal(
       `NATS server '${String(name)}' does not write to disk before it confirms: a power failure loses acknowledged ` +

@@ -3,28 +3,19 @@ import type { NatsConnection } from '@nats-io/transport-node';
 import type { ClusterSettings, ExistingNats } from '../cluster-settings.js';
 import { untilAnswered, type WaitingOptions } from '../jetstream/until-answered.js';
 import { CONNECT_TIMEOUT_MS } from '../limits.js';
-import { CatchUp } from './catch-up.js';
 import { connectTo } from './connection.js';
 import { connectToExisting, refuseUnsafeNats } from './existing-nats.js';
-import { Refusals } from './refusals.js';
-import { refuseOtherNode } from './same-node.js';
-import { brokerRole, type ClientAccess } from './server-configuration.js';
-import { startConnected } from './start-connected.js';
+import { startOwnNats, type NatsOfBroker } from './own-nats.js';
+import type { ClientAccess } from './server-configuration.js';
 
-export interface NatsOfBroker {
-  readonly connection: NatsConnection;
-  /** Of the `nats-server` that was started for it; undefined when none was. */
-  readonly server: ClientAccess | undefined;
-  readonly catchUp: Pick<CatchUp, 'begin' | 'isDone'>;
-  /** Has this machine keep its copies, or leave them as they are; undefined where it has none. */
-  readonly keepCopies: ((isKeeping: boolean) => Promise<void>) | undefined;
-  close(): Promise<void>;
-}
+export type { NatsOfBroker };
 
 /** @throws {ClusterError} SETTINGS, NO_SERVER, SERVER_FAILED, CLOSED */
 export function natsOfBroker(settings: ClusterSettings, waiting: WaitingOptions): Promise<NatsOfBroker> {
   const { existingNats } = settings;
-  return existingNats === undefined ? own(settings, waiting) : existing(existingNats, settings, waiting);
+  return existingNats === undefined
+    ? startOwnNats(settings, waiting)
+    : existing(existingNats, settings, waiting);
 }
 
 /**
@@ -45,49 +36,26 @@ export async function natsOfThread(
   return onlyConnected(await untilAnswered('nats-server', connect, waiting));
 }
 
-async function own(settings: ClusterSettings, { runtime, onWaiting }: WaitingOptions): Promise<NatsOfBroker> {
-  await refuseOtherNode(settings);
-  const { connection, client, keepStreams, close } = await startConnected(
-    settings,
-    brokerRole(settings),
-    runtime,
-  );
-  const refusals = new Refusals(settings.directory, runtime, onWaiting);
-  const catchUp = new CatchUp(client, runtime, onWaiting);
-  return {
-    connection,
-    server: client,
-    catchUp,
-    async keepCopies(isKeeping) {
-      if (!isKeeping) catchUp.forget();
-      await keepStreams(isKeeping);
-      if (isKeeping) catchUp.begin();
-    },
-    async close() {
-      refusals.close();
-      catchUp.close();
-      await close();
-    },
-  };
-}
-
 async function existing(
   nats: ExistingNats,
   settings: ClusterSettings,
   waiting: WaitingOptions,
 ): Promise<NatsOfBroker> {
   const connection = await connectToExisting(nats, settings, waiting);
-  await refuseUnsafeNats(nats, connection, waiting).catch(async (error: unknown) => {
+  const connected = onlyConnected(connection);
+  await refuseUnsafeNats(nats, connection, settings, waiting).catch(async (error: unknown) => {
     await connection.close();
     throw error;
   });
-  return onlyConnected(connection);
+  return connected;
 }
 
 /** It looks after no server, and so after no copy of a log that others could miss. */
 function onlyConnected(connection: NatsConnection): NatsOfBroker {
   return {
     connection,
+    maxPayloadBytes: connection.info?.max_payload ?? 0,
+    admitted: Promise.resolve(),
     server: undefined,
     catchUp: { begin: () => undefined, isDone: true },
     keepCopies: undefined,

@@ -30,6 +30,7 @@ const CONFIGURATION_WITHOUT_STREAMS = 'server-without-streams.conf';
 export class NatsServer {
   readonly client: ClientAccess;
   readonly #program: string;
+  readonly #settings: MemberSettings;
   readonly #directory: string;
   readonly #runtime: Runtime;
   #configuration = CONFIGURATION;
@@ -39,28 +40,34 @@ export class NatsServer {
   #restarts = 0;
   #isStopping = false;
 
-  private constructor(program: string, directory: string, client: ClientAccess, runtime: Runtime) {
+  private constructor(program: string, settings: MemberSettings, client: ClientAccess, runtime: Runtime) {
     this.#program = program;
-    this.#directory = directory;
+    this.#settings = settings;
+    this.#directory = settings.directory;
     this.client = client;
     this.#runtime = runtime;
   }
 
   /**
    * Starts it; whether it is ready, a connection tells.
+   * @param isAdmitted whether it begins with the streams of its role; otherwise they wait for `admit`
    * @throws {ClusterError} NO_SERVER
    */
-  static async start(settings: MemberSettings, role: ServerRole, runtime: Runtime): Promise<NatsServer> {
+  static async start(
+    settings: MemberSettings,
+    role: ServerRole,
+    runtime: Runtime,
+    isAdmitted: boolean,
+  ): Promise<NatsServer> {
     const { directory } = settings;
     const program = await findServerProgram(settings.natsServer);
     await mkdir(directory, { recursive: true, mode: 0o700 });
     await stopOrphan(directory, runtime);
     const client = { port: await freePort(), password: randomBytes(24).toString('base64url') };
-    const write = (name: string, as: ServerRole) =>
-      writeFile(join(directory, name), serverConfiguration(settings, as, client), { mode: 0o600 });
-    await write(CONFIGURATION, role);
-    if (role.hasStreams) await write(CONFIGURATION_WITHOUT_STREAMS, withoutStreams(role));
-    const server = new NatsServer(program, directory, client, runtime);
+    const server = new NatsServer(program, settings, client, runtime);
+    await server.#configure(CONFIGURATION, role);
+    if (role.hasStreams) await server.#configure(CONFIGURATION_WITHOUT_STREAMS, withoutStreams(role));
+    if (!isAdmitted) server.#configuration = CONFIGURATION_WITHOUT_STREAMS;
     server.#spawn();
     return server;
   }
@@ -69,8 +76,9 @@ export class NatsServer {
     return this.#child?.pid;
   }
 
-  /** @throws {ClusterError} SERVER_FAILED when it has ended although nobody stopped it */
+  /** @throws {ClusterError} SERVER_FAILED when it has ended although nobody stopped it, CLOSED when somebody has */
   async refuseEnded(): Promise<void> {
+    if (this.#isStopping) throw new ClusterError('CLOSED', 'nats-server was stopped while it started.');
     if (this.#restarts === 0) return;
     const log = await readFile(join(this.#directory, 'server.log'), 'utf8').catch(() => '');
     const reason = log
@@ -87,16 +95,33 @@ export class NatsServer {
    * Starts a server that has streams anew, with them or without. Without, it leaves their files alone, and only connects its
    * broker with the others.
    */
-  async keepStreams(isKeeping: boolean): Promise<void> {
-    await this.#end();
+  keepStreams(isKeeping: boolean): Promise<void> {
     this.#configuration = isKeeping ? CONFIGURATION : CONFIGURATION_WITHOUT_STREAMS;
-    if (!this.#isStopping) this.#spawn();
+    return this.restart();
+  }
+
+  /** Starts it anew with streams, in the role that its admission has decided on. */
+  async admit(role: ServerRole): Promise<void> {
+    await this.#configure(CONFIGURATION, role);
+    await this.keepStreams(true);
+  }
+
+  async restart(): Promise<void> {
+    await this.#end();
+    this.#restarts = 0;
+    // Another restart may have waited for the same end.
+    if (!this.#isStopping && this.#child === undefined) this.#spawn();
   }
 
   /** Lets it hand over what it leads, then ends it. */
   stop(): Promise<void> {
     this.#isStopping = true;
     return this.#end();
+  }
+
+  #configure(file: string, role: ServerRole): Promise<void> {
+    const text = serverConfiguration(this.#settings, role, this.client);
+    return writeFile(join(this.#directory, file), text, { mode: 0o600 });
   }
 
   #end(): Promise<void> {
@@ -116,11 +141,11 @@ export class NatsServer {
       detached: true,
     });
     this.#child = child;
-    child.once('error', () => this.#restart(child));
-    child.once('exit', () => this.#restart(child));
+    child.once('error', () => this.#respawn(child));
+    child.once('exit', () => this.#respawn(child));
   }
 
-  #restart(ended: ChildProcess): void {
+  #respawn(ended: ChildProcess): void {
     if (this.#child !== ended) return;
     const pauseMs = RESTART_PAUSES_MS[this.#restarts] ?? RESTART_PAUSES_MS.at(-1) ?? 0;
     this.#restarts += 1;

@@ -1,4 +1,5 @@
 /** The data of a broker belongs to its node id: under another one its copies would count as those of somebody else. */
+import { existsSync } from 'node:fs';
 import { readFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { ClusterError } from '../cluster-error.js';
@@ -7,6 +8,8 @@ import { brokerName } from './server-configuration.js';
 
 /** @throws {ClusterError} SETTINGS */
 export async function refuseOtherNode({ directory, nodeId }: ClusterSettings): Promise<void> {
+  // A broker that was refused has left a configuration, but no data.
+  if (!existsSync(join(directory, 'jetstream'))) return;
   const configuration = await readFile(join(directory, 'server.conf'), 'utf8').catch(() => '');
   const name = /"server_name": "([^"]*)"/.exec(configuration)?.[1];
   if (name === undefined || name === brokerName(nodeId)) return;

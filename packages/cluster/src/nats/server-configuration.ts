@@ -1,8 +1,8 @@
 /** The configuration of the `nats-server` beside a broker, made from Zeebe's settings alone. */
-import { hkdfSync } from 'node:crypto';
+import { hkdfSync, randomBytes } from 'node:crypto';
 import { join, resolve } from 'node:path';
 import type { ClusterSettings, ClusterTls, MemberSettings } from '../cluster-settings.js';
-import { MIN_PAYLOAD_BYTES, PAYLOAD_MARGIN_BYTES } from '../limits.js';
+import { MIN_PAYLOAD_BYTES, NATS_SERVER_LIMITS, PAYLOAD_MARGIN_BYTES } from '../limits.js';
 import { partitionsOf } from '../partition-distribution.js';
 
 export interface ClientAccess {
@@ -36,9 +36,21 @@ export function brokerRole(settings: ClusterSettings): ServerRole {
   };
 }
 
-/** The server of a broker that keeps no streams for a time. Under its own name, the others would count on it. */
+/**
+ * The server of a broker that joins an existing cluster with an empty directory. With more routes than all brokers together can
+ * outvote, empty servers that start at the same time cannot found a cluster of their own. The leader tells them the real size.
+ */
+export function withPaddedRoutes(role: ServerRole): ServerRole {
+  return { ...role, brokers: 2 * role.brokers + 1 };
+}
+
+/**
+ * The server of a broker that keeps no streams for a time. Under its own name, the others would count on it. The name is unique,
+ * since a broker with the same node id must be able to connect to be refused.
+ */
 export function withoutStreams(role: ServerRole): ServerRole {
-  return { ...role, name: `gateway-of-${role.name}`, tags: [], hasStreams: false };
+  const name = `gateway-of-${role.name}-${randomBytes(4).toString('hex')}`;
+  return { ...role, name, tags: [], hasStreams: false };
 }
 
 export function brokerName(nodeId: number): string {
@@ -52,6 +64,18 @@ export function serverConfiguration(
   client: ClientAccess,
 ): string {
   const { directory, maxMessageSize } = settings;
+  const limits = NATS_SERVER_LIMITS;
+  const maxPayload = maxPayloadOf(maxMessageSize);
+  const maxPending = Math.max(limits.minPendingBytes, limits.pendingMessages * maxPayload);
+  const jetstream = {
+    store_dir: directory,
+    sync_interval: 'always',
+    max_memory_store: 0,
+    max_file_store: limits.storeBytes,
+    max_buffered_size: maxPending,
+    max_buffered_msgs: limits.queuedMessages,
+    request_queue_limit: limits.queuedMessages,
+  };
   const configuration = {
     server_name: name,
     server_tags: tags,
@@ -60,10 +84,15 @@ export function serverConfiguration(
     log_file: join(directory, 'server.log'),
     logfile_size_limit: 10 * 1024 * 1024,
     logfile_max_num: 2,
-    max_payload: Math.max(MIN_PAYLOAD_BYTES, maxMessageSize + PAYLOAD_MARGIN_BYTES),
-    ...(hasStreams
-      ? { jetstream: { store_dir: directory, sync_interval: 'always', max_memory_store: 0 } }
-      : {}),
+    max_payload: maxPayload,
+    max_pending: maxPending,
+    max_connections: limits.connections,
+    max_control_line: limits.controlLineBytes,
+    write_deadline: `${limits.writeDeadlineMs}ms`,
+    // For clients and routes alike.
+    ping_interval: `${limits.pingIntervalMs}ms`,
+    ping_max: limits.unansweredPings,
+    ...(hasStreams ? { jetstream } : {}),
     accounts: {
       SYS: { users: [{ user: SYSTEM_USER, password: client.password }] },
       GREVY: {
@@ -76,6 +105,10 @@ export function serverConfiguration(
     ...(hasStreams && brokers === 1 ? {} : { cluster: routesOf(settings, brokers) }),
   };
   return `${JSON.stringify(configuration, undefined, 2)}\n`;
+}
+
+export function maxPayloadOf(maxMessageSize: number): number {
+  return Math.max(MIN_PAYLOAD_BYTES, maxMessageSize + PAYLOAD_MARGIN_BYTES);
 }
 
 /** Streams ask for it, so that the replicas of a partition's log are the brokers of the partition. */
@@ -101,6 +134,7 @@ function routesOf(settings: MemberSettings, brokers: number): object {
     listen: hostAndPort(internalApi.host, internalApi.port),
     ...(advertised === undefined ? {} : { cluster_advertise: advertised }),
     pool_size: 3,
+    connect_retries: NATS_SERVER_LIMITS.routeRetries,
     ...(tls === undefined ? {} : { tls: tlsOf(tls) }),
     authorization: { user: CLIENT_USER, password, timeout: 2 },
     routes: [...points, ...fill].map((point) => `nats://${CLIENT_USER}:${password}@${point}`),

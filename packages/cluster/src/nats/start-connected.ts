@@ -1,19 +1,30 @@
-/** The `nats-server` of this process, and the connection to it. */
+/** The `nats-server` of this process, supervised, and the connections to it. */
 import type { Runtime } from '@grevy/protocol';
 import type { NatsConnection } from '@nats-io/transport-node';
 import type { MemberSettings } from '../cluster-settings.js';
 import { CONNECT_PAUSE_MS, CONNECT_TIMEOUT_MS } from '../limits.js';
 import { connectTo } from './connection.js';
 import { NatsServer } from './nats-server.js';
-import type { ClientAccess, ServerRole } from './server-configuration.js';
+import { CLIENT_USER, SYSTEM_USER, type ServerRole } from './server-configuration.js';
+import { isDiskWritable, superviseServer } from './server-supervisor.js';
+import { SystemAccount } from './system-account.js';
 
 export interface ConnectedServer {
-  readonly client: ClientAccess;
+  readonly server: NatsServer;
+  /** It finds the server again after each restart. */
   readonly connection: NatsConnection;
-  /** See `NatsServer.keepStreams`. The connection finds the server again. */
-  keepStreams(isKeeping: boolean): Promise<void>;
-  /** Ends both. */
+  readonly system: SystemAccount;
+  /** Ends the connections and the server. */
   close(): Promise<void>;
+}
+
+export interface StartOptions {
+  /** See `NatsServer.start`; true by default. */
+  readonly isAdmitted?: boolean;
+  /** Is told why the server does not work. */
+  readonly onProblem?: (message: string) => void;
+  /** Called when it was restarted for that reason. */
+  readonly onRestart?: () => void;
 }
 
 /** @throws {ClusterError} NO_SERVER, SERVER_FAILED */
@@ -21,29 +32,49 @@ export async function startConnected(
   settings: MemberSettings,
   role: ServerRole,
   runtime: Runtime,
+  { isAdmitted = true, onProblem = () => undefined, onRestart }: StartOptions = {},
 ): Promise<ConnectedServer> {
-  const server = await NatsServer.start(settings, role, runtime);
-  try {
-    const connection = await connectWhenReady(server, runtime);
-    return {
-      client: server.client,
-      connection,
-      keepStreams: (isKeeping) => server.keepStreams(isKeeping),
-      async close() {
-        await connection.close();
-        await server.stop();
-      },
-    };
-  } catch (error) {
+  const server = await NatsServer.start(settings, role, runtime, isAdmitted);
+  const connections: NatsConnection[] = [];
+  const closed = new AbortController();
+  const connectAs = async (user: string): Promise<NatsConnection> => {
+    const connection = await connectWhenReady(server, runtime, user);
+    connections.push(connection);
+    return connection;
+  };
+  const close = async (): Promise<void> => {
+    closed.abort();
+    await Promise.all(connections.map((connection) => connection.close()));
     await server.stop();
+  };
+  try {
+    const connection = await connectAs(CLIENT_USER);
+    const system = new SystemAccount(await connectAs(SYSTEM_USER));
+    superviseServer(
+      {
+        pid: () => server.pid,
+        healthProblem: () => system.healthProblem(),
+        isDiskWritable: () => isDiskWritable(settings.directory),
+        restart: () => server.restart().then(onRestart),
+      },
+      { runtime, onWaiting: onProblem, closed: closed.signal },
+    );
+    return { server, connection, system, close };
+  } catch (error) {
+    await close();
     throw error;
   }
 }
 
-async function connectWhenReady(server: NatsServer, runtime: Runtime): Promise<NatsConnection> {
+/** @throws {ClusterError} SERVER_FAILED, CLOSED */
+export async function connectWhenReady(
+  server: NatsServer,
+  runtime: Runtime,
+  user = CLIENT_USER,
+): Promise<NatsConnection> {
   for (;;) {
     try {
-      return await connectTo(server.client, { isLasting: true, timeoutMs: CONNECT_TIMEOUT_MS });
+      return await connectTo(server.client, { user, isLasting: true, timeoutMs: CONNECT_TIMEOUT_MS });
     } catch {
       await server.refuseEnded();
       await new Promise<void>((resolve) => runtime.after(CONNECT_PAUSE_MS, resolve));

@@ -1,6 +1,6 @@
 /** What each broker tells the others, several times a second and at each change: who leads which partition. */
 import { isObject } from '../jetstream/jetstream-api.js';
-import type { ClusterShape } from '../partition-distribution.js';
+import { isShape, type ClusterShape } from '../partition-distribution.js';
 
 export type ReplicaRole = 'leader' | 'resigned' | 'follower' | 'failed';
 
@@ -81,12 +81,6 @@ function isBeat(value: unknown): value is NodeBeat {
     Array.isArray(partitions) &&
     partitions.every(isPartitionBeat)
   );
-}
-
-function isShape(value: unknown): boolean {
-  if (!isObject(value)) return false;
-  const { clusterSize, partitionsCount, replicationFactor } = value;
-  return [clusterSize, partitionsCount, replicationFactor].every(Number.isSafeInteger);
 }
 
 function isPartitionBeat(value: unknown): boolean {

@@ -54,10 +54,7 @@ export class NodeIds {
     await new Promise<void>((resolve) => runtime.after(3 * BEAT_MS, resolve));
     const twin = await this.#twinSince(askedMs);
     if (twin === undefined) return;
-    throw new ClusterError(
-      'SETTINGS',
-      `Another broker has node id ${nodeId}: ${twin.address}. Give each broker an id of its own.`,
-    );
+    throw new ClusterError('SETTINGS', duplicateNodeIdMessage(nodeId, twin.address));
   }
 
   async #twinSince(sinceMs: number): Promise<Sighting | undefined> {
@@ -88,6 +85,10 @@ export class NodeIds {
       heard.nodeId === nodeId ? [{ member, address: heard.address, agoMs: nowMs - heard.atMs }] : [],
     );
   }
+}
+
+export function duplicateNodeIdMessage(nodeId: number, address: string): string {
+  return `Another broker has node id ${nodeId}: ${address}. Give each broker an id of its own.`;
 }
 
 function isSighting(value: unknown): value is Sighting {

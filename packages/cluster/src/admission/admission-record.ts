@@ -1,0 +1,35 @@
+/** What the directory of a `nats-server` says about its membership. */
+import { existsSync } from 'node:fs';
+import { readFile, rm } from 'node:fs/promises';
+import { join } from 'node:path';
+import { writeFileAtomically } from '@grevy/broker';
+import { isShape, shapeOf, type ClusterShape } from '../partition-distribution.js';
+
+const RECORD_FILE = 'admitted.json';
+/** Where `nats-server` keeps the voters of its cluster. It bootstraps a new cluster when the file is missing. */
+const VOTERS_FILE = join('jetstream', 'SYS', '_js_', '_meta_', 'peers.idx');
+
+export interface AdmissionRecord {
+  /** Whether the server has run with JetStream in a cluster. */
+  readonly hasData: boolean;
+  /** What that cluster was created with; undefined until the cluster has confirmed it. */
+  readonly createdWith: ClusterShape | undefined;
+}
+
+export async function readAdmissionRecord(directory: string): Promise<AdmissionRecord> {
+  const file = join(directory, RECORD_FILE);
+  if (!existsSync(join(directory, VOTERS_FILE))) {
+    // Without the data it would vouch for whichever cluster comes next.
+    await rm(file, { force: true });
+    return { hasData: false, createdWith: undefined };
+  }
+  // Without a readable record the broker asks the others.
+  const recorded = await readFile(file, 'utf8')
+    .then((text): unknown => JSON.parse(text))
+    .catch(() => undefined);
+  return { hasData: true, createdWith: isShape(recorded) ? recorded : undefined };
+}
+
+export function writeAdmissionRecord(directory: string, createdWith: ClusterShape): Promise<void> {
+  return writeFileAtomically(join(directory, RECORD_FILE), `${JSON.stringify(shapeOf(createdWith))}\n`);
+}

@@ -1,0 +1,96 @@
+/** Finds out which other brokers are running, and answers those that ask. It needs no JetStream. */
+import type { Runtime } from '@grevy/protocol';
+import type { ClusterChannel } from '../cluster-channel.js';
+import { isObject } from '../jetstream/jetstream-api.js';
+import { GONE_AFTER_MS } from '../limits.js';
+import { isShape } from '../partition-distribution.js';
+import { decodeBeat } from '../roles/node-beat.js';
+import type { Candidate, Peer } from './admission-rules.js';
+
+const SUBJECT = 'admission';
+
+interface Sighting {
+  readonly candidate: Candidate;
+  readonly firstMs: number;
+  readonly lastMs: number;
+}
+
+export class PeerDiscovery {
+  /** By member. */
+  readonly #sightings = new Map<string, Sighting>();
+  #stopHeartbeats: (() => void) | undefined;
+
+  /** It answers for as long as the connection lasts. @param own what this broker says of itself at the moment */
+  constructor(
+    private readonly own: () => Candidate,
+    private readonly channel: ClusterChannel,
+    private readonly runtime: Pick<Runtime, 'monotonicMs'>,
+  ) {
+    channel.subscribe(SUBJECT, ({ bytes }) => this.#onAnnouncement(bytes));
+  }
+
+  /** Asks the others to announce themselves. @returns those that were heard recently */
+  poll(): readonly Peer[] {
+    // Brokers of versions without this protocol are known by their heartbeats.
+    this.#stopHeartbeats ??= this.channel.subscribe('beat', ({ bytes }) => this.#onHeartbeat(bytes));
+    this.#announce();
+    const nowMs = this.runtime.monotonicMs();
+    return [...this.#sightings.values()]
+      .filter(({ lastMs }) => nowMs - lastMs < GONE_AFTER_MS)
+      .map(({ candidate, firstMs, lastMs }) => ({ ...candidate, heardForMs: lastMs - firstMs }));
+  }
+
+  stopListening(): void {
+    this.#stopHeartbeats?.();
+    this.#sightings.clear();
+  }
+
+  #announce(): void {
+    this.channel.publish(SUBJECT, Buffer.from(JSON.stringify(this.own())));
+  }
+
+  #onAnnouncement(bytes: Uint8Array): void {
+    const candidate = decodeCandidate(bytes);
+    const own = this.own();
+    if (candidate === undefined || candidate.member === own.member) return;
+    if (own.isWaiting) this.#record(candidate);
+    else if (candidate.isWaiting) this.#announce();
+  }
+
+  #onHeartbeat(bytes: Uint8Array): void {
+    const heartbeat = decodeBeat(bytes);
+    if (heartbeat === undefined) return;
+    const { nodeId, member, shape, host, port, partitions } = heartbeat;
+    // A founder sends heartbeats too, but has no partitions before the cluster exists.
+    const hasData = partitions.length > 0;
+    this.#record({ nodeId, member, shape, address: `${host}:${port}`, hasData, isWaiting: false });
+  }
+
+  #record(candidate: Candidate): void {
+    const lastMs = this.runtime.monotonicMs();
+    const firstMs = this.#sightings.get(candidate.member)?.firstMs ?? lastMs;
+    this.#sightings.set(candidate.member, { candidate, firstMs, lastMs });
+  }
+}
+
+function decodeCandidate(bytes: Uint8Array): Candidate | undefined {
+  try {
+    const value: unknown = JSON.parse(new TextDecoder().decode(bytes));
+    return isCandidate(value) ? value : undefined;
+  } catch {
+    return undefined;
+  }
+}
+
+function isCandidate(value: unknown): value is Candidate {
+  if (!isObject(value)) return false;
+  const { nodeId, member, address, shape, hasData, isWaiting } = value;
+  return (
+    typeof nodeId === 'number' &&
+    typeof member === 'string' &&
+    typeof address === 'string' &&
+    isShape(shape) &&
+    typeof hasData === 'boolean' &&
+    typeof isWaiting === 'boolean'
+  );
+}

@@ -1,0 +1,29 @@
+/** A subscription that is renewed when the server ends it, as it does while a permission forbids it. */
+import type { Timer } from '@grevy/protocol';
+import { SYSTEM_RUNTIME } from '@grevy/runtime';
+import type { Msg, NatsConnection, Subscription } from '@nats-io/transport-node';
+import { RESUBSCRIBE_MS } from '../limits.js';
+
+/** @returns a function that ends it */
+export function subscribeLasting(
+  connection: NatsConnection,
+  subject: string,
+  listener: (message: Msg) => void,
+): () => void {
+  let subscription: Subscription | undefined;
+  let renewal: Timer | undefined;
+  const subscribe = (): void => {
+    if (connection.isClosed()) return;
+    subscription = connection.subscribe(subject, {
+      callback: (error, message) => {
+        if (error === null) listener(message);
+        else renewal = SYSTEM_RUNTIME.after(RESUBSCRIBE_MS, subscribe);
+      },
+    });
+  };
+  subscribe();
+  return () => {
+    renewal?.cancel();
+    subscription?.unsubscribe();
+  };
+}

@@ -1,0 +1,36 @@
+/** Names the setting of NATS behind an error, since its own messages do not. */
+
+/** By `err_code`: https://docs.nats.io/reference/jetstream/errors */
+const JETSTREAM_LIMITS: ReadonlyMap<number, string> = new Map([
+  [10002, "the account's jetstream.max_file"],
+  [10023, 'jetstream.max_file_store of a server'],
+  [10027, "the account's jetstream.max_streams"],
+  [10047, "jetstream.max_file_store of a server, or the account's jetstream.max_file"],
+  [10054, 'max_msg_size of the stream'],
+  [10113, "the account's jetstream.max_bytes_required"],
+  [10158, 'jetstream.max_buffered_size or max_buffered_msgs of a server'],
+]);
+
+/** By the text of a protocol error: https://docs.nats.io/reference/reference-protocols/nats-protocol */
+const CONNECTION_LIMITS: readonly (readonly [RegExp, string])[] = [
+  [/maximum account active connections/i, "the account's limits.max_connections"],
+  [/maximum connections/i, 'max_connections'],
+  [/maximum subscriptions/i, 'max_subscriptions'],
+  [/maximum payload|max_payload/i, 'max_payload'],
+  [/maximum control line/i, 'max_control_line'],
+  [/slow consumer/i, 'max_pending or write_deadline'],
+];
+
+/** Undefined when the error is not about a limit. */
+export function jetStreamLimit(errorCode: number): string | undefined {
+  return JETSTREAM_LIMITS.get(errorCode);
+}
+
+/** Undefined when the error is not about a limit. */
+export function connectionLimit(message: string): string | undefined {
+  return CONNECTION_LIMITS.find(([pattern]) => pattern.test(message))?.[1];
+}
+
+export function withLimit(message: string, limit: string | undefined): string {
+  return limit === undefined ? message : `${message} (the limit of NATS is ${limit})`;
+}

@@ -1,0 +1,17 @@
+/** A periodic check of the `nats-server` beside a broker. */
+import type { WaitingOptions } from '../jetstream/until-answered.js';
+
+/** @param check a failure is left to the next one: the server may be restarting, or electing a leader */
+export function repeatUntilClosed(
+  periodMs: number,
+  { runtime, closed }: Pick<WaitingOptions, 'runtime' | 'closed'>,
+  check: () => Promise<void>,
+): void {
+  if (closed.aborted) return;
+  const run = async (): Promise<void> => {
+    await check().catch(() => undefined);
+    if (!closed.aborted) timer = runtime.after(periodMs, () => void run());
+  };
+  let timer = runtime.after(periodMs, () => void run());
+  closed.addEventListener('abort', () => timer.cancel(), { once: true });
+}

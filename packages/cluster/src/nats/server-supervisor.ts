@@ -1,0 +1,76 @@
+/**
+ * Restarts the `nats-server` beside a broker when it runs but cannot work. After one failed write, as on a disk that was full
+ * for a moment, it stores nothing more until it is restarted.
+ */
+import { rm, writeFile } from 'node:fs/promises';
+import { join } from 'node:path';
+import { DISK_PROBE_BYTES, SERVER_CHECK_PERIOD_MS, UNANSWERED_CHECKS_UNTIL_RESTART } from '../limits.js';
+import type { WaitingOptions } from '../jetstream/until-answered.js';
+import { repeatUntilClosed } from './repeat-until-closed.js';
+
+/** Answers of its health check that stay until a restart. Others, such as a missing leader, pass by themselves. */
+const LASTING_PROBLEM =
+  /write error|apply error|JetStream not enabled|meta layer is not running|no space left|quota exceeded|file too large/i;
+
+export interface SupervisedServer {
+  /** Changes with each start. */
+  pid(): number | undefined;
+  /** Undefined when all is well. @throws when it does not answer */
+  healthProblem(): Promise<string | undefined>;
+  isDiskWritable(): Promise<boolean>;
+  restart(): Promise<void>;
+}
+
+/** Checks periodically, until it is closed. */
+export function superviseServer(server: SupervisedServer, waiting: WaitingOptions): void {
+  /** A server that loads large streams takes long until its first answer. */
+  let answeringPid: number | undefined;
+  let unansweredChecks = 0;
+  let isWaitingForDisk = false;
+
+  const lastingProblem = async (): Promise<string | undefined> => {
+    const pid = server.pid();
+    try {
+      const problem = await server.healthProblem();
+      answeringPid = pid;
+      unansweredChecks = 0;
+      return problem !== undefined && LASTING_PROBLEM.test(problem) ? problem : undefined;
+    } catch {
+      unansweredChecks = pid === answeringPid ? unansweredChecks + 1 : 0;
+      return unansweredChecks >= UNANSWERED_CHECKS_UNTIL_RESTART ? 'it does not answer' : undefined;
+    }
+  };
+
+  repeatUntilClosed(SERVER_CHECK_PERIOD_MS, waiting, async () => {
+    const pid = server.pid();
+    const problem = await lastingProblem();
+    if (problem === undefined) return;
+    // A start on a full disk fails, and takes the routes away that the gateway of this broker still uses.
+    if (!(await server.isDiskWritable())) {
+      if (!isWaitingForDisk) {
+        waiting.onWaiting(
+          `nats-server cannot store (${problem}). It is restarted when the disk has free space.`,
+        );
+      }
+      isWaitingForDisk = true;
+      return;
+    }
+    isWaitingForDisk = false;
+    if (server.pid() !== pid) return;
+    waiting.onWaiting(`Restarting nats-server: ${problem}.`);
+    await server.restart();
+  });
+}
+
+/** Tries it, since free blocks say nothing about quotas and inodes. */
+export async function isDiskWritable(directory: string): Promise<boolean> {
+  const file = join(directory, 'disk-probe');
+  try {
+    await writeFile(file, new Uint8Array(DISK_PROBE_BYTES), { flush: true });
+    return true;
+  } catch {
+    return false;
+  } finally {
+    await rm(file, { force: true });
+  }
+}

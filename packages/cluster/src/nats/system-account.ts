@@ -1,0 +1,47 @@
+/** Requests that only the system user may send to NATS. */
+import type { NatsConnection } from '@nats-io/transport-node';
+import { isObject, readAnswer, type JsonObject } from '../jetstream/jetstream-api.js';
+import { REQUEST_TIMEOUT_MS, SYSTEM_REQUEST_TIMEOUT_MS } from '../limits.js';
+
+export class SystemAccount {
+  constructor(private readonly connection: NatsConnection) {}
+
+  /** @throws when nobody answers in time */
+  async request(subject: string, body: JsonObject): Promise<Uint8Array> {
+    const options = { timeout: SYSTEM_REQUEST_TIMEOUT_MS };
+    return (await this.connection.request(subject, JSON.stringify(body), options)).data;
+  }
+
+  /** @throws when it does not answer in time */
+  async askOwnServer(report: 'HEALTHZ' | 'VARZ'): Promise<JsonObject> {
+    const serverId = this.connection.info?.server_id;
+    if (serverId === undefined) throw new Error('nats-server is not connected');
+    const { data } = readAnswer(await this.request(`$SYS.REQ.SERVER.${serverId}.${report}`, {}));
+    if (!isObject(data)) throw new Error(`nats-server answers ${report} without a report`);
+    return data;
+  }
+
+  /** The reports of the servers that answer in time. */
+  async askAllServers(report: 'VARZ'): Promise<readonly JsonObject[]> {
+    const options = { maxWait: REQUEST_TIMEOUT_MS };
+    const reports: unknown[] = [];
+    for await (const { data } of await this.connection.requestMany(
+      `$SYS.REQ.SERVER.PING.${report}`,
+      '{}',
+      options,
+    )) {
+      reports.push(readAnswer(data)['data']);
+    }
+    return reports.filter(isObject);
+  }
+
+  /**
+   * The server's own health check, which rolling updates of NATS go by.
+   * @returns undefined when all is well
+   * @throws when it does not answer in time
+   */
+  async healthProblem(): Promise<string | undefined> {
+    const { status, error } = await this.askOwnServer('HEALTHZ');
+    return status === 'ok' ? undefined : String(error ?? status);
+  }
+}

@@ -1,0 +1,89 @@
+/** Who may start JetStream, and so become a voter. */
+import { expect, test } from 'vitest';
+import { admissionVerdict, type Observations, type Peer } from '../../src/admission/admission-rules.js';
+
+const THREE = { clusterSize: 3, partitionsCount: 2, replicationFactor: 3 };
+const FOUR = { ...THREE, clusterSize: 4 };
+const SOON = { sinceStartMs: 1000, sinceContactMs: 1000 };
+const LATER = { sinceStartMs: 60_000, sinceContactMs: 60_000 };
+
+function broker(nodeId: number, change: Partial<Peer> = {}): Peer {
+  const identity = { nodeId, member: `m${nodeId}`, address: `host-${nodeId}:26502` };
+  return { ...identity, shape: THREE, hasData: false, isWaiting: true, heardForMs: 1000, ...change };
+}
+
+const member = (nodeId: number) => broker(nodeId, { hasData: true, isWaiting: false });
+
+function verdict(own: Peer, observations: Partial<Observations>) {
+  return admissionVerdict(own, { peers: [], createdWith: undefined, ...SOON, ...observations });
+}
+
+test('empty brokers found a cluster only when all of them are there', () => {
+  expect(verdict(broker(0), { peers: [broker(1), broker(2)] })).toEqual({ kind: 'found' });
+  expect(verdict(broker(0), { peers: [broker(1)], ...LATER })).toEqual({
+    kind: 'wait',
+    reason: 'broker 2 does not answer; the first start of a cluster needs all 3 brokers',
+  });
+});
+
+test('an empty broker never founds a cluster when another one has data', () => {
+  expect(verdict(broker(0), { peers: [broker(1), member(2)] })).toEqual({ kind: 'join' });
+  expect(verdict(broker(0), { peers: [broker(1), broker(2)], createdWith: THREE })).toEqual({ kind: 'join' });
+});
+
+test.each([FOUR, { ...THREE, partitionsCount: 3 }, { ...THREE, replicationFactor: 1 }])(
+  'a broker configured with %j is refused as soon as a replica answers',
+  (shape) => {
+    expect(verdict(broker(2, { shape }), { createdWith: THREE, sinceContactMs: 0 })).toEqual({
+      kind: 'refuse',
+      reason: expect.stringContaining('created with 2 partitions, 3 brokers and replication factor 3'),
+    });
+  },
+);
+
+test.each([false, true])('a fourth broker (with data: %s) is outvoted when no replica answers', (hasData) => {
+  const fourth = broker(3, { shape: FOUR, hasData });
+  const peers = [broker(0), broker(1)];
+
+  expect(verdict(fourth, { peers }).kind).toBe('wait');
+  expect(verdict(fourth, { peers, ...LATER })).toEqual({
+    kind: 'refuse',
+    reason: expect.stringContaining('Most brokers are configured with 2 partitions, 3 brokers'),
+  });
+});
+
+test('a misconfigured broker neither holds up a first start that does not need it, nor ends the others', () => {
+  const wrong = { shape: FOUR };
+
+  expect(verdict(broker(0), { peers: [broker(1), broker(2), broker(3, wrong)] }).kind).toBe('found');
+  expect(verdict(broker(0), { peers: [broker(2, wrong)], ...LATER })).toEqual({
+    kind: 'wait',
+    reason: expect.stringContaining('broker 2 is configured with 2 partitions, 4 brokers'),
+  });
+});
+
+test('a broker with data of an older version starts with a majority, or alone after a while', () => {
+  const own = broker(0, { hasData: true });
+
+  expect(verdict(own, { peers: [broker(1, { hasData: true })] }).kind).toBe('join');
+  expect(verdict(own, { sinceContactMs: 0 }).kind).toBe('wait');
+  expect(verdict(own, { ...LATER, sinceContactMs: 0 }).kind).toBe('join');
+});
+
+test('a running broker keeps its node id, but the last message of a predecessor only delays', () => {
+  const own = broker(1, { member: 'a' });
+
+  expect(verdict(own, { createdWith: THREE, sinceContactMs: 0 }).kind).toBe('wait');
+  expect(verdict(own, { createdWith: THREE, peers: [{ ...member(1), heardForMs: 0 }] }).kind).toBe('wait');
+  expect(verdict(own, { createdWith: THREE, peers: [member(1)] })).toEqual({
+    kind: 'refuse',
+    reason: 'Another broker has node id 1: host-1:26502. Give each broker an id of its own.',
+  });
+});
+
+test('of two waiting brokers with one node id, exactly one is refused', () => {
+  const [first, second] = [broker(1, { member: 'a' }), broker(1, { member: 'b' })];
+
+  expect(verdict(first, { peers: [second] }).kind).toBe('wait');
+  expect(verdict(second, { peers: [first] }).kind).toBe('refuse');
+});
