@@ -1,4 +1,4 @@
-/** Tells the operator what happens to the connection to NATS, which recovers by itself. */
+/** Tells the operator what happens to the connection to an existing NATS, which recovers by itself. */
 import type { NatsConnection } from '@nats-io/transport-node';
 import type { WaitingOptions } from '../jetstream/until-answered.js';
 import { WAITING_LINE_MS } from '../limits.js';
@@ -29,7 +29,6 @@ export async function logConnection(
 ): Promise<void> {
   const log = throttledLog(logging);
   for await (const status of connection.status()) {
-    if (status.type === 'staleConnection') log('The NATS server does not answer pings.');
     if (status.type === 'disconnect' && !connection.isClosed())
       log('The connection to NATS is lost. Reconnecting.');
     if (status.type === 'reconnect') log(problemOfServer() ?? `Reconnected to NATS at ${status.server}.`);

@@ -13,7 +13,7 @@ const LASTING_PROBLEM =
   /write error|apply error|JetStream not enabled|meta layer is not running|no space left|quota exceeded|file too large/i;
 
 export interface SupervisedServer {
-  /** Changes with each start. */
+  /** Changes with each start; undefined while it is being stopped. */
   pid(): number | undefined;
   /** Undefined when all is well. @throws when it does not answer */
   healthProblem(): Promise<string | undefined>;
@@ -43,6 +43,7 @@ export function superviseServer(server: SupervisedServer, waiting: WaitingOption
 
   repeatUntilClosed(SERVER_CHECK_PERIOD_MS, waiting, async () => {
     const pid = server.pid();
+    if (pid === undefined) return;
     const problem = await lastingProblem();
     if (problem === undefined) return;
     // A start on a full disk fails, and takes the routes away that the gateway of this broker still uses.
