@@ -4,7 +4,8 @@ import { defineConfig } from 'vitest/config';
 const TESTS = 'packages/**/test/**/*';
 
 const EVERY_TIER = {
-  exclude: ['**/node_modules/**', '**/dist/**'],
+  // The tests of the template and the examples run in the projects that are made of them.
+  exclude: ['**/node_modules/**', '**/dist/**', 'packages/grevy/{template,examples}/**'],
   setupFiles: ['test-setup/property-seed.ts'],
   testTimeout: 30_000,
   hookTimeout: 60_000,
