@@ -7,6 +7,8 @@ export interface Identified {
   readonly tenants?: readonly string[] | undefined;
   /** Its name, for the records of its commands; undefined if nobody needs to say it. */
   readonly sender?: Sender | undefined;
+  /** From when on its token is no longer accepted, in epoch milliseconds; undefined without a token. */
+  readonly expiresAtMs?: number | undefined;
 }
 
 export interface Caller extends Identified {

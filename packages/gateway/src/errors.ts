@@ -195,6 +195,11 @@ export function bearerTokenInvalid(): GrpcError {
   return unauthenticated('Failed to parse bearer token, see cause for details');
 }
 
+/** Ends a stream whose token has expired. Clients open it again with a new one. */
+export function bearerTokenExpired(): GrpcError {
+  return unauthenticated('The bearer token of this stream has expired');
+}
+
 export function tenantsNotProvided(): GrpcError {
   return unauthenticated('Expected Identity to provide authorized tenants, see cause for details');
 }

@@ -2,7 +2,6 @@
  * The service `gateway_protocol.Gateway`: every call as a method of the transport. What all calls share happens here:
  * authentication, roles, decoding, the answer while the gateway closes, and errors that nobody foresaw.
  */
-import type { Runtime } from '@grevy/protocol';
 import type { AuthenticationSettings } from './auth/authentication-settings.js';
 import { bearerTokenOf, claimsOf } from './auth/claims.js';
 import { refusalOfRole } from './auth/roles.js';
@@ -26,7 +25,6 @@ export interface GatewayServices extends RpcServices, StreamingServices {
   readonly logger: Logger;
   /** Is told about the calls of callers that are known. */
   readonly observer: GatewayObserver | undefined;
-  readonly runtime: Runtime;
   /** Whether the gateway takes no more calls. */
   readonly closing: boolean;
 }
@@ -146,13 +144,15 @@ function checkRole(
 class CallerOf implements Caller {
   readonly tenants;
   readonly sender;
+  readonly expiresAtMs;
 
   constructor(
     private readonly call: ServerCall,
-    { tenants, sender }: Identified,
+    { tenants, sender, expiresAtMs }: Identified,
   ) {
     this.tenants = tenants;
     this.sender = sender;
+    this.expiresAtMs = expiresAtMs;
   }
 
   get gone(): boolean {

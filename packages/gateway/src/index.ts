@@ -8,6 +8,7 @@ export {
 } from './auth/authentication-settings.js';
 export { bearerTokenOf, claimsOf, senderOf } from './auth/claims.js';
 export { refusalOfRole, type Role, roleOf, type RoleSettings } from './auth/roles.js';
+export { onTokenExpiry } from './auth/token-expiry.js';
 export type { Authenticate, Caller, Identified } from './caller.js';
 export { type ConnectionSettings, DEFAULT_CONNECTION_SETTINGS } from './connection-settings.js';
 export {

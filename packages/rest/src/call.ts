@@ -33,6 +33,8 @@ export interface CallOrigin {
   readonly tenants: readonly string[] | undefined;
   /** Its name, for the records of its commands. */
   readonly sender: Sender | undefined;
+  /** From when on its token is no longer accepted, in epoch milliseconds; undefined without a token. */
+  readonly expiresAtMs: number | undefined;
   /** Undefined when the server has none. */
   readonly signIn: SignIn | undefined;
   /** What the request wants to see. */
@@ -59,6 +61,10 @@ export class Call implements Caller {
 
   get sender(): Sender | undefined {
     return this.origin.sender;
+  }
+
+  get expiresAtMs(): number | undefined {
+    return this.origin.expiresAtMs;
   }
 
   get signIn(): SignIn | undefined {
@@ -122,6 +128,12 @@ export class Call implements Caller {
     if (!asked.isEmpty && !(await asked.shownBy(readModel, POSITION_TIMEOUT_MS))) throw notShownInTime(asked);
     if (!followed.isEmpty) await followed.shownBy(readModel, FOLLOW_UP_TIMEOUT_MS);
     return readModel;
+  }
+
+  /** The same without masks, for searches by what the request itself has sent. Its rows must not reach the caller. */
+  async unmaskedReadModel(): Promise<ReadModel> {
+    const readModel = await this.readModel();
+    return this.services.unmaskedReadModel ?? readModel;
   }
 
   /** The read model when it shows everything that has happened in an instance up to now. */

@@ -113,3 +113,15 @@ export const ISSUER_TIMEOUT_S = 10;
 
 /** A token is replaced so long before it expires, in ms: it has to last for the request that it comes with. */
 export const TOKEN_RENEWAL_MS = 10_000;
+
+/** A browser reopens an event stream this soon after its token has expired, so that its page does not look offline. */
+export const EVENT_RECONNECT_MS = 500;
+
+/** Shorter strings and numbers of masked variables are not looked for in other texts, where they appear by chance. */
+export const MIN_MASKED_VALUE_LENGTH = 3;
+
+/** Up to this length, such a value is recognized only where it stands as a whole word. */
+export const MAX_MASKED_WORD_LENGTH = 5;
+
+/** A longer value is recognized by this many of its first characters, since messages shorten what they quote. */
+export const MASKED_PREFIX_LENGTH = 16;

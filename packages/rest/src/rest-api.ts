@@ -46,6 +46,7 @@ export async function startRestApi(options: RestApiOptions): Promise<RestApi> {
   const services: RestServices = {
     gateway,
     readModel,
+    unmaskedReadModel: options.readModel,
     news,
     sharedAnswers: news && new SharedAnswers(news, runtime),
     runtime,

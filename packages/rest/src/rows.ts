@@ -62,7 +62,7 @@ function matches(row: Row, filter: Filter): boolean {
   }
 }
 
-function holds(value: Json, comparison: Comparison): boolean {
+export function holds(value: Json, comparison: Comparison): boolean {
   switch (comparison.operator) {
     case '$eq':
       return value === comparison.value;

@@ -82,6 +82,10 @@ export class JobStream {
   }
 }
 
+/** The stream has lasted as long as the worker wanted, or as long as its token was valid. */
 function isEndOfLife(error: unknown): boolean {
-  return error instanceof GatewayError && error.code === 'DEADLINE_EXCEEDED';
+  if (!(error instanceof GatewayError)) return false;
+  const hasTokenExpired =
+    error.code === 'UNAUTHENTICATED' && error.message.includes('of this stream has expired');
+  return error.code === 'DEADLINE_EXCEEDED' || hasTokenExpired;
 }

@@ -63,10 +63,11 @@ export function identityAuthentication(
     const token = bearerTokenOf(authorization);
     const claims = await claimsOf(token);
     const sender = senderOf(claims);
-    if (!multiTenancyEnabled) return { sender };
+    const expiresAtMs = (claims.exp ?? 0) * 1000 + settings.clockSkewMs;
+    if (!multiTenancyEnabled) return { sender, expiresAtMs };
     const tenants = await tenantsOf(token, claims);
     if (tenants === undefined) throw tenantsNotProvided();
-    return { tenants, sender };
+    return { tenants, sender, expiresAtMs };
   };
 }
 

@@ -10,6 +10,8 @@ import type { PollRequest } from './poll.js';
 export interface SeenWorker {
   readonly jobType: string;
   readonly worker: string;
+  /** Whose jobs it has asked for. */
+  readonly tenantIds: readonly string[];
   /** Epoch milliseconds of its last request. */
   readonly lastAskedMs: number;
   /** Until when that request waits for jobs, in epoch milliseconds, unless it gets some earlier. */
@@ -20,21 +22,27 @@ export class SeenWorkers {
   /** In the order of the last request. */
   readonly #seen = new Map<string, SeenWorker>();
 
-  asked({ jobType, worker, waitMs }: PollRequest, nowMs: number): void {
-    this.add({ jobType, worker, lastAskedMs: nowMs, waitsUntilMs: nowMs + waitMs });
+  asked({ jobType, worker, tenantIds, waitMs }: PollRequest, nowMs: number): void {
+    this.add({ jobType, worker, tenantIds, lastAskedMs: nowMs, waitsUntilMs: nowMs + waitMs });
   }
 
   /** Another gateway has seen it. */
   add(seen: SeenWorker): void {
-    const identity = JSON.stringify([seen.jobType, seen.worker]);
+    const identity = JSON.stringify([seen.jobType, seen.worker, seen.tenantIds]);
     this.#seen.delete(identity);
     this.#seen.set(identity, seen);
     const [oldest] = this.#seen.keys();
     if (oldest !== undefined && this.#seen.size > MAX_SEEN_WORKERS) this.#seen.delete(oldest);
   }
 
-  /** The one that asked last comes last. */
-  all(): readonly SeenWorker[] {
-    return [...this.#seen.values()];
+  /**
+   * The workers of these tenants; the one that asked last comes last.
+   * @param tenantIds undefined for all
+   */
+  of(tenantIds: readonly string[] | undefined): readonly SeenWorker[] {
+    const all = [...this.#seen.values()];
+    return tenantIds === undefined
+      ? all
+      : all.filter((seen) => seen.tenantIds.some((id) => tenantIds.includes(id)));
   }
 }

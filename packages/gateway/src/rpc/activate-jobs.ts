@@ -1,11 +1,12 @@
 /** ActivateJobs: gives a worker jobs of a type, and waits for them if there are none (long polling). */
+import { tokenTimeLeftMs } from '../auth/token-expiry.js';
 import { type Int64, durationMs } from '../grpc/int64.js';
 import type { GatewaySettings } from '../settings.js';
 import type { ServerStreamingRpc } from './server-streaming-rpc.js';
 
 export const activateJobs: ServerStreamingRpc<'ActivateJobs'> = {
   name: 'ActivateJobs',
-  handle: (request, responses, caller, { longPolling, tenants, settings }) => {
+  handle: (request, responses, caller, { longPolling, tenants, settings, runtime }) => {
     const tenantIds = tenants.listOfRequest('ActivateJobs', request.tenantIds, caller);
     const stop = longPolling.serve({
       request: {
@@ -16,7 +17,7 @@ export const activateJobs: ServerStreamingRpc<'ActivateJobs'> = {
         fetchVariables: request.fetchVariable,
         tenantIds,
         authorizedTenants: tenants.authorizedFor(caller),
-        waitMs: waitMs(request.requestTimeout, settings),
+        waitMs: Math.min(waitMs(request.requestTimeout, settings), tokenTimeLeftMs(caller, runtime)),
       },
       client: responses,
     });

@@ -3,6 +3,7 @@
  * nothing comes in time the client gets DEADLINE_EXCEEDED, and the instance goes on.
  */
 import { NO_KEY } from '@grevy/protocol';
+import { tokenTimeLeftMs } from '../auth/token-expiry.js';
 import { durationMs, int64OfKey, operationReferenceOf } from '../grpc/int64.js';
 import type { CreateProcessInstanceRequest } from '../grpc/messages.js';
 import { MAX_TIMER_MS } from '../limits.js';
@@ -22,7 +23,7 @@ const EMPTY_REQUEST: CreateProcessInstanceRequest = {
 
 export const createProcessInstanceWithResult: UnaryRpc<'CreateProcessInstanceWithResult'> = {
   name: 'CreateProcessInstanceWithResult',
-  handle: async (request, caller, { commands, tenants, settings }) => {
+  handle: async (request, caller, { commands, tenants, settings, runtime }) => {
     const creation = request.request ?? EMPTY_REQUEST;
     const value = creationOf(
       'CreateProcessInstanceWithResult',
@@ -33,6 +34,8 @@ export const createProcessInstanceWithResult: UnaryRpc<'CreateProcessInstanceWit
       tenants,
     );
     const requestedMs = durationMs(request.requestTimeout);
+    // It gets the time of an ordinary call even with a token about to expire: the client cannot safely send it again.
+    const allowedMs = Math.max(tokenTimeLeftMs(caller, runtime), settings.requestTimeoutMs);
     const { value: result } = await commands.create(
       'PROCESS_INSTANCE_RESULT',
       {
@@ -43,7 +46,7 @@ export const createProcessInstanceWithResult: UnaryRpc<'CreateProcessInstanceWit
         operationReference: operationReferenceOf(creation),
       },
       caller,
-      requestedMs > 0 ? Math.min(requestedMs, MAX_TIMER_MS) : settings.requestTimeoutMs,
+      requestedMs > 0 ? Math.min(requestedMs, allowedMs, MAX_TIMER_MS) : settings.requestTimeoutMs,
     );
     return {
       processDefinitionKey: int64OfKey(result.processDefinitionKey),

@@ -1,4 +1,5 @@
 /** What every server-streaming call of the gateway is made of. */
+import type { Runtime } from '@grevy/protocol';
 import type { Caller } from '../caller.js';
 import type { ServerStreamingCalls } from '../grpc/messages.js';
 import type { GrpcError } from '../grpc/status.js';
@@ -13,6 +14,7 @@ export interface StreamingServices {
   readonly jobStreams: ClientJobStreams;
   readonly tenants: Tenants;
   readonly settings: GatewaySettings;
+  readonly runtime: Runtime;
 }
 
 /** The client's end of a stream of responses. */

@@ -1,16 +1,21 @@
-/** StreamActivatedJobs: pushes jobs to a worker as they become available, until the worker leaves. */
-import { streamTimeoutInvalid, streamTypeBlank } from '../errors.js';
+/** StreamActivatedJobs: pushes jobs to a worker as they become available, until the worker leaves or its token expires. */
+import { onTokenExpiry } from '../auth/token-expiry.js';
+import { bearerTokenExpired, streamTimeoutInvalid, streamTypeBlank } from '../errors.js';
 import { durationMs, int64Text } from '../grpc/int64.js';
 import type { ActivatedJob } from '../grpc/messages.js';
 import type { Deliveries, ServerStreamingRpc } from './server-streaming-rpc.js';
 
 export const streamActivatedJobs: ServerStreamingRpc<'StreamActivatedJobs', Deliveries<ActivatedJob>> = {
   name: 'StreamActivatedJobs',
-  handle: (request, responses, caller, { jobStreams, tenants }) => {
+  handle: (request, responses, caller, { jobStreams, tenants, runtime }) => {
     const tenantIds = tenants.listOfRequest('StreamActivatedJobs', request.tenantIds, caller);
     if (request.type.trim() === '') throw streamTypeBlank();
     const timeoutMs = durationMs(request.timeout);
     if (timeoutMs < 1) throw streamTimeoutInvalid(int64Text(request.timeout));
+    const cancelExpiry = onTokenExpiry(caller, runtime, () => {
+      stop();
+      responses.fail(bearerTokenExpired());
+    });
     const stop = jobStreams.serve(
       {
         jobType: request.type,
@@ -27,9 +32,15 @@ export const streamActivatedJobs: ServerStreamingRpc<'StreamActivatedJobs', Deli
           return responses.unreadBytes;
         },
         deliver: (job) => responses.deliver(job),
-        fail: (error) => responses.fail(error),
+        fail: (error) => {
+          cancelExpiry();
+          responses.fail(error);
+        },
       },
     );
-    responses.onGone(stop);
+    responses.onGone(() => {
+      cancelExpiry();
+      stop();
+    });
   },
 };

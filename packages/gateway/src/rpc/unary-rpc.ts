@@ -1,5 +1,5 @@
 /** What every unary call of the gateway is made of: one function from request to response. */
-import type { Bus } from '@grevy/protocol';
+import type { Bus, Runtime } from '@grevy/protocol';
 import type { Caller } from '../caller.js';
 import type { UnaryCalls } from '../grpc/messages.js';
 import type { CommandSender } from '../routing/command-sender.js';
@@ -14,6 +14,7 @@ export interface RpcServices {
   readonly commands: CommandSender;
   readonly tenants: Tenants;
   readonly settings: GatewaySettings;
+  readonly runtime: Runtime;
 }
 
 export interface UnaryRpc<N extends keyof UnaryCalls> {

@@ -115,6 +115,14 @@ const MERGING: Merging = {
   },
   'variable-changes': (question, parts) =>
     parts.ofKey(question.variableKey).readModel.ask('variable-changes', question),
+  'variable-values': async (question, parts) => {
+    const answers = parts.all.map((part) => {
+      const processInstanceKeys = question.processInstanceKeys.filter((key) => parts.ofKey(key) === part);
+      if (processInstanceKeys.length === 0) return Promise.resolve([]);
+      return part.readModel.ask('variable-values', { ...question, processInstanceKeys });
+    });
+    return (await Promise.all(answers)).flat();
+  },
   'waiting-reasons': (question, parts) => ofInstance('waiting-reasons', question, parts),
 };
 

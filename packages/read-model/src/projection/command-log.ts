@@ -21,6 +21,12 @@ const COMMANDS_OF_PEOPLE: ReadonlySet<string> = new Set([
 const tenantOfInstance = (key: string) =>
   `(SELECT p.tenantId FROM processInstances i JOIN processes p ON p.id = i.process WHERE i.key = ${key})`;
 
+const TENANT_OF_PROCESS = 'SELECT tenantId FROM processes WHERE id = ?';
+const TENANT_OF_RESOURCE = `
+  SELECT tenantId FROM (
+    SELECT key, tenantId FROM definitions JOIN processes p ON p.id = process
+    UNION ALL SELECT key, tenantId FROM decisionRequirements UNION ALL SELECT key, tenantId FROM forms) WHERE key = ?`;
+
 export class CommandLog {
   /** Positions of commands without a result. */
   readonly #pending: Set<number>;
@@ -45,18 +51,19 @@ export class CommandLog {
     if (command.sourceRecordPosition > 0) return;
     if (!COMMANDS_OF_PEOPLE.has(`${command.valueType} ${command.intent}`)) return;
     this.#pending.add(command.position);
+    const { instance, tenantId } = this.#placeOf(command);
     this.tables.statements.add(
       `INSERT OR REPLACE INTO commands
        (partition, position, sentMs, valueType, intent, target, instance, tenantId, actor, result)
-       VALUES (?1, ?2, ?3, ?4, ?5, ?6, ?7, coalesce(${tenantOfInstance('?7')}, ?8), ?9, 0)`,
+       VALUES (?1, ?2, ?3, ?4, ?5, ?6, ?7, ?8, ?9, 0)`,
       command.partitionId,
       command.position,
       command.timestamp,
       command.valueType,
       command.intent,
       keyOrNull(command.key),
-      this.#instanceOf(command),
-      'tenantId' in command.value ? command.value.tenantId : null,
+      instance,
+      tenantId,
       senderOf(this.tables, command),
     );
   }
@@ -69,10 +76,42 @@ export class CommandLog {
       COMMAND_RESULTS.indexOf(isRejected ? 'REJECTED' : 'DONE'),
       isRejected ? record.rejectionType : null,
       isRejected ? record.rejectionReason : null,
-      this.#instanceOf(record),
+      isRejected ? null : this.#instanceOf(record),
       record.partitionId,
       record.sourceRecordPosition,
     );
+  }
+
+  /**
+   * Whose history a command belongs to. One that names something of a foreign tenant, or nothing that exists, stays with
+   * its sender: that tenant must not learn the sender's name, nor the sender which instance a key belongs to.
+   */
+  #placeOf(command: AnyRecord): { readonly instance: number | null; readonly tenantId: string | null } {
+    const { authorizedTenants } = command;
+    const ofSender = authorizedTenants.length === 1 ? (authorizedTenants[0] ?? null) : null;
+    if (command.valueType === 'DEPLOYMENT' || command.valueType === 'SIGNAL') {
+      return { instance: null, tenantId: command.value.tenantId };
+    }
+    if (command.valueType === 'RESOURCE_DELETION') {
+      const { resourceKey } = command.value;
+      const owner = this.#tenantBy(TENANT_OF_RESOURCE, resourceKey);
+      // The copy for another partition has the key of its distribution, and does not carry the tenants of the sender.
+      const isCopy = command.key > 0 && command.key !== resourceKey;
+      const isOwn = isCopy || (owner !== null && authorizedTenants.includes(owner));
+      return { instance: null, tenantId: isOwn ? owner : ofSender };
+    }
+    const instance = this.#instanceOf(command);
+    const process = instance === null ? undefined : this.tables.processInstances.find(instance)?.process;
+    const owner = process === undefined ? null : this.#tenantBy(TENANT_OF_PROCESS, process);
+    if (owner === null) return { instance, tenantId: ofSender };
+    return authorizedTenants.includes(owner)
+      ? { instance, tenantId: owner }
+      : { instance: null, tenantId: ofSender };
+  }
+
+  #tenantBy(query: string, key: number): string | null {
+    const tenantId = this.tables.database.prepare(query).get(key)?.['tenantId'];
+    return typeof tenantId === 'string' ? tenantId : null;
   }
 
   /** The process instance that a command names, directly or by one of its parts. */

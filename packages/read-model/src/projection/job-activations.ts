@@ -1,6 +1,11 @@
 /** When a job of each type was last handed to a worker. */
 import type { Database, Statement } from '../storage/sqlite.js';
 
+/** Activations are noted twice: under the job type for all tenants, and under this name for the tenant of the job. */
+export function typeWithinTenant(type: string, tenantId: string): string {
+  return JSON.stringify([tenantId, type]);
+}
+
 export class JobActivations {
   readonly #latestMs = new Map<number, number>();
   readonly #note: Statement;

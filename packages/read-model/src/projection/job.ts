@@ -3,6 +3,7 @@ import { NO_CATCH_EVENT_FOUND, type ValueOf } from '@grevy/protocol';
 import { MAX_FAILURE_MESSAGE_LENGTH } from '../limits.js';
 import type { JobRow } from '../storage/rows.js';
 import { JOB_STATES, JobPhase, type JobState } from '../storage/states.js';
+import { typeWithinTenant } from './job-activations.js';
 import type { Tables } from './tables.js';
 import type { Told } from './told.js';
 
@@ -85,6 +86,7 @@ export function applyJobBatch(tables: Tables, event: Told<'JOB_BATCH'>): void {
     const activated = value.jobs[index];
     const job = tables.jobs.find(key);
     if (job === undefined || activated === undefined) return;
+    tables.jobActivations.add(tables.names.idOf(typeWithinTenant(value.type, activated.tenantId)), timestamp);
     tables.changes.touch(activated.processInstanceKey, activated.processDefinitionKey);
     tables.jobs.change(job, {
       phase: JobPhase.ACTIVATED,

@@ -23,6 +23,7 @@ import { sequenceFlows } from './sequence-flows.js';
 import { startForm } from './start-form.js';
 import { usage } from './usage.js';
 import { variableChanges } from './variable-changes.js';
+import { variableValues } from './variable-values.js';
 import { waitingReasons } from './waiting-reasons.js';
 
 type Answering = {
@@ -57,6 +58,7 @@ const ANSWERING: Answering = {
   'start-form': startForm,
   usage,
   'variable-changes': variableChanges,
+  'variable-values': variableValues,
   'waiting-reasons': waitingReasons,
 };
 

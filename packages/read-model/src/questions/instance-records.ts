@@ -23,7 +23,7 @@ export interface InstanceRecords {
 
 const INSTANCES = `
   WITH RECURSIVE called (key) AS (VALUES (?) UNION SELECT i.key FROM called JOIN processInstances i ON i.parent = called.key)
-  SELECT i.*, processId, version, resourceName, content
+  SELECT i.*, processId, tenantId, version, resourceName, content
   FROM called CROSS JOIN processInstances i ON i.key = called.key JOIN processes p ON p.id = i.process
   LEFT JOIN definitions d ON d.key = i.definition LEFT JOIN resources r ON r.key = i.definition ORDER BY i.key`;
 
@@ -33,7 +33,8 @@ const DECISIONS = `
 
 const FORMS = `
   SELECT f.key, formId, version, resourceName, content FROM forms f JOIN resources r ON r.key = f.key
-  WHERE NOT EXISTS (SELECT 1 FROM forms newer WHERE newer.formId = f.formId AND newer.version > f.version)`;
+  WHERE f.tenantId = ? AND NOT EXISTS (
+    SELECT 1 FROM forms newer WHERE newer.formId = f.formId AND newer.tenantId = f.tenantId AND newer.version > f.version)`;
 
 export function instanceRecords(
   database: Database,
@@ -76,7 +77,7 @@ class Files {
     const resource = contentOf(row);
     const value = { ...process, resourceName: String(row['resourceName']), resource };
     this.list.add({ ...FILE, key: processDefinitionKey, valueType: 'PROCESS', intent: 'CREATED', value });
-    this.#tellForms(Buffer.from(resource).toString());
+    this.#tellForms(Buffer.from(resource).toString(), String(row['tenantId']));
     const events = awaitedEvents(resource);
     this.#events.set(processDefinitionKey, events);
     return events;
@@ -98,9 +99,9 @@ class Files {
     }
   }
 
-  /** Those that the process names. */
-  #tellForms(xml: string): void {
-    for (const row of this.database.prepare(FORMS).all()) {
+  /** Those that the process names. Other tenants may have forms with the same ids. */
+  #tellForms(xml: string, tenantId: string): void {
+    for (const row of this.database.prepare(FORMS).all(tenantId)) {
       const formId = String(row['formId']);
       if (!xml.includes(`"${formId}"`) || this.#isTold(row)) continue;
       const value = {

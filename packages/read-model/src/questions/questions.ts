@@ -21,6 +21,7 @@ import type { SequenceFlowsQuestion, TakenFlow } from './sequence-flows.js';
 import type { StartForm, StartFormQuestion } from './start-form.js';
 import type { TenantUsage, UsageQuestion } from './usage.js';
 import type { VariableChange, VariableChangesQuestion } from './variable-changes.js';
+import type { VariableValues, VariableValuesQuestion } from './variable-values.js';
 import type { WaitingPlace, WaitingReasonsQuestion } from './waiting-reasons.js';
 
 interface Asked<Question, Answer> {
@@ -54,5 +55,6 @@ export interface Questions {
   readonly 'start-form': Asked<StartFormQuestion, StartForm>;
   readonly usage: Asked<UsageQuestion, readonly TenantUsage[]>;
   readonly 'variable-changes': Asked<VariableChangesQuestion, readonly VariableChange[]>;
+  readonly 'variable-values': Asked<VariableValuesQuestion, readonly VariableValues[]>;
   readonly 'waiting-reasons': Asked<WaitingReasonsQuestion, readonly WaitingPlace[]>;
 }

@@ -1,25 +1,26 @@
-/** Names of variables whose values are nobody's business. */
+/** The names of the variables whose values the API does not show. */
 
-/** What stands in place of a value, as JSON text. */
-export const HIDDEN = '"(hidden)"';
+/** What stands in place of a value within a text. */
+export const HIDDEN_TEXT = '(hidden)';
+
+/** What stands in place of a whole value, as JSON text. */
+export const HIDDEN = JSON.stringify(HIDDEN_TEXT);
 
 /** In any case; `*` stands for any characters. */
 export class MaskedNames {
-  readonly #patterns: readonly RegExp[];
+  readonly pattern: RegExp;
 
   constructor(names: readonly string[]) {
-    this.#patterns = names.map((name) => {
-      const parts = name.split('*').map((part) => part.replace(/[\\^$.*+?()[\]{}|/-]/g, '\\$&'));
-      return new RegExp(`^${parts.join('[^]*')}$`, 'i');
-    });
+    const alternatives = names.map((name) =>
+      name
+        .split('*')
+        .map((part) => part.replace(/[\\^$.*+?()[\]{}|/-]/g, '\\$&'))
+        .join('[^]*'),
+    );
+    this.pattern = new RegExp(`^(?:${alternatives.join('|')})$`, 'i');
   }
 
   has(name: string): boolean {
-    return this.#patterns.some((pattern) => pattern.test(name));
-  }
-
-  /** The value, or what stands in its place. */
-  valueOf(name: string, value: string): string {
-    return this.has(name) ? HIDDEN : value;
+    return this.pattern.test(name);
   }
 }

@@ -1,11 +1,18 @@
-/** Server-sent events (HTML standard, §9.2). */
-import type { ServerResponse } from 'node:http';
+/** Server-sent events (HTML standard, §9.2). A stream ends with the token or the session that has opened it. */
+import type { IncomingMessage, ServerResponse } from 'node:http';
+import { onTokenExpiry, type Identified } from '@grevy/gateway';
+import type { Runtime } from '@grevy/protocol';
 import type { EventsAnswer } from '../answer.js';
+import { EVENT_RECONNECT_MS } from '../limits.js';
+import { sessionOf } from '../sign-in/browser-sign-in.js';
 
 export class EventStreams {
-  readonly #open = new Set<ServerResponse>();
+  /** With the session of the browser, if there is one. */
+  readonly #open = new Map<ServerResponse, string | undefined>();
 
-  send(response: ServerResponse, answer: EventsAnswer): void {
+  constructor(private readonly runtime: Runtime) {}
+
+  send(request: IncomingMessage, response: ServerResponse, answer: EventsAnswer, caller: Identified): void {
     response.writeHead(200, {
       'content-type': 'text/event-stream',
       'cache-control': 'no-store',
@@ -14,7 +21,7 @@ export class EventStreams {
     });
     response.flushHeaders();
     const write = (text: string): void => {
-      if (!response.destroyed) response.write(`${text}\n\n`);
+      if (!response.destroyed && !response.writableEnded) response.write(`${text}\n\n`);
     };
     const stop = answer.begin({
       get unreadBytes() {
@@ -28,15 +35,25 @@ export class EventStreams {
       stop();
       return;
     }
-    this.#open.add(response);
+    this.#open.set(response, sessionOf(request.headers));
+    // A browser reconnects by itself, and its session renews the token then.
+    const cancelExpiry = onTokenExpiry(caller, this.runtime, () => {
+      write(`retry: ${EVENT_RECONNECT_MS}`);
+      response.end();
+    });
     response.once('close', () => {
       this.#open.delete(response);
+      cancelExpiry();
       stop();
     });
   }
 
+  closeOfSession(session: string): void {
+    for (const [response, owner] of this.#open) if (owner === session) response.end();
+  }
+
   /** Ends all streams, which otherwise last until the clients leave. */
   close(): void {
-    for (const response of this.#open) response.end();
+    for (const response of this.#open.keys()) response.end();
   }
 }

@@ -69,7 +69,7 @@ export class RestServer {
   readonly #server: Server | TlsServer;
   #stopFollowingFiles: () => void = () => undefined;
   readonly #router: Router;
-  readonly #events = new EventStreams();
+  readonly #events: EventStreams;
   readonly #recentCommands = new RecentCommands();
   readonly #browserSignIn: BrowserSignIn | undefined;
   #isClosing = false;
@@ -82,9 +82,11 @@ export class RestServer {
   ) {
     this.#router = new Router(operations);
     const { gateway, logger, runtime } = services;
+    this.#events = new EventStreams(runtime);
+    const onSignOut = (session: string): void => this.#events.closeOfSession(session);
     this.#browserSignIn =
       settings.browserSignIn &&
-      new BrowserSignIn(settings.browserSignIn, gateway.authenticate, logger, runtime);
+      new BrowserSignIn(settings.browserSignIn, gateway.authenticate, onSignOut, logger, runtime);
     this.#server = this.#createServer();
     const limits = { maxBodyBytes: MAX_HELD_BODY_BYTES, heapShare: OPEN_REQUESTS_HEAP_SHARE };
     serveRequests(this.#server, limits, (incoming) => this.#serve(incoming));
@@ -179,7 +181,7 @@ export class RestServer {
     if (this.#browserSignIn?.answer(request, response, address) === true) return;
     if (this.pages?.answer(request, response, pathname) === true) return;
     try {
-      const { tenants, sender, signIn } = await this.#admit(request);
+      const { tenants, sender, expiresAtMs, signIn } = await this.#admit(request);
       const { operation, pathValues } = this.#operationOf(request, pathname);
       if (signIn !== undefined) checkRole(signIn, this.settings.roles, operation.needs);
       incoming.admitted();
@@ -189,6 +191,7 @@ export class RestServer {
       const call = new Call(this.services, {
         tenants,
         sender,
+        expiresAtMs,
         signIn,
         asked: Positions.ofHeader(request.headers[POSITION_HEADER]),
         // Who names the last event wants to know what has changed since, and no more.
@@ -209,7 +212,7 @@ export class RestServer {
         response.setHeader(POSITION_HEADER, reached.toHeader());
         this.#recentCommands.add(request.socket.remoteAddress, reached);
       }
-      if (answer instanceof EventsAnswer) this.#events.send(response, answer);
+      if (answer instanceof EventsAnswer) this.#events.send(request, response, answer, call);
       else await sendAnswer(request, response, operation.answer.status, answer);
     } catch (error) {
       if (response.destroyed) return;
@@ -220,17 +223,19 @@ export class RestServer {
   }
 
   /** Who the caller is. @throws Problem or GrpcError for one who may not come in */
-  async #admit(request: IncomingMessage): Promise<Pick<CallOrigin, 'tenants' | 'sender' | 'signIn'>> {
+  async #admit(
+    request: IncomingMessage,
+  ): Promise<Pick<CallOrigin, 'tenants' | 'sender' | 'expiresAtMs' | 'signIn'>> {
     const { headers } = request;
     const refusal = refusalOfHost(headers, this.settings);
     if (refusal !== undefined) throw refusal;
     if (this.#isClosing) throw unavailable('The server is shutting down. Please try again later.');
     const authorization = authorizationOf(headers) ?? (await this.#browserSignIn?.authorizationOf(headers));
-    const { tenants, sender } = await this.services.gateway.authenticate(authorization);
+    const { tenants, sender, expiresAtMs } = await this.services.gateway.authenticate(authorization);
     const { hasSignIn, roles } = this.settings;
     const signIn = hasSignIn ? signInOf(authorization, request, roles) : undefined;
     if (signIn !== undefined) checkRole(signIn, roles, 'viewer');
-    return { tenants, sender, signIn };
+    return { tenants, sender, expiresAtMs, signIn };
   }
 
   #operationOf(request: IncomingMessage, pathname: string) {

@@ -16,7 +16,7 @@ export async function correlateMessage(
   message: Read<typeof messageCorrelationRequest>,
   call: Call,
 ): Promise<object> {
-  const readModel = await call.readModel();
+  const readModel = await call.unmaskedReadModel();
   const { name, correlationKey, variables = '', tenantId = '' } = message;
   const request = { name, correlationKey, variables, tenantId, messageId: '', timeToLive: ZERO };
   const published = await call.send(rpcs.publishMessage, request);
@@ -26,13 +26,14 @@ export async function correlateMessage(
   if (!(await call.reachedBy(readModel, CORRELATION_TIMEOUT_MS))) throw notKnownInTime(messageKey);
   for (;;) {
     // In this order: what waited at the first look may have got the message by the second.
-    const waiting = await first(readModel, 'message-subscriptions', {
+    const waiting = await first(readModel, 'message-subscriptions', published.tenantId, {
       messageName: name,
       correlationKey,
       isOpen: true,
-      tenantId: published.tenantId,
     });
-    const correlated = await first(readModel, 'correlated-message-subscriptions', { messageKey });
+    const correlated = await first(readModel, 'correlated-message-subscriptions', published.tenantId, {
+      messageKey,
+    });
     if (correlated !== undefined) {
       const { processInstanceKey } = correlated;
       return { tenantId: published.tenantId, messageKey, processInstanceKey };
@@ -60,6 +61,7 @@ function notKnownInTime(messageKey: string): Problem {
 async function first(
   readModel: ReadModel,
   kind: 'message-subscriptions' | 'correlated-message-subscriptions',
+  tenantId: string,
   values: Readonly<Record<string, string | boolean>>,
 ): Promise<Row | undefined> {
   const filters = Object.entries(values).map(([field, value]): Filter => ({
@@ -72,7 +74,7 @@ async function first(
     filter: { kind: 'all', filters },
     sort: [],
     page,
-    tenantIds: undefined,
+    tenantIds: [tenantId],
   });
   return found.items[0];
 }

@@ -31,26 +31,21 @@ export async function modifyProcessInstance(
   gateway: GatewayServices,
 ): Promise<void> {
   const { activateInstructions = [], terminateInstructions = [], moveInstructions = [] } = instruction;
+  const tenantIds = gateway.tenants.authorizedFor(caller);
+  const activeAt = async (elementId: string) =>
+    activeInstances(await readModel(), processInstanceKey, elementId, tenantIds);
   const activations: Activation[] = [...activateInstructions];
   const terminated = new Set<string>();
   for (const terminate of terminateInstructions) {
     if ('elementInstanceKey' in terminate) terminated.add(terminate.elementInstanceKey);
-    else {
-      const active = await activeInstances(
-        await readModel(),
-        processInstanceKey,
-        'elementId',
-        terminate.elementId,
-      );
-      for (const { key } of active) terminated.add(key);
-    }
+    else for (const { key } of await activeAt(terminate.elementId)) terminated.add(key);
   }
   for (const move of moveInstructions) {
     const source = move.sourceElementInstruction;
     const active =
       'sourceElementInstanceKey' in source
         ? [{ key: source.sourceElementInstanceKey }]
-        : await activeInstances(await readModel(), processInstanceKey, 'elementId', source.sourceElementId);
+        : await activeAt(source.sourceElementId);
     for (const { key } of active) {
       terminated.add(key);
       activations.push(activationOf(move));
@@ -86,8 +81,8 @@ function activationOf({ targetElementId, ancestorScopeInstruction, variableInstr
 async function activeInstances(
   readModel: ReadModel,
   processInstanceKey: string,
-  field: 'elementId',
-  value: string,
+  elementId: string,
+  tenantIds: readonly string[],
 ): Promise<readonly { readonly key: string }[]> {
   const equal = (name: string, expected: string): Filter => ({
     kind: 'field',
@@ -96,14 +91,14 @@ async function activeInstances(
   });
   const filters = [
     equal('processInstanceKey', processInstanceKey),
-    equal(field, value),
+    equal('elementId', elementId),
     equal('state', 'ACTIVE'),
   ];
   const { items } = await readModel.search('element-instances', {
     filter: { kind: 'all', filters },
     sort: [],
     page: { kind: 'offset', from: 0, limit: MAX_PAGE_ITEMS },
-    tenantIds: undefined,
+    tenantIds,
   });
   return items.map((row: Row) => ({ key: String(row['elementInstanceKey']) }));
 }

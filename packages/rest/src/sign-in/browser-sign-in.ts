@@ -38,6 +38,7 @@ export class BrowserSignIn {
   constructor(
     private readonly settings: BrowserSignInSettings,
     private readonly authenticate: Authenticate,
+    private readonly onSignOut: (session: string) => void,
     private readonly logger: Logger,
     runtime: Runtime,
   ) {
@@ -58,7 +59,7 @@ export class BrowserSignIn {
 
   /** The header `authorization` of whom the session belongs to; undefined without a session. */
   async authorizationOf(headers: IncomingHttpHeaders): Promise<string | undefined> {
-    const name = cookieOf(headers, SESSION);
+    const name = sessionOf(headers);
     const token = name === undefined ? undefined : await this.#sessions.accessToken(name);
     return token === undefined ? undefined : `Bearer ${token}`;
   }
@@ -98,8 +99,11 @@ export class BrowserSignIn {
       response.writeHead(403).end();
       return;
     }
-    const name = cookieOf(request.headers, SESSION);
-    if (name !== undefined) this.#sessions.end(name);
+    const name = sessionOf(request.headers);
+    if (name !== undefined) {
+      this.#sessions.end(name);
+      this.onSignOut(name);
+    }
     const gone = { value: '', path: '/', sameSite: 'Strict', maxAgeS: 0 } as const;
     response.writeHead(204, { 'set-cookie': cookieText(SESSION, gone, isEncrypted(request)) }).end();
   }
@@ -116,6 +120,11 @@ export class BrowserSignIn {
     page.searchParams.set('sign-in', problem);
     redirect(response, page.pathname + page.search, []);
   }
+}
+
+/** The name of the session that a browser presents; undefined if it has none. */
+export function sessionOf(headers: IncomingHttpHeaders): string | undefined {
+  return cookieOf(headers, SESSION);
 }
 
 /** Whole errors of the library may hold tokens, which have no place in a log. */

@@ -92,7 +92,7 @@ class GatewayProcessMain {
       const sinceMs = this.#workersToldMs;
       this.#workersToldMs = SYSTEM_RUNTIME.now();
       const seen = gateway.services.longPolling.workers
-        .all()
+        .of(undefined)
         .filter(({ lastAskedMs }) => lastAskedMs >= sinceMs);
       if (seen.length > 0) tell({ kind: 'workers', seen });
       this.#tellWorkersAgainAndAgain(gateway);

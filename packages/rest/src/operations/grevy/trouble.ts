@@ -94,7 +94,7 @@ export const TROUBLE_OPERATIONS = [
     handle: async (_request, call) => {
       const { gateway } = call.services;
       const { items } = await answered('job-types', {}, call);
-      const seen = gateway.longPolling.workers.all();
+      const seen = gateway.longPolling.workers.of(call.tenantIds);
       const workersOf = (type: string) =>
         seen
           .filter(({ jobType }) => jobType === type)

@@ -1,0 +1,167 @@
+/** Filters and sorts that tell nothing about masked values: whoever may search often enough could spell one out. */
+import {
+  QueryError,
+  type Comparison,
+  type EntityKind,
+  type Filter,
+  type Query,
+  type Row,
+} from '@grevy/read-model';
+import { MAX_PAGE_ITEMS } from '../limits.js';
+import { holds } from '../rows.js';
+import type { MaskedNames } from './masked-names.js';
+import type { Masking } from './masking.js';
+
+/** Searchable texts that may repeat a masked value. */
+interface SearchedTexts {
+  readonly fields: readonly string[];
+  /** Identifies the rows that a condition must skip. */
+  readonly keyField: string;
+  /** Where the texts are, if they belong to related rows. */
+  readonly within?: { readonly kind: EntityKind; readonly filter: Filter };
+}
+
+const SEARCHED_TEXTS: Readonly<Record<EntityKind, SearchedTexts | undefined>> = {
+  'process-instances': {
+    fields: ['errorMessage'],
+    keyField: 'processInstanceKey',
+    within: { kind: 'incidents', filter: condition('state', { operator: '$eq', value: 'ACTIVE' }) },
+  },
+  incidents: { fields: ['errorMessage'], keyField: 'incidentKey' },
+  jobs: { fields: ['errorMessage', 'errorCode'], keyField: 'jobKey' },
+  'user-tasks': { fields: ['assignee', 'candidateUser', 'candidateGroup'], keyField: 'userTaskKey' },
+  'message-subscriptions': { fields: ['correlationKey', 'messageName'], keyField: 'messageSubscriptionKey' },
+  'correlated-message-subscriptions': {
+    fields: ['correlationKey', 'messageName'],
+    keyField: 'subscriptionKey',
+  },
+  'decision-instances': undefined,
+  'element-instances': undefined,
+  variables: { fields: ['value'], keyField: 'variableKey' },
+  'process-definitions': undefined,
+  'decision-definitions': undefined,
+  'decision-requirements': undefined,
+  'batch-operations': undefined,
+  'batch-operation-items': undefined,
+};
+
+/** Conditions on these fields are met by any item of a list. */
+const LISTS: Readonly<Record<string, string>> = {
+  candidateUser: 'candidateUsers',
+  candidateGroup: 'candidateGroups',
+};
+
+/** A cursor holds the value that the list is sorted by, and any cursor can be made up to compare with it. */
+const UNSORTABLE_FIELDS = ['errorMessage', 'correlationKey', 'evaluationFailure'];
+
+/**
+ * The filter, changed so that a text is found only by what is shown of it.
+ * @throws QueryError for a condition on a masked variable
+ */
+export async function maskedFilter(kind: EntityKind, filter: Filter, masking: Masking): Promise<Filter> {
+  switch (filter.kind) {
+    case 'all':
+    case 'any':
+      return {
+        ...filter,
+        filters: await Promise.all(filter.filters.map((each) => maskedFilter(kind, each, masking))),
+      };
+    case 'variable': {
+      const { name, comparison } = filter;
+      if (masking.names.has(name)) {
+        throw new QueryError(`The variable ${name} is masked, so instances cannot be searched by its value.`);
+      }
+      const within = {
+        kind: 'variables',
+        filter: condition('name', { operator: '$eq', value: name }),
+      } as const;
+      const texts = { fields: ['value'], keyField: 'processInstanceKey', within };
+      return withoutHiddenMatches(kind, filter, { field: 'value', comparison }, texts, masking);
+    }
+    case 'field': {
+      const texts = SEARCHED_TEXTS[kind];
+      return texts?.fields.includes(filter.field) === true
+        ? withoutHiddenMatches(kind, filter, filter, texts, masking)
+        : filter;
+    }
+  }
+}
+
+/** The filter without the rows that meet its condition only by a part of their text that is hidden. */
+async function withoutHiddenMatches(
+  kind: EntityKind,
+  filter: Filter,
+  { field, comparison }: { readonly field: string; readonly comparison: Comparison },
+  texts: SearchedTexts,
+  masking: Masking,
+): Promise<Filter> {
+  // Searches by the whole value of a variable are frequent and match many rows, and they can only confirm a guess.
+  const isChecked = field === 'value' ? comparison.operator === '$like' : comparison.operator !== '$exists';
+  if (!isChecked) return filter;
+  const positive = positiveOf(comparison);
+  const value = await keysMatchedByHiddenText(kind, texts, field, positive, masking);
+  if (value.length === 0) return filter;
+  return positive === comparison
+    ? { kind: 'all', filters: [filter, condition(texts.keyField, { operator: '$notIn', value })] }
+    : { kind: 'any', filters: [filter, condition(texts.keyField, { operator: '$in', value })] };
+}
+
+/** @throws QueryError for a sort by texts that may repeat a masked value, or for a search by such values */
+export function checkQuery(kind: EntityKind, { filter, sort }: Query, masked: MaskedNames): void {
+  const unsortable = sort.find(({ field }) => UNSORTABLE_FIELDS.includes(field));
+  if (unsortable !== undefined) {
+    throw new QueryError(`Some variables are masked, so results cannot be sorted by ${unsortable.field}.`);
+  }
+  if (kind !== 'variables' || (!usesValue(filter) && !sort.some(({ field }) => field === 'value'))) return;
+  const name = namedIn(filter);
+  if (name === undefined || masked.has(name)) {
+    throw new QueryError('Some variables are masked, so a search by value needs the name of another one.');
+  }
+}
+
+/** One page is enough: a guess that more rows match is too vague to say anything about one of them. */
+async function keysMatchedByHiddenText(
+  kind: EntityKind,
+  { keyField, within }: SearchedTexts,
+  field: string,
+  comparison: Comparison,
+  masking: Masking,
+): Promise<readonly string[]> {
+  const { items } = await masking.readModel.search(within?.kind ?? kind, {
+    filter: { kind: 'all', filters: [condition(field, comparison), ...(within ? [within.filter] : [])] },
+    sort: [],
+    page: { kind: 'offset', from: 0, limit: MAX_PAGE_ITEMS },
+    tenantIds: masking.tenantIds,
+  });
+  const shown = await masking.ofEach(items, (row) => row['processInstanceKey']);
+  const textsOf = (row: Row | undefined) => [row?.[LISTS[field] ?? field] ?? null].flat();
+  const stillMatches = (row: Row, index: number): boolean =>
+    String(textsOf(row)) === String(textsOf(items[index])) ||
+    textsOf(row).some((text) => holds(text, comparison));
+  const keys = new Set(shown.map((row) => String(row[keyField])));
+  for (const row of shown.filter(stillMatches)) keys.delete(String(row[keyField]));
+  return [...keys];
+}
+
+function positiveOf(comparison: Comparison): Comparison {
+  if (comparison.operator === '$neq') return { operator: '$eq', value: comparison.value };
+  if (comparison.operator === '$notIn') return { operator: '$in', value: comparison.value };
+  return comparison;
+}
+
+function condition(field: string, comparison: Comparison): Filter {
+  return { kind: 'field', field, comparison };
+}
+
+function usesValue(filter: Filter): boolean {
+  if (filter.kind === 'field') return filter.field === 'value' || filter.field === 'isTruncated';
+  return 'filters' in filter && filter.filters.some(usesValue);
+}
+
+/** The one name that all results have; undefined if there may be several. */
+function namedIn(filter: Filter): string | undefined {
+  if (filter.kind === 'field' && filter.field === 'name' && filter.comparison.operator === '$eq') {
+    return String(filter.comparison.value);
+  }
+  return filter.kind === 'all' ? filter.filters.map(namedIn).find((name) => name !== undefined) : undefined;
+}

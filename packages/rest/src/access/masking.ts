@@ -1,0 +1,77 @@
+/** Hides the values of masked variables in what the read model returns for one query. */
+import { documentEntries, documentFromEntries, type JsonDocument, type JsonText } from '@grevy/protocol';
+import type { ReadModel } from '@grevy/read-model';
+import { HIDDEN, type MaskedNames } from './masked-names.js';
+import { MaskedValues } from './masked-values.js';
+
+/** Fields whose text a worker or an expression may have made from variables, wherever they stand in a result. */
+const TEXT_FIELDS: ReadonlySet<string> = new Set([
+  ...['errorMessage', 'errorCode', 'message', 'text', 'evaluationFailure', 'rejectionReason'],
+  ...['correlationKey', 'messageName', 'signalName'],
+  ...['customHeaders', 'assignee', 'candidateUsers', 'candidateGroups'],
+]);
+
+/** Fields that hold JSON text. A placeholder within it would make it invalid, so they are hidden as a whole. */
+const JSON_FIELDS: ReadonlySet<string> = new Set(['value', 'result', 'inputValue', 'outputValue']);
+
+const NO_VALUES = new MaskedValues([]);
+
+export class Masking {
+  /** @param readModel without masks */
+  constructor(
+    readonly readModel: ReadModel,
+    readonly names: MaskedNames,
+    readonly tenantIds: readonly string[] | undefined,
+  ) {}
+
+  /** Each item without the masked values of its own process instance. */
+  async ofEach<Item>(items: readonly Item[], instanceOf: (item: Item) => unknown): Promise<readonly Item[]> {
+    const found = await this.#valuesOf(items.map(instanceOf));
+    const byInstance = new Map<unknown, MaskedValues>(
+      found.map(({ processInstanceKey, values }) => [processInstanceKey, new MaskedValues(values)]),
+    );
+    return items.map((item) => this.#without(item, byInstance.get(instanceOf(item)) ?? NO_VALUES));
+  }
+
+  /** A result without the masked values of any of these process instances. */
+  async ofInstances<Result>(result: Result, processInstanceKeys: readonly unknown[]): Promise<Result> {
+    const found = await this.#valuesOf(processInstanceKeys);
+    return this.#without(result, new MaskedValues(found.flatMap(({ values }) => values)));
+  }
+
+  async #valuesOf(keys: readonly unknown[]) {
+    const processInstanceKeys = [...new Set(keys)].filter((key) => typeof key === 'string');
+    if (processInstanceKeys.length === 0) return [];
+    const { readModel, names, tenantIds } = this;
+    return readModel.ask('variable-values', {
+      processInstanceKeys,
+      namePattern: names.pattern.source,
+      tenantIds,
+    });
+  }
+
+  #without<Result>(result: Result, values: MaskedValues): Result {
+    const json = (name: unknown, text: string): string =>
+      (typeof name === 'string' && this.names.has(name)) || values.areIn(text) ? HIDDEN : text;
+    const field = (owner: object, name: string, text: string): string => {
+      if (JSON_FIELDS.has(name)) return json(name === 'value' ? Reflect.get(owner, 'name') : undefined, text);
+      if (name !== 'variables') return text;
+      const entries = documentEntries(text as JsonDocument);
+      return documentFromEntries(
+        entries.map(([each, value]) => [each, json(each, value) as JsonText] as const),
+      );
+    };
+    const walk = (value: unknown, isText: boolean): unknown => {
+      if (typeof value === 'string') return isText ? values.hideIn(value) : value;
+      if (Array.isArray(value)) return value.map((item) => walk(item, isText));
+      if (typeof value !== 'object' || value === null || value instanceof Uint8Array) return value;
+      const entries = Object.entries(value).map(([name, each]: readonly [string, unknown]) => {
+        const hasText = isText || TEXT_FIELDS.has(name);
+        return [name, typeof each === 'string' && !hasText ? field(value, name, each) : walk(each, hasText)];
+      });
+      return Object.fromEntries(entries);
+    };
+    // Strings are replaced by strings, so the result keeps its type.
+    return walk(result, false) as Result;
+  }
+}

@@ -1,0 +1,392 @@
+// Walks every route, event stream, download and gRPC call as another tenant and as a viewer, and looks for planted markers.
+// A new route or call takes part by itself. If it needs a value that the scene lacks, a test fails and names it.
+import { NEEDED_ROLES } from '@grevy/gateway';
+import { status } from '@grpc/grpc-js';
+import { afterAll, beforeAll, describe, expect, it, vi } from 'vitest';
+import { GatewayCalls } from '../../../grevy/test/support/gateway-calls.js';
+import type { Operation } from '../../src/operation.js';
+import { NEUTRAL_OPERATIONS } from '../../src/operations/neutral.js';
+import { OPERATIONS } from '../../src/operations/operations.js';
+import { send } from '../rest-calls.js';
+import { NEUTRAL, requestsFor, searchableFields, type RouteRequest } from './route-requests.js';
+import { signedIn, startSecuredApi } from './secured-api.js';
+import { plant, quickProcess, type Known, type Tenant } from './tenant-scene.js';
+
+const tenant = (marker: string, secret: string, ...more: string[]): Tenant => ({
+  tenantId: `${marker}-tenant`,
+  marker,
+  secret,
+  headers: signedIn({ sub: `${marker}-admin`, role: 'admin', tenants: [`${marker}-tenant`, ...more] }),
+});
+const OWNER = tenant('alpaca', 'NLxQUOKKAx91');
+const OTHER = tenant('bison', 'DEyNUMBATy02', '<default>');
+const VIEWER = signedIn({ sub: 'reader', role: 'viewer', tenants: [OWNER.tenantId] });
+/** The part of the secret that survives when the digits of a message are replaced. */
+const SECRET = 'QUOKKA';
+
+/** Reads that tell about the server, or that repeat the request. The owner must find something through all others. */
+const WITHOUT_TENANT_DATA = [
+  ...['/status', '/topology', '/license', '/system/configuration', '/expression/evaluation', '/openapi.json'],
+  ...['/grevy/sign-in', '/grevy/sign-out', '/grevy/events'],
+];
+
+const isStream = ({ answer }: Operation) => answer.contentType === 'text/event-stream';
+const READS = OPERATIONS.filter((operation) => !operation.writes && !isStream(operation));
+const WRITES = OPERATIONS.filter(({ writes }) => writes);
+
+type Api = { readonly restAddress: string };
+type Headers = Record<string, string>;
+interface Visit {
+  readonly operation: Operation;
+  readonly request: string;
+  readonly status: number;
+  /** With what was encoded in it as base64: the files in records, and cursors. */
+  readonly text: string;
+}
+
+let server: Awaited<ReturnType<typeof startSecuredApi>>;
+let ofOwner: Awaited<ReturnType<typeof plant>>;
+let ofOther: typeof ofOwner;
+/** What the other tenant has read while it was alone. */
+let whileAlone: readonly Visit[];
+let heardByOther: Awaited<ReturnType<typeof listen>>[];
+let heardByViewer: typeof heardByOther;
+
+async function visit(
+  api: Api,
+  headers: Headers,
+  operation: Operation,
+  request: RouteRequest,
+): Promise<Visit> {
+  const { method, path, body } = request;
+  const reply =
+    body instanceof FormData
+      ? await fetch(`http://${api.restAddress}/v2${path}`, { method, body, headers }).then(
+          async (response) => ({
+            status: response.status,
+            body: await response.text(),
+          }),
+        )
+      : await send(api, method, path, { headers, body });
+  const text = typeof reply.body === 'string' ? reply.body : JSON.stringify(reply.body);
+  const decoded = (text.match(/(?<=")[\w+/]{12,}={0,2}(?=")/g) ?? [])
+    .map((each) => Buffer.from(each, 'base64').toString())
+    .filter((each) => /^[<{[]/.test(each));
+  const sent = body instanceof FormData ? body.get('tenantId') : JSON.stringify(body ?? '');
+  return {
+    operation,
+    request: `${method} ${path} ${sent}`,
+    status: reply.status,
+    text: [text, ...decoded].join('\n'),
+  };
+}
+
+/** `/grevy/answers` carries other requests, so it gets those of the routes that it can serve. */
+function requestsOf(operation: Operation, known: Known): readonly RouteRequest[] {
+  if (operation.path !== '/grevy/answers') return requestsFor(operation, known);
+  return READS.filter((each) => each.isShared && each !== operation).map((each) => {
+    const { method, path, body } = requestsFor(each, known)[0]!;
+    return {
+      method: 'POST',
+      path: operation.path,
+      body: { questions: [{ method, path, body: JSON.stringify(body) }] },
+    };
+  });
+}
+
+async function walk(
+  api: Api,
+  headers: Headers,
+  operations: readonly Operation[],
+  known: Known,
+): Promise<Visit[]> {
+  const visits: Visit[] = [];
+  for (const operation of operations) {
+    visits.push(
+      ...(await Promise.all(
+        requestsOf(operation, known).map((each) => visit(api, headers, operation, each)),
+      )),
+    );
+  }
+  return visits;
+}
+
+/** The visits whose answer holds one of these texts, unless it merely repeats the request. */
+function showing(visits: readonly Pick<Visit, 'request' | 'text'>[], texts: readonly string[]): string[] {
+  return visits.flatMap(({ request, text }) => {
+    const echoed = [...request.matchAll(/[\w-]+/g)]
+      .map(([word]) => word)
+      .filter((word) => texts.some((each) => word.includes(each)));
+    const rest = echoed.reduce((left, word) => left.replaceAll(word, ''), text);
+    return texts
+      .filter((each) => rest.includes(each))
+      .map((each) => `${request} shows ${each}: ${text.slice(0, 300)}`);
+  });
+}
+
+const ownersMarks = () => [OWNER.marker, SECRET, ...ofOwner.keys];
+const isEmpty = ({ text }: Visit) =>
+  /^\[\]|"(items|entries|steps)":\[\]/.test(text) && !/"items":\[\{/.test(text);
+const summary = (visits: readonly Visit[]) =>
+  visits.map(({ request, status, text }) => `${request} ${status} ${text}`);
+
+/** Opens an event stream; `text` grows until the stream ends. */
+async function listen(api: Api, headers: Headers, path = '/grevy/events') {
+  const stop = new AbortController();
+  const response = await fetch(`http://${api.restAddress}/v2${path}`, { headers, signal: stop.signal });
+  const heard = { text: '', stop: () => stop.abort() };
+  const collect = async () => {
+    for await (const part of response.body!) heard.text += Buffer.from(part).toString();
+  };
+  collect().catch(() => undefined);
+  await vi.waitFor(() => expect(heard.text).toContain('data:'), { timeout: 30_000 });
+  return heard;
+}
+
+beforeAll(async () => {
+  server = await startSecuredApi();
+  ofOther = await plant(server.plain, OTHER);
+  whileAlone = await walk(server.plain, OTHER.headers, READS, ofOther.known);
+  const streams = OPERATIONS.filter(isStream).map(
+    (operation) => requestsFor(operation, ofOther.known)[0]!.path,
+  );
+  heardByOther = await Promise.all(streams.map((path) => listen(server.plain, OTHER.headers, path)));
+  heardByViewer = await Promise.all(streams.map((path) => listen(server.masked, VIEWER, path)));
+  ofOwner = await plant(server.plain, OWNER);
+}, 120_000);
+afterAll(() => server.stop());
+
+describe('the owner', { timeout: 120_000 }, () => {
+  it('finds its data through every read, so the requests of the walk are meaningful', async () => {
+    const visits = await walk(server.plain, OWNER.headers, READS, ofOwner.known);
+    expect(summary(visits.filter((each) => each.status === 400 || each.status >= 500))).toEqual([]);
+    const fruitless = READS.filter(
+      (operation) =>
+        !NEUTRAL_OPERATIONS.includes(operation) &&
+        !WITHOUT_TENANT_DATA.includes(operation.path) &&
+        !visits.some((each) => each.operation === operation && each.status === 200 && !isEmpty(each)),
+    );
+    expect(fruitless.map(({ path }) => path)).toEqual([]);
+    const routesWith = (text: string) =>
+      new Set(visits.filter((each) => each.text.includes(text)).map((each) => each.operation.path));
+    expect(routesWith(OWNER.marker).size).toBeGreaterThan(50);
+    expect([...routesWith(SECRET)]).toEqual(
+      expect.arrayContaining([
+        ...[
+          '/variables/search',
+          '/incidents/search',
+          '/jobs/search',
+          '/user-tasks/search',
+          '/grevy/incidents/groups',
+        ],
+        ...['/message-subscriptions/search', '/decision-instances/{decisionEvaluationInstanceKey}'],
+        '/grevy/process-instances/{processInstanceKey}/records',
+      ]),
+    );
+  });
+});
+
+describe('a viewer, where a variable is masked,', { timeout: 120_000 }, () => {
+  it.each(['masked', 'cluster'] as const)('reads its value nowhere (%s)', async (api) => {
+    const { correlationKey: _secret, ...known } = ofOwner.known;
+    const visits = await walk(server[api], VIEWER, READS, known);
+    expect(showing(visits, [SECRET])).toEqual([]);
+    expect(summary(visits.filter((each) => each.status === 400 || each.status >= 500))).toEqual([]);
+  });
+
+  it('still reads what stands beside it', async () => {
+    const read = async (path: string) => (await send(server.masked, 'GET', path, { headers: VIEWER })).body;
+    expect(await read(`/incidents/${ofOwner.known['incidentKey']}`)).toMatchObject({
+      errorMessage: 'alpaca cannot charge (hidden)',
+    });
+    expect(await read(`/decision-instances/${ofOwner.known['decisionEvaluationInstanceKey']}`)).toMatchObject(
+      {
+        evaluatedInputs: [
+          { inputName: 'Bank account', inputValue: '"(hidden)"' },
+          { inputValue: '"alpaca"' },
+        ],
+      },
+    );
+    const body = { filter: { errorMessage: { $like: '*cannot charge*' } } };
+    expect(
+      await send(server.masked, 'POST', '/process-instances/search', { headers: VIEWER, body }),
+    ).toMatchObject({
+      body: { items: [{ processInstanceKey: ofOwner.known['processInstanceKey'] }] },
+    });
+  });
+
+  it('learns nothing about it from any filter or sort', async () => {
+    const searches = async (
+      api: Api,
+      bodiesOf: (fields: ReturnType<typeof searchableFields>, plain: any) => object[],
+    ) => {
+      const requests = READS.filter(({ path }) => path !== '/grevy/answers').flatMap((operation) => {
+        const plain = requestsFor(operation, ofOwner.known)[0]!;
+        return bodiesOf(searchableFields(operation), plain.body).map((body) => ({
+          operation,
+          request: { ...plain, body },
+        }));
+      });
+      return Promise.all(requests.map(({ operation, request }) => visit(api, VIEWER, operation, request)));
+    };
+    const answersToGuess = async (api: Api, comparison: object) => {
+      const visits = await searches(api, ({ texts }, plain) =>
+        texts.map((field) => ({ ...plain, filter: { ...plain.filter, [field]: comparison } })),
+      );
+      return visits.map(({ operation, text }, index) => `${index} ${operation.path} ${text}`);
+    };
+    for (const guess of [
+      (text: string) => ({ $like: `*${text.slice(3, 8)}*` }),
+      (text: string) => ({ $neq: text }),
+    ]) {
+      const [right, wrong] = [guess(OWNER.secret), guess('NLxWOMBATx91')];
+      expect(await answersToGuess(server.masked, right)).toEqual(await answersToGuess(server.masked, wrong));
+    }
+    expect(await answersToGuess(server.plain, { $like: `*${SECRET}*` })).not.toEqual(
+      await answersToGuess(server.plain, { $like: '*WOMBAT*' }),
+    );
+
+    const byCopy = { $like: `*${SECRET}*` };
+    for (const [path, filter] of [
+      ['/variables/search', { name: 'account', value: byCopy }],
+      ['/process-instances/search', { variables: [{ name: 'account', value: byCopy }] }],
+    ] as const) {
+      const total = async (api: Api) =>
+        ((await send(api, 'POST', path, { headers: VIEWER, body: { filter } })).body as any).page.totalItems;
+      expect([await total(server.masked), (await total(server.plain)) > 0]).toEqual([0, true]);
+    }
+
+    const sorted = (api: Api) =>
+      searches(api, ({ sorts }, plain) =>
+        sorts.map((field) => ({ ...plain, sort: [{ field, order: 'DESC' }], page: { limit: 1 } })),
+      );
+    expect(showing(await sorted(server.masked), [SECRET])).toEqual([]);
+  });
+
+  it('may use no route and no gRPC call that changes something or hands out jobs', async () => {
+    const visits = await walk(server.masked, VIEWER, WRITES, ofOwner.known);
+    expect(summary(visits.filter((each) => each.status !== 403))).toEqual([]);
+    const allowed = (await callAll(VIEWER, ofOwner.known)).filter(
+      ({ code }) => code !== status.PERMISSION_DENIED,
+    );
+    expect(allowed.map(({ name }) => name)).toEqual(['Topology']);
+  });
+});
+
+describe('another tenant', { timeout: 120_000 }, () => {
+  it('reads exactly what it has read while it was alone: no row, count or date has changed', async () => {
+    // The hours of this one move with the clock.
+    const isSteady = ({ request }: Visit) => !request.includes('finished-instances');
+    const now = await walk(server.plain, OTHER.headers, READS, ofOther.known);
+    expect(showing(now, ownersMarks())).toEqual([]);
+    expect(summary(now.filter(isSteady))).toEqual(summary(whileAlone.filter(isSteady)));
+  });
+
+  it.each(['plain', 'cluster'] as const)(
+    'cannot tell the keys of the owner from unused ones (%s)',
+    async (api) => {
+      const unusedKey = (key: string) => key.replace(/^\d+/, (digits) => String(BigInt(digits) + 500_000n));
+      const withUnusedKeys = (text: string) =>
+        ofOwner.keys.reduce((all, key) => all.replaceAll(key, unusedKey(key)), text);
+      const unused = JSON.parse(withUnusedKeys(JSON.stringify(ofOwner.known)));
+      const visits = await walk(server[api], OTHER.headers, READS, ofOwner.known);
+      expect(showing(visits, ownersMarks())).toEqual([]);
+      const shown = (all: readonly Visit[]) => summary(all).map((line) => line.split('\n')[0]!);
+      expect(shown(visits).map(withUnusedKeys)).toEqual(
+        shown(await walk(server[api], OTHER.headers, READS, unused)),
+      );
+    },
+  );
+
+  it('gets no answer that was shared among the pages of the owner', async () => {
+    const event = { 'grevy-event': /id: (\S+)/.exec(heardByOther[0]!.text)![1]! };
+    const visits: Visit[] = [];
+    for (const operation of READS.filter(({ isShared }) => isShared)) {
+      await walk(server.plain, { ...OWNER.headers, ...event }, [operation], ofOwner.known);
+      visits.push(...(await walk(server.plain, { ...OTHER.headers, ...event }, [operation], ofOwner.known)));
+    }
+    expect(showing(visits, ownersMarks())).toEqual([]);
+  });
+
+  it('hears that something has changed, but not what', async () => {
+    await expect
+      .poll(() => heardByOther[0]!.text.split('data:').length, { timeout: 30_000 })
+      .toBeGreaterThan(2);
+    for (const { text, stop } of [...heardByOther, ...heardByViewer]) {
+      stop();
+      expect(ownersMarks().filter((mark) => text.includes(mark))).toEqual([]);
+    }
+  });
+
+  it('changes nothing of the owner and learns nothing through any write or gRPC call', async () => {
+    const isSteady = ({ request }: Visit) => !request.includes('finished-instances');
+    const ownersView = async () =>
+      summary((await walk(server.plain, OWNER.headers, READS, ofOwner.known)).filter(isSteady));
+    const before = await ownersView();
+    // Once in the name of the owner's tenant, and once with the owner's keys in the name of its own.
+    for (const { tenantId } of [OWNER, OTHER]) {
+      const known = { ...ofOwner.known, tenantId, tenantIds: [tenantId] };
+      const calls = await callAll(OTHER.headers, known);
+      const malformed = calls.filter(
+        ({ code, text }) => code === status.INVALID_ARGUMENT && !text.startsWith('Command'),
+      );
+      if (tenantId === OTHER.tenantId) expect(malformed).toEqual([]);
+      expect(showing(calls, ownersMarks())).toEqual([]);
+      const visits = await walk(server.plain, OTHER.headers, WRITES, known);
+      const hasValidRequest = (operation: Operation) =>
+        visits.some((each) => each.operation === operation && each.status !== 400 && each.status < 500);
+      expect(summary(visits.filter(({ operation }) => !hasValidRequest(operation)))).toEqual([]);
+      expect(showing(visits, ownersMarks())).toEqual([]);
+    }
+    expect(await ownersView()).toEqual(before);
+    const afterwards = await walk(server.plain, OTHER.headers, READS, ofOther.known);
+    // Its own log and batch operations repeat the keys and names that it has sent.
+    expect(
+      showing(afterwards, [`${OWNER.marker}-admin`, `${OWNER.marker}-worker`, `${OWNER.marker} `]),
+    ).toEqual([]);
+  });
+});
+
+/** Makes every gRPC call with one message that has the fields of all; each call takes those that it knows. */
+async function callAll(headers: Headers, known: Known) {
+  const fields = { ...NEUTRAL, ...known, variables: '{"a":1}', version: -1, requestTimeout: 1 };
+  const file = { name: 'quick.bpmn', content: Buffer.from(quickProcess('quick', 'any')) };
+  const message = {
+    ...fields,
+    request: fields,
+    resources: [file],
+    processes: [{ name: file.name, definition: file.content }],
+    terminateInstructions: [fields],
+    migrationPlan: { ...fields, mappingInstructions: [fields] },
+  };
+  const calls = new GatewayCalls(server.gatewayAddress, headers);
+  const outcomes = [];
+  for (const name of Object.keys(NEEDED_ROLES)) {
+    const answer =
+      name === 'StreamActivatedJobs'
+        ? streamedJobs(calls, message)
+        : name === 'ActivateJobs'
+          ? calls.collect(name, message)
+          : calls.call(name, message);
+    const { code, text } = await answer.then(
+      (response) => ({ code: status.OK, text: JSON.stringify(response) }),
+      (error) => ({ code: error.code as status, text: String(error.details) }),
+    );
+    outcomes.push({ name, code, text, request: `${name} ${JSON.stringify(fields)}` });
+  }
+  calls.close();
+  return outcomes;
+}
+
+/** A stream that is accepted stays open, so it counts as answered once a later call on its connection is. */
+async function streamedJobs(calls: GatewayCalls, message: Known): Promise<unknown> {
+  const stream = calls.collect('StreamActivatedJobs', message);
+  stream.catch(() => undefined);
+  return Promise.race([
+    stream,
+    calls
+      .call('Topology', {})
+      .then(() => calls.call('Topology', {}))
+      .then(() => []),
+  ]);
+}

@@ -1,0 +1,132 @@
+// Makes requests for any route from its own description, so that a new route needs no new test.
+import type { Operation } from '../../src/operation.js';
+import { quickProcess, upload, type Known } from './tenant-scene.js';
+
+export interface RouteRequest {
+  readonly method: string;
+  /** Below `/v2`, with the query. */
+  readonly path: string;
+  readonly body?: any;
+}
+
+/** Values that name nothing of a tenant. */
+export const NEUTRAL: Known = {
+  ...{ from: '2000-01-01T00:00:00Z', startTime: '2000-01-01T00:00:00Z' },
+  ...{ to: '2100-01-01T00:00:00Z', endTime: '2100-01-01T00:00:00Z' },
+  ...{
+    clientId: 'any',
+    groupId: 'any',
+    mappingRuleId: 'any',
+    roleId: 'any',
+    username: 'any',
+    authorizationKey: '1',
+  },
+  ...{
+    timeout: 60_000,
+    requestTimeout: -1,
+    maxJobsToActivate: 1,
+    retries: 1,
+    errorCode: 'any',
+    timestamp: 0,
+  },
+  ...{ position: 1_000_000, expression: '1', withTenants: true, truncateValues: false, reasonsOf: 10 },
+  changeset: { retries: 1 },
+};
+
+/** Optional parameters and properties that would narrow every request, or that mean something else there. */
+const ONLY_WHERE_REQUIRED = [
+  'name',
+  'type',
+  'jobType',
+  'errorCode',
+  'from',
+  'to',
+  'timestamp',
+  'retries',
+  'endTime',
+];
+
+/**
+ * The plainest request, then one with all optional values, then one for each key that the filter can name.
+ * @throws Error for a route that needs a value that is not known
+ */
+export function requestsFor(operation: Operation, tenantValues: Known): readonly RouteRequest[] {
+  const known = { ...NEUTRAL, ...tenantValues };
+  const components = new Map<string, any>();
+  const resolved = (shape: any): any =>
+    shape.$ref ? resolved(components.get(shape.$ref.split('/').at(-1))) : shape;
+  const isWanted = (name: string) => name in known && !ONLY_WHERE_REQUIRED.includes(name);
+
+  const valueOf = (name: string, unresolved: any = {}): unknown => {
+    const shape = resolved(unresolved);
+    if (name in known) return known[name];
+    if (shape.type === 'array') return [valueOf(name, shape.items)];
+    if (shape.oneOf) return valueOf(name, shape.oneOf[0]);
+    if (shape.type === 'object') return objectOf(shape, []);
+    throw new Error(
+      `No request can be made for ${operation.method} ${operation.path}: add a value for ${name}.`,
+    );
+  };
+  const objectOf = (shape: any, optional: readonly string[]) =>
+    Object.fromEntries(
+      [...(shape.required ?? []), ...optional].map((name) => [name, valueOf(name, shape.properties[name])]),
+    );
+
+  const bodiesOf = (shape: any): readonly object[] => {
+    if (shape.oneOf) return shape.oneOf.map(resolved).flatMap(bodiesOf);
+    const plain = objectOf(shape, []);
+    const full = objectOf(shape, Object.keys(shape.properties ?? {}).filter(isWanted));
+    const filter = resolved(shape.properties?.filter ?? {});
+    const filtered = Object.keys(filter.properties ?? {})
+      .filter((name) => name in known && /Key$|^tenantId$/.test(name))
+      .map((name) => ({ ...plain, filter: objectOf(filter, [name]) }));
+    return [plain, full, ...filtered];
+  };
+
+  const { method, queryParameters, body } = operation;
+  const path = operation.path.replaceAll(/\{(\w+)\}/g, (_all, name) =>
+    encodeURIComponent(String(valueOf(name))),
+  );
+  const withQuery = (names: readonly string[]) =>
+    names.length === 0
+      ? path
+      : `${path}?${new URLSearchParams(names.map((name) => [name, String(valueOf(name))]))}`;
+  const names = Object.keys(queryParameters);
+  const required = names.filter((name) => queryParameters[name]!.whenAbsent === undefined);
+  const paths = [
+    withQuery(required),
+    withQuery(names.filter((name) => required.includes(name) || isWanted(name))),
+  ];
+  if (body.contentType?.startsWith('multipart/')) {
+    return [
+      {
+        method,
+        path,
+        body: upload({ 'quick.bpmn': quickProcess('quick', 'any') }, String(known['tenantId'])),
+      },
+    ];
+  }
+  const bodies = body.contentType === undefined ? [undefined] : bodiesOf(resolved(body.shape(components)));
+  const all = paths.flatMap((each) => bodies.map((content) => ({ method, path: each, body: content })));
+  return [...new Map(all.map((request) => [JSON.stringify(request), request])).values()];
+}
+
+/** The fields that a search can be sorted by, and the fields of its filter that take a pattern. */
+export function searchableFields(operation: Operation): {
+  sorts: readonly string[];
+  texts: readonly string[];
+} {
+  const components = new Map<string, any>();
+  const resolved = (shape: any = {}): any =>
+    shape.$ref ? resolved(components.get(shape.$ref.split('/').at(-1))) : shape;
+  const { sort, filter } = resolved(operation.body.shape(components)).properties ?? {};
+  const takesPattern = ([, shape]: [string, any]) =>
+    resolved(shape).oneOf?.some((each: any) => each.properties?.$like) &&
+    !JSON.stringify(shape).includes('"enum"');
+  return {
+    sorts: resolved(resolved(resolved(sort).items).properties?.field).enum ?? [],
+    texts: Object.entries(resolved(filter).properties ?? {})
+      .filter(takesPattern)
+      .map(([name]) => name),
+  };
+}
