@@ -1,5 +1,5 @@
 // Downloads and builds, side by side, what the extended tests would otherwise fetch one by one when they first run: the
-// drivers of foreign clients, the targets of exporters, other versions of Node and the last release.
+// drivers of foreign clients, the servers that exporters write to, other versions of Node and the last release.
 import { fileURLToPath } from 'node:url';
 import { runnerImport } from 'vite';
 
@@ -33,6 +33,7 @@ async function withGo() {
 async function withNpm() {
   for (const version of NODE_VERSIONS) await nodeProgram(version);
   await drivers.c8ctl();
+  await drivers.releasedServer();
   await drivers.releasedServer();
 }
 

@@ -11,7 +11,7 @@ import { canInstallNode, NEWEST_NODE, nodeProgram } from '../support/node-progra
 import type { Program } from './driver-process.js';
 
 const run = promisify(execFile);
-const BUILD_TIMEOUT_MS = 240_000;
+const BUILD_TIMEOUT_MS = 600_000;
 const CACHE = process.env['GREVY_TEST_CLIENTS_CACHE'] ?? join(homedir(), '.cache', 'grevy-test-clients');
 const DRIVERS = fileURLToPath(new URL('./drivers/', import.meta.url));
 const REPOSITORY = fileURLToPath(new URL('../../../../', import.meta.url));
