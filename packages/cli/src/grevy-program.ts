@@ -2,7 +2,6 @@
  * The program `grevy`: its commands, and beside them those of zbctl. What a command needs is loaded when it runs, so
  * that the small ones start fast.
  */
-import { inPlainWords } from '@grevy/protocol/plain-words';
 import { Command, CommanderError } from 'commander';
 import { isInteger } from './terminal/key-argument.js';
 import { ExitCode, reportOf, UsageFailure } from './terminal/failure.js';
@@ -47,7 +46,7 @@ export async function runGrevy(args: readonly string[]): Promise<number> {
     // Without --json, commander has printed it.
     if (error instanceof CommanderError && !isJson) return ExitCode.USAGE;
     const report = reportOf(asUsageFailure(error));
-    printFailure({ json: isJson }, { ...report, message: inPlainWords(report.message) });
+    printFailure({ json: isJson }, report);
     return report.exitCode;
   }
 }

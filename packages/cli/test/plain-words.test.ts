@@ -110,6 +110,28 @@ describe('text of users', () => {
     },
   );
 
+  const DEPLOYMENT = 'Expected to deploy new resources, but encountered the following errors:';
+  it.each([
+    `${DEPLOYMENT}\n'a.bpmn': - Element: b\n    - ERROR: Boundary events must be one of: timer, message, error, signal, escalation`,
+    `${DEPLOYMENT}\n'a.bpmn': - Element: cvc-check\n    - ERROR: failed to parse expression 'unknown resource type': Expected`,
+    "Expected to find process definition with process ID 'Premature end of file', but none found",
+    "Assertion failure on evaluate the expression 'assert(a, b, c)': ENOENT: no such file or directory, open 'x'",
+    "Assertion failure on evaluate the expression 'assert(a, b, c)': java.lang.IllegalStateException: no card",
+    "failed to parse expression 'a +\n'x': null\n': Expected an expression",
+    `Can't subtract '1' from '"ZonedTime(08:30,+01:00,None)"'`,
+    "No variable found with name 'src-main: ERROR: one, two'",
+  ])('stays as it is within a message of the engine: %j', (text) => {
+    expect(inPlainWords(text)).toBe(text);
+    expect(inPlainWords(`Command 'CREATE' rejected with code 'INVALID_ARGUMENT': ${text}`)).toBe(text);
+    expect(incidentInPlainWords('EXTRACT_VALUE_ERROR', text)).toBe(text);
+  });
+
+  it('stays as it is within a message that is reworded', () => {
+    const expression = '"Premature end of file, java.lang.Error: ERROR: a, b"';
+    const message = `Expected result of the expression '${expression}' to be 'BOOLEAN', but was 'STRING'.`;
+    expect(inPlainWords(message)).toBe(`'${expression}' has to be true or false, but is a text.`);
+  });
+
   it('is what a worker has said of its failure', () => {
     const message = 'java.lang.IllegalStateException: no card\n\tat shop.Card.charge(Card.java:12)';
     expect(incidentInPlainWords('JOB_NO_RETRIES', message)).toBe(message);

@@ -15,3 +15,7 @@ it('leaves all others to the server', () => {
     alreadyDoneText("Expected to complete job with key '1', but it is in state 'FAILED'"),
   ).toBeUndefined();
 });
+
+it('keeps a rejection that only quotes these words', () => {
+  expect(alreadyDoneText("'a.bpmn': failed to parse expression 'but no such job was found'")).toBeUndefined();
+});

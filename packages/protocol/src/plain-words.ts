@@ -1,83 +1,134 @@
 /**
- * Texts of the engine in words for people. Clients compare rejections, incidents and warnings with those of the reference,
- * so these have the words of its XML parser and of its language; here the same things are said without them.
+ * Texts of the engine in words for people. Clients compare rejections, incidents and warnings with those of Zeebe, so these
+ * have the words of its XML parser and of Java; here the same things are said without them.
+ *
+ * Invariant: a rule matches a whole message of ours from its first character to its last, and hands on the ids, values and
+ * expressions in it unchanged. Nothing is searched for within a text, because any part of it may be a user's.
  */
 
-type Replacement = readonly [found: RegExp, plain: string | ((...groups: string[]) => string)];
+type Rule = readonly [whole: RegExp, plain: (...groups: string[]) => string];
 
-/** What may stand between the braces of a schema error: `"http://www.omg.org/…/MODEL":flowElement, …` */
-const NAMES = String.raw`(?:(?:"[^"{}\s]*":[\w.-]+|WC\[[^\]]*\])(?:, )?)+`;
+/** The words of the first rule that matches; without one, the text itself. */
+function reworded(text: string, rules: readonly Rule[]): string {
+  for (const [whole, plain] of rules) {
+    const match = whole.exec(text);
+    if (match !== null) return plain(...match.slice(1).map((group: string | undefined) => group ?? ''));
+  }
+  return text;
+}
 
-const XML: readonly Replacement[] = [
-  [/(?:Fatal )?Error: URI=\S+ Line=(\d+): /g, 'line $1: '],
-  [/\b(?:(?:cvc|s4s|src)-[\w.-]+|UndeclaredPrefix): /g, ''],
-  [new RegExp(String.raw`One of '\{(${NAMES})\}' is expected`, 'g'), (_, names = '') => expected(names)],
-  [/'\{"[^"{}\s]*":([\w.-]+)\}'/g, "'$1'"],
-  [/There is no ID\/IDREF binding for IDREF '([^']*)'/g, "Something refers to '$1', but nothing has this id"],
-  [/There are multiple occurrences of ID value '([^']*)'/g, "Several elements have the id '$1'"],
-  [/Cannot find the declaration of element '([^']*)'/g, "A BPMN file does not begin with an element '$1'"],
+/** What the XML reader says of a file that is not well-formed. */
+const SYNTAX: readonly Rule[] = [
   [
-    /'([^']*)' is not a valid value for 'NCName'/g,
-    "'$1' is no id: an id has letters, digits, '_', '-' and '.', and begins with a letter or '_'",
-  ],
-  [/'([^']*)' is not a valid value for 'QName'/g, "'$1' is no reference to another element"],
-  [/Value '([^']*)' is not facet-valid with respect to enumeration '\[(.*?)\]'\. .*/g, "'$1' is none of: $2"],
-  [/is not facet-valid with respect to (\w+) '([^']*)' for type '\w+'/g, 'is beyond the $1, $2'],
-  [
-    /cannot have character \[children\], because the type's content type is element-only/g,
-    'cannot have text, only elements',
+    /^Content is not allowed in prolog\.$/,
+    () => 'The file does not begin as XML does, with "<", or has another encoding than its first line says.',
   ],
   [
-    /must have no character or element information item \[children\], because the type's content type is empty/g,
-    'must be empty',
+    /^The processing instruction target matching "\[xX\]\[mM\]\[lL\]" is not allowed\.$/,
+    () => 'Something stands before "<?xml".',
+  ],
+  [/^Content is not allowed in trailing section\.$/, () => 'Something follows the end of the model.'],
+  [/^Premature end of file\.$/, () => 'The file is empty or ends too early.'],
+  [
+    /^XML document structures must start and end within the same entity\.$/,
+    () => 'The file ends in the middle of an element.',
+  ],
+  [/^DOCTYPE is disallowed when the feature "[^"]*" set to true\.$/, () => 'A DOCTYPE is not allowed.'],
+  [
+    /^(?:Invalid|Expected) byte \d of \d-byte UTF-8 sequence\.$/,
+    () => 'A character is not saved as UTF-8, though the file says so: save it again in this encoding.',
+  ],
+  [/^(?:cvc-[\w.-]+|UndeclaredPrefix): (.*)$/, (violation) => reworded(violation, SCHEMA)],
+];
+
+/** What it says of a file that does not follow the schema. */
+const SCHEMA: readonly Rule[] = [
+  [
+    /^(Invalid content was found starting with element )'(?:\{"[^"]*":)?([^'{}]*)\}?'\. (.*)$/,
+    (start, name, rest) => `${start}'${name}'. ${reworded(rest, EXPECTATION)}`,
   ],
   [
-    /Content is not allowed in prolog/g,
-    'The file does not begin as XML does, with "<", or has another encoding than its first line says',
+    /^(The content of element '[^']*' is not complete\. )(.*)$/,
+    (start, rest) => start + reworded(rest, EXPECTATION),
   ],
   [
-    /The processing instruction target matching "\[xX\]\[mM\]\[lL\]" is not allowed/g,
-    'Something stands before "<?xml"',
+    /^There is no ID\/IDREF binding for IDREF '(.*)'\.$/,
+    (id) => `Something refers to '${id}', but nothing has this id.`,
   ],
-  [/Content is not allowed in trailing section/g, 'Something follows the end of the model'],
-  [/Premature end of file/g, 'The file is empty or ends too early'],
+  [/^There are multiple occurrences of ID value '(.*)'\.$/, (id) => `Several elements have the id '${id}'.`],
   [
-    /XML document structures must start and end within the same entity/g,
-    'The file ends in the middle of an element',
+    /^Cannot find the declaration of element '(.*)'\.$/,
+    (name) => `A BPMN file does not begin with an element '${name}'.`,
   ],
-  [/DOCTYPE is disallowed when the feature "[^"]*" set to true/g, 'A DOCTYPE is not allowed'],
   [
-    /(?:Invalid|Expected) byte \d of \d-byte UTF-8 sequence/g,
-    'A character is not saved as UTF-8, though the file says so: save it again in this encoding',
+    /^'(.*)' is not a valid value for 'NCName'\.$/,
+    (id) => `'${id}' is no id: an id has letters, digits, '_', '-' and '.', and begins with a letter or '_'.`,
+  ],
+  [/^'(.*)' is not a valid value for 'QName'\.$/, (id) => `'${id}' is no reference to another element.`],
+  [
+    /^Value '(.*)' is not facet-valid with respect to enumeration '\[([^\]]*)\]'\. It must be a value from the enumeration\.$/,
+    (value, allowed) => `'${value}' is none of: ${allowed}`,
+  ],
+  [
+    /^(Value '.*') is not facet-valid with respect to (\w+) '([^']*)' for type '\w+'\.$/,
+    (value, bound, limit) => `${value} is beyond the ${bound}, ${limit}.`,
+  ],
+  [
+    /^(Element '[^']*') cannot have character \[children\], because the type's content type is element-only\.$/,
+    (element) => `${element} cannot have text, only elements.`,
+  ],
+  [
+    /^(Element '[^']*') must have no character or element information item \[children\], because the type's content type is empty\.$/,
+    (element) => `${element} must be empty.`,
   ],
 ];
 
-const MODELS: readonly Replacement[] = [
-  [/\bCommand '\w+' rejected with code '\w+': /g, ''],
+/** The names are those of the schema: `"http://www.omg.org/…/MODEL":flowElement, …` */
+const EXPECTATION: readonly Rule[] = [
+  [/^One of '\{(.*)\}' is expected\.$/, expected],
+  [/^'\{?"[^"]*":([\w.-]+)\}?'( is expected to occur .*)$/, (name, rest) => `'${name}'${rest}`],
+];
+
+/** What the readers of BPMN and DMN say of one file. */
+const MODEL: readonly Rule[] = [
+  [/^(?:Fatal )?Error: URI=\S+ Line=(\d+): (.*)$/, inLine],
+  [/^line (\d+): (.*)$/, inLine],
   [
-    /Cannot invoke "String\.getBytes\(.*?\)" because "value" is null/g,
-    'An element that needs an id has none',
+    /^Cannot invoke "String\.getBytes\([\w.]*\)" because "value" is null$/,
+    () => 'An element that needs an id has none',
   ],
-  [/Unable to find a model element instance for id null/g, 'A reference to another element is empty'],
+  [/^Unable to find a model element instance for id null$/, () => 'A reference to another element is empty'],
   [
-    /Unable to find a model element instance for id (\S+)/g,
-    "Something refers to '$1', but nothing has this id",
+    /^Unable to find a model element instance for id (\S+)$/,
+    (id) => `Something refers to '${id}', but nothing has this id`,
+  ],
+  [/^The expression 'null' must not be empty\.$/, () => 'An expression without an id must not be empty.'],
+  [
+    /^Failed to parse DMN: org\.camunda\.bpm\.model\.dmn\.DmnModelException: (Unable to parse model)$/,
+    (reason) => `Failed to parse DMN: ${reason}`,
   ],
   [
-    /^('.*'): null$/gm,
-    '$1: A call activity calls a process of this file that has no start event without a trigger',
+    /^([a-z ]+ found )'org\.camunda\.bpm\.model\.dmn\.impl\.instance\.(\w)(\w*)Impl@([\da-f]+)'$/,
+    (start, initial, rest, line) =>
+      `${start}'${initial.toLowerCase()}${rest}' in line ${Number.parseInt(line, 16)}`,
   ],
+];
+
+/** One line of the rejection of a deployment. */
+const DEPLOYMENT: readonly Rule[] = [
   [
-    /Must contain at least one executable process/g,
-    'No process is executable (isExecutable="true"; "Executable" in Camunda Modeler)',
+    /^( {4}- ERROR: )Must contain at least one executable process$/,
+    (start) => `${start}No process is executable (isExecutable="true"; "Executable" in Camunda Modeler)`,
   ],
-  [/unknown resource type/g, 'its name must end with .bpmn, .dmn or .form'],
-  [/The expression 'null' must not be empty/g, 'An expression without an id must not be empty'],
+  [/^( {4}- ERROR: .*)$/, (line) => line],
   [
-    /'org\.camunda\.bpm\.model\.dmn\.impl\.instance\.(\w+)Impl@([\da-f]+)'/g,
-    (_, name = '', line = '') =>
-      `'${name.charAt(0).toLowerCase()}${name.slice(1)}' in line ${Number.parseInt(line, 16)}`,
+    /^('.*'): null$/,
+    (file) =>
+      `${file}: A call activity calls a process of this file that has no start event without a trigger`,
   ],
+  [/^('.*'): unknown resource type$/, (file) => `${file}: its name must end with .bpmn, .dmn or .form`],
+  [/^('.*?': )(.*)$/, (file, problem) => file + reworded(problem, MODEL)],
+  ...MODEL,
 ];
 
 /** Names that messages have for types of values. */
@@ -90,56 +141,98 @@ const TYPES: Readonly<Record<string, string>> = {
   STRING: 'a text',
 };
 
-const FEEL: readonly Replacement[] = [
+const JAVA_EXCEPTION: readonly Rule[] = [
   [
-    /Expected result of the expression '(.*?)' to be '([A-Z]+)', but was '([A-Z]+)'\./gs,
-    (_, expression = '', expected = '', actual = '') =>
-      `'${expression}' has to be ${TYPES[expected] ?? expected}, but is ${TYPES[actual] ?? actual}.`,
-  ],
-  [/ The evaluation reported the following warnings:\n\[[A-Z_]+\] /g, ' '],
-  [
-    /java\.lang\.StringIndexOutOfBoundsException: begin -?\d+, end -?\d+, length (\d+)/g,
-    'the part begins or ends outside of the text, which has $1 characters',
+    /^java\.lang\.StringIndexOutOfBoundsException: begin -?\d+, end -?\d+, length (\d+)$/,
+    (length) => `the part begins or ends outside of the text, which has ${length} characters`,
   ],
   [
-    /java\.lang\.NumberFormatException: Character (.) is neither a decimal digit number, .*? exponential mark\./gsu,
-    "'$1' is no part of a number",
+    /^java\.lang\.NumberFormatException: Character (.) is neither a decimal digit number, decimal point, nor "e" notation exponential mark\.$/su,
+    (character) => `'${character}' is no part of a number`,
   ],
-  [/java\.lang\.NumberFormatException$/gm, 'an empty text is no number'],
-  [/\b(?:java|org\.camunda|io\.camunda)\.(?:\w+\.)*\w+(?:Exception|Error): /g, ''],
-  [/ZonedTime\(([^(),]+),[^(),]+,Some\(([^()]+)\)\)/g, '$1@$2'],
-  [/ZonedTime\(([^(),]+),([^(),]+),None\)/g, '$1$2'],
-  [/Invalid range definition 'ConstRange\(.*?\)'/g, 'The bounds of a range cannot be compared'],
+  [/^java\.lang\.NumberFormatException$/, () => 'an empty text is no number'],
+  [/^java\.(?:\w+\.)+\w+Exception: (.*)$/s, (detail) => detail],
 ];
 
-/** As in `ENOENT: no such file or directory, open 'order.bpmn'`. */
-const SYSTEM: readonly Replacement[] = [
-  [/\bE[A-Z]{3,}: ([^,\n]+), [a-z]+( '[^'\n]*')?/g, '$1$2'],
-  [/\blisten EADDRINUSE: address already in use \S+/g, 'another program listens there'],
-  [/\blisten EACCES: permission denied \S+/g, 'only administrators may use this port'],
+const FEEL_WARNING: readonly Rule[] = [
+  // A string of the user would stand in double quotes.
+  [
+    /^(Can't subtract '.*' from )'ZonedTime\(([\d:.]+),([^(),]+),(?:None|Some\(([^()]+)\))\)'$/s,
+    (start, time, offset, zone) => `${start}'${time}${zone === '' ? offset : `@${zone}`}'`,
+  ],
+  [
+    /^(Failed to invoke function '[^']*': )?Invalid range definition 'ConstRange\(.*\)'$/s,
+    (start) => `${start}The bounds of a range cannot be compared`,
+  ],
 ];
 
-const ALL = [...XML, ...MODELS, ...FEEL, ...SYSTEM];
+const FEEL: readonly Rule[] = [
+  [
+    /^(.*?) The evaluation reported the following warnings:\n\[[A-Z_]+\] (.*)$/s,
+    (failure, warnings) => `${reworded(failure, FEEL)} ${reworded(warnings, FEEL_WARNING)}`,
+  ],
+  [
+    /^Expected result of the expression '(.*)' to be '([A-Z]+)', but was '([A-Z]+)'\.$/s,
+    (expression, wanted, actual) =>
+      `'${expression}' has to be ${TYPES[wanted] ?? wanted}, but is ${TYPES[actual] ?? actual}.`,
+  ],
+  [
+    /^((?:Expected to evaluate decision '[^']*', but )?failed to evaluate expression '.*' : )(java\..*)$/s,
+    (start, exception) => start + reworded(exception, JAVA_EXCEPTION),
+  ],
+  ...FEEL_WARNING,
+];
 
+/** How the other failures of FEEL begin. They quote an expression, whose lines are not ours. */
+const FEEL_FAILURE = /^(?:failed to (?:parse|evaluate)|Assertion failure on evaluate the) expression '/;
+
+/** What Node.js says of a file or a port, alone or behind the words with which a command passes it on. */
+const SYSTEM: readonly Rule[] = [
+  [
+    /^(.*? cannot be (?:read|written): )?E(?:NOENT|ACCES|ISDIR|NOTDIR|PERM|EXIST|NOSPC|ROFS): ([a-z -]+), [a-z]+( '.*')?$/,
+    (start, problem, path) => start + problem + path,
+  ],
+  [
+    /^(Cannot listen on \S+: )?listen EADDRINUSE: address already in use \S+$/,
+    (start) => `${start}another program listens there`,
+  ],
+  [
+    /^(Cannot listen on \S+: )?listen EACCES: permission denied \S+$/,
+    (start) => `${start}only administrators may use this port`,
+  ],
+];
+
+const DEPLOYMENT_REJECTED = 'Expected to deploy new resources, but encountered the following errors:';
+
+/** A rejection, a failure or warning of FEEL, or the error of a command. */
 export function inPlainWords(text: string): string {
-  return ALL.reduce(
-    // The overloads of `replace` take a text or a function, not either.
-    (each, [found, plain]) =>
-      typeof plain === 'string' ? each.replace(found, plain) : each.replace(found, plain),
-    text,
-  );
+  const [, rejection, message = text] = /^(Command '\w+' rejected with code '\w+': )(.*)$/s.exec(text) ?? [];
+  if (rejection !== undefined && !message.startsWith(DEPLOYMENT_REJECTED)) return message;
+  const feel = reworded(message, FEEL);
+  if (feel !== message || FEEL_FAILURE.test(message)) return feel;
+  const rules = message.includes(DEPLOYMENT_REJECTED) ? DEPLOYMENT : [...SYSTEM, ...DEPLOYMENT];
+  return message
+    .split('\n')
+    .map((line) => reworded(line, rules))
+    .join('\n');
 }
 
 /** The message of an incident. What a worker has reported is its own text and stays as it is. */
 export function incidentInPlainWords(errorType: string, message: string): string {
   return errorType === 'JOB_NO_RETRIES' || errorType === 'UNHANDLED_ERROR_EVENT'
     ? message
-    : inPlainWords(message);
+    : reworded(message, [...JAVA_EXCEPTION, ...FEEL]);
+}
+
+function inLine(line: string, problem: string): string {
+  return `line ${line}: ${reworded(problem, SYNTAX)}`;
 }
 
 function expected(names: string): string {
   const plain = names
     .split(', ')
-    .map((name) => (name.startsWith('WC[') ? 'elements of other tools' : name.replace(/^".*":/, '')));
-  return plain.length === 1 ? `Expected is '${plain.join()}'` : `Expected is one of: ${plain.join(', ')}`;
+    .map((name) =>
+      name.startsWith('WC[') ? 'elements of other tools' : name.slice(name.lastIndexOf(':') + 1),
+    );
+  return plain.length === 1 ? `Expected is '${plain.join()}'.` : `Expected is one of: ${plain.join(', ')}.`;
 }

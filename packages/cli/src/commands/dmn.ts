@@ -9,6 +9,7 @@ import {
   type EvaluatedDecision,
 } from '@grevy/dmn';
 import { FeelContext, fromJson, type FeelRuntime } from '@grevy/feel';
+import { inPlainWords } from '@grevy/protocol/plain-words';
 import { readFile } from 'node:fs/promises';
 import { CommandFailure, UsageFailure } from '../terminal/failure.js';
 import { jsonObjectArgument } from '../terminal/json-argument.js';
@@ -62,8 +63,8 @@ async function readModel(file: string): Promise<DmnModel> {
   const read = readDmn(bytes);
   if (read.ok) return read.model;
   // The failure alone, which is the one of a deployment, does not say where the file is wrong.
-  const detail = read.detail === undefined ? '' : ` (${read.detail})`;
-  throw new CommandFailure(`${file} is no valid DMN: ${read.failure}${detail}`);
+  const detail = read.detail === undefined ? '' : ` (${inPlainWords(read.detail)})`;
+  throw new CommandFailure(`${file} is no valid DMN: ${inPlainWords(read.failure)}${detail}`);
 }
 
 function chosenDecision(model: DmnModel, id: string | undefined): DmnDecision {

@@ -1,4 +1,5 @@
 /** The API `/v2` of a server, which knows what has happened (docs/reference/rest.md). */
+import { inPlainWords } from '@grevy/protocol/plain-words';
 import type { ClientSettings } from '@grevy/client';
 import { readAll } from '@grevy/runtime/memory';
 import { readFileSync } from 'node:fs';
@@ -114,7 +115,7 @@ export class RestClient {
       status === 401
         ? '\nGive --clientId and --clientSecret (or ZEEBE_CLIENT_ID and ZEEBE_CLIENT_SECRET).'
         : '';
-    return new RestFailure(`${detail} (${title})${advice}`, status, title);
+    return new RestFailure(`${inPlainWords(detail)} (${title})${advice}`, status, title);
   }
 }
 

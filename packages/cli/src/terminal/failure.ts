@@ -1,5 +1,6 @@
 /** How a command fails: an error of its own for what it finds wrong, and the text and exit code of any error. */
 import type { GatewayError } from '@grevy/client';
+import { inPlainWords } from '@grevy/protocol/plain-words';
 import { certificateProblem, lacksEncryption } from './connection-problem.js';
 
 export const ExitCode = { OK: 0, FAILURE: 1, USAGE: 2 } as const;
@@ -54,7 +55,7 @@ function gatewayText(error: GatewayError): string {
     case 'UNAUTHENTICATED':
       return `The gateway does not know you: ${description}\nGive --clientId and --clientSecret (or ZEEBE_CLIENT_ID and ZEEBE_CLIENT_SECRET).`;
     default:
-      return `${description} (${code})`;
+      return `${inPlainWords(description)} (${code})`;
   }
 }
 

@@ -1,4 +1,5 @@
 /** What commands print: text for people, or JSON for programs. */
+import { inPlainWords } from '@grevy/protocol/plain-words';
 import type { FailureReport } from './failure.js';
 import { shownLines } from './shown-text.js';
 
@@ -12,7 +13,10 @@ export function printResult(options: OutputOptions, text: string, json: unknown)
 }
 
 /** Prints a failure to the error output, in the form that was asked for. */
-export function printFailure(options: OutputOptions, { message, code }: FailureReport): void {
+export function printFailure(options: OutputOptions, report: FailureReport): void {
+  const { code } = report;
+  // What a server has rejected is in plain words already.
+  const message = code === undefined ? inPlainWords(report.message) : report.message;
   const json = { error: { message, ...(code === undefined ? {} : { code }) } };
   process.stderr.write(`${shownLines(options.json === true ? JSON.stringify(json) : `grevy: ${message}`)}\n`);
 }
