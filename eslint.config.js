@@ -20,7 +20,7 @@ const ALLOWED_IMPORTS = {
   'exporter-api': ['protocol', 'runtime'],
   operations: ['protocol', 'runtime'],
   broker: ['protocol', 'runtime', 'engine', 'log', 'store', 'exporter-api', 'operations'],
-  gateway: ['protocol', 'runtime', 'http2'],
+  gateway: ['protocol', 'runtime', 'http2', 'xml', 'feel', 'bpmn'],
   http2: ['runtime'],
   client: ['protocol', 'runtime', 'http2'],
   configuration: [],
@@ -69,7 +69,7 @@ const ALLOWED_IMPORTS = {
     'exporter-opensearch',
     'exporter-webhook',
   ],
-  cli: ['protocol', 'runtime', 'feel', 'dmn', 'configuration', 'client', 'server', 'testing'],
+  cli: ['protocol', 'runtime', 'feel', 'dmn', 'configuration', 'gateway', 'client', 'server', 'testing'],
 };
 /** Every package by the name it is imported under. `grevy`, which people install, may import all. */
 const PACKAGES = Object.keys(ALLOWED_IMPORTS).map((name) => name.replace('exporters/', 'exporter-'));

@@ -1,4 +1,5 @@
 /** @grevy/bpmn: from a BPMN file to the model that the engine executes. */
+export { ZEEBE_NAMESPACE } from './document/namespaces.js';
 export type { BpmnElementType, BpmnEventType } from './model/element-type.js';
 export type * from './model/elements.js';
 export type * from './model/event-definition.js';
@@ -21,3 +22,4 @@ export type { Amount, Interval } from './timer/interval.js';
 export { firstOccurrence, nextOccurrence, timerOf, type Timer, type TimerOccurrence } from './timer/timer.js';
 export { checkMultiTenancy } from './validation/multi-tenancy.js';
 export { checkStraightThroughLoops } from './validation/straight-through-loop.js';
+export { ignoredBpmnParts, type IgnoredPart } from './warnings/ignored-parts.js';

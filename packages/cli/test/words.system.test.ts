@@ -58,12 +58,28 @@ describe('grevy deploy', () => {
     );
     const file = join(folder, 'newer.bpmn');
     await writeFile(file, model);
-    const note = 'was made for a newer engine: zeebe:userTask has no effect here';
-    expect((await scene.grevy('deploy', file)).stderr).toBe(`note: ${file} ${note}\n`);
-    expect(scene.server.output()).toContain(`Deployed "${file}" ${note}`);
+    const { stderr } = await scene.grevy('deploy', file);
+    expect(stderr).toMatch(
+      /^note: .*newer\.bpmn, line \d+, element '.+': zeebe:userTask has no effect here: .+\n$/,
+    );
+    const json = await scene.grevy('deploy', file, '--json');
+    expect(JSON.parse(json.stdout)).toMatchObject({ warnings: [{ resourceName: file }] });
+    expect((await scene.grevy('deploy', 'resource', file)).stderr).toBe(stderr);
     const resources = [{ name: 'of a client.bpmn', content: Buffer.from(model) }];
     await scene.client.deployResource({ resources });
-    await expect.poll(() => scene.server.output()).toContain(`Deployed "of a client.bpmn" ${note}`);
+    await expect
+      .poll(() => scene.server.output())
+      .toContain('Deployed with a warning: "of a client.bpmn, line');
+  });
+
+  it('shows all warnings of a deployment, also those that do not fit into the answer', async () => {
+    const unknown = Array.from({ length: 100 }, (_, index) => `<zeebe:unknown${index} />`).join('');
+    const file = join(folder, 'many.bpmn');
+    await writeFile(
+      file,
+      (await readFile(ORDER, 'utf8')).replace('<bpmn:extensionElements>', `$&${unknown}`),
+    );
+    expect((await scene.grevy('deploy', file)).stderr.match(/^note: .*zeebe:unknown\d+/gm)).toHaveLength(100);
   });
 
   it('says so when a folder has none', async () => {

@@ -17,6 +17,7 @@ import {
   type Variables,
 } from './json-mapper.js';
 import { WAITING_CALL_GRACE_MS } from './limits.js';
+import type { DeploymentWarnings } from '@grevy/protocol/model-warnings';
 import type * as messages from '@grevy/protocol/gateway-messages/client';
 import type { JobGateway } from './worker/job-gateway.js';
 import type { JobWorkerOptions } from './worker/job-worker-options.js';
@@ -27,7 +28,10 @@ export type WithVariables<R extends { readonly variables?: string }> = Omit<R, '
   readonly variables?: Variables;
 };
 
-type Answer<N extends keyof messages.UnaryCalls> = Promise<messages.UnaryCalls[N]['response']>;
+type Answer<N extends keyof messages.UnaryCalls> = Promise<
+  messages.UnaryCalls[N]['response'] &
+    (N extends 'DeployResource' | 'DeployProcess' ? DeploymentWarnings : unknown)
+>;
 
 /**
  * @example
@@ -77,13 +81,15 @@ export class GrevyClient implements JobGateway {
     request: messages.UnaryCalls[N]['request'],
     options?: CallOptions,
   ): Answer<N> {
-    return this.#channel.unary(name, request, options);
+    // The transports add the warnings, and all their fields are optional.
+    return this.#channel.unary(name, request, options) as Answer<N>;
   }
 
   topology(options?: CallOptions): Answer<'Topology'> {
     return this.call('Topology', {}, options);
   }
 
+  /** The answer has `warnings` if the files have something that deploys but is not executed. */
   deployResource(request: messages.DeployResourceRequest, options?: CallOptions): Answer<'DeployResource'> {
     return this.call('DeployResource', { ...this.#tenant(), ...request }, options);
   }

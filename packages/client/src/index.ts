@@ -35,6 +35,7 @@ export {
 } from './json-mapper.js';
 export { findModelFiles, readModelFiles, type ModelFile } from './model-files.js';
 export type * from '@grevy/protocol/gateway-messages/client';
+export type { DeploymentWarnings, ModelWarning } from '@grevy/protocol/model-warnings';
 export { DEFAULT_TOKEN_CACHE_FILE } from './oauth/token-cache.js';
 export { TokenError } from './oauth/token-error.js';
 export { DEFAULT_RETRY_POLICY, NO_RETRIES, type RetryPolicy } from './retry-policy.js';

@@ -1,3 +1,4 @@
 /** `@grevy/feel/syntax`: expressions as trees, for tools that ask what an expression depends on. */
 export type * from './ast.js';
 export { readExpression, readUnaryTests, type ParseFailure, type ParseResult } from './parser/grammar.js';
+export { missingFunctions } from './missing-functions.js';

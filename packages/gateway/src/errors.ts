@@ -300,3 +300,8 @@ export function isoDuration(durationMs: number): string {
   const text = `${hours > 0 ? `${hours}H` : ''}${minutes > 0 ? `${minutes}M` : ''}${seconds > 0 ? `${secondsText}S` : ''}`;
   return `PT${text === '' ? '0S' : text}`;
 }
+
+/** The request has fields that would have no effect. */
+export function unsupportedFields(rpc: string, sentences: readonly string[]): GrpcError {
+  return new GrpcError(StatusCode.INVALID_ARGUMENT, `${rpc} was not executed. ${sentences.join(' ')}`);
+}

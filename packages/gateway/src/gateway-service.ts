@@ -2,27 +2,40 @@
  * The service `gateway_protocol.Gateway`: every call as a method of the transport. What all calls share happens here:
  * authentication, roles, decoding, the answer while the gateway closes, and errors that nobody foresaw.
  */
+import { warningTrailers } from '@grevy/protocol';
 import type { AuthenticationSettings } from './auth/authentication-settings.js';
 import { bearerTokenOf, claimsOf } from './auth/claims.js';
 import { refusalOfRole } from './auth/roles.js';
 import type { Authenticate, Caller, Identified } from './caller.js';
-import { malformedRequest, roleNotAuthorized, shuttingDown, unexpected } from './errors.js';
-import { callCodec } from './grpc/contract.js';
+import {
+  malformedRequest,
+  roleNotAuthorized,
+  shuttingDown,
+  unexpected,
+  unsupportedFields,
+} from './errors.js';
+import { type CallCodec, callCodec, type Calls } from './grpc/contract.js';
 import type { ServerStreamingCalls, UnaryCalls } from './grpc/messages.js';
 import { ObservedCalls } from './grpc/observed-method.js';
 import { GrpcError, StatusCode, statusName } from './grpc/status.js';
-import type { GuardedMethod, MethodHandler, ResponseStream, ServerCall } from './grpc/transport.js';
+import type {
+  GuardedMethod,
+  MethodHandler,
+  ResponseStream,
+  ServerCall,
+  UnaryCall,
+} from './grpc/transport.js';
+import { MAX_WARNING_TRAILER_BYTES } from './limits.js';
 import type { Logger } from './logger.js';
 import type { GatewayObserver } from './observer.js';
 import { type CallName, NEEDED_ROLES } from './rpc/needed-roles.js';
 import { STREAMING_RPCS, UNARY_RPCS } from './rpc/rpc-tables.js';
 import type { StreamingServices } from './rpc/server-streaming-rpc.js';
 import { StreamResponses } from './rpc/stream-responses.js';
-import type { RpcServices, UnaryRpc } from './rpc/unary-rpc.js';
+import type { RpcServices, UnaryAnswer, UnaryRpc } from './rpc/unary-rpc.js';
 
 export interface GatewayServices extends RpcServices, StreamingServices {
   readonly authenticate: Authenticate;
-  readonly logger: Logger;
   /** Is told about the calls of callers that are known. */
   readonly observer: GatewayObserver | undefined;
   /** Whether the gateway takes no more calls. */
@@ -42,16 +55,24 @@ export function gatewayMethods(services: GatewayServices): readonly GuardedMetho
 }
 
 function unaryMethod<N extends keyof UnaryCalls>(rpc: UnaryRpc<N>, services: GatewayServices): GuardedMethod {
-  const { path, decodeRequest, encodeResponse } = callCodec(rpc.name);
+  const codec = callCodec(rpc.name);
+  const { path, encodeResponse } = codec;
   const calls = new ObservedCalls({ kind: 'unary', path }, services.observer, services.runtime);
   // Only this function sees the bytes, so a call that waits for its response does not keep them.
-  const start = async (bytes: Uint8Array, caller: Caller): Promise<UnaryCalls[N]['response']> => {
+  const start = async (bytes: Uint8Array, caller: Caller): Promise<UnaryAnswer<N>> => {
     if (services.closing) throw shuttingDown();
-    return rpc.handle(decoded(rpc.name, bytes, decodeRequest), caller, services);
+    return rpc.handle(decoded(rpc.name, bytes, codec), caller, services);
   };
-  const finish = async (begunMs: number, result: Promise<UnaryCalls[N]['response']>): Promise<Uint8Array> => {
+  const finish = async (
+    begunMs: number,
+    result: Promise<UnaryAnswer<N>>,
+    call: UnaryCall,
+  ): Promise<Uint8Array> => {
     try {
-      const response = encodeResponse(await result);
+      const answer = await result;
+      const response = encodeResponse(answer);
+      const { warnings } = answer;
+      if (warnings !== undefined) call.addTrailers(warningTrailers(warnings, MAX_WARNING_TRAILER_BYTES));
       calls.answered(begunMs);
       return response;
     } catch (error) {
@@ -63,7 +84,7 @@ function unaryMethod<N extends keyof UnaryCalls>(rpc: UnaryRpc<N>, services: Gat
   return guardedMethod(rpc.name, path, services, (caller) => ({
     kind: 'unary',
     path,
-    handle: (bytes) => finish(calls.begun(), start(bytes, caller)),
+    handle: (bytes, call) => finish(calls.begun(), start(bytes, caller), call),
   }));
 }
 
@@ -71,12 +92,13 @@ function serverStreamingMethod<N extends keyof ServerStreamingCalls>(
   rpc: (typeof STREAMING_RPCS)[N],
   services: GatewayServices,
 ): GuardedMethod {
-  const { path, decodeRequest, encodeResponse } = callCodec(rpc.name);
+  const codec = callCodec(rpc.name);
+  const { path, encodeResponse } = codec;
   const calls = new ObservedCalls({ kind: 'server-streaming', path }, services.observer, services.runtime);
   const serve = (bytes: Uint8Array, stream: ResponseStream, caller: Caller): void => {
     try {
       if (services.closing) throw shuttingDown();
-      const request = decoded(rpc.name, bytes, decodeRequest);
+      const request = decoded(rpc.name, bytes, codec);
       rpc.handle(request, new StreamResponses(stream, encodeResponse), caller, services);
     } catch (error) {
       stream.fail(grpcErrorOf(error, rpc.name, services.logger));
@@ -160,12 +182,17 @@ class CallerOf implements Caller {
   }
 }
 
-function decoded<Request>(rpc: string, bytes: Uint8Array, decode: (bytes: Uint8Array) => Request): Request {
+function decoded<N extends keyof Calls>(rpc: N, bytes: Uint8Array, codec: CallCodec<N>): Calls[N]['request'] {
+  let request: Calls[N]['request'];
+  let dropped: readonly string[];
   try {
-    return decode(bytes);
+    request = codec.decodeRequest(bytes);
+    dropped = codec.droppedFields(bytes);
   } catch (error) {
     throw malformedRequest(rpc, error instanceof Error ? error.message : String(error));
   }
+  if (dropped.length > 0) throw unsupportedFields(rpc, dropped);
+  return request;
 }
 
 /** What a call fails with, whatever was thrown. */

@@ -15,6 +15,18 @@ export const MAX_DURATION_MS = 2 ** 52;
  */
 export const MAX_STATUS_HEADER_BYTES = 7 * 1024;
 
+/** Bytes of the warnings in the trailers of a deployment. The same 8 KB apply; the rest is counted. */
+export const MAX_WARNING_TRAILER_BYTES = 6 * 1024;
+
+/** Warnings that one deployment reports; one more says that there are others. */
+export const MAX_MODEL_WARNINGS = 1_000;
+
+/** Characters of a file name, an element id or a description within a warning. */
+export const MAX_WARNING_PART_LENGTH = 500;
+
+/** Unsupported or unknown fields that the rejection of one request names. */
+export const MAX_REPORTED_FIELDS = 10;
+
 /** Long polls that wait at one gateway at the same time; further ones get RESOURCE_EXHAUSTED. */
 export const MAX_OPEN_POLLS = 100_000;
 

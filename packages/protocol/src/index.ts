@@ -36,6 +36,7 @@ export { jsonString } from './json-string.js';
 export * from './json-text.js';
 export * from './key.js';
 export * from './limits.js';
+export * from './model-warnings.js';
 export { utf8Size } from './message-pack-size.js';
 export * from './record.js';
 export { decodeRecord, encodeRecord } from './record-codec.js';

@@ -12,8 +12,20 @@ const NOTHING = {
   resource: null,
 };
 
-export function deploymentResult({ key, tenantId, deployments }: Deployed): object {
-  return { deploymentKey: keyOf(key), tenantId, deployments: deployments.map(deploymentOf) };
+/**
+ * The warnings of a file stand in its first item. Beside `deployments` they would fail the JavaScript client, whose
+ * strictest validation rejects a property at the top that its contract does not have.
+ */
+export function deploymentResult({ key, tenantId, deployments, warnings = [] }: Deployed): object {
+  const names = deployments.map(
+    ({ process, decisionRequirements, form }) => (process ?? decisionRequirements ?? form)?.resourceName,
+  );
+  const indexes = warnings.map(({ resourceName }) => Math.max(0, names.indexOf(resourceName)));
+  const items = deployments.map((deployment, index) => {
+    const own = warnings.filter((_warning, each) => indexes[each] === index);
+    return { ...deploymentOf(deployment), ...(own.length === 0 ? {} : { warnings: own }) };
+  });
+  return { deploymentKey: keyOf(key), tenantId, deployments: items };
 }
 
 function deploymentOf({

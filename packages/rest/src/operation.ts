@@ -7,11 +7,12 @@ import type { JsonText } from '@grevy/protocol';
 import type { Answer, AnswerForm } from './answer.js';
 import type { Call } from './call.js';
 import type { BodyReader, RequestBody } from './http/request-body.js';
-import { NO_BODY } from './http/request-body.js';
+import { EMPTY_BODY, NO_BODY } from './http/request-body.js';
 import { badRequest, problemOfComplaints } from './problem.js';
-import type { Fields, ReadFields } from './schema/composites.js';
+import { type Fields, knownNames, type ReadFields } from './schema/composites.js';
 import { key, text } from './schema/scalars.js';
 import { Place, type Schema } from './schema/schema.js';
+import { fieldRulesOf } from './unsupported-fields.js';
 
 export type Method = 'GET' | 'POST' | 'PUT' | 'PATCH' | 'DELETE';
 
@@ -75,7 +76,8 @@ export function operation<P extends string, B = undefined, Q extends Fields = Re
 ): Operation {
   const { method, path, summary, writes, answer, handle } = definition;
   const queryParameters: Fields = definition.query ?? {};
-  const body = definition.body ?? NO_BODY;
+  const body = definition.body ?? (method === 'GET' ? NO_BODY : EMPTY_BODY);
+  const fieldRules = fieldRulesOf(method, path);
   const names = [...path.matchAll(/\{(\w+)\}/g)].map(([, name]) => name ?? '');
   const pathParameters = Object.fromEntries(names.map((name) => [name, pathParameter(name)]));
   return {
@@ -90,7 +92,8 @@ export function operation<P extends string, B = undefined, Q extends Fields = Re
     answer,
     isShared: definition.isShared === true,
     async serve(request, call) {
-      const place = new Place('');
+      const place = new Place('', [], fieldRules);
+      checkQueryNames(request.query, queryParameters, place);
       const values = Object.fromEntries(names.map((name, index) => [name, request.pathValues[index]]));
       // The schemas above read exactly these types.
       const read: OperationRequest<P, Q, B> = {
@@ -112,6 +115,16 @@ export function operation<P extends string, B = undefined, Q extends Fields = Re
 /** Keys of evaluated decisions have a number behind them. */
 function pathParameter(name: string): Schema<string> {
   return name.endsWith('Key') && name !== 'decisionEvaluationInstanceKey' ? key : text;
+}
+
+/** `_` is what libraries add to get past caches. */
+function checkQueryNames(query: URLSearchParams, fields: Fields, place: Place): void {
+  const unknown = [...query].find(
+    ([name, value]) => value !== '' && name !== '_' && !Object.hasOwn(fields, name),
+  );
+  if (unknown !== undefined) {
+    place.invalid(`Query parameter [${unknown[0]}] is unknown; known are: ${knownNames(fields)}`);
+  }
 }
 
 function readTexts(fields: Fields, valueOf: (name: string) => string | undefined, place: Place): object {

@@ -1,6 +1,6 @@
 // The API in the process of the test: over a broker and a read model in memory, with the settings that a test needs.
 import { Broker } from '@grevy/broker';
-import { startGateway, type GatewayOptions } from '@grevy/gateway';
+import { startGateway, type GatewayHandle, type GatewayOptions } from '@grevy/gateway';
 import { startReadModel, type ReadModel } from '@grevy/read-model';
 import { startRestApi } from '@grevy/rest';
 import { SYSTEM_RUNTIME } from '@grevy/runtime';
@@ -11,6 +11,8 @@ export interface EmbeddedApi {
   readonly restAddress: string;
   /** What it reads, also when it was told that there is none. */
   readonly readModel: ReadModel;
+  /** The gRPC gateway that it shares. */
+  readonly gateway: GatewayHandle;
   stop(): Promise<void>;
 }
 
@@ -63,6 +65,7 @@ export async function startEmbeddedApi({
   return {
     restAddress: `127.0.0.1:${rest.address.port}`,
     readModel,
+    gateway,
     async stop() {
       await rest.close(0);
       await gateway.close(0);

@@ -11,7 +11,6 @@ import type { ConfiguredBroker } from './configuration/broker-options.js';
 import type { ConfiguredGateway } from './configuration/gateway-options.js';
 import type { ReadModelSettings } from './configuration/read-model-options.js';
 import { STOP_GRACE_MS } from './limits.js';
-import { busWithDeploymentLog } from './logging/deployment-log.js';
 import { startHistory } from './read-model/start-history.js';
 
 export interface EmbeddedOptions {
@@ -58,7 +57,7 @@ export async function startEmbedded(options: EmbeddedOptions): Promise<EmbeddedS
     await history?.close();
     throw error;
   });
-  const gateway = openGateway({ bus: busWithDeploymentLog(broker.bus, logger), logger, ...options.gateway });
+  const gateway = openGateway({ bus: broker.bus, logger, ...options.gateway });
   let stopped: Promise<void> | undefined;
   const stop = async (): Promise<void> => {
     await gateway.close(STOP_GRACE_MS);

@@ -31,7 +31,6 @@ import { workClaims } from './cluster/work-claims.js';
 import type { RunningGateways } from './gateways/running-gateways.js';
 import { startGateways } from './gateways/start-gateways.js';
 import { STOP_GRACE_MS } from './limits.js';
-import { busWithDeploymentLog } from './logging/deployment-log.js';
 import { openManagementPort } from './management-port.js';
 import { StepTimes } from './metrics/step-times.js';
 import { GatewayMetrics, registerGatewayLoad, registerTopology } from './metrics/gateway-metrics.js';
@@ -293,7 +292,7 @@ class StartingServer {
     const { host, port, gateway, logger, gatewayLogger = logger, loggers } = this.options;
     const { registry } = broker.metrics;
     const { processes = 1, ...settings } = gateway ?? {};
-    const bus = busWithDeploymentLog(broker.bus, logger);
+    const { bus } = broker;
     const observer = new GatewayMetrics(registry);
     const gateways = await startGateways(
       { bus, host, port, logger: gatewayLogger, observer, ...settings },

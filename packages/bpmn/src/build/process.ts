@@ -4,11 +4,10 @@
  * The order of lists decides the order of execution (spec 10 §2.3): the children of a scope are visited from the last
  * to the first when flows, boundary events and start events are connected; event sub-processes keep their order.
  */
-import type { XmlElement } from '@grevy/xml';
+import { descendantsOf, type XmlElement } from '@grevy/xml';
 import { ACTIVITIES, FLOW_NODES } from '../document/element-kinds.js';
 import {
   childOf,
-  descendantsOf,
   idOf,
   isBpmn,
   isEventSubProcess,

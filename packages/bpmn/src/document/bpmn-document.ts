@@ -192,15 +192,3 @@ function localPart(name: string): string {
   const trimmed = name.trim();
   return trimmed.slice(trimmed.indexOf(':') + 1);
 }
-
-/** All elements below, in document order, the element itself first. */
-export function* descendantsOf(element: XmlElement): Generator<XmlElement> {
-  const pending = [element];
-  for (let next = pending.pop(); next !== undefined; next = pending.pop()) {
-    yield next;
-    for (let i = next.children.length - 1; i >= 0; i--) {
-      const child = next.children[i];
-      if (child !== undefined) pending.push(child);
-    }
-  }
-}

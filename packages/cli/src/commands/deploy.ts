@@ -1,8 +1,15 @@
 /** `grevy deploy FILE|FOLDER…`: deploys processes, decisions and forms, all or none. */
-import { findModelFiles, readModelFiles, type Deployment, type Resource } from '@grevy/client';
-import { modelNotes } from '@grevy/server/model-notes';
+import {
+  findModelFiles,
+  readModelFiles,
+  type Deployment,
+  type ModelWarning,
+  type Resource,
+} from '@grevy/client';
+import { inPlainWords } from '@grevy/protocol/plain-words';
 import { CommandFailure, isGatewayError, reportOf } from '../terminal/failure.js';
 import { GREVY_CLIENT, withClient, type GatewayOptions } from '../terminal/gateway-options.js';
+import { printModelNotes } from '../terminal/model-notes.js';
 import { ProgressLine } from '../terminal/progress-line.js';
 import { printResult, type OutputOptions } from '../terminal/output.js';
 
@@ -23,10 +30,16 @@ export async function deploy(
   } finally {
     progress.clear();
   }
-  if (options.json !== true) resources.forEach(note);
-  const response = await withClient(gateway, GREVY_CLIENT, (client) =>
+  const { omittedWarnings, ...response } = await withClient(gateway, GREVY_CLIENT, (client) =>
     progress.during(`Deploying ${files.length} files`, client.deployResource({ resources })),
-  ).catch((error: unknown) => explained(error, resources));
+  ).catch(async (error: unknown) => {
+    // That a model was made for another engine is often why it is rejected.
+    const isRejected = isGatewayError(error) && error.code === 'INVALID_ARGUMENT';
+    if (isRejected && options.json !== true) printModelNotes({ warnings: await warningsOf(resources) });
+    return explained(error, resources);
+  });
+  if (omittedWarnings !== undefined) response.warnings = await warningsOf(resources);
+  if (options.json !== true) printModelNotes(response);
   printResult(options, response.deployments.map(shownDeployment).join('\n'), response);
 }
 
@@ -37,7 +50,7 @@ async function explained(error: unknown, resources: readonly Resource[]): Promis
   const problems = resources.flatMap(({ name, content }) => {
     if (content === undefined || !/\.dmn$/i.test(name ?? '')) return [];
     const read = readDmn(content);
-    return read.ok || read.detail === undefined ? [] : [`'${name}': ${read.detail}`];
+    return read.ok || read.detail === undefined ? [] : [`'${name}': ${inPlainWords(read.detail)}`];
   });
   throw new RefusedDeployment([reportOf(error).message, ...problems].join('\n'), { cause: error });
 }
@@ -47,10 +60,10 @@ class RefusedDeployment extends CommandFailure {
   override readonly code = 'INVALID_ARGUMENT';
 }
 
-function note({ name, content }: Resource): void {
-  for (const each of content === undefined ? [] : modelNotes(content)) {
-    process.stderr.write(`note: ${name} ${each}\n`);
-  }
+/** For when the answer does not have them all: the gateway finds them with the same code. */
+async function warningsOf(resources: readonly Resource[]): Promise<readonly ModelWarning[]> {
+  const { modelWarnings } = await import('@grevy/gateway/model-warnings');
+  return modelWarnings(resources.map(({ name = '', content = new Uint8Array() }) => ({ name, content })));
 }
 
 function shownDeployment({ process, decision, decisionRequirements, form }: Deployment): string {

@@ -1,6 +1,6 @@
 /** `zbctl deploy`, the old form: deploys BPMN files with the deprecated call of the protocol. */
-import { printJson } from './answer.js';
 import { atLeastOne } from './arguments.js';
+import { printDeployment } from './deploy-resource.js';
 import { RESOURCE_NAMES_FLAG, resourcesOf } from './resource-files.js';
 import type { ZbctlCommand } from './zbctl-command.js';
 
@@ -18,7 +18,7 @@ export const deployProcess: ZbctlCommand = {
     return async ({ client, flags }) => {
       const resources = await resourcesOf(paths, flags, 'process');
       const processes = resources.map(({ name, content }) => ({ name, definition: content }));
-      printJson(await client.call('DeployProcess', { processes }, { timeoutMs: TIMEOUT_MS }));
+      printDeployment(await client.call('DeployProcess', { processes }, { timeoutMs: TIMEOUT_MS }));
     };
   },
 };

@@ -1,4 +1,6 @@
 /** `zbctl deploy resource`: deploys processes, decisions and forms. */
+import type { DeploymentWarnings } from '@grevy/client';
+import { printModelNotes } from '../terminal/model-notes.js';
 import { printJson } from './answer.js';
 import { atLeastOne } from './arguments.js';
 import { RESOURCE_NAMES_FLAG, resourcesOf } from './resource-files.js';
@@ -13,7 +15,14 @@ export const deployResource: ZbctlCommand = {
     const paths = atLeastOne(args);
     return async ({ client, flags }) => {
       const resources = await resourcesOf(paths, flags, 'resource');
-      printJson(await client.deployResource({ resources }));
+      printDeployment(await client.deployResource({ resources }));
     };
   },
 };
+
+/** The JSON stays what zbctl prints; the warnings go beside it. */
+export function printDeployment(answer: DeploymentWarnings): void {
+  const { warnings: _warnings, omittedWarnings: _omitted, ...response } = answer;
+  printModelNotes(answer);
+  printJson(response);
+}

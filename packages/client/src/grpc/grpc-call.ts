@@ -25,6 +25,8 @@ import { MessageReader, MessageTooLargeError } from './message-frame.js';
 /** Takes what a call brings. */
 export interface AnswerSink {
   message(bytes: Buffer): void;
+  /** Is told before `end`. */
+  trailers?(trailers: ResponseHeaders): void;
   /** @param error undefined if the status is OK */
   end(error: Error | undefined): void;
 }
@@ -116,6 +118,7 @@ export class GrpcCall implements ResponseReceiver {
     if (this.#isOver) return;
     const error = errorOfTrailers(this.request.name, this.#httpStatus, trailers);
     this.#status = { error };
+    this.sink.trailers?.(trailers);
     // Answers of a stream may still wait to be read.
     if (this.request.isUnary && (error !== undefined || this.#messageCount > 0)) this.#end(error);
   }

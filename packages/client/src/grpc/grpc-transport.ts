@@ -1,6 +1,7 @@
 /** Carries calls over gRPC (gRPC over HTTP/2). Calls that are made in one turn of the event loop leave in one write. */
 import type { LookupFunction } from 'node:net';
 import { ClientConnection } from '@grevy/http2';
+import { warningsOfTrailers } from '@grevy/protocol/model-warnings';
 import type { ServerStreamingCalls, UnaryCalls } from '@grevy/protocol/gateway-messages/client';
 import type { ClientSettings, Http2Implementation } from '../client-settings.js';
 import { streamingCodec, unaryCodec, type CallCodec } from '../contract.js';
@@ -11,7 +12,7 @@ import { CallHeaders } from './call-headers.js';
 import { dial, tlsOptions, type Destination } from './dialling.js';
 import { GatewayConnection } from './gateway-connection.js';
 import { GrpcCall, type GrpcRequest } from './grpc-call.js';
-import type { Http2Framing, RequestHeaders } from './http2-connection.js';
+import type { Http2Framing, RequestHeaders, ResponseHeaders } from './http2-connection.js';
 import { framed, MessageTooLargeError } from './message-frame.js';
 import { platformHttp2 } from './platform-http2.js';
 
@@ -72,12 +73,14 @@ export class GrpcTransport implements Transport {
     return (attempt) =>
       new Promise((resolve, reject) => {
         let answer: Buffer | undefined;
+        let trailers: ResponseHeaders = {};
         const call = new GrpcCall(prepared(), attempt, this.#connection, {
           message: (bytes) => (answer = bytes),
+          trailers: (received) => (trailers = received),
           end: (error) => {
             if (error !== undefined) reject(error);
             else if (answer === undefined) reject(new GatewayError(name, 'INTERNAL', 'The answer is empty'));
-            else resolve(codec.decodeResponse(answer));
+            else resolve(Object.assign(codec.decodeResponse(answer), warningsOfTrailers(trailers)));
           },
         });
         call.begin();

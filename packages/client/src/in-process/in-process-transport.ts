@@ -5,6 +5,7 @@
  */
 import type { CallFailure, GatewayCalls, Runtime } from '@grevy/protocol';
 import type { ServerStreamingCalls, UnaryCalls } from '@grevy/protocol/gateway-messages/client';
+import { warningsOfAnswer } from '@grevy/protocol/model-warnings';
 import { answerForm } from '../answer-form.js';
 import { callTypes } from '../contract.js';
 import { GatewayError, statusName } from '../gateway-error.js';
@@ -50,7 +51,7 @@ class InProcessTransport implements Transport {
         gateway.unary(name, message, call).then(
           (answer) => {
             call.end();
-            resolve(answerForm(types.response, answer));
+            resolve(Object.assign(answerForm(types.response, answer), warningsOfAnswer(answer)));
           },
           (failure: unknown) => {
             call.end();

@@ -1,20 +1,34 @@
-/** The names that an expression reads from its surroundings. */
-import type { Arguments, ContextNode, Node } from '../ast.js';
+/** The names that an expression reads from its surroundings, and the functions that it expects there. */
+import type { Arguments, CallNode, ContextNode, Node } from '../ast.js';
+
+interface Free {
+  readonly names: Set<string>;
+  readonly calls: CallNode[];
+}
 
 /** In order of first appearance. Names that only a filter's item may define are included. */
 export function freeNamesOf(nodes: readonly Node[]): readonly string[] {
-  const free = new Set<string>();
-  for (const node of nodes) collect(node, new Set(), free);
-  return [...free];
+  return [...freeOf(nodes).names];
 }
 
-function collect(node: Node, bound: ReadonlySet<string>, free: Set<string>): void {
+/** The calls of functions that the expression does not define itself. */
+export function freeCallsOf(nodes: readonly Node[]): readonly CallNode[] {
+  return freeOf(nodes).calls;
+}
+
+function freeOf(nodes: readonly Node[]): Free {
+  const free: Free = { names: new Set(), calls: [] };
+  for (const node of nodes) collect(node, new Set(), free);
+  return free;
+}
+
+function collect(node: Node, bound: ReadonlySet<string>, free: Free): void {
   const visit = (child: Node): void => {
     collect(child, bound, free);
   };
   switch (node.kind) {
     case 'variable':
-      if (!bound.has(node.name)) free.add(node.name);
+      if (!bound.has(node.name)) free.names.add(node.name);
       return;
     case 'literal':
     case 'input':
@@ -73,6 +87,7 @@ function collect(node: Node, bound: ReadonlySet<string>, free: Set<string>): voi
       visit(node.target);
       return collectArguments(node.arguments, visit);
     case 'call':
+      if (!bound.has(node.name)) free.calls.push(node);
       return collectArguments(node.arguments, visit);
   }
 }
@@ -81,14 +96,16 @@ function withNames(bound: ReadonlySet<string>, names: readonly string[]): Readon
   return new Set([...bound, ...names]);
 }
 
-function collectEntries(
-  entries: ContextNode['entries'],
-  outer: ReadonlySet<string>,
-  free: Set<string>,
-): void {
+function collectEntries(entries: ContextNode['entries'], outer: ReadonlySet<string>, free: Free): void {
   const bound = new Set(outer);
+  const functions = new Set(entries.filter(({ value }) => value.kind === 'function').map(({ key }) => key));
   for (const { key, value } of entries) {
+    const firstCall = free.calls.length;
     collect(value, bound, free);
+    // The functions of a context may call themselves and each other.
+    if (value.kind === 'function') {
+      for (const call of free.calls.splice(firstCall)) if (!functions.has(call.name)) free.calls.push(call);
+    }
     bound.add(key);
   }
 }

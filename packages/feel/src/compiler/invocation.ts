@@ -14,7 +14,6 @@ import type { Compile, Evaluator } from './evaluator.js';
 import { compileRangeValue } from './range-value.js';
 
 interface CompiledArguments {
-  readonly fits: (candidate: FeelFunctionDefinition) => boolean;
   readonly evaluate: (target: FeelFunctionDefinition, scope: Scope) => FeelValue[];
   /** How a message about a missing function describes the arguments. */
   readonly description: string;
@@ -23,9 +22,10 @@ interface CompiledArguments {
 export function compileCall(node: CallNode, compile: Compile): Evaluator {
   const { name } = node;
   const args = compileArguments(node.arguments, compile);
-  const builtin = findBuiltin(name, args.fits);
+  const fits = acceptsArguments(node.arguments);
+  const builtin = findBuiltin(name, fits);
   return (scope) => {
-    const target = scope.findFunction(name, args.fits) ?? builtin;
+    const target = scope.findFunction(name, fits) ?? builtin;
     return target === undefined ? noFunction(name, args, scope.state) : invoke(name, target, args, scope);
   };
 }
@@ -34,6 +34,7 @@ export function compileMethodCall(node: MethodCallNode, compile: Compile): Evalu
   const { name } = node;
   const context = compile(node.target);
   const args = compileArguments(node.arguments, compile);
+  const fits = acceptsArguments(node.arguments);
   return (scope) => {
     const owner = context(scope);
     if (owner instanceof FeelError) return owner;
@@ -42,9 +43,19 @@ export function compileMethodCall(node: MethodCallNode, compile: Compile): Evalu
       scope.state.warn('INVALID_TYPE', message);
       return new FeelError(message);
     }
-    const target = owner.functions(name).find(args.fits);
+    const target = owner.functions(name).find(fits);
     return target === undefined ? noFunction(name, args, scope.state) : invoke(name, target, args, scope);
   };
+}
+
+/** Whether a function can be called with these arguments. */
+export function acceptsArguments(args: Arguments): (candidate: FeelFunctionDefinition) => boolean {
+  if (args.kind === 'named') {
+    return ({ parameters }) => args.values.every(({ name }) => parameters.includes(name));
+  }
+  const count = args.values.length;
+  return ({ parameters, varArgs }) =>
+    parameters.length === count || (varArgs === true && count >= parameters.length);
 }
 
 function noFunction(name: string, args: CompiledArguments, state: EvaluationState): null {
@@ -86,8 +97,6 @@ function compileArguments(args: Arguments, compile: Compile): CompiledArguments 
 function positional(evaluators: readonly Evaluator[]): CompiledArguments {
   const count = evaluators.length;
   return {
-    fits: ({ parameters, varArgs }) =>
-      parameters.length === count || (varArgs === true && count >= parameters.length),
     evaluate: ({ parameters, varArgs }, scope) => {
       const values = evaluators.map((evaluate) => evaluate(scope));
       return varArgs === true ? collectVarArgs(values, parameters.length) : values;
@@ -105,7 +114,6 @@ function collectVarArgs(values: FeelValue[], parameterCount: number): FeelValue[
 function byName(evaluators: ReadonlyMap<string, Evaluator>): CompiledArguments {
   const names = [...evaluators.keys()];
   return {
-    fits: ({ parameters }) => names.every((name) => parameters.includes(name)),
     evaluate: ({ parameters }, scope) =>
       parameters.map((parameter) => evaluators.get(parameter)?.(scope) ?? null),
     description: `parameters: ${listingOrder(names).join(',')}`,

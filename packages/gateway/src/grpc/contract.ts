@@ -2,11 +2,12 @@
  * The gateway's protobuf contract at run time: the codec of each call, derived from gateway.proto.
  *
  * Requests are decoded strictly: malformed wire data, a length beyond the message, invalid UTF-8 and too deep nesting
- * throw. Unknown fields are ignored, absent ones have their proto3 default, 64-bit integers stay exact.
+ * throw. Absent fields have their proto3 default, 64-bit integers stay exact.
  */
 import { GATEWAY_CONTRACT } from '@grevy/protocol/gateway-messages/contract';
 import { compacted } from '@grevy/runtime/memory';
 import protobuf from 'protobufjs';
+import { droppedFields } from './dropped-fields.js';
 import type { ActivatedJob, ServerStreamingCalls, UnaryCalls } from './messages.js';
 
 /** Every call by name, with its request and response. */
@@ -18,6 +19,8 @@ export interface CallCodec<N extends keyof Calls> {
   readonly path: string;
   /** @throws Error if the bytes are no such message. */
   decodeRequest(bytes: Uint8Array): Calls[N]['request'];
+  /** One sentence for each field with a value that `decodeRequest` has dropped. */
+  droppedFields(bytes: Uint8Array): readonly string[];
   encodeResponse(response: Calls[N]['response']): Uint8Array;
 }
 
@@ -58,6 +61,7 @@ export function callCodec<N extends keyof Calls>(name: N): CallCodec<N> {
   return {
     path: `/${GATEWAY_SERVICE}/${name}`,
     decodeRequest: (bytes) => request.decode(keepsSlices ? compacted(bytes) : bytes),
+    droppedFields: (bytes) => droppedFields(request, bytes),
     encodeResponse: (message) => response.encode(message).finish(),
   };
 }

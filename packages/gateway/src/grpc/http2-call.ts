@@ -22,7 +22,7 @@ import type { MessageInflation } from './message-inflation.js';
 import { timeoutMsOf } from './request-headers.js';
 import { GrpcError, StatusCode } from './status.js';
 import { statusTrailers } from './status-details.js';
-import type { MethodHandler, ResponseStream, ServedMethod } from './transport.js';
+import type { MethodHandler, ResponseStream, ServedMethod, UnaryCall } from './transport.js';
 
 /** What all calls of a server share. */
 export interface CallContext {
@@ -48,7 +48,7 @@ const OK_TRAILERS: Fields = { 'grpc-status': String(StatusCode.OK) };
 /** `open` until a status is decided; the rest of an answer may still be on its way after that. */
 type CallState = 'open' | 'answered' | 'cancelled';
 
-export class Http2Call implements ResponseStream, CallListener, ReceivingCall {
+export class Http2Call implements ResponseStream, UnaryCall, CallListener, ReceivingCall {
   #state: CallState = 'open';
   #isLeft = false;
   #isClosed = false;
@@ -63,6 +63,7 @@ export class Http2Call implements ResponseStream, CallListener, ReceivingCall {
   #heldBytes = 0;
   /** Whether authentication is under way. It keeps the call in memory, even if the stream closes. */
   #isAdmitting = false;
+  #okTrailers = OK_TRAILERS;
   #deadline: Timer | undefined;
   #cancellationListeners: (() => void)[] | undefined;
 
@@ -118,6 +119,10 @@ export class Http2Call implements ResponseStream, CallListener, ReceivingCall {
   onCancelled(listener: () => void): void {
     if (this.cancelled) listener();
     else (this.#cancellationListeners ??= []).push(listener);
+  }
+
+  addTrailers(trailers: Fields): void {
+    this.#okTrailers = { ...this.#okTrailers, ...trailers };
   }
 
   send(message: Uint8Array): void {
@@ -258,7 +263,7 @@ export class Http2Call implements ResponseStream, CallListener, ReceivingCall {
     this.#decided('answered');
     this.stream.respond(RESPONSE_HEADERS);
     this.stream.write(framed(response), ignore);
-    this.stream.end(OK_TRAILERS);
+    this.stream.end(this.#okTrailers);
     // Counts for nothing if all has gone out at once, and the stream has closed.
     this.#unread.sent(response.length);
   }

@@ -15,6 +15,12 @@ export interface ServerCall {
   onCancelled(listener: () => void): void;
 }
 
+/** What the handler of a unary call may do besides answering. */
+export interface UnaryCall extends ServerCall {
+  /** Adds fields to the trailers of a successful answer. Names are in lower case, values in printable ASCII. */
+  addTrailers(trailers: Readonly<Record<string, string>>): void;
+}
+
 /** The response side of a server-streaming call. After `end`, `fail` or cancellation everything is a no-op. */
 export interface ResponseStream<Message = Uint8Array> extends ServerCall {
   /** Bytes that were sent but not yet taken by the connection (the client reads slowly). */
@@ -32,7 +38,7 @@ export interface UnaryMethod {
   /** `/package.Service/Method` */
   readonly path: string;
   /** Answers the request, or rejects with a `GrpcError`. */
-  readonly handle: (request: Uint8Array, call: ServerCall) => Promise<Uint8Array>;
+  readonly handle: (request: Uint8Array, call: UnaryCall) => Promise<Uint8Array>;
 }
 
 /** A server-streaming call that the server offers. */

@@ -1,28 +1,13 @@
-/** DeployResource: deploys processes, decisions and forms. Always on partition 1, which distributes them. */
-import { NO_KEY, VALUE_TYPES } from '@grevy/protocol';
-import { int64OfKey } from '../grpc/int64.js';
-import { FIRST_PARTITION } from '../routing/round-robin.js';
+/** DeployResource: deploys processes, decisions and forms. */
+import { deploy } from './deployment.js';
 import { deploymentsOf } from './deployment-metadata.js';
 import type { UnaryRpc } from './unary-rpc.js';
 
 export const deployResource: UnaryRpc<'DeployResource'> = {
   name: 'DeployResource',
-  handle: async (request, caller, { commands, tenants }) => {
-    const tenantId = tenants.ofRequest('DeployResource', request.tenantId, caller);
-    const resources = request.resources.map(({ name, content }) => ({
-      resourceName: name,
-      resource: content,
-    }));
-    const { key, value } = await commands.sendTo(
-      FIRST_PARTITION,
-      {
-        valueType: 'DEPLOYMENT',
-        intent: 'CREATE',
-        key: NO_KEY,
-        value: VALUE_TYPES.DEPLOYMENT.value.create({ resources, tenantId }),
-      },
-      caller,
-    );
-    return { key: int64OfKey(key), deployments: deploymentsOf(value), tenantId: value.tenantId };
+  handle: async (request, caller, services) => {
+    const tenantId = services.tenants.ofRequest('DeployResource', request.tenantId, caller);
+    const { key, value, warned } = await deploy(request.resources, tenantId, caller, services);
+    return { key, deployments: deploymentsOf(value), tenantId: value.tenantId, ...warned };
   },
 };

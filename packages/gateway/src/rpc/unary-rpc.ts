@@ -1,7 +1,8 @@
 /** What every unary call of the gateway is made of: one function from request to response. */
-import type { Bus, Runtime } from '@grevy/protocol';
+import type { Bus, DeploymentWarnings, Runtime } from '@grevy/protocol';
 import type { Caller } from '../caller.js';
 import type { UnaryCalls } from '../grpc/messages.js';
+import type { Logger } from '../logger.js';
 import type { CommandSender } from '../routing/command-sender.js';
 import type { Partitions } from '../routing/partitions.js';
 import type { GatewaySettings } from '../settings.js';
@@ -15,7 +16,11 @@ export interface RpcServices {
   readonly tenants: Tenants;
   readonly settings: GatewaySettings;
   readonly runtime: Runtime;
+  readonly logger: Logger;
 }
+
+/** The response of a call. That of a deployment may have warnings, which are no part of its protobuf message. */
+export type UnaryAnswer<N extends keyof UnaryCalls> = UnaryCalls[N]['response'] & DeploymentWarnings;
 
 export interface UnaryRpc<N extends keyof UnaryCalls> {
   readonly name: N;
@@ -24,5 +29,5 @@ export interface UnaryRpc<N extends keyof UnaryCalls> {
     request: UnaryCalls[N]['request'],
     caller: Caller,
     services: RpcServices,
-  ) => Promise<UnaryCalls[N]['response']>;
+  ) => Promise<UnaryAnswer<N>>;
 }

@@ -133,6 +133,10 @@ describe.skipIf(CHROMIUM === undefined)('lists of the monitor', () => {
     await page.getByText(/broken\.bpmn/).waitFor();
     await dropped(page, 'waits.bpmn', xml);
     await page.getByRole('heading', { name: 'Waits' }).waitFor();
+    const pinned = xml.replace(/(<zeebe:\w+) /, '$1 bindingType="deployment" ');
+    await dropped(page, 'pinned.bpmn', pinned);
+    const warnings = page.getByRole('dialog', { name: 'Deployed with 1 warning' });
+    await warnings.getByText(/^pinned\.bpmn, line \d+, element '.+': bindingType of zeebe:/).waitFor();
     browser.takeProblems();
     await page.close();
   });

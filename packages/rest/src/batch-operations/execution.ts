@@ -39,6 +39,7 @@ export async function execute(
         simpleMove(move.sourceElementId, move.targetElementId),
       );
       const instruction = {
+        operationReference: undefined,
         activateInstructions: undefined,
         terminateInstructions: undefined,
         moveInstructions,

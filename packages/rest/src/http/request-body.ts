@@ -1,6 +1,7 @@
 /** Bodies of requests: JSON as text, uploads as files. */
 import { canonicalJson, type JsonText } from '@grevy/protocol';
 import { badRequest, Problem } from '../problem.js';
+import { object } from '../schema/composites.js';
 import type { Components, Place, Schema, Shape } from '../schema/schema.js';
 import { readUpload, type Upload } from './upload.js';
 
@@ -52,10 +53,24 @@ export function optionalJsonBody<T>(schema: Schema<T>): BodyReader<T> {
   };
 }
 
+const NO_FIELDS = optionalJsonBody(object({}));
+
+/** For a command that takes no fields: one that is sent all the same is rejected, because it would have no effect. */
+export const EMPTY_BODY: BodyReader<undefined> = {
+  ...NO_BODY,
+  read: async (body, place) => void (await NO_FIELDS.read(body, place)),
+};
+
 async function jsonOf(body: RequestBody): Promise<JsonText | undefined> {
-  const parsed = canonicalJson(utf8Text(await body.bytes()));
+  const text = utf8Text(await body.bytes());
+  const parsed = canonicalJson(text);
   switch (parsed.kind) {
     case 'value':
+      if (text.slice(parsed.end).trim() !== '') {
+        throw badRequest(
+          `The request body must be one JSON value, but goes on after character ${parsed.end}`,
+        );
+      }
       return parsed.text;
     case 'empty':
       return undefined;

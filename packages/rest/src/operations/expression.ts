@@ -1,4 +1,5 @@
 /** FEEL expressions, evaluated by the server itself. */
+import { DEFAULT_TENANT_ID } from '@grevy/protocol';
 import { ok } from '../answer.js';
 import { evaluateExpression } from '../expressions/evaluation.js';
 import { jsonBody } from '../http/request-body.js';
@@ -13,7 +14,13 @@ export const EXPRESSION_OPERATIONS = [
     writes: false,
     body: jsonBody(expressionEvaluationRequest),
     answer: ok(expressionEvaluationResult),
-    handle: ({ body: { expression, variables } }, { services }) =>
-      evaluateExpression(expression, variables ?? '{}', services.runtime),
+    handle: ({ body: { expression, variables = '{}', tenantId = '' } }, call) => {
+      const { gateway, runtime } = call.services;
+      // The result is the same for every tenant, but one that the caller cannot use must not pass unnoticed.
+      if (tenantId !== '' && tenantId !== DEFAULT_TENANT_ID) {
+        gateway.tenants.ofRequest('EvaluateExpression', tenantId, call);
+      }
+      return evaluateExpression(expression, variables, runtime);
+    },
   }),
 ];

@@ -8,6 +8,7 @@ import { deploymentResult as deploymentResultOf } from '../deployment-result.js'
 import { noSuch } from '../entity.js';
 import { int64Of, referenceOf } from '../gateway-messages.js';
 import { optionalJsonBody, uploadBody } from '../http/request-body.js';
+import type { Upload, UploadedFile } from '../http/upload.js';
 import { operation } from '../operation.js';
 import { invalidArgument } from '../problem.js';
 import { text } from '../schema/scalars.js';
@@ -28,12 +29,7 @@ export const RESOURCE_OPERATIONS = [
     body: uploadBody,
     answer: ok(deploymentResult),
     handle: async ({ body }, call) => {
-      const files = body.files.filter(({ field }) => field === 'resources');
-      if (files.length === 0) {
-        throw invalidArgument(
-          "Expected at least one file to deploy, as a part with the name 'resources', but there is none",
-        );
-      }
+      const files = filesToDeploy(body);
       const deployed = await call.send(rpcs.deployResource, {
         resources: files.map(({ fileName, content }) => ({ name: fileName, content })),
         tenantId: body.texts.get('tenantId') ?? '',
@@ -80,6 +76,30 @@ export const RESOURCE_OPERATIONS = [
     },
   }),
 ];
+
+/** @throws Problem (INVALID_ARGUMENT) if there is no file, or a part that would not be deployed */
+function filesToDeploy({ files, texts }: Upload): readonly UploadedFile[] {
+  const resources = files.filter(({ field }) => field === 'resources');
+  if (texts.has('resources') || resources.some(({ fileName }) => fileName === '')) {
+    throw invalidArgument(
+      "A part 'resources' has no file name, which says what kind of resource it is. With curl, write -F resources=@FILE.",
+    );
+  }
+  if (resources.length === 0) {
+    throw invalidArgument(
+      "Expected at least one file to deploy, as a part with the name 'resources', but there is none",
+    );
+  }
+  const unknown =
+    files.find(({ field }) => field !== 'resources')?.field ??
+    [...texts].find(([name, value]) => name !== 'tenantId' && value !== '')?.[0];
+  if (unknown !== undefined) {
+    throw invalidArgument(
+      `The part '${unknown}' would have no effect: a deployment takes files as 'resources' and a text as 'tenantId'.`,
+    );
+  }
+  return resources;
+}
 
 /** Of what a process definition has started, or of what the decisions of a graph have decided. */
 async function deletionOfHistory(resourceKey: string, call: Call): Promise<BatchAction> {

@@ -29,6 +29,9 @@ export async function createProcessInstance(instruction: Instruction, call: Call
     const { variables, ...created } = await call.send(rpcs.createProcessInstanceWithResult, withResult);
     return resultOf(created, variables === '' ? '{}' : variables);
   }
+  if (fetchVariables.length > 0) {
+    throw invalidArgument('Request property [fetchVariables] has no effect without awaitCompletion.');
+  }
   if (runtimeInstructions.length === 0) {
     return resultOf(await call.send(rpcs.createProcessInstance, request), '{}');
   }

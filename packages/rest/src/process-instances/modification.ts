@@ -4,7 +4,7 @@
  */
 import { type Caller, type GatewayServices, rpcs } from '@grevy/gateway';
 import type { Filter, ReadModel, Row } from '@grevy/read-model';
-import { int64Of, ZERO } from '../gateway-messages.js';
+import { int64Of, referenceOf, ZERO } from '../gateway-messages.js';
 import { MAX_PAGE_ITEMS } from '../limits.js';
 import type { Read } from '../schema/schema.js';
 import type { processInstanceModificationInstruction } from '../types/process-instances.js';
@@ -25,7 +25,7 @@ export function simpleMove(sourceElementId: string, targetElementId: string): Mo
 
 export async function modifyProcessInstance(
   processInstanceKey: string,
-  instruction: Omit<Instruction, 'operationReference'>,
+  instruction: Instruction,
   readModel: () => Promise<ReadModel>,
   caller: Caller,
   gateway: GatewayServices,
@@ -63,6 +63,7 @@ export async function modifyProcessInstance(
         }),
       ),
       terminateInstructions: [...terminated].map((key) => ({ elementInstanceKey: int64Of(key) })),
+      ...referenceOf(instruction),
     },
     caller,
     gateway,

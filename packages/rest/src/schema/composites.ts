@@ -1,5 +1,7 @@
 /** Objects and lists. */
 import { documentEntries, JsonList, type JsonDocument, type JsonText } from '@grevy/protocol';
+import { MAX_REPORTED_FIELDS } from '@grevy/gateway';
+import { isEmptyJson } from './empty-json.js';
 import type { Components, Place, Read, Schema, Shape } from './schema.js';
 
 export type Fields = Readonly<Record<string, Schema<unknown>>>;
@@ -7,9 +9,9 @@ export type ReadFields<F extends Fields> = { readonly [Name in keyof F]: Read<F[
 
 /** What happens to a property that the contract does not know. */
 export type UnknownFields =
-  /** Newer clients send more than this server understands. */
-  | 'ignored'
-  /** An ignored filter would let an operation hit everything. */
+  /** Newer clients send empty values for the fields that their caller does not use. */
+  | 'allowed if empty'
+  /** In a filter an empty value is a condition too; without it an operation would hit everything. */
   | 'refused';
 
 export interface ObjectSchema<F extends Fields> extends Schema<ReadFields<F>> {
@@ -18,14 +20,14 @@ export interface ObjectSchema<F extends Fields> extends Schema<ReadFields<F>> {
 
 export function object<F extends Fields>(
   fields: F,
-  unknownFields: UnknownFields = 'ignored',
+  unknownFields: UnknownFields = 'allowed if empty',
 ): ObjectSchema<F> {
   return {
     fields,
     read: (json, place) => {
       const properties = propertiesOf(json, place);
       if (properties === undefined) return undefined;
-      if (unknownFields === 'refused') refuseUnknown(properties, fields, place);
+      checkProperties(properties, fields, unknownFields, place);
       const entries = Object.entries(fields).map(([name, schema]) => [
         name,
         propertyValue(schema, properties.get(name), place.property(name)),
@@ -42,12 +44,27 @@ export function propertiesOf(json: JsonText, place: Place): ReadonlyMap<string, 
   return new Map(documentEntries(json as JsonDocument));
 }
 
-export function refuseUnknown(properties: ReadonlyMap<string, JsonText>, fields: Fields, place: Place): void {
-  for (const name of properties.keys()) {
-    if (Object.hasOwn(fields, name)) continue;
-    const known = Object.keys(fields).join(', ');
-    place.invalid(`Request property [${place.property(name).path}] is unknown; known are: ${known}`);
+/** Rejects the properties that would have no effect: unknown ones, and those that the operation does not support. */
+export function checkProperties(
+  properties: ReadonlyMap<string, JsonText>,
+  fields: Fields,
+  unknownFields: UnknownFields,
+  place: Place,
+): void {
+  for (const [name, json] of properties) {
+    if (place.complaints.length >= MAX_REPORTED_FIELDS) return;
+    const { path, rule } = place.property(name);
+    if (rule !== undefined) {
+      const reason = rule(json);
+      if (reason !== undefined) place.invalid(`Request property [${path}] is not supported: ${reason}`);
+    } else if (!Object.hasOwn(fields, name) && (unknownFields === 'refused' || !isEmptyJson(json))) {
+      place.invalid(`Request property [${path}] is unknown; known are: ${knownNames(fields)}`);
+    }
   }
+}
+
+export function knownNames(fields: Fields): string {
+  return Object.keys(fields).join(', ') || 'none';
 }
 
 function propertyValue(schema: Schema<unknown>, json: JsonText | undefined, place: Place): unknown {

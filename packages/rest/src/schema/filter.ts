@@ -3,9 +3,9 @@
  *
  * Invariant: a field that the contract does not know is refused, never ignored.
  */
-import type { Filter } from '@grevy/read-model';
+import type { Comparison, Filter } from '@grevy/read-model';
 import { Comparisons, textComparisons } from './comparisons.js';
-import { type Fields, listOf, object, propertiesOf, refuseUnknown, shapeOfFields } from './composites.js';
+import { checkProperties, type Fields, listOf, object, propertiesOf, shapeOfFields } from './composites.js';
 import { type Schema, optional } from './schema.js';
 import { text } from './scalars.js';
 
@@ -23,7 +23,7 @@ export function filter(fields: Fields): Schema<Filter> {
     read: (json, place) => {
       const properties = propertiesOf(json, place);
       if (properties === undefined) return undefined;
-      refuseUnknown(properties, fields, place);
+      checkProperties(properties, fields, 'refused', place);
       const filters = [...properties].flatMap(([name, each]) => {
         const value = each === 'null' ? undefined : fields[name]?.read(each, place.property(name));
         return value === undefined ? [] : filtersOf(name, value);
@@ -60,17 +60,21 @@ function condition<T>(schema: Schema<T>, meaning: (value: T) => Filter): Schema<
   };
 }
 
+/** What a variable without a condition on its value must meet: otherwise its name would not be applied. */
+const EXISTS: Comparison = { operator: '$exists', value: true };
+
 /** Variables that must all be there with these values, as JSON text. */
 export const variableConditions = condition(
   listOf(object({ name: text, value: textComparisons }, 'refused')),
   (variables) => ({
     kind: 'all',
-    filters: variables.flatMap(({ name, value }) =>
+    filters: variables.flatMap(({ name, value }) => {
       // Undefined when the value was refused.
-      ((value as Comparisons | undefined)?.all ?? []).map(
+      const comparisons = (value as Comparisons | undefined)?.all ?? [];
+      return (comparisons.length > 0 ? comparisons : [EXISTS]).map(
         (comparison) => ({ kind: 'variable', name, comparison }) as const,
-      ),
-    ),
+      );
+    }),
   }),
 );
 

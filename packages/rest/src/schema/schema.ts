@@ -30,19 +30,31 @@ export type Complaint =
   /** It is of that type, but may not be. */
   | { readonly kind: 'invalid'; readonly text: string };
 
+/** Why a field of a request cannot have this value; undefined if it may. */
+export type FieldRule = (json: JsonText) => string | undefined;
+
+/** Rules of one operation, by the path of their field. */
+export type FieldRules = Readonly<Record<string, FieldRule>>;
+
 /** Where in a request a value stands; it collects what is wrong there. */
 export class Place {
   constructor(
     readonly path: string,
     readonly complaints: Complaint[] = [],
+    private readonly rules: FieldRules = {},
   ) {}
 
+  /** What the operation says about this field beyond its schema. */
+  get rule(): FieldRule | undefined {
+    return Object.hasOwn(this.rules, this.path) ? this.rules[this.path] : undefined;
+  }
+
   property(name: string): Place {
-    return new Place(this.path === '' ? name : `${this.path}.${name}`, this.complaints);
+    return new Place(this.path === '' ? name : `${this.path}.${name}`, this.complaints, this.rules);
   }
 
   item(index: number): Place {
-    return new Place(`${this.path}[${index}]`, this.complaints);
+    return new Place(`${this.path}[${index}]`, this.complaints, this.rules);
   }
 
   unreadable(): undefined {

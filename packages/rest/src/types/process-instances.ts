@@ -62,7 +62,7 @@ export const processInstanceCreationStartInstruction = named(
 export const processInstanceCreationTerminateInstruction = named(
   'ProcessInstanceCreationTerminateInstruction',
   object({
-    type: optional(text),
+    type: optional(choice('TERMINATE_PROCESS_INSTANCE')),
     afterElementId: text,
   }),
 );

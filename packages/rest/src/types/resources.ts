@@ -67,6 +67,12 @@ export const deploymentResourceResult = named(
   }),
 );
 
+/** Beyond the contract: something in a deployed file that is not executed. */
+const modelWarning = named(
+  'ModelWarning',
+  object({ resourceName: text, elementId: optional(text), line: optional(integer), message: text }),
+);
+
 export const deploymentMetadataResult = named(
   'DeploymentMetadataResult',
   object({
@@ -75,6 +81,7 @@ export const deploymentMetadataResult = named(
     decisionRequirements: nullable(deploymentDecisionRequirementsResult),
     form: nullable(deploymentFormResult),
     resource: nullable(deploymentResourceResult),
+    warnings: optional(listOf(modelWarning)),
   }),
 );
 

@@ -1,6 +1,6 @@
 /** A link jumps from a throw event to the catch event of the same name in the same scope. */
-import type { XmlElement } from '@grevy/xml';
-import { childrenOf, descendantsOf, eventDefinitionsOf, isBpmn } from '../../document/bpmn-document.js';
+import { descendantsOf, type XmlElement } from '@grevy/xml';
+import { childrenOf, eventDefinitionsOf, isBpmn } from '../../document/bpmn-document.js';
 import { duplicatesOf } from '../duplicates.js';
 
 /** Catch events of nested sub-processes count too. */

@@ -1,6 +1,7 @@
 /** Deploys files: those that are dropped on a page, and the example. */
 import { go, toDecisions, toProcess } from './address.js';
-import { tell } from './parts/stage.js';
+import { ModelWarnings } from './dialogs/model-warnings.js';
+import { openDialog, tell } from './parts/stage.js';
 import { send } from './server/request.js';
 import { counted } from './words/numbers.js';
 import { refusalText } from './words/refusals.js';
@@ -12,6 +13,7 @@ interface Deployment {
       readonly processDefinitionVersion: number;
     } | null;
     readonly decisionDefinition: object | null;
+    readonly warnings?: readonly { readonly message: string }[];
   }[];
 }
 
@@ -35,6 +37,9 @@ export async function deploy(files: readonly File[], next?: string): Promise<voi
       next ??
       (first !== undefined ? toProcess(first.processDefinitionId) : hasDecision ? toDecisions() : undefined);
     if (to !== undefined) go(to);
+    // After the new page is shown: leaving a page closes its dialog.
+    const messages = deployments.flatMap(({ warnings = [] }) => warnings.map(({ message }) => message));
+    if (messages.length > 0) openDialog(<ModelWarnings messages={messages} />);
   } catch (error) {
     tell({ text: refusalText(error) });
   }

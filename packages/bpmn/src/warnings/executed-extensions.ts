@@ -1,0 +1,88 @@
+/** The `zeebe:` extension elements that are executed: on which elements, and with which attributes (spec 10 §4). */
+import type { XmlElement } from '@grevy/xml';
+import { childOf, extensionOf, isBpmn, type BpmnDocument } from '../document/bpmn-document.js';
+import { CATCH_EVENTS, THROW_EVENTS } from '../document/element-kinds.js';
+
+export interface ExecutedExtension {
+  /** Attributes that are FEEL if they begin with `=`. */
+  readonly expressions?: readonly string[];
+  /** Attributes that are taken as they stand. */
+  readonly literals?: readonly string[];
+  readonly children?: Readonly<Record<string, ExecutedExtension>>;
+  /** Whether it has an effect on the BPMN element that it extends; without this, it has on all. */
+  readonly appliesTo?: (owner: XmlElement, document: BpmnDocument) => boolean;
+}
+
+const JOB_TASKS = ['serviceTask', 'sendTask', 'scriptTask', 'businessRuleTask'];
+const MAPPED_ACTIVITIES = [...JOB_TASKS, 'userTask', 'receiveTask', 'callActivity', 'subProcess'];
+const MAPPING = { expressions: ['source'], literals: ['target'] };
+
+export const EXECUTED_EXTENSIONS: Readonly<Record<string, ExecutedExtension>> = {
+  taskDefinition: { expressions: ['type', 'retries'], appliesTo: isWorkerJob },
+  taskHeaders: {
+    children: {
+      header: {
+        literals: ['id', 'key', 'value'],
+        appliesTo: (owner) => isWorkerJob(owner) || isBpmn(owner, 'userTask'),
+      },
+    },
+  },
+  ioMapping: {
+    children: {
+      input: { ...MAPPING, appliesTo: appliesInputMappings },
+      output: { ...MAPPING, appliesTo: appliesOutputMappings },
+    },
+  },
+  subscription: { expressions: ['correlationKey'], appliesTo: on('message') },
+  loopCharacteristics: {
+    expressions: ['inputCollection', 'outputElement'],
+    literals: ['inputElement', 'outputCollection'],
+    appliesTo: on('multiInstanceLoopCharacteristics'),
+  },
+  calledElement: {
+    expressions: ['processId'],
+    literals: ['propagateAllChildVariables', 'propagateAllParentVariables'],
+    appliesTo: on('callActivity'),
+  },
+  calledDecision: {
+    expressions: ['decisionId'],
+    literals: ['resultVariable'],
+    appliesTo: on('businessRuleTask'),
+  },
+  script: { expressions: ['expression'], literals: ['resultVariable'], appliesTo: on('scriptTask') },
+  assignmentDefinition: {
+    expressions: ['assignee', 'candidateGroups', 'candidateUsers'],
+    appliesTo: on('userTask'),
+  },
+  taskSchedule: { expressions: ['dueDate', 'followUpDate'], appliesTo: on('userTask') },
+  formDefinition: { expressions: ['formId'], literals: ['formKey'], appliesTo: on('userTask', 'startEvent') },
+  // These two are for the programs that read a deployed model, such as task lists and connectors.
+  userTaskForm: { literals: ['id'] },
+  properties: { children: { property: { literals: ['name', 'value'] } } },
+};
+
+function on(...names: readonly string[]): (owner: XmlElement) => boolean {
+  return (owner) => names.includes(owner.localName);
+}
+
+function has(event: XmlElement, definition: string): boolean {
+  return childOf(event, `${definition}EventDefinition`) !== undefined;
+}
+
+function isWorkerJob(owner: XmlElement): boolean {
+  const mayBeJob =
+    JOB_TASKS.includes(owner.localName) || (THROW_EVENTS.has(owner.localName) && has(owner, 'message'));
+  return mayBeJob && extensionOf(owner, 'taskDefinition') !== undefined;
+}
+
+function appliesInputMappings(owner: XmlElement, document: BpmnDocument): boolean {
+  if (THROW_EVENTS.has(owner.localName)) return has(owner, 'signal') || isWorkerJob(owner);
+  if (!isBpmn(owner, 'intermediateCatchEvent')) return MAPPED_ACTIVITIES.includes(owner.localName);
+  const gateway = document.reference(document.lastFlowTo(owner), 'sourceRef', 'eventBasedGateway');
+  return !has(owner, 'link') && gateway === undefined;
+}
+
+function appliesOutputMappings(owner: XmlElement): boolean {
+  if (THROW_EVENTS.has(owner.localName)) return !has(owner, 'error') && !has(owner, 'terminate');
+  return MAPPED_ACTIVITIES.includes(owner.localName) || CATCH_EVENTS.has(owner.localName);
+}

@@ -1,0 +1,78 @@
+/**
+ * What a model may have that deploys but is not executed, with what happens instead. A feature that is built
+ * removes its line here. An extension that is neither here nor in executed-extensions.ts is reported as unknown.
+ */
+import type { XmlElement } from '@grevy/xml';
+import { booleanOf, textOf, type BpmnDocument } from '../document/bpmn-document.js';
+
+/** What happens instead; undefined if the element asks only for what happens anyway. */
+type Consequence = (element: XmlElement, document: BpmnDocument) => string | undefined;
+
+/** By the name of the `zeebe:` element. */
+export const IGNORED_EXTENSIONS: Readonly<Record<string, Consequence>> = {
+  executionListeners: unlessEmpty('no job is created for an execution listener'),
+  taskListeners: unlessEmpty('no job is created for a task listener'),
+  linkedResources: unlessEmpty('jobs get no header with the linked resources'),
+  userTask: () => "the task runs as a job of the type 'io.camunda.zeebe:userTask'",
+  priorityDefinition: (element) =>
+    (element.attribute('priority') ?? '50') === '50' ? undefined : 'the task keeps the default priority, 50',
+  jobPriorityDefinition: () => 'jobs are activated without regard to a priority',
+  versionTag: (element) => element.attribute('value') && 'no binding can select this version by its tag',
+  publishMessage: () => 'no message is published, and without zeebe:taskDefinition a send task cannot run',
+};
+
+/** By the name of the attribute of a `zeebe:` element. */
+export const IGNORED_ATTRIBUTES: Readonly<Record<string, Consequence>> = {
+  bindingType: (element) =>
+    element.attribute('bindingType') === 'latest' ? undefined : 'the latest version is used',
+  versionTag: () => 'the latest version is used',
+  externalReference: () => 'the task has no external form',
+};
+
+/** `zeebe:` attributes of BPMN elements that only a modeler reads. */
+export const MODELER_ATTRIBUTES: ReadonlySet<string> = new Set([
+  'modelerTemplate',
+  'modelerTemplateVersion',
+  'modelerTemplateIcon',
+]);
+
+const NOT_ASSIGNED = () => 'only zeebe:assignmentDefinition assigns a task';
+const NO_DATA_FLOW = () => 'only zeebe:ioMapping maps variables';
+
+/** By the name of the BPMN element. */
+export const IGNORED_ELEMENTS: Readonly<Record<string, Consequence>> = {
+  standardLoopCharacteristics: () => 'the activity runs once',
+  loopCardinality: (element) =>
+    textOf(element) === '' ? undefined : 'the input collection decides how many instances there are',
+  script: (element) =>
+    textOf(element) === '' ? undefined : 'only zeebe:script or a job worker runs a script',
+  conditionExpression: (element, document) => {
+    const isEvaluated = ['exclusiveGateway', 'inclusiveGateway'].some(
+      (gateway) => document.reference(element.parent, 'sourceRef', gateway) !== undefined,
+    );
+    return isEvaluated
+      ? undefined
+      : 'the flow is always taken, because it leaves no exclusive or inclusive gateway';
+  },
+  humanPerformer: NOT_ASSIGNED,
+  potentialOwner: NOT_ASSIGNED,
+  assignment: NO_DATA_FLOW,
+  transformation: NO_DATA_FLOW,
+};
+
+/** By the name of the attribute of an activity. */
+export const IGNORED_ACTIVITY_ATTRIBUTES: Readonly<Record<string, Consequence>> = {
+  isForCompensation: (activity) =>
+    booleanOf(activity, 'isForCompensation', false) ? 'compensation is not executed' : undefined,
+  default: () => 'all outgoing flows are taken',
+  startQuantity: unlessOne('startQuantity', 'every token starts the activity'),
+  completionQuantity: unlessOne('completionQuantity', 'one token leaves on each outgoing flow'),
+};
+
+function unlessEmpty(consequence: string): Consequence {
+  return (element) => (element.children.length === 0 ? undefined : consequence);
+}
+
+function unlessOne(attribute: string, consequence: string): Consequence {
+  return (activity) => (Number(activity.attribute(attribute)) === 1 ? undefined : consequence);
+}

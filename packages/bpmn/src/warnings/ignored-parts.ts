@@ -1,0 +1,144 @@
+/** Finds the parts of a BPMN file that deploy but are not executed. */
+import { missingFunctions } from '@grevy/feel/syntax';
+import { descendantsOf, type XmlAttribute, type XmlDocument, type XmlElement } from '@grevy/xml';
+import { BpmnDocument, childOf, isBpmn, textOf } from '../document/bpmn-document.js';
+import { ACTIVITIES } from '../document/element-kinds.js';
+import { BPMN_NAMESPACE, ZEEBE_NAMESPACE } from '../document/namespaces.js';
+import { isFeel } from '../expression/expression-compiler.js';
+import { EXECUTED_EXTENSIONS, type ExecutedExtension } from './executed-extensions.js';
+import {
+  IGNORED_ACTIVITY_ATTRIBUTES,
+  IGNORED_ATTRIBUTES,
+  IGNORED_ELEMENTS,
+  IGNORED_EXTENSIONS,
+  MODELER_ATTRIBUTES,
+} from './ignored-features.js';
+
+export interface IgnoredPart {
+  readonly element: XmlElement;
+  /** What is ignored, and what happens instead. */
+  readonly text: string;
+}
+
+const UNKNOWN = 'this server does not know it';
+const EXPRESSION_ELEMENTS = [
+  'conditionExpression',
+  'completionCondition',
+  'timeDate',
+  'timeDuration',
+  'timeCycle',
+];
+/** By the name of the BPMN element. */
+const EXPRESSION_ATTRIBUTES: Readonly<Record<string, string>> = {
+  message: 'name',
+  signal: 'name',
+  error: 'errorCode',
+  escalation: 'escalationCode',
+};
+
+/** Processes that are not executable are not deployed, so they are left out. The file need not be valid. */
+export function* ignoredBpmnParts(xml: XmlDocument): Generator<IgnoredPart> {
+  const document = new BpmnDocument(xml);
+  yield* ignoredPartsOf(xml.root, document);
+  for (const root of xml.root.children) {
+    if (isBpmn(root, 'process') && !document.executableProcesses.includes(root)) continue;
+    for (const element of descendantsOf(root)) {
+      if (element.namespace === BPMN_NAMESPACE) yield* ignoredPartsOf(element, document);
+    }
+  }
+}
+
+function* ignoredPartsOf(element: XmlElement, document: BpmnDocument): Generator<IgnoredPart> {
+  const { localName } = element;
+  const consequence = entryOf(IGNORED_ELEMENTS, localName)?.(element, document);
+  if (consequence !== undefined) yield withoutEffect(element, element.name, consequence);
+  else if (EXPRESSION_ELEMENTS.includes(localName)) yield* missingCalls(element, textOf(element));
+  const expression = entryOf(EXPRESSION_ATTRIBUTES, localName);
+  if (expression !== undefined) yield* missingCalls(element, element.attribute(expression) ?? '');
+  for (const attribute of element.attributes) {
+    const ignored = consequenceOfAttribute(attribute, element, document);
+    if (ignored !== undefined) yield withoutEffect(element, attribute.name, ignored);
+  }
+  for (const extension of childOf(element, 'extensionElements')?.children ?? []) {
+    yield* ignoredPartsOfExtension(extension, EXECUTED_EXTENSIONS, element, document);
+  }
+}
+
+function consequenceOfAttribute(
+  { namespace, localName, value }: XmlAttribute,
+  element: XmlElement,
+  document: BpmnDocument,
+): string | undefined {
+  if (value === '') return undefined;
+  if (namespace === ZEEBE_NAMESPACE) return MODELER_ATTRIBUTES.has(localName) ? undefined : UNKNOWN;
+  if (namespace !== '' || !ACTIVITIES.has(element.localName)) return undefined;
+  return entryOf(IGNORED_ACTIVITY_ATTRIBUTES, localName)?.(element, document);
+}
+
+/** @param owner the BPMN element that is extended */
+function* ignoredPartsOfExtension(
+  extension: XmlElement,
+  executedHere: Readonly<Record<string, ExecutedExtension>>,
+  owner: XmlElement,
+  document: BpmnDocument,
+): Generator<IgnoredPart> {
+  if (extension.namespace !== ZEEBE_NAMESPACE) return;
+  const executed = entryOf(executedHere, extension.localName);
+  if (executed === undefined) {
+    const ignored = entryOf(IGNORED_EXTENSIONS, extension.localName);
+    const consequence = ignored === undefined ? UNKNOWN : ignored(extension, document);
+    if (consequence !== undefined) yield withoutEffect(extension, extension.name, consequence);
+  } else if (executed.appliesTo?.(owner, document) === false) {
+    yield withoutEffect(extension, extension.name, `it is not applied to this ${owner.localName}`);
+  } else {
+    yield* ignoredAttributesOfExtension(extension, executed, document);
+    for (const child of extension.children) {
+      yield* ignoredPartsOfExtension(child, executed.children ?? {}, owner, document);
+    }
+  }
+}
+
+function* ignoredAttributesOfExtension(
+  extension: XmlElement,
+  { expressions = [], literals = [] }: ExecutedExtension,
+  document: BpmnDocument,
+): Generator<IgnoredPart> {
+  for (const { name, localName, namespace, value } of extension.attributes) {
+    const isForeign = namespace !== '' && namespace !== ZEEBE_NAMESPACE;
+    if (isForeign || value === '' || literals.includes(name)) continue;
+    if (expressions.includes(name)) {
+      yield* missingCalls(extension, value);
+      continue;
+    }
+    const ignored = entryOf(IGNORED_ATTRIBUTES, localName);
+    const consequence = ignored === undefined ? UNKNOWN : ignored(extension, document);
+    if (consequence !== undefined)
+      yield withoutEffect(extension, `${name} of ${extension.name}`, consequence);
+  }
+}
+
+function* missingCalls(element: XmlElement, text: string): Generator<IgnoredPart> {
+  if (!isFeel(text)) return;
+  const isDefined = (name: string): boolean => name === 'cycle' || isMappedFunction(name, element);
+  for (const missing of missingFunctions(text.slice(1), 'expression', isDefined)) {
+    yield { element, text: `${missing} does not exist: the call gives null` };
+  }
+}
+
+/** The mappings of an element are one FEEL context, so one may define a function for the others. */
+function isMappedFunction(name: string, mapping: XmlElement): boolean {
+  const { parent } = mapping;
+  if (parent?.localName !== 'ioMapping') return false;
+  return parent.children.some(
+    (other) => other.attribute('target') === name && /^=\s*function\b/.test(other.attribute('source') ?? ''),
+  );
+}
+
+function withoutEffect(element: XmlElement, part: string, consequence: string): IgnoredPart {
+  return { element, text: `${part} has no effect here: ${consequence}` };
+}
+
+/** Names come from the file, so they may be those of `Object.prototype`. */
+function entryOf<T>(table: Readonly<Record<string, T>>, name: string): T | undefined {
+  return Object.hasOwn(table, name) ? table[name] : undefined;
+}

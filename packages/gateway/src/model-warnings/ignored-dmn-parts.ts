@@ -1,0 +1,63 @@
+/** Finds the parts of a DMN file that deploy but are not executed. */
+import { type IgnoredPart, ZEEBE_NAMESPACE } from '@grevy/bpmn';
+import { missingFunctions } from '@grevy/feel/syntax';
+import { descendantsOf, type XmlDocument, type XmlElement } from '@grevy/xml';
+
+const UNKNOWN = 'this server does not know it';
+
+/** The elements whose `text` is evaluated. */
+const FEEL_TEXTS = new Map<string, 'expression' | 'unary tests'>([
+  ['literalExpression', 'expression'],
+  ['inputExpression', 'expression'],
+  ['outputEntry', 'expression'],
+  ['defaultOutputEntry', 'expression'],
+  ['inputEntry', 'unary tests'],
+]);
+
+/** The file need not be valid. */
+export function* ignoredDmnParts({ root }: XmlDocument): Generator<IgnoredPart> {
+  const elements = [...descendantsOf(root)];
+  const definedNames = new Set(elements.flatMap(namesDefinedBy));
+  for (const element of elements) {
+    const consequence = consequenceOf(element, root);
+    if (consequence !== undefined)
+      yield { element, text: `${element.name} has no effect here: ${consequence}` };
+    if (element.namespace !== root.namespace) continue;
+    for (const { name, localName, namespace, value } of element.attributes) {
+      if (namespace === ZEEBE_NAMESPACE && value !== '' && !localName.startsWith('modelerTemplate')) {
+        yield { element, text: `${name} has no effect here: ${UNKNOWN}` };
+      }
+    }
+    const kind = element.localName === 'text' ? FEEL_TEXTS.get(element.parent?.localName ?? '') : undefined;
+    if (kind === undefined) continue;
+    for (const missing of missingFunctions(element.text().trim(), kind, (name) => definedNames.has(name))) {
+      yield { element, text: `${missing} does not exist: the call gives null` };
+    }
+  }
+}
+
+function consequenceOf(element: XmlElement, root: XmlElement): string | undefined {
+  const { namespace, localName, parent } = element;
+  if (namespace === root.namespace && localName === 'decisionService')
+    return 'it can be neither evaluated nor called';
+  if (namespace !== ZEEBE_NAMESPACE || parent?.namespace === ZEEBE_NAMESPACE) return undefined;
+  if (localName === 'properties') return undefined;
+  if (localName !== 'versionTag') return UNKNOWN;
+  return element.attribute('value') && 'no binding can select this version by its tag';
+}
+
+/** The names under which an expression of the file may find a function. Input data is JSON, so it is never one. */
+function namesDefinedBy(element: XmlElement): readonly string[] {
+  const name = element.attribute('name') ?? '';
+  switch (element.localName) {
+    case 'businessKnowledgeModel':
+    case 'formalParameter':
+      return [name];
+    case 'decision':
+      return [name, element.attribute('id') ?? ''];
+    case 'variable':
+      return ['inputData', 'decisionService'].includes(element.parent?.localName ?? '') ? [] : [name];
+    default:
+      return [];
+  }
+}

@@ -1,0 +1,197 @@
+// What a deployment says about the parts of a model that are not executed.
+import { describe, expect, test } from 'vitest';
+import { MAX_MODEL_WARNINGS } from '../src/limits.js';
+import { modelWarnings } from '../src/model-warnings/model-warnings.js';
+
+const NAMESPACES = 'xmlns:zeebe="http://camunda.org/schema/zeebe/1.0"';
+
+function bpmn(content: string, attributes = ''): string {
+  return `<definitions xmlns="http://www.omg.org/spec/BPMN/20100524/MODEL" ${NAMESPACES} ${attributes} xmlns:camunda="http://camunda.org/schema/1.0/bpmn">
+    <process id="order" isExecutable="true">${content}</process></definitions>`;
+}
+
+function dmn(content: string): string {
+  return `<definitions xmlns="https://www.omg.org/spec/DMN/20191111/MODEL/" ${NAMESPACES} xmlns:camunda="http://camunda.org/schema/1.0/dmn" camunda:diagramRelationId="1">${content}</definitions>`;
+}
+
+const extended = (type: string, extension: string, more = '') =>
+  `<${type} id="pay"><extensionElements>${extension}</extensionElements>${more}</${type}>`;
+const script = (expression: string) =>
+  bpmn(extended('scriptTask', `<zeebe:script expression='=${expression}' resultVariable="r"/>`));
+const warningsOf = (text: string, name = 'order.bpmn') =>
+  modelWarnings([{ name, content: Buffer.from(text) }]);
+const messages = (text: string, name?: string) => warningsOf(text, name).map(({ message }) => message);
+const one = (words: string) => [expect.stringContaining(words)];
+
+const LISTENERS =
+  '<zeebe:executionListeners><zeebe:executionListener eventType="start" type="audit"/></zeebe:executionListeners>';
+const JOB = '<zeebe:taskDefinition type="pay"/>';
+const INPUT = '<zeebe:ioMapping><zeebe:input source="=1" target="a"/></zeebe:ioMapping>';
+
+describe('a BPMN file', () => {
+  test('has warnings that name file, line, element and consequence', () => {
+    expect(warningsOf(bpmn(extended('serviceTask', JOB + LISTENERS)))).toEqual([
+      {
+        resourceName: 'order.bpmn',
+        elementId: 'pay',
+        line: 2,
+        message:
+          "order.bpmn, line 2, element 'pay': zeebe:executionListeners has no effect here: no job is created for an execution listener.",
+      },
+    ]);
+  });
+
+  test.each([
+    ['userTask', '<zeebe:userTask/>', 'zeebe:userTask has no effect here: the task runs as a job'],
+    ['userTask', '<zeebe:taskListeners><zeebe:taskListener/></zeebe:taskListeners>', 'zeebe:taskListeners'],
+    ['userTask', '<zeebe:priorityDefinition priority="80"/>', 'keeps the default priority'],
+    [
+      'userTask',
+      '<zeebe:formDefinition externalReference="x"/>',
+      'externalReference of zeebe:formDefinition',
+    ],
+    [
+      'callActivity',
+      '<zeebe:calledElement processId="p" bindingType="deployment"/>',
+      'the latest version is used',
+    ],
+    [
+      'businessRuleTask',
+      '<zeebe:calledDecision decisionId="d" versionTag="v1"/>',
+      'versionTag of zeebe:calledDecision',
+    ],
+    [
+      'serviceTask',
+      '<zeebe:linkedResources><zeebe:linkedResource/></zeebe:linkedResources>',
+      'zeebe:linkedResources',
+    ],
+    ['subProcess', '<zeebe:versionTag value="v1"/>', 'zeebe:versionTag'],
+    [
+      'serviceTask',
+      '<zeebe:constructor/>',
+      'zeebe:constructor has no effect here: this server does not know it',
+    ],
+    ['serviceTask', '<zeebe:taskDefinition type="a" retry="5"/>', 'retry of zeebe:taskDefinition'],
+    ['serviceTask', '<zeebe:ioMapping><zeebe:inout/></zeebe:ioMapping>', 'zeebe:inout'],
+    ['task', JOB, 'zeebe:taskDefinition has no effect here: it is not applied to this task'],
+    ['startEvent', INPUT, 'zeebe:input has no effect here: it is not applied to this startEvent'],
+    ['task', '<z:userTask xmlns:z="http://camunda.org/schema/zeebe/1.0"/>', 'z:userTask'],
+  ])('has one for a %s with %s', (type, extension, words) => {
+    expect(messages(bpmn(extended(type, extension)))).toEqual(one(words));
+  });
+
+  test.each([
+    ['<task id="a" zeebe:colour="red"/>', "element 'a': zeebe:colour"],
+    ['<task id="a"><standardLoopCharacteristics/></task>', 'the activity runs once'],
+    ['<task id="a" isForCompensation="true"/>', 'compensation is not executed'],
+    [
+      '<task id="a"/><sequenceFlow id="f" sourceRef="a" targetRef="a"><conditionExpression>=ok</conditionExpression></sequenceFlow>',
+      "element 'f': conditionExpression has no effect here: the flow is always taken",
+    ],
+  ])('has one for %s', (content, words) => {
+    expect(messages(bpmn(content))).toEqual(one(words));
+  });
+
+  test.each([
+    extended('serviceTask', `${JOB}${INPUT}<zeebe:executionListeners/><!-- ${LISTENERS} -->`),
+    extended(
+      'serviceTask',
+      `${JOB}<zeebe:taskHeaders><zeebe:header key="k" value="=bpmnError(1)"/></zeebe:taskHeaders>`,
+    ),
+    extended('startEvent', '<zeebe:properties><zeebe:property name="a" value="b"/></zeebe:properties>'),
+    extended('callActivity', '<zeebe:calledElement processId="p" bindingType="latest" versionTag=""/>'),
+    extended('endEvent', JOB + INPUT, '<messageEventDefinition/>'),
+    '<task id="a" zeebe:modelerTemplate="t" startQuantity="1" isForCompensation="false"/>',
+    '<startEvent id="a"><timerEventDefinition><timeCycle>=cycle(duration("PT1S"))</timeCycle></timerEventDefinition></startEvent>',
+  ])('has none for %s', (content) => {
+    expect(messages(bpmn(content))).toEqual([]);
+  });
+
+  test('has none for a process that is not deployed, and none if it is no XML', () => {
+    expect(messages(bpmn(extended('task', LISTENERS)).replace('"true"', '"false"'))).toEqual([]);
+    expect(messages('<definitions')).toEqual([]);
+  });
+
+  test('has them in any encoding', () => {
+    const content = Buffer.from(`\ufeff${bpmn(extended('task', LISTENERS))}`, 'utf16le');
+    expect(modelWarnings([{ name: 'order.bpmn', content }])).toHaveLength(1);
+  });
+
+  test('has a bounded number, the last of which says so', () => {
+    const all = messages(bpmn(extended('task', '<zeebe:x/>'.repeat(MAX_MODEL_WARNINGS + 50))));
+    expect(all.slice(MAX_MODEL_WARNINGS)).toEqual(one('are left out (MAX_MODEL_WARNINGS)'));
+  });
+});
+
+describe('a call of a FEEL function', () => {
+  test.each([
+    ['shout(name)', "the FEEL function 'shout' does not exist: the call gives null"],
+    ['{ shout: shout(name) + shout(1) }', "'shout'"],
+    ['for x in [1] return [x][to secret(item)]', "'to secret'"],
+    ['upper case("a", 2)', "'upper case' with 2 arguments"],
+    ['upper case(text: "a")', "'upper case' with the parameters text"],
+  ])('that does not exist is named: %s', (expression, words) => {
+    expect(messages(script(expression))).toEqual(one(words));
+  });
+
+  test.each([
+    'upper case("shout(1)") + string(sum(1, 2, 3))',
+    '{ twice: function(x) x * 2, result: twice(2) }.result',
+    '{ down: function(n) if n = 0 then 0 else down(n - 1) }.down(3)',
+    '{ apply: function(f) f(1) }',
+    'for f in [function() 1] return f()',
+  ])('that exists is not: %s', (expression) => {
+    expect(messages(script(expression))).toEqual([]);
+  });
+
+  test('is found in conditions and timers, at the element that people see', () => {
+    const model = bpmn(`<exclusiveGateway id="g"/>
+      <sequenceFlow id="f" sourceRef="g" targetRef="t"><conditionExpression>=valid(x)</conditionExpression></sequenceFlow>
+      <intermediateCatchEvent id="t"><timerEventDefinition id="d"><timeDate>=soon()</timeDate></timerEventDefinition></intermediateCatchEvent>`);
+    expect(warningsOf(model).map(({ elementId }) => elementId)).toEqual(['f', 't']);
+  });
+});
+
+describe('a DMN file', () => {
+  const literal = (text: string) => `<literalExpression><text>${text}</text></literalExpression>`;
+
+  test('has warnings for missing functions in expressions and unary tests, and for its version tag', () => {
+    const model = dmn(`<decision id="discount">
+      <extensionElements><zeebe:versionTag value="v1"/></extensionElements>
+      <decisionTable><rule id="r"><inputEntry><text>not(vip(?))</text></inputEntry>
+      <outputEntry><text>rate(1)</text></outputEntry></rule></decisionTable></decision>`);
+    expect(messages(model, 'a.dmn')).toEqual([
+      ...one("a.dmn, line 2, element 'discount': zeebe:versionTag"),
+      ...one("line 3, element 'discount': the FEEL function 'vip'"),
+      ...one("line 4, element 'discount': the FEEL function 'rate'"),
+    ]);
+  });
+
+  test('has none for the functions that it defines', () => {
+    const model = dmn(`<businessKnowledgeModel name="rate"/><decision id="d"><context>
+      <contextEntry><variable name="half"/>${literal('function(x) x / 2')}</contextEntry>
+      <contextEntry>${literal('half(rate(1))')}</contextEntry></context></decision>`);
+    expect(messages(model, 'a.dmn')).toEqual([]);
+  });
+});
+
+test('a form has a warning for its version tag', () => {
+  expect(messages('{"id":"a","versionTag":"v1"}', 'a.form')).toEqual(one('a.form: versionTag has no effect'));
+  expect(messages('{"id":"a"}', 'a.form')).toEqual([]);
+});
+
+describe('a model was made for Camunda 7', () => {
+  test('if it expects behaviour of that engine', () => {
+    const task = `<serviceTask id="pay" camunda:class="shop.Pay">
+      <extensionElements><camunda:executionListener event="start"/></extensionElements></serviceTask>`;
+    expect(messages(bpmn(task))).toEqual([
+      "order.bpmn was made for Camunda 7: line 2, element 'pay': camunda:class, camunda:executionListener have no effect here.",
+    ]);
+  });
+
+  test('not if it only has the namespace, notes of a modeler or default values', () => {
+    const task = `<task id="a" camunda:asyncBefore="false" camunda:modelerTemplate="t"><extensionElements>
+      <camunda:inputOutput/><camunda:properties><camunda:property name="a"/></camunda:properties></extensionElements></task>`;
+    expect(messages(bpmn(task, 'camunda:diagramRelationId="1"'))).toEqual([]);
+  });
+});

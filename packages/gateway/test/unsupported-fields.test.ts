@@ -1,0 +1,73 @@
+// Request fields of newer clients that would have no effect are rejected by name, and their empty values pass.
+import { status } from '@grpc/grpc-js';
+import protobuf from 'protobufjs';
+import { describe, expect, test } from 'vitest';
+import { callCodec, type Calls } from '../src/grpc/contract.js';
+import { givenGateway } from './gateway-client.js';
+
+type Field = readonly [number: number, value: number | string | Uint8Array];
+
+function message(...fields: readonly Field[]): Buffer {
+  const writer = protobuf.Writer.create();
+  for (const [number, value] of fields) {
+    if (typeof value === 'number') writer.uint32(number << 3).int64(value);
+    else writer.uint32((number << 3) | 2).bytes(Buffer.from(value));
+  }
+  return Buffer.from(writer.finish());
+}
+
+const dropped = (rpc: keyof Calls, ...fields: readonly Field[]) =>
+  callCodec(rpc).droppedFields(message(...fields));
+
+describe('a field of 8.9 that is not executed', () => {
+  test.each<[keyof Calls, string, Field]>([
+    ['ActivateJobs', 'tenantFilter', [8, 1]],
+    ['StreamActivatedJobs', 'tenantFilter', [7, 1]],
+    ['CompleteJob', 'result', [3, message([1, 1])]],
+    ['CompleteJob', 'result', [3, message([2, message([1, ''])], [4, 'userTask'])]],
+    ['CreateProcessInstance', 'runtimeInstructions', [8, message([1, message([1, 'pack'])])]],
+    ['CreateProcessInstance', 'tags', [9, 'urgent']],
+    ['CreateProcessInstance', 'businessId', [10, 'A-1']],
+    ['CreateProcessInstanceWithResult', 'request.tags', [1, message([2, 'order'], [9, 'urgent'])]],
+    ['ModifyProcessInstance', 'moveInstructions', [5, message([2, 'a'], [3, 'b'])]],
+    ['ModifyProcessInstance', 'terminateInstructions.elementId', [3, message([2, 'a'])]],
+    ['DeleteResource', 'deleteHistory', [3, 1]],
+  ])('is named: %s %s', (rpc, name, field) => {
+    expect(dropped(rpc, field)).toEqual([expect.stringContaining(`The field '${name}' is not supported: `)]);
+  });
+
+  test.each<[keyof Calls, Field]>([
+    ['ActivateJobs', [8, 0]],
+    ['CompleteJob', [3, message()]],
+    ['CompleteJob', [3, message([1, 0], [2, message()], [3, ''], [4, 'userTask'])]],
+    ['CreateProcessInstance', [10, '']],
+    ['ModifyProcessInstance', [3, message([1, 5], [2, ''])]],
+    ['DeleteResource', [3, 0]],
+  ])('passes if it is empty: %s %j', (rpc, field) => {
+    expect(dropped(rpc, field)).toEqual([]);
+  });
+
+  test('fails the call before any command is sent', async () => {
+    const { client, bus } = await givenGateway();
+
+    const error = await client.failureOfBytes(
+      'CreateProcessInstance',
+      message([2, 'order'], [9, 'a'], [9, 'b'], [10, 'A-1']),
+    );
+
+    expect(error).toMatchObject({
+      code: status.INVALID_ARGUMENT,
+      details:
+        "CreateProcessInstance was not executed. The field 'tags' is not supported: process instances have no tags. " +
+        "The field 'businessId' is not supported: process instances have no business id.",
+    });
+    expect(bus.sent).toEqual([]);
+  });
+});
+
+test('a field of no known version is named by its number, and one of another type by its name', () => {
+  expect(dropped('FailJob', [99, 'x'], [2, 'three'])).toEqual([
+    'The field number 99 of FailJobRequest is unknown to this server and would have no effect.',
+    "The field 'retries' is not encoded as int32.",
+  ]);
+});

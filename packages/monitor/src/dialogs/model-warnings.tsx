@@ -1,0 +1,18 @@
+/** What the files of a deployment have that is not executed. A dialog, because a notice goes away before it is read. */
+import { Dialog } from '../parts/dialog.js';
+import { counted } from '../words/numbers.js';
+
+export function ModelWarnings({ messages }: { readonly messages: readonly string[] }) {
+  return (
+    <Dialog
+      title={`Deployed with ${counted(messages.length, 'warning')}`}
+      subtitle="These parts are not executed."
+    >
+      {messages.map((message, index) => (
+        <p class="model-warning" key={index}>
+          {message}
+        </p>
+      ))}
+    </Dialog>
+  );
+}

@@ -1,0 +1,68 @@
+/**
+ * The request fields of the 8.9 contract that this server does not execute. They are rejected by name unless they are
+ * empty. A feature that is built removes its line here.
+ */
+import type { JsonText } from '@grevy/protocol';
+import { propertiesOf } from './schema/composites.js';
+import { isEmptyJson } from './schema/empty-json.js';
+import { type FieldRule, type FieldRules, Place } from './schema/schema.js';
+
+const NO_RECORD = unsupported('this operation writes no record that could carry it');
+
+/** By operation and by the path of the field. */
+const UNSUPPORTED_FIELDS: Readonly<Record<string, FieldRules>> = {
+  'POST /process-instances': {
+    tags: unsupported('process instances have no tags'),
+    businessId: unsupported('process instances have no business id'),
+  },
+  'POST /jobs/{jobKey}/completion': {
+    result: unsupported('task listeners and ad-hoc sub-processes are not executed', isEmptyJobResult),
+  },
+  'POST /user-tasks/{userTaskKey}/completion': {
+    action: unsupported(
+      "a user task is a job, which records no action other than 'complete'",
+      isDefaultAction,
+    ),
+  },
+  'POST /process-instances/cancellation': { operationReference: NO_RECORD },
+  'POST /process-instances/incident-resolution': { operationReference: NO_RECORD },
+  'POST /process-instances/modification': { operationReference: NO_RECORD },
+  'POST /process-instances/migration': { operationReference: NO_RECORD },
+  'POST /process-instances/deletion': { operationReference: NO_RECORD },
+  'POST /process-instances/{processInstanceKey}/deletion': { operationReference: NO_RECORD },
+  'POST /decision-instances/deletion': { operationReference: NO_RECORD },
+  'POST /decision-instances/{decisionEvaluationKey}/deletion': { operationReference: NO_RECORD },
+};
+
+/** The JavaScript SDK 8.6 sends its own options along. They ask nothing of the server, so they pass. */
+const CLIENT_OPTIONS: Readonly<Record<string, readonly string[]>> = {
+  'POST /jobs/activation': ['pollIntervalMs', 'maxBackoffTimeMs', 'autoStart', 'logger'],
+  'POST /jobs/{jobKey}/failure': ['jobKey'],
+};
+
+export function fieldRulesOf(method: string, path: string): FieldRules {
+  const name = `${method} ${path}`;
+  const options = (CLIENT_OPTIONS[name] ?? []).map((option) => [option, () => undefined] as const);
+  return { ...Object.fromEntries(options), ...UNSUPPORTED_FIELDS[name] };
+}
+
+function unsupported(reason: string, isEmpty: (json: JsonText) => boolean = isEmptyJson): FieldRule {
+  return (json) => (isEmpty(json) ? undefined : reason);
+}
+
+function isDefaultAction(json: JsonText): boolean {
+  return json === '"complete"' || isEmptyJson(json);
+}
+
+/** `type` only says which kind of result it is. An empty correction asks for something: it clears an attribute. */
+function isEmptyJobResult(json: JsonText): boolean {
+  return entriesOf(json).every(([name, value]) =>
+    name === 'corrections'
+      ? entriesOf(value).every(([, correction]) => correction === 'null')
+      : name === 'type' || isEmptyJson(value),
+  );
+}
+
+function entriesOf(json: JsonText): readonly (readonly [string, JsonText])[] {
+  return [...(propertiesOf(json, new Place('')) ?? [])];
+}

@@ -1,0 +1,124 @@
+// Whatever a request has that would have no effect is rejected by name. Empty values pass, as generated clients send them.
+import { afterAll, beforeAll, describe, expect, it, vi } from 'vitest';
+import { taskProcess } from '../../grevy/test/clients/models/task-process.js';
+import { startEmbeddedApi, type EmbeddedApi } from './embedded-api.js';
+import { deployed, send } from './rest-calls.js';
+
+const KEY = '2251799813699999';
+const START = { processDefinitionId: 'order' };
+const MANY = { filter: {}, operationReference: 7 };
+const ORDER = taskProcess('order', [['pack', 'pack']]);
+
+let api: EmbeddedApi;
+beforeAll(async () => {
+  api = await startEmbeddedApi();
+  await deployed(api, ORDER);
+});
+afterAll(() => api.stop());
+
+const post = (path: string, body: unknown) => send(api, 'POST', path, { body });
+const rejection = (words: string) => ({
+  status: 400,
+  body: { detail: expect.stringContaining(words) as unknown },
+});
+
+describe('a field of the contract that is not executed', () => {
+  it.each([
+    ['/process-instances', 'tags', { ...START, tags: ['urgent'] }],
+    ['/process-instances', 'businessId', { processDefinitionKey: KEY, businessId: 'A-1' }],
+    [`/jobs/${KEY}/completion`, 'result', { result: { type: 'userTask', denied: true } }],
+    [`/jobs/${KEY}/completion`, 'result', { result: { corrections: { assignee: '' } } }],
+    [`/jobs/${KEY}/completion`, 'result', { result: { activateElements: [{ elementId: 'a' }] } }],
+    [`/user-tasks/${KEY}/completion`, 'action', { action: 'approve' }],
+    ['/process-instances/cancellation', 'operationReference', MANY],
+    ['/process-instances/incident-resolution', 'operationReference', MANY],
+    ['/process-instances/modification', 'operationReference', MANY],
+    ['/process-instances/migration', 'operationReference', MANY],
+    ['/process-instances/deletion', 'operationReference', MANY],
+    ['/decision-instances/deletion', 'operationReference', MANY],
+    [`/process-instances/${KEY}/deletion`, 'operationReference', { operationReference: 7 }],
+    [`/decision-instances/${KEY}/deletion`, 'operationReference', { operationReference: 7 }],
+  ])('is rejected: %s %s', async (path, name, body) => {
+    expect(await post(path, body)).toMatchObject(rejection(`Request property [${name}] is not supported: `));
+  });
+
+  // 404: the request has passed, and there is no such job or task.
+  it.each([
+    ['/process-instances', 200, { ...START, tags: [], businessId: null, fetchVariables: [], later: false }],
+    ['/process-instances', 200, { ...START, businessId: '' }],
+    [`/jobs/${KEY}/completion`, 404, { result: {} }],
+    [
+      `/jobs/${KEY}/completion`,
+      404,
+      { result: { type: 'userTask', denied: false, corrections: { dueDate: null } } },
+    ],
+    [`/user-tasks/${KEY}/completion`, 404, { action: 'complete' }],
+    [`/jobs/${KEY}/failure`, 404, { jobKey: KEY, retries: 1 }],
+    [
+      '/jobs/activation',
+      200,
+      { type: 'a', timeout: 1, maxJobsToActivate: 1, requestTimeout: -1, pollIntervalMs: 300 },
+    ],
+  ])('passes if it asks for nothing: %s %i %j', async (path, status, body) => {
+    expect(await post(path, body)).toMatchObject({ status });
+  });
+});
+
+it.each([
+  ['/process-instances', '[variable] is unknown', { ...START, variable: { a: 1 } }],
+  [
+    '/process-instances',
+    '[startInstructions[0].after] is unknown',
+    { ...START, startInstructions: [{ elementId: 'pack', after: 1 }] },
+  ],
+  [
+    '/process-instances',
+    '[fetchVariables] has no effect without awaitCompletion',
+    { ...START, fetchVariables: ['a'] },
+  ],
+  [
+    '/process-instances',
+    '[runtimeInstructions[0].type]',
+    { ...START, runtimeInstructions: [{ type: 'SUSPEND', afterElementId: 'pack' }] },
+  ],
+  ['/process-instances', 'must be one JSON value', `${JSON.stringify(START)}\n${JSON.stringify(START)}`],
+  ['/process-instances/search?tenantId=a', 'Query parameter [tenantId] is unknown', {}],
+  [
+    `/process-instances/${KEY}/incident-resolution`,
+    '[operationReference] is unknown',
+    { operationReference: 7 },
+  ],
+  ['/expression/evaluation', "'other'", { expression: '=1', tenantId: 'other' }],
+])('%s is rejected with "%s"', async (path, words, body) => {
+  expect(await post(path, body)).toMatchObject(rejection(words));
+});
+
+it('gives the command of a modification its operation reference', async () => {
+  const sent = vi.spyOn(api.gateway.services.bus, 'send');
+  await post(`/process-instances/${KEY}/modification`, {
+    activateInstructions: [{ elementId: 'pack' }],
+    operationReference: 7,
+  });
+  expect(sent.mock.lastCall?.[0]).toMatchObject({ intent: 'MODIFY', operationReference: 7n });
+  sent.mockRestore();
+});
+
+it('applies the name of a variable in a filter that has no condition on its value', async () => {
+  await post('/process-instances', { ...START, variables: { gift: true } });
+  const totalWith = async (name: string) =>
+    (await post('/process-instances/search', { filter: { variables: [{ name, value: {} }] } })).body;
+  expect(await totalWith('gift')).toMatchObject({ page: { totalItems: 1 } });
+  expect(await totalWith('coupon')).toMatchObject({ page: { totalItems: 0 } });
+});
+
+it.each([
+  ['resources', ORDER, "A part 'resources' has no file name"],
+  ['resource', new File([ORDER], 'b.bpmn'), "The part 'resource' would have no effect"],
+  ['tenant', 'a', "The part 'tenant' would have no effect"],
+])('rejects a deployment with a part %s that would be left out', async (name, value, words) => {
+  const body = new FormData();
+  body.append('resources', new File([ORDER], 'a.bpmn'));
+  body.append(name, value);
+  const answer = await fetch(`http://${api.restAddress}/v2/deployments`, { method: 'POST', body });
+  expect({ status: answer.status, body: await answer.json() }).toMatchObject(rejection(words));
+});
