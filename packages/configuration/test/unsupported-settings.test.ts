@@ -230,7 +230,12 @@ describe('variables of other programs', () => {
       CAMUNDA_SECURITY_SERVICE_HOST CAMUNDA_CLUSTER_PORT_26502_TCP_ADDR GREVY_NATS_SERVICE_PORT_CLIENT
       GREVY_SEED SPRING_DATASOURCE_URL SERVER_NAME DOCUMENT_ROOT`;
     const environment = {
-      ...Object.fromEntries(names.match(/\w+/g)!.map((name) => [name, 'x'])),
+      ...Object.fromEntries(
+        names
+          .trim()
+          .split(/\s+/)
+          .map((name) => [name, 'x']),
+      ),
       CAMUNDA_DATA_PORT: 'tcp://10.0.0.1:26500',
       JAVA_TOOL_OPTIONS: '-Xmx1g -Djavax.net.ssl.trustStore=ca.jks',
     };

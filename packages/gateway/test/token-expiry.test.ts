@@ -16,7 +16,7 @@ test('a caller is known until its token expires, with the tolerance for clocks',
   const identity = { ...DEFAULT_IDENTITY, issuerBackendUrl: issuer.url, clockSkewMs: 7_000 };
   const { gateway } = await givenGateway({ settings: { authentication: { mode: 'identity', identity } } });
   const token = await issuer.token();
-  const { exp } = JSON.parse(Buffer.from(token.split('.')[1]!, 'base64url').toString());
+  const { exp } = JSON.parse(Buffer.from(token.split('.')[1] ?? '', 'base64url').toString());
 
   expect(await gateway.services.authenticate(token)).toMatchObject({ expiresAtMs: exp * 1000 + 7_000 });
 });

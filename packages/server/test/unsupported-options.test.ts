@@ -38,7 +38,7 @@ describe('the settings of a server', () => {
       MANAGEMENT_ENDPOINTS_WEB_EXPOSURE_EXCLUDE: 'backups',
     };
     const { isEndpointEnabled } = loadConfiguration({ environment }).server;
-    expect(['health', 'prometheus', 'backups', 'loggers'].filter(isEndpointEnabled!)).toEqual([
+    expect(['health', 'prometheus', 'backups', 'loggers'].filter((id) => isEndpointEnabled?.(id))).toEqual([
       'health',
       'prometheus',
     ]);

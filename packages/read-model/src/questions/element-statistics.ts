@@ -1,7 +1,7 @@
 /** How many instances of each element are active, have an incident, were completed or cancelled. */
 import { BPMN_ELEMENT_TYPES } from '@grevy/protocol';
 import { PROCESS_INSTANCES } from '../entities/process-instances.js';
-import { isDefinitionVisible, isVisible, keyOf } from './question.js';
+import { isVisible, keyOf } from './question.js';
 import { matchingCondition } from '../search/matching.js';
 import { IS_READ } from '../storage/long-search.js';
 import type { Database } from '../storage/sqlite.js';
@@ -44,7 +44,6 @@ export function elementStatistics(
   }
 
   function ofDefinition({ processDefinitionKey, filter }: Extract<typeof of, { readonly filter: Filter }>) {
-    if (!isDefinitionVisible(database, processDefinitionKey, tenantIds)) return [];
     const definition = { operator: '$eq', value: processDefinitionKey } as const;
     const filters = [
       { kind: 'field', field: 'processDefinitionKey', comparison: definition } as const,

@@ -52,7 +52,8 @@ export function isDefinitionVisible(
   return exists(database, PROCESS_DEFINITIONS, processDefinitionKey, tenantIds);
 }
 
-function exists(
+/** Whether a row has this key, and belongs to one of these tenants. */
+export function exists(
   database: Database,
   entity: Entity,
   key: string,

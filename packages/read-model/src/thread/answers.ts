@@ -3,6 +3,7 @@ import { StoredBatchOperations } from '../batch/stored-batch-operations.js';
 import { ENTITIES } from '../entities/entities.js';
 import type { Progress } from '../progress.js';
 import { answerTo } from '../questions/answers.js';
+import { withoutForeignKeys } from '../questions/foreign-keys.js';
 import { findMoment, type InstanceAtQuestion } from '../questions/instance-at.js';
 import { findSteps, type InstanceStepsQuestion } from '../questions/instance-steps.js';
 import { find, search } from '../search/search.js';
@@ -69,13 +70,14 @@ export class Answers {
         return search(this.#database, ENTITIES[request.entity], request.query);
       case 'find':
         return find(this.#database, ENTITIES[request.entity], request.key, request.tenantIds);
-      case 'ask':
+      case 'ask': {
+        const question = withoutForeignKeys(this.#database, request.question);
         // `shownAnswer` does the rest.
-        if (request.name === 'instance-at')
-          return findMoment(this.#database, request.question as InstanceAtQuestion);
+        if (request.name === 'instance-at') return findMoment(this.#database, question as InstanceAtQuestion);
         if (request.name === 'instance-steps')
-          return findSteps(this.#database, request.question as InstanceStepsQuestion);
-        return answerTo(this.#database, request.name, request.question);
+          return findSteps(this.#database, question as InstanceStepsQuestion);
+        return answerTo(this.#database, request.name, question);
+      }
       case 'progress':
         return this.#database
           .prepare('SELECT * FROM partitions')

@@ -8,7 +8,14 @@ import type { Operation } from '../../src/operation.js';
 import { NEUTRAL_OPERATIONS } from '../../src/operations/neutral.js';
 import { OPERATIONS } from '../../src/operations/operations.js';
 import { send } from '../rest-calls.js';
-import { NEUTRAL, requestsFor, searchableFields, type RouteRequest } from './route-requests.js';
+import {
+  NEUTRAL,
+  plainRequestFor,
+  requestsFor,
+  searchableFields,
+  type Body,
+  type RouteRequest,
+} from './route-requests.js';
 import { signedIn, startSecuredApi } from './secured-api.js';
 import { plant, quickProcess, type Known, type Tenant } from './tenant-scene.js';
 
@@ -85,7 +92,7 @@ async function visit(
 function requestsOf(operation: Operation, known: Known): readonly RouteRequest[] {
   if (operation.path !== '/grevy/answers') return requestsFor(operation, known);
   return READS.filter((each) => each.isShared && each !== operation).map((each) => {
-    const { method, path, body } = requestsFor(each, known)[0]!;
+    const { method, path, body } = plainRequestFor(each, known);
     return {
       method: 'POST',
       path: operation.path,
@@ -136,7 +143,7 @@ async function listen(api: Api, headers: Headers, path = '/grevy/events') {
   const response = await fetch(`http://${api.restAddress}/v2${path}`, { headers, signal: stop.signal });
   const heard = { text: '', stop: () => stop.abort() };
   const collect = async () => {
-    for await (const part of response.body!) heard.text += Buffer.from(part).toString();
+    for await (const part of response.body ?? []) heard.text += Buffer.from(part).toString();
   };
   collect().catch(() => undefined);
   await vi.waitFor(() => expect(heard.text).toContain('data:'), { timeout: 30_000 });
@@ -148,7 +155,7 @@ beforeAll(async () => {
   ofOther = await plant(server.plain, OTHER);
   whileAlone = await walk(server.plain, OTHER.headers, READS, ofOther.known);
   const streams = OPERATIONS.filter(isStream).map(
-    (operation) => requestsFor(operation, ofOther.known)[0]!.path,
+    (operation) => plainRequestFor(operation, ofOther.known).path,
   );
   heardByOther = await Promise.all(streams.map((path) => listen(server.plain, OTHER.headers, path)));
   heardByViewer = await Promise.all(streams.map((path) => listen(server.masked, VIEWER, path)));
@@ -218,11 +225,11 @@ describe('a viewer, where a variable is masked,', { timeout: 120_000 }, () => {
   it('learns nothing about it from any filter or sort', async () => {
     const searches = async (
       api: Api,
-      bodiesOf: (fields: ReturnType<typeof searchableFields>, plain: any) => object[],
+      bodiesOf: (fields: ReturnType<typeof searchableFields>, plain: Body) => Body[],
     ) => {
       const requests = READS.filter(({ path }) => path !== '/grevy/answers').flatMap((operation) => {
-        const plain = requestsFor(operation, ofOwner.known)[0]!;
-        return bodiesOf(searchableFields(operation), plain.body).map((body) => ({
+        const plain = plainRequestFor(operation, ofOwner.known);
+        return bodiesOf(searchableFields(operation), plain.body as Body).map((body) => ({
           operation,
           request: { ...plain, body },
         }));
@@ -231,7 +238,7 @@ describe('a viewer, where a variable is masked,', { timeout: 120_000 }, () => {
     };
     const answersToGuess = async (api: Api, comparison: object) => {
       const visits = await searches(api, ({ texts }, plain) =>
-        texts.map((field) => ({ ...plain, filter: { ...plain.filter, [field]: comparison } })),
+        texts.map((field) => ({ ...plain, filter: { ...(plain['filter'] as Body), [field]: comparison } })),
       );
       return visits.map(({ operation, text }, index) => `${index} ${operation.path} ${text}`);
     };
@@ -252,7 +259,11 @@ describe('a viewer, where a variable is masked,', { timeout: 120_000 }, () => {
       ['/process-instances/search', { variables: [{ name: 'account', value: byCopy }] }],
     ] as const) {
       const total = async (api: Api) =>
-        ((await send(api, 'POST', path, { headers: VIEWER, body: { filter } })).body as any).page.totalItems;
+        (
+          (await send(api, 'POST', path, { headers: VIEWER, body: { filter } })).body as {
+            page: { totalItems: number };
+          }
+        ).page.totalItems;
       expect([await total(server.masked), (await total(server.plain)) > 0]).toEqual([0, true]);
     }
 
@@ -291,7 +302,7 @@ describe('another tenant', { timeout: 120_000 }, () => {
       const unused = JSON.parse(withUnusedKeys(JSON.stringify(ofOwner.known)));
       const visits = await walk(server[api], OTHER.headers, READS, ofOwner.known);
       expect(showing(visits, ownersMarks())).toEqual([]);
-      const shown = (all: readonly Visit[]) => summary(all).map((line) => line.split('\n')[0]!);
+      const shown = (all: readonly Visit[]) => summary(all).map((line) => line.replace(/\n.*/s, ''));
       expect(shown(visits).map(withUnusedKeys)).toEqual(
         shown(await walk(server[api], OTHER.headers, READS, unused)),
       );
@@ -299,7 +310,7 @@ describe('another tenant', { timeout: 120_000 }, () => {
   );
 
   it('gets no answer that was shared among the pages of the owner', async () => {
-    const event = { 'grevy-event': /id: (\S+)/.exec(heardByOther[0]!.text)![1]! };
+    const event = { 'grevy-event': /id: (\S+)/.exec(heardByOther[0]?.text ?? '')?.[1] ?? '' };
     const visits: Visit[] = [];
     for (const operation of READS.filter(({ isShared }) => isShared)) {
       await walk(server.plain, { ...OWNER.headers, ...event }, [operation], ofOwner.known);
@@ -310,7 +321,7 @@ describe('another tenant', { timeout: 120_000 }, () => {
 
   it('hears that something has changed, but not what', async () => {
     await expect
-      .poll(() => heardByOther[0]!.text.split('data:').length, { timeout: 30_000 })
+      .poll(() => heardByOther[0]?.text.split('data:').length, { timeout: 30_000 })
       .toBeGreaterThan(2);
     for (const { text, stop } of [...heardByOther, ...heardByViewer]) {
       stop();

@@ -1,12 +1,26 @@
 // Makes requests for any route from its own description, so that a new route needs no new test.
 import type { Operation } from '../../src/operation.js';
+import type { Components } from '../../src/schema/schema.js';
 import { quickProcess, upload, type Known } from './tenant-scene.js';
+
+export type Body = Readonly<Record<string, unknown>>;
+
+/** As much of a JSON schema as is needed to make a value. */
+interface Shape {
+  readonly $ref?: string;
+  readonly type?: string;
+  readonly items?: Shape;
+  readonly oneOf?: readonly Shape[];
+  readonly required?: readonly string[];
+  readonly properties?: Readonly<Record<string, Shape>>;
+  readonly enum?: readonly string[];
+}
 
 export interface RouteRequest {
   readonly method: string;
   /** Below `/v2`, with the query. */
   readonly path: string;
-  readonly body?: any;
+  readonly body?: Body | FormData;
 }
 
 /** Values that name nothing of a tenant. */
@@ -46,18 +60,24 @@ const ONLY_WHERE_REQUIRED = [
   'endTime',
 ];
 
+/** The schema of a route's body, and a function that follows the references in it. */
+function schemaOf({ body }: Operation) {
+  const components: Components = new Map();
+  const resolved = (shape: Shape = {}): Shape =>
+    shape.$ref === undefined ? shape : resolved(components.get(shape.$ref.replace(/.*\//, '')));
+  return { bodyShape: resolved(body.shape(components)), resolved };
+}
+
 /**
  * The plainest request, then one with all optional values, then one for each key that the filter can name.
  * @throws Error for a route that needs a value that is not known
  */
 export function requestsFor(operation: Operation, tenantValues: Known): readonly RouteRequest[] {
   const known = { ...NEUTRAL, ...tenantValues };
-  const components = new Map<string, any>();
-  const resolved = (shape: any): any =>
-    shape.$ref ? resolved(components.get(shape.$ref.split('/').at(-1))) : shape;
+  const { bodyShape, resolved } = schemaOf(operation);
   const isWanted = (name: string) => name in known && !ONLY_WHERE_REQUIRED.includes(name);
 
-  const valueOf = (name: string, unresolved: any = {}): unknown => {
+  const valueOf = (name: string, unresolved?: Shape): unknown => {
     const shape = resolved(unresolved);
     if (name in known) return known[name];
     if (shape.type === 'array') return [valueOf(name, shape.items)];
@@ -67,12 +87,12 @@ export function requestsFor(operation: Operation, tenantValues: Known): readonly
       `No request can be made for ${operation.method} ${operation.path}: add a value for ${name}.`,
     );
   };
-  const objectOf = (shape: any, optional: readonly string[]) =>
+  const objectOf = (shape: Shape, optional: readonly string[]) =>
     Object.fromEntries(
-      [...(shape.required ?? []), ...optional].map((name) => [name, valueOf(name, shape.properties[name])]),
+      [...(shape.required ?? []), ...optional].map((name) => [name, valueOf(name, shape.properties?.[name])]),
     );
 
-  const bodiesOf = (shape: any): readonly object[] => {
+  const bodiesOf = (shape: Shape): readonly Body[] => {
     if (shape.oneOf) return shape.oneOf.map(resolved).flatMap(bodiesOf);
     const plain = objectOf(shape, []);
     const full = objectOf(shape, Object.keys(shape.properties ?? {}).filter(isWanted));
@@ -92,7 +112,7 @@ export function requestsFor(operation: Operation, tenantValues: Known): readonly
       ? path
       : `${path}?${new URLSearchParams(names.map((name) => [name, String(valueOf(name))]))}`;
   const names = Object.keys(queryParameters);
-  const required = names.filter((name) => queryParameters[name]!.whenAbsent === undefined);
+  const required = names.filter((name) => queryParameters[name]?.whenAbsent === undefined);
   const paths = [
     withQuery(required),
     withQuery(names.filter((name) => required.includes(name) || isWanted(name))),
@@ -106,9 +126,15 @@ export function requestsFor(operation: Operation, tenantValues: Known): readonly
       },
     ];
   }
-  const bodies = body.contentType === undefined ? [undefined] : bodiesOf(resolved(body.shape(components)));
+  const bodies = body.contentType === undefined ? [undefined] : bodiesOf(bodyShape);
   const all = paths.flatMap((each) => bodies.map((content) => ({ method, path: each, body: content })));
   return [...new Map(all.map((request) => [JSON.stringify(request), request])).values()];
+}
+
+export function plainRequestFor(operation: Operation, known: Known): RouteRequest {
+  const [plain] = requestsFor(operation, known);
+  if (plain === undefined) throw new Error(`No request can be made for ${operation.path}.`);
+  return plain;
 }
 
 /** The fields that a search can be sorted by, and the fields of its filter that take a pattern. */
@@ -116,12 +142,10 @@ export function searchableFields(operation: Operation): {
   sorts: readonly string[];
   texts: readonly string[];
 } {
-  const components = new Map<string, any>();
-  const resolved = (shape: any = {}): any =>
-    shape.$ref ? resolved(components.get(shape.$ref.split('/').at(-1))) : shape;
-  const { sort, filter } = resolved(operation.body.shape(components)).properties ?? {};
-  const takesPattern = ([, shape]: [string, any]) =>
-    resolved(shape).oneOf?.some((each: any) => each.properties?.$like) &&
+  const { bodyShape, resolved } = schemaOf(operation);
+  const { sort, filter } = bodyShape.properties ?? {};
+  const takesPattern = ([, shape]: [string, Shape]) =>
+    resolved(shape).oneOf?.some((each) => each.properties?.$like) &&
     !JSON.stringify(shape).includes('"enum"');
   return {
     sorts: resolved(resolved(resolved(sort).items).properties?.field).enum ?? [],
