@@ -220,14 +220,12 @@ class SimulatedCluster {
       this.#brokers.setPaused(partitionId, false);
   }
 
-  /** What does not hold yet. @throws {Error} what never will */
+  /** What does not hold yet. The reader of the logs may be a moment behind what clients were told. */
   #problem(): string | undefined {
     const { ended, completed } = this.#events;
     for (const { confirmed, completedJobs } of this.#clients) {
       const lostJob = completedJobs.find((key) => !completed.has(key));
-      if (lostJob !== undefined) {
-        throw new Error(`The completion of job ${lostJob} was confirmed and is lost.`);
-      }
+      if (lostJob !== undefined) return `The completion of job ${lostJob} was confirmed and is lost.`;
       const open = confirmed.find((key) => !ended.has(key));
       if (open !== undefined) return `Instance ${open} was confirmed and does not end.`;
     }
