@@ -60,6 +60,7 @@ it('keeps a README that is there', async () => {
     'src/workers.ts',
     'test/order.test.ts',
     'tsconfig.json',
+    'vitest.config.ts',
   ]);
   expect(await readFile(join(folder, 'README.md'), 'utf8')).toBe('Mine');
 });

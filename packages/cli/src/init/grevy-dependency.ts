@@ -2,11 +2,14 @@
  * How a new project gets the Grevy that wrote it. Grevy is not on the npm registry, so a version alone would install whatever
  * somebody else publishes under that name.
  */
-import { execFile } from 'node:child_process';
-import { mkdir, realpath } from 'node:fs/promises';
+import { exec } from 'node:child_process';
+import { existsSync } from 'node:fs';
+import { cp, mkdtemp, readFile, realpath, rm, writeFile } from 'node:fs/promises';
+import { tmpdir } from 'node:os';
 import { join, sep } from 'node:path';
 import { promisify } from 'node:util';
 import { CommandFailure } from '../terminal/failure.js';
+import { prettyJson } from '../terminal/output.js';
 import { GREVY_VERSION } from '../version.js';
 import type { Manifest } from './project-manifest.js';
 
@@ -28,17 +31,42 @@ export async function grevyDependency(
 ): Promise<string> {
   const named = existing.dependencies?.['grevy'] ?? existing.devDependencies?.['grevy'];
   if (named !== undefined && LOCATION.test(named) && (await isInstalledIn(folder, grevyFolder))) return named;
-  const vendor = join(folder, VENDOR_FOLDER);
-  await mkdir(vendor, { recursive: true });
-  const shell = process.platform === 'win32';
-  const args = ['pack', shell ? `"${grevyFolder}"` : grevyFolder, '--ignore-scripts', '--loglevel=error'];
-  // With a prefix of its own, npm does not take the project for part of a workspace above it.
-  await promisify(execFile)('npm', [...args, '--prefix=.'], { cwd: vendor, shell }).catch(
-    (cause: unknown) => {
-      throw new CommandFailure(`npm cannot pack Grevy for the project: ${String(cause)}`, { cause });
-    },
+  const staged = await mkdtemp(join(tmpdir(), 'grevy-init-'));
+  try {
+    await copyPackage(grevyFolder, staged);
+    const archive = await pack(staged);
+    await cp(join(staged, archive), join(folder, VENDOR_FOLDER, archive), {
+      force: false,
+      errorOnExist: true,
+    });
+    return `file:${VENDOR_FOLDER}/${archive}`;
+  } finally {
+    await rm(staged, { recursive: true });
+  }
+}
+
+/** The copy has no scripts: they need a clone, and some versions of npm run them even when told not to. */
+async function copyPackage(grevyFolder: string, target: string): Promise<void> {
+  // Installed from a git URL, the package has the layout of the repository, with the manifest at its top.
+  const source = existsSync(join(grevyFolder, 'package.json')) ? grevyFolder : join(grevyFolder, '../..');
+  const manifest = JSON.parse(await readFile(join(source, 'package.json'), 'utf8')) as {
+    files: readonly string[];
+  };
+  for (const file of ['LICENSE', 'README.md', ...manifest.files]) {
+    if (existsSync(join(source, file))) await cp(join(source, file), join(target, file), { recursive: true });
+  }
+  await writeFile(
+    join(target, 'package.json'),
+    prettyJson({ ...manifest, scripts: undefined, workspaces: undefined }),
   );
-  return `file:${VENDOR_FOLDER}/grevy-${GREVY_VERSION}.tgz`;
+}
+
+/** @returns the name of the archive, which is in the same folder */
+async function pack(folder: string): Promise<string> {
+  await promisify(exec)('npm pack --loglevel=error', { cwd: folder }).catch((cause: unknown) => {
+    throw new CommandFailure(`npm cannot pack Grevy for the project: ${String(cause)}`, { cause });
+  });
+  return `grevy-${GREVY_VERSION}.tgz`;
 }
 
 async function isInstalledIn(folder: string, grevyFolder: string): Promise<boolean> {

@@ -8,7 +8,7 @@ import { prettyJson } from '../terminal/output.js';
 import { grevyDependency } from './grevy-dependency.js';
 import { projectManifest, type Manifest } from './project-manifest.js';
 
-const CODE = ['tsconfig.json', 'src/main.ts', 'src/workers.ts', 'test/order.test.ts'];
+const CODE = ['tsconfig.json', 'vitest.config.ts', 'src/main.ts', 'src/workers.ts', 'test/order.test.ts'];
 const MODEL = 'models/order.bpmn';
 /** A new repository often has these. The project works with any content of theirs. */
 const OPTIONAL = { 'README.md': 'README.md', '.gitignore': 'gitignore' };

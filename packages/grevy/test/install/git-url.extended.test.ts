@@ -4,7 +4,7 @@ import { readdir } from 'node:fs/promises';
 import { join } from 'node:path';
 import { promisify } from 'node:util';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-import { applicationWith, type Application } from './application.js';
+import { applicationIn, applicationWith, type Application } from './application.js';
 import { ROOT } from './archives.js';
 import { expectFirstInstance } from './first-instance.js';
 import { compile, FROM_GREVY, typedProgram, useTogether, WORKING_TOGETHER } from './library-checks.js';
@@ -24,6 +24,16 @@ describe('grevy installed from a git URL', { timeout: 120_000 }, () => {
   it('has all libraries, with their types', async () => {
     expect(await useTogether(application, FROM_GREVY)).toEqual(WORKING_TOGETHER);
     expect(await compile(application, typedProgram(FROM_GREVY), 'node16')).toBe('');
+  });
+
+  it('writes a project that has the same Grevy', async () => {
+    await application.run(undefined, 'grevy', 'init', 'shop');
+    const project = applicationIn(join(application.directory, 'shop'));
+
+    await project.install('--omit=dev');
+
+    expect(await readdir(join(project.directory, 'node_modules'))).toContain('grevy');
+    expect(await useTogether(project, FROM_GREVY)).toEqual(WORKING_TOGETHER);
   });
 
   it('has the licence, the notice and the manual', async () => {
