@@ -29,7 +29,7 @@ it.each([
     name: 'testing',
     use: "library.TestEngine.start().then((engine) => engine.deploy('order.bpmn')).then(() => true)",
   },
-] as const)('@grevy/$name works alone', { timeout: 300_000 }, async ({ name, use }) => {
+] as const)('the package $name works alone', { timeout: 300_000 }, async ({ name, use }) => {
   const application = await applicationWith(await packed(name), {
     ...MODELS,
     'use.cjs': `
