@@ -22,7 +22,9 @@ export async function deployOnChange(
   await readModelFiles(...paths);
   const stopped = stopSignal(() => undefined).then(() => false);
   const isRunningAfter = (ms: number): Promise<boolean> => Promise.race([stopped, setTimeout(ms, true)]);
-  const notify = (text: string): void => void (options.json === true || process.stderr.write(`${text}\n`));
+  const notify = (text: string): void => {
+    if (options.json !== true) process.stderr.write(`${text}\n`);
+  };
 
   let deployed: string | undefined;
   let previous = await fingerprintOf(paths);
