@@ -31,7 +31,11 @@ export class RotatedFile {
 
   static async open(options: RotatedFileOptions): Promise<RotatedFile> {
     await mkdir(dirname(options.path), { recursive: true });
-    await withLockedFile(options.path, (file) => repairUnfinishedLine(file, RECORD_START));
+    await withLockedFile(options.path, async (file) => {
+      // A pipe or a terminal cannot be synced or repaired, and the log of the server would get between the lines.
+      if (!(await file.stat()).isFile()) throw new Error(`${options.path} is not a regular file.`);
+      await repairUnfinishedLine(file, RECORD_START);
+    });
     return new RotatedFile(options);
   }
 

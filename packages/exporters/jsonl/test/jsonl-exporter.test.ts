@@ -1,5 +1,5 @@
 import { mkdtemp, readdir, readFile, rename, rm, writeFile } from 'node:fs/promises';
-import { tmpdir } from 'node:os';
+import { devNull, tmpdir } from 'node:os';
 import { join } from 'node:path';
 import {
   ExportedRecord,
@@ -254,6 +254,7 @@ describe('configuration', () => {
   test.each([
     [{ path: '' }, /'path' to name the file/],
     [{ maxFileBytes: 10 }, /'maxFileBytes' to be a whole number of at least 1024, but was 10/],
+    [{ path: devNull }, /is not a regular file/],
     [{ maxFiles: -1 }, /'maxFiles'/],
     [{ flushIntervalMs: 0.5 }, /'flushIntervalMs'/],
     [{ maxfilebytes: 'much' }, /'maxFileBytes'.*a number.*"much"/],

@@ -201,6 +201,17 @@ describe.skipIf(!hasRedis)('Redis', () => {
   });
 });
 
+test('given a server that accepts the connection and says nothing, then the export fails', async () => {
+  const silent = createServer((socket) => socket.resume()).listen(0, '127.0.0.1');
+  await once(silent, 'listening');
+  onTestFinished(() => void silent.close());
+  const remoteAddress = `redis://127.0.0.1:${(silent.address() as AddressInfo).port}`;
+  const args = { remoteAddress, requestTimeoutMs: 50 };
+  const exporter = await PlayedExporter.start(new RedisExporter(), { args });
+  await expect(exporter.play([exampleRecord('JOB')])).rejects.toThrow(/timeout/i);
+  await exporter.stop();
+});
+
 test.each([
   [{}, /'remoteAddress' to be like redis:/],
   [{ remoteAddress: 'redis://x', format: 'xml' }, /'format' to be protobuf or json/],
