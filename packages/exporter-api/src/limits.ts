@@ -1,4 +1,4 @@
 /** Every limit of the exporter API, in one place. */
 
-/** Largest response to `httpRequest`, in bytes. That to a bulk request of 100,000 documents has about half as many. */
+/** Largest response to `httpRequest`, in bytes. A bulk response has a few hundred bytes for each document. */
 export const MAX_RESPONSE_BYTES = 64 * 1024 * 1024;

@@ -16,7 +16,7 @@ describe.each(['own', 'platform'])('over HTTP/2 %s', (http2) => {
   async function given(authenticate: Authenticate, maxRequestBytes = 64 * MEGABYTE) {
     vi.stubEnv('GREVY_HTTP2', http2);
     const connections = { ...DEFAULT_CONNECTION_SETTINGS, maxRequestBytes };
-    const { address, bus } = await givenGateway({ authenticate, settings: { connections } });
+    const { address, bus, client } = await givenGateway({ authenticate, settings: { connections } });
     bus.script = () => created();
     const session = connect(`http://${address}`).on('error', () => undefined);
     onTestFinished(() => session.close());
@@ -26,7 +26,7 @@ describe.each(['own', 'platform'])('over HTTP/2 %s', (http2) => {
         .request({ ':method': 'POST', ':path': path, 'content-type': 'application/grpc' })
         .on('error', () => undefined)
         .resume();
-    return { bus, session, call };
+    return { bus, client, session, call };
   }
 
   test('a caller without a valid token is rejected although the request never ends', async () => {
@@ -37,6 +37,17 @@ describe.each(['own', 'platform'])('over HTTP/2 %s', (http2) => {
 
     const [headers] = await once(stream, 'response');
     expect(headers['grpc-status']).toBe(String(status.UNAUTHENTICATED));
+  });
+
+  test('a client that is still sending large requests hears why they are rejected', async () => {
+    const { client } = await given(() =>
+      Promise.reject(new GrpcError(StatusCode.UNAUTHENTICATED, 'no token')),
+    );
+    const large = { jobKey: '1', variables: `{"a":"${'x'.repeat(3 * MEGABYTE)}"}` };
+
+    const failures = await Promise.all([1, 2, 3].map(() => client.failure('CompleteJob', large)));
+
+    expect(failures.map(({ code }) => code)).toEqual(Array(3).fill(status.UNAUTHENTICATED));
   });
 
   test('a large request waits at its client while the token is checked, and arrives whole afterwards', async () => {

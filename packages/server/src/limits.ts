@@ -26,6 +26,9 @@ export const OTHER_BROKERS_PAUSE_MS = 50;
 /** Objects of a backup travel to S3 in parts of about this size. */
 export const S3_PART_BYTES = 16 * 1024 * 1024;
 
+/** Largest response of S3 that is not an object, in bytes. A page of a listing has 1,000 names of at most 1 KB. */
+export const MAX_S3_RESPONSE_BYTES = 16 * 1024 * 1024;
+
 /** A connection to S3 on which no byte moves for so long is closed. */
 export const S3_SILENCE_TIMEOUT_MS = 10_000;
 

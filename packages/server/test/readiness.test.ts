@@ -1,19 +1,17 @@
 // A server says that it is ready only while all of its ports serve.
-import { once } from 'node:events';
-import { connect } from 'node:http2';
 import { ManagementServer } from '@grevy/operations';
 import { startRestApi } from '@grevy/rest';
 import { pino } from 'pino';
 import { afterEach, expect, it, onTestFinished, vi } from 'vitest';
 import { startListening } from '../src/server.js';
 import { startGateways } from '../src/gateways/start-gateways.js';
+import { isServingOverGrpc } from './grpc-health.js';
 
 vi.mock('@grevy/rest', { spy: true });
 vi.mock('../src/gateways/start-gateways.js', { spy: true });
 afterEach(() => void vi.resetAllMocks());
 
 const PROBES = ['/startup', '/ready', '/actuator/health/startup', '/actuator/health/readiness'];
-const SERVING = 1;
 
 /** Starts a server whose API `/v2` waits before it listens and before it closes. */
 async function givenServerWithSlowApi(stopped?: AbortSignal) {
@@ -41,7 +39,7 @@ async function givenServerWithSlowApi(stopped?: AbortSignal) {
   return {
     starting,
     goOn: () => goOn?.(),
-    gatewayPort: (await vi.mocked(startGateways).mock.results[0]?.value).address.port,
+    gatewayAddress: `127.0.0.1:${(await vi.mocked(startGateways).mock.results[0]?.value).address.port}`,
     passedProbes: async () => {
       const responses = await Promise.all(PROBES.map((path) => fetch(`http://127.0.0.1:${port}${path}`)));
       return PROBES.filter((_, index) => responses[index]?.ok);
@@ -49,24 +47,15 @@ async function givenServerWithSlowApi(stopped?: AbortSignal) {
   };
 }
 
-async function isServingOverGrpc(port: number): Promise<boolean> {
-  const session = connect(`http://127.0.0.1:${port}`);
-  const headers = { ':method': 'POST', ':path': '/grpc.health.v1.Health/Check' };
-  const call = session.request({ ...headers, 'content-type': 'application/grpc' }).end(Buffer.alloc(5));
-  const [message] = await once(call, 'data');
-  session.close();
-  return message.at(-1) === SERVING;
-}
-
 it('is not ready before /v2 listens, and not after the shutdown has begun', async () => {
-  const { starting, goOn, passedProbes, gatewayPort } = await givenServerWithSlowApi();
+  const { starting, goOn, passedProbes, gatewayAddress } = await givenServerWithSlowApi();
   expect(await passedProbes()).toEqual([]);
-  expect(await isServingOverGrpc(gatewayPort)).toBe(false);
+  expect(await isServingOverGrpc(gatewayAddress)).toBe(false);
 
   goOn();
   const server = await starting;
   expect(await passedProbes()).toEqual(PROBES);
-  expect(await isServingOverGrpc(gatewayPort)).toBe(true);
+  expect(await isServingOverGrpc(gatewayAddress)).toBe(true);
 
   const stopping = server.stop();
   onTestFinished(() => stopping);

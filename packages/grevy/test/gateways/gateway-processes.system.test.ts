@@ -1,6 +1,7 @@
 // Clients do not notice how many gateways share the port they connect to.
 import type { GrevyClient, JobSource } from '@grevy/client';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
+import { isServingOverGrpc } from '../../../server/test/grpc-health.js';
 import { eventually } from '../client/eventually.js';
 import { deployWork, startWork } from '../client/work-process.js';
 import { ManagementCalls } from '../operations/management-calls.js';
@@ -126,6 +127,12 @@ describe.each([
         return (type?.workers ?? []).map(({ name }) => name).sort();
       };
       await expect.poll(shown).toEqual(clients.map((_, number) => `w${number}`).sort());
+    });
+
+    it('reports SERVING from every gateway', async () => {
+      const checks = Array.from({ length: gateways * 2 }, () => isServingOverGrpc(server.address));
+
+      expect(await Promise.all(checks)).not.toContain(false);
     });
 
     it('ends waiting requests when it stops, and leaves no process behind', async () => {

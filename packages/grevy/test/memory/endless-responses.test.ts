@@ -10,6 +10,7 @@ import { afterAll, beforeAll, expect, it, onTestFinished } from 'vitest';
 import { IdentityTenants } from '../../../gateway/src/auth/identity-tenants.js';
 import { IssuerFetch } from '../../../gateway/src/auth/issuer-fetch.js';
 import { Issuer } from '../../../rest/src/sign-in/issuer.js';
+import { S3Connection } from '../../../server/src/backup/s3-connection.js';
 
 const SPACES = Buffer.alloc(65_536, ' ');
 const TOO_LARGE = /is larger than \d+ bytes/;
@@ -53,6 +54,16 @@ it('the token endpoint of a client', async () => {
 it('the issuer and the Identity service of a gateway', async () => {
   await expect(new IssuerFetch(SYSTEM_RUNTIME).get(url)).rejects.toThrow(TOO_LARGE);
   await expect(new IdentityTenants(url, 20_000, SYSTEM_RUNTIME).ofBearer('t')).rejects.toThrow(TOO_LARGE);
+});
+
+it('the S3 server of backups', async () => {
+  const access = { region: 'here', accessKey: 'a', secretKey: 'b', timeoutMs: 20_000 };
+  // Retries do not wait.
+  const after: typeof SYSTEM_RUNTIME.after = (ms, task) => SYSTEM_RUNTIME.after(ms < 10_000 ? 0 : ms, task);
+
+  const called = new S3Connection(access, { after }).call({ method: 'GET', url: new URL(url) });
+
+  await expect(called).rejects.toThrow(TOO_LARGE);
 });
 
 it('the issuer at which browsers sign in', async () => {

@@ -2,6 +2,7 @@
 import type { BackupStore } from '@grevy/broker';
 import type { BackupInfo, BackupState, PartitionBackupInfo } from '@grevy/operations';
 import { DATA_FILE } from '@grevy/store';
+import { ByteAccumulator } from '@grevy/runtime/memory';
 import { MAX_MANIFEST_BYTES } from '../limits.js';
 
 export interface Manifest extends PartitionBackupInfo {
@@ -54,15 +55,13 @@ export async function removePartitionBackup(store: BackupStore, manifest: Manife
 }
 
 async function readManifest(store: BackupStore, name: string): Promise<Manifest | undefined> {
-  const pieces: Uint8Array[] = [];
-  let length = 0;
+  const text = new ByteAccumulator();
   for await (const piece of store.read(name)) {
-    length += piece.length;
-    if (length > MAX_MANIFEST_BYTES) return undefined;
-    pieces.push(piece);
+    if (text.length + piece.length > MAX_MANIFEST_BYTES) return undefined;
+    text.add(Buffer.from(piece));
   }
   try {
-    const content: unknown = JSON.parse(Buffer.concat(pieces).toString());
+    const content: unknown = JSON.parse(text.bytes.toString());
     return isManifest(content) && nameOf(content, MANIFEST) === name ? content : undefined;
   } catch {
     return undefined;

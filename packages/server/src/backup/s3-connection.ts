@@ -1,10 +1,10 @@
 /** Signed requests to an S3 server. A connection that falls silent is given up after seconds, and the request is retried. */
 import { request as openHttp, type ClientRequest, type IncomingMessage } from 'node:http';
 import { request as openHttps } from 'node:https';
-import { text } from 'node:stream/consumers';
 import type { Runtime } from '@grevy/protocol';
+import { readAll } from '@grevy/runtime/memory';
 import { AwsV4Signer } from 'aws4fetch';
-import { S3_RETRY_DELAYS_MS, S3_SILENCE_TIMEOUT_MS } from '../limits.js';
+import { MAX_S3_RESPONSE_BYTES, S3_RETRY_DELAYS_MS, S3_SILENCE_TIMEOUT_MS } from '../limits.js';
 
 export interface S3Access {
   readonly region: string;
@@ -149,8 +149,11 @@ export class S3Connection {
     }
   }
 
-  #textOf(response: IncomingMessage, isSlow = false): Promise<string> {
-    return text(isSlow ? response : this.#bodyOf(response));
+  async #textOf(response: IncomingMessage, isSlow = false): Promise<string> {
+    const tooLarge = (): Error =>
+      new Error(`its response is larger than ${MAX_S3_RESPONSE_BYTES} bytes (MAX_S3_RESPONSE_BYTES)`);
+    const body = isSlow ? response : this.#bodyOf(response);
+    return (await readAll(body, MAX_S3_RESPONSE_BYTES, tooLarge)).toString();
   }
 }
 
