@@ -34,7 +34,6 @@ async function withNpm() {
   for (const version of NODE_VERSIONS) await nodeProgram(version);
   await drivers.c8ctl();
   await drivers.releasedServer();
-  await drivers.releasedServer();
 }
 
 // The tests of installs need npm beside Node. Version 18 is the one that the server refuses.
