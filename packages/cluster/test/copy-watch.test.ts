@@ -26,15 +26,15 @@ async function linesFor(lags: readonly (number | undefined)[], isAway = false): 
 
 test('given a copy that comes no closer for a minute, then that is said, and so is its return', async () => {
   expect(await linesFor([5, 5, 6, 9, 9, 20, 31, 12, undefined])).toEqual([
-    'The copy of partition 2 on broker-1 stays behind by 31 entries since 60 s: stop no other broker',
-    'The copy of partition 2 on broker-1 has caught up',
+    'The replica of partition 2 on broker-1 has been 31 entries behind for 60 s: do not stop another broker',
+    'The replica of partition 2 on broker-1 has caught up',
   ]);
 });
 
 test('given a copy that is away, then that is said once a minute', async () => {
   expect(await linesFor(Array<number>(13).fill(0), true)).toEqual([
-    expect.stringContaining('is away since 60 s'),
-    expect.stringContaining('is away since 120 s'),
+    expect.stringContaining('has been down for 60 s'),
+    expect.stringContaining('has been down for 120 s'),
   ]);
 });
 

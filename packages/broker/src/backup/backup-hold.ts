@@ -32,7 +32,7 @@ export class BackupHold {
   release(partition: Partition | undefined): void {
     const isWhole = this.#held !== undefined && this.#held.partition === partition;
     this.#end();
-    if (!isWhole) throw new Error('The partition did not stand still until all others did.');
+    if (!isWhole) throw new Error('The partition resumed before all others had paused for the backup.');
   }
 
   #end(): void {

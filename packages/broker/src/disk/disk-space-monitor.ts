@@ -85,7 +85,7 @@ export class DiskSpaceMonitor {
       case 'below-replication':
         logger.error(
           { ...fields, replicationBytes },
-          'Out of disk space: there is hardly room for the log itself',
+          'Out of disk space: there is hardly any space left for the log',
         );
     }
   }

@@ -101,7 +101,7 @@ function registerExporterMetrics(registry: Registry, partition: string, status: 
   );
   perExporter(
     'grevy_exporter_blocked',
-    '1 while the exporter gets no further: its target refuses a record or is away, it has failed or was given up',
+    '1 while the exporter is blocked: its target rejects a record or is down, or the exporter has failed or was given up',
     ({ blocked, failure, isGivenUp }, { exporting }) =>
       blocked === undefined && (failure ?? exporting.failure) === undefined && isGivenUp !== true ? 0 : 1,
   );

@@ -51,7 +51,10 @@ export class CopyWatch {
     const watched = new Map(copies.map((copy) => [copy.server, this.#watch(copy)]));
     for (const [server, { wasTold }] of this.#watched) {
       if (!wasTold || watched.has(server)) continue;
-      logger.info({ partitionId, server }, `The copy of partition ${partitionId} on ${server} has caught up`);
+      logger.info(
+        { partitionId, server },
+        `The replica of partition ${partitionId} on ${server} has caught up`,
+      );
     }
     this.#watched = watched;
   }
@@ -62,10 +65,10 @@ export class CopyWatch {
     const stuckMs = before === undefined || lag < before.lag ? 0 : before.stuckMs + COPIES_PERIOD_MS;
     const tells = stuckMs > 0 && stuckMs % COPY_BEHIND_MS === 0;
     if (tells) {
-      const how = isAway ? 'is away' : `stays behind by ${lag} entries`;
+      const how = isAway ? 'been down' : `been ${lag} entries behind`;
       logger.warn(
         { partitionId, server },
-        `The copy of partition ${partitionId} on ${server} ${how} since ${stuckMs / 1000} s: stop no other broker`,
+        `The replica of partition ${partitionId} on ${server} has ${how} for ${stuckMs / 1000} s: do not stop another broker`,
       );
     }
     return { lag, stuckMs, wasTold: tells || before?.wasTold === true };

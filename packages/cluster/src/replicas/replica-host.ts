@@ -243,9 +243,7 @@ export class ReplicaHost implements PartitionPort {
     const { log } = this.#options;
     const start = await log.find('start');
     if (start.position >= this.#backupPosition) {
-      throw new Error(
-        'The log was let go while the backup was made, since the partition has another leader.',
-      );
+      throw new Error('The log was compacted during the backup, because the partition has a new leader.');
     }
     yield* readLog(log, start, lastPosition);
   }

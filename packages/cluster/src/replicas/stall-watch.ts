@@ -40,7 +40,7 @@ export class StallWatch {
     if (this.#stalledMs % WAITING_LINE_MS === STALL_MS) {
       logger.warn(
         { partitionId },
-        `Partition ${partitionId} waits for its log since ${this.#stalledMs / 1000} s: the copies elect a leader, or a majority of them is away`,
+        `Partition ${partitionId} waits for its log (${this.#stalledMs / 1000} s so far): its replicas are electing a leader, or a majority of them is down`,
       );
     }
     if (wasStalled && !isStill)

@@ -41,13 +41,16 @@ export class FullDisk {
     }
     if (keepCopies === undefined) return;
     await keepCopies(false);
-    logger.error({}, 'This broker keeps no copies of the logs until its disk has room: stop no other broker');
+    logger.error(
+      {},
+      'This broker stops replicating until its disk has free space: do not stop another broker',
+    );
   }
 
   async #takePart(): Promise<void> {
     const { membership, keepCopies, logger } = this.options;
     await keepCopies?.(true);
     membership.standAside(false);
-    if (keepCopies !== undefined) logger.info({}, 'This broker keeps its copies of the logs again');
+    if (keepCopies !== undefined) logger.info({}, 'This broker is replicating again');
   }
 }

@@ -52,7 +52,7 @@ async function withAllBrokers(options: AcceptLossOptions): Promise<void> {
         report(
           `Partition ${partitionId} goes on after position ${end}. What this broker had of it is in ${aside}.`,
         );
-      } else report(`This broker has no copy of partition ${partitionId}.`);
+      } else report(`This broker has no replica of partition ${partitionId}.`);
     } finally {
       // A broker that leaves earlier takes the majority away that the others still need.
       await untilAll('accepted');
