@@ -1,4 +1,4 @@
-/** Settings of Camunda 8.6 and later, and what Grevy has in their place (spec 32 §1, spec 33 §9). */
+/** Settings of Camunda 8.6 and later, and what Grevy has in their place. */
 import type { SETTINGS } from '../settings/settings.js';
 
 export type SettingPath = keyof typeof SETTINGS;

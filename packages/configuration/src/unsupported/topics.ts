@@ -1,4 +1,4 @@
-/** The topics in which ignoring a setting is unsafe, and which names belong to them (spec 32 §0, spec 33 §9). */
+/** The topics in which ignoring a setting is unsafe, and which names belong to them. */
 import { distance } from 'fastest-levenshtein';
 import { MAX_MISSPELLING_EDITS } from '../limits.js';
 import { isTreeSetting, SETTING_ENTRIES } from '../settings/settings.js';

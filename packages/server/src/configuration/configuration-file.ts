@@ -5,7 +5,7 @@ import type { ConfigurationSources, Environment } from '@grevy/configuration';
 /** Read when nothing names a file and it exists, relative to the working directory. */
 const USUAL_FILE = 'config/application.yaml';
 
-/** Where Spring looks by itself, and where set-ups for the image of Camunda 8.8 mount their file (spec 33 §9). */
+/** Where Spring looks by itself, and where set-ups for the image of Camunda 8.8 mount their file. */
 const USUAL_DIRECTORIES = ['.', 'config', '/usr/local/camunda/config'];
 
 /** The flag, then the variable GREVY_CONFIG, then the usual place; undefined for none. */
