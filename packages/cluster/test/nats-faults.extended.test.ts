@@ -94,6 +94,26 @@ describe.skipIf(NATS_SERVER === undefined)('faults of NATS', { timeout: 90_000 }
     await expect.poll(echo).toBe('answer');
   });
 
+  test('a limit of connections is named while a start waits for it', async () => {
+    const { existingNats } = await foreignNats({ change: (fit) => ({ ...fit, max_connections: 1 }) });
+    const lines: string[] = [];
+    // The line is logged every ten seconds.
+    const runtime = { ...SYSTEM_RUNTIME, monotonicMs: () => 100 * SYSTEM_RUNTIME.monotonicMs() };
+    const waiting = {
+      runtime,
+      onWaiting: (line: string) => lines.push(line),
+      closed: new AbortController().signal,
+    };
+    const connect = () => connectToExisting(existingNats, { maxMessageSize: MEGABYTE }, waiting);
+    const first = await connect();
+
+    const second = connect();
+    await expect.poll(() => lines.join()).toContain('max_connections');
+    await first.close();
+
+    await (await second).close();
+  });
+
   test('a storage limit is named, and the log goes on when it is raised', async () => {
     const { nats, existingNats } = await foreignNats({
       change: withAccount({ jetstream: { max_file: MEGABYTE } }),

@@ -90,6 +90,12 @@ async function limitError(options: NodeConnectionOptions): Promise<Error | undef
     return undefined;
   } catch (error) {
     const message = error instanceof Error ? error.message : String(error);
+    // Such a server closes the socket right after its greeting, and the client may never read the reason.
+    if (/EPIPE|ECONNRESET/.test(message)) {
+      return new Error(
+        'the server closes new connections at once, as it does when max_connections is reached',
+      );
+    }
     const limit = connectionLimit(message);
     return limit === undefined ? undefined : new Error(withLimit(message, limit));
   }
