@@ -58,6 +58,12 @@ export const MAX_WAITING_COUNTS = 100;
 export const TOTAL_LIFETIME_MS = 5_000;
 export const RESTS_PER_COUNT = 10;
 
+/** Values of a list that are parameters of their own; SQLite takes 32,766 in all, so a longer list becomes one. */
+export const MAX_LISTED_VALUES = 1_000;
+
+/** Conditions that follow each other without brackets; SQLite nests each one deeper, and allows 1,000 levels. */
+export const MAX_CHAINED_CONDITIONS = 100;
+
 /** Rows of one page. */
 export const MAX_PAGE_SIZE = 10_000;
 
@@ -99,6 +105,9 @@ export const RETRY_PAUSE_MS = 1_000;
 
 /** Instances that one step of the clean-up removes. */
 export const INSTANCES_PER_CLEANUP = 100;
+
+/** Items of batch operations that one step of the clean-up removes. */
+export const BATCH_ITEMS_PER_CLEANUP = 5_000;
 
 /** Milliseconds between two steps of the clean-up while there is more to remove, and when there was nothing. */
 export const CLEANUP_PAUSE_MS = 200;

@@ -1,14 +1,17 @@
 /** Variables, as they can be searched. */
-import { hasValue } from '../search/condition.js';
+import type { Comparison } from '../query.js';
 import type { Condition, Entity } from '../search/entity.js';
 import { boolean, key, text } from '../search/field.js';
-import type { SqlValue } from '../storage/sqlite.js';
+import { valueCondition, WHOLE_VALUE } from '../search/variable-value.js';
 import { ofInstance, ROOT_OF_INSTANCE, scopeKey, TENANT_ID } from './sources.js';
 
-/** The index has the values by name. */
-function ofAnyName(value: SqlValue): Condition {
-  const { sql, parameters } = hasValue(String(value));
-  return { sql: `(name IN (SELECT id FROM names) AND ${sql})`, parameters };
+/** The index has the values by name, so it helps to find one value only if the names are listed. */
+function ofAnyName(comparison: Comparison): Condition {
+  const { sql, parameters } = valueCondition(comparison);
+  return {
+    sql: comparison.operator === '$eq' ? `(name IN (SELECT id FROM names) AND ${sql})` : sql,
+    parameters,
+  };
 }
 
 export const VARIABLES: Entity = {
@@ -18,7 +21,7 @@ export const VARIABLES: Entity = {
   fields: {
     variableKey: { ...key('key'), isRequired: true },
     name: text({ column: 'name', table: 'names', key: 'id', of: 'name' }),
-    value: { ...text('value'), equals: ofAnyName },
+    value: { ...text('value'), compared: ofAnyName },
     isTruncated: boolean('isTruncated = 1'),
     scopeKey: scopeKey('coalesce(scope, instance)'),
     processInstanceKey: { ...key('instance'), isRequired: true },
@@ -26,7 +29,7 @@ export const VARIABLES: Entity = {
     tenantId: text(ofInstance(TENANT_ID)),
   },
   whole: {
-    value: text('coalesce((SELECT l.value FROM largeValues l WHERE l.key = variables.key), value)'),
+    value: text(WHOLE_VALUE),
     isTruncated: boolean('0'),
   },
   constants: {},

@@ -1,15 +1,14 @@
 /** Filters of the API as SQL. Values are always parameters, but for numbers that partial indexes must see. */
 import { keyFromText } from '@grevy/protocol';
-import { INDEXED_VALUE_LENGTH, MAX_TRIED_ROWS } from '../limits.js';
+import { MAX_TRIED_ROWS } from '../limits.js';
 import { QueryError, type Comparison, type Filter, type Json } from '../query.js';
 import { IS_READ, isReadFrom, LongSearch, readingAtMost } from '../storage/long-search.js';
 import type { Database, SqlValue } from '../storage/sqlite.js';
 import type { Condition, Entity, RelatedField, VariablesOf } from './entity.js';
 import { text, valueOf, type Field, type Reference, type Source } from './field.js';
 import { globOf, like } from './pattern.js';
-
-export const ALWAYS: Condition = { sql: '1', parameters: [] };
-const NEVER: Condition = { sql: '0', parameters: [] };
+import { ALWAYS, isAmong, join, NEVER, not } from './sql-conditions.js';
+import { valueCondition } from './variable-value.js';
 
 /** Rows of another table that stand in the condition one by one; of more, the other table is asked. */
 const MAX_LISTED = 50;
@@ -157,6 +156,7 @@ function holdsForAll(database: Database, { table }: Reference, { sql, parameters
 }
 
 function compareValue(expression: string, field: Field, name: string, comparison: Comparison): Condition {
+  if (field.compared !== undefined) return field.compared(comparison);
   const convert = (value: string | number | boolean) => field.toSql(value, name);
   switch (comparison.operator) {
     case '$exists':
@@ -166,12 +166,13 @@ function compareValue(expression: string, field: Field, name: string, comparison
     case '$in':
     case '$notIn': {
       const values = comparison.value.map(convert).filter((value) => value !== undefined);
-      const list = values.map((value) => literal(field, value));
-      const parameters = list.flatMap((part) => part.parameters);
-      const isIn = `${expression} IN (${list.map((part) => part.sql).join(', ')})`;
-      return comparison.operator === '$in'
-        ? { sql: isIn, parameters }
-        : { sql: `(${expression} IS NULL OR NOT ${isIn})`, parameters };
+      // The numbers of an enumeration stand in the query, so that partial indexes are found.
+      const isIn =
+        field.names === undefined
+          ? isAmong(expression, values)
+          : { sql: `${expression} IN (${[...new Set(values)].join(', ')})`, parameters: [] };
+      if (comparison.operator === '$in') return isIn;
+      return join([{ sql: `${expression} IS NULL`, parameters: [] }, not(isIn)], 'OR');
     }
     default: {
       const value = convert(comparison.value);
@@ -292,11 +293,14 @@ export function areFew(database: Database, table: string, { sql, parameters }: C
 
 type VariableFilter = Extract<Filter, { kind: 'variable' }>;
 
-/** The variables of that name and value, behind `FROM variables WHERE`; undefined if there is no such name. */
-export function variablesLike(
-  database: Database,
-  { name, comparison }: VariableFilter,
-): Condition | undefined {
+function asksForAbsence({ comparison }: VariableFilter): boolean {
+  return comparison.operator === '$exists' && !comparison.value;
+}
+
+/** The variables of that name and value, behind `FROM variables WHERE`; undefined if there can be none. */
+export function variablesLike(database: Database, filter: VariableFilter): Condition | undefined {
+  if (asksForAbsence(filter)) return undefined;
+  const { name, comparison } = filter;
   const id = database.prepare('SELECT id FROM names WHERE name = ?').get(name)?.['id'];
   if (id === undefined) return undefined;
   const { sql, parameters } = valueCondition(comparison);
@@ -312,6 +316,10 @@ function variableCondition(
 ): Condition {
   const { variablesOf } = entity;
   if (variablesOf === undefined) throw new QueryError('There is no filter by variables here.');
+  if (asksForAbsence(filter)) {
+    const comparison = { operator: '$exists', value: true } as const;
+    return not(variableCondition(database, entity, { ...filter, comparison }, areLookedUp));
+  }
   const variables = variablesLike(database, filter);
   if (variables === undefined) return NEVER;
   const { sql, parameters } = variables;
@@ -330,64 +338,6 @@ function variableCondition(
 
 function ownerOf(variablesOf: VariablesOf): string {
   return variablesOf.in === 'instance' ? 'instance' : 'coalesce(scope, instance)';
-}
-
-/** What the index of values has of each. */
-export const INDEXED_VALUE = `substr(value, 1, ${INDEXED_VALUE_LENGTH})`;
-
-/** Whether the condition needs nothing else of a variable. */
-export function isInIndexOfValues({ sql }: Condition): boolean {
-  return !sql.replaceAll(INDEXED_VALUE, '').includes('value');
-}
-
-/** Of variables. */
-export function hasValue(value: string): Condition {
-  return {
-    sql: `${INDEXED_VALUE} = ? AND value = ?`,
-    parameters: [value.slice(0, INDEXED_VALUE_LENGTH), value],
-  };
-}
-
-/** Values are JSON text. Equality and beginnings are found by the index, which holds the beginning of each value. */
-function valueCondition(comparison: Comparison): Condition {
-  if (comparison.operator === '$eq') return hasValue(String(comparison.value));
-  const field: Field = {
-    source: 'value',
-    toSql: String,
-    toJson: String,
-  };
-  const matches = compareValue('value', field, 'variables', comparison);
-  if (comparison.operator !== '$like') return matches;
-  const { begin, isAll } = beginningOf(comparison.value);
-  if (begin === '') return matches;
-  const begins = {
-    sql: `${INDEXED_VALUE} >= ? AND ${INDEXED_VALUE} < ?`,
-    parameters: [begin, `${begin}\u{10ffff}`],
-  };
-  return isAll ? begins : join([begins, matches], 'AND');
-}
-
-/** The plain text at the beginning of a pattern, as far as the index has it, and whether any text may follow. */
-function beginningOf(pattern: string): { readonly begin: string; readonly isAll: boolean } {
-  const [text = ''] = /^[^*?\\]*/.exec(pattern) ?? [];
-  const characters = Array.from(text);
-  return {
-    begin: characters.slice(0, INDEXED_VALUE_LENGTH).join(''),
-    isAll: pattern === `${text}*` && characters.length <= INDEXED_VALUE_LENGTH,
-  };
-}
-
-export function join(conditions: readonly Condition[], word: 'AND' | 'OR'): Condition {
-  const decisive = word === 'AND' ? NEVER : ALWAYS;
-  if (conditions.some(({ sql }) => sql === decisive.sql)) return decisive;
-  const parts = conditions.filter(({ sql }) => sql !== (word === 'AND' ? ALWAYS : NEVER).sql);
-  const [first] = parts;
-  if (first === undefined) return word === 'AND' ? ALWAYS : NEVER;
-  if (parts.length === 1) return first;
-  return {
-    sql: `(${parts.map(({ sql }) => sql).join(` ${word} `)})`,
-    parameters: parts.flatMap(({ parameters }) => parameters),
-  };
 }
 
 /** A key from a special filter, as a number that can stand in SQL. */

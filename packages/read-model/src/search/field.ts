@@ -2,7 +2,7 @@
  * Fields of the API's rows, and where the tables have them. One description serves the row, its filters and its sorting.
  */
 import { keyFromText, keyToText, type Key } from '@grevy/protocol';
-import { QueryError, type Json } from '../query.js';
+import { QueryError, type Comparison, type Json } from '../query.js';
 import type { SqlValue } from '../storage/sqlite.js';
 
 /** An expression over the columns of the table, or one over another table that a column refers to. */
@@ -34,6 +34,8 @@ export interface Field {
   readonly implied?: (value: SqlValue) => string | undefined;
   /** A quicker condition for rows with exactly this value, if there is one. */
   readonly equals?: (value: SqlValue) => Condition;
+  /** All conditions on it, if its column cannot be compared as it is. */
+  readonly compared?: (comparison: Comparison) => Condition;
   /** What the row shows, if that is something else than what filters and sorting use. */
   readonly shown?: Source;
   /** The value of the API as the tables have it; undefined if no row can have it. */

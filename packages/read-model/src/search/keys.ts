@@ -1,7 +1,7 @@
 /** The keys of a page, with the values that it is sorted by as `s0`, `s1`, …: SQLite sorts them. */
 import { manyRows } from '../storage/many-rows.js';
 import type { Database, SqlRow, SqlValue } from '../storage/sqlite.js';
-import { ALWAYS, join } from './condition.js';
+import { ALWAYS, join } from './sql-conditions.js';
 import { behind, type Criterion } from './cursor.js';
 import type { Condition, Entity } from './entity.js';
 

@@ -2,7 +2,8 @@
 import type { Filter } from '../query.js';
 import { IS_READ } from '../storage/long-search.js';
 import type { Database } from '../storage/sqlite.js';
-import { ALWAYS, conditionOf, join } from './condition.js';
+import { conditionOf } from './condition.js';
+import { ALWAYS, join } from './sql-conditions.js';
 import type { Condition, Entity } from './entity.js';
 import { allTenantsCondition, tenantCondition } from './tenants.js';
 

@@ -3,7 +3,7 @@ import { MAX_COUNTED_ROWS } from '../limits.js';
 import type { Filter, Page, Query } from '../query.js';
 import { IS_PASSED, IS_READ } from '../storage/long-search.js';
 import type { Database } from '../storage/sqlite.js';
-import { isInIndexOfValues } from './condition.js';
+import { isInIndexOfValues } from './variable-value.js';
 import type { Condition, Entity } from './entity.js';
 import type { Field } from './field.js';
 import { frequentVariable, type FrequentVariable } from './frequent-variable.js';

@@ -1,5 +1,6 @@
 /** Opens the file of the read model, and brings it to the version of this software. */
 import { LOCK_TIMEOUT_MS, MAX_LOG_PAGES, PAGE_CACHE_KIB } from '../limits.js';
+import { addValueFunctions } from '../search/value-spellings.js';
 import { keepingStatements } from './kept-statements.js';
 import { countReadRows } from './long-search.js';
 import { SCHEMA_STEPS } from './schema.js';
@@ -48,6 +49,7 @@ function opened(file: string, readOnly: boolean): Database {
     const database = connect(file, readOnly);
     database.exec(`PRAGMA busy_timeout = ${LOCK_TIMEOUT_MS}; PRAGMA cache_size = -${PAGE_CACHE_KIB}`);
     countReadRows(database);
+    addValueFunctions(database);
     return database;
   } catch (error) {
     throw readable(file, error);

@@ -17,8 +17,8 @@ export interface Statement {
 export interface Database {
   exec(sql: string): void;
   prepare(sql: string): Statement;
-  /** A function for queries of this connection; what it throws ends the query. */
-  function(name: string, call: () => SqlValue): void;
+  /** A function for queries of this connection; it takes as many arguments as `call` names, and what it throws ends the query. */
+  function(name: string, call: (argument: SqlValue) => SqlValue): void;
   close(): void;
 }
 

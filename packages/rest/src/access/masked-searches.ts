@@ -135,8 +135,9 @@ async function keysMatchedByHiddenText(
   });
   const shown = await masking.ofEach(items, (row) => row['processInstanceKey']);
   const textsOf = (row: Row | undefined) => [row?.[LISTS[field] ?? field] ?? null].flat();
+  // The rest of a truncated value is searched too, and may repeat a masked one.
   const stillMatches = (row: Row, index: number): boolean =>
-    String(textsOf(row)) === String(textsOf(items[index])) ||
+    (items[index]?.['isTruncated'] !== true && String(textsOf(row)) === String(textsOf(items[index]))) ||
     textsOf(row).some((text) => holds(text, comparison));
   const keys = new Set(shown.map((row) => String(row[keyField])));
   for (const row of shown.filter(stillMatches)) keys.delete(String(row[keyField]));

@@ -1,0 +1,38 @@
+/** Conditions of a WHERE clause, combined so that even very many stay within the limits of SQLite. */
+import { MAX_CHAINED_CONDITIONS, MAX_LISTED_VALUES } from '../limits.js';
+import type { SqlValue } from '../storage/sqlite.js';
+import type { Condition } from './field.js';
+
+export const ALWAYS: Condition = { sql: '1', parameters: [] };
+export const NEVER: Condition = { sql: '0', parameters: [] };
+
+export function join(conditions: readonly Condition[], word: 'AND' | 'OR'): Condition {
+  const decisive = word === 'AND' ? NEVER : ALWAYS;
+  if (conditions.some(({ sql }) => sql === decisive.sql)) return decisive;
+  const parts = conditions.filter(({ sql }) => sql !== (word === 'AND' ? ALWAYS : NEVER).sql);
+  const [first] = parts;
+  if (first === undefined) return word === 'AND' ? ALWAYS : NEVER;
+  if (parts.length === 1) return first;
+  if (parts.length > MAX_CHAINED_CONDITIONS) {
+    const middle = Math.floor(parts.length / 2);
+    return join([join(parts.slice(0, middle), word), join(parts.slice(middle), word)], word);
+  }
+  return {
+    sql: `(${parts.map(({ sql }) => sql).join(` ${word} `)})`,
+    parameters: parts.flatMap(({ parameters }) => parameters),
+  };
+}
+
+export function not({ sql, parameters }: Condition): Condition {
+  if (sql === ALWAYS.sql) return NEVER;
+  return sql === NEVER.sql ? ALWAYS : { sql: `NOT (${sql})`, parameters };
+}
+
+/** @param values texts or numbers */
+export function isAmong(expression: string, values: readonly SqlValue[]): Condition {
+  if (values.length === 0) return NEVER;
+  if (values.length > MAX_LISTED_VALUES) {
+    return { sql: `${expression} IN (SELECT value FROM json_each(?))`, parameters: [JSON.stringify(values)] };
+  }
+  return { sql: `${expression} IN (${values.map(() => '?').join(', ')})`, parameters: values };
+}

@@ -1,0 +1,66 @@
+/**
+ * The ways in which one JSON value can be stored. Variables are canonical JSON, so strings have one spelling. A number has
+ * two if it is whole (`5` and `5.0`), and the properties of an object come in any order.
+ */
+import { canonicalJson } from '@grevy/protocol';
+import type { Database } from '../storage/sqlite.js';
+
+const NUMBER = /^-?\d+(\.\d+)?(e[+-]?\d+)?$/i;
+const INTEGER = /^-?\d+$/;
+const ESCAPE = /\\(?:u(D[89A-F][0-9A-F]{2})|.)/g;
+
+/** Makes `normalForm` and `withoutSurrogateEscapes` known to the queries of a connection. */
+export function addValueFunctions(database: Database): void {
+  database.function('normalForm', (json) => normalForm(String(json)));
+  database.function('withoutSurrogateEscapes', (json) => withoutSurrogateEscapes(String(json)));
+}
+
+/** The text as a variable with that value has it; what is not JSON stays as it is. */
+export function storedText(json: string): string {
+  const parsed = canonicalJson(json);
+  // Such an integer can only be stored as a floating-point number.
+  if (parsed.kind === 'integerOutOfRange' && INTEGER.test(json.trim())) return storedText(`${json.trim()}.0`);
+  return parsed.kind === 'value' && json.slice(parsed.end).trim() === '' ? parsed.text : json;
+}
+
+/** All stored texts that have the same value as this one, which is no object or list. */
+export function spellingsOf(stored: string): readonly string[] {
+  if (!NUMBER.test(stored)) return [stored];
+  const exact = exactNumber(stored);
+  if (!INTEGER.test(exact)) return [stored];
+  if (exact === '0') return ['0', '0.0', '-0.0'];
+  const float = storedText(`${exact}.0`);
+  return NUMBER.test(float) && exactNumber(float) === exact ? [exact, float] : [exact];
+}
+
+/** A text that is the same for two JSON texts exactly if their values are. */
+export function normalForm(json: string): string {
+  try {
+    return JSON.stringify(JSON.parse(json, normalPart));
+  } catch {
+    // It is not JSON, or nested too deeply to be parsed: then it equals only itself.
+    return json;
+  }
+}
+
+/** Numbers become strings to keep all their digits; a letter in front keeps the two apart. */
+function normalPart(_name: string, value: unknown, context?: { readonly source?: string }): unknown {
+  if (typeof value === 'number') return `n${exactNumber(context?.source ?? String(value))}`;
+  if (typeof value === 'string') return `s${value}`;
+  if (typeof value !== 'object' || value === null || Array.isArray(value)) return value;
+  return Object.fromEntries(Object.entries(value).sort(([one], [other]) => (one < other ? -1 : 1)));
+}
+
+/** Whole numbers with all their digits, and the others in their shortest form. */
+function exactNumber(text: string): string {
+  if (INTEGER.test(text)) return String(BigInt(text));
+  const number = Number(text);
+  return String(Number.isInteger(number) ? BigInt(number) : number);
+}
+
+/** Emoji and other characters beyond U+FFFF are stored as pairs of escapes. */
+function withoutSurrogateEscapes(json: string): string {
+  return json.replace(ESCAPE, (escape, hex: string | undefined) =>
+    hex === undefined ? escape : String.fromCharCode(Number.parseInt(hex, 16)),
+  );
+}

@@ -1,0 +1,74 @@
+/** Conditions on the values of variables. They compare whole values, however these are spelled and however long they are. */
+import { INDEXED_VALUE_LENGTH } from '../limits.js';
+import { QueryError, type Comparison } from '../query.js';
+import type { Condition } from './field.js';
+import { globOf } from './pattern.js';
+import { isAmong, join, not } from './sql-conditions.js';
+import { normalForm, spellingsOf, storedText } from './value-spellings.js';
+
+/** What the index of values has of each. */
+export const INDEXED_VALUE = `substr(value, 1, ${INDEXED_VALUE_LENGTH})`;
+
+/** The row of a long value has only its beginning. */
+export const WHOLE_VALUE =
+  'iif(isTruncated, (SELECT l.value FROM largeValues l WHERE l.key = variables.key), value)';
+
+/** Whether the condition needs nothing else of a variable. */
+export function isInIndexOfValues({ sql }: Condition): boolean {
+  return !sql.replaceAll(INDEXED_VALUE, '').includes('value');
+}
+
+/** For rows of the table `variables`; the operands are JSON texts. */
+export function valueCondition(comparison: Comparison): Condition {
+  switch (comparison.operator) {
+    case '$exists':
+      return { sql: `value IS ${comparison.value ? 'NOT NULL' : 'NULL'}`, parameters: [] };
+    case '$eq':
+      return equalsOneOf([comparison.value]);
+    case '$neq':
+      return not(equalsOneOf([comparison.value]));
+    case '$in':
+      return equalsOneOf(comparison.value);
+    case '$notIn':
+      return not(equalsOneOf(comparison.value));
+    case '$like':
+      return isLike(comparison.value);
+    default:
+      throw new QueryError(`Variables cannot be compared with ${comparison.operator}.`);
+  }
+}
+
+function equalsOneOf(values: readonly (string | number | boolean)[]): Condition {
+  const texts = values.map((value) => storedText(String(value)));
+  const scalars = texts.filter((text) => !/^[[{]/.test(text)).flatMap(spellingsOf);
+  const beginnings = scalars.map((text) => text.slice(0, INDEXED_VALUE_LENGTH));
+  const isScalar = join([isAmong(INDEXED_VALUE, beginnings), isAmong(WHOLE_VALUE, scalars)], 'AND');
+  const areStructures = ['[', '{'].map((bracket) => {
+    const forms = texts.filter((text) => text.startsWith(bracket)).map(normalForm);
+    return join([beginsWith(bracket), isAmong(`normalForm(${WHOLE_VALUE})`, forms)], 'AND');
+  });
+  return join([isScalar, ...areStructures], 'OR');
+}
+
+function isLike(pattern: string): Condition {
+  if (!/[*?\\]/.test(pattern)) return equalsOneOf([pattern]);
+  const { begin, isAll } = beginningOf(pattern);
+  if (isAll && begin !== '') return beginsWith(begin);
+  const glob = globOf(pattern);
+  const isLikeUnescaped = `instr(${WHOLE_VALUE}, '\\uD') AND withoutSurrogateEscapes(${WHOLE_VALUE}) GLOB ?`;
+  const matches = { sql: `(${WHOLE_VALUE} GLOB ? OR ${isLikeUnescaped})`, parameters: [glob, glob] };
+  return begin === '' ? matches : join([beginsWith(begin), matches], 'AND');
+}
+
+function beginsWith(begin: string): Condition {
+  return { sql: `${INDEXED_VALUE} >= ? AND ${INDEXED_VALUE} < ?`, parameters: [begin, `${begin}\u{10ffff}`] };
+}
+
+/** The text at the beginning of a pattern that the index has unescaped, and whether any text may follow. */
+function beginningOf(pattern: string): { readonly begin: string; readonly isAll: boolean } {
+  const [text = ''] = /^[^*?\\\ud800-\udfff]*/.exec(pattern) ?? [];
+  return {
+    begin: text.slice(0, INDEXED_VALUE_LENGTH),
+    isAll: pattern === `${text}*` && text.length <= INDEXED_VALUE_LENGTH,
+  };
+}
