@@ -3,6 +3,7 @@ import { ERROR_TYPES } from '@grevy/protocol';
 import { MAX_CALL_DEPTH } from '../limits.js';
 import { ACTIVE, JOB_STATES, JobPhase } from '../storage/states.js';
 import { causeOf, messageHash } from './cause.js';
+import { elementIdOf } from './job.js';
 import { changeElement, changeInstance } from './life.js';
 import { HOUR_MS } from './process-instance.js';
 import { keyOrNull, type Tables } from './tables.js';
@@ -43,7 +44,7 @@ function created(tables: Tables, event: Told<'INCIDENT'>): void {
     state: ACTIVE,
     until: null,
   });
-  tables.incidentNews.add(event);
+  tables.incidentNews.add(event, elementIdOf(tables, value));
   tables.incidentCounts.add(1, definition, Math.floor(timestamp / HOUR_MS));
   countAround(tables, value.elementInstanceKey, value.processInstanceKey, 1);
   const element = tables.elementInstances.find(value.elementInstanceKey);
@@ -78,7 +79,7 @@ function migrated(tables: Tables, event: Told<'INCIDENT'>): void {
 }
 
 function placeOf(tables: Tables, { value }: Told<'INCIDENT'>) {
-  const element = tables.elements.idOf(value.processDefinitionKey, value.elementId);
+  const element = tables.elements.idOf(value.processDefinitionKey, elementIdOf(tables, value));
   const errorType = ERROR_TYPES.indexOf(value.errorType);
   const cause = tables.causes.idOf(
     value.processDefinitionKey,

@@ -123,7 +123,10 @@ function createJob(tables: Tables, { key, value, timestamp }: Told<'JOB'>): JobR
 }
 
 /** An error that nothing caught has put something else in its place. */
-export function elementIdOf(tables: Tables, { elementId, elementInstanceKey }: ValueOf<'JOB'>): string {
+export function elementIdOf(
+  tables: Tables,
+  { elementId, elementInstanceKey }: ValueOf<'JOB' | 'INCIDENT'>,
+): string {
   if (elementId !== NO_CATCH_EVENT_FOUND) return elementId;
   const element = tables.elementInstances.find(elementInstanceKey)?.element;
   return element === undefined ? elementId : (tables.elementIdOf(element) ?? elementId);

@@ -24,14 +24,14 @@ export class IncidentNews {
   #named: NewIncident[] = [];
   #count = 0;
 
-  add({ key, value, timestamp }: Told<'INCIDENT'>): void {
+  add({ key, value, timestamp }: Told<'INCIDENT'>, elementId: string): void {
     this.#count += 1;
     if (this.#named.length >= MAX_NAMED_INCIDENTS) return;
     this.#named.push({
       incidentKey: keyToText(key),
       processInstanceKey: keyToText(value.processInstanceKey),
       processDefinitionId: value.bpmnProcessId,
-      elementId: value.elementId,
+      elementId,
       errorType: value.errorType,
       errorMessage: value.errorMessage.slice(0, MAX_LOGGED_MESSAGE_LENGTH),
       createdMs: timestamp,

@@ -40,7 +40,8 @@ export function elementStatistics(
 
   function ofInstance() {
     if (!('processInstanceKey' in of) || !isVisible(database, of.processInstanceKey, tenantIds)) return [];
-    return database.prepare(summed(counted('instance = ?'))).all(keyOf(of.processInstanceKey));
+    const key = keyOf(of.processInstanceKey);
+    return database.prepare(summed(counted('instance = ?'), 'instance = ?')).all(key, key);
   }
 
   function ofDefinition({ processDefinitionKey, filter }: Extract<typeof of, { readonly filter: Filter }>) {
@@ -57,21 +58,32 @@ export function elementStatistics(
     );
     const hasNoFilter = filter.kind === 'all' && filter.filters.length === 0;
     if (hasNoFilter && sql !== '0') {
-      return database.prepare(summed('elementCounts', 'definition = ?')).all(keyOf(processDefinitionKey));
+      const elements = 'element IN (SELECT id FROM elements WHERE definition = ?)';
+      const counters = `SELECT element, state, n FROM elementCounts WHERE ${elements}`;
+      const key = keyOf(processDefinitionKey);
+      return database.prepare(summed(counters, elements)).all(key, key);
     }
     const instances = `${IS_READ} AND instance IN (SELECT key FROM processInstances WHERE ${sql})`;
-    return database.prepare(summed(counted(instances))).all(...parameters);
+    const isOfInstances = `EXISTS (SELECT 1 FROM processInstances WHERE key = elementInstances.instance AND ${sql})`;
+    return database.prepare(summed(counted(instances), isOfInstances)).all(...parameters, ...parameters);
   }
 }
 
 const BODY = BPMN_ELEMENT_TYPES.indexOf('MULTI_INSTANCE_BODY');
 
-/** Counters by element and state, for each element that has any. */
-function summed(counters: string, elements = '1'): string {
+/**
+ * Counters by element and state, for each element that has any. They count the inner instances of a multi-instance element,
+ * so a body that has an incident of its own is added.
+ * @param bodies a condition on the element instances that the counters are about
+ */
+function summed(counters: string, bodies: string): string {
+  const stuckBodies = `
+    SELECT element, ${WITH_INCIDENT}, 1 FROM elementInstances
+    WHERE incidents > 0 AND type = ${BODY} AND incident IS NOT NULL AND ${bodies}`;
   return `
     SELECT elementId, sum(n * (state = ${ACTIVE})) AS active, sum(n * (state = ${COMPLETED})) AS completed,
       sum(n * (state = ${TERMINATED})) AS canceled, sum(n * (state = ${WITH_INCIDENT})) AS incidents
-    FROM elements e JOIN ${counters} c ON c.element = e.id WHERE ${elements} GROUP BY e.id HAVING sum(n) > 0`;
+    FROM elements e JOIN (${counters} UNION ALL ${stuckBodies}) c ON c.element = e.id GROUP BY e.id HAVING sum(n) > 0`;
 }
 
 /**
@@ -80,8 +92,8 @@ function summed(counters: string, elements = '1'): string {
  */
 function counted(instances: string): string {
   const state = `iif(state = ${ACTIVE} AND incidents > 0, ${WITH_INCIDENT}, state)`;
-  return `(
+  return `
     SELECT place / 4 AS element, place % 4 AS state, n FROM (
       SELECT element * 4 + ${state} AS place, count(*) AS n
-      FROM elementInstances INDEXED BY elementInstancesByScope WHERE ${instances} AND type <> ${BODY} GROUP BY place))`;
+      FROM elementInstances INDEXED BY elementInstancesByScope WHERE ${instances} AND type <> ${BODY} GROUP BY place)`;
 }
