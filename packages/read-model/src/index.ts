@@ -11,6 +11,7 @@ export {
   type ReadModelOptions,
   type StartedReadModel,
 } from './start-read-model.js';
+export { MAX_FAILURE_MESSAGE_LENGTH } from './limits.js';
 export { MergedReadModel } from './merging/merged-read-model.js';
 export type { Part, PartSource } from './merging/parts.js';
 export { answerRequest } from './requests/answer-request.js';

@@ -136,17 +136,32 @@ export class Call implements Caller {
     return this.services.unmaskedReadModel ?? readModel;
   }
 
-  /** The read model when it shows everything that has happened in an instance up to now. */
-  async currentReadModel(processInstanceKey: string): Promise<ReadModel> {
+  /**
+   * The read model when it shows everything that has happened up to now, through whichever gateway or protocol.
+   * @param processInstanceKey limits the wait to the partition of this instance
+   * @throws Problem if it does not come so far in time, or if a partition cannot tell how far it is
+   */
+  async currentReadModel(processInstanceKey?: string): Promise<ReadModel> {
     const readModel = await this.readModel();
-    const key = keyFromText(processInstanceKey);
-    const partitionId = key === undefined ? undefined : partitionOfKey(key);
-    const partitions = await this.services.server.partitions();
-    const partition = partitions.find((each) => each.partitionId === partitionId);
+    const partitions = await this.services.server.partitions(true);
     const now = new Positions();
-    if (partition !== undefined) now.reach(partition.partitionId, partition.position);
+    for (const partitionId of this.#partitionIdsOf(processInstanceKey)) {
+      const partition = partitions.find((each) => each.partitionId === partitionId);
+      if (partition === undefined) {
+        throw unavailable(`Partition ${partitionId} has no leader at present. Please try again later.`);
+      }
+      now.reach(partitionId, partition.position);
+    }
     if (!(await now.shownBy(readModel, POSITION_TIMEOUT_MS))) throw notShownInTime(now);
     return readModel;
+  }
+
+  #partitionIdsOf(processInstanceKey: string | undefined): readonly number[] {
+    const count = this.services.gateway.bus.topology()?.partitionsCount ?? 1;
+    const all = Array.from({ length: count }, (_, index) => index + 1);
+    if (processInstanceKey === undefined) return all;
+    const key = keyFromText(processInstanceKey);
+    return all.filter((partitionId) => key !== undefined && partitionOfKey(key) === partitionId);
   }
 
   /** Resolves to whether the read model shows what the call itself has done; false when that takes too long. */

@@ -33,6 +33,9 @@ export const MIN_COMPRESSED_BYTES = 8 * 1024;
 /** Most items of one page. */
 export const MAX_PAGE_ITEMS = 10_000;
 
+/** Alternatives in `$or`, and conditions on variables, of one filter. */
+export const MAX_FILTER_CONDITIONS = 2_000;
+
 /** Items of a page that names no limit. */
 export const DEFAULT_PAGE_ITEMS = 100;
 
@@ -69,8 +72,11 @@ export const MAX_AUDIT_LOG_ENTRIES = 10_000;
 /** Running instances that a search for wait states looks at if its filter names none. */
 export const MAX_WAITING_INSTANCES = 100;
 
-/** Jobs or subscriptions that one statistic looks through. */
-export const MAX_COUNTED_ROWS = 50_000;
+/** Jobs or subscriptions that one statistic looks through; if there are more, its result says so. */
+export const MAX_COUNTED_ROWS = 1_000_000;
+
+/** Jobs whose failures a statistic reads at the same time. */
+export const FAILED_JOBS_PER_STEP = 100;
 
 /** Clients whose next read waits for the effect of their commands; the most silent one is forgotten first. */
 export const MAX_FOLLOWED_CLIENTS = 10_000;

@@ -11,8 +11,11 @@ import type { SharedAnswers } from './shared-answers.js';
 export interface ServerState {
   /** Moves the time of the server; undefined unless it is controllable. `undefined` gives it back to the system. */
   readonly setClock: ((epochMs: number | undefined) => Promise<void>) | undefined;
-  /** Those that are led by anybody now. */
-  partitions(): Promise<readonly PartitionState[]>;
+  /**
+   * Those that are led by anybody now.
+   * @param isFresh whether to ask the partitions; otherwise their last report, a moment old, will do
+   */
+  partitions(isFresh?: boolean): Promise<readonly PartitionState[]>;
   /** Free bytes on the disk of the data directory, and how many are needed; undefined without a disk. */
   disk(): { readonly freeBytes: number; readonly neededBytes: number } | undefined;
 }

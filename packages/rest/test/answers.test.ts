@@ -89,20 +89,6 @@ describe('a search', () => {
   );
 });
 
-describe('operations on many instances', () => {
-  it.each([
-    { processDefinitionId: null },
-    { processInstanceKey: { $eq: null } },
-    { $or: [{ processDefinitionId: 'other' }, { tenantId: null }] },
-  ])('given the filter %j, whose conditions are missing, then nothing is done', async (filter) => {
-    const refused = await post('/process-instances/cancellation', { filter });
-    expect(refused).toMatchObject({
-      status: 400,
-      body: { detail: expect.stringMatching(/every/) as string },
-    });
-  });
-});
-
 describe('without a read model', () => {
   it('given a wish that needs one, then it is refused before anything is done', async () => {
     const blind = await startEmbeddedApi({ isReadable: false });

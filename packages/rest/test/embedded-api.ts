@@ -2,7 +2,7 @@
 import { Broker } from '@grevy/broker';
 import { startGateway, type GatewayHandle, type GatewayOptions } from '@grevy/gateway';
 import { startReadModel, type ReadModel } from '@grevy/read-model';
-import { startRestApi } from '@grevy/rest';
+import { startRestApi, type ServerState } from '@grevy/rest';
 import { SYSTEM_RUNTIME } from '@grevy/runtime';
 import { pino } from 'pino';
 
@@ -19,6 +19,7 @@ export interface EmbeddedApi {
 interface Options extends Pick<GatewayOptions, 'settings' | 'authenticate'> {
   /** Whether the API knows the read model. */
   readonly isReadable?: boolean;
+  readonly maskedVariables?: readonly string[];
   /** Two by default, because what happens in one shows in the other a little later. */
   readonly partitionCount?: number;
   /** Any free port by default. */
@@ -26,11 +27,23 @@ interface Options extends Pick<GatewayOptions, 'settings' | 'authenticate'> {
   readonly mayUseOtherPort?: boolean;
 }
 
+export function serverStateOf(broker: Broker): ServerState {
+  const partitions = async () =>
+    broker.partitions.map(({ partitionId, status: { health, confirmedPosition } }) => ({
+      partitionId,
+      health,
+      position: confirmedPosition,
+      backPressure: undefined,
+    }));
+  return { setClock: undefined, partitions, disk: () => undefined };
+}
+
 export async function startEmbeddedApi({
   isReadable = true,
   partitionCount = 2,
   port = 0,
   mayUseOtherPort = false,
+  maskedVariables = [],
   ...options
 }: Options = {}): Promise<EmbeddedApi> {
   const logger = pino({ level: 'silent' });
@@ -56,9 +69,10 @@ export async function startEmbeddedApi({
     hostNames: [],
     hasSignIn: options.authenticate !== undefined,
     isReadOnly: false,
+    maskedVariables,
     gateway: gateway.services,
     readModel: isReadable ? readModel : undefined,
-    server: { setClock: undefined, partitions: () => Promise.resolve([]), disk: () => undefined },
+    server: serverStateOf(broker),
     runtime: SYSTEM_RUNTIME,
     logger,
   });

@@ -19,8 +19,8 @@ export function restServerState(
               kind: 'set-clock',
               setting: atMs === undefined ? { kind: 'system' } : { kind: 'pinned', atMs },
             }),
-    partitions: () =>
-      cluster === undefined ? Promise.resolve(ledPartitions(broker)) : partitionsOfCluster(cluster),
+    partitions: (isFresh = false) =>
+      cluster === undefined ? ledPartitions(broker, isFresh) : partitionsOfCluster(cluster, isFresh),
     disk: () =>
       broker.freeDiskBytes === undefined
         ? undefined
@@ -29,7 +29,12 @@ export function restServerState(
 }
 
 /** Without those that another broker leads. */
-export function ledPartitions({ partitions }: Broker): readonly PartitionState[] {
+export async function ledPartitions(
+  { partitions }: Broker,
+  isFresh: boolean,
+): Promise<readonly PartitionState[]> {
+  // A thread that has ended cannot respond, and its last status stays true.
+  if (isFresh) await Promise.allSettled(partitions.map(async (partition) => partition.refreshStatus?.()));
   return partitions
     .filter(({ status }) => status.isFollower !== true)
     .map(({ partitionId, status: { health, confirmedPosition, flowControl } }) => ({

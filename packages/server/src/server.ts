@@ -208,7 +208,7 @@ class StartingServer {
         backups: () => this.#backups,
         readModelOf: (partitionId: number) => this.#history?.ownReadModel(partitionId),
         historyCopies: () => this.#history?.copies,
-        partitions: () => ledPartitions(broker),
+        partitions: (isFresh: boolean) => ledPartitions(broker, isFresh),
       };
       answerQuestions(cluster.questions, asked, SYSTEM_RUNTIME);
     }

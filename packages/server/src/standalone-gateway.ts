@@ -81,7 +81,7 @@ class StandaloneGateway {
         claims: workClaims(questions),
         server: {
           setClock: undefined,
-          partitions: () => partitionsOfCluster(questions),
+          partitions: (isFresh) => partitionsOfCluster(questions, isFresh),
           disk: () => undefined,
         },
         runtime: SYSTEM_RUNTIME,

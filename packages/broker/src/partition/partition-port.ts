@@ -18,6 +18,8 @@ export interface PartitionPort {
   readonly status: PartitionStatus;
   /** The epoch in which this broker leads it; undefined when it does not, and where there are no other brokers. */
   readonly epoch?: number | undefined;
+  /** Brings `status` up to date; only for a partition on another thread, which reports it periodically. */
+  refreshStatus?(): Promise<void>;
   /** Submits a client's command; `respond` is called once. Undefined: it was refused and has been answered. */
   submit<V extends ValueType>(request: CommandRequest<V>, respond: Respond): RequestId | undefined;
   /** The client of a request waits no longer. */

@@ -107,6 +107,9 @@ export class ServingThread {
     switch (question.kind) {
       case 'metrics':
         return { metrics: await host.metrics() };
+      case 'status':
+        this.#postStatus();
+        return undefined;
       case 'read-log':
         return { batches: await this.#readings.piece(question.reading, host, question.lastPosition) };
       case 'end-reading':

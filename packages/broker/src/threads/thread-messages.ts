@@ -13,7 +13,7 @@ export type Question =
   /** The number tells the readings of a thread apart. */
   | { readonly kind: 'read-log'; readonly reading: number; readonly lastPosition: number }
   | { readonly kind: 'end-reading'; readonly reading: number }
-  | { readonly kind: 'checkpoint' | 'metrics' | 'close' };
+  | { readonly kind: 'checkpoint' | 'status' | 'metrics' | 'close' };
 
 export interface Answer {
   readonly metrics?: object[];

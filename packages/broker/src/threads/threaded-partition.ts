@@ -41,6 +41,10 @@ export class ThreadedPartition implements PartitionPort {
     return this.told.status;
   }
 
+  async refreshStatus(): Promise<void> {
+    await this.thread.ask({ kind: 'status' });
+  }
+
   statusIs(told: ToldStatus): void {
     const changed = told.status.health !== this.status.health;
     this.told = told;

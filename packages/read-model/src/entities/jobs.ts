@@ -31,6 +31,7 @@ export const JOBS: Entity = {
     hasFailedWithRetriesLeft: boolean(
       `(phase < 4 AND state = ${JOB_STATES.indexOf('FAILED')} AND retries > 0)`,
     ),
+    failedAttempts: integer('(SELECT count(*) FROM jobFailures WHERE job = jobs.key)'),
     errorCode: text('errorCode'),
     errorMessage: text('errorMessage'),
     customHeaders: json('headers', {}),

@@ -25,7 +25,7 @@ import { Positions } from '../positions.js';
 import { untilRoom } from '../until-room.js';
 import { execute } from './execution.js';
 import { type BatchAction, type BatchPlan, planOf } from './plan.js';
-import { selectedItems } from './selection.js';
+import { newestCandidateMs, selectedItems } from './selection.js';
 import { ALL_MINE, HeldWork, type WorkClaims } from './work-claims.js';
 
 /** Who begins an operation, and whose entities it may touch. */
@@ -33,6 +33,7 @@ interface BatchOwner extends Identified {
   /** Undefined for all. */
   readonly tenantIds: readonly string[] | undefined;
   readonly userName: string | undefined;
+  currentReadModel(): Promise<ReadModel>;
 }
 
 /** An operation that is being worked on. */
@@ -73,17 +74,20 @@ export class BatchWork {
     });
   }
 
-  /** Returns as soon as the operation is written down. */
+  /** Waits until the read model shows all that has happened so far, and returns as soon as the operation is stored. */
   async begin(
-    { tenantIds, tenants: callerTenants, sender, userName }: BatchOwner,
+    owner: BatchOwner,
     action: BatchAction,
   ): Promise<{ batchOperationKey: string; batchOperationType: string }> {
+    const { tenantIds, tenants: callerTenants, sender, userName } = owner;
+    const newestMs = await newestCandidateMs(await owner.currentReadModel(), action);
     const batchOperationKey = this.#nextKey();
     const batchOperationType = action.type;
     const nowMs = this.runtime.now();
     const plan: BatchPlan = {
       action,
-      selectedAt: new Date(nowMs).toISOString(),
+      // The engine's clock may be ahead of this one: it runs on another machine, or has been set.
+      selectedAt: new Date(Math.max(nowMs, newestMs)).toISOString(),
       ...(tenantIds === undefined ? {} : { tenantIds }),
       ...(callerTenants === undefined ? {} : { callerTenants }),
       ...(sender === undefined ? {} : { sender }),
@@ -212,8 +216,8 @@ export class BatchWork {
   ): Promise<ItemOutcome | undefined> {
     const { itemKey } = item;
     const done = async (): Promise<ItemOutcome> => {
-      await execute(plan, item, this.readModel, this.gateway, reached);
-      return { itemKey, nowMs: this.runtime.now(), state: 'COMPLETED' };
+      const state = await execute(plan, item, this.readModel, this.gateway, reached);
+      return { itemKey, nowMs: this.runtime.now(), state };
     };
     try {
       return await untilRoom(done, this.runtime, () => running.isStopped);

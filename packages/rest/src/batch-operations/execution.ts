@@ -1,24 +1,55 @@
 /** What an operation does to one of its items: a command, as a client would send it. */
-import { type GatewayServices, rpcs } from '@grevy/gateway';
+import { type Caller, type GatewayServices, GrpcError, rpcs, StatusCode } from '@grevy/gateway';
 import type { BatchOperationItem, ReadModel } from '@grevy/read-model';
 import { backgroundCaller } from '../background-caller.js';
 import { int64Of } from '../gateway-messages.js';
 import type { Positions } from '../positions.js';
 import { modifyProcessInstance, simpleMove } from '../process-instances/modification.js';
-import type { BatchPlan } from './plan.js';
+import type { BatchAction, BatchPlan } from './plan.js';
 
 /**
  * @param reached is told how far the commands have come
+ * @returns SKIPPED if the item has ended, or was resolved or deleted, since it was selected
  * @throws GrpcError with the reason why the item cannot be changed
  */
 export async function execute(
   { action, callerTenants: tenants, sender }: BatchPlan,
-  { itemKey, processInstanceKey }: BatchOperationItem,
+  item: BatchOperationItem,
   readModel: ReadModel,
   gateway: GatewayServices,
   reached: Positions,
+): Promise<'COMPLETED' | 'SKIPPED'> {
+  if (action.type === 'DELETE_PROCESS_INSTANCE') {
+    // Only ended instances are selected, so one that cannot be deleted is gone already.
+    const missing = await readModel.batchOperations.deleteHistory([item.processInstanceKey]);
+    return missing.length === 0 ? 'COMPLETED' : 'SKIPPED';
+  }
+  if (action.type === 'DELETE_DECISION_INSTANCE') {
+    await readModel.batchOperations.deleteDecisionInstances([item.itemKey]);
+    return 'COMPLETED';
+  }
+  try {
+    await sendCommand(action, item, readModel, backgroundCaller({ tenants, sender }, reached), gateway);
+    return 'COMPLETED';
+  } catch (error) {
+    if (isItemGone(action, error)) return 'SKIPPED';
+    throw error;
+  }
+}
+
+function isItemGone({ type }: BatchAction, error: unknown): boolean {
+  if (!(error instanceof GrpcError) || error.code !== StatusCode.NOT_FOUND) return false;
+  // A migration has the same status when its target definition does not exist.
+  return type !== 'MIGRATE_PROCESS_INSTANCE' || error.message.includes('no process instance found');
+}
+
+async function sendCommand(
+  action: Exclude<BatchAction, { readonly type: `DELETE_${string}` }>,
+  { itemKey, processInstanceKey }: BatchOperationItem,
+  readModel: ReadModel,
+  caller: Caller,
+  gateway: GatewayServices,
 ): Promise<void> {
-  const caller = backgroundCaller({ tenants, sender }, reached);
   const instance = { processInstanceKey: int64Of(processInstanceKey) };
   switch (action.type) {
     case 'CANCEL_PROCESS_INSTANCE':
@@ -54,14 +85,6 @@ export async function execute(
         mappingInstructions,
       };
       await rpcs.migrateProcessInstance.handle({ ...instance, migrationPlan }, caller, gateway);
-      return;
     }
-    case 'DELETE_PROCESS_INSTANCE': {
-      const [kept] = await readModel.batchOperations.deleteHistory([processInstanceKey]);
-      if (kept !== undefined) throw new Error('The process instance is running, or is not there any more');
-      return;
-    }
-    case 'DELETE_DECISION_INSTANCE':
-      await readModel.batchOperations.deleteDecisionInstances([itemKey]);
   }
 }

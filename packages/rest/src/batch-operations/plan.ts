@@ -3,10 +3,8 @@ import type { Sender } from '@grevy/protocol';
 import type { Filter } from '@grevy/read-model';
 
 export type BatchAction =
-  | {
-      readonly type: 'CANCEL_PROCESS_INSTANCE' | 'RESOLVE_INCIDENT' | 'DELETE_PROCESS_INSTANCE';
-      readonly filter: Filter;
-    }
+  | { readonly type: 'CANCEL_PROCESS_INSTANCE' | 'RESOLVE_INCIDENT'; readonly filter: Filter }
+  | { readonly type: 'DELETE_PROCESS_INSTANCE'; readonly filter: Filter }
   /** Its filter is one of decision instances, all others are of process instances. */
   | { readonly type: 'DELETE_DECISION_INSTANCE'; readonly filter: Filter }
   | {

@@ -16,16 +16,51 @@ export async function* selectedItems(
     }
     return;
   }
-  const running = instancesOf(plan.action, plan.selectedAt);
-  for await (const instances of pages(readModel, 'process-instances', running, plan.tenantIds)) {
-    if (plan.action.type !== 'RESOLVE_INCIDENT') {
-      yield instances.map((row) => itemOf(row, 'processInstanceKey'));
-      continue;
-    }
-    const keys = instances.map((row) => String(row['processInstanceKey']));
-    const active = all(field('processInstanceKey', { operator: '$in', value: keys }), is('state', 'ACTIVE'));
-    for await (const incidents of pages(readModel, 'incidents', active, plan.tenantIds)) {
-      yield incidents.map((row) => itemOf(row, 'incidentKey'));
+  const instances = pages(
+    readModel,
+    'process-instances',
+    instancesOf(plan.action, plan.selectedAt),
+    plan.tenantIds,
+  );
+  if (plan.action.type === 'RESOLVE_INCIDENT') yield* incidentsWithin(instances, readModel, plan.tenantIds);
+  else for await (const rows of instances) yield rows.map((row) => itemOf(row, 'processInstanceKey'));
+}
+
+/** When the newest entity of the kind that the action selects came into being; 0 if there is none. */
+export async function newestCandidateMs(readModel: ReadModel, { type }: BatchAction): Promise<number> {
+  const [kind, date] =
+    type === 'DELETE_DECISION_INSTANCE'
+      ? (['decision-instances', 'evaluationDate'] as const)
+      : (['process-instances', 'startDate'] as const);
+  const { items } = await readModel.search(kind, {
+    filter: all(),
+    sort: [{ field: date, order: 'DESC' }],
+    page: { kind: 'offset', from: 0, limit: 1 },
+    tenantIds: undefined,
+  });
+  return items[0] === undefined ? 0 : Date.parse(String(items[0][date]));
+}
+
+/** The active incidents of these instances and of all that they have called, directly or not. */
+async function* incidentsWithin(
+  instances: AsyncIterable<readonly Row[]>,
+  readModel: ReadModel,
+  tenantIds: readonly string[] | undefined,
+): AsyncGenerator<readonly BatchOperationItem[]> {
+  const visited = new Set<string>();
+  const pending = [instances];
+  for (let next = pending.pop(); next !== undefined; next = pending.pop()) {
+    for await (const rows of next) {
+      const keys = rows.map((row) => String(row['processInstanceKey'])).filter((key) => !visited.has(key));
+      if (keys.length === 0) continue;
+      for (const key of keys) visited.add(key);
+      const among = { operator: '$in', value: keys } as const;
+      const active = all(field('processInstanceKey', among), is('state', 'ACTIVE'));
+      for await (const incidents of pages(readModel, 'incidents', active, tenantIds)) {
+        yield incidents.map((row) => itemOf(row, 'incidentKey'));
+      }
+      const called = all(field('parentProcessInstanceKey', among), is('hasIncident', true));
+      pending.push(pages(readModel, 'process-instances', called, tenantIds));
     }
   }
 }
@@ -47,6 +82,7 @@ function instancesOf(
     case 'DELETE_PROCESS_INSTANCE':
       return all(selected, field('state', { operator: '$in', value: ['COMPLETED', 'TERMINATED'] }));
     case 'RESOLVE_INCIDENT':
+      return all(selected, is('state', 'ACTIVE'), is('hasIncident', true));
     case 'MODIFY_PROCESS_INSTANCE':
     case 'MIGRATE_PROCESS_INSTANCE':
       return all(selected, is('state', 'ACTIVE'));
@@ -84,7 +120,7 @@ function field(name: string, comparison: Comparison): Filter {
   return { kind: 'field', field: name, comparison };
 }
 
-function is(name: string, value: string): Filter {
+function is(name: string, value: string | boolean): Filter {
   return field(name, { operator: '$eq', value });
 }
 

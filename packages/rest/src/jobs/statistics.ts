@@ -1,7 +1,8 @@
-/** Counts of jobs in a time. They are made from the jobs themselves, up to a limit. */
-import type { Filter, Row } from '@grevy/read-model';
+/** Counts of the jobs that were created in a time, and of their failures. */
+import { type Filter, MAX_FAILURE_MESSAGE_LENGTH, type Row } from '@grevy/read-model';
 import type { Call } from '../call.js';
-import { type CountedRows, countedRows } from '../counted-rows.js';
+import { countRows } from '../counted-rows.js';
+import { FAILED_JOBS_PER_STEP } from '../limits.js';
 
 /** A type, as only those are JSON for TypeScript. */
 type StatusMetric = {
@@ -9,11 +10,7 @@ type StatusMetric = {
   lastUpdatedAt: string | null;
 };
 
-export interface JobCounts {
-  readonly created: StatusMetric;
-  readonly completed: StatusMetric;
-  readonly failed: StatusMetric;
-}
+type JobStatus = 'created' | 'completed' | 'failed';
 
 export interface JobWindow {
   readonly from: string;
@@ -21,8 +18,65 @@ export interface JobWindow {
   readonly jobType?: string | undefined;
 }
 
-/** Jobs that were created in that time. */
-export async function jobsWithin({ from, to, jobType }: JobWindow, call: Call): Promise<CountedRows> {
+/** Something that has happened to a job. */
+export interface JobEvent {
+  readonly status: JobStatus;
+  readonly job: Row;
+  readonly date: string;
+  /** Empty if there is none. */
+  readonly worker: string;
+  /** Of a failure. */
+  readonly error?: { readonly errorCode: string; readonly errorMessage: string };
+}
+
+export class JobCounts {
+  readonly metrics: Readonly<Record<JobStatus, StatusMetric>> = {
+    created: { count: 0, lastUpdatedAt: null },
+    completed: { count: 0, lastUpdatedAt: null },
+    failed: { count: 0, lastUpdatedAt: null },
+  };
+  readonly workers = new Set<string>();
+
+  add({ status, date, worker }: JobEvent): void {
+    const metric = this.metrics[status];
+    metric.count += 1;
+    if (date > (metric.lastUpdatedAt ?? '')) metric.lastUpdatedAt = date;
+    if (worker !== '') this.workers.add(worker);
+  }
+}
+
+export interface JobStatistics {
+  readonly groups: ReadonlyMap<string, JobCounts>;
+  readonly isIncomplete: boolean;
+}
+
+/** Counts the events by what `groupOf` says of them; those with an empty group are left out. */
+export async function jobStatistics(
+  window: JobWindow,
+  call: Call,
+  groupOf: (event: JobEvent) => string,
+): Promise<JobStatistics> {
+  const groups = new Map<string, JobCounts>();
+  const add = (event: JobEvent): void => {
+    const name = groupOf(event);
+    if (name === '') return;
+    const counts = groups.get(name) ?? new JobCounts();
+    groups.set(name, counts);
+    counts.add(event);
+  };
+  const query = { filter: filterOf(window), sort: [{ field: 'creationTime', order: 'ASC' }] } as const;
+  const { isIncomplete } = await countRows('jobs', query, call, async (jobs) => {
+    jobs.flatMap(eventsInRow).forEach(add);
+    const failed = jobs.filter((job) => Number(job['failedAttempts']) > 0);
+    for (let first = 0; first < failed.length && !call.gone; first += FAILED_JOBS_PER_STEP) {
+      const some = failed.slice(first, first + FAILED_JOBS_PER_STEP);
+      (await Promise.all(some.map((job) => recordedFailures(job, call)))).flat().forEach(add);
+    }
+  });
+  return { groups, isIncomplete };
+}
+
+function filterOf({ from, to, jobType }: JobWindow): Filter {
   const filters: Filter[] = [
     { kind: 'field', field: 'creationTime', comparison: { operator: '$gte', value: from } },
     { kind: 'field', field: 'creationTime', comparison: { operator: '$lt', value: to } },
@@ -30,41 +84,43 @@ export async function jobsWithin({ from, to, jobType }: JobWindow, call: Call): 
   if (jobType !== undefined) {
     filters.push({ kind: 'field', field: 'type', comparison: { operator: '$eq', value: jobType } });
   }
-  return countedRows('jobs', { kind: 'all', filters }, call);
+  return { kind: 'all', filters };
 }
 
-export function countsOf(jobs: readonly Row[]): JobCounts {
-  const counts: JobCounts = { created: metric(), completed: metric(), failed: metric() };
-  for (const job of jobs) {
-    count(counts.created, job['creationTime']);
-    if (job['state'] === 'COMPLETED') count(counts.completed, job['endTime']);
-    if (job['state'] === 'FAILED' || job['state'] === 'ERROR_THROWN')
-      count(counts.failed, job['lastUpdateTime']);
-  }
-  return counts;
+function eventsInRow(job: Row): readonly JobEvent[] {
+  const event = (status: JobStatus, dateField: string): JobEvent => ({
+    status,
+    job,
+    date: String(job[dateField]),
+    worker: String(job['worker']),
+  });
+  const created = event('created', 'creationTime');
+  if (job['state'] === 'COMPLETED') return [created, event('completed', 'endTime')];
+  // Older versions did not record or report each failure, so only the state tells of one.
+  const hasUnrecordedFailure = job['state'] === 'FAILED' && (job['failedAttempts'] ?? 0) === 0;
+  if (job['state'] !== 'ERROR_THROWN' && !hasUnrecordedFailure) return [created];
+  const error = {
+    errorCode: String(job['errorCode'] ?? ''),
+    errorMessage: String(job['errorMessage'] ?? ''),
+  };
+  return [created, { ...event('failed', 'lastUpdateTime'), error }];
 }
 
-/** The jobs by what `nameOf` says of them; those without a name are left out. */
-export function grouped(
-  jobs: readonly Row[],
-  nameOf: (job: Row) => string,
-): ReadonlyMap<string, readonly Row[]> {
-  const groups = new Map<string, Row[]>();
-  for (const job of jobs) {
-    const name = nameOf(job);
-    if (name === '') continue;
-    const group = groups.get(name);
-    if (group === undefined) groups.set(name, [job]);
-    else group.push(job);
-  }
-  return groups;
-}
-
-function metric(): StatusMetric {
-  return { count: 0, lastUpdatedAt: null };
-}
-
-function count(metric: StatusMetric, date: unknown): void {
-  metric.count += 1;
-  if (typeof date === 'string' && date > (metric.lastUpdatedAt ?? '')) metric.lastUpdatedAt = date;
+async function recordedFailures(job: Row, call: Call): Promise<readonly JobEvent[]> {
+  const readModel = await call.readModel();
+  const failures = await readModel.ask('job-failures', {
+    jobKey: String(job['jobKey']),
+    limit: Number(job['failedAttempts']),
+    tenantIds: call.tenantIds,
+  });
+  // Only the job has a long message in full.
+  const lastMessage = String(job['errorMessage'] ?? '');
+  const shortened = lastMessage.slice(0, MAX_FAILURE_MESSAGE_LENGTH);
+  return failures.map(({ date, worker, errorMessage }) => ({
+    status: 'failed',
+    job,
+    date,
+    worker: worker ?? '',
+    error: { errorCode: '', errorMessage: errorMessage === shortened ? lastMessage : errorMessage },
+  }));
 }

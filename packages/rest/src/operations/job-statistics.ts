@@ -1,9 +1,8 @@
 /** How many jobs were created, done and failed: in all, by type, worker, time and error. */
-import type { Row } from '@grevy/read-model';
+import type { Filter, PageRequest, Row } from '@grevy/read-model';
 import { ok } from '../answer.js';
-import type { Call } from '../call.js';
 import { jsonBody } from '../http/request-body.js';
-import { countsOf, grouped, jobsWithin, type JobWindow } from '../jobs/statistics.js';
+import { JobCounts, type JobEvent, type JobStatistics, jobStatistics } from '../jobs/statistics.js';
 import { operation } from '../operation.js';
 import { invalidArgument } from '../problem.js';
 import { pageOfRows } from '../rows.js';
@@ -26,7 +25,6 @@ import {
   jobWorkerStatisticsFilter,
   jobWorkerStatisticsItem,
 } from '../types/jobs.js';
-import type { PageRequest } from '@grevy/read-model';
 
 const MINUTE_MS = 60_000;
 const DURATION = /^PT(?:(\d+)H)?(?:(\d+)M)?(?:(\d+)S)?$/;
@@ -40,8 +38,8 @@ export const JOB_STATISTICS_OPERATIONS = [
     query: { from: date, to: date, jobType: optional(text) },
     answer: ok(globalJobStatisticsQueryResult),
     handle: async ({ query }, call) => {
-      const { rows, isIncomplete } = await jobsWithin(query, call);
-      return { ...countsOf(rows), isIncomplete };
+      const { groups, isIncomplete } = await jobStatistics(query, call, () => 'all');
+      return { ...(groups.get('all') ?? new JobCounts()).metrics, isIncomplete };
     },
   }),
   operation({
@@ -51,16 +49,16 @@ export const JOB_STATISTICS_OPERATIONS = [
     writes: false,
     body: jsonBody(object({ filter: jobTypeStatisticsFilter, page }, 'refused')),
     answer: ok(pageOf(jobTypeStatisticsItem)),
-    handle: ({ body: { filter, page } }, call) =>
-      statistics(
-        { from: filter.from, to: filter.to },
-        'jobType',
-        filter.jobType,
-        page,
-        call,
-        (job) => String(job['type']),
-        workersOf,
-      ),
+    handle: async ({ body: { filter, page } }, call) => {
+      const { from, to } = filter;
+      const statistics = await jobStatistics({ from, to }, call, ({ job }) => String(job['type']));
+      const itemOf = (jobType: string, { metrics, workers }: JobCounts): Row => ({
+        jobType,
+        ...metrics,
+        workers: workers.size,
+      });
+      return pageOfGroups(statistics, itemOf, comparisonsOf('jobType', filter.jobType), page);
+    },
   }),
   operation({
     method: 'POST',
@@ -69,8 +67,10 @@ export const JOB_STATISTICS_OPERATIONS = [
     writes: false,
     body: jsonBody(object({ filter: jobWorkerStatisticsFilter, page }, 'refused')),
     answer: ok(pageOf(jobWorkerStatisticsItem)),
-    handle: ({ body: { filter, page } }, call) =>
-      statistics(filter, 'worker', undefined, page, call, (job) => String(job['worker'])),
+    handle: async ({ body: { filter, page } }, call) => {
+      const statistics = await jobStatistics(filter, call, ({ worker }) => worker);
+      return pageOfGroups(statistics, (worker, { metrics }) => ({ worker, ...metrics }), EVERYTHING, page);
+    },
   }),
   operation({
     method: 'POST',
@@ -79,13 +79,14 @@ export const JOB_STATISTICS_OPERATIONS = [
     writes: false,
     body: jsonBody(object({ filter: jobTimeSeriesStatisticsFilter, page }, 'refused')),
     answer: ok(pageOf(jobTimeSeriesStatisticsItem)),
-    handle: ({ body: { filter, page } }, call) => {
+    handle: async ({ body: { filter, page } }, call) => {
       const resolutionMs = resolutionOf(filter.resolution);
-      const start = (job: Row): string => {
+      const start = ({ job }: JobEvent): string => {
         const createdMs = Date.parse(String(job['creationTime']));
         return new Date(Math.floor(createdMs / resolutionMs) * resolutionMs).toISOString();
       };
-      return statistics(filter, 'time', undefined, page, call, start);
+      const statistics = await jobStatistics(filter, call, start);
+      return pageOfGroups(statistics, (time, { metrics }) => ({ time, ...metrics }), EVERYTHING, page);
     },
   }),
   operation({
@@ -96,46 +97,33 @@ export const JOB_STATISTICS_OPERATIONS = [
     body: jsonBody(object({ filter: jobErrorStatisticsFilter, page }, 'refused')),
     answer: ok(pageOf(jobErrorStatisticsItem)),
     handle: async ({ body: { filter, page } }, call) => {
-      const { rows } = await jobsWithin(filter, call);
-      const errorOf = (job: Row): string => {
-        const error = [String(job['errorCode'] ?? ''), String(job['errorMessage'] ?? '')];
-        return error.join('') === '' ? '' : JSON.stringify(error);
-      };
-      const items = [...grouped(rows, errorOf)].map(([error, jobs]) => {
-        const [errorCode, errorMessage] = JSON.parse(error) as readonly [string, string];
-        return { error, errorCode, errorMessage, ...workersOf(jobs) };
+      const statistics = await jobStatistics(filter, call, ({ error }) =>
+        error === undefined || error.errorCode + error.errorMessage === '' ? '' : JSON.stringify(error),
+      );
+      const itemOf = (error: string, { workers }: JobCounts): Row => ({
+        ...(JSON.parse(error) as Row),
+        workers: workers.size,
       });
       const filters = [
         comparisonsOf('errorCode', filter.errorCode),
         comparisonsOf('errorMessage', filter.errorMessage),
       ];
-      const found = pageOfRows(items, 'error', { filter: { kind: 'all', filters }, sort: [], page });
-      return searchResult({ ...found, items: found.items.map(({ error: _error, ...item }) => item) });
+      return pageOfGroups(statistics, itemOf, { kind: 'all', filters }, page);
     },
   }),
 ];
 
-async function statistics(
-  window: JobWindow,
-  name: string,
-  comparisons: unknown,
+/** One item for each group, in the order of their names. */
+function pageOfGroups(
+  { groups, isIncomplete }: JobStatistics,
+  itemOf: (group: string, counts: JobCounts) => Row,
+  filter: Filter,
   page: PageRequest,
-  call: Call,
-  nameOf: (job: Row) => string,
-  more: (jobs: readonly Row[]) => Row = () => ({}),
-): Promise<object> {
-  const { rows } = await jobsWithin(window, call);
-  const items = [...grouped(rows, nameOf)].map(([value, jobs]): Row => ({
-    [name]: value,
-    ...countsOf(jobs),
-    ...more(jobs),
-  }));
-  const sort = [{ field: name, order: 'ASC' }] as const;
-  return searchResult(pageOfRows(items, name, { filter: comparisonsOf(name, comparisons), sort, page }));
-}
-
-function workersOf(jobs: readonly Row[]): { readonly workers: number } {
-  return { workers: new Set(jobs.map((job) => job['worker']).filter((worker) => worker !== '')).size };
+): object {
+  const rows = [...groups].map(([group, counts]) => ({ group, ...itemOf(group, counts) }));
+  const found = pageOfRows(rows, 'group', { filter, sort: [{ field: 'group', order: 'ASC' }], page });
+  const items = found.items.map(({ group: _group, ...item }) => item);
+  return searchResult({ ...found, items, hasMoreTotalItems: isIncomplete });
 }
 
 function comparisonsOf(field: string, comparisons: unknown) {

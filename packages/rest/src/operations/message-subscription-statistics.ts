@@ -1,7 +1,7 @@
 /** How many instances of each definition wait for messages. */
 import type { Row } from '@grevy/read-model';
 import { ok } from '../answer.js';
-import { countedRows } from '../counted-rows.js';
+import { countRows } from '../counted-rows.js';
 import { optionalJsonBody } from '../http/request-body.js';
 import { operation } from '../operation.js';
 import { pageOfRows } from '../rows.js';
@@ -24,40 +24,45 @@ export const MESSAGE_SUBSCRIPTION_STATISTICS = operation({
   ),
   answer: ok(pageOf(processDefinitionMessageSubscriptionStatisticsResult)),
   handle: async ({ body }, call) => {
-    const isOpen = {
-      kind: 'field',
-      field: 'messageSubscriptionState',
-      comparison: { operator: '$eq', value: 'CREATED' },
-    } as const;
-    const { rows } = await countedRows(
-      'message-subscriptions',
-      { kind: 'all', filters: [isOpen, body.filter] },
-      call,
-    );
-    const byDefinition = new Map<unknown, Row[]>();
-    for (const row of rows) {
-      const key = row['processDefinitionKey'];
-      const group = byDefinition.get(key);
-      if (group === undefined) byDefinition.set(key, [row]);
-      else group.push(row);
-    }
+    const isOpen = { kind: 'field', field: 'isOpen', comparison: { operator: '$eq', value: true } } as const;
+    const query = { filter: { kind: 'all', filters: [isOpen, body.filter] }, sort: [] } as const;
+    const byDefinition = new Map<unknown, Subscriptions>();
+    const { isIncomplete } = await countRows('message-subscriptions', query, call, (rows) => {
+      for (const row of rows) {
+        const group = byDefinition.get(row['processDefinitionKey']) ?? {
+          first: row,
+          count: 0,
+          instances: new Set(),
+        };
+        byDefinition.set(row['processDefinitionKey'], group);
+        group.count += 1;
+        if (row['processInstanceKey'] !== null) group.instances.add(row['processInstanceKey']);
+      }
+    });
     const items = [...byDefinition.values()].map(statisticsOf);
-    return searchResult(
-      pageOfRows(items, 'processDefinitionKey', { filter: EVERYTHING, sort: [], page: body.page }),
-    );
+    const found = pageOfRows(items, 'processDefinitionKey', {
+      filter: EVERYTHING,
+      sort: [],
+      page: body.page,
+    });
+    return searchResult({ ...found, hasMoreTotalItems: isIncomplete });
   },
 });
 
-function statisticsOf(subscriptions: readonly Row[]): Row {
-  const { processDefinitionId = '', tenantId = '', processDefinitionKey = null } = subscriptions[0] ?? {};
-  const instances = new Set(
-    subscriptions.map((row) => row['processInstanceKey']).filter((key) => key !== null),
-  );
+/** The open subscriptions of one process definition. */
+interface Subscriptions {
+  readonly first: Row;
+  count: number;
+  readonly instances: Set<unknown>;
+}
+
+function statisticsOf({ first, count, instances }: Subscriptions): Row {
+  const { processDefinitionId = '', tenantId = '', processDefinitionKey = null } = first;
   return {
     processDefinitionId,
     tenantId,
     processDefinitionKey,
     processInstancesWithActiveSubscriptions: instances.size,
-    activeSubscriptions: subscriptions.length,
+    activeSubscriptions: count,
   };
 }

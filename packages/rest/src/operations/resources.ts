@@ -1,6 +1,6 @@
 /** Deployments, and the files that were deployed. */
-import { NEEDED_ROLES, rpcs } from '@grevy/gateway';
-import type { DefinitionResource } from '@grevy/read-model';
+import { GrpcError, NEEDED_ROLES, rpcs, StatusCode } from '@grevy/gateway';
+import type { DefinitionResource, EntityKind, Filter } from '@grevy/read-model';
 import { ok, TextAnswer } from '../answer.js';
 import type { BatchAction } from '../batch-operations/plan.js';
 import type { Call } from '../call.js';
@@ -67,11 +67,15 @@ export const RESOURCE_OPERATIONS = [
     answer: ok(deleteResourceResponse),
     handle: async ({ path, body }, call) => {
       const { resourceKey } = path;
-      // Before the resource is gone: without it nobody could ask for its history again.
-      const batchWork = body.deleteHistory ? call.batchWork() : undefined;
-      const action = body.deleteHistory ? await deletionOfHistory(resourceKey, call) : undefined;
-      await call.send(rpcs.deleteResource, { resourceKey: int64Of(resourceKey), ...referenceOf(body) });
-      const batchOperation = action && (await batchWork?.begin(call, action));
+      const history = body.deleteHistory ? await historyOf(resourceKey, call) : undefined;
+      try {
+        await call.send(rpcs.deleteResource, { resourceKey: int64Of(resourceKey), ...referenceOf(body) });
+      } catch (error) {
+        // The history of a resource that was deleted earlier can still be deleted.
+        const isGone = error instanceof GrpcError && error.code === StatusCode.NOT_FOUND;
+        if (!isGone || history?.isKnown !== true) throw error;
+      }
+      const batchOperation = history && (await call.batchWork().begin(call, history.deletion));
       return { resourceKey, batchOperation: batchOperation ?? null };
     },
   }),
@@ -101,15 +105,31 @@ function filesToDeploy({ files, texts }: Upload): readonly UploadedFile[] {
   return resources;
 }
 
-/** Of what a process definition has started, or of what the decisions of a graph have decided. */
-async function deletionOfHistory(resourceKey: string, call: Call): Promise<BatchAction> {
-  const readModel = await call.readModel();
-  const graph = await readModel.find('decision-requirements', resourceKey, call.tenantIds);
+interface ResourceHistory {
+  /** Of what a process definition has started, or of what the decisions of a graph have decided. */
+  readonly deletion: BatchAction;
+  /** Whether the caller can see the resource, or something that it has left behind. */
+  readonly isKnown: boolean;
+}
+
+async function historyOf(resourceKey: string, call: Call): Promise<ResourceHistory> {
+  const readModel = await call.currentReadModel();
+  const has = async (kind: EntityKind, filter: Filter): Promise<boolean> => {
+    const page = { kind: 'offset', from: 0, limit: 1 } as const;
+    const { items } = await readModel.search(kind, { filter, sort: [], page, tenantIds: call.tenantIds });
+    return items.length > 0;
+  };
   const isOf = (field: string) =>
     ({ kind: 'field', field, comparison: { operator: '$eq', value: resourceKey } }) as const;
-  return graph === undefined
-    ? { type: 'DELETE_PROCESS_INSTANCE', filter: isOf('processDefinitionKey') }
-    : { type: 'DELETE_DECISION_INSTANCE', filter: isOf('decisionRequirementsKey') };
+  const [ofProcess, ofGraph] = [isOf('processDefinitionKey'), isOf('decisionRequirementsKey')];
+  const isProcess = await has('process-definitions', ofProcess);
+  // A deleted graph is found only through its evaluations.
+  const isGraph =
+    !isProcess &&
+    ((await has('decision-requirements', ofGraph)) || (await has('decision-instances', ofGraph)));
+  return isGraph
+    ? { deletion: { type: 'DELETE_DECISION_INSTANCE', filter: ofGraph }, isKnown: true }
+    : { deletion: { type: 'DELETE_PROCESS_INSTANCE', filter: ofProcess }, isKnown: isProcess };
 }
 
 async function resourceOf(key: string, call: Call): Promise<DefinitionResource> {

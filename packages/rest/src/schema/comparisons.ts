@@ -23,9 +23,15 @@ function comparisons(operand: Schema<Scalar>, operators: readonly Operator[]): S
         const value = operand.read(json, place);
         return value === undefined ? undefined : new Comparisons([{ operator: '$eq', value }]);
       }
+      const complaints = place.complaints.length;
       const all = [...(propertiesOf(json, place) ?? [])].flatMap(([name, each]) =>
         each === 'null' ? [] : (comparison(name, each, operand, operators, place) ?? []),
       );
+      if (place.selectsTargets && place.complaints.length === complaints && all.every(excludesNothing)) {
+        return place.invalid(
+          `The condition ${place.path} has no value, so it would match everything; give it one, or leave it out`,
+        );
+      }
       return new Comparisons(withoutUnused(all));
     },
     shape: (components) => ({
@@ -41,6 +47,10 @@ function comparisons(operand: Schema<Scalar>, operators: readonly Operator[]): S
       ],
     }),
   };
+}
+
+function excludesNothing(comparison: Comparison): boolean {
+  return comparison.operator === '$notIn' && comparison.value.length === 0;
 }
 
 /**

@@ -87,11 +87,16 @@ export function shapeOfFields(fields: Fields, unknownFields: UnknownFields, comp
   };
 }
 
-export function listOf<T>(item: Schema<T>): Schema<readonly T[]> {
+export function listOf<T>(item: Schema<T>, maxItems = Infinity): Schema<readonly T[]> {
   return {
     read: (json, place) => {
       const list = JsonList.of(json);
       if (list === undefined) return place.unreadable();
+      if (list.items.length > maxItems) {
+        return place.invalid(
+          `${place.path} has ${list.items.length} items, but at most ${maxItems} are allowed`,
+        );
+      }
       return list.items.flatMap((each, index) => {
         const value = item.read(each, place.item(index));
         return value === undefined ? [] : [value];

@@ -4,6 +4,7 @@
  * Invariant: a field that the contract does not know is refused, never ignored.
  */
 import type { Comparison, Filter } from '@grevy/read-model';
+import { MAX_FILTER_CONDITIONS } from '../limits.js';
 import { Comparisons, textComparisons } from './comparisons.js';
 import { checkProperties, type Fields, listOf, object, propertiesOf, shapeOfFields } from './composites.js';
 import { type Schema, optional } from './schema.js';
@@ -65,7 +66,7 @@ const EXISTS: Comparison = { operator: '$exists', value: true };
 
 /** Variables that must all be there with these values, as JSON text. */
 export const variableConditions = condition(
-  listOf(object({ name: text, value: textComparisons }, 'refused')),
+  listOf(object({ name: text, value: textComparisons }, 'refused'), MAX_FILTER_CONDITIONS),
   (variables) => ({
     kind: 'all',
     filters: variables.flatMap(({ name, value }) => {
@@ -80,25 +81,36 @@ export const variableConditions = condition(
 
 /** At least one of these filters must hold. */
 export function alternatives(schema: Schema<Filter>): Schema<unknown> {
-  return condition(listOf(schema), (filters) =>
-    filters.length === 0 ? EVERYTHING : { kind: 'any', filters },
+  return condition(
+    listOf(narrowing(schema, 'give it one, or leave it out'), MAX_FILTER_CONDITIONS),
+    (filters) => (filters.length === 0 ? EVERYTHING : { kind: 'any', filters }),
   );
 }
 
 /**
- * The filter of an operation that changes what it hits. Programs send null for a value that they do not have, and a search
- * goes without that condition; a change would hit everything, which only `{}` may ask for.
+ * The filter of an operation that changes what it matches. Programs send null for a value that they do not have, and a
+ * search goes without that condition. Here a comparison or an alternative must have a value, and only `{}` may ask for
+ * everything. A whole field may still be null or an empty list, since generated clients send unset fields that way.
  */
 export function targets(filter: Schema<Filter>): Schema<Filter> {
+  const checked = narrowing(filter, 'send {} if that is meant');
+  return {
+    ...filter,
+    read: (json, place) => (json === '{}' ? EVERYTHING : checked.read(json, place.asTargetFilter())),
+  };
+}
+
+/** Where it selects the targets of a change, the filter must have a condition. */
+function narrowing(filter: Schema<Filter>, advice: string): Schema<Filter> {
   return {
     ...filter,
     read: (json, place) => {
       const complaints = place.complaints.length;
       const value = filter.read(json, place);
-      if (value === undefined || json === '{}' || place.complaints.length > complaints) return value;
+      if (value === undefined || !place.selectsTargets || place.complaints.length > complaints) return value;
       return isEverything(value)
         ? place.invalid(
-            `The conditions in ${place.path} are null or empty, so they would hit everything; {} says that this is meant`,
+            `${place.path} has no condition with a value, so it would match everything; ${advice}`,
           )
         : value;
     },

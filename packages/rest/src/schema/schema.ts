@@ -42,7 +42,13 @@ export class Place {
     readonly path: string,
     readonly complaints: Complaint[] = [],
     private readonly rules: FieldRules = {},
+    /** Whether it lies in the filter of an operation that changes what the filter matches. */
+    readonly selectsTargets = false,
   ) {}
+
+  asTargetFilter(): Place {
+    return new Place(this.path, this.complaints, this.rules, true);
+  }
 
   /** What the operation says about this field beyond its schema. */
   get rule(): FieldRule | undefined {
@@ -50,11 +56,15 @@ export class Place {
   }
 
   property(name: string): Place {
-    return new Place(this.path === '' ? name : `${this.path}.${name}`, this.complaints, this.rules);
+    return this.#at(this.path === '' ? name : `${this.path}.${name}`);
   }
 
   item(index: number): Place {
-    return new Place(`${this.path}[${index}]`, this.complaints, this.rules);
+    return this.#at(`${this.path}[${index}]`);
+  }
+
+  #at(path: string): Place {
+    return new Place(path, this.complaints, this.rules, this.selectsTargets);
   }
 
   unreadable(): undefined {

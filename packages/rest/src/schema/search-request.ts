@@ -1,5 +1,6 @@
 /** What every search takes: filter, order and page (spec 20 §4). */
 import { EVERYTHING } from './filter.js';
+import { jsonString } from '@grevy/protocol';
 import type { Filter, PageRequest, SortField } from '@grevy/read-model';
 import { DEFAULT_PAGE_ITEMS, MAX_PAGE_ITEMS } from '../limits.js';
 import { listOf, object } from './composites.js';
@@ -59,13 +60,21 @@ export const page: Schema<PageRequest> = {
 export function sortOf(...fields: readonly string[]): Schema<readonly SortField[]> {
   const order = choice('ASC', 'DESC');
   const anyCase: Schema<'ASC' | 'DESC'> = {
-    read: (json, place) => order.read(json.toUpperCase() as typeof json, place),
+    read: (json, place) => {
+      const name = text.read(json, place);
+      return name === undefined ? undefined : order.read(jsonString(name.toUpperCase()), place);
+    },
     shape: (components) => order.shape(components),
   };
-  return optional(
-    listOf(object({ field: choice(...fields), order: optional(anyCase, 'ASC') }, 'refused')),
-    [],
-  );
+  const list = listOf(object({ field: choice(...fields), order: optional(anyCase, 'ASC') }, 'refused'));
+  return optional({ ...list, read: (json, place) => withoutRepeats(list.read(json, place) ?? []) }, []);
+}
+
+/** A field that has been sorted by cannot change the order again. */
+function withoutRepeats(sort: readonly SortField[]): readonly SortField[] {
+  const byField = new Map<string, SortField>();
+  for (const each of sort) if (!byField.has(each.field)) byField.set(each.field, each);
+  return [...byField.values()];
 }
 
 export function searchRequest(

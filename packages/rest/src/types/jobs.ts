@@ -186,6 +186,7 @@ export const jobSearchResult = named(
     endTime: nullable(date),
     errorCode: nullable(text),
     errorMessage: nullable(text),
+    failedAttempts: integer,
     hasFailedWithRetriesLeft: flag,
     isDenied: nullable(flag),
     jobKey: key,

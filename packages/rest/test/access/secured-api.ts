@@ -4,6 +4,7 @@ import { bearerTokenOf, claimsOf, DEFAULT_IDENTITY, senderOf, startGateway } fro
 import { MergedReadModel, startReadModel, type ReadModel } from '@grevy/read-model';
 import { SYSTEM_RUNTIME } from '@grevy/runtime';
 import { pino } from 'pino';
+import { serverStateOf } from '../embedded-api.js';
 import { startRestApi } from '../../src/index.js';
 
 /** Nobody calls it: the tests neither sign in with a browser nor verify tokens. */
@@ -59,7 +60,7 @@ export async function startSecuredApi() {
         scopes: [],
         serverAddress: undefined,
       },
-      server: { setClock: undefined, partitions: () => Promise.resolve([]), disk: () => undefined },
+      server: serverStateOf(broker),
     });
     return { ...api, restAddress: `127.0.0.1:${api.address.port}` };
   };

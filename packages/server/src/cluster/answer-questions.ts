@@ -21,7 +21,7 @@ export interface AskedBroker {
   backups(): ServerBackups | undefined;
   readonly refusedRecords: BrokerRefusedRecords;
   /** Those that it leads. */
-  partitions(): readonly PartitionState[];
+  partitions(isFresh: boolean): Promise<readonly PartitionState[]>;
 }
 
 export function answerQuestions(questions: BrokerQuestions, broker: AskedBroker, runtime: Runtime): void {
@@ -50,7 +50,7 @@ async function answerTo(
         return { kind: 'answer', answer: await copies.piece(question) };
       }
       case 'partitions':
-        return { kind: 'answer', answer: broker.partitions() };
+        return { kind: 'answer', answer: await broker.partitions(question.isFresh === true) };
       case 'backups':
         return { kind: 'answer', answer: await answerOfBackups(broker.backups(), question) };
       case 'backup-step': {

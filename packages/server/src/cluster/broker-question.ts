@@ -34,7 +34,7 @@ export type BrokerQuestion =
     }
   | HistoryQuestion
   /** How the partitions are that the broker leads. */
-  | { readonly kind: 'partitions' }
+  | { readonly kind: 'partitions'; readonly isFresh?: boolean }
   /** For all replicas that the broker has. */
   | { readonly kind: 'exporting'; readonly operation: ExportingOperation }
   /** Its part in listing, retrying or discarding refused records: see `broker-refused-records.ts`. */

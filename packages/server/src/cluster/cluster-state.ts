@@ -4,12 +4,15 @@ import type { PartitionState } from '@grevy/rest';
 import { askBroker } from './ask-broker.js';
 
 /** Without those that nobody leads now. */
-export async function partitionsOfCluster(questions: BrokerQuestions): Promise<readonly PartitionState[]> {
+export async function partitionsOfCluster(
+  questions: BrokerQuestions,
+  isFresh = false,
+): Promise<readonly PartitionState[]> {
   const leaders = new Set((questions.partitions ?? []).flatMap(({ nodeIds }) => nodeIds.slice(0, 1)));
   const states = await Promise.all(
     [...leaders].map(
       (nodeId) =>
-        askBroker(questions, nodeId, { kind: 'partitions' }).catch(() => []) as Promise<
+        askBroker(questions, nodeId, { kind: 'partitions', isFresh }).catch(() => []) as Promise<
           readonly PartitionState[]
         >,
     ),
