@@ -58,7 +58,10 @@ const NO_FIELDS = optionalJsonBody(object({}));
 /** For a command that takes no fields: one that is sent all the same is rejected, because it would have no effect. */
 export const EMPTY_BODY: BodyReader<undefined> = {
   ...NO_BODY,
-  read: async (body, place) => void (await NO_FIELDS.read(body, place)),
+  read: async (body, place) => {
+    await NO_FIELDS.read(body, place);
+    return undefined;
+  },
 };
 
 async function jsonOf(body: RequestBody): Promise<JsonText | undefined> {
