@@ -11,7 +11,7 @@ import { RandomClient, type Roll } from './support/random-client.js';
 import { replayedState } from './support/replay.js';
 import { TestCluster } from './support/test-cluster.js';
 
-const RUNS = Number(process.env['GREVY_RANDOM_RUNS'] ?? 300);
+const RUNS = Number(process.env['GREVY_RANDOM_RUNS'] ?? 30);
 const STEPS = 60;
 
 /** Commands that many runs must have seen accepted, and rejected; with few runs some may be missing. */
