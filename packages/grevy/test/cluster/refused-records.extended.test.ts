@@ -10,7 +10,8 @@ it.skipIf(NATS_SERVER === undefined)(
   'given refused records on a broker that no longer leads, then it is unhealthy until any broker is asked to retry them',
   async () => {
     const receiver = await pickyReceiver();
-    const cluster = await RunningCluster.start({ size: 3, partitionsCount: 1, env: receiver.env });
+    const env = { ...receiver.env, MANAGEMENT_ENDPOINT_PARTITIONS_ENABLED: 'true' };
+    const cluster = await RunningCluster.start({ size: 3, partitionsCount: 1, env });
     onTestFinished(() => cluster.destroy(), 60_000);
     const at = (nodeId: number) => new ManagementCalls(cluster.broker(nodeId).managementAddress);
     const files = async () => ((await at(0).get(REFUSED)).body as { files: { brokerId: number }[] }).files;
