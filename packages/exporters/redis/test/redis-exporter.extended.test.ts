@@ -156,7 +156,9 @@ describe.skipIf(!hasRedis)('Redis', () => {
       proxy.close();
     });
     await exporter.play([exampleRecord('JOB', { position: 1 })]);
-    return { exporter, connection: clients[0]!.unpipe() };
+    const [connection] = clients;
+    if (connection === undefined) throw new Error('Expected the exporter to have connected.');
+    return { exporter, connection: connection.unpipe() };
   }
 
   test.each([

@@ -17,7 +17,7 @@ it.skipIf(NATS_SERVER === undefined)(
     const files = async () => ((await at(0).get(REFUSED)).body as { files: { brokerId: number }[] }).files;
     await createInstances(cluster.broker(0).address, 2);
     await expect.poll(files).toMatchObject([{ records: 2 }]);
-    const former = (await files())[0]!.brokerId;
+    const former = Number((await files())[0]?.brokerId);
     const other = (former + 1) % 3;
 
     await cluster.stopBroker(former);
