@@ -105,7 +105,7 @@ it('is unhealthy and answers searches with 503 while the read model cannot be wr
   database.exec('ALTER TABLE elsewhere RENAME TO processInstances');
   await expect.poll(server.health).toBe(204);
 
-  // No request can make the server unhealthy.
+  // A request with more values than a statement may have parameters does not make the server unhealthy.
   const keys = Array.from({ length: 40_000 }, (_, index) => String(index + 1));
-  expect(await search({ processInstanceKey: { $in: keys } })).toEqual([400, undefined, 204]);
+  expect(await search({ processInstanceKey: { $in: keys } })).toEqual([200, 0, 204]);
 }, 90_000);
