@@ -2,9 +2,8 @@
  * The commands that this partition has sent to other partitions, until they have been processed there (ADR 106). Each
  * receiver has a queue of its own.
  */
-import { estimateRecordSize, makeKey, VALUE_TYPES, type AnyRecord } from '@grevy/protocol';
+import { estimateRecordSize, makeKey, VALUE_TYPES, type AnyRecord, type CommandRequest } from '@grevy/protocol';
 import { object, type Infer } from '@grevy/protocol/schema';
-import type { DueCommand } from '../checks/due-command.js';
 import { entityCodec } from './entity-codec.js';
 import type { Table } from './table/table.js';
 import type { TableSet } from './table/table-set.js';
@@ -78,9 +77,11 @@ export class Outbox {
   }
 }
 
-export function commandOfEntry({ intent, key, content }: OutboxEntry): DueCommand {
+type Command = Pick<CommandRequest, 'valueType' | 'intent' | 'key' | 'value'>;
+
+export function commandOfEntry({ intent, key, content }: OutboxEntry): Command {
   // Type, intent and value were taken from one command.
-  return { valueType: content?.type, intent, key, value: content?.value } as DueCommand;
+  return { valueType: content?.type, intent, key, value: content?.value } as Command;
 }
 
 /** About how large the command is. */
