@@ -7,7 +7,7 @@ import { afterAll, beforeAll, describe, expect, onTestFinished, test } from 'vit
 import type { ClusterSettings } from '../../src/cluster-settings.js';
 import { brokerRole } from '../../src/nats/server-configuration.js';
 import { startConnected } from '../../src/nats/start-connected.js';
-import { openCluster } from '../../src/open-cluster.js';
+import { openCluster, type Cluster } from '../../src/open-cluster.js';
 import { freePort } from '../free-port.js';
 import { appendAt, leadEmptyLog } from '../log-writing.js';
 import { NATS_SERVER } from '../nats-program.js';
@@ -29,9 +29,10 @@ describe.skipIf(NATS_SERVER === undefined)('a running cluster of three', { timeo
 
   beforeAll(async () => {
     cluster = await TestCluster.create(3);
-    const [log] = await Promise.all((await cluster.startAll()).map((broker) => broker.log(1)));
-    await appendAt(await leadEmptyLog(log!), 1);
-    await log!.close();
+    await cluster.startAll();
+    const log = await (cluster.brokers[0] as Cluster).log(1);
+    await appendAt(await leadEmptyLog(log), 1);
+    await log.close();
   }, 120_000);
   afterAll(() => cluster.destroy());
 

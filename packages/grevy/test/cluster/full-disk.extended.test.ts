@@ -51,7 +51,9 @@ describe.skipIf(NATS_SERVER === undefined)('three brokers, and the disk of the l
   test('then another one leads, its copy is missed, and its gateway still serves', async () => {
     await writeFile(fullFile(), '');
 
-    await expect.poll(() => cluster.broker(full).output(), { timeout: 40_000 }).toContain('keeps no copies');
+    await expect
+      .poll(() => cluster.broker(full).output(), { timeout: 40_000 })
+      .toContain('stops replicating');
     await expect.poll(leader).toSatisfy((nodeId) => nodeId !== undefined && nodeId !== full);
     await expect.poll(() => calls.call('CreateProcessInstance', INSTANCE)).toMatchObject({ version: 1 });
     expect(await readiness()).toBe(503);
