@@ -35,11 +35,13 @@ async function givenServerWithSlowApi(stopped?: AbortSignal) {
     stopped,
   });
   await expect.poll(() => goOn).toBeDefined();
-  const { port } = (await management.mock.results[0]?.value).address;
+  const managementServer = await management.mock.results[0]?.value;
+  const gateways = await vi.mocked(startGateways).mock.results[0]?.value;
+  const { port } = managementServer.address;
   return {
     starting,
     goOn: () => goOn?.(),
-    gatewayAddress: `127.0.0.1:${(await vi.mocked(startGateways).mock.results[0]?.value).address.port}`,
+    gatewayAddress: `127.0.0.1:${gateways.address.port}`,
     passedProbes: async () => {
       const responses = await Promise.all(PROBES.map((path) => fetch(`http://127.0.0.1:${port}${path}`)));
       return PROBES.filter((_, index) => responses[index]?.ok);
