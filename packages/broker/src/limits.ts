@@ -24,7 +24,7 @@ export const MAX_WAITING_INTERNAL_COMMANDS = 100_000;
 /** Records after which a checkpoint is due, so that a restart replays at most about this many. */
 export const RECORDS_PER_CHECKPOINT = 1_000_000;
 
-/** Bytes of a log in memory after which a checkpoint lets go of them. */
+/** Bytes of a log in memory after which a checkpoint compacts them. */
 export const MEMORY_BYTES_PER_CHECKPOINT = 64 * 1024 * 1024;
 
 /** Milliseconds after which a checkpoint is due if anything has happened. */

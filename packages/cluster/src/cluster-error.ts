@@ -11,7 +11,7 @@ export type ClusterErrorCode =
   | 'OTHER_STREAM'
   /** A log is gone that this broker has the state of. */
   | 'LOST_LOG'
-  /** A broker does not answer a question. */
+  /** A broker does not answer a request. */
   | 'UNREACHABLE'
   | 'CLOSED';
 

@@ -34,7 +34,7 @@ export interface ExistingNats {
   readonly login: NatsLogin;
   /** PEM file of those whose certificates are trusted; it asks for TLS. */
   readonly caFile?: string | undefined;
-  /** Copies of each stream; the replication factor by default. */
+  /** Replicas of each stream; the replication factor by default. */
   readonly replicas?: number | undefined;
   /** How it is known that its servers write to disk before they confirm: a user of the system account asks them, or the operator says so. */
   readonly syncs: { readonly kind: 'asked'; readonly login: NatsLogin } | { readonly kind: 'promised' };

@@ -1,5 +1,5 @@
 /** What a broker shares with the others of its cluster, and the way to them: over NATS, or in a simulation. */
-import { BrokerQuestions } from './bus/broker-questions.js';
+import { BrokerRequests } from './bus/broker-requests.js';
 import { ClusterBus } from './bus/cluster-bus.js';
 import { ClusterView } from './bus/cluster-view.js';
 import { MemberChannels } from './bus/member-channels.js';
@@ -8,17 +8,17 @@ import type { JoinedCluster } from './joined-cluster.js';
 import type { JoiningBroker } from './joining-broker.js';
 import type { Cluster } from './open-cluster.js';
 import { partitionsOf } from './partition-distribution.js';
-import { openReplica, untilStopped, type ReplicaSurroundings } from './replicas/open-replica.js';
-import { ClockWatch } from './roles/clock-watch.js';
+import { openReplica, untilStopped, type ReplicaDependencies } from './replicas/open-replica.js';
+import { ClockSkewMonitor } from './roles/clock-skew-monitor.js';
 import { FullDisk } from './roles/full-disk.js';
 import { Membership, rebalance } from './roles/membership.js';
 import type { ReplicaThreads } from './threads/replica-threads.js';
 
-export interface ClusteredBrokerOptions extends Pick<ReplicaSurroundings, 'mayJoin' | 'openDisk'> {
+export interface ClusteredBrokerOptions extends Pick<ReplicaDependencies, 'mayJoin' | 'openDisk'> {
   /** Is closed with it. */
-  readonly cluster: ReplicaSurroundings['cluster'] &
+  readonly cluster: ReplicaDependencies['cluster'] &
     Pick<Cluster, 'channel' | 'close'> &
-    Partial<Pick<Cluster, 'hasCaughtUp' | 'keepCopies'>>;
+    Partial<Pick<Cluster, 'hasCaughtUp' | 'keepReplicas'>>;
   readonly settings: Pick<
     ClusterSettings,
     'nodeId' | 'clusterSize' | 'partitionsCount' | 'replicationFactor'
@@ -38,7 +38,7 @@ export function clusteredBroker(options: ClusteredBrokerOptions): JoinedCluster 
   const channels = new MemberChannels({ member, channel, runtime, logger });
   const view = new ClusterView(channel, runtime);
   const bus = new ClusterBus({ view, channels, runtime, nodeId });
-  const questions = new BrokerQuestions({ member, channel, view, runtime, nodeId });
+  const requests = new BrokerRequests({ member, channel, view, runtime, nodeId });
   const shape = { clusterSize, partitionsCount, replicationFactor };
   let membership: Membership | undefined;
   let fullDisk: FullDisk | undefined;
@@ -51,7 +51,7 @@ export function clusteredBroker(options: ClusteredBrokerOptions): JoinedCluster 
     partitionIds: partitionsOf(nodeId, settings),
     hasCaughtUp: () => cluster.hasCaughtUp?.() ?? true,
     bus,
-    questions,
+    requests,
     links: {
       carry: (command, deliver) => {
         if (!bus.post(command)) deliver(command);
@@ -62,12 +62,18 @@ export function clusteredBroker(options: ClusteredBrokerOptions): JoinedCluster 
       bus.joined(own.bus);
       // From now on the others know of it, and may send commands.
       membership = new Membership({ nodeId, member, version, host, port, shape, channel, runtime });
-      const { keepCopies } = cluster;
-      fullDisk = new FullDisk({ membership, hasOthers: replicationFactor > 1, keepCopies, runtime, logger });
-      const clocks = new ClockWatch((message) => logger.warn({}, message));
-      membership.onBeat((beat) => clocks.heard(beat.nodeId, beat.wallMs, runtime.now()));
+      const { keepReplicas } = cluster;
+      fullDisk = new FullDisk({
+        membership,
+        hasOthers: replicationFactor > 1,
+        keepReplicas,
+        runtime,
+        logger,
+      });
+      const clocks = new ClockSkewMonitor((message) => logger.warn({}, message));
+      membership.onHeartbeat((heartbeat) => clocks.heard(heartbeat.nodeId, heartbeat.wallMs, runtime.now()));
     },
-    async othersMayHaveHistory(partitionId) {
+    async othersMayHaveReadModel(partitionId) {
       if (replicationFactor === 1) return false;
       const log = await cluster.log(partitionId);
       try {
@@ -82,7 +88,7 @@ export function clusteredBroker(options: ClusteredBrokerOptions): JoinedCluster 
     rebalance: () => rebalance(channel),
     roomForLogs: (hasRoom) => fullDisk?.roomIs(hasRoom),
     async close() {
-      questions.close();
+      requests.close();
       bus.close();
       channels.close();
       membership?.close();

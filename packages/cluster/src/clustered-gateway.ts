@@ -1,7 +1,7 @@
 /** The way of a gateway without a broker to all partitions: over NATS, or in a simulation. */
 import type { BrokerLogger } from '@grevy/broker';
 import type { Bus, CommandTarget, Runtime } from '@grevy/protocol';
-import { BrokerQuestions } from './bus/broker-questions.js';
+import { BrokerRequests } from './bus/broker-requests.js';
 import { ClusterBus } from './bus/cluster-bus.js';
 import { ClusterView } from './bus/cluster-view.js';
 import { MemberChannels } from './bus/member-channels.js';
@@ -10,7 +10,7 @@ import { rebalance } from './roles/membership.js';
 
 export interface ClusteredGateway {
   readonly bus: Bus & CommandTarget;
-  readonly questions: BrokerQuestions;
+  readonly requests: BrokerRequests;
   /** Has all leaders give way that are not the preferred ones. */
   rebalance(): void;
   close(): void;
@@ -29,13 +29,13 @@ export function clusteredGateway(options: ClusteredGatewayOptions): ClusteredGat
   const channels = new MemberChannels(options);
   const view = new ClusterView(channel, runtime);
   const bus = new ClusterBus({ view, channels, runtime });
-  const questions = new BrokerQuestions({ member, channel, view, runtime });
+  const requests = new BrokerRequests({ member, channel, view, runtime });
   return {
     bus,
-    questions,
+    requests,
     rebalance: () => rebalance(channel),
     close() {
-      questions.close();
+      requests.close();
       bus.close();
       channels.close();
       view.close();

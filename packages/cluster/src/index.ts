@@ -3,7 +3,7 @@ export { openCluster, type Cluster, type ClusterContext } from './open-cluster.j
 export { clusteredBroker, type ClusteredBrokerOptions } from './clustered-broker.js';
 export { clusteredGateway, type ClusteredGateway } from './clustered-gateway.js';
 export { joinCluster } from './join-cluster.js';
-export { BrokerQuestions, type PartitionHolders } from './bus/broker-questions.js';
+export { BrokerRequests, type PartitionHolders } from './bus/broker-requests.js';
 export type { JoinedCluster } from './joined-cluster.js';
 export type { JoiningBroker } from './joining-broker.js';
 export type { ClusterSettings, ExistingNats, MemberSettings, NatsLogin } from './cluster-settings.js';
@@ -13,14 +13,14 @@ export type { ChannelAnswer, ClusterChannel, ReceivedMessage } from './cluster-c
 export { acceptEndOfLog } from './replicas/accept-loss.js';
 export { serveReplicas } from './threads/serve-replicas.js';
 export type { ReplicaProgram, ReplicaThreadData } from './threads/replica-messages.js';
-export type { FillHistory, KnownPast } from './replicas/missed-history.js';
+export type { FillReadModel, KnownPast } from './replicas/read-model-gap.js';
 export type { CheckpointCopy, ReplicaDisk } from './replicas/replica-disk.js';
 export type { LogSize } from './jetstream/log-size.js';
-export type { Notes } from './snapshots/notes.js';
+export type { PartitionMetadata } from './snapshots/partition-metadata.js';
 export type { SnapshotStore, StoredSnapshot } from './snapshots/snapshot-store.js';
-export { partitionsOf, replicasOf, type ClusterShape } from './partition-distribution.js';
+export { partitionsOf, replicasOf, type ClusterConfiguration } from './partition-distribution.js';
 export { Membership, rebalance, type MembershipOptions } from './roles/membership.js';
-export type { NodeBeat, PartitionBeat, ReplicaRole } from './roles/node-beat.js';
+export type { NodeHeartbeat, PartitionHeartbeat, ReplicaRole } from './roles/node-heartbeat.js';
 export {
   ReplicatedPartition,
   type FollowingState,

@@ -5,7 +5,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import type { BrokerLogger } from '@grevy/broker';
 import type { Bus, CommandTarget, Runtime } from '@grevy/protocol';
-import type { BrokerQuestions } from './bus/broker-questions.js';
+import type { BrokerRequests } from './bus/broker-requests.js';
 import { checkMemberSettings, loopbackWarningOf } from './check-settings.js';
 import { channelPrefix, natsChannel } from './cluster-channel.js';
 import { clusteredGateway } from './clustered-gateway.js';
@@ -20,7 +20,7 @@ export { ClusterError } from './cluster-error.js';
 export interface GatewayMembership {
   /** The way to all partitions. */
   readonly bus: Bus & CommandTarget;
-  readonly questions: BrokerQuestions;
+  readonly requests: BrokerRequests;
   /** Has all leaders give way that are not the preferred ones. */
   readonly rebalance: () => void;
   close(): Promise<void>;
@@ -49,7 +49,7 @@ export async function joinAsGateway(
   const gateway = clusteredGateway({ member, channel, runtime, logger });
   return {
     bus: gateway.bus,
-    questions: gateway.questions,
+    requests: gateway.requests,
     rebalance: () => gateway.rebalance(),
     async close() {
       gateway.close();

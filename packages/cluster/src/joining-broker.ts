@@ -1,7 +1,7 @@
 /** What a broker says of itself when it comes to others. */
 import type { BrokerLogger } from '@grevy/broker';
 import type { Runtime } from '@grevy/protocol';
-import type { FillHistory } from './replicas/missed-history.js';
+import type { FillReadModel } from './replicas/read-model-gap.js';
 import type { ReplicaProgram } from './threads/replica-messages.js';
 
 export interface JoiningBroker {
@@ -12,7 +12,7 @@ export interface JoiningBroker {
   /** Silence of a leader after which another broker tries to lead. */
   readonly electionTimeoutMs: number;
   /** For replicas on the broker's thread; undefined when it keeps no history. */
-  readonly fillHistory?: FillHistory | undefined;
+  readonly fillReadModel?: FillReadModel | undefined;
   /** For replicas on other threads; without it there are none. */
   readonly replicaProgram?: ReplicaProgram;
   readonly logger: BrokerLogger;

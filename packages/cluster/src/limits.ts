@@ -19,7 +19,7 @@ export const MAX_READ_ENTRIES = 256;
 /** A `nats-server` that ended is started again after these pauses, then after the last one. */
 export const RESTART_PAUSES_MS = [100, 1000, 5000] as const;
 
-/** A `nats-server` hands its streams over before it ends; then it is killed. */
+/** A `nats-server` transfers the leadership of its streams before it ends; then it is killed. */
 export const STOP_TIMEOUT_MS = 15_000;
 
 /** After a start, a broker asks its `nats-server` so often whether it has caught up. */
@@ -52,11 +52,11 @@ export const SNAPSHOT_READ_PAUSE_MS = 1000;
 /** Pause after each chunk of a snapshot that is written: 25 MB/s, so that appends do not wait for it. */
 export const SNAPSHOT_CHUNK_PAUSE_MS = 20;
 
-/** A snapshot is written, and the log let go, when it has grown by so much; `logSegmentSize` changes it. */
-export const RELEASED_LOG_BYTES = 64 * 1024 * 1024;
+/** A snapshot is written, and the log compacted, when it has grown by so much; `logSegmentSize` changes it. */
+export const COMPACTION_LOG_BYTES = 64 * 1024 * 1024;
 
-/** The leader looks so often whether the log can be let go; `snapshotPeriod` changes it. */
-export const RELEASE_PERIOD_MS = 60_000;
+/** The leader looks so often whether the log can be compacted; `snapshotPeriod` changes it. */
+export const COMPACTION_PERIOD_MS = 60_000;
 
 /** The log keeps what a replica still has to read until that has been silent for so long. Then a snapshot has to do. */
 export const ABSENT_REPLICA_MS = 3_600_000;
@@ -71,7 +71,7 @@ export const SNAPSHOT_RETRY_MS = 1000;
 export const BATCH_MARGIN_BYTES = 1024;
 
 /** Brokers tell each other how they are so often, and at each change. */
-export const BEAT_MS = 250;
+export const HEARTBEAT_MS = 250;
 
 /** A follower looks so often whether the leader's process is still there. */
 export const PROBE_MS = 75;
@@ -97,10 +97,10 @@ export const LEAD_TIMEOUT_MS = 500;
 export const UNAVAILABLE_PAUSE_MS = 100;
 
 /** Who gives up a partition waits so long for the log to confirm what it has written. */
-export const RESIGN_TIMEOUT_MS = 3000;
+export const STEP_DOWN_TIMEOUT_MS = 3000;
 
 /** A replica that stops waits so long for the log, which may have no majority. Then it ends without it. */
-export const STOP_PATIENCE_MS = 5000;
+export const REPLICA_STOP_TIMEOUT_MS = 5000;
 
 /** A broker that says nothing for so long is taken out of the topology. */
 export const GONE_AFTER_MS = 3000;
@@ -118,8 +118,8 @@ export const LAST_ANSWERS_MS = 500;
 /** Answers of brokers travel in pieces of this size. */
 export const ANSWER_PIECE_BYTES = 1024 * 1024;
 
-/** How long a broker that is there may think about a question. */
-export const QUESTION_TIMEOUT_MS = 60_000;
+/** How long a broker that is there may take to answer a request. */
+export const BROKER_REQUEST_TIMEOUT_MS = 60_000;
 
 /** Clocks of brokers that differ by more are worth a warning. */
 export const MAX_CLOCK_DIFFERENCE_MS = 1000;
@@ -131,24 +131,24 @@ export const STALL_MS = 1000;
 export const STREAM_FOLLOWS_AFTER_MS = 5000;
 export const STREAM_FOLLOWS_PERIOD_MS = 60_000;
 
-/** A leader looks so often at the copies of its log, and tells of one that has not come closer for so long. */
-export const COPIES_PERIOD_MS = 10_000;
-export const COPY_BEHIND_MS = 60_000;
+/** A leader looks so often at the replicas of its log, and tells of one that has not come closer for so long. */
+export const REPLICA_CHECK_PERIOD_MS = 10_000;
+export const REPLICA_BEHIND_MS = 60_000;
 
 /** A replica notes so often which batch of the log it has seen last. */
-export const SEEN_BATCH_PERIOD_MS = 5000;
+export const HIGH_WATER_MARK_PERIOD_MS = 5000;
 
-/** The replicas of a thread that says nothing for so long are left out of the beats: it hangs. */
+/** The replicas of a thread that says nothing for so long are left out of the heartbeats: it hangs. */
 export const SILENT_THREAD_MS = 1000;
 
 /** A broker that wants to join listens so long after its first contact, so that it hears a broker with the same node id. */
-export const ADMISSION_LISTEN_MS = 2 * BEAT_MS;
+export const ADMISSION_LISTEN_MS = 2 * HEARTBEAT_MS;
 
 /** So long it waits for a replica to say what the cluster was created with, before it goes by what the brokers say. */
 export const ADMISSION_TIMEOUT_MS = 5000;
 
 /** The note of what a cluster was created with is read with this limit. */
-export const FOUNDING_NOTE_BYTES = 4096;
+export const BOOTSTRAP_RECORD_BYTES = 4096;
 
 /** A broker checks so often for voters that do not belong; an election has had its time after so many checks. */
 export const VOTER_CHECK_PERIOD_MS = 3000;

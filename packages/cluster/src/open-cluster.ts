@@ -4,23 +4,23 @@ import type { Runtime } from '@grevy/protocol';
 import { checkSettings } from './check-settings.js';
 import { channelPrefix, natsChannel, type ClusterChannel } from './cluster-channel.js';
 import type { ClusterSettings } from './cluster-settings.js';
-import { foundingNoteOf, refuseOtherSettings } from './founding-settings.js';
-import { ensureStream, streamName, type StreamShape } from './jetstream/ensure-stream.js';
+import { bootstrapRecordOf, refuseOtherSettings } from './bootstrap-configuration.js';
+import { ensureStream, streamName, type StreamDefinition } from './jetstream/ensure-stream.js';
 import { JetStreamEntries } from './jetstream/jetstream-entries.js';
 import type { WaitingOptions } from './jetstream/until-answered.js';
 import { logSize, type LogSize } from './jetstream/log-size.js';
 import { refuseLostLog } from './jetstream/lost-log.js';
-import { missingCopies, type MissingCopy } from './jetstream/missing-copies.js';
+import { missingReplicas, type MissingReplica } from './jetstream/missing-replicas.js';
 import { BATCH_MARGIN_BYTES } from './limits.js';
 import { throttledLog } from './nats/connection-log.js';
 import { natsOfBroker, type NatsOfBroker } from './nats/nats-of-broker.js';
 import { JetStreamSnapshots } from './snapshots/jetstream-snapshots.js';
-import { JetStreamNotes, type Notes } from './snapshots/notes.js';
+import { JetStreamPartitionMetadata, type PartitionMetadata } from './snapshots/partition-metadata.js';
 import type { SnapshotStore } from './snapshots/snapshot-store.js';
 
 export interface Cluster {
   /**
-   * Resolves when the `nats-server` of this broker takes part in JetStream. Logs, notes and snapshots wait for it by themselves.
+   * Resolves when the `nats-server` of this broker takes part in JetStream. Logs, metadata and snapshots wait for it by themselves.
    * @throws {ClusterError} SETTINGS when the broker does not belong to the cluster, SERVER_FAILED, CLOSED
    */
   readonly admitted: Promise<void>;
@@ -38,18 +38,18 @@ export interface Cluster {
    * @throws {ClusterError} SETTINGS, OTHER_STREAM, LOST_LOG, CLOSED
    */
   log(partitionId: number, statePosition?: number | 'existing'): Promise<PartitionLog>;
-  /** Has the stream of such a log led on this machine, if it has a copy that is up to date. @throws when that fails */
+  /** Has the stream of such a log led on this machine, if it has a replica that is up to date. @throws when that fails */
   leadStreamHere(partitionId: number): Promise<void>;
-  /** The copies of such a log that are away or behind. @throws when it has no leader at the moment */
-  missingCopies(partitionId: number): Promise<readonly MissingCopy[]>;
-  /** Has this machine keep its copies of the logs, or leave them as they are; undefined where they are elsewhere. */
-  readonly keepCopies: NatsOfBroker['keepCopies'];
+  /** The replicas of such a log that are away or behind. @throws when it has no leader at the moment */
+  missingReplicas(partitionId: number): Promise<readonly MissingReplica[]>;
+  /** Has this machine keep its replicas of the logs, or leave them as they are; undefined where they are elsewhere. */
+  readonly keepReplicas: NatsOfBroker['keepReplicas'];
   /** The snapshots of such a partition; waits and throws as `log`. */
   snapshots(partitionId: number): Promise<SnapshotStore>;
   /** How much the log of such a partition holds. */
   logSize(partitionId: number): Promise<LogSize>;
   /** What its replicas tell those that come after them; waits and throws as `log`. */
-  notes(partitionId: number): Promise<Notes>;
+  metadata(partitionId: number): Promise<PartitionMetadata>;
   readonly channel: ClusterChannel;
   /** How other threads reach the `nats-server` beside the broker; undefined where it has none. */
   readonly server: NatsOfBroker['server'];
@@ -83,11 +83,11 @@ export async function openCluster(settings: ClusterSettings, context: ClusterCon
 /** The cluster over one connection; each thread of replicas has its own. @throws as `connect` */
 export async function clusterOn(
   settings: ClusterSettings,
-  { runtime, onWaiting = () => undefined, stopped, ...patience }: ClusterContext,
+  { runtime, onWaiting = () => undefined, stopped, ...timeouts }: ClusterContext,
   connect: (waiting: WaitingOptions) => Promise<NatsOfBroker>,
 ): Promise<Cluster> {
   const { existingNats, clusterSize, replicationFactor } = settings;
-  // Whether copies of the logs are on the machines of their brokers.
+  // Whether replicas of the logs are on the machines of their brokers.
   const isBesideBrokers = existingNats === undefined && clusterSize > 1;
   const closed = new AbortController();
   const unwanted = stopped === undefined ? closed.signal : AbortSignal.any([closed.signal, stopped]);
@@ -98,7 +98,7 @@ export async function clusterOn(
   const entriesOf = new Map<number, JetStreamEntries>();
 
   const waiting = { connection, runtime, onWaiting, closed: unwanted };
-  const shapeOf = (partitionId: number, kind: 'log' | 'snapshot'): StreamShape => {
+  const definitionOf = (partitionId: number, kind: 'log' | 'snapshot'): StreamDefinition => {
     const subject = `${prefix}${kind}.${partitionId}`;
     return {
       name: streamName(settings.clusterName, kind, partitionId),
@@ -110,22 +110,22 @@ export async function clusterOn(
         : { subjects: [`${subject}.>`] }),
     };
   };
-  const foundings = new Map<number, Promise<void>>();
-  const noteOf = (partitionId: number) => foundingNoteOf(settings.clusterName, partitionId);
+  const bootstraps = new Map<number, Promise<void>>();
+  const bootstrapRecord = (partitionId: number) => bootstrapRecordOf(settings.clusterName, partitionId);
   const refuseOther = (partitionId: number): Promise<void> => {
-    const create = () => ensureStream(shapeOf(partitionId, 'snapshot'), waiting);
-    const founding =
-      foundings.get(partitionId) ??
-      refuseOtherSettings(settings, { ...waiting, ...noteOf(partitionId), ensureStream: create });
-    foundings.set(partitionId, founding);
-    return founding;
+    const create = () => ensureStream(definitionOf(partitionId, 'snapshot'), waiting);
+    const bootstrap =
+      bootstraps.get(partitionId) ??
+      refuseOtherSettings(settings, { ...waiting, ...bootstrapRecord(partitionId), ensureStream: create });
+    bootstraps.set(partitionId, bootstrap);
+    return bootstrap;
   };
-  const streamOf = async (partitionId: number, kind: 'log' | 'snapshot'): Promise<StreamShape> => {
+  const streamOf = async (partitionId: number, kind: 'log' | 'snapshot'): Promise<StreamDefinition> => {
     await admitted;
     await refuseOther(partitionId);
-    const shape = shapeOf(partitionId, kind);
-    await ensureStream(shape, waiting);
-    return shape;
+    const definition = definitionOf(partitionId, kind);
+    await ensureStream(definition, waiting);
+    return definition;
   };
 
   const onLimit = throttledLog(waiting);
@@ -145,15 +145,17 @@ export async function clusterOn(
         ensureStream: undefined,
       };
       const partitionIds = Array.from({ length: settings.partitionsCount }, (_, index) => index + 1);
-      const answers = partitionIds.map((id) => refuseOtherSettings(settings, { ...options, ...noteOf(id) }));
+      const answers = partitionIds.map((id) =>
+        refuseOtherSettings(settings, { ...options, ...bootstrapRecord(id) }),
+      );
       await Promise.race(answers).finally(() => isKnown.abort());
       catchUp.begin();
     },
     async log(partitionId, statePosition = 0) {
       await admitted;
       if (statePosition !== 0) {
-        const { name: stream } = shapeOf(partitionId, 'log');
-        await refuseLostLog({ ...waiting, ...patience, partitionId, statePosition, stream });
+        const { name: stream } = definitionOf(partitionId, 'log');
+        await refuseLostLog({ ...waiting, ...timeouts, partitionId, statePosition, stream });
       }
       const { name: stream } = await streamOf(partitionId, 'log');
       catchUp.begin();
@@ -166,7 +168,7 @@ export async function clusterOn(
       });
       entriesOf.set(partitionId, entries);
       return new StreamLog({
-        ...patience,
+        ...timeouts,
         partitionId,
         runtime,
         maxPayloadBytes: nats.maxPayloadBytes - BATCH_MARGIN_BYTES,
@@ -180,12 +182,12 @@ export async function clusterOn(
       const { name } = await streamOf(partitionId, 'snapshot');
       return new JetStreamSnapshots(connection, name, `${prefix}snapshot.${partitionId}`, runtime);
     },
-    logSize: (partitionId) => logSize(connection, shapeOf(partitionId, 'log').name),
-    missingCopies: (partitionId) => missingCopies(connection, shapeOf(partitionId, 'log').name),
-    keepCopies: nats.keepCopies,
-    async notes(partitionId) {
+    logSize: (partitionId) => logSize(connection, definitionOf(partitionId, 'log').name),
+    missingReplicas: (partitionId) => missingReplicas(connection, definitionOf(partitionId, 'log').name),
+    keepReplicas: nats.keepReplicas,
+    async metadata(partitionId) {
       const { name } = await streamOf(partitionId, 'snapshot');
-      return new JetStreamNotes(connection, name, `${prefix}snapshot.${partitionId}.note`);
+      return new JetStreamPartitionMetadata(connection, name, `${prefix}snapshot.${partitionId}.note`);
     },
     async close() {
       closed.abort();

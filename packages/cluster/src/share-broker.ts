@@ -1,7 +1,7 @@
 /** A broker without other brokers serves gateways that run elsewhere. Its partitions and their logs are its own. */
 import { randomBytes } from 'node:crypto';
 import type { ClusteredBroker } from '@grevy/broker';
-import { BrokerQuestions } from './bus/broker-questions.js';
+import { BrokerRequests } from './bus/broker-requests.js';
 import { ClusterView } from './bus/cluster-view.js';
 import { MemberChannels } from './bus/member-channels.js';
 import { checkSettings } from './check-settings.js';
@@ -13,7 +13,7 @@ import { brokerRole } from './nats/server-configuration.js';
 import { startConnected } from './nats/start-connected.js';
 import { partitionsOf } from './partition-distribution.js';
 import { Membership } from './roles/membership.js';
-import type { PartitionBeat } from './roles/node-beat.js';
+import type { PartitionHeartbeat } from './roles/node-heartbeat.js';
 
 /** @throws {ClusterError} SETTINGS, NO_SERVER, SERVER_FAILED */
 export async function shareBroker(
@@ -33,14 +33,14 @@ export async function shareBroker(
   const channel = natsChannel(connection, channelPrefix(settings.clusterName));
   const channels = new MemberChannels({ member, channel, runtime, logger });
   const view = new ClusterView(channel, runtime);
-  const questions = new BrokerQuestions({ member, channel, view, runtime, nodeId });
+  const requests = new BrokerRequests({ member, channel, view, runtime, nodeId });
   const shape = { clusterSize, partitionsCount, replicationFactor };
   let membership: Membership | undefined;
   let broker: ClusteredBroker | undefined;
 
   return {
     partitionIds,
-    questions,
+    requests,
     get bus() {
       if (broker === undefined) throw new Error('The bus is there when the broker has joined.');
       return broker.bus;
@@ -50,10 +50,11 @@ export async function shareBroker(
       broker = own;
       channels.accept(own.serve);
       membership = new Membership({ nodeId, member, version, host, port, shape, channel, runtime });
-      for (const partitionId of partitionIds) membership.add(partitionId, () => beatOf(own, partitionId));
+      for (const partitionId of partitionIds)
+        membership.add(partitionId, () => heartbeatOf(own, partitionId));
     },
     async close() {
-      questions.close();
+      requests.close();
       channels.close();
       membership?.close();
       view.close();
@@ -62,7 +63,7 @@ export async function shareBroker(
   };
 }
 
-function beatOf(broker: ClusteredBroker, partitionId: number): PartitionBeat {
+function heartbeatOf(broker: ClusteredBroker, partitionId: number): PartitionHeartbeat {
   const health = broker.partitions().find((each) => each.partitionId === partitionId)?.status.health;
   const isLed = health === 'HEALTHY' || health === 'UNHEALTHY';
   return {

@@ -2,7 +2,7 @@
 import type { Runtime } from '@grevy/protocol';
 import type { ClusterChannel } from './cluster-channel.js';
 import type { ClusterSettings } from './cluster-settings.js';
-import { BEAT_MS, GONE_AFTER_MS } from './limits.js';
+import { HEARTBEAT_MS, GONE_AFTER_MS } from './limits.js';
 
 /** @param state names how far they shall be: letters and digits */
 export async function untilAllAre(
@@ -15,7 +15,7 @@ export async function untilAllAre(
   const unsubscribe = channel.subscribe(`wait.${state}.>`, ({ subject }) => {
     there.add(subject.split('.').at(-1) ?? '');
   });
-  const pause = () => new Promise<void>((resolve) => runtime.after(BEAT_MS, resolve));
+  const pause = () => new Promise<void>((resolve) => runtime.after(HEARTBEAT_MS, resolve));
   let allSinceMs: number | undefined;
   // The others have to hear of this one as well.
   while (allSinceMs === undefined || runtime.monotonicMs() - allSinceMs < GONE_AFTER_MS) {

@@ -125,7 +125,7 @@ describe('a replica that was away for too long', () => {
     await passing;
   });
 
-  test('given a log that was let go beyond the checkpoint since the replica looked, then it is not taken for lost', async () => {
+  test('given a log that was compacted beyond the checkpoint since the replica looked, then it is not taken for lost', async () => {
     await checkpointAt(50, 'state');
 
     await expect(open(snapshotOf('leader')).refuseLostLog()).resolves.toBeUndefined();

@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { connect, type NatsConnection } from '@nats-io/transport-node';
 import { isObject, requestJetStream } from '../src/jetstream/jetstream-api.js';
 import { logSize, type LogSize } from '../src/jetstream/log-size.js';
-import { missingCopies, type MissingCopy } from '../src/jetstream/missing-copies.js';
+import { missingReplicas, type MissingReplica } from '../src/jetstream/missing-replicas.js';
 
 interface Configuration {
   readonly listen: string;
@@ -16,8 +16,8 @@ export function logExtent(directory: string, stream: string): Promise<LogSize> {
   return askServer(directory, (connection) => logSize(connection, stream));
 }
 
-export function copiesMissed(directory: string, stream: string): Promise<readonly MissingCopy[]> {
-  return askServer(directory, (connection) => missingCopies(connection, stream));
+export function readMissingReplicas(directory: string, stream: string): Promise<readonly MissingReplica[]> {
+  return askServer(directory, (connection) => missingReplicas(connection, stream));
 }
 
 /** The name of the server that leads the stream. */

@@ -11,7 +11,7 @@ import type { Cluster } from '../src/open-cluster.js';
 import { acceptEndOfLog } from '../src/replicas/accept-loss.js';
 import { CheckpointFiles } from '../src/replicas/checkpoint-files.js';
 import { ReplicaState } from '../src/replicas/replica-state.js';
-import { readSeenBatch, SeenBatchFile } from '../src/replicas/seen-batch.js';
+import { readHighWaterMark, HighWaterMarkFile } from '../src/replicas/high-water-mark.js';
 import { sharedPositions } from '../src/replicas/shared-positions.js';
 import { NATS_SERVER } from './nats-program.js';
 import { TestCluster } from './test-cluster.js';
@@ -57,12 +57,12 @@ describe.skipIf(NATS_SERVER === undefined)('a log that has lost records', () => 
     const logger = { debug: ignore, info: ignore, warn: ignore, error: ignore };
     const snapshots = await cluster.snapshots(1);
     const state = new ReplicaState({ disk, log, snapshots, logger, runtime: SYSTEM_RUNTIME });
-    await state.refuseLostLog(await readSeenBatch(directory)).finally(() => disk.close());
+    await state.refuseLostLog(await readHighWaterMark(directory)).finally(() => disk.close());
   }
 
   test('given other records in the place of those that a replica has seen, then it does not start', async () => {
     const before = await logWith('one', 'two');
-    const seen = new SeenBatchFile(directory, SYSTEM_RUNTIME);
+    const seen = new HighWaterMarkFile(directory, SYSTEM_RUNTIME);
     seen.leads(before.writer);
     await seen.close();
 
@@ -76,7 +76,7 @@ describe.skipIf(NATS_SERVER === undefined)('a log that has lost records', () => 
 
   test('when the loss is accepted, then exporters that were further go on at the end of the log', async () => {
     const { cluster } = await logWith('one', 'two');
-    const positions = sharedPositions(await cluster.notes(1), 1);
+    const positions = sharedPositions(await cluster.metadata(1), 1);
     const behind = { position: 1, metadata: undefined };
     const metadata = Buffer.from('kept');
     await positions.save(

@@ -8,7 +8,7 @@ import { afterEach, beforeEach, expect, test } from 'vitest';
 import { RECORDING_EXPORTER, timerRecord } from '../../broker/test/exporting/exporting-partition.js';
 import { ReplicaExporting, type ReplicaExportingOptions } from '../src/replicas/replica-exporting.js';
 
-const PATIENCE = { timeout: 20_000 };
+const POLLING = { timeout: 20_000 };
 
 let directory: string;
 let log: VolatileLog;
@@ -73,19 +73,19 @@ test('given positions that cannot be read when a replica begins to lead, then it
   expect(exporting.status().phase).toBe('CLOSED');
   isReachable = true;
 
-  await expect.poll(() => exporting.status().phase, PATIENCE).toBe('EXPORTING');
+  await expect.poll(() => exporting.status().phase, POLLING).toBe('EXPORTING');
   expect(await notes()).toContain('open');
 });
 
 test('given a log that has let go of more than an exporter may lag, then one that is new on this machine is not given up', async () => {
   await writeRecords(100);
-  await log.releaseBefore(96);
+  await log.compactBefore(96);
   const lag = { maxRecords: 10, then: 'give-up-exporter' } as const;
 
   await open({ exporters: [{ ...recording(), lag, runsOnEachReplica: true }] });
   exporting.notifyCommitted(100);
 
-  await expect.poll(() => exporting.ownPosition, PATIENCE).toBe(100);
+  await expect.poll(() => exporting.ownPosition, POLLING).toBe(100);
   expect(errors).toEqual([]);
 });
 
@@ -95,7 +95,7 @@ test('given a record that its target refuses, then it is kept in the directory o
 
   exporting.leads(true);
 
-  await expect.poll(notes, PATIENCE).toContain('3\n');
+  await expect.poll(notes, POLLING).toContain('3\n');
   const refused = await readFile(join(directory, 'refused-records', 'recording.jsonl'), 'utf8');
   expect(JSON.parse(refused)).toMatchObject({ reason: 'not this one', record: { position: 2 } });
 });

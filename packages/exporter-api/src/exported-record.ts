@@ -43,7 +43,7 @@ export class ExportedRecord {
     this.recordType = recordType;
   }
 
-  /** Lets go of the batch, of which the record otherwise keeps all in memory. */
+  /** Releases the batch, of which the record otherwise keeps all in memory. */
   detach(): void {
     if (this.#batch === undefined) return;
     this.#record = this.record;

@@ -49,7 +49,7 @@ test('a record of the log shows what one that was made for a test shows', () => 
   expect(ofLog().map((exported) => exported.toJson())).toEqual(RECORDS.map(recordToJson));
 });
 
-test('given a record that has let go of its batch, then it shows the same', () => {
+test('given a record that has released its batch, then it shows the same', () => {
   const [detached, other] = ofLog();
   detached?.toJsonBytes();
   detached?.detach();

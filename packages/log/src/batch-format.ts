@@ -23,7 +23,7 @@
  *     earlier use of the same disk space left behind, or another leader wrote, does not fit.
  *  3. `batchNumber - unsyncedBatches` is the oldest batch of the same write; all before it were durable.
  *     Recovery tells a torn tail from damage by it (log-recovery.ts).
- *  4. A batch without records is a mark: the first batch of a leader's epoch and the last one of a clean stop. It
+ *  4. A batch without records is an initial or a closing entry: the first batch of a leader's epoch and the last one of a clean stop. It
  *     proves that all before it was durable.
  */
 import crypto, { createHash } from 'node:crypto';

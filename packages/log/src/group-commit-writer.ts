@@ -62,11 +62,11 @@ export class GroupCommitWriter implements LogWriter {
   }
 
   /** Appends a batch without records, which proves that everything before it was durable. */
-  mark(): Promise<AppendOutcome> {
+  appendEmptyBatch(): Promise<AppendOutcome> {
     return this.#enqueue(0, NO_BYTES);
   }
 
-  /** Ends what it has appended with a mark. */
+  /** Ends what it has appended with a closing entry. */
   close(): Promise<void> {
     this.#closing ??= this.#close();
     return this.#closing;
@@ -91,7 +91,7 @@ export class GroupCommitWriter implements LogWriter {
 
   async #close(): Promise<void> {
     // A log that has failed is left as it is: its error has been reported by the appends.
-    if (this.#failure === undefined && !this.#isFenced) await this.mark().catch(() => undefined);
+    if (this.#failure === undefined && !this.#isFenced) await this.appendEmptyBatch().catch(() => undefined);
     await this.#draining;
   }
 

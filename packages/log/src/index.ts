@@ -3,7 +3,7 @@ export type {
   AppendOutcome,
   AppendRequest,
   FollowedBatch,
-  HandOver,
+  LeadershipTransfer,
   LeaderInfo,
   Leadership,
   LogBatch,

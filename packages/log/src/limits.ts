@@ -56,7 +56,7 @@ export const MAX_RETRY_MS = 250;
 /** Entries that the leader of a stream does not have for so long are lost; a new one may still be applying them. */
 export const LOST_AFTER_MS = 30_000;
 
-/** A follower that hears nothing asks for news so often: what tells it of new entries may get lost. */
+/** A follower that hears nothing polls for new entries so often: what tells it of new entries may get lost. */
 export const IDLE_READ_MS = 1000;
 
 /** An entry that was announced, and that the replica asked does not have yet, is asked for again after so long. */

@@ -1,7 +1,7 @@
 /**
  * Who writes a log that one process has to itself.
  *
- * Invariant: the end that a new leader names is compared while nothing is being written, and its mark is the next write.
+ * Invariant: the end that a new leader names is compared while nothing is being written, and its initial entry is the next write.
  */
 import { GroupCommitWriter, type GroupCommitOptions, type PendingAppend } from './group-commit-writer.js';
 import { ioError, LogError } from './log-error.js';
@@ -53,7 +53,7 @@ export class LocalLeadership {
       commit: (group, epoch) => this.#commit(group, epoch),
     });
     this.#writer = writer;
-    await writer.mark();
+    await writer.appendEmptyBatch();
     return { kind: 'leading', writer, at: this.#options.end() };
   }
 

@@ -74,7 +74,7 @@ export class LocalLog implements LogStore {
   }
 
   trimBefore(position: number): Promise<void> {
-    return this.#log.releaseBefore(position);
+    return this.#log.compactBefore(position);
   }
 
   close(): Promise<void> {

@@ -32,7 +32,7 @@ export interface LogStore {
    */
   read(fromPosition: number): AsyncIterable<LogBatch>;
 
-  /** Lets go of what lies wholly below `position`. More may be kept than asked. */
+  /** Compacts what lies wholly below `position`. More may be kept than asked. */
   trimBefore(position: number): Promise<void>;
 
   /** Waits for the appends in flight, then releases everything. Later calls fail with CLOSED. */

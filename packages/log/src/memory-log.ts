@@ -46,7 +46,7 @@ export class MemoryLog implements LogStore {
   }
 
   trimBefore(position: number): Promise<void> {
-    return this.#log.releaseBefore(position);
+    return this.#log.compactBefore(position);
   }
 
   async close(): Promise<void> {

@@ -5,7 +5,7 @@
  * Invariants:
  *  1. Positions of records begin at 1 and have no gaps. The batches that count form one chain: number, position and hash
  *     of each prove that it follows the one before.
- *  2. Epochs rise. Each begins with a mark, a batch without records, and only one leader writes in it.
+ *  2. Epochs rise. Each begins with an initial entry, a batch without records, and only one leader writes in it.
  *  3. What resolved as durable survives, in the order in which it was appended. What resolved as fenced is not on the log
  *     and never will be. There is no third outcome: whether an append of unknown outcome is on the log is settled here.
  *  4. What is read is what was appended; damage is an error, never a gap.
@@ -56,13 +56,13 @@ export interface LeaderInfo {
 }
 
 /** The last entry of an epoch whose writer has nothing on its way, and sends nothing any more. */
-export type HandOver = Pick<LogCursor, 'epoch' | 'entry'>;
+export type LeadershipTransfer = Pick<LogCursor, 'epoch' | 'entry'>;
 
 export type Leadership =
   | {
       readonly kind: 'leading';
       readonly writer: LogWriter;
-      /** Behind the mark, which the writer has written. */
+      /** Behind the initial entry, which the writer has written. */
       readonly at: LogCursor;
     }
   /** Somebody has written since: follow up to `lastEntry` at least, then try again. */
@@ -87,14 +87,19 @@ export interface PartitionLog {
    */
   find(position: number | 'start'): Promise<LogCursor>;
   /**
-   * Tries once to lead behind `at`; the leader before is fenced. It settles within about `timeoutMs`, unless the mark is
+   * Tries once to lead behind `at`; the leader before is fenced. It settles within about `timeoutMs`, unless the initial entry is
    * on the log by then.
-   * @param handedOver what a writer before has said when it was closed; it spares fencing that one
+   * @param transfer what a writer before has said when it was closed; it spares fencing that one
    * @throws {LogError} CORRUPT, LOST, CLOSED, DISK_FULL, IO_FAILED
    */
-  lead(at: LogCursor, leader: LeaderInfo, timeoutMs: number, handedOver?: HandOver): Promise<Leadership>;
-  /** Lets go of what lies wholly below the position. More may be kept than asked. */
-  releaseBefore(position: number): Promise<void>;
+  lead(
+    at: LogCursor,
+    leader: LeaderInfo,
+    timeoutMs: number,
+    transfer?: LeadershipTransfer,
+  ): Promise<Leadership>;
+  /** Compacts what lies wholly below the position. More may be kept than asked. */
+  compactBefore(position: number): Promise<void>;
   /** Waits for the appends in flight, then frees everything. Later calls fail with CLOSED. */
   close(): Promise<void>;
 }
@@ -102,7 +107,7 @@ export interface PartitionLog {
 export interface FollowedBatch extends LogBatch {
   /** The cursor behind this batch. */
   readonly cursor: LogCursor;
-  /** Who leads from this batch on: in the mark of an epoch, where the log keeps it. */
+  /** Who leads from this batch on: in the initial entry of an epoch, where the log keeps it. */
   readonly leader?: LeaderInfo;
 }
 
@@ -120,7 +125,7 @@ export interface LogWriter {
   /** Behind its last append that is durable. Only the writer of a log that others share tells it. */
   readonly confirmed?: LogCursor | undefined;
   /** Of a writer of a shared log that was closed with all its appends confirmed. */
-  readonly handOver?: HandOver | undefined;
+  readonly leadershipTransfer?: LeadershipTransfer | undefined;
   /** Refuses what comes and waits for what is in flight. The log can still be followed. */
   close(): Promise<void>;
 }

@@ -179,7 +179,7 @@ export class SegmentLog implements PartitionLog {
         }
       }
     } catch (error) {
-      // Files that were let go are written anew, so a reader that came too late finds anything there.
+      // Files that compaction has freed are written anew, so a reader that came too late finds anything there.
       const isGone = error instanceof LogError && error.code === 'CORRUPT' && position < this.firstPosition;
       throw isGone ? trimmed(position, this.firstPosition) : error;
     } finally {
@@ -207,7 +207,7 @@ export class SegmentLog implements PartitionLog {
     return this.#leadership.lead(at);
   }
 
-  releaseBefore(position: number): Promise<void> {
+  compactBefore(position: number): Promise<void> {
     const trim = async () => {
       for (;;) {
         const [oldest, next] = this.#segments;
@@ -216,12 +216,12 @@ export class SegmentLog implements PartitionLog {
         this.#segments.shift();
       }
     };
-    const released = this.#trimming.then(trim).catch((error: unknown) => {
+    const compacted = this.#trimming.then(trim).catch((error: unknown) => {
       throw ioError('trimming the log', error);
     });
     // A failed trim leaves the segments in order; the next one tries again.
-    this.#trimming = released.catch(() => undefined);
-    return released;
+    this.#trimming = compacted.catch(() => undefined);
+    return compacted;
   }
 
   close(): Promise<void> {

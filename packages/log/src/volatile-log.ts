@@ -22,7 +22,7 @@ export interface VolatileLogOptions extends VolatileLogSettings {
 }
 
 /**
- * The bytes it holds are bounded; whoever uses it releases them as those of a log on disk.
+ * The bytes it holds are bounded; whoever uses it compacts them as those of a log on disk.
  * A log that is full has stopped, as one on a full disk has.
  */
 export class VolatileLog implements PartitionLog {
@@ -33,7 +33,7 @@ export class VolatileLog implements PartitionLog {
   readonly #progress = new LogProgress();
   readonly #leadership: LocalLeadership;
   /** Number of the batch before the first one that is kept. */
-  #released = 0;
+  #compacted = 0;
   #batches: FollowedBatch[] = [];
   #end: LogCursor = LOG_START;
   #byteLength = 0;
@@ -80,8 +80,8 @@ export class VolatileLog implements PartitionLog {
     while (!signal.aborted) {
       this.#refuseClosed();
       this.#refuseForeign(at);
-      if (at.batchNumber < this.#released) throw this.#trimmed(at.position + 1);
-      const batch = this.#batches[at.batchNumber - this.#released];
+      if (at.batchNumber < this.#compacted) throw this.#trimmed(at.position + 1);
+      const batch = this.#batches[at.batchNumber - this.#compacted];
       if (batch === undefined) {
         await this.#progress.next(signal);
       } else {
@@ -108,11 +108,11 @@ export class VolatileLog implements PartitionLog {
     return this.#leadership.lead(at);
   }
 
-  async releaseBefore(position: number): Promise<void> {
+  async compactBefore(position: number): Promise<void> {
     const kept = this.#batches.findIndex(({ lastPosition }) => lastPosition >= position);
-    const released = this.#batches.splice(0, kept === -1 ? this.#batches.length : kept);
-    this.#released += released.length;
-    for (const { payload } of released) this.#byteLength -= payload.length;
+    const compacted = this.#batches.splice(0, kept === -1 ? this.#batches.length : kept);
+    this.#compacted += compacted.length;
+    for (const { payload } of compacted) this.#byteLength -= payload.length;
   }
 
   close(): Promise<void> {

@@ -25,7 +25,7 @@ async function stoppedLog(log: TemporaryLog, texts: readonly string[]): Promise<
 }
 
 describe('after a clean stop', () => {
-  test('given the last batches lost or damaged together with the mark behind them, then the log is refused', async () => {
+  test('given the last batches lost or damaged together with the closing entry behind them, then the log is refused', async () => {
     const log = await temporaryLog();
     const image = await stoppedLog(log, ['one', 'two', 'three']);
     for (const { offset, recordCount } of batchesIn(image).slice(1)) {
@@ -33,7 +33,7 @@ describe('after a clean stop', () => {
       damaged.fill(0, offset);
       await log.write(FIRST_SEGMENT, damaged);
 
-      // Without its closing mark nothing is lost.
+      // Without its closing entry nothing is lost.
       if (recordCount === 0) continue;
       await expect(log.open()).rejects.toMatchObject({
         code: 'CORRUPT',
@@ -53,11 +53,11 @@ describe('after a clean stop', () => {
     expect(await log.files('segment')).toEqual([]);
   });
 
-  test('given a closing mark that is damaged, then nothing is lost and the log opens', async () => {
+  test('given a closing entry that is damaged, then nothing is lost and the log opens', async () => {
     const log = await temporaryLog();
     const image = await stoppedLog(log, ['one', 'two']);
-    const mark = batchesIn(image).at(-1) ?? { offset: 0 };
-    await log.write(FIRST_SEGMENT, withFlippedBit(image, (mark.offset + 20) * 8));
+    const closingEntry = batchesIn(image).at(-1) ?? { offset: 0 };
+    await log.write(FIRST_SEGMENT, withFlippedBit(image, (closingEntry.offset + 20) * 8));
 
     expect(await readTexts(await log.open(), 1)).toEqual(['one', 'two']);
   });

@@ -8,7 +8,7 @@ import { batchesIn, temporaryLog, withFlippedBit, type TemporaryLog } from './te
 
 const FIRST_SEGMENT = 'segment-0000000001.log';
 
-/** A log as a crash leaves it, without the mark of a clean stop. */
+/** A log as a crash leaves it, without the closing entry of a clean stop. */
 async function crashedLog(log: TemporaryLog, texts: readonly string[]): Promise<Buffer> {
   const writer = await log.open();
   for (const text of texts) await appendTexts(writer, [text]);
@@ -91,10 +91,10 @@ describe('damage', () => {
     await writer.close();
     const image = await log.read(FIRST_SEGMENT);
     const batches = batchesIn(image);
-    const closingMark = batches.at(-1);
-    expect(closingMark?.recordCount).toBe(0);
+    const closingEntry = batches.at(-1);
+    expect(closingEntry?.recordCount).toBe(0);
     const firstBit = 64 * 8;
-    const endBit = (closingMark?.offset ?? 0) * 8;
+    const endBit = (closingEntry?.offset ?? 0) * 8;
     await fc.assert(
       fc.asyncProperty(fc.integer({ min: firstBit, max: endBit - 1 }), async (bit) => {
         await log.write(FIRST_SEGMENT, withFlippedBit(image, bit));

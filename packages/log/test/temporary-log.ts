@@ -42,7 +42,7 @@ export async function temporaryLog(): Promise<TemporaryLog> {
   };
 }
 
-/** Where the batches of a segment begin and how long they are, marks included. */
+/** Where the batches of a segment begin and how long they are, empty batches included. */
 export function batchesIn(
   segment: Buffer,
 ): readonly { offset: number; byteLength: number; recordCount: number }[] {

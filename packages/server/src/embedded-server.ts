@@ -11,7 +11,7 @@ import type { ConfiguredBroker } from './configuration/broker-options.js';
 import type { ConfiguredGateway } from './configuration/gateway-options.js';
 import type { ReadModelSettings } from './configuration/read-model-options.js';
 import { STOP_GRACE_MS } from './limits.js';
-import { startHistory } from './read-model/start-history.js';
+import { startReadModelIn } from './read-model/start-read-model.js';
 
 export interface EmbeddedOptions {
   /** Folder that keeps everything; undefined keeps it in memory. One process may use it at a time. */
@@ -48,7 +48,7 @@ export async function startEmbedded(options: EmbeddedOptions): Promise<EmbeddedS
     advertisedPort: COMMAND_API_PORT,
     exporters: async (partitions) => {
       if (options.readModel === undefined) return exporters;
-      history = await startHistory(options.readModel, dataDirectory, partitions, logger);
+      history = await startReadModelIn(options.readModel, dataDirectory, partitions, logger);
       return [...exporters, history.exporter];
     },
     logger,

@@ -10,14 +10,14 @@ export const INCIDENT_LOG_PERIOD_MS = 60_000;
 /** How long a clean stop waits for calls that are being answered. */
 export const STOP_GRACE_MS = 10_000;
 
-/** A gateway that says nothing for so long does not work on its bulk operations any more. */
+/** A gateway that says nothing for so long does not work on its batch operations any more. */
 export const CLAIM_SILENCE_MS = 15_000;
 
 /** A broker without history fetches that of another one in pieces of this size. */
-export const HISTORY_PIECE_BYTES = 1024 * 1024;
+export const READ_MODEL_PIECE_BYTES = 1024 * 1024;
 
 /** A copy of which nobody has fetched a piece for so long is removed. */
-export const HISTORY_COPY_SILENCE_MS = 60_000;
+export const READ_MODEL_COPY_SILENCE_MS = 60_000;
 
 /** How long a broker that has lost its history asks others for theirs, and how often. */
 export const OTHER_BROKERS_WAIT_MS = 15_000;

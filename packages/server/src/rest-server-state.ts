@@ -1,13 +1,13 @@
 /** The broker as the API `/v2` shows and moves it. */
 import type { Broker } from '@grevy/broker';
-import type { BrokerQuestions } from '@grevy/cluster';
+import type { BrokerRequests } from '@grevy/cluster';
 import type { PartitionState, ServerState } from '@grevy/rest';
 import { partitionsOfCluster } from './cluster/cluster-state.js';
 
 /** @param cluster where the other partitions are; undefined when all are here */
 export function restServerState(
   broker: Broker,
-  cluster: BrokerQuestions | undefined,
+  cluster: BrokerRequests | undefined,
   neededDiskBytes: number,
 ): ServerState {
   return {

@@ -24,7 +24,7 @@ import { COMMAND_API_PORT, COMPATIBLE_VERSION } from './compatible-version.js';
 import type { EmbeddedServer } from './embedded-server.js';
 import { builtInExporter } from './exporters/built-in-exporters.js';
 import { ServerRefusedRecords } from './exporters/server-refused-records.js';
-import { answerQuestions } from './cluster/answer-questions.js';
+import { handleRequests } from './cluster/handle-requests.js';
 import { operatedCluster } from './cluster/operated-cluster.js';
 import { replicaProgram } from './cluster/replica-program.js';
 import { workClaims } from './cluster/work-claims.js';
@@ -34,9 +34,9 @@ import { STOP_GRACE_MS } from './limits.js';
 import { openManagementPort } from './management-port.js';
 import { StepTimes } from './metrics/step-times.js';
 import { GatewayMetrics, registerGatewayLoad, registerTopology } from './metrics/gateway-metrics.js';
-import { fillReplicaHistory } from './read-model/fill-gap.js';
-import { type ServerHistory, startServerHistory } from './read-model/server-history.js';
-import { historyDirectory } from './read-model/start-history.js';
+import { fillReplicaReadModel } from './read-model/fill-gap.js';
+import { type ServerReadModel, startServerReadModel } from './read-model/server-read-model.js';
+import { historyDirectory } from './read-model/start-read-model.js';
 import { ledPartitions, restServerState } from './rest-server-state.js';
 import { registerReadModelMetrics } from './metrics/read-model-metrics.js';
 
@@ -110,7 +110,7 @@ class StartingServer {
   #endpoints: ReturnType<typeof managementEndpoints> | undefined;
   #broker: Broker | undefined;
   #cluster: JoinedCluster | undefined;
-  #history: ServerHistory | undefined;
+  #history: ServerReadModel | undefined;
   #backups: ServerBackups | undefined;
   #gateway: RunningGateways | undefined;
   #rest: RestApi | undefined;
@@ -171,7 +171,7 @@ class StartingServer {
     const { loggers, isEndpointEnabled } = this.options;
     this.#endpoints = managementEndpoints({
       broker: () => this.#broker,
-      cluster: () => this.#cluster && operatedCluster(this.#cluster.questions),
+      cluster: () => this.#cluster && operatedCluster(this.#cluster.requests),
       gatewayState: () => this.#gatewayState,
       backups: () => this.#backups,
       readModelFailure: () => this.#history?.failure(),
@@ -200,17 +200,17 @@ class StartingServer {
     });
     this.#history?.watch(broker);
     this.#backups = this.#startBackups(broker);
-    const refusedRecords = this.#refusedRecords.start(broker, cluster?.questions);
+    const refusedRecords = this.#refusedRecords.start(broker, cluster?.requests);
     if (cluster !== undefined) {
       const asked = {
         managed: broker,
         refusedRecords,
         backups: () => this.#backups,
         readModelOf: (partitionId: number) => this.#history?.ownReadModel(partitionId),
-        historyCopies: () => this.#history?.copies,
+        readModelCopies: () => this.#history?.copies,
         partitions: (isFresh: boolean) => ledPartitions(broker, isFresh),
       };
-      answerQuestions(cluster.questions, asked, SYSTEM_RUNTIME);
+      handleRequests(cluster.requests, asked, SYSTEM_RUNTIME);
     }
     return broker;
   }
@@ -218,11 +218,11 @@ class StartingServer {
   #startBackups(broker: Broker): ServerBackups | undefined {
     const { backups: settings, dataDirectory, partitionCount = 1, logger } = this.options;
     if (settings === undefined || dataDirectory === undefined) return undefined;
-    const questions = this.#cluster?.questions;
+    const requests = this.#cluster?.requests;
     return serverBackups({
       settings,
       broker,
-      questions,
+      requests,
       partitionsCount: partitionCount,
       dataDirectory,
       logger,
@@ -249,7 +249,7 @@ class StartingServer {
         ...this.#advertisedAddress,
         version: COMPATIBLE_VERSION,
         electionTimeoutMs: cluster.electionTimeoutMs,
-        fillHistory: fillReplicaHistory(history, logger),
+        fillReadModel: fillReplicaReadModel(history, logger),
         replicaProgram: replicaProgram(history),
         logger,
         runtime: SYSTEM_RUNTIME,
@@ -263,7 +263,7 @@ class StartingServer {
     const cluster = this.#cluster;
     if (settings !== undefined) {
       this.#history = await this.#steps.starting('read-model', () =>
-        startServerHistory({ settings, dataDirectory, partitions, cluster, logger }),
+        startServerReadModel({ settings, dataDirectory, partitions, cluster, logger }),
       );
     }
     const configured = [...exporters, ...(recordsFile === undefined ? [] : [recordsExporter(recordsFile)])];
@@ -277,10 +277,10 @@ class StartingServer {
       ...settings,
       gateway: gateway.services,
       readModel: this.#history?.readModel,
-      claims: cluster && workClaims(cluster.questions),
+      claims: cluster && workClaims(cluster.requests),
       server: restServerState(
         broker,
-        cluster?.questions,
+        cluster?.requests,
         this.options.broker?.diskWatermarks?.processingBytes ?? 0,
       ),
       runtime: broker.adjustableClock ?? SYSTEM_RUNTIME,

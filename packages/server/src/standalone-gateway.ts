@@ -57,7 +57,7 @@ class StandaloneGateway {
     const { processes = 1, ...settings } = this.options.gateway ?? {};
     const management = (this.#management = await this.#startManagement());
     this.#state = 'STARTING';
-    const { bus, questions } = (this.#membership = await joinAsGateway(
+    const { bus, requests } = (this.#membership = await joinAsGateway(
       cluster,
       SYSTEM_RUNTIME,
       logger,
@@ -72,16 +72,16 @@ class StandaloneGateway {
     registerGatewayLoad(this.#registry, gateway.load);
     registerTopology(this.#registry, bus);
     loggers?.onChange(() => gateway.logLevelsChanged());
-    const readModel = this.options.readModel && clusterReadModel(questions);
+    const readModel = this.options.readModel && clusterReadModel(requests);
     if (rest !== undefined) {
       this.#rest = await startRestApi({
         ...rest,
         gateway: gateway.services,
         readModel,
-        claims: workClaims(questions),
+        claims: workClaims(requests),
         server: {
           setClock: undefined,
-          partitions: (isFresh) => partitionsOfCluster(questions, isFresh),
+          partitions: (isFresh) => partitionsOfCluster(requests, isFresh),
           disk: () => undefined,
         },
         runtime: SYSTEM_RUNTIME,
@@ -122,11 +122,11 @@ class StandaloneGateway {
     this.#endpoints = managementEndpoints({
       broker: () =>
         this.#membership && withoutPartitions(this.#membership, this.#gateway, () => this.#metrics()),
-      cluster: () => this.#membership && operatedCluster(this.#membership.questions),
+      cluster: () => this.#membership && operatedCluster(this.#membership.requests),
       gatewayState: () => this.#state,
-      backups: () => this.#membership && backupsOfBrokers(this.#membership.questions),
+      backups: () => this.#membership && backupsOfBrokers(this.#membership.requests),
       refusedRecords: () =>
-        this.#membership && new CoordinatedRefusedRecords(brokersOfCluster(this.#membership.questions)),
+        this.#membership && new CoordinatedRefusedRecords(brokersOfCluster(this.#membership.requests)),
       loggers,
       isEnabled: isEndpointEnabled ?? (() => true),
     });

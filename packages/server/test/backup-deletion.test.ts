@@ -56,7 +56,7 @@ function serverWith(store: string, readLog: () => AsyncIterable<unknown>) {
   return serverBackups({
     settings: { directory: join(directory, store) },
     broker: { partitions: [partition] } as never,
-    questions: undefined,
+    requests: undefined,
     partitionsCount: 1,
     dataDirectory: directory,
     logger,

@@ -47,7 +47,7 @@ export interface ClusterSimulationResult {
   readonly faults: number;
   /** Leaders that the partitions have had. */
   readonly epochs: number;
-  /** Replicas that began with a snapshot, since the log had been let go. */
+  /** Replicas that began with a snapshot, since the log had been compacted. */
   readonly restored: number;
   /** How often two replicas were at the same position, and had the same state. */
   readonly compared: number;

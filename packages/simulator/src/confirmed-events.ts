@@ -16,7 +16,7 @@ export class ConfirmedEvents {
   constructor(readonly deliveries: DeliveredCommands) {}
 
   /**
-   * Reads a log as it grows, since its beginning is let go.
+   * Reads a log as it grows, since its beginning is compacted.
    * @throws {Error} when something has happened twice
    */
   async follow(log: PartitionLog): Promise<never> {

@@ -90,7 +90,7 @@ class LogCluster {
         this.#start(nodeId, this.runtime.random() < 0.8 ? broker : undefined);
       },
       // What this one has read is in the history.
-      () => void broker.log.releaseBefore(broker.cursor.position).catch(this.#fail),
+      () => void broker.log.compactBefore(broker.cursor.position).catch(this.#fail),
     ];
     faults[Math.floor(this.#upTo(faults.length))]?.();
   }

@@ -1,6 +1,6 @@
 /** The brokers of a cluster with their engines, each in a process that may be lost; what they share outlives them. */
 import { Broker, type PartitionLinks } from '@grevy/broker';
-import { clusteredBroker, type Notes } from '@grevy/cluster';
+import { clusteredBroker, type PartitionMetadata } from '@grevy/cluster';
 import { StreamLog } from '@grevy/log';
 import type { Runtime } from '@grevy/protocol';
 import { ReplicaStates } from './replica-states.js';
@@ -17,7 +17,7 @@ export interface ClusterSize {
 
 const VERSION = '8.3.13';
 const ELECTION_TIMEOUT_MS = 2500;
-/** The log is let go so often that brokers come back to one that no longer has what they need. */
+/** The log is compacted so often that brokers come back to one that no longer has what they need. */
 const PARTITION_SETTINGS = {
   engine: { zone: 'UTC' },
   checkpoints: { periodMs: 10_000 },
@@ -40,7 +40,7 @@ export class SimulatedBrokers {
   readonly #snapshots: readonly SimulatedSnapshots[];
   /** By node id and partition. */
   readonly #disks = new Map<string, SimulatedDisk>();
-  readonly #notes = new Map<string, Uint8Array>();
+  readonly #metadata = new Map<string, Uint8Array>();
   readonly #states = new ReplicaStates();
   #starts = 0;
   /** Replicas that had to begin with a snapshot. */
@@ -85,7 +85,7 @@ export class SimulatedBrokers {
     });
   }
 
-  /** Has all leaders hand over that are not the preferred ones. */
+  /** Makes every leader that is not the preferred one transfer its leadership. */
   rebalance(nodeId: number): void {
     this.processes[nodeId]?.defer(() => this.#brokers[nodeId]?.rebalance());
   }
@@ -133,7 +133,7 @@ export class SimulatedBrokers {
         log: (partitionId) => Promise.resolve(this.log(partitionId, process)),
         logSize: (partitionId) => Promise.resolve(this.#stream(partitionId).size),
         snapshots: (partitionId) => Promise.resolve(this.#snapshotsOf(partitionId).connect(process)),
-        notes: (partitionId) => Promise.resolve(this.#notesOf(partitionId)),
+        metadata: (partitionId) => Promise.resolve(this.#metadataOf(partitionId)),
         close: () => Promise.resolve(),
       },
     });
@@ -195,11 +195,11 @@ export class SimulatedBrokers {
     }
   }
 
-  #notesOf(partitionId: number): Notes {
+  #metadataOf(partitionId: number): PartitionMetadata {
     return {
-      read: (name) => Promise.resolve(this.#notes.get(`${partitionId}/${name}`)),
+      read: (name) => Promise.resolve(this.#metadata.get(`${partitionId}/${name}`)),
       write: (name, bytes) => {
-        this.#notes.set(`${partitionId}/${name}`, bytes);
+        this.#metadata.set(`${partitionId}/${name}`, bytes);
         return Promise.resolve();
       },
     };

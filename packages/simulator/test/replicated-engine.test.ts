@@ -18,7 +18,7 @@ import { MODEL } from '../../broker/test/support/partition-fixture.js';
 import type { SimulatedProcess } from '../src/simulated-process.js';
 import { Replicas, type Replica } from './replicas.js';
 
-const TAKE_OVERS = 10;
+const FAILOVERS = 10;
 
 interface Holder {
   readonly process: SimulatedProcess;
@@ -91,7 +91,7 @@ test('given instances that wait for a job, when leaders are lost, then each of t
   });
   expect(deployed.kind).toBe('accepted');
 
-  for (let turn = 0; turn < TAKE_OVERS; turn++) {
+  for (let turn = 0; turn < FAILOVERS; turn++) {
     const leader = await replicas.leader();
     const value = { bpmnProcessId: 'order', variables: EMPTY_DOCUMENT };
     const created = await send(replicas, leader, {
@@ -105,7 +105,7 @@ test('given instances that wait for a job, when leaders are lost, then each of t
 
   const last = await replicas.leader();
   const jobs = [...(last.state.partition?.engine.state.jobs.entries() ?? [])].map(([key]) => key as Key);
-  expect(jobs).toHaveLength(TAKE_OVERS);
+  expect(jobs).toHaveLength(FAILOVERS);
   for (const key of jobs) {
     const value = VALUE_TYPES.JOB.value.create({ variables: EMPTY_DOCUMENT });
     const completed = await send(replicas, last, { valueType: 'JOB', intent: 'COMPLETE', key, value });

@@ -69,7 +69,7 @@ test('given a log whose first records are in a checkpoint, and replicas that lac
       }
       expect((await log.find('start')).position).toBe(100);
       await expect(log.find(100)).rejects.toMatchObject({ code: 'TRIMMED' });
-      await log.releaseBefore(110);
+      await log.compactBefore(110);
 
       for (let position = 110; position <= 130; position++) {
         const from = await log.find(position);

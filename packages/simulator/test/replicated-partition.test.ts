@@ -1,6 +1,12 @@
 /** Who leads a partition, with a state that is the list of what was appended. */
 import type { FollowingState, LeadingState } from '@grevy/cluster';
-import { LOG_START, type FollowedBatch, type HandOver, type LogCursor, type LogWriter } from '@grevy/log';
+import {
+  LOG_START,
+  type FollowedBatch,
+  type LeadershipTransfer,
+  type LogCursor,
+  type LogWriter,
+} from '@grevy/log';
 import { beforeEach, expect, test } from 'vitest';
 import { Replicas } from './replicas.js';
 
@@ -13,7 +19,7 @@ class List implements FollowingState, LeadingState {
   });
   #writer: LogWriter | undefined;
   #position = 0;
-  /** The mark, and what has fenced the leader before. */
+  /** The initial entry, and what has fenced the leader before. */
   entriesToLead = 0;
 
   apply(batch: FollowedBatch): void {
@@ -38,9 +44,9 @@ class List implements FollowingState, LeadingState {
     return isDurable;
   }
 
-  async resign(): Promise<HandOver | undefined> {
+  async stepDown(): Promise<LeadershipTransfer | undefined> {
     await this.#writer?.close();
-    return this.#writer?.handOver;
+    return this.#writer?.leadershipTransfer;
   }
 
   close(): Promise<void> {
@@ -80,7 +86,7 @@ test('given a leader that hangs, then another one leads, and it follows when it 
   expect(second.state.entriesToLead).toBe(8);
 });
 
-test('given a leader that is closed, then it resigns and the next one leads with its mark alone', async () => {
+test('given a leader that is closed, then it steps down and the next one leads with its initial entry alone', async () => {
   const first = await replicas.leader();
   await replicas.drive(first.state.add('one'));
   await replicas.drive(first.partition.close());
@@ -123,30 +129,30 @@ test('given brokers that stand aside, then they give way and do not lead, until 
   const preferred = await replicas.leader();
   await replicas.drive(preferred.state.add('one'));
 
-  for (const { membership } of replicas.all) membership.standAside(true);
+  for (const { membership } of replicas.all) membership.setIneligible(true);
 
   const untilMs = replicas.runtime.monotonicMs() + 10_000;
   await replicas.until(() => replicas.runtime.monotonicMs() > untilMs);
   expect(replicas.all.map(({ roles }) => roles)).toEqual([['leader', 'resigned', 'follower'], [], []]);
 
-  replicas.all[2]?.membership.standAside(false);
+  replicas.all[2]?.membership.setIneligible(false);
 
   const next = await replicas.leader();
   expect(next).toBe(replicas.all[2]);
   expect(next.state.texts).toEqual(['one']);
 });
 
-test('given a follower that stands aside, then it reads nothing until it takes part again', async () => {
+test('given a follower that is ineligible to lead, then it reads nothing until it takes part again', async () => {
   const leader = await replicas.leader();
   const [, aside, other] = replicas.all;
-  aside?.membership.standAside(true);
+  aside?.membership.setIneligible(true);
 
   await replicas.drive(leader.state.add('one'));
   await replicas.drive(leader.state.add('two'));
   await replicas.until(() => other?.state.texts.length === 2);
   expect(aside?.state.texts).toEqual([]);
 
-  aside?.membership.standAside(false);
+  aside?.membership.setIneligible(false);
   await replicas.until(() => aside?.state.texts.length === 2);
 });
 

@@ -3,8 +3,8 @@ import { expect, test } from 'vitest';
 import { simulateCluster } from '../src/cluster-simulation.js';
 
 test.each([
-  [24, 'a checkpoint that a take-over had ended was called an error'],
-  [263, 'so was one of a leader that resigned while its log did not answer'],
+  [24, 'a checkpoint that a failover had ended was called an error'],
+  [263, 'so was one of a leader that stepped down while its log did not answer'],
 ])(
   'given brokers, network and streams that fail under seed %i (%s), then all that was confirmed ends once',
   async (seed) => {

@@ -1,4 +1,4 @@
-/** The log of a partition in files, for a backup. It must not let go of anything meanwhile. */
+/** The log of a partition in files, for a backup. It must not be compacted meanwhile. */
 import { LocalLogReader, type LogBatch } from '@grevy/log';
 import type { PartitionDirectories } from '../data-directory/data-directory.js';
 

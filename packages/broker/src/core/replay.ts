@@ -83,7 +83,7 @@ export class Replay {
   }
 
   /** Becomes the core that leads, which first processes what is left. Everything on the log must have been applied. */
-  takeOver(settings: CoreSettings, at: Moment): PartitionCore {
+  becomeLeader(settings: CoreSettings, at: Moment): PartitionCore {
     this.#isOver = true;
     const { engine } = this;
     const { position, lastProcessedPosition } = this;

@@ -1,7 +1,7 @@
 /**
  * How many records the log keeps for an exporter that is behind, as far as it has room for them, and what happens then:
  * - `stop-commands`: the partition takes no more commands until the exporter has caught up a little
- * - `give-up-exporter`: the exporter stops, and its target misses what the log then lets go
+ * - `give-up-exporter`: the exporter stops, and its target misses the records that are then compacted
  */
 import { lowestStoredPosition, type ExporterStatus } from '@grevy/operations';
 

@@ -114,7 +114,7 @@ export class RecordFeed {
     return true;
   }
 
-  /** Lets go of what all readers have had, and of what is too much. */
+  /** Discards what all readers have had, and whatever exceeds the limit. */
   #dropPassed(): void {
     let slowest = Infinity;
     for (const reader of this.#readers) slowest = Math.min(slowest, reader.position);

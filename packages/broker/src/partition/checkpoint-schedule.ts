@@ -1,4 +1,4 @@
-/** When checkpoints of a partition are taken, and what they let go of its log (ADR 4, ADR 5). */
+/** When checkpoints of a partition are taken, and what they remove from its log (ADR 4, ADR 5). */
 import type { Engine } from '@grevy/engine';
 import type { CheckpointStatus } from '@grevy/operations';
 import { LogError, type AppendRequest, type PartitionLog } from '@grevy/log';
@@ -46,7 +46,7 @@ export class CheckpointSchedule {
   #leastHotBytes = 0;
   #timer: Timer | undefined;
   #isStopped = false;
-  #isHandedOver = false;
+  #isAbandoned = false;
 
   /**
    * @param newest what the newest checkpoint has; from the beginning without one
@@ -100,7 +100,7 @@ export class CheckpointSchedule {
    */
   async take(): Promise<void> {
     await this.settled();
-    if (this.#isHandedOver) return;
+    if (this.#isAbandoned) return;
     const { core, runtime, checkpoints, listener } = this.options;
     const position = core.lastPosition;
     const newest = this.#newest;
@@ -128,7 +128,7 @@ export class CheckpointSchedule {
     try {
       await this.take();
     } catch (error) {
-      // Another broker leads, or this one has resigned without its log, so the state is thrown away: that is no fault.
+      // Another broker leads, or this one has stepped down without its log, so the state is thrown away: that is no fault.
       if (error instanceof LogError && (error.code === 'FENCED' || error.code === 'CLOSED')) return;
       this.options.listener.checkpointFailed(error);
     }
@@ -147,9 +147,9 @@ export class CheckpointSchedule {
   }
 
   /** The state belongs to somebody else, or to nobody, from now on. Resolves when the last one of it has ended. */
-  handOver(): Promise<void> {
+  abandon(): Promise<void> {
     this.stop();
-    this.#isHandedOver = true;
+    this.#isAbandoned = true;
     return this.settled();
   }
 
@@ -166,14 +166,14 @@ export class CheckpointSchedule {
     void this.takeUnasked();
   }
 
-  /** Lets go of what is in a checkpoint and exported (spec 15 §5.3). */
+  /** Compacts what is in a checkpoint and exported (spec 15 §5.3). */
   async #releaseLog(position: number, processedPosition: number): Promise<void> {
     const { log, lowestExportedPosition, runtime, listener } = this.options;
     this.#show(position, processedPosition);
     const neededPosition = Math.min(processedPosition + 1, lowestExportedPosition());
     if (neededPosition <= 1) return;
     const startedAt = runtime.monotonicMs();
-    await log.releaseBefore(neededPosition);
+    await log.compactBefore(neededPosition);
     listener.logTrimmed(runtime.monotonicMs() - startedAt);
   }
 

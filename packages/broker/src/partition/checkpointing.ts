@@ -4,7 +4,7 @@
  * Invariants:
  *  1. A checkpoint shows the state at one position, although it is encoded in slices between turns.
  *  2. It is committed only after the log holds that position durably.
- *  3. The log is let go only below what the newest checkpoint and all exporters need.
+ *  3. The log is compacted only below what the newest checkpoint and all exporters need.
  */
 import type { EngineState } from '@grevy/engine';
 import type { Checkpoints } from '@grevy/store';

@@ -98,6 +98,6 @@ export class PartitionFollower {
 
   /** Takes no checkpoint of the state any more. Resolves when none is being written. */
   async abandon(): Promise<void> {
-    await this.#checkpoints?.handOver();
+    await this.#checkpoints?.abandon();
   }
 }

@@ -43,7 +43,7 @@ export interface PartitionOptions {
   /** Where the log ends, if it is known: a clean restart then reads nothing of it. */
   readonly logEnd?: LogCursor | undefined;
   readonly leader: LeaderInfo;
-  /** Without them the state lives in memory alone, the log is never let go, and a restart replays all of it. */
+  /** Without them the state lives in memory alone, the log is never compacted, and a restart replays all of it. */
   readonly checkpoints: Checkpoints | undefined;
   readonly runtime: Runtime;
   readonly listener: PartitionListener;
@@ -54,7 +54,7 @@ export interface PartitionOptions {
   readonly bytesPerCheckpoint?: number | undefined;
   /** Whether it begins without processing. */
   readonly isPaused?: boolean;
-  /** Lowest position that an exporter still needs; records below may be let go. */
+  /** Lowest position that an exporter still needs; records below may be compacted. */
   lowestExportedPosition(): number;
 }
 
@@ -84,7 +84,7 @@ export class Partition {
     coldEntities: ColdEntities | undefined,
     recovered: Recovered,
   ): Partition {
-    const core = recovered.replay.takeOver(options.processing ?? {}, momentOf(options.runtime));
+    const core = recovered.replay.becomeLeader(options.processing ?? {}, momentOf(options.runtime));
     if (options.isPaused === true) core.pause();
     const partition = new Partition(options, core, coldEntities, recovered);
     options.listener.recovered(recovered);

@@ -96,7 +96,7 @@ export async function firstCursor(
   }
 }
 
-/** The log was let go up to a checkpoint, and that one is gone: what remains would give another state. */
+/** The log was compacted up to a checkpoint, and that one is gone: what remains would give another state. */
 function gap(partitionId: number, firstPosition: number, lastProcessedPosition: number): LogError {
   const checkpoint =
     lastProcessedPosition === 0

@@ -48,7 +48,7 @@ function coreWith(settings: CoreSettings = { flowControl: 'none' }): PartitionCo
     zone: 'UTC',
     random: () => 0.5,
   });
-  return new Replay(engine).takeOver(settings, AT);
+  return new Replay(engine).becomeLeader(settings, AT);
 }
 
 function recordsOf({ payload }: TurnResult): readonly AnyRecord[] {

@@ -20,7 +20,7 @@ function engine(): Engine {
 }
 
 it('given a core without log or clock, when commands are offered, then turns answer them, until nothing is left to do', () => {
-  const core = new Replay(engine()).takeOver({ flowControl: 'none' }, AT);
+  const core = new Replay(engine()).becomeLeader({ flowControl: 'none' }, AT);
   const follower = new Replay(engine());
   const common = { partitionId: 1, key: NO_KEY, authorizedTenants: [DEFAULT_TENANT_ID] };
   const resources = [{ resourceName: 'a.bpmn', resource: Buffer.from(MODEL) }];

@@ -46,7 +46,7 @@ interface Appended {
 export class ReplicatedPartition implements ClientPartition {
   /** Positions at which follower and leader differed. */
   readonly differences: number[] = [];
-  takeOvers = 0;
+  failovers = 0;
   /** Requests that were sent again because no log has them. */
   notSent = 0;
   clusterFeatureLevel: number;
@@ -208,7 +208,7 @@ export class ReplicatedPartition implements ClientPartition {
 
   loseLeader(): void {
     this.#turnsUntilLoss = Infinity;
-    this.takeOvers += 1;
+    this.failovers += 1;
     this.#append(this.options.roll(this.#inFlight.length + 1));
     this.#inFlight = [];
     const whatIsKnown = this.#leader.end(this.#durablePosition);
@@ -226,7 +226,7 @@ export class ReplicatedPartition implements ClientPartition {
 
   #lead(replay: Replay): PartitionCore {
     const clusterFeatureLevel = () => this.clusterFeatureLevel;
-    return replay.takeOver({ flowControl: 'none', clusterFeatureLevel }, this.options.now());
+    return replay.becomeLeader({ flowControl: 'none', clusterFeatureLevel }, this.options.now());
   }
 
   #leaderState(): unknown {

@@ -15,7 +15,7 @@ const RUNS = Number(process.env['GREVY_RANDOM_RUNS'] ?? 20);
 const STEPS = 25;
 
 it('given leaders that are lost at any moment, then followers take over and every instance ends', () => {
-  let takeOvers = 0;
+  let failovers = 0;
   let notSent = 0;
   fc.assert(
     fc.property(
@@ -46,7 +46,7 @@ it('given leaders that are lost at any moment, then followers take over and ever
           const references = commands.map(({ operationReference }) => operationReference);
           expect(references.toSorted()).toEqual(partition.sentReferences.toSorted());
           expect(commands.filter(({ position }) => !processed.has(position))).toEqual([]);
-          takeOvers += partition.takeOvers;
+          failovers += partition.failovers;
           notSent += partition.notSent;
         }
         const journal = cluster.partitions.flatMap(({ records }) => records);
@@ -55,6 +55,6 @@ it('given leaders that are lost at any moment, then followers take over and ever
     ),
     { numRuns: RUNS, endOnFailure: true },
   );
-  expect(takeOvers).toBeGreaterThan(RUNS);
+  expect(failovers).toBeGreaterThan(RUNS);
   expect(notSent).toBeGreaterThan(0);
 });

@@ -22,7 +22,7 @@ it('given other partitions that send more than may wait, then the rest is droppe
     zone: 'UTC',
     random: () => 0.5,
   });
-  const core = new Replay(engine).takeOver({ flowControl: 'none' }, AT);
+  const core = new Replay(engine).becomeLeader({ flowControl: 'none' }, AT);
   const offer = () =>
     core.offer({ ...COMPLETE, partitionId: 1, authorizedTenants: [DEFAULT_TENANT_ID] }, AT.monotonicMs);
 

@@ -1,4 +1,4 @@
-// When checkpoints are taken, and what they let go of the log.
+// When checkpoints are taken, and what they remove from the log.
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -21,7 +21,7 @@ afterEach(async () => {
 });
 
 describe('checkpoints of a partition', () => {
-  it('given an exporter that lags behind, when it has caught up and nothing else has happened, then the log is let go', async () => {
+  it('given an exporter that lags behind, when it has caught up and nothing else has happened, then the log is compacted', async () => {
     let exported = 1;
     const fixture = await PartitionFixture.open({ checkpoints, lowestExportedPosition: () => exported });
     await fixture.deploy();

@@ -1,4 +1,4 @@
-// A server without a data directory keeps its log in memory, which must not end it: checkpoints let go of the log.
+// A server without a data directory keeps its log in memory, which must not end it: checkpoints compact the log.
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';

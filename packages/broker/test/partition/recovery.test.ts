@@ -81,7 +81,7 @@ describe('recovery of a partition', () => {
     expect(reopened.partition.engine.state.elementInstances.size).toBe(2);
   });
 
-  it('given a log that was let go and no checkpoint, when it is opened, then it is refused and not half a state', async () => {
+  it('given a log that was compacted and no checkpoint, when it is opened, then it is refused and not half a state', async () => {
     const log = new VolatileLog({ partitionId: 1 });
     const checkpoints = CheckpointStore.open(join(directory, 'kept'));
     const fixture = await PartitionFixture.open({ log, checkpoints, lowestExportedPosition: () => Infinity });

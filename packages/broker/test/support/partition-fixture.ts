@@ -102,7 +102,7 @@ export interface FixtureOptions {
   readonly partitionCount?: number;
   readonly state?: StateSettings;
   readonly checks?: CheckSettings;
-  /** 0 by default: nothing is let go, so that tests can compare with the whole log. */
+  /** 0 by default: nothing is compacted, so that tests can compare with the whole log. */
   readonly bytesPerCheckpoint?: number;
   readonly lowestExportedPosition?: () => number;
 }

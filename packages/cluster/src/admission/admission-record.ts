@@ -3,7 +3,11 @@ import { existsSync } from 'node:fs';
 import { readFile, rm } from 'node:fs/promises';
 import { join } from 'node:path';
 import { writeFileAtomically } from '@grevy/broker';
-import { isShape, shapeOf, type ClusterShape } from '../partition-distribution.js';
+import {
+  isClusterConfiguration,
+  clusterConfigurationOf,
+  type ClusterConfiguration,
+} from '../partition-distribution.js';
 
 const RECORD_FILE = 'admitted.json';
 /** Where `nats-server` keeps the voters of its cluster. It bootstraps a new cluster when the file is missing. */
@@ -13,7 +17,7 @@ export interface AdmissionRecord {
   /** Whether the server has run with JetStream in a cluster. */
   readonly hasData: boolean;
   /** What that cluster was created with; undefined until the cluster has confirmed it. */
-  readonly createdWith: ClusterShape | undefined;
+  readonly createdWith: ClusterConfiguration | undefined;
 }
 
 export async function readAdmissionRecord(directory: string): Promise<AdmissionRecord> {
@@ -27,9 +31,12 @@ export async function readAdmissionRecord(directory: string): Promise<AdmissionR
   const recorded = await readFile(file, 'utf8')
     .then((text): unknown => JSON.parse(text))
     .catch(() => undefined);
-  return { hasData: true, createdWith: isShape(recorded) ? recorded : undefined };
+  return { hasData: true, createdWith: isClusterConfiguration(recorded) ? recorded : undefined };
 }
 
-export function writeAdmissionRecord(directory: string, createdWith: ClusterShape): Promise<void> {
-  return writeFileAtomically(join(directory, RECORD_FILE), `${JSON.stringify(shapeOf(createdWith))}\n`);
+export function writeAdmissionRecord(directory: string, createdWith: ClusterConfiguration): Promise<void> {
+  return writeFileAtomically(
+    join(directory, RECORD_FILE),
+    `${JSON.stringify(clusterConfigurationOf(createdWith))}\n`,
+  );
 }

@@ -3,8 +3,12 @@
  * majority, so a broker that does not belong must be refused before (ADR 112).
  */
 import { ADMISSION_LISTEN_MS, ADMISSION_TIMEOUT_MS } from '../limits.js';
-import { formatShape, isSameShape, type ClusterShape } from '../partition-distribution.js';
-import { otherSettingsMessage } from '../founding-settings.js';
+import {
+  formatConfiguration,
+  isSameConfiguration,
+  type ClusterConfiguration,
+} from '../partition-distribution.js';
+import { otherSettingsMessage } from '../bootstrap-configuration.js';
 import { duplicateNodeIdMessage } from '../roles/node-ids.js';
 
 /** What a broker says of itself to those that want to join. */
@@ -13,7 +17,7 @@ export interface Candidate {
   /** Tells the starts of a broker apart. */
   readonly member: string;
   readonly address: string;
-  readonly shape: ClusterShape;
+  readonly shape: ClusterConfiguration;
   /** False for an empty directory, and for a founder until the cluster exists. */
   readonly hasData: boolean;
   /** Whether it still waits to be admitted. */
@@ -29,7 +33,7 @@ export interface Observations {
   /** The other brokers that are running. */
   readonly peers: readonly Peer[];
   /** What the cluster was created with; undefined as long as no replica has answered. */
-  readonly createdWith: ClusterShape | undefined;
+  readonly createdWith: ClusterConfiguration | undefined;
   readonly sinceStartMs: number;
   /** Since the first message from any other broker or replica. */
   readonly sinceContactMs: number;
@@ -44,13 +48,13 @@ export type Verdict =
 
 export function admissionVerdict(own: Candidate, observations: Observations): Verdict {
   const { peers, createdWith, sinceStartMs, sinceContactMs } = observations;
-  if (createdWith !== undefined && !isSameShape(createdWith, own.shape)) {
+  if (createdWith !== undefined && !isSameConfiguration(createdWith, own.shape)) {
     return { kind: 'refuse', reason: otherSettingsMessage(createdWith, own.shape) };
   }
   const duplicate = peers.find(({ nodeId }) => nodeId === own.nodeId);
   if (duplicate !== undefined) return verdictOnDuplicate(own, duplicate);
 
-  const alike = [own, ...peers.filter(({ shape }) => isSameShape(shape, own.shape))];
+  const alike = [own, ...peers.filter(({ shape }) => isSameConfiguration(shape, own.shape))];
   // A broker with the same node id needs a moment to be heard.
   if (sinceContactMs >= ADMISSION_LISTEN_MS) {
     if (createdWith !== undefined || isMajority(alike.filter(({ hasData }) => hasData)))
@@ -59,11 +63,11 @@ export function admissionVerdict(own: Candidate, observations: Observations): Ve
       return { kind: alike.some(({ hasData }) => hasData) ? 'join' : 'found' };
     }
   }
-  const outvoting = outvotingShape(alike, peers);
+  const outvoting = outvotingConfiguration(alike, peers);
   if (outvoting !== undefined && sinceContactMs >= ADMISSION_TIMEOUT_MS) {
     const reason =
-      `Most brokers are configured with ${formatShape(outvoting)}; this broker is configured with ` +
-      `${formatShape(own.shape)}. Give all brokers the same settings.`;
+      `Most brokers are configured with ${formatConfiguration(outvoting)}; this broker is configured with ` +
+      `${formatConfiguration(own.shape)}. Give all brokers the same settings.`;
     return { kind: 'refuse', reason };
   }
   // It is a voter already, and may be the one that the others lack for a majority.
@@ -82,9 +86,12 @@ function verdictOnDuplicate(own: Candidate, duplicate: Peer): Verdict {
 }
 
 /** Other settings that a majority of their cluster has, and more brokers than have those of this one. */
-function outvotingShape(alike: readonly Candidate[], peers: readonly Peer[]): ClusterShape | undefined {
+function outvotingConfiguration(
+  alike: readonly Candidate[],
+  peers: readonly Peer[],
+): ClusterConfiguration | undefined {
   return peers.find((peer) => {
-    const group = peers.filter(({ shape }) => isSameShape(shape, peer.shape));
+    const group = peers.filter(({ shape }) => isSameConfiguration(shape, peer.shape));
     return isMajority(group) && nodeIdsOf(group).size > nodeIdsOf(alike).size;
   })?.shape;
 }
@@ -97,7 +104,7 @@ function whoIsMissing(own: Candidate, alike: readonly Candidate[], peers: readon
       const other = peers.find((peer) => peer.nodeId === nodeId);
       return other === undefined
         ? `broker ${nodeId} does not answer`
-        : `broker ${nodeId} is configured with ${formatShape(other.shape)}`;
+        : `broker ${nodeId} is configured with ${formatConfiguration(other.shape)}`;
     });
   const isFirstStart = alike.every(({ hasData }) => !hasData);
   const rule = isFirstStart

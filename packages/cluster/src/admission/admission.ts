@@ -4,9 +4,13 @@ import type { NatsConnection } from '@nats-io/transport-node';
 import { channelPrefix, natsChannel } from '../cluster-channel.js';
 import { ClusterError } from '../cluster-error.js';
 import type { ClusterSettings } from '../cluster-settings.js';
-import { readFromAnyReplica } from '../founding-settings.js';
+import { readFromAnyReplica } from '../bootstrap-configuration.js';
 import { untilAnswered, type WaitingOptions } from '../jetstream/until-answered.js';
-import { isSameShape, shapeOf, type ClusterShape } from '../partition-distribution.js';
+import {
+  isSameConfiguration,
+  clusterConfigurationOf,
+  type ClusterConfiguration,
+} from '../partition-distribution.js';
 import { writeAdmissionRecord, type AdmissionRecord } from './admission-record.js';
 import { admissionVerdict, type Candidate } from './admission-rules.js';
 import { PeerDiscovery } from './peer-discovery.js';
@@ -14,7 +18,7 @@ import { PeerDiscovery } from './peer-discovery.js';
 export class Admission {
   readonly #discovery: PeerDiscovery;
   #own: Candidate;
-  #createdWith: ClusterShape | undefined;
+  #createdWith: ClusterConfiguration | undefined;
   #reading: Promise<void> | undefined;
 
   constructor(
@@ -29,7 +33,7 @@ export class Admission {
       nodeId,
       member: randomBytes(8).toString('hex'),
       address: internalApi.advertised ?? `${internalApi.host}:${internalApi.port}`,
-      shape: shapeOf(settings),
+      shape: clusterConfigurationOf(settings),
       hasData: record.hasData,
       isWaiting: record.createdWith === undefined,
     };
@@ -73,7 +77,7 @@ export class Admission {
    */
   async confirm(): Promise<boolean> {
     if (this.record.createdWith !== undefined) return true;
-    const read = async (): Promise<ClusterShape> => {
+    const read = async (): Promise<ClusterConfiguration> => {
       await this.#readSettings();
       if (this.#createdWith === undefined) throw new Error('no replica answers');
       return this.#createdWith;
@@ -81,7 +85,7 @@ export class Admission {
     // The partitions wait for the same brokers, and say so.
     const silently = { ...this.waiting, onWaiting: () => undefined };
     const createdWith = await untilAnswered('the settings of the cluster', read, silently);
-    if (!isSameShape(createdWith, this.settings)) return false;
+    if (!isSameConfiguration(createdWith, this.settings)) return false;
     this.#own = { ...this.#own, hasData: true };
     // On a full disk the next start asks again.
     await writeAdmissionRecord(this.settings.directory, createdWith).catch(() => undefined);

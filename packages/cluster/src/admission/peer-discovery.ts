@@ -3,8 +3,8 @@ import type { Runtime } from '@grevy/protocol';
 import type { ClusterChannel } from '../cluster-channel.js';
 import { isObject } from '../jetstream/jetstream-api.js';
 import { GONE_AFTER_MS } from '../limits.js';
-import { isShape } from '../partition-distribution.js';
-import { decodeBeat } from '../roles/node-beat.js';
+import { isClusterConfiguration } from '../partition-distribution.js';
+import { decodeHeartbeat } from '../roles/node-heartbeat.js';
 import type { Candidate, Peer } from './admission-rules.js';
 
 const SUBJECT = 'admission';
@@ -58,7 +58,7 @@ export class PeerDiscovery {
   }
 
   #onHeartbeat(bytes: Uint8Array): void {
-    const heartbeat = decodeBeat(bytes);
+    const heartbeat = decodeHeartbeat(bytes);
     if (heartbeat === undefined) return;
     const { nodeId, member, shape, host, port, partitions } = heartbeat;
     // A founder sends heartbeats too, but has no partitions before the cluster exists.
@@ -89,7 +89,7 @@ function isCandidate(value: unknown): value is Candidate {
     typeof nodeId === 'number' &&
     typeof member === 'string' &&
     typeof address === 'string' &&
-    isShape(shape) &&
+    isClusterConfiguration(shape) &&
     typeof hasData === 'boolean' &&
     typeof isWaiting === 'boolean'
   );

@@ -158,7 +158,7 @@ export class ClusterBus implements Bus, CommandTarget {
       this.#leaders.set(partitionId, leader);
       // If its process has ended, that is known at once, and nobody waits for its answers any more.
       if (former !== undefined) this.#peers.get(former.nodeId)?.channel.signOfLife();
-      // One that has resigned still answers, or says that a request came too late: its words may be overtaken by the news.
+      // One that has stepped down still answers, or says that a request came too late: the heartbeat may overtake its response.
       this.options.runtime.after(LAST_ANSWERS_MS, () => {
         for (const { client } of this.#peers.values()) client.leaderIs(partitionId, epoch);
       });
@@ -170,7 +170,7 @@ export class ClusterBus implements Bus, CommandTarget {
     const channel = channels.open(member);
     const client = new BusClient(channel, runtime, {
       jobsAvailable: (jobType, partitionId) => this.#jobsAvailable(jobType, partitionId),
-      // The beats say more, and of all brokers.
+      // The heartbeats say more, and of all brokers.
       topologyChanged: () => undefined,
       onCommand: () => undefined,
     });

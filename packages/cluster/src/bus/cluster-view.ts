@@ -1,5 +1,5 @@
 /**
- * Who is there and who leads which partition, as the beats of the brokers say it.
+ * Who is there and who leads which partition, as the heartbeats of the brokers say it.
  *
  * Invariants:
  *  1. The topology is the same object until it changes.
@@ -8,7 +8,7 @@
 import type { BrokerTopology, ClusterTopology, Runtime, Timer } from '@grevy/protocol';
 import type { ClusterChannel } from '../cluster-channel.js';
 import { GONE_AFTER_MS } from '../limits.js';
-import { decodeBeat, type NodeBeat, type PartitionBeat } from '../roles/node-beat.js';
+import { decodeHeartbeat, type NodeHeartbeat, type PartitionHeartbeat } from '../roles/node-heartbeat.js';
 
 export interface PartitionLeader {
   readonly nodeId: number;
@@ -16,7 +16,7 @@ export interface PartitionLeader {
 }
 
 interface Node {
-  beat: NodeBeat;
+  heartbeat: NodeHeartbeat;
   heardMs: number;
   timer: Timer;
 }
@@ -34,8 +34,8 @@ export class ClusterView {
     private readonly runtime: Pick<Runtime, 'after' | 'monotonicMs'>,
   ) {
     this.#unsubscribe = channel.subscribe('beat', ({ bytes }) => {
-      const beat = decodeBeat(bytes);
-      if (beat !== undefined) this.#heard(beat);
+      const heartbeat = decodeHeartbeat(bytes);
+      if (heartbeat !== undefined) this.#heard(heartbeat);
     });
   }
 
@@ -45,7 +45,7 @@ export class ClusterView {
 
   /** The processes of the brokers that are there, by node id. */
   get members(): ReadonlyMap<number, string> {
-    return new Map([...this.#nodes].map(([nodeId, { beat }]) => [nodeId, beat.member]));
+    return new Map([...this.#nodes].map(([nodeId, { heartbeat }]) => [nodeId, heartbeat.member]));
   }
 
   get leaders(): ReadonlyMap<number, PartitionLeader> {
@@ -63,18 +63,18 @@ export class ClusterView {
     for (const { timer } of this.#nodes.values()) timer.cancel();
   }
 
-  #heard(beat: NodeBeat): void {
-    const { nodeId } = beat;
+  #heard(heartbeat: NodeHeartbeat): void {
+    const { nodeId } = heartbeat;
     const heardMs = this.runtime.monotonicMs();
     const node = this.#nodes.get(nodeId);
     if (node === undefined) {
-      this.#nodes.set(nodeId, { beat, heardMs, timer: this.#watch(nodeId, GONE_AFTER_MS) });
+      this.#nodes.set(nodeId, { heartbeat, heardMs, timer: this.#watch(nodeId, GONE_AFTER_MS) });
       this.#update();
       return;
     }
-    const isNews = !isShownAlike(node.beat, beat);
-    Object.assign(node, { beat, heardMs });
-    if (isNews) this.#update();
+    const hasChanged = !isShownAlike(node.heartbeat, heartbeat);
+    Object.assign(node, { heartbeat, heardMs });
+    if (hasChanged) this.#update();
   }
 
   /** Takes a broker out once it has been silent for too long. */
@@ -93,13 +93,13 @@ export class ClusterView {
   }
 
   #update(): void {
-    const beats = [...this.#nodes.values()]
-      .map(({ beat }) => beat)
+    const heartbeats = [...this.#nodes.values()]
+      .map(({ heartbeat }) => heartbeat)
       .sort((left, right) => left.nodeId - right.nodeId);
-    this.#leaders = leadersOf(beats);
-    const topology = topologyOf(beats, this.#leaders);
+    this.#leaders = leadersOf(heartbeats);
+    const topology = topologyOf(heartbeats, this.#leaders);
     // A process that took the place of another is a change, too: there are no channels to it yet.
-    const shown = JSON.stringify([topology, beats.map(({ member }) => member)]);
+    const shown = JSON.stringify([topology, heartbeats.map(({ member }) => member)]);
     if (shown === this.#shown) return;
     this.#shown = shown;
     this.#topology = topology;
@@ -107,8 +107,8 @@ export class ClusterView {
   }
 }
 
-/** Most beats only say that all is as before, and how far the logs have been read. */
-function isShownAlike(one: NodeBeat, other: NodeBeat): boolean {
+/** Most heartbeats only say that all is as before, and how far the logs have been read. */
+function isShownAlike(one: NodeHeartbeat, other: NodeHeartbeat): boolean {
   if (one.member !== other.member || one.partitions.length !== other.partitions.length) return false;
   return one.partitions.every((partition, index) => {
     const now = other.partitions[index];
@@ -121,12 +121,12 @@ function isShownAlike(one: NodeBeat, other: NodeBeat): boolean {
   });
 }
 
-function leadersOf(beats: readonly NodeBeat[]): ReadonlyMap<number, PartitionLeader> {
+function leadersOf(heartbeats: readonly NodeHeartbeat[]): ReadonlyMap<number, PartitionLeader> {
   const newest = new Map<number, number>();
-  for (const { partitionId, epoch } of beats.flatMap(({ partitions }) => partitions)) {
+  for (const { partitionId, epoch } of heartbeats.flatMap(({ partitions }) => partitions)) {
     newest.set(partitionId, Math.max(epoch, newest.get(partitionId) ?? 0));
   }
-  const leaders = beats.flatMap(({ nodeId, partitions }) =>
+  const leaders = heartbeats.flatMap(({ nodeId, partitions }) =>
     partitions
       .filter(({ role, epoch, partitionId }) => role === 'leader' && epoch === newest.get(partitionId))
       .map(({ partitionId, epoch }) => [partitionId, { nodeId, epoch }] as const),
@@ -135,12 +135,12 @@ function leadersOf(beats: readonly NodeBeat[]): ReadonlyMap<number, PartitionLea
 }
 
 function topologyOf(
-  beats: readonly NodeBeat[],
+  heartbeats: readonly NodeHeartbeat[],
   leaders: ReadonlyMap<number, PartitionLeader>,
 ): ClusterTopology | undefined {
-  const [first] = beats;
+  const [first] = heartbeats;
   if (first === undefined) return undefined;
-  const brokers = beats.map(({ nodeId, host, port, version, partitions }): BrokerTopology => ({
+  const brokers = heartbeats.map(({ nodeId, host, port, version, partitions }): BrokerTopology => ({
     nodeId,
     host,
     port,
@@ -157,7 +157,7 @@ function topologyOf(
   return { ...first.shape, brokers };
 }
 
-function healthOf({ role, isUnhealthy = false }: PartitionBeat): 'HEALTHY' | 'UNHEALTHY' | 'DEAD' {
+function healthOf({ role, isUnhealthy = false }: PartitionHeartbeat): 'HEALTHY' | 'UNHEALTHY' | 'DEAD' {
   if (role === 'failed') return 'DEAD';
   return isUnhealthy ? 'UNHEALTHY' : 'HEALTHY';
 }

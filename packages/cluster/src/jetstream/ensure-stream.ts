@@ -5,7 +5,7 @@ import { partitionTag } from '../nats/server-configuration.js';
 import { isObject, JetStreamError, requestJetStream, type JsonObject } from './jetstream-api.js';
 import { untilAnswered, type WaitingOptions } from './until-answered.js';
 
-export interface StreamShape {
+export interface StreamDefinition {
   readonly name: string;
   readonly subjects: readonly string[];
   readonly partitionId: number;
@@ -30,21 +30,24 @@ export function streamName(clusterName: string, kind: 'log' | 'snapshot', partit
  * Waits for the majority that a stream needs, at the first start for all brokers.
  * @throws {ClusterError} OTHER_STREAM, CLOSED
  */
-export async function ensureStream(shape: StreamShape, options: EnsureStreamOptions): Promise<void> {
+export async function ensureStream(
+  definition: StreamDefinition,
+  options: EnsureStreamOptions,
+): Promise<void> {
   const { connection } = options;
   const create = async (): Promise<void> => {
     try {
-      await requestJetStream(connection, `STREAM.CREATE.${shape.name}`, configurationOf(shape));
+      await requestJetStream(connection, `STREAM.CREATE.${definition.name}`, configurationOf(definition));
     } catch (error) {
       if (!isNameInUse(error)) throw error;
-      if (!(await isFromBefore())) throw await differenceOf(shape, connection);
+      if (!(await isFromBefore())) throw await differenceOf(definition, connection);
     }
   };
-  /** A stream without copies that was created without a placement stays where it is. */
+  /** A stream without replicas that was created without a placement stays where it is. */
   const isFromBefore = async (): Promise<boolean> => {
-    if (shape.replicas > 1) return false;
-    const configuration = configurationOf({ ...shape, isPlaced: false });
-    return requestJetStream(connection, `STREAM.CREATE.${shape.name}`, configuration).then(
+    if (definition.replicas > 1) return false;
+    const configuration = configurationOf({ ...definition, isPlaced: false });
+    return requestJetStream(connection, `STREAM.CREATE.${definition.name}`, configuration).then(
       () => true,
       (error: unknown) => {
         if (isNameInUse(error)) return false;
@@ -52,15 +55,15 @@ export async function ensureStream(shape: StreamShape, options: EnsureStreamOpti
       },
     );
   };
-  await untilAnswered(`stream ${shape.name}`, create, options);
+  await untilAnswered(`stream ${definition.name}`, create, options);
 }
 
 function isNameInUse(error: unknown): boolean {
   return error instanceof JetStreamError && error.code === NAME_IN_USE;
 }
 
-function configurationOf(shape: StreamShape): JsonObject {
-  const { name, subjects, partitionId, replicas, isPlaced, tailSubject } = shape;
+function configurationOf(definition: StreamDefinition): JsonObject {
+  const { name, subjects, partitionId, replicas, isPlaced, tailSubject } = definition;
   return {
     name,
     subjects,
@@ -82,10 +85,10 @@ function configurationOf(shape: StreamShape): JsonObject {
   };
 }
 
-async function differenceOf(shape: StreamShape, connection: NatsConnection): Promise<ClusterError> {
-  const { config } = await requestJetStream(connection, `STREAM.INFO.${shape.name}`);
+async function differenceOf(definition: StreamDefinition, connection: NatsConnection): Promise<ClusterError> {
+  const { config } = await requestJetStream(connection, `STREAM.INFO.${definition.name}`);
   const present = isObject(config) ? config : {};
-  const wanted = configurationOf(shape);
+  const wanted = configurationOf(definition);
   const field = Object.keys(wanted).find(
     (key) => JSON.stringify(wanted[key]) !== JSON.stringify(present[key]),
   );
@@ -95,6 +98,6 @@ async function differenceOf(shape: StreamShape, connection: NatsConnection): Pro
       : `${field} = ${JSON.stringify(present[field])}, must be ${JSON.stringify(wanted[field])}`;
   return new ClusterError(
     'OTHER_STREAM',
-    `Stream '${shape.name}' has ${difference}. It is never changed by itself.`,
+    `Stream '${definition.name}' has ${difference}. It is never changed by itself.`,
   );
 }

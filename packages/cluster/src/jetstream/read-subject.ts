@@ -21,7 +21,7 @@ export async function* readOnce(
     maxWait: REQUEST_TIMEOUT_MS,
   });
   for await (const answer of answers) {
-    // The end of the batch, or the news that there is nothing.
+    // The end of the batch, or the status that there is nothing.
     if (answer.data.length === 0) return;
     yield entryOf(answer);
   }

@@ -6,7 +6,7 @@ import type { NatsConnection } from '@nats-io/transport-node';
 import { REQUEST_TIMEOUT_MS } from '../limits.js';
 import type { HeldAppends } from './held-appends.js';
 import { requestJetStream } from './jetstream-api.js';
-import { followersOf } from './missing-copies.js';
+import { followersOf } from './missing-replicas.js';
 
 /** Where the servers tell who leads a stream from now on. */
 export function electionSubject(stream: string): string {

@@ -7,7 +7,7 @@ import { CATCH_UP_PAUSE_MS, WAITING_LINE_MS } from '../limits.js';
 import type { SystemAccount } from './system-account.js';
 
 export class CatchUp {
-  /** Ends the questions; undefined before they have begun. */
+  /** Stops handling requests; undefined before they have begun. */
   #asking: AbortController | undefined;
   #isDone = false;
   #isClosed = false;

@@ -50,7 +50,7 @@ async function existing(
   return connected;
 }
 
-/** It looks after no server, and so after no copy of a log that others could miss. */
+/** It looks after no server, and so after no replica of a log that others could miss. */
 function onlyConnected(connection: NatsConnection): NatsOfBroker {
   return {
     connection,
@@ -58,7 +58,7 @@ function onlyConnected(connection: NatsConnection): NatsOfBroker {
     admitted: Promise.resolve(),
     server: undefined,
     catchUp: { begin: () => undefined, isDone: true },
-    keepCopies: undefined,
+    keepReplicas: undefined,
     close: () => connection.close(),
   };
 }

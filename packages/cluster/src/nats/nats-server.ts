@@ -113,7 +113,7 @@ export class NatsServer {
     if (!this.#isStopping && this.#child === undefined) this.#spawn();
   }
 
-  /** Lets it hand over what it leads, then ends it. */
+  /** Lets it transfer the leadership of its streams, then ends it. */
   stop(): Promise<void> {
     this.#isStopping = true;
     return this.#end();

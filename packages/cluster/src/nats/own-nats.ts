@@ -5,9 +5,9 @@ import { Admission } from '../admission/admission.js';
 import { removeStrayVoters } from '../admission/stray-voters.js';
 import { ClusterError } from '../cluster-error.js';
 import type { ClusterSettings } from '../cluster-settings.js';
-import { otherSettingsMessage } from '../founding-settings.js';
+import { otherSettingsMessage } from '../bootstrap-configuration.js';
 import type { WaitingOptions } from '../jetstream/until-answered.js';
-import { isSameShape } from '../partition-distribution.js';
+import { isSameConfiguration } from '../partition-distribution.js';
 import { CatchUp } from './catch-up.js';
 import { Refusals } from './refusals.js';
 import { refuseOtherNode } from './same-node.js';
@@ -23,8 +23,8 @@ export interface NatsOfBroker {
   /** Of the `nats-server` that was started for it; undefined when none was. */
   readonly server: ClientAccess | undefined;
   readonly catchUp: Pick<CatchUp, 'begin' | 'isDone'>;
-  /** Has this machine keep its copies, or leave them as they are; undefined where it has none. */
-  readonly keepCopies: ((isKeeping: boolean) => Promise<void>) | undefined;
+  /** Has this machine keep its replicas, or leave them as they are; undefined where it has none. */
+  readonly keepReplicas: ((isKeeping: boolean) => Promise<void>) | undefined;
   close(): Promise<void>;
 }
 
@@ -37,7 +37,7 @@ export async function startOwnNats(
   const { directory, clusterSize } = settings;
   await refuseOtherNode(settings);
   const record = await readAdmissionRecord(directory);
-  if (record.createdWith !== undefined && !isSameShape(record.createdWith, settings)) {
+  if (record.createdWith !== undefined && !isSameConfiguration(record.createdWith, settings)) {
     throw new ClusterError('SETTINGS', otherSettingsMessage(record.createdWith, settings));
   }
   const role = brokerRole(settings);
@@ -76,7 +76,7 @@ export async function startOwnNats(
     admitted,
     server: server.client,
     catchUp,
-    async keepCopies(isKeeping) {
+    async keepReplicas(isKeeping) {
       if (!isKeeping) catchUp.forget();
       await server.keepStreams(isKeeping);
       if (isKeeping) catchUp.begin();

@@ -34,11 +34,11 @@ export class Refusals {
 
   #plan(): void {
     this.#timer = this.runtime.after(WAITING_LINE_MS, () => {
-      void this.#look();
+      void this.#check();
     });
   }
 
-  async #look(): Promise<void> {
+  async #check(): Promise<void> {
     const reason = refusalIn(await readFile(join(this.directory, 'server.log'), 'utf8').catch(() => ''));
     if (this.#timer === undefined) return;
     if (reason === undefined) this.#plan();

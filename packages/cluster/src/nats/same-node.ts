@@ -1,4 +1,4 @@
-/** The data of a broker belongs to its node id: under another one its copies would count as those of somebody else. */
+/** The data of a broker belongs to its node id: under another one its replicas would count as those of somebody else. */
 import { existsSync } from 'node:fs';
 import { readFile } from 'node:fs/promises';
 import { join } from 'node:path';

@@ -28,7 +28,7 @@ export async function acceptEndOfLog(
         'rebuilt. Nothing was changed. Restore a backup.',
     );
   }
-  await rewind(sharedPositions(await cluster.notes(partitionId), partitionId), position);
+  await rewind(sharedPositions(await cluster.metadata(partitionId), partitionId), position);
   return position;
 }
 

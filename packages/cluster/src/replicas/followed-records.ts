@@ -4,7 +4,7 @@ import { LogError, type FollowedBatch, type LogCursor, type PartitionLog } from 
 
 /**
  * @param passedPosition up to here, exporters have had what the log no longer holds, though their positions may say less:
- * they go on with the oldest record that is there. By default that is so for all of it, since the leader lets go only of
+ * they go on with the oldest record that is there. By default that is so for all of it, since the leader compacts only
  * what was exported.
  */
 export function followedRecords(log: PartitionLog, passedPosition = Infinity): OpenRecordSource {
@@ -31,7 +31,7 @@ export function followedRecords(log: PartitionLog, passedPosition = Infinity): O
           const { payload } = next;
           lastPosition = next.lastPosition;
           next = undefined;
-          // A mark has no records.
+          // An initial entry has no records.
           if (payload.length > 0) return payload;
         }
         return undefined;
@@ -59,7 +59,7 @@ async function findOrOldest(
   }
 }
 
-/** Whether what was asked for has been let go. */
+/** Whether what was asked for has been compacted. */
 export function isTrimmed(error: unknown): boolean {
   return error instanceof LogError && error.code === 'TRIMMED';
 }

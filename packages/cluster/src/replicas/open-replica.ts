@@ -3,23 +3,23 @@ import type { PartitionContext, PartitionPort, PartitionSettings } from '@grevy/
 import type { PartitionLog } from '@grevy/log';
 import type { Runtime } from '@grevy/protocol';
 import type { Cluster } from '../open-cluster.js';
-import { replicasOf, type ClusterShape } from '../partition-distribution.js';
+import { replicasOf, type ClusterConfiguration } from '../partition-distribution.js';
 import type { Membership } from '../roles/membership.js';
 import { CheckpointFiles } from './checkpoint-files.js';
-import type { FillHistory } from './missed-history.js';
+import type { FillReadModel } from './read-model-gap.js';
 import type { ReplicaDisk } from './replica-disk.js';
 import { ReplicaHost } from './replica-host.js';
 import { sharedPositions } from './shared-positions.js';
 
 /** What the replicas of a broker have in common. */
-export interface ReplicaSurroundings {
-  /** A simulation has no servers that lead streams or keep copies. */
-  readonly cluster: Pick<Cluster, 'log' | 'logSize' | 'notes' | 'snapshots'> &
-    Partial<Pick<Cluster, 'leadStreamHere' | 'missingCopies'>>;
-  readonly shape: ClusterShape;
+export interface ReplicaDependencies {
+  /** A simulation has no servers that lead streams or keep replicas. */
+  readonly cluster: Pick<Cluster, 'log' | 'logSize' | 'metadata' | 'snapshots'> &
+    Partial<Pick<Cluster, 'leadStreamHere' | 'missingReplicas'>>;
+  readonly shape: ClusterConfiguration;
   readonly membership: Membership;
   readonly electionTimeoutMs: number;
-  readonly fillHistory?: FillHistory | undefined;
+  readonly fillReadModel?: FillReadModel | undefined;
   /** Called when the others can be reached, before the replica takes part; rejects when this broker cannot. */
   readonly mayJoin?: (() => Promise<void>) | undefined;
   /** Where a replica keeps its checkpoints; in the data directory by default. */
@@ -30,25 +30,25 @@ export interface ReplicaSurroundings {
 
 /** Waits for the majority of its log. @throws as `Cluster.log` and `ReplicaHost.open` */
 export async function openReplica(
-  surroundings: ReplicaSurroundings,
+  dependencies: ReplicaDependencies,
   settings: PartitionSettings,
   context: PartitionContext,
   runtime: Runtime,
 ): Promise<PartitionPort> {
-  const { cluster, shape, membership, electionTimeoutMs, fillHistory, mayJoin, openDisk, stopped } =
-    surroundings;
+  const { cluster, shape, membership, electionTimeoutMs, fillReadModel, mayJoin, openDisk, stopped } =
+    dependencies;
   const { partitionId } = settings;
   const disk = openDisk?.(partitionId) ?? checkpointFiles(settings);
   const sharedParts = async () => {
     const log = await cluster.log(partitionId, disk.checkpoints.position);
-    const [notes, snapshots] = await Promise.all([
-      cluster.notes(partitionId),
+    const [metadata, snapshots] = await Promise.all([
+      cluster.metadata(partitionId),
       cluster.snapshots(partitionId),
     ]);
     await mayJoin?.();
-    return { log, notes, snapshots };
+    return { log, metadata, snapshots };
   };
-  const { log, notes, snapshots } = await sharedParts().catch(async (error: unknown) => {
+  const { log, metadata, snapshots } = await sharedParts().catch(async (error: unknown) => {
     await disk.close();
     throw error;
   });
@@ -59,14 +59,14 @@ export async function openReplica(
       runtime,
       disk,
       log,
-      release: { snapshots, logSize: () => cluster.logSize(partitionId) },
+      compaction: { snapshots, logSize: () => cluster.logSize(partitionId) },
       stream: {
         leadHere: async () => cluster.leadStreamHere?.(partitionId),
-        missingCopies: async () => cluster.missingCopies?.(partitionId) ?? [],
+        missingReplicas: async () => cluster.missingReplicas?.(partitionId) ?? [],
       },
-      fillHistory,
+      fillReadModel,
       membership,
-      sharedPositions: sharedPositions(notes, partitionId),
+      sharedPositions: sharedPositions(metadata, partitionId),
       replicas: replicasOf(partitionId, shape),
       electionTimeoutMs,
     }),

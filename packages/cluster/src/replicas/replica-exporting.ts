@@ -56,7 +56,7 @@ export class ReplicaExporting {
   }
 
   /**
-   * Opens those of this machine, again if they are open: their log was let go before they had read it.
+   * Opens those of this machine, again if they are open: their log was compacted before they had read it.
    * @param fillGap gives them what they have missed; resolves to `passedPosition` of `followedRecords`
    * @throws when one of them cannot be opened
    */
@@ -180,7 +180,7 @@ export class ReplicaExporting {
   ): Promise<ExporterDirector> {
     const { log, settings, directory, logger, runtime } = this.#options;
     const { partitionId } = log;
-    // An exporter that is new here does not lag by what is gone. Later on, only what it has had is let go.
+    // An exporter that is new here does not lag by what is gone. Later on, only what it has had is compacted.
     const extent = { firstPosition: (await log.find('start')).position + 1, fill: 0 };
     const director = await ExporterDirector.open({
       partitionId,

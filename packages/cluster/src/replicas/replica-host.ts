@@ -23,20 +23,20 @@ import { isHealthy, type PartitionOperation, type PartitionStatus } from '@grevy
 import type { CommandRequest, Runtime, ValueType } from '@grevy/protocol';
 import { AdjustableRuntime } from '@grevy/runtime';
 import { join } from 'node:path';
-import { RELEASED_LOG_BYTES, RELEASE_PERIOD_MS, STOP_PATIENCE_MS } from '../limits.js';
+import { COMPACTION_LOG_BYTES, COMPACTION_PERIOD_MS, REPLICA_STOP_TIMEOUT_MS } from '../limits.js';
 import { loadEngineState, type EngineState } from '../roles/engine-state.js';
 import type { Membership } from '../roles/membership.js';
 import { ReplicatedPartition, type FollowingState } from '../roles/replicated-partition.js';
-import { LogDemand } from './log-demand.js';
-import { LogRelease, type LogReleaseOptions } from './log-release.js';
-import { fillMissedHistory, type FillHistory } from './missed-history.js';
-import { LedLog, type LogStream } from './led-log.js';
+import { CompactionBound } from './compaction-bound.js';
+import { LogCompaction, type LogCompactionOptions } from './log-compaction.js';
+import { fillReadModelGap, type FillReadModel } from './read-model-gap.js';
+import { LeaderLogMonitor, type LogStream } from './leader-log-monitor.js';
 import { readLog } from './read-log.js';
 import { ReplicaExporting } from './replica-exporting.js';
 import type { ReplicaDisk } from './replica-disk.js';
 import { ReplicaState } from './replica-state.js';
 import { statusOfFollower } from './replica-status.js';
-import { readSeenBatch, SeenBatchFile } from './seen-batch.js';
+import { readHighWaterMark, HighWaterMarkFile } from './high-water-mark.js';
 
 export interface ReplicaOptions {
   readonly settings: PartitionSettings;
@@ -44,9 +44,9 @@ export interface ReplicaOptions {
   readonly runtime: Runtime;
   readonly log: PartitionLog;
   readonly disk: ReplicaDisk;
-  readonly release: Pick<LogReleaseOptions, 'snapshots' | 'logSize'>;
+  readonly compaction: Pick<LogCompactionOptions, 'snapshots' | 'logSize'>;
   readonly stream: LogStream;
-  readonly fillHistory: FillHistory | undefined;
+  readonly fillReadModel: FillReadModel | undefined;
   readonly membership: Membership;
   readonly sharedPositions: PositionStore;
   /** Node ids of all replicas, those first that are to lead. */
@@ -60,14 +60,14 @@ export class ReplicaHost implements PartitionPort {
   readonly #metrics: PartitionMetrics;
   readonly #exporting: ReplicaExporting;
   readonly #role: ReplicatedPartition;
-  readonly #demand: LogDemand;
+  readonly #compactionBound: CompactionBound;
   /** Undefined without a directory. */
-  readonly #seen: SeenBatchFile | undefined;
+  readonly #seen: HighWaterMarkFile | undefined;
   readonly #closed = new AbortController();
   /** While this broker leads. */
   #partition: Partition | undefined;
-  #release: LogRelease | undefined;
-  #ledLog: LedLog | undefined;
+  #compaction: LogCompaction | undefined;
+  #logMonitor: LeaderLogMonitor | undefined;
   #following: EngineState | undefined;
   readonly #hold: BackupHold;
   /** What the checkpoint of the newest backup needs of the log. */
@@ -80,9 +80,9 @@ export class ReplicaHost implements PartitionPort {
    * @throws {ClusterError} LOST_LOG
    */
   static async open(options: ReplicaOptions): Promise<ReplicaHost> {
-    const { settings, disk, log, release, runtime, context, membership } = options;
+    const { settings, disk, log, compaction, runtime, context, membership } = options;
     const { partitionId, directories } = settings;
-    const { snapshots } = release;
+    const { snapshots } = compaction;
     const state = new ReplicaState({ disk, log, snapshots, runtime, logger: context.logger });
     const exporting = exportingOf(options);
     // From now on the leader keeps what is in the log.
@@ -96,7 +96,7 @@ export class ReplicaHost implements PartitionPort {
     try {
       await exporting.validate();
       await state.catchUp(new AbortController().signal);
-      await state.refuseLostLog(directories && (await readSeenBatch(directories.root)));
+      await state.refuseLostLog(directories && (await readHighWaterMark(directories.root)));
       await exporting.open(() => fillGap(options, state));
       return new ReplicaHost(options, state, exporting);
     } catch (error) {
@@ -115,10 +115,10 @@ export class ReplicaHost implements PartitionPort {
     this.#exporting = exporting;
     const { settings, context, membership, replicas } = options;
     const { partitionId, directories } = settings;
-    this.#seen = directories && new SeenBatchFile(directories.root, options.runtime);
+    this.#seen = directories && new HighWaterMarkFile(directories.root, options.runtime);
     exporting.onAdmission(() => this.#admitCommands());
     const statePosition = () => neededPosition(state.checkpoints);
-    this.#demand = new LogDemand({ ...options, partitionId, exporting, statePosition });
+    this.#compactionBound = new CompactionBound({ ...options, partitionId, exporting, statePosition });
     this.#metrics = new PartitionMetrics(partitionId, settings.metrics);
     this.#metrics.observeStatus(
       () => this.status,
@@ -129,7 +129,7 @@ export class ReplicaHost implements PartitionPort {
       ...options,
       rank: replicas.indexOf(membership.nodeId),
       load: () => this.#load(),
-      neededPosition: () => this.#demand.ownPosition,
+      neededPosition: () => this.#compactionBound.ownPosition,
       isUnhealthy: () => this.#isHeldUp || this.#partition?.health === 'UNHEALTHY',
       onRole: (role, epoch) => {
         context.logger.info(
@@ -172,7 +172,7 @@ export class ReplicaHost implements PartitionPort {
 
   /** By a log that does not answer, or by a disk without room for it. */
   get #isHeldUp(): boolean {
-    return this.#ledLog?.isStalled === true || this.#options.membership.standsAside;
+    return this.#logMonitor?.isStalled === true || this.#options.membership.isIneligible;
   }
 
   submit<V extends ValueType>(request: CommandRequest<V>, respond: Respond): RequestId | undefined {
@@ -194,9 +194,9 @@ export class ReplicaHost implements PartitionPort {
     this.#partition?.write(commands);
   }
 
-  /** Lets go of the shared log as well, as far as nobody needs it. */
+  /** Compacts the shared log as well, as far as nobody needs it. */
   async checkpoint(): Promise<void> {
-    if (this.#release !== undefined) await this.#release.now();
+    if (this.#compaction !== undefined) await this.#compaction.now();
     else await (this.#partition ?? this.#following)?.checkpoint();
   }
 
@@ -215,11 +215,11 @@ export class ReplicaHost implements PartitionPort {
         this.#hasDiskSpace = operation.isEnough;
         return this.#admitCommands();
       case 'begin-backup':
-        this.#demand.isBackedUp = true;
+        this.#compactionBound.isBackedUp = true;
         this.#backupPosition = neededPosition(this.#state.checkpoints);
         return this.#options.disk.copyInto(operation.directory);
       case 'end-backup':
-        this.#demand.isBackedUp = false;
+        this.#compactionBound.isBackedUp = false;
         return;
       case 'hold-for-backup':
         return this.#hold.begin(this.#partition);
@@ -252,13 +252,13 @@ export class ReplicaHost implements PartitionPort {
     return [...(await this.#metrics.registry.getMetricsAsJSON()), ...(await this.#exporting.metrics())];
   }
 
-  /** Resigns, so that another broker leads at once. It ends without a majority as well. */
+  /** Steps down, so that another broker leads at once. It ends without a majority as well. */
   async close(): Promise<void> {
     const { log, disk, runtime } = this.#options;
     this.#closed.abort();
-    this.#release?.stop();
+    this.#compaction?.stop();
     const ended = this.#end();
-    const timer = runtime.after(STOP_PATIENCE_MS, () => void log.close());
+    const timer = runtime.after(REPLICA_STOP_TIMEOUT_MS, () => void log.close());
     await ended;
     timer.cancel();
     await disk.close();
@@ -267,7 +267,7 @@ export class ReplicaHost implements PartitionPort {
 
   async #end(): Promise<void> {
     await this.#role.close();
-    this.#demand.close();
+    this.#compactionBound.close();
     await this.#seen?.close();
     await this.#exporting.close();
   }
@@ -280,7 +280,7 @@ export class ReplicaHost implements PartitionPort {
       try {
         return await this.#loadCheckpoint();
       } catch (error) {
-        // The log may have been let go since.
+        // The log may have been compacted since.
         if (this.#closed.signal.aborted || (await this.#state.isWithinLog())) throw error;
       }
     }
@@ -323,7 +323,7 @@ export class ReplicaHost implements PartitionPort {
       lead: (writer) => {
         const leading = state.lead(writer);
         this.#seen?.leads(writer);
-        this.#ledLog = this.#lookAfterLog(writer);
+        this.#logMonitor = this.#monitorLog(writer);
         return leading;
       },
       close: () => state.close(),
@@ -343,32 +343,32 @@ export class ReplicaHost implements PartitionPort {
 
   #leads(partition: Partition | undefined): void {
     this.#partition = partition;
-    this.#ledLog?.stop();
-    this.#ledLog = undefined;
+    this.#logMonitor?.stop();
+    this.#logMonitor = undefined;
     this.#admitCommands();
     if (this.#isPaused) partition?.pause();
     this.#exporting.leads(partition !== undefined);
-    this.#release?.stop();
-    this.#release = partition && this.#startRelease(partition);
+    this.#compaction?.stop();
+    this.#compaction = partition && this.#startCompaction(partition);
   }
 
-  #lookAfterLog(writer: LogWriter): LedLog {
+  #monitorLog(writer: LogWriter): LeaderLogMonitor {
     const { context, runtime, stream } = this.#options;
     const { partitionId } = this;
     const onChange = () => context.statusChanged();
-    return new LedLog({ partitionId, writer, runtime, stream, logger: context.logger, onChange });
+    return new LeaderLogMonitor({ partitionId, writer, runtime, stream, logger: context.logger, onChange });
   }
 
-  #startRelease(partition: Partition): LogRelease {
-    const { settings, disk, context, log, release, runtime } = this.#options;
-    return new LogRelease({
-      ...release,
+  #startCompaction(partition: Partition): LogCompaction {
+    const { settings, disk, context, log, compaction, runtime } = this.#options;
+    return new LogCompaction({
+      ...compaction,
       log,
       disk,
       takeCheckpoint: () => partition.checkpoint(),
-      neededPosition: () => this.#demand.lowestPosition,
-      periodMs: settings.checkpoints?.periodMs ?? RELEASE_PERIOD_MS,
-      releasedBytes: settings.log?.segmentBytes ?? RELEASED_LOG_BYTES,
+      neededPosition: () => this.#compactionBound.lowestPosition,
+      periodMs: settings.checkpoints?.periodMs ?? COMPACTION_PERIOD_MS,
+      compactionBytes: settings.log?.segmentBytes ?? COMPACTION_LOG_BYTES,
       runtime,
       logger: context.logger,
     });
@@ -376,8 +376,8 @@ export class ReplicaHost implements PartitionPort {
 }
 
 /** @returns the position up to which the exporters of this machine miss nothing that the log no longer has */
-function fillGap({ log, fillHistory }: ReplicaOptions, { checkpoints }: ReplicaState): Promise<number> {
-  return fillHistory === undefined ? Promise.resolve(0) : fillMissedHistory(log, checkpoints, fillHistory);
+function fillGap({ log, fillReadModel }: ReplicaOptions, { checkpoints }: ReplicaState): Promise<number> {
+  return fillReadModel === undefined ? Promise.resolve(0) : fillReadModelGap(log, checkpoints, fillReadModel);
 }
 
 function exportingOf({ settings, context, log, runtime, sharedPositions }: ReplicaOptions): ReplicaExporting {

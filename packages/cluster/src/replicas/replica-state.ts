@@ -8,7 +8,7 @@ import { LOST_LOG_MS, SNAPSHOT_RETRY_MS, WAITING_LINE_MS } from '../limits.js';
 import type { SnapshotStore } from '../snapshots/snapshot-store.js';
 import { isTrimmed } from './followed-records.js';
 import type { ReplicaDisk } from './replica-disk.js';
-import { hasOtherBatch, type SeenBatch } from './seen-batch.js';
+import { hasOtherBatch, type HighWaterMark } from './high-water-mark.js';
 
 export interface ReplicaStateOptions {
   readonly disk: ReplicaDisk;
@@ -78,7 +78,7 @@ export class ReplicaState {
    * end, or was created anew, gives their positions to other records.
    * @throws {ClusterError} LOST_LOG
    */
-  async refuseLostLog(seen?: SeenBatch): Promise<void> {
+  async refuseLostLog(seen?: HighWaterMark): Promise<void> {
     const { log, runtime } = this.options;
     const position = Math.max(this.checkpoints.position, seen?.position ?? 0);
     const sinceMs = runtime.monotonicMs();
@@ -95,7 +95,7 @@ async function endsBefore(log: PartitionLog, position: number): Promise<boolean>
   try {
     return (await log.find(position + 1)).position < position;
   } catch (error) {
-    // It had it, and has let it go since the replica looked.
+    // It had it, and has compacted it since the replica looked.
     if (isTrimmed(error)) return false;
     throw error;
   }

@@ -5,10 +5,16 @@ import {
   type PartitionListener,
   type PartitionOptions,
 } from '@grevy/broker';
-import { LogError, type FollowedBatch, type HandOver, type LogCursor, type LogWriter } from '@grevy/log';
+import {
+  LogError,
+  type FollowedBatch,
+  type LeadershipTransfer,
+  type LogCursor,
+  type LogWriter,
+} from '@grevy/log';
 import type { CheckpointStatus } from '@grevy/operations';
 import type { Runtime } from '@grevy/protocol';
-import { RESIGN_TIMEOUT_MS } from '../limits.js';
+import { STEP_DOWN_TIMEOUT_MS } from '../limits.js';
 import type { FollowingState, LeadingState } from './replicated-partition.js';
 
 export interface EngineStateOptions extends Omit<PartitionOptions, 'listener'> {
@@ -70,20 +76,20 @@ export class EngineState implements FollowingState {
   lead(writer: LogWriter): LeadingState {
     const partition = this.follower.lead(writer);
     this.onPartition(partition);
-    const resign = async (): Promise<HandOver | undefined> => {
+    const stepDown = async (): Promise<LeadershipTransfer | undefined> => {
       this.onPartition(undefined);
       // Without a majority the log confirms nothing. Whoever leads next goes on with what it has.
-      const timer = this.runtime.after(RESIGN_TIMEOUT_MS, () => void writer.close());
+      const timer = this.runtime.after(STEP_DOWN_TIMEOUT_MS, () => void writer.close());
       await partition.drain();
       timer.cancel();
       await writer.close();
-      return writer.handOver;
+      return writer.leadershipTransfer;
     };
     return {
       fenced: this.fenced,
-      resign,
+      stepDown,
       close: async () => {
-        await resign();
+        await stepDown();
         await partition.close();
       },
     };

@@ -1,16 +1,16 @@
 /** Tells the other brokers how this one is, and hears how they are. */
 import { LATEST_FEATURE_LEVEL, NO_BYTES, type Runtime, type Timer } from '@grevy/protocol';
 import type { ClusterChannel } from '../cluster-channel.js';
-import { BEAT_MS } from '../limits.js';
+import { HEARTBEAT_MS } from '../limits.js';
 import { ClusterFeatureLevel } from './cluster-feature-level.js';
 import {
-  decodeBeat,
-  encodeBeat,
+  decodeHeartbeat,
+  encodeHeartbeat,
   type BrokerIdentity,
-  type NodeBeat,
-  type PartitionBeat,
-} from './node-beat.js';
-import { ProcessWatch } from './process-watch.js';
+  type NodeHeartbeat,
+  type PartitionHeartbeat,
+} from './node-heartbeat.js';
+import { ProcessFailureDetector } from './process-failure-detector.js';
 
 /** Subject of the wish that the preferred replicas lead. */
 const REBALANCE = 'rebalance';
@@ -23,36 +23,36 @@ export function rebalance(channel: ClusterChannel): void {
 export interface MembershipOptions extends BrokerIdentity {
   readonly channel: ClusterChannel;
   readonly runtime: Runtime;
-  /** On a thread that has some of the partitions: it does not beat itself, but tells the thread that does. */
+  /** On a thread that has some of the partitions: it sends no heartbeats itself, but reports to the thread that does. */
   readonly thread?: {
     /** Unique in the cluster: letters and digits. */
     readonly name: string;
-    tell(partitions: readonly PartitionBeat[], isNews: boolean): void;
+    publish(partitions: readonly PartitionHeartbeat[], hasChanged: boolean): void;
   };
 }
 
 export class Membership {
   readonly #options: MembershipOptions;
-  readonly #partitions = new Map<number, () => PartitionBeat | undefined>();
-  readonly #listeners = new Set<(beat: NodeBeat) => void>();
-  readonly #standAsideListeners = new Set<() => void>();
+  readonly #partitions = new Map<number, () => PartitionHeartbeat | undefined>();
+  readonly #listeners = new Set<(heartbeat: NodeHeartbeat) => void>();
+  readonly #eligibilityListeners = new Set<() => void>();
   readonly #unsubscribe: () => void;
-  readonly #processes: ProcessWatch;
+  readonly #processes: ProcessFailureDetector;
   readonly #featureLevel: ClusterFeatureLevel;
   #timer: Timer | undefined;
-  #standsAside = false;
+  #isIneligible = false;
   #isClosed = false;
 
   constructor(options: MembershipOptions) {
     this.#options = options;
     this.#featureLevel = new ClusterFeatureLevel(options.nodeId, options.shape.clusterSize);
     const { thread } = options;
-    this.#processes = new ProcessWatch({
+    this.#processes = new ProcessFailureDetector({
       ...options,
       ...(thread && { member: thread.name, onlyWatches: true }),
     });
     this.#unsubscribe = options.channel.subscribe('beat', ({ bytes }) => this.#heard(bytes));
-    this.#beat();
+    this.#heartbeat();
   }
 
   get nodeId(): number {
@@ -78,42 +78,42 @@ export class Membership {
   }
 
   /** Whether this broker leaves it to the others to lead. */
-  get standsAside(): boolean {
-    return this.#standsAside;
+  get isIneligible(): boolean {
+    return this.#isIneligible;
   }
 
   get leadsAny(): boolean {
-    return this.#beats().some(({ role }) => role === 'leader');
+    return this.#heartbeats().some(({ role }) => role === 'leader');
   }
 
-  standAside(standsAside: boolean): void {
-    this.#standsAside = standsAside;
-    for (const listener of this.#standAsideListeners) listener();
+  setIneligible(isIneligible: boolean): void {
+    this.#isIneligible = isIneligible;
+    for (const listener of this.#eligibilityListeners) listener();
   }
 
-  /** Calls when `standsAside` has been set. */
-  onStandAside(listener: () => void): () => void {
-    this.#standAsideListeners.add(listener);
-    return () => this.#standAsideListeners.delete(listener);
+  /** Calls when `isIneligible` has been set. */
+  onEligibilityChange(listener: () => void): () => void {
+    this.#eligibilityListeners.add(listener);
+    return () => this.#eligibilityListeners.delete(listener);
   }
 
-  /** Adds a partition to the beats, as long as its state is known. @returns a function that takes it out */
-  add(partitionId: number, state: () => PartitionBeat | undefined): () => void {
+  /** Adds a partition to the heartbeats, as long as its state is known. @returns a function that takes it out */
+  add(partitionId: number, state: () => PartitionHeartbeat | undefined): () => void {
     this.#partitions.set(partitionId, state);
     return () => {
       this.#partitions.delete(partitionId);
-      // The thread may end before its next beat.
-      this.#options.thread?.tell(this.#beats(), false);
+      // The thread may end before its next heartbeat.
+      this.#options.thread?.publish(this.#heartbeats(), false);
     };
   }
 
   /** Something has changed that the others wait for. */
   announce(): void {
-    this.#tell(true);
+    this.#publish(true);
   }
 
-  /** Calls with the beats of other brokers. */
-  onBeat(listener: (beat: NodeBeat) => void): () => void {
+  /** Calls with the heartbeats of other brokers. */
+  onHeartbeat(listener: (heartbeat: NodeHeartbeat) => void): () => void {
     this.#listeners.add(listener);
     return () => this.#listeners.delete(listener);
   }
@@ -138,32 +138,39 @@ export class Membership {
     this.#unsubscribe();
   }
 
-  #beat(): void {
-    this.#tell(false);
-    this.#timer = this.#options.runtime.after(BEAT_MS, () => this.#beat());
+  #heartbeat(): void {
+    this.#publish(false);
+    this.#timer = this.#options.runtime.after(HEARTBEAT_MS, () => this.#heartbeat());
   }
 
-  #tell(isNews: boolean): void {
+  #publish(hasChanged: boolean): void {
     if (this.#isClosed) return;
     const { thread, channel, runtime } = this.#options;
-    const partitions = this.#beats();
+    const partitions = this.#heartbeats();
     if (thread !== undefined) {
-      thread.tell(partitions, isNews);
+      thread.publish(partitions, hasChanged);
       return;
     }
-    const beat = { ...this.identity, wallMs: runtime.now(), featureLevel: LATEST_FEATURE_LEVEL, partitions };
-    channel.publish('beat', encodeBeat(beat));
+    const heartbeat = {
+      ...this.identity,
+      wallMs: runtime.now(),
+      featureLevel: LATEST_FEATURE_LEVEL,
+      partitions,
+    };
+    channel.publish('beat', encodeHeartbeat(heartbeat));
   }
 
-  #beats(): readonly PartitionBeat[] {
-    return [...this.#partitions.values()].map((state) => state()).filter((beat) => beat !== undefined);
+  #heartbeats(): readonly PartitionHeartbeat[] {
+    return [...this.#partitions.values()]
+      .map((state) => state())
+      .filter((heartbeat) => heartbeat !== undefined);
   }
 
   #heard(bytes: Uint8Array): void {
-    const beat = decodeBeat(bytes);
-    if (beat === undefined || beat.nodeId === this.nodeId) return;
-    this.#processes.heard(beat.nodeId);
-    this.#featureLevel.announced(beat.nodeId, beat.featureLevel);
-    for (const listener of this.#listeners) listener(beat);
+    const heartbeat = decodeHeartbeat(bytes);
+    if (heartbeat === undefined || heartbeat.nodeId === this.nodeId) return;
+    this.#processes.heard(heartbeat.nodeId);
+    this.#featureLevel.announced(heartbeat.nodeId, heartbeat.featureLevel);
+    for (const listener of this.#listeners) listener(heartbeat);
   }
 }

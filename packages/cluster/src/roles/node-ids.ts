@@ -8,8 +8,8 @@ import type { Runtime } from '@grevy/protocol';
 import type { ClusterChannel } from '../cluster-channel.js';
 import { ClusterError } from '../cluster-error.js';
 import { isObject } from '../jetstream/jetstream-api.js';
-import { BEAT_MS, GONE_AFTER_MS, NAMESAKE_TIMEOUT_MS } from '../limits.js';
-import { decodeBeat } from './node-beat.js';
+import { HEARTBEAT_MS, GONE_AFTER_MS, NAMESAKE_TIMEOUT_MS } from '../limits.js';
+import { decodeHeartbeat } from './node-heartbeat.js';
 
 export interface NodeIdsOptions {
   readonly nodeId: number;
@@ -37,7 +37,7 @@ export class NodeIds {
     this.#startedMs = runtime.monotonicMs();
     const others = Array.from({ length: clusterSize }, (_, nodeId) => nodeId).filter((id) => id !== own);
     // Both last as long as the connection.
-    channel.subscribe('beat', ({ bytes }) => this.#beat(bytes));
+    channel.subscribe('beat', ({ bytes }) => this.#heartbeat(bytes));
     for (const nodeId of others) {
       channel.subscribe(`who.${nodeId}`, ({ answer }) =>
         answer(new TextEncoder().encode(JSON.stringify(this.#sightings(nodeId)))),
@@ -51,7 +51,7 @@ export class NodeIds {
     if ((await this.#twinSince(this.#startedMs)) === undefined) return;
     // What its predecessor said last may have waited on the way: only one that goes on speaking is there.
     const askedMs = runtime.monotonicMs();
-    await new Promise<void>((resolve) => runtime.after(3 * BEAT_MS, resolve));
+    await new Promise<void>((resolve) => runtime.after(3 * HEARTBEAT_MS, resolve));
     const twin = await this.#twinSince(askedMs);
     if (twin === undefined) return;
     throw new ClusterError('SETTINGS', duplicateNodeIdMessage(nodeId, twin.address));
@@ -68,11 +68,11 @@ export class NodeIds {
       : undefined;
   }
 
-  #beat(bytes: Uint8Array): void {
-    const beat = decodeBeat(bytes);
-    if (beat === undefined) return;
+  #heartbeat(bytes: Uint8Array): void {
+    const heartbeat = decodeHeartbeat(bytes);
+    if (heartbeat === undefined) return;
     const atMs = this.options.runtime.monotonicMs();
-    const { nodeId, member, host, port } = beat;
+    const { nodeId, member, host, port } = heartbeat;
     this.#heard.set(member, { nodeId, address: `${host}:${port}`, atMs });
     for (const [each, sighting] of this.#heard) {
       if (atMs - sighting.atMs > GONE_AFTER_MS) this.#heard.delete(each);

@@ -3,16 +3,16 @@
  *
  * | role | ends when |
  * |---|---|
- * | follower | the leader is gone (leader-watch.ts): it tries to write the next mark |
- * | leader | another mark is on the log: its state holds what was never confirmed, so it begins anew as a follower |
+ * | follower | the leader is gone (leader-failure-detector.ts): it tries to write the next initial entry |
+ * | leader | another initial entry is on the log: its state holds what was never confirmed, so it begins anew as a follower |
  * | failed | never: its state or the log cannot be read |
  *
- * While its broker stands aside (full-disk.ts), it is a follower that reads nothing.
+ * While its broker is ineligible to lead (full-disk.ts), it is a follower that reads nothing.
  */
 import {
   LogError,
   type FollowedBatch,
-  type HandOver,
+  type LeadershipTransfer,
   type LeaderInfo,
   type LogCursor,
   type LogWriter,
@@ -20,9 +20,9 @@ import {
 } from '@grevy/log';
 import type { Runtime } from '@grevy/protocol';
 import { LEAD_TIMEOUT_MS, UNAVAILABLE_PAUSE_MS } from '../limits.js';
-import { LeaderWatch, type LeaderWatchSettings } from './leader-watch.js';
+import { LeaderFailureDetector, type LeaderFailureDetectorSettings } from './leader-failure-detector.js';
 import type { Membership } from './membership.js';
-import type { NodeBeat, PartitionBeat, ReplicaRole } from './node-beat.js';
+import type { NodeHeartbeat, PartitionHeartbeat, ReplicaRole } from './node-heartbeat.js';
 import { Successors } from './successors.js';
 
 /** The state of a partition as one that follows has it. */
@@ -42,12 +42,12 @@ export interface LeadingState {
   /** Resolves when an append was fenced; rejects when the partition has failed. */
   readonly fenced: Promise<void>;
   /** Takes no more commands; resolves when those it has are on the log, so that another replica may lead. */
-  resign(): Promise<HandOver | undefined>;
-  /** Resigns, and keeps its state for the next start. */
+  stepDown(): Promise<LeadershipTransfer | undefined>;
+  /** Steps down, and keeps its state for the next start. */
   close(): Promise<void>;
 }
 
-export interface ReplicatedPartitionOptions extends LeaderWatchSettings {
+export interface ReplicatedPartitionOptions extends LeaderFailureDetectorSettings {
   readonly log: PartitionLog;
   readonly membership: Membership;
   readonly runtime: Runtime;
@@ -65,43 +65,43 @@ export interface ReplicatedPartitionOptions extends LeaderWatchSettings {
 export class ReplicatedPartition {
   readonly #options: ReplicatedPartitionOptions;
   readonly #closed = new AbortController();
-  readonly #watch: LeaderWatch;
-  readonly #stopBeats: readonly (() => void)[];
+  readonly #failureDetector: LeaderFailureDetector;
+  readonly #stopHeartbeats: readonly (() => void)[];
   readonly #running: Promise<void>;
   #role: ReplicaRole = 'follower';
   #epoch = 0;
   #entry = 0;
   #leading: LeadingState | undefined;
-  /** Of the leader that has resigned last, which may be this one. */
-  #handOver: HandOver | undefined;
+  /** Of the leader that has stepped down last, which may be this one. */
+  #leadershipTransfer: LeadershipTransfer | undefined;
   readonly #successors = new Successors();
   #outrun: () => void = () => undefined;
   #beginGivingWay: () => void = () => undefined;
   #givesWay = false;
   /** To be called when this replica may be able to lead earlier than it was known. */
-  #news: () => void = () => undefined;
+  #notify: () => void = () => undefined;
 
   constructor(options: ReplicatedPartitionOptions) {
     this.#options = options;
     const { membership, runtime, log } = options;
-    this.#watch = new LeaderWatch(options, runtime.monotonicMs());
-    this.#stopBeats = [
-      membership.add(log.partitionId, () => this.#beat()),
-      membership.onBeat((beat) => this.#heard(beat)),
+    this.#failureDetector = new LeaderFailureDetector(options, runtime.monotonicMs());
+    this.#stopHeartbeats = [
+      membership.add(log.partitionId, () => this.#heartbeat()),
+      membership.onHeartbeat((heartbeat) => this.#heard(heartbeat)),
       membership.whenEnded(
-        () => this.#watch.leaderId,
+        () => this.#failureDetector.leaderId,
         (nodeId) => {
-          this.#watch.gone(nodeId, runtime.monotonicMs());
-          this.#news();
+          this.#failureDetector.gone(nodeId, runtime.monotonicMs());
+          this.#notify();
         },
       ),
       membership.onRebalance(() => {
         // The preferred one has nobody to give way to.
         if (options.rank > 0) this.#askToGiveWay();
       }),
-      membership.onStandAside(() => {
-        if (membership.standsAside) this.#askToGiveWay();
-        this.#news();
+      membership.onEligibilityChange(() => {
+        if (membership.isIneligible) this.#askToGiveWay();
+        this.#notify();
       }),
     ];
     this.#running = this.#run().catch((error: unknown) => {
@@ -121,21 +121,21 @@ export class ReplicatedPartition {
     return this.#epoch;
   }
 
-  /** Resigns, so that another replica leads at once. */
+  /** Steps down, so that another replica leads at once. */
   async close(): Promise<void> {
     this.#closed.abort();
-    this.#news();
+    this.#notify();
     await this.#running;
     // The next leader need not wait for the last checkpoint of this one.
-    this.#handOver = await this.#leading?.resign();
+    this.#leadershipTransfer = await this.#leading?.stepDown();
     if (this.#role === 'leader') this.#become('resigned');
     await this.#leading?.close();
-    for (const stop of this.#stopBeats) stop();
+    for (const stop of this.#stopHeartbeats) stop();
   }
 
   async #run(): Promise<void> {
     while (!this.#closed.signal.aborted) {
-      if (this.#options.membership.standsAside) {
+      if (this.#options.membership.isIneligible) {
         await this.#whenTakingPart();
         continue;
       }
@@ -149,7 +149,7 @@ export class ReplicatedPartition {
         await state.close?.();
         return;
       }
-      // The log was let go before it has read it: it begins anew, with a snapshot.
+      // The log was compacted before it has read it: it begins anew, with a snapshot.
       if (leading === 'too-late') continue;
       this.#leading = leading;
       this.#become('leader');
@@ -169,26 +169,26 @@ export class ReplicatedPartition {
 
   /** Resolves when its broker takes part again, or it is closed. */
   async #whenTakingPart(): Promise<void> {
-    while (this.#options.membership.standsAside && !this.#closed.signal.aborted) {
+    while (this.#options.membership.isIneligible && !this.#closed.signal.aborted) {
       await new Promise<void>((resolve) => {
-        this.#news = resolve;
+        this.#notify = resolve;
       });
     }
   }
 
-  /** Another one leads a later epoch, so its mark is on the log. Who has nothing to append would not notice. */
+  /** Another one leads a later epoch, so its initial entry is on the log. Who has nothing to append would not notice. */
   #whenOutrun(): Promise<void> {
     return new Promise((resolve) => {
       this.#outrun = resolve;
     });
   }
 
-  /** Somebody wants the preferred replica to lead, or its broker stands aside, which it may have begun during the take-over. */
+  /** Somebody wants the preferred replica to lead, or this broker has become ineligible, possibly during the failover. */
   #whenGivingWay(): Promise<void> {
     this.#givesWay = false;
     return new Promise((resolve) => {
       this.#beginGivingWay = resolve;
-      if (this.#options.membership.standsAside) this.#askToGiveWay();
+      if (this.#options.membership.isIneligible) this.#askToGiveWay();
     });
   }
 
@@ -200,11 +200,11 @@ export class ReplicatedPartition {
 
   async #giveWay(leading: LeadingState): Promise<void> {
     const { membership, runtime } = this.#options;
-    this.#handOver = await leading.resign();
+    this.#leadershipTransfer = await leading.stepDown();
     this.#become('resigned');
     const nowMs = runtime.monotonicMs();
-    this.#watch.leads(membership.nodeId, this.#epoch, nowMs);
-    this.#watch.resigned(membership.nodeId, this.#epoch, nowMs, false);
+    this.#failureDetector.leads(membership.nodeId, this.#epoch, nowMs);
+    this.#failureDetector.steppedDown(membership.nodeId, this.#epoch, nowMs, false);
   }
 
   /** Undefined when the replica was closed. */
@@ -215,7 +215,7 @@ export class ReplicatedPartition {
     while (!this.#closed.signal.aborted) {
       await this.#follow(state, lastEntry);
       if (this.#closed.signal.aborted) return undefined;
-      if (membership.standsAside) {
+      if (membership.isIneligible) {
         await this.#whenTakingPart();
         continue;
       }
@@ -223,12 +223,12 @@ export class ReplicatedPartition {
         state.cursor,
         { nodeId, member, version },
         LEAD_TIMEOUT_MS,
-        this.#handOver,
+        this.#leadershipTransfer,
       );
       if (leadership.kind === 'leading') {
         this.#epoch = leadership.writer.epoch;
         this.#entry = leadership.at.entry;
-        this.#watch.leads(nodeId, this.#epoch, runtime.monotonicMs());
+        this.#failureDetector.leads(nodeId, this.#epoch, runtime.monotonicMs());
         return state.lead(leadership.writer, leadership.at);
       }
       if (leadership.kind === 'behind') lastEntry = leadership.lastEntry;
@@ -252,62 +252,62 @@ export class ReplicatedPartition {
         this.#epoch = batch.epoch;
         const { leader } = batch;
         if (leader !== undefined) this.#marked(leader, batch.epoch);
-        if (!wasLevel && isLevel()) this.#news();
+        if (!wasLevel && isLevel()) this.#notify();
       }
     } finally {
       end.abort();
-      this.#news();
+      this.#notify();
       this.#closed.signal.removeEventListener('abort', stop);
     }
   }
 
-  /** Ends the following as soon as this replica may try to lead, or has to stand aside. */
+  /** Ends the following as soon as this replica may try to lead, or becomes ineligible. */
   async #endWithoutLeader(end: AbortController, isLevel: () => boolean): Promise<void> {
     const { runtime, membership } = this.#options;
     while (!end.signal.aborted) {
-      const waitMs = this.#watch.candidateAtMs - runtime.monotonicMs();
-      if (membership.standsAside || (waitMs <= 0 && isLevel())) {
+      const waitMs = this.#failureDetector.candidateAtMs - runtime.monotonicMs();
+      if (membership.isIneligible || (waitMs <= 0 && isLevel())) {
         end.abort();
         return;
       }
-      const news = new Promise<void>((resolve) => {
-        this.#news = resolve;
+      const notify = new Promise<void>((resolve) => {
+        this.#notify = resolve;
       });
-      const timer = waitMs > 0 ? runtime.after(waitMs, this.#news) : undefined;
-      await news;
+      const timer = waitMs > 0 ? runtime.after(waitMs, this.#notify) : undefined;
+      await notify;
       timer?.cancel();
     }
   }
 
-  /** A mark of its own that it follows is one whose answer came too late: nobody leads. */
+  /** An initial entry of its own that it follows is one whose answer came too late: nobody leads. */
   #marked({ nodeId, member }: LeaderInfo, epoch: number): void {
     this.#leads(nodeId, epoch);
     if (member !== this.#options.membership.member) return;
-    this.#watch.resigned(nodeId, epoch, this.#options.runtime.monotonicMs());
-    this.#news();
+    this.#failureDetector.steppedDown(nodeId, epoch, this.#options.runtime.monotonicMs());
+    this.#notify();
   }
 
   #leads(nodeId: number, epoch: number): void {
-    this.#watch.leads(nodeId, epoch, this.#options.runtime.monotonicMs());
+    this.#failureDetector.leads(nodeId, epoch, this.#options.runtime.monotonicMs());
   }
 
-  #heard({ nodeId, partitions }: NodeBeat): void {
-    const beat = partitions.find(({ partitionId }) => partitionId === this.#options.log.partitionId);
-    if (beat === undefined) return;
+  #heard({ nodeId, partitions }: NodeHeartbeat): void {
+    const heartbeat = partitions.find(({ partitionId }) => partitionId === this.#options.log.partitionId);
+    if (heartbeat === undefined) return;
     const { membership, runtime } = this.#options;
     const nowMs = runtime.monotonicMs();
-    this.#successors.heard(nodeId, beat, nowMs);
-    if (beat.role === 'follower') return;
-    if (beat.role === 'leader') {
-      this.#leads(nodeId, beat.epoch);
-      if (beat.epoch > this.#epoch) this.#outrun();
+    this.#successors.heard(nodeId, heartbeat, nowMs);
+    if (heartbeat.role === 'follower') return;
+    if (heartbeat.role === 'leader') {
+      this.#leads(nodeId, heartbeat.epoch);
+      if (heartbeat.epoch > this.#epoch) this.#outrun();
       return;
     }
-    const { epoch, finalEntry } = beat;
-    if (finalEntry !== undefined) this.#handOver = { epoch, entry: finalEntry };
-    const isNamed = beat.successor === undefined ? undefined : beat.successor === membership.nodeId;
-    this.#watch.resigned(nodeId, beat.epoch, nowMs, isNamed);
-    this.#news();
+    const { epoch, finalEntry } = heartbeat;
+    if (finalEntry !== undefined) this.#leadershipTransfer = { epoch, entry: finalEntry };
+    const isNamed = heartbeat.successor === undefined ? undefined : heartbeat.successor === membership.nodeId;
+    this.#failureDetector.steppedDown(nodeId, heartbeat.epoch, nowMs, isNamed);
+    this.#notify();
   }
 
   #become(role: ReplicaRole): void {
@@ -316,19 +316,19 @@ export class ReplicatedPartition {
     this.#options.membership.announce();
   }
 
-  #beat(): PartitionBeat {
+  #heartbeat(): PartitionHeartbeat {
     const { log, neededPosition, isUnhealthy } = this.#options;
     // Who gives way leaves it to the order of the replicas.
     const isClosing = this.#role === 'resigned' && this.#closed.signal.aborted;
     const successor = isClosing ? this.#successors.best(this.#options.runtime.monotonicMs()) : undefined;
-    const handOver = this.#role === 'resigned' ? this.#handOver : undefined;
+    const leadershipTransfer = this.#role === 'resigned' ? this.#leadershipTransfer : undefined;
     return {
       partitionId: log.partitionId,
       role: this.#role,
       epoch: this.#epoch,
       entry: this.#entry,
       ...(successor === undefined ? {} : { successor }),
-      ...(handOver?.epoch === this.#epoch ? { finalEntry: handOver.entry } : {}),
+      ...(leadershipTransfer?.epoch === this.#epoch ? { finalEntry: leadershipTransfer.entry } : {}),
       ...(neededPosition === undefined ? {} : { neededPosition: neededPosition() }),
       ...(isUnhealthy?.() === true ? { isUnhealthy: true } : {}),
     };

@@ -1,9 +1,9 @@
-/** Whom a leader that resigns names as the next one: of the replicas that are there, the one that has read furthest. */
-import { BEAT_MS } from '../limits.js';
-import type { PartitionBeat } from './node-beat.js';
+/** Whom a leader that steps down names as the next one: of the replicas that are there, the one that has read furthest. */
+import { HEARTBEAT_MS } from '../limits.js';
+import type { PartitionHeartbeat } from './node-heartbeat.js';
 
-/** A replica that has missed so many beats is not named. */
-const BEATS_MISSED = 3;
+/** A replica that has missed so many heartbeats is not named. */
+const HEARTBEATS_MISSED = 3;
 
 interface Replica {
   readonly entry: number;
@@ -13,7 +13,7 @@ interface Replica {
 export class Successors {
   readonly #followers = new Map<number, Replica>();
 
-  heard(nodeId: number, { role, entry, isUnhealthy = false }: PartitionBeat, nowMs: number): void {
+  heard(nodeId: number, { role, entry, isUnhealthy = false }: PartitionHeartbeat, nowMs: number): void {
     if (role === 'follower' && !isUnhealthy) this.#followers.set(nodeId, { entry, heardMs: nowMs });
     else this.#followers.delete(nodeId);
   }
@@ -21,7 +21,7 @@ export class Successors {
   /** Undefined when none is there. */
   best(nowMs: number): number | undefined {
     const [first] = [...this.#followers]
-      .filter(([, { heardMs }]) => nowMs - heardMs < BEATS_MISSED * BEAT_MS)
+      .filter(([, { heardMs }]) => nowMs - heardMs < HEARTBEATS_MISSED * HEARTBEAT_MS)
       .sort(([, one], [, other]) => other.entry - one.entry);
     return first?.[0];
   }

@@ -6,8 +6,8 @@
  *
  * Invariants:
  *  1. A snapshot without its end does not exist. The end is written after the chunks were read back whole, so the log may be
- *     let go below every snapshot that exists.
- *  2. A writer lets go of snapshots with a lower position only, so two of them take nothing from each other that counts.
+ *     compacted below every snapshot that exists.
+ *  2. A writer deletes snapshots with a lower position only, so two of them take nothing from each other that counts.
  */
 import { createHash, randomBytes } from 'node:crypto';
 import type { LogCursor } from '@grevy/log';
@@ -56,11 +56,11 @@ export class JetStreamSnapshots implements SnapshotStore {
       await this.#readBack(name, end);
       await this.#store(this.#subjectOf(name, 'end'), encodeSnapshotEnd(end));
     } catch (error) {
-      // If nobody answers, the next snapshot lets go of them.
+      // If nobody answers, the next snapshot deletes them.
       await this.#release(this.#subjectOf(name, 'chunk')).catch(() => undefined);
       throw error;
     }
-    await this.#releaseBefore(cursor.position);
+    await this.#compactBefore(cursor.position);
   }
 
   async #writeChunks(
@@ -137,7 +137,7 @@ export class JetStreamSnapshots implements SnapshotStore {
     }
   }
 
-  async #releaseBefore(position: number): Promise<void> {
+  async #compactBefore(position: number): Promise<void> {
     for (const subject of await this.#subjects()) {
       const name = nameOf(subject, 'end') ?? nameOf(subject, 'chunk');
       if (name === undefined || name.position >= position) continue;

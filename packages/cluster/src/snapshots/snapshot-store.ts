@@ -15,6 +15,6 @@ export interface StoredSnapshot {
 export interface SnapshotStore {
   /** The one with the highest position that is whole. */
   newest(): Promise<StoredSnapshot | undefined>;
-  /** Stores a snapshot, and lets go of older ones once it is whole. */
+  /** Stores a snapshot, and deletes older ones once it is whole. */
   write(cursor: LogCursor, bytes: AsyncIterable<Uint8Array>): Promise<void>;
 }

@@ -2,7 +2,7 @@
 import type { PartitionSettings } from '@grevy/broker';
 import type { ClusterSettings } from '../cluster-settings.js';
 import type { ClientAccess } from '../nats/server-configuration.js';
-import type { BrokerIdentity, PartitionBeat } from '../roles/node-beat.js';
+import type { BrokerIdentity, PartitionHeartbeat } from '../roles/node-heartbeat.js';
 
 /** The program that runs a thread of replicas by `serveReplicas`, and plain data for it. */
 export interface ReplicaProgram<Own = unknown> {
@@ -22,13 +22,13 @@ export interface ReplicaThreadData<Own = unknown> {
 }
 
 export type ToReplicas =
-  | { readonly kind: 'stand-aside'; readonly standsAside: boolean }
+  | { readonly kind: 'eligibility'; readonly isIneligible: boolean }
   /** Those that have not opened yet wait for no other broker any more. */
   | { readonly kind: 'stop-waiting' };
 
 export interface FromReplicas {
-  readonly kind: 'beats';
-  readonly partitions: readonly PartitionBeat[];
+  readonly kind: 'heartbeats';
+  readonly partitions: readonly PartitionHeartbeat[];
   /** Whether the other brokers wait for it. */
-  readonly isNews: boolean;
+  readonly hasChanged: boolean;
 }

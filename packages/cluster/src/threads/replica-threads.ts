@@ -7,13 +7,13 @@ import type { Cluster } from '../open-cluster.js';
 import { partitionsOf } from '../partition-distribution.js';
 import type { Membership } from '../roles/membership.js';
 import type { FromReplicas, ReplicaProgram, ReplicaThreadData, ToReplicas } from './replica-messages.js';
-import { ThreadBeats } from './thread-beats.js';
+import { ThreadHeartbeats } from './thread-heartbeats.js';
 
 export interface ReplicaThreadsOptions extends Pick<
   JoiningBroker,
   'electionTimeoutMs' | 'runtime' | 'stopped'
 > {
-  readonly cluster: Pick<Cluster, 'server' | 'notes' | 'beginCatchingUp'>;
+  readonly cluster: Pick<Cluster, 'server' | 'metadata' | 'beginCatchingUp'>;
   readonly settings: ClusterSettings;
   readonly program: ReplicaProgram;
   /** Called when the others can be reached; rejects when this broker cannot take part. */
@@ -33,12 +33,14 @@ export class ReplicaThreads {
     const { cluster, settings, mayJoin, stopped } = this.options;
     // The others can be reached when a stream answers. Only its replica may create a log: it knows whether there was one.
     await Promise.all(
-      partitionsOf(settings.nodeId, settings).map((partitionId) => cluster.notes(partitionId)),
+      partitionsOf(settings.nodeId, settings).map((partitionId) => cluster.metadata(partitionId)),
     );
     await mayJoin();
     stopped?.throwIfAborted();
-    stopped?.addEventListener('abort', () => this.#tell({ kind: 'stop-waiting' }));
-    membership.onStandAside(() => this.#tell({ kind: 'stand-aside', standsAside: membership.standsAside }));
+    stopped?.addEventListener('abort', () => this.#post({ kind: 'stop-waiting' }));
+    membership.onEligibilityChange(() =>
+      this.#post({ kind: 'eligibility', isIneligible: membership.isIneligible }),
+    );
     const partitions = await dealOut((...options) => this.#start(membership, ...options));
     cluster.beginCatchingUp();
     return partitions;
@@ -55,20 +57,20 @@ export class ReplicaThreads {
       own: program.own,
     };
     const worker = new Worker(program.entry, { workerData, resourceLimits });
-    const beats = new ThreadBeats(
+    const heartbeats = new ThreadHeartbeats(
       partitions.map(({ partitionId }) => partitionId),
       membership,
       runtime,
     );
     worker.on('message', (message: FromReplicas | { readonly kind?: undefined }) => {
-      if (message.kind === 'beats') beats.told(message);
+      if (message.kind === 'heartbeats') heartbeats.received(message);
     });
-    worker.once('exit', () => beats.ended());
+    worker.once('exit', () => heartbeats.ended());
     this.#workers.push(worker);
     return worker;
   }
 
-  #tell(message: ToReplicas): void {
+  #post(message: ToReplicas): void {
     for (const worker of this.#workers) worker.postMessage(message);
   }
 }

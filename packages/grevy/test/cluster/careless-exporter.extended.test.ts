@@ -7,7 +7,7 @@ import { NATS_SERVER, RunningCluster } from './running-cluster.js';
 import { leaderOf, topologyOf } from './seen-topology.js';
 
 const EXPORTER = fileURLToPath(new URL('careless-exporter.mjs', import.meta.url));
-const PATIENCE = { timeout: 30_000 };
+const POLLING = { timeout: 30_000 };
 
 describe.skipIf(NATS_SERVER === undefined)('three brokers with a careless exporter', () => {
   let cluster: RunningCluster;
@@ -37,13 +37,13 @@ describe.skipIf(NATS_SERVER === undefined)('three brokers with a careless export
   }, 120_000);
 
   test('given an error that it does not catch, then the exporter stops and the leader goes on, until it has an error of its own', async () => {
-    await expect.poll(async () => (await topologyOf(calls)).leaders.size, PATIENCE).toBe(1);
+    await expect.poll(async () => (await topologyOf(calls)).leaders.size, POLLING).toBe(1);
     const leader = cluster.broker(leaderOf(await topologyOf(calls), 1));
     const resources = [{ name: 'charge.bpmn', content: Buffer.from(chargeProcess('order')) }];
 
     await calls.call('DeployResource', { resources });
 
-    await expect.poll(() => leader.output(), PATIENCE).toContain('The exporter has stopped');
+    await expect.poll(() => leader.output(), POLLING).toContain('The exporter has stopped');
     const request = { bpmnProcessId: 'order', version: -1, variables: '{}' };
     expect(await calls.call('CreateProcessInstance', request)).toMatchObject({ bpmnProcessId: 'order' });
     expect(leader.process.exitCode).toBeNull();

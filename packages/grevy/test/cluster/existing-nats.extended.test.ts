@@ -14,7 +14,7 @@ import { NATS_SERVER } from './running-cluster.js';
 import { topologyOf } from './seen-topology.js';
 
 const INSTANCE = { bpmnProcessId: 'orders', version: -1, variables: '{}' };
-const PATIENCE = { timeout: 60_000, interval: 200 };
+const POLLING = { timeout: 60_000, interval: 200 };
 const USER = { GREVY_NATS_USER: LOGIN.user, GREVY_NATS_PASSWORD: LOGIN.password };
 
 describe.skipIf(NATS_SERVER === undefined)('a NATS that exists', { timeout: 180_000 }, () => {
@@ -70,7 +70,7 @@ describe.skipIf(NATS_SERVER === undefined)('a NATS that exists', { timeout: 180_
   async function clientOf({ address }: RunningServer): Promise<GatewayCalls> {
     const calls = new GatewayCalls(address);
     cleanUp.push(() => calls.close());
-    await expect.poll(async () => (await topologyOf(calls)).leaders.size, PATIENCE).toBe(2);
+    await expect.poll(async () => (await topologyOf(calls)).leaders.size, POLLING).toBe(2);
     return calls;
   }
 
@@ -93,7 +93,7 @@ describe.skipIf(NATS_SERVER === undefined)('a NATS that exists', { timeout: 180_
       const { items = [] } = body as { readonly items?: readonly { readonly processInstanceKey: string }[] };
       return items.map(({ processInstanceKey }) => processInstanceKey).sort();
     };
-    await expect.poll(found, PATIENCE).toEqual([...keys].sort());
+    await expect.poll(found, POLLING).toEqual([...keys].sort());
   }
 
   test('given settings that leave open whether it syncs, or contradict each other, then the start says what to set', async () => {
@@ -129,7 +129,7 @@ describe.skipIf(NATS_SERVER === undefined)('a NATS that exists', { timeout: 180_
     const management = new ManagementCalls(local.managementAddress);
     await management.post('/actuator/backups', { backupId: 1 });
     await expect
-      .poll(async () => (await management.get('/actuator/backups/1')).body, PATIENCE)
+      .poll(async () => (await management.get('/actuator/backups/1')).body, POLLING)
       .toMatchObject({ state: 'COMPLETED' });
 
     const env = { ...USER, ...settingsOf('moved', 0, 1), GREVY_NATS_URL: nats.urls.join(',') };
@@ -151,9 +151,9 @@ describe.skipIf(NATS_SERVER === undefined)('a NATS that exists', { timeout: 180_
     await lost.stop('SIGKILL');
     await nats.kill(0);
 
-    await expect.poll(async () => [...(await topologyOf(calls)).leaders.values()], PATIENCE).toEqual([1, 1]);
+    await expect.poll(async () => [...(await topologyOf(calls)).leaders.values()], POLLING).toEqual([1, 1]);
     const created = () => calls.call('CreateProcessInstance', INSTANCE);
     await expectFound(gateway, keys);
-    await expect.poll(created, PATIENCE).toMatchObject({ bpmnProcessId: 'orders' });
+    await expect.poll(created, POLLING).toMatchObject({ bpmnProcessId: 'orders' });
   });
 });

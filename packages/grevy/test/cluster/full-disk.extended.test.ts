@@ -58,7 +58,7 @@ describe.skipIf(NATS_SERVER === undefined)('three brokers, and the disk of the l
     await expect.poll(() => calls.call('CreateProcessInstance', INSTANCE)).toMatchObject({ version: 1 });
     expect(await readiness()).toBe(503);
     await expect
-      .poll(() => cluster.missingCopiesOf((full + 1) % 3, 1))
+      .poll(() => cluster.missingReplicasOf((full + 1) % 3, 1))
       .toMatchObject([{ server: `broker-${full}`, isAway: true }]);
   }, 90_000);
 

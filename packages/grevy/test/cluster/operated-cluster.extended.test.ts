@@ -14,7 +14,7 @@ import { topologyOf } from './seen-topology.js';
 
 const INSTANCE = { bpmnProcessId: 'orders', version: -1, variables: '{}' };
 const ENDPOINTS = { MANAGEMENT_ENDPOINTS_ENABLEDBYDEFAULT: 'true' };
-const PATIENCE = { timeout: 40_000, interval: 200 };
+const POLLING = { timeout: 40_000, interval: 200 };
 const MAX_LAG = 200;
 /** Its number in the contract. */
 const UNHEALTHY = 1;
@@ -62,7 +62,7 @@ describe.skipIf(NATS_SERVER === undefined)('a gateway in front of three brokers 
   };
   async function leader(but?: number): Promise<number> {
     const known = async () => (await topologyOf(calls)).leaders.get(1) ?? but;
-    await expect.poll(known, PATIENCE).not.toBe(but);
+    await expect.poll(known, POLLING).not.toBe(but);
     return (await known()) ?? 0;
   }
 
@@ -75,7 +75,7 @@ describe.skipIf(NATS_SERVER === undefined)('a gateway in front of three brokers 
     }
 
     const banned = () => manage(cluster.broker(leading)).metric('zeebe_banned_instances_total');
-    await expect.poll(banned, PATIENCE).toBe(2);
+    await expect.poll(banned, POLLING).toBe(2);
     const ofSecondPartition = String((2n << 51n) + 1n);
     expect(await manage(gateway).post(`/actuator/banning/${ofSecondPartition}`)).toMatchObject({
       status: 400,
@@ -99,7 +99,7 @@ describe.skipIf(NATS_SERVER === undefined)('a gateway in front of three brokers 
     worker.follow('StreamActivatedJobs', { type: 'mail', worker: 'w', timeout: 1000 });
 
     await expect
-      .poll(async () => (await manage(gateway).get('/actuator/jobstreams')).body, PATIENCE)
+      .poll(async () => (await manage(gateway).get('/actuator/jobstreams')).body, POLLING)
       .toMatchObject({ remote: [], client: [{ jobType: 'mail', connectedTo: [0, 1, 2] }] });
     worker.close();
   }, 60_000);
@@ -114,11 +114,11 @@ describe.skipIf(NATS_SERVER === undefined)('a gateway in front of three brokers 
       );
 
     await expect
-      .poll(outcome, { ...PATIENCE, interval: 1 })
+      .poll(outcome, { ...POLLING, interval: 1 })
       .toMatchObject({ code: status.RESOURCE_EXHAUSTED });
     await rm(down);
 
-    await expect.poll(outcome, PATIENCE).toBe('created');
+    await expect.poll(outcome, POLLING).toBe('created');
   }, 120_000);
 
   test('given a pause at the gateway, then the next leader and a restarted one are paused, until it is resumed', async () => {
@@ -129,7 +129,7 @@ describe.skipIf(NATS_SERVER === undefined)('a gateway in front of three brokers 
     const next = await leader(first);
     await create();
 
-    await expect.poll(() => shownAt(next), PATIENCE).toMatchObject({ exporterPhase: 'PAUSED' });
+    await expect.poll(() => shownAt(next), POLLING).toMatchObject({ exporterPhase: 'PAUSED' });
     const refused = await manage(gateway).post('/actuator/exporting/pause');
     expect(refused).toMatchObject({
       status: 500,
@@ -141,23 +141,23 @@ describe.skipIf(NATS_SERVER === undefined)('a gateway in front of three brokers 
 
     const resume = async () =>
       (await manage(cluster.broker(first)).post('/actuator/exporting/resume')).status;
-    await expect.poll(resume, PATIENCE).toBe(204);
+    await expect.poll(resume, POLLING).toBe(204);
 
     for (const nodeId of cluster.ports.keys()) {
       expect(await shownAt(nodeId)).toMatchObject({ exporterPhase: 'EXPORTING' });
     }
-    await expect.poll(async () => (await shownAt(next))?.exportedPosition, PATIENCE).toBeGreaterThan(paused);
+    await expect.poll(async () => (await shownAt(next))?.exportedPosition, POLLING).toBeGreaterThan(paused);
   }, 180_000);
 
   test('given a new leader, then the stream of its log comes to be led on its machine', async () => {
     const first = await leader();
     const streamLeader = () =>
       leaderOfStream(join(cluster.directory, String(first), 'nats'), 'grevy_zeebe-cluster_log_1');
-    await expect.poll(streamLeader, PATIENCE).toBe(`broker-${first}`);
+    await expect.poll(streamLeader, POLLING).toBe(`broker-${first}`);
 
     await cluster.kill(first, { withServer: false });
 
-    await expect.poll(streamLeader, PATIENCE).toBe(`broker-${await leader(first)}`);
+    await expect.poll(streamLeader, POLLING).toBe(`broker-${await leader(first)}`);
     await cluster.startBroker(first);
   }, 180_000);
 
@@ -170,12 +170,12 @@ describe.skipIf(NATS_SERVER === undefined)('a gateway in front of three brokers 
 
     create().catch(() => undefined);
 
-    await expect.poll(health, PATIENCE).toBe(503);
+    await expect.poll(health, POLLING).toBe(503);
     expect(broker.output()).toContain('Partition 1 waits for its log');
     await expect
-      .poll(() => calls.call('Topology', {}), PATIENCE)
+      .poll(() => calls.call('Topology', {}), POLLING)
       .toMatchObject({ brokers: [{ nodeId: leading, partitions: [{ health: UNHEALTHY }] }] });
     await Promise.all(others.map((nodeId) => cluster.startBroker(nodeId)));
-    await expect.poll(health, PATIENCE).toBe(204);
+    await expect.poll(health, POLLING).toBe(204);
   }, 180_000);
 });

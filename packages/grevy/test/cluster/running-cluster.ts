@@ -7,7 +7,7 @@ import { ManagementCalls } from '../operations/management-calls.js';
 import { run, type Finished } from '../run-program.js';
 import { startServer, type RunningServer } from '../running-server.js';
 import { freePort } from '../../../cluster/test/free-port.js';
-import { copiesMissed, logExtent } from '../../../cluster/test/log-extent.js';
+import { readMissingReplicas, logExtent } from '../../../cluster/test/log-extent.js';
 import { NATS_SERVER } from '../../../cluster/test/nats-program.js';
 import { RelayedNetwork } from './relayed-network.js';
 
@@ -135,8 +135,8 @@ export class RunningCluster {
   }
 
   /** The copies of that log which are away or behind. */
-  missingCopiesOf(nodeId: number, partitionId: number): ReturnType<typeof copiesMissed> {
-    return copiesMissed(join(this.#dataOf(nodeId), 'nats'), streamOf(partitionId));
+  missingReplicasOf(nodeId: number, partitionId: number): ReturnType<typeof readMissingReplicas> {
+    return readMissingReplicas(join(this.#dataOf(nodeId), 'nats'), streamOf(partitionId));
   }
 
   /** Stops its process for a time, as a machine that is too busy does. */

@@ -1,4 +1,4 @@
-// Has a cluster let go of what it no longer needs of the log of a partition.
+// Has a cluster compact what it no longer needs of the log of a partition.
 import { expect } from 'vitest';
 import { ManagementCalls } from '../operations/management-calls.js';
 import type { RunningCluster } from './running-cluster.js';

@@ -1,4 +1,4 @@
-// Three brokers let go of the shared log. One that has lost its data comes back from a snapshot, and can lead.
+// Three brokers compact the shared log. One that has lost its data comes back from a snapshot, and can lead.
 import { afterEach, beforeEach, describe, expect, test } from 'vitest';
 import { chargeProcess } from '../clients/models/charge-process.js';
 import { send } from '../../../rest/test/rest-calls.js';

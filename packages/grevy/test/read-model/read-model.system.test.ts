@@ -85,7 +85,7 @@ describe('a started server', { timeout: 120_000 }, () => {
   });
 
   it('knows what runs and since when, when its read model was lost and the log does not go back', async () => {
-    // given an instance whose records the log has let go
+    // given an instance whose records have been compacted
     const options = {
       broker: { partitions: { log: { segmentBytes: 65_536 }, checkpoints: { periodMs: 100 } } },
     };

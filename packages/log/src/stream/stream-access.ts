@@ -1,8 +1,8 @@
-/** What reading, leading and writing of a replicated log share: the stream, and patience with its elections. */
+/** What reading, leading and writing of a replicated log share: the stream, and retries during its elections. */
 import type { Runtime } from '@grevy/protocol';
 import type { EntryStream, StreamEntry } from '../entry-stream.js';
 import { LOST_AFTER_MS, MAX_READ_BYTES, PUBLISH_TIMEOUT_MS } from '../limits.js';
-import { Patience } from './patience.js';
+import { Backoff } from './backoff.js';
 import { LogError } from '../log-error.js';
 import type { LogCursor } from '../partition-log.js';
 import { decodeEntry, lostEntry, sameBytes } from './stream-batch.js';
@@ -46,32 +46,32 @@ export class StreamAccess {
    * @throws {LogError} LOST when the stream ends before `expectedLast` for good
    */
   async settle(bytes: Uint8Array, expectedLast: number, goesOn: () => boolean): Promise<SettledEntry> {
-    const patience = new Patience(this.runtime);
+    const backoff = new Backoff(this.runtime);
     for (;;) {
       const answer = await this.stream.publish(bytes, expectedLast, PUBLISH_TIMEOUT_MS);
       if (answer.kind === 'stored') return { kind: 'stored', isNew: true };
       if (answer.kind === 'unknown') {
-        patience.hadNoAnswer();
+        backoff.hadNoAnswer();
       } else if (answer.last > expectedLast) {
         const found = await this.stream.entryAt(expectedLast + 1).catch(() => undefined);
         if (found !== undefined) {
           if (sameBytes(found, bytes)) return { kind: 'stored', isNew: false };
           return { kind: 'other', bytes: found, last: answer.last };
         }
-      } else if (patience.isMissingFor(this.#lostAfterMs)) {
+      } else if (backoff.isMissingFor(this.#lostAfterMs)) {
         throw lostEntry(this.partitionId, expectedLast);
       }
       if (!goesOn()) {
         const reason = answer.kind === 'unknown' ? answer.why : 'its new leader is not ready yet';
         return { kind: 'given-up', reason };
       }
-      await patience.pause();
+      await backoff.pause();
     }
   }
 
   /**
    * Whether the stream still has what a cursor was read from.
-   * @returns the first entry behind it when its own one has been released
+   * @returns the first entry behind it when its own one has been compacted
    * @throws {LogError} LOST when it ends before, or has another batch there
    */
   async prove(
@@ -79,7 +79,7 @@ export class StreamAccess {
     goesOn: () => boolean,
   ): Promise<'there' | 'given-up' | StreamEntry> {
     if (entry === 0) return (await this.read(1, 1))[0] ?? 'there';
-    const patience = new Patience(this.runtime);
+    const backoff = new Backoff(this.runtime);
     while (goesOn()) {
       const [first] = await this.read(entry, 1);
       if (first !== undefined && first.entry > entry) return first;
@@ -89,9 +89,9 @@ export class StreamAccess {
         if (sameBytes(decodeEntry(this.partitionId, entry, answer.bytes).hash, hash)) return 'there';
         throw lostEntry(this.partitionId, entry);
       }
-      if (answer === undefined) patience.hadNoAnswer();
-      else if (patience.isMissingFor(this.#lostAfterMs)) throw lostEntry(this.partitionId, entry);
-      await patience.pause();
+      if (answer === undefined) backoff.hadNoAnswer();
+      else if (backoff.isMissingFor(this.#lostAfterMs)) throw lostEntry(this.partitionId, entry);
+      await backoff.pause();
     }
     return 'given-up';
   }
@@ -101,18 +101,18 @@ export class StreamAccess {
    * @throws {LogError} CLOSED
    */
   async entryAt(entry: number): Promise<Uint8Array | undefined> {
-    const patience = new Patience(this.runtime);
+    const backoff = new Backoff(this.runtime);
     for (;;) {
       this.refuseClosed();
       const answer = await this.#asLeaderHasIt(entry);
       if (answer !== undefined) return answer.bytes;
-      await patience.pause();
+      await backoff.pause();
     }
   }
 
   /** The oldest entry; undefined in an empty stream. Waits while nobody answers. @throws {LogError} CLOSED */
   async firstEntry(): Promise<StreamEntry | undefined> {
-    const patience = new Patience(this.runtime);
+    const backoff = new Backoff(this.runtime);
     for (;;) {
       this.refuseClosed();
       const answer = await this.stream.firstEntry().then(
@@ -120,7 +120,7 @@ export class StreamAccess {
         () => undefined,
       );
       if (answer !== undefined) return answer.first;
-      await patience.pause();
+      await backoff.pause();
     }
   }
 
@@ -131,7 +131,7 @@ export class StreamAccess {
 
   /**
    * The next entries that some replica has, without gaps; none when it does not answer. They begin later than asked only
-   * where older ones have been released.
+   * where older ones have been compacted.
    */
   async read(from: number, maxBytes = MAX_READ_BYTES): Promise<readonly StreamEntry[]> {
     const entries: StreamEntry[] = [];

@@ -2,7 +2,7 @@
  * Which entries of a stream count, as every reader must see it.
  *
  * A deposed leader may have had `MAX_STREAM_APPENDS_IN_FLIGHT` entries on the way. Those that still match land behind the
- * mark of the next epoch, within as many entries; they are passed over, and were never confirmed as part of the log.
+ * initial entry of the next epoch, within as many entries; they are passed over, and were never confirmed as part of the log.
  * Everything else continues the chain, or the log is damaged.
  */
 import { NO_BYTES } from '@grevy/protocol';
@@ -12,7 +12,7 @@ import type { StreamEntry } from '../entry-stream.js';
 import { MAX_STREAM_APPENDS_IN_FLIGHT } from '../limits.js';
 import { LogError } from '../log-error.js';
 import type { FollowedBatch, LogCursor } from '../partition-log.js';
-import { decodeMark } from './mark.js';
+import { decodeInitialEntry } from './initial-entry.js';
 import { damagedEntry, decodeEntry } from './stream-batch.js';
 
 export class StreamChain {
@@ -52,14 +52,14 @@ export class StreamChain {
     const problem = this.#problemOf(batch);
     if (problem !== undefined) throw damagedEntry(this.partitionId, entry, problem);
     const followed = followedBatch(batch, entry);
-    const leader = batch.recordCount === 0 ? decodeMark(batch.payload) : undefined;
+    const leader = batch.recordCount === 0 ? decodeInitialEntry(batch.payload) : undefined;
     if (leader !== undefined) this.#lateUntil = entry + MAX_STREAM_APPENDS_IN_FLIGHT;
     this.#cursor = followed.cursor;
     return leader === undefined ? followed : { ...followed, payload: NO_BYTES, leader };
   }
 
   /**
-   * Entries have no gaps, except where the beginning of the log was released.
+   * Entries have no gaps, except where the beginning of the log was compacted.
    * @throws {LogError} TRIMMED when the stream goes on with a later entry than the next one
    */
   refuseGap(entry: number): void {
@@ -73,7 +73,7 @@ export class StreamChain {
   #problemOf(batch: DecodedBatch): string | undefined {
     const { position, epoch, batchNumber, hash } = this.#cursor;
     if (batch.epoch > epoch && batch.recordCount > 0) {
-      return `epoch ${batch.epoch} begins without a mark after epoch ${epoch}`;
+      return `epoch ${batch.epoch} begins without an initial entry after epoch ${epoch}`;
     }
     const chain = {
       partitionId: this.partitionId,

@@ -14,12 +14,12 @@ export async function* followStream(
 ): AsyncGenerator<FollowedBatch> {
   const chain = new StreamChain(access.partitionId, from);
   const tail = new StreamTail();
-  const news = new LogProgress();
+  const progress = new LogProgress();
   const stop = access.stream.onTail((entry) => {
     tail.push(entry);
-    news.advance();
+    progress.advance();
   });
-  const wake = () => news.advance();
+  const wake = () => progress.advance();
   for (const end of [signal, access.closed]) end.addEventListener('abort', wake);
   try {
     const start = await access.prove(from, () => !signal.aborted && !access.closed.aborted);
@@ -36,7 +36,7 @@ export async function* followStream(
       // Who is level with what was announced hears of what comes next, or asks after a while.
       const isLevel = next !== undefined && tail.last < chain.nextEntry;
       if ((entries.length > 0 && !isLevel) || signal.aborted) continue;
-      await waitForNews(access, news, tail.last >= chain.nextEntry ? BEHIND_READ_MS : IDLE_READ_MS);
+      await waitForProgress(access, progress, tail.last >= chain.nextEntry ? BEHIND_READ_MS : IDLE_READ_MS);
     }
   } finally {
     stop();
@@ -44,8 +44,12 @@ export async function* followStream(
   }
 }
 
-async function waitForNews({ runtime }: StreamAccess, news: LogProgress, longestMs: number): Promise<void> {
-  const timer = runtime.after(longestMs, () => news.advance());
-  await news.next();
+async function waitForProgress(
+  { runtime }: StreamAccess,
+  progress: LogProgress,
+  longestMs: number,
+): Promise<void> {
+  const timer = runtime.after(longestMs, () => progress.advance());
+  await progress.next();
   timer.cancel();
 }

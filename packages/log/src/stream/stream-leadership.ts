@@ -1,22 +1,22 @@
 /**
  * How a broker becomes the leader of a replicated log: by the log itself, without a lease.
  *
- *  1. The mark of the next epoch goes behind everything that is on the log. Who wrote it there leads.
+ *  1. The initial entry of the next epoch goes behind everything that is on the log. Who wrote it there leads.
  *  2. Batches without records follow, one at a time, until the log is `MAX_STREAM_APPENDS_IN_FLIGHT` entries longer than the
  *     deposed leader knew it. What it still had on its way expects an entry before that end, so none of it can match later.
  *
  * An expected sequence number alone would not fence it: behind an entry of its own that was lost or refused, its later
- * ones match again. Step 2 is left out behind a leader that has handed over: nothing of it is on its way.
+ * ones match again. Step 2 is left out behind a leader that has transferred its leadership: nothing of it is on its way.
  */
 import { NO_BYTES } from '@grevy/protocol';
 import { MAX_STREAM_APPENDS_IN_FLIGHT } from '../limits.js';
-import type { HandOver, LeaderInfo, Leadership, LogCursor } from '../partition-log.js';
-import { encodeMark } from './mark.js';
+import type { LeadershipTransfer, LeaderInfo, Leadership, LogCursor } from '../partition-log.js';
+import { encodeInitialEntry } from './initial-entry.js';
 import type { StreamAccess } from './stream-access.js';
 import { damagedEntry, decodeEntry, nextBatch, sameBytes, type StreamBatch } from './stream-batch.js';
 import { lastCounted } from './stream-search.js';
 
-export type TakeOver =
+export type FailoverOutcome =
   { readonly kind: 'leading'; readonly at: LogCursor } | Exclude<Leadership, { readonly kind: 'leading' }>;
 
 type LoneAppend =
@@ -27,17 +27,22 @@ type LoneAppend =
 
 interface Attempt {
   readonly at: LogCursor;
-  readonly mark: StreamBatch;
+  readonly initialEntry: StreamBatch;
 }
 
 export class StreamLeadership {
-  /** Its mark may still reach the log: the next attempt from the same place sends the same bytes, and knows them again. */
+  /** Its initial entry may still reach the log: the next attempt from the same place sends the same bytes, and knows them again. */
   #attempt: Attempt | undefined;
 
   constructor(private readonly access: StreamAccess) {}
 
   /** @throws {LogError} CORRUPT, LOST, CLOSED */
-  async take(at: LogCursor, leader: LeaderInfo, timeoutMs: number, handedOver?: HandOver): Promise<TakeOver> {
+  async take(
+    at: LogCursor,
+    leader: LeaderInfo,
+    timeoutMs: number,
+    transfer?: LeadershipTransfer,
+  ): Promise<FailoverOutcome> {
     const { runtime, closed } = this.access;
     const deadlineMs = runtime.monotonicMs() + timeoutMs;
     const inTime = () => runtime.monotonicMs() < deadlineMs && !closed.aborted;
@@ -46,38 +51,48 @@ export class StreamLeadership {
     if (proof === 'given-up') return { kind: 'unavailable', reason: 'the stream does not answer' };
     if (proof !== 'there' && proof.entry > at.entry + 1) return { kind: 'behind', lastEntry: proof.entry };
 
-    const marked = await this.#append(this.#markAt(at, leader), at, inTime);
-    if (marked.kind === 'given-up') return { kind: 'unavailable', reason: marked.reason };
-    if (marked.kind === 'outrun') {
-      const last = await lastCounted(this.access, marked.entry, marked.last);
-      return { kind: 'behind', lastEntry: last?.entry ?? marked.entry };
+    const appended = await this.#append(this.#initialEntryAt(at, leader), at, inTime);
+    if (appended.kind === 'given-up') return { kind: 'unavailable', reason: appended.reason };
+    if (appended.kind === 'outrun') {
+      const last = await lastCounted(this.access, appended.entry, appended.last);
+      return { kind: 'behind', lastEntry: last?.entry ?? appended.entry };
     }
     this.#attempt = undefined;
-    const isClear = handedOver?.epoch === at.epoch && handedOver.entry === at.entry;
-    return isClear ? { kind: 'leading', at: marked.cursor } : this.#clear(marked.cursor);
+    const isClear = transfer?.epoch === at.epoch && transfer.entry === at.entry;
+    return isClear ? { kind: 'leading', at: appended.cursor } : this.#clear(appended.cursor);
   }
 
-  #markAt(at: LogCursor, leader: LeaderInfo): StreamBatch {
+  #initialEntryAt(at: LogCursor, leader: LeaderInfo): StreamBatch {
     const before = this.#attempt;
-    if (before?.at.entry === at.entry && sameBytes(before.at.hash, at.hash)) return before.mark;
+    if (before?.at.entry === at.entry && sameBytes(before.at.hash, at.hash)) return before.initialEntry;
     const number = Math.floor(this.access.runtime.random() * Number.MAX_SAFE_INTEGER);
-    const mark = nextBatch(this.access.partitionId, at, at.epoch + 1, 0, encodeMark(leader, number));
-    this.#attempt = { at, mark };
-    return mark;
+    const initialEntry = nextBatch(
+      this.access.partitionId,
+      at,
+      at.epoch + 1,
+      0,
+      encodeInitialEntry(leader, number),
+    );
+    this.#attempt = { at, initialEntry };
+    return initialEntry;
   }
 
-  async #clear(mark: LogCursor): Promise<TakeOver> {
+  async #clear(initialEntry: LogCursor): Promise<FailoverOutcome> {
     const { partitionId, closed } = this.access;
-    const lastLate = mark.entry - 1 + MAX_STREAM_APPENDS_IN_FLIGHT;
-    let at = mark;
+    const lastLate = initialEntry.entry - 1 + MAX_STREAM_APPENDS_IN_FLIGHT;
+    let at = initialEntry;
     while (at.entry < lastLate) {
-      const batch = nextBatch(partitionId, at, mark.epoch, 0, NO_BYTES);
+      const batch = nextBatch(partitionId, at, initialEntry.epoch, 0, NO_BYTES);
       const cleared = await this.#append(batch, at, () => !closed.aborted);
       this.access.refuseClosed();
       if (cleared.kind === 'given-up') return { kind: 'unavailable', reason: cleared.reason };
       if (cleared.kind === 'outrun') {
-        if (cleared.epoch > mark.epoch) return { kind: 'fenced' };
-        throw damagedEntry(partitionId, cleared.entry, `two leaders have written in epoch ${mark.epoch}`);
+        if (cleared.epoch > initialEntry.epoch) return { kind: 'fenced' };
+        throw damagedEntry(
+          partitionId,
+          cleared.entry,
+          `two leaders have written in epoch ${initialEntry.epoch}`,
+        );
       }
       at = cleared.cursor;
     }

@@ -6,7 +6,7 @@ import { MAX_BATCH_PAYLOAD_BYTES } from '../limits.js';
 import { LogError } from '../log-error.js';
 import type {
   FollowedBatch,
-  HandOver,
+  LeadershipTransfer,
   LeaderInfo,
   Leadership,
   LogCursor,
@@ -62,18 +62,18 @@ export class StreamLog implements PartitionLog {
     at: LogCursor,
     leader: LeaderInfo,
     timeoutMs: number,
-    handedOver?: HandOver,
+    transfer?: LeadershipTransfer,
   ): Promise<Leadership> {
     this.#access.refuseClosed();
-    const takeOver = await this.#leadership.take(at, leader, timeoutMs, handedOver);
-    if (takeOver.kind !== 'leading') return takeOver;
-    const writer = new StreamWriter(this.#access, takeOver.at, this.#maxPayloadBytes);
+    const failover = await this.#leadership.take(at, leader, timeoutMs, transfer);
+    if (failover.kind !== 'leading') return failover;
+    const writer = new StreamWriter(this.#access, failover.at, this.#maxPayloadBytes);
     this.#writer = writer;
-    return { kind: 'leading', writer, at: takeOver.at };
+    return { kind: 'leading', writer, at: failover.at };
   }
 
   /** The batch before the position stays, so that cursors behind it can be proved and the stream is never empty. */
-  async releaseBefore(position: number): Promise<void> {
+  async compactBefore(position: number): Promise<void> {
     try {
       const { entry } = await this.find(position);
       if (entry > 0) await this.#access.stream.purgeBefore(entry);

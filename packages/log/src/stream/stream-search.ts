@@ -32,7 +32,7 @@ export async function findInStream(access: StreamAccess, position: number | 'sta
   const near = await lastBeginningAtOrBelow(access, first.entry, position);
   const before = near <= first.entry ? start : await cursorBehindLast(access, first.entry, near - 1);
   const found = before && (await readUpTo(access, before, position));
-  // Released since the search began, or before, and a replica did not know: it begins again, with what is left.
+  // Compacted since the search began, or before, and a replica did not know: it begins again, with what is left.
   return found ?? findInStream(access, position);
 }
 
@@ -46,9 +46,9 @@ async function cursorBehindLast(
 }
 
 /**
- * The last entry up to `last` that counts. A late write of a deposed leader has a mark of a higher epoch closely before it.
+ * The last entry up to `last` that counts. A late write of a deposed leader has an initial entry of a higher epoch closely before it.
  * @param first an entry that counts
- * @returns undefined when those next to `last` have been released
+ * @returns undefined when those next to `last` have been compacted
  */
 export async function lastCounted(
   access: StreamAccess,
@@ -82,7 +82,7 @@ async function lastBeginningAtOrBelow(
   first: number,
   position: number,
 ): Promise<number> {
-  // A log is let go again and again: what is looked for is often near its beginning.
+  // A log is compacted again and again: what is looked for is often near its beginning.
   const oldest = await access.read(first, SEARCH_READ_BYTES);
   const known = new Map(oldest.map(({ entry, bytes }) => [entry, bytes]));
   const isAtOrBelow = async (entry: number) => {
@@ -105,7 +105,7 @@ async function lastBeginningAtOrBelow(
   return low;
 }
 
-/** Undefined when what comes next has been released. */
+/** Undefined when what comes next has been compacted. */
 async function readUpTo(
   access: StreamAccess,
   from: LogCursor,
@@ -142,7 +142,7 @@ function cursorBehind({ entry, batch }: PlacedBatch): LogCursor {
   return { position: lastPosition, epoch, batchNumber, hash, entry };
 }
 
-/** Its epoch is that of the batch, whose mark may have been released. */
+/** Its epoch is that of the batch, whose initial entry may have been compacted. */
 function cursorBefore({ entry, batch }: PlacedBatch): LogCursor {
   const { firstPosition, epoch, batchNumber, previousHash } = batch;
   if (batchNumber === 1) return LOG_START;

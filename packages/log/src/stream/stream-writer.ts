@@ -21,8 +21,14 @@ import {
   PUBLISH_TIMEOUT_MS,
 } from '../limits.js';
 import { LogError } from '../log-error.js';
-import type { AppendOutcome, AppendRequest, HandOver, LogCursor, LogWriter } from '../partition-log.js';
-import { pause } from './patience.js';
+import type {
+  AppendOutcome,
+  AppendRequest,
+  LeadershipTransfer,
+  LogCursor,
+  LogWriter,
+} from '../partition-log.js';
+import { pause } from './backoff.js';
 import type { StreamAccess } from './stream-access.js';
 import { damagedEntry, decodeEntry, nextBatch } from './stream-batch.js';
 
@@ -50,7 +56,7 @@ export class StreamWriter implements LogWriter {
   #closing: Promise<void> | undefined;
   #drained: (() => void) | undefined;
 
-  /** @param at behind the last batch of its take-over */
+  /** @param at behind the last batch of its failover */
   constructor(
     private readonly access: StreamAccess,
     at: LogCursor,
@@ -68,7 +74,7 @@ export class StreamWriter implements LogWriter {
     return this.#confirmed;
   }
 
-  get handOver(): HandOver | undefined {
+  get leadershipTransfer(): LeadershipTransfer | undefined {
     const isWhole = this.#pending.length === 0 && this.#failure === undefined && this.#state !== 'fenced';
     return this.#closing !== undefined && isWhole ? { epoch: this.epoch, entry: this.#end.entry } : undefined;
   }
@@ -187,7 +193,11 @@ export class StreamWriter implements LogWriter {
     const { partitionId } = this.access;
     const { epoch } = decodeEntry(partitionId, entry, settled.bytes);
     if (epoch <= this.epoch) {
-      throw damagedEntry(partitionId, entry, `epoch ${epoch} has written behind the mark of ${this.epoch}`);
+      throw damagedEntry(
+        partitionId,
+        entry,
+        `epoch ${epoch} has written behind the initial entry of ${this.epoch}`,
+      );
     }
     this.#state = 'fenced';
     for (const { resolve } of this.#pending.splice(0)) resolve('fenced');

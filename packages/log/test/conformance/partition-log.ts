@@ -284,7 +284,7 @@ export function describePartitionLog(name: string, newFixture: () => Promise<Par
       const texts = Array.from({ length: 60 }, (_, index) => `${index + 1}`.padEnd(400, '.'));
       for (const [index, text] of texts.entries()) await appendAll(writer, index + 1, [text]);
 
-      await log.releaseBefore(31);
+      await log.compactBefore(31);
 
       const start = await log.find('start');
       expect(start.position).toBeLessThanOrEqual(30);

@@ -1,6 +1,6 @@
 /**
  * The records of a process instance and of those that it has called, as far as a test needs them that goes the same way.
- * The log lets go of records soon; this makes them anew of what is kept, also for an instance that ended long ago.
+ * The log is compacted soon; this makes them anew of what is kept, also for an instance that ended long ago.
  */
 import { inflateRawSync } from 'node:zlib';
 import { partitionOfKey, type AnyRecord, type Key } from '@grevy/protocol';

@@ -1,6 +1,6 @@
 /**
  * Everything that is there in a partition after one of its records, as the engine knows it. It stands in for the records
- * that the log has let go: what they had started, and what of it still runs.
+ * that have been compacted: what they had started, and what of it still runs.
  */
 import type { Key, ValueOf, ValueType } from '@grevy/protocol';
 

@@ -1,14 +1,14 @@
 /** Backups as a gateway without a broker has them: the brokers have the store. */
-import type { BrokerQuestions } from '@grevy/cluster';
+import type { BrokerRequests } from '@grevy/cluster';
 import { BackupRefusal, type BackupInfo, type Backups } from '@grevy/operations';
-import { askBroker } from '../cluster/ask-broker.js';
-import type { BackupQuestion } from '../cluster/broker-question.js';
+import { callBroker } from '../cluster/call-broker.js';
+import type { BackupRequest } from '../cluster/broker-request.js';
 
-export function backupsOfBrokers(questions: BrokerQuestions): Backups {
-  const ask = async (question: BackupQuestion): Promise<unknown> => {
-    const nodeId = questions.partitions?.[0]?.nodeIds[0];
+export function backupsOfBrokers(requests: BrokerRequests): Backups {
+  const ask = async (request: BackupRequest): Promise<unknown> => {
+    const nodeId = requests.partitions?.[0]?.nodeIds[0];
     if (nodeId === undefined) throw new BackupRefusal(502, 'Failed to send request from gateway to broker.');
-    const answer = (await askBroker(questions, nodeId, question)) as BackupAnswer;
+    const answer = (await callBroker(requests, nodeId, request)) as BackupAnswer;
     if ('status' in answer) throw new BackupRefusal(answer.status, answer.message);
     return answer.result;
   };
@@ -27,7 +27,7 @@ type BackupAnswer = { readonly result: unknown } | { readonly status: number; re
 
 export async function answerOfBackups(
   backups: Backups | undefined,
-  { method, backupId }: BackupQuestion,
+  { method, backupId }: BackupRequest,
 ): Promise<BackupAnswer> {
   if (backups === undefined) {
     return {

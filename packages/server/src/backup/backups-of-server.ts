@@ -1,9 +1,9 @@
 /** The backups of a server: of its own partitions, or of those of the whole cluster. */
 import { join } from 'node:path';
 import type { Broker, BrokerLogger } from '@grevy/broker';
-import type { BrokerQuestions } from '@grevy/cluster';
+import type { BrokerRequests } from '@grevy/cluster';
 import type { Backups } from '@grevy/operations';
-import { askBroker } from '../cluster/ask-broker.js';
+import { callBroker } from '../cluster/call-broker.js';
 import { COMPATIBLE_VERSION } from '../compatible-version.js';
 import { type BackupStep, BrokerBackup } from './broker-backup.js';
 import { CoordinatedBackups } from './coordinated-backups.js';
@@ -17,19 +17,19 @@ export interface ServerBackups extends Backups {
 export interface ServerBackupOptions {
   readonly settings: BackupSettings;
   readonly broker: Broker;
-  readonly questions: BrokerQuestions | undefined;
+  readonly requests: BrokerRequests | undefined;
   readonly partitionsCount: number;
   readonly dataDirectory: string;
   readonly logger: BrokerLogger;
 }
 
 export function serverBackups(options: ServerBackupOptions): ServerBackups {
-  const { settings, broker, questions, partitionsCount, dataDirectory, logger } = options;
+  const { settings, broker, requests, partitionsCount, dataDirectory, logger } = options;
   const store = openBackupStore(settings);
   const own = new BrokerBackup({
     store,
     broker,
-    brokerId: questions?.nodeId ?? 0,
+    brokerId: requests?.nodeId ?? 0,
     brokerVersion: COMPATIBLE_VERSION,
     partitionsCount,
     // Not `backup`: people choose that name for the store itself, whose directories are also named by partition.
@@ -42,17 +42,17 @@ export function serverBackups(options: ServerBackupOptions): ServerBackups {
   const carryOut = (step: BackupStep, backupId: number) => own.carryOut(step, backupId);
   const brokers = {
     partitionsCount,
-    leaders: () => JSON.stringify(questions?.partitions?.map(({ nodeIds, epoch }) => [nodeIds[0], epoch])),
-    carryOut: questions === undefined ? carryOut : everywhere(questions),
+    leaders: () => JSON.stringify(requests?.partitions?.map(({ nodeIds, epoch }) => [nodeIds[0], epoch])),
+    carryOut: requests === undefined ? carryOut : everywhere(requests),
   };
   return Object.assign(new CoordinatedBackups(store, brokers, logger), { carryOut });
 }
 
-function everywhere(questions: BrokerQuestions) {
+function everywhere(requests: BrokerRequests) {
   return async (step: BackupStep, backupId: number): Promise<readonly number[]> => {
-    const leaders = new Set((questions.partitions ?? []).flatMap(({ nodeIds }) => nodeIds.slice(0, 1)));
+    const leaders = new Set((requests.partitions ?? []).flatMap(({ nodeIds }) => nodeIds.slice(0, 1)));
     const parts = await Promise.all(
-      [...leaders].map((nodeId) => askBroker(questions, nodeId, { kind: 'backup-step', step, backupId })),
+      [...leaders].map((nodeId) => callBroker(requests, nodeId, { kind: 'backup-step', step, backupId })),
     );
     return (parts as (readonly number[])[]).flat();
   };

@@ -10,7 +10,7 @@ import { DataDirectory } from '@grevy/broker';
 import { syncDirectory } from '@grevy/log';
 import { SYSTEM_RUNTIME } from '@grevy/runtime';
 import type { ConfiguredCluster } from '../configuration/cluster-options.js';
-import { historyDirectory } from '../read-model/start-history.js';
+import { historyDirectory } from '../read-model/start-read-model.js';
 
 export interface AcceptLossOptions {
   readonly partitionId: number;

@@ -1,8 +1,8 @@
 /**
  * What the brokers of a cluster know of their partitions, as one read model. Each partition is asked where it is led; while
- * nobody leads it, another replica answers. What is written of bulk operations goes to all replicas that are there.
+ * nobody leads it, another replica answers. What is written of batch operations goes to all replicas that are there.
  */
-import type { BrokerQuestions } from '@grevy/cluster';
+import type { BrokerRequests } from '@grevy/cluster';
 import {
   type Change,
   MergedReadModel,
@@ -14,31 +14,31 @@ import {
   ReadModelUnavailableError,
   RequestingReadModel,
 } from '@grevy/read-model';
-import { askBroker } from './ask-broker.js';
+import { callBroker } from './call-broker.js';
 
 type Request = ReadModelRequest | PositionRequest;
 
-export function clusterReadModel(questions: BrokerQuestions): ReadModel {
-  return new MergedReadModel(new ClusterParts(questions));
+export function clusterReadModel(requests: BrokerRequests): ReadModel {
+  return new MergedReadModel(new ClusterParts(requests));
 }
 
 class ClusterParts implements PartSource {
-  constructor(private readonly questions: BrokerQuestions) {}
+  constructor(private readonly requests: BrokerRequests) {}
 
   parts(): readonly Part[] {
-    const { partitions, isOneBroker } = this.questions;
+    const { partitions, isOneBroker } = this.requests;
     if (partitions === undefined) throw new ReadModelUnavailableError('No broker of the cluster is there.');
     const ids = partitions.map(({ partitionId }) => partitionId);
     // A single broker has one read model for all of them.
     const groups = isOneBroker ? [ids] : ids.map((id) => [id]);
     return groups.map((partitionIds) => ({
       partitionIds,
-      readModel: new PartReadModel(this.questions, partitionIds[0] ?? 1),
+      readModel: new PartReadModel(this.requests, partitionIds[0] ?? 1),
     }));
   }
 
   onChange(listener: (change: Change) => void): () => void {
-    return this.questions.onNews((news) => listener(news as Change));
+    return this.requests.onNotification((notification) => listener(notification as Change));
   }
 
   close(): Promise<void> {
@@ -48,7 +48,7 @@ class ClusterParts implements PartSource {
 
 class PartReadModel extends RequestingReadModel {
   constructor(
-    private readonly questions: BrokerQuestions,
+    private readonly requests: BrokerRequests,
     private readonly partitionId: number,
   ) {
     super();
@@ -59,7 +59,7 @@ class PartReadModel extends RequestingReadModel {
   }
 
   protected request(request: Request): Promise<unknown> {
-    const partition = this.questions.partitions?.find(({ partitionId }) => partitionId === this.partitionId);
+    const partition = this.requests.partitions?.find(({ partitionId }) => partitionId === this.partitionId);
     const nodeIds = partition?.nodeIds ?? [];
     return writes(request) ? this.#askAll(nodeIds, request) : this.#askFirst(nodeIds, request);
   }
@@ -90,7 +90,7 @@ class PartReadModel extends RequestingReadModel {
   }
 
   #ask(nodeId: number, request: Request): Promise<unknown> {
-    return askBroker(this.questions, nodeId, {
+    return callBroker(this.requests, nodeId, {
       kind: 'read-model',
       partitionId: this.partitionId,
       request,

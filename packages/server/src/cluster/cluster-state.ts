@@ -1,18 +1,18 @@
 /** The partitions of a cluster as the API `/v2` shows them: each as its leader sees it. */
-import type { BrokerQuestions } from '@grevy/cluster';
+import type { BrokerRequests } from '@grevy/cluster';
 import type { PartitionState } from '@grevy/rest';
-import { askBroker } from './ask-broker.js';
+import { callBroker } from './call-broker.js';
 
 /** Without those that nobody leads now. */
 export async function partitionsOfCluster(
-  questions: BrokerQuestions,
+  requests: BrokerRequests,
   isFresh = false,
 ): Promise<readonly PartitionState[]> {
-  const leaders = new Set((questions.partitions ?? []).flatMap(({ nodeIds }) => nodeIds.slice(0, 1)));
+  const leaders = new Set((requests.partitions ?? []).flatMap(({ nodeIds }) => nodeIds.slice(0, 1)));
   const states = await Promise.all(
     [...leaders].map(
       (nodeId) =>
-        askBroker(questions, nodeId, { kind: 'partitions', isFresh }).catch(() => []) as Promise<
+        callBroker(requests, nodeId, { kind: 'partitions', isFresh }).catch(() => []) as Promise<
           readonly PartitionState[]
         >,
     ),

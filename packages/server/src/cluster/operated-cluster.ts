@@ -1,17 +1,17 @@
 /** Brings what an operator asks of one broker or gateway to the brokers that it is for (spec 15 §11). */
-import type { BrokerQuestions } from '@grevy/cluster';
+import type { BrokerRequests } from '@grevy/cluster';
 import type { ManagedCluster } from '@grevy/operations';
 import { partitionOfKey } from '@grevy/protocol';
-import { askBroker } from './ask-broker.js';
+import { callBroker } from './call-broker.js';
 
-export function operatedCluster(questions: BrokerQuestions): ManagedCluster {
+export function operatedCluster(requests: BrokerRequests): ManagedCluster {
   return {
     async operateAll(operation) {
-      const { clusterSize } = questions;
+      const { clusterSize } = requests;
       if (clusterSize === undefined) throw new Error('No broker is known yet.');
       const outcomes = await Promise.allSettled(
         Array.from({ length: clusterSize }, (_, nodeId) =>
-          askBroker(questions, nodeId, { kind: 'exporting', operation }),
+          callBroker(requests, nodeId, { kind: 'exporting', operation }),
         ),
       );
       const failures = outcomes.flatMap((outcome) =>
@@ -22,9 +22,9 @@ export function operatedCluster(questions: BrokerQuestions): ManagedCluster {
     },
     async ban(processInstanceKey) {
       const partitionId = partitionOfKey(processInstanceKey);
-      const nodeId = questions.partitions?.[partitionId - 1]?.nodeIds[0];
+      const nodeId = requests.partitions?.[partitionId - 1]?.nodeIds[0];
       if (nodeId === undefined) throw new Error(`No broker with partition ${partitionId} is there.`);
-      await askBroker(questions, nodeId, { kind: 'ban', processInstanceKey });
+      await callBroker(requests, nodeId, { kind: 'ban', processInstanceKey });
     },
   };
 }

@@ -1,15 +1,15 @@
 /**
- * Which gateway works on a bulk operation. One broker decides: that which leads partition 1. It remembers nothing when it
+ * Which gateway works on a batch operation. One broker decides: that which leads partition 1. It remembers nothing when it
  * is lost; whoever works says so every few seconds.
  */
-import type { BrokerQuestions } from '@grevy/cluster';
+import type { BrokerRequests } from '@grevy/cluster';
 import type { Runtime } from '@grevy/protocol';
 import type { WorkClaims } from '@grevy/rest';
 import { CLAIM_SILENCE_MS } from '../limits.js';
-import type { BrokerQuestion } from './broker-question.js';
-import { askBroker } from './ask-broker.js';
+import type { BrokerRequest } from './broker-request.js';
+import { callBroker } from './call-broker.js';
 
-type Claim = Extract<BrokerQuestion, { readonly kind: 'claim' }>;
+type Claim = Extract<BrokerRequest, { readonly kind: 'claim' }>;
 
 /** As the deciding broker has it. */
 export class ClaimedWork {
@@ -38,13 +38,13 @@ export class ClaimedWork {
 }
 
 /** As a gateway asks for it. */
-export function workClaims(questions: BrokerQuestions): WorkClaims {
+export function workClaims(requests: BrokerRequests): WorkClaims {
   return {
     async claim(batchOperationKey, isHeld) {
-      const decider = questions.partitions?.[0]?.nodeIds[0];
+      const decider = requests.partitions?.[0]?.nodeIds[0];
       if (decider === undefined) return false;
-      const claim = { kind: 'claim', batchOperationKey, gateway: questions.member, isHeld } as const;
-      return (await askBroker(questions, decider, claim)) === true;
+      const claim = { kind: 'claim', batchOperationKey, gateway: requests.member, isHeld } as const;
+      return (await callBroker(requests, decider, claim)) === true;
     },
   };
 }

@@ -1,7 +1,7 @@
 /** Lists, retries and discards the refused records of all brokers, from whichever broker or gateway an operator asks. */
-import type { BrokerQuestions } from '@grevy/cluster';
+import type { BrokerRequests } from '@grevy/cluster';
 import type { RefusedRecordsControl, RefusedRecordsFile, RefusedRecordsReport } from '@grevy/operations';
-import { askBroker } from '../cluster/ask-broker.js';
+import { callBroker } from '../cluster/call-broker.js';
 import { type FileId, type SendStep, sendStep } from './broker-refused-records.js';
 
 export interface RefusingBrokers {
@@ -11,11 +11,11 @@ export interface RefusingBrokers {
   readonly send: SendStep;
 }
 
-export function brokersOfCluster(questions: BrokerQuestions): RefusingBrokers {
+export function brokersOfCluster(requests: BrokerRequests): RefusingBrokers {
   return {
-    count: () => questions.clusterSize,
-    leaderOf: (partitionId) => questions.partitions?.[partitionId - 1]?.nodeIds[0],
-    send: (brokerId, step) => askBroker(questions, brokerId, { kind: 'refused-records', step }),
+    count: () => requests.clusterSize,
+    leaderOf: (partitionId) => requests.partitions?.[partitionId - 1]?.nodeIds[0],
+    send: (brokerId, step) => callBroker(requests, brokerId, { kind: 'refused-records', step }),
   };
 }
 

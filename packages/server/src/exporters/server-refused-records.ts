@@ -4,7 +4,7 @@ import { rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { type Broker, type ExporterSpec, partitionRoot } from '@grevy/broker';
-import type { BrokerQuestions } from '@grevy/cluster';
+import type { BrokerRequests } from '@grevy/cluster';
 import type { RefusedRecordsControl } from '@grevy/operations';
 import { BrokerRefusedRecords } from './broker-refused-records.js';
 import {
@@ -35,13 +35,13 @@ export class ServerRefusedRecords {
     return exporters.map((spec) => ({ ...spec, refusedRecordsDirectory: this.#directory }));
   }
 
-  start({ partitions }: Broker, questions: BrokerQuestions | undefined): BrokerRefusedRecords {
+  start({ partitions }: Broker, requests: BrokerRequests | undefined): BrokerRefusedRecords {
     const brokers: RefusingBrokers =
-      questions === undefined
+      requests === undefined
         ? { count: () => 1, leaderOf: () => 0, send: (_, step) => own.carryOut(step) }
-        : brokersOfCluster(questions);
+        : brokersOfCluster(requests);
     const own = new BrokerRefusedRecords({
-      brokerId: questions?.nodeId ?? 0,
+      brokerId: requests?.nodeId ?? 0,
       partitions,
       exporterIds: this.#exporterIds,
       directoryOf: (partitionId) => partitionRoot(this.#directory, partitionId),

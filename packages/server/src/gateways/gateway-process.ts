@@ -33,7 +33,7 @@ export interface GatewayProcessOptions {
 
 export class GatewayProcess implements ConnectionTaker {
   readonly #process: ChildProcess;
-  readonly #questions = new Map<number, (metrics: object[]) => void>();
+  readonly #requests = new Map<number, (metrics: object[]) => void>();
   /** Resolves when the process is gone. */
   readonly ended: Promise<void>;
   #lastQuestion = 0;
@@ -72,8 +72,8 @@ export class GatewayProcess implements ConnectionTaker {
     this.ended = new Promise((resolve) => {
       const ended = (): void => {
         this.#isRunning = false;
-        for (const answer of this.#questions.values()) answer([]);
-        this.#questions.clear();
+        for (const answer of this.#requests.values()) answer([]);
+        this.#requests.clear();
         resolve();
       };
       child.once('exit', ended);
@@ -105,7 +105,7 @@ export class GatewayProcess implements ConnectionTaker {
     if (!this.#isRunning) return Promise.resolve([]);
     const id = (this.#lastQuestion += 1);
     return new Promise((resolve) => {
-      this.#questions.set(id, resolve);
+      this.#requests.set(id, resolve);
       this.#tell({ kind: 'metrics', id });
     });
   }
@@ -148,8 +148,8 @@ export class GatewayProcess implements ConnectionTaker {
         this.options.logger[message.level](message.fields, message.message);
         return;
       case 'metrics':
-        this.#questions.get(message.id)?.(message.metrics);
-        this.#questions.delete(message.id);
+        this.#requests.get(message.id)?.(message.metrics);
+        this.#requests.delete(message.id);
         return;
       case 'workers':
         this.options.workersSeen(message.seen);

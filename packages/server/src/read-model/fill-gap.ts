@@ -5,7 +5,7 @@
 import { join } from 'node:path';
 import { EngineState } from '@grevy/engine';
 import type { BrokerLogger, PartitionDirectories } from '@grevy/broker';
-import type { FillHistory, KnownPast } from '@grevy/cluster';
+import type { FillReadModel, KnownPast } from '@grevy/cluster';
 import { decodeRecords, LocalLogReader, LogError } from '@grevy/log';
 import { gapsOf, READ_MODEL_FILE, type Gaps } from '@grevy/read-model';
 import { SYSTEM_RUNTIME } from '@grevy/runtime';
@@ -32,10 +32,10 @@ async function fillGap(
 }
 
 /** For replicas. @param directory with the read model of each; undefined when the server keeps none */
-export function fillReplicaHistory(
+export function fillReplicaReadModel(
   directory: string | undefined,
   logger: BrokerLogger,
-): FillHistory | undefined {
+): FillReadModel | undefined {
   if (directory === undefined) return undefined;
   return async (past) => {
     const { partitionId } = past;

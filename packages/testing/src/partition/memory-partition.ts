@@ -103,7 +103,7 @@ export class MemoryPartition implements CommandTarget {
     const replay = new Replay(engine);
     if (origin !== undefined) this.#follow(origin, replay);
     const checks = { ...WITHOUT_PAUSES, messageExpiryPeriodMs: options.messageExpiryPeriodMs ?? 0 };
-    this.#core = replay.takeOver({ flowControl: 'none', checks }, this.#at);
+    this.#core = replay.becomeLeader({ flowControl: 'none', checks }, this.#at);
   }
 
   /** Everything that is on the log, in order. The list grows. */

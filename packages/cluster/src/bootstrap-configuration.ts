@@ -1,0 +1,139 @@
+/**
+ * A cluster keeps the number of brokers, partitions and replicas with which it was created: the first broker notes them, and one
+ * with others is refused. It would look for partitions where they are not, or found new ones beside them.
+ */
+import { headers, type NatsConnection } from '@nats-io/transport-node';
+import { channelPrefix } from './cluster-channel.js';
+import { ClusterError } from './cluster-error.js';
+import type { ClusterSettings } from './cluster-settings.js';
+import { streamName } from './jetstream/ensure-stream.js';
+import {
+  isObject,
+  JetStreamError,
+  readAnswer,
+  requestJetStream,
+  WRONG_LAST_SEQUENCE,
+} from './jetstream/jetstream-api.js';
+import { readOnce } from './jetstream/read-subject.js';
+import { untilAnswered, type WaitingOptions } from './jetstream/until-answered.js';
+import { BOOTSTRAP_RECORD_BYTES, REQUEST_TIMEOUT_MS } from './limits.js';
+import {
+  formatConfiguration,
+  isSameConfiguration,
+  isClusterConfiguration,
+  clusterConfigurationOf,
+  type ClusterConfiguration,
+} from './partition-distribution.js';
+
+export interface BootstrapOptions extends WaitingOptions {
+  readonly connection: NatsConnection;
+  /** Keeps the note. */
+  readonly stream: string;
+  readonly subject: string;
+  /** Creates the stream if it is not there; undefined for a broker without a replica of it, which waits for the others. */
+  readonly ensureStream: (() => Promise<void>) | undefined;
+}
+
+/**
+ * Waits for the majority that knows it.
+ * @throws {ClusterError} SETTINGS, CLOSED
+ */
+export async function refuseOtherSettings(
+  own: ClusterConfiguration,
+  options: BootstrapOptions,
+): Promise<void> {
+  const { connection, stream, subject, ensureStream } = options;
+  const noted = await untilAnswered(
+    'a majority of the brokers',
+    async () => {
+      const present = await readNote(connection, stream, subject);
+      if (present !== undefined) return present;
+      if (ensureStream === undefined) throw new Error('the cluster has not been created yet');
+      await ensureStream();
+      // Two may come here at once. Only the first one writes, and both read.
+      await writeFirst(connection, subject, own);
+      return readNote(connection, stream, subject);
+    },
+    options,
+  );
+  if (noted === undefined || isSameConfiguration(noted, own)) return;
+  throw new ClusterError('SETTINGS', otherSettingsMessage(noted, own));
+}
+
+export function otherSettingsMessage(createdWith: ClusterConfiguration, own: ClusterConfiguration): string {
+  return (
+    `This cluster was created with ${formatConfiguration(createdWith)}; this broker is configured with ${formatConfiguration(own)}. ` +
+    'They cannot be changed.'
+  );
+}
+
+/** Each partition has the note, since the replicas of another one may be down. */
+export function bootstrapRecordOf(
+  clusterName: string,
+  partitionId: number,
+): { stream: string; subject: string } {
+  return {
+    stream: streamName(clusterName, 'snapshot', partitionId),
+    subject: `${channelPrefix(clusterName)}snapshot.${partitionId}.note.cluster`,
+  };
+}
+
+/**
+ * What the cluster was created with; undefined when no replica says it. The note never changes, so one replica is enough, and
+ * neither a majority nor JetStream on this machine is needed.
+ */
+export function readFromAnyReplica(
+  connection: NatsConnection,
+  { clusterName, partitionsCount }: ClusterSettings,
+): Promise<ClusterConfiguration | undefined> {
+  const read = async (partitionId: number): Promise<ClusterConfiguration> => {
+    const request = {
+      ...bootstrapRecordOf(clusterName, partitionId),
+      from: 1,
+      maxBytes: BOOTSTRAP_RECORD_BYTES,
+    };
+    for await (const { bytes } of readOnce(connection, request)) {
+      const note: unknown = JSON.parse(new TextDecoder().decode(bytes));
+      if (isClusterConfiguration(note)) return note;
+    }
+    throw new Error('The replica has no note.');
+  };
+  const answers = Array.from({ length: partitionsCount }, (_, index) => read(index + 1));
+  return Promise.any(answers).catch(() => undefined);
+}
+
+/** Undefined when there is none. */
+async function readNote(
+  connection: NatsConnection,
+  stream: string,
+  subject: string,
+): Promise<ClusterConfiguration | undefined> {
+  try {
+    const request = { last_by_subj: subject };
+    const { message } = await requestJetStream(connection, `STREAM.MSG.GET.${stream}`, request);
+    const data = isObject(message) ? message['data'] : undefined;
+    return JSON.parse(Buffer.from(String(data), 'base64').toString()) as ClusterConfiguration;
+  } catch (error) {
+    if (error instanceof JetStreamError && error.status === 404) return undefined;
+    throw error;
+  }
+}
+
+async function writeFirst(
+  connection: NatsConnection,
+  subject: string,
+  shape: ClusterConfiguration,
+): Promise<void> {
+  const expectation = headers();
+  expectation.set('Nats-Expected-Last-Subject-Sequence', '0');
+  const note = JSON.stringify(clusterConfigurationOf(shape));
+  const answer = await connection.request(subject, note, {
+    headers: expectation,
+    timeout: REQUEST_TIMEOUT_MS,
+  });
+  try {
+    readAnswer(answer.data);
+  } catch (error) {
+    if (!(error instanceof JetStreamError && error.code === WRONG_LAST_SEQUENCE)) throw error;
+  }
+}

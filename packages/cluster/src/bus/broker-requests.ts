@@ -1,0 +1,199 @@
+/**
+ * Requests that any process of a cluster sends to a broker, and notifications that brokers publish to everybody. Both are plain JSON.
+ *
+ *     question.<broker>.<asker>.<number>     answered with the end of the answer, behind the number of its other pieces
+ *     piece.<asker>.<number>                 the pieces before it, in order: an answer may be larger than a message
+ *     news                                   to whoever listens
+ */
+import type { Runtime } from '@grevy/protocol';
+import type { ClusterChannel, ReceivedMessage } from '../cluster-channel.js';
+import { ClusterError } from '../cluster-error.js';
+import { ANSWER_PIECE_BYTES, BROKER_REQUEST_TIMEOUT_MS } from '../limits.js';
+import type { ClusterView } from './cluster-view.js';
+
+export interface BrokerRequestsOptions {
+  /** Name of this process. */
+  readonly member: string;
+  readonly channel: ClusterChannel;
+  readonly view: ClusterView;
+  readonly runtime: Runtime;
+  /** The node id of the broker in this process; undefined when there is none. */
+  readonly nodeId?: number;
+}
+
+/** The brokers that hold a partition. */
+export interface PartitionHolders {
+  readonly partitionId: number;
+  /** Node ids; that of the leader is the first, if there is one. */
+  readonly nodeIds: readonly number[];
+  /** Of the leader; it rises with each new one. */
+  readonly epoch: number;
+}
+
+/** Errors are answers as well: what is thrown here is that there is none. */
+type Answering = (request: unknown) => Promise<unknown>;
+
+interface Nobody {
+  readonly kind: 'nobody';
+}
+
+const COUNT_BYTES = 4;
+
+export class BrokerRequests {
+  readonly #options: BrokerRequestsOptions;
+  readonly #subscriptions: (() => void)[] = [];
+  readonly #pieces = new Map<string, Uint8Array[]>();
+  #listener: Answering | undefined;
+  #lastNumber = 0;
+  #isClosed = false;
+
+  constructor(options: BrokerRequestsOptions) {
+    this.#options = options;
+    const { channel, member } = options;
+    this.#subscriptions.push(
+      channel.subscribe(`piece.${member}.>`, ({ subject, bytes }) =>
+        this.#pieces.get(subject.split('.').at(-1) ?? '')?.push(bytes),
+      ),
+    );
+  }
+
+  /** Name of this process. */
+  get member(): string {
+    return this.#options.member;
+  }
+
+  get nodeId(): number | undefined {
+    return this.#options.nodeId;
+  }
+
+  /** Every partition; undefined until a broker has said how many there are. */
+  get partitions(): readonly PartitionHolders[] | undefined {
+    const { topology } = this.#options.view;
+    if (topology === undefined) return undefined;
+    const { brokers, partitionsCount } = topology;
+    return Array.from({ length: partitionsCount }, (_, index) => {
+      const partitionId = index + 1;
+      const replicas = brokers.flatMap(({ nodeId, partitions }) =>
+        partitions
+          .filter((partition) => partition.partitionId === partitionId && partition.health !== 'DEAD')
+          .map(({ leader, epoch = 0 }) => ({ nodeId, leader, epoch })),
+      );
+      const sorted = replicas.sort((one, other) => Number(other.leader) - Number(one.leader));
+      return { partitionId, nodeIds: sorted.map(({ nodeId }) => nodeId), epoch: sorted[0]?.epoch ?? 0 };
+    });
+  }
+
+  /** Brokers, those that are away included; undefined until one has said it. */
+  get clusterSize(): number | undefined {
+    return this.#options.view.topology?.clusterSize;
+  }
+
+  /** Whether a single broker has everything on its own disk: only such a one leads without an epoch. */
+  get isOneBroker(): boolean {
+    const [broker] = this.#options.view.topology?.brokers ?? [];
+    return (
+      this.clusterSize === 1 &&
+      broker?.partitions.some(({ leader, epoch = 0 }) => leader && epoch === 0) === true
+    );
+  }
+
+  /** Handles the requests that others send to this broker. */
+  answer(listener: Answering): void {
+    const { channel, member } = this.#options;
+    this.#listener = listener;
+    this.#subscriptions.push(
+      channel.subscribe(`question.${member}.>`, (message) => {
+        // Without an answer, the asker tries elsewhere.
+        this.#answer(message, listener).catch(() => undefined);
+      }),
+    );
+  }
+
+  /** @throws {ClusterError} UNREACHABLE when the broker is gone, or does not answer in time */
+  async ask(nodeId: number, request: unknown): Promise<unknown> {
+    const { channel, member, view } = this.#options;
+    if (nodeId === this.nodeId && this.#listener !== undefined) return this.#listener(request);
+    const broker = view.members.get(nodeId);
+    if (broker === undefined) throw unreachable(nodeId, 'it is not there');
+    const number = String((this.#lastNumber += 1));
+    const pieces: Uint8Array[] = [];
+    this.#pieces.set(number, pieces);
+    const gone = this.#whenGone(nodeId, broker);
+    try {
+      const subject = `question.${broker}.${member}.${number}`;
+      const answer = await Promise.race([
+        channel.request(subject, encode(request), BROKER_REQUEST_TIMEOUT_MS),
+        gone.promise,
+      ]);
+      if (answer.kind !== 'answer') {
+        throw unreachable(nodeId, answer.kind === 'unknown' ? answer.why : 'it has ended');
+      }
+      const count = new DataView(answer.bytes.buffer, answer.bytes.byteOffset).getUint32(0, true);
+      if (count !== pieces.length) throw unreachable(nodeId, 'a piece of its answer was lost');
+      return decode(Buffer.concat([...pieces, answer.bytes.subarray(COUNT_BYTES)]));
+    } finally {
+      gone.stop();
+      this.#pieces.delete(number);
+    }
+  }
+
+  /** Does nothing when it is closed. */
+  publish(notification: unknown): void {
+    if (!this.#isClosed) this.#options.channel.publish('news', encode(notification));
+  }
+
+  onNotification(listener: (notification: unknown) => void): () => void {
+    return this.#options.channel.subscribe('news', ({ bytes }) => listener(decode(bytes)));
+  }
+
+  close(): void {
+    this.#isClosed = true;
+    for (const unsubscribe of this.#subscriptions) unsubscribe();
+  }
+
+  async #answer({ subject, bytes, answer }: ReceivedMessage, listener: Answering): Promise<void> {
+    const [, , asker = '', number = ''] = subject.split('.');
+    const whole = encode(await listener(decode(bytes)));
+    let count = 0;
+    let from = 0;
+    for (; whole.length - from > ANSWER_PIECE_BYTES; from += ANSWER_PIECE_BYTES) {
+      const piece = whole.subarray(from, from + ANSWER_PIECE_BYTES);
+      this.#options.channel.publish(`piece.${asker}.${number}`, piece);
+      count += 1;
+    }
+    const end = new Uint8Array(COUNT_BYTES + whole.length - from);
+    new DataView(end.buffer).setUint32(0, count, true);
+    end.set(whole.subarray(from), COUNT_BYTES);
+    answer(end);
+  }
+
+  /** A broker that hangs says nothing any more; nobody waits for it longer than the topology shows it. */
+  #whenGone(
+    nodeId: number,
+    broker: string,
+  ): { readonly promise: Promise<Nobody>; readonly stop: () => void } {
+    const { view } = this.#options;
+    let gone: () => void = () => undefined;
+    const promise = new Promise<Nobody>((resolve) => {
+      gone = () => resolve({ kind: 'nobody' });
+    });
+    const stop = view.onChange(() => {
+      if (view.members.get(nodeId) !== broker) gone();
+    });
+    return { promise, stop };
+  }
+}
+
+function unreachable(nodeId: number, why: string): ClusterError {
+  return new ClusterError('UNREACHABLE', `Broker ${nodeId} does not answer: ${why}.`);
+}
+
+/** In an array, since JSON has no text for `undefined`. */
+function encode(value: unknown): Uint8Array {
+  return new TextEncoder().encode(JSON.stringify(value === undefined ? [] : [value]));
+}
+
+function decode(bytes: Uint8Array): unknown {
+  const [value] = JSON.parse(new TextDecoder().decode(bytes)) as readonly unknown[];
+  return value;
+}

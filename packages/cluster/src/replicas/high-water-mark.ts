@@ -1,0 +1,105 @@
+/**
+ * The high-water mark is the newest batch that a replica has read or written. A log that has lost its end and was written on has the
+ * same positions with other records: only the hash tells a start that its state does not belong to that log.
+ */
+import { readFile } from 'node:fs/promises';
+import { join } from 'node:path';
+import { writeFileAtomically } from '@grevy/broker';
+import { systemErrorCode, type LogCursor, type LogWriter, type PartitionLog } from '@grevy/log';
+import type { Runtime, Timer } from '@grevy/protocol';
+import { isObject } from '../jetstream/jetstream-api.js';
+import { HIGH_WATER_MARK_PERIOD_MS } from '../limits.js';
+import { isTrimmed } from './followed-records.js';
+
+export interface HighWaterMark {
+  /** Of its last record. */
+  readonly position: number;
+  /** In base64. */
+  readonly hash: string;
+}
+
+const FILE = 'seen.json';
+
+export class HighWaterMarkFile {
+  #followed: LogCursor | undefined;
+  #writer: Pick<LogWriter, 'confirmed'> | undefined;
+  #storedPosition = 0;
+  #storing: Promise<void> = Promise.resolve();
+  #timer: Timer;
+
+  /** @param directory of the partition */
+  constructor(
+    private readonly directory: string,
+    private readonly runtime: Pick<Runtime, 'after'>,
+  ) {
+    this.#timer = this.#storeLater();
+  }
+
+  /** @param cursor behind a batch with records */
+  follows(cursor: LogCursor): void {
+    this.#followed = cursor;
+    this.#writer = undefined;
+  }
+
+  leads(writer: Pick<LogWriter, 'confirmed'>): void {
+    this.#writer = writer;
+  }
+
+  close(): Promise<void> {
+    this.#timer.cancel();
+    return this.#store();
+  }
+
+  #storeLater(): Timer {
+    return this.runtime.after(HIGH_WATER_MARK_PERIOD_MS, () => {
+      this.#timer = this.#storeLater();
+      void this.#store();
+    });
+  }
+
+  #store(): Promise<void> {
+    const write = async () => {
+      const cursor = this.#writer?.confirmed ?? this.#followed;
+      if (cursor === undefined || cursor.position <= this.#storedPosition) return;
+      await writeFileAtomically(join(this.directory, FILE), `${JSON.stringify(highWaterMarkAt(cursor))}\n`);
+      this.#storedPosition = cursor.position;
+    };
+    // On a full disk the older note stays, which is still true.
+    this.#storing = this.#storing.then(write).catch(() => undefined);
+    return this.#storing;
+  }
+}
+
+/** Undefined when the replica has noted none. @throws when the file cannot be read */
+export async function readHighWaterMark(directory: string): Promise<HighWaterMark | undefined> {
+  const file = join(directory, FILE);
+  try {
+    const highWaterMark: unknown = JSON.parse(await readFile(file, 'utf8'));
+    const { position, hash } = isObject(highWaterMark) ? highWaterMark : {};
+    if (typeof position === 'number' && typeof hash === 'string') return { position, hash };
+  } catch (error) {
+    if (systemErrorCode(error) === 'ENOENT') return undefined;
+    if (!(error instanceof SyntaxError)) throw error;
+  }
+  throw new Error(`${file} is damaged. It only serves to check the log: delete it, and start again.`);
+}
+
+/** Whether a log that reaches so far has other records in its place. Compacted records cannot be compared. */
+export async function hasOtherBatch(log: PartitionLog, highWaterMark: HighWaterMark): Promise<boolean> {
+  const end = new AbortController();
+  try {
+    for await (const { cursor } of log.follow(await log.find(highWaterMark.position), end.signal)) {
+      if (cursor.position >= highWaterMark.position)
+        return highWaterMarkAt(cursor).hash !== highWaterMark.hash;
+    }
+  } catch (error) {
+    if (!isTrimmed(error)) throw error;
+  } finally {
+    end.abort();
+  }
+  return false;
+}
+
+function highWaterMarkAt({ position, hash }: LogCursor): HighWaterMark {
+  return { position, hash: Buffer.from(hash).toString('base64') };
+}

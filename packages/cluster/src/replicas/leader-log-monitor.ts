@@ -1,0 +1,49 @@
+/** The leader monitors the log of its partition: whether it responds, whether its replicas keep up, and where its stream is led. */
+import type { BrokerLogger } from '@grevy/broker';
+import type { Timer } from '@grevy/protocol';
+import { STREAM_FOLLOWS_AFTER_MS, STREAM_FOLLOWS_PERIOD_MS } from '../limits.js';
+import { StreamReplicaMonitor, type StreamReplicaMonitorOptions } from './stream-replica-monitor.js';
+import { StallMonitor, type StallMonitorOptions } from './stall-monitor.js';
+
+/** The stream that keeps a log. */
+export interface LogStream extends Pick<StreamReplicaMonitorOptions, 'missingReplicas'> {
+  /** Has it led on this machine, if that has a replica which is up to date. @throws when it does not succeed */
+  readonly leadHere: () => Promise<void>;
+}
+
+export interface LeaderLogMonitorOptions extends StallMonitorOptions {
+  readonly logger: BrokerLogger;
+  readonly stream: LogStream;
+}
+
+export class LeaderLogMonitor {
+  readonly #stalls: StallMonitor;
+  readonly #replicas: StreamReplicaMonitor;
+  #streamTimer: Timer;
+
+  constructor(private readonly options: LeaderLogMonitorOptions) {
+    this.#stalls = new StallMonitor(options);
+    this.#replicas = new StreamReplicaMonitor({ ...options, ...options.stream });
+    this.#streamTimer = this.#leadStreamHereAfter(STREAM_FOLLOWS_AFTER_MS);
+  }
+
+  get isStalled(): boolean {
+    return this.#stalls.isStalled;
+  }
+
+  stop(): void {
+    this.#stalls.stop();
+    this.#replicas.stop();
+    this.#streamTimer.cancel();
+  }
+
+  #leadStreamHereAfter(delayMs: number): Timer {
+    const { partitionId, runtime, logger, stream } = this.options;
+    return runtime.after(delayMs, () => {
+      this.#streamTimer = this.#leadStreamHereAfter(STREAM_FOLLOWS_PERIOD_MS);
+      stream.leadHere().catch((error: unknown) => {
+        logger.debug({ error, partitionId }, 'The stream stays where it is led');
+      });
+    });
+  }
+}

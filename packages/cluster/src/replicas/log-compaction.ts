@@ -1,0 +1,129 @@
+/**
+ * Keeps the shared log of a partition as short as its readers allow. The broker that leads the partition does it:
+ *
+ *  1. it copies a new checkpoint, and reads the copy;
+ *  2. it stores that as a snapshot, and reads it back (snapshots/jetstream-snapshots.ts);
+ *  3. it compacts the log below what the snapshot, the exporters and the replicas still need.
+ *
+ * Each step rests on what the one before has made durable, so a crash leaves more of the log than is needed, never less. For
+ * the same reason a leader that was deposed and does not know it yet does no harm.
+ */
+import { neededPosition, type BrokerLogger } from '@grevy/broker';
+import type { PartitionLog } from '@grevy/log';
+import type { Runtime, Timer } from '@grevy/protocol';
+import type { LogSize } from '../jetstream/log-size.js';
+import { SNAPSHOT_CHUNK_PAUSE_MS } from '../limits.js';
+import type { SnapshotStore, StoredSnapshot } from '../snapshots/snapshot-store.js';
+import type { ReplicaDisk } from './replica-disk.js';
+
+export interface LogCompactionOptions {
+  readonly log: PartitionLog;
+  readonly logSize: () => Promise<LogSize>;
+  readonly snapshots: SnapshotStore;
+  readonly disk: Pick<ReplicaDisk, 'checkpoints' | 'copy'>;
+  /** Takes a checkpoint of the state as it is now. */
+  readonly takeCheckpoint: () => Promise<void>;
+  /** Lowest position that an exporter or a replica still has to read. */
+  readonly neededPosition: () => number;
+  readonly periodMs: number;
+  /** A snapshot is due when the log has grown by so much since the last one, and by more than that one's size. */
+  readonly compactionBytes: number;
+  readonly runtime: Runtime;
+  readonly logger: BrokerLogger;
+}
+
+export class LogCompaction {
+  readonly #options: LogCompactionOptions;
+  readonly #stopped = new AbortController();
+  #timer: Timer | undefined;
+  #running: Promise<void> = Promise.resolve();
+
+  /** Begins to look after the log. */
+  constructor(options: LogCompactionOptions) {
+    this.#options = options;
+    this.#checkAfterPeriod();
+  }
+
+  /** Writes a snapshot now, if there is anything new, and compacts the log. @throws when it does not succeed */
+  now(): Promise<void> {
+    return this.#next(true);
+  }
+
+  /** A snapshot that is being written ends without a result. */
+  stop(): void {
+    this.#stopped.abort();
+    this.#timer?.cancel();
+  }
+
+  #checkAfterPeriod(): void {
+    const { runtime, periodMs, logger, log } = this.#options;
+    this.#timer = runtime.after(periodMs, () => {
+      const { partitionId } = log;
+      void this.#next(false)
+        .catch((error: unknown) => {
+          if (this.#stopped.signal.aborted) return;
+          logger.warn(
+            { error, partitionId },
+            `The log of partition ${partitionId} could not be shortened; it is tried again: ${String(error)}`,
+          );
+        })
+        .then(() => {
+          if (!this.#stopped.signal.aborted) this.#checkAfterPeriod();
+        });
+    });
+  }
+
+  /** One at a time. */
+  #next(isWanted: boolean): Promise<void> {
+    this.#running = this.#running.catch(() => undefined).then(() => this.#compact(isWanted));
+    return this.#running;
+  }
+
+  async #compact(isWanted: boolean): Promise<void> {
+    const { snapshots, log, logSize, compactionBytes } = this.#options;
+    if (this.#stopped.signal.aborted) return;
+    let newest = await snapshots.newest();
+    if (isWanted || isSnapshotDue(await logSize(), newest, compactionBytes)) {
+      await this.#write(newest);
+      newest = await snapshots.newest();
+    }
+    if (newest === undefined || this.#stopped.signal.aborted) return;
+    await log.compactBefore(Math.min(newest.cursor.position + 1, this.#options.neededPosition()));
+  }
+
+  async #write(newest: StoredSnapshot | undefined): Promise<void> {
+    const { log, disk, snapshots, takeCheckpoint } = this.#options;
+    await takeCheckpoint();
+    // The copy may be of a later checkpoint, which needs no more of the log than this one.
+    const cursor = await log.find(neededPosition(disk.checkpoints));
+    if (cursor.position <= (newest?.cursor.position ?? 0)) return;
+    if (this.#stopped.signal.aborted) return;
+    const copy = await disk.copy();
+    if (copy === undefined) return;
+    try {
+      await snapshots.write(cursor, this.#paced(copy.read()));
+    } finally {
+      await copy.remove();
+    }
+  }
+
+  async *#paced(pieces: AsyncIterable<Uint8Array>): AsyncGenerator<Uint8Array> {
+    const { runtime } = this.#options;
+    for await (const piece of pieces) {
+      if (this.#stopped.signal.aborted) throw new Error('This broker does not lead the partition any more.');
+      yield piece;
+      await new Promise<void>((resolve) => runtime.after(SNAPSHOT_CHUNK_PAUSE_MS, resolve));
+    }
+  }
+}
+
+/** So a snapshot never costs more than the log that it makes superfluous. */
+export function isSnapshotDue(
+  { bytes, firstEntry, lastEntry }: LogSize,
+  newest: Pick<StoredSnapshot, 'cursor' | 'byteLength'> | undefined,
+  compactionBytes: number,
+): boolean {
+  const behind = lastEntry - Math.max(newest?.cursor.entry ?? 0, firstEntry - 1);
+  const bytesBehind = (bytes * behind) / Math.max(1, lastEntry - firstEntry + 1);
+  return bytesBehind >= Math.max(compactionBytes, newest?.byteLength ?? 0);
+}

@@ -1,0 +1,92 @@
+/** The heartbeat that each broker publishes several times a second and at each change. It says who leads which partition. */
+import { isObject } from '../jetstream/jetstream-api.js';
+import { isClusterConfiguration, type ClusterConfiguration } from '../partition-distribution.js';
+
+/** A leader that has stepped down is `resigned`: brokers of every version read that value. */
+export type ReplicaRole = 'leader' | 'resigned' | 'follower' | 'failed';
+
+export interface PartitionHeartbeat {
+  readonly partitionId: number;
+  readonly role: ReplicaRole;
+  /** The highest one that it has heard of. */
+  readonly epoch: number;
+  /** Last entry of the log that it has read or written. */
+  readonly entry: number;
+  /** The broker that is to lead next; a leader that steps down names it. */
+  readonly successor?: number;
+  /** The last entry of its epoch; a leader that steps down with nothing on its way says it. */
+  readonly finalEntry?: number;
+  /** Position from which on it still has to read the log; undefined when it does not say. */
+  readonly neededPosition?: number;
+  /** Whether it takes no commands for the time being. */
+  readonly isUnhealthy?: boolean;
+}
+
+export interface NodeHeartbeat {
+  readonly nodeId: number;
+  /** Tells the starts of a broker apart. */
+  readonly member: string;
+  readonly version: string;
+  /** Address that clients are shown. */
+  readonly host: string;
+  readonly port: number;
+  /** Its clock when it said so. */
+  readonly wallMs?: number;
+  /** The highest feature level that it can read; a broker that names none reads the initial one. */
+  readonly featureLevel?: number;
+  /** The field has this name in the heartbeats of every version. */
+  readonly shape: ClusterConfiguration;
+  readonly partitions: readonly PartitionHeartbeat[];
+}
+
+/** What all heartbeats of a process say. */
+export type BrokerIdentity = Omit<NodeHeartbeat, 'partitions' | 'wallMs' | 'featureLevel'>;
+
+const ROLES: readonly unknown[] = ['leader', 'resigned', 'follower', 'failed'];
+const decoder = new TextDecoder();
+
+export function encodeHeartbeat(heartbeat: NodeHeartbeat): Uint8Array {
+  return Buffer.from(JSON.stringify(heartbeat));
+}
+
+/** What was decoded already: all that listen in a process get the same bytes. */
+const decoded = new WeakMap<Uint8Array, { readonly heartbeat: NodeHeartbeat | undefined }>();
+
+/** Undefined for what is none, or one of a version that cannot be understood. */
+export function decodeHeartbeat(bytes: Uint8Array): NodeHeartbeat | undefined {
+  const known = decoded.get(bytes);
+  if (known !== undefined) return known.heartbeat;
+  const parsed = parse(bytes);
+  const heartbeat = isHeartbeat(parsed) ? parsed : undefined;
+  decoded.set(bytes, { heartbeat });
+  return heartbeat;
+}
+
+function parse(bytes: Uint8Array): unknown {
+  try {
+    return JSON.parse(decoder.decode(bytes));
+  } catch {
+    return undefined;
+  }
+}
+
+function isHeartbeat(value: unknown): value is NodeHeartbeat {
+  if (!isObject(value)) return false;
+  const { nodeId, member, version, host, port, shape, partitions } = value;
+  return (
+    typeof nodeId === 'number' &&
+    typeof member === 'string' &&
+    typeof version === 'string' &&
+    typeof host === 'string' &&
+    typeof port === 'number' &&
+    isClusterConfiguration(shape) &&
+    Array.isArray(partitions) &&
+    partitions.every(isPartitionHeartbeat)
+  );
+}
+
+function isPartitionHeartbeat(value: unknown): boolean {
+  if (!isObject(value)) return false;
+  const { partitionId, role, epoch, entry } = value;
+  return [partitionId, epoch, entry].every(Number.isSafeInteger) && ROLES.includes(role);
+}

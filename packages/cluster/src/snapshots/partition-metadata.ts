@@ -1,0 +1,40 @@
+/** Partition metadata: small values that the replicas of a partition store for their successors, beside its snapshots. */
+import type { NatsConnection } from '@nats-io/transport-node';
+import { isObject, JetStreamError, readAnswer, requestJetStream } from '../jetstream/jetstream-api.js';
+import { REQUEST_TIMEOUT_MS } from '../limits.js';
+
+export interface PartitionMetadata {
+  /** Undefined when nobody has written it. */
+  read(name: string): Promise<Uint8Array | undefined>;
+  /** Takes the place of what was there. */
+  write(name: string, bytes: Uint8Array): Promise<void>;
+}
+
+export class JetStreamPartitionMetadata implements PartitionMetadata {
+  constructor(
+    private readonly connection: NatsConnection,
+    private readonly stream: string,
+    /** The names come behind it. */
+    private readonly subject: string,
+  ) {}
+
+  async read(name: string): Promise<Uint8Array | undefined> {
+    const subject = `${this.subject}.${name}`;
+    try {
+      const answer = await requestJetStream(this.connection, `STREAM.MSG.GET.${this.stream}`, {
+        last_by_subj: subject,
+      });
+      const data = isObject(answer['message']) ? answer['message']['data'] : undefined;
+      return Buffer.from(typeof data === 'string' ? data : '', 'base64');
+    } catch (error) {
+      if (error instanceof JetStreamError && error.status === 404) return undefined;
+      throw error;
+    }
+  }
+
+  async write(name: string, bytes: Uint8Array): Promise<void> {
+    const subject = `${this.subject}.${name}`;
+    readAnswer((await this.connection.request(subject, bytes, { timeout: REQUEST_TIMEOUT_MS })).data);
+    await requestJetStream(this.connection, `STREAM.PURGE.${this.stream}`, { filter: subject, keep: 1 });
+  }
+}

@@ -1,0 +1,43 @@
+/**
+ * The replicas of a thread in the heartbeats of their broker.
+ *
+ * Invariant: the broker vouches only for what the thread has said of late. So the others take over from a thread that hangs as
+ * from a process that does, and at once from one that has ended.
+ */
+import type { Runtime } from '@grevy/protocol';
+import { SILENT_THREAD_MS } from '../limits.js';
+import type { Membership } from '../roles/membership.js';
+import type { PartitionHeartbeat } from '../roles/node-heartbeat.js';
+import type { FromReplicas } from './replica-messages.js';
+
+export class ThreadHeartbeats {
+  #partitions: readonly PartitionHeartbeat[] = [];
+  #toldMs = 0;
+  #hasEnded = false;
+
+  constructor(
+    partitionIds: readonly number[],
+    private readonly membership: Pick<Membership, 'add' | 'announce'>,
+    private readonly runtime: Pick<Runtime, 'monotonicMs'>,
+  ) {
+    for (const partitionId of partitionIds) membership.add(partitionId, () => this.#heartbeatOf(partitionId));
+  }
+
+  received({ partitions, hasChanged }: FromReplicas): void {
+    this.#partitions = partitions;
+    this.#toldMs = this.runtime.monotonicMs();
+    if (hasChanged) this.membership.announce();
+  }
+
+  /** Replicas that it has not closed before have failed. */
+  ended(): void {
+    this.#hasEnded = true;
+    if (this.#partitions.length > 0) this.membership.announce();
+  }
+
+  #heartbeatOf(partitionId: number): PartitionHeartbeat | undefined {
+    const heartbeat = this.#partitions.find((each) => each.partitionId === partitionId);
+    if (this.#hasEnded) return heartbeat && { ...heartbeat, role: 'failed' };
+    return this.runtime.monotonicMs() - this.#toldMs < SILENT_THREAD_MS ? heartbeat : undefined;
+  }
+}

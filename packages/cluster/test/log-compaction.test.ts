@@ -1,0 +1,209 @@
+/** What of a shared log may go: a unit test of the rule, and of the order in which things become durable. */
+import { LOG_START, type LogCursor, type PartitionLog } from '@grevy/log';
+import { SYSTEM_RUNTIME } from '@grevy/runtime';
+import { MemoryCheckpoints } from '@grevy/store';
+import { beforeEach, describe, expect, test } from 'vitest';
+import { CompactionBound } from '../src/replicas/compaction-bound.js';
+import { isSnapshotDue, LogCompaction } from '../src/replicas/log-compaction.js';
+import { ReplicaCompactionBounds } from '../src/replicas/replica-compaction-bounds.js';
+import type { NodeHeartbeat } from '../src/roles/node-heartbeat.js';
+import type { SnapshotStore, StoredSnapshot } from '../src/snapshots/snapshot-store.js';
+
+const MEGABYTE = 1024 * 1024;
+
+describe('what the other replicas need', () => {
+  test('given replicas that were never heard, then they need everything', () => {
+    const needs = new ReplicaCompactionBounds([1, 2], 0, 1000);
+    needs.heard(1, 50, 10);
+    expect(needs.lowestPosition(20)).toBe(0);
+  });
+
+  test('given all were heard, then the one that is behind counts, whatever a stranger says', () => {
+    const needs = new ReplicaCompactionBounds([1, 2], 0, 1000);
+    needs.heard(1, 50, 10);
+    needs.heard(2, 40, 10);
+    needs.heard(7, 3, 10);
+    expect(needs.lowestPosition(20)).toBe(40);
+  });
+
+  test('given one that does not say what it needs, then nothing may go', () => {
+    const needs = new ReplicaCompactionBounds([1], 0, 1000);
+    needs.heard(1, undefined, 10);
+    expect(needs.lowestPosition(20)).toBe(0);
+  });
+
+  test('given one that has been silent, then it counts until it was away for too long, and again when it is back', () => {
+    const needs = new ReplicaCompactionBounds([1, 2], 0, 1000);
+    needs.heard(1, 50, 900);
+    expect(needs.lowestPosition(999)).toBe(0);
+    expect(needs.lowestPosition(1000)).toBe(50);
+    needs.heard(2, 0, 1100);
+    expect(needs.lowestPosition(1200)).toBe(0);
+  });
+});
+
+describe('what a leader may let go', () => {
+  /** Of broker 0, whose exporters have had all up to 59, and those of this machine up to 69. */
+  function bound(statePosition = 90): {
+    readonly bound: CompactionBound;
+    readonly heartbeat: (neededPosition: number) => void;
+  } {
+    let listener: (heartbeat: NodeHeartbeat) => void = ignore;
+    const membership = {
+      nodeId: 0,
+      onHeartbeat(given: typeof listener) {
+        listener = given;
+        return ignore;
+      },
+    };
+    const exporting = { sharedPosition: 59, ownPosition: 69 };
+    const replicas = [0, 1];
+    const common = { partitionId: 3, replicas, membership, exporting, runtime: SYSTEM_RUNTIME };
+    const options = { ...common, statePosition: () => statePosition };
+    const heartbeat = (neededPosition: number) => {
+      const partition = { partitionId: 3, role: 'follower', epoch: 1, entry: 1, neededPosition } as const;
+      const shape = { clusterSize: 2, partitionsCount: 3, replicationFactor: 2 };
+      const node = { nodeId: 1, member: 'm', version: '1.0.0', host: 'h', port: 1, shape };
+      listener({ ...node, partitions: [{ ...partition, partitionId: 2, neededPosition: 1 }, partition] });
+    };
+    return { bound: new CompactionBound(options), heartbeat };
+  }
+
+  test('given all replicas were heard, then the reader that is furthest behind counts', () => {
+    const { bound: own, heartbeat } = bound();
+    expect(own.lowestPosition).toBe(0);
+    heartbeat(80);
+    expect(own.lowestPosition).toBe(60);
+    heartbeat(20);
+    expect(own.lowestPosition).toBe(20);
+  });
+
+  test('given a backup, then nothing may go until it has ended', () => {
+    const { bound: own, heartbeat } = bound();
+    heartbeat(80);
+    own.isBackedUp = true;
+    expect(own.lowestPosition).toBe(0);
+    own.isBackedUp = false;
+    expect(own.lowestPosition).toBe(60);
+  });
+
+  test('given a replica, then it tells what its newest checkpoint and the exporters of its machine need', () => {
+    expect(bound(41).bound.ownPosition).toBe(41);
+    expect(bound(90).bound.ownPosition).toBe(70);
+  });
+});
+
+describe('when a snapshot is due', () => {
+  const log = { bytes: 100 * MEGABYTE, firstEntry: 101, lastEntry: 200 };
+  const snapshot = (entry: number, byteLength: number) => ({ cursor: { ...LOG_START, entry }, byteLength });
+
+  test.each([
+    ['there is none and the log is long', undefined, true],
+    ['little has come since the last one', snapshot(150, 1), false],
+    ['much has come since the last one', snapshot(130, 1), true],
+    ['the last one was larger than what has come since', snapshot(130, 80 * MEGABYTE), false],
+    ['the last one is from before the log begins', snapshot(20, 1), true],
+  ])('given %s, then it is %o', (_, newest, isDue) => {
+    expect(isSnapshotDue(log, newest, 64 * MEGABYTE)).toBe(isDue);
+  });
+});
+
+describe('a leader that shortens the log', () => {
+  let steps: string[];
+  let needed: number;
+  let failure: Error | undefined;
+  let newest: StoredSnapshot | undefined;
+
+  beforeEach(() => {
+    steps = [];
+    needed = Infinity;
+    failure = undefined;
+    newest = undefined;
+  });
+
+  /** The state has everything up to position 90. */
+  async function compactionOf(): Promise<LogCompaction> {
+    const checkpoints = new MemoryCheckpoints();
+    const metadata = new TextEncoder().encode(JSON.stringify({ lastProcessedPosition: 90, keyCounter: 1 }));
+    await checkpoints.begin().commit(95, metadata);
+    const log: Pick<PartitionLog, 'partitionId' | 'find' | 'compactBefore'> = {
+      partitionId: 1,
+      // Batches of ten records.
+      find: (position) => Promise.resolve(cursorAt(Math.floor((Number(position) - 1) / 10) * 10)),
+      compactBefore: (position) => {
+        steps.push(`compact ${position}`);
+        return Promise.resolve();
+      },
+    };
+    const snapshots: SnapshotStore = {
+      newest: () => Promise.resolve(newest),
+      async write(cursor, bytes) {
+        const pieces: Uint8Array[] = [];
+        for await (const piece of bytes) pieces.push(piece);
+        if (failure !== undefined) throw failure;
+        steps.push(`snapshot ${cursor.position} ${Buffer.concat(pieces).toString()}`);
+        newest = { cursor, byteLength: 5, read: () => bytes };
+      },
+    };
+    return new LogCompaction({
+      log: log as PartitionLog,
+      logSize: () => Promise.resolve({ bytes: 0, firstEntry: 1, lastEntry: 1 }),
+      snapshots,
+      disk: {
+        checkpoints,
+        copy: () => Promise.resolve({ read: () => pieces('sta', 'te'), remove: () => Promise.resolve() }),
+      },
+      takeCheckpoint: () => {
+        steps.push('checkpoint');
+        return Promise.resolve();
+      },
+      neededPosition: () => needed,
+      periodMs: 3_600_000,
+      compactionBytes: MEGABYTE,
+      runtime: SYSTEM_RUNTIME,
+      logger: { debug: ignore, info: ignore, warn: ignore, error: ignore },
+    });
+  }
+
+  test('given nobody needs more, then the log goes up to the snapshot, after that was stored', async () => {
+    await (await compactionOf()).now();
+    expect(steps).toEqual(['checkpoint', 'snapshot 90 state', 'compact 91']);
+  });
+
+  test('given a reader that is behind the snapshot, then what it needs stays', async () => {
+    needed = 17;
+    await (await compactionOf()).now();
+    expect(steps.at(-1)).toBe('compact 17');
+  });
+
+  test('given a snapshot that cannot be stored, then nothing goes', async () => {
+    failure = new Error('no majority');
+    await expect((await compactionOf()).now()).rejects.toThrow('no majority');
+    expect(steps).toEqual(['checkpoint']);
+  });
+
+  test('given a newer snapshot of another leader, then none is written, and the log goes up to that one', async () => {
+    newest = { cursor: cursorAt(120), byteLength: 5, read: () => ({}) as AsyncIterable<Uint8Array> };
+    await (await compactionOf()).now();
+    expect(steps).toEqual(['checkpoint', 'compact 121']);
+  });
+
+  test('given a broker that leads no longer, then it does nothing', async () => {
+    const compaction = await compactionOf();
+    compaction.stop();
+    await compaction.now();
+    expect(steps).toEqual([]);
+  });
+});
+
+async function* pieces(...texts: readonly string[]): AsyncGenerator<Uint8Array> {
+  for (const text of texts) yield Buffer.from(text);
+}
+
+function cursorAt(position: number): LogCursor {
+  return { ...LOG_START, position, entry: position / 10 };
+}
+
+function ignore(): void {
+  // Nobody reads it.
+}

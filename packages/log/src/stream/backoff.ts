@@ -1,0 +1,32 @@
+/** Exponential backoff for requests to a stream. It also tracks how long the stream has reported something as missing. */
+import type { Runtime } from '@grevy/protocol';
+import { MAX_RETRY_MS, MIN_RETRY_MS } from '../limits.js';
+
+export class Backoff {
+  #pauseMs = MIN_RETRY_MS;
+  #missingSince: number | undefined;
+
+  constructor(private readonly runtime: Runtime) {}
+
+  /** The stream did not answer, which says nothing of what it has. */
+  hadNoAnswer(): void {
+    this.#missingSince = undefined;
+  }
+
+  /** The stream says that something is missing. Whether it has said so for the whole time. */
+  isMissingFor(durationMs: number): boolean {
+    this.#missingSince ??= this.runtime.monotonicMs();
+    return this.runtime.monotonicMs() - this.#missingSince >= durationMs;
+  }
+
+  async pause(): Promise<void> {
+    await pause(this.runtime, this.#pauseMs);
+    this.#pauseMs = Math.min(this.#pauseMs * 2, MAX_RETRY_MS);
+  }
+}
+
+export function pause(runtime: Runtime, durationMs: number): Promise<void> {
+  return new Promise((resolve) => {
+    runtime.after(durationMs, resolve);
+  });
+}

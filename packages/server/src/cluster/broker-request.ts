@@ -1,0 +1,55 @@
+/** What the gateways of a cluster ask its brokers besides commands. The requests travel as JSON. */
+import type { Backups, ExportingOperation } from '@grevy/operations';
+import type { Key } from '@grevy/protocol';
+import type { PositionRequest, ReadModelRequest } from '@grevy/read-model';
+import type { BackupStep } from '../backup/broker-backup.js';
+import type { RefusedRecordsStep } from '../exporters/broker-refused-records.js';
+
+/** Of a gateway whose operator wants a backup. */
+export interface BackupRequest {
+  readonly kind: 'backups';
+  readonly method: keyof Backups;
+  readonly backupId: number;
+}
+
+/** Of a broker that has no read model of a partition: see `read-model-copies.ts`. */
+export interface ReadModelCopyRequest {
+  readonly kind: 'history';
+  readonly partitionId: number;
+  /** Letters and digits: tells the copies apart. The first request makes the copy. */
+  readonly asker: string;
+  /** Offset of the piece in bytes. */
+  readonly from: number;
+}
+
+export type BrokerRequest =
+  | BackupRequest
+  /** Its part of a backup: see `broker-backup.ts`. */
+  | { readonly kind: 'backup-step'; readonly step: BackupStep; readonly backupId: number }
+  /** Of the read model of a partition that the broker has. */
+  | {
+      readonly kind: 'read-model';
+      readonly partitionId: number;
+      readonly request: ReadModelRequest | PositionRequest;
+    }
+  | ReadModelCopyRequest
+  /** How the partitions are that the broker leads. */
+  | { readonly kind: 'partitions'; readonly isFresh?: boolean }
+  /** For all replicas that the broker has. */
+  | { readonly kind: 'exporting'; readonly operation: ExportingOperation }
+  /** Its part in listing, retrying or discarding refused records: see `broker-refused-records.ts`. */
+  | { readonly kind: 'refused-records'; readonly step: RefusedRecordsStep }
+  /** For the leader of the instance's partition. */
+  | { readonly kind: 'ban'; readonly processInstanceKey: Key }
+  /** Whether a gateway may work on a batch operation: see `work-claims.ts`. */
+  | {
+      readonly kind: 'claim';
+      readonly batchOperationKey: string;
+      readonly gateway: string;
+      readonly isHeld: boolean;
+    };
+
+export type BrokerResponse =
+  | { readonly kind: 'answer'; readonly answer: unknown }
+  /** The request makes no sense, or the broker cannot answer it. */
+  | { readonly kind: 'query-error' | 'unavailable' | 'failure'; readonly message: string };

@@ -1,0 +1,79 @@
+/** A broker answers what the gateways of its cluster ask. */
+import type { BrokerRequests } from '@grevy/cluster';
+import { banHere, type ManagedBroker } from '@grevy/operations';
+import { answerRequest, QueryError, type ReadModel, ReadModelUnavailableError } from '@grevy/read-model';
+import type { PartitionState } from '@grevy/rest';
+import type { Runtime } from '@grevy/protocol';
+import type { BrokerResponse, BrokerRequest } from './broker-request.js';
+import { answerOfBackups } from '../backup/backups-of-brokers.js';
+import type { ServerBackups } from '../backup/backups-of-server.js';
+import type { BrokerRefusedRecords } from '../exporters/broker-refused-records.js';
+import type { ReadModelCopies } from './read-model-copies.js';
+import { ClaimedWork } from './work-claims.js';
+
+export interface RequestedBroker {
+  readonly managed: ManagedBroker;
+  /** Of a partition that this broker has; undefined when it keeps none. */
+  readModelOf(partitionId: number): ReadModel | undefined;
+  /** For brokers that have lost theirs; undefined when it keeps none. */
+  readModelCopies(): ReadModelCopies | undefined;
+  /** Undefined when it has no store for them. */
+  backups(): ServerBackups | undefined;
+  readonly refusedRecords: BrokerRefusedRecords;
+  /** Those that it leads. */
+  partitions(isFresh: boolean): Promise<readonly PartitionState[]>;
+}
+
+export function handleRequests(requests: BrokerRequests, broker: RequestedBroker, runtime: Runtime): void {
+  const work = new ClaimedWork(runtime);
+  // All processes of a cluster are of this software.
+  requests.answer((request) => answerTo(request as BrokerRequest, broker, work));
+}
+
+async function answerTo(
+  request: BrokerRequest,
+  broker: RequestedBroker,
+  work: ClaimedWork,
+): Promise<BrokerResponse> {
+  try {
+    switch (request.kind) {
+      case 'read-model': {
+        const readModel = broker.readModelOf(request.partitionId);
+        if (readModel === undefined) {
+          return { kind: 'unavailable', message: 'keeps no read model (setting grevy.readModel.enabled)' };
+        }
+        return { kind: 'answer', answer: await answerRequest(readModel, request.request) };
+      }
+      case 'history': {
+        const copies = broker.readModelCopies();
+        if (copies === undefined) return { kind: 'unavailable', message: 'keeps no history' };
+        return { kind: 'answer', answer: await copies.piece(request) };
+      }
+      case 'partitions':
+        return { kind: 'answer', answer: await broker.partitions(request.isFresh === true) };
+      case 'backups':
+        return { kind: 'answer', answer: await answerOfBackups(broker.backups(), request) };
+      case 'backup-step': {
+        const backups = broker.backups();
+        if (backups === undefined) return { kind: 'unavailable', message: 'has no store for backups' };
+        return { kind: 'answer', answer: await backups.carryOut(request.step, request.backupId) };
+      }
+      case 'exporting':
+        return { kind: 'answer', answer: await broker.managed.operateAll(request.operation) };
+      case 'refused-records':
+        return { kind: 'answer', answer: await broker.refusedRecords.carryOut(request.step) };
+      case 'ban':
+        return { kind: 'answer', answer: await banHere(broker.managed, request.processInstanceKey) };
+      case 'claim':
+        return { kind: 'answer', answer: work.claim(request) };
+      default:
+        return { kind: 'failure', message: 'is of a version that does not know the request' };
+    }
+  } catch (error) {
+    const message = error instanceof Error ? error.message : String(error);
+    // The gateway then asks another replica.
+    if (error instanceof ReadModelUnavailableError)
+      return { kind: 'unavailable', message: `cannot answer. ${message}` };
+    return { kind: error instanceof QueryError ? 'query-error' : 'failure', message };
+  }
+}
