@@ -1,7 +1,7 @@
 /**
  * A broker: it owns a data directory and the partitions in it, and offers them on the bus.
  *
- * One partition shares the broker's thread; several are dealt out to other threads (ADR 26). The partition code is the same.
+ * One partition shares the broker's thread; several are assigned to other threads (ADR 26). The partition code is the same.
  */
 import type { PartitionStatus } from '@grevy/operations';
 import type { DueCommand } from '@grevy/engine';
@@ -145,7 +145,7 @@ export class Broker {
     );
   }
 
-  /** Free bytes of the disk with the data, as of the last look; undefined if nobody looks. */
+  /** Free bytes of the disk with the data, as of the last check; undefined if the disk is not monitored. */
   get freeDiskBytes(): number | undefined {
     return this.#diskSpace?.freeBytes;
   }
@@ -257,7 +257,7 @@ export class Broker {
       directory: dataDirectory,
       freeBytes: freeBytes ?? freeBytesOf,
       logger,
-      onRoomForLogs: cluster?.roomForLogs,
+      onLogCapacity: cluster?.setLogCapacity,
       onChange: (isEnough) => {
         void this.operateAll({ kind: 'disk-space', isEnough })
           .then(() => this.#bus.topologyChanged())

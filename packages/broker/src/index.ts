@@ -43,7 +43,7 @@ export { ServingThread } from './threads/serving-thread.js';
 export { threadChannel } from './threads/thread-channel.js';
 export type { BackupStore } from './backup/backup-store.js';
 export { FileBackupStore } from './backup/file-backup-store.js';
-export { BackupHold } from './backup/backup-hold.js';
+export { BackupBarrier } from './backup/backup-barrier.js';
 export { appendAll, decodeLog, encodeLog } from './backup/log-copy.js';
 export { writeFileAtomically } from './data-directory/atomic-file.js';
 export { DataDirectory, partitionRoot } from './data-directory/data-directory.js';

@@ -63,12 +63,12 @@ export const JOB_TIMEOUT_CHECK_MS = 1_000;
 export const DUE_DATE_RESOLUTION_MS = 100;
 
 /**
- * Longest wait for a due date without a look at the clock, which may have been set or have gone on while the machine
+ * Longest wait for a due date without checking the clock, which may have been set or have gone on while the machine
  * was suspended.
  */
 export const MAX_DUE_DATE_WAIT_MS = 5_000;
 
-/** Pause between two looks for messages whose time to live has ended (spec 12 §12.8). */
+/** Pause between two checks for messages whose time to live has ended (spec 12 §12.8). */
 export const MESSAGE_EXPIRY_CHECK_MS = 60_000;
 
 /** Pause between two checks that send commands of message subscriptions again that were not answered (spec 12 §12.6). */
@@ -77,8 +77,8 @@ export const PENDING_SUBSCRIPTION_CHECK_MS = 30_000;
 /** A command of a message subscription that was sent longer ago than this is sent again. */
 export const PENDING_SUBSCRIPTION_RESEND_MS = 10_000;
 
-/** Pause between two looks for such commands: how exactly it is known when they were sent. */
-export const PENDING_SUBSCRIPTION_LOOK_MS = 10_000;
+/** Pause between two checks for such commands: how exactly it is known when they were sent. */
+export const PENDING_SUBSCRIPTION_CHECK_INTERVAL_MS = 10_000;
 
 /** By so much a timer may be early. */
 export const TIMER_SLACK_MS = 100;
@@ -101,7 +101,7 @@ export const FLOW_WINDOW_MS = 1_000;
 /** Samples that such a window needs at least. */
 export const MIN_FLOW_WINDOW_SAMPLES = 10;
 
-/** Records after which an exporting thread looks at its messages and timers. */
+/** Records after which an exporting thread checks its messages and timers. */
 export const RECORDS_PER_EXPORTING_TURN = 1_000;
 
 /** An exporter that wants less than this part of a batch gets its records without the batch, which they would keep in memory. */
@@ -140,8 +140,8 @@ export const COMMITTED_NOTICE_PERIOD_MS = 50;
 /** How often an exporting thread tells what its exporters have counted. */
 export const EXPORTER_METRICS_PERIOD_MS = 1_000;
 
-/** A partition stands still for a backup so long at most, until all others do. */
-export const BACKUP_HOLD_MS = 5_000;
+/** The longest time that a partition waits at the backup barrier for the others. */
+export const BACKUP_BARRIER_TIMEOUT_MS = 5_000;
 
 /** Batches that a restored log is given at once. */
 export const APPENDS_OF_RESTORE = 64;

@@ -42,7 +42,7 @@ export class LocalBus implements Bus, CommandTarget {
   readonly #topologyListeners = new Set<() => void>();
   readonly #jobsAvailableListeners = new Set<JobsAvailableListener>();
   #topology: ClusterTopology | undefined;
-  #shownTopology: string | undefined;
+  #publishedTopology: string | undefined;
   readonly #requests = new PassedRequests();
   #isClosed = false;
 
@@ -53,12 +53,12 @@ export class LocalBus implements Bus, CommandTarget {
     this.topologyChanged();
   }
 
-  /** Looks whether the topology has changed, and says so if it has. */
+  /** Publishes the topology if it has changed. */
   topologyChanged(): void {
     const topology = this.options.topology();
-    const shown = JSON.stringify(topology);
-    if (shown === this.#shownTopology) return;
-    this.#shownTopology = shown;
+    const serialized = JSON.stringify(topology);
+    if (serialized === this.#publishedTopology) return;
+    this.#publishedTopology = serialized;
     this.#topology = topology;
     for (const listener of this.#topologyListeners) listener();
   }

@@ -27,7 +27,7 @@ import { OAuthCredentials } from './oauth/oauth-credentials.js';
 import { DEFAULT_TOKEN_CACHE_FILE } from './oauth/token-cache.js';
 import { PLATFORM_RUNTIME } from './platform-runtime.js';
 import { DEFAULT_RETRY_POLICY, retryPolicy, type RetryPolicy } from './retry-policy.js';
-import { shownValue } from './shown-value.js';
+import { formatValue } from './format-value.js';
 import type { Transport } from './transport.js';
 
 export type Environment = Readonly<Record<string, string | undefined>>;
@@ -217,7 +217,7 @@ function http2Of(text: string | undefined): Http2Implementation {
   if (text === undefined || text === 'own') return 'own';
   if (text === 'platform') return text;
   throw new TypeError(
-    `Expected http2 (ZEEBE_CLIENT_HTTP2) to be own or platform, but was ${shownValue(text)}`,
+    `Expected http2 (ZEEBE_CLIENT_HTTP2) to be own or platform, but was ${formatValue(text)}`,
   );
 }
 

@@ -25,7 +25,7 @@ export const TOKEN_EXPIRY_MARGIN_MS = 5_000;
 export const MAX_TOKEN_RESPONSE_BYTES = 64 * 1024;
 
 /** How much of a text of the caller an error shows, in characters. */
-export const MAX_SHOWN_VALUE_LENGTH = 60;
+export const MAX_FORMATTED_VALUE_LENGTH = 60;
 
 /** Lifetime of a published message when none is given, in ms. */
 export const DEFAULT_MESSAGE_TIME_TO_LIVE_MS = 60 * 60 * 1000;
@@ -61,8 +61,8 @@ export const DEFAULT_STREAM_LIFETIME_MS = 8 * 60 * 60 * 1000;
 /** A stream that lived so long, in ms, counts as a success: the next one is opened without a grown pause. */
 export const STABLE_STREAM_MS = 5_000;
 
-/** How long a worker that ends by its deadline takes to hand back jobs that it has not begun, in ms. */
-export const HAND_BACK_TIMEOUT_MS = 1_000;
+/** How long a worker that ends by its deadline takes to yield jobs that it has not begun, in ms. */
+export const YIELD_TIMEOUT_MS = 1_000;
 
 /** Largest delay that Node's timers keep, in ms (about 24.8 days). */
 export const MAX_TIMER_MS = 2 ** 31 - 1;

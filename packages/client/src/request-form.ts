@@ -6,7 +6,7 @@
  */
 import protobuf from 'protobufjs';
 import { int64Halves } from './int64.js';
-import { shownValue } from './shown-value.js';
+import { formatValue } from './format-value.js';
 
 const LONE_SURROGATE = /\p{Surrogate}/gu;
 
@@ -63,7 +63,7 @@ function wireValue(field: protobuf.Field, value: unknown, path: string): unknown
 }
 
 function expected(what: string, value: unknown, path: string): TypeError {
-  return new TypeError(`Expected ${path} to be ${what}, but was ${shownValue(value)}`);
+  return new TypeError(`Expected ${path} to be ${what}, but was ${formatValue(value)}`);
 }
 
 /** The request as a gateway reads it: what the caller left out has the default of its type. */

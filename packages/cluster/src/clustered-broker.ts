@@ -84,9 +84,9 @@ export function clusteredBroker(options: ClusteredBrokerOptions): JoinedCluster 
     },
     openPartition: (...partition) =>
       openReplica({ ...broker, cluster, shape, membership: joined(), mayJoin, openDisk }, ...partition),
-    ...(threads && { openOnThreads: (dealOut) => threads.open(joined(), dealOut) }),
+    ...(threads && { openOnThreads: (assignToThreads) => threads.open(joined(), assignToThreads) }),
     rebalance: () => rebalance(channel),
-    roomForLogs: (hasRoom) => fullDisk?.roomIs(hasRoom),
+    setLogCapacity: (hasRoom) => fullDisk?.roomIs(hasRoom),
     async close() {
       requests.close();
       bus.close();

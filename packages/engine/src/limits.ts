@@ -68,10 +68,10 @@ export const MAX_PASSED_PLACES = 1_000;
 export const MAX_REMEMBERED_SUBSCRIPTIONS = 10_000;
 
 /**
- * Looks for unanswered commands that also find a subscription that had ended before it was opened; its opening is
+ * Checks for unanswered commands that also find a subscription that had ended before it was opened; its opening is
  * acknowledged again in those that repeat commands, in case one gets lost.
  */
-export const MAX_LOOKS_AT_DOUBTED = 12;
+export const MAX_CHECKS_OF_DOUBTED = 12;
 
 /** Returns the limits, or throws when a setting makes no sense (spec 10 §1.2.1). */
 export function checkedLimits(limits: EngineLimits): EngineLimits {

@@ -47,7 +47,7 @@ describe('variables that fit by their MessagePack size', () => {
   });
 });
 
-describe('jobs that no message to a worker has room for', () => {
+describe('jobs that no message to a worker has capacity for', () => {
   it.each([
     ['Cyrillic text', 'Я'.repeat(1_000_000), 3],
     ['Chinese text', '中'.repeat(600_000), 3],

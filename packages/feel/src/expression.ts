@@ -17,7 +17,7 @@ export type Evaluation =
 export class FeelExpression {
   constructor(
     readonly text: string,
-    /** Names that the expression reads from its surroundings. Inside filters some may be entries of the items. */
+    /** Names that the expression reads from its context. Inside filters some may be entries of the items. */
     readonly freeNames: readonly string[],
     private readonly evaluator: Evaluator,
   ) {}

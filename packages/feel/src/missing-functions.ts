@@ -8,7 +8,7 @@ import { readExpression, readUnaryTests } from './parser/grammar.js';
 /**
  * Names each missing function once, as in `the FEEL function 'trim'`. A text that cannot be parsed has none.
  * @param text without a leading `=`
- * @param isDefined whether the surroundings of the expression may define a function of this name
+ * @param isDefined whether the context of the expression may define a function of this name
  */
 export function missingFunctions(
   text: string,

@@ -1,4 +1,4 @@
-/** What the host of an expression provides: its surroundings, and functions. */
+/** What the host of an expression provides: its context, and functions. */
 import type { EvaluationEnvironment } from './evaluation.js';
 import type { FeelFunctionDefinition } from './values/value.js';
 

@@ -208,7 +208,7 @@ function unauthenticated(message: string): GrpcError {
   return new GrpcError(StatusCode.UNAUTHENTICATED, message, [], 'plain');
 }
 
-/** Partitions without a leader, or without room, have more commands to wait for than the gateway keeps. */
+/** Partitions without a leader, or without capacity, have more commands to wait for than the gateway keeps. */
 export function tooManyWaitingCommands(): GrpcError {
   return new GrpcError(
     StatusCode.RESOURCE_EXHAUSTED,
@@ -216,7 +216,7 @@ export function tooManyWaitingCommands(): GrpcError {
   );
 }
 
-/** No job was found, and a broker was too busy to look. */
+/** No job was found, and a broker was too busy to be polled. */
 export function activationExhausted(jobType: string): GrpcError {
   return new GrpcError(
     StatusCode.RESOURCE_EXHAUSTED,
@@ -238,7 +238,7 @@ export function tooManyJobStreams(): GrpcError {
   );
 }
 
-/** Text of an activation whose client went away; also the reason with which its jobs are handed back. */
+/** Text of an activation whose client went away; also the reason with which its jobs are yielded. */
 export const CLIENT_GONE = 'Failed to send activated jobs to client';
 
 export function clientGone(): GrpcError {

@@ -105,7 +105,7 @@ class LocalResponses implements ResponseStream<object> {
     return this.stream.cancelled;
   }
 
-  /** Objects have no size: a client has room, or it has none. */
+  /** Objects have no size: a client has capacity, or it has none. */
   get unreadBytes(): number {
     return this.stream.isFull ? Number.POSITIVE_INFINITY : 0;
   }

@@ -10,7 +10,7 @@ export const DEFAULT_MAX_MESSAGE_SIZE_BYTES = 4 * 1024 * 1024;
 export const MAX_DURATION_MS = 2 ** 52;
 
 /**
- * Room for `grpc-message` and `grpc-status-details-bin` together, in bytes. Java and Go clients refuse responses whose
+ * Maximum size of `grpc-message` and `grpc-status-details-bin` together, in bytes. Java and Go clients refuse responses whose
  * headers exceed 8 KB, so a longer description is cut.
  */
 export const MAX_STATUS_HEADER_BYTES = 7 * 1024;
@@ -54,20 +54,20 @@ export const MAX_READING_PAUSE_MS = 250;
 /** A client that has not read a pushed job after so long, in ms, gets no more until it has. */
 export const MAX_PUSH_RECEIPT_MS = 5_000;
 
-/** Commands that wait at one gateway for a leader, or for room at one partition; further ones get RESOURCE_EXHAUSTED. */
+/** Commands that wait at one gateway for a leader, or for capacity at one partition; further ones get RESOURCE_EXHAUSTED. */
 export const MAX_WAITING_COMMANDS = 10_000;
 
 /**
- * A command that a busy partition has refused waits for room before its client is refused, in ms: so long in a burst, while
+ * A command that a busy partition has refused waits for capacity before its client is refused, in ms: so long in a burst, while
  * the partition answers others.
  */
 export const MAX_BURST_WAIT_MS = 5_000;
 
 /** The same when the partition answers nothing, or has been overloaded for longer than a burst. */
-export const MAX_ROOM_WAIT_MS = 1_000;
+export const MAX_BACKPRESSURE_WAIT_MS = 1_000;
 
-/** How often commands that wait for room try whether there is some, without news of it, in ms. */
-export const ROOM_PROBE_INTERVAL_MS = 50;
+/** How often commands that wait for capacity are retried without a notification, in ms. */
+export const CAPACITY_PROBE_INTERVAL_MS = 50;
 
 /**
  * First pause before a command is sent again to a leader that does not take it, in ms; each further one is twice as long.
@@ -127,7 +127,7 @@ export const STREAM_RESETS_PER_SECOND = 30;
 /** Time from the headers of a request to its last byte, in ms; a slower one is reset. */
 export const DEFAULT_REQUEST_RECEIVE_TIMEOUT_MS = 30_000;
 
-/** How often requests that take too long are looked for, in ms. */
+/** How often requests are checked for timeouts, in ms. */
 export const REQUEST_SWEEP_INTERVAL_MS = 1_000;
 
 /**
@@ -191,5 +191,5 @@ export const IDENTITY_RETRY_MS = 1_000;
 /** An Identity service is asked anew about a token after this time, in ms. */
 export const TENANTS_MAX_AGE_MS = 60_000;
 
-/** How often the files of TLS are looked at, in ms. */
+/** How often the TLS files are checked for changes, in ms. */
 export const TLS_RELOAD_INTERVAL_MS = 60_000;

@@ -5,7 +5,7 @@ import type { Logger } from './logger.js';
 import { type TlsKeys, type TlsSettings, readTlsKeys } from './tls.js';
 
 /**
- * Looks at the files now and then. Files that cannot be used are logged, and the keys before stay, because certificate
+ * Polls the files. Files that cannot be used are logged, and the keys before stay, because certificate
  * and key are rarely replaced in the same instant. Returns what ends it.
  */
 export function followTlsFiles(
@@ -17,8 +17,8 @@ export function followTlsFiles(
   intervalMs = TLS_RELOAD_INTERVAL_MS,
 ): () => void {
   let current = keys;
-  const look = (): void => {
-    timer = runtime.after(intervalMs, look);
+  const poll = (): void => {
+    timer = runtime.after(intervalMs, poll);
     try {
       const read = readTlsKeys(files);
       if (read === undefined || sameKeys(read, current)) return;
@@ -30,7 +30,7 @@ export function followTlsFiles(
       logger.warn({ cause }, 'The files of TLS have changed but cannot be used; the keys before stay');
     }
   };
-  let timer = runtime.after(intervalMs, look);
+  let timer = runtime.after(intervalMs, poll);
   return () => timer.cancel();
 }
 

@@ -1,4 +1,4 @@
-/** One round of activation: which partitions are asked, what the client gets, what is handed back. */
+/** One round of activation: which partitions are asked, what the client gets, what is yielded. */
 import { makeKey } from '@grevy/protocol';
 import { status } from '@grpc/grpc-js';
 import { describe, expect, test } from 'vitest';
@@ -225,7 +225,7 @@ describe('too busy brokers', () => {
 describe('jobs that the client cannot get', () => {
   const maxMessageSizeBytes = 1000;
 
-  test('are handed back when they exceed the message size', async () => {
+  test('are yielded when they exceed the message size', async () => {
     const { bus, client } = await givenGateway({ settings: { maxMessageSizeBytes } });
     const keys = [makeKey(1, 1), makeKey(1, 2), makeKey(1, 3)];
     const variables = document(`{"a":"${'x'.repeat(400)}"}`);
@@ -251,7 +251,7 @@ describe('jobs that the client cannot get', () => {
     });
   });
 
-  test('are handed back when the client has gone meanwhile', async () => {
+  test('are yielded when the client has gone meanwhile', async () => {
     const { bus, client } = await givenGateway();
     bus.setTopology(topologyOf(2));
     let answer: (() => void) | undefined;

@@ -1,4 +1,4 @@
-/** Commands that busy partitions refuse: how long they wait for room, and in which order they get it. In virtual time. */
+/** Commands that busy partitions refuse: how long they wait for capacity, and in which order they get it. In virtual time. */
 import { type CommandOutcome, NO_KEY, VALUE_TYPES } from '@grevy/protocol';
 import { VirtualRuntime, drive } from '@grevy/runtime';
 import { describe, expect, test } from 'vitest';
@@ -48,7 +48,7 @@ describe('a burst of creations', () => {
     expect(bus.commands.length).toBeLessThan(2_500);
   });
 
-  test('is taken whole when the room comes long before the answers', async () => {
+  test('is taken whole when capacity is freed long before the answers', async () => {
     const { create, refusedOf } = givenPartition(100, 10, 8_000);
 
     expect(await refusedOf(times(1_000, create))).toBe(0);

@@ -210,7 +210,7 @@ describe('news of jobs', () => {
     expect(stream.messages).toHaveLength(1);
   });
 
-  test('a job whose client left meanwhile is handed back, and goes to the next one', async () => {
+  test('a job whose client left meanwhile is yielded, and goes to the next one', async () => {
     const { bus, client } = await given();
     const leaving = client.open('ActivateJobs', WAIT);
     await until(() => bus.commands.length === 1);

@@ -174,7 +174,7 @@ describe('commands for one partition', () => {
     expect(bus.commands).toHaveLength(3);
   });
 
-  test('wait for room at a busy partition: until another command has been answered', async () => {
+  test('wait for capacity at a busy partition: until another command has been answered', async () => {
     const { bus, client } = await givenGateway();
     bus.script = () => (bus.commands.length === 1 ? failure('RESOURCE_EXHAUSTED', 'busy') : ACCEPTED);
 

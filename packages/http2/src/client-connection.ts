@@ -155,7 +155,7 @@ export class ClientConnection extends Connection<ClientStream> {
     stream.end({ errorCode: ErrorCode.NO_ERROR, isConnectionLost: false });
   }
 
-  /** Streams after the last one that it names were not looked at. */
+  /** Streams after the last one that it names were not processed. */
   protected left(lastId: number): void {
     for (const stream of this.streams.values()) {
       if (stream.id <= lastId) continue;

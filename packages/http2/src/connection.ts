@@ -57,7 +57,7 @@ export abstract class Connection<S extends Stream> implements StreamConnection {
   #uselessSinceMs = 0;
   #isReady = false;
   #isGoodbyeSaid = false;
-  /** What still comes is not looked at. */
+  /** What still comes is not processed. */
   #hasLeft = false;
 
   protected constructor(protected readonly socket: Socket) {
@@ -154,12 +154,12 @@ export abstract class Connection<S extends Stream> implements StreamConnection {
   protected abstract streamFor(type: number, streamId: number): S | undefined;
   /** The other side has sent all of a stream. */
   protected abstract remoteEnded(stream: S): void;
-  /** The other side takes no new streams. @param lastId of those that it has looked at */
+  /** The other side takes no new streams. @param lastId of those that it has processed */
   protected abstract left(lastId: number): void;
   /** Whether the other side may say that it takes pushed streams, as only clients do. */
   protected abstract readonly mayPeerTakePushes: boolean;
   protected abstract settingsArrived(maxStreams: number | undefined): void;
-  /** The last stream of the other side that this side has looked at. */
+  /** The last stream of the other side that this side has processed. */
   protected abstract get lastPeerStreamId(): number;
   protected settingsAcknowledged(): void {
     // Only servers want to know.

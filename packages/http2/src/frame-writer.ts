@@ -87,7 +87,7 @@ export class FrameWriter {
     this.#bytes(payload, 0, PING_BYTES);
   }
 
-  /** @param lastStreamId the last one of the other side that was looked at */
+  /** @param lastStreamId the last one of the other side that was processed */
   goaway(lastStreamId: number, code: number, reason = ''): void {
     const text = Buffer.from(reason);
     this.#frame(FrameType.GOAWAY, 0, 0, 8 + text.length);

@@ -20,7 +20,7 @@ const EMPTY = Buffer.alloc(0);
 export class Outbox {
   readonly writer = new FrameWriter();
   readonly encoder = new HeaderEncoder();
-  /** Streams that wait until the socket has room. */
+  /** Streams that wait until the socket has capacity. */
   readonly #forSocket = new Set<Stream>();
   /** Streams that wait for the window of the connection. Those whose own window is full wait for that alone. */
   readonly #forWindow = new Set<Stream>();
@@ -62,7 +62,7 @@ export class Outbox {
     this.#isFlushing = true;
     setImmediate(() => {
       this.#isFlushing = false;
-      // Each write that waits at the socket costs objects, so small frames gather here until it has room.
+      // Each write that waits at the socket costs objects, so small frames gather here until it has capacity.
       if (!this.#isBlocked) this.flush();
     });
   }
@@ -111,8 +111,8 @@ export class Outbox {
     }
     const { length } = chunk.bytes;
     // Settings can make a window smaller than what is on its way.
-    const room = Math.max(0, Math.min(MAX_FRAME_BYTES, stream.sendWindow, this.#window));
-    const bytes = Math.min(length - stream.sentOfFirst, room);
+    const capacity = Math.max(0, Math.min(MAX_FRAME_BYTES, stream.sendWindow, this.#window));
+    const bytes = Math.min(length - stream.sentOfFirst, capacity);
     if (bytes === 0 && length > 0) {
       if (stream.sendWindow > 0) this.#forWindow.add(stream);
       return false;

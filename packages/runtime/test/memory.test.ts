@@ -93,7 +93,7 @@ it('reading all of an endless stream fails at the limit and closes the stream', 
 });
 
 describe('request slots', () => {
-  it('evict the oldest unprotected requests to make room', () => {
+  it('evict the oldest unprotected requests to free space', () => {
     const slots = new RequestSlots(30);
     const evicted: string[] = [];
     const take = (name: string, bytes = 10) => slots.take(bytes, () => evicted.push(name));
@@ -108,7 +108,7 @@ describe('request slots', () => {
     expect(evicted).toEqual(['older', 'newer', 'first']);
   });
 
-  it('have no room while protected requests fill them, however often one is released', () => {
+  it('have no capacity while protected requests fill them, however often one is released', () => {
     const slots = new RequestSlots(20);
     const take = () => slots.take(10, () => expect.unreachable());
     const [first, second] = [take(), take()];

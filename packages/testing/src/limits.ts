@@ -13,22 +13,22 @@ export const JOBS_PER_ACTIVATION = 1_000;
 export const DEFAULT_JOB_TIMEOUT_MS = 5 * 60_000;
 
 /** How long `idle` waits for a handler of a worker that does not end, in ms of real time. */
-export const DEFAULT_HANDLER_PATIENCE_MS = 4_000;
+export const DEFAULT_HANDLER_TIMEOUT_MS = 4_000;
 
 /** How long clients in the same process wait for an answer, and workers for jobs, in ms of real time. */
 export const REQUEST_TIMEOUT_MS = 60 * 60_000;
 
-/** While a worker has jobs, `idle` looks again after so long, in ms of real time. */
-export const LOOK_AGAIN_MS = 20;
+/** While a worker has jobs, `idle` polls at this interval, in ms of real time. */
+export const POLL_INTERVAL_MS = 20;
 
 /** While clients are connected over a port, `idle` also waits until nothing new has come for so long, in ms of real time. */
 export const QUIET_MS = 30;
 
 /** Lines that a failed assertion tells of a process instance, the last ones; and characters of a value in them. */
 export const MAX_STORY_LINES = 60;
-export const MAX_SHOWN_VALUE_CHARACTERS = 200;
+export const MAX_FORMATTED_VALUE_CHARACTERS = 200;
 
-/** A partition in real time looks at its clock at least so often while something will be due, in ms. */
+/** A partition in real time checks its clock at least so often while something will be due, in ms. */
 export const LONGEST_ALARM_MS = 1_000;
 
 /** Bytes of records that one client of the control service may leave unread; the rest waits for it. */

@@ -26,12 +26,12 @@ import { JobsOfType } from './jobs/jobs-of-type.js';
 import { StandIns } from './jobs/stand-ins.js';
 import { jobsAt, WaitingJob } from './jobs/waiting-job.js';
 import {
-  DEFAULT_HANDLER_PATIENCE_MS,
-  LOOK_AGAIN_MS,
+  DEFAULT_HANDLER_TIMEOUT_MS,
+  POLL_INTERVAL_MS,
   MAX_RECORDS_WITHOUT_REST,
   REQUEST_TIMEOUT_MS,
 } from './limits.js';
-import { CommandRefused, isRefusalOf, requestOfCommand, type LogCommand } from './partition/log-command.js';
+import { CommandRefused, isRejectionOf, requestOfCommand, type LogCommand } from './partition/log-command.js';
 import { MemoryPartitions } from './partition/memory-partitions.js';
 import { PartitionBus } from './partition/partition-bus.js';
 import type { PartitionNetwork } from './partition/partition-network.js';
@@ -81,7 +81,7 @@ export class TestEngine {
   readonly #gateway: GatewayCore;
   readonly #standIns: StandIns;
   readonly #work = new ApplicationWork();
-  readonly #handlerPatienceMs: number;
+  readonly #handlerTimeoutMs: number;
   readonly #tenantIds: readonly string[];
   readonly #tenants = new Map<string, Tenant>();
   readonly #everybody: Tenant;
@@ -100,7 +100,7 @@ export class TestEngine {
   private constructor(options: TestEngineOptions) {
     const { timeZone: zone = systemZone().id, seed = 1, partitions = 1, tenants, settings = {} } = options;
     const jobStreams = new OpenJobStreams();
-    this.#handlerPatienceMs = options.handlerPatienceMs ?? DEFAULT_HANDLER_PATIENCE_MS;
+    this.#handlerTimeoutMs = options.handlerPatienceMs ?? DEFAULT_HANDLER_TIMEOUT_MS;
     this.#tenantIds = [...new Set([DEFAULT_TENANT_ID, ...(tenants ?? [])])];
     this.#clock = new VirtualClock(epochMsOf(options.now), zone);
     const bus = new PartitionBus(jobStreams, SYSTEM_RUNTIME, VERSION, partitions);
@@ -234,7 +234,7 @@ export class TestEngine {
   }
 
   /**
-   * Tries again what has failed at an element, after the test has mended the cause.
+   * Tries again what has failed at an element, after the test has fixed the cause.
    * @throws Error when there is no incident, or its job has no retries
    */
   async resolveIncidentAt(elementId: string): Promise<void> {
@@ -280,8 +280,8 @@ export class TestEngine {
     const request = requestOfCommand(command, this.#tenantIds);
     await this.#write(request);
     // Servers do not answer themselves.
-    const refusal = this.records.slice(before).find((record) => isRefusalOf(request, record));
-    if (refusal !== undefined) throw new CommandRefused(refusal.rejectionReason);
+    const rejection = this.records.slice(before).find((record) => isRejectionOf(request, record));
+    if (rejection !== undefined) throw new CommandRefused(rejection.rejectionReason);
   }
 
   /**
@@ -345,13 +345,13 @@ export class TestEngine {
 
   /** @throws CommandRefused */
   async #write<V extends ValueType>(request: CommandRequest<V>): Promise<void> {
-    let refusal: string | undefined;
+    let rejection: string | undefined;
     this.#partitions.submit(request, (outcome) => {
-      if (outcome.kind === 'rejected') refusal = outcome.reason;
-      if (outcome.kind === 'failed') refusal = outcome.message;
+      if (outcome.kind === 'rejected') rejection = outcome.reason;
+      if (outcome.kind === 'failed') rejection = outcome.message;
     });
     await this.idle();
-    if (refusal !== undefined) throw new CommandRefused(refusal);
+    if (rejection !== undefined) throw new CommandRefused(rejection);
   }
 
   async #passUntil(epochMs: number): Promise<void> {
@@ -371,9 +371,9 @@ export class TestEngine {
       if (this.#partitions.isPaused) break;
       const types = this.#unfinishedTypes;
       if (types.length === 0 && !this.#work.hasOpenCalls) break;
-      const patienceMs = this.#handlerPatienceMs - (performance.now() - startedMs);
-      if (patienceMs <= 0) throw new Error(unfinished(types, this.#handlerPatienceMs));
-      await this.#work.changed(Math.min(patienceMs, LOOK_AGAIN_MS));
+      const timeoutMs = this.#handlerTimeoutMs - (performance.now() - startedMs);
+      if (timeoutMs <= 0) throw new Error(unfinished(types, this.#handlerTimeoutMs));
+      await this.#work.changed(Math.min(timeoutMs, POLL_INTERVAL_MS));
     }
     if (this.#partitions.failure !== undefined) throw this.#partitions.failure;
     this.#standIns.throwFailure();
@@ -413,10 +413,10 @@ function keyOf(text: string): Key {
   return key;
 }
 
-function unfinished(types: readonly string[], patienceMs: number): string {
+function unfinished(types: readonly string[], timeoutMs: number): string {
   const jobs = types.map((type) => `'${type}'`).join(', ');
   return (
-    `After ${patienceMs} ms, a worker still has a job of type ${jobs}, or has not taken it. ` +
+    `After ${timeoutMs} ms, a worker still has a job of type ${jobs}, or has not taken it. ` +
     `To test a timeout, let a mock worker keep the job: engine.jobs('…').keep()`
   );
 }

@@ -1,5 +1,5 @@
 /**
- * How often the partition looks for what is due, and how much it takes at a time (spec 15 §8). Plain data: sent to threads.
+ * How often the partition checks what is due, and how much it takes at a time (spec 15 §8). Plain data: sent to threads.
  */
 import { COMMANDS_PER_CHECK, JOB_TIMEOUT_CHECK_MS, MESSAGE_EXPIRY_CHECK_MS } from '../limits.js';
 

@@ -66,7 +66,7 @@ export class CommandSender {
     return this.#inFlight > 0 ? (this.#timeout?.restMs(at) ?? 0) : Infinity;
   }
 
-  /** Sends what the window has room for; after a timeout, from the first unacknowledged command on. */
+  /** Sends what the window has capacity for; after a timeout, from the first unacknowledged command on. */
   transmit(at: Moment, send: (command: CommandRequest) => void): void {
     if (this.#inFlight > 0 && this.#timeout?.restMs(at) === 0) {
       this.#sentIndex = this.#acknowledgedIndex;

@@ -187,7 +187,7 @@ export class PartitionCore {
     this.#bans.push(processInstanceKey);
   }
 
-  /** Goes on giving commands to the log, but processes none and looks for nothing that is due. */
+  /** Goes on giving commands to the log, but processes none and checks no due dates. */
   pause(): void {
     this.#isPaused = true;
   }
@@ -225,7 +225,7 @@ export class PartitionCore {
    * @throws what reading the state throws: the core must not be used any more
    */
   turn(at: Moment, elapsedMs: () => number, count?: CountEvent): TurnResult {
-    if (this.#looksForDue) this.#checks.look(at);
+    if (this.#checksDueDates) this.#checks.check(at);
     const start = {
       firstPosition: this.#lastPosition + 1,
       at,
@@ -243,7 +243,7 @@ export class PartitionCore {
     for (const task of result.postCommitTasks) {
       if (task.kind === 'due-date') this.#checks.dueAt(task.dueDate, at);
     }
-    // The room that one large batch needed is not kept for ever.
+    // The memory that one large batch needed is not kept forever.
     if (result.payload.length > KEPT_WRITER_BYTES) this.#writer = new BatchWriter();
     this.#lastPosition += result.recordCount;
     this.#lastProcessedPosition = result.processedPosition ?? this.#lastProcessedPosition;
@@ -286,7 +286,7 @@ export class PartitionCore {
     return (requestId) => (requestId > lastSent ? this.#notSent() : this.#outcomeUnknown());
   }
 
-  get #looksForDue(): boolean {
+  get #checksDueDates(): boolean {
     return this.#phase === 'LEADING' && !this.#isPaused && this.#hasDiskSpace;
   }
 
@@ -311,7 +311,7 @@ export class PartitionCore {
         `Failed to write client request to partition '${this.partitionId}', because the writer buffer is full.`,
       );
     }
-    if (this.engine.hasRoomFor(command)) return undefined;
+    if (this.engine.hasCapacityFor(command)) return undefined;
     const message = 'Request size is above configured maxMessageSize.';
     return { kind: 'failed', code: 'MALFORMED_REQUEST', message };
   }

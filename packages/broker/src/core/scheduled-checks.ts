@@ -1,10 +1,10 @@
 /**
- * Looks for what is due and writes its commands (spec 10 §1.6). The engine decides what is due; this decides when to look.
+ * Checks what is due and writes its commands (spec 10 §1.6). The engine decides what is due; this decides when to check.
  *
  * Invariants:
  *  1. Of each kind of check at most COMMANDS_PER_CHECK due things are on the log and not yet processed, so that other
  *     commands pass between them however many are due at once.
- *  2. While nothing will be due, nobody looks: a partition at rest costs nothing.
+ *  2. While nothing will be due, no check runs: a partition at rest costs nothing.
  */
 import {
   dueJobBackoffs,
@@ -58,7 +58,7 @@ export class ScheduledChecks {
   readonly #jobTimeouts: Period;
   readonly #messageExpiry: Period;
   readonly #repeater: SubscriptionRepeater;
-  /** The earliest date at which a timer or a backoff ends, and the pause before it is looked for. */
+  /** The earliest date at which a timer or a backoff ends, and the pause before it is checked. */
   #next: { readonly dueDate: number; readonly pause: Period } | undefined;
 
   constructor(
@@ -82,7 +82,7 @@ export class ScheduledChecks {
     );
   }
 
-  /** Milliseconds until it is time to look; undefined when nothing will be due. */
+  /** Milliseconds until it is time to check; undefined when nothing will be due. */
   restMs(at: Moment): number | undefined {
     if (this.#continuing.size > 0) return 0;
     const { jobDeadlines, messages, pendingDistributions } = this.state;
@@ -97,29 +97,29 @@ export class ScheduledChecks {
     return restMs === Infinity ? undefined : restMs;
   }
 
-  /** Something is due at this time; an earlier date moves the next look forward. */
+  /** Something is due at this time; an earlier date moves the next check forward. */
   dueAt(dueDate: number | undefined, at: Moment): void {
     if (dueDate === undefined || (this.#next !== undefined && this.#next.dueDate <= dueDate)) return;
     const { dueDateResolutionMs = DUE_DATE_RESOLUTION_MS } = this.settings;
     this.#next = { dueDate, pause: new Period(dueDateResolutionMs, at) };
   }
 
-  /** With the next look, timers that were refused are tried again, as after a restart. */
+  /** With the next check, timers that were refused are tried again, as after a restart. */
   resumed(): void {
     const dueDate = earlier(this.state.jobBackoffs.earliest, this.state.timers.dueDates.earliest);
     this.#next = dueDate === undefined ? undefined : { dueDate, pause: NO_PAUSE };
   }
 
-  /** Writes and sends what is due, as far as it is time to look for it. */
-  look(at: Moment): void {
+  /** Writes and sends what is due, as far as it is time to check it. */
+  check(at: Moment): void {
     const continuing = [...this.#continuing];
     this.#continuing.clear();
     for (const name of continuing) this.#run(name, at);
     if (this.#distributions.isOver(at)) this.#repeatDistributions();
     if (this.#jobTimeouts.isOver(at)) this.#run('TIME_OUT', at);
     if (this.#messageExpiry.isOver(at)) this.#run('EXPIRE', at);
-    this.#repeater.look(at);
-    if (restUntil(this.#next?.dueDate, this.#next?.pause, at) === 0) this.#lookForDueDates(at);
+    this.#repeater.check(at);
+    if (restUntil(this.#next?.dueDate, this.#next?.pause, at) === 0) this.#checkDueDates(at);
   }
 
   /** A command of the log was processed: the check that wrote it may go on. */
@@ -142,11 +142,11 @@ export class ScheduledChecks {
     this.#distributionBarrier = this.outlet.barrier();
   }
 
-  #lookForDueDates(at: Moment): void {
+  #checkDueDates(at: Moment): void {
     this.#next = undefined;
     this.#run('RECUR_AFTER_BACKOFF', at);
     this.#run('TRIGGER', at);
-    // What was due and could not be written goes on by itself; what is due and refused waits for the next look.
+    // What was due and could not be written goes on by itself; what is due and refused waits for the next check.
     const { jobBackoffs, timers } = this.state;
     const { nowMs } = at;
     this.dueAt(earlier(jobBackoffs.earliestAfter(nowMs - 1), timers.dueDates.earliestAfter(nowMs)), at);
@@ -173,7 +173,7 @@ export class ScheduledChecks {
   }
 }
 
-/** Milliseconds until something is due and the pause before the next look is over; infinite if nothing will be. */
+/** Milliseconds until something is due and the pause before the next check is over; infinite if nothing will be. */
 function restUntil(dueDate: number | undefined, pause: Period | undefined, at: Moment): number {
   if (dueDate === undefined || pause === undefined) return Infinity;
   return Math.max(dueDate - at.nowMs, pause.restMs(at));

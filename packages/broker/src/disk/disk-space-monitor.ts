@@ -1,4 +1,4 @@
-/** Looks at the free space of the data directory again and again and tells when a watermark is crossed (spec 15 §6). */
+/** Polls the free space of the data directory and reports when a watermark is crossed (spec 15 §6). */
 import type { BrokerLogger } from '../broker-logger.js';
 import type { Timer } from '@grevy/protocol';
 import { SYSTEM_RUNTIME } from '@grevy/runtime';
@@ -12,7 +12,7 @@ export interface DiskSpaceMonitorOptions {
   /** Called when commands may no longer be taken, or may be again. */
   readonly onChange: (isEnough: boolean) => void;
   /** Called when the log should no longer grow, or may again. */
-  readonly onRoomForLogs?: ((hasRoom: boolean) => void) | undefined;
+  readonly onLogCapacity?: ((hasCapacity: boolean) => void) | undefined;
 }
 
 export class DiskSpaceMonitor {
@@ -21,16 +21,16 @@ export class DiskSpaceMonitor {
   #timer: Timer | undefined;
   #isClosed = false;
 
-  /** Has looked once when the promise resolves. */
+  /** The first check is done when the promise resolves. */
   static async start(options: DiskSpaceMonitorOptions): Promise<DiskSpaceMonitor> {
     const monitor = new DiskSpaceMonitor(options);
-    await monitor.#look();
+    await monitor.#check();
     return monitor;
   }
 
   private constructor(private readonly options: DiskSpaceMonitorOptions) {}
 
-  /** As of the last look; undefined if it has failed. */
+  /** As of the last check; undefined if it has failed. */
   get freeBytes(): number | undefined {
     return this.#freeBytes;
   }
@@ -44,7 +44,7 @@ export class DiskSpaceMonitor {
     this.#timer?.cancel();
   }
 
-  async #look(): Promise<void> {
+  async #check(): Promise<void> {
     const { watermarks, directory, freeBytes, logger } = this.options;
     try {
       this.#freeBytes = await freeBytes(directory);
@@ -54,18 +54,18 @@ export class DiskSpaceMonitor {
       logger.warn({ error, directory }, 'The free disk space cannot be read; it is taken for unchanged');
     }
     if (this.#isClosed) return;
-    this.#timer = SYSTEM_RUNTIME.after(watermarks.checkIntervalMs, () => void this.#look());
+    this.#timer = SYSTEM_RUNTIME.after(watermarks.checkIntervalMs, () => void this.#check());
   }
 
   #levelIs(level: DiskLevel): void {
     if (level === this.#level) return;
     const wasEnough = this.isEnough;
-    const hadRoom = this.#level !== 'below-replication';
-    const hasRoom = level !== 'below-replication';
+    const hadCapacity = this.#level !== 'below-replication';
+    const hasCapacity = level !== 'below-replication';
     this.#level = level;
     this.#report(level);
     if (wasEnough !== this.isEnough) this.options.onChange(this.isEnough);
-    if (hadRoom !== hasRoom) this.options.onRoomForLogs?.(hasRoom);
+    if (hadCapacity !== hasCapacity) this.options.onLogCapacity?.(hasCapacity);
   }
 
   #report(level: DiskLevel): void {

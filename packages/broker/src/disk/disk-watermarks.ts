@@ -1,4 +1,4 @@
-/** How much room the disk must have, and whether it has (spec 15 §6). */
+/** How much free space the disk must have, and whether it has enough (spec 15 §6). */
 import { existsSync, statfsSync } from 'node:fs';
 import { statfs } from 'node:fs/promises';
 import { dirname, resolve } from 'node:path';

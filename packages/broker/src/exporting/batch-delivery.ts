@@ -15,7 +15,7 @@ import type { Runtime, Timer } from '@grevy/protocol';
 import { JSON_LENGTH_OF_EXPORT_BATCH, MAX_METADATA_BYTES, RECORDS_PER_EXPORT_BATCH } from '../limits.js';
 import type { Delivery } from './delivery.js';
 import type { ExporterProgress } from './exporter-progress.js';
-import { type PersistentExport, RecordsRefused } from './persistent-export.js';
+import { type RetryingExport, RecordsRefused } from './retrying-export.js';
 
 export const DEFAULT_BATCH_LIMITS: BatchLimits = {
   records: RECORDS_PER_EXPORT_BATCH,
@@ -27,7 +27,7 @@ export interface BatchDeliveryOptions {
   readonly exporter: BatchExporter;
   readonly limits: BatchLimits;
   readonly progress: ExporterProgress;
-  readonly persistence: PersistentExport;
+  readonly retryingExport: RetryingExport;
   readonly runtime: Runtime;
   readonly logger: ExporterLogger;
   /** Aborted when the exporter must end at once. */
@@ -86,12 +86,12 @@ export class BatchDelivery implements Delivery {
   }
 
   async retry(records: readonly ExportedRecord[]): Promise<void> {
-    const { limits, persistence, progress } = this.#options;
+    const { limits, retryingExport, progress } = this.#options;
     for (let start = 0; start < records.length; start += limits.records) {
       const [first, ...others] = records.slice(start, start + limits.records);
       if (first === undefined) return;
       this.#metadata = undefined;
-      await persistence.once([first, ...others], this.#export([first, ...others], true));
+      await retryingExport.once([first, ...others], this.#export([first, ...others], true));
       progress.replaceMetadata(this.#metadata);
     }
   }
@@ -123,7 +123,7 @@ export class BatchDelivery implements Delivery {
     const records = this.#gathered;
     const [first, ...others] = records;
     if (first === undefined) return;
-    const outcome = await this.#options.persistence.untilTaken(
+    const outcome = await this.#options.retryingExport.untilTaken(
       [first, ...others],
       this.#export(records),
       () => this.#export(records),

@@ -1,5 +1,5 @@
 /**
- * How many records the log keeps for an exporter that is behind, as far as it has room for them, and what happens then:
+ * How many records the log keeps for an exporter that is behind, as far as it has capacity for them, and what happens then:
  * - `stop-commands`: the partition takes no more commands until the exporter has caught up a little
  * - `give-up-exporter`: the exporter stops, and its target misses the records that are then compacted
  */
@@ -22,7 +22,7 @@ export const DEFAULT_LAG_POLICY: LagPolicy = { maxRecords: 100_000_000, then: 's
 /** Commands are taken again below this part of the bound, so that they do not stop and go with every record. */
 const RESUME_AT = 0.9;
 
-/** The part of its room that a log may fill: what the partition does by itself, and what is under way, must fit as well. */
+/** The part of its capacity that a log may fill: what the partition does by itself, and what is under way, must fit as well. */
 const FULL_AT = 0.75;
 
 /** Parts of the bound at which operators are told. */
@@ -46,7 +46,7 @@ export interface LogExtent {
   /** Of the oldest record that is kept. */
   readonly firstPosition: number;
   readonly committedPosition: number;
-  /** The part of the log's room that is taken; 0 where only the disk bounds it, which is watched elsewhere. */
+  /** The part of the log's capacity that is taken; 0 where only the disk bounds it, which is watched elsewhere. */
   readonly fill: number;
 }
 

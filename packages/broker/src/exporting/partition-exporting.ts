@@ -22,7 +22,7 @@ import type { ExportingSettings } from './exporting-settings.js';
 import type { ExportingTiming } from './exporting-timing.js';
 import { configureExporter, type LoadedExporter } from './load-exporter.js';
 import type { PausablePhase } from './pause-file.js';
-import { PersistentExport } from './persistent-export.js';
+import { RetryingExport } from './retrying-export.js';
 import { PositionKeeper } from './position-keeper.js';
 import type { PositionStore } from './position-store.js';
 import { RecordDelivery } from './record-delivery.js';
@@ -171,12 +171,12 @@ export class PartitionExporting {
     const closing = Promise.all(this.#loops.map((loop) => loop.close()));
     // One that hangs must not cost the others the positions that they acknowledge at the end.
     const ended = new AbortController();
-    const patience = (async () => {
+    const timeout = (async () => {
       await sleep(runtime, timing.closeTimeoutMs / 2, ended.signal);
       this.#kill.abort();
       await sleep(runtime, timing.closeTimeoutMs / 4, ended.signal);
     })();
-    await Promise.race([closing, patience]);
+    await Promise.race([closing, timeout]);
     ended.abort();
     await this.#positions.close();
     await this.#feed.close();
@@ -225,7 +225,7 @@ export class PartitionExporting {
     const progress = new ExporterProgress(() => {
       this.#positions.storeSoon();
     });
-    const persistence = new PersistentExport({
+    const retryingExport = new RetryingExport({
       timing,
       runtime,
       logger,
@@ -239,7 +239,7 @@ export class PartitionExporting {
       },
       stopped: stop.signal,
     });
-    const common = { id, progress, persistence, runtime, logger };
+    const common = { id, progress, retryingExport, runtime, logger };
     const delivery: Delivery =
       loaded.kind === 'batch'
         ? new BatchDelivery({

@@ -14,14 +14,14 @@ import type { Runtime, Timer } from '@grevy/protocol';
 import { MAX_METADATA_BYTES } from '../limits.js';
 import type { Delivery } from './delivery.js';
 import type { ExporterProgress } from './exporter-progress.js';
-import type { PersistentExport } from './persistent-export.js';
+import type { RetryingExport } from './retrying-export.js';
 import { SerialExecutor } from './serial-executor.js';
 
 export interface RecordDeliveryOptions {
   readonly id: string;
   readonly exporter: Exporter;
   readonly progress: ExporterProgress;
-  readonly persistence: PersistentExport;
+  readonly retryingExport: RetryingExport;
   readonly runtime: Runtime;
   readonly logger: ExporterLogger;
   /** Called with the error of a scheduled task: the exporter must stop. */
@@ -58,7 +58,7 @@ export class RecordDelivery implements Delivery {
 
   async retry(records: readonly ExportedRecord[]): Promise<void> {
     for (const exported of records) {
-      await this.#options.persistence.once([exported], this.#export(exported) ?? Promise.resolve());
+      await this.#options.retryingExport.once([exported], this.#export(exported) ?? Promise.resolve());
     }
   }
 
@@ -89,9 +89,9 @@ export class RecordDelivery implements Delivery {
   }
 
   async #untilTaken(exported: ExportedRecord, running: Promise<void>): Promise<void> {
-    const { progress, persistence } = this.#options;
+    const { progress, retryingExport } = this.#options;
     const again = () => this.#export(exported) ?? Promise.resolve();
-    const outcome = await persistence.untilTaken([exported], running, again);
+    const outcome = await retryingExport.untilTaken([exported], running, again);
     if (outcome === 'taken') progress.passed(exported.position);
     if (outcome === 'refused') progress.passedBy(exported.position);
   }

@@ -23,11 +23,11 @@ export class RecordTally {
   }
 
   get exported(): Partial<Record<ValueType, number>> {
-    return this.#shown('exported');
+    return this.#totalsOf('exported');
   }
 
   get skipped(): Partial<Record<ValueType, number>> {
-    return this.#shown('skipped');
+    return this.#totalsOf('skipped');
   }
 
   /**
@@ -61,7 +61,7 @@ export class RecordTally {
     return counts;
   }
 
-  #shown(which: keyof Counts): Partial<Record<ValueType, number>> {
+  #totalsOf(which: keyof Counts): Partial<Record<ValueType, number>> {
     const counted = [...this.#counts].filter(([, counts]) => counts[which] > 0);
     return Object.fromEntries(counted.map(([valueType, counts]) => [valueType, counts[which]]));
   }

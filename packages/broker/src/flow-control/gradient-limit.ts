@@ -1,6 +1,6 @@
 /**
  * `gradient` and `gradient2`: the limit is multiplied with the ratio of a latency that is fine to the one that was
- * seen, plus some room for a queue. The first compares with the shortest latency, the second with the usual one, so
+ * seen, plus an allowance for a queue. The first compares with the shortest latency, the second with the usual one, so
  * that it bears a drift.
  */
 import { MAX_ADAPTIVE_LIMIT, SHORTEST_LATENCY_SAMPLES } from '../limits.js';
@@ -32,7 +32,7 @@ export class GradientLimit implements ConcurrencyLimit {
   constructor(
     private readonly settings: GradientSettings,
     private readonly reference: (latencyMs: number) => number,
-    private readonly queueRoom: (limit: number) => number,
+    private readonly queueSize: (limit: number) => number,
   ) {
     this.#limit = Math.max(settings.initialLimit, settings.minLimit);
   }
@@ -45,7 +45,7 @@ export class GradientLimit implements ConcurrencyLimit {
     const fineMs = this.reference(sample.latencyMs) * this.settings.rttTolerance;
     if (!isUsed(this.limit, sample)) return;
     const gradient = clamped(fineMs / sample.latencyMs, STEEPEST_GRADIENT, 1);
-    const next = this.#limit * gradient + this.queueRoom(this.#limit);
+    const next = this.#limit * gradient + this.queueSize(this.#limit);
     const smoothed = this.#limit * (1 - SMOOTHING) + next * SMOOTHING;
     this.#limit = clamped(smoothed, this.settings.minLimit, MAX_ADAPTIVE_LIMIT);
   }

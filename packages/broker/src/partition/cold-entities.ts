@@ -2,7 +2,7 @@
  * Reads entities that have left the memory back from the checkpoint, and remembers that one could not be read.
  *
  * The engine takes every exception for a bug of its own and goes on by rejecting the command. A damaged checkpoint is no
- * bug: nothing that was decided without the entity may be kept, so the partition looks here after every turn.
+ * bug: nothing that was decided without the entity may be kept, so the partition checks this after every turn.
  */
 import type { Checkpoints } from '@grevy/store';
 

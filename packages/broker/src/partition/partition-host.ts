@@ -4,7 +4,7 @@ import type { DueCommand, RequestId } from '@grevy/engine';
 import { type LogBatch, SegmentLog, VolatileLog } from '@grevy/log';
 import type { CommandRequest, ValueType } from '@grevy/protocol';
 import { CheckpointStore, MemoryCheckpoints, type Checkpoints } from '@grevy/store';
-import { BackupHold } from '../backup/backup-hold.js';
+import { BackupBarrier } from '../backup/backup-barrier.js';
 import { readLocalLog } from '../backup/read-local-log.js';
 import { PartitionMetrics } from '../metrics/partition-metrics.js';
 import { ExporterDirector } from '../exporting/exporter-director.js';
@@ -37,7 +37,7 @@ interface Closable {
 }
 
 export class PartitionHost implements PartitionPort {
-  readonly #hold: BackupHold;
+  readonly #backupBarrier: BackupBarrier;
   #hasDiskSpace = true;
   /** A write has found the disk full before the watermarks did, and waits. */
   #isLogWaiting = false;
@@ -130,7 +130,7 @@ export class PartitionHost implements PartitionPort {
     private readonly runtime: Runtime,
     private readonly keptLog: KeptLog,
   ) {
-    this.#hold = new BackupHold(runtime);
+    this.#backupBarrier = new BackupBarrier(runtime);
   }
 
   get partitionId(): number {
@@ -187,9 +187,9 @@ export class PartitionHost implements PartitionPort {
         if (this.checkpoints instanceof CheckpointStore) await this.checkpoints.backup(operation.directory);
         return;
       case 'hold-for-backup':
-        return this.#hold.begin(partition);
+        return this.#backupBarrier.begin(partition);
       case 'release-from-backup':
-        return this.#hold.release(partition);
+        return this.#backupBarrier.release(partition);
       case 'end-backup':
         this.keptLog.isKept = false;
         return;

@@ -28,12 +28,12 @@ export interface BrokerCluster {
   readonly openPartition?: OpenPartition;
   /** Takes the place of `openPartition` for partitions on other threads. */
   readonly openOnThreads?: (
-    dealOut: (startWorker: StartWorker) => Promise<readonly PartitionPort[]>,
+    assignToThreads: (startWorker: StartWorker) => Promise<readonly PartitionPort[]>,
   ) => Promise<readonly PartitionPort[]>;
   /** Has all leaders give way that are not the preferred ones; undefined when there is nobody to give way to. */
   readonly rebalance?: () => void;
-  /** Is told when the disk has hardly room for the logs, and when it has again; undefined where no log is shared. */
-  readonly roomForLogs?: (hasRoom: boolean) => void;
+  /** Called when the disk is almost too full for the logs, and when it has recovered; undefined where no log is shared. */
+  readonly setLogCapacity?: (hasCapacity: boolean) => void;
   /** Called when the partitions are closed. */
   close(): Promise<void>;
 }

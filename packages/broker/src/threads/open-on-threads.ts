@@ -1,8 +1,8 @@
-/** Deals the partitions of a broker out to threads (ADR 26). */
+/** Assigns the partitions of a broker to threads (ADR 26). */
 import { allOrClosed } from '../partition/all-or-closed.js';
 import type { PartitionPort } from '../partition/partition-port.js';
 import type { PartitionSettings } from '../partition/partition-settings.js';
-import { PartitionThread, type ThreadSurroundings } from './partition-thread.js';
+import { PartitionThread, type ThreadDependencies } from './partition-thread.js';
 
 /**
  * One for each core but the gateway's. Beside replicas, `nats-server` needs a core as well: on two, they stay on the broker's
@@ -22,14 +22,14 @@ export function usualThreads(cores: number, isReplicated: boolean): number {
 export async function openOnThreads(
   partitions: readonly PartitionSettings[],
   maxThreads: number,
-  surroundings: ThreadSurroundings,
+  dependencies: ThreadDependencies,
 ): Promise<readonly PartitionPort[]> {
   const count = Math.min(maxThreads, partitions.length);
   const threads = await allOrClosed(
     Array.from({ length: count }, (_, thread) =>
       PartitionThread.start(
         partitions.filter((_settings, index) => index % count === thread),
-        surroundings,
+        dependencies,
       ),
     ),
   );

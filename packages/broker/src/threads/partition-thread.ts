@@ -32,7 +32,7 @@ const withLocalLogs: StartWorker = (workerData, resourceLimits) =>
   new Worker(new URL('./partition-thread-main.js', import.meta.url), { workerData, resourceLimits });
 
 /** What the threads of a broker have in common. */
-export interface ThreadSurroundings {
+export interface ThreadDependencies {
   /** By default, the logs of the partitions are on this disk. */
   readonly startWorker?: StartWorker | undefined;
   readonly logger: BrokerLogger;
@@ -55,13 +55,13 @@ export class PartitionThread {
   /** @throws Error with the thread's reason when one of the partitions cannot be opened */
   static async start(
     partitions: readonly PartitionSettings[],
-    surroundings: ThreadSurroundings,
+    dependencies: ThreadDependencies,
   ): Promise<PartitionThread> {
-    const { startWorker = withLocalLogs } = surroundings;
+    const { startWorker = withLocalLogs } = dependencies;
     const worker = startWorker(partitions, limitsOfThreadFor(partitions.length));
     try {
-      const statuses = await opened(worker, partitions, surroundings.logger);
-      return new PartitionThread(worker, partitions, statuses, surroundings);
+      const statuses = await opened(worker, partitions, dependencies.logger);
+      return new PartitionThread(worker, partitions, statuses, dependencies);
     } catch (error) {
       await worker.terminate();
       throw error;
@@ -72,9 +72,9 @@ export class PartitionThread {
     private readonly worker: Worker,
     partitions: readonly PartitionSettings[],
     statuses: Statuses,
-    private readonly surroundings: ThreadSurroundings,
+    private readonly dependencies: ThreadDependencies,
   ) {
-    const { jobStreams, sendCommand } = surroundings;
+    const { jobStreams, sendCommand } = dependencies;
     this.#bus = new BusClient(threadChannel(worker), SYSTEM_RUNTIME, {
       jobsAvailable: (jobType, partitionId) =>
         this.#partitions.get(partitionId)?.context.jobsAvailable(jobType),
@@ -115,7 +115,7 @@ export class PartitionThread {
       ask: (question: Question) => this.#ask(partitionId, question),
       close: () => this.#close(partitionId),
     };
-    const context = this.surroundings.contextOf(partitionId);
+    const context = this.dependencies.contextOf(partitionId);
     this.#partitions.set(partitionId, new ThreadedPartition(partitionId, context, link, status));
   }
 
@@ -140,7 +140,7 @@ export class PartitionThread {
         }
         return;
       case 'log':
-        this.surroundings.logger[message.level](message.fields, message.message);
+        this.dependencies.logger[message.level](message.fields, message.message);
         return;
       case 'answer':
         this.#questions.get(message.id)?.(message);
@@ -170,7 +170,7 @@ export class PartitionThread {
     for (const answer of this.#questions.values()) answer({});
     this.#questions.clear();
     for (const [partitionId, partition] of this.#partitions) {
-      this.surroundings.logger.error({ error, partitionId }, 'The thread of the partition has failed');
+      this.dependencies.logger.error({ error, partitionId }, 'The thread of the partition has failed');
       partition.ended();
     }
   }

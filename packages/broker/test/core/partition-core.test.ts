@@ -189,7 +189,7 @@ it('given a wall clock that stands still, then slow commands lower the limit all
   expect([turn, muchLater].map(({ timings }) => timings[0]?.latencyMs)).toEqual([0, 1_000]);
 });
 
-it('given a command that no batch has room for, then it is refused before it gets a position', () => {
+it('given a command that no batch has capacity for, then it is refused before it gets a position', () => {
   const core = coreWith();
   const resource = new Uint8Array(DEFAULT_LIMITS.maxBatchBytes);
   const value = VALUE_TYPES.DEPLOYMENT.value.create({ resources: [{ resourceName: 'a.bpmn', resource }] });

@@ -30,7 +30,7 @@ describe('checkpoints of a partition', () => {
     expect(fixture.log.firstPosition).toBe(1);
 
     exported = fixture.log.end.position + 1;
-    // Processing pauses when the disk is full, and must not wait for what would make room.
+    // Processing pauses when the disk is full, and must not wait for what would free space.
     fixture.partition.diskSpace(false);
     await fixture.partition.checkpoint();
     expect(fixture.log.firstPosition).toBeGreaterThan(1);

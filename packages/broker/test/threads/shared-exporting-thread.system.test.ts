@@ -8,7 +8,7 @@ import { afterEach, beforeEach, expect, it } from 'vitest';
 import { publishOn, startBroker } from '../support/running-broker.js';
 
 const MODULE = fileURLToPath(new URL('children/thread-noting-exporter.mjs', import.meta.url));
-const PATIENCE = { timeout: 20_000 };
+const POLL_OPTIONS = { timeout: 20_000 };
 
 interface Note {
   readonly event: 'open' | 'close';
@@ -65,7 +65,7 @@ it.each([
 
     await Promise.all([1, 2, 3, 4].map((partitionId) => publishOn(running, partitionId)));
 
-    await expect.poll(() => states(running), PATIENCE).toEqual([true, true, true, true]);
+    await expect.poll(() => states(running), POLL_OPTIONS).toEqual([true, true, true, true]);
     expect(new Set((await noted('open')).map(({ threadId }) => threadId)).size).toBe(threads);
     await running.close();
     expect(await noted('close')).toHaveLength(4 * mayShare.length);
@@ -78,7 +78,7 @@ it('given a closed partition, then the others on the thread go on exporting', as
   await running.partitions[0]?.close();
   await publishOn(running, 2);
 
-  await expect.poll(() => states(running), PATIENCE).toEqual([false, true, false, false]);
+  await expect.poll(() => states(running), POLL_OPTIONS).toEqual([false, true, false, false]);
   expect(await noted('close')).toMatchObject([{ partitionId: 1 }]);
 });
 
@@ -86,10 +86,10 @@ it('given an error that an exporter does not catch, then it stops on that partit
   const running = await started([exporter('a', true, { throwsOn: 2 })]);
 
   await publishOn(running, 2);
-  await expect.poll(() => states(running)[1], PATIENCE).toBe('nobody awaits this');
+  await expect.poll(() => states(running)[1], POLL_OPTIONS).toBe('nobody awaits this');
   await Promise.all([1, 3, 4].map((partitionId) => publishOn(running, partitionId)));
 
-  await expect.poll(() => states(running), PATIENCE).toEqual([true, 'nobody awaits this', true, true]);
+  await expect.poll(() => states(running), POLL_OPTIONS).toEqual([true, 'nobody awaits this', true, true]);
 });
 
 it('given a thread that ends, then all its partitions say so, go on processing, and can be closed', async () => {
@@ -98,7 +98,7 @@ it('given a thread that ends, then all its partitions say so, go on processing, 
   await publishOn(running, 2);
 
   const reason = 'The exporting thread ended with code 7.';
-  await expect.poll(() => states(running), PATIENCE).toEqual([reason, reason, reason, reason]);
+  await expect.poll(() => states(running), POLL_OPTIONS).toEqual([reason, reason, reason, reason]);
   expect(await publishOn(running, 1)).toBe(1);
   await running.close();
 });

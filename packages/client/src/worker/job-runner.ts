@@ -6,7 +6,7 @@
  */
 import type { JobOutcome, JobSource } from '../instrumentation.js';
 import type { Variables } from '../json-mapper.js';
-import { HAND_BACK_TIMEOUT_MS } from '../limits.js';
+import { YIELD_TIMEOUT_MS } from '../limits.js';
 import type { ActivatedJob } from '@grevy/protocol/gateway-messages/client';
 import { DEFAULT_RETRY_POLICY, type RetryPolicy } from '../retry-policy.js';
 import { JobContext } from './job-context.js';
@@ -54,7 +54,7 @@ export class JobRunner {
     for (const job of jobs) {
       const held: HeldJob = { place: -1, job, done: new LazyAbort(), useless: new LazyAbort() };
       if (this.#abandonedFor !== undefined) {
-        void this.#handBack(held, this.#abandonedFor);
+        void this.#yieldJob(held, this.#abandonedFor);
         continue;
       }
       this.#waiting.push(held);
@@ -79,7 +79,7 @@ export class JobRunner {
       useless.abort(reason);
       done.abort();
     }
-    await Promise.all(waiting.map((held) => this.#handBack(held, reason)));
+    await Promise.all(waiting.map((held) => this.#yieldJob(held, reason)));
     return [...waiting, ...running].map(({ job }) => job);
   }
 
@@ -147,12 +147,12 @@ export class JobRunner {
   }
 
   /** The job can be activated at once, with all its retries. If that fails, it can be when its lease ends. */
-  async #handBack({ job, done }: HeldJob, reason: Error): Promise<void> {
+  async #yieldJob({ job, done }: HeldJob, reason: Error): Promise<void> {
     done.abort();
     try {
       await this.gateway.failJob(
         { jobKey: job.key, retries: job.retries, errorMessage: reason.message },
-        { timeoutMs: HAND_BACK_TIMEOUT_MS, retry: false },
+        { timeoutMs: YIELD_TIMEOUT_MS, retry: false },
       );
     } catch (error) {
       this.settings.onError(error, job);

@@ -2,7 +2,7 @@
  * Takes the jobs that the gateway pushes (StreamActivatedJobs; spec 01 §4.3), and registers anew whenever the
  * stream ends: by an error, by the gateway's end, by its own lifetime.
  *
- * Invariant: nothing is read while the worker has no room. What arrives then stays in the connection, and the gateway
+ * Invariant: nothing is read while the worker has no capacity. What arrives then stays in the connection, and the gateway
  * gives further jobs to other workers once that is full.
  */
 import { GatewayError } from '../gateway-error.js';
@@ -70,7 +70,7 @@ export class JobStream {
       { signal: this.stopped, timeoutMs: streamLifetimeMs },
     );
     for await (const job of jobs) {
-      // Looked at and taken without a pause in between, in which a poll could reserve the last place.
+      // Checked and taken without a pause in between, in which a poll could reserve the last place.
       while (this.capacity.free < 1) await this.capacity.changed();
       this.capacity.take();
       this.accept(job);

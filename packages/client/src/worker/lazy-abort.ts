@@ -1,5 +1,5 @@
 /**
- * An abort whose signal exists once somebody looks at it. Most handlers of jobs never do, and a signal that is made and
+ * An abort whose signal exists once somebody reads it. Most handlers of jobs never do, and a signal that is made and
  * aborted costs as much as a call in the same process.
  */
 export class LazyAbort {

@@ -27,7 +27,7 @@ export class WorkerCapacity {
     return new Promise((resolve) => this.#waiters.push(resolve));
   }
 
-  /** Lets all who wait look again, although the numbers are the same. */
+  /** Lets all who wait check again, although the numbers are the same. */
   wake(): void {
     const waiters = this.#waiters;
     this.#waiters = [];

@@ -1,6 +1,6 @@
 /** A replica of a partition with everything that belongs to it: its state on this disk, its role, and its exporters. */
 import {
-  BackupHold,
+  BackupBarrier,
   commandsWait,
   FilePositionStore,
   isProcessingPaused,
@@ -69,7 +69,7 @@ export class ReplicaHost implements PartitionPort {
   #compaction: LogCompaction | undefined;
   #logMonitor: LeaderLogMonitor | undefined;
   #following: EngineState | undefined;
-  readonly #hold: BackupHold;
+  readonly #hold: BackupBarrier;
   /** What the checkpoint of the newest backup needs of the log. */
   #backupPosition = 1;
   #hasDiskSpace = true;
@@ -110,7 +110,7 @@ export class ReplicaHost implements PartitionPort {
 
   private constructor(options: ReplicaOptions, state: ReplicaState, exporting: ReplicaExporting) {
     this.#options = options;
-    this.#hold = new BackupHold(options.runtime);
+    this.#hold = new BackupBarrier(options.runtime);
     this.#state = state;
     this.#exporting = exporting;
     const { settings, context, membership, replicas } = options;

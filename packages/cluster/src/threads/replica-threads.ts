@@ -28,7 +28,7 @@ export class ReplicaThreads {
   /** See `BrokerCluster.openOnThreads`. */
   async open(
     membership: Membership,
-    dealOut: (startWorker: StartWorker) => Promise<readonly PartitionPort[]>,
+    assignToThreads: (startWorker: StartWorker) => Promise<readonly PartitionPort[]>,
   ): Promise<readonly PartitionPort[]> {
     const { cluster, settings, mayJoin, stopped } = this.options;
     // The others can be reached when a stream answers. Only its replica may create a log: it knows whether there was one.
@@ -41,7 +41,7 @@ export class ReplicaThreads {
     membership.onEligibilityChange(() =>
       this.#post({ kind: 'eligibility', isIneligible: membership.isIneligible }),
     );
-    const partitions = await dealOut((...options) => this.#start(membership, ...options));
+    const partitions = await assignToThreads((...options) => this.#start(membership, ...options));
     cluster.beginCatchingUp();
     return partitions;
   }

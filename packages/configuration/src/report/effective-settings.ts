@@ -28,19 +28,19 @@ export function effectiveSettings(configuration: Configuration): readonly Effect
     if (isTreeSetting(setting)) {
       return configuration.givenLeaves(setting).map(({ name, raw, origin }) => ({
         path: `${path}.${name}`,
-        value: SECRET_NAME.test(name) ? MASK : shown(raw),
+        value: SECRET_NAME.test(name) ? MASK : formatValue(raw),
         origin: originText(origin),
         hasEffect,
       }));
     }
     const given = configuration.given(setting);
     if (given === undefined) return [{ path, value: setting.defaultText, origin: 'default', hasEffect }];
-    const value = SECRET_NAME.test(path) ? MASK : shown(given.raw);
+    const value = SECRET_NAME.test(path) ? MASK : formatValue(given.raw);
     return [{ path, value, origin: originText(given.origin), hasEffect }];
   });
 }
 
-function shown(raw: RawValue): string {
+function formatValue(raw: RawValue): string {
   const text = (typeof raw === 'string' ? raw : raw.join(', ')).replaceAll(USER_INFO, `//${MASK}@`);
   const secret = INNER_SECRET.exec(text);
   return secret === null ? text : text.slice(0, secret.index + secret[0].length) + MASK;

@@ -1,4 +1,4 @@
-/** What is kept on the disk, and how much room it must leave (spec 15 §5, §6, §8). */
+/** What is kept on the disk, and how much space must stay free (spec 15 §5, §6, §8). */
 import {
   choice,
   dataSize,

@@ -19,7 +19,7 @@ export interface Caught {
 }
 
 export interface UncaughtError {
-  /** Every code that was looked at, inner scopes first. */
+  /** Every code that was checked, inner scopes first. */
   readonly availableCodes: readonly string[];
 }
 

@@ -3,7 +3,7 @@ import { isKey } from '@grevy/protocol';
 import type { EngineState } from '../state/engine-state.js';
 import { takeDue, type DueCommands } from './due-command.js';
 
-/** Strictly before `now`: at the very millisecond the command would be refused (spec 13 §3.6). */
+/** Strictly before `now`: at the very millisecond the command would be rejected (spec 13 §3.6). */
 export function dueJobBackoffs(
   state: EngineState,
   now: number,

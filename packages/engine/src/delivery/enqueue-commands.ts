@@ -17,7 +17,7 @@ export interface EnqueuedCommands {
 /**
  * Undefined if the tasks stay as they are. That is also so for a batch without records: it has changed nothing, and only
  * repeats an acknowledgement.
- * @throws BatchSizeExceededError if the log has no room for the batch with its attachment
+ * @throws BatchSizeExceededError if the log has no capacity for the batch with its attachment
  */
 export function enqueueCommands(processing: Processing): EnqueuedCommands | undefined {
   const { state, environment, batch, postCommitTasks } = processing;
@@ -27,7 +27,7 @@ export function enqueueCommands(processing: Processing): EnqueuedCommands | unde
   const sent = { ...EMPTY_ATTACHMENT, sent: entriesOf(state, commands, environment.systemTimeMs?.() ?? 0) };
   const attachment = ATTACHMENT_CODEC.encode(sent);
   const excessBytes = attachment.length - ATTACHMENT_RESERVE_BYTES;
-  if (excessBytes > 0 && !batch.hasRoomFor(excessBytes)) {
+  if (excessBytes > 0 && !batch.hasCapacityFor(excessBytes)) {
     const { maxBatchBytes } = environment.limits;
     throw new BatchSizeExceededError(maxBatchBytes - batch.freeBytes + excessBytes, maxBatchBytes);
   }

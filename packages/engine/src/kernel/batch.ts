@@ -17,10 +17,10 @@ const BATCH_FRAME_BYTES = 8;
 const estimatedEntryBytes = (record: SizedRecord): number => estimateRecordSize(record) + ENTRY_FRAME_BYTES;
 const entryBytes = (record: SizedRecord): number => measureRecordSize(record) + ENTRY_FRAME_BYTES;
 
-/** Whether a batch has room for this record at all. */
+/** Whether a batch has capacity for this record at all. */
 export function fitsIntoBatch(record: SizedRecord, maxBytes: number): boolean {
-  const room = maxBytes - BATCH_FRAME_BYTES;
-  return estimatedEntryBytes(record) <= room || entryBytes(record) <= room;
+  const capacity = maxBytes - BATCH_FRAME_BYTES;
+  return estimatedEntryBytes(record) <= capacity || entryBytes(record) <= capacity;
 }
 
 /**
@@ -75,8 +75,8 @@ export class Batch {
   }
 
   /** Whether an entry of this size (plus a reserve the caller wants to keep) can still be appended. */
-  hasRoomFor(bytes: number): boolean {
-    return this.#budget.hasRoomFor(bytes + ENTRY_FRAME_BYTES);
+  hasCapacityFor(bytes: number): boolean {
+    return this.#budget.hasCapacityFor(bytes + ENTRY_FRAME_BYTES);
   }
 
   /** Bytes that entries may still take, their frames left out. */

@@ -74,8 +74,8 @@ export class Engine {
     }
   }
 
-  /** Whether a command is small enough to be written to the log: one batch must have room for it. */
-  hasRoomFor({ valueType, value }: DueCommand): boolean {
+  /** Whether a command is small enough to be written to the log: one batch must have capacity for it. */
+  hasCapacityFor({ valueType, value }: DueCommand): boolean {
     return fitsIntoBatch({ valueType, value, rejectionReason: '' }, this.environment.limits.maxBatchBytes);
   }
 

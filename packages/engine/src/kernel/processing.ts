@@ -125,7 +125,7 @@ export class Processing {
     this.#append('COMMAND', valueType, intent, key, value, 'NULL_VAL', '', 1);
   }
 
-  /** As `followUp`, but the command always starts a batch of its own: this one has no room for what it will write. */
+  /** As `followUp`, but the command always starts a batch of its own: this one has no capacity for what it will write. */
   followUpInNextBatch<V extends ValueType>(
     valueType: V,
     intent: CommandIntentOf<V>,

@@ -21,7 +21,7 @@ export class SizeBudget<Item> {
     this.#bytes = usedBytes;
   }
 
-  /** Takes an item if there is room for it. @param estimated its estimate, for who knows it already */
+  /** Takes an item if there is capacity for it. @param estimated its estimate, for who knows it already */
   take(item: Item, estimated = this.estimate(item)): boolean {
     if (this.#bytes + estimated <= this.maxBytes) {
       this.#bytes += estimated;
@@ -29,12 +29,12 @@ export class SizeBudget<Item> {
       return true;
     }
     const measured = this.measure(item);
-    if (!this.hasRoomFor(measured)) return false;
+    if (!this.hasCapacityFor(measured)) return false;
     this.#bytes += measured;
     return true;
   }
 
-  hasRoomFor(bytes: number): boolean {
+  hasCapacityFor(bytes: number): boolean {
     if (this.#bytes + bytes <= this.maxBytes) return true;
     for (const item of this.#estimated) this.#bytes += this.measure(item) - this.estimate(item);
     this.#estimated = [];

@@ -10,13 +10,13 @@
  * stays until its next message; what is doubted without need gets an acknowledgement that is rejected.
  */
 import { partitionOfKey, type Key } from '@grevy/protocol';
-import { MAX_LOOKS_AT_DOUBTED, MAX_REMEMBERED_SUBSCRIPTIONS } from '../limits.js';
+import { MAX_CHECKS_OF_DOUBTED, MAX_REMEMBERED_SUBSCRIPTIONS } from '../limits.js';
 
 export class EndedSubscriptions {
   /** Two generations: forgetting one entry at a time would have to search for the oldest. */
   #ended = new Set<string>();
   #endedBefore: ReadonlySet<string> = new Set();
-  /** By key of the subscription: how often it will be looked at. */
+  /** By key of the subscription: how often it will be checked. */
   readonly #doubted = new Map<Key, number>();
 
   constructor(private readonly ownPartitionId: number) {}
@@ -42,7 +42,7 @@ export class EndedSubscriptions {
     const text = textOf(elementInstanceKey, messageName);
     if (!this.#ended.has(text) && !this.#endedBefore.has(text)) return;
     if (this.#doubted.size >= MAX_REMEMBERED_SUBSCRIPTIONS) this.#doubted.clear();
-    this.#doubted.set(subscriptionKey, MAX_LOOKS_AT_DOUBTED);
+    this.#doubted.set(subscriptionKey, MAX_CHECKS_OF_DOUBTED);
   }
 
   /** The subscriptions whose opening is to be acknowledged again, of those for which `isWaiting` holds. */

@@ -68,7 +68,7 @@ export class Messages {
     this.table.put(messageKey, { ...message, correlatedProcessIds });
   }
 
-  /** The process has refused the message, so it may get it again. */
+  /** The process has rejected the message, so it may get it again. */
   unmark(messageKey: Key, bpmnProcessId: string): void {
     const message = this.table.get(messageKey);
     if (message === undefined) return;

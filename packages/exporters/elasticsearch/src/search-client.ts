@@ -11,7 +11,7 @@ import { parseAddresses, type Address } from './addresses.js';
 const AWAY_MS = 60_000;
 
 /** Of an answer that cannot be read. */
-const SHOWN_LENGTH = 80;
+const EXCERPT_LENGTH = 80;
 
 /** The node has failed, not the request. */
 const NODE_FAILURES: ReadonlySet<number> = new Set([502, 503, 504]);
@@ -105,7 +105,7 @@ export class SearchClient {
     try {
       return JSON.parse(answer);
     } catch (cause) {
-      const beginning = answer.trim().slice(0, SHOWN_LENGTH);
+      const beginning = answer.trim().slice(0, EXCERPT_LENGTH);
       throw new Error(
         `${target.origin} is no search server, it answered '${beginning}'. Check the argument 'url'`,
         { cause },

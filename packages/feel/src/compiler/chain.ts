@@ -72,7 +72,7 @@ function compileSelection(filter: Node, compile: Compile): Selection {
   }
   const evaluate = compile(filter);
   const perItem: Selection = (list, scope) => filterItems(list, scope, evaluate);
-  if (looksAtItemsOnly(filter)) return perItem;
+  if (readsItemsOnly(filter)) return perItem;
   // May also be an index: evaluated once outside of the items, where its warnings count.
   return (list, scope) => {
     scope.state.spend(1);
@@ -81,7 +81,7 @@ function compileSelection(filter: Node, compile: Compile): Selection {
   };
 }
 
-function looksAtItemsOnly(filter: Node): boolean {
+function readsItemsOnly(filter: Node): boolean {
   if (filter.kind === 'comparison') return filter.operator !== '!=';
   return filter.kind === 'call' || filter.kind === 'method call';
 }

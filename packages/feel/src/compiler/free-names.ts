@@ -1,4 +1,4 @@
-/** The names that an expression reads from its surroundings, and the functions that it expects there. */
+/** The names that an expression reads from its context, and the functions that it expects there. */
 import type { Arguments, CallNode, ContextNode, Node } from '../ast.js';
 
 interface Free {

@@ -139,8 +139,8 @@ export class Decimal {
     if (term.unscaled === 0n) return this.#with(0n, preferredScale);
     const rounded = this.#with(term.unscaled, term.scale).#round(precision);
     if (rounded.scale > preferredScale) return rounded.#stripZeros(preferredScale);
-    const room = precision - rounded.precision;
-    return rounded.withScale(Math.min(preferredScale, rounded.scale + room), 'UNNECESSARY');
+    const spareDigits = precision - rounded.precision;
+    return rounded.withScale(Math.min(preferredScale, rounded.scale + spareDigits), 'UNNECESSARY');
   }
 
   subtract(other: Decimal): Decimal {

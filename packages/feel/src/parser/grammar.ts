@@ -56,7 +56,7 @@ function prefix(text: string): string {
   return `failed to parse expression '${text}': `;
 }
 
-const SHOWN_LENGTH = 10;
+const EXCERPT_LENGTH = 10;
 
 function failureAt(parser: Parser): ParseFailure {
   const { text } = parser;
@@ -68,7 +68,7 @@ function failureAt(parser: Parser): ParseFailure {
       : 'an operator or the end';
   const before = text.slice(0, position).split('\n');
   const place = `${before.length}:${(before.at(-1) ?? '').length + 1}`;
-  const found = text.slice(position, position + SHOWN_LENGTH);
+  const found = text.slice(position, position + EXCERPT_LENGTH);
   const hidden = invisibleCharacter(found);
   const explanation = hidden === undefined ? '' : `, which holds the invisible character ${hidden}`;
   return {

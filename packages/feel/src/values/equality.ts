@@ -11,7 +11,7 @@ export interface Work {
   spend(steps: number): void;
 }
 
-/** The surroundings of `=`: what bounds it, and what is told about two values of different kinds. */
+/** The context of `=`: what bounds it, and what is told about two values of different kinds. */
 export interface EqualityContext extends Work {
   report(left: FeelValue, right: FeelValue): void;
 }

@@ -9,7 +9,7 @@ export function bearerTokenOf(authorization: string): string {
   return authorization.replace(BEARER, '');
 }
 
-/** Looks at no signature: only for tokens that were verified before. */
+/** Checks no signature: only for tokens that were verified before. */
 export function claimsOf(verifiedToken: string): object {
   const [, payload = ''] = verifiedToken.split('.');
   try {

@@ -55,7 +55,7 @@ export class RequestIntake {
     this.#sweeper?.cancel();
   }
 
-  /** Counts the memory of a new stream until its slot is released. If there is no room, the stream is reset. */
+  /** Counts the memory of a new stream until its slot is released. If there is no capacity, the stream is reset. */
   slotFor(stream: CallStream): RequestSlot | undefined {
     const evict = (): void => {
       this.#tooMany.refused({ maxBytes: this.#slots.maxBytes });

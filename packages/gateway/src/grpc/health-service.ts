@@ -1,6 +1,6 @@
 /**
  * The standard health service `grpc.health.v1.Health` (spec 01 §8.6). It tells whether the gateway serves; it does not
- * look at brokers, and needs no authentication.
+ * check brokers, and needs no authentication.
  */
 import protobuf from 'protobufjs';
 import { MAX_HEALTH_REQUEST_BYTES } from '../limits.js';

@@ -206,7 +206,7 @@ export class Http2Call implements ResponseStream, UnaryCall, CallListener, Recei
     }
   }
 
-  /** Counts memory until the stream closes. If there is no room, the stream is reset. */
+  /** Counts memory until the stream closes. If there is no capacity, the stream is reset. */
   #hold(bytes: number): void {
     if (this.context.intake.received(this.stream, bytes)) this.#heldBytes += bytes;
     else if (this.#state === 'open') this.#decided('cancelled');

@@ -2,7 +2,7 @@
  * One round of job activation: asks the partitions for jobs, one after the other, until the request is satisfied
  * (spec 01 §4.1).
  *
- * Invariant: a job that an engine has activated is sent to the client, or handed back.
+ * Invariant: a job that an engine has activated is sent to the client, or yielded.
  */
 import { type Bus, type CommandRequest, NO_KEY, VALUE_TYPES, type ValueOf } from '@grevy/protocol';
 import { CLIENT_GONE, rejected } from '../errors.js';
@@ -68,7 +68,7 @@ export class ActivationRounds {
     return delivered ? { kind: 'delivered', satisfied: remaining < 1 } : { kind: 'empty', exhausted };
   }
 
-  /** Sends the jobs of one batch as one message; hands back what does not reach the client. */
+  /** Sends the jobs of one batch as one message; yields what does not reach the client. */
   #deliver(
     { client }: Poll,
     { jobKeys, jobs }: ValueOf<'JOB_BATCH'>,
@@ -78,12 +78,12 @@ export class ActivationRounds {
       return job === undefined ? [] : [{ key, job, message: activatedJob(key, job) }];
     });
     if (client.gone) {
-      this.undelivered.giveBack(items, CLIENT_GONE);
+      this.undelivered.yieldJobs(items, CLIENT_GONE);
       return 'client-gone';
     }
     const maxBytes = this.settings.maxMessageSizeBytes;
     const { fitting, tooMany } = fitIntoMessage(items, maxBytes);
-    this.undelivered.giveBack(
+    this.undelivered.yieldJobs(
       tooMany,
       `the response is bigger than the maximum allowed message size ${maxBytes}`,
     );
@@ -93,7 +93,7 @@ export class ActivationRounds {
       return 'sent';
     } catch (error) {
       const cause = error instanceof Error ? error.message : String(error);
-      this.undelivered.giveBack(fitting, `${CLIENT_GONE}, failed with: ${cause}`);
+      this.undelivered.yieldJobs(fitting, `${CLIENT_GONE}, failed with: ${cause}`);
       return 'client-gone';
     }
   }

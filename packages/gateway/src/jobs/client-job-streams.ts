@@ -19,7 +19,7 @@ interface SharedStream {
 }
 
 /** Share of its lease after which a job that did not arrive is left to the end of the lease. */
-const LATEST_GIVE_BACK = 0.5;
+const LATEST_YIELD = 0.5;
 
 export class ClientJobStreams {
   readonly #shared = new Map<string, SharedStream>();
@@ -101,8 +101,8 @@ export class ClientJobStreams {
     const isTaken =
       client !== undefined &&
       ((await client.deliver(activatedJob(key, job))) ||
-        // What is given back so late could be somebody else's already.
-        this.runtime.monotonicMs() - startMs > leaseMs * LATEST_GIVE_BACK);
+        // A job that is yielded so late could already belong to another worker.
+        this.runtime.monotonicMs() - startMs > leaseMs * LATEST_YIELD);
     this.observer?.jobPushed(isTaken);
     return isTaken;
   }

@@ -1,5 +1,5 @@
 /**
- * Gives activated jobs back that no client got, so that they are available again at once: JOB#FAIL with unchanged
+ * Yields activated jobs that no client received, so that they are available again at once: JOB#FAIL with unchanged
  * retries and no backoff (spec 01 §4.1). If that fails too, the jobs become available when their deadline passes.
  */
 import { type Bus, type Key, VALUE_TYPES, type ValueOf, partitionOfKey } from '@grevy/protocol';
@@ -19,15 +19,15 @@ export class UndeliveredJobs {
     private readonly logger: Logger,
   ) {}
 
-  /** Gives the jobs back in the background. */
-  giveBack(jobs: readonly UndeliveredJob[], errorMessage: string): void {
+  /** Yields the jobs in the background. */
+  yieldJobs(jobs: readonly UndeliveredJob[], errorMessage: string): void {
     for (const job of jobs) {
       const sending = this.#fail(job, errorMessage).finally(() => this.#open.delete(sending));
       this.#open.add(sending);
     }
   }
 
-  /** Resolves when everything that was given back so far has been answered. */
+  /** Resolves when every job that was yielded so far has been answered. */
   async settled(): Promise<void> {
     await Promise.all(this.#open);
   }

@@ -32,7 +32,7 @@ import { type GatewayObserver, type UnsentReason, requestTypeOf } from '../obser
 import type { Tenants } from '../tenants.js';
 import { type Partitions, eligiblePartitionsFrom } from './partitions.js';
 import { FIRST_PARTITION, RoundRobin } from './round-robin.js';
-import type { RefusedCommand } from './room-queue.js';
+import type { RefusedCommand } from './backpressure-queue.js';
 import { ANY_PARTITION, WaitingCommands } from './waiting-commands.js';
 
 /** A command, without where it goes. */
@@ -136,9 +136,9 @@ export class CommandSender {
         await this.#leaderNews(deadline, caller, pauseMs);
         pauseMs *= 2;
       } else {
-        if (mayHaveRoomSoon(outcome)) {
+        if (mayHaveCapacitySoon(outcome)) {
           refused ??= this.#waiting.refused(partitionId);
-          if ((await refused.room()) && !caller.gone) continue;
+          if ((await refused.waitForCapacity()) && !caller.gone) continue;
         }
         return answerOf(command.valueType, outcome, this.requestTimeoutMs);
       }
@@ -157,7 +157,7 @@ export class CommandSender {
 
   /**
    * Creates a process instance on the next partition, or on the first one after it that takes the command; if all are
-   * busy or without leader, on the first that has room or a leader in time. `answer` is the value type of the expected
+   * busy or without leader, on the first that has capacity or a leader in time. `answer` is the value type of the expected
    * response.
    * @throws GrpcError if the command is rejected, times out, or every partition refuses it.
    */
@@ -187,9 +187,9 @@ export class CommandSender {
         if (!isUnhandled(outcome) && !isExhausted(outcome)) return answerOf(answer, outcome, timeoutMs);
         attempts.push(outcome);
       }
-      if (attempts.some(mayHaveRoomSoon)) {
+      if (attempts.some(mayHaveCapacitySoon)) {
         refused ??= this.#waiting.refused(ANY_PARTITION);
-        if ((await refused.room()) && !caller.gone) continue;
+        if ((await refused.waitForCapacity()) && !caller.gone) continue;
       } else if (attempts.every(isUnhandled) && !caller.gone && this.runtime.monotonicMs() < deadline) {
         // The leaders were lost: others take their places in a moment.
         await this.#waiting.leaderNews(Math.min(deadline - this.runtime.monotonicMs(), pauseMs));
@@ -290,7 +290,7 @@ function isExhausted(outcome: CommandOutcome): outcome is Failed {
   return outcome.kind === 'failed' && outcome.code === 'RESOURCE_EXHAUSTED';
 }
 
-function mayHaveRoomSoon(outcome: CommandOutcome): boolean {
+function mayHaveCapacitySoon(outcome: CommandOutcome): boolean {
   return isExhausted(outcome) && outcome.isFinal !== true;
 }
 

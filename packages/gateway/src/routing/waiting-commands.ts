@@ -1,13 +1,13 @@
 /**
- * Commands that cannot be sent yet. They wait for news that concern them, not by looking again and again: of a leader, or of
- * room at a busy partition.
+ * Commands that cannot be sent yet. Instead of polling, they wait for a notification of a leader, or of
+ * capacity at a busy partition.
  *
  * Invariant: at most `MAX_WAITING_COMMANDS` wait for one thing; their bytes are bounded with those of all requests.
  */
 import type { Bus, Runtime } from '@grevy/protocol';
 import { tooManyWaitingCommands } from '../errors.js';
 import { MAX_WAITING_COMMANDS } from '../limits.js';
-import { type RefusedCommand, RoomQueue } from './room-queue.js';
+import { type RefusedCommand, BackpressureQueue } from './backpressure-queue.js';
 
 type Wake = () => void;
 
@@ -16,13 +16,13 @@ export const ANY_PARTITION = 0;
 
 export class WaitingCommands {
   readonly #forLeaders = new Set<Wake>();
-  readonly #forRoom = new Map<number, RoomQueue>();
+  readonly #forCapacity = new Map<number, BackpressureQueue>();
   readonly #unsubscribe: () => void;
 
-  /** @param maxRoomWaitMs what the gateway's settings allow a command to take */
+  /** @param maxBackpressureWaitMs what the gateway's settings allow a command to take */
   constructor(
     bus: Bus,
-    private readonly maxRoomWaitMs: number,
+    private readonly maxBackpressureWaitMs: number,
     private readonly runtime: Runtime,
   ) {
     this.#unsubscribe = bus.onTopologyChange(() => {
@@ -46,23 +46,23 @@ export class WaitingCommands {
 
   /** A busy partition, or all of them, has refused a command for the first time. */
   refused(partitionId: number): RefusedCommand {
-    let queue = this.#forRoom.get(partitionId);
+    let queue = this.#forCapacity.get(partitionId);
     if (queue === undefined) {
-      queue = new RoomQueue(this.runtime, this.maxRoomWaitMs);
-      this.#forRoom.set(partitionId, queue);
+      queue = new BackpressureQueue(this.runtime, this.maxBackpressureWaitMs);
+      this.#forCapacity.set(partitionId, queue);
     }
     return queue.refused();
   }
 
   /** A partition has answered a command, and so may take another one. */
   answered(partitionId: number): void {
-    this.#forRoom.get(partitionId)?.answered();
-    this.#forRoom.get(ANY_PARTITION)?.answered();
+    this.#forCapacity.get(partitionId)?.answered();
+    this.#forCapacity.get(ANY_PARTITION)?.answered();
   }
 
   close(): void {
     this.#unsubscribe();
     for (const wake of [...this.#forLeaders]) wake();
-    for (const queue of this.#forRoom.values()) queue.close();
+    for (const queue of this.#forCapacity.values()) queue.close();
   }
 }

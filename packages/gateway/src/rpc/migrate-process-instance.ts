@@ -1,7 +1,7 @@
 /** MigrateProcessInstance: moves a running process instance to another process definition. A call of later versions. */
 import { VALUE_TYPES } from '@grevy/protocol';
 import { type Int64, operationReferenceOf } from '../grpc/int64.js';
-import { StandInKeys } from './stand-in-keys.js';
+import { PlaceholderKeys } from './placeholder-keys.js';
 import type { UnaryRpc } from './unary-rpc.js';
 
 /** What a plan holds that does not name a process definition. */
@@ -10,7 +10,7 @@ const NO_DEFINITION: Int64 = { low: 0, high: 0 };
 export const migrateProcessInstance: UnaryRpc<'MigrateProcessInstance'> = {
   name: 'MigrateProcessInstance',
   handle: async (request, caller, { commands }) => {
-    const keys = new StandInKeys();
+    const keys = new PlaceholderKeys();
     const plan = request.migrationPlan;
     const targetProcessDefinitionKey = keys.keyOf(plan?.targetProcessDefinitionKey ?? NO_DEFINITION);
     const migrated = commands.sendByKey(

@@ -3,13 +3,13 @@ import { type Key, NO_KEY, VALUE_TYPES } from '@grevy/protocol';
 import { type Int64, isNegative, operationReferenceOf } from '../grpc/int64.js';
 import type { ModifyProcessInstanceRequest } from '../grpc/messages.js';
 import { parseVariables } from '../variables.js';
-import { StandInKeys } from './stand-in-keys.js';
+import { PlaceholderKeys } from './placeholder-keys.js';
 import type { UnaryRpc } from './unary-rpc.js';
 
 export const modifyProcessInstance: UnaryRpc<'ModifyProcessInstance'> = {
   name: 'ModifyProcessInstance',
   handle: async (request, caller, { commands }) => {
-    const keys = new StandInKeys();
+    const keys = new PlaceholderKeys();
     const activateInstructions = activationsOf(request, keys);
     const terminateInstructions = request.terminateInstructions.map(({ elementInstanceKey }) => ({
       elementInstanceKey: keys.keyOf(elementInstanceKey),
@@ -41,7 +41,7 @@ export const modifyProcessInstance: UnaryRpc<'ModifyProcessInstance'> = {
   },
 };
 
-function activationsOf({ activateInstructions }: ModifyProcessInstanceRequest, keys: StandInKeys) {
+function activationsOf({ activateInstructions }: ModifyProcessInstanceRequest, keys: PlaceholderKeys) {
   return activateInstructions.map(({ elementId, ancestorElementInstanceKey, variableInstructions }) => ({
     elementId,
     ancestorScopeKey: ancestorOf(ancestorElementInstanceKey, keys),
@@ -54,7 +54,7 @@ function activationsOf({ activateInstructions }: ModifyProcessInstanceRequest, k
 }
 
 /** Zero and negative keys leave the choice of the ancestor to the engine. */
-function ancestorOf(key: Int64, keys: StandInKeys): Key {
+function ancestorOf(key: Int64, keys: PlaceholderKeys): Key {
   const chosenByEngine = isNegative(key) || (key.low === 0 && key.high === 0);
   return chosenByEngine ? NO_KEY : keys.keyOf(key);
 }

@@ -14,7 +14,7 @@ export const updateJobRetries: UnaryRpc<'UpdateJobRetries'> = {
         keyOfRecord: 'entity',
         operationReference: operationReferenceOf(request),
         valueFor: () => VALUE_TYPES.JOB.value.create({ retries }),
-        // The engine looks at the retries before it looks for the job.
+        // The engine checks the retries before it looks up the job.
         unknownKey: (key) =>
           retries < 1
             ? {

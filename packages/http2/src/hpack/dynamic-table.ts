@@ -1,7 +1,7 @@
 /**
  * The header fields that both ends of a connection remember, the newest first (RFC 7541, section 2.3.2).
  *
- * Invariant: `bytes` is the sum over the fields and never above `maxBytes`; the oldest make room.
+ * Invariant: `bytes` is the sum over the fields and never above `maxBytes`; the oldest are evicted first.
  */
 import type { HeaderField } from './static-table.js';
 

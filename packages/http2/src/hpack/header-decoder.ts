@@ -28,8 +28,8 @@ export class HeaderDecoder {
     const known = this.#known.get(text);
     if (known !== undefined) return known;
     const { list, isRepeatable } = this.#read(block);
-    const hasRoom = this.#known.size < MAX_KNOWN_BLOCKS && list.fields.length <= MAX_KNOWN_BLOCK_FIELDS;
-    if (isRepeatable && hasRoom) this.#known.set(text, list);
+    const hasCapacity = this.#known.size < MAX_KNOWN_BLOCKS && list.fields.length <= MAX_KNOWN_BLOCK_FIELDS;
+    if (isRepeatable && hasCapacity) this.#known.set(text, list);
     return list;
   }
 

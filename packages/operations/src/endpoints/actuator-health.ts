@@ -54,13 +54,13 @@ export function actuatorHealth(server: ObservedServer): ActuatorHealth {
   const answer = async (group: string): Promise<ManagementResponse> => {
     switch (group) {
       case '':
-        return shown(await all(), { groups: ['liveness', 'readiness', 'startup'] });
+        return formatHealth(await all(), { groups: ['liveness', 'readiness', 'startup'] });
       case 'startup':
-        return shownStatus([checks.gatewayStarted(), checks.brokerStartup()]);
+        return formatStatus([checks.gatewayStarted(), checks.brokerStartup()]);
       case 'readiness':
-        return shownStatus([checks.gatewayStarted(), checks.brokerReady()]);
+        return formatStatus([checks.gatewayStarted(), checks.brokerReady()]);
       case 'liveness':
-        return shown(liveness(), {});
+        return formatHealth(liveness(), {});
       default:
         return NOT_FOUND;
     }
@@ -110,12 +110,15 @@ function memory(threshold: number): ComponentHealth {
   return { ...upOrDown(1 - used / limit >= threshold), details: { threshold } };
 }
 
-function shown(components: Readonly<Record<string, ComponentHealth>>, rest: object): ManagementResponse {
+function formatHealth(
+  components: Readonly<Record<string, ComponentHealth>>,
+  rest: object,
+): ManagementResponse {
   const status = aggregated(Object.values(components));
   return json({ status, components, ...rest }, statusCode(status));
 }
 
-function shownStatus(components: readonly ComponentHealth[]): ManagementResponse {
+function formatStatus(components: readonly ComponentHealth[]): ManagementResponse {
   const status = aggregated(components);
   return json({ status }, statusCode(status));
 }

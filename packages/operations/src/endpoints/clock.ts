@@ -19,7 +19,7 @@ export function clock(broker: () => ManagedBroker | undefined): Endpoint {
       const running = broker();
       if (running === undefined) return NOT_STARTED;
       if (rest.length > 0) return NOT_FOUND;
-      if (method === 'GET') return operation === undefined ? shown(running) : NOT_FOUND;
+      if (method === 'GET') return operation === undefined ? formatClock(running) : NOT_FOUND;
       if (method === 'DELETE') {
         if (operation !== undefined) return NOT_FOUND;
         return move(running, 'Expected to reset the clock, but the clock is immutable', () => ({
@@ -71,10 +71,10 @@ async function move(
   const { adjustableClock } = broker;
   if (adjustableClock === undefined) return json({ message: refusal }, 403);
   await broker.operateAll({ kind: 'set-clock', setting: setting(adjustableClock) });
-  return shown(broker);
+  return formatClock(broker);
 }
 
-function shown(broker: ManagedBroker): ManagementResponse {
+function formatClock(broker: ManagedBroker): ManagementResponse {
   const epochMilli = (broker.adjustableClock ?? SYSTEM_RUNTIME).now();
   return json({ epochMilli, instant: new Date(epochMilli).toISOString() });
 }

@@ -32,17 +32,17 @@ export function loggers(all: Loggers): Endpoint {
     answer({ method, below: [name, ...rest], body }) {
       if (rest.length > 0) return NOT_FOUND;
       if (method === 'POST') return name === undefined ? NOT_FOUND : configure(all, name, body);
-      if (name !== undefined) return json(shownLogger(all, name));
+      if (name !== undefined) return json(formatLogger(all, name));
       return json({
         levels: LOGGER_LEVELS,
-        loggers: Object.fromEntries(all.names().map((each) => [each, shownLogger(all, each)])),
+        loggers: Object.fromEntries(all.names().map((each) => [each, formatLogger(all, each)])),
         groups: {},
       });
     },
   };
 }
 
-function shownLogger(all: Loggers, name: string) {
+function formatLogger(all: Loggers, name: string) {
   const configuredLevel = all.configuredLevel(name);
   return {
     ...(configuredLevel === undefined ? {} : { configuredLevel }),

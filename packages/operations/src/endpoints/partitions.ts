@@ -21,8 +21,8 @@ export function partitions(broker: () => ManagedBroker | undefined): Endpoint {
       const running = broker();
       if (running === undefined) return NOT_STARTED;
       if (rest.length > 0) return { status: 404 };
-      if (method === 'GET') return operation === undefined ? shown(running) : { status: 404 };
-      return (await operate(running, operation ?? '')) ? shown(running) : NO_CONTENT;
+      if (method === 'GET') return operation === undefined ? formatPartitions(running) : { status: 404 };
+      return (await operate(running, operation ?? '')) ? formatPartitions(running) : NO_CONTENT;
     },
   };
 }
@@ -48,13 +48,13 @@ async function operate(broker: ManagedBroker, operation: string): Promise<boolea
   }
 }
 
-function shown({ partitions }: ManagedBroker) {
+function formatPartitions({ partitions }: ManagedBroker) {
   return json(
-    Object.fromEntries(partitions.map(({ partitionId, status }) => [partitionId, shownPartition(status)])),
+    Object.fromEntries(partitions.map(({ partitionId, status }) => [partitionId, formatPartition(status)])),
   );
 }
 
-function shownPartition(status: PartitionStatus) {
+function formatPartition(status: PartitionStatus) {
   const { phase, exporting, checkpoint, lastProcessedPosition } = status;
   return {
     role: roleOf(status),

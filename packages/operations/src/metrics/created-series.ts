@@ -5,19 +5,19 @@ import { Gauge, type MetricObjectWithValues, type MetricValue, Registry } from '
 type Labels = MetricValue<string>['labels'];
 
 /** A counter or a histogram as the registry shows it; only the values of a histogram have names of their own. */
-type ShownMetric = MetricObjectWithValues<MetricValue<string> & { readonly metricName?: string }>;
+type ExposedMetric = MetricObjectWithValues<MetricValue<string> & { readonly metricName?: string }>;
 
 export class CreatedSeries {
-  /** Epoch seconds by series. What is there at the first look has begun with the process. */
+  /** Epoch seconds by series. What is there at the first scrape has begun with the process. */
   readonly #sinceByName = new Map<string, number>();
-  #isFirstLook = true;
+  #isFirstScrape = true;
 
-  /** The series of all these metrics as Prometheus text. A series that is new began since the last look. */
-  async exposition(metrics: readonly ShownMetric[]): Promise<string> {
+  /** The series of all these metrics as Prometheus text. A series that is new began since the last scrape. */
+  async exposition(metrics: readonly ExposedMetric[]): Promise<string> {
     const registry = new Registry();
     const now = SYSTEM_RUNTIME.now() / 1_000;
-    const newSince = this.#isFirstLook ? now - process.uptime() : now;
-    this.#isFirstLook = false;
+    const newSince = this.#isFirstScrape ? now - process.uptime() : now;
+    this.#isFirstScrape = false;
     for (const { name, type, help, values } of metrics) {
       const labelSets = labelSetsOf(String(type), name, values);
       if (labelSets.length === 0) continue;
@@ -42,7 +42,7 @@ export class CreatedSeries {
   }
 }
 
-function labelSetsOf(type: string, name: string, values: ShownMetric['values']): readonly Labels[] {
+function labelSetsOf(type: string, name: string, values: ExposedMetric['values']): readonly Labels[] {
   switch (type) {
     case 'counter':
       return values.map(({ labels }) => labels);

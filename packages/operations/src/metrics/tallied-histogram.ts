@@ -12,7 +12,7 @@ interface Series {
   sum: number;
 }
 
-type ShownValue = Awaited<ReturnType<Histogram['get']>>['values'][number];
+type ExposedValue = Awaited<ReturnType<Histogram['get']>>['values'][number];
 
 export interface TalliedHistogramOptions
   extends LabelsOfSeries, Omit<HistogramConfiguration<string>, 'collect' | 'labelNames' | 'buckets'> {
@@ -36,8 +36,8 @@ export class TalliedHistogram {
       labelNames: [...labelNames, ...Object.keys(constantLabels)],
       buckets: [...buckets],
     };
-    new ShownHistogram(configuration, () =>
-      [...this.#series].flatMap((series) => shownValues(options.name, buckets, series)),
+    new ExposedHistogram(configuration, () =>
+      [...this.#series].flatMap((series) => exposedValues(options.name, buckets, series)),
     );
   }
 
@@ -53,40 +53,40 @@ export class TalliedHistogram {
 }
 
 /** What the registry knows: it reads the values by one of two functions, depending on whether they become text. */
-class ShownHistogram extends Histogram {
+class ExposedHistogram extends Histogram {
   /** Name, help and type, in the library's form, once somebody has asked. */
   #description: Histogram | undefined;
 
   constructor(
     private readonly configuration: HistogramConfiguration<string>,
-    private readonly read: () => ShownValue[],
+    private readonly read: () => ExposedValue[],
   ) {
     // It counts nothing itself.
     super({ ...configuration, buckets: [] });
   }
 
-  override async get(): Promise<MetricObjectWithValues<ShownValue>> {
+  override async get(): Promise<MetricObjectWithValues<ExposedValue>> {
     this.#description ??= new Histogram({ ...this.configuration, registers: [] });
     return { ...(await this.#description.get()), values: this.read() };
   }
 
-  getForPromString(): Promise<MetricObjectWithValues<ShownValue>> {
+  getForPromString(): Promise<MetricObjectWithValues<ExposedValue>> {
     return this.get();
   }
 }
 
 /** As Prometheus wants it: every bucket also counts what those below it do. */
-function shownValues(
+function exposedValues(
   name: string,
   buckets: readonly number[],
   { labels, counts, sum }: Series,
-): ShownValue[] {
+): ExposedValue[] {
   let count = 0;
-  const shown: ShownValue[] = [...buckets, '+Inf'].map((le, index) => {
+  const exposed: ExposedValue[] = [...buckets, '+Inf'].map((le, index) => {
     count += counts[index] ?? 0;
     return { metricName: `${name}_bucket`, labels: { le, ...labels }, value: count };
   });
-  shown.push({ metricName: `${name}_sum`, labels, value: sum });
-  shown.push({ metricName: `${name}_count`, labels, value: count });
-  return shown;
+  exposed.push({ metricName: `${name}_sum`, labels, value: sum });
+  exposed.push({ metricName: `${name}_count`, labels, value: count });
+  return exposed;
 }

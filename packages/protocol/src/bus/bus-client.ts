@@ -74,7 +74,7 @@ export class BusClient implements CommandTarget {
     runtime: Pick<Runtime, 'after' | 'defer'>,
     private readonly news: BusNews,
   ) {
-    this.#outbox = new Outbox(channel, runtime, { runtime, patienceMs: () => this.#patienceMs() });
+    this.#outbox = new Outbox(channel, runtime, { runtime, lingerMs: () => this.#lingerMs() });
     this.#streamChanges = this.#outbox.queue<{ id: number; spec?: JobStreamSpec }>(
       'job-streams',
       (writer, { id, spec }) => {
@@ -153,7 +153,7 @@ export class BusClient implements CommandTarget {
   }
 
   /** A side that has enough to do loses nothing by the wait, and is woken, writes and syncs once for many commands. */
-  #patienceMs(): number {
+  #lingerMs(): number {
     const atWork = this.#commandsAtWork;
     if (atWork < MIN_COMMANDS_TO_GATHER || this.#commands.length >= atWork) return 0;
     return Math.min(Math.ceil(atWork * GATHERING_MS_PER_COMMAND), MAX_GATHERING_MS);

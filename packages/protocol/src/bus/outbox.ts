@@ -20,7 +20,7 @@ export interface OutgoingQueue<T> {
 
 export interface Gathering {
   /** How long what has been gathered so far may wait for more; 0: it leaves now. */
-  patienceMs(): number;
+  lingerMs(): number;
   readonly runtime: Pick<Runtime, 'after'>;
 }
 
@@ -28,7 +28,7 @@ export class Outbox {
   readonly #flushes: (() => void)[] = [];
   #isFlushScheduled = false;
   /** Set while something waits for more. */
-  #patience: Timer | undefined;
+  #lingerTimer: Timer | undefined;
   #isClosed = false;
   #sends = 0;
 
@@ -73,7 +73,7 @@ export class Outbox {
   /** The other side is gone: nothing leaves any more, and nothing is taken. */
   close(): void {
     this.#isClosed = true;
-    this.#patience?.cancel();
+    this.#lingerTimer?.cancel();
   }
 
   /** How often something has left: what is being written leaves with this number or a later one, from 0. */
@@ -88,14 +88,14 @@ export class Outbox {
   /** Sends at once what waits for the end of the turn. */
   flush(): void {
     if (this.#isClosed) return;
-    this.#patience?.cancel();
-    this.#patience = undefined;
+    this.#lingerTimer?.cancel();
+    this.#lingerTimer = undefined;
     for (const flush of this.#flushes) flush();
   }
 
   /** The other side has less to do: what waits for more may have to leave. */
   reconsider(): void {
-    if (this.#patience !== undefined) this.#scheduleFlush();
+    if (this.#lingerTimer !== undefined) this.#scheduleFlush();
   }
 
   #scheduleFlush(): void {
@@ -103,9 +103,9 @@ export class Outbox {
     this.#isFlushScheduled = true;
     this.runtime.defer(() => {
       this.#isFlushScheduled = false;
-      const patienceMs = this.gathering?.patienceMs() ?? 0;
-      if (patienceMs === 0) this.flush();
-      else this.#patience ??= this.gathering?.runtime.after(patienceMs, () => this.flush());
+      const lingerMs = this.gathering?.lingerMs() ?? 0;
+      if (lingerMs === 0) this.flush();
+      else this.#lingerTimer ??= this.gathering?.runtime.after(lingerMs, () => this.flush());
     });
   }
 }

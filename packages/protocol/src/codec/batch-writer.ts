@@ -62,7 +62,7 @@ export class BatchWriter {
     this.#buffer[this.#length++] = value;
   }
 
-  /** Leaves room for bytes that `setByte` fills later. Returns their offset. */
+  /** Reserves bytes that `setByte` fills later. Returns their offset. */
   reserve(count: number): number {
     const offset = this.#length;
     if (offset + count > this.#buffer.length) this.#grow(count);

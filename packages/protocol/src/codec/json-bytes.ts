@@ -20,7 +20,7 @@ const FIRST_PRINTABLE = 0x20;
 const FIRST_OF_FOUR = 0xf0;
 const FIRST_SUPPLEMENTARY = 0x10000;
 
-/** 1 for each byte of a string that stands for itself: one look instead of four comparisons. */
+/** 1 for each byte of a string that stands for itself: one lookup instead of four comparisons. */
 const IS_PLAIN = Uint8Array.from({ length: 256 }, (_, byte) =>
   byte >= FIRST_PRINTABLE && byte < FIRST_OF_FOUR && byte !== QUOTE && byte !== BACKSLASH ? 1 : 0,
 );
@@ -150,7 +150,7 @@ export class JsonBytes {
     for (let i = 0; i < escape.length; i++) this.#buffer[this.#length++] = escape.charCodeAt(i);
   }
 
-  /** There must be room. */
+  /** The buffer must have enough capacity. */
   #writeDigits(value: number): void {
     if (value < CHUNK) {
       this.#writeChunk(value, digitsOf(value));

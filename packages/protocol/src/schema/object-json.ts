@@ -60,10 +60,10 @@ export function objectToJson(
   fields: readonly NamedField[],
   constants: Readonly<Record<string, string>>,
 ): (value: object) => string {
-  const shown = fields.filter(([, field]) => field.json);
-  const names = shown.map(([name]) => name);
+  const jsonFields = fields.filter(([, field]) => field.json);
+  const names = jsonFields.map(([name]) => name);
   const labels = names.map((name, index) => `${index === 0 ? '' : ','}${jsonString(name)}:`);
-  const writers = shown.map(([, field]) => jsonWriterOf(field.kind));
+  const writers = jsonFields.map(([, field]) => jsonWriterOf(field.kind));
   const rest = Object.entries(constants).map(([name, json]) => `${jsonString(name)}:${json}`);
   const end = (names.length > 0 && rest.length > 0 ? ',' : '') + rest.join(',') + '}';
   return (value) => {

@@ -18,7 +18,7 @@ export interface RequestLimits {
 }
 
 /**
- * Gives each request of the server to `serve`. The connection of a request for which there is no room is closed.
+ * Gives each request of the server to `serve`. The connection of a request for which there is no capacity is closed.
  * @param serve never rejects; until it resolves, the request counts even if its client has gone
  */
 export function serveRequests(

@@ -47,7 +47,7 @@ export class LivePartition {
   /** Moves the clock, backwards too. What has become due is done when this returns. */
   moveTime(byMs: number): void {
     this.#offsetMs += byMs;
-    this.#lookForDue();
+    this.#checkDueDates();
   }
 
   close(): void {
@@ -59,7 +59,7 @@ export class LivePartition {
     return SYSTEM_RUNTIME.now() + this.#offsetMs;
   }
 
-  #lookForDue(): void {
+  #checkDueDates(): void {
     this.partition.run();
     this.#setAlarm();
   }
@@ -70,6 +70,6 @@ export class LivePartition {
     const now = this.#now();
     const next = this.partition.nextDueDate;
     if (next === undefined) return;
-    this.#alarm = SYSTEM_RUNTIME.after(Math.min(next - now, LONGEST_ALARM_MS), () => this.#lookForDue());
+    this.#alarm = SYSTEM_RUNTIME.after(Math.min(next - now, LONGEST_ALARM_MS), () => this.#checkDueDates());
   }
 }

@@ -37,8 +37,8 @@ export function writeCoverage(
     const path = deployed.find(
       (file) => file.name === name && Buffer.compare(file.content, content) === 0,
     )?.path;
-    const shownName = path === undefined ? name : relative(process.cwd(), path);
-    return { name: shownName, hash, passes: Object.fromEntries(passes) };
+    const displayName = path === undefined ? name : relative(process.cwd(), path);
+    return { name: displayName, hash, passes: Object.fromEntries(passes) };
   });
   const text = lines.map((line) => `${JSON.stringify(line)}\n`).join('');
   appendFileSync(join(directory, `${process.pid}-${threadId}${PASSES}`), text);

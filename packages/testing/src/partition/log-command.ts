@@ -53,10 +53,10 @@ export function requestOfCommand<V extends ValueType>(
   };
 }
 
-export function isRefusalOf(
+export function isRejectionOf(
   { valueType, intent, key }: { readonly valueType: ValueType; readonly intent: string; readonly key: Key },
   record: AnyRecord,
 ): boolean {
-  const isRefusal = record.recordType === 'COMMAND_REJECTION' && record.valueType === valueType;
-  return isRefusal && record.intent === intent && record.key === key;
+  const isRejection = record.recordType === 'COMMAND_REJECTION' && record.valueType === valueType;
+  return isRejection && record.intent === intent && record.key === key;
 }

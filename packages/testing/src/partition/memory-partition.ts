@@ -2,7 +2,7 @@
  * A partition without log files, timers and threads: a command has had all its effects when `submit` returns.
  *
  * Invariants:
- *  1. After each call the partition is at rest: no command waits, and nothing is due that was not looked at.
+ *  1. After each call the partition is at rest: no command waits, and nothing is due that was not checked.
  *  2. Time passes only through the clock; who moves it calls `run` afterwards.
  *  3. The same commands at the same times give the same records.
  */
@@ -39,7 +39,7 @@ import { RecordLog } from './record-log.js';
 /** The first partition, and the only one unless there are others. */
 export const PARTITION_ID = 1;
 
-/** What is due happens at its time: there are no pauses between two looks. */
+/** What is due happens at its time: there are no pauses between two checks. */
 const WITHOUT_PAUSES = { ...DEFAULT_CHECKS, jobTimeoutPeriodMs: 0, dueDateResolutionMs: 0 };
 
 /** A command that a partition sends to another one, or to itself. */
@@ -51,7 +51,7 @@ export interface MemoryPartitionOptions {
   /** Partitions with one log have all their records in the order in which they were written. */
   readonly log?: RecordLog;
   readonly limits?: Partial<EngineLimits> | undefined;
-  /** Pause between two looks for messages whose time has ended; none by default. */
+  /** Pause between two checks for messages whose time has ended; none by default. */
   readonly messageExpiryPeriodMs?: number | undefined;
   /** Epoch milliseconds. */
   now(): number;
@@ -121,7 +121,7 @@ export class MemoryPartition implements CommandTarget {
     return this.#failure;
   }
 
-  /** When something becomes due after now, or has to be looked for, in epoch milliseconds. */
+  /** When something becomes due after now, or has to be checked, in epoch milliseconds. */
   get nextDueDate(): number | undefined {
     const nowMs = this.options.now();
     const date = nextDueDate(this.state, nowMs);
@@ -166,7 +166,7 @@ export class MemoryPartition implements CommandTarget {
     try {
       do {
         while (this.#core.hasCommands) this.#turn();
-      } while (this.#looksForDue());
+      } while (this.#checksDueDates());
     } catch (error) {
       this.fail(error instanceof Error ? error : new Error(String(error)));
     } finally {
@@ -223,7 +223,7 @@ export class MemoryPartition implements CommandTarget {
   }
 
   /** Returns whether there was something due that can be done. */
-  #looksForDue(): boolean {
+  #checksDueDates(): boolean {
     if (this.#core.dueInMs(this.#at) !== 0) return false;
     const before = this.#core.lastPosition;
     this.#turn();
@@ -262,7 +262,7 @@ export class MemoryPartition implements CommandTarget {
         if (this.options.send === undefined) this.#core.receive([task.command as DueCommand], this.#at);
         else this.options.send(task.command);
         break;
-      // Every look finds all that is due.
+      // Every check finds all that is due.
       case 'due-date':
         break;
     }

@@ -2,7 +2,7 @@
  * What has happened to a process instance, in words: one line for each event that a reader of a failed test wants to know.
  */
 import type { AnyRecord, Key } from '@grevy/protocol';
-import { MAX_STORY_LINES, MAX_SHOWN_VALUE_CHARACTERS } from '../limits.js';
+import { MAX_STORY_LINES, MAX_FORMATTED_VALUE_CHARACTERS } from '../limits.js';
 
 /** The events of one instance, each with the time since its start when that has changed. */
 export function storyOf(records: readonly AnyRecord[], processInstanceKey: Key): readonly string[] {
@@ -82,7 +82,9 @@ function jobText(
 }
 
 function shortened(text: string): string {
-  return text.length <= MAX_SHOWN_VALUE_CHARACTERS ? text : `${text.slice(0, MAX_SHOWN_VALUE_CHARACTERS)}…`;
+  return text.length <= MAX_FORMATTED_VALUE_CHARACTERS
+    ? text
+    : `${text.slice(0, MAX_FORMATTED_VALUE_CHARACTERS)}…`;
 }
 
 /** `3 d 04:00:00`, `00:15:00`, `00:00:01.500` */

@@ -95,16 +95,16 @@ function chosen(instances: readonly RecordedInstance[], key: string | undefined)
   if (found !== undefined && (key !== undefined || second === undefined)) return found;
   if (first === undefined)
     throw new UnknownInstance('These records tell of no process instance from its start.');
-  const shown = instances.slice(-SHOWN_INSTANCES).map((each) => `  ${each.key}  ${each.processId}`);
+  const listed = instances.slice(-MAX_LISTED_INSTANCES).map((each) => `  ${each.key}  ${each.processId}`);
   throw new UnknownInstance(
     [
       key === undefined
         ? 'The file has several instances. Name one:'
         : `The file has no instance ${key}. It has:`,
-      ...shown,
+      ...listed,
     ].join('\n'),
   );
 }
 
 /** The newest ones. */
-const SHOWN_INSTANCES = 20;
+const MAX_LISTED_INSTANCES = 20;

@@ -19,7 +19,7 @@ export function stepText(step: Step): string {
     case 'broadcast':
       return `the signal '${step.signalName}' is sent${withVariables(step)}`;
     case 'advance':
-      return `${durationWords(step.durationMs)} pass`;
+      return `${formatDuration(step.durationMs)} pass`;
     case 'updateRetries':
       return `the job of '${step.elementId}' gets ${step.retries} retries`;
     case 'resolveIncident':
@@ -53,7 +53,7 @@ const UNITS = [
 ] as const;
 
 /** `3 days`, `90 minutes`, `1500 ms` */
-function durationWords(durationMs: number): string {
+function formatDuration(durationMs: number): string {
   const unit = UNITS.find(([length]) => durationMs >= length && durationMs % length === 0);
   return unit === undefined ? `${durationMs} ms` : `${durationMs / unit[0]} ${unit[1]}`;
 }

@@ -1,4 +1,4 @@
-/** One path of a simulation again, as a test that fails until the process is mended. */
+/** One path of a simulation again, as a test that fails until the process is fixed. */
 import { SIMULATION_START_MS } from '../limits.js';
 import type { ScenarioResource } from '../scenario/scenario-engine.js';
 import { observed, scenarioTest, text } from '../scenario/scenario-test.js';
@@ -49,7 +49,7 @@ export function repeatPath(
   return { processId: process.id, findings, steps, test };
 }
 
-/** What is so when the process is mended. */
+/** What is expected once the process is fixed. */
 function wished({ kind, elementIds }: Finding): string {
   switch (kind) {
     case 'uncaught-error':

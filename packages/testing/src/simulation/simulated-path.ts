@@ -211,8 +211,8 @@ export class SimulatedPath {
       const variable = this.state.localVariable(instanceKey, name);
       return variable && fromJson(variable.value);
     };
-    const surroundings = { nowMs: this.engine.nowMs, zone: 'UTC', random: () => 0 };
-    const evaluation = expression.compiled.evaluate(lookup, surroundings);
+    const context = { nowMs: this.engine.nowMs, zone: 'UTC', random: () => 0 };
+    const evaluation = expression.compiled.evaluate(lookup, context);
     if (!evaluation.ok || evaluation.value === null) return undefined;
     return String(evaluation.value);
   }

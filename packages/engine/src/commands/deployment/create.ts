@@ -1,6 +1,6 @@
 /**
  * DEPLOYMENT CREATE: resources become process definitions, decisions and forms (spec 14 §2).
- * A refused deployment is taken back as a whole; only its rejection shows what would have become of the other resources.
+ * A rejected deployment is taken back as a whole; only its rejection shows what would have become of the other resources.
  */
 import { distribute, isDistributed } from '../../behaviours/command-distribution.js';
 import { StartTimerError } from '../../behaviours/start-event-subscriptions.js';
@@ -10,9 +10,9 @@ import { deployResources, forgetModels, type DeploymentMetadata } from './deploy
 import { readResources } from './read-resources.js';
 import { newDefinitionKeys, replaceStartEventSubscriptions, replaceStartTimers } from './start-events.js';
 
-/** Some resources are refused, so the whole step is taken back; the rejection keeps the metadata of the others (spec 03 §6.1). */
-class RefusedDeploymentError extends Error {
-  override readonly name = 'RefusedDeploymentError';
+/** Some resources are rejected, so the whole step is taken back; the rejection keeps the metadata of the others (spec 03 §6.1). */
+class RejectedDeploymentError extends Error {
+  override readonly name = 'RejectedDeploymentError';
 
   constructor(
     reason: string,
@@ -31,7 +31,7 @@ export const createDeployment: CommandHandler<'DEPLOYMENT'> = {
     const { value } = command;
     const read = readResources(value, processing.feelRuntime, processing.environment);
     if (!read.ok) {
-      throw new RefusedDeploymentError(
+      throw new RejectedDeploymentError(
         read.reason,
         deployResources(processing, read.accepted, value.tenantId),
       );
@@ -51,7 +51,7 @@ export const createDeployment: CommandHandler<'DEPLOYMENT'> = {
   },
 
   onError(processing, { value }, error) {
-    if (error instanceof RefusedDeploymentError) {
+    if (error instanceof RejectedDeploymentError) {
       forgetModels(processing.state, error.metadata);
       processing.rejectWithValue({ ...value, ...error.metadata }, 'INVALID_ARGUMENT', error.message);
       return true;

@@ -40,8 +40,8 @@ export function isSameChecksum(a: Uint8Array, b: Uint8Array): boolean {
   return a.length === b.length && a.every((byte, index) => byte === b[index]);
 }
 
-/** Why a resource is refused: its block of the rejection's reason. */
-export class RefusedResource {
+/** Why a resource is rejected: its block of the rejection's reason. */
+export class RejectedResource {
   constructor(readonly block: string) {}
 }
 

@@ -1,27 +1,27 @@
 /** Reads a BPMN resource: steps 1 to 6 of spec 10 §7.1. */
 import { checkMultiTenancy, checkStraightThroughLoops, readBpmn } from '@grevy/bpmn';
 import {
-  RefusedResource,
+  RejectedResource,
   type BpmnResource,
   type ReadContext,
   type ResourceFile,
 } from './deployed-resource.js';
 
-export function readBpmnResource(file: ResourceFile, context: ReadContext): BpmnResource | RefusedResource {
+export function readBpmnResource(file: ResourceFile, context: ReadContext): BpmnResource | RejectedResource {
   const name = file.resourceName;
   const read = readBpmn({ name, bytes: file.resource }, { runtime: context.runtime });
-  if (!read.ok) return new RefusedResource(read.block);
+  if (!read.ok) return new RejectedResource(read.block);
   const { processes, allProcessIds } = read;
   for (const earlier of context.earlier) {
     if (earlier.kind === 'bpmn' && earlier.processes.some((process) => allProcessIds.includes(process.id))) {
-      return new RefusedResource(
+      return new RejectedResource(
         `Duplicated process id in resources '${earlier.resourceName}' and '${name}'`,
       );
     }
   }
-  const refusal =
+  const rejectionReason =
     checkMultiTenancy(name, processes, context.tenantId) ??
     (context.allowsStraightThroughLoops ? undefined : checkStraightThroughLoops(name, processes));
-  if (refusal !== undefined) return new RefusedResource(refusal);
+  if (rejectionReason !== undefined) return new RejectedResource(rejectionReason);
   return { kind: 'bpmn', ...file, processes, allProcessIds };
 }

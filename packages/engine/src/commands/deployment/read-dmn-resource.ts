@@ -1,17 +1,17 @@
 /** Reads a DMN resource (spec 14 §2.1, §6). */
 import { readDmn } from '@grevy/dmn';
 import {
-  RefusedResource,
+  RejectedResource,
   type DmnResource,
   type ReadContext,
   type ResourceFile,
 } from './deployed-resource.js';
 
-export function readDmnResource(file: ResourceFile, context: ReadContext): DmnResource | RefusedResource {
+export function readDmnResource(file: ResourceFile, context: ReadContext): DmnResource | RejectedResource {
   const read = readDmn(file.resource);
   if (!read.ok) {
     const named = read.kind === 'UNEXPECTED' ? `'${file.resourceName}': ${read.failure}` : read.failure;
-    return new RefusedResource(named);
+    return new RejectedResource(named);
   }
   const resource: DmnResource = { kind: 'dmn', ...file, model: read.model };
   return findDuplicateId(resource, context) ?? resource;
@@ -31,8 +31,8 @@ function findDuplicateId({ resourceName, model }: DmnResource, { earlier }: Read
   return undefined;
 }
 
-function duplicateId(kind: string, id: string, earlierName: string, name: string): RefusedResource {
-  return new RefusedResource(
+function duplicateId(kind: string, id: string, earlierName: string, name: string): RejectedResource {
+  return new RejectedResource(
     `Expected the ${kind} ids to be unique within a deployment but found a duplicated id '${id}' ` +
       `in the resources '${earlierName}' and '${name}'.`,
   );

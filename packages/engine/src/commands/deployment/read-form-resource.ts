@@ -1,7 +1,7 @@
 /** Reads a form: a JSON object with an `id`; nothing else of it matters to the engine (spec 14 §2.1, §13). */
 import { canonicalJson, decodeUtf8, documentEntries, JSON_NULL, type JsonDocument } from '@grevy/protocol';
 import {
-  RefusedResource,
+  RejectedResource,
   type FormResource,
   type ReadContext,
   type ResourceFile,
@@ -9,24 +9,24 @@ import {
 
 const BLANK = /^\s*$/;
 
-export function readFormResource(file: ResourceFile, context: ReadContext): FormResource | RefusedResource {
+export function readFormResource(file: ResourceFile, context: ReadContext): FormResource | RejectedResource {
   const { resourceName } = file;
   const form = readForm(file.resource);
   if (!form.ok) return unreadable(resourceName, form.reason);
   const id = documentEntries(form.document).findLast(([name]) => name === 'id')?.[1] ?? JSON_NULL;
   if (id === JSON_NULL) {
-    return new RefusedResource('Expected the form id to be present, but none given');
+    return new RejectedResource('Expected the form id to be present, but none given');
   }
   const formId: unknown = JSON.parse(id);
   if (typeof formId !== 'string') {
     return unreadable(resourceName, "Expected the property 'id' to be a string");
   }
   if (BLANK.test(formId)) {
-    return new RefusedResource('Expected the form id to be filled, but it is blank');
+    return new RejectedResource('Expected the form id to be filled, but it is blank');
   }
   for (const earlier of context.earlier) {
     if (earlier.kind === 'form' && earlier.formId === formId) {
-      return new RefusedResource(
+      return new RejectedResource(
         `Expected the form ids to be unique within a deployment but found a duplicated id '${formId}' ` +
           `in the resources '${earlier.resourceName}' and '${resourceName}'.`,
       );
@@ -35,8 +35,8 @@ export function readFormResource(file: ResourceFile, context: ReadContext): Form
   return { kind: 'form', ...file, formId };
 }
 
-function unreadable(resourceName: string, reason: string): RefusedResource {
-  return new RefusedResource(`Failed to parse formId from form JSON. '${resourceName}': ${reason}`);
+function unreadable(resourceName: string, reason: string): RejectedResource {
+  return new RejectedResource(`Failed to parse formId from form JSON. '${resourceName}': ${reason}`);
 }
 
 type ReadForm =

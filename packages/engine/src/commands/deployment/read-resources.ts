@@ -1,10 +1,10 @@
-/** Reads and checks every resource of a deployment; any error refuses the whole of it (spec 10 §7.1, spec 14 §2.1). */
+/** Reads and checks every resource of a deployment; any error rejects the whole of it (spec 10 §7.1, spec 14 §2.1). */
 import { md5 } from '@noble/hashes/legacy.js';
 import type { FeelRuntime } from '@grevy/feel';
 import type { ValueOf } from '@grevy/protocol';
 import type { EngineEnvironment } from '../../kernel/environment.js';
 import {
-  RefusedResource,
+  RejectedResource,
   type DeployedResource,
   type ReadContext,
   type ResourceFile,
@@ -44,7 +44,7 @@ export function readResources(
       earlier: accepted,
       allowsStraightThroughLoops,
     });
-    if (read instanceof RefusedResource) blocks.push(read.block);
+    if (read instanceof RejectedResource) blocks.push(read.block);
     else accepted.push(read);
   }
   if (blocks.length === 0) return { ok: true, resources: accepted };
@@ -53,10 +53,10 @@ export function readResources(
 }
 
 /** The kind of a resource follows from its name's suffix, case-sensitively. */
-function readResource(file: ResourceFile, context: ReadContext): DeployedResource | RefusedResource {
+function readResource(file: ResourceFile, context: ReadContext): DeployedResource | RejectedResource {
   const { resourceName } = file;
   if (resourceName.endsWith('.bpmn') || resourceName.endsWith('.xml')) return readBpmnResource(file, context);
   if (resourceName.endsWith('.dmn')) return readDmnResource(file, context);
   if (resourceName.endsWith('.form')) return readFormResource(file, context);
-  return new RefusedResource(`\n'${resourceName}': unknown resource type`);
+  return new RejectedResource(`\n'${resourceName}': unknown resource type`);
 }

@@ -1,4 +1,4 @@
-/** INCIDENT RESOLVE: the cause is mended; the failed step is tried again (spec 10 §6, spec 13 §9.4). */
+/** INCIDENT RESOLVE: the cause is fixed; the failed step is tried again (spec 10 §6, spec 13 §9.4). */
 import { keyToText, type Key } from '@grevy/protocol';
 import { publishWork } from '../../behaviours/jobs.js';
 import { continueActivation, continueCompletion } from '../../elements/lifecycle.js';

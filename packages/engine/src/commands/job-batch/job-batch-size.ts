@@ -1,7 +1,7 @@
 /**
  * How many jobs one activation may hand out: as many as fit into the record, and into the message in which the gateway
  * sends them to the worker. There variables are JSON text, which may be many times larger than in the record (`false` is
- * one byte there). A job that a gateway could only hand back would be activated again, without end.
+ * one byte there). A job that a gateway could only yield would be activated again, without end.
  */
 import { utf8Size, VALUE_TYPES, type ValueOf } from '@grevy/protocol';
 import { SizeBudget } from '../../kernel/size-budget.js';
@@ -14,7 +14,7 @@ export class JobBatchSize {
   readonly #answer: SizeBudget<Job>;
 
   /**
-   * @param freeBytes room for the record
+   * @param freeBytes capacity for the record
    * @param maxAnswerBytes largest message that the gateway sends
    */
   constructor(request: ValueOf<'JOB_BATCH'>, freeBytes: number, maxAnswerBytes: number) {
@@ -23,7 +23,7 @@ export class JobBatchSize {
     this.#answer = new SizeBudget(0, maxAnswerBytes, estimatedBytes, answerBytes);
   }
 
-  /** Takes a job if both have room for it; after the first that does not fit there are no further ones. */
+  /** Takes a job if both have capacity for it; after the first that does not fit there are no further ones. */
   take(job: Job): boolean {
     return this.#record.take(job) && this.#answer.take(job);
   }

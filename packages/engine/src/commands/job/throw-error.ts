@@ -20,7 +20,7 @@ export const throwError: CommandHandler<'JOB'> = {
     });
     if (job === undefined) return;
     const { state } = processing;
-    refuseForThrowEvent(state.elementInstances.get(job.value.elementInstanceKey));
+    rejectForThrowEvent(state.elementInstances.get(job.value.elementInstanceKey));
     const thrown = {
       ...job.value,
       errorCode: value.errorCode,
@@ -61,7 +61,7 @@ class EventJobError extends Error {
   override readonly name = 'EventJobError';
 }
 
-function refuseForThrowEvent(instance: ElementInstance | undefined): void {
+function rejectForThrowEvent(instance: ElementInstance | undefined): void {
   const type = instance?.value.bpmnElementType;
   if (type !== 'INTERMEDIATE_THROW_EVENT' && type !== 'END_EVENT') return;
   throw new EventJobError(

@@ -11,7 +11,7 @@ export const expireMessages: CommandHandler<'MESSAGE_BATCH'> = {
     const expired: AnyRecord = { ...command, valueType: 'MESSAGE', intent: 'EXPIRED', value: NO_MESSAGE };
     const sizeBytes = measureRecordSize(expired);
     for (const key of command.value.messageKeys) {
-      if (!processing.batch.hasRoomFor(sizeBytes)) return;
+      if (!processing.batch.hasCapacityFor(sizeBytes)) return;
       processing.event('MESSAGE', 'EXPIRED', key, NO_MESSAGE);
     }
   },

@@ -17,9 +17,9 @@ export const terminateBatch: CommandHandler<'PROCESS_INSTANCE_BATCH'> = {
     for (const child of state.childrenOf(value.batchElementInstanceKey, fromKey)) {
       if (!canTerminate(child)) continue;
       const childBytes = VALUE_TYPES.PROCESS_INSTANCE.value.measureSize(child.value);
-      // An empty batch takes one whatever the reserve is: the next one would not have more room.
+      // An empty batch takes one whatever the reserve is: the next one would not have more capacity.
       const isFull =
-        batch.records.length > 0 && !batch.hasRoomFor(childBytes + batchBytes + BATCH_RESERVE_BYTES);
+        batch.records.length > 0 && !batch.hasCapacityFor(childBytes + batchBytes + BATCH_RESERVE_BYTES);
       if (isFull || terminated === MAX_CHILDREN_PER_BATCH_COMMAND) {
         const rest = { ...value, index: child.key };
         processing.followUpInNextBatch('PROCESS_INSTANCE_BATCH', 'TERMINATE', processing.newKey(), rest);

@@ -10,7 +10,7 @@ import type { CommandHandler } from '../handler.js';
 import { migrateElement } from './element-migration.js';
 import { migratedElement, type MigratedElement } from './element-rules.js';
 import { elementInstancesOf, type Migration } from './migration.js';
-import { duplicateSources, migrationRefusal, type Refusal } from './migration-rules.js';
+import { duplicateSources, migrationRejection, type Rejection } from './migration-rules.js';
 
 type Value = ValueOf<'PROCESS_INSTANCE_MIGRATION'>;
 
@@ -43,7 +43,7 @@ export const migrateProcessInstance: CommandHandler<'PROCESS_INSTANCE_MIGRATION'
   },
 };
 
-function check(processing: Processing, value: Value): CheckedMigration | Refusal {
+function check(processing: Processing, value: Value): CheckedMigration | Rejection {
   const { processInstanceKey, targetProcessDefinitionKey, mappingInstructions } = value;
   const { state } = processing;
   const instance = findProcessInstance(processing, processInstanceKey);
@@ -73,7 +73,7 @@ function check(processing: Processing, value: Value): CheckedMigration | Refusal
     ),
     mappedTargetIds: new Set(mappingInstructions.map(({ targetElementId }) => targetElementId)),
   };
-  return migrationRefusal(migration, mappingInstructions) ?? checkElements(migration);
+  return migrationRejection(migration, mappingInstructions) ?? checkElements(migration);
 }
 
 /** One that is being terminated is as good as gone. */
@@ -83,7 +83,7 @@ function findProcessInstance(processing: Processing, key: Key): ElementInstance 
   return processing.isAuthorizedFor(instance.value.tenantId) ? instance : undefined;
 }
 
-function checkElements(migration: Migration): CheckedMigration | Refusal {
+function checkElements(migration: Migration): CheckedMigration | Rejection {
   const elements: MigratedElement[] = [];
   for (const instance of elementInstancesOf(migration)) {
     const element = migratedElement(migration, instance);

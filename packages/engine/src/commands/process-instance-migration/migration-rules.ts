@@ -3,8 +3,8 @@ import type { ExecutableProcess } from '@grevy/bpmn';
 import { keyToText, type RejectionType, type ValueOf } from '@grevy/protocol';
 import { elementById, type Migration } from './migration.js';
 
-/** Why a migration is refused. */
-export interface Refusal {
+/** Why a migration is rejected. */
+export interface Rejection {
   readonly type: RejectionType;
   readonly reason: string;
 }
@@ -14,7 +14,7 @@ type Instructions = ValueOf<'PROCESS_INSTANCE_MIGRATION'>['mappingInstructions']
 export function duplicateSources({
   processInstanceKey,
   mappingInstructions,
-}: ValueOf<'PROCESS_INSTANCE_MIGRATION'>): Refusal | undefined {
+}: ValueOf<'PROCESS_INSTANCE_MIGRATION'>): Rejection | undefined {
   const seen = new Set<string>();
   const duplicates = new Set<string>();
   for (const { sourceElementId } of mappingInstructions) {
@@ -31,7 +31,7 @@ export function duplicateSources({
 }
 
 /** Elements that do not exist, then event sub-processes, wherever in the two processes they are. */
-export function migrationRefusal(migration: Migration, instructions: Instructions): Refusal | undefined {
+export function migrationRejection(migration: Migration, instructions: Instructions): Rejection | undefined {
   const { source, target } = migration;
   const sourceIds = instructions.map(({ sourceElementId }) => sourceElementId);
   const targetIds = instructions.map(({ targetElementId }) => targetElementId);
@@ -48,7 +48,7 @@ function unknownElement(
   side: 'source' | 'target',
   process: ExecutableProcess,
   elementIds: readonly string[],
-): Refusal | undefined {
+): Rejection | undefined {
   const unknown = elementIds.find((id) => elementById(process, id) === undefined);
   if (unknown === undefined) return undefined;
   return {
@@ -60,7 +60,7 @@ function unknownElement(
   };
 }
 
-function eventSubProcess(process: ExecutableProcess, what: string, all: string): Refusal | undefined {
+function eventSubProcess(process: ExecutableProcess, what: string, all: string): Rejection | undefined {
   for (const { elementType } of process.elementsById.values()) {
     if (elementType !== 'EVENT_SUB_PROCESS') continue;
     return {

@@ -57,7 +57,7 @@ export const modifyProcessInstance: CommandHandler<'PROCESS_INSTANCE_MODIFICATIO
   },
 
   onError(processing, { value }, error) {
-    const reason = refusal(processing, value, error);
+    const reason = rejectionReason(processing, value, error);
     if (reason === undefined) return false;
     processing.rejectAndRespond('INVALID_ARGUMENT', reason);
     return true;
@@ -107,7 +107,7 @@ function activatedElement(process: ExecutableProcess, elementId: string): FlowNo
 }
 
 /** Why a modification cannot be carried out, although its instructions are well-formed. */
-function refusal(processing: Processing, value: Modification, error: unknown): string | undefined {
+function rejectionReason(processing: Processing, value: Modification, error: unknown): string | undefined {
   if (error instanceof ScopeSubscriptionError) return error.message;
   const key = value.processInstanceKey;
   if (error instanceof BatchSizeExceededError) {

@@ -14,7 +14,7 @@ export const correlateMessage: CommandHandler<'PROCESS_MESSAGE_SUBSCRIPTION'> = 
     const subscription = state.processMessageSubscriptions.find(elementInstanceKey, messageName);
     const target = `process message subscription with element key '${keyToText(elementInstanceKey)}' and message name '${messageName}'`;
     if (subscription === undefined) {
-      refuse(
+      rejectCorrelation(
         processing,
         value,
         'NOT_FOUND',
@@ -23,7 +23,7 @@ export const correlateMessage: CommandHandler<'PROCESS_MESSAGE_SUBSCRIPTION'> = 
       return;
     }
     if (subscription.state === 'CLOSING') {
-      refuse(
+      rejectCorrelation(
         processing,
         value,
         'INVALID_STATE',
@@ -35,7 +35,7 @@ export const correlateMessage: CommandHandler<'PROCESS_MESSAGE_SUBSCRIPTION'> = 
     const { elementId, interrupting, bpmnProcessId } = subscription.value;
     const instance = state.elementInstances.get(elementInstanceKey);
     if (instance === undefined || !canTriggerElement(processing, instance, elementId)) {
-      refuse(
+      rejectCorrelation(
         processing,
         value,
         'INVALID_STATE',
@@ -52,7 +52,7 @@ export const correlateMessage: CommandHandler<'PROCESS_MESSAGE_SUBSCRIPTION'> = 
 };
 
 /** The other side is told, so that another instance can have the message. */
-function refuse(
+function rejectCorrelation(
   processing: Processing,
   command: ValueOf<'PROCESS_MESSAGE_SUBSCRIPTION'>,
   rejectionType: RejectionType,

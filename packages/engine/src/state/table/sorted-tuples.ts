@@ -18,7 +18,7 @@ const CHUNK_SIZE = 256;
 /** A chunk below this size is merged with a neighbour when both fit into half a chunk. */
 const SPARSE_SIZE = CHUNK_SIZE / 8;
 
-/** Chunks for which the directory has room at first; it doubles when it is full. */
+/** Chunks for which the directory has capacity at first; it doubles when it is full. */
 const INITIAL_DIRECTORY_SIZE = 4;
 
 /** Up to so many numbers a loop moves faster than the built-in function, which takes a while to begin. */
@@ -217,7 +217,7 @@ export class SortedTuples {
   /**
    * Splits a full chunk and returns the size of its left part. Keys mostly ascend, so an insertion at the end
    * leaves a full chunk behind at the end of the order, and a nearly full one elsewhere: a chunk that the next
-   * removal would empty again, in the midst of thousands, would cost more than the room it saves.
+   * removal would empty again, in the midst of thousands, would cost more than the memory it saves.
    */
   #split(chunkIndex: number, insertAt: number): number {
     const chunk = this.#chunkAt(chunkIndex);

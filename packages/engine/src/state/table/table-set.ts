@@ -106,7 +106,7 @@ export class TableSet {
   load(tableName: string, key: number | string, bytes: Uint8Array): void {
     const table = this.#tables.get(tableName);
     if (table === undefined) throw new InvariantError(`The checkpoint has an unknown table '${tableName}'`);
-    this.#keepsLoaded &&= this.#hasRoom;
+    this.#keepsLoaded &&= this.#hasCapacity;
     table.load(key, bytes, this.#keepsLoaded);
   }
 
@@ -116,18 +116,18 @@ export class TableSet {
    */
   *evict(): Generator<number, void, undefined> {
     const { epoch } = this.#context;
-    if (this.#hasRoom) return;
+    if (this.#hasCapacity) return;
     for (const unusedSince of [epoch - 1, epoch, Infinity]) {
       for (const table of this.#tables.values()) {
         for (const count of table.evict(unusedSince)) {
           yield count;
-          if (this.#hasRoom) return;
+          if (this.#hasCapacity) return;
         }
       }
     }
   }
 
-  get #hasRoom(): boolean {
+  get #hasCapacity(): boolean {
     return this.hotBytes < this.budgetBytes / 2;
   }
 

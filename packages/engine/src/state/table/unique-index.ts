@@ -72,7 +72,7 @@ export class UniqueIndex<V extends Entity> implements TableIndex<V> {
     const scoped = this.#scopedName(value, key);
     if (scoped === undefined) return;
     const id = this.#ids.find(scoped.name);
-    // A refused entity is taken back by the undo journal without ever having been added.
+    // A rejected entity is taken back by the undo journal without ever having been added.
     if (id !== undefined && this.#members.remove(scoped.scopeKey, id, key)) this.#ids.release(scoped.name);
   }
 

@@ -6,7 +6,7 @@ import { type Key, MAX_KEY_COUNTER, MAX_PARTITIONS, keyToText, makeKey } from '@
 import { GrpcError } from '../grpc/status.js';
 import { type Int64, int64Text, keyOfInt64 } from '../grpc/int64.js';
 
-export class StandInKeys {
+export class PlaceholderKeys {
   /** The integers of the client, by the text of the keys that stand for them. */
   readonly #texts = new Map<string, string>();
 
@@ -14,16 +14,16 @@ export class StandInKeys {
   keyOf(value: Int64): Key {
     const key = keyOfInt64(value);
     if (key !== undefined) return key;
-    const standIn = makeKey(MAX_PARTITIONS, MAX_KEY_COUNTER - this.#texts.size);
-    this.#texts.set(keyToText(standIn), int64Text(value));
-    return standIn;
+    const placeholder = makeKey(MAX_PARTITIONS, MAX_KEY_COUNTER - this.#texts.size);
+    this.#texts.set(keyToText(placeholder), int64Text(value));
+    return placeholder;
   }
 
   /** The error with the integers of the client. */
   named(error: unknown): unknown {
     if (!(error instanceof GrpcError) || this.#texts.size === 0) return error;
     let { message } = error;
-    for (const [standIn, text] of this.#texts) message = message.replaceAll(standIn, text);
+    for (const [placeholder, text] of this.#texts) message = message.replaceAll(placeholder, text);
     return new GrpcError(error.code, message, error.details, error.detailsTrailer);
   }
 }

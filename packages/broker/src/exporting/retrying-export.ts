@@ -19,7 +19,7 @@ export class RecordsRefused extends Error {
   }
 }
 
-export interface PersistentExportOptions {
+export interface RetryingExportOptions {
   readonly timing: ExportingTiming;
   readonly runtime: Runtime;
   readonly logger: ExporterLogger;
@@ -34,11 +34,11 @@ export interface PersistentExportOptions {
 
 export type ExportOutcome = 'taken' | 'refused' | 'stopped';
 
-export class PersistentExport {
-  readonly #options: PersistentExportOptions;
+export class RetryingExport {
+  readonly #options: RetryingExportOptions;
   #isBlocked = false;
 
-  constructor(options: PersistentExportOptions) {
+  constructor(options: RetryingExportOptions) {
     this.#options = options;
   }
 

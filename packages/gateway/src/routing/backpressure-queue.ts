@@ -1,7 +1,7 @@
 /**
- * Commands that a busy partition has refused wait here for room, in the order in which they came.
+ * Commands that a busy partition has refused wait here for capacity, in the order in which they came.
  *
- * Room comes when the partition answers a command. It may also come without an answer, for an instance whose result is
+ * Capacity is freed when the partition answers a command. It may also be freed without an answer, for an instance whose result is
  * awaited is answered late: so now and then some try, twice as many each time, until one is refused.
  *
  * A burst may wait long, for it will pass. When commands have waited without a break for as long as that, more come than
@@ -12,27 +12,27 @@ import type { Runtime } from '@grevy/protocol';
 import { tooManyWaitingCommands } from '../errors.js';
 import {
   MAX_BURST_WAIT_MS,
-  MAX_ROOM_WAIT_MS,
+  MAX_BACKPRESSURE_WAIT_MS,
   MAX_WAITING_COMMANDS,
-  ROOM_PROBE_INTERVAL_MS,
+  CAPACITY_PROBE_INTERVAL_MS,
 } from '../limits.js';
 
-/** Hears once whether there may be room; false when it has waited long enough. */
-type Wake = (mayHaveRoom: boolean) => void;
+/** Hears once whether there may be capacity; false when it has waited long enough. */
+type Wake = (mayHaveCapacity: boolean) => void;
 
 /** A command that has been refused at least once. */
 export interface RefusedCommand {
   /** Resolves to true when it may be tried again, to false when it is to be given up. */
-  room(): Promise<boolean>;
+  waitForCapacity(): Promise<boolean>;
 }
 
-export class RoomQueue {
+export class BackpressureQueue {
   /** Those that were refused again, which came before all others. */
   readonly #again = new Map<Wake, Place>();
   readonly #fresh = new Map<Wake, Place>();
-  #isLookDue = false;
+  #isProbeScheduled = false;
   #emptyAtMs: number;
-  /** When the partition last had room for one of these. */
+  /** When the partition last had capacity for one of these. */
   #movedAtMs = -Infinity;
   #probes = 1;
   #areProbesTaken = false;
@@ -49,11 +49,11 @@ export class RoomQueue {
     const sinceMs = this.runtime.monotonicMs();
     if (this.#size === 0) this.#emptyAtMs = sinceMs;
     const isBurst = sinceMs - this.#emptyAtMs < MAX_BURST_WAIT_MS;
-    const patienceMs = Math.min(isBurst ? MAX_BURST_WAIT_MS : MAX_ROOM_WAIT_MS, this.maxWaitMs);
-    const place = { sinceMs, latestMs: sinceMs + patienceMs };
+    const timeoutMs = Math.min(isBurst ? MAX_BURST_WAIT_MS : MAX_BACKPRESSURE_WAIT_MS, this.maxWaitMs);
+    const place = { sinceMs, latestMs: sinceMs + timeoutMs };
     let queue = this.#fresh;
     return {
-      room: () => {
+      waitForCapacity: () => {
         const waiting = this.#wait(queue, place);
         queue = this.#again;
         return waiting;
@@ -81,23 +81,23 @@ export class RoomQueue {
     if (this.#size >= MAX_WAITING_COMMANDS) throw tooManyWaitingCommands();
     if (queue === this.#again) this.#areProbesTaken = false;
     return new Promise((resolve) => {
-      const wake = (mayHaveRoom: boolean): void => {
+      const wake = (mayHaveCapacity: boolean): void => {
         queue.delete(wake);
-        resolve(mayHaveRoom);
+        resolve(mayHaveCapacity);
       };
       queue.set(wake, place);
-      this.#lookLater();
+      this.#scheduleProbe();
     });
   }
 
-  #lookLater(): void {
-    if (this.#isLookDue) return;
-    this.#isLookDue = true;
-    this.runtime.after(ROOM_PROBE_INTERVAL_MS, () => this.#look());
+  #scheduleProbe(): void {
+    if (this.#isProbeScheduled) return;
+    this.#isProbeScheduled = true;
+    this.runtime.after(CAPACITY_PROBE_INTERVAL_MS, () => this.#probe());
   }
 
-  #look(): void {
-    this.#isLookDue = false;
+  #probe(): void {
+    this.#isProbeScheduled = false;
     const nowMs = this.runtime.monotonicMs();
     if (this.#areProbesTaken) this.#movedAtMs = nowMs;
     this.#probes = this.#areProbesTaken ? this.#probes * 2 : 1;
@@ -106,12 +106,12 @@ export class RoomQueue {
     }
     this.#areProbesTaken = this.#size > 0;
     this.#wake(this.#probes);
-    if (this.#areProbesTaken) this.#lookLater();
+    if (this.#areProbesTaken) this.#scheduleProbe();
   }
 
-  /** A partition that answers nothing will have no room soon. */
+  /** A partition that answers nothing will have no capacity soon. */
   #isOver({ sinceMs, latestMs }: Place, nowMs: number): boolean {
-    return nowMs >= latestMs || nowMs - Math.max(sinceMs, this.#movedAtMs) >= MAX_ROOM_WAIT_MS;
+    return nowMs >= latestMs || nowMs - Math.max(sinceMs, this.#movedAtMs) >= MAX_BACKPRESSURE_WAIT_MS;
   }
 
   #wake(count: number): void {
