@@ -107,6 +107,11 @@ describe.skipIf(NATS_SERVER === undefined)('a gateway alone in front of three br
     for (const server of [gateway, other]) {
       expect((await found(server, '/process-instances/search', ended)).page.totalItems).toBe(INSTANCES);
       expect(await operation(server)).toMatchObject(done);
+      // A new operation waits for the position of the new leader, which its read model must reach without further commands.
+      const resolve = async () =>
+        (await send(server, 'POST', '/process-instances/incident-resolution', { body: { filter: {} } }))
+          .status;
+      await expect.poll(resolve, { timeout: 30_000 }).toBe(200);
     }
 
     // when the next one is lost as well, and the last one has work that no majority confirms
