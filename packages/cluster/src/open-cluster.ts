@@ -20,7 +20,8 @@ import type { SnapshotStore } from './snapshots/snapshot-store.js';
 
 export interface Cluster {
   /**
-   * Resolves when the `nats-server` of this broker takes part in JetStream. Logs, metadata and snapshots wait for it by themselves.
+   * Resolves when the `nats-server` of this broker takes part in JetStream. Logs, metadata and snapshots wait for it by
+   * themselves.
    * @throws {ClusterError} SETTINGS when the broker does not belong to the cluster, SERVER_FAILED, CLOSED
    */
   readonly admitted: Promise<void>;

@@ -42,7 +42,7 @@ describe('what the other replicas need', () => {
   });
 });
 
-describe('what a leader may let go', () => {
+describe('what a leader may compact', () => {
   /** Of broker 0, whose exporters have had all up to 59, and those of this machine up to 69. */
   function bound(statePosition = 90): {
     readonly bound: CompactionBound;

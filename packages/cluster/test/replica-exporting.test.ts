@@ -77,7 +77,7 @@ test('given positions that cannot be read when a replica begins to lead, then it
   expect(await notes()).toContain('open');
 });
 
-test('given a log that has let go of more than an exporter may lag, then one that is new on this machine is not given up', async () => {
+test('given a log that has been compacted by more than an exporter may lag, then one that is new on this machine is not given up', async () => {
   await writeRecords(100);
   await log.compactBefore(96);
   const lag = { maxRecords: 10, then: 'give-up-exporter' } as const;

@@ -23,8 +23,8 @@
  *     earlier use of the same disk space left behind, or another leader wrote, does not fit.
  *  3. `batchNumber - unsyncedBatches` is the oldest batch of the same write; all before it were durable.
  *     Recovery tells a torn tail from damage by it (log-recovery.ts).
- *  4. A batch without records is an initial or a closing entry: the first batch of a leader's epoch and the last one of a clean stop. It
- *     proves that all before it was durable.
+ *  4. A batch without records is an initial or a closing entry: the first batch of a leader's epoch and the last one of
+ *     a clean stop. It proves that all before it was durable.
  */
 import crypto, { createHash } from 'node:crypto';
 import { crc32 } from './checksum.js';
@@ -103,7 +103,7 @@ export type BatchDecoding =
 
 /**
  * Reads the batch at `offset`. What it returns as a batch is whole and unchanged; whether it follows the batch before
- * it is the caller's question.
+ * the caller decides.
  * @throws {LogError} NEWER_FORMAT for a whole batch of a later format
  */
 export function decodeBatch(bytes: Buffer, offset: number, salt: number): BatchDecoding {

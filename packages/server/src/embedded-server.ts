@@ -30,7 +30,7 @@ export interface EmbeddedOptions {
 export interface EmbeddedServer {
   /** For clients in the same process: `new GrevyClient({ transport: inProcess(server) })`. */
   readonly calls: GatewayCalls;
-  /** Answers questions about what has happened and what is so; undefined when the server has none. */
+  /** Answers queries about history and current state; undefined when the server has none. */
   readonly readModel: ReadModel | undefined;
   /** Answers what is being answered, takes a last checkpoint and frees everything. */
   stop(): Promise<void>;

@@ -88,7 +88,7 @@ export interface Server extends EmbeddedServer {
   readonly managementAddress: { readonly host: string; readonly port: number };
   /** Undefined when the API `/v2` is not served. */
   readonly restAddress: { readonly host: string; readonly port: number } | undefined;
-  /** Answers questions about what has happened and what is so; undefined when the server has none. */
+  /** Answers queries about history and current state; undefined when the server has none. */
   readonly readModel: ReadModel | undefined;
 }
 

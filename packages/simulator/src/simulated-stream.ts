@@ -242,11 +242,11 @@ export class SimulatedConnection implements EntryStream {
     return mostMissing === undefined ? 0 : Math.floor(this.outside.random() * (mostMissing + 1));
   }
 
-  #ask<Answer>(question: () => Answer): Promise<Answer> {
+  #ask<Answer>(request: () => Answer): Promise<Answer> {
     return new Promise((resolve, reject) => {
       this.#request(() => {
         try {
-          const answer = question();
+          const answer = request();
           this.#answer(() => resolve(answer));
         } catch (error) {
           this.#answer(() => reject(error));

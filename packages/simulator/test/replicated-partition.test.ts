@@ -125,7 +125,7 @@ test('given a leader that is not the preferred one, when the cluster is balanced
   expect(next.partition.role).toBe('leader');
 });
 
-test('given brokers that stand aside, then they give way and do not lead, until one takes part again', async () => {
+test('given brokers that are ineligible, then they give way and do not lead, until one takes part again', async () => {
   const preferred = await replicas.leader();
   await replicas.drive(preferred.state.add('one'));
 

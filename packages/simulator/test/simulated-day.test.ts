@@ -81,7 +81,7 @@ async function simulatedDay(run: string, seed: number): Promise<Day> {
   const gateway = openGateway({
     bus: broker.bus,
     runtime,
-    // A worker that asks again and again would fill the day with questions.
+    // A worker that asks again and again would fill the day with requests.
     settings: {
       longPolling: { ...DEFAULT_SETTINGS.longPolling, timeoutMs: HOUR_MS, probeTimeoutMs: HOUR_MS },
     },

@@ -1,5 +1,6 @@
 /**
- * Requests that any process of a cluster sends to a broker, and notifications that brokers publish to everybody. Both are plain JSON.
+ * Requests that any process of a cluster sends to a broker, and notifications that brokers publish to everybody. Both
+ * are plain JSON.
  *
  *     question.<broker>.<asker>.<number>     answered with the end of the answer, behind the number of its other pieces
  *     piece.<asker>.<number>                 the pieces before it, in order: an answer may be larger than a message

@@ -1,4 +1,7 @@
-/** The position from which the log of a partition is still needed. Each replica reports its own, and the leader compacts below the lowest. */
+/**
+ * The position from which the log of a partition is still needed. Each replica reports its own, and the leader
+ * compacts below the lowest.
+ */
 import type { Runtime } from '@grevy/protocol';
 import type { Membership } from '../roles/membership.js';
 import type { NodeHeartbeat } from '../roles/node-heartbeat.js';

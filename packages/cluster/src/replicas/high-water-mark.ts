@@ -1,6 +1,7 @@
 /**
- * The high-water mark is the newest batch that a replica has read or written. A log that has lost its end and was written on has the
- * same positions with other records: only the hash tells a start that its state does not belong to that log.
+ * The high-water mark is the newest batch that a replica has read or written. A log that has lost its end and was
+ * written on has the same positions with other records: only the hash tells a start that its state does not belong to
+ * that log.
  */
 import { readFile } from 'node:fs/promises';
 import { join } from 'node:path';

@@ -1,4 +1,7 @@
-/** The leader monitors the log of its partition: whether it responds, whether its replicas keep up, and where its stream is led. */
+/**
+ * The leader monitors the log of its partition: whether it responds, whether its replicas keep up, and where its
+ * stream is led.
+ */
 import type { BrokerLogger } from '@grevy/broker';
 import type { Timer } from '@grevy/protocol';
 import { STREAM_FOLLOWS_AFTER_MS, STREAM_FOLLOWS_PERIOD_MS } from '../limits.js';

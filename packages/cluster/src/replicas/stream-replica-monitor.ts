@@ -1,6 +1,6 @@
 /**
- * Tells when a replica of a log is away or stays behind: the partition works, but the loss of one more broker may stop it. A replica
- * that is behind and gets closer is no news.
+ * Tells when a replica of a log is away or stays behind: the partition works, but the loss of one more broker may stop
+ * it. A replica that is behind and gets closer is not reported.
  */
 import type { BrokerLogger } from '@grevy/broker';
 import type { Runtime, Timer } from '@grevy/protocol';

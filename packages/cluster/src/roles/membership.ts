@@ -49,7 +49,7 @@ export class Membership {
     const { thread } = options;
     this.#processes = new ProcessFailureDetector({
       ...options,
-      ...(thread && { member: thread.name, onlyWatches: true }),
+      ...(thread && { member: thread.name, isObserver: true }),
     });
     this.#unsubscribe = options.channel.subscribe('beat', ({ bytes }) => this.#heard(bytes));
     this.#heartbeat();

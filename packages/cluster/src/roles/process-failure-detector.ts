@@ -13,7 +13,7 @@ export interface ProcessFailureDetectorOptions {
   readonly nodeId: number;
   readonly member: string;
   /** Whether another thread of this process shows that it is there. */
-  readonly onlyWatches?: boolean;
+  readonly isObserver?: boolean;
   readonly channel: ClusterChannel;
   readonly runtime: Runtime;
 }
@@ -41,10 +41,10 @@ export class ProcessFailureDetector {
 
   constructor(options: ProcessFailureDetectorOptions) {
     this.#options = options;
-    const { nodeId, member, channel, onlyWatches = false } = options;
+    const { nodeId, member, channel, isObserver = false } = options;
     this.#subscriptions = [
       // As long as somebody subscribes, the process is there. Older versions wait for an answer.
-      ...(onlyWatches ? [] : [channel.subscribe(`node.${nodeId}`, ({ answer }) => answer(NO_BYTES))]),
+      ...(isObserver ? [] : [channel.subscribe(`node.${nodeId}`, ({ answer }) => answer(NO_BYTES))]),
       channel.subscribe(`ended.${member}.>`, ({ subject, isUndelivered = false }) => {
         if (isUndelivered) this.#missed(Number(subject.split('.').at(-1)));
       }),

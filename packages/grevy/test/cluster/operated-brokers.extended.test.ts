@@ -22,10 +22,10 @@ describe.skipIf(NATS_SERVER === undefined)('three brokers with one partition', (
   }, 120_000);
   afterAll(() => cluster?.destroy(), 60_000);
 
-  async function ask<T>(nodeId: number, question: (calls: GatewayCalls) => Promise<T>): Promise<T> {
+  async function ask<T>(nodeId: number, request: (calls: GatewayCalls) => Promise<T>): Promise<T> {
     const calls = new GatewayCalls(cluster.broker(nodeId).address);
     try {
-      return await question(calls);
+      return await request(calls);
     } finally {
       calls.close();
     }

@@ -31,7 +31,10 @@ interface Attempt {
 }
 
 export class StreamLeadership {
-  /** Its initial entry may still reach the log: the next attempt from the same place sends the same bytes, and knows them again. */
+  /**
+   * Its initial entry may still reach the log: the next attempt from the same place sends the same bytes, and knows
+   * them again.
+   */
   #attempt: Attempt | undefined;
 
   constructor(private readonly access: StreamAccess) {}

@@ -46,7 +46,8 @@ async function cursorBehindLast(
 }
 
 /**
- * The last entry up to `last` that counts. A late write of a deposed leader has an initial entry of a higher epoch closely before it.
+ * The last entry up to `last` that counts. A late write of a deposed leader has an initial entry of a higher epoch
+ * closely before it.
  * @param first an entry that counts
  * @returns undefined when those next to `last` have been compacted
  */

@@ -5,12 +5,12 @@ import { watermarksOfUsage, type DiskWatermarks } from '@grevy/broker/disk-water
 import { SETTINGS, type Configuration, type Setting } from '@grevy/configuration';
 
 export function diskWatermarks(configuration: Configuration): DiskWatermarks | undefined {
-  const isWatched = newer(
+  const isMonitored = newer(
     configuration,
     SETTINGS['zeebe.broker.data.disk.enableMonitoring'],
     SETTINGS['zeebe.broker.data.diskUsageMonitoringEnabled'],
   );
-  if (!configuration.value(isWatched)) return undefined;
+  if (!configuration.value(isMonitored)) return undefined;
   const interval = newer(
     configuration,
     SETTINGS['zeebe.broker.data.disk.monitoringInterval'],

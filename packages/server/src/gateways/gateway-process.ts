@@ -1,7 +1,7 @@
 /**
  * A gateway in a process of its own, as the server sees it.
  *
- * Invariant: whatever becomes of the process, every question is answered.
+ * Invariant: whatever becomes of the process, every request is answered.
  */
 import { fork, type ChildProcess } from 'node:child_process';
 import type { Socket } from 'node:net';

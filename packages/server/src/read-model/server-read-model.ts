@@ -78,8 +78,8 @@ async function startReplicaReadModels(
     started.readModel.onChange((change) => {
       if (isLedHere(partitionId)) requests.publish(change);
     });
-    started.onIncidents((news) => {
-      if (isLedHere(partitionId)) incidents.report(news);
+    started.onIncidents((notification) => {
+      if (isLedHere(partitionId)) incidents.report(notification);
     });
   }
   const copies = new ReadModelCopies(

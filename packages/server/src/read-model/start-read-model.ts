@@ -17,8 +17,8 @@ export async function startReadModelIn(
   const directory = dataDirectory === undefined ? undefined : historyDirectory(dataDirectory);
   const started = await openReadModelIn(settings, directory, logger);
   const incidents = new IncidentLog(logger, () => SYSTEM_RUNTIME.now());
-  started.onIncidents((news) => {
-    incidents.report(news);
+  started.onIncidents((notification) => {
+    incidents.report(notification);
   });
   for (const [index, directories] of partitions.entries()) {
     await fillGapOfLocalLog(started, index + 1, directories);
