@@ -97,7 +97,8 @@ export class Terminal {
     const closed = once(child, 'close') as Promise<[number | null]>;
     this.#stops.push(() => {
       const isRunning = child.exitCode === null && child.signalCode === null;
-      if (isRunning && child.pid !== undefined) process.kill(-child.pid, 'SIGKILL');
+      // Not SIGKILL: a broker has to stop its nats-server, which is in another process group.
+      if (isRunning && child.pid !== undefined) process.kill(-child.pid, 'SIGTERM');
       return closed;
     });
     return { output, closed };
