@@ -23,7 +23,7 @@ const ENTRIES = [
   'store/dist/checkpoint-worker.js',
   'store/dist/verify-checkpoint.js',
   'read-model/dist/exporter/read-model-exporter.js',
-  'read-model/dist/thread/answering-thread-main.js',
+  'read-model/dist/thread/query-thread-main.js',
   ...readdirSync(join(packages, 'server/dist/exporters'))
     .filter((file) => file.endsWith('.js'))
     .map((file) => `server/dist/exporters/${file}`),

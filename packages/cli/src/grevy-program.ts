@@ -19,7 +19,7 @@ import type { CreateOptions } from './commands/create.js';
 import type { DmnOptions } from './commands/dmn.js';
 import type { FeelOptions } from './commands/feel.js';
 import { addCompleteCommand, addCompletionCommand } from './completion/completion-commands.js';
-import type { ManyOptions } from './commands/many.js';
+import type { BatchOptions } from './commands/batch-operation.js';
 import { addMonitoringCommands, onRest } from './commands/monitoring-commands.js';
 import { addServerCommands } from './commands/server-commands.js';
 import type { CoverageOptions } from './commands/coverage.js';
@@ -94,7 +94,7 @@ function refuseCommand(name: string, program: Command): never {
   throw new UsageFailure(`unknown command '${name}'\n${hint}`);
 }
 
-/** Where zbctl shows a group's help and succeeds, a script must not take that for an answer. */
+/** Where zbctl shows a group's help and succeeds, a script must not take that for a response. */
 function refuseUnknown(group: Command): void {
   group.action(([name]: readonly string[]) => {
     const known = group.commands.map((command) => `${group.name()} ${command.name()}`).join(', ');
@@ -248,7 +248,7 @@ function addGatewayCommands(program: Command): void {
     .option('--dry-run', 'only show what would be cancelled')
     .option('--yes', 'do not ask for confirmation')
     .option('--json', 'print JSON')
-    .action(async (words: readonly string[], options: ManyOptions, self: Command) => {
+    .action(async (words: readonly string[], options: BatchOptions, self: Command) => {
       const command = await import('./commands/cancel.js');
       const [key = '', second] = words;
       if (isInteger(key) && second === undefined && options.dryRun !== true) {

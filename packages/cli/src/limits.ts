@@ -28,7 +28,7 @@ export const DEFAULT_LISTED_ROWS = 100;
 export const MAX_LISTED_ROWS = 10_000;
 
 /** Largest answer of the API `/v2` that is read, in bytes. */
-export const MAX_REST_ANSWER_BYTES = 256 * 1024 * 1024;
+export const MAX_REST_RESPONSE_BYTES = 256 * 1024 * 1024;
 
 /** Variables that `grevy instance` shows. */
 export const MAX_SHOWN_VARIABLES = 1_000;
@@ -46,7 +46,7 @@ export const CHANGES_IN_FLIGHT = 16;
 export const BUSY_PAUSE_MS = 200;
 
 /** Answers "busy" to one change before it counts as failed. */
-export const MAX_BUSY_ANSWERS = 50;
+export const MAX_BUSY_RESPONSES = 50;
 
 /** How often `grevy deploy --watch` polls the models, and how often it retries while the gateway is unreachable, in ms. */
 export const MODEL_POLL_MS = 250;

@@ -15,7 +15,7 @@ async function stateOf(key: string): Promise<unknown> {
 }
 
 describe('grevy retry', () => {
-  it('mends a variable, and gives the failed job of an instance another try', async () => {
+  it('fixes a variable, and gives the failed job of an instance another try', async () => {
     const key = await scene.fail('no iban');
     await scene.seen(key);
     const retried = await scene.grevy(
@@ -36,17 +36,17 @@ describe('grevy retry', () => {
 
 describe('grevy resolve', () => {
   it('resolves the incidents that a search finds, and no others', async () => {
-    const [mended, other] = [await scene.fail('card service 503'), await scene.fail('no such customer')];
+    const [fixed, other] = [await scene.fail('card service 503'), await scene.fail('no such customer')];
     await scene.seen(other);
     const asked = await scene.grevy('resolve', 'error:card service');
     expect(asked.exitCode).toBe(2);
     expect(asked.stderr).toBe('grevy: Resolve 1 incident? Say so with --yes, or look first with --dry-run\n');
     const dry = await scene.grevy('resolve', 'error:card service', '--dry-run');
     expect(dry.stdout).toMatch(/card service 503\nThis would resolve 1 incident\.\n$/);
-    expect(await stateOf(mended)).toMatchObject({ hasIncident: true });
+    expect(await stateOf(fixed)).toMatchObject({ hasIncident: true });
     const { stdout } = await scene.grevy('resolve', 'error:card service', '--yes', '--json');
     expect(JSON.parse(stdout)).toEqual({ selected: 1, changed: 1, failed: [] });
-    expect(await stateOf(mended)).toMatchObject({ hasIncident: false });
+    expect(await stateOf(fixed)).toMatchObject({ hasIncident: false });
     expect(await stateOf(other)).toMatchObject({ hasIncident: true });
   });
 

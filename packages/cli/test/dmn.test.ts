@@ -83,8 +83,8 @@ describe('grevy dmn --jsonl', () => {
       .map((line) => JSON.parse(line) as { id: string; result?: unknown; failure?: string });
     expect(answers.map(({ id }) => id)).toEqual(requests.map(({ id }) => id));
     const same = requests.filter(({ result, failure }, index) => {
-      const answer = answers[index];
-      return failure === undefined ? sameJson(answer?.result, result) : answer?.failure !== undefined;
+      const response = answers[index];
+      return failure === undefined ? sameJson(response?.result, result) : response?.failure !== undefined;
     });
     console.log(`${same.length} of ${requests.length} answers are as recorded`);
     expect(same.length / requests.length).toBeGreaterThan(0.99);

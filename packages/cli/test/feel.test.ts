@@ -137,7 +137,7 @@ describe('grevy feel --jsonl', () => {
   });
 });
 
-/** What is compared of an answer; of a failure only that it is one, since its wording is tested where it is made. */
+/** What is compared of a response; of a failure only that it is one, since its wording is tested where it is made. */
 function comparable({ result, resultString, warnings, failure }: Fact, unordered: boolean): string {
   if (failure !== undefined) return 'failure';
   const texts = JSON.stringify(canonical([result, resultString, warnings ?? []]));

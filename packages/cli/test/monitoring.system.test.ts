@@ -66,9 +66,9 @@ describe('the command line shows', () => {
     expect(stdout).toContain('work      a worker for jobs of type "work"; asked for by "till"');
     expect(stdout).toContain('note      "a\\u009bb"');
     const incident = /^(\d+)/m.exec((await scene.grevy('incidents')).stdout)?.[1] ?? '';
-    const inTrouble = await scene.grevy('instance', incident);
-    expect(inTrouble.stdout).toContain(`work      incident ${incident}: JOB_NO_RETRIES: card 17 refused`);
-    expect(inTrouble.stdout).toContain(`When the cause is fixed: grevy retry ${failed}\n`);
+    const withIncident = await scene.grevy('instance', incident);
+    expect(withIncident.stdout).toContain(`work      incident ${incident}: JOB_NO_RETRIES: card 17 refused`);
+    expect(withIncident.stdout).toContain(`When the cause is fixed: grevy retry ${failed}\n`);
   });
 
   it('an instance until it ends', async () => {

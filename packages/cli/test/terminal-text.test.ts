@@ -1,7 +1,7 @@
 // What people see on a terminal: tables that fit, and text of users that stays text.
 import stringWidth from 'string-width';
 import { describe, expect, it } from 'vitest';
-import { shownLines, shownText } from '../src/terminal/shown-text.js';
+import { formatLines, formatText } from '../src/terminal/format-text.js';
 import { tableText, type Column } from '../src/terminal/table.js';
 
 interface Row {
@@ -45,13 +45,13 @@ describe('a table', () => {
 
 describe('text of users', () => {
   it('cannot move the cursor, colour what follows or turn the direction of writing', () => {
-    expect(shownText('a\u001b[2J\u009b1A\u202eb\nc')).toBe('a\\u001b[2J\\u009b1A\\u202eb\\nc');
-    expect(shownLines('a\r\nb\rc\u0007')).toBe('a\nb\\rc\\u0007');
+    expect(formatText('a\u001b[2J\u009b1A\u202eb\nc')).toBe('a\\u001b[2J\\u009b1A\\u202eb\\nc');
+    expect(formatLines('a\r\nb\rc\u0007')).toBe('a\nb\\rc\\u0007');
   });
 
   it('means the same in JSON', () => {
     const value = { text: 'a\u009b\u2028b\u202e', emoji: '👩‍👧' };
-    const shown = shownLines(JSON.stringify(value, undefined, 2));
+    const shown = formatLines(JSON.stringify(value, undefined, 2));
     expect(shown).toContain('"emoji": "👩‍👧"');
     expect(shown).not.toContain('\u009b');
     expect(JSON.parse(shown)).toEqual(value);

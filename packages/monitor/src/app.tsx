@@ -30,7 +30,7 @@ export function App() {
     document.title = titleOf(screen, key ?? query.get('process') ?? undefined);
   });
   if (isSignedOut) return <SignIn screen={screen} problem={query.get('sign-in')} />;
-  if (health.refusal !== undefined) return <NoAccess reason={health.refusal} />;
+  if (health.rejection !== undefined) return <NoAccess reason={health.rejection} />;
   return (
     <CanWrite.Provider value={health.canWrite}>
       <TopBar screen={screen === 'processes' && query.has('process') ? '' : screen} health={health} />

@@ -3,8 +3,8 @@ import { go, toDecisions, toProcess } from './address.js';
 import { ModelWarnings } from './dialogs/model-warnings.js';
 import { openDialog, tell } from './parts/stage.js';
 import { send } from './server/request.js';
-import { counted } from './words/numbers.js';
-import { refusalText } from './words/refusals.js';
+import { counted } from './format/numbers.js';
+import { formatRejection } from './format/rejections.js';
 
 interface Deployment {
   readonly deployments: readonly {
@@ -41,7 +41,7 @@ export async function deploy(files: readonly File[], next?: string): Promise<voi
     const messages = deployments.flatMap(({ warnings = [] }) => warnings.map(({ message }) => message));
     if (messages.length > 0) openDialog(<ModelWarnings messages={messages} />);
   } catch (error) {
-    tell({ text: refusalText(error) });
+    tell({ text: formatRejection(error) });
   }
 }
 

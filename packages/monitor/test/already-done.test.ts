@@ -1,6 +1,6 @@
 /** Refusals that mean that somebody else was quicker. */
 import { expect, it } from 'vitest';
-import { alreadyDoneText } from '../src/words/already-done.js';
+import { alreadyDoneText } from '../src/format/already-done.js';
 
 it.each([
   ["Expected to cancel a process instance with key '1', but no such process was found", 'This instance has'],

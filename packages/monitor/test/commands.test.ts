@@ -1,7 +1,7 @@
 /** What a dialog does, as a command that can be pasted into a shell. */
 import { expect, it } from 'vitest';
 import { termsOf } from '../src/instances/filter.js';
-import { resolveCommand, searchCommand } from '../src/words/commands.js';
+import { resolveCommand, searchCommand } from '../src/format/commands.js';
 
 it.each([
   ['key:2251799813685251,2251799813685302', 'grevy resolve instance:2251799813685251,2251799813685302'],

@@ -29,7 +29,7 @@ describe('a search line', () => {
     ['started:>2026-12-01T10:00Z', { startDate: { $gte: '2026-12-01T10:00:00.000Z' } }],
     ['ended:<2026-12-01T10:00Z', { endDate: { $lt: '2026-12-01T10:00:00.000Z' } }],
   ])('%s', (text, filter) => {
-    expect(parsedFilter(text)).toMatchObject({ filter, complaint: undefined });
+    expect(parsedFilter(text)).toMatchObject({ filter, validationError: undefined });
     expect(Object.keys(parsedFilter(text).filter)).toEqual(Object.keys(filter));
   });
 
@@ -38,7 +38,7 @@ describe('a search line', () => {
     ['started:yesterday', 'started:>2026-12-01'],
     ['colour:red', 'There is no term ‘colour:’'],
   ])('says what is wrong with %s', (text, part) => {
-    expect(parsedFilter(text).complaint).toContain(part);
+    expect(parsedFilter(text).validationError).toContain(part);
   });
 
   it('keeps its other terms when one is replaced', () => {

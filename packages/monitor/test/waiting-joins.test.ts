@@ -3,7 +3,7 @@ import { expect, it } from 'vitest';
 import type { Model } from '../src/diagram/model.js';
 import type { HistoryRow } from '../src/instance/history-rows.js';
 import { withArrivals, withJoins } from '../src/instance/waiting-joins.js';
-import type { HistoryEntry, WaitingPlace } from '../src/server/answers.js';
+import type { HistoryEntry, WaitState } from '../src/server/responses.js';
 
 function row(elementId: string, depth: number, endDate: string | null, key = elementId): HistoryRow {
   const entry: HistoryEntry = {
@@ -33,7 +33,7 @@ const model: Model = {
     ['f3', { source: 'pay', target: 'join' }],
   ]),
 };
-const place: WaitingPlace = {
+const place: WaitState = {
   elementInstanceKey: null,
   elementId: 'join',
   elementName: 'All ready',

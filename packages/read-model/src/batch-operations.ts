@@ -1,4 +1,4 @@
-/** What the one who carries out a bulk operation writes down, so that it can be followed, and goes on after a restart. */
+/** What the one who carries out a batch operation writes down, so that it can be followed, and goes on after a restart. */
 
 export type BatchOperationState =
   'ACTIVE' | 'CANCELED' | 'COMPLETED' | 'CREATED' | 'FAILED' | 'PARTIALLY_COMPLETED' | 'SUSPENDED';

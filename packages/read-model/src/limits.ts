@@ -70,7 +70,7 @@ export const MAX_PAGE_SIZE = 10_000;
 /** Rows from which on a list that is sorted by what they refer to is put together group by group. */
 export const MIN_GROUPED_ROWS = 1_000;
 
-/** Rows that an answer may read while others wait for theirs: about a tenth of a second. */
+/** Rows that a result may read while others wait for theirs: about a tenth of a second. */
 export const MAX_QUICKLY_READ_ROWS = 100_000;
 
 /**
@@ -85,7 +85,7 @@ export const FEW_TRIED_ROWS = 500;
 /** Instances with such a variable that are looked at for a page. */
 export const MAX_LISTED_OWNERS = 20_000;
 
-/** Variables that are looked at for each of these, to know which ones come into question. */
+/** Variables that are looked at for each of these, to know which ones are candidates. */
 export const SAMPLES_PER_OWNER = 20;
 
 /** Keys that a change names; with more it is incomplete. */
@@ -113,8 +113,8 @@ export const BATCH_ITEMS_PER_CLEANUP = 5_000;
 export const CLEANUP_PAUSE_MS = 200;
 export const CLEANUP_PERIOD_MS = 60_000;
 
-/** Elements, variables and positions of one instance that an answer about a moment holds. */
-export const MAX_ENTRIES_OF_A_MOMENT = 5_000;
+/** Elements, variables and positions of one instance that a point-in-time state holds. */
+export const MAX_POINT_IN_TIME_ENTRIES = 5_000;
 
 /** Calls that are followed upwards. */
 export const MAX_CALL_DEPTH = 10_000;

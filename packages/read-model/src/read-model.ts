@@ -14,7 +14,7 @@
 import type { BatchOperations } from './batch-operations.js';
 import type { Change, Progress } from './progress.js';
 import type { EntityKind, Page, Query, Row } from './query.js';
-import type { Questions } from './questions/questions.js';
+import type { Queries } from './queries/queries.js';
 
 export interface ReadModel {
   /** @throws {QueryError} for a field that the kind does not have, or a cursor that is none */
@@ -22,13 +22,13 @@ export interface ReadModel {
   /** The row with this key, whole: nothing in it is shortened. */
   find(kind: EntityKind, key: string, tenantIds: readonly string[] | undefined): Promise<Row | undefined>;
   /**
-   * Answers that are no lists of rows, by name: statistics, waiting reasons, history of an instance, XML of a definition.
-   * Which there are, with their arguments and answers, stands in `Questions`.
+   * Results that are not lists of rows, by name: statistics, waiting reasons, history of an instance, XML of a definition.
+   * Which there are, with their arguments and results, is listed in `Queries`.
    */
-  ask<Name extends keyof Questions>(
+  ask<Name extends keyof Queries>(
     name: Name,
-    question: Questions[Name]['question'],
-  ): Promise<Questions[Name]['answer']>;
+    query: Queries[Name]['query'],
+  ): Promise<Queries[Name]['result']>;
   readonly batchOperations: BatchOperations;
   progress(): Promise<readonly Progress[]>;
   /** Resolves to true when the record is shown, to false when that takes longer than `timeoutMs`. */

@@ -16,7 +16,7 @@ import { identityOf } from './storage/identity.js';
 import { openDatabase } from './storage/open-database.js';
 import type { ReadModel } from './read-model.js';
 import type { Retention } from './retention/remove-expired.js';
-import { AnsweringThread } from './thread/answering-thread.js';
+import { QueryThread } from './thread/query-thread.js';
 import { RemoteReadModel } from './thread/remote-read-model.js';
 
 export interface ReadModelOptions {
@@ -60,7 +60,7 @@ export interface StartedReadModel extends Gaps {
   copyInto(target: string): Promise<void>;
   /** Calls when incidents have come up, a moment later; there is one listener. */
   onIncidents(listener: (incidents: NewIncidents) => void): void;
-  /** Ends the answers. Close the partitions first: their exporters write until then. */
+  /** Stops answering queries. Close the partitions first: their exporters write until then. */
   close(): Promise<void>;
 }
 
@@ -99,7 +99,7 @@ export async function startReadModel(options: ReadModelOptions): Promise<Started
     },
     async copyInto(target) {
       // Searches do not wait for it.
-      const thread = new AnsweringThread(file);
+      const thread = new QueryThread(file);
       try {
         await thread.ask({ kind: 'copy', target });
       } finally {

@@ -5,7 +5,7 @@ import { join } from 'node:path';
 import { afterEach, beforeEach, expect, it } from 'vitest';
 import { SYSTEM_RUNTIME } from '../../runtime/src/index.js';
 import { ENTITIES } from '../src/entities/entities.js';
-import { commandLog } from '../src/questions/command-log.js';
+import { commandLog } from '../src/queries/command-log.js';
 import { search } from './support/search.js';
 import { Projection } from '../src/projection/projection.js';
 import { SCHEMA_STEPS } from '../src/storage/schema.js';

@@ -5,7 +5,7 @@ import { modelToXml } from '../../engine/test/support/model-language.js';
 import { TestEngine } from '../../testing/src/index.js';
 import { replay } from '../../testing/src/replay/index.js';
 import { Projection } from '../src/projection/projection.js';
-import { instanceRecords } from '../src/questions/instance-records.js';
+import { instanceRecords } from '../src/queries/instance-records.js';
 import { openDatabase } from '../src/storage/open-database.js';
 
 let engine: TestEngine;
@@ -38,7 +38,7 @@ function sameTest(key: string): string {
 }
 
 describe('the history of an instance makes the test that its records make', () => {
-  it('of jobs that fail and are mended, messages, timers and changed variables', async () => {
+  it('of jobs that fail and are fixed, messages, timers and changed variables', async () => {
     await deploy(`
 process order
   start: startEvent

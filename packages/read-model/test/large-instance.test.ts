@@ -1,12 +1,12 @@
-// An instance with more elements than an answer holds is shown as far as that goes, and says so.
+// An instance with more elements than a result holds is shown as far as that goes, and says so.
 import { keyToText, makeKey } from '@grevy/protocol';
 import { afterAll, beforeAll, expect, it } from 'vitest';
-import { MAX_ENTRIES_OF_A_MOMENT } from '../src/limits.js';
-import { instanceAt } from '../src/questions/instance-at.js';
+import { MAX_POINT_IN_TIME_ENTRIES } from '../src/limits.js';
+import { instanceAt } from '../src/queries/instance-at.js';
 import { openDatabase } from '../src/storage/open-database.js';
 import type { Database } from '../src/storage/sqlite.js';
 
-const ELEMENTS = MAX_ENTRIES_OF_A_MOMENT + 1_000;
+const ELEMENTS = MAX_POINT_IN_TIME_ENTRIES + 1_000;
 const INSTANCE = makeKey(1, 1);
 /** Position of the record with which the instance begins. */
 const BEGIN = 100;
@@ -53,11 +53,11 @@ it('has its first elements and steps at the end', () => {
   const found = at(2 ** 50);
   expect(found?.isIncomplete).toBe(true);
   expect(found?.elements.map(({ elementInstanceKey }) => elementInstanceKey)).toEqual(
-    Array.from({ length: MAX_ENTRIES_OF_A_MOMENT }, (_, n) => keyOf(n)),
+    Array.from({ length: MAX_POINT_IN_TIME_ENTRIES }, (_, n) => keyOf(n)),
   );
   // Each position once, from the beginning of the instance on; the incident came between two elements.
   const positions = [BEGIN, BEGIN + 1, ...Array.from({ length: ELEMENTS }, (_, n) => sinceOf(n + 1))];
-  expect(found?.positions).toEqual(positions.slice(0, MAX_ENTRIES_OF_A_MOMENT));
+  expect(found?.positions).toEqual(positions.slice(0, MAX_POINT_IN_TIME_ENTRIES));
 });
 
 it('has only what there was at an earlier record', () => {

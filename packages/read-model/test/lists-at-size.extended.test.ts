@@ -149,15 +149,15 @@ describe('where many rows have to be read', () => {
     expect(() => quickly(searched)).toThrow(LongSearch);
 
     const { readModel, close } = await startReadModel({ directory, runtime: SYSTEM_RUNTIME });
-    const answers: string[] = [];
+    const results: string[] = [];
     const long = readModel.search('jobs', query).then((page) => {
-      answers.push('long');
+      results.push('long');
       return page;
     });
-    const quick = readModel.find('process-instances', '12', undefined).then(() => answers.push('quick'));
+    const quick = readModel.find('process-instances', '12', undefined).then(() => results.push('quick'));
     const [{ items }] = await Promise.all([long, quick]);
     expect(items).toEqual(searched().items);
-    expect(answers).toEqual(['quick', 'long']);
+    expect(results).toEqual(['quick', 'long']);
     await close();
   });
 });

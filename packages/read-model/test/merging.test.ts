@@ -10,15 +10,15 @@ import { RandomClient, type Roll } from '../../engine/test/support/random-client
 import { TestCluster } from '../../engine/test/support/test-cluster.js';
 import { ENTITIES } from '../src/entities/entities.js';
 import { MergedReadModel } from '../src/merging/merged-read-model.js';
-import type { Part } from '../src/merging/parts.js';
+import type { Shard } from '../src/merging/shards.js';
 import { Projection } from '../src/projection/projection.js';
 import type { EntityKind, Page, PageRequest, Row, SortField } from '../src/query.js';
 import type { ReadModel } from '../src/read-model.js';
 import { RequestingReadModel } from '../src/requests/requesting-read-model.js';
 import type { Request } from '../src/requests/request.js';
 import { openDatabase } from '../src/storage/open-database.js';
-import { Answers } from '../src/thread/answers.js';
-import { shownAnswer } from '../src/thread/shown-answer.js';
+import { RequestHandler } from '../src/thread/request-handler.js';
+import { decodeResult } from '../src/thread/decode-result.js';
 import { EVERYTHING } from './support/scenario.js';
 
 const PARTITIONS = [1, 2, 3];
@@ -36,17 +36,17 @@ afterAll(() => {
 });
 
 class StoredReadModel extends RequestingReadModel {
-  readonly #answers: Answers;
+  readonly #handler: RequestHandler;
   constructor(file: string) {
     super();
-    this.#answers = new Answers(file);
+    this.#handler = new RequestHandler(file);
   }
   reached = () => Promise.resolve(true);
   onChange = () => () => undefined;
   close = () => Promise.resolve();
   protected request(request: Request): Promise<unknown> {
     return new Promise((resolve) => {
-      resolve(shownAnswer(request, this.#answers.to(request)));
+      resolve(decodeResult(request, this.#handler.to(request)));
     });
   }
 }
@@ -66,8 +66,11 @@ function readModelOf(cluster: TestCluster, partitionIds: readonly number[]): Sto
 }
 
 function both(cluster: TestCluster): { readonly whole: ReadModel; readonly merged: ReadModel } {
-  const parts = PARTITIONS.map((id): Part => ({ partitionIds: [id], readModel: readModelOf(cluster, [id]) }));
-  const source = { parts: () => parts, onChange: () => () => undefined, close: () => Promise.resolve() };
+  const shards = PARTITIONS.map((id): Shard => ({
+    partitionIds: [id],
+    readModel: readModelOf(cluster, [id]),
+  }));
+  const source = { shards: () => shards, onChange: () => () => undefined, close: () => Promise.resolve() };
   return { whole: readModelOf(cluster, PARTITIONS), merged: new MergedReadModel(source) };
 }
 
@@ -145,7 +148,7 @@ it('searches give the same rows in the same order, whatever they are sorted by a
   expect(partitions.size).toBe(PARTITIONS.length);
 }, 120_000);
 
-it('questions about a definition are answered for all partitions, those about an instance by its own', async () => {
+it('queries about a definition are answered for all partitions, those about an instance by its own', async () => {
   await afterRandomWork(async ({ whole, merged }) => {
     const tenantIds = undefined;
     const first = { kind: 'offset', from: 0, limit: 1000 } as const;
@@ -196,25 +199,25 @@ it('questions about a definition are answered for all partitions, those about an
       return groups.reduce((sum, { activeIncidents }) => sum + activeIncidents, 0);
     });
     await same(async (model) => {
-      const question = { processInstanceKey: undefined, limit: 7, tenantIds };
-      const newest = await model.ask('command-log', { ...question, before: undefined });
+      const query = { processInstanceKey: undefined, limit: 7, tenantIds };
+      const newest = await model.ask('command-log', { ...query, before: undefined });
       const { partitionId = 1, position = 0 } = newest.at(-1) ?? {};
-      return [newest, await model.ask('command-log', { ...question, before: { partitionId, position } })];
+      return [newest, await model.ask('command-log', { ...query, before: { partitionId, position } })];
     });
     await same((model) =>
       model.ask('definition-resource', { kind: 'any', key: processDefinitionKey, tenantIds }),
     );
     for (const processInstanceKey of instances.map((row) => String(row['processInstanceKey']))) {
-      const question = { processInstanceKey, tenantIds };
+      const query = { processInstanceKey, tenantIds };
       await same((model) => model.find('process-instances', processInstanceKey, tenantIds));
-      await same((model) => model.ask('instance-steps', question));
-      await same((model) => model.ask('call-hierarchy', question));
+      await same((model) => model.ask('instance-steps', query));
+      await same((model) => model.ask('call-hierarchy', query));
       await same((model) => model.ask('look-up', { key: processInstanceKey, tenantIds }));
     }
   });
 }, 120_000);
 
-it('bulk operations have their items where the instances are, and are shown as one', async () => {
+it('batch operations have their items where the instances are, and are shown as one', async () => {
   await afterRandomWork(async ({ merged }) => {
     const { batchOperations } = merged;
     const nowMs = 1_714_564_800_000;

@@ -2,7 +2,7 @@
 import type { Caller, GatewayServices, Role } from '@grevy/gateway';
 import { keyFromText, partitionOfKey, type Sender } from '@grevy/protocol';
 import type { ReadModel } from '@grevy/read-model';
-import type { Answer } from './answer.js';
+import type { RestResponse } from './response.js';
 import type { BatchWork } from './batch-operations/batch-work.js';
 import { FOLLOW_UP_TIMEOUT_MS, POSITION_TIMEOUT_MS } from './limits.js';
 import { notShownInTime, Positions } from './positions.js';
@@ -94,16 +94,16 @@ export class Call implements Caller {
     return settings.multiTenancyEnabled ? tenants.authorizedFor(this) : undefined;
   }
 
-  /** An answer that was made for others, if the client has heard of nothing since; else that of `answered`. */
-  shared(question: readonly unknown[], answered: () => Promise<Answer>): Promise<Answer> {
+  /** A response that was made for others, if the client has heard of nothing since; else that of `answered`. */
+  shared(query: readonly unknown[], answered: () => Promise<RestResponse>): Promise<RestResponse> {
     const { heard, asked } = this.origin;
-    const { sharedAnswers } = this.services;
+    const { responseCache } = this.services;
     // Who names a record wants to see that, whether an event has told of it or not.
-    if (heard === undefined || !asked.isEmpty || sharedAnswers === undefined) return answered();
-    const name = JSON.stringify([question, this.tenantIds], (_name, value: unknown) =>
+    if (heard === undefined || !asked.isEmpty || responseCache === undefined) return answered();
+    const name = JSON.stringify([query, this.tenantIds], (_name, value: unknown) =>
       typeof value === 'bigint' ? String(value) : value,
     );
-    return sharedAnswers.to(name, heard, answered);
+    return responseCache.to(name, heard, answered);
   }
 
   /** The same, but no others than this one if it is given. */

@@ -1,4 +1,4 @@
-/** Rows that are counted here, because the read model has no counter for the question. */
+/** Rows that are counted here, because the read model has no counter for the query. */
 import type { EntityKind, Page, PageRequest, Query, Row } from '@grevy/read-model';
 import type { Call } from './call.js';
 import { MAX_COUNTED_ROWS, MAX_PAGE_ITEMS } from './limits.js';

@@ -1,4 +1,4 @@
-/** JSON of answers, in which parts stand as the text that they are: variables lose no digit and are not parsed. */
+/** JSON of responses, in which parts stand as the text that they are: variables lose no digit and are not parsed. */
 
 export class JsonPart {
   constructor(readonly text: string) {}

@@ -84,14 +84,14 @@ export const MAX_FOLLOWED_CLIENTS = 10_000;
 /** Least time between two events of a stream, in ms: pages ask again at each, and show a change within a second. */
 export const EVENT_PAUSE_MS = 750;
 
-/** How long an answer may be given to others who ask the same, in ms; less if something has changed. */
-export const SHARED_ANSWER_MS = 1_000;
+/** How long a response may be given to others who ask the same, in ms; less if something has changed. */
+export const RESPONSE_CACHE_MS = 1_000;
 
-/** Questions that one request may ask. */
-export const MAX_QUESTIONS_PER_REQUEST = 50;
+/** Queries that one request may ask. */
+export const MAX_QUERIES_PER_REQUEST = 50;
 
-/** How long such a request waits for others when its first answer is there, in ms; what takes longer is asked alone. */
-export const MAX_WAIT_FOR_ANSWERS_MS = 250;
+/** How long such a request waits for others when its first response is there, in ms; what takes longer is asked alone. */
+export const MAX_WAIT_FOR_RESPONSES_MS = 250;
 
 /** How long a stream of events may be silent, in ms. */
 export const EVENT_SILENCE_MS = 15_000;
@@ -102,10 +102,10 @@ export const MAX_KEYS_OF_EVENT = 2_000;
 /** Bytes of events that a client may leave unread; until it reads on, further ones become one. */
 export const MAX_UNREAD_EVENT_BYTES = 64 * 1024;
 
-/** A gateway says so often that it works on a bulk operation, in ms, and looks whether another one has ended it. */
+/** A gateway says so often that it works on a batch operation, in ms, and looks whether another one has ended it. */
 export const CLAIM_PERIOD_MS = 3_000;
 
-/** How often a gateway looks for bulk operations that another one has left behind, in ms. */
+/** How often a gateway looks for batch operations that another one has left behind, in ms. */
 export const RESUME_PERIOD_MS = 10_000;
 
 /** People who are signed in at the same time; who has been silent longest signs in again. */

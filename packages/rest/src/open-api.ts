@@ -1,5 +1,5 @@
 /** The OpenAPI 3.1 description of a table of operations. */
-import type { AnswerForm } from './answer.js';
+import type { ResponseSpec } from './response.js';
 import type { Operation } from './operation.js';
 import type { Fields } from './schema/composites.js';
 import { object } from './schema/composites.js';
@@ -47,7 +47,7 @@ function described(operation: Operation, components: Components): Shape {
           },
         }),
     responses: {
-      [operation.answer.status]: answerShape(operation.answer, components),
+      [operation.response.status]: responseShape(operation.response, components),
       default: {
         description: 'What went wrong',
         content: { 'application/problem+json': { schema: problemDetail.shape(components) } },
@@ -71,8 +71,8 @@ function parameters(place: 'path' | 'query', fields: Fields, components: Compone
   }));
 }
 
-function answerShape(
-  { schema, contentType = 'application/json' }: AnswerForm,
+function responseShape(
+  { schema, contentType = 'application/json' }: ResponseSpec,
   components: Components,
 ): Shape {
   return schema === undefined

@@ -1,14 +1,14 @@
 /**
- * What the API is made of: an operation says everything about a call, from its path to its answer. Router, checks,
+ * What the API is made of: an operation says everything about a call, from its path to its response. Router, checks,
  * permissions and the OpenAPI description come from here.
  */
 import type { Role } from '@grevy/gateway';
 import type { JsonText } from '@grevy/protocol';
-import type { Answer, AnswerForm } from './answer.js';
+import type { RestResponse, ResponseSpec } from './response.js';
 import type { Call } from './call.js';
 import type { BodyReader, RequestBody } from './http/request-body.js';
 import { EMPTY_BODY, NO_BODY } from './http/request-body.js';
-import { badRequest, problemOfComplaints } from './problem.js';
+import { badRequest, problemOfValidationErrors } from './problem.js';
 import { type Fields, knownNames, type ReadFields } from './schema/composites.js';
 import { key, text } from './schema/scalars.js';
 import { Place, type Schema } from './schema/schema.js';
@@ -38,13 +38,13 @@ interface Definition<P extends string, Q extends Fields, B> {
   readonly needs?: Role;
   readonly query?: Q;
   readonly body?: BodyReader<B>;
-  readonly answer: AnswerForm;
+  readonly response: ResponseSpec;
   /**
-   * Whether the answer depends on the request and the tenants of the caller alone, and is JSON: then it may be given to
+   * Whether the response depends on the request and the tenants of the caller alone, and is JSON: then it may be given to
    * several callers who ask the same at the same time.
    */
   readonly isShared?: true;
-  readonly handle: (request: OperationRequest<P, Q, B>, call: Call) => Promise<Answer> | Answer;
+  readonly handle: (request: OperationRequest<P, Q, B>, call: Call) => Promise<RestResponse> | RestResponse;
 }
 
 /** A request as it came, with the parts of its path that stand for parameters. */
@@ -64,17 +64,17 @@ export interface Operation {
   readonly pathParameters: Fields;
   readonly queryParameters: Fields;
   readonly body: BodyReader<unknown>;
-  readonly answer: AnswerForm;
-  /** Whether several callers may get the same answer. */
+  readonly response: ResponseSpec;
+  /** Whether several callers may get the same response. */
   readonly isShared: boolean;
   /** @throws Problem, GrpcError or QueryError */
-  serve(request: RawRequest, call: Call): Promise<Answer>;
+  serve(request: RawRequest, call: Call): Promise<RestResponse>;
 }
 
 export function operation<P extends string, B = undefined, Q extends Fields = Readonly<Record<never, never>>>(
   definition: Definition<P, Q, B>,
 ): Operation {
-  const { method, path, summary, writes, answer, handle } = definition;
+  const { method, path, summary, writes, response, handle } = definition;
   const queryParameters: Fields = definition.query ?? {};
   const body = definition.body ?? (method === 'GET' ? NO_BODY : EMPTY_BODY);
   const fieldRules = fieldRulesOf(method, path);
@@ -89,7 +89,7 @@ export function operation<P extends string, B = undefined, Q extends Fields = Re
     pathParameters,
     queryParameters,
     body,
-    answer,
+    response,
     isShared: definition.isShared === true,
     async serve(request, call) {
       const place = new Place('', [], fieldRules);
@@ -105,7 +105,7 @@ export function operation<P extends string, B = undefined, Q extends Fields = Re
         ) as ReadFields<Q>,
         body: (await body.read(request.body, place)) as B,
       };
-      if (place.complaints.length > 0) throw problemOfComplaints(place.complaints);
+      if (place.validationErrors.length > 0) throw problemOfValidationErrors(place.validationErrors);
       if (definition.isShared !== true) return handle(read, call);
       return call.shared([method, path, read], async () => handle(read, call));
     },

@@ -1,7 +1,7 @@
 /** Errors as RFC 9457 has them. Clients decide by status and title whether they try again. */
 import { GrpcError, StatusCode } from '@grevy/gateway';
 import { QueryError, ReadModelUnavailableError } from '@grevy/read-model';
-import type { Complaint } from './schema/schema.js';
+import type { ValidationError } from './schema/schema.js';
 
 export class Problem extends Error {
   override readonly name = 'Problem';
@@ -24,15 +24,15 @@ export const conflict = (detail: string): Problem => new Problem(409, 'INVALID_S
 export const unavailable = (detail: string): Problem => new Problem(503, 'UNAVAILABLE', detail);
 
 /** What is wrong with a request, all of it in one answer. */
-export function problemOfComplaints(complaints: readonly Complaint[]): Problem {
-  const details = complaints.map((complaint) =>
-    complaint.kind === 'invalid'
-      ? complaint.text
-      : complaint.property === ''
+export function problemOfValidationErrors(validationErrors: readonly ValidationError[]): Problem {
+  const details = validationErrors.map((validationError) =>
+    validationError.kind === 'invalid'
+      ? validationError.text
+      : validationError.property === ''
         ? 'The request body cannot be parsed: expected a JSON object'
-        : `Request property [${complaint.property}] cannot be parsed`,
+        : `Request property [${validationError.property}] cannot be parsed`,
   );
-  const isUnreadable = complaints.some(({ kind }) => kind === 'unreadable');
+  const isUnreadable = validationErrors.some(({ kind }) => kind === 'unreadable');
   return (isUnreadable ? badRequest : invalidArgument)(`${details.join('. ')}.`);
 }
 

@@ -5,12 +5,12 @@ import type { ReadModel } from '@grevy/read-model';
 import { MaskedNames } from './access/masked-names.js';
 import { maskedReadModel } from './access/masked-read-model.js';
 import { BatchWork } from './batch-operations/batch-work.js';
-import { ChangeNews } from './change-news.js';
+import { ChangeNotifications } from './change-notifications.js';
 import { RestServer, type RestServerSettings } from './http/rest-server.js';
 import type { WorkClaims } from './batch-operations/work-claims.js';
 import { OPERATIONS } from './operations/operations.js';
 import { AfterElement } from './process-instances/after-element.js';
-import { SharedAnswers } from './shared-answers.js';
+import { ResponseCache } from './response-cache.js';
 import type { RestServices, ServerState } from './rest-services.js';
 
 /** The level of the contract that the API has, for clients that choose their functions by it. */
@@ -20,7 +20,7 @@ export interface RestApiOptions extends RestServerSettings {
   readonly gateway: GatewayServices;
   /** Undefined for a server that only takes commands. */
   readonly readModel: ReadModel | undefined;
-  /** Tells which of several gateways works on a bulk operation; undefined when there is one. */
+  /** Tells which of several gateways works on a batch operation; undefined when there is one. */
   readonly claims?: WorkClaims | undefined;
   readonly server: ServerState;
   readonly runtime: Runtime;
@@ -42,13 +42,13 @@ export async function startRestApi(options: RestApiOptions): Promise<RestApi> {
       : maskedReadModel(options.readModel, new MaskedNames(maskedVariables));
   const batchWork = readModel === undefined ? undefined : new BatchWork(gateway, readModel, runtime, claims);
   const afterElement = readModel === undefined ? undefined : new AfterElement(gateway, readModel, runtime);
-  const news = readModel === undefined ? undefined : new ChangeNews(readModel, runtime);
+  const notifications = readModel === undefined ? undefined : new ChangeNotifications(readModel, runtime);
   const services: RestServices = {
     gateway,
     readModel,
     unmaskedReadModel: options.readModel,
-    news,
-    sharedAnswers: news && new SharedAnswers(news, runtime),
+    notifications,
+    responseCache: notifications && new ResponseCache(notifications, runtime),
     runtime,
     server,
     batchWork,

@@ -3,9 +3,9 @@ import type { GatewayServices, Logger } from '@grevy/gateway';
 import type { Runtime } from '@grevy/protocol';
 import type { ReadModel } from '@grevy/read-model';
 import type { BatchWork } from './batch-operations/batch-work.js';
-import type { ChangeNews } from './change-news.js';
+import type { ChangeNotifications } from './change-notifications.js';
 import type { AfterElement } from './process-instances/after-element.js';
-import type { SharedAnswers } from './shared-answers.js';
+import type { ResponseCache } from './response-cache.js';
 
 /** The server around the API, as far as the API shows or moves it. */
 export interface ServerState {
@@ -35,8 +35,8 @@ export interface RestServices {
   /** What `readModel` wraps if some variables are masked; otherwise the same. */
   readonly unmaskedReadModel: ReadModel | undefined;
   /** With the read model. */
-  readonly news: ChangeNews | undefined;
-  readonly sharedAnswers: SharedAnswers | undefined;
+  readonly notifications: ChangeNotifications | undefined;
+  readonly responseCache: ResponseCache | undefined;
   readonly runtime: Runtime;
   readonly server: ServerState;
   readonly batchWork: BatchWork | undefined;

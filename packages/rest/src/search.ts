@@ -1,6 +1,6 @@
 /** Searches: all alike but for what is searched, its filter and its order. */
 import type { EntityKind, Filter, Page } from '@grevy/read-model';
-import { ok } from './answer.js';
+import { ok } from './response.js';
 import type { Call } from './call.js';
 import { optionalJsonBody } from './http/request-body.js';
 import { entity } from './entity.js';
@@ -27,7 +27,7 @@ export function search({ path, summary, kind, filter, sort, item }: Search): Ope
     writes: false,
     isShared: true,
     body: optionalJsonBody(searchRequest(filter, ...sort)),
-    answer: ok(pageOf(item)),
+    response: ok(pageOf(item)),
     handle: ({ body }, call) => found(kind, body, call),
   });
 }
@@ -45,7 +45,7 @@ export function get(path: string, summary: string, kind: EntityKind, schema: Sch
     summary,
     writes: false,
     isShared: true,
-    answer: ok(schema),
+    response: ok(schema),
     handle: ({ path: parameters }, call) => entity(kind, Object.values(parameters as object).join(), call),
   });
 }

@@ -1,4 +1,4 @@
-// What clients conclude from an answer must be so: nothing found, nothing more to come, nothing done.
+// What clients conclude from a response must be so: nothing found, nothing more to come, nothing done.
 import { afterAll, beforeAll, describe, expect, it, onTestFinished } from 'vitest';
 import { chargeProcess } from '../../grevy/test/clients/models/charge-process.js';
 import { hearsMessages } from '../../grevy/test/clients/models/event-processes.js';
@@ -18,7 +18,7 @@ beforeAll(async () => {
 });
 afterAll(() => server.stop());
 
-describe('an answer', () => {
+describe('a response', () => {
   it('given a process without a form, then it has no content', async () => {
     const path = `/process-definitions/${hearing.processDefinitionKey}/form`;
     expect(await send(server, 'GET', path)).toMatchObject({ status: 204, body: '' });

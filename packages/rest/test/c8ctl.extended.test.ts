@@ -26,7 +26,7 @@ describe.skipIf(program === undefined)('c8ctl', { timeout: 120_000 }, () => {
   });
 
   /** What a command prints, as JSON if it is a list or an entity. */
-  async function c8<Answer>(...words: readonly string[]): Promise<Answer> {
+  async function c8<RestResponse>(...words: readonly string[]): Promise<RestResponse> {
     const { command, args } = program ?? { command: '', args: [] };
     const env = {
       PATH: process.env['PATH'] ?? '',
@@ -42,7 +42,7 @@ describe.skipIf(program === undefined)('c8ctl', { timeout: 120_000 }, () => {
     // It reads what is piped to it.
     running.child.stdin?.end();
     const { stdout } = await running;
-    return (stdout.trim() === '' ? undefined : JSON.parse(stdout)) as Answer;
+    return (stdout.trim() === '' ? undefined : JSON.parse(stdout)) as RestResponse;
   }
   type Listed = readonly { readonly Key: string }[];
 

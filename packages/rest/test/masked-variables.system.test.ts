@@ -15,8 +15,9 @@ const PROCESS = `<definitions xmlns="http://www.omg.org/spec/BPMN/20100524/MODEL
 let server: RunningServer;
 let instance: string;
 
-const post = async (path: string, body: object) => (await send(server, 'POST', path, { body })) as Answer;
-interface Answer {
+const post = async (path: string, body: object) =>
+  (await send(server, 'POST', path, { body })) as RestResponse;
+interface RestResponse {
   readonly status: number;
   readonly body: { readonly items: readonly Variable[]; readonly detail: string };
 }

@@ -25,8 +25,8 @@ afterAll(() => api.stop());
 describe('over REST', () => {
   it('stand in the item of their file, also when it is deployed again', async () => {
     for (let times = 0; times < 2; times++) {
-      const answer = await (await deployed(api, TAGGED, 'order.bpmn')).json();
-      expect(answer).toMatchObject({ deployments: [{ warnings: [warning('order.bpmn')] }] });
+      const response = await (await deployed(api, TAGGED, 'order.bpmn')).json();
+      expect(response).toMatchObject({ deployments: [{ warnings: [warning('order.bpmn')] }] });
     }
     expect(await (await deployed(api, model(''))).text()).not.toContain('warnings');
   });

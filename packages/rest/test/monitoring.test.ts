@@ -116,7 +116,7 @@ describe('the API for a monitor', () => {
     expect(await get(`/entities/${processInstanceKey}`)).toMatchObject({ kind: 'process-instances' });
   });
 
-  it('answers several questions with one request, each as if it were alone', async () => {
+  it('answers several queries with one request, each as if it were alone', async () => {
     const questions = [
       { method: 'GET', path: '/grevy/job-types' },
       {

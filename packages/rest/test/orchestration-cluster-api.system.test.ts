@@ -1,4 +1,4 @@
-// The published JavaScript client of the API, which checks every answer against the contract.
+// The published JavaScript client of the API, which checks every response against the contract.
 import { createCamundaClient, isSdkError } from '@camunda8/orchestration-cluster-api';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { chargeProcess } from '../../grevy/test/clients/models/charge-process.js';

@@ -40,7 +40,7 @@ describe('a request that is wrong', () => {
     ['a page that is too large', { page: { limit: 10_001 } }, 'INVALID_ARGUMENT', /from 1 to 10000/],
     ['a cursor that is none', { page: { after: 'x' } }, 'INVALID_ARGUMENT', /cursor/i],
     ['an unknown order', { sort: [{ field: 'mood' }] }, 'Bad Request', /sort\[0\]\.field/],
-  ])('is refused for %s, and the answer says why', async (_what, body, title, detail) => {
+  ])('is refused for %s, and the response says why', async (_what, body, title, detail) => {
     const reply = await send(server, 'POST', '/process-instances/search', { body });
     expect(reply.headers['content-type']).toBe('application/problem+json');
     expect(reply).toMatchObject({

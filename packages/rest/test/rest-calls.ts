@@ -50,7 +50,7 @@ function parsed(text: string): unknown {
   }
 }
 
-/** Deploys a process and returns the answer. */
+/** Deploys a process and returns the response. */
 export async function deployed(
   server: Server,
   xml: string,

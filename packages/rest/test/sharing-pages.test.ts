@@ -39,13 +39,13 @@ function instancesFor(headers: Readonly<Record<string, string>>): Promise<number
   );
 }
 
-it('given two tenants that ask the same, then each gets an answer of its own', async () => {
+it('given two tenants that ask the same, then each gets a response of its own', async () => {
   const event = { 'grevy-event': await heardEvent() };
   expect(await instancesFor({ ...OWNER, ...event })).toBeGreaterThan(0);
   expect(await instancesFor({ ...OTHER, ...event })).toBe(0);
 });
 
-it('given an answer that is shared, when somebody names a later command, then the answer shows that', async () => {
+it('given a response that is shared, when somebody names a later command, then the response shows that', async () => {
   const event = { 'grevy-event': await heardEvent() };
   const before = await instancesFor({ ...OWNER, ...event });
   const { headers } = await send(server, 'POST', '/process-instances', { headers: OWNER, body: START });

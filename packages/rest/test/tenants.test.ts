@@ -82,7 +82,7 @@ describe('two tenants at one API', () => {
     expect(await itemsFor(OTHER)).toEqual([]);
   });
 
-  it('only the owner controls a bulk operation', async () => {
+  it('only the owner controls a batch operation', async () => {
     // Suspended, because one that is at work would have ended before anybody else asks.
     const { batchOperations } = server.readModel;
     const begun = {
@@ -104,7 +104,7 @@ describe('two tenants at one API', () => {
     ['other tenants too', ['tenant-a', 'tenant-c']],
     ['all tenants', undefined],
   ])(
-    'given a bulk operation on %s, then nobody who may see fewer is told its numbers',
+    'given a batch operation on %s, then nobody who may see fewer is told its numbers',
     async (_, tenantIds) => {
       const batchOperationKey = tenantIds === undefined ? '19' : '18';
       await server.readModel.batchOperations.create({
@@ -123,8 +123,8 @@ describe('two tenants at one API', () => {
       const seenBy = async (headers: typeof OWNER): Promise<readonly number[]> => {
         const { status } = await ask(headers, 'GET', `/batch-operations/${batchOperationKey}`);
         const found = ['batch-operations', 'batch-operation-items'].map(async (kind) => {
-          const { body: answer } = await ask(headers, 'POST', `/${kind}/search`, body);
-          return (answer as { page: { totalItems: number } }).page.totalItems;
+          const { body: response } = await ask(headers, 'POST', `/${kind}/search`, body);
+          return (response as { page: { totalItems: number } }).page.totalItems;
         });
         return [status, ...(await Promise.all(found))];
       };
@@ -134,7 +134,7 @@ describe('two tenants at one API', () => {
     },
   );
 
-  it('given a filter that lets everything through, then a bulk operation touches only the own instances', async () => {
+  it('given a filter that lets everything through, then a batch operation touches only the own instances', async () => {
     const begun = await ask(OTHER, 'POST', '/process-instances/cancellation', { filter: {} });
     const { batchOperationKey } = begun.body as { batchOperationKey: string };
     let state = '';

@@ -119,6 +119,6 @@ it.each([
   const body = new FormData();
   body.append('resources', new File([ORDER], 'a.bpmn'));
   body.append(name, value);
-  const answer = await fetch(`http://${api.restAddress}/v2/deployments`, { method: 'POST', body });
-  expect({ status: answer.status, body: await answer.json() }).toMatchObject(rejection(words));
+  const response = await fetch(`http://${api.restAddress}/v2/deployments`, { method: 'POST', body });
+  expect({ status: response.status, body: await response.json() }).toMatchObject(rejection(words));
 });

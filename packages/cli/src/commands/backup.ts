@@ -5,7 +5,7 @@ import { managementRequest, type ManagementOptions } from '../management/managem
 import { CommandFailure, UsageFailure } from '../terminal/failure.js';
 import { lineWidth, printResult, type OutputOptions } from '../terminal/output.js';
 import { ProgressLine } from '../terminal/progress-line.js';
-import { shownDate } from '../terminal/shown-date.js';
+import { formatDate } from '../terminal/format-date.js';
 import { tableText, type Column } from '../terminal/table.js';
 
 export interface BackupOptions extends ManagementOptions, OutputOptions {}
@@ -29,7 +29,7 @@ const COLUMNS: readonly Column<Backup>[] = [
   { title: 'STATE', cell: ({ state }) => state },
   {
     title: 'CREATED',
-    cell: ({ details }) => shownDate(details.flatMap(({ createdAt }) => createdAt ?? []).sort()[0] ?? null),
+    cell: ({ details }) => formatDate(details.flatMap(({ createdAt }) => createdAt ?? []).sort()[0] ?? null),
   },
   { title: 'REASON', cell: ({ failureReason = '' }) => failureReason, canBeCut: true },
 ];

@@ -1,5 +1,5 @@
 /** `grevy cancel`: ends one process instance, or all that a search finds. */
-import type { ProcessInstance } from '../rest/answers.js';
+import type { ProcessInstance } from '../rest/responses.js';
 import type { RestClient } from '../rest/rest-client.js';
 import { INSTANCE_TERMS } from '../search/instance-terms.js';
 import { both, selectionOf } from '../search/search-line.js';
@@ -7,7 +7,7 @@ import { GREVY_CLIENT, withClient, type GatewayOptions } from '../terminal/gatew
 import { keyArgument } from '../terminal/key-argument.js';
 import { printResult, type OutputOptions } from '../terminal/output.js';
 import { INSTANCE_COLUMNS } from './instances.js';
-import { changeMany, type ManyOptions } from './many.js';
+import { runBatchOperation, type BatchOptions } from './batch-operation.js';
 
 /** Needs the gateway alone. */
 export async function cancel(key: string, gateway: GatewayOptions, options: OutputOptions): Promise<void> {
@@ -17,9 +17,13 @@ export async function cancel(key: string, gateway: GatewayOptions, options: Outp
 }
 
 /** Running ones that no other has called: called ones end with those. */
-export function cancelFound(words: readonly string[], rest: RestClient, options: ManyOptions): Promise<void> {
+export function cancelFound(
+  words: readonly string[],
+  rest: RestClient,
+  options: BatchOptions,
+): Promise<void> {
   const isRoot = { state: 'ACTIVE', parentProcessInstanceKey: { $exists: false } };
-  return changeMany<ProcessInstance>(
+  return runBatchOperation<ProcessInstance>(
     rest,
     {
       path: '/process-instances/search',

@@ -18,7 +18,7 @@ import {
 import { coveragePage } from '../coverage/coverage-page.js';
 import { CommandFailure, reportOf, UsageFailure } from '../terminal/failure.js';
 import { lineWidth } from '../terminal/output.js';
-import { shownLines } from '../terminal/shown-text.js';
+import { formatLines } from '../terminal/format-text.js';
 import { tableText } from '../terminal/table.js';
 
 export interface CoverageOptions {
@@ -96,5 +96,5 @@ async function report(files: readonly CoveredFile[], directory: string): Promise
   const page = join(directory, 'index.html');
   await writeFile(page, await coveragePage(files));
   await writeFile(join(directory, 'lcov.info'), lcovOf(files));
-  process.stdout.write(shownLines(`${table}\n\nDiagrams: ${page}\n`));
+  process.stdout.write(formatLines(`${table}\n\nDiagrams: ${page}\n`));
 }

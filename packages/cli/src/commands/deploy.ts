@@ -40,10 +40,10 @@ export async function deploy(
   });
   if (omittedWarnings !== undefined) response.warnings = await warningsOf(resources);
   if (options.json !== true) printModelNotes(response);
-  printResult(options, response.deployments.map(shownDeployment).join('\n'), response);
+  printResult(options, response.deployments.map(formatDeployment).join('\n'), response);
 }
 
-/** The answer does not say which DMN file cannot be read, nor where. */
+/** The response does not say which DMN file cannot be read, nor where. */
 async function explained(error: unknown, resources: readonly Resource[]): Promise<never> {
   if (!isGatewayError(error) || !error.description.includes('Failed to parse DMN')) throw error;
   const { readDmn } = await import('@grevy/dmn');
@@ -60,13 +60,13 @@ class RefusedDeployment extends CommandFailure {
   override readonly code = 'INVALID_ARGUMENT';
 }
 
-/** For when the answer does not have them all: the gateway finds them with the same code. */
+/** For when the response does not have them all: the gateway finds them with the same code. */
 async function warningsOf(resources: readonly Resource[]): Promise<readonly ModelWarning[]> {
   const { modelWarnings } = await import('@grevy/gateway/model-warnings');
   return modelWarnings(resources.map(({ name = '', content = new Uint8Array() }) => ({ name, content })));
 }
 
-function shownDeployment({ process, decision, decisionRequirements, form }: Deployment): string {
+function formatDeployment({ process, decision, decisionRequirements, form }: Deployment): string {
   if (process !== undefined) {
     return `process ${process.bpmnProcessId}, version ${process.version}, key ${process.processDefinitionKey}`;
   }

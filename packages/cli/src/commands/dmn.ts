@@ -15,10 +15,10 @@ import { CommandFailure, UsageFailure } from '../terminal/failure.js';
 import { jsonObjectArgument } from '../terminal/json-argument.js';
 import { answerLines } from '../terminal/json-lines.js';
 import { printResult } from '../terminal/output.js';
-import { shownAudit, shownDecisions } from '../dmn/shown-decision.js';
+import { formatAudit, formatDecisions } from '../dmn/format-decision.js';
 import { feelRuntime } from '../feel/feel-runtime.js';
 import { jsonText } from '../feel/json-text.js';
-import { shownValue } from '../feel/shown-value.js';
+import { formatValue } from '../feel/format-value.js';
 
 export interface DmnOptions {
   readonly decision?: string;
@@ -41,7 +41,7 @@ export async function dmn(file: string | undefined, options: DmnOptions): Promis
   const model = await readModel(file);
   if (options.decision === undefined && options.context === undefined) {
     const decisions = model.decisions.map(({ id, name }) => ({ id, name }));
-    printResult(options, shownDecisions(model), { id: model.id, name: model.name, decisions });
+    printResult(options, formatDecisions(model), { id: model.id, name: model.name, decisions });
     return;
   }
   await evaluate(model, chosenDecision(model, options.decision), runtime, options);
@@ -72,7 +72,7 @@ function chosenDecision(model: DmnModel, id: string | undefined): DmnDecision {
   if (id === undefined && first !== undefined && second === undefined) return first;
   const chosen = model.decisions.find((decision) => decision.id === id);
   if (chosen !== undefined) return chosen;
-  const choice = `The file has these decisions:\n${shownDecisions(model)}`;
+  const choice = `The file has these decisions:\n${formatDecisions(model)}`;
   throw new UsageFailure(
     id === undefined ? `Choose with --decision. ${choice}` : `There is no decision "${id}". ${choice}`,
   );
@@ -95,8 +95,8 @@ async function evaluate(
       : `"failure":${JSON.stringify(evaluation.message)},"failedDecision":${JSON.stringify(evaluation.failedDecisionId)}`;
     process.stdout.write(`{"decision":${JSON.stringify(decision.id)},${outcome}${audit}}\n`);
   } else {
-    if (options.audit === true) process.stdout.write(`${shownAudit(evaluated)}\n`);
-    if (evaluation.ok) process.stdout.write(`${shownValue(evaluation.value)}\n`);
+    if (options.audit === true) process.stdout.write(`${formatAudit(evaluated)}\n`);
+    if (evaluation.ok) process.stdout.write(`${formatValue(evaluation.value)}\n`);
   }
   if (!evaluation.ok) throw new CommandFailure(evaluation.message);
 }

@@ -16,7 +16,7 @@ import { answerFeelLine } from '../feel/feel-lines.js';
 import { feelPrompt } from '../feel/feel-prompt.js';
 import { feelRuntime } from '../feel/feel-runtime.js';
 import { jsonText } from '../feel/json-text.js';
-import { shownValue, shownWarning } from '../feel/shown-value.js';
+import { formatValue, formatWarning } from '../feel/format-value.js';
 
 export interface FeelOptions {
   readonly context?: string;
@@ -83,12 +83,12 @@ function inputOf(json: string): FeelValue {
 
 function printEvaluation(evaluation: Evaluation, { json }: FeelOptions): void {
   const { warnings } = evaluation;
-  if (json !== true) for (const warning of warnings) process.stderr.write(`${shownWarning(warning)}\n`);
+  if (json !== true) for (const warning of warnings) process.stderr.write(`${formatWarning(warning)}\n`);
   if (!evaluation.ok) throw new CommandFailure(evaluation.failure);
   const { value } = evaluation;
   process.stdout.write(
     json === true
       ? `{"result":${jsonText(value)},"type":"${resultType(value)}","warnings":${JSON.stringify(warnings)}}\n`
-      : `${shownValue(value)}\n`,
+      : `${formatValue(value)}\n`,
   );
 }

@@ -1,15 +1,15 @@
 /** `grevy incidents`: what stands still, and why; the newest first. */
 import { incidentInPlainWords } from '@grevy/protocol/plain-words';
-import type { Incident } from '../rest/answers.js';
+import type { Incident } from '../rest/responses.js';
 import type { RestClient } from '../rest/rest-client.js';
 import { INCIDENT_TERMS } from '../search/incident-terms.js';
 import { filterOf } from '../search/search-line.js';
-import { shownDate } from '../terminal/shown-date.js';
+import { formatDate } from '../terminal/format-date.js';
 import type { Column } from '../terminal/table.js';
 import { printListing, type ListingOptions } from './listing.js';
 
 /** What is wrong, as people read it. */
-export function shownError({
+export function formatError({
   errorType,
   errorMessage,
 }: Pick<Incident, 'errorType' | 'errorMessage'>): string {
@@ -21,8 +21,8 @@ export const INCIDENT_COLUMNS: readonly Column<Incident>[] = [
   { title: 'INSTANCE', cell: (row) => row.processInstanceKey },
   { title: 'PROCESS', cell: (row) => row.processDefinitionId, canBeCut: true },
   { title: 'ELEMENT', cell: (row) => row.elementId, canBeCut: true },
-  { title: 'SINCE', cell: (row) => shownDate(row.creationTime) },
-  { title: 'ERROR', cell: shownError, canBeCut: true },
+  { title: 'SINCE', cell: (row) => formatDate(row.creationTime) },
+  { title: 'ERROR', cell: formatError, canBeCut: true },
 ];
 
 export function incidents(

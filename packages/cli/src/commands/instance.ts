@@ -1,18 +1,18 @@
 /** `grevy instance KEY`: where a process instance stands, why it waits there, its variables and incidents. */
 import { setTimeout as delay } from 'node:timers/promises';
-import type { Incident, Page, ProcessInstance, Variable } from '../rest/answers.js';
+import type { Incident, Page, ProcessInstance, Variable } from '../rest/responses.js';
 import type { RestClient } from '../rest/rest-client.js';
-import { shownReason, type JobType, type WaitingPlace } from '../rest/waiting-place.js';
+import { formatReason, type JobType, type WaitState } from '../rest/wait-state.js';
 import { MAX_SHOWN_VARIABLES, WATCH_PAUSE_MS } from '../limits.js';
 import { keyArgument } from '../terminal/key-argument.js';
 import { lineWidth, printResult, type OutputOptions } from '../terminal/output.js';
 import { ScreenView } from '../terminal/screen-view.js';
-import { shownDate } from '../terminal/shown-date.js';
-import { shownLines } from '../terminal/shown-text.js';
+import { formatDate } from '../terminal/format-date.js';
+import { formatLines } from '../terminal/format-text.js';
 import { tableText } from '../terminal/table.js';
 import { entityOf } from './entity.js';
-import { shownError } from './incidents.js';
-import { shownState } from './instances.js';
+import { formatError } from './incidents.js';
+import { formatState } from './instances.js';
 
 export interface InstanceOptions extends OutputOptions {
   readonly watch?: boolean;
@@ -20,7 +20,7 @@ export interface InstanceOptions extends OutputOptions {
 
 interface InstanceView {
   readonly instance: ProcessInstance;
-  readonly waitsFor: readonly WaitingPlace[];
+  readonly waitsFor: readonly WaitState[];
   readonly variables: readonly Variable[];
   /** Also those of called instances. */
   readonly incidents: readonly Incident[];
@@ -31,14 +31,14 @@ export async function instance(key: string, rest: RestClient, options: InstanceO
   const processInstanceKey = (await entityOf(keyArgument(key), rest))?.processInstanceKey ?? key;
   if (options.watch !== true) {
     const view = await viewOf(processInstanceKey, rest);
-    printResult(options, options.json === true ? '' : await shownView(view, rest), view);
+    printResult(options, options.json === true ? '' : await formatView(view, rest), view);
     return;
   }
   const screen = new ScreenView();
   for (;;) {
     const view = await viewOf(processInstanceKey, rest);
     // One line for each change, so that programs can follow.
-    screen.show(options.json === true ? JSON.stringify(view) : shownLines(await shownView(view, rest)));
+    screen.show(options.json === true ? JSON.stringify(view) : formatLines(await formatView(view, rest)));
     if (view.instance.state !== 'ACTIVE') return;
     await delay(WATCH_PAUSE_MS);
   }
@@ -48,7 +48,7 @@ async function viewOf(key: string, rest: RestClient): Promise<InstanceView> {
   const path = `/process-instances/${key}`;
   const [instance, waiting, variables, incidents] = await Promise.all([
     rest.send<ProcessInstance>('GET', path),
-    rest.send<{ readonly items: readonly WaitingPlace[] }>('GET', `/grevy${path}/waiting-reasons`),
+    rest.send<{ readonly items: readonly WaitState[] }>('GET', `/grevy${path}/waiting-reasons`),
     rest.send<Page<Variable>>('POST', '/variables/search', {
       filter: { processInstanceKey: key },
       sort: [{ field: 'name' }],
@@ -59,7 +59,7 @@ async function viewOf(key: string, rest: RestClient): Promise<InstanceView> {
   return { instance, waitsFor: waiting.items, variables: variables.items, incidents: incidents.items };
 }
 
-async function shownView(view: InstanceView, rest: RestClient): Promise<string> {
+async function formatView(view: InstanceView, rest: RestClient): Promise<string> {
   const { instance, waitsFor, variables, incidents } = view;
   const { processInstanceKey: key, parentProcessInstanceKey: parent, endDate } = instance;
   const needsWorkers = waitsFor.some(({ reason }) => reason.kind === 'JOB');
@@ -71,15 +71,15 @@ async function shownView(view: InstanceView, rest: RestClient): Promise<string> 
   const sections = [
     [
       `Process instance ${key} of ${instance.processDefinitionId}, version ${instance.processDefinitionVersion}`,
-      `State: ${shownState(instance)}`,
-      `Started: ${shownDate(instance.startDate)}`,
-      ...(endDate === null ? [] : [`Ended: ${shownDate(endDate)}`]),
+      `State: ${formatState(instance)}`,
+      `Started: ${formatDate(instance.startDate)}`,
+      ...(endDate === null ? [] : [`Ended: ${formatDate(endDate)}`]),
       ...(parent === null ? [] : [`Called by: ${parent}`]),
     ].join('\n'),
     tableText(
       [
         { title: 'WAITS AT', cell: (place) => place.elementId },
-        { title: 'FOR', cell: (place) => shownReason(place, jobTypes) },
+        { title: 'FOR', cell: (place) => formatReason(place, jobTypes) },
       ],
       waitsFor,
       Infinity,
@@ -89,7 +89,7 @@ async function shownView(view: InstanceView, rest: RestClient): Promise<string> 
         { title: 'INCIDENT', cell: (row) => row.incidentKey },
         { title: 'IN CALLED INSTANCE', cell: (row) => row.processInstanceKey },
         { title: 'ELEMENT', cell: (row) => row.elementId },
-        { title: 'ERROR', cell: shownError },
+        { title: 'ERROR', cell: formatError },
       ],
       elsewhere,
       Infinity,

@@ -1,9 +1,9 @@
 /** `grevy instances`: the process instances that a search finds, the newest first. */
-import type { ProcessInstance } from '../rest/answers.js';
+import type { ProcessInstance } from '../rest/responses.js';
 import type { RestClient } from '../rest/rest-client.js';
 import { INSTANCE_TERMS } from '../search/instance-terms.js';
 import { filterOf } from '../search/search-line.js';
-import { shownDate } from '../terminal/shown-date.js';
+import { formatDate } from '../terminal/format-date.js';
 import type { Column } from '../terminal/table.js';
 import { printListing, type ListingOptions } from './listing.js';
 
@@ -11,9 +11,9 @@ export const INSTANCE_COLUMNS: readonly Column<ProcessInstance>[] = [
   { title: 'KEY', cell: (row) => row.processInstanceKey },
   { title: 'PROCESS', cell: (row) => row.processDefinitionId, canBeCut: true },
   { title: 'VERSION', cell: (row) => String(row.processDefinitionVersion) },
-  { title: 'STATE', cell: shownState },
-  { title: 'STARTED', cell: (row) => shownDate(row.startDate) },
-  { title: 'ENDED', cell: (row) => shownDate(row.endDate) },
+  { title: 'STATE', cell: formatState },
+  { title: 'STARTED', cell: (row) => formatDate(row.startDate) },
+  { title: 'ENDED', cell: (row) => formatDate(row.endDate) },
 ];
 
 export function instances(
@@ -35,7 +35,7 @@ export function instances(
 }
 
 /** In the words of the search term `state:`. */
-export function shownState({ state, hasIncident }: Pick<ProcessInstance, 'state' | 'hasIncident'>): string {
+export function formatState({ state, hasIncident }: Pick<ProcessInstance, 'state' | 'hasIncident'>): string {
   if (state === 'TERMINATED') return 'canceled';
   if (state === 'COMPLETED') return 'completed';
   return hasIncident ? 'incident' : 'active';

@@ -1,9 +1,9 @@
 /** `grevy jobs`: the jobs that wait for a worker, or are with one. */
-import type { Job } from '../rest/answers.js';
+import type { Job } from '../rest/responses.js';
 import type { RestClient } from '../rest/rest-client.js';
 import { JOB_TERMS, OPEN_JOB_STATES } from '../search/job-terms.js';
 import { filterOf } from '../search/search-line.js';
-import { shownDate } from '../terminal/shown-date.js';
+import { formatDate } from '../terminal/format-date.js';
 import type { Column } from '../terminal/table.js';
 import { printListing, type ListingOptions } from './listing.js';
 
@@ -15,7 +15,7 @@ const COLUMNS: readonly Column<Job>[] = [
   { title: 'INSTANCE', cell: (row) => row.processInstanceKey },
   { title: 'ELEMENT', cell: (row) => row.elementId ?? '', canBeCut: true },
   { title: 'WORKER', cell: (row) => row.worker, canBeCut: true },
-  { title: 'UNTIL', cell: (row) => shownDate(row.deadline) },
+  { title: 'UNTIL', cell: (row) => formatDate(row.deadline) },
   { title: 'ERROR', cell: (row) => row.errorMessage ?? '', canBeCut: true },
 ];
 

@@ -1,5 +1,5 @@
 /** What all listings share: one search, a table that fits the terminal, and a word about what is not shown. */
-import type { Page } from '../rest/answers.js';
+import type { Page } from '../rest/responses.js';
 import type { RestClient } from '../rest/rest-client.js';
 import type { Filter } from '../search/search-line.js';
 import { DEFAULT_LISTED_ROWS, MAX_LISTED_ROWS } from '../limits.js';
@@ -45,7 +45,7 @@ export function printRows<Row>(
   // Programs that read the table do not get this.
   if (items.length === 0) process.stderr.write(`No ${plural}.\n`);
   else if (isCut(found)) {
-    process.stderr.write(`${items.length} of ${shownTotal(found)} ${plural}; --limit shows more.\n`);
+    process.stderr.write(`${items.length} of ${formatTotal(found)} ${plural}; --limit shows more.\n`);
   }
 }
 
@@ -54,7 +54,7 @@ function isCut({ items, page }: Page<unknown>): boolean {
 }
 
 /** The server counts searches with free filters up to a bound. */
-export function shownTotal({ page }: Pick<Page<unknown>, 'page'>): string {
+export function formatTotal({ page }: Pick<Page<unknown>, 'page'>): string {
   return `${page.hasMoreTotalItems ? 'more than ' : ''}${page.totalItems.toLocaleString('en')}`;
 }
 

@@ -1,5 +1,5 @@
 /** `grevy processes`: what is deployed, and how much of it runs. */
-import type { InstanceCounts, Page, ProcessDefinition } from '../rest/answers.js';
+import type { InstanceCounts, Page, ProcessDefinition } from '../rest/responses.js';
 import type { RestClient } from '../rest/rest-client.js';
 import { MAX_LISTED_ROWS } from '../limits.js';
 import type { Column } from '../terminal/table.js';

@@ -1,5 +1,5 @@
 /** `grevy resolve` and `grevy retry`: what stands still gets another try. */
-import type { Incident } from '../rest/answers.js';
+import type { Incident } from '../rest/responses.js';
 import type { RestClient } from '../rest/rest-client.js';
 import { INCIDENT_TERMS } from '../search/incident-terms.js';
 import { both, selectionOf, type Filter } from '../search/search-line.js';
@@ -8,9 +8,9 @@ import { jsonObjectArgument } from '../terminal/json-argument.js';
 import { isInt64 } from '../terminal/key-argument.js';
 import { entityOf } from './entity.js';
 import { INCIDENT_COLUMNS } from './incidents.js';
-import { changeMany, type ManyOptions } from './many.js';
+import { runBatchOperation, type BatchOptions } from './batch-operation.js';
 
-export interface ResolveOptions extends ManyOptions {
+export interface ResolveOptions extends BatchOptions {
   /** JSON, `@FILE` or `-`. */
   readonly variables?: string;
 }
@@ -45,7 +45,7 @@ async function again(
   const variables =
     options.variables === undefined ? undefined : await jsonObjectArgument(options.variables, '--variables');
   const { path, filter } = await selectionOfIncidents(words, rest);
-  await changeMany<Incident>(
+  await runBatchOperation<Incident>(
     rest,
     {
       path,

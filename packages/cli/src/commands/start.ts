@@ -59,16 +59,16 @@ function tellReady(
   { server: settings, standaloneGateway }: LoadedConfiguration,
 ): void {
   if (standaloneGateway === undefined) log.info(whereDataIs(settings.dataDirectory));
-  log.info(`Gateway (gRPC): ${shownAddress(server.gatewayAddress)}`);
+  log.info(`Gateway (gRPC): ${formatAddress(server.gatewayAddress)}`);
   const { restAddress } = server;
   const hasTls = settings.rest?.tls !== undefined;
   if (restAddress !== undefined) {
-    log.info(`API /v2 (${hasTls ? 'HTTPS' : 'HTTP'}): ${shownAddress(restAddress)}`);
+    log.info(`API /v2 (${hasTls ? 'HTTPS' : 'HTTP'}): ${formatAddress(restAddress)}`);
   }
   if (restAddress !== undefined && settings.rest?.pagesDirectory !== undefined) {
-    log.info(`Monitor: ${hasTls ? 'https' : 'http'}://${shownAddress(openedAddress(restAddress))}/operate`);
+    log.info(`Monitor: ${hasTls ? 'https' : 'http'}://${formatAddress(openedAddress(restAddress))}/operate`);
   }
-  log.info(`Management (HTTP): ${shownAddress(server.managementAddress)}`);
+  log.info(`Management (HTTP): ${formatAddress(server.managementAddress)}`);
   const warning = openToOthers(settings);
   if (warning !== undefined) log.warn(warning);
   log.info(standaloneGateway === undefined ? 'Broker is ready!' : 'Gateway is ready!');
@@ -111,7 +111,7 @@ function openedAddress({ host, port }: Server['gatewayAddress']): Server['gatewa
   return { host: ['0.0.0.0', '::', '127.0.0.1'].includes(host) ? 'localhost' : host, port };
 }
 
-function shownAddress({ host, port }: Server['gatewayAddress']): string {
+function formatAddress({ host, port }: Server['gatewayAddress']): string {
   return host.includes(':') ? `[${host}]:${port}` : `${host}:${port}`;
 }
 

@@ -4,7 +4,7 @@ import { createRequire } from 'node:module';
 import { resolve } from 'node:path';
 import type { ScenarioResource } from '@grevy/testing/simulation';
 import { CommandFailure } from '../terminal/failure.js';
-import { shownLines } from '../terminal/shown-text.js';
+import { formatLines } from '../terminal/format-text.js';
 
 export async function readResources(paths: readonly string[]): Promise<readonly ScenarioResource[]> {
   return Promise.all(
@@ -37,5 +37,5 @@ export async function writeTest(name: string, content: string | Uint8Array): Pro
         : `${name} cannot be written: ${String(error)}`,
     );
   });
-  process.stdout.write(shownLines(`Written: ${name}\n`));
+  process.stdout.write(formatLines(`Written: ${name}\n`));
 }

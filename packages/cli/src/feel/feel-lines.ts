@@ -18,8 +18,8 @@ import {
   type Warning,
 } from '@grevy/feel';
 
-/** An answer; `failure` excludes the results. */
-export interface FeelAnswer {
+/** A response; `failure` excludes the results. */
+export interface FeelResponse {
   readonly id: Json;
   readonly result?: Json;
   readonly resultString?: string | null;
@@ -40,13 +40,13 @@ interface FeelRequest {
  * Answers a line `{"id", "kind": "expr" | "unary", "expression", "context"?, "input"? | "inputExpression"?}`.
  * @throws SyntaxError if it is no such line
  */
-export function answerFeelLine(line: string, runtime: FeelRuntime): FeelAnswer {
+export function answerFeelLine(line: string, runtime: FeelRuntime): FeelResponse {
   const request = readRequest(line);
   const evaluation =
     request.kind === 'expr'
       ? evaluateExpression(request.expression, request.lookup, runtime)
       : evaluateUnaryTests(request, runtime);
-  return answerOf(request.id, evaluation);
+  return responseOf(request.id, evaluation);
 }
 
 function readRequest(line: string): FeelRequest {
@@ -89,7 +89,7 @@ function evaluateUnaryTests(request: FeelRequest, runtime: FeelRuntime): Evaluat
   return evaluated.ok ? compiled.expression.evaluate(lookup, runtime, evaluated.value) : evaluated;
 }
 
-function answerOf(id: Json, evaluation: Evaluation): FeelAnswer {
+function responseOf(id: Json, evaluation: Evaluation): FeelResponse {
   const warnings = evaluation.warnings.length === 0 ? {} : { warnings: evaluation.warnings };
   if (!evaluation.ok) return { id, ...warnings, failure: evaluation.failure };
   try {
@@ -100,7 +100,7 @@ function answerOf(id: Json, evaluation: Evaluation): FeelAnswer {
   }
 }
 
-function resultOf(value: FeelValue): Pick<FeelAnswer, 'result' | 'resultString'> {
+function resultOf(value: FeelValue): Pick<FeelResponse, 'result' | 'resultString'> {
   // A half of a surrogate pair has no UTF-8 form; Java writes a question mark.
   const text = feelString(value)?.replace(/\p{Surrogate}/gu, '?') ?? null;
   return { result: encodeFact(value), resultString: text };

@@ -6,7 +6,7 @@ import { homedir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { createInterface } from 'node:readline';
 import { MAX_HISTORY_LINES } from '../limits.js';
-import { feelNotation, shownWarning } from './shown-value.js';
+import { feelNotation, formatWarning } from './format-value.js';
 
 const HELP = `Type a FEEL expression, or
   NAME := EXPRESSION   give a variable a value
@@ -73,7 +73,7 @@ function evaluateLine(text: string, lookup: Lookup, runtime: FeelRuntime): FeelV
     return undefined;
   }
   const evaluation = compiled.expression.evaluate(lookup, runtime);
-  for (const warning of evaluation.warnings) process.stdout.write(`${shownWarning(warning)}\n`);
+  for (const warning of evaluation.warnings) process.stdout.write(`${formatWarning(warning)}\n`);
   process.stdout.write(
     `${evaluation.ok ? feelNotation(evaluation.value) : inPlainWords(evaluation.failure)}\n`,
   );

@@ -3,7 +3,7 @@ import type { ActivatedJob } from '@grevy/client';
 import { setTimeout as delay } from 'node:timers/promises';
 import { INCIDENT_POLL_MS, INCIDENT_WAIT_MS } from '../limits.js';
 import { CommandFailure } from '../terminal/failure.js';
-import type { Incident, Page } from './answers.js';
+import type { Incident, Page } from './responses.js';
 import type { RestClient } from './rest-client.js';
 
 /** @param job as it was activated; its failure has been reported */

@@ -5,7 +5,7 @@ import { readAll } from '@grevy/runtime/memory';
 import { readFileSync } from 'node:fs';
 import { request as plainRequest, type IncomingMessage, type RequestOptions } from 'node:http';
 import { request as encryptedRequest } from 'node:https';
-import { MAX_REST_ANSWER_BYTES } from '../limits.js';
+import { MAX_REST_RESPONSE_BYTES } from '../limits.js';
 import { CommandFailure } from '../terminal/failure.js';
 
 export type Method = 'GET' | 'POST' | 'PUT' | 'PATCH';
@@ -24,7 +24,7 @@ export class RestFailure extends CommandFailure {
 }
 
 export class RestClient {
-  /** How far the clock of the server is ahead of this machine's, by its last answer, in ms. */
+  /** How far the clock of the server is ahead of this machine's, by its last response, in ms. */
   clockAheadMs = 0;
 
   /**
@@ -39,7 +39,7 @@ export class RestClient {
   ) {}
 
   /**
-   * The answer to a request; its form is that of the contract, which the caller names. Undefined for an empty one.
+   * The response to a request; its form is that of the contract, which the caller names. Undefined for an empty one.
    * @throws RestFailure when the server refuses, CommandFailure when it does not answer
    */
   send<Answer>(method: Method, path: string, body?: unknown): Promise<Answer> {
@@ -71,7 +71,7 @@ export class RestClient {
   ): Promise<{ readonly status: number; readonly text: string }> {
     const url = new URL(`${this.root}${path}`);
     return new Promise((resolve, reject) => {
-      const fail = (error: Error): void => reject(this.#noAnswer(error));
+      const fail = (error: Error): void => reject(this.#noResponse(error));
       const answered = (response: IncomingMessage): void => {
         const serverMs = Date.parse(response.headers.date ?? '');
         if (!Number.isNaN(serverMs)) this.clockAheadMs = serverMs - Date.now();
@@ -95,7 +95,7 @@ export class RestClient {
     };
   }
 
-  #noAnswer(error: Error): CommandFailure {
+  #noResponse(error: Error): CommandFailure {
     if (error instanceof CommandFailure) return error;
     if (error.name === 'TimeoutError' || error.name === 'AbortError') {
       return new CommandFailure(
@@ -125,9 +125,9 @@ const ADDRESS_ADVICE =
 async function readText(response: IncomingMessage): Promise<string> {
   const tooLong = (): Error =>
     new CommandFailure(
-      `The answer is longer than ${MAX_REST_ANSWER_BYTES} bytes (MAX_REST_ANSWER_BYTES); ask for less with --limit.`,
+      `The answer is longer than ${MAX_REST_RESPONSE_BYTES} bytes (MAX_REST_ANSWER_BYTES); ask for less with --limit.`,
     );
-  return (await readAll(response, MAX_REST_ANSWER_BYTES, tooLong)).toString('utf8');
+  return (await readAll(response, MAX_REST_RESPONSE_BYTES, tooLong)).toString('utf8');
 }
 
 function parsed(text: string): unknown {

@@ -1,13 +1,13 @@
 /** What is said when nobody has seen the result of an instance in time: which one goes on, and what it waits for. */
-import type { Page, ProcessInstance } from './answers.js';
+import type { Page, ProcessInstance } from './responses.js';
 import type { RestClient } from './rest-client.js';
-import { shownReason, type JobType, type WaitingPlace } from './waiting-place.js';
+import { formatReason, type JobType, type WaitState } from './wait-state.js';
 
 /** Dates of the server's answers are whole seconds. */
 const CLOCK_PRECISION_MS = 1_000;
 
 /**
- * The answer to a call that waits for a result has the key; without an answer the instance is found by its process and its
+ * The response to a call that waits for a result has the key; without a response the instance is found by its process and its
  * start.
  * @param process id of the process, or key of one of its versions
  * @param startedMs when the call began, by the clock of this machine
@@ -39,13 +39,13 @@ export async function unfinishedInstance(
 
 async function waitingLines(key: string, rest: RestClient): Promise<readonly string[]> {
   const [waiting, jobTypes] = await Promise.all([
-    rest.send<{ readonly items: readonly WaitingPlace[] }>(
+    rest.send<{ readonly items: readonly WaitState[] }>(
       'GET',
       `/grevy/process-instances/${key}/waiting-reasons`,
     ),
     rest.send<{ readonly items: readonly JobType[] }>('GET', '/grevy/job-types'),
   ]);
   return waiting.items.map(
-    (place) => `It waits at ${place.elementId} for ${shownReason(place, jobTypes.items)}`,
+    (place) => `It waits at ${place.elementId} for ${formatReason(place, jobTypes.items)}`,
   );
 }

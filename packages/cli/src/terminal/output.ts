@@ -1,7 +1,7 @@
 /** What commands print: text for people, or JSON for programs. */
 import { inPlainWords } from '@grevy/protocol/plain-words';
 import type { FailureReport } from './failure.js';
-import { shownLines } from './shown-text.js';
+import { formatLines } from './format-text.js';
 
 export interface OutputOptions {
   readonly json?: boolean;
@@ -9,7 +9,7 @@ export interface OutputOptions {
 
 /** Prints a result in the form that was asked for. Text of users in it cannot do anything to the terminal. */
 export function printResult(options: OutputOptions, text: string, json: unknown): void {
-  process.stdout.write(shownLines(options.json === true ? prettyJson(json) : `${text}\n`));
+  process.stdout.write(formatLines(options.json === true ? prettyJson(json) : `${text}\n`));
 }
 
 /** Prints a failure to the error output, in the form that was asked for. */
@@ -18,7 +18,9 @@ export function printFailure(options: OutputOptions, report: FailureReport): voi
   // What a server has rejected is in plain words already.
   const message = code === undefined ? inPlainWords(report.message) : report.message;
   const json = { error: { message, ...(code === undefined ? {} : { code }) } };
-  process.stderr.write(`${shownLines(options.json === true ? JSON.stringify(json) : `grevy: ${message}`)}\n`);
+  process.stderr.write(
+    `${formatLines(options.json === true ? JSON.stringify(json) : `grevy: ${message}`)}\n`,
+  );
 }
 
 const USUAL_WIDTH = 80;

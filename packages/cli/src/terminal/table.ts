@@ -1,7 +1,7 @@
 /** Tables for people: columns as wide as their longest cell, and no line longer than the terminal. */
 import stringWidth from 'string-width';
 import { MIN_CUT_COLUMN_WIDTH } from '../limits.js';
-import { shownText } from './shown-text.js';
+import { formatText } from './format-text.js';
 
 export interface Column<Row> {
   readonly title: string;
@@ -20,7 +20,7 @@ export function tableText<Row>(columns: readonly Column<Row>[], rows: readonly R
   const filled = columns
     .map(({ title, cell, canBeCut = false }) => ({
       canBeCut,
-      cells: [title, ...rows.map((row) => shownText(cell(row)))],
+      cells: [title, ...rows.map((row) => formatText(cell(row)))],
     }))
     .filter(({ cells }) => cells.slice(1).some((cell) => cell !== ''));
   const widths = fittingWidths(

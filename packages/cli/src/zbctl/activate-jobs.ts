@@ -1,6 +1,6 @@
 /** `zbctl activate jobs`: activates jobs of a type and prints them. */
 import type { ActivatedJob } from '@grevy/client';
-import { printJson } from './answer.js';
+import { printJson } from './print-response.js';
 import { single } from './arguments.js';
 import { waitingDeadlineMs, waitingTimeMs, type ZbctlCommand } from './zbctl-command.js';
 
@@ -28,7 +28,7 @@ export const activateJobs: ZbctlCommand = {
   prepare: (args) => {
     const type = single(args);
     return async ({ client, flags, requestTimeoutMs }) => {
-      const answers = client.activateJobs(
+      const responses = client.activateJobs(
         {
           type,
           worker: flags.text('worker'),
@@ -40,7 +40,7 @@ export const activateJobs: ZbctlCommand = {
         { timeoutMs: waitingDeadlineMs(requestTimeoutMs) },
       );
       const jobs: ActivatedJob[] = [];
-      for await (const answer of answers) jobs.push(...answer.jobs);
+      for await (const response of responses) jobs.push(...response.jobs);
       printJson({ jobs });
     };
   },

@@ -1,5 +1,5 @@
 /** `zbctl cancel instance`: cancels a process instance. */
-import { OUTPUT_FLAG, printAnswer } from './answer.js';
+import { OUTPUT_FLAG, printResponse } from './print-response.js';
 import { singleKey } from './arguments.js';
 import type { ZbctlCommand } from './zbctl-command.js';
 
@@ -11,8 +11,8 @@ export const cancelInstance: ZbctlCommand = {
   prepare: (args) => {
     const processInstanceKey = singleKey(args);
     return async ({ client, flags }) => {
-      const answer = await client.cancelProcessInstance({ processInstanceKey });
-      printAnswer(flags, `Canceled process instance with key '${processInstanceKey}'`, answer);
+      const response = await client.cancelProcessInstance({ processInstanceKey });
+      printResponse(flags, `Canceled process instance with key '${processInstanceKey}'`, response);
     };
   },
 };

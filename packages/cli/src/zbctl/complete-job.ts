@@ -1,5 +1,5 @@
 /** `zbctl complete job`: completes a job. */
-import { OUTPUT_FLAG, printAnswer } from './answer.js';
+import { OUTPUT_FLAG, printResponse } from './print-response.js';
 import { singleKey } from './arguments.js';
 import { VARIABLES_FLAG, variablesOf } from './variables.js';
 import type { ZbctlCommand } from './zbctl-command.js';
@@ -13,8 +13,8 @@ export const completeJob: ZbctlCommand = {
     const jobKey = singleKey(args);
     return async ({ client, flags }) => {
       const variables = variablesOf(flags);
-      const answer = await client.completeJob({ jobKey, variables });
-      printAnswer(flags, `Completed job with key '${jobKey}' and variables '${variables}'`, answer);
+      const response = await client.completeJob({ jobKey, variables });
+      printResponse(flags, `Completed job with key '${jobKey}' and variables '${variables}'`, response);
     };
   },
 };

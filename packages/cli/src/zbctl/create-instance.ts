@@ -1,5 +1,5 @@
 /** `zbctl create instance`: starts a process instance, and waits for its result if asked to. */
-import { printJson } from './answer.js';
+import { printJson } from './print-response.js';
 import { idOrKey, single } from './arguments.js';
 import { VARIABLES_FLAG, variablesOf } from './variables.js';
 import { waitingDeadlineMs, waitingTimeMs, type ZbctlCommand } from './zbctl-command.js';

@@ -1,5 +1,5 @@
 /** `zbctl delete resource`: deletes a process or a decision requirements graph. */
-import { OUTPUT_FLAG, printAnswer } from './answer.js';
+import { OUTPUT_FLAG, printResponse } from './print-response.js';
 import { singleKey } from './arguments.js';
 import type { ZbctlCommand } from './zbctl-command.js';
 
@@ -11,8 +11,8 @@ export const deleteResource: ZbctlCommand = {
   prepare: (args) => {
     const resourceKey = singleKey(args);
     return async ({ client, flags }) => {
-      const answer = await client.deleteResource({ resourceKey });
-      printAnswer(flags, `Deleted resource with key '${resourceKey}'`, answer);
+      const response = await client.deleteResource({ resourceKey });
+      printResponse(flags, `Deleted resource with key '${resourceKey}'`, response);
     };
   },
 };

@@ -1,7 +1,7 @@
 /** `zbctl deploy resource`: deploys processes, decisions and forms. */
 import type { DeploymentWarnings } from '@grevy/client';
 import { printModelNotes } from '../terminal/model-notes.js';
-import { printJson } from './answer.js';
+import { printJson } from './print-response.js';
 import { atLeastOne } from './arguments.js';
 import { RESOURCE_NAMES_FLAG, resourcesOf } from './resource-files.js';
 import type { ZbctlCommand } from './zbctl-command.js';

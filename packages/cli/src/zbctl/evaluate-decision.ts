@@ -1,5 +1,5 @@
 /** `zbctl evaluate decision`: evaluates a deployed decision. */
-import { printJson } from './answer.js';
+import { printJson } from './print-response.js';
 import { idOrKey, single } from './arguments.js';
 import { VARIABLES_OR_FILE_FLAG, variablesOrFileOf } from './variables.js';
 import type { ZbctlCommand } from './zbctl-command.js';
@@ -16,11 +16,11 @@ export const evaluateDecision: ZbctlCommand = {
     const decision = idOrKey(single(args));
     return async ({ client, flags }) => {
       const variables = await variablesOrFileOf(flags);
-      const answer = await client.evaluateDecision({
+      const response = await client.evaluateDecision({
         variables,
         ...('key' in decision ? { decisionKey: decision.key } : { decisionId: decision.id }),
       });
-      printJson(Object.fromEntries(Object.entries(answer).filter(([name]) => !NEWER_FIELDS.has(name))));
+      printJson(Object.fromEntries(Object.entries(response).filter(([name]) => !NEWER_FIELDS.has(name))));
     };
   },
 };

@@ -1,6 +1,6 @@
 /** `zbctl fail job`: fails a job. */
 import { durationText } from '../terminal/duration.js';
-import { OUTPUT_FLAG, printAnswer } from './answer.js';
+import { OUTPUT_FLAG, printResponse } from './print-response.js';
 import { singleKey } from './arguments.js';
 import { VARIABLES_FLAG, variablesOf } from './variables.js';
 import type { ZbctlCommand } from './zbctl-command.js';
@@ -28,11 +28,11 @@ export const failJob: ZbctlCommand = {
       const retries = flags.number('retries');
       const retryBackOff = flags.number('retryBackoff');
       const errorMessage = flags.text('errorMessage');
-      const answer = await client.failJob({ jobKey, retries, retryBackOff, errorMessage, variables });
-      printAnswer(
+      const response = await client.failJob({ jobKey, retries, retryBackOff, errorMessage, variables });
+      printResponse(
         flags,
         `Failed job with key '${jobKey}' and set remaining retries to '${retries}' and variables '${variables}' with retry backoff '${durationText(retryBackOff)}'`,
-        answer,
+        response,
       );
     };
   },

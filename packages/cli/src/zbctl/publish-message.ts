@@ -1,5 +1,5 @@
 /** `zbctl publish message`: publishes a message. */
-import { printJson } from './answer.js';
+import { printJson } from './print-response.js';
 import { single } from './arguments.js';
 import { VARIABLES_OR_FILE_FLAG, variablesOrFileOf } from './variables.js';
 import type { ZbctlCommand } from './zbctl-command.js';

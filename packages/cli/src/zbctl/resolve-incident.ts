@@ -1,5 +1,5 @@
 /** `zbctl resolve incident`: resolves an incident. */
-import { OUTPUT_FLAG, printAnswer } from './answer.js';
+import { OUTPUT_FLAG, printResponse } from './print-response.js';
 import { singleKey } from './arguments.js';
 import type { ZbctlCommand } from './zbctl-command.js';
 
@@ -11,8 +11,8 @@ export const resolveIncident: ZbctlCommand = {
   prepare: (args) => {
     const incidentKey = singleKey(args);
     return async ({ client, flags }) => {
-      const answer = await client.resolveIncident({ incidentKey });
-      printAnswer(flags, `Resolved an incident of a process instance with key '${incidentKey}'`, answer);
+      const response = await client.resolveIncident({ incidentKey });
+      printResponse(flags, `Resolved an incident of a process instance with key '${incidentKey}'`, response);
     };
   },
 };

@@ -1,5 +1,5 @@
 /** `zbctl set variables`: sets variables of an element instance. */
-import { OUTPUT_FLAG, printAnswer } from './answer.js';
+import { OUTPUT_FLAG, printResponse } from './print-response.js';
 import { singleKey } from './arguments.js';
 import { variablesOf } from './variables.js';
 import type { ZbctlCommand } from './zbctl-command.js';
@@ -23,11 +23,15 @@ export const setVariables: ZbctlCommand = {
     const elementInstanceKey = singleKey(args);
     return async ({ client, flags }) => {
       const variables = variablesOf(flags);
-      const answer = await client.setVariables({ elementInstanceKey, variables, local: flags.isOn('local') });
-      printAnswer(
+      const response = await client.setVariables({
+        elementInstanceKey,
+        variables,
+        local: flags.isOn('local'),
+      });
+      printResponse(
         flags,
-        `Set the variables of element instance with key '${elementInstanceKey}' to '${variables}' with command '${answer.key}'`,
-        answer,
+        `Set the variables of element instance with key '${elementInstanceKey}' to '${variables}' with command '${response.key}'`,
+        response,
       );
     };
   },

@@ -1,6 +1,6 @@
 /** `zbctl status`: the brokers and partitions of the cluster. */
-import { shownTopology } from '../commands/shown-topology.js';
-import { OUTPUT_FLAG, printAnswer } from './answer.js';
+import { formatTopology } from '../commands/format-topology.js';
+import { OUTPUT_FLAG, printResponse } from './print-response.js';
 import { none } from './arguments.js';
 import type { ZbctlCommand } from './zbctl-command.js';
 
@@ -13,7 +13,7 @@ export const status: ZbctlCommand = {
     none(args, 'zbctl status');
     return async ({ client, flags }) => {
       const topology = await client.topology();
-      printAnswer(flags, shownTopology(topology), topology);
+      printResponse(flags, formatTopology(topology), topology);
     };
   },
 };

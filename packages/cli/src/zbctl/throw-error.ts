@@ -1,5 +1,5 @@
 /** `zbctl throwError job`: throws a BPMN error from a job. */
-import { OUTPUT_FLAG, printAnswer } from './answer.js';
+import { OUTPUT_FLAG, printResponse } from './print-response.js';
 import { singleKey } from './arguments.js';
 import { VARIABLES_FLAG, variablesOf } from './variables.js';
 import type { ZbctlCommand } from './zbctl-command.js';
@@ -21,8 +21,8 @@ export const throwError: ZbctlCommand = {
       const variables = variablesOf(flags);
       const errorCode = flags.text('errorCode');
       const errorMessage = flags.text('errorMessage');
-      const answer = await client.throwError({ jobKey, errorCode, errorMessage, variables });
-      printAnswer(flags, `Threw error with code '${errorCode}' on job with key ${jobKey}`, answer);
+      const response = await client.throwError({ jobKey, errorCode, errorMessage, variables });
+      printResponse(flags, `Threw error with code '${errorCode}' on job with key ${jobKey}`, response);
     };
   },
 };

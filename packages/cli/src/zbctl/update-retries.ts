@@ -1,5 +1,5 @@
 /** `zbctl update retries`: sets the retries of a job. */
-import { OUTPUT_FLAG, printAnswer } from './answer.js';
+import { OUTPUT_FLAG, printResponse } from './print-response.js';
 import { singleKey } from './arguments.js';
 import type { ZbctlCommand } from './zbctl-command.js';
 
@@ -13,8 +13,8 @@ export const updateRetries: ZbctlCommand = {
     const jobKey = singleKey(args);
     return async ({ client, flags }) => {
       const retries = flags.number('retries');
-      const answer = await client.updateJobRetries({ jobKey, retries });
-      printAnswer(flags, `Updated the retries of job with key '${jobKey}' to '${retries}'`, answer);
+      const response = await client.updateJobRetries({ jobKey, retries });
+      printResponse(flags, `Updated the retries of job with key '${jobKey}' to '${retries}'`, response);
     };
   },
 };

@@ -1,6 +1,6 @@
 /** `zbctl update timeout`: sets how long a job stays locked (from the 8.6 line). */
 import { durationText } from '../terminal/duration.js';
-import { OUTPUT_FLAG, printAnswer } from './answer.js';
+import { OUTPUT_FLAG, printResponse } from './print-response.js';
 import { singleKey } from './arguments.js';
 import type { ZbctlCommand } from './zbctl-command.js';
 
@@ -17,11 +17,11 @@ export const updateTimeout: ZbctlCommand = {
     const jobKey = singleKey(args);
     return async ({ client, flags }) => {
       const timeout = flags.number('timeout');
-      const answer = await client.updateJobTimeout({ jobKey, timeout });
-      printAnswer(
+      const response = await client.updateJobTimeout({ jobKey, timeout });
+      printResponse(
         flags,
         `Updated the timeout of job with key '${jobKey}' to '${durationText(timeout)}'`,
-        answer,
+        response,
       );
     };
   },

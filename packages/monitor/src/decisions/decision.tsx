@@ -9,9 +9,9 @@ import type {
   DecisionInstance,
   Page,
   ProcessInstance,
-} from '../server/answers.js';
+} from '../server/responses.js';
 import { get, getText, post } from '../server/request.js';
-import { never, useAnswer } from '../server/use-answer.js';
+import { never, useQuery } from '../server/use-query.js';
 import { type Column, dataOfInputs, type DecisionTable, decisionTableOf } from './decision-table.js';
 import { Requirements } from './requirements.js';
 import { outputsOf, resultText, valuesText } from './result.js';
@@ -34,13 +34,15 @@ const HIT_POLICIES: Readonly<Record<string, string>> = {
 };
 
 export function DecisionPage({ evaluationKey }: { evaluationKey: string }) {
-  const { value: facts, refusal } = useAnswer(
+  const { value: facts, rejection } = useQuery(
     evaluationKey,
     (signal) => factsOf(evaluationKey, signal),
     never,
   );
-  if (refusal !== undefined || facts === undefined) {
-    return <main class="decision">{refusal !== undefined && <p class="nothing">{refusal.message}</p>}</main>;
+  if (rejection !== undefined || facts === undefined) {
+    return (
+      <main class="decision">{rejection !== undefined && <p class="nothing">{rejection.message}</p>}</main>
+    );
   }
   const { evaluation, xml, results, processName } = facts;
   const table = decisionTableOf(xml, evaluation.decisionDefinitionId);

@@ -4,10 +4,10 @@ import { setQuery, toDecision, toInstance } from '../address.js';
 import { State } from '../parts/icon.js';
 import { Key } from '../parts/key.js';
 import { Time } from '../parts/time.js';
-import type { DecisionDefinition, DecisionInstance, Page } from '../server/answers.js';
+import type { DecisionDefinition, DecisionInstance, Page } from '../server/responses.js';
 import { post } from '../server/request.js';
-import { anyChange, useAnswer } from '../server/use-answer.js';
-import { counted, numberText } from '../words/numbers.js';
+import { anyChange, useQuery } from '../server/use-query.js';
+import { counted, numberText } from '../format/numbers.js';
 import { valuesText } from './result.js';
 
 const ROWS_PER_PAGE = 100;
@@ -22,9 +22,9 @@ export function Decisions({ query }: { query: URLSearchParams }) {
     ...(query.get('failed') === 'true' && { state: 'FAILED' }),
   };
   const [limit, setLimit] = useState(ROWS_PER_PAGE);
-  const question = JSON.stringify([filter, limit]);
-  const { value } = useAnswer(question, (signal) => evaluations(filter, limit, signal), anyChange);
-  const definitions = useAnswer('decision definitions', latestDefinitions, anyChange).value?.items ?? [];
+  const queryKey = JSON.stringify([filter, limit]);
+  const { value } = useQuery(queryKey, (signal) => evaluations(filter, limit, signal), anyChange);
+  const definitions = useQuery('decision definitions', latestDefinitions, anyChange).value?.items ?? [];
   const total = value?.page.totalItems ?? 0;
   return (
     <main class="process all decisions">

@@ -1,5 +1,5 @@
 /** Numbers and signs at the elements of a diagram. */
-import { shortNumber } from '../words/numbers.js';
+import { shortNumber } from '../format/numbers.js';
 import type { RegistryService, Shape } from './services.js';
 
 export type BadgeKind = 'incident' | 'idle' | 'active' | 'wait' | 'plain';

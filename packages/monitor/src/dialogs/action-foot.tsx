@@ -2,7 +2,7 @@
 import { useState } from 'preact/hooks';
 import { State } from '../parts/icon.js';
 import { closeDialog, type Notice, tell } from '../parts/stage.js';
-import { refusalText } from '../words/refusals.js';
+import { formatRejection } from '../format/rejections.js';
 
 const SLOW_MS = 5_000;
 
@@ -21,10 +21,10 @@ type Sending = 'no' | 'sending' | 'slow';
 
 export function ActionFoot({ effect, action, close, isDangerous, isReady = true, send }: ActionFootProps) {
   const [sending, setSending] = useState<Sending>('no');
-  const [refusal, setRefusal] = useState<string>();
+  const [rejection, setRejection] = useState<string>();
   const start = async () => {
     if (sending !== 'no') return;
-    setRefusal(undefined);
+    setRejection(undefined);
     setSending('sending');
     const slow = setTimeout(() => setSending('slow'), SLOW_MS);
     try {
@@ -34,7 +34,7 @@ export function ActionFoot({ effect, action, close, isDangerous, isReady = true,
         tell(notice);
       }
     } catch (error) {
-      setRefusal(refusalText(error));
+      setRejection(formatRejection(error));
     } finally {
       clearTimeout(slow);
       setSending('no');
@@ -42,10 +42,10 @@ export function ActionFoot({ effect, action, close, isDangerous, isReady = true,
   };
   return (
     <>
-      {refusal !== undefined ? (
+      {rejection !== undefined ? (
         <p class="effect red" role="alert">
           <State name="cancelled" size={12} label="refused" />
-          <span>{refusal}</span>
+          <span>{rejection}</span>
         </p>
       ) : sending === 'slow' ? (
         <p class="effect">Still waiting for the server.</p>

@@ -4,8 +4,8 @@ import type { Term } from '../instances/filter.js';
 import { SameAs } from '../parts/copy.js';
 import { Dialog } from '../parts/dialog.js';
 import { jsonOf, post } from '../server/request.js';
-import { callText, commandLine, searchCommand } from '../words/commands.js';
-import { counted, numberText } from '../words/numbers.js';
+import { callText, commandLine, searchCommand } from '../format/commands.js';
+import { counted, numberText } from '../format/numbers.js';
 import { ActionFoot } from './action-foot.js';
 
 const UNDO = 'You have 5 seconds to undo this, then it is final.';

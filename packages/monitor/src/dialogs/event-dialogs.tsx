@@ -3,8 +3,8 @@ import { useState } from 'preact/hooks';
 import { SameAs } from '../parts/copy.js';
 import { Dialog } from '../parts/dialog.js';
 import { JsonText, jsonOf, post } from '../server/request.js';
-import { callText, commandLine } from '../words/commands.js';
-import { complaintAboutVariables } from '../words/json.js';
+import { callText, commandLine } from '../format/commands.js';
+import { validationErrorOfVariables } from '../format/json.js';
 import { ActionFoot } from './action-foot.js';
 import { TextField, VariablesField } from './variables-field.js';
 
@@ -30,7 +30,7 @@ export function PublishMessage({
         <ActionFoot
           effect="Reaches one instance of each process that waits for this name and key."
           action="Publish"
-          isReady={whyNot(name) === undefined && complaintAboutVariables(variables) === undefined}
+          isReady={whyNot(name) === undefined && validationErrorOfVariables(variables) === undefined}
           send={async () => {
             await post(path, body);
             return { text: 'Published. What waited for it went on.' };
@@ -38,7 +38,7 @@ export function PublishMessage({
         />
       }
     >
-      <TextField name="Name" value={name} onChange={setName} complaint={whyNot(name)} />
+      <TextField name="Name" value={name} onChange={setName} validationError={whyNot(name)} />
       <TextField name="Key" value={key} onChange={setKey} />
       <VariablesField text={variables} onChange={setVariables} />
       <SameAs
@@ -69,7 +69,7 @@ export function BroadcastSignal({ signalName }: { signalName: string }) {
         <ActionFoot
           effect="Reaches everything that waits for it, not only this instance, and starts processes that begin with it."
           action="Broadcast"
-          isReady={whyNot(name) === undefined && complaintAboutVariables(variables) === undefined}
+          isReady={whyNot(name) === undefined && validationErrorOfVariables(variables) === undefined}
           send={async () => {
             await post(path, body);
             return { text: 'Sent. Everything that waited for it went on.' };
@@ -77,7 +77,7 @@ export function BroadcastSignal({ signalName }: { signalName: string }) {
         />
       }
     >
-      <TextField name="Name" value={name} onChange={setName} complaint={whyNot(name)} />
+      <TextField name="Name" value={name} onChange={setName} validationError={whyNot(name)} />
       <VariablesField text={variables} onChange={setVariables} />
       <SameAs
         command={commandLine('broadcast', 'signal', name, '--variables', jsonOf(body.variables))}

@@ -5,12 +5,12 @@ import { useEffect, useState } from 'preact/hooks';
 import { SameAs } from '../parts/copy.js';
 import { Dialog } from '../parts/dialog.js';
 import { Icon } from '../parts/icon.js';
-import type { Page, Variable, WaitingPlace, WaitingReason } from '../server/answers.js';
+import type { Page, Variable, WaitState, WaitingReason } from '../server/responses.js';
 import { get, JsonText, jsonOf, post, send } from '../server/request.js';
-import { callText, commandLine } from '../words/commands.js';
-import { complaintAbout, HIDDEN } from '../words/json.js';
-import { counted } from '../words/numbers.js';
-import { refusalText } from '../words/refusals.js';
+import { callText, commandLine } from '../format/commands.js';
+import { validationErrorOf, HIDDEN } from '../format/json.js';
+import { counted } from '../format/numbers.js';
+import { formatRejection } from '../format/rejections.js';
 import { ActionFoot } from './action-foot.js';
 
 type Incident = Extract<WaitingReason, { kind: 'INCIDENT' }>;
@@ -40,7 +40,7 @@ interface FixProps {
   /** Names of scopes by their key. */
   readonly scopes: ReadonlyMap<string, string>;
   /** Undefined only changes variables. */
-  readonly place: (WaitingPlace & { readonly reason: Incident }) | undefined;
+  readonly place: (WaitState & { readonly reason: Incident }) | undefined;
 }
 
 export function Fix({ processInstanceKey, scopes, place }: FixProps) {
@@ -50,7 +50,7 @@ export function Fix({ processInstanceKey, scopes, place }: FixProps) {
   const missing = MISSING.exec(place?.reason.errorMessage ?? '')?.[1];
   useEffect(() => {
     fieldsOf(processInstanceKey, scopes, missing).then(setFields, (error: unknown) =>
-      setProblem(refusalText(error)),
+      setProblem(formatRejection(error)),
     );
   }, []);
   // They come after the dialog, which has nothing better to begin with until then.
@@ -60,7 +60,7 @@ export function Fix({ processInstanceKey, scopes, place }: FixProps) {
   }, [fields === undefined]);
 
   const changed = (fields ?? []).filter(({ value, old }) => value !== old);
-  const isWrong = changed.some(({ value }) => complaintAbout(value) !== undefined);
+  const isWrong = changed.some(({ value }) => validationErrorOf(value) !== undefined);
   const isMissing = (fields ?? []).some(({ isMissing, value }) => isMissing && value === '');
   const steps = stepsOf(isWrong ? [] : changed, place?.reason, tries);
   const name = place?.elementName ?? '';
@@ -160,16 +160,16 @@ function VariableField({
 }) {
   const { name, old, value, isMissing, isHidden } = field;
   const isChanged = value !== old;
-  const complaint = isChanged ? complaintAbout(value) : undefined;
+  const validationError = isChanged ? validationErrorOf(value) : undefined;
   const isLong = old.length > 60;
   const shared = {
     value,
     spellcheck: false,
-    'aria-invalid': complaint !== undefined,
+    'aria-invalid': validationError !== undefined,
     ...(isFirst && { 'data-first': '' }),
   };
   return (
-    <label class={`field${complaint === undefined ? '' : ' wrong'}`}>
+    <label class={`field${validationError === undefined ? '' : ' wrong'}`}>
       <span>{name}</span>
       {isLong ? (
         <textarea {...shared} rows={4} onInput={({ currentTarget }) => onChange(currentTarget.value)} />
@@ -180,8 +180,8 @@ function VariableField({
           onInput={({ currentTarget }) => onChange(currentTarget.value)}
         />
       )}
-      {complaint !== undefined ? (
-        <em>{complaint}</em>
+      {validationError !== undefined ? (
+        <em>{validationError}</em>
       ) : (
         isChanged && !isMissing && !isHidden && !isLong && <em class="was">was {old}</em>
       )}

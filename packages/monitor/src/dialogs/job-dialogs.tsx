@@ -4,8 +4,8 @@ import { SameAs } from '../parts/copy.js';
 import { Dialog } from '../parts/dialog.js';
 import type { Notice } from '../parts/stage.js';
 import { JsonText, jsonOf, post } from '../server/request.js';
-import { callText, commandLine } from '../words/commands.js';
-import { complaintAboutVariables } from '../words/json.js';
+import { callText, commandLine } from '../format/commands.js';
+import { validationErrorOfVariables } from '../format/json.js';
 import { ActionFoot } from './action-foot.js';
 import { TextField, VariablesField } from './variables-field.js';
 
@@ -29,7 +29,7 @@ export function CompleteJob({ jobKey, elementName, isTask }: JobDialogProps & { 
         <ActionFoot
           effect={`The instance goes on as if ${isTask ? 'the person had finished' : 'a worker had done the work'}.`}
           action={`Complete ${what}`}
-          isReady={complaintAboutVariables(variables) === undefined}
+          isReady={validationErrorOfVariables(variables) === undefined}
           send={() => sent(path, body, 'Completed. The instance went on.')}
         />
       }
@@ -71,7 +71,7 @@ export function FailJob({ jobKey, elementName }: JobDialogProps) {
         name="Retries left"
         value={tries}
         onChange={setTries}
-        complaint={retries === undefined ? 'Needs a whole number, 0 or more.' : undefined}
+        validationError={retries === undefined ? 'Needs a whole number, 0 or more.' : undefined}
       />
       <SameAs
         command={commandLine(

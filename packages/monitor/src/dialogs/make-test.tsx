@@ -3,15 +3,15 @@ import { Copy } from '../parts/copy.js';
 import { Dialog } from '../parts/dialog.js';
 import { Icon } from '../parts/icon.js';
 import { getText } from '../server/request.js';
-import { ofInstance, useAnswer } from '../server/use-answer.js';
-import { callText, commandLine } from '../words/commands.js';
-import { HIDDEN } from '../words/json.js';
+import { ofInstance, useQuery } from '../server/use-query.js';
+import { callText, commandLine } from '../format/commands.js';
+import { HIDDEN } from '../format/json.js';
 import { ActionFoot } from './action-foot.js';
 
 export function MakeTest({ processInstanceKey }: { processInstanceKey: string }) {
   const path = `/grevy/process-instances/${encodeURIComponent(processInstanceKey)}/records`;
   const file = `${processInstanceKey}.jsonl`;
-  const { value: records, refusal } = useAnswer(path, () => getText(path), ofInstance(processInstanceKey));
+  const { value: records, rejection } = useQuery(path, () => getText(path), ofInstance(processInstanceKey));
   return (
     <Dialog
       title="Make a test"
@@ -28,9 +28,9 @@ export function MakeTest({ processInstanceKey }: { processInstanceKey: string })
       }
     >
       <p>The test goes the same way as this instance, with the same process, without a server.</p>
-      {refusal !== undefined ? (
+      {rejection !== undefined ? (
         <p class="red" role="alert">
-          {refusal.message}
+          {rejection.message}
         </p>
       ) : (
         <>

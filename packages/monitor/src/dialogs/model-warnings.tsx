@@ -1,6 +1,6 @@
 /** What the files of a deployment have that is not executed. A dialog, because a notice goes away before it is read. */
 import { Dialog } from '../parts/dialog.js';
-import { counted } from '../words/numbers.js';
+import { counted } from '../format/numbers.js';
 
 export function ModelWarnings({ messages }: { readonly messages: readonly string[] }) {
   return (

@@ -4,8 +4,8 @@ import type { Model } from '../diagram/model.js';
 import { SameAs } from '../parts/copy.js';
 import { Dialog } from '../parts/dialog.js';
 import { jsonOf, post } from '../server/request.js';
-import { callText, commandLine } from '../words/commands.js';
-import { counted, numberText } from '../words/numbers.js';
+import { callText, commandLine } from '../format/commands.js';
+import { counted, numberText } from '../format/numbers.js';
 import { ActionFoot } from './action-foot.js';
 
 export interface MovedElement {

@@ -3,10 +3,10 @@ import { useEffect, useState } from 'preact/hooks';
 import { go, toInstance } from '../address.js';
 import { SameAs } from '../parts/copy.js';
 import { Dialog } from '../parts/dialog.js';
-import type { Page, ProcessDefinition, ProcessInstance, Variable } from '../server/answers.js';
+import type { Page, ProcessDefinition, ProcessInstance, Variable } from '../server/responses.js';
 import { get, JsonText, jsonOf, post } from '../server/request.js';
-import { callText, commandLine } from '../words/commands.js';
-import { complaintAbout, complaintAboutVariables, HIDDEN } from '../words/json.js';
+import { callText, commandLine } from '../format/commands.js';
+import { validationErrorOf, validationErrorOfVariables, HIDDEN } from '../format/json.js';
 import { ActionFoot } from './action-foot.js';
 import { VariablesField } from './variables-field.js';
 
@@ -40,8 +40,8 @@ export function StartInstance({ definition, example = '{}', opensIt = false }: S
   const isForm = fields.length > 0;
   const variables = isForm ? objectText(fields) : text;
   const isWrong = isForm
-    ? fields.some(({ value }) => complaintAbout(value) !== undefined)
-    : complaintAboutVariables(text) !== undefined;
+    ? fields.some(({ value }) => validationErrorOf(value) !== undefined)
+    : validationErrorOfVariables(text) !== undefined;
   const body = {
     processDefinitionKey,
     variables: new JsonText(isWrong || variables.trim() === '' ? '{}' : variables),
@@ -104,17 +104,17 @@ export function StartInstance({ definition, example = '{}', opensIt = false }: S
 }
 
 function ValueField({ field, onChange }: { field: Field; onChange: (value: string) => void }) {
-  const complaint = complaintAbout(field.value);
+  const validationError = validationErrorOf(field.value);
   return (
-    <label class={`field${complaint === undefined ? '' : ' wrong'}`}>
+    <label class={`field${validationError === undefined ? '' : ' wrong'}`}>
       <span>{field.name}</span>
       <input
         value={field.value}
         spellcheck={false}
-        aria-invalid={complaint !== undefined}
+        aria-invalid={validationError !== undefined}
         onInput={({ currentTarget }) => onChange(currentTarget.value)}
       />
-      {complaint !== undefined && <em>{complaint}</em>}
+      {validationError !== undefined && <em>{validationError}</em>}
     </label>
   );
 }
@@ -142,6 +142,6 @@ async function lastVariables(processDefinitionKey: string): Promise<readonly Fie
     `/grevy/process-instances/${key}/moment?position=${begin}`,
   );
   return variables
-    .filter(({ scopeKey, value }) => scopeKey === key && complaintAbout(value) === undefined)
+    .filter(({ scopeKey, value }) => scopeKey === key && validationErrorOf(value) === undefined)
     .map(({ name, value }) => ({ name, value: value === HIDDEN ? '' : value }));
 }

@@ -1,5 +1,5 @@
 /** The field of a dialog for variables. */
-import { complaintAboutVariables } from '../words/json.js';
+import { validationErrorOfVariables } from '../format/json.js';
 
 interface VariablesFieldProps {
   readonly text: string;
@@ -9,18 +9,18 @@ interface VariablesFieldProps {
 
 /** The variables of a command, as a JSON object. */
 export function VariablesField({ text, onChange, rows = 4 }: VariablesFieldProps) {
-  const complaint = complaintAboutVariables(text);
+  const validationError = validationErrorOfVariables(text);
   return (
-    <label class={`field${complaint === undefined ? '' : ' wrong'}`}>
+    <label class={`field${validationError === undefined ? '' : ' wrong'}`}>
       <span>Variables</span>
       <textarea
         rows={rows}
         spellcheck={false}
         value={text}
-        aria-invalid={complaint !== undefined}
+        aria-invalid={validationError !== undefined}
         onInput={({ currentTarget }) => onChange(currentTarget.value)}
       />
-      {complaint !== undefined && <em>{complaint}</em>}
+      {validationError !== undefined && <em>{validationError}</em>}
     </label>
   );
 }
@@ -29,22 +29,22 @@ export function TextField({
   name,
   value,
   onChange,
-  complaint,
+  validationError,
 }: {
   name: string;
   value: string;
   onChange: (value: string) => void;
-  complaint?: string | undefined;
+  validationError?: string | undefined;
 }) {
   return (
-    <label class={`field${complaint === undefined ? '' : ' wrong'}`}>
+    <label class={`field${validationError === undefined ? '' : ' wrong'}`}>
       <span>{name}</span>
       <input
         value={value}
         spellcheck={false}
         onInput={({ currentTarget }) => onChange(currentTarget.value)}
       />
-      {complaint !== undefined && <em>{complaint}</em>}
+      {validationError !== undefined && <em>{validationError}</em>}
     </label>
   );
 }

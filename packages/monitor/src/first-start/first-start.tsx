@@ -6,7 +6,7 @@ import { Copy } from '../parts/copy.js';
 import { State } from '../parts/icon.js';
 import { openDialog } from '../parts/stage.js';
 import { WriteButton } from '../parts/write-button.js';
-import type { ProcessDefinition } from '../server/answers.js';
+import type { ProcessDefinition } from '../server/responses.js';
 
 const EXAMPLE_FILE = '/operate/files/order.bpmn';
 

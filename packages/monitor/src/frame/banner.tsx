@@ -1,13 +1,13 @@
 /** What limits the whole page: no connection, an old state, a partition that is down. */
 import { State, type StateName } from '../parts/icon.js';
 import { openDialog } from '../parts/stage.js';
-import { durationText, timeText } from '../words/times.js';
+import { durationText, timeText } from '../format/times.js';
 import { type Health, HealthDialog } from './health.js';
 
 export function Banner({ health }: { health: Health }) {
-  const news = newsOf(health);
-  if (news === undefined) return null;
-  const [sign, title, text] = news;
+  const notification = notificationOf(health);
+  if (notification === undefined) return null;
+  const [sign, title, text] = notification;
   return (
     <div class={`banner b-${sign}`} role="status">
       <State name={sign} size={14} label="" />
@@ -23,7 +23,7 @@ export function Banner({ health }: { health: Health }) {
   );
 }
 
-function newsOf({
+function notificationOf({
   state,
   lostSince,
   behindMs,

@@ -3,13 +3,13 @@ import { useEffect, useState } from 'preact/hooks';
 import { SameAs } from '../parts/copy.js';
 import { Dialog } from '../parts/dialog.js';
 import { Icon, type IconName } from '../parts/icon.js';
-import type { Health as HealthAnswer } from '../server/answers.js';
+import type { Health as HealthResponse } from '../server/responses.js';
 import { onConnection } from '../server/changes.js';
-import { get, Refusal } from '../server/request.js';
-import { numberText } from '../words/numbers.js';
-import { durationText } from '../words/times.js';
+import { get, Rejection } from '../server/request.js';
+import { numberText } from '../format/numbers.js';
+import { durationText } from '../format/times.js';
 
-const ASK_EVERY_MS = 5_000;
+const POLL_INTERVAL_MS = 5_000;
 /** A break that is over before is not worth a word. */
 const LOST_AFTER_MS = 3_000;
 const BEHIND_FROM_MS = 10_000;
@@ -19,20 +19,20 @@ export type HealthState = 'ok' | 'warn' | 'bad' | 'lost';
 export interface Health {
   readonly state: HealthState;
   readonly word: string;
-  readonly answer: HealthAnswer | undefined;
+  readonly response: HealthResponse | undefined;
   /** Since when there is no connection; undefined if there is. */
   readonly lostSince: Date | undefined;
   readonly behindMs: number;
   readonly downPartitionIds: readonly number[];
   readonly canWrite: boolean;
   /** Why this person may not even look; undefined if they may. */
-  readonly refusal: string | undefined;
+  readonly rejection: string | undefined;
 }
 
 export function useHealth(): Health {
-  const [answer, setAnswer] = useState<HealthAnswer>();
+  const [response, setQueryState] = useState<HealthResponse>();
   const [lostSince, setLostSince] = useState<Date>();
-  const [refusal, setRefusal] = useState<string>();
+  const [rejection, setRejection] = useState<string>();
   useEffect(() => {
     let lostTimer: ReturnType<typeof setTimeout> | undefined;
     const connected = () => {
@@ -46,20 +46,20 @@ export function useHealth(): Health {
     };
     const ask = () => {
       if (document.visibilityState !== 'visible') return;
-      get<HealthAnswer>('/grevy/health').then(
+      get<HealthResponse>('/grevy/health').then(
         (health) => {
           connected();
-          setAnswer(health);
-          setRefusal(undefined);
+          setQueryState(health);
+          setRejection(undefined);
         },
         (error: unknown) => {
-          if (error instanceof Refusal && error.status === 403) setRefusal(error.message);
+          if (error instanceof Rejection && error.status === 403) setRejection(error.message);
           else lost();
         },
       );
     };
     ask();
-    const timer = setInterval(ask, ASK_EVERY_MS);
+    const timer = setInterval(ask, POLL_INTERVAL_MS);
     const stop = onConnection((connection) => (connection === 'open' ? connected() : lost()));
     return () => {
       clearInterval(timer);
@@ -67,17 +67,21 @@ export function useHealth(): Health {
       stop();
     };
   }, []);
-  return { ...healthOf(answer, lostSince), refusal };
+  return { ...healthOf(response, lostSince), rejection };
 }
 
-function healthOf(answer: HealthAnswer | undefined, lostSince: Date | undefined): Omit<Health, 'refusal'> {
-  const partitions = answer?.partitions ?? [];
+function healthOf(
+  response: HealthResponse | undefined,
+  lostSince: Date | undefined,
+): Omit<Health, 'rejection'> {
+  const partitions = response?.partitions ?? [];
   const behindMs = Math.max(0, ...partitions.map(({ behindMs }) => behindMs));
   const downPartitionIds = partitions
     .filter(({ health }) => health !== 'HEALTHY')
     .map(({ partitionId }) => partitionId);
-  const shared = { answer, lostSince, behindMs, downPartitionIds };
-  const canWrite = lostSince === undefined && answer?.isReadOnly !== true && answer?.user?.role !== 'viewer';
+  const shared = { response, lostSince, behindMs, downPartitionIds };
+  const canWrite =
+    lostSince === undefined && response?.isReadOnly !== true && response?.user?.role !== 'viewer';
   if (lostSince !== undefined) return { ...shared, state: 'lost', word: 'Reconnecting', canWrite };
   const [down] = downPartitionIds;
   if (down !== undefined) return { ...shared, state: 'bad', word: `Partition ${down} is down`, canWrite };
@@ -99,8 +103,8 @@ export function HealthSign({ state, label }: { state: HealthState; label?: strin
 }
 
 export function HealthDialog({ health }: { health: Health }) {
-  const { answer, state, behindMs } = health;
-  const partitions = answer?.partitions ?? [];
+  const { response, state, behindMs } = health;
+  const partitions = response?.partitions ?? [];
   const inFlight = partitions.reduce((sum, { backPressure }) => sum + (backPressure?.inFlight ?? 0), 0);
   const limit = partitions.reduce((sum, { backPressure }) => sum + (backPressure?.limit ?? 0), 0);
   const line =
@@ -143,16 +147,16 @@ export function HealthDialog({ health }: { health: Health }) {
             </dd>
           </>
         )}
-        {answer?.disk && (
+        {response?.disk && (
           <>
             <dt>Disk</dt>
             <dd class="num">
-              {gigabytes(answer.disk.freeBytes)} free. Below {gigabytes(answer.disk.neededBytes)} the server
-              stops taking work.
+              {gigabytes(response.disk.freeBytes)} free. Below {gigabytes(response.disk.neededBytes)} the
+              server stops taking work.
             </dd>
           </>
         )}
-        {answer?.isReadOnly === true && (
+        {response?.isReadOnly === true && (
           <>
             <dt>Access</dt>
             <dd>This server only shows: it was started with --read-only.</dd>

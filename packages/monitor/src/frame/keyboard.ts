@@ -21,7 +21,7 @@ const PLACES: Readonly<Record<string, Place>> = {
 
 export function followKeys(): void {
   let isGoing = false;
-  let patience: ReturnType<typeof setTimeout> | undefined;
+  let timeout: ReturnType<typeof setTimeout> | undefined;
   document.addEventListener('keydown', (event) => {
     if (event.defaultPrevented || event.ctrlKey || event.metaKey || event.altKey) return;
     if (!(event.target instanceof Element)) return;
@@ -33,8 +33,8 @@ export function followKeys(): void {
       focusSoon(place.row);
     } else if (event.key === 'g') {
       isGoing = true;
-      clearTimeout(patience);
-      patience = setTimeout(() => (isGoing = false), SECOND_KEY_MS);
+      clearTimeout(timeout);
+      timeout = setTimeout(() => (isGoing = false), SECOND_KEY_MS);
     } else {
       ACTIONS[event.key]?.(event, rowOf(event.target));
     }

@@ -16,7 +16,7 @@ const SCREENS: readonly (readonly [string, string, string])[] = [
 ];
 
 export function TopBar({ screen, health }: { screen: string; health: Health }) {
-  const user = health.answer?.user ?? null;
+  const user = health.response?.user ?? null;
   return (
     <header class="top">
       <a class="brand" href={HOME} aria-label="Grevy, home">

@@ -2,7 +2,7 @@
 import { incidentInPlainWords } from '@grevy/protocol/plain-words';
 import { useEffect, useMemo, useState } from 'preact/hooks';
 import { toInstance, toProcess } from '../address.js';
-import { RetryMany } from '../dialogs/retry-many.js';
+import { BatchRetry } from '../dialogs/batch-retry.js';
 import { FirstStart } from '../first-start/first-start.js';
 import { State } from '../parts/icon.js';
 import { openDialog } from '../parts/stage.js';
@@ -13,12 +13,12 @@ import type {
   Page,
   ProcessDefinition,
   ProcessStatistics,
-} from '../server/answers.js';
+} from '../server/responses.js';
 import { get, post } from '../server/request.js';
-import { useAnswer, useNewDefinitions } from '../server/use-answer.js';
-import { counted, numberText } from '../words/numbers.js';
-import { isIdle, lastWorkerOf } from '../words/reasons.js';
-import { agoText, between, clockText, durationText } from '../words/times.js';
+import { useQuery, useNewDefinitions } from '../server/use-query.js';
+import { counted, numberText } from '../format/numbers.js';
+import { isIdle, lastWorkerOf } from '../format/reasons.js';
+import { agoText, between, clockText, durationText } from '../format/times.js';
 import { WriteButton } from '../parts/write-button.js';
 import { Spark } from './spark.js';
 
@@ -29,7 +29,7 @@ const SHOWN_PROCESSES = 200;
 /** More than are in sight on a large screen. The others are drawn a moment later. */
 const FIRST_PROCESSES = 40;
 
-interface Troubles {
+interface IncidentsAndIdleJobs {
   readonly incidents: readonly IncidentGroup[];
   /** Jobs that no worker asks for. */
   readonly idle: readonly JobType[];
@@ -37,28 +37,28 @@ interface Troubles {
 
 /** Each part is shown as soon as it is there: with thousands of processes, their list takes longest, so it is asked for first. */
 export function Home() {
-  const processes = useAnswer('processes', runningProcesses).value;
-  const troubles = useAnswer('troubles', latestTroubles).value;
+  const processes = useQuery('processes', runningProcesses).value;
+  const findings = useQuery('troubles', latestIncidentsAndIdleJobs).value;
   const newDefinitions = useNewDefinitions();
   // Only versions come from them: the list does not wait for these.
-  const definitions = useAnswer(
+  const definitions = useQuery(
     processes && 'definitions',
     async (signal) => newDefinitions.list(await latestDefinitions(signal)),
     newDefinitions.concerns,
   ).value;
   const isUnused = processes?.every((process) => runningOf(process) === 0);
-  const hasStarted = useAnswer(isUnused === true ? 'instances' : undefined, hasInstances).value;
+  const hasStarted = useQuery(isUnused === true ? 'instances' : undefined, hasInstances).value;
   if (isUnused === true && hasStarted === false && definitions !== undefined) {
     return <FirstStart definition={definitions.items.at(-1)} />;
   }
-  const hasTrouble = troubles !== undefined && troubles.incidents.length + troubles.idle.length > 0;
-  const isQuiet = troubles !== undefined && !hasTrouble && (isUnused === false || hasStarted === true);
+  const hasFindings = findings !== undefined && findings.incidents.length + findings.idle.length > 0;
+  const isQuiet = findings !== undefined && !hasFindings && (isUnused === false || hasStarted === true);
   return (
     <main class="start">
       <div class={`columns${isQuiet ? ' quiet' : ''}`}>
         <section class="needs">
-          {hasTrouble ? (
-            <Needs {...troubles} />
+          {hasFindings ? (
+            <Needs {...findings} />
           ) : isQuiet ? (
             <Quiet processes={processes ?? []} />
           ) : (
@@ -71,7 +71,7 @@ export function Home() {
   );
 }
 
-async function latestTroubles(signal: AbortSignal): Promise<Troubles> {
+async function latestIncidentsAndIdleJobs(signal: AbortSignal): Promise<IncidentsAndIdleJobs> {
   const [groups, jobTypes] = await Promise.all([
     get<Page<IncidentGroup>>(`/grevy/incidents/groups?limit=${SHOWN_GROUPS}`, signal),
     get<Page<JobType>>('/grevy/job-types', signal),
@@ -148,7 +148,7 @@ function Quiet({ processes }: { processes: readonly ProcessStatistics[] }) {
   );
 }
 
-function Needs({ incidents, idle }: Troubles) {
+function Needs({ incidents, idle }: IncidentsAndIdleJobs) {
   const failed = incidents.reduce((sum, { activeIncidents }) => sum + activeIncidents, 0);
   const waiting = idle.reduce((sum, { waiting }) => sum + waiting, 0);
   const headline = [
@@ -212,7 +212,7 @@ function Incidents({ group }: { group: IncidentGroup }) {
       </div>
       <div class="need-act">
         {isRetried ? (
-          <WriteButton data-retry onClick={() => openDialog(<RetryMany group={group} />)}>
+          <WriteButton data-retry onClick={() => openDialog(<BatchRetry group={group} />)}>
             Retry {numberText(activeIncidents)}…
           </WriteButton>
         ) : (
@@ -293,7 +293,7 @@ interface ProcessesProps {
 }
 
 function Processes({ list, definitions }: ProcessesProps) {
-  const finished = useAnswer(list && 'finished', latestFinished).value?.items;
+  const finished = useQuery(list && 'finished', latestFinished).value?.items;
   const finishedOf = useMemo(() => new Map(finished?.map((item) => [processOf(item), item])), [finished]);
   const versions = useMemo(
     () => new Map(definitions.map((item) => [processOf(item), item.version])),

@@ -1,8 +1,8 @@
 /** From a business rule task to what it has decided. */
 import { toDecision } from '../address.js';
-import type { DecisionInstance, Page } from '../server/answers.js';
+import type { DecisionInstance, Page } from '../server/responses.js';
 import { post } from '../server/request.js';
-import { never, useAnswer } from '../server/use-answer.js';
+import { never, useQuery } from '../server/use-query.js';
 import type { InstanceFacts } from './instance-facts.js';
 
 interface DecisionLinkProps {
@@ -13,7 +13,7 @@ interface DecisionLinkProps {
 export function DecisionLink({ facts, elementId }: DecisionLinkProps) {
   const last = facts.history.rows.findLast(({ entry }) => entry.elementId === elementId)?.entry;
   const isDecided = last?.type === 'BUSINESS_RULE_TASK' && last.endDate !== null;
-  const { value: decision } = useAnswer(
+  const { value: decision } = useQuery(
     isDecided ? last.elementInstanceKey : undefined,
     (signal) => decisionOf(last?.elementInstanceKey ?? '', signal),
     never,

@@ -1,8 +1,8 @@
 /** The history tree of an instance as rows one below the other: what is inside of an element stands below it. */
 import { useEffect, useRef, useState } from 'preact/hooks';
-import type { HistoryEntry, HistoryPage } from '../server/answers.js';
+import type { HistoryEntry, HistoryPage } from '../server/responses.js';
 import { get } from '../server/request.js';
-import { ofInstance, useAnswer } from '../server/use-answer.js';
+import { ofInstance, useQuery } from '../server/use-query.js';
 
 export interface HistoryRow {
   readonly entry: HistoryEntry;
@@ -30,7 +30,7 @@ export function useHistoryRows(
   /** The instance of which all rows are asked for. */
   const [wholeKey, setWholeKey] = useState<string>();
   const isWhole = wholeKey === processInstanceKey;
-  const { value } = useAnswer(
+  const { value } = useQuery(
     `${processInstanceKey} ${isWhole}`,
     (signal) => historyRows(processInstanceKey, isWhole ? MAX_ROWS : FIRST_ROWS, signal),
     ofInstance(processInstanceKey, processDefinitionKey),

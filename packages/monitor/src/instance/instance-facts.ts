@@ -9,17 +9,17 @@ import type {
   JobType,
   Page,
   ProcessInstance,
-  WaitingPlace,
-} from '../server/answers.js';
+  WaitState,
+} from '../server/responses.js';
 import { get } from '../server/request.js';
-import { isThere } from '../words/reasons.js';
+import { isThere } from '../format/reasons.js';
 import type { HistoryRows } from './history-rows.js';
 
 export interface InstanceFacts {
   readonly instance: ProcessInstance;
   /** From the root down to the one that has called this instance. */
   readonly callers: readonly Caller[];
-  readonly places: readonly WaitingPlace[];
+  readonly places: readonly WaitState[];
   readonly now: InstanceAt;
   /** By element, if there are more of them than `now` holds. */
   readonly counts: readonly ElementStatistics[] | undefined;
@@ -55,7 +55,7 @@ export async function instanceFacts(key: string, signal: AbortSignal): Promise<F
   const [instance, callers, places, now, steps] = await Promise.all([
     found,
     get<readonly Caller[]>(`/process-instances/${of}/call-hierarchy`, signal),
-    get<Page<WaitingPlace>>(`/grevy/process-instances/${of}/waiting-reasons`, signal),
+    get<Page<WaitState>>(`/grevy/process-instances/${of}/waiting-reasons`, signal),
     momentAt(key, undefined, signal),
     get<InstanceSteps>(`/grevy/process-instances/${of}/steps`, signal),
   ]);

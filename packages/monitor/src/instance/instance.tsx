@@ -8,10 +8,10 @@ import { isScope, type Model, modelOf, nameIn } from '../diagram/model.js';
 import { Key } from '../parts/key.js';
 import { openDialog } from '../parts/stage.js';
 import { CanWrite } from '../parts/write-button.js';
-import type { InstanceAt, InstanceStep, ProcessInstance, WaitingPlace } from '../server/answers.js';
-import { never, ofInstance, useAnswer } from '../server/use-answer.js';
+import type { InstanceAt, InstanceStep, ProcessInstance, WaitState } from '../server/responses.js';
+import { never, ofInstance, useQuery } from '../server/use-query.js';
 import { useJobTypes } from '../server/use-job-types.js';
-import { type Identifier, identifierOf } from '../words/identifier.js';
+import { type Identifier, identifierOf } from '../format/identifier.js';
 import { History, showMoment } from './history.js';
 import { type HistoryRow, useHistoryRows } from './history-rows.js';
 import {
@@ -29,12 +29,12 @@ import { withArrivals, withJoins } from './waiting-joins.js';
 import { Why } from './why.js';
 
 const NO_ROWS: readonly HistoryRow[] = [];
-const NO_PLACES: readonly WaitingPlace[] = [];
+const NO_PLACES: readonly WaitState[] = [];
 
 export function InstancePage({ instanceKey, query }: { instanceKey: string; query: URLSearchParams }) {
   const knownDefinition = useRef<string | undefined>(undefined);
   const concerns = ofInstance(instanceKey, knownDefinition.current);
-  const { value: found, refusal } = useAnswer(
+  const { value: found, rejection } = useQuery(
     instanceKey,
     (signal) => instanceFacts(instanceKey, signal),
     concerns,
@@ -44,8 +44,8 @@ export function InstancePage({ instanceKey, query }: { instanceKey: string; quer
   const jobTypes = useJobTypes(concerns);
   const facts = useMemo(() => found && withHistory(found, history, jobTypes), [found, history, jobTypes]);
   const definitionKey = facts?.instance.processDefinitionKey;
-  const model = useAnswer(definitionKey, () => modelOf(definitionKey ?? ''), never).value;
-  if (refusal !== undefined) {
+  const model = useQuery(definitionKey, () => modelOf(definitionKey ?? ''), never).value;
+  if (rejection !== undefined) {
     return (
       <main class="instance">
         <div class="title-bar">
@@ -54,9 +54,9 @@ export function InstancePage({ instanceKey, query }: { instanceKey: string; quer
           </h1>
         </div>
         <p class="nothing">
-          {refusal.status === 404
+          {rejection.status === 404
             ? 'There is no instance with this key, or it was removed.'
-            : refusal.message}
+            : rejection.message}
         </p>
       </main>
     );
@@ -81,7 +81,7 @@ function Loaded({ instanceKey, query, facts, model }: LoadedProps) {
   const isPast = asked !== -1 && asked < lastIndex;
   const at = isPast ? asked : lastIndex;
   const position = isPast ? timeline.moments[at]?.position : undefined;
-  const past = useAnswer(
+  const past = useQuery(
     position === undefined ? undefined : `${instanceKey} ${position}`,
     (signal) => momentAt(instanceKey, position, signal),
     never,
@@ -96,7 +96,7 @@ function Loaded({ instanceKey, query, facts, model }: LoadedProps) {
   const { marks, badges } = pictureOf(moment, places, idle, isPast ? [] : (facts?.counts ?? []), selected);
   const scopes = scopesOf(instanceKey, facts, model);
 
-  const fix = (place?: WaitingPlace) => {
+  const fix = (place?: WaitState) => {
     const { reason } = place ?? {};
     const incident = place !== undefined && reason?.kind === 'INCIDENT' ? { ...place, reason } : undefined;
     const around = incident === undefined ? scopes : scopesAround(instanceKey, incident, facts, scopes);
@@ -243,7 +243,7 @@ function scopesOf(
 /** Only variables that the place with the incident can see. */
 function scopesAround(
   instanceKey: string,
-  place: WaitingPlace,
+  place: WaitState,
   facts: InstanceFacts | undefined,
   scopes: ReadonlyMap<string, string>,
 ): ReadonlyMap<string, string> {
@@ -261,7 +261,7 @@ function scopesAround(
 }
 
 /** Arrows move through time; `e` goes to the next incident. */
-function useInstanceKeys(timeline: Timeline, at: number, places: readonly WaitingPlace[]): void {
+function useInstanceKeys(timeline: Timeline, at: number, places: readonly WaitState[]): void {
   useEffect(() => {
     const onKey = (event: KeyboardEvent) => {
       const isTyping =

@@ -2,8 +2,8 @@
 import { Component } from 'preact';
 import { setQuery } from '../address.js';
 import { State, type StateName } from '../parts/icon.js';
-import type { HistoryEntry } from '../server/answers.js';
-import { between, durationText } from '../words/times.js';
+import type { HistoryEntry } from '../server/responses.js';
+import { between, durationText } from '../format/times.js';
 import type { HistoryRow } from './history-rows.js';
 import type { Span } from './timeline.js';
 

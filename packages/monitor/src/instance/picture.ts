@@ -2,8 +2,8 @@
 import type { Badge } from '../diagram/badges.js';
 import type { Marks } from '../diagram/canvas.js';
 import type { StateName } from '../parts/icon.js';
-import type { ElementStatistics, InstanceAt, WaitingPlace } from '../server/answers.js';
-import { branchesText } from '../words/reasons.js';
+import type { ElementStatistics, InstanceAt, WaitState } from '../server/responses.js';
+import { branchesText } from '../format/reasons.js';
 
 const SCOPES = new Set(['SUB_PROCESS', 'EVENT_SUB_PROCESS', 'MULTI_INSTANCE_BODY', 'AD_HOC_SUB_PROCESS']);
 type ElementState = Extract<StateName, 'done' | 'active' | 'idle' | 'incident'>;
@@ -12,7 +12,7 @@ const WEIGHT: readonly ElementState[] = ['done', 'active', 'idle', 'incident'];
 /** @param idleElementIds elements whose jobs nobody asks for */
 export function pictureOf(
   moment: InstanceAt | undefined,
-  places: readonly WaitingPlace[],
+  places: readonly WaitState[],
   idleElementIds: ReadonlySet<string>,
   /** Exact numbers where the moment does not hold all elements. */
   exact: readonly ElementStatistics[],

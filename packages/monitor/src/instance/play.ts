@@ -1,8 +1,8 @@
 /** Playing an instance: each step does what is waited for, with a click and without any worker. */
-import type { WaitingReason } from '../server/answers.js';
+import type { WaitingReason } from '../server/responses.js';
 import { post } from '../server/request.js';
 import { tell } from '../parts/stage.js';
-import { refusalText } from '../words/refusals.js';
+import { formatRejection } from '../format/rejections.js';
 
 interface Step {
   readonly text: string;
@@ -26,6 +26,6 @@ export async function play({ path, body }: Step): Promise<void> {
   try {
     await post(path, body);
   } catch (error) {
-    tell({ text: refusalText(error) });
+    tell({ text: formatRejection(error) });
   }
 }

@@ -5,9 +5,9 @@ import { CompleteJob, FailJob, ThrowError } from '../dialogs/job-dialogs.js';
 import { State } from '../parts/icon.js';
 import { openDialog } from '../parts/stage.js';
 import { Time } from '../parts/time.js';
-import type { WaitingPlace } from '../server/answers.js';
-import { numberText } from '../words/numbers.js';
-import type { ActionName, ReasonWords } from '../words/reasons.js';
+import type { WaitState } from '../server/responses.js';
+import { numberText } from '../format/numbers.js';
+import type { ActionName, ReasonMessages } from '../format/reasons.js';
 import { play, stepOf } from './play.js';
 import { WriteButton } from '../parts/write-button.js';
 
@@ -22,13 +22,13 @@ const LABELS: Readonly<Record<ActionName, string>> = {
 };
 
 interface ReasonProps {
-  readonly place: WaitingPlace;
-  readonly words: ReasonWords;
+  readonly place: WaitState;
+  readonly words: ReasonMessages;
   readonly processDefinitionId: string;
   readonly isSelected: boolean;
-  /** Whether a click does what is waited for, without any question. */
+  /** Whether a click does what is waited for, without asking for confirmation. */
   readonly isPlaying: boolean;
-  readonly onFix: (place: WaitingPlace) => void;
+  readonly onFix: (place: WaitState) => void;
 }
 
 export function Reason({ place, words, processDefinitionId, isSelected, isPlaying, onFix }: ReasonProps) {
@@ -97,7 +97,7 @@ export function Reason({ place, words, processDefinitionId, isSelected, isPlayin
   );
 }
 
-function openAction(action: ActionName, { reason, elementName }: WaitingPlace): void {
+function openAction(action: ActionName, { reason, elementName }: WaitState): void {
   if (reason.kind === 'MESSAGE') openDialog(<PublishMessage {...reason} />);
   else if (reason.kind === 'SIGNAL') openDialog(<BroadcastSignal {...reason} />);
   else if (reason.kind === 'JOB' || reason.kind === 'USER_TASK') {

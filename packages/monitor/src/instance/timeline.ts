@@ -2,7 +2,7 @@
  * The steps of an instance as a line. One step is one change, not one second: three hours of waiting would push everything
  * else into one pixel. What the engine does at once, in the same millisecond, is one change.
  */
-import type { InstanceStep } from '../server/answers.js';
+import type { InstanceStep } from '../server/responses.js';
 
 export interface Moment {
   /** Of the last record that belongs to it. */
@@ -54,7 +54,7 @@ export function timelineOf(
     const { position, date, kind, elementInstanceKey: key } = step;
     const weight = WEIGHT[kind];
     const last = moments.at(-1);
-    const moment = { position, date: date ?? last?.date ?? null, text: wordsOf(step, nameOf), weight };
+    const moment = { position, date: date ?? last?.date ?? null, text: messageOf(step, nameOf), weight };
     if (last === undefined || (last.position !== position && last.date !== moment.date)) moments.push(moment);
     else moments[moments.length - 1] = weight >= last.weight ? moment : { ...last, position };
     if (key === null) continue;
@@ -74,7 +74,7 @@ export function timelineOf(
   return { moments, spans };
 }
 
-function wordsOf(
+function messageOf(
   { kind, elementId, text, retriesLeft }: InstanceStep,
   nameOf: (elementId: string) => string,
 ): string {

@@ -8,9 +8,9 @@ import { State } from '../parts/icon.js';
 import { Key } from '../parts/key.js';
 import { openDialog } from '../parts/stage.js';
 import { WriteButton } from '../parts/write-button.js';
-import type { ProcessInstance } from '../server/answers.js';
-import type { Identifier } from '../words/identifier.js';
-import { between, durationText, timeText } from '../words/times.js';
+import type { ProcessInstance } from '../server/responses.js';
+import type { Identifier } from '../format/identifier.js';
+import { between, durationText, timeText } from '../format/times.js';
 import type { InstanceFacts } from './instance-facts.js';
 import type { Timeline } from './timeline.js';
 

@@ -2,11 +2,11 @@
 import { useState } from 'preact/hooks';
 import { Icon } from '../parts/icon.js';
 import { Time } from '../parts/time.js';
-import type { InstanceAt, Page, Variable, VariableChange } from '../server/answers.js';
+import type { InstanceAt, Page, Variable, VariableChange } from '../server/responses.js';
 import { get } from '../server/request.js';
-import { ofInstance, useAnswer } from '../server/use-answer.js';
-import { authorText } from '../words/authors.js';
-import { HIDDEN, prettyJson } from '../words/json.js';
+import { ofInstance, useQuery } from '../server/use-query.js';
+import { authorText } from '../format/authors.js';
+import { HIDDEN, prettyJson } from '../format/json.js';
 import { WriteButton } from '../parts/write-button.js';
 
 type ShownVariable = InstanceAt['variables'][number];
@@ -126,12 +126,12 @@ function Whole({
   isPast,
 }: Omit<VariableLineProps, 'isChanged'>) {
   const concerns = ofInstance(processInstanceKey);
-  const now = useAnswer(
+  const now = useQuery(
     isPast ? undefined : variableKey,
     () => get<Variable>(`/variables/${variableKey}`),
     concerns,
   );
-  const changes = useAnswer(
+  const changes = useQuery(
     variableKey,
     (signal) =>
       get<Page<VariableChange>>(`/grevy/variables/${variableKey}/changes?limit=${SHOWN_CHANGES}`, signal),

@@ -3,13 +3,13 @@
  * they have left: their ends are the times at which the tokens arrived.
  */
 import type { Model } from '../diagram/model.js';
-import type { HistoryEntry, WaitingPlace } from '../server/answers.js';
+import type { HistoryEntry, WaitState } from '../server/responses.js';
 import type { HistoryRow } from './history-rows.js';
 
 /** The rows with one for each such gateway, below the elements beside it. */
 export function withJoins(
   rows: readonly HistoryRow[],
-  places: readonly WaitingPlace[],
+  places: readonly WaitState[],
   model: Model | undefined,
 ): readonly HistoryRow[] {
   const all = [...rows];
@@ -29,10 +29,10 @@ export function withJoins(
 
 /** Since when tokens wait there, as the server does not tell it. */
 export function withArrivals(
-  places: readonly WaitingPlace[],
+  places: readonly WaitState[],
   rows: readonly HistoryRow[],
   model: Model | undefined,
-): readonly WaitingPlace[] {
+): readonly WaitState[] {
   return places.map((place) => ({
     ...place,
     sinceDate: place.sinceDate ?? firstArrival(place, rows, model)?.entry.endDate ?? null,
@@ -41,7 +41,7 @@ export function withArrivals(
 
 /** The element from which the first of the waiting tokens came. */
 function firstArrival(
-  { reason }: WaitingPlace,
+  { reason }: WaitState,
   rows: readonly HistoryRow[],
   model: Model | undefined,
 ): HistoryRow | undefined {
@@ -56,7 +56,7 @@ function firstArrival(
 
 const endOf = ({ entry }: HistoryRow) => entry.endDate ?? '';
 
-function joinEntry({ elementId, elementName, elementType }: WaitingPlace, last: HistoryEntry): HistoryEntry {
+function joinEntry({ elementId, elementName, elementType }: WaitState, last: HistoryEntry): HistoryEntry {
   return {
     elementInstanceKey: `join ${elementId}`,
     scopeKey: last.scopeKey,

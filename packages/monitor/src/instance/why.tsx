@@ -4,10 +4,10 @@ import { setQuery } from '../address.js';
 import { type Model, nameIn } from '../diagram/model.js';
 import { State } from '../parts/icon.js';
 import { Time } from '../parts/time.js';
-import type { WaitingPlace } from '../server/answers.js';
-import { counted, numberText } from '../words/numbers.js';
-import { wordsOf } from '../words/reasons.js';
-import { between, durationText, timeText } from '../words/times.js';
+import type { WaitState } from '../server/responses.js';
+import { counted, numberText } from '../format/numbers.js';
+import { messageOf } from '../format/reasons.js';
+import { between, durationText, timeText } from '../format/times.js';
 import type { InstanceFacts } from './instance-facts.js';
 import { DecisionLink } from './decision-link.js';
 import { Reason } from './reason.js';
@@ -15,7 +15,7 @@ import { Reason } from './reason.js';
 interface WhyProps {
   readonly facts: InstanceFacts | undefined;
   readonly model: Model | undefined;
-  readonly places: readonly WaitingPlace[];
+  readonly places: readonly WaitState[];
   readonly selected: string | undefined;
   readonly isPast: boolean;
   readonly isPlaying: boolean;
@@ -26,7 +26,7 @@ interface WhyProps {
     readonly type: string;
   }[];
   readonly pastDate: string;
-  readonly onFix: (place: WaitingPlace) => void;
+  readonly onFix: (place: WaitState) => void;
 }
 
 /** At a time: a task that is repeated for a long list waits for as many things. */
@@ -57,7 +57,7 @@ export function Why({
       ({ elementId, reason }) =>
         selected === undefined || elementId === selected || targetOf(reason) === selected,
     )
-    .map((place) => ({ place, words: wordsOf(place, around) }))
+    .map((place) => ({ place, words: messageOf(place, around) }))
     .sort((a, b) => RANK.indexOf(a.words.state) - RANK.indexOf(b.words.state));
   const [limit, setLimit] = useState(SHOWN_REASONS);
   const more = reasons.length - limit;
@@ -139,7 +139,7 @@ function startOf(elementInstanceKey: string, facts: InstanceFacts | undefined): 
   return row?.entry.startDate ?? null;
 }
 
-function targetOf(reason: WaitingPlace['reason']): string | undefined {
+function targetOf(reason: WaitState['reason']): string | undefined {
   return 'targetElementId' in reason ? reason.targetElementId : undefined;
 }
 

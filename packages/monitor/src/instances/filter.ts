@@ -2,7 +2,7 @@
  * The filter line: `state:incident element:charge var.country="DE"`. Terms hold together; a comma in one means "or".
  * It maps to the filter of `POST /v2/process-instances/search`.
  */
-import { BUSINESS_KEY } from '../words/identifier.js';
+import { BUSINESS_KEY } from '../format/identifier.js';
 
 export interface Term {
   readonly name: string;
@@ -13,7 +13,7 @@ export interface ParsedFilter {
   readonly terms: readonly Term[];
   readonly filter: Readonly<Record<string, unknown>>;
   /** What cannot be understood, in words. */
-  readonly complaint: string | undefined;
+  readonly validationError: string | undefined;
 }
 
 /** Only what runs is shown until somebody asks for more. */
@@ -92,7 +92,7 @@ export function parsedFilter(text: string): ParsedFilter {
   const terms = termsOf(text);
   const filter: Record<string, unknown> = {};
   const variables: { name: string; value: string }[] = [];
-  let complaint: string | undefined;
+  let validationError: string | undefined;
   for (const { name, value } of terms) {
     if (name.startsWith('var.')) {
       variables.push({ name: name.slice('var.'.length), value });
@@ -100,7 +100,7 @@ export function parsedFilter(text: string): ParsedFilter {
     }
     const read = READERS[name];
     const part = read?.(value);
-    if (part === undefined) complaint ??= complaintAbout(name, value);
+    if (part === undefined) validationError ??= validationErrorOf(name, value);
     else Object.assign(filter, part);
   }
   const business = (filter['variables'] as typeof variables | undefined) ?? [];
@@ -110,7 +110,7 @@ export function parsedFilter(text: string): ParsedFilter {
     if (filter['hasIncident'] === true) filter['hasElementInstanceIncident'] = true;
     else if (filter['state'] === 'ACTIVE') filter['elementInstanceState'] = 'ACTIVE';
   }
-  return { terms, filter, complaint };
+  return { terms, filter, validationError };
 }
 
 type Reader = (value: string) => Readonly<Record<string, unknown>> | undefined;
@@ -168,7 +168,7 @@ function unquoted(value: string): string {
   return /^".*"$/.test(value) ? value.slice(1, -1) : value;
 }
 
-function complaintAbout(name: string, value: string): string {
+function validationErrorOf(name: string, value: string): string {
   if (!(name in READERS))
     return `There is no term ‘${name}:’. Known are ${TERM_NAMES.join(', ')} and var.NAME=VALUE.`;
   const examples: Readonly<Record<string, string>> = {

@@ -1,11 +1,11 @@
 /** By what people know the instances in sight, as a column of their list: the values of one variable. */
 import { useEffect, useMemo, useRef, useState } from 'preact/hooks';
 import type { VisibleRows } from '../parts/visible-rows.js';
-import type { Page, ProcessInstance, Variable } from '../server/answers.js';
+import type { Page, ProcessInstance, Variable } from '../server/responses.js';
 import { post } from '../server/request.js';
-import type { AnswerOfMany } from '../server/together.js';
-import { never, useAnswer } from '../server/use-answer.js';
-import { identifierOf, identifyingText } from '../words/identifier.js';
+import type { BatchedResponse } from '../server/query-batcher.js';
+import { never, useQuery } from '../server/use-query.js';
+import { identifierOf, identifyingText } from '../format/identifier.js';
 
 const MAX_VARIABLES = 100;
 /** Of which the server is asked together. */
@@ -45,7 +45,7 @@ export function useIdentifiers(
     .slice(0, MAX_ROWS)
     .join(',');
   const askedMs = useRef(-Infinity);
-  const [question, ask] = useState('');
+  const [query, ask] = useState('');
   useEffect(() => {
     if (unknown === '') return undefined;
     const wait = setTimeout(
@@ -57,16 +57,16 @@ export function useIdentifiers(
     );
     return () => clearTimeout(wait);
   }, [unknown]);
-  useAnswer(
-    question === '' ? undefined : question,
+  useQuery(
+    query === '' ? undefined : query,
     async (signal) => {
-      const keys = question.split(',');
+      const keys = query.split(',');
       known.tries += 1;
       known.name ??= await identifyingName(keys[0] ?? '', processDefinitionId ?? '', signal);
       const values = known.name === undefined ? [] : await valuesOf(known.name, keys, signal);
       for (const key of keys) known.texts.set(key, '');
       for (const { scopeKey, value } of values) known.texts.set(scopeKey, identifyingText(value) ?? '');
-      return question;
+      return query;
     },
     never,
   );
@@ -99,7 +99,7 @@ async function valuesOf(
     page: { limit: MAX_VARIABLES },
   }));
   const questions = requests.map((request) => ({ method: 'POST', path, body: JSON.stringify(request) }));
-  const { answers } = await post<{ answers: readonly AnswerOfMany[] }>(
+  const { answers } = await post<{ answers: readonly BatchedResponse[] }>(
     '/grevy/answers',
     { questions },
     signal,

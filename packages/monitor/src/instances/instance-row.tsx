@@ -3,14 +3,14 @@ import { toInstance } from '../address.js';
 import { State } from '../parts/icon.js';
 import { Key } from '../parts/key.js';
 import { Time } from '../parts/time.js';
-import type { JobType, ProcessInstance, WaitingPlace } from '../server/answers.js';
-import { wordsOf } from '../words/reasons.js';
-import { between, durationText } from '../words/times.js';
+import type { JobType, ProcessInstance, WaitState } from '../server/responses.js';
+import { messageOf } from '../format/reasons.js';
+import { between, durationText } from '../format/times.js';
 
 interface InstanceRowProps {
   readonly instance: ProcessInstance;
   /** What it waits for; undefined until that is known, null for nothing. */
-  readonly place: WaitingPlace | null | undefined;
+  readonly place: WaitState | null | undefined;
   /** From 1, the head of the table included. */
   readonly number: number;
   readonly jobTypes: readonly JobType[] | undefined;
@@ -39,7 +39,7 @@ export function InstanceRow({
   const words =
     place === null || place === undefined
       ? undefined
-      : wordsOf(place, { jobTypes, nameOf: (id) => id, sourcesOf: (ids) => ids, now: Date.now() });
+      : messageOf(place, { jobTypes, nameOf: (id) => id, sourcesOf: (ids) => ids, now: Date.now() });
   const why =
     state === 'ACTIVE'
       ? (words?.short ?? '')

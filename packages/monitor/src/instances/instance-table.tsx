@@ -2,23 +2,23 @@
 import { useEffect, useRef, useState } from 'preact/hooks';
 import { setQuery } from '../address.js';
 import { CancelInstances } from '../dialogs/cancel.js';
-import { RetryInstances } from '../dialogs/retry-many.js';
+import { RetryInstances } from '../dialogs/batch-retry.js';
 import { isNarrow } from '../parts/narrow.js';
 import { openDialog } from '../parts/stage.js';
 import { useVisibleRows } from '../parts/visible-rows.js';
 import { WriteButton } from '../parts/write-button.js';
-import type { JobType, Page, ProcessInstance, WaitingPlace } from '../server/answers.js';
+import type { JobType, Page, ProcessInstance, WaitState } from '../server/responses.js';
 import { post } from '../server/request.js';
-import { type Concerns, useAnswer } from '../server/use-answer.js';
-import { resolveCommand } from '../words/commands.js';
-import { numberText } from '../words/numbers.js';
-import { timeText } from '../words/times.js';
+import { type Concerns, useQuery } from '../server/use-query.js';
+import { resolveCommand } from '../format/commands.js';
+import { numberText } from '../format/numbers.js';
+import { timeText } from '../format/times.js';
 import { DEFAULT_FILTER, EVERYTHING, parsedFilter, type Term } from './filter.js';
 import { FilterLine } from './filter-line.js';
 import { type Identifiers, useIdentifiers } from './identifiers.js';
 import { InstanceRow, processNameOf } from './instance-row.js';
-import { useShownRows } from './shown-rows.js';
-import { reasonsFor, useWaitingPlaces, type Waiting } from './waiting-places.js';
+import { useStableRows } from './stable-rows.js';
+import { reasonsFor, useWaitStates, type Waiting } from './wait-states.js';
 
 const ROWS_PER_PAGE = 100;
 /** In px, as in the style sheets. */
@@ -61,24 +61,24 @@ export function InstanceTable({
   jobTypes,
   concerns,
 }: InstanceTableProps) {
-  const { terms, filter, complaint } = parsedFilter(text ?? DEFAULT_FILTER);
+  const { terms, filter, validationError } = parsedFilter(text ?? DEFAULT_FILTER);
   const whole: Readonly<Record<string, unknown>> = { ...filter, ...within };
   const order = orderOf(whole['state'], showsProcess);
   const [limit, setLimit] = useState(ROWS_PER_PAGE);
   const reasonsOf = useRef(reasonsFor(showsProcess ? USUAL_ROWS : USUAL_ROWS_BELOW_DIAGRAM));
-  const question = complaint === undefined ? JSON.stringify([whole, limit]) : undefined;
-  const { value, refusal } = useAnswer(
-    question,
+  const query = validationError === undefined ? JSON.stringify([whole, limit]) : undefined;
+  const { value, rejection } = useQuery(
+    query,
     (signal) => found({ filter: whole, limit, order, reasonsOf: reasonsOf.current }, signal),
     concerns,
   );
-  const shown = useShownRows(JSON.stringify(whole), value?.rows);
+  const shown = useStableRows(JSON.stringify(whole), value?.rows);
   const list = useRef<HTMLDivElement>(null);
   const rowHeight = isNarrow() ? NARROW_ROW_HEIGHT : ROW_HEIGHT;
   const visible = useVisibleRows(list, shown.rows.length, rowHeight);
   reasonsOf.current =
     visible.first === 0 && visible.seenEnd > 0 ? reasonsFor(visible.seenEnd) : reasonsOf.current;
-  const places = useWaitingPlaces(shown.rows, visible, value?.reasons ?? NO_REASONS);
+  const places = useWaitStates(shown.rows, visible, value?.reasons ?? NO_REASONS);
   const identifiers = useIdentifiers(within.processDefinitionId, shown.rows, visible);
   const [picked, setChosen] = useState<ReadonlySet<string> | 'all'>(new Set());
   useEffect(() => {
@@ -155,9 +155,9 @@ export function InstanceTable({
           </div>
         )}
       </div>
-      {(complaint ?? refusal?.message) !== undefined && (
+      {(validationError ?? rejection?.message) !== undefined && (
         <p class="nothing red" role="alert">
-          {complaint ?? refusal?.message}
+          {validationError ?? rejection?.message}
         </p>
       )}
       <div class="rows" tabIndex={-1} ref={list}>
@@ -234,7 +234,7 @@ function Space({ height }: { height: number }) {
 interface WidestProps {
   readonly identifiers: Identifiers;
   readonly rows: readonly ProcessInstance[];
-  readonly places: ReadonlyMap<string, WaitingPlace | null>;
+  readonly places: ReadonlyMap<string, WaitState | null>;
   readonly showsProcess: boolean;
 }
 

@@ -1,5 +1,5 @@
 /** The instances of all processes. */
-import { anyChange } from '../server/use-answer.js';
+import { anyChange } from '../server/use-query.js';
 import { useJobTypes } from '../server/use-job-types.js';
 import { filterTextOf } from './filter.js';
 import { InstanceTable } from './instance-table.js';

@@ -13,14 +13,14 @@ import type {
   CommandLogEntry,
   Page,
   ProcessInstance,
-} from '../server/answers.js';
+} from '../server/responses.js';
 import { get, post } from '../server/request.js';
-import { anyChange, useAnswer } from '../server/use-answer.js';
-import { counted, numberText } from '../words/numbers.js';
-import { refusalText } from '../words/refusals.js';
-import { between, durationText } from '../words/times.js';
+import { anyChange, useQuery } from '../server/use-query.js';
+import { counted, numberText } from '../format/numbers.js';
+import { formatRejection } from '../format/rejections.js';
+import { between, durationText } from '../format/times.js';
 import { type CommandGroup, groupsOf } from './command-groups.js';
-import { commandWords, operationWords, refusalWords, STATE_WORDS } from './operation-words.js';
+import { formatCommand, formatOperation, formatRejectionReason, STATE_LABELS } from './format-operation.js';
 
 const SHOWN_OPERATIONS = 50;
 const SHOWN_COMMANDS = 100;
@@ -30,9 +30,9 @@ const SHOWN_FAILURES = 1_000;
 const UNFINISHED = new Set(['CREATED', 'ACTIVE', 'SUSPENDED']);
 
 export function Operations() {
-  const operations = useAnswer('operations', latestOperations, anyChange);
+  const operations = useQuery('operations', latestOperations, anyChange);
   const [shownCommands, showCommands] = useState(SHOWN_COMMANDS);
-  const log = useAnswer(
+  const log = useQuery(
     `commands ${shownCommands}`,
     (signal) => latestCommands(shownCommands, signal),
     anyChange,
@@ -111,14 +111,14 @@ function Running({ operation, onChange }: { operation: BatchOperation; onChange:
         tell({ text: `Stopped. ${numberText(done)} are done, ${numberText(left)} stay as they were.` });
       }
     } catch (error) {
-      tell({ text: refusalText(error) });
+      tell({ text: formatRejection(error) });
     }
     onChange();
   };
   const share = (count: number) => `width:${total === 0 ? 0 : (count / total) * 100}%`;
   return (
     <section class="running">
-      <h1>{operationWords(operation)}</h1>
+      <h1>{formatOperation(operation)}</h1>
       <p class="soft">
         {operation.actorId !== null && `by ${operation.actorId} · `}
         {operation.startDate !== null && <Time date={operation.startDate} />}
@@ -134,7 +134,7 @@ function Running({ operation, onChange }: { operation: BatchOperation; onChange:
         role="progressbar"
         aria-valuenow={done + failed}
         aria-valuemax={total}
-        aria-label={operationWords(operation)}
+        aria-label={formatOperation(operation)}
       >
         <span class="good" style={share(done)} />
         <span class="bad" style={share(failed)} />
@@ -166,7 +166,7 @@ function Figure({ name, value, isBad = false }: { name: string; value: string; i
 /** Grouped by reason; each leads to the first instance that has it. */
 function Failures({ operationKey }: { operationKey: string }) {
   const items =
-    useAnswer(operationKey, (signal) => failedItems(operationKey, signal), anyChange).value?.items ?? [];
+    useQuery(operationKey, (signal) => failedItems(operationKey, signal), anyChange).value?.items ?? [];
   const groups = new Map<string, BatchOperationItem[]>();
   for (const item of items) {
     const reason = inPlainWords(item.errorMessage ?? 'No reason is known');
@@ -222,8 +222,8 @@ function Finished({ operations }: { operations: readonly BatchOperation[] }) {
         <tbody>
           {operations.map((operation) => (
             <tr key={operation.batchOperationKey} data-row tabIndex={-1}>
-              <td>{operationWords(operation)}</td>
-              <td class="wide-only">{STATE_WORDS[operation.state]}</td>
+              <td>{formatOperation(operation)}</td>
+              <td class="wide-only">{STATE_LABELS[operation.state]}</td>
               {hasPeople && <td class="wide-only">{operation.actorId}</td>}
               <td class="r num">{numberText(operation.operationsTotalCount)}</td>
               <td class="r num">
@@ -269,7 +269,7 @@ function CommandRow({ group, hasPeople, processName }: CommandRowProps) {
         ? toInstance(processInstanceKey)
         : toInstances(`state:any key:${processInstanceKeys.join(',')}`);
   const isRefused = result === 'REJECTED';
-  const reason = refusalWords(command);
+  const reason = formatRejectionReason(command);
   return (
     <tr data-row tabIndex={-1} {...(to !== undefined && { 'data-open': to })}>
       <td class="num">
@@ -277,7 +277,7 @@ function CommandRow({ group, hasPeople, processName }: CommandRowProps) {
       </td>
       {hasPeople && <td>{sentBy?.name}</td>}
       <td class="c-what">
-        {commandWords(command)}
+        {formatCommand(command)}
         {count > 1 && <span class="soft num"> {numberText(count)} times</span>}
       </td>
       <td class="wide-only">

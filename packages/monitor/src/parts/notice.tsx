@@ -1,6 +1,6 @@
 /** What cannot be taken back starts after five seconds. Until then nothing has been sent. */
 import { useEffect, useState } from 'preact/hooks';
-import { refusalText } from '../words/refusals.js';
+import { formatRejection } from '../format/rejections.js';
 import { type Notice, tell } from './stage.js';
 
 const HOLD_S = 5;
@@ -19,7 +19,7 @@ export function NoticeBar({ notice }: { notice: Notice }) {
       const timer = setTimeout(() => setLeftS(leftS - 1), SECOND_MS);
       return () => clearTimeout(timer);
     }
-    held().then(tell, (error: unknown) => tell({ text: refusalText(error) }));
+    held().then(tell, (error: unknown) => tell({ text: formatRejection(error) }));
     return undefined;
   }, [leftS, held]);
   return (

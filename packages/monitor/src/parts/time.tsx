@@ -1,5 +1,5 @@
 /** How a date is shown: short, and whole on hover. */
-import { fullTime, timeText } from '../words/times.js';
+import { fullTime, timeText } from '../format/times.js';
 
 export function Time({ date }: { date: string }) {
   return (

@@ -1,7 +1,7 @@
 /** What the colours and signs on a diagram mean, and the choice of what it shows. */
 import { setQuery } from '../address.js';
 import { State, type StateName } from '../parts/icon.js';
-import { shortNumber } from '../words/numbers.js';
+import { shortNumber } from '../format/numbers.js';
 import type { Colouring, View } from './picture.js';
 
 const VIEWS: readonly (readonly [View, string])[] = [

@@ -2,8 +2,8 @@
 import type { Badge } from '../diagram/badges.js';
 import type { Marks } from '../diagram/canvas.js';
 import { isPassed, isScope, type Model } from '../diagram/model.js';
-import type { ElementDurations, ElementStatistics, TakenFlow } from '../server/answers.js';
-import { durationText } from '../words/times.js';
+import type { ElementDurations, ElementStatistics, TakenFlow } from '../server/responses.js';
+import { durationText } from '../format/times.js';
 
 export type View = 'tokens' | 'heat' | 'flows';
 export type Colouring = 'time' | 'count';

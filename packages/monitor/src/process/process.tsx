@@ -14,12 +14,12 @@ import type {
   ProcessDefinition,
   TakenFlow,
   VersionStatistics,
-} from '../server/answers.js';
+} from '../server/responses.js';
 import { get, post } from '../server/request.js';
 import { useJobTypes } from '../server/use-job-types.js';
-import { anyChange, never, ofDefinition, useAnswer, useNewDefinitions } from '../server/use-answer.js';
-import { numberText } from '../words/numbers.js';
-import { isIdle } from '../words/reasons.js';
+import { anyChange, never, ofDefinition, useQuery, useNewDefinitions } from '../server/use-query.js';
+import { numberText } from '../format/numbers.js';
+import { isIdle } from '../format/reasons.js';
 import { Legend } from './legend.js';
 import { pictureOf, type Colouring, type Numbers, type View } from './picture.js';
 import { WriteButton } from '../parts/write-button.js';
@@ -34,7 +34,7 @@ interface ProcessProps {
 
 export function Process({ processDefinitionId, query }: ProcessProps) {
   const newDefinitions = useNewDefinitions();
-  const versions = useAnswer(
+  const versions = useQuery(
     processDefinitionId,
     async (signal) => newDefinitions.list(await versionsOf(processDefinitionId, signal)),
     newDefinitions.concerns,
@@ -46,15 +46,15 @@ export function Process({ processDefinitionId, query }: ProcessProps) {
   const view = VIEWS.find((each) => each === query.get('view')) ?? 'tokens';
   const colouring: Colouring = query.get('by') === 'count' ? 'count' : 'time';
 
-  const model = useAnswer(key, () => modelOf(key ?? ''), never).value;
+  const model = useQuery(key, () => modelOf(key ?? ''), never).value;
   const concerns = ofDefinition(key);
-  const counts = useAnswer(key, (signal) => countsOf(processDefinitionId, key ?? '', signal), concerns).value;
-  const durations = useAnswer(
+  const counts = useQuery(key, (signal) => countsOf(processDefinitionId, key ?? '', signal), concerns).value;
+  const durations = useQuery(
     view === 'heat' ? key : undefined,
     (signal) => get<Page<ElementDurations>>(`/grevy/process-definitions/${key}/element-durations`, signal),
     concerns,
   ).value;
-  const flows = useAnswer(
+  const flows = useQuery(
     view === 'flows' ? key : undefined,
     (signal) => get<Page<TakenFlow>>(`/grevy/process-definitions/${key}/sequence-flows`, signal),
     concerns,

@@ -3,7 +3,7 @@ import { useEffect, useRef, useState } from 'preact/hooks';
 import { go } from '../address.js';
 import { Icon, State } from '../parts/icon.js';
 import { isNarrow } from '../parts/narrow.js';
-import { anyChange, useAnswer } from '../server/use-answer.js';
+import { anyChange, useQuery } from '../server/use-query.js';
 import {
   type Suggestion,
   searchIndex,
@@ -22,7 +22,7 @@ export function Search() {
   const [chosen, setChosen] = useState(0);
   const [groups, setGroups] = useState<readonly SuggestionGroup[]>([]);
   const input = useRef<HTMLInputElement>(null);
-  const index = useAnswer(isOpen ? 'search' : undefined, searchIndex, anyChange).value ?? NOTHING;
+  const index = useQuery(isOpen ? 'search' : undefined, searchIndex, anyChange).value ?? NOTHING;
   useEffect(() => {
     if (!isOpen) return undefined;
     let isOld = false;

@@ -2,10 +2,10 @@
 import { toInstance, toInstances, toProcess } from '../address.js';
 import { TERM_NAMES, termsOf, withTerm } from '../instances/filter.js';
 import type { StateName } from '../parts/icon.js';
-import type { IncidentGroup, Page, ProcessDefinition, ProcessStatistics } from '../server/answers.js';
+import type { IncidentGroup, Page, ProcessDefinition, ProcessStatistics } from '../server/responses.js';
 import { modelOf } from '../diagram/model.js';
 import { get, post } from '../server/request.js';
-import { numberText } from '../words/numbers.js';
+import { numberText } from '../format/numbers.js';
 
 export interface Suggestion {
   readonly text: string;

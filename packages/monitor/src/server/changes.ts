@@ -12,7 +12,7 @@ export interface Change {
 }
 
 type Connection = 'open' | 'lost';
-type News =
+type ChangeNotification =
   { readonly change: Change; readonly event: string | undefined } | { readonly connection: Connection };
 
 const ANYTHING: Change = {
@@ -47,7 +47,7 @@ export function onConnection(listener: (connection: Connection) => void): () => 
 }
 
 export function listenForChanges(): void {
-  otherTabs.onmessage = ({ data }: MessageEvent<News>) => hear(data);
+  otherTabs.onmessage = ({ data }: MessageEvent<ChangeNotification>) => hear(data);
   // Locks exist only where the browser trusts the connection: on this machine, or with TLS.
   if ('locks' in navigator) void navigator.locks.request(LOCK, () => new Promise<never>(connect));
   else connect();
@@ -62,21 +62,21 @@ function connect(): void {
   stream.onopen = () => tell({ connection: 'open' });
   stream.onerror = () => {
     tell({ connection: 'lost' });
-    // It tries again by itself, except after an answer that is no stream, such as that of a proxy.
+    // It tries again by itself, except after a response that is no stream, such as that of a proxy.
     if (stream.readyState === EventSource.CLOSED) setTimeout(connect, RETRY_MS);
   };
 }
 
-function tell(news: News): void {
-  hear(news);
-  otherTabs.postMessage(news);
+function tell(notification: ChangeNotification): void {
+  hear(notification);
+  otherTabs.postMessage(notification);
 }
 
-function hear(news: News): void {
-  if ('connection' in news) {
-    for (const listener of connectionListeners) listener(news.connection);
+function hear(notification: ChangeNotification): void {
+  if ('connection' in notification) {
+    for (const listener of connectionListeners) listener(notification.connection);
     return;
   }
-  lastEvent = news.event;
-  for (const listener of changeListeners) listener(news.change);
+  lastEvent = notification.event;
+  for (const listener of changeListeners) listener(notification.change);
 }

@@ -2,10 +2,10 @@
 
 import { setSignedOut } from '../sign-in/signed-in.js';
 import { lastHeardEvent } from './changes.js';
-import { type AnswerOfMany, Together } from './together.js';
+import { type BatchedResponse, QueryBatcher } from './query-batcher.js';
 
 /** What the server refused, in its own words. */
-export class Refusal extends Error {
+export class Rejection extends Error {
   constructor(
     readonly status: number,
     message: string,
@@ -24,19 +24,19 @@ const FOLLOW_MS = 2_000;
 
 let lastCommandMs = -Infinity;
 
-const together = new Together(async (questions) => {
-  const { answers } = await post<{ answers: readonly AnswerOfMany[] }>('/grevy/answers', { questions });
+const batcher = new QueryBatcher(async (questions) => {
+  const { answers } = await post<{ answers: readonly BatchedResponse[] }>('/grevy/answers', { questions });
   return answers;
 });
 
-/** What `work` asks before it first waits may go to the server with other questions of this page. */
+/** What `work` asks before it first waits may go to the server with other queries of this page. */
 export function askTogether<Result>(work: () => Result): Result {
-  return together.collect(work);
+  return batcher.collect(work);
 }
 
 /** @throws Refusal or Unreachable */
-export async function get<Answer>(path: string, signal?: AbortSignal): Promise<Answer> {
-  return (await answered('GET', path, undefined, signal)) as Answer;
+export async function get<QueryState>(path: string, signal?: AbortSignal): Promise<QueryState> {
+  return (await answered('GET', path, undefined, signal)) as QueryState;
 }
 
 /** @throws Refusal or Unreachable */
@@ -45,12 +45,12 @@ export async function getText(path: string): Promise<string> {
 }
 
 /** Texts of numbers in `body` stay as they were typed: see `JsonText`. @throws Refusal or Unreachable */
-export async function post<Answer = void>(
+export async function post<QueryState = void>(
   path: string,
   body?: unknown,
   signal?: AbortSignal,
-): Promise<Answer> {
-  return (await answered('POST', path, body ?? {}, signal)) as Answer;
+): Promise<QueryState> {
+  return (await answered('POST', path, body ?? {}, signal)) as QueryState;
 }
 
 /** @throws Refusal or Unreachable */
@@ -73,13 +73,13 @@ async function answered(
   signal?: AbortSignal,
 ): Promise<unknown> {
   const isForm = body instanceof FormData;
-  const isQuestion = method === 'GET' || SEARCH.test(path);
-  const heard = isQuestion ? lastEvent() : {};
-  if (together.isCollecting && heard['grevy-event'] !== undefined) {
-    const question = { method, path, ...(body !== undefined && { body: jsonOf(body) }) };
-    const { status, answer, detail } = await together.ask(question);
+  const isQuery = method === 'GET' || SEARCH.test(path);
+  const heard = isQuery ? lastEvent() : {};
+  if (batcher.isCollecting && heard['grevy-event'] !== undefined) {
+    const query = { method, path, ...(body !== undefined && { body: jsonOf(body) }) };
+    const { status, answer, detail } = await batcher.ask(query);
     if (status === 200) return answer;
-    if (status !== 202) throw new Refusal(status, detail ?? '');
+    if (status !== 202) throw new Rejection(status, detail ?? '');
   }
   let response: Response;
   try {
@@ -96,16 +96,16 @@ async function answered(
     if (signal?.aborted === true) throw error;
     throw new Unreachable('The server does not answer.', { cause: error });
   }
-  if (!isQuestion) lastCommandMs = performance.now();
+  if (!isQuery) lastCommandMs = performance.now();
   const text = await response.text();
   setSignedOut(response.status === 401);
-  if (!response.ok) throw new Refusal(response.status, detailOf(text) ?? response.statusText);
+  if (!response.ok) throw new Rejection(response.status, detailOf(text) ?? response.statusText);
   const isJson = response.headers.get('content-type')?.startsWith('application/json') === true;
   return isJson && text !== '' ? (JSON.parse(text) as unknown) : text;
 }
 
 /**
- * Lets the server give an answer that it has made for others since that event. Who has just changed something gets one that
+ * Lets the server give a response that it has made for others since that event. Who has just changed something gets one that
  * shows it.
  */
 function lastEvent(): { readonly 'grevy-event'?: string } {

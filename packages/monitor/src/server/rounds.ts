@@ -1,4 +1,4 @@
-/** Questions of a page that are due are asked at the same moment: then they go to the server with one request. */
+/** Queries of a page that are due are asked at the same moment: then they go to the server with one request. */
 
 /** Least time between two such moments. Events come more seldom, so they need not wait for it. */
 const ROUND_MS = 400;

@@ -1,11 +1,11 @@
 /** Open jobs by their type, and the workers that ask for them. Nothing else waits for this: beside a long history it takes time. */
-import type { JobType, Page } from './answers.js';
+import type { JobType, Page } from './responses.js';
 import { get } from './request.js';
-import { type Concerns, useAnswer } from './use-answer.js';
+import { type Concerns, useQuery } from './use-query.js';
 
 /** Undefined until they are known. */
 export function useJobTypes(concerns: Concerns): readonly JobType[] | undefined {
-  return useAnswer('job types', latestJobTypes, concerns).value;
+  return useQuery('job types', latestJobTypes, concerns).value;
 }
 
 async function latestJobTypes(signal: AbortSignal): Promise<readonly JobType[]> {

@@ -1,7 +1,7 @@
 /** Who is signed in, and what they may do. */
 import { HOME } from '../address.js';
 import { Dialog } from '../parts/dialog.js';
-import type { User } from '../server/answers.js';
+import type { User } from '../server/responses.js';
 import { signOut } from './sign-out.js';
 
 const MAY: Readonly<Record<User['role'], string>> = {

@@ -35,8 +35,8 @@ export class Shop {
 
   async #send(form: FormData): Promise<void> {
     const url = `http://${this.server.restAddress}/v2/deployments`;
-    const answer = await fetch(url, { method: 'POST', body: form });
-    if (!answer.ok) throw new Error(await answer.text());
+    const response = await fetch(url, { method: 'POST', body: form });
+    if (!response.ok) throw new Error(await response.text());
   }
 
   async start(processDefinitionId: string, variables: object): Promise<string> {
@@ -86,9 +86,9 @@ export class Shop {
     return (await send(this.server, 'GET', `/process-instances/${key}`)).body as { state: string };
   }
 
-  async post<Answer>(path: string, body: object): Promise<Answer> {
-    const { status, body: answer } = await send(this.server, 'POST', path, { body });
-    if (status >= 400) throw new Error(`${path}: ${JSON.stringify(answer)}`);
-    return answer as Answer;
+  async post<QueryState>(path: string, body: object): Promise<QueryState> {
+    const { status, body: response } = await send(this.server, 'POST', path, { body });
+    if (status >= 400) throw new Error(`${path}: ${JSON.stringify(response)}`);
+    return response as QueryState;
   }
 }

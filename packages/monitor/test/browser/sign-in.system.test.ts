@@ -97,7 +97,7 @@ describe.skipIf(CHROMIUM === undefined)('the monitor of a server with sign-in', 
     const refused = page.waitForEvent('requestfinished', (request) => request.resourceType() === 'fetch');
     await page.goto(address);
     await refused;
-    // A further request lets the page read the first answer.
+    // A further request lets the page read the first response.
     expect(await statusOf(page, 'GET', '/topology')).toBe(401);
     await page.clock.resume();
     await expect.poll(() => page.getByRole('heading', { level: 1 }).allTextContents()).toEqual(['Sign in']);
@@ -121,13 +121,13 @@ describe.skipIf(CHROMIUM === undefined)('the monitor of a server with sign-in', 
   it('says what to do when a sign-in took too long, and sends nobody to another site', async () => {
     const page = await browser.open('/signed-in?code=old&state=old');
     await page.getByRole('alert').getByText('That took too long. Try again.').waitFor();
-    const answer = await fetch(
+    const response = await fetch(
       `http://${server.restAddress}/operate/sign-in?to=//elsewhere.example/operate`,
       {
         redirect: 'manual',
       },
     );
-    const begun = /grevy-sign-in=([^;]+)/.exec(answer.headers.get('set-cookie') ?? '')?.[1] ?? '';
+    const begun = /grevy-sign-in=([^;]+)/.exec(response.headers.get('set-cookie') ?? '')?.[1] ?? '';
     expect(JSON.parse(Buffer.from(begun, 'base64url').toString())).toMatchObject({ to: '/operate' });
     await page.context().close();
   });

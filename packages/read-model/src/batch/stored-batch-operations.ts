@@ -1,4 +1,4 @@
-/** Writes down bulk operations, each call in one transaction. */
+/** Writes down batch operations, each call in one transaction. */
 import { keyFromText, keyToText, partitionOfKey } from '@grevy/protocol';
 import type {
   BatchOperationItem,
@@ -15,7 +15,7 @@ import { inTransaction } from '../storage/transaction.js';
 
 const END_STATES: readonly BatchOperationState[] = ['CANCELED', 'COMPLETED', 'FAILED', 'PARTIALLY_COMPLETED'];
 
-/** Whether there are bulk operations that are neither finished nor cancelled. */
+/** Whether there are batch operations that are neither finished nor cancelled. */
 export function hasUnfinishedOperations(database: Database): boolean {
   return database.prepare('SELECT 1 FROM batchOperations WHERE endedMs IS NULL LIMIT 1').get() !== undefined;
 }

@@ -139,7 +139,7 @@ class OpenReadModel {
   #write(): void {
     this.#pauses = 0;
     const change = this.#projection.write(this.#file.cachedRows);
-    const incidents = this.#projection.tables.incidentNews.take();
+    const incidents = this.#projection.tables.incidentNotifications.take();
     const written: Written = { progress: this.#projection.progress, change, incidents };
     this.#channel.postMessage(written);
     this.controller.updateLastExportedRecordPosition(this.#projection.writtenPosition);
@@ -166,15 +166,15 @@ class OpenReadModel {
       this.#isFailing = false;
       this.controller.reportBlocked?.(undefined);
     } catch (error) {
-      this.controller.reportBlocked?.(this.#complaint(error));
+      this.controller.reportBlocked?.(this.#validationError(error));
       if (isDamage(error)) markDamaged(this.settings.file);
-      if (!this.#isFailing) this.logger.error(this.#complaint(error));
+      if (!this.#isFailing) this.logger.error(this.#validationError(error));
       this.#isFailing = true;
       this.#planWrite(RETRY_PAUSE_MS);
     }
   }
 
-  #complaint(error: unknown): string {
+  #validationError(error: unknown): string {
     const message = error instanceof Error ? error.message : String(error);
     const advice = isDamage(error)
       ? 'The file is damaged. The next start of the server moves it aside and begins a new one.'

@@ -2,27 +2,27 @@
 import type { BatchOperations } from '../batch-operations.js';
 import type { Page, Query, Row } from '../query.js';
 import { added, combined, pageOfCombined } from './combined-rows.js';
-import type { Part, Parts } from './parts.js';
+import type { Shard, Shards } from './shards.js';
 
 const KEY = 'batchOperationKey';
 const join = added<Row>('operationsTotalCount', 'operationsFailedCount', 'operationsCompletedCount');
 
-export function mergedBatchOperations(parts: () => Parts): BatchOperations {
+export function mergedBatchOperations(shards: () => Shards): BatchOperations {
   const each = async (write: (operations: BatchOperations) => Promise<void>): Promise<void> => {
-    await Promise.all(parts().all.map(({ readModel }) => write(readModel.batchOperations)));
+    await Promise.all(shards().all.map(({ readModel }) => write(readModel.batchOperations)));
   };
   return {
     create: (operation) => each((operations) => operations.create(operation)),
     addItems: (key, items) =>
       eachWithItems(
-        parts(),
+        shards(),
         items,
         ({ itemKey }) => itemKey,
         (operations, own) => operations.addItems(key, own),
       ).then(() => undefined),
     finishItems: (key, outcomes) =>
       eachWithItems(
-        parts(),
+        shards(),
         outcomes,
         ({ itemKey }) => itemKey,
         (operations, own) => operations.finishItems(key, own),
@@ -30,7 +30,7 @@ export function mergedBatchOperations(parts: () => Parts): BatchOperations {
     setState: (key, state, nowMs) => each((operations) => operations.setState(key, state, nowMs)),
     async unfinished() {
       const lists = await Promise.all(
-        parts().all.map(({ readModel }) => readModel.batchOperations.unfinished()),
+        shards().all.map(({ readModel }) => readModel.batchOperations.unfinished()),
       );
       return combined(
         lists,
@@ -39,13 +39,13 @@ export function mergedBatchOperations(parts: () => Parts): BatchOperations {
       );
     },
     async deleteHistory(keys) {
-      const kept = await eachWithItems(parts(), keys, String, (operations, own) =>
+      const kept = await eachWithItems(shards(), keys, String, (operations, own) =>
         operations.deleteHistory(own),
       );
       return kept.flat();
     },
     async deleteDecisionInstances(keys) {
-      await eachWithItems(parts(), keys, String, (operations, own) =>
+      await eachWithItems(shards(), keys, String, (operations, own) =>
         operations.deleteDecisionInstances(own),
       );
     },
@@ -53,26 +53,26 @@ export function mergedBatchOperations(parts: () => Parts): BatchOperations {
 }
 
 export async function findBatchOperation(
-  parts: Parts,
+  shards: Shards,
   key: string,
   tenantIds: readonly string[] | undefined,
 ): Promise<Row | undefined> {
   const rows = await Promise.all(
-    parts.all.map(({ readModel }) => readModel.find('batch-operations', key, tenantIds)),
+    shards.all.map(({ readModel }) => readModel.find('batch-operations', key, tenantIds)),
   );
   return rows
     .filter((row) => row !== undefined)
     .reduce<Row | undefined>((sum, row) => (sum === undefined ? row : join(sum, row)), undefined);
 }
 
-export async function searchBatchOperations(parts: Parts, query: Query): Promise<Page> {
-  const pages = await Promise.all(parts.all.map(({ readModel }) => everyRow(readModel, query)));
+export async function searchBatchOperations(shards: Shards, query: Query): Promise<Page> {
+  const pages = await Promise.all(shards.all.map(({ readModel }) => everyRow(readModel, query)));
   const rows = combined(pages, (row) => String(row[KEY]), join);
   return pageOfCombined(rows, KEY, query.sort, query.page);
 }
 
 /** People begin them one by one, so there are few. */
-async function everyRow(readModel: Part['readModel'], query: Query): Promise<readonly Row[]> {
+async function everyRow(readModel: Shard['readModel'], query: Query): Promise<readonly Row[]> {
   const limit = 1000;
   const rows: Row[] = [];
   for (let from = 0; from === rows.length; from += limit) {
@@ -83,17 +83,17 @@ async function everyRow(readModel: Part['readModel'], query: Query): Promise<rea
 }
 
 async function eachWithItems<Item, Result>(
-  parts: Parts,
+  shards: Shards,
   items: readonly Item[],
   keyOf: (item: Item) => string,
   write: (operations: BatchOperations, own: readonly Item[]) => Promise<Result>,
 ): Promise<readonly Result[]> {
-  const byPart = new Map<Part, Item[]>();
+  const byShard = new Map<Shard, Item[]>();
   for (const item of items) {
-    const part = parts.ofKey(keyOf(item));
-    const own = byPart.get(part);
-    if (own === undefined) byPart.set(part, [item]);
+    const shard = shards.ofKey(keyOf(item));
+    const own = byShard.get(shard);
+    if (own === undefined) byShard.set(shard, [item]);
     else own.push(item);
   }
-  return Promise.all([...byPart].map(([{ readModel }, own]) => write(readModel.batchOperations, own)));
+  return Promise.all([...byShard].map(([{ readModel }, own]) => write(readModel.batchOperations, own)));
 }

@@ -2,16 +2,16 @@
 import type { BatchOperations } from '../batch-operations.js';
 import type { Change, Progress } from '../progress.js';
 import type { EntityKind, Page, Query, Row } from '../query.js';
-import type { Questions } from '../questions/questions.js';
+import type { Queries } from '../queries/queries.js';
 import type { ReadModel } from '../read-model.js';
 import {
   findBatchOperation,
   mergedBatchOperations,
   searchBatchOperations,
 } from './merged-batch-operations.js';
-import { mergedAnswer } from './merged-questions.js';
+import { mergedResult } from './merged-queries.js';
 import { mergedSearch } from './merged-search.js';
-import { type Part, Parts, type PartSource } from './parts.js';
+import { type Shard, Shards, type ShardSource } from './shards.js';
 
 /** Every partition knows them; the one where they are deployed knows them first. */
 const DEFINITIONS: readonly EntityKind[] = [
@@ -21,17 +21,17 @@ const DEFINITIONS: readonly EntityKind[] = [
 ];
 
 export class MergedReadModel implements ReadModel {
-  readonly batchOperations: BatchOperations = mergedBatchOperations(() => this.#parts);
+  readonly batchOperations: BatchOperations = mergedBatchOperations(() => this.#shards);
 
-  constructor(private readonly source: PartSource) {}
+  constructor(private readonly source: ShardSource) {}
 
   async search(kind: EntityKind, query: Query): Promise<Page> {
-    const parts = this.#parts;
-    const only = DEFINITIONS.includes(kind) ? parts.definitions : onlyOne(parts);
+    const shards = this.#shards;
+    const only = DEFINITIONS.includes(kind) ? shards.definitions : onlyOne(shards);
     if (only !== undefined) return only.readModel.search(kind, query);
     return kind === 'batch-operations'
-      ? searchBatchOperations(parts, query)
-      : mergedSearch(parts.all, kind, query);
+      ? searchBatchOperations(shards, query)
+      : mergedSearch(shards.all, kind, query);
   }
 
   async find(
@@ -39,28 +39,28 @@ export class MergedReadModel implements ReadModel {
     key: string,
     tenantIds: readonly string[] | undefined,
   ): Promise<Row | undefined> {
-    const parts = this.#parts;
-    if (kind === 'batch-operations') return findBatchOperation(parts, key, tenantIds);
-    return parts.ofKey(key).readModel.find(kind, key, tenantIds);
+    const shards = this.#shards;
+    if (kind === 'batch-operations') return findBatchOperation(shards, key, tenantIds);
+    return shards.ofKey(key).readModel.find(kind, key, tenantIds);
   }
 
-  async ask<Name extends keyof Questions>(
+  async ask<Name extends keyof Queries>(
     name: Name,
-    question: Questions[Name]['question'],
-  ): Promise<Questions[Name]['answer']> {
-    const parts = this.#parts;
-    const only = onlyOne(parts);
-    return only === undefined ? mergedAnswer(name, question, parts) : only.readModel.ask(name, question);
+    query: Queries[Name]['query'],
+  ): Promise<Queries[Name]['result']> {
+    const shards = this.#shards;
+    const only = onlyOne(shards);
+    return only === undefined ? mergedResult(name, query, shards) : only.readModel.ask(name, query);
   }
 
   async progress(): Promise<readonly Progress[]> {
-    const all = await Promise.all(this.#parts.all.map(({ readModel }) => readModel.progress()));
+    const all = await Promise.all(this.#shards.all.map(({ readModel }) => readModel.progress()));
     return all.flat();
   }
 
   async reached(partitionId: number, position: number, timeoutMs: number): Promise<boolean> {
-    const part = this.#parts.all.find(({ partitionIds }) => partitionIds.includes(partitionId));
-    return part !== undefined && part.readModel.reached(partitionId, position, timeoutMs);
+    const shard = this.#shards.all.find(({ partitionIds }) => partitionIds.includes(partitionId));
+    return shard !== undefined && shard.readModel.reached(partitionId, position, timeoutMs);
   }
 
   onChange(listener: (change: Change) => void): () => void {
@@ -71,11 +71,11 @@ export class MergedReadModel implements ReadModel {
     return this.source.close();
   }
 
-  get #parts(): Parts {
-    return new Parts(this.source.parts());
+  get #shards(): Shards {
+    return new Shards(this.source.shards());
   }
 }
 
-function onlyOne({ all }: Parts): Part | undefined {
+function onlyOne({ all }: Shards): Shard | undefined {
   return all.length === 1 ? all[0] : undefined;
 }

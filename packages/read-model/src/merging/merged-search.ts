@@ -3,7 +3,7 @@ import { MAX_PAGE_SIZE } from '../limits.js';
 import type { EntityKind, Page, PageRequest, Query, Row } from '../query.js';
 import { cursorValues } from '../search/cursor.js';
 import { refuseLimit } from '../search/limit.js';
-import type { Part } from './parts.js';
+import type { Shard } from './shards.js';
 import { type Place, PlaceOrder, type StartPlace } from './place-order.js';
 
 interface PlacedRow {
@@ -12,14 +12,14 @@ interface PlacedRow {
 }
 
 /** @throws {QueryError} */
-export async function mergedSearch(parts: readonly Part[], kind: EntityKind, query: Query): Promise<Page> {
+export async function mergedSearch(shards: readonly Shard[], kind: EntityKind, query: Query): Promise<Page> {
   const { page } = query;
   refuseLimit(page.limit);
   const isBackwards = page.kind === 'before';
   const order = new PlaceOrder(isBackwards);
   const skipped = page.kind === 'offset' ? page.from : 0;
   const start = page.kind === 'offset' ? undefined : order.fromCursor(page.cursor);
-  const sources = parts.map((part, index) => new RowSource({ part, index, kind, query, order }));
+  const sources = shards.map((shard, index) => new RowSource({ shard, index, kind, query, order }));
   const pageLimit = Math.min(skipped + page.limit, MAX_PAGE_SIZE);
   const totals = await Promise.all(sources.map((source) => source.begin(start, pageLimit)));
   const found: PlacedRow[] = [];
@@ -50,7 +50,7 @@ async function nextOf(sources: readonly RowSource[], order: PlaceOrder): Promise
 }
 
 interface RowSourceOptions {
-  readonly part: Part;
+  readonly shard: Shard;
   readonly index: number;
   readonly kind: EntityKind;
   readonly query: Query;
@@ -92,13 +92,13 @@ class RowSource {
   }
 
   async #read(page: PageRequest): Promise<Page> {
-    const { part, index, kind, query, order } = this.options;
-    const found = await part.readModel.search(kind, { ...query, page, hasPlaces: true });
+    const { shard, index, kind, query, order } = this.options;
+    const found = await shard.readModel.search(kind, { ...query, page, hasPlaces: true });
     const { cursors = [], isDescending = [] } = found.places ?? {};
     order.isDescending = isDescending;
     const rows = found.items.map((row, at) => {
       const values = cursorValues(cursors[at] ?? '', isDescending.length);
-      return { row, place: { values, part: index } };
+      return { row, place: { values, shard: index } };
     });
     this.#rows = page.kind === 'before' ? rows.reverse() : rows;
     this.#taken = 0;

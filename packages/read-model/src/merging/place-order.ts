@@ -11,7 +11,7 @@ import type { SqlValue } from '../storage/sqlite.js';
 export interface Place {
   readonly values: readonly SqlValue[];
   /** Number of the read model. */
-  readonly part: number;
+  readonly shard: number;
 }
 
 /** A place with which a search begins. */
@@ -34,19 +34,19 @@ export class PlaceOrder {
   /** @throws {QueryError} */
   fromCursor(cursor: string): StartPlace {
     const values = cursorValues(cursor, undefined);
-    const [part, last] = values.slice(-2);
-    if (typeof part !== 'number') throw new QueryError('The cursor does not belong to this search.');
-    return { values: values.slice(0, -2), part, isLastDescending: last === 1 };
+    const [shard, last] = values.slice(-2);
+    if (typeof shard !== 'number') throw new QueryError('The cursor does not belong to this search.');
+    return { values: values.slice(0, -2), shard, isLastDescending: last === 1 };
   }
 
-  toCursor({ values, part }: Place): string {
+  toCursor({ values, shard }: Place): string {
     const isLastDescending = (this.#isDescending.at(-1) ?? false) !== this.isBackwards;
-    return cursorText([...values, part, isLastDescending ? 1 : 0]);
+    return cursorText([...values, shard, isLastDescending ? 1 : 0]);
   }
 
   /** Where the rows behind the start of a search begin in one of the read models. */
-  requestFrom(start: StartPlace, part: number, limit: number): PageRequest {
-    const isBehindEqual = this.isBackwards ? part >= start.part : part <= start.part;
+  requestFrom(start: StartPlace, shard: number, limit: number): PageRequest {
+    const isBehindEqual = this.isBackwards ? shard >= start.shard : shard <= start.shard;
     if (isBehindEqual) return this.requestBehind(start, limit);
     // A row at the very same place comes later. The last value is a whole number that tells all rows apart.
     const step = start.isLastDescending === this.isBackwards ? -1 : 1;
@@ -63,6 +63,6 @@ export class PlaceOrder {
       const difference = compareValues(one.values[index] ?? null, other.values[index] ?? null);
       if (difference !== 0) return isDescending ? -difference : difference;
     }
-    return this.isBackwards ? other.part - one.part : one.part - other.part;
+    return this.isBackwards ? other.shard - one.shard : one.shard - other.shard;
   }
 }

@@ -58,8 +58,8 @@ export class Authors {
       const command = this.#commands.get(sourceRecordPosition);
       this.#bringer = command && this.#bringerOf(command);
     }
-    const isBrought = this.#bringer?.values.get(value.name) === value.value;
-    if (this.#bringer !== undefined && isBrought) return this.#bringer.author;
+    const isWritten = this.#bringer?.values.get(value.name) === value.value;
+    if (this.#bringer !== undefined && isWritten) return this.#bringer.author;
     return { actor: actorOf(this.tables, 'PROCESS'), job: null };
   }
 

@@ -6,9 +6,9 @@ import { deflateRawSync } from 'node:zlib';
 import { inTransaction } from '../storage/transaction.js';
 import { describeProcess } from './model-description.js';
 import type { Tables } from './tables.js';
-import type { Told } from './told.js';
+import type { ProjectedEvent } from './projected-event.js';
 
-export function applyProcess(tables: Tables, { value, intent }: Told<'PROCESS'>): void {
+export function applyProcess(tables: Tables, { value, intent }: ProjectedEvent<'PROCESS'>): void {
   const { database } = tables;
   const key = value.processDefinitionKey;
   tables.changes.touch(-1, key);
@@ -32,7 +32,10 @@ export function applyProcess(tables: Tables, { value, intent }: Told<'PROCESS'>)
   });
 }
 
-export function applyDecisionRequirements(tables: Tables, event: Told<'DECISION_REQUIREMENTS'>): void {
+export function applyDecisionRequirements(
+  tables: Tables,
+  event: ProjectedEvent<'DECISION_REQUIREMENTS'>,
+): void {
   const { value, intent } = event;
   const key = value.decisionRequirementsKey;
   if (intent === 'DELETED') markDeleted(tables, 'decisionRequirements', key);
@@ -53,7 +56,7 @@ export function applyDecisionRequirements(tables: Tables, event: Told<'DECISION_
   }
 }
 
-export function applyDecision(tables: Tables, { value, intent }: Told<'DECISION'>): void {
+export function applyDecision(tables: Tables, { value, intent }: ProjectedEvent<'DECISION'>): void {
   const key = value.decisionKey;
   if (intent === 'DELETED') markDeleted(tables, 'decisions', key);
   else if (!isKnown(tables, 'decisions', key)) {
@@ -70,7 +73,7 @@ export function applyDecision(tables: Tables, { value, intent }: Told<'DECISION'
   }
 }
 
-export function applyForm(tables: Tables, { value, intent }: Told<'FORM'>): void {
+export function applyForm(tables: Tables, { value, intent }: ProjectedEvent<'FORM'>): void {
   const key = value.formKey;
   if (intent === 'DELETED') markDeleted(tables, 'forms', key);
   else if (!isKnown(tables, 'forms', key)) {

@@ -7,11 +7,11 @@ import { elementIdOf } from './job.js';
 import { changeElement, changeInstance } from './life.js';
 import { HOUR_MS } from './process-instance.js';
 import { keyOrNull, type Tables } from './tables.js';
-import type { Told } from './told.js';
+import type { ProjectedEvent } from './projected-event.js';
 
 const RESOLVED = 1;
 
-export function applyIncident(tables: Tables, event: Told<'INCIDENT'>): void {
+export function applyIncident(tables: Tables, event: ProjectedEvent<'INCIDENT'>): void {
   tables.changes.touch(event.value.processInstanceKey, event.value.processDefinitionKey);
   switch (event.intent) {
     case 'CREATED':
@@ -26,7 +26,7 @@ export function applyIncident(tables: Tables, event: Told<'INCIDENT'>): void {
   }
 }
 
-function created(tables: Tables, event: Told<'INCIDENT'>): void {
+function created(tables: Tables, event: ProjectedEvent<'INCIDENT'>): void {
   const { key, value, timestamp, position } = event;
   if (tables.incidents.find(key) !== undefined) return;
   const definition = value.processDefinitionKey;
@@ -44,7 +44,7 @@ function created(tables: Tables, event: Told<'INCIDENT'>): void {
     state: ACTIVE,
     until: null,
   });
-  tables.incidentNews.add(event, elementIdOf(tables, value));
+  tables.incidentNotifications.add(event, elementIdOf(tables, value));
   tables.incidentCounts.add(1, definition, Math.floor(timestamp / HOUR_MS));
   countAround(tables, value.elementInstanceKey, value.processInstanceKey, 1);
   const element = tables.elementInstances.find(value.elementInstanceKey);
@@ -55,7 +55,7 @@ function created(tables: Tables, event: Told<'INCIDENT'>): void {
   }
 }
 
-function resolved(tables: Tables, event: Told<'INCIDENT'>): void {
+function resolved(tables: Tables, event: ProjectedEvent<'INCIDENT'>): void {
   const { key, value, position, timestamp } = event;
   const incident = tables.incidents.find(key);
   if (incident === undefined || incident.state !== ACTIVE) return;
@@ -71,14 +71,14 @@ function resolved(tables: Tables, event: Told<'INCIDENT'>): void {
   }
 }
 
-function migrated(tables: Tables, event: Told<'INCIDENT'>): void {
+function migrated(tables: Tables, event: ProjectedEvent<'INCIDENT'>): void {
   const incident = tables.incidents.find(event.key);
   if (incident === undefined) return;
   Object.assign(incident, placeOf(tables, event));
   tables.incidents.put(incident);
 }
 
-function placeOf(tables: Tables, { value }: Told<'INCIDENT'>) {
+function placeOf(tables: Tables, { value }: ProjectedEvent<'INCIDENT'>) {
   const element = tables.elements.idOf(value.processDefinitionKey, elementIdOf(tables, value));
   const errorType = ERROR_TYPES.indexOf(value.errorType);
   const cause = tables.causes.idOf(

@@ -5,9 +5,9 @@ import type { JobRow } from '../storage/rows.js';
 import { JOB_STATES, JobPhase, type JobState } from '../storage/states.js';
 import { typeWithinTenant } from './job-activations.js';
 import type { Tables } from './tables.js';
-import type { Told } from './told.js';
+import type { ProjectedEvent } from './projected-event.js';
 
-export function applyJob(tables: Tables, event: Told<'JOB'>): void {
+export function applyJob(tables: Tables, event: ProjectedEvent<'JOB'>): void {
   const { value, intent } = event;
   tables.changes.touch(value.processInstanceKey, value.processDefinitionKey);
   const job = tables.jobs.find(event.key) ?? createJob(tables, event);
@@ -60,7 +60,7 @@ export function applyJob(tables: Tables, event: Told<'JOB'>): void {
   }
 }
 
-function noteFailure(tables: Tables, { key, value, position, timestamp }: Told<'JOB'>): void {
+function noteFailure(tables: Tables, { key, value, position, timestamp }: ProjectedEvent<'JOB'>): void {
   tables.statements.add(
     'INSERT OR REPLACE INTO jobFailures (job, since, failedMs, retries, worker, message) VALUES (?, ?, ?, ?, ?, ?)',
     key,
@@ -78,7 +78,7 @@ function phaseAfterFailure({ retries, retryBackoff }: ValueOf<'JOB'>): number {
 }
 
 /** Handing out jobs writes no JOB events. */
-export function applyJobBatch(tables: Tables, event: Told<'JOB_BATCH'>): void {
+export function applyJobBatch(tables: Tables, event: ProjectedEvent<'JOB_BATCH'>): void {
   if (event.intent !== 'ACTIVATED' || event.value.jobs.length === 0) return;
   const { value, timestamp } = event;
   tables.jobActivations.add(tables.names.idOf(value.type), timestamp);
@@ -98,7 +98,7 @@ export function applyJobBatch(tables: Tables, event: Told<'JOB_BATCH'>): void {
   });
 }
 
-function createJob(tables: Tables, { key, value, timestamp }: Told<'JOB'>): JobRow {
+function createJob(tables: Tables, { key, value, timestamp }: ProjectedEvent<'JOB'>): JobRow {
   const job: JobRow = {
     key,
     instance: value.processInstanceKey,

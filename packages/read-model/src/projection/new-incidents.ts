@@ -1,7 +1,7 @@
 /** Incidents that came up since the last time somebody asked, for the log of the server. */
 import { keyToText } from '@grevy/protocol';
 import { MAX_LOGGED_MESSAGE_LENGTH, MAX_NAMED_INCIDENTS } from '../limits.js';
-import type { Told } from './told.js';
+import type { ProjectedEvent } from './projected-event.js';
 
 export interface NewIncident {
   readonly incidentKey: string;
@@ -20,11 +20,11 @@ export interface NewIncidents {
   readonly count: number;
 }
 
-export class IncidentNews {
+export class IncidentNotifications {
   #named: NewIncident[] = [];
   #count = 0;
 
-  add({ key, value, timestamp }: Told<'INCIDENT'>, elementId: string): void {
+  add({ key, value, timestamp }: ProjectedEvent<'INCIDENT'>, elementId: string): void {
     this.#count += 1;
     if (this.#named.length >= MAX_NAMED_INCIDENTS) return;
     this.#named.push({

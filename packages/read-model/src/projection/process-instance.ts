@@ -5,10 +5,10 @@ import { ACTIVE, COMPLETED, TERMINATED, Usage } from '../storage/states.js';
 import { gatewayActivated, tokenArrived } from './joins.js';
 import { changeElement, changeInstance, countElement, countInstance } from './life.js';
 import { keyOrNull, type Tables } from './tables.js';
-import type { Told } from './told.js';
+import type { ProjectedEvent } from './projected-event.js';
 
 /** Only what tells of the event itself: the rest of the envelope is not needed. */
-type Event = Told<'PROCESS_INSTANCE'>;
+type Event = ProjectedEvent<'PROCESS_INSTANCE'>;
 
 export const HOUR_MS = 3_600_000;
 

@@ -2,13 +2,13 @@
 import { makeKey } from '@grevy/protocol';
 import { SUBSCRIPTION_STATES } from '../storage/states.js';
 import { keyOrNull, type Tables } from './tables.js';
-import type { Told } from './told.js';
+import type { ProjectedEvent } from './projected-event.js';
 
 const CREATED = SUBSCRIPTION_STATES.indexOf('CREATED');
 const CORRELATED = SUBSCRIPTION_STATES.indexOf('CORRELATED');
 const DELETED = SUBSCRIPTION_STATES.indexOf('DELETED');
 
-export function applyTimer(tables: Tables, { key, value, intent }: Told<'TIMER'>): void {
+export function applyTimer(tables: Tables, { key, value, intent }: ProjectedEvent<'TIMER'>): void {
   tables.changes.touch(value.processInstanceKey, value.processDefinitionKey);
   if (intent === 'TRIGGERED' || intent === 'CANCELED') tables.timers.remove(key);
   if (intent !== 'CREATED') return;
@@ -23,7 +23,7 @@ export function applyTimer(tables: Tables, { key, value, intent }: Told<'TIMER'>
   });
 }
 
-export function applySignalSubscription(tables: Tables, event: Told<'SIGNAL_SUBSCRIPTION'>): void {
+export function applySignalSubscription(tables: Tables, event: ProjectedEvent<'SIGNAL_SUBSCRIPTION'>): void {
   const { key, value, intent } = event;
   if (intent === 'DELETED') tables.signalSubscriptions.remove(key);
   else {
@@ -39,7 +39,7 @@ export function applySignalSubscription(tables: Tables, event: Told<'SIGNAL_SUBS
 
 export function applyProcessMessageSubscription(
   tables: Tables,
-  event: Told<'PROCESS_MESSAGE_SUBSCRIPTION'>,
+  event: ProjectedEvent<'PROCESS_MESSAGE_SUBSCRIPTION'>,
 ): void {
   const { key, value, intent, timestamp } = event;
   const definition = tables.processInstances.find(value.processInstanceKey)?.definition;
@@ -84,7 +84,7 @@ export function applyProcessMessageSubscription(
 
 export function applyMessageStartEventSubscription(
   tables: Tables,
-  event: Told<'MESSAGE_START_EVENT_SUBSCRIPTION'>,
+  event: ProjectedEvent<'MESSAGE_START_EVENT_SUBSCRIPTION'>,
 ): void {
   const { key, value, intent, timestamp } = event;
   const known = tables.messageSubscriptions.find(key);
@@ -120,7 +120,7 @@ interface CorrelationPlace {
 
 function correlated(
   tables: Tables,
-  event: Told<'PROCESS_MESSAGE_SUBSCRIPTION'> | Told<'MESSAGE_START_EVENT_SUBSCRIPTION'>,
+  event: ProjectedEvent<'PROCESS_MESSAGE_SUBSCRIPTION'> | ProjectedEvent<'MESSAGE_START_EVENT_SUBSCRIPTION'>,
   place: CorrelationPlace,
 ): void {
   const { value } = event;

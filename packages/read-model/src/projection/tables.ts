@@ -27,7 +27,7 @@ import { Changes } from './changes.js';
 import { JobActivations } from './job-activations.js';
 import { JoinModels } from './join-models.js';
 import { FinishedCounts } from './finished-counts.js';
-import { IncidentNews } from './new-incidents.js';
+import { IncidentNotifications } from './new-incidents.js';
 import { PendingStatements } from './pending-statements.js';
 import { StartOrder } from './start-order.js';
 import { TakenFlows } from './taken-flows.js';
@@ -59,7 +59,7 @@ export class Tables {
   readonly joins: JoinModels;
   readonly statements: PendingStatements;
   readonly changes = new Changes();
-  readonly incidentNews = new IncidentNews();
+  readonly incidentNotifications = new IncidentNotifications();
   readonly startOrder: StartOrder;
   /** What writes rows together. */
   readonly #written;

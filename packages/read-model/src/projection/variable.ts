@@ -2,11 +2,11 @@
 import { MAX_INLINE_VALUE_LENGTH } from '../limits.js';
 import { UNKNOWN_AUTHOR, type Author } from './authors.js';
 import type { Tables } from './tables.js';
-import type { Told } from './told.js';
+import type { ProjectedEvent } from './projected-event.js';
 
 export function applyVariable(
   tables: Tables,
-  event: Told<'VARIABLE'>,
+  event: ProjectedEvent<'VARIABLE'>,
   { actor, job }: Author = UNKNOWN_AUTHOR,
 ): void {
   const { key, value, intent, timestamp, position } = event;

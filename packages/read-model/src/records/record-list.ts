@@ -15,7 +15,7 @@ type InputOf<V extends ValueType> = Parameters<(typeof VALUE_TYPES)[V]['value'][
 /** Of what happened at one position, causes come before their effects. */
 export const Order = { CAUSE: -1, EFFECT: 0, FOLLOWING: 1 } as const;
 
-export interface Told<V extends ValueType> {
+export interface RecordDraft<V extends ValueType> {
   readonly at: number;
   readonly order?: number;
   readonly timestamp: number;
@@ -29,36 +29,36 @@ export interface Told<V extends ValueType> {
 }
 
 /** The same of any value type. */
-type AnyTold = Omit<Told<ValueType>, 'intent' | 'value'> & {
+type AnyDraft = Omit<RecordDraft<ValueType>, 'intent' | 'value'> & {
   readonly intent: string;
   readonly value: unknown;
 };
 
 export class RecordList {
-  readonly #told: AnyTold[] = [];
+  readonly #drafts: AnyDraft[] = [];
 
   constructor(private readonly partitionId: number) {}
 
   /** Answers what later records can name as their source. */
-  add<V extends ValueType>(told: Told<V>): object {
-    this.#told.push(told);
-    return told;
+  add<V extends ValueType>(draft: RecordDraft<V>): object {
+    this.#drafts.push(draft);
+    return draft;
   }
 
   /** Positions are counted anew: those between belong to others. */
   records(): readonly AnyRecord[] {
-    const sorted = this.#told
-      .map((told, index) => ({ told, index }))
-      .sort((a, b) => a.told.at - b.told.at || orderOf(a.told) - orderOf(b.told) || a.index - b.index)
-      .map(({ told }) => told);
-    const positions = new Map<object, number>(sorted.map((told, index) => [told, index + 1]));
-    return sorted.map((told, index) =>
-      this.#recordOf(told, index + 1, positions.get(told.source ?? {}) ?? -1),
+    const sorted = this.#drafts
+      .map((draft, index) => ({ draft, index }))
+      .sort((a, b) => a.draft.at - b.draft.at || orderOf(a.draft) - orderOf(b.draft) || a.index - b.index)
+      .map(({ draft }) => draft);
+    const positions = new Map<object, number>(sorted.map((draft, index) => [draft, index + 1]));
+    return sorted.map((draft, index) =>
+      this.#recordOf(draft, index + 1, positions.get(draft.source ?? {}) ?? -1),
     );
   }
 
-  #recordOf(told: AnyTold, position: number, sourceRecordPosition: number): AnyRecord {
-    const { key = NO_KEY, timestamp, recordType = 'EVENT', valueType, intent, value } = told;
+  #recordOf(draft: AnyDraft, position: number, sourceRecordPosition: number): AnyRecord {
+    const { key = NO_KEY, timestamp, recordType = 'EVENT', valueType, intent, value } = draft;
     const create = VALUE_TYPES[valueType].value.create as (input: unknown) => unknown;
     return {
       position,
@@ -81,6 +81,6 @@ export class RecordList {
   }
 }
 
-function orderOf({ order = Order.EFFECT }: AnyTold): number {
+function orderOf({ order = Order.EFFECT }: AnyDraft): number {
   return order;
 }

@@ -1,7 +1,7 @@
-/** Questions to a read model as plain data: they go to another thread or to another process. */
+/** Queries to a read model as plain data: they go to another thread or to another process. */
 import type { BatchOperations } from '../batch-operations.js';
 import type { EntityKind, Query } from '../query.js';
-import type { Questions } from '../questions/questions.js';
+import type { Queries } from '../queries/queries.js';
 
 export type Request =
   | { readonly kind: 'search'; readonly entity: EntityKind; readonly query: Query }
@@ -11,7 +11,7 @@ export type Request =
       readonly key: string;
       readonly tenantIds?: readonly string[] | undefined;
     }
-  | { readonly kind: 'ask'; readonly name: keyof Questions; readonly question: unknown }
+  | { readonly kind: 'ask'; readonly name: keyof Queries; readonly question: unknown }
   | { readonly kind: 'progress' }
   | {
       readonly kind: 'batchOperations';

@@ -1,8 +1,8 @@
-/** The part of a read model that is questions and answers, for one whose answers come from elsewhere. */
+/** The part of a read model that only forwards queries, for one whose results come from elsewhere. */
 import type { BatchOperations } from '../batch-operations.js';
 import type { Progress } from '../progress.js';
 import type { EntityKind, Page, Query, Row } from '../query.js';
-import type { Questions } from '../questions/questions.js';
+import type { Queries } from '../queries/queries.js';
 import type { ReadModel } from '../read-model.js';
 import type { Request } from './request.js';
 
@@ -25,11 +25,11 @@ export abstract class RequestingReadModel implements Omit<ReadModel, 'reached' |
     return this.request({ kind: 'find', entity, key, tenantIds }) as Promise<Row | undefined>;
   }
 
-  ask<Name extends keyof Questions>(
+  ask<Name extends keyof Queries>(
     name: Name,
-    question: Questions[Name]['question'],
-  ): Promise<Questions[Name]['answer']> {
-    return this.request({ kind: 'ask', name, question }) as Promise<Questions[Name]['answer']>;
+    query: Queries[Name]['query'],
+  ): Promise<Queries[Name]['result']> {
+    return this.request({ kind: 'ask', name, question: query }) as Promise<Queries[Name]['result']>;
   }
 
   progress(): Promise<readonly Progress[]> {

@@ -7,12 +7,15 @@ import {
   applyProcess,
 } from '../projection/definitions.js';
 import type { Projection } from '../projection/projection.js';
-import type { Told } from '../projection/told.js';
+import type { ProjectedEvent } from '../projection/projected-event.js';
 import type { DefinitionType, Entity, RunningState } from './running-state.js';
 
 export function restoreDefinitions(projection: Projection, running: RunningState, nowMs: number): void {
   const { tables, partitionId } = projection;
-  const created = <V extends DefinitionType>({ key, value }: Entity<V>, intent: IntentOf<V>): Told<V> => ({
+  const created = <V extends DefinitionType>(
+    { key, value }: Entity<V>,
+    intent: IntentOf<V>,
+  ): ProjectedEvent<V> => ({
     key,
     value,
     intent,

@@ -17,7 +17,7 @@ import {
   applySignalSubscription,
   applyTimer,
 } from '../projection/subscriptions.js';
-import type { Told } from '../projection/told.js';
+import type { ProjectedEvent } from '../projection/projected-event.js';
 import { applyVariable } from '../projection/variable.js';
 import { MAX_INLINE_VALUE_LENGTH, MAX_UNWRITTEN_ROWS } from '../limits.js';
 import { COMPLETED, JobPhase, JOB_STATES, SUBSCRIPTION_STATES } from '../storage/states.js';
@@ -78,7 +78,7 @@ class Restoring {
   #restoreElement(element: RunningElement): void {
     const { elements, processInstances, elementInstances } = this.#tables;
     const { value, startedMs, cardinality, waitingTokens } = element;
-    const event = this.#told<'PROCESS_INSTANCE'>(element, 'ELEMENT_ACTIVATED');
+    const event = this.#eventOf<'PROCESS_INSTANCE'>(element, 'ELEMENT_ACTIVATED');
     const flows = waitingTokens.map(
       ({ sequenceFlowId, count }) =>
         [elements.idOf(value.processDefinitionKey, sequenceFlowId), count] as const,
@@ -102,7 +102,7 @@ class Restoring {
       const { key, value, createdMs } = incident;
       living.add(key);
       if (incidents.find(key) === undefined) {
-        applyIncident(this.#tables, this.#told(incident, 'CREATED', createdMs || this.nowMs));
+        applyIncident(this.#tables, this.#eventOf(incident, 'CREATED', createdMs || this.nowMs));
       } else {
         countAround(this.#tables, value.elementInstanceKey, value.processInstanceKey, 1);
         const element = elementInstances.find(value.elementInstanceKey);
@@ -135,7 +135,7 @@ class Restoring {
     const { elements, jobs } = this.#tables;
     const { value, phase, createdMs } = job;
     if (jobs.find(job.key) === undefined) {
-      applyJob(this.#tables, this.#told(job, 'CREATED', createdMs || this.nowMs));
+      applyJob(this.#tables, this.#eventOf(job, 'CREATED', createdMs || this.nowMs));
     }
     const row = jobs.find(job.key);
     if (row === undefined) return;
@@ -156,7 +156,7 @@ class Restoring {
     const known = this.#tables.variables.find(variable.key);
     const { value } = variable.value;
     if (known === undefined || known.value !== value.slice(0, MAX_INLINE_VALUE_LENGTH)) {
-      applyVariable(this.#tables, this.#told(variable, 'CREATED'));
+      applyVariable(this.#tables, this.#eventOf(variable, 'CREATED'));
     }
     this.#writeSometimes();
   }
@@ -173,14 +173,14 @@ class Restoring {
         this.#writeSometimes();
       }
     };
-    each(timers, (entity) => applyTimer(tables, this.#told(entity, 'CREATED')));
-    each(signalSubscriptions, (entity) => applySignalSubscription(tables, this.#told(entity, 'CREATED')));
+    each(timers, (entity) => applyTimer(tables, this.#eventOf(entity, 'CREATED')));
+    each(signalSubscriptions, (entity) => applySignalSubscription(tables, this.#eventOf(entity, 'CREATED')));
     const isOpen = (key: number) => tables.messageSubscriptions.find(key)?.isOpen === 1;
     each(messageSubscriptions, (entity) => {
-      if (!isOpen(entity.key)) applyProcessMessageSubscription(tables, this.#told(entity, 'CREATED'));
+      if (!isOpen(entity.key)) applyProcessMessageSubscription(tables, this.#eventOf(entity, 'CREATED'));
     });
     each(messageStartEventSubscriptions, (entity) => {
-      if (!isOpen(entity.key)) applyMessageStartEventSubscription(tables, this.#told(entity, 'CREATED'));
+      if (!isOpen(entity.key)) applyMessageStartEventSubscription(tables, this.#eventOf(entity, 'CREATED'));
     });
     for (const key of this.#gone('timers', '1', living)) tables.timers.remove(key);
     for (const key of this.#gone('signalSubscriptions', '1', living)) tables.signalSubscriptions.remove(key);
@@ -207,11 +207,11 @@ class Restoring {
   }
 
   /** The event that would have told of it. */
-  #told<V extends ValueType>(
+  #eventOf<V extends ValueType>(
     { key, value }: Entity<V>,
     intent: IntentOf<V>,
     timestamp = this.nowMs,
-  ): Told<V> {
+  ): ProjectedEvent<V> {
     return {
       key,
       value,

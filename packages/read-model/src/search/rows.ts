@@ -14,7 +14,7 @@ export interface FoundPage extends Omit<Page, 'items'> {
   readonly rows: string;
 }
 
-export function shown(entity: Entity, { rows, ...page }: FoundPage): Page {
+export function decodePage(entity: Entity, { rows, ...page }: FoundPage): Page {
   return { items: rowsIn(rows, entity, entity.fields), ...page };
 }
 

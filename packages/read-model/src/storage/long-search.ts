@@ -1,6 +1,6 @@
 /**
  * Breaks off searches that read very many rows, so that nobody has to wait behind them. SQLite itself goes on until it has
- * the answer; but it calls this thread back from conditions that have `IS_READ`.
+ * the result; but it calls this thread back from conditions that have `IS_READ`.
  */
 import { MAX_QUICKLY_READ_ROWS } from '../limits.js';
 import type { Database } from './sqlite.js';

@@ -39,7 +39,7 @@ export function openDatabase(file: string, steps: readonly string[] = SCHEMA_STE
   }
 }
 
-/** Opens the file for questions; `openDatabase` must have made it. */
+/** Opens the file for queries; `openDatabase` must have made it. */
 export function openForReading(file: string): Database {
   return keepingStatements(opened(file, true));
 }

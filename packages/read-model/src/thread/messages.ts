@@ -1,4 +1,4 @@
-/** What the process and the thread that answers questions tell each other. */
+/** What the process and the thread that answers queries tell each other. */
 import type { EntityKind, Query } from '../query.js';
 import type { Request } from '../requests/request.js';
 

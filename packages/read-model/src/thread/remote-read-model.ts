@@ -11,15 +11,15 @@ import { RequestingReadModel } from '../requests/requesting-read-model.js';
 import { isDamage, markDamaged } from '../storage/damage.js';
 import { LongSearch } from '../storage/long-search.js';
 import { ReadModelError, ReadModelUnavailableError } from '../storage/open-database.js';
-import { AnsweringThread } from './answering-thread.js';
+import { QueryThread } from './query-thread.js';
 import { OccasionalThread } from './occasional-thread.js';
 import { ReadingHealth } from './reading-health.js';
-import { shownAnswer } from './shown-answer.js';
+import { decodeResult } from './decode-result.js';
 import { Totals } from './totals.js';
 
 export class RemoteReadModel extends RequestingReadModel implements ReadModel {
-  /** Started by the first question: the read model of a replica that is not asked needs none. */
-  #thread: AnsweringThread | undefined;
+  /** Started by the first query: the read model of a replica that is not asked needs none. */
+  #thread: QueryThread | undefined;
   readonly #longSearches: OccasionalThread;
   readonly #totals: Totals;
   readonly #channel: BroadcastChannel;
@@ -33,7 +33,7 @@ export class RemoteReadModel extends RequestingReadModel implements ReadModel {
   #writeFailure: () => string | undefined = () => undefined;
   #isClosed = false;
 
-  /** @param hasUnfinishedOperations whether an earlier run of the server has left bulk operations */
+  /** @param hasUnfinishedOperations whether an earlier run of the server has left batch operations */
   constructor(
     private readonly file: string,
     private readonly runtime: Runtime,
@@ -108,31 +108,31 @@ export class RemoteReadModel extends RequestingReadModel implements ReadModel {
   protected async request(request: Request): Promise<unknown> {
     if (this.#isClosed) throw new ReadModelError('The read model is closed.');
     // Every server asks this once it has started, and with nothing to go on with that is no reason for a thread.
-    const isAnswerKnown = this.#thread === undefined && !this.hasUnfinishedOperations;
-    if (isAnswerKnown && request.kind === 'batchOperations' && request.method === 'unfinished') return [];
+    const isResultKnown = this.#thread === undefined && !this.hasUnfinishedOperations;
+    if (isResultKnown && request.kind === 'batchOperations' && request.method === 'unfinished') return [];
     const isQuery = request.kind !== 'progress' && request.kind !== 'batchOperations';
     const writeFailure = isQuery ? this.#writeFailure() : undefined;
     if (writeFailure !== undefined) throw new ReadModelUnavailableError(writeFailure);
     try {
-      return await this.#answer(request);
+      return await this.#execute(request);
     } catch (error) {
       if (!(error instanceof ReadModelUnavailableError)) throw error;
       // A query that has ended its thread is not repeated.
       const probe: Request = isQuery && this.#thread?.hasEnded === false ? request : { kind: 'progress' };
-      this.#reading.failed(error, () => this.#answer(probe));
+      this.#reading.failed(error, () => this.#execute(probe));
       // The next start then replaces the file.
       if (isDamage(error)) markDamaged(this.file);
       throw error;
     }
   }
 
-  async #answer(request: Request): Promise<unknown> {
-    if (this.#thread === undefined || this.#thread.hasEnded) this.#thread = new AnsweringThread(this.file);
+  async #execute(request: Request): Promise<unknown> {
+    if (this.#thread === undefined || this.#thread.hasEnded) this.#thread = new QueryThread(this.file);
     try {
-      return shownAnswer(request, await this.#thread.ask(request));
+      return decodeResult(request, await this.#thread.ask(request));
     } catch (error) {
       if (!(error instanceof LongSearch) || request.kind === 'batchOperations') throw error;
-      return shownAnswer(request, await this.#longSearches.ask({ kind: 'long', request }));
+      return decodeResult(request, await this.#longSearches.ask({ kind: 'long', request }));
     }
   }
 

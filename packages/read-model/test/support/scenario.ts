@@ -1,11 +1,11 @@
-// An engine whose records are written into a read model, and the answers that it gives.
+// An engine whose records are written into a read model, and the results that it gives.
 import { EMPTY_DOCUMENT, keyToText, type AnyRecord, type Key } from '@grevy/protocol';
 import { EngineDriver } from '../../../engine/test/support/engine-driver.js';
 import { modelToXml } from '../../../engine/test/support/model-language.js';
 import { ENTITIES } from '../../src/entities/entities.js';
 import { Projection } from '../../src/projection/projection.js';
-import type { Questions } from '../../src/questions/questions.js';
-import { answerTo } from '../../src/questions/answers.js';
+import type { Queries } from '../../src/queries/queries.js';
+import { runQuery } from '../../src/queries/run-query.js';
 import type { Comparison, EntityKind, Filter, Page, Query, Row } from '../../src/query.js';
 import { find } from '../../src/search/search.js';
 import { openDatabase } from '../../src/storage/open-database.js';
@@ -29,15 +29,15 @@ export class Scenario {
 
   deploy(model: string, resourceName = 'model.bpmn'): void {
     const resource = new TextEncoder().encode(model.includes('<') ? model : modelToXml(model));
-    const answer = this.engine.deploy([{ resourceName, resource }]);
-    if (answer?.kind !== 'accepted') throw new Error(`Expected to deploy it: ${JSON.stringify(answer)}`);
+    const result = this.engine.deploy([{ resourceName, resource }]);
+    if (result?.kind !== 'accepted') throw new Error(`Expected to deploy it: ${JSON.stringify(result)}`);
   }
 
   /** @returns the key of the new instance as the API shows it */
   create(processId: string, variables: string = EMPTY_DOCUMENT): string {
-    const answer = this.engine.create(processId, variables);
-    if (answer?.kind !== 'accepted') throw new Error(`Expected an instance of ${processId}`);
-    return keyToText((answer.record.value as { processInstanceKey: Key }).processInstanceKey);
+    const result = this.engine.create(processId, variables);
+    if (result?.kind !== 'accepted') throw new Error(`Expected an instance of ${processId}`);
+    return keyToText((result.record.value as { processInstanceKey: Key }).processInstanceKey);
   }
 
   /** The newest job, activated by a worker. */
@@ -77,11 +77,11 @@ export class Scenario {
     return find(this.database, ENTITIES[kind], key, undefined);
   }
 
-  ask<Name extends keyof Questions>(
+  ask<Name extends keyof Queries>(
     name: Name,
-    question: Omit<Questions[Name]['question'], 'tenantIds'>,
-  ): Questions[Name]['answer'] {
+    query: Omit<Queries[Name]['query'], 'tenantIds'>,
+  ): Queries[Name]['result'] {
     this.catchUp();
-    return answerTo(this.database, name, { tenantIds: undefined, ...question }) as Questions[Name]['answer'];
+    return runQuery(this.database, name, { tenantIds: undefined, ...query }) as Queries[Name]['result'];
   }
 }

@@ -1,10 +1,10 @@
-// A search as the read model answers it: the page is found by one thread and shown by another.
+// A search as the read model answers it: the page is found by one thread and decodePage by another.
 import type { Page, Query } from '../../src/query.js';
 import type { Entity } from '../../src/search/entity.js';
-import { shown } from '../../src/search/rows.js';
+import { decodePage } from '../../src/search/rows.js';
 import { search as found } from '../../src/search/search.js';
 import type { Database } from '../../src/storage/sqlite.js';
 
 export function search(database: Database, entity: Entity, query: Query): Page {
-  return shown(entity, found(database, entity, query));
+  return decodePage(entity, found(database, entity, query));
 }

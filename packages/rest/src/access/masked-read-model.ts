@@ -4,7 +4,7 @@
  * Invariant: no result shows such a value, under its own name or repeated elsewhere, and no filter or sort on a masked
  * variable or on a text that repeats it tells anything about it.
  */
-import type { EntityKind, Questions, ReadModel, Row } from '@grevy/read-model';
+import type { EntityKind, Queries, ReadModel, Row } from '@grevy/read-model';
 import { maskedDecisions } from './masked-decisions.js';
 import { HIDDEN, type MaskedNames } from './masked-names.js';
 import { RESULT_MASKS } from './masked-results.js';
@@ -32,10 +32,10 @@ export function maskedReadModel(readModel: ReadModel, names: MaskedNames): ReadM
       const row = await readModel.find(kind, key, tenantIds);
       return row && (await maskedRows(kind, [row], new Masking(readModel, names, tenantIds)))[0];
     },
-    async ask(name, question) {
-      const masking = new Masking(readModel, names, 'tenantIds' in question ? question.tenantIds : undefined);
-      const result = await readModel.ask(name, await maskedQuery(question, masking));
-      return RESULT_MASKS[name](result, question, masking);
+    async ask(name, query) {
+      const masking = new Masking(readModel, names, 'tenantIds' in query ? query.tenantIds : undefined);
+      const result = await readModel.ask(name, await maskedQuery(query, masking));
+      return RESULT_MASKS[name](result, query, masking);
     },
     progress: () => readModel.progress(),
     reached: (partitionId, position, timeoutMs) => readModel.reached(partitionId, position, timeoutMs),
@@ -54,11 +54,11 @@ async function maskedRows(kind: EntityKind, rows: readonly Row[], masking: Maski
 }
 
 /** The statistics of elements count the process instances that a filter finds. */
-async function maskedQuery<Query extends Questions[keyof Questions]['question']>(
+async function maskedQuery<Query extends Queries[keyof Queries]['query']>(
   query: Query,
   masking: Masking,
 ): Promise<Query> {
-  const general: Questions[keyof Questions]['question'] = query;
+  const general: Queries[keyof Queries]['query'] = query;
   if (!('of' in general) || !('filter' in general.of)) return query;
   const filter = await maskedFilter('process-instances', general.of.filter, masking);
   return { ...query, of: { ...general.of, filter } };

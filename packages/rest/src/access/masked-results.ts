@@ -1,14 +1,14 @@
 /** How the result of each query of the read model is masked. A new query does not compile until it stands here. */
 import { keyToText } from '@grevy/protocol';
-import { causeOf, type Questions, type Row } from '@grevy/read-model';
+import { causeOf, type Queries, type Row } from '@grevy/read-model';
 import { HIDDEN, HIDDEN_TEXT } from './masked-names.js';
 import type { Masking } from './masking.js';
 
-type Mask<Name extends keyof Questions> = (
-  result: Questions[Name]['answer'],
-  query: Questions[Name]['question'],
+type Mask<Name extends keyof Queries> = (
+  result: Queries[Name]['result'],
+  query: Queries[Name]['query'],
   masking: Masking,
-) => Promise<Questions[Name]['answer']>;
+) => Promise<Queries[Name]['result']>;
 
 /** For results that consist of ids, names from models, dates and counts. */
 const hasNoValues = <Result>(result: Result): Promise<Result> => Promise.resolve(result);
@@ -25,7 +25,7 @@ const ofEachEntry = <Entry extends { readonly processInstanceKey: string | null 
   masking: Masking,
 ) => masking.ofEach(entries, ({ processInstanceKey }) => processInstanceKey);
 
-export const RESULT_MASKS: { readonly [Name in keyof Questions]: Mask<Name> } = {
+export const RESULT_MASKS: { readonly [Name in keyof Queries]: Mask<Name> } = {
   'call-hierarchy': hasNoValues,
   'command-date': hasNoValues,
   'command-log': ofEachEntry,

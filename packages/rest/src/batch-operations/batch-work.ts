@@ -22,7 +22,7 @@ import {
   SELECTED_ITEMS_PER_PAGE,
 } from '../limits.js';
 import { Positions } from '../positions.js';
-import { untilRoom } from '../until-room.js';
+import { retryOnBackPressure } from '../retry-on-back-pressure.js';
 import { execute } from './execution.js';
 import { type BatchAction, type BatchPlan, planOf } from './plan.js';
 import { newestCandidateMs, selectedItems } from './selection.js';
@@ -220,7 +220,7 @@ export class BatchWork {
       return { itemKey, nowMs: this.runtime.now(), state };
     };
     try {
-      return await untilRoom(done, this.runtime, () => running.isStopped);
+      return await retryOnBackPressure(done, this.runtime, () => running.isStopped);
     } catch (error) {
       const errorMessage = error instanceof Error ? error.message : String(error);
       return { itemKey, nowMs: this.runtime.now(), state: 'FAILED', errorMessage };

@@ -1,4 +1,4 @@
-/** Several gateways share the bulk operations of a cluster: each is the work of one of them, until that is lost. */
+/** Several gateways share the batch operations of a cluster: each is the work of one of them, until that is lost. */
 import type { Runtime, Timer } from '@grevy/protocol';
 import type { BatchOperations } from '@grevy/read-model';
 import { CLAIM_PERIOD_MS } from '../limits.js';
@@ -37,11 +37,11 @@ export class HeldWork {
 
   #plan(): void {
     this.#timer = this.options.runtime.after(CLAIM_PERIOD_MS, () => {
-      void this.#look();
+      void this.#poll();
     });
   }
 
-  async #look(): Promise<void> {
+  async #poll(): Promise<void> {
     // Who cannot say that it works on it may lose it to another gateway.
     const isMine = await this.#isMine().catch(() => false);
     if (this.#timer === undefined) return;

@@ -1,4 +1,4 @@
-/** Evaluates a deployed decision. A failed evaluation is an answer, not an error. */
+/** Evaluates a deployed decision. A failed evaluation is a response, not an error. */
 import { rpcs } from '@grevy/gateway';
 import type { Call } from '../call.js';
 import { int64Of, keyOf, ZERO } from '../gateway-messages.js';

@@ -2,7 +2,7 @@
 import type { IncomingMessage, ServerResponse } from 'node:http';
 import { onTokenExpiry, type Identified } from '@grevy/gateway';
 import type { Runtime } from '@grevy/protocol';
-import type { EventsAnswer } from '../answer.js';
+import type { EventsResponse } from '../response.js';
 import { EVENT_RECONNECT_MS } from '../limits.js';
 import { sessionOf } from '../sign-in/browser-sign-in.js';
 
@@ -12,7 +12,7 @@ export class EventStreams {
 
   constructor(private readonly runtime: Runtime) {}
 
-  send(request: IncomingMessage, response: ServerResponse, answer: EventsAnswer, caller: Identified): void {
+  send(request: IncomingMessage, response: ServerResponse, answer: EventsResponse, caller: Identified): void {
     response.writeHead(200, {
       'content-type': 'text/event-stream',
       'cache-control': 'no-store',
@@ -30,7 +30,7 @@ export class EventStreams {
       send: ({ id, name, data }) => write(`id: ${id}\nevent: ${name}\ndata: ${data}`),
       keepOpen: () => write(':'),
     });
-    // The client may have left while the answer was prepared; then there is no `close` to come.
+    // The client may have left while the response was prepared; then there is no `close` to come.
     if (response.destroyed) {
       stop();
       return;

@@ -1,20 +1,24 @@
 /**
- * The contract is that of 8.9. The Java client up to 8.8 cannot read two of its answers: it expects nothing after the
+ * The contract is that of 8.9. The Java client up to 8.8 cannot read two of its responses: it expects nothing after the
  * deletion of a resource, and a number for the process of a decision that was evaluated alone.
  */
-import type { Answer } from '../answer.js';
+import type { RestResponse } from '../response.js';
 import type { Operation } from '../operation.js';
 
 const JAVA_CLIENT = /^(camunda|zeebe)-client-java\/8\.[0-8]\./;
 /** As records have it. */
 const NO_KEY = '-1';
 
-export function readableTo(userAgent: string | undefined, { path }: Operation, answer: Answer): Answer {
-  if (answer === undefined || !JAVA_CLIENT.test(userAgent ?? '')) return answer;
+export function readableTo(
+  userAgent: string | undefined,
+  { path }: Operation,
+  response: RestResponse,
+): RestResponse {
+  if (response === undefined || !JAVA_CLIENT.test(userAgent ?? '')) return response;
   if (path === '/resources/{resourceKey}/deletion') return undefined;
-  if (!path.startsWith('/decision-instances/')) return answer;
-  if (!('items' in answer) || !Array.isArray(answer.items)) return withKeys(answer);
-  return { ...answer, items: (answer.items as readonly object[]).map(withKeys) };
+  if (!path.startsWith('/decision-instances/')) return response;
+  if (!('items' in response) || !Array.isArray(response.items)) return withKeys(response);
+  return { ...response, items: (response.items as readonly object[]).map(withKeys) };
 }
 
 function withKeys(evaluation: object): object {

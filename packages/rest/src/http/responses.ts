@@ -1,27 +1,33 @@
 /** Sends answers and problems. */
 import type { IncomingMessage, ServerResponse } from 'node:http';
-import { type Answer, CookieAnswer, DeliveredAnswer, EncodedText, TextAnswer } from '../answer.js';
+import {
+  type RestResponse,
+  CookieResponse,
+  DeliveredResponse,
+  EncodedText,
+  TextResponse,
+} from '../response.js';
 import { jsonText } from '../json-value.js';
 import { MIN_COMPRESSED_BYTES } from '../limits.js';
 import type { Problem } from '../problem.js';
 import { acceptsGzip } from './accepted-encoding.js';
 
-export async function sendAnswer(
+export async function sendResponse(
   request: IncomingMessage,
   response: ServerResponse,
   status: number,
-  answer: Answer,
+  answer: RestResponse,
 ): Promise<void> {
   if (answer === undefined) {
     // Also where most answers have content: a form that is not there, for instance.
     response.writeHead(204).end();
-  } else if (answer instanceof CookieAnswer) {
+  } else if (answer instanceof CookieResponse) {
     response.writeHead(status, { 'set-cookie': answer.cookie }).end();
-  } else if (answer instanceof TextAnswer) {
+  } else if (answer instanceof TextResponse) {
     await sendText(request, response, status, new EncodedText(answer.contentType, answer.text));
   } else if (answer instanceof EncodedText) {
     await sendText(request, response, status, answer);
-  } else if (answer instanceof DeliveredAnswer) {
+  } else if (answer instanceof DeliveredResponse) {
     // Whether all bytes have left is known only when the response has ended.
     response.once('close', () => {
       if (!response.writableFinished) answer.undelivered();

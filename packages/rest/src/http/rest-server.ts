@@ -16,9 +16,9 @@ import {
   type TlsSettings,
 } from '@grevy/gateway';
 import { type IncomingRequest, listen, serveRequests } from '@grevy/runtime';
-import { EventsAnswer } from '../answer.js';
+import { EventsResponse } from '../response.js';
 import { Call, type CallOrigin, type SignIn } from '../call.js';
-import { EVENT_HEADER } from '../change-news.js';
+import { EVENT_HEADER } from '../change-notifications.js';
 import {
   KEEP_ALIVE_MS,
   MAX_CONNECTIONS,
@@ -37,7 +37,7 @@ import { readableTo } from './older-clients.js';
 import { Pages } from './pages.js';
 import { bodyOf } from './received-body.js';
 import { RecentCommands } from './recent-commands.js';
-import { sendAnswer, sendProblem } from './responses.js';
+import { sendResponse, sendProblem } from './responses.js';
 import { Router } from './router.js';
 import { authorizationOf } from './sign-in-cookie.js';
 import { refusalOfHost, refusalOfOrigin, type SiteGuardSettings } from './site-guard.js';
@@ -172,7 +172,7 @@ export class RestServer {
 
   async #serve(incoming: IncomingRequest): Promise<void> {
     const { request, response } = incoming;
-    // Clients keep their connections, so the last answer must end them.
+    // Clients keep their connections, so the last response must end them.
     response.once('close', () => {
       if (this.#isClosing) this.services.runtime.defer(() => this.#server.closeIdleConnections());
     });
@@ -187,7 +187,7 @@ export class RestServer {
       incoming.admitted();
       const body = bodyOf(incoming, this.services.gateway.settings.maxMessageSizeBytes);
       const reached = new Positions();
-      const heard = this.services.news?.heardBy(request.headers[EVENT_HEADER]);
+      const heard = this.services.notifications?.heardBy(request.headers[EVENT_HEADER]);
       const call = new Call(this.services, {
         tenants,
         sender,
@@ -212,8 +212,8 @@ export class RestServer {
         response.setHeader(POSITION_HEADER, reached.toHeader());
         this.#recentCommands.add(request.socket.remoteAddress, reached);
       }
-      if (answer instanceof EventsAnswer) this.#events.send(request, response, answer, call);
-      else await sendAnswer(request, response, operation.answer.status, answer);
+      if (answer instanceof EventsResponse) this.#events.send(request, response, answer, call);
+      else await sendResponse(request, response, operation.response.status, answer);
     } catch (error) {
       if (response.destroyed) return;
       const problem = problemOf(error);

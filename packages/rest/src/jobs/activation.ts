@@ -1,6 +1,6 @@
 /** Gives jobs to a worker. Those that it does not get, because it has gone away, are given back at once. */
 import { rpcs } from '@grevy/gateway';
-import { DeliveredAnswer } from '../answer.js';
+import { DeliveredResponse } from '../response.js';
 import { backgroundCaller } from '../background-caller.js';
 import type { Call } from '../call.js';
 import { int64Of, keyOf, ZERO } from '../gateway-messages.js';
@@ -15,7 +15,7 @@ type ActivatedJob = Parameters<Responses['send']>[0]['jobs'][number];
 export async function activateJobs(
   request: Read<typeof jobActivationRequest>,
   call: Call,
-): Promise<DeliveredAnswer> {
+): Promise<DeliveredResponse> {
   checkRequest(request);
   const jobs: ActivatedJob[] = [];
   const giveBack = (): void => handBack(jobs.splice(0), call);
@@ -47,18 +47,18 @@ export async function activateJobs(
       call.services.gateway,
     );
   });
-  return new DeliveredAnswer({ jobs: jobs.map(jobOf) }, giveBack);
+  return new DeliveredResponse({ jobs: jobs.map(jobOf) }, giveBack);
 }
 
 function checkRequest({ type, timeout, maxJobsToActivate }: Read<typeof jobActivationRequest>): void {
-  const complaints = [
+  const validationErrors = [
     ...(type.trim() === '' ? ['No type provided'] : []),
     ...(timeout < 1n ? [`The value for timeout is '${timeout}' but must be greater than 0`] : []),
     ...(maxJobsToActivate < 1
       ? [`The value for maxJobsToActivate is '${maxJobsToActivate}' but must be greater than 0`]
       : []),
   ];
-  if (complaints.length > 0) throw invalidArgument(`${complaints.join('. ')}.`);
+  if (validationErrors.length > 0) throw invalidArgument(`${validationErrors.join('. ')}.`);
 }
 
 function tenantsOf(

@@ -1,6 +1,6 @@
 /** The audit log: what people have changed, from the commands in the record stream. It holds the newest entries. */
 import type { CommandLogEntry, Filter, Row } from '@grevy/read-model';
-import { ok } from '../answer.js';
+import { ok } from '../response.js';
 import { auditLogOf } from '../audit-logs/audit-log.js';
 import type { Call } from '../call.js';
 import { noSuch } from '../entity.js';
@@ -46,7 +46,7 @@ export const AUDIT_LOG_OPERATIONS = [
     summary: 'Search what people have changed; the newest first unless sorted',
     writes: false,
     body: optionalJsonBody(searchRequest(auditLogFilter, ...AUDIT_LOG_SORT)),
-    answer: ok(pageOf(auditLogResult)),
+    response: ok(pageOf(auditLogResult)),
     handle: async ({ body }, call) =>
       searchResult(pageOfRows(await newestEntries(instanceOf(body.filter), call), 'auditLogKey', body)),
   }),
@@ -55,7 +55,7 @@ export const AUDIT_LOG_OPERATIONS = [
     path: '/audit-logs/{auditLogKey}',
     summary: 'An entry of the audit log',
     writes: false,
-    answer: ok(auditLogResult),
+    response: ok(auditLogResult),
     handle: async ({ path: { auditLogKey } }, call) => {
       const entry = (await newestEntries(undefined, call)).find(
         (each) => each['auditLogKey'] === auditLogKey,

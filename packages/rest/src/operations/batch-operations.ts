@@ -1,5 +1,5 @@
 /** How operations on many entities get on, and their control. */
-import { NO_CONTENT } from '../answer.js';
+import { NO_CONTENT } from '../response.js';
 import { entity } from '../entity.js';
 import { type Operation, operation } from '../operation.js';
 import { Problem } from '../problem.js';
@@ -54,7 +54,7 @@ function control(
     path: `/batch-operations/{batchOperationKey}/${name}`,
     summary,
     writes: true,
-    answer: NO_CONTENT,
+    response: NO_CONTENT,
     handle: async ({ path: { batchOperationKey } }, call) => {
       const { state } = await entity('batch-operations', batchOperationKey, call);
       if (!allowedStates.includes(String(state))) {

@@ -1,5 +1,5 @@
 /** The time of the server, for tests. */
-import { NO_CONTENT } from '../answer.js';
+import { NO_CONTENT } from '../response.js';
 import type { Call } from '../call.js';
 import { jsonBody } from '../http/request-body.js';
 import { operation } from '../operation.js';
@@ -17,7 +17,7 @@ export const CLOCK_OPERATIONS = [
     writes: true,
     needs: 'admin',
     body: jsonBody(clockPinRequest),
-    answer: NO_CONTENT,
+    response: NO_CONTENT,
     handle: async ({ body: { timestamp } }, call) => {
       if (timestamp < 0n || timestamp > MAX_EPOCH_MS) {
         throw invalidArgument(
@@ -33,7 +33,7 @@ export const CLOCK_OPERATIONS = [
     summary: 'Let the server have the time of its system again',
     writes: true,
     needs: 'admin',
-    answer: NO_CONTENT,
+    response: NO_CONTENT,
     handle: (_request, call) => setClock(undefined, call),
   }),
 ];

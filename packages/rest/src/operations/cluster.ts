@@ -1,6 +1,6 @@
 /** The cluster, and what the server says about itself. Clients call these first. */
 import type { PartitionTopology } from '@grevy/protocol';
-import { NO_CONTENT, ok } from '../answer.js';
+import { NO_CONTENT, ok } from '../response.js';
 import type { Call } from '../call.js';
 import { operation } from '../operation.js';
 import { unavailable } from '../problem.js';
@@ -20,7 +20,7 @@ export const CLUSTER_OPERATIONS = [
     path: '/status',
     summary: 'Whether a partition has a healthy leader',
     writes: false,
-    answer: NO_CONTENT,
+    response: NO_CONTENT,
     handle: (_request, { services }) => {
       const brokers = services.gateway.bus.topology()?.brokers ?? [];
       const isServing = brokers.some(({ partitions }) =>
@@ -35,7 +35,7 @@ export const CLUSTER_OPERATIONS = [
     path: '/topology',
     summary: 'Brokers and partitions',
     writes: false,
-    answer: ok(topologyResponse),
+    response: ok(topologyResponse),
     handle: (_request, { services }) => {
       const cluster = services.gateway.bus.topology();
       return {
@@ -61,7 +61,7 @@ export const CLUSTER_OPERATIONS = [
     path: '/license',
     summary: 'The licence of the server, which needs none',
     writes: false,
-    answer: ok(licenseResponse),
+    response: ok(licenseResponse),
     handle: () => ({ validLicense: true, licenseType: 'unknown', isCommercial: false, expiresAt: null }),
   }),
   operation({
@@ -69,7 +69,7 @@ export const CLUSTER_OPERATIONS = [
     path: '/authentication/me',
     summary: 'Who makes the call',
     writes: false,
-    answer: ok(camundaUserResult),
+    response: ok(camundaUserResult),
     handle: (_request, call) => ({
       username: call.userName ?? 'anonymous',
       displayName: call.userName ?? null,
@@ -89,7 +89,7 @@ export const CLUSTER_OPERATIONS = [
     summary: 'Process instances started and decisions evaluated in a time',
     writes: false,
     query: { startTime: date, endTime: date, tenantId: optional(text), withTenants: optional(flag, false) },
-    answer: ok(usageMetricsResponse),
+    response: ok(usageMetricsResponse),
     handle: async ({ query }, call) => {
       const readModel = await call.readModel();
       const { startTime: from, endTime: to, tenantId } = query;
@@ -112,7 +112,7 @@ export const CLUSTER_OPERATIONS = [
     path: '/system/configuration',
     summary: 'Which metrics the server keeps',
     writes: false,
-    answer: ok(systemConfigurationResponse),
+    response: ok(systemConfigurationResponse),
     handle: () => ({
       jobMetrics: {
         enabled: false,

@@ -1,5 +1,5 @@
 /** Decisions, their requirements graphs, and their evaluations. */
-import { NO_CONTENT, ok } from '../answer.js';
+import { NO_CONTENT, ok } from '../response.js';
 import { evaluateDecision } from '../decisions/evaluation.js';
 import { noSuch } from '../entity.js';
 import { jsonBody, optionalJsonBody } from '../http/request-body.js';
@@ -30,7 +30,7 @@ export const DECISION_OPERATIONS = [
     summary: 'Evaluate a decision',
     writes: true,
     body: jsonBody(decisionEvaluationInstruction),
-    answer: ok(evaluateDecisionResult),
+    response: ok(evaluateDecisionResult),
     handle: ({ body }, call) => evaluateDecision(body, call),
   }),
   search({
@@ -115,7 +115,7 @@ export const DECISION_OPERATIONS = [
     summary: 'Remove all evaluations that a filter lets through from the history',
     writes: true,
     body: jsonBody(decisionInstanceDeletionBatchOperationRequest),
-    answer: ok(batchOperationCreatedResult),
+    response: ok(batchOperationCreatedResult),
     handle: ({ body: { filter } }, call) =>
       call.batchWork().begin(call, { type: 'DELETE_DECISION_INSTANCE', filter }),
   }),
@@ -125,7 +125,7 @@ export const DECISION_OPERATIONS = [
     summary: 'Remove an evaluation with all its decisions from the history',
     writes: true,
     body: optionalJsonBody(operationReferenceRequest),
-    answer: NO_CONTENT,
+    response: NO_CONTENT,
     handle: async ({ path: { decisionEvaluationKey } }, call) => {
       const readModel = await call.readModel();
       const { items } = await readModel.search('decision-instances', {
@@ -152,7 +152,7 @@ function xml(path: string, kind: 'decision-definitions' | 'decision-requirements
     path,
     summary: 'The DMN file',
     writes: false,
-    answer: { status: 200, schema: text, contentType: 'text/xml' },
+    response: { status: 200, schema: text, contentType: 'text/xml' },
     handle: ({ path: parameters }, call) => xmlOf(kind, Object.values(parameters as object).join(), call),
   });
 }

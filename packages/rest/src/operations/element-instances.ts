@@ -1,6 +1,6 @@
 /** Element instances, and the variables in their scope. */
 import { rpcs } from '@grevy/gateway';
-import { NO_CONTENT } from '../answer.js';
+import { NO_CONTENT } from '../response.js';
 import { int64Of, referenceOf } from '../gateway-messages.js';
 import { jsonBody } from '../http/request-body.js';
 import { operation } from '../operation.js';
@@ -44,7 +44,7 @@ export const ELEMENT_INSTANCE_OPERATIONS = [
     summary: 'Set variables in the scope of an element or process instance, or up from there',
     writes: true,
     body: jsonBody(setVariableRequest),
-    answer: NO_CONTENT,
+    response: NO_CONTENT,
     handle: async ({ path, body }, call) => {
       await call.send(rpcs.setVariables, {
         elementInstanceKey: int64Of(path.elementInstanceKey),

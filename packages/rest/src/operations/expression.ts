@@ -1,6 +1,6 @@
 /** FEEL expressions, evaluated by the server itself. */
 import { DEFAULT_TENANT_ID } from '@grevy/protocol';
-import { ok } from '../answer.js';
+import { ok } from '../response.js';
 import { evaluateExpression } from '../expressions/evaluation.js';
 import { jsonBody } from '../http/request-body.js';
 import { operation } from '../operation.js';
@@ -13,7 +13,7 @@ export const EXPRESSION_OPERATIONS = [
     summary: 'Evaluate a FEEL expression',
     writes: false,
     body: jsonBody(expressionEvaluationRequest),
-    answer: ok(expressionEvaluationResult),
+    response: ok(expressionEvaluationResult),
     handle: ({ body: { expression, variables = '{}', tenantId = '' } }, call) => {
       const { gateway, runtime } = call.services;
       // The result is the same for every tenant, but one that the caller cannot use must not pass unnoticed.

@@ -1,7 +1,7 @@
 /** Incidents: what stopped, and its second chance. */
 import { rpcs } from '@grevy/gateway';
-import type { Filter, IncidentStatisticsQuestion } from '@grevy/read-model';
-import { NO_CONTENT, ok } from '../answer.js';
+import type { Filter, IncidentStatisticsQuery } from '@grevy/read-model';
+import { NO_CONTENT, ok } from '../response.js';
 import type { Call } from '../call.js';
 import { entity } from '../entity.js';
 import { int64Of, referenceOf } from '../gateway-messages.js';
@@ -51,7 +51,7 @@ export const INCIDENT_OPERATIONS = [
     summary: 'Try again what an incident stopped',
     writes: true,
     body: optionalJsonBody(operationReferenceRequest),
-    answer: NO_CONTENT,
+    response: NO_CONTENT,
     handle: async ({ path, body }, call) => {
       await call.send(rpcs.resolveIncident, { incidentKey: int64Of(path.incidentKey), ...referenceOf(body) });
       return undefined;
@@ -65,7 +65,7 @@ export const INCIDENT_OPERATIONS = [
     body: optionalJsonBody(
       object({ sort: sortOf('errorMessage', 'activeInstancesWithErrorCount'), page }, 'refused'),
     ),
-    answer: ok(pageOf(incidentProcessInstanceStatisticsByErrorResult)),
+    response: ok(pageOf(incidentProcessInstanceStatisticsByErrorResult)),
     handle: ({ body }, call) => statistics('error', body, call),
   }),
   operation({
@@ -83,7 +83,7 @@ export const INCIDENT_OPERATIONS = [
         'refused',
       ),
     ),
-    answer: ok(pageOf(incidentProcessInstanceStatisticsByDefinitionResult)),
+    response: ok(pageOf(incidentProcessInstanceStatisticsByDefinitionResult)),
     handle: ({ body }, call) => statistics(body.filter, body, call),
   }),
 ];
@@ -97,7 +97,7 @@ export function incidentsWithin(path: string, kind: 'process-instances' | 'eleme
     summary: 'Search incidents in an instance and in the ones that it called',
     writes: false,
     body: optionalJsonBody(searchRequest(incidentFilter, ...SORT)),
-    answer: ok(pageOf(incidentResult)),
+    response: ok(pageOf(incidentResult)),
     handle: async ({ path: parameters, body }, call) => {
       const value = Object.values(parameters as object).join();
       await entity(kind, value, call);
@@ -108,11 +108,11 @@ export function incidentsWithin(path: string, kind: 'process-instances' | 'eleme
 }
 
 async function statistics(
-  by: IncidentStatisticsQuestion['by'],
+  by: IncidentStatisticsQuery['by'],
   request: Pick<SearchRequest, 'sort' | 'page'>,
   call: Call,
 ): Promise<object> {
   const readModel = await call.readModel();
-  const question = { by, sort: request.sort, ...offsetOf(request.page), tenantIds: call.tenantIds };
-  return searchResult(await readModel.ask('incident-statistics', question));
+  const query = { by, sort: request.sort, ...offsetOf(request.page), tenantIds: call.tenantIds };
+  return searchResult(await readModel.ask('incident-statistics', query));
 }

@@ -1,6 +1,6 @@
 /** How many jobs were created, done and failed: in all, by type, worker, time and error. */
 import type { Filter, PageRequest, Row } from '@grevy/read-model';
-import { ok } from '../answer.js';
+import { ok } from '../response.js';
 import { jsonBody } from '../http/request-body.js';
 import { JobCounts, type JobEvent, type JobStatistics, jobStatistics } from '../jobs/statistics.js';
 import { operation } from '../operation.js';
@@ -36,7 +36,7 @@ export const JOB_STATISTICS_OPERATIONS = [
     summary: 'Jobs of a time',
     writes: false,
     query: { from: date, to: date, jobType: optional(text) },
-    answer: ok(globalJobStatisticsQueryResult),
+    response: ok(globalJobStatisticsQueryResult),
     handle: async ({ query }, call) => {
       const { groups, isIncomplete } = await jobStatistics(query, call, () => 'all');
       return { ...(groups.get('all') ?? new JobCounts()).metrics, isIncomplete };
@@ -48,7 +48,7 @@ export const JOB_STATISTICS_OPERATIONS = [
     summary: 'Jobs of a time by type',
     writes: false,
     body: jsonBody(object({ filter: jobTypeStatisticsFilter, page }, 'refused')),
-    answer: ok(pageOf(jobTypeStatisticsItem)),
+    response: ok(pageOf(jobTypeStatisticsItem)),
     handle: async ({ body: { filter, page } }, call) => {
       const { from, to } = filter;
       const statistics = await jobStatistics({ from, to }, call, ({ job }) => String(job['type']));
@@ -66,7 +66,7 @@ export const JOB_STATISTICS_OPERATIONS = [
     summary: 'Jobs of a type by worker',
     writes: false,
     body: jsonBody(object({ filter: jobWorkerStatisticsFilter, page }, 'refused')),
-    answer: ok(pageOf(jobWorkerStatisticsItem)),
+    response: ok(pageOf(jobWorkerStatisticsItem)),
     handle: async ({ body: { filter, page } }, call) => {
       const statistics = await jobStatistics(filter, call, ({ worker }) => worker);
       return pageOfGroups(statistics, (worker, { metrics }) => ({ worker, ...metrics }), EVERYTHING, page);
@@ -78,7 +78,7 @@ export const JOB_STATISTICS_OPERATIONS = [
     summary: 'Jobs of a type over time',
     writes: false,
     body: jsonBody(object({ filter: jobTimeSeriesStatisticsFilter, page }, 'refused')),
-    answer: ok(pageOf(jobTimeSeriesStatisticsItem)),
+    response: ok(pageOf(jobTimeSeriesStatisticsItem)),
     handle: async ({ body: { filter, page } }, call) => {
       const resolutionMs = resolutionOf(filter.resolution);
       const start = ({ job }: JobEvent): string => {
@@ -95,7 +95,7 @@ export const JOB_STATISTICS_OPERATIONS = [
     summary: 'Errors of the jobs of a type',
     writes: false,
     body: jsonBody(object({ filter: jobErrorStatisticsFilter, page }, 'refused')),
-    answer: ok(pageOf(jobErrorStatisticsItem)),
+    response: ok(pageOf(jobErrorStatisticsItem)),
     handle: async ({ body: { filter, page } }, call) => {
       const statistics = await jobStatistics(filter, call, ({ error }) =>
         error === undefined || error.errorCode + error.errorMessage === '' ? '' : JSON.stringify(error),

@@ -1,6 +1,6 @@
 /** Jobs: activation by workers, their outcome, and their search. */
 import { rpcs } from '@grevy/gateway';
-import { NO_CONTENT, ok } from '../answer.js';
+import { NO_CONTENT, ok } from '../response.js';
 import { int64Of, referenceOf } from '../gateway-messages.js';
 import { jsonBody, optionalJsonBody } from '../http/request-body.js';
 import { activateJobs } from '../jobs/activation.js';
@@ -25,7 +25,7 @@ export const JOB_OPERATIONS = [
     summary: 'Take jobs of a type, and wait for some if there are none',
     writes: true,
     body: jsonBody(jobActivationRequest),
-    answer: ok(jobActivationResult),
+    response: ok(jobActivationResult),
     handle: ({ body }, call) => activateJobs(body, call),
   }),
   search({
@@ -63,7 +63,7 @@ export const JOB_OPERATIONS = [
     summary: 'Say that a job is done',
     writes: true,
     body: optionalJsonBody(jobCompletionRequest),
-    answer: NO_CONTENT,
+    response: NO_CONTENT,
     handle: async ({ path, body }, call) => {
       await call.send(rpcs.completeJob, { jobKey: int64Of(path.jobKey), variables: body.variables ?? '' });
       return undefined;
@@ -75,7 +75,7 @@ export const JOB_OPERATIONS = [
     summary: 'Say that a job could not be done. Without retries it becomes an incident',
     writes: true,
     body: optionalJsonBody(jobFailRequest),
-    answer: NO_CONTENT,
+    response: NO_CONTENT,
     handle: async ({ path, body }, call) => {
       await call.send(rpcs.failJob, {
         jobKey: int64Of(path.jobKey),
@@ -93,7 +93,7 @@ export const JOB_OPERATIONS = [
     summary: 'Throw a BPMN error, which an error event may catch',
     writes: true,
     body: jsonBody(jobErrorRequest),
-    answer: NO_CONTENT,
+    response: NO_CONTENT,
     handle: async ({ path, body }, call) => {
       await call.send(rpcs.throwError, {
         jobKey: int64Of(path.jobKey),
@@ -110,7 +110,7 @@ export const JOB_OPERATIONS = [
     summary: 'Change the retries of a job, or the time that its worker has',
     writes: true,
     body: jsonBody(jobUpdateRequest),
-    answer: NO_CONTENT,
+    response: NO_CONTENT,
     handle: async ({ path, body }, call) => {
       const { retries, timeout } = body.changeset;
       if (retries === undefined && timeout === undefined) {

@@ -1,6 +1,6 @@
 /** How many instances of each definition wait for messages. */
 import type { Row } from '@grevy/read-model';
-import { ok } from '../answer.js';
+import { ok } from '../response.js';
 import { countRows } from '../counted-rows.js';
 import { optionalJsonBody } from '../http/request-body.js';
 import { operation } from '../operation.js';
@@ -22,7 +22,7 @@ export const MESSAGE_SUBSCRIPTION_STATISTICS = operation({
   body: optionalJsonBody(
     object({ filter: optional(messageSubscriptionFilter, EVERYTHING), page }, 'refused'),
   ),
-  answer: ok(pageOf(processDefinitionMessageSubscriptionStatisticsResult)),
+  response: ok(pageOf(processDefinitionMessageSubscriptionStatisticsResult)),
   handle: async ({ body }, call) => {
     const isOpen = { kind: 'field', field: 'isOpen', comparison: { operator: '$eq', value: true } } as const;
     const query = { filter: { kind: 'all', filters: [isOpen, body.filter] }, sort: [] } as const;

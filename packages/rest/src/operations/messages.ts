@@ -1,6 +1,6 @@
 /** Messages, their subscriptions, and signals. */
 import { rpcs } from '@grevy/gateway';
-import { ok } from '../answer.js';
+import { ok } from '../response.js';
 import { int64Of, keyOf } from '../gateway-messages.js';
 import { jsonBody } from '../http/request-body.js';
 import { correlateMessage } from '../messages/correlation.js';
@@ -26,7 +26,7 @@ export const MESSAGE_OPERATIONS = [
     summary: 'Publish a message',
     writes: true,
     body: jsonBody(messagePublicationRequest),
-    answer: ok(messagePublicationResult),
+    response: ok(messagePublicationResult),
     handle: async ({ body }, call) => {
       const { key, tenantId } = await call.send(rpcs.publishMessage, {
         name: body.name,
@@ -45,7 +45,7 @@ export const MESSAGE_OPERATIONS = [
     summary: 'Give a message to an instance that waits for it; 404 if none does',
     writes: true,
     body: jsonBody(messageCorrelationRequest),
-    answer: ok(messageCorrelationResult),
+    response: ok(messageCorrelationResult),
     handle: ({ body }, call) => correlateMessage(body, call),
   }),
   search({
@@ -94,7 +94,7 @@ export const MESSAGE_OPERATIONS = [
     summary: 'Send a signal to everything that waits for it',
     writes: true,
     body: jsonBody(signalBroadcastRequest),
-    answer: ok(signalBroadcastResult),
+    response: ok(signalBroadcastResult),
     handle: async ({ body }, call) => {
       const { signalName, variables = '', tenantId = '' } = body;
       const broadcast = await call.send(rpcs.broadcastSignal, { signalName, variables, tenantId });

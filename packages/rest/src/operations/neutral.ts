@@ -2,7 +2,7 @@
  * What the engine does not have, but clients ask for all the same: nothing is found, and nothing can be written.
  * Anything else that it does not have is an unknown path, which clients take as an older server.
  */
-import { NO_CONTENT, ok } from '../answer.js';
+import { NO_CONTENT, ok } from '../response.js';
 import { NO_BODY, optionalJsonBody } from '../http/request-body.js';
 import { type Method, type Operation, operation } from '../operation.js';
 import { forbidden, notFound } from '../problem.js';
@@ -60,7 +60,7 @@ function emptySearch(path: string): Operation {
     summary: 'Finds nothing',
     writes: false,
     body: optionalJsonBody(document),
-    answer: ok(pageOf(document)),
+    response: ok(pageOf(document)),
     handle: () => EMPTY_PAGE,
   });
 }
@@ -72,7 +72,7 @@ function refusedWrite(method: Method, path: string): Operation {
     summary: 'Refused: users are managed elsewhere',
     writes: true,
     body: NO_BODY,
-    answer: NO_CONTENT,
+    response: NO_CONTENT,
     handle: () => {
       throw forbidden('This server manages no users: who may call stands in its settings.');
     },
@@ -85,7 +85,7 @@ function unknown(path: string): Operation {
     path,
     summary: 'Finds nothing',
     writes: false,
-    answer: ok(document),
+    response: ok(document),
     handle: () => {
       throw notFound('This server manages no users, groups, roles and tenants.');
     },

@@ -1,5 +1,5 @@
 /** The description of the API, from its own table. */
-import { ok } from '../answer.js';
+import { ok } from '../response.js';
 import { openApi } from '../open-api.js';
 import { type Operation, operation } from '../operation.js';
 import { document } from '../schema/scalars.js';
@@ -11,7 +11,7 @@ export function openApiOperation(operations: readonly Operation[]): Operation {
     path: '/openapi.json',
     summary: 'This description',
     writes: false,
-    answer: ok(document),
+    response: ok(document),
     handle: (_request, { services }) => openApi([...operations, own], services.apiVersion),
   });
   return own;

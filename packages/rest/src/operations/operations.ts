@@ -11,11 +11,11 @@ import { answersOperation } from './grevy/answers.js';
 import { DEFINITION_OPERATIONS } from './grevy/definitions.js';
 import { INSTANCE_OPERATIONS } from './grevy/instances.js';
 import { LIVE_OPERATIONS } from './grevy/live.js';
-import { TROUBLE_OPERATIONS } from './grevy/trouble.js';
+import { INCIDENT_JOB_AND_COMMAND_OPERATIONS } from './grevy/incidents-jobs-commands.js';
 import { INCIDENT_OPERATIONS } from './incidents.js';
 import { JOB_STATISTICS_OPERATIONS } from './job-statistics.js';
 import { JOB_OPERATIONS } from './jobs.js';
-import { MANY_PROCESS_INSTANCES_OPERATIONS } from './many-process-instances.js';
+import { PROCESS_INSTANCE_BATCH_OPERATIONS } from './process-instance-batches.js';
 import { MESSAGE_OPERATIONS } from './messages.js';
 import { MESSAGE_SUBSCRIPTION_STATISTICS } from './message-subscription-statistics.js';
 import { NEUTRAL_OPERATIONS } from './neutral.js';
@@ -33,7 +33,7 @@ const SINGLE: readonly Operation[] = [
   ...PROCESS_DEFINITION_OPERATIONS,
   MESSAGE_SUBSCRIPTION_STATISTICS,
   ...PROCESS_INSTANCE_OPERATIONS,
-  ...MANY_PROCESS_INSTANCES_OPERATIONS,
+  ...PROCESS_INSTANCE_BATCH_OPERATIONS,
   ...ELEMENT_INSTANCE_OPERATIONS,
   ...WAIT_STATE_OPERATIONS,
   ...VARIABLE_OPERATIONS,
@@ -51,7 +51,7 @@ const SINGLE: readonly Operation[] = [
   ...LIVE_OPERATIONS,
   ...INSTANCE_OPERATIONS,
   ...DEFINITION_OPERATIONS,
-  ...TROUBLE_OPERATIONS,
+  ...INCIDENT_JOB_AND_COMMAND_OPERATIONS,
 ];
 
 const DESCRIBED = [...SINGLE, answersOperation(SINGLE)];

@@ -1,6 +1,6 @@
 /** Process definitions, with their diagrams, forms and counts. */
-import type { DefinitionStatisticsQuestion } from '@grevy/read-model';
-import { ok, TextAnswer } from '../answer.js';
+import type { DefinitionStatisticsQuery } from '@grevy/read-model';
+import { ok, TextResponse } from '../response.js';
 import type { Call } from '../call.js';
 import { noSuch } from '../entity.js';
 import { jsonBody, optionalJsonBody } from '../http/request-body.js';
@@ -54,7 +54,7 @@ export const PROCESS_DEFINITION_OPERATIONS = [
     path: '/process-definitions/{processDefinitionKey}/xml',
     summary: 'The BPMN file of a process definition',
     writes: false,
-    answer: { status: 200, schema: text, contentType: 'text/xml' },
+    response: { status: 200, schema: text, contentType: 'text/xml' },
     handle: ({ path }, call) => xmlOf('process-definitions', path.processDefinitionKey, call),
   }),
   operation({
@@ -62,7 +62,7 @@ export const PROCESS_DEFINITION_OPERATIONS = [
     path: '/process-definitions/{processDefinitionKey}/form',
     summary: 'The form of the start event; 204 if it has none',
     writes: false,
-    answer: ok(formResult),
+    response: ok(formResult),
     handle: async ({ path: { processDefinitionKey } }, call) => {
       const readModel = await call.readModel();
       const { tenantIds } = call;
@@ -81,7 +81,7 @@ export const PROCESS_DEFINITION_OPERATIONS = [
     body: optionalJsonBody(
       object({ filter: optional(processDefinitionStatisticsFilter, EVERYTHING) }, 'refused'),
     ),
-    answer: ok(processDefinitionElementStatisticsQueryResult),
+    response: ok(processDefinitionElementStatisticsQueryResult),
     handle: async ({ path, body }, call) => {
       const readModel = await call.readModel();
       const of = { processDefinitionKey: path.processDefinitionKey, filter: body.filter };
@@ -97,7 +97,7 @@ export const PROCESS_DEFINITION_OPERATIONS = [
     body: optionalJsonBody(
       object({ sort: sortOf('processDefinitionId', ...INSTANCE_COUNTS), page }, 'refused'),
     ),
-    answer: ok(pageOf(processDefinitionInstanceStatisticsResult)),
+    response: ok(pageOf(processDefinitionInstanceStatisticsResult)),
     handle: ({ body }, call) => instanceStatistics('process', undefined, body, call),
   }),
   operation({
@@ -122,7 +122,7 @@ export const PROCESS_DEFINITION_OPERATIONS = [
         'refused',
       ),
     ),
-    answer: ok(pageOf(processDefinitionInstanceVersionStatisticsResult)),
+    response: ok(pageOf(processDefinitionInstanceVersionStatisticsResult)),
     handle: ({ body }, call) => {
       const { processDefinitionId, tenantId } = body.filter;
       return instanceStatistics('version', processDefinitionId, body, call, tenantId);
@@ -135,11 +135,11 @@ export async function xmlOf(
   kind: 'process-definitions' | 'decision-definitions' | 'decision-requirements',
   key: string,
   call: Call,
-): Promise<TextAnswer> {
+): Promise<TextResponse> {
   const readModel = await call.readModel();
   const resource = await readModel.ask('definition-resource', { kind, key, tenantIds: call.tenantIds });
   if (resource === undefined) throw noSuch(kind, key);
-  return new TextAnswer('text/xml', resource.content);
+  return new TextResponse('text/xml', resource.content);
 }
 
 export function formOf(form: {
@@ -154,7 +154,7 @@ export function formOf(form: {
 }
 
 async function instanceStatistics(
-  by: DefinitionStatisticsQuestion['by'],
+  by: DefinitionStatisticsQuery['by'],
   processDefinitionId: string | undefined,
   request: Pick<SearchRequest, 'sort' | 'page'>,
   call: Call,

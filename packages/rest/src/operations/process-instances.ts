@@ -1,6 +1,6 @@
 /** Process instances: start, look at, change, end. */
 import { rpcs } from '@grevy/gateway';
-import { NO_CONTENT, ok } from '../answer.js';
+import { NO_CONTENT, ok } from '../response.js';
 import { entity } from '../entity.js';
 import { int64Of, referenceOf } from '../gateway-messages.js';
 import { jsonBody, optionalJsonBody } from '../http/request-body.js';
@@ -30,7 +30,7 @@ export const PROCESS_INSTANCE_OPERATIONS = [
     summary: 'Start a process instance, and wait for its result if asked to',
     writes: true,
     body: jsonBody(processInstanceCreationInstruction),
-    answer: ok(createProcessInstanceResult),
+    response: ok(createProcessInstanceResult),
     handle: ({ body }, call) => createProcessInstance(body, call),
   }),
   search({
@@ -68,7 +68,7 @@ export const PROCESS_INSTANCE_OPERATIONS = [
     summary: 'The instances that have called an instance, from the root down to itself',
     writes: false,
     isShared: true,
-    answer: ok(listOf(processInstanceCallHierarchyEntry)),
+    response: ok(listOf(processInstanceCallHierarchyEntry)),
     handle: async ({ path: { processInstanceKey } }, call) => {
       await entity('process-instances', processInstanceKey, call);
       const readModel = await call.readModel();
@@ -85,7 +85,7 @@ export const PROCESS_INSTANCE_OPERATIONS = [
     summary: 'End a process instance',
     writes: true,
     body: optionalJsonBody(operationReferenceRequest),
-    answer: NO_CONTENT,
+    response: NO_CONTENT,
     handle: async ({ path, body }, call) => {
       const request = { processInstanceKey: int64Of(path.processInstanceKey), ...referenceOf(body) };
       await call.send(rpcs.cancelProcessInstance, request);
@@ -98,7 +98,7 @@ export const PROCESS_INSTANCE_OPERATIONS = [
     summary: 'Activate, terminate and move elements of a running process instance',
     writes: true,
     body: jsonBody(processInstanceModificationInstruction),
-    answer: NO_CONTENT,
+    response: NO_CONTENT,
     handle: async ({ path: { processInstanceKey }, body }, call) => {
       const readModel = () => call.currentReadModel(processInstanceKey);
       await modifyProcessInstance(processInstanceKey, body, readModel, call, call.services.gateway);
@@ -111,7 +111,7 @@ export const PROCESS_INSTANCE_OPERATIONS = [
     summary: 'Move a running process instance to another process definition',
     writes: true,
     body: jsonBody(processInstanceMigrationInstruction),
-    answer: NO_CONTENT,
+    response: NO_CONTENT,
     handle: async ({ path, body }, call) => {
       const { targetProcessDefinitionKey, mappingInstructions } = body;
       await call.send(rpcs.migrateProcessInstance, {
@@ -131,7 +131,7 @@ export const PROCESS_INSTANCE_OPERATIONS = [
     path: '/process-instances/{processInstanceKey}/sequence-flows',
     summary: 'The sequence flows that an instance has taken',
     writes: false,
-    answer: ok(processInstanceSequenceFlowsQueryResult),
+    response: ok(processInstanceSequenceFlowsQueryResult),
     handle: async ({ path: { processInstanceKey } }, call) => {
       const readModel = await call.readModel();
       const { tenantIds } = call;
@@ -158,11 +158,11 @@ export const PROCESS_INSTANCE_OPERATIONS = [
     summary: 'How many instances of each element are active, have incidents, or have ended',
     writes: false,
     isShared: true,
-    answer: ok(processInstanceElementStatisticsQueryResult),
+    response: ok(processInstanceElementStatisticsQueryResult),
     handle: async ({ path: { processInstanceKey } }, call) => {
       const readModel = await call.readModel();
-      const question = { of: { processInstanceKey }, tenantIds: call.tenantIds };
-      return { items: await readModel.ask('element-statistics', question) };
+      const query = { of: { processInstanceKey }, tenantIds: call.tenantIds };
+      return { items: await readModel.ask('element-statistics', query) };
     },
   }),
 ];

@@ -1,7 +1,7 @@
 /** Deployments, and the files that were deployed. */
 import { GrpcError, NEEDED_ROLES, rpcs, StatusCode } from '@grevy/gateway';
 import type { DefinitionResource, EntityKind, Filter } from '@grevy/read-model';
-import { ok, TextAnswer } from '../answer.js';
+import { ok, TextResponse } from '../response.js';
 import type { BatchAction } from '../batch-operations/plan.js';
 import type { Call } from '../call.js';
 import { deploymentResult as deploymentResultOf } from '../deployment-result.js';
@@ -27,7 +27,7 @@ export const RESOURCE_OPERATIONS = [
     writes: true,
     needs: NEEDED_ROLES.DeployResource,
     body: uploadBody,
-    answer: ok(deploymentResult),
+    response: ok(deploymentResult),
     handle: async ({ body }, call) => {
       const files = filesToDeploy(body);
       const deployed = await call.send(rpcs.deployResource, {
@@ -42,7 +42,7 @@ export const RESOURCE_OPERATIONS = [
     path: '/resources/{resourceKey}',
     summary: 'A deployed file, whatever it is',
     writes: false,
-    answer: ok(resourceResult),
+    response: ok(resourceResult),
     handle: async ({ path }, call) => {
       const { content: _content, ...resource } = await resourceOf(path.resourceKey, call);
       return { ...resource, versionTag: null };
@@ -53,9 +53,9 @@ export const RESOURCE_OPERATIONS = [
     path: '/resources/{resourceKey}/content',
     summary: 'The content of a deployed file',
     writes: false,
-    answer: { status: 200, schema: text, contentType: 'text/plain' },
+    response: { status: 200, schema: text, contentType: 'text/plain' },
     handle: async ({ path }, call) =>
-      new TextAnswer('text/plain', (await resourceOf(path.resourceKey, call)).content),
+      new TextResponse('text/plain', (await resourceOf(path.resourceKey, call)).content),
   }),
   operation({
     method: 'POST',
@@ -64,7 +64,7 @@ export const RESOURCE_OPERATIONS = [
     writes: true,
     needs: NEEDED_ROLES.DeleteResource,
     body: optionalJsonBody(deleteResourceRequest),
-    answer: ok(deleteResourceResponse),
+    response: ok(deleteResourceResponse),
     handle: async ({ path, body }, call) => {
       const { resourceKey } = path;
       const history = body.deleteHistory ? await historyOf(resourceKey, call) : undefined;

@@ -4,7 +4,7 @@
  */
 import { rpcs } from '@grevy/gateway';
 import type { Filter } from '@grevy/read-model';
-import { NO_CONTENT, ok } from '../answer.js';
+import { NO_CONTENT, ok } from '../response.js';
 import type { Call } from '../call.js';
 import { entity } from '../entity.js';
 import { int64Of } from '../gateway-messages.js';
@@ -42,7 +42,7 @@ export const USER_TASK_OPERATIONS = [
     summary: 'Complete a user task',
     writes: true,
     body: optionalJsonBody(userTaskCompletionRequest),
-    answer: NO_CONTENT,
+    response: NO_CONTENT,
     handle: async ({ path: { userTaskKey }, body }, call) => {
       await entity('user-tasks', userTaskKey, call);
       await call.send(rpcs.completeJob, { jobKey: int64Of(userTaskKey), variables: body.variables ?? '' });
@@ -54,13 +54,13 @@ export const USER_TASK_OPERATIONS = [
     path: '/user-tasks/{userTaskKey}/form',
     summary: 'The deployed form of a user task; 204 if it has none',
     writes: false,
-    answer: ok(formResult),
+    response: ok(formResult),
     handle: async ({ path: { userTaskKey } }, call) => {
       const { formKey } = await entity('user-tasks', userTaskKey, call);
       if (typeof formKey !== 'string') return undefined;
       const readModel = await call.readModel();
-      const question = { kind: 'forms', key: formKey, tenantIds: call.tenantIds } as const;
-      const form = await readModel.ask('definition-resource', question);
+      const resourceQuery = { kind: 'forms', key: formKey, tenantIds: call.tenantIds } as const;
+      const form = await readModel.ask('definition-resource', resourceQuery);
       return form === undefined ? undefined : formOf(form);
     },
   }),
@@ -76,7 +76,7 @@ function variables(name: string, summary: string): Operation {
     writes: false,
     query: { truncateValues: optional(flag, true) },
     body: optionalJsonBody(searchRequest(userTaskVariableFilter, ...VARIABLE_SORT)),
-    answer: ok(pageOf(variableSearchResult)),
+    response: ok(pageOf(variableSearchResult)),
     handle: async ({ path: { userTaskKey }, body, query }, call) => {
       const filters = [await scopesOf(userTaskKey, call), body.filter];
       return foundVariables({ ...body, filter: { kind: 'all', filters } }, query.truncateValues, call);

@@ -1,6 +1,6 @@
 /** Variables. Searches shorten long values unless they are asked not to. */
 import type { Row } from '@grevy/read-model';
-import { ok } from '../answer.js';
+import { ok } from '../response.js';
 import type { Call } from '../call.js';
 import { optionalJsonBody } from '../http/request-body.js';
 import { operation } from '../operation.js';
@@ -21,7 +21,7 @@ export const VARIABLE_OPERATIONS = [
     writes: false,
     query: { truncateValues: optional(flag, true) },
     body: optionalJsonBody(searchRequest(variableFilter, ...VARIABLE_SORT)),
-    answer: ok(pageOf(variableSearchResult)),
+    response: ok(pageOf(variableSearchResult)),
     handle: ({ body, query }, call) => foundVariables(body, query.truncateValues, call),
   }),
   get('/variables/{variableKey}', 'A variable with its whole value', 'variables', variableResult),

@@ -1,5 +1,5 @@
 /** Why elements wait. */
-import { ok } from '../answer.js';
+import { ok } from '../response.js';
 import { optionalJsonBody } from '../http/request-body.js';
 import { operation } from '../operation.js';
 import { pageOfRows } from '../rows.js';
@@ -48,7 +48,7 @@ export const WAIT_STATE_OPERATIONS = [
         'elementId',
       ),
     ),
-    answer: ok(pageOf(waitState)),
+    response: ok(pageOf(waitState)),
     handle: async ({ body }, call) => {
       const { rows, isIncomplete } = await waitStates(body.filter, call);
       const page = pageOfRows(rows, 'elementInstanceKey', body);
@@ -60,7 +60,7 @@ export const WAIT_STATE_OPERATIONS = [
     path: '/process-instances/{processInstanceKey}/statistics/wait-states',
     summary: 'How many places wait at each element of an instance',
     writes: false,
-    answer: ok(object({ items: listOf(object({ elementId: text, waitingCount: int64 })) })),
+    response: ok(object({ items: listOf(object({ elementId: text, waitingCount: int64 })) })),
     handle: async ({ path: { processInstanceKey } }, call) => {
       const counts = new Map<unknown, number>();
       for (const { elementId } of await waitStatesOfInstance(processInstanceKey, call)) {

@@ -10,7 +10,7 @@ import type { ReadModel } from '@grevy/read-model';
 import { backgroundCaller } from '../background-caller.js';
 import { int64Of } from '../gateway-messages.js';
 import { MAX_WATCHED_INSTANCES } from '../limits.js';
-import { untilRoom } from '../until-room.js';
+import { retryOnBackPressure } from '../retry-on-back-pressure.js';
 
 interface Watched {
   readonly elementIds: readonly string[];
@@ -57,10 +57,10 @@ export class AfterElement {
 
   #note(processInstanceKeys: Iterable<string>): void {
     for (const key of processInstanceKeys) if (this.#watched.has(key)) this.#changed.add(key);
-    if (!this.#isLooking && this.#changed.size > 0) void this.#lookAtChanged();
+    if (!this.#isLooking && this.#changed.size > 0) void this.#pollChanged();
   }
 
-  async #lookAtChanged(): Promise<void> {
+  async #pollChanged(): Promise<void> {
     this.#isLooking = true;
     // What changes meanwhile comes at the end of the same set.
     for (const key of this.#changed) {
@@ -68,7 +68,7 @@ export class AfterElement {
       try {
         await this.#cancelIfEnded(key);
       } catch (error) {
-        this.#complain(key, error);
+        this.#logFailure(key, error);
       }
     }
     this.#isLooking = false;
@@ -106,21 +106,21 @@ export class AfterElement {
     if (ended.items.length === 0 || !this.#watched.delete(processInstanceKey)) return;
     // Not waited for: a partition without a leader must not keep the instances of others.
     this.#cancel(processInstanceKey, watched).catch((error: unknown) => {
-      this.#complain(processInstanceKey, error);
+      this.#logFailure(processInstanceKey, error);
     });
   }
 
   async #cancel(processInstanceKey: string, { owner }: Watched): Promise<void> {
     const request = { processInstanceKey: int64Of(processInstanceKey) };
     const caller = backgroundCaller(owner);
-    await untilRoom(
+    await retryOnBackPressure(
       () => rpcs.cancelProcessInstance.handle(request, caller, this.gateway),
       this.runtime,
       () => this.#isClosed,
     );
   }
 
-  #complain(processInstanceKey: string, error: unknown): void {
+  #logFailure(processInstanceKey: string, error: unknown): void {
     this.gateway.logger.warn({ error, processInstanceKey }, 'An instance does not end after its element');
   }
 }

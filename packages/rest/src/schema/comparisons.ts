@@ -23,11 +23,15 @@ function comparisons(operand: Schema<Scalar>, operators: readonly Operator[]): S
         const value = operand.read(json, place);
         return value === undefined ? undefined : new Comparisons([{ operator: '$eq', value }]);
       }
-      const complaints = place.complaints.length;
+      const validationErrors = place.validationErrors.length;
       const all = [...(propertiesOf(json, place) ?? [])].flatMap(([name, each]) =>
         each === 'null' ? [] : (comparison(name, each, operand, operators, place) ?? []),
       );
-      if (place.selectsTargets && place.complaints.length === complaints && all.every(excludesNothing)) {
+      if (
+        place.selectsTargets &&
+        place.validationErrors.length === validationErrors &&
+        all.every(excludesNothing)
+      ) {
         return place.invalid(
           `The condition ${place.path} has no value, so it would match everything; give it one, or leave it out`,
         );

@@ -52,7 +52,7 @@ export function checkProperties(
   place: Place,
 ): void {
   for (const [name, json] of properties) {
-    if (place.complaints.length >= MAX_REPORTED_FIELDS) return;
+    if (place.validationErrors.length >= MAX_REPORTED_FIELDS) return;
     const { path, rule } = place.property(name);
     if (rule !== undefined) {
       const reason = rule(json);
@@ -134,9 +134,9 @@ export function eitherOf<A extends Fields, B extends Fields>(
         ([name]) => (properties.get(name) ?? 'null') !== 'null',
       );
       if (isFirst === isSecond) {
-        const complaint =
+        const validationError =
           isFirst === true ? `Only one of ${names} is allowed` : `At least one of ${names} is required`;
-        return place.invalid(place.path === '' ? complaint : `${complaint} at [${place.path}]`);
+        return place.invalid(place.path === '' ? validationError : `${validationError} at [${place.path}]`);
       }
       return isFirst === true ? first[1].read(json, place) : second[1].read(json, place);
     },

@@ -1,5 +1,5 @@
 /**
- * Filters of searches and bulk operations, read into what the read model understands.
+ * Filters of searches and batch operations, read into what the read model understands.
  *
  * Invariant: a field that the contract does not know is refused, never ignored.
  */
@@ -105,9 +105,10 @@ function narrowing(filter: Schema<Filter>, advice: string): Schema<Filter> {
   return {
     ...filter,
     read: (json, place) => {
-      const complaints = place.complaints.length;
+      const validationErrors = place.validationErrors.length;
       const value = filter.read(json, place);
-      if (value === undefined || !place.selectsTargets || place.complaints.length > complaints) return value;
+      if (value === undefined || !place.selectsTargets || place.validationErrors.length > validationErrors)
+        return value;
       return isEverything(value)
         ? place.invalid(
             `${place.path} has no condition with a value, so it would match everything; ${advice}`,

@@ -24,7 +24,7 @@ export interface Schema<T> {
 /** What a schema reads. */
 export type Read<S> = S extends Schema<infer T> ? T : never;
 
-export type Complaint =
+export type ValidationError =
   /** It is not of the type that belongs there. */
   | { readonly kind: 'unreadable'; readonly property: string }
   /** It is of that type, but may not be. */
@@ -40,14 +40,14 @@ export type FieldRules = Readonly<Record<string, FieldRule>>;
 export class Place {
   constructor(
     readonly path: string,
-    readonly complaints: Complaint[] = [],
+    readonly validationErrors: ValidationError[] = [],
     private readonly rules: FieldRules = {},
     /** Whether it lies in the filter of an operation that changes what the filter matches. */
     readonly selectsTargets = false,
   ) {}
 
   asTargetFilter(): Place {
-    return new Place(this.path, this.complaints, this.rules, true);
+    return new Place(this.path, this.validationErrors, this.rules, true);
   }
 
   /** What the operation says about this field beyond its schema. */
@@ -64,15 +64,15 @@ export class Place {
   }
 
   #at(path: string): Place {
-    return new Place(path, this.complaints, this.rules, this.selectsTargets);
+    return new Place(path, this.validationErrors, this.rules, this.selectsTargets);
   }
 
   unreadable(): undefined {
-    this.complaints.push({ kind: 'unreadable', property: this.path });
+    this.validationErrors.push({ kind: 'unreadable', property: this.path });
   }
 
   invalid(text: string): undefined {
-    this.complaints.push({ kind: 'invalid', text });
+    this.validationErrors.push({ kind: 'invalid', text });
   }
 }
 
@@ -85,13 +85,13 @@ export function optional<T>(schema: Schema<T>, value?: T): Schema<T | undefined>
       const shape = schema.shape(components);
       return value === undefined || typeof value === 'object'
         ? shape
-        : { ...shape, default: shownDefault(value) };
+        : { ...shape, default: formatDefault(value) };
     },
     whenAbsent: { value },
   };
 }
 
-function shownDefault(value: unknown): unknown {
+function formatDefault(value: unknown): unknown {
   return typeof value === 'bigint' ? Number(value) : value;
 }
 

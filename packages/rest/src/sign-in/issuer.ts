@@ -119,10 +119,10 @@ export class Issuer {
   }
 
   async #document(address: string): Promise<ServerMetadata> {
-    const patience = new AbortController();
-    const timer = this.runtime.after(ISSUER_TIMEOUT_S * 1000, () => patience.abort());
+    const timeout = new AbortController();
+    const timer = this.runtime.after(ISSUER_TIMEOUT_S * 1000, () => timeout.abort());
     try {
-      const response = await fetchWithin(MAX_ISSUER_RESPONSE_BYTES, address, { signal: patience.signal });
+      const response = await fetchWithin(MAX_ISSUER_RESPONSE_BYTES, address, { signal: timeout.signal });
       if (!response.ok) throw new Error(`${address} answered with status ${response.status}`);
       return (await response.json()) as ServerMetadata;
     } finally {

@@ -1,5 +1,5 @@
 /** What elements wait for, in the form that the contract has for it. The reasons come from the read model. */
-import type { Filter, Row, WaitingPlace } from '@grevy/read-model';
+import type { Filter, Row, WaitState } from '@grevy/read-model';
 import type { Call } from '../call.js';
 import { MAX_PAGE_ITEMS, MAX_WAITING_INSTANCES } from '../limits.js';
 
@@ -75,7 +75,7 @@ function namedBy(filter: Filter, field: string): readonly string[] {
   return operator === '$in' ? value.map(String) : [];
 }
 
-function waitStateOf(place: WaitingPlace, instance: Row): Row | undefined {
+function waitStateOf(place: WaitState, instance: Row): Row | undefined {
   const details = detailsOf(place.reason);
   if (details === undefined || place.elementInstanceKey === null) return undefined;
   return {
@@ -92,7 +92,7 @@ function waitStateOf(place: WaitingPlace, instance: Row): Row | undefined {
 }
 
 /** Undefined for reasons that the contract does not have; `/grevy` shows them. */
-function detailsOf(reason: WaitingPlace['reason']): (Row & { readonly waitStateType: string }) | undefined {
+function detailsOf(reason: WaitState['reason']): (Row & { readonly waitStateType: string }) | undefined {
   switch (reason.kind) {
     case 'JOB':
     case 'JOB_ACTIVATED':

@@ -37,7 +37,7 @@ const WITHOUT_TENANT_DATA = [
   ...['/grevy/sign-in', '/grevy/sign-out', '/grevy/events'],
 ];
 
-const isStream = ({ answer }: Operation) => answer.contentType === 'text/event-stream';
+const isStream = ({ response }: Operation) => response.contentType === 'text/event-stream';
 const READS = OPERATIONS.filter((operation) => !operation.writes && !isStream(operation));
 const WRITES = OPERATIONS.filter(({ writes }) => writes);
 
@@ -118,7 +118,7 @@ async function walk(
   return visits;
 }
 
-/** The visits whose answer holds one of these texts, unless it merely repeats the request. */
+/** The visits whose response holds one of these texts, unless it merely repeats the request. */
 function showing(visits: readonly Pick<Visit, 'request' | 'text'>[], texts: readonly string[]): string[] {
   return visits.flatMap(({ request, text }) => {
     const echoed = [...request.matchAll(/[\w-]+/g)]
@@ -310,7 +310,7 @@ describe('another tenant', { timeout: 120_000 }, () => {
     },
   );
 
-  it('gets no answer that was shared among the pages of the owner', async () => {
+  it('gets no response that was shared among the pages of the owner', async () => {
     const event = { 'grevy-event': /id: (\S+)/.exec(heardByOther[0]?.text ?? '')?.[1] ?? '' };
     const visits: Visit[] = [];
     for (const operation of READS.filter(({ isShared }) => isShared)) {

@@ -15,8 +15,8 @@ export interface Tenant {
 export type Known = Readonly<Record<string, unknown>>;
 
 /** Parsed JSON, of which the scene picks single fields. */
-interface Answer {
-  readonly [name: string]: Answer;
+interface RestResponse {
+  readonly [name: string]: RestResponse;
 }
 
 const BPMN = `xmlns="http://www.omg.org/spec/BPMN/20100524/MODEL" xmlns:zeebe="http://camunda.org/schema/zeebe/1.0"
@@ -95,12 +95,12 @@ export function upload(resources: Record<string, string>, tenantId: string): For
 
 /** Plays the scene. Returns the values that name its parts, and all of its keys. */
 export async function plant(server: { restAddress: string }, { tenantId, marker, secret, headers }: Tenant) {
-  const ask = async (method: string, path: string, body?: object): Promise<Answer> => {
+  const ask = async (method: string, path: string, body?: object): Promise<RestResponse> => {
     const reply = await send(server, method, path, { headers, body });
     expect(reply.status, `${path}: ${JSON.stringify(reply.body)}`).toBeLessThan(300);
-    return reply.body as Answer;
+    return reply.body as RestResponse;
   };
-  const found = async (kind: string, filter: object = {}, count = 1): Promise<Answer> => {
+  const found = async (kind: string, filter: object = {}, count = 1): Promise<RestResponse> => {
     const search = async () => {
       const { items } = await ask('POST', `/${kind}/search`, { filter });
       expect(items.length, kind).toBeGreaterThanOrEqual(count);
@@ -108,7 +108,7 @@ export async function plant(server: { restAddress: string }, { tenantId, marker,
     };
     return vi.waitFor(search, { timeout: 30_000, interval: 10 });
   };
-  const deploy = async (resources: Record<string, string>): Promise<Answer> => {
+  const deploy = async (resources: Record<string, string>): Promise<RestResponse> => {
     const body = upload(resources, tenantId);
     const response = await fetch(`http://${server.restAddress}/v2/deployments`, {
       method: 'POST',
@@ -118,7 +118,7 @@ export async function plant(server: { restAddress: string }, { tenantId, marker,
     expect(response.status, await response.clone().text()).toBe(200);
     return response.json();
   };
-  const activate = async (type: string): Promise<Answer> => {
+  const activate = async (type: string): Promise<RestResponse> => {
     const request = {
       type,
       worker: `${marker}-worker`,
@@ -128,13 +128,13 @@ export async function plant(server: { restAddress: string }, { tenantId, marker,
     };
     return (await ask('POST', '/jobs/activation', { ...request, requestTimeout: 30_000 })).jobs[0];
   };
-  const start = async (processDefinitionId: string, more: object = {}): Promise<Answer> => {
+  const start = async (processDefinitionId: string, more: object = {}): Promise<RestResponse> => {
     const body = { processDefinitionId, tenantId, ...more };
     let reply = await send(server, 'POST', '/process-instances', { headers, body });
     // The deployment may still be on its way to the partition.
     while (reply.status === 404) reply = await send(server, 'POST', '/process-instances', { headers, body });
     expect(reply.status).toBe(200);
-    return reply.body as Answer;
+    return reply.body as RestResponse;
   };
 
   await deploy(resourcesOf(marker));

@@ -1,4 +1,4 @@
-// An answer that stays open ends with the token that has asked for it.
+// A response that stays open ends with the token that has asked for it.
 import { afterAll, beforeAll, expect, it } from 'vitest';
 import { send } from '../rest-calls.js';
 import { signedIn, startSecuredApi } from './secured-api.js';

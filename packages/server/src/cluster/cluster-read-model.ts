@@ -6,8 +6,8 @@ import type { BrokerRequests } from '@grevy/cluster';
 import {
   type Change,
   MergedReadModel,
-  type Part,
-  type PartSource,
+  type Shard,
+  type ShardSource,
   type PositionRequest,
   type ReadModel,
   type ReadModelRequest,
@@ -19,13 +19,13 @@ import { callBroker } from './call-broker.js';
 type Request = ReadModelRequest | PositionRequest;
 
 export function clusterReadModel(requests: BrokerRequests): ReadModel {
-  return new MergedReadModel(new ClusterParts(requests));
+  return new MergedReadModel(new ClusterShards(requests));
 }
 
-class ClusterParts implements PartSource {
+class ClusterShards implements ShardSource {
   constructor(private readonly requests: BrokerRequests) {}
 
-  parts(): readonly Part[] {
+  shards(): readonly Shard[] {
     const { partitions, isOneBroker } = this.requests;
     if (partitions === undefined) throw new ReadModelUnavailableError('No broker of the cluster is there.');
     const ids = partitions.map(({ partitionId }) => partitionId);

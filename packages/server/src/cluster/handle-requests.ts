@@ -1,7 +1,7 @@
 /** A broker answers what the gateways of its cluster ask. */
 import type { BrokerRequests } from '@grevy/cluster';
 import { banHere, type ManagedBroker } from '@grevy/operations';
-import { answerRequest, QueryError, type ReadModel, ReadModelUnavailableError } from '@grevy/read-model';
+import { executeRequest, QueryError, type ReadModel, ReadModelUnavailableError } from '@grevy/read-model';
 import type { PartitionState } from '@grevy/rest';
 import type { Runtime } from '@grevy/protocol';
 import type { BrokerResponse, BrokerRequest } from './broker-request.js';
@@ -42,7 +42,7 @@ async function answerTo(
         if (readModel === undefined) {
           return { kind: 'unavailable', message: 'keeps no read model (setting grevy.readModel.enabled)' };
         }
-        return { kind: 'answer', answer: await answerRequest(readModel, request.request) };
+        return { kind: 'answer', answer: await executeRequest(readModel, request.request) };
       }
       case 'history': {
         const copies = broker.readModelCopies();

@@ -1,22 +1,22 @@
 /**
- * Several questions with one request. A page asks for all that it shows whenever something has changed, and most of what a
+ * Several queries with one request. A page asks for all that it shows whenever something has changed, and most of what a
  * small answer costs is the request around it.
  */
 import type { Runtime, Timer } from '@grevy/protocol';
-import { type Answer, ok } from '../../answer.js';
+import { type RestResponse, ok } from '../../response.js';
 import type { Call } from '../../call.js';
 import { jsonBody } from '../../http/request-body.js';
 import { encodedJson } from '../../http/responses.js';
 import { Router } from '../../http/router.js';
 import { JsonPart } from '../../json-value.js';
-import { MAX_QUESTIONS_PER_REQUEST, MAX_WAIT_FOR_ANSWERS_MS } from '../../limits.js';
+import { MAX_QUERIES_PER_REQUEST, MAX_WAIT_FOR_RESPONSES_MS } from '../../limits.js';
 import { type Operation, operation } from '../../operation.js';
 import { invalidArgument, problemOf } from '../../problem.js';
 import { listOf, object, type ReadFields } from '../../schema/composites.js';
 import { choice, document, integer, text } from '../../schema/scalars.js';
 import { optional } from '../../schema/schema.js';
 
-const QUESTION = {
+const QUERY = {
   method: choice('GET', 'POST'),
   /** Below `/v2`, with its query. */
   path: text,
@@ -24,17 +24,17 @@ const QUESTION = {
   body: optional(text, ''),
 };
 
-const ANSWER = {
+const RESPONSE = {
   status: integer,
   answer: optional(document),
   /** Why there is none. */
   detail: optional(text),
 };
 
-/** Nobody knows yet, or the question has to be asked alone. */
+/** Nobody knows yet, or the query has to be asked alone. */
 const ASK_ALONE = { status: 202 };
 
-/** @param operations among which the questions are looked for; only what may be shared is answered */
+/** @param operations among which the queries are looked for; only what may be shared is answered */
 export function answersOperation(operations: readonly Operation[]): Operation {
   const router = new Router(operations.filter(({ isShared, needs }) => isShared && needs === 'viewer'));
   return operation({
@@ -42,36 +42,36 @@ export function answersOperation(operations: readonly Operation[]): Operation {
     path: '/grevy/answers',
     summary: 'Answers to several questions; a status of 202 stands for one that has to be asked alone',
     writes: false,
-    body: jsonBody(object({ questions: listOf(object(QUESTION)) })),
-    answer: ok(object({ answers: listOf(object(ANSWER)) })),
+    body: jsonBody(object({ questions: listOf(object(QUERY)) })),
+    response: ok(object({ answers: listOf(object(RESPONSE)) })),
     isShared: true,
     handle: async ({ body: { questions } }, call) => {
       if (questions.length === 0) return { answers: [] };
-      if (questions.length > MAX_QUESTIONS_PER_REQUEST)
-        throw invalidArgument(`Expected at most ${MAX_QUESTIONS_PER_REQUEST} questions.`);
-      const answers = questions.map((question) => answerTo(question, router, call));
-      return { answers: await soonAnswered(answers, call.services.runtime) };
+      if (questions.length > MAX_QUERIES_PER_REQUEST)
+        throw invalidArgument(`Expected at most ${MAX_QUERIES_PER_REQUEST} questions.`);
+      const answers = questions.map((query) => responseTo(query, router, call));
+      return { answers: await promptResponses(answers, call.services.runtime) };
     },
   });
 }
 
 /** Nobody waits long for the slowest one; a server that is slow with all of them is given its time. */
-async function soonAnswered(
+async function promptResponses(
   answers: readonly Promise<object>[],
   runtime: Runtime,
 ): Promise<readonly object[]> {
   await Promise.race(answers);
   let timer: Timer | undefined;
   const late = new Promise<object>((resolve) => {
-    timer = runtime.after(MAX_WAIT_FOR_ANSWERS_MS, () => resolve(ASK_ALONE));
+    timer = runtime.after(MAX_WAIT_FOR_RESPONSES_MS, () => resolve(ASK_ALONE));
   });
-  const soon = await Promise.all(answers.map((answer) => Promise.race([answer, late])));
+  const soon = await Promise.all(answers.map((response) => Promise.race([response, late])));
   timer?.cancel();
   return soon;
 }
 
-async function answerTo(
-  { method, path, body }: ReadFields<typeof QUESTION>,
+async function responseTo(
+  { method, path, body }: ReadFields<typeof QUERY>,
   router: Router,
   call: Call,
 ): Promise<object> {
@@ -81,7 +81,7 @@ async function answerTo(
     if (route.kind !== 'found') return ASK_ALONE;
     const bytes = Buffer.from(body);
     const { operation, pathValues } = route;
-    const answer = await operation.serve(
+    const response = await operation.serve(
       {
         pathValues,
         query: searchParams,
@@ -89,7 +89,7 @@ async function answerTo(
       },
       call,
     );
-    return answer === undefined ? ASK_ALONE : { status: 200, answer: new JsonPart(textOf(answer)) };
+    return response === undefined ? ASK_ALONE : { status: 200, answer: new JsonPart(textOf(response)) };
   } catch (error) {
     const { status, message } = problemOf(error);
     // What went wrong in the server is told, and logged, where it is asked alone.
@@ -97,6 +97,6 @@ async function answerTo(
   }
 }
 
-function textOf(answer: NonNullable<Answer>): string {
-  return encodedJson(answer).plain.toString();
+function textOf(response: NonNullable<RestResponse>): string {
+  return encodedJson(response).plain.toString();
 }

@@ -1,9 +1,9 @@
 /** For a diagram with numbers: where instances spend their time, and which ways they take. */
-import { ok } from '../../answer.js';
+import { ok } from '../../response.js';
 import { operation } from '../../operation.js';
 import { listOf, object } from '../../schema/composites.js';
 import { int64, text } from '../../schema/scalars.js';
-import { answered } from './answered.js';
+import { queryItems } from './query-items.js';
 
 export const DEFINITION_OPERATIONS = [
   operation({
@@ -12,7 +12,7 @@ export const DEFINITION_OPERATIONS = [
     summary: 'How many instances of each process have ended in the last 24 hours, and in each of them',
     writes: false,
     isShared: true,
-    answer: ok(
+    response: ok(
       object({
         items: listOf(
           object({ processDefinitionId: text, tenantId: text, finished: int64, byHour: listOf(int64) }),
@@ -21,7 +21,7 @@ export const DEFINITION_OPERATIONS = [
     ),
     handle: (_request, call) => {
       const until = new Date(call.services.runtime.now()).toISOString();
-      return answered('finished-instances', { until }, call);
+      return queryItems('finished-instances', { until }, call);
     },
   }),
   operation({
@@ -30,10 +30,10 @@ export const DEFINITION_OPERATIONS = [
     summary: 'How often each element has ended, and how long it took: median and 95th percentile in ms',
     writes: false,
     isShared: true,
-    answer: ok(
+    response: ok(
       object({ items: listOf(object({ elementId: text, count: int64, p50Ms: int64, p95Ms: int64 })) }),
     ),
-    handle: ({ path }, call) => answered('element-durations', path, call),
+    handle: ({ path }, call) => queryItems('element-durations', path, call),
   }),
   operation({
     method: 'GET',
@@ -41,7 +41,7 @@ export const DEFINITION_OPERATIONS = [
     summary: 'How often each sequence flow was taken',
     writes: false,
     isShared: true,
-    answer: ok(object({ items: listOf(object({ sequenceFlowId: text, taken: int64 })) })),
-    handle: ({ path }, call) => answered('sequence-flows', { of: path }, call),
+    response: ok(object({ items: listOf(object({ sequenceFlowId: text, taken: int64 })) })),
+    handle: ({ path }, call) => queryItems('sequence-flows', { of: path }, call),
   }),
 ];

@@ -1,6 +1,6 @@
 /** One process instance: why it waits, its history, and how it was at any moment. */
 import { recordToJson } from '@grevy/protocol';
-import { ok, TextAnswer } from '../../answer.js';
+import { ok, TextResponse } from '../../response.js';
 import { entity, noSuch } from '../../entity.js';
 import { jsonBody } from '../../http/request-body.js';
 import { operation } from '../../operation.js';
@@ -14,11 +14,11 @@ import { found } from '../../search.js';
 import { processInstanceFilter } from '../../types/process-instance-filter.js';
 import { processInstanceResult } from '../../types/process-instances.js';
 import { actor } from './actor.js';
-import { answered } from './answered.js';
+import { queryItems } from './query-items.js';
 
 const RECORD_LINES = 'application/x-ndjson';
 
-const waitingPlace = object({
+const waitState = object({
   elementInstanceKey: nullable(key),
   elementId: text,
   elementName: text,
@@ -73,7 +73,7 @@ const instanceAt = object({
   isIncomplete: flag,
 });
 
-const firstReason = object({ processInstanceKey: key, place: nullable(waitingPlace), moreReasons: int64 });
+const firstReason = object({ processInstanceKey: key, place: nullable(waitState), moreReasons: int64 });
 
 export const INSTANCE_OPERATIONS = [
   operation({
@@ -94,7 +94,7 @@ export const INSTANCE_OPERATIONS = [
         'refused',
       ),
     ),
-    answer: ok(object({ items: listOf(processInstanceResult), reasons: listOf(firstReason) })),
+    response: ok(object({ items: listOf(processInstanceResult), reasons: listOf(firstReason) })),
     handle: async ({ body: { reasonsOf, ...request } }, call) => {
       if (reasonsOf > MAX_QUERIED_INSTANCES) throw tooMany(reasonsOf);
       const result = await found('process-instances', request, call);
@@ -103,7 +103,7 @@ export const INSTANCE_OPERATIONS = [
         .slice(0, reasonsOf)
         .map(({ processInstanceKey }) => processInstanceKey);
       if (processInstanceKeys.length === 0) return { ...result, reasons: [] };
-      const { items: reasons } = await answered('first-waiting-reasons', { processInstanceKeys }, call);
+      const { items: reasons } = await queryItems('first-waiting-reasons', { processInstanceKeys }, call);
       return { ...result, reasons };
     },
   }),
@@ -113,10 +113,10 @@ export const INSTANCE_OPERATIONS = [
     summary: 'Everything that an instance waits for, and what would move it; incidents first',
     writes: false,
     isShared: true,
-    answer: ok(object({ items: listOf(waitingPlace) })),
+    response: ok(object({ items: listOf(waitState) })),
     handle: async ({ path: { processInstanceKey } }, call) => {
       await entity('process-instances', processInstanceKey, call);
-      return answered('waiting-reasons', { processInstanceKey }, call);
+      return queryItems('waiting-reasons', { processInstanceKey }, call);
     },
   }),
   operation({
@@ -127,11 +127,11 @@ export const INSTANCE_OPERATIONS = [
     writes: false,
     isShared: true,
     query: { processInstanceKeys: text },
-    answer: ok(object({ items: listOf(firstReason) })),
+    response: ok(object({ items: listOf(firstReason) })),
     handle: ({ query }, call) => {
       const keys = query.processInstanceKeys.split(',');
       if (keys.length > MAX_QUERIED_INSTANCES) throw tooMany(keys.length);
-      return answered('first-waiting-reasons', { processInstanceKeys: keys }, call);
+      return queryItems('first-waiting-reasons', { processInstanceKeys: keys }, call);
     },
   }),
   operation({
@@ -140,7 +140,7 @@ export const INSTANCE_OPERATIONS = [
     summary: 'What has happened in an instance, change by change',
     writes: false,
     isShared: true,
-    answer: ok(object({ steps: listOf(step), isIncomplete: flag })),
+    response: ok(object({ steps: listOf(step), isIncomplete: flag })),
     handle: async ({ path: { processInstanceKey } }, call) => {
       await entity('process-instances', processInstanceKey, call);
       const readModel = await call.readModel();
@@ -152,14 +152,14 @@ export const INSTANCE_OPERATIONS = [
     path: '/grevy/process-instances/{processInstanceKey}/records',
     summary: 'What `grevy replay` needs to make a test of an instance: records as lines of JSON',
     writes: false,
-    answer: { status: 200, contentType: RECORD_LINES },
+    response: { status: 200, contentType: RECORD_LINES },
     handle: async ({ path: { processInstanceKey } }, call) => {
       const readModel = await call.readModel();
       const { tenantIds } = call;
       const found = await readModel.ask('instance-records', { processInstanceKey, tenantIds });
       if (found === undefined) throw noSuch('process-instances', processInstanceKey);
       if (found.gap !== null) throw conflict(`No test can be made of this instance. ${found.gap}`);
-      return new TextAnswer(
+      return new TextResponse(
         RECORD_LINES,
         found.records.map((record) => `${recordToJson(record)}\n`).join(''),
       );
@@ -172,7 +172,7 @@ export const INSTANCE_OPERATIONS = [
     writes: false,
     isShared: true,
     query: { afterKey: optional(key), limit: pageLimit },
-    answer: ok(object({ entries: listOf(historyEntry), hasMore: flag })),
+    response: ok(object({ entries: listOf(historyEntry), hasMore: flag })),
     handle: async ({ path: { processInstanceKey }, query }, call) => {
       const readModel = await call.readModel();
       const { tenantIds } = call;
@@ -187,7 +187,7 @@ export const INSTANCE_OPERATIONS = [
     writes: false,
     isShared: true,
     query: { afterKey: optional(key), limit: pageLimit },
-    answer: ok(object({ entries: listOf(historyEntry), hasMore: flag })),
+    response: ok(object({ entries: listOf(historyEntry), hasMore: flag })),
     handle: async ({ path: { scopeKey }, query }, call) => {
       const readModel = await call.readModel();
       const { tenantIds } = call;
@@ -201,7 +201,7 @@ export const INSTANCE_OPERATIONS = [
     writes: false,
     isShared: true,
     query: { position: int64 },
-    answer: ok(instanceAt),
+    response: ok(instanceAt),
     handle: async ({ path: { processInstanceKey }, query }, call) => {
       const readModel = await call.readModel();
       const position = Number(query.position);
@@ -218,7 +218,7 @@ export const INSTANCE_OPERATIONS = [
     writes: false,
     isShared: true,
     query: { limit: pageLimit },
-    answer: ok(
+    response: ok(
       object({
         items: listOf(
           object({
@@ -234,7 +234,7 @@ export const INSTANCE_OPERATIONS = [
       }),
     ),
     handle: ({ path: { variableKey }, query }, call) =>
-      answered('variable-changes', { variableKey, ...query }, call),
+      queryItems('variable-changes', { variableKey, ...query }, call),
   }),
   operation({
     method: 'GET',
@@ -242,7 +242,7 @@ export const INSTANCE_OPERATIONS = [
     summary: 'What has a key, whatever it is',
     writes: false,
     isShared: true,
-    answer: ok(object({ kind: text, key, processInstanceKey: nullable(key) })),
+    response: ok(object({ kind: text, key, processInstanceKey: nullable(key) })),
     handle: async ({ path: { entityKey } }, call) => {
       const readModel = await call.readModel();
       const found = await readModel.ask('look-up', { key: entityKey, tenantIds: call.tenantIds });

@@ -1,5 +1,5 @@
 /** What a page that stays open needs: news, the state of the server, and a sign-in that browsers send by themselves. */
-import { CookieAnswer, EventsAnswer, NO_CONTENT, ok } from '../../answer.js';
+import { CookieResponse, EventsResponse, NO_CONTENT, ok } from '../../response.js';
 import { signInCookie, SIGN_OUT_COOKIE } from '../../http/sign-in-cookie.js';
 import { operation } from '../../operation.js';
 import { badRequest } from '../../problem.js';
@@ -23,12 +23,12 @@ export const LIVE_OPERATIONS = [
     path: '/grevy/events',
     summary: 'Server-sent events `change` with the keys of instances and definitions that have changed',
     writes: false,
-    answer: { status: 200, schema: text, contentType: 'text/event-stream' },
+    response: { status: 200, schema: text, contentType: 'text/event-stream' },
     handle: async (_request, call) => {
       // Says why there are none without a read model.
       await call.readModel();
-      return new EventsAnswer(
-        (sink) => call.services.news?.tell(sink, call.tenantIds === undefined) ?? (() => undefined),
+      return new EventsResponse(
+        (sink) => call.services.notifications?.tell(sink, call.tenantIds === undefined) ?? (() => undefined),
       );
     },
   }),
@@ -37,7 +37,7 @@ export const LIVE_OPERATIONS = [
     path: '/grevy/health',
     summary: 'Partitions, how far the read model is behind them, back-pressure and disk, and who asks',
     writes: false,
-    answer: ok(
+    response: ok(
       object({
         partitions: listOf(partitionStatus),
         disk: nullable(object({ freeBytes: int64, neededBytes: int64 })),
@@ -70,10 +70,10 @@ export const LIVE_OPERATIONS = [
     path: '/grevy/sign-in',
     summary: 'Keep the bearer token of this request in a cookie that scripts cannot read',
     writes: false,
-    answer: NO_CONTENT,
+    response: NO_CONTENT,
     handle: (_request, { signIn }) => {
       if (signIn === undefined) throw badRequest('This server has no sign-in, so there is nothing to keep.');
-      return new CookieAnswer(signInCookie(signIn.token, signIn.isEncrypted));
+      return new CookieResponse(signInCookie(signIn.token, signIn.isEncrypted));
     },
   }),
   operation({
@@ -81,7 +81,7 @@ export const LIVE_OPERATIONS = [
     path: '/grevy/sign-out',
     summary: 'Forget that cookie',
     writes: false,
-    answer: NO_CONTENT,
-    handle: () => new CookieAnswer(SIGN_OUT_COOKIE),
+    response: NO_CONTENT,
+    handle: () => new CookieResponse(SIGN_OUT_COOKIE),
   }),
 ];

@@ -1,0 +1,164 @@
+/**
+ * Changes to everything that a search finds: chosen first, counted, asked about, then done one by one.
+ *
+ * Invariant: only what was counted is changed. What comes up in the meantime is not.
+ */
+import { setTimeout as delay } from 'node:timers/promises';
+import { createInterface } from 'node:readline/promises';
+import type { Page } from '../rest/responses.js';
+import { RestFailure, type RestClient } from '../rest/rest-client.js';
+import type { Filter } from '../search/search-line.js';
+import {
+  BUSY_PAUSE_MS,
+  CHANGES_IN_FLIGHT,
+  DEFAULT_LISTED_ROWS,
+  MAX_BUSY_RESPONSES,
+  MAX_LISTED_ROWS,
+  MAX_SELECTED_ROWS,
+} from '../limits.js';
+import { CommandFailure, UsageFailure } from '../terminal/failure.js';
+import { lineWidth, printResult, type OutputOptions } from '../terminal/output.js';
+import { ProgressLine } from '../terminal/progress-line.js';
+import { tableText, type Column } from '../terminal/table.js';
+
+export interface BatchOptions extends OutputOptions {
+  readonly dryRun?: boolean;
+  readonly yes?: boolean;
+}
+
+export interface Change<Row> {
+  /** Of the search, below `/v2`. */
+  readonly path: string;
+  readonly filter: Filter;
+  /** By which the rows are ordered and named. */
+  readonly keyField: keyof Row & string;
+  readonly columns: readonly Column<Row>[];
+  /** As in `Cancel`, and `Cancelled` when it is done. */
+  readonly verb: string;
+  readonly done: string;
+  /** As in `process instance`. */
+  readonly noun: string;
+  /** Named by its key: nobody need be asked. */
+  readonly isCertain: boolean;
+  readonly apply: (row: Row) => Promise<unknown>;
+}
+
+interface Failed {
+  readonly key: string;
+  readonly message: string;
+}
+
+/** @throws CommandFailure if something could not be changed, with the reasons */
+export async function runBatchOperation<Row extends object>(
+  rest: RestClient,
+  change: Change<Row>,
+  options: BatchOptions,
+): Promise<void> {
+  const { verb, done, noun, columns } = change;
+  const isForPeople = options.json !== true;
+  const rows = await selected(rest, change);
+  const what = counted(rows.length, noun);
+  if (options.dryRun === true) {
+    const shown = rows.slice(0, DEFAULT_LISTED_ROWS);
+    const more =
+      rows.length > shown.length ? `\n… and ${counted(rows.length - shown.length, noun)} more` : '';
+    const table = rows.length === 0 ? '' : `${tableText(columns, shown, lineWidth())}${more}\n`;
+    printResult(options, `${table}This would ${verb.toLowerCase()} ${what}.`, { items: rows });
+    return;
+  }
+  if (rows.length > 0 && options.yes !== true && !change.isCertain)
+    await confirm(`${verb} ${what}`, isForPeople);
+  const failed = await applied(rows, change, new ProgressLine(isForPeople));
+  const result = { selected: rows.length, changed: rows.length - failed.length, failed };
+  printResult(options, `${done} ${counted(result.changed, noun)}.`, result);
+  if (failed.length > 0) throw new CommandFailure(reasons(failed, noun));
+}
+
+async function selected<Row extends object>(
+  rest: RestClient,
+  { path, filter, keyField, noun }: Change<Row>,
+): Promise<readonly Row[]> {
+  const rows: Row[] = [];
+  const sort = [{ field: keyField }];
+  let after: string | undefined;
+  for (;;) {
+    const page = { limit: MAX_LISTED_ROWS, ...(after === undefined ? {} : { after }) };
+    const found = await rest.send<Page<Row>>('POST', path, { filter, sort, page });
+    rows.push(...found.items);
+    if (found.items.length < MAX_LISTED_ROWS || found.page.endCursor === null) return rows;
+    if (rows.length >= MAX_SELECTED_ROWS) {
+      throw new UsageFailure(
+        `The search finds more than ${counted(MAX_SELECTED_ROWS, noun)} (MAX_SELECTED_ROWS); narrow it and do one part after the other`,
+      );
+    }
+    after = found.page.endCursor;
+  }
+}
+
+/** @throws UsageFailure where nobody can answer, CommandFailure for a no */
+async function confirm(question: string, isForPeople: boolean): Promise<void> {
+  if (!isForPeople || !process.stdin.isTTY || !process.stderr.isTTY) {
+    throw new UsageFailure(`${question}? Say so with --yes, or look first with --dry-run`);
+  }
+  const prompt = createInterface({ input: process.stdin, output: process.stderr });
+  try {
+    const response = await prompt.question(`${question}? [y/N] `);
+    if (!/^\s*y(es)?\s*$/i.test(response)) throw new CommandFailure('Nothing was changed');
+  } finally {
+    prompt.close();
+  }
+}
+
+async function applied<Row extends object>(
+  rows: readonly Row[],
+  { apply, keyField }: Change<Row>,
+  progress: ProgressLine,
+): Promise<readonly Failed[]> {
+  const failed: Failed[] = [];
+  const waiting = rows.values();
+  let ended = 0;
+  const work = async (): Promise<void> => {
+    // All workers take from the same rows.
+    for (const row of waiting) {
+      const message = await problemOf(() => apply(row));
+      if (message !== undefined) failed.push({ key: String(row[keyField]), message });
+      progress.show(`${++ended} of ${rows.length}, ${failed.length} failed`);
+    }
+  };
+  await Promise.all(Array.from({ length: CHANGES_IN_FLIGHT }, work)).finally(() => progress.clear());
+  return failed;
+}
+
+/** Why the server refuses; undefined if it does not. One that is busy is asked again. */
+async function problemOf(send: () => Promise<unknown>): Promise<string | undefined> {
+  for (let attempt = 1; ; attempt++) {
+    try {
+      await send();
+      return undefined;
+    } catch (error) {
+      if (!(error instanceof RestFailure)) throw error;
+      const isBusy = error.status === 429 || error.status === 503;
+      if (!isBusy || attempt === MAX_BUSY_RESPONSES) return error.message;
+      await delay(BUSY_PAUSE_MS);
+    }
+  }
+}
+
+/** The most frequent first; keys differ in each message, so the first one stands for all alike. */
+function reasons(failed: readonly Failed[], noun: string): string {
+  const groups = new Map<string, { count: number; readonly first: Failed }>();
+  for (const each of failed) {
+    const kind = each.message.replaceAll(/\d+/g, '#');
+    const group = groups.get(kind);
+    if (group === undefined) groups.set(kind, { count: 1, first: each });
+    else group.count++;
+  }
+  const lines = [...groups.values()]
+    .sort((left, right) => right.count - left.count)
+    .map(({ count, first }) => `  ${count}, such as ${first.key}: ${first.message}`);
+  return [`${counted(failed.length, noun)} could not be changed:`, ...lines].join('\n');
+}
+
+function counted(count: number, noun: string): string {
+  return `${count.toLocaleString('en')} ${noun}${count === 1 ? '' : 's'}`;
+}

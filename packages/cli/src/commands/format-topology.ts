@@ -1,0 +1,39 @@
+/** The state of a cluster as `status` shows it (spec 02 §1.3). */
+import type { BrokerInfo, Partition, TopologyResponse } from '@grevy/client';
+
+const ROLES: Readonly<Record<string, string>> = {
+  LEADER: 'Leader',
+  FOLLOWER: 'Follower',
+  INACTIVE: 'Inactive',
+};
+const HEALTH: Readonly<Record<string, string>> = { HEALTHY: 'Healthy', UNHEALTHY: 'Unhealthy' };
+
+export function formatTopology(topology: TopologyResponse): string {
+  const brokers = [...topology.brokers].sort((left, right) => left.nodeId - right.nodeId);
+  return [
+    `Cluster size: ${topology.clusterSize}`,
+    `Partitions count: ${topology.partitionsCount}`,
+    `Replication factor: ${topology.replicationFactor}`,
+    `Gateway version: ${formatVersion(topology.gatewayVersion)}`,
+    'Brokers:',
+    ...brokers.flatMap(formatBroker),
+  ].join('\n');
+}
+
+function formatBroker({ nodeId, host, port, version, partitions }: BrokerInfo): string[] {
+  const address = host.includes(':') ? `[${host}]:${port}` : `${host}:${port}`;
+  const sorted = [...partitions].sort((left, right) => left.partitionId - right.partitionId);
+  return [
+    `  Broker ${nodeId} - ${address}`,
+    `    Version: ${formatVersion(version)}`,
+    ...sorted.map(formatPartition),
+  ];
+}
+
+function formatPartition({ partitionId, role, health }: Partition): string {
+  return `    Partition ${partitionId} : ${ROLES[role] ?? 'Unknown'}, ${HEALTH[health] ?? 'Unknown'}`;
+}
+
+function formatVersion(version: string): string {
+  return version === '' ? 'unavailable' : version;
+}

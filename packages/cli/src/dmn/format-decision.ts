@@ -1,0 +1,25 @@
+/** Decisions and their evaluation as people read them. */
+import type { DmnModel, EvaluatedDecision } from '@grevy/dmn';
+import { feelNotation } from '../feel/format-value.js';
+
+export function formatDecisions({ decisions }: DmnModel): string {
+  return decisions.map(({ id, name }) => (name === '' || name === id ? id : `${id} (${name})`)).join('\n');
+}
+
+/** What was evaluated, in order of completion: inputs, matched rules with their outputs, results. */
+export function formatAudit(evaluated: readonly EvaluatedDecision[]): string {
+  return evaluated.map(formatEvaluated).join('\n');
+}
+
+function formatEvaluated(decision: EvaluatedDecision): string {
+  const { id, name, logic, inputs, matchedRules, result } = decision;
+  return [
+    `${id === '' ? name : id} [${logic.toLowerCase().replaceAll('_', ' ')}]`,
+    ...inputs.map((input) => `  input ${input.name}: ${feelNotation(input.value)}`),
+    ...matchedRules.map(({ ruleId, ruleIndex, outputs }) => {
+      const values = outputs.map((output) => `${output.name}: ${feelNotation(output.value)}`).join(', ');
+      return `  rule ${ruleIndex}${ruleId === '' ? '' : ` (${ruleId})`}: ${values}`;
+    }),
+    result.ok ? `  result: ${feelNotation(result.value)}` : `  failed: ${result.failure}`,
+  ].join('\n');
+}

@@ -1,0 +1,10 @@
+/** Dates as people read them, in the time zone of this machine. */
+
+/** As in `2026-12-24 18:00:05`; '' for none. */
+export function formatDate(date: string | null): string {
+  if (date === null) return '';
+  const at = new Date(date);
+  const two = (value: number): string => String(value).padStart(2, '0');
+  const day = [at.getFullYear(), two(at.getMonth() + 1), two(at.getDate())].join('-');
+  return `${day} ${[at.getHours(), at.getMinutes(), at.getSeconds()].map(two).join(':')}`;
+}

@@ -1,0 +1,27 @@
+/**
+ * Text of users on a terminal: what would move the cursor, change colours or turn the direction of writing is shown as
+ * an escape, as JSON has them. Joiners stay, since emoji and some scripts need them.
+ */
+
+const CONTROLS =
+  /[\u0000-\u001f\u007f-\u009f\u00ad\u061c\u200b\u200e\u200f\u2028-\u202e\u2060-\u206f\ufeff\ufff9-\ufffb]/g;
+
+/** Text within a line: line breaks are escaped, too. */
+export function formatText(text: string): string {
+  return text.replace(CONTROLS, escaped);
+}
+
+/** Text of several lines, which stay lines; also JSON, which means the same with the escapes. */
+export function formatLines(text: string): string {
+  return text
+    .replaceAll('\r\n', '\n')
+    .replace(CONTROLS, (character) =>
+      character === '\n' || character === '\t' ? character : escaped(character),
+    );
+}
+
+const SHORT: Readonly<Record<string, string>> = { '\n': '\\n', '\r': '\\r', '\t': '\\t' };
+
+function escaped(character: string): string {
+  return SHORT[character] ?? `\\u${character.charCodeAt(0).toString(16).padStart(4, '0')}`;
+}

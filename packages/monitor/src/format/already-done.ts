@@ -1,0 +1,15 @@
+/** What people read when somebody else was quicker; the engine says that it finds no such thing. */
+const ALREADY_DONE: Readonly<Record<string, string>> = {
+  process: 'This instance has already ended.',
+  job: 'This job is already done.',
+  incident: 'This incident is already resolved.',
+};
+
+/** The whole message, because other rejections quote names and expressions that may have the same words. */
+const NOT_FOUND =
+  /^(?:Command '\w+' rejected with code 'NOT_FOUND': )?Expected to [a-z ]+ with key '-?\d+', but no such (process|job|incident) was found$/;
+
+/** Undefined for every other rejection. */
+export function alreadyDoneText(message: string): string | undefined {
+  return ALREADY_DONE[NOT_FOUND.exec(message)?.[1] ?? ''];
+}

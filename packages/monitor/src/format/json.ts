@@ -1,0 +1,54 @@
+/** Values that people type and read. */
+
+/** What the server writes instead of a value that nobody may read. */
+export const HIDDEN = '"(hidden)"';
+
+/** What is wrong with a JSON value; undefined if nothing is. */
+export function validationErrorOf(text: string): string | undefined {
+  if (text.trim() === '') return 'Needs a value.';
+  try {
+    JSON.parse(text);
+    return undefined;
+  } catch {
+    const word = text.trim().replace(/^["'‘“]|["'’”]$/g, '');
+    return word.length <= 40 && !/["{}[\]]/.test(word)
+      ? `Not JSON. Text needs quotes: ${JSON.stringify(word)}`
+      : 'Not JSON.';
+  }
+}
+
+/** What is wrong with the variables of a command, which are a JSON object. */
+export function validationErrorOfVariables(text: string): string | undefined {
+  if (text.trim() === '') return undefined;
+  const validationError = validationErrorOf(text);
+  if (validationError !== undefined) return 'Not JSON. Variables look like this: {"total": 10}';
+  return text.trim().startsWith('{') ? undefined : 'Variables have names: {"total": 10}';
+}
+
+/** Over several lines; numbers stay as they are written. */
+export function prettyJson(text: string): string {
+  const lines: string[] = [];
+  let indent = 0;
+  let line = '';
+  const next = (): void => {
+    lines.push(line);
+    line = '  '.repeat(indent);
+  };
+  const tokens = text.match(/"(?:[^"\\]|\\.)*"|[{}[\],:]|[^\s{}[\],:"]+/g) ?? [text];
+  for (const [index, token] of tokens.entries()) {
+    const isEmpty = /^[}\]]$/.test(tokens[index + 1] ?? '');
+    if ((token === '{' || token === '[') && !isEmpty) {
+      line += token;
+      indent += 1;
+      next();
+    } else if ((token === '}' || token === ']') && !/^[{[]$/.test(tokens[index - 1] ?? '')) {
+      indent -= 1;
+      next();
+      line += token;
+    } else if (token === ',') {
+      line += token;
+      next();
+    } else line += token === ':' ? ': ' : token;
+  }
+  return [...lines, line].join('\n');
+}

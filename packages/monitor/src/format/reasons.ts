@@ -1,0 +1,256 @@
+/** Why a place waits, in words, and what moves it. */
+import { incidentInPlainWords } from '@grevy/protocol/plain-words';
+import type { StateName } from '../parts/icon.js';
+import type { JobType, WaitState, WaitingReason, Worker } from '../server/responses.js';
+import { numberText } from './numbers.js';
+import { durationText, timeText } from './times.js';
+
+export type ActionName = 'fix' | 'complete' | 'fail' | 'throw' | 'complete-task' | 'publish' | 'broadcast';
+
+export interface ReasonMessages {
+  readonly state: StateName;
+  readonly title: string;
+  /** For a list that names the element beside it. */
+  readonly short: string;
+  readonly detail: string;
+  /** What will happen, or why nothing will. */
+  readonly outlook?: string;
+  readonly actions: readonly ActionName[];
+}
+
+interface MonitorContext {
+  /** Undefined until they are known. */
+  readonly jobTypes: readonly JobType[] | undefined;
+  /** Of an element or flow of this process. */
+  nameOf(id: string): string;
+  /** Names of the elements that the flows come from. */
+  sourcesOf(flowIds: readonly string[]): readonly string[];
+  readonly now: number;
+}
+
+const WITH_JOB: readonly ActionName[] = ['complete', 'fail', 'throw'];
+/** A worker that has asked within this time counts as there: between two requests it works. */
+const WORKER_GONE_MS = 60_000;
+
+export function messageOf({ elementName, reason }: WaitState, around: MonitorContext): ReasonMessages {
+  switch (reason.kind) {
+    case 'BANNED':
+      return {
+        state: 'incident',
+        title: 'Engine error: this instance has stopped',
+        short: 'Engine error: this instance has stopped',
+        detail: `At record ${numberText(reason.position)}. Nothing can move it. Start a new instance instead.`,
+        actions: [],
+      };
+    case 'INCIDENT':
+      return incident(elementName, reason);
+    case 'JOB':
+      return job(elementName, reason, around);
+    case 'JOB_ACTIVATED':
+      return {
+        state: 'active',
+        title: `${elementName} is with worker ${reason.worker === '' ? 'without a name' : reason.worker}`,
+        short: `With ${reason.worker === '' ? 'a worker' : reason.worker} until ${timeText(reason.deadline)}`,
+        detail: `Until ${timeText(reason.deadline)}. Then another one may take it.`,
+        actions: [],
+      };
+    case 'JOB_BACKOFF':
+      return {
+        state: 'active',
+        title: `${elementName} retries ${dueIn(reason.retryDate, around.now)}`,
+        short: `Retries ${dueIn(reason.retryDate, around.now)}`,
+        detail: `${triesText(reason)} ${reason.errorMessage}`.trim(),
+        actions: [],
+      };
+    case 'USER_TASK':
+      return {
+        state: 'active',
+        title: `${elementName} waits for a person`,
+        short: `For ${personText(reason)}`,
+        detail: whoHas(reason),
+        actions: ['complete-task'],
+      };
+    case 'TIMER':
+      return {
+        state: 'active',
+        title: `${around.nameOf(reason.targetElementId)} is due ${dueIn(reason.dueDate, around.now)} (${timeText(reason.dueDate)})`,
+        short: `Due ${dueIn(reason.dueDate, around.now)} (${timeText(reason.dueDate)})`,
+        detail: reason.repetitions === -1 ? 'Goes on by itself, again and again.' : 'Goes on by itself.',
+        actions: [],
+      };
+    case 'MESSAGE':
+      return {
+        state: 'active',
+        title: `Waits for the message ‘${reason.messageName}’`,
+        short: `For the message ‘${reason.messageName}’`,
+        detail: `With the key ${reason.correlationKey}.`,
+        actions: ['publish'],
+      };
+    case 'SIGNAL':
+      return {
+        state: 'active',
+        title: `Waits for the signal ‘${reason.signalName}’`,
+        short: `For the signal ‘${reason.signalName}’`,
+        detail: 'It reaches everything that waits for it.',
+        actions: ['broadcast'],
+      };
+    case 'CALLED_PROCESS':
+      return {
+        state: 'active',
+        title: `${elementName} waits for the process that it called`,
+        short: 'For the process that it called',
+        detail: 'Goes on when that has ended.',
+        actions: [],
+      };
+    case 'JOIN':
+      return {
+        state: 'wait',
+        title: `${elementName}: ${branchesText(reason)} branches arrived`,
+        short: `${branchesText(reason)} branches arrived`,
+        detail: `Missing: ${around.sourcesOf(reason.missingFlowIds).join(', ')}.`,
+        actions: [],
+      };
+    case 'MULTI_INSTANCE': {
+      const total = Math.max(reason.total, reason.done + reason.active);
+      const done = `${numberText(reason.done)} of ${numberText(total)} done`;
+      return {
+        state: 'active',
+        title: `${elementName}: ${done}`,
+        short: done,
+        detail: reason.withIncident === 0 ? '' : `${numberText(reason.withIncident)} have an incident.`,
+        actions: [],
+      };
+    }
+  }
+}
+
+export function branchesText(reason: Extract<WaitingReason, { kind: 'JOIN' }>): string {
+  const arrived = reason.arrivedFlowIds.length;
+  return `${arrived} of ${arrived + reason.missingFlowIds.length}`;
+}
+
+function incident(elementName: string, reason: Extract<WaitingReason, { kind: 'INCIDENT' }>): ReasonMessages {
+  const hasFailed = ['JOB_NO_RETRIES', 'UNHANDLED_ERROR_EVENT'].includes(reason.errorType);
+  const others = reason.incidentsOfCause - 1;
+  const message = incidentInPlainWords(reason.errorType, reason.errorMessage);
+  return {
+    state: 'incident',
+    title: `${elementName} ${hasFailed ? failedText(reason.failures) : 'cannot go on'}`,
+    short: message,
+    detail: message,
+    ...(others > 0 && {
+      outlook: `${numberText(others)} other ${others === 1 ? 'instance has' : 'instances have'} the same error.`,
+    }),
+    actions: ['fix'],
+  };
+}
+
+/** `failed`, `failed 3 times` */
+function failedText(failures: number): string {
+  return failures > 1 ? `failed ${numberText(failures)} times` : 'failed';
+}
+
+function job(
+  elementName: string,
+  reason: Extract<WaitingReason, { kind: 'JOB' }>,
+  { jobTypes, now }: MonitorContext,
+): ReasonMessages {
+  const { jobType: type, failures } = reason;
+  const tries = failures === 0 ? [] : [`${triesText(reason)} ${reason.errorMessage}`.trim()];
+  if (jobTypes === undefined) {
+    // Whether anybody asks for it is not known yet.
+    return {
+      state: 'active',
+      title: `${elementName} waits for a worker`,
+      short: `For a worker: ${type}`,
+      detail: tries.join(' '),
+      actions: WITH_JOB,
+    };
+  }
+  const status = jobTypes.find((each) => each.type === type);
+  const workers = (status?.workers ?? []).filter((worker) => isThere(worker, now));
+  if (workers.length > 0) {
+    return {
+      state: 'active',
+      title: `${elementName} waits for a worker`,
+      short: `For a worker: ${type}`,
+      detail: [
+        `${workers.length === 1 ? '1 worker asks' : `${workers.length} workers ask`} for ‘${type}’.`,
+        ...tries,
+      ].join(' '),
+      actions: WITH_JOB,
+    };
+  }
+  return {
+    state: 'idle',
+    title: `No worker asks for ‘${type}’`,
+    short: `No worker asks for ‘${type}’`,
+    detail: [lastWorkerText(status), ...tries].join(' '),
+    outlook: 'Goes on by itself when a worker starts.',
+    actions: WITH_JOB,
+  };
+}
+
+export function isThere({ waitsUntilDate, lastAskedDate }: Worker, now: number): boolean {
+  return Math.max(Date.parse(waitsUntilDate), Date.parse(lastAskedDate) + WORKER_GONE_MS) > now;
+}
+
+/** Whether jobs of this type wait and nobody takes them. */
+export function isIdle({ type, waiting, workers }: JobType, now: number): boolean {
+  return waiting > 0 && type !== USER_TASK && !workers.some((worker) => isThere(worker, now));
+}
+
+/** People take these, not workers. */
+const USER_TASK = 'io.camunda.zeebe:userTask';
+
+/** Workers are known since the server's start only. */
+export function lastWorkerOf(status: JobType | undefined): Worker | undefined {
+  return [...(status?.workers ?? [])].sort((a, b) => a.lastAskedDate.localeCompare(b.lastAskedDate)).at(-1);
+}
+
+function lastWorkerText(status: JobType | undefined): string {
+  const last = lastWorkerOf(status);
+  if (last !== undefined) {
+    const name = last.name === '' ? 'one without a name' : last.name;
+    return `The last one, ${name}, stopped asking at ${timeText(last.lastAskedDate)}.`;
+  }
+  const { lastActivationDate = null } = status ?? {};
+  return lastActivationDate === null
+    ? 'None has ever asked.'
+    : `The last one took a job at ${timeText(lastActivationDate)}.`;
+}
+
+/** `mia.torres`, `a person: group warehouse` */
+function personText({
+  assignee,
+  candidateGroups,
+  candidateUsers,
+}: Extract<WaitingReason, { kind: 'USER_TASK' }>): string {
+  if (assignee !== null) return assignee;
+  const candidates = [...candidateGroups.map((group) => `group ${group}`), ...candidateUsers];
+  return candidates.length === 0 ? 'a person' : `a person: ${candidates.join(', ')}`;
+}
+
+function whoHas({
+  assignee,
+  candidateGroups,
+  candidateUsers,
+}: Extract<WaitingReason, { kind: 'USER_TASK' }>): string {
+  if (assignee !== null) return `${assignee} has it.`;
+  const candidates = [
+    ...(candidateGroups.length === 0 ? [] : [`Group ${candidateGroups.join(', ')}`]),
+    ...candidateUsers,
+  ];
+  return candidates.length === 0 ? 'Nobody has taken it.' : `${candidates.join(', ')}, nobody has taken it.`;
+}
+
+/** `Failed once, 2 tries left.` */
+function triesText({ failures, retries }: { failures: number; retries: number }): string {
+  const times = failures === 1 ? 'once' : `${numberText(failures)} times`;
+  return `Failed ${times}, ${retries === 1 ? '1 retry' : `${retries} retries`} left.`;
+}
+
+function dueIn(date: string, now: number): string {
+  const ms = Date.parse(date) - now;
+  return ms < 1_000 ? 'now' : `in ${durationText(ms)}`;
+}

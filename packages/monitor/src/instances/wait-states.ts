@@ -1,0 +1,53 @@
+/** What the instances in sight wait for. It takes long to find out, so nobody asks for the others. */
+import { useRef } from 'preact/hooks';
+import type { VisibleRows } from '../parts/visible-rows.js';
+import type { Page, ProcessInstance, WaitState } from '../server/responses.js';
+import { get } from '../server/request.js';
+import { ofDefinition, useQuery } from '../server/use-query.js';
+
+/** So many rows are asked for together, so that not every step of the wheel is a query. */
+const ROWS_PER_QUERY = 16;
+
+/** How many of the first rows a list should tell the reasons of, when so many can be seen. */
+export function reasonsFor(seenRows: number): number {
+  return Math.min(MAX_KEYS, Math.ceil(seenRows / ROWS_PER_QUERY) * ROWS_PER_QUERY);
+}
+
+/** The line of a request has room for no more. */
+const MAX_KEYS = 200;
+
+export interface Waiting {
+  readonly processInstanceKey: string;
+  readonly place: WaitState | null;
+}
+
+/**
+ * By key. What was in sight before stays known; null stands for nothing.
+ * @param told what the list itself has said of its first rows
+ */
+export function useWaitStates(
+  rows: readonly ProcessInstance[],
+  { first, seenEnd }: VisibleRows,
+  told: readonly Waiting[],
+): ReadonlyMap<string, WaitState | null> {
+  const known = useRef(new Map<string, WaitState | null>());
+  const isTold = new Set(told.map(({ processInstanceKey }) => processInstanceKey));
+  const from = Math.floor(first / ROWS_PER_QUERY) * ROWS_PER_QUERY;
+  const keys = rows
+    .slice(from, reasonsFor(seenEnd))
+    .filter(({ state, processInstanceKey }) => state === 'ACTIVE' && !isTold.has(processInstanceKey))
+    .map(({ processInstanceKey }) => processInstanceKey)
+    .slice(0, MAX_KEYS);
+  const query = keys.join(',');
+  const { value } = useQuery(
+    query === '' ? undefined : query,
+    (signal) => get<Page<Waiting>>(`/grevy/waiting-reasons?processInstanceKeys=${query}`, signal),
+    (change) =>
+      change.isIncomplete
+        ? rows.some(({ processDefinitionKey }) => ofDefinition(processDefinitionKey)(change))
+        : change.processInstanceKeys.some((key) => keys.includes(key)),
+  );
+  for (const { processInstanceKey, place } of [...(value?.items ?? []), ...told])
+    known.current.set(processInstanceKey, place);
+  return known.current;
+}

@@ -1,0 +1,40 @@
+/** The instances that have called an instance, from the root down to itself. */
+import { MAX_CALL_DEPTH } from '../limits.js';
+import { isVisible, keyOf, keyTextOf } from './result-rows.js';
+import type { Database } from '../storage/sqlite.js';
+
+export interface CallHierarchyQuery {
+  readonly processInstanceKey: string;
+  readonly tenantIds: readonly string[] | undefined;
+}
+
+export interface CallHierarchyEntry {
+  readonly processInstanceKey: string;
+  readonly processDefinitionKey: string;
+  readonly processDefinitionName: string;
+  readonly hasIncident: boolean;
+}
+
+export function callHierarchy(
+  database: Database,
+  { processInstanceKey, tenantIds }: CallHierarchyQuery,
+): readonly CallHierarchyEntry[] | undefined {
+  if (!isVisible(database, processInstanceKey, tenantIds)) return undefined;
+  return database
+    .prepare(
+      `WITH RECURSIVE callers (key, depth) AS (
+         VALUES (?, 0) UNION ALL
+         SELECT i.parent, depth + 1 FROM callers JOIN processInstances i ON i.key = callers.key
+         WHERE i.parent IS NOT NULL AND depth < ${MAX_CALL_DEPTH})
+       SELECT i.key, definition, coalesce(d.name, processId) AS name, incidents
+       FROM callers CROSS JOIN processInstances i ON i.key = callers.key JOIN processes p ON p.id = i.process
+       LEFT JOIN definitions d ON d.key = i.definition ORDER BY depth DESC`,
+    )
+    .all(keyOf(processInstanceKey))
+    .map((row) => ({
+      processInstanceKey: keyTextOf(row['key']) ?? '',
+      processDefinitionKey: keyTextOf(row['definition']) ?? '',
+      processDefinitionName: String(row['name']),
+      hasIncident: Number(row['incidents']) > 0,
+    }));
+}

@@ -1,0 +1,105 @@
+/** The commands that clients sent to change what runs, with their outcome; the newest first. */
+import { COMMAND_RESULTS } from '../storage/states.js';
+import { ACTOR_COLUMNS, actorOf, JOIN_ACTOR, type Actor } from './actor.js';
+import { dateOf, keyOf, keyTextOf } from './result-rows.js';
+import type { Database, SqlValue } from '../storage/sqlite.js';
+
+export interface CommandLogQuery {
+  /** Only what concerns this instance. */
+  readonly processInstanceKey: string | undefined;
+  /** The last entry that is known; undefined for the newest. */
+  readonly before: CommandPlace | undefined;
+  readonly limit: number;
+  readonly tenantIds: readonly string[] | undefined;
+}
+
+export interface CommandPlace {
+  readonly partitionId: number;
+  readonly position: number;
+  /** Its date; needed where another read model knows the entry. */
+  readonly date?: string | undefined;
+}
+
+export interface CommandLogEntry {
+  readonly partitionId: number;
+  readonly position: number;
+  readonly date: string;
+  /** Value type and intent of the record, such as `INCIDENT` and `RESOLVE`. */
+  readonly valueType: string;
+  readonly intent: string;
+  /** What it was sent to; null if it named nothing. */
+  readonly key: string | null;
+  readonly processInstanceKey: string | null;
+  /** Null if nobody knows: older versions did not note it. */
+  readonly sentBy: Actor | null;
+  /** `PENDING` until it was processed. */
+  readonly result: 'PENDING' | 'DONE' | 'REJECTED';
+  readonly rejectionType: string | null;
+  readonly rejectionReason: string | null;
+}
+
+export function commandLog(
+  database: Database,
+  { processInstanceKey, before, limit, tenantIds }: CommandLogQuery,
+): readonly CommandLogEntry[] {
+  const conditions: string[] = [];
+  const parameters: SqlValue[] = [];
+  if (processInstanceKey !== undefined) {
+    conditions.push('instance = ?');
+    parameters.push(keyOf(processInstanceKey));
+  }
+  if (before !== undefined) {
+    const date = before.date ?? commandDate(database, before);
+    if (date === undefined) return [];
+    conditions.push('(sentMs, partition, position) < (?, ?, ?)');
+    parameters.push(Date.parse(date), before.partitionId, before.position);
+  }
+  const newest = (condition: string, ...tenantId: string[]) =>
+    database
+      .prepare(
+        `SELECT commands.*, ${ACTOR_COLUMNS} FROM commands ${JOIN_ACTOR}
+         WHERE ${[...conditions, condition].join(' AND ')}
+         ORDER BY sentMs DESC, partition DESC, position DESC LIMIT ?`,
+      )
+      .all(...parameters, ...tenantId, limit);
+  // Those of each tenant have an index in this order, those of several together have none. The plus keeps the index of the
+  // instance in use: it has fewer.
+  const ofTenant = processInstanceKey === undefined ? 'tenantId = ?' : '+tenantId = ?';
+  const found =
+    tenantIds === undefined
+      ? newest('1')
+      : [...new Set(tenantIds)].flatMap((tenantId) => newest(ofTenant, tenantId));
+  return found
+    .sort(
+      (one, other) =>
+        Number(other['sentMs']) - Number(one['sentMs']) ||
+        Number(other['partition']) - Number(one['partition']) ||
+        Number(other['position']) - Number(one['position']),
+    )
+    .slice(0, limit)
+    .map((row) => ({
+      partitionId: Number(row['partition']),
+      position: Number(row['position']),
+      date: dateOf(row['sentMs']) ?? '',
+      valueType: String(row['valueType']),
+      intent: String(row['intent']),
+      key: keyTextOf(row['target']),
+      processInstanceKey: keyTextOf(row['instance']),
+      sentBy: actorOf(row),
+      result: COMMAND_RESULTS[Number(row['result'])] ?? 'PENDING',
+      rejectionType: textOf(row['rejectionType']),
+      rejectionReason: textOf(row['rejectionReason']),
+    }));
+}
+
+/** When the command at a place was sent; undefined if there is none. */
+export function commandDate(database: Database, { partitionId, position }: CommandPlace): string | undefined {
+  const row = database
+    .prepare('SELECT sentMs FROM commands WHERE partition = ? AND position = ?')
+    .get(partitionId, position);
+  return dateOf(row?.['sentMs']) ?? undefined;
+}
+
+function textOf(value: unknown): string | null {
+  return typeof value === 'string' ? value : null;
+}

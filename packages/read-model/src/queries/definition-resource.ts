@@ -1,0 +1,61 @@
+/** The file of a definition as it was deployed. */
+import { inflateRawSync } from 'node:zlib';
+import { keyOf, keyTextOf } from './result-rows.js';
+import type { Database } from '../storage/sqlite.js';
+
+export interface DefinitionResourceQuery {
+  /** `any` for whatever has the key, forms included. */
+  readonly kind: 'process-definitions' | 'decision-definitions' | 'decision-requirements' | 'forms' | 'any';
+  readonly key: string;
+  readonly tenantIds: readonly string[] | undefined;
+}
+
+export interface DefinitionResource {
+  readonly resourceId: string;
+  readonly resourceKey: string;
+  readonly resourceName: string;
+  readonly version: number;
+  readonly tenantId: string;
+  /** XML of BPMN and DMN, JSON of forms. */
+  readonly content: string;
+}
+
+/** `resource` is the key of the file: decisions share that of their graph. */
+const TABLES: Readonly<Record<Exclude<DefinitionResourceQuery['kind'], 'any'>, string>> = {
+  'process-definitions': `
+    SELECT d.key, d.key AS resource, processId AS id, version, resourceName, tenantId
+    FROM definitions d JOIN processes p ON p.id = d.process WHERE d.key = ?`,
+  'decision-definitions': `
+    SELECT d.key, r.key AS resource, decisionId AS id, d.version, resourceName, d.tenantId
+    FROM decisions d JOIN decisionRequirements r ON r.key = d.requirements WHERE d.key = ?`,
+  'decision-requirements': `
+    SELECT key, key AS resource, requirementsId AS id, version, resourceName, tenantId
+    FROM decisionRequirements WHERE key = ?`,
+  forms:
+    'SELECT key, key AS resource, formId AS id, version, resourceName, tenantId FROM forms WHERE key = ?',
+};
+
+export function definitionResource(
+  database: Database,
+  { kind, key, tenantIds }: DefinitionResourceQuery,
+): DefinitionResource | undefined {
+  const places = kind === 'any' ? Object.values(TABLES) : [TABLES[kind]];
+  for (const place of places) {
+    const row = database.prepare(place).get(keyOf(key));
+    if (row === undefined || tenantIds?.includes(String(row['tenantId'])) === false) continue;
+    const stored = database
+      .prepare('SELECT content FROM resources WHERE key = ?')
+      .get(row['resource'] ?? null);
+    const content = stored?.['content'];
+    if (!(content instanceof Uint8Array)) continue;
+    return {
+      resourceId: String(row['id']),
+      resourceKey: keyTextOf(row['key']) ?? '',
+      resourceName: String(row['resourceName']),
+      version: Number(row['version']),
+      tenantId: String(row['tenantId']),
+      content: inflateRawSync(content).toString(),
+    };
+  }
+  return undefined;
+}

@@ -1,0 +1,86 @@
+/** Running instances with and without incidents, by process or by version of a process. */
+import { pageOf } from './result-rows.js';
+import { tenantCondition } from '../search/tenants.js';
+import { TENANT_ID } from '../entities/sources.js';
+import { key } from '../search/field.js';
+import type { Database } from '../storage/sqlite.js';
+import { ACTIVE, WITH_INCIDENT } from '../storage/states.js';
+import type { Page, SortField } from '../query.js';
+
+export interface DefinitionStatisticsQuery {
+  /** Items are the contract's ProcessDefinitionInstanceStatisticsResult, or …VersionStatisticsResult. */
+  readonly by: 'process' | 'version';
+  /** Only this process. */
+  readonly processDefinitionId: string | undefined;
+  readonly sort: readonly SortField[];
+  readonly from: number;
+  readonly limit: number;
+  readonly tenantIds: readonly string[] | undefined;
+}
+
+export type DefinitionStatistics = Page;
+
+const BY_PROCESS = {
+  processDefinitionId: 'processId',
+  tenantId: 'tenantId',
+  // SQLite takes what stands beside a maximum from the row that has it.
+  latestProcessDefinitionName: 'iif(max(version), name, NULL)',
+  hasMultipleVersions: 'count(*) > 1',
+  activeInstancesWithoutIncidentCount: 'coalesce(sum(fine.n), 0)',
+  activeInstancesWithIncidentCount: 'coalesce(sum(troubled.n), 0)',
+};
+
+const BY_VERSION = {
+  processDefinitionId: 'processId',
+  processDefinitionKey: 'definitions.key',
+  processDefinitionName: 'name',
+  tenantId: 'tenantId',
+  processDefinitionVersion: 'version',
+  activeInstancesWithoutIncidentCount: 'coalesce(fine.n, 0)',
+  activeInstancesWithIncidentCount: 'coalesce(troubled.n, 0)',
+};
+
+/** One row for each definition; in this order nothing has to be sorted to bring those of a process together. */
+const DEFINITIONS = `FROM processes p CROSS JOIN definitions ON process = p.id
+  LEFT JOIN instanceCounts fine ON fine.definition = definitions.key AND fine.state = ${ACTIVE}
+  LEFT JOIN instanceCounts troubled ON troubled.definition = definitions.key AND troubled.state = ${WITH_INCIDENT}`;
+
+const FIELDS = [
+  'processDefinitionId',
+  'processDefinitionKey',
+  'processDefinitionName',
+  'processDefinitionVersion',
+  'activeInstancesWithIncidentCount',
+  'activeInstancesWithoutIncidentCount',
+];
+
+/** Definitions that were deleted count as long as instances of them run. */
+const EXISTING = '(isDeleted = 0 OR fine.n > 0 OR troubled.n > 0)';
+
+export function definitionStatistics(
+  database: Database,
+  { by, processDefinitionId, sort, from, limit, tenantIds }: DefinitionStatisticsQuery,
+): DefinitionStatistics {
+  const tenants = tenantCondition(database, TENANT_ID, tenantIds);
+  const only = processDefinitionId === undefined ? '' : ' AND processId = ?';
+  const parameters = [
+    ...tenants.parameters,
+    ...(processDefinitionId === undefined ? [] : [processDefinitionId]),
+  ];
+  const where = `WHERE ${EXISTING} AND ${tenants.sql}${only}`;
+  const columns = by === 'process' ? BY_PROCESS : BY_VERSION;
+  const rest = `${DEFINITIONS} ${where}${by === 'process' ? ' GROUP BY p.id' : ''}`;
+  const last = by === 'process' ? 'processDefinitionId, tenantId' : 'processDefinitionKey';
+  const { toJson } = key('processDefinitionKey');
+  return pageOf(
+    database,
+    { columns, rest, parameters },
+    { sort, fields: FIELDS, from, limit, last },
+    (row) => ({
+      ...row,
+      ...(by === 'process'
+        ? { hasMultipleVersions: row['hasMultipleVersions'] === 1 }
+        : { processDefinitionKey: toJson(Number(row['processDefinitionKey'])) }),
+    }),
+  );
+}

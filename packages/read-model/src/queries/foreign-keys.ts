@@ -1,0 +1,40 @@
+/**
+ * Keeps the keys of other tenants away from queries, so that a query which looks something up by its key cannot forget the
+ * tenants. A query over many rows still has to restrict them with `tenantCondition`.
+ */
+import { ENTITIES } from '../entities/entities.js';
+import type { EntityKind } from '../query.js';
+import type { Database } from '../storage/sqlite.js';
+import { exists } from './result-rows.js';
+
+/** What the fields of queries can name. */
+const KINDS_BY_FIELD: Readonly<Record<string, readonly EntityKind[]>> = {
+  processDefinitionKey: ['process-definitions'],
+  processInstanceKey: ['process-instances'],
+  elementInstanceKey: ['element-instances'],
+  scopeKey: ['process-instances', 'element-instances'],
+  incidentKey: ['incidents'],
+  jobKey: ['jobs'],
+  variableKey: ['variables'],
+};
+
+const UNUSED_KEY = '0';
+
+/** The query with an unused key in place of each one that belongs to a tenant which it may not see. */
+export function withoutForeignKeys(database: Database, query: unknown): unknown {
+  const { tenantIds } = query as { readonly tenantIds?: readonly string[] };
+  if (tenantIds === undefined) return query;
+  const isForeign = (field: string, key: string): boolean =>
+    KINDS_BY_FIELD[field]?.some(
+      (kind) =>
+        !exists(database, ENTITIES[kind], key, tenantIds) && exists(database, ENTITIES[kind], key, undefined),
+    ) === true;
+  const cleaned = (fields: object): object =>
+    Object.fromEntries(
+      Object.entries(fields).map(([field, value]: readonly [string, unknown]) => {
+        if (field === 'of' && typeof value === 'object' && value !== null) return [field, cleaned(value)];
+        return [field, typeof value === 'string' && isForeign(field, value) ? UNUSED_KEY : value];
+      }),
+    );
+  return cleaned(query as object);
+}

@@ -1,0 +1,76 @@
+/** Active incidents by cause: definition, element, type and message, with digits and quoted text replaced. */
+import { ERROR_TYPES } from '@grevy/protocol';
+import { TENANT_ID } from '../entities/sources.js';
+import { tenantCondition } from '../search/tenants.js';
+import { dateOf, keyOf, keyTextOf } from './result-rows.js';
+import type { Database } from '../storage/sqlite.js';
+
+export interface IncidentGroupsQuery {
+  readonly processDefinitionKey: string | undefined;
+  /** ISO 8601: what came up since then is recent. */
+  readonly recentSince: string;
+  readonly limit: number;
+  readonly tenantIds: readonly string[] | undefined;
+}
+
+export interface IncidentGroup {
+  readonly processDefinitionKey: string;
+  readonly processDefinitionId: string;
+  readonly processDefinitionName: string | null;
+  readonly processDefinitionVersion: number;
+  readonly elementId: string;
+  readonly elementName: string;
+  readonly errorType: string;
+  /** With `#` for numbers and `…` for quoted text. */
+  readonly cause: string;
+  /** The newest message as it was. */
+  readonly errorMessage: string;
+  /** Whether all have this very message. */
+  readonly hasOneMessage: boolean;
+  readonly activeIncidents: number;
+  /** Those of them that are recent. */
+  readonly recentIncidents: number;
+  /** Of the oldest and of the newest incident that is still active. */
+  readonly firstDate: string;
+  readonly lastDate: string;
+  /** The instance with the newest one. */
+  readonly processInstanceKey: string;
+}
+
+export function incidentGroups(
+  database: Database,
+  { processDefinitionKey, recentSince, limit, tenantIds }: IncidentGroupsQuery,
+): readonly IncidentGroup[] {
+  const tenants = tenantCondition(database, TENANT_ID, tenantIds);
+  const only = processDefinitionKey === undefined ? '' : `AND c.definition = ${keyOf(processDefinitionKey)}`;
+  return database
+    .prepare(
+      `SELECT c.*, definitions.key AS definition, processId, version, definitions.name AS processName, elementId,
+         e.name AS elementName, active, recent, firstMs, hasOneMessage, message, createdMs, x.instance
+       FROM (
+         SELECT cause, count(*) AS active, sum(createdMs >= ?) AS recent, max(key) AS newest, min(createdMs) AS firstMs,
+           min(messageHash) = max(messageHash) AS hasOneMessage
+         FROM incidents WHERE state = 0 GROUP BY cause) i
+       JOIN causes c ON c.id = i.cause JOIN incidents x ON x.key = i.newest JOIN elements e ON e.id = c.element
+       JOIN definitions ON definitions.key = c.definition JOIN processes p ON p.id = definitions.process
+       WHERE ${tenants.sql} ${only} ORDER BY active DESC, c.id LIMIT ?`,
+    )
+    .all(Date.parse(recentSince), ...tenants.parameters, limit)
+    .map((row) => ({
+      processDefinitionKey: keyTextOf(row['definition']) ?? '',
+      processDefinitionId: String(row['processId']),
+      processDefinitionName: typeof row['processName'] === 'string' ? row['processName'] : null,
+      processDefinitionVersion: Number(row['version']),
+      elementId: String(row['elementId']),
+      elementName: String(row['elementName'] ?? row['elementId']),
+      errorType: ERROR_TYPES[Number(row['errorType'])] ?? 'UNKNOWN',
+      cause: String(row['cause']),
+      errorMessage: String(row['message']),
+      hasOneMessage: row['hasOneMessage'] === 1,
+      activeIncidents: Number(row['active']),
+      recentIncidents: Number(row['recent']),
+      firstDate: dateOf(row['firstMs']) ?? '',
+      lastDate: dateOf(row['createdMs']) ?? '',
+      processInstanceKey: keyTextOf(row['instance']) ?? '',
+    }));
+}

@@ -1,0 +1,156 @@
+/** An instance as it was right after a record. */
+import { BPMN_ELEMENT_TYPES } from '@grevy/protocol';
+import { MAX_POINT_IN_TIME_ENTRIES } from '../limits.js';
+import { LIFE_STATES } from '../storage/states.js';
+import { positionsOf } from './instance-positions.js';
+import { isVisible, keyOf, keyTextOf } from './result-rows.js';
+import { rowsOfText, textOfManyRows } from '../storage/many-rows.js';
+import type { Database } from '../storage/sqlite.js';
+
+export interface InstanceAtQuery {
+  readonly processInstanceKey: string;
+  /** Position of a record in the log of the instance's partition. */
+  readonly position: number;
+  readonly tenantIds: readonly string[] | undefined;
+}
+
+export interface InstanceAt {
+  readonly state: string;
+  readonly elements: readonly {
+    readonly elementInstanceKey: string;
+    readonly elementId: string;
+    readonly type: string;
+    readonly state: string;
+    readonly hasIncident: boolean;
+  }[];
+  readonly takenFlowIds: readonly string[];
+  readonly variables: readonly {
+    readonly variableKey: string;
+    readonly scopeKey: string;
+    readonly name: string;
+    /** JSON text. */
+    readonly value: string;
+  }[];
+  /** Positions at which something in the instance has changed, ascending: the steps of a time slider. */
+  readonly positions: readonly number[];
+  /** There are more elements, variables or positions than a result holds. */
+  readonly isIncomplete: boolean;
+}
+
+/** Whether a row with `since` and `until` was so after the record `:position`. */
+const ENDED = 'until IS NOT NULL AND until <= :position';
+
+interface Rows<Name extends string> {
+  readonly columns: Readonly<Record<Name, string>>;
+  readonly rest: string;
+}
+
+const INSTANCE = {
+  columns: { state: `CASE WHEN ${ENDED} THEN state ELSE 0 END` },
+  rest: 'FROM processInstances WHERE key = :instance AND since <= :position',
+};
+
+const ELEMENTS = {
+  columns: {
+    key: 'i.key',
+    elementId: 'elementId',
+    type: 'i.type',
+    state: `CASE WHEN ${ENDED} THEN state ELSE 0 END`,
+    hasIncident: `i.key IN (
+      SELECT elementInstance FROM incidents
+      WHERE instance = :instance AND since <= :position AND (until IS NULL OR until > :position))`,
+  },
+  // Of those that are not shown only the keys are sorted.
+  rest: `FROM (
+      SELECT key AS shown FROM elementInstances WHERE instance = :instance AND since <= :position
+      ORDER BY key LIMIT ${MAX_POINT_IN_TIME_ENTRIES + 1})
+    CROSS JOIN elementInstances i ON i.key = shown JOIN elements e ON e.id = i.element`,
+};
+
+const FLOWS = {
+  columns: { elementId: 'elementId' },
+  rest: `FROM takenFlows f JOIN elements e ON e.id = f.element
+    WHERE instance = :instance AND since <= :position ORDER BY since`,
+};
+
+const VARIABLES = {
+  columns: { key: 'v.key', scope: 'coalesce(scope, instance)', name: 'n.name', value: 'value' },
+  rest: `FROM (
+    SELECT key, instance, scope, name, value FROM variables WHERE instance = :instance AND since <= :position
+    UNION ALL
+    SELECT v.key, instance, scope, name, f.value FROM variables v JOIN formerValues f ON f.variable = v.key
+    WHERE instance = :instance AND v.since > :position AND f.since = (
+      SELECT max(since) FROM formerValues x WHERE x.variable = v.key AND x.since <= :position)
+  ) v JOIN names n ON n.id = v.name`,
+};
+
+/** A moment whose rows are still text: so they go from the thread that has found them to the one that shows them. */
+export interface PointInTimeState {
+  readonly state: number;
+  readonly elements: string;
+  readonly flows: string;
+  readonly variables: string;
+  /** One more than a result holds if there are more. */
+  readonly positions: readonly number[];
+}
+
+export function instanceAt(database: Database, query: InstanceAtQuery): InstanceAt | undefined {
+  return decodeState(findPointInTimeState(database, query));
+}
+
+export function findPointInTimeState(
+  database: Database,
+  { processInstanceKey, position, tenantIds }: InstanceAtQuery,
+): PointInTimeState | undefined {
+  if (!isVisible(database, processInstanceKey, tenantIds)) return undefined;
+  const key = keyOf(processInstanceKey);
+  // Both are numbers, so they can stand in the text in as many places as it has them.
+  const filled = (sql: string) =>
+    sql.replaceAll(':instance', String(key)).replaceAll(':position', String(Math.floor(position)));
+  const textOf = ({ columns, rest }: Rows<string>) => {
+    const filledColumns = Object.entries(columns).map(([name, sql]) => [name, filled(sql)]);
+    return textOfManyRows(
+      database,
+      Object.fromEntries(filledColumns) as Readonly<Record<string, string>>,
+      `${filled(rest)} LIMIT ${MAX_POINT_IN_TIME_ENTRIES + 1}`,
+      [],
+    );
+  };
+  const [instance] = rowsOfText(INSTANCE.columns, textOf(INSTANCE));
+  if (instance === undefined) return undefined;
+  return {
+    state: Number(instance.state),
+    elements: textOf(ELEMENTS),
+    flows: textOf(FLOWS),
+    variables: textOf(VARIABLES),
+    positions: positionsOf(database, key, MAX_POINT_IN_TIME_ENTRIES + 1),
+  };
+}
+
+export function decodeState(found: PointInTimeState | undefined): InstanceAt | undefined {
+  if (found === undefined) return undefined;
+  let isIncomplete = false;
+  const limited = <Entry>(entries: readonly Entry[]) => {
+    isIncomplete ||= entries.length > MAX_POINT_IN_TIME_ENTRIES;
+    return entries.slice(0, MAX_POINT_IN_TIME_ENTRIES);
+  };
+  return {
+    state: LIFE_STATES[found.state] ?? 'ACTIVE',
+    elements: limited(rowsOfText(ELEMENTS.columns, found.elements)).map((row) => ({
+      elementInstanceKey: keyTextOf(row.key) ?? '',
+      elementId: String(row.elementId),
+      type: BPMN_ELEMENT_TYPES[Number(row.type)] ?? 'UNSPECIFIED',
+      state: LIFE_STATES[Number(row.state)] ?? 'ACTIVE',
+      hasIncident: row.hasIncident === 1,
+    })),
+    takenFlowIds: limited(rowsOfText(FLOWS.columns, found.flows)).map((row) => String(row.elementId)),
+    variables: limited(rowsOfText(VARIABLES.columns, found.variables)).map((row) => ({
+      variableKey: keyTextOf(row.key) ?? '',
+      scopeKey: keyTextOf(row.scope) ?? '',
+      name: String(row.name),
+      value: String(row.value),
+    })),
+    positions: limited(found.positions),
+    isIncomplete,
+  };
+}

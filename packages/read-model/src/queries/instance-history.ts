@@ -1,0 +1,80 @@
+/** The history tree of an instance: level by level, or all of it in the order in which it began. */
+import { BPMN_ELEMENT_TYPES } from '@grevy/protocol';
+import { LIFE_STATES } from '../storage/states.js';
+import { dateOf, isVisible, keyOf, keyTextOf } from './result-rows.js';
+import type { Database } from '../storage/sqlite.js';
+
+export interface InstanceHistoryQuery {
+  /** A process instance or an element instance. */
+  readonly scopeKey: string;
+  /** Also what is inside of the entries; only for a process instance. */
+  readonly isWhole?: boolean;
+  /** Key of the last entry that is known; undefined for the first page. */
+  readonly afterKey: string | undefined;
+  readonly limit: number;
+  readonly tenantIds: readonly string[] | undefined;
+}
+
+export interface HistoryPage {
+  readonly entries: readonly HistoryEntry[];
+  readonly hasMore: boolean;
+}
+
+export interface HistoryEntry {
+  readonly elementInstanceKey: string;
+  /** The element instance that it is directly in; null in the process instance itself. */
+  readonly scopeKey: string | null;
+  readonly elementId: string;
+  readonly elementName: string;
+  readonly type: string;
+  readonly state: string;
+  readonly hasIncident: boolean;
+  /** Null if it began before the history that is kept. */
+  readonly startDate: string | null;
+  readonly endDate: string | null;
+  /** Whether it has entries of its own. */
+  readonly hasChildren: boolean;
+  readonly calledProcessInstanceKey: string | null;
+}
+
+export function instanceHistory(
+  database: Database,
+  { scopeKey, isWhole = false, afterKey, limit, tenantIds }: InstanceHistoryQuery,
+): HistoryPage {
+  const scope = keyOf(scopeKey);
+  const around = database.prepare('SELECT instance FROM elementInstances WHERE key = ?').get(scope)?.[
+    'instance'
+  ];
+  const instance = around ?? scope;
+  if (!isVisible(database, keyTextOf(instance) ?? '', tenantIds)) return { entries: [], hasMore: false };
+  const rows = database
+    .prepare(
+      `SELECT i.*, elementId, name, EXISTS (
+         SELECT 1 FROM elementInstances child WHERE child.instance = i.instance AND child.scope = i.key) AS hasChildren
+       FROM elementInstances i JOIN elements e ON e.id = i.element
+       WHERE instance = ? AND (? OR scope IS ?) AND i.key > ? ORDER BY i.key LIMIT ?`,
+    )
+    .all(
+      instance,
+      isWhole ? 1 : 0,
+      around === undefined ? null : scope,
+      afterKey === undefined ? 0 : keyOf(afterKey),
+      limit + 1,
+    );
+  return {
+    entries: rows.slice(0, limit).map((row) => ({
+      elementInstanceKey: keyTextOf(row['key']) ?? '',
+      scopeKey: keyTextOf(row['scope']),
+      elementId: String(row['elementId']),
+      elementName: String(row['name'] ?? row['elementId']),
+      type: BPMN_ELEMENT_TYPES[Number(row['type'])] ?? 'UNSPECIFIED',
+      state: LIFE_STATES[Number(row['state'])] ?? 'ACTIVE',
+      hasIncident: Number(row['incidents']) > 0,
+      startDate: row['startedMs'] === 0 ? null : dateOf(row['startedMs']),
+      endDate: dateOf(row['endedMs']),
+      hasChildren: row['hasChildren'] === 1,
+      calledProcessInstanceKey: keyTextOf(row['called']),
+    })),
+    hasMore: rows.length > limit,
+  };
+}

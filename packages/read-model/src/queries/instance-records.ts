@@ -1,0 +1,130 @@
+/**
+ * The records of a process instance and of those that it has called, as far as a test needs them that goes the same way.
+ * The log is compacted soon; this makes them anew of what is kept, also for an instance that ended long ago.
+ */
+import { inflateRawSync } from 'node:zlib';
+import { partitionOfKey, type AnyRecord, type Key } from '@grevy/protocol';
+import { type AwaitedEvent, awaitedEvents } from '../records/awaited-events.js';
+import { Order, RecordList } from '../records/record-list.js';
+import { InstanceRecordBuilder, type InstanceProcess } from '../records/instance-record-builder.js';
+import type { Database, SqlRow } from '../storage/sqlite.js';
+import { isVisible, keyOf } from './result-rows.js';
+
+export interface InstanceRecordsQuery {
+  readonly processInstanceKey: string;
+  readonly tenantIds: readonly string[] | undefined;
+}
+
+export interface InstanceRecords {
+  readonly records: readonly AnyRecord[];
+  /** Why no test can be made of them; null if one can. */
+  readonly gap: string | null;
+}
+
+const INSTANCES = `
+  WITH RECURSIVE called (key) AS (VALUES (?) UNION SELECT i.key FROM called JOIN processInstances i ON i.parent = called.key)
+  SELECT i.*, processId, tenantId, version, resourceName, content
+  FROM called CROSS JOIN processInstances i ON i.key = called.key JOIN processes p ON p.id = i.process
+  LEFT JOIN definitions d ON d.key = i.definition LEFT JOIN resources r ON r.key = i.definition ORDER BY i.key`;
+
+const DECISIONS = `
+  SELECT DISTINCT r.key, resourceName, content FROM decisionInstances i JOIN decisionRequirements r ON r.key = i.requirements
+  JOIN resources c ON c.key = r.key WHERE instance = ?`;
+
+const FORMS = `
+  SELECT f.key, formId, version, resourceName, content FROM forms f JOIN resources r ON r.key = f.key
+  WHERE f.tenantId = ? AND NOT EXISTS (
+    SELECT 1 FROM forms newer WHERE newer.formId = f.formId AND newer.tenantId = f.tenantId AND newer.version > f.version)`;
+
+export function instanceRecords(
+  database: Database,
+  { processInstanceKey, tenantIds }: InstanceRecordsQuery,
+): InstanceRecords | undefined {
+  if (!isVisible(database, processInstanceKey, tenantIds)) return undefined;
+  const root = keyOf(processInstanceKey);
+  const list = new RecordList(partitionOfKey(root as Key));
+  const files = new Files(database, list);
+  const gaps: (string | undefined)[] = [];
+  for (const row of database.prepare(INSTANCES).all(root)) {
+    const process = {
+      bpmnProcessId: String(row['processId']),
+      version: Number(row['version']),
+      processDefinitionKey: Number(row['definition']) as Key,
+    };
+    const instance = new InstanceRecordBuilder(database, list, row, process, files.ofInstance(row, process));
+    instance.tell(row['key'] === root);
+    gaps.push(instance.gap);
+  }
+  return { records: list.records(), gap: gaps.find((gap) => gap !== undefined) ?? null };
+}
+
+/** The files with which instances ran, each once. */
+class Files {
+  readonly #events = new Map<Key, ReadonlyMap<string, AwaitedEvent>>();
+  readonly #included = new Set<unknown>();
+
+  constructor(
+    private readonly database: Database,
+    private readonly list: RecordList,
+  ) {}
+
+  /** Answers what the events of its process wait for. */
+  ofInstance(row: SqlRow, process: InstanceProcess): ReadonlyMap<string, AwaitedEvent> {
+    const { processDefinitionKey } = process;
+    this.#tellDecisions(row);
+    const known = this.#events.get(processDefinitionKey);
+    if (known !== undefined) return known;
+    const resource = contentOf(row);
+    const value = { ...process, resourceName: String(row['resourceName']), resource };
+    this.list.add({ ...FILE, key: processDefinitionKey, valueType: 'PROCESS', intent: 'CREATED', value });
+    this.#tellForms(Buffer.from(resource).toString(), String(row['tenantId']));
+    const events = awaitedEvents(resource);
+    this.#events.set(processDefinitionKey, events);
+    return events;
+  }
+
+  #tellDecisions({ key: instance }: SqlRow): void {
+    const processInstanceKey = Number(instance) as Key;
+    for (const row of this.database.prepare(DECISIONS).all(processInstanceKey)) {
+      const decisionRequirementsKey = Number(row['key']) as Key;
+      const used = { processInstanceKey, decisionRequirementsKey };
+      this.list.add({ ...FILE, valueType: 'DECISION_EVALUATION', intent: 'EVALUATED', value: used });
+      if (this.#isIncluded(row)) continue;
+      const value = {
+        decisionRequirementsKey,
+        resourceName: String(row['resourceName']),
+        resource: contentOf(row),
+      };
+      this.list.add({ ...FILE, valueType: 'DECISION_REQUIREMENTS', intent: 'CREATED', value });
+    }
+  }
+
+  /** Those that the process names. Other tenants may have forms with the same ids. */
+  #tellForms(xml: string, tenantId: string): void {
+    for (const row of this.database.prepare(FORMS).all(tenantId)) {
+      const formId = String(row['formId']);
+      if (!xml.includes(`"${formId}"`) || this.#isIncluded(row)) continue;
+      const value = {
+        formId,
+        version: Number(row['version']),
+        formKey: Number(row['key']) as Key,
+        resourceName: String(row['resourceName']),
+        resource: contentOf(row),
+      };
+      this.list.add({ ...FILE, valueType: 'FORM', intent: 'CREATED', value });
+    }
+  }
+
+  #isIncluded({ key }: SqlRow): boolean {
+    const isIncluded = this.#included.has(key);
+    this.#included.add(key);
+    return isIncluded;
+  }
+}
+
+/** They were there before everything else. */
+const FILE = { at: 0, order: Order.CAUSE, timestamp: 0 } as const;
+
+function contentOf({ content }: SqlRow): Uint8Array {
+  return content instanceof Uint8Array ? inflateRawSync(content) : new Uint8Array();
+}

@@ -1,0 +1,97 @@
+/** What has happened in an instance, change by change: the steps of a time slider. */
+import { MAX_POINT_IN_TIME_ENTRIES } from '../limits.js';
+import { rowsOfText, textOfManyRows } from '../storage/many-rows.js';
+import type { Database } from '../storage/sqlite.js';
+import { dateOf, isVisible, keyOf, keyTextOf } from './result-rows.js';
+
+export interface InstanceStepsQuery {
+  readonly processInstanceKey: string;
+  readonly tenantIds: readonly string[] | undefined;
+}
+
+export type StepKind =
+  | 'ELEMENT_STARTED'
+  | 'ELEMENT_COMPLETED'
+  | 'ELEMENT_TERMINATED'
+  | 'JOB_FAILED'
+  | 'INCIDENT_CREATED'
+  | 'INCIDENT_RESOLVED'
+  | 'VARIABLE_SET';
+
+export interface InstanceStep {
+  /** Of the record; several things can happen in one. */
+  readonly position: number;
+  /** Null where only the order is known. */
+  readonly date: string | null;
+  readonly kind: StepKind;
+  /** Null for what concerns the process instance itself. */
+  readonly elementInstanceKey: string | null;
+  readonly elementId: string | null;
+  /** Name of the element or of the variable, or the message of the incident or failure. */
+  readonly text: string;
+  /** Of a job that has failed; else null. */
+  readonly retriesLeft: number | null;
+}
+
+export interface InstanceSteps {
+  readonly steps: readonly InstanceStep[];
+  /** There are more steps than a result holds. */
+  readonly isIncomplete: boolean;
+}
+
+const OF_INSTANCE = 'WHERE instance = ?1';
+
+/** Elements, variables and their names are looked up for the steps that are shown only. */
+const COLUMNS = {
+  position: 'position',
+  ms: 'ms',
+  kind: 'kind',
+  key: 'steps.key',
+  elementId: 'elementId',
+  text: 'coalesce(message, (SELECT name FROM names WHERE id = variable), e.name, elementId)',
+  retries: 'retries',
+};
+
+const STEPS = `
+  FROM (
+    SELECT since AS position, startedMs AS ms, 'ELEMENT_STARTED' AS kind, key, element, NULL AS variable, NULL AS message,
+      NULL AS retries FROM elementInstances ${OF_INSTANCE}
+    UNION ALL SELECT until, endedMs, CASE state WHEN 2 THEN 'ELEMENT_TERMINATED' ELSE 'ELEMENT_COMPLETED' END, key, element,
+      NULL, NULL, NULL FROM elementInstances ${OF_INSTANCE} AND until IS NOT NULL
+    UNION ALL SELECT since, createdMs, 'INCIDENT_CREATED', elementInstance, element, NULL, message, NULL
+      FROM incidents ${OF_INSTANCE}
+    UNION ALL SELECT until, NULL, 'INCIDENT_RESOLVED', elementInstance, element, NULL, message, NULL
+      FROM incidents ${OF_INSTANCE} AND until IS NOT NULL
+    UNION ALL SELECT f.since, failedMs, 'JOB_FAILED', elementInstance, element, NULL, message, f.retries
+      FROM jobs JOIN jobFailures f ON f.job = jobs.key ${OF_INSTANCE}
+    UNION ALL SELECT since, changedMs, 'VARIABLE_SET', scope, NULL, name, NULL, NULL FROM variables ${OF_INSTANCE}
+    UNION ALL SELECT f.since, f.changedMs, 'VARIABLE_SET', scope, NULL, name, NULL, NULL
+      FROM variables v JOIN formerValues f ON f.variable = v.key ${OF_INSTANCE}
+    ORDER BY position, kind LIMIT ${MAX_POINT_IN_TIME_ENTRIES + 1}) steps
+  LEFT JOIN elements e ON e.id = element ORDER BY position, kind`;
+
+export function instanceSteps(database: Database, query: InstanceStepsQuery): InstanceSteps {
+  return decodeSteps(findSteps(database, query));
+}
+
+/** The rows as text: so they go from the thread that has found them to the one that shows them. */
+export function findSteps(database: Database, { processInstanceKey, tenantIds }: InstanceStepsQuery): string {
+  if (!isVisible(database, processInstanceKey, tenantIds)) return '[]';
+  return textOfManyRows(database, COLUMNS, STEPS, [keyOf(processInstanceKey)]);
+}
+
+export function decodeSteps(found: string): InstanceSteps {
+  const rows = rowsOfText(COLUMNS, found);
+  return {
+    steps: rows.slice(0, MAX_POINT_IN_TIME_ENTRIES).map((row) => ({
+      position: Number(row.position),
+      date: row.ms === 0 ? null : dateOf(row.ms),
+      kind: row.kind as StepKind,
+      elementInstanceKey: keyTextOf(row.key),
+      elementId: typeof row.elementId === 'string' ? row.elementId : null,
+      text: String(row.text),
+      retriesLeft: row.retries === null ? null : Number(row.retries),
+    })),
+    isIncomplete: rows.length > MAX_POINT_IN_TIME_ENTRIES,
+  };
+}

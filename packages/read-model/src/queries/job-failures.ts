@@ -1,0 +1,39 @@
+/** The tries of a job that have failed, those that left retries included; the newest first. */
+import { dateOf, isVisible, keyOf, keyTextOf } from './result-rows.js';
+import type { Database } from '../storage/sqlite.js';
+
+export interface JobFailuresQuery {
+  readonly jobKey: string;
+  readonly limit: number;
+  readonly tenantIds: readonly string[] | undefined;
+}
+
+export interface JobFailure {
+  readonly date: string;
+  /** Of the record. */
+  readonly position: number;
+  /** Null for one without a name. */
+  readonly worker: string | null;
+  readonly retriesLeft: number;
+  /** Its beginning. */
+  readonly errorMessage: string;
+}
+
+export function jobFailures(
+  database: Database,
+  { jobKey, limit, tenantIds }: JobFailuresQuery,
+): readonly JobFailure[] {
+  const key = keyOf(jobKey);
+  const job = database.prepare('SELECT instance FROM jobs WHERE key = ?').get(key);
+  if (job === undefined || !isVisible(database, keyTextOf(job['instance']) ?? '', tenantIds)) return [];
+  return database
+    .prepare('SELECT * FROM jobFailures WHERE job = ? ORDER BY since DESC LIMIT ?')
+    .all(key, limit)
+    .map((row) => ({
+      date: dateOf(row['failedMs']) ?? '',
+      position: Number(row['since']),
+      worker: row['worker'] === '' ? null : String(row['worker']),
+      retriesLeft: Number(row['retries']),
+      errorMessage: String(row['message']),
+    }));
+}

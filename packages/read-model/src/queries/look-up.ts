@@ -1,0 +1,44 @@
+/** What has a key. */
+import { ENTITIES } from '../entities/entities.js';
+import { find } from '../search/search.js';
+import type { Database } from '../storage/sqlite.js';
+import type { EntityKind } from '../query.js';
+
+export interface LookUpQuery {
+  readonly key: string;
+  readonly tenantIds: readonly string[] | undefined;
+}
+
+export interface Found {
+  readonly kind: EntityKind;
+  readonly key: string;
+  readonly processInstanceKey: string | null;
+}
+
+const KINDS = [
+  'process-instances',
+  'element-instances',
+  'incidents',
+  'jobs',
+  'variables',
+  'process-definitions',
+  'decision-definitions',
+  'decision-requirements',
+  'message-subscriptions',
+  'batch-operations',
+] as const satisfies readonly EntityKind[];
+
+export function lookUp(database: Database, { key, tenantIds }: LookUpQuery): Found | undefined {
+  if (!/^\d{1,19}$/.test(key)) return undefined;
+  for (const kind of KINDS) {
+    const row = find(database, ENTITIES[kind], key, tenantIds);
+    if (row === undefined) continue;
+    const processInstanceKey = row['processInstanceKey'];
+    return {
+      kind,
+      key,
+      processInstanceKey: typeof processInstanceKey === 'string' ? processInstanceKey : null,
+    };
+  }
+  return undefined;
+}

@@ -1,0 +1,119 @@
+/** What answers have in common. */
+import { keyFromText, keyToText, type Key } from '@grevy/protocol';
+import { PROCESS_DEFINITIONS } from '../entities/process-definitions.js';
+import { PROCESS_INSTANCES } from '../entities/process-instances.js';
+import { HOUR_MS } from '../projection/process-instance.js';
+import { QueryError, type Page, type Row, type SortField } from '../query.js';
+import type { Entity } from '../search/entity.js';
+import { dateText } from '../search/field.js';
+import { matchingCondition } from '../search/matching.js';
+import { manyRows } from '../storage/many-rows.js';
+import type { Database, SqlValue } from '../storage/sqlite.js';
+
+/** The stored form of a key; -1, which nothing has, for what is none. */
+export function keyOf(text: string): number {
+  return keyFromText(text) ?? -1;
+}
+
+export function keyTextOf(value: unknown): string | null {
+  return typeof value === 'number' ? keyToText(value as Key) : null;
+}
+
+export function dateOf(value: unknown): string | null {
+  return typeof value === 'number' ? dateText(value) : null;
+}
+
+/** Numbers of the first and the last hour of a time. */
+export function hoursOf(from: string, to: string): readonly [number, number] {
+  const hours = [from, to].map((text) => Math.floor(Date.parse(text) / HOUR_MS));
+  const [first = NaN, last = NaN] = hours;
+  if (Number.isNaN(first) || Number.isNaN(last)) {
+    throw new QueryError(
+      `Expected two dates such as 2026-12-18T22:24:44.123Z, but got '${from}' and '${to}'.`,
+    );
+  }
+  return [first, last];
+}
+
+/** Whether there is such a process instance, and for one of these tenants. */
+export function isVisible(
+  database: Database,
+  processInstanceKey: string,
+  tenantIds: readonly string[] | undefined,
+): boolean {
+  return exists(database, PROCESS_INSTANCES, processInstanceKey, tenantIds);
+}
+
+export function isDefinitionVisible(
+  database: Database,
+  processDefinitionKey: string,
+  tenantIds: readonly string[] | undefined,
+): boolean {
+  return exists(database, PROCESS_DEFINITIONS, processDefinitionKey, tenantIds);
+}
+
+/** Whether a row has this key, and belongs to one of these tenants. */
+export function exists(
+  database: Database,
+  entity: Entity,
+  key: string,
+  tenantIds: readonly string[] | undefined,
+): boolean {
+  const all = matchingCondition(database, entity, { kind: 'all', filters: [] }, tenantIds);
+  return (
+    database
+      .prepare(`SELECT 1 FROM ${entity.table} WHERE key = ? AND ${all.sql}`)
+      .get(keyOf(key), ...all.parameters) !== undefined
+  );
+}
+
+interface SortedPage {
+  readonly sort: readonly SortField[];
+  /** Columns that may be sorted by. */
+  readonly fields: readonly string[];
+  readonly from: number;
+  readonly limit: number;
+  /** Columns that tell all rows apart. */
+  readonly last: string;
+}
+
+/** A query of texts, numbers and nulls. */
+export interface RowsQuery {
+  /** The fields of the result, and where they come from. */
+  readonly columns: Readonly<Record<string, string>>;
+  /** From its FROM on. */
+  readonly rest: string;
+  readonly parameters: readonly SqlValue[];
+}
+
+/** A page of a query that is counted to the end. */
+export function pageOf(
+  database: Database,
+  { columns, rest, parameters }: RowsQuery,
+  { sort, fields, from, limit, last }: SortedPage,
+  toRow: (row: Row) => Row,
+): Page {
+  const order = sort.map(({ field, order }) => {
+    if (!fields.includes(field)) throw new QueryError(`There is no field '${field}' to sort by.`);
+    return `${field}${order === 'DESC' ? ' DESC' : ''}`;
+  });
+  const shown = Object.entries(columns).map(([name, expression]) => `${expression} AS ${name}`);
+  const sql = `SELECT ${shown.join(', ')} ${rest}`;
+  const names = Object.fromEntries(Object.keys(columns).map((name) => [name, name]));
+  const items = manyRows(
+    database,
+    names,
+    `FROM (${sql}) ORDER BY ${[...order, last].join(', ')} LIMIT ? OFFSET ?`,
+    [...parameters, limit, from],
+  );
+  // A page that is not full is the last one; one behind the last row does not tell how many there are.
+  const isLast = items.length < limit && (items.length > 0 || from === 0);
+  const counted = () => database.prepare(`SELECT count(*) AS n FROM (${sql})`).get(...parameters)?.['n'];
+  return {
+    items: items.map(toRow),
+    totalItems: isLast ? from + items.length : Number(counted()),
+    hasMoreTotalItems: false,
+    startCursor: null,
+    endCursor: null,
+  };
+}

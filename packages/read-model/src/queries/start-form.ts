@@ -1,0 +1,28 @@
+/** The form of a definition's start event: its newest version. */
+import { isDefinitionVisible, keyOf, keyTextOf } from './result-rows.js';
+import { definitionResource } from './definition-resource.js';
+import type { Database } from '../storage/sqlite.js';
+import type { DefinitionResource } from './definition-resource.js';
+
+export interface StartFormQuery {
+  readonly processDefinitionKey: string;
+  readonly tenantIds: readonly string[] | undefined;
+}
+
+export type StartForm = DefinitionResource | undefined;
+
+export function startForm(
+  database: Database,
+  { processDefinitionKey, tenantIds }: StartFormQuery,
+): StartForm {
+  if (!isDefinitionVisible(database, processDefinitionKey, tenantIds)) return undefined;
+  const form = database
+    .prepare(
+      `SELECT f.key FROM definitions d JOIN processes p ON p.id = d.process
+       JOIN forms f ON f.formId = d.startFormId AND f.tenantId = p.tenantId AND f.isDeleted = 0
+       WHERE d.key = ? ORDER BY f.version DESC LIMIT 1`,
+    )
+    .get(keyOf(processDefinitionKey));
+  const key = keyTextOf(form?.['key']);
+  return key === null ? undefined : definitionResource(database, { kind: 'forms', key, tenantIds });
+}

@@ -1,0 +1,54 @@
+/** What a variable was, and since when; the newest value first. */
+import { ACTOR_COLUMNS, actorOf, JOIN_ACTOR, type Actor } from './actor.js';
+import { dateOf, isVisible, keyOf, keyTextOf } from './result-rows.js';
+import type { Database } from '../storage/sqlite.js';
+
+export interface VariableChangesQuery {
+  readonly variableKey: string;
+  readonly limit: number;
+  readonly tenantIds: readonly string[] | undefined;
+}
+
+export interface VariableChange {
+  /** JSON text. */
+  readonly value: string;
+  /** Only the beginning of the value was kept, or is shown here. */
+  readonly isTruncated: boolean;
+  readonly date: string;
+  /** Of the record that has set it. */
+  readonly position: number;
+  /** Null if nobody knows: older versions did not note it. */
+  readonly changedBy: Actor | null;
+  /** The job with which the value came; null if it came in another way. */
+  readonly jobKey: string | null;
+  readonly jobType: string | null;
+}
+
+const CHANGE = 'value, isTruncated, changedMs, since, actor, job';
+
+export function variableChanges(
+  database: Database,
+  { variableKey, limit, tenantIds }: VariableChangesQuery,
+): readonly VariableChange[] {
+  const key = keyOf(variableKey);
+  const variable = database.prepare('SELECT instance FROM variables WHERE key = ?').get(key);
+  if (variable === undefined || !isVisible(database, keyTextOf(variable['instance']) ?? '', tenantIds))
+    return [];
+  return database
+    .prepare(
+      `SELECT changes.*, n.name AS jobType, ${ACTOR_COLUMNS} FROM (
+         SELECT ${CHANGE} FROM variables WHERE key = ? UNION ALL SELECT ${CHANGE} FROM formerValues WHERE variable = ?
+         ORDER BY since DESC LIMIT ?) changes
+       ${JOIN_ACTOR} LEFT JOIN jobs ON jobs.key = changes.job LEFT JOIN names n ON n.id = jobs.type ORDER BY since DESC`,
+    )
+    .all(key, key, limit)
+    .map((row) => ({
+      value: String(row['value']),
+      isTruncated: row['isTruncated'] === 1,
+      date: dateOf(row['changedMs']) ?? '',
+      position: Number(row['since']),
+      changedBy: actorOf(row),
+      jobKey: keyTextOf(row['job']),
+      jobType: typeof row['jobType'] === 'string' ? row['jobType'] : null,
+    }));
+}

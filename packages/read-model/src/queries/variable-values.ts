@@ -1,0 +1,46 @@
+/** Every value that certain variables have had in some instances, or in the instances that have called them. */
+import { MAX_CALL_DEPTH } from '../limits.js';
+import type { Database } from '../storage/sqlite.js';
+import { isVisible, keyOf } from './result-rows.js';
+
+export interface VariableValuesQuery {
+  readonly processInstanceKeys: readonly string[];
+  /** A regular expression for the names of the variables; case does not matter. */
+  readonly namePattern: string;
+  readonly tenantIds: readonly string[] | undefined;
+}
+
+/** Instances without such variables are left out. */
+export interface VariableValues {
+  readonly processInstanceKey: string;
+  /** JSON texts. Of a large value that was overwritten, only the beginning is kept. */
+  readonly values: readonly string[];
+}
+
+const VARIABLES = `
+  WITH RECURSIVE callers (key, depth) AS (
+    VALUES (?, 0) UNION ALL
+    SELECT i.parent, depth + 1 FROM callers JOIN processInstances i ON i.key = callers.key
+    WHERE i.parent IS NOT NULL AND depth < ${MAX_CALL_DEPTH})
+  SELECT v.key, n.name FROM callers CROSS JOIN variables v ON v.instance = callers.key JOIN names n ON n.id = v.name`;
+
+const VALUES = `
+  SELECT coalesce(l.value, v.value) AS value FROM variables v LEFT JOIN largeValues l ON l.key = v.key WHERE v.key = ?
+  UNION SELECT value FROM formerValues WHERE variable = ?`;
+
+export function variableValues(
+  database: Database,
+  { processInstanceKeys, namePattern, tenantIds }: VariableValuesQuery,
+): readonly VariableValues[] {
+  const names = new RegExp(namePattern, 'i');
+  return processInstanceKeys.flatMap((processInstanceKey) => {
+    if (!isVisible(database, processInstanceKey, tenantIds)) return [];
+    const values = database
+      .prepare(VARIABLES)
+      .all(keyOf(processInstanceKey))
+      .filter(({ name }) => names.test(String(name)))
+      .flatMap(({ key = null }) => database.prepare(VALUES).all(key, key))
+      .map(({ value }) => String(value));
+    return values.length === 0 ? [] : [{ processInstanceKey, values: [...new Set(values)] }];
+  });
+}

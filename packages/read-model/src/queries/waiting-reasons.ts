@@ -1,0 +1,302 @@
+/** Why each place of an instance waits: what it waits for, and what would move it. */
+import { BPMN_ELEMENT_TYPES, ERROR_TYPES } from '@grevy/protocol';
+import { USER_TASK_JOB_TYPE } from '../entities/user-tasks.js';
+import { JoinModels } from '../projection/join-models.js';
+import { waitingTokens } from '../projection/joins.js';
+import type { Database, SqlRow } from '../storage/sqlite.js';
+import { JobPhase } from '../storage/states.js';
+import { dateOf, isVisible, keyOf, keyTextOf } from './result-rows.js';
+import { userTaskReason, type UserTaskReason } from './user-task-reason.js';
+
+export interface WaitingReasonsQuery {
+  readonly processInstanceKey: string;
+  readonly tenantIds: readonly string[] | undefined;
+}
+
+export interface WaitState {
+  /** Null for tokens that wait in front of a gateway: they have no element instance. */
+  readonly elementInstanceKey: string | null;
+  readonly elementId: string;
+  readonly elementName: string;
+  readonly elementType: string;
+  /** Since when there is this reason, or the element runs; null where nobody knows. */
+  readonly sinceDate: string | null;
+  readonly reason: WaitingReason;
+}
+
+interface OpenJob {
+  readonly jobKey: string;
+  readonly jobType: string;
+  /** Tries that are left. */
+  readonly retries: number;
+  /** How often it has failed. */
+  readonly failures: number;
+  /** Of the last failure; empty if there is none. */
+  readonly errorMessage: string;
+}
+
+/** Dates are ISO 8601, `…Date` null if there is none. */
+export type WaitingReason =
+  | { readonly kind: 'BANNED'; readonly message: string; readonly position: number }
+  | {
+      readonly kind: 'INCIDENT';
+      readonly incidentKey: string;
+      readonly errorType: string;
+      readonly errorMessage: string;
+      readonly jobKey: string | null;
+      /** How often this job has failed, earlier incidents included. */
+      readonly failures: number;
+      /** Active incidents with the same cause, this one included. */
+      readonly incidentsOfCause: number;
+    }
+  | ({ readonly kind: 'JOB' } & OpenJob)
+  | ({
+      readonly kind: 'JOB_ACTIVATED';
+      readonly worker: string;
+      readonly deadline: string;
+    } & OpenJob)
+  | ({ readonly kind: 'JOB_BACKOFF'; readonly retryDate: string } & OpenJob)
+  | UserTaskReason
+  /** `targetElementId` is the boundary event, event sub-process or event that the timer triggers. */
+  | {
+      readonly kind: 'TIMER';
+      readonly targetElementId: string;
+      readonly dueDate: string;
+      /** -1: for ever. */
+      readonly repetitions: number;
+    }
+  | {
+      readonly kind: 'MESSAGE';
+      readonly targetElementId: string;
+      readonly messageName: string;
+      readonly correlationKey: string;
+    }
+  | { readonly kind: 'SIGNAL'; readonly targetElementId: string; readonly signalName: string }
+  | { readonly kind: 'CALLED_PROCESS'; readonly calledProcessInstanceKey: string }
+  /** A parallel gateway that some branches have not reached. */
+  | {
+      readonly kind: 'JOIN';
+      readonly arrivedFlowIds: readonly string[];
+      readonly missingFlowIds: readonly string[];
+    }
+  | {
+      readonly kind: 'MULTI_INSTANCE';
+      readonly done: number;
+      readonly active: number;
+      readonly withIncident: number;
+      /** 0 if it is not known. */
+      readonly total: number;
+    };
+
+/** Incidents first; then in the order in which the elements began to wait. */
+export function waitingReasons(
+  database: Database,
+  { processInstanceKey, tenantIds }: WaitingReasonsQuery,
+): readonly WaitState[] {
+  if (!isVisible(database, processInstanceKey, tenantIds)) return [];
+  const instance = keyOf(processInstanceKey);
+  const place = (row: SqlRow, reason: WaitingReason): WaitState => ({
+    elementInstanceKey: keyTextOf(row['elementInstance']),
+    elementId: String(row['elementId']),
+    elementName: String(row['name'] ?? row['elementId']),
+    elementType: BPMN_ELEMENT_TYPES[Number(row['type'])] ?? 'UNSPECIFIED',
+    sinceDate: dateOf(row['waitsMs'] ?? (row['startedMs'] === 0 ? null : row['startedMs'])),
+    reason,
+  });
+  return [
+    ...banned(database, instance, place),
+    ...REASONS.flatMap(({ query, reasonOf }) =>
+      database
+        .prepare(query)
+        .all(instance)
+        .map((row) => place(row, reasonOf(row))),
+    ),
+    ...joins(database, instance, place),
+  ];
+}
+
+type Place = (row: SqlRow, reason: WaitingReason) => WaitState;
+
+/** What every place needs of its element instance `i`. */
+const PLACE = 'i.key AS elementInstance, e.elementId, e.name, i.type, i.startedMs';
+const WAITING = 'JOIN elements e ON e.id = i.element WHERE i.state = 0 AND i.instance = ?';
+const BODY = BPMN_ELEMENT_TYPES.indexOf('MULTI_INSTANCE_BODY');
+
+/** The process instance itself waits for the events of its event sub-processes. */
+const OF_PROCESS = `
+  SELECT i.key AS elementInstance, p.processId AS elementId, d.name, ${BPMN_ELEMENT_TYPES.indexOf('PROCESS')} AS type,
+    i.startedMs`;
+const PROCESS_WAITING =
+  'JOIN processes p ON p.id = i.process LEFT JOIN definitions d ON d.key = i.definition WHERE i.state = 0 AND i.key = ?1';
+
+/** An event that an element instance or the process instance waits for. */
+function eventQuery(columns: string, table: string, join: string): string {
+  return `
+    SELECT ${PLACE}, ${columns} FROM elementInstances i JOIN ${table} s ON ${join} JOIN elements e ON e.id = i.element
+    WHERE i.state = 0 AND i.instance = ?1
+    UNION ALL ${OF_PROCESS}, ${columns} FROM processInstances i JOIN ${table} s ON ${join} ${PROCESS_WAITING}`;
+}
+
+interface FoundReason {
+  readonly query: string;
+  reasonOf(row: SqlRow): WaitingReason;
+}
+
+const OF_CAUSE = '(SELECT count(*) FROM incidents other WHERE other.cause = x.cause AND other.state = 0)';
+
+const failuresOf = (job: string) => `(SELECT count(*) FROM jobFailures f WHERE f.job = ${job})`;
+
+const INCIDENT: FoundReason = {
+  query: `
+    SELECT ${PLACE}, x.key AS incident, x.errorType, x.message, x.job, x.createdMs AS waitsMs, ${OF_CAUSE} AS ofCause,
+      ${failuresOf('x.job')} AS failures
+    FROM incidents x JOIN elementInstances i ON i.key = x.elementInstance JOIN elements e ON e.id = i.element
+    WHERE x.state = 0 AND x.instance = ?1
+    UNION ALL ${OF_PROCESS}, x.key, x.errorType, x.message, x.job, x.createdMs, ${OF_CAUSE}, 0
+    FROM processInstances i JOIN incidents x ON x.instance = i.key AND x.elementInstance = i.key AND x.state = 0
+    ${PROCESS_WAITING}`,
+  reasonOf: (row) => ({
+    kind: 'INCIDENT',
+    incidentKey: keyTextOf(row['incident']) ?? '',
+    errorType: ERROR_TYPES[Number(row['errorType'])] ?? 'UNKNOWN',
+    errorMessage: String(row['message']),
+    jobKey: keyTextOf(row['job']),
+    failures: Number(row['failures']),
+    incidentsOfCause: Number(row['ofCause']),
+  }),
+};
+
+const JOB: FoundReason = {
+  query: `
+    SELECT ${PLACE}, j.key AS job, n.name AS jobType, phase, retries, worker, deadlineMs, retryMs, errorMessage, headers,
+      ${failuresOf('j.key')} AS failures
+    FROM jobs j JOIN elementInstances i ON i.key = j.elementInstance JOIN elements e ON e.id = i.element
+    JOIN names n ON n.id = j.type WHERE j.instance = ? AND phase < ${JobPhase.BLOCKED}`,
+  reasonOf: jobReason,
+};
+
+const TIMER: FoundReason = {
+  query: eventQuery(
+    's.targetElementId, s.dueMs, s.repetitions',
+    'timers',
+    's.instance = ?1 AND s.elementInstance = i.key',
+  ),
+  reasonOf: (row) => ({
+    kind: 'TIMER',
+    targetElementId: String(row['targetElementId']),
+    dueDate: dateOf(row['dueMs']) ?? '',
+    repetitions: Number(row['repetitions']),
+  }),
+};
+
+const MESSAGE: FoundReason = {
+  query: eventQuery(
+    's.elementId AS targetElementId, s.messageName, s.correlationKey',
+    'messageSubscriptions',
+    's.instance = ?1 AND s.elementInstance = i.key AND s.isOpen = 1',
+  ),
+  reasonOf: (row) => ({
+    kind: 'MESSAGE',
+    targetElementId: String(row['targetElementId']),
+    messageName: String(row['messageName']),
+    correlationKey: String(row['correlationKey']),
+  }),
+};
+
+const SIGNAL: FoundReason = {
+  query: eventQuery('s.targetElementId, s.signalName', 'signalSubscriptions', 's.elementInstance = i.key'),
+  reasonOf: (row) => ({
+    kind: 'SIGNAL',
+    targetElementId: String(row['targetElementId']),
+    signalName: String(row['signalName']),
+  }),
+};
+
+const CALLED_PROCESS: FoundReason = {
+  query: `SELECT ${PLACE}, called FROM elementInstances i ${WAITING} AND called IS NOT NULL`,
+  reasonOf: (row) => ({
+    kind: 'CALLED_PROCESS',
+    calledProcessInstanceKey: keyTextOf(row['called']) ?? '',
+  }),
+};
+
+const MULTI_INSTANCE: FoundReason = {
+  query: `
+    SELECT ${PLACE}, i.cardinality, sum(part.state <> 0) AS done, sum(part.state = 0) AS active,
+      sum(part.state = 0 AND part.incidents > 0) AS withIncident
+    FROM elementInstances i LEFT JOIN elementInstances part ON part.instance = i.instance AND part.scope = i.key
+    ${WAITING} AND i.type = ${BODY} GROUP BY i.key`,
+  reasonOf: (row) => ({
+    kind: 'MULTI_INSTANCE',
+    done: Number(row['done']),
+    active: Number(row['active']),
+    withIncident: Number(row['withIncident']),
+    total: Number(row['cardinality']),
+  }),
+};
+
+const REASONS = [INCIDENT, JOB, TIMER, MESSAGE, SIGNAL, CALLED_PROCESS, MULTI_INSTANCE];
+
+function jobReason(row: SqlRow): WaitingReason {
+  const jobKey = keyTextOf(row['job']) ?? '';
+  const jobType = String(row['jobType']);
+  const job = {
+    jobKey,
+    jobType,
+    retries: Number(row['retries']),
+    failures: Number(row['failures']),
+    errorMessage: String(row['errorMessage'] ?? ''),
+  };
+  if (row['phase'] === JobPhase.BACKING_OFF) {
+    return { kind: 'JOB_BACKOFF', ...job, retryDate: dateOf(row['retryMs']) ?? '' };
+  }
+  if (jobType === USER_TASK_JOB_TYPE) return userTaskReason(jobKey, String(row['headers'] ?? '{}'));
+  if (row['phase'] !== JobPhase.ACTIVATED) return { kind: 'JOB', ...job };
+  return {
+    kind: 'JOB_ACTIVATED',
+    ...job,
+    worker: String(row['worker']),
+    deadline: dateOf(row['deadlineMs']) ?? '',
+  };
+}
+
+function banned(database: Database, instance: number, place: Place): readonly WaitState[] {
+  return database
+    .prepare(
+      `${OF_PROCESS}, b.position, b.message FROM processInstances i JOIN bannedInstances b ON b.key = i.key ${PROCESS_WAITING}`,
+    )
+    .all(instance)
+    .map((row) =>
+      place(row, { kind: 'BANNED', message: String(row['message']), position: Number(row['position']) }),
+    );
+}
+
+/** Tokens that have come to a gateway have no element instance; the scope around it knows them. */
+function joins(database: Database, instance: number, place: Place): readonly WaitState[] {
+  const scopes = database
+    .prepare(
+      `SELECT tokens, definition FROM processInstances WHERE key = ?1 AND tokens IS NOT NULL
+       UNION ALL SELECT tokens, e.definition FROM elementInstances i JOIN elements e ON e.id = i.element
+       WHERE instance = ?1 AND state = 0 AND tokens IS NOT NULL`,
+    )
+    .all(instance);
+  const element = database.prepare('SELECT elementId, name FROM elements WHERE id = ?');
+  const idsOf = (flows: readonly number[]) => flows.map((flow) => String(element.get(flow)?.['elementId']));
+  const models = new JoinModels(database);
+  return scopes.flatMap(({ tokens, definition }) => {
+    const arrived = waitingTokens(String(tokens));
+    const waiting = [...models.of(Number(definition)).flowsInto].filter(([, flows]) =>
+      flows.some((flow) => arrived.has(flow)),
+    );
+    return waiting.map(([gateway, flows]) =>
+      place(
+        { ...element.get(gateway), type: BPMN_ELEMENT_TYPES.indexOf('PARALLEL_GATEWAY') },
+        {
+          kind: 'JOIN',
+          arrivedFlowIds: idsOf(flows.filter((flow) => arrived.has(flow))),
+          missingFlowIds: idsOf(flows.filter((flow) => !arrived.has(flow))),
+        },
+      ),
+    );
+  });
+}

@@ -1,0 +1,359 @@
+/** One process instance as its history tells it: what it went through, and what reached it from outside. */
+import { BPMN_ELEMENT_TYPES, counterOfKey, NO_KEY, type Key } from '@grevy/protocol';
+import { COMPLETED, JOB_STATES, TERMINATED } from '../storage/states.js';
+import type { Database, SqlRow } from '../storage/sqlite.js';
+import type { AwaitedEvent } from './awaited-events.js';
+import { VariableWrites } from './variable-writes.js';
+import { Order, type RecordList } from './record-list.js';
+
+const SECOND_MS = 1_000;
+
+export interface InstanceProcess {
+  readonly bpmnProcessId: string;
+  readonly version: number;
+  readonly processDefinitionKey: Key;
+}
+
+interface ElementRow {
+  readonly key: Key;
+  readonly scope: Key;
+  readonly elementId: string;
+  readonly type: string;
+  readonly state: number;
+  readonly startedMs: number;
+  readonly since: number;
+  /** 0, as `until`, while it is active. */
+  readonly endedMs: number;
+  readonly until: number;
+}
+
+export class InstanceRecordBuilder {
+  readonly #key: Key;
+  readonly #place;
+  readonly #elements: readonly ElementRow[];
+  readonly #values: VariableWrites;
+  #gap: string | undefined;
+
+  constructor(
+    private readonly database: Database,
+    private readonly list: RecordList,
+    private readonly instance: SqlRow,
+    process: InstanceProcess,
+    private readonly awaited: ReadonlyMap<string, AwaitedEvent>,
+  ) {
+    this.#key = Number(instance['key']) as Key;
+    this.#place = { ...process, processInstanceKey: this.#key };
+    this.#values = new VariableWrites(database, this.#key);
+    this.#elements = this.#rows(
+      `SELECT i.key, coalesce(scope, instance) AS scope, elementId, i.type, state, startedMs, since, endedMs, until
+       FROM elementInstances i JOIN elements e ON e.id = i.element WHERE instance = ? ORDER BY i.key`,
+    ).map((row) => ({
+      key: Number(row['key']) as Key,
+      scope: Number(row['scope']) as Key,
+      elementId: String(row['elementId']),
+      type: BPMN_ELEMENT_TYPES[Number(row['type'])] ?? 'UNSPECIFIED',
+      state: Number(row['state']),
+      startedMs: Number(row['startedMs']),
+      since: Number(row['since']),
+      endedMs: Number(row['endedMs']),
+      until: Number(row['until']),
+    }));
+  }
+
+  /** Why a test cannot be made of it; undefined if it can. */
+  get gap(): string | undefined {
+    return this.#gap ?? this.#values.gap;
+  }
+
+  /** @param isRoot whether to tell how it began, and not that another instance has called it */
+  tell(isRoot: boolean): void {
+    const { since } = this.#times;
+    if (since === 0) this.#gap = 'It began before the history that is kept.';
+    const source = isRoot ? this.#tellStart() : undefined;
+    this.#tellLife(isRoot, source);
+    this.#tellElements();
+    this.#tellMessages();
+    this.#tellJobs();
+    this.#tellIncidents();
+    for (const { scope, at, timestamp, variables } of this.#values.ofClients()) {
+      const updateSemantics = scope === this.#key ? 'PROPAGATE' : 'LOCAL';
+      const value = { scopeKey: scope as Key, updateSemantics, variables } as const;
+      this.list.add({ at, timestamp, valueType: 'VARIABLE_DOCUMENT', intent: 'UPDATED', value });
+    }
+  }
+
+  get #times() {
+    const { since, startedMs, until, endedMs, state } = this.instance;
+    return {
+      since: Number(since),
+      startedMs: Number(startedMs),
+      until: Number(until),
+      endedMs: Number(endedMs),
+      state: Number(state),
+    };
+  }
+
+  /** Answers the command that has caused the start, if others hear of it too. */
+  #tellStart(): object | undefined {
+    const { since: at, startedMs: timestamp } = this.#times;
+    const [first] = this.#elements;
+    const event = first?.type === 'START_EVENT' ? this.awaited.get(first.elementId) : undefined;
+    const cause = { at, order: Order.CAUSE, timestamp };
+    if (event?.kind === 'timer') {
+      this.#gap ??= 'A timer has started it, and history does not tell since when that ran.';
+      return undefined;
+    }
+    if (event?.kind === 'signal') {
+      const { signalName } = event;
+      const variables = this.#values.ofEvent('SIGNAL', signalName, 0);
+      const signal = { valueType: 'SIGNAL', value: { signalName, variables } } as const;
+      const source = this.list.add({ ...cause, ...signal, recordType: 'COMMAND', intent: 'BROADCAST' });
+      this.list.add({ ...cause, ...signal, intent: 'BROADCASTED', source });
+      return source;
+    }
+    const isByMessage = this.#rows(
+      'SELECT 1 FROM correlations WHERE instance = ? AND elementInstance IS NULL',
+    );
+    if (isByMessage.length > 0) return undefined;
+    const startInstructions =
+      first === undefined || first.type === 'START_EVENT' ? [] : [{ elementId: first.elementId }];
+    const value = { ...this.#place, variables: this.#values.atStart(at), startInstructions };
+    this.list.add({ ...cause, valueType: 'PROCESS_INSTANCE_CREATION', intent: 'CREATED', value });
+    return undefined;
+  }
+
+  #tellLife(isRoot: boolean, source: object | undefined): void {
+    const { since, startedMs, until, endedMs, state } = this.#times;
+    const { parent, parentElement } = this.instance;
+    const value = {
+      ...this.#place,
+      elementId: this.#place.bpmnProcessId,
+      bpmnElementType: 'PROCESS',
+      parentProcessInstanceKey: isRoot ? NO_KEY : (Number(parent) as Key),
+      parentElementInstanceKey: isRoot ? NO_KEY : (Number(parentElement) as Key),
+    } as const;
+    const life = { key: this.#key, valueType: 'PROCESS_INSTANCE', value } as const;
+    this.list.add({
+      ...life,
+      at: since,
+      timestamp: startedMs,
+      intent: 'ELEMENT_ACTIVATING',
+      ...(source && { source }),
+    });
+    const cancelled = this.#rows(
+      "SELECT position, sentMs FROM commands WHERE instance = ? AND valueType = 'PROCESS_INSTANCE' AND result = 1",
+    );
+    for (const { position, sentMs } of cancelled) {
+      const command = { at: Number(position), timestamp: Number(sentMs), recordType: 'COMMAND' } as const;
+      this.list.add({ ...life, ...command, intent: 'CANCEL' });
+    }
+    if (state === COMPLETED)
+      this.list.add({ ...life, at: until, timestamp: endedMs, intent: 'ELEMENT_COMPLETED' });
+    if (state === TERMINATED)
+      this.list.add({ ...life, at: until, timestamp: endedMs, intent: 'ELEMENT_TERMINATED' });
+  }
+
+  #tellElements(): void {
+    for (const element of this.#elements) {
+      const { key, elementId, scope, type, since, startedMs, until, endedMs, state } = element;
+      const value = { ...this.#place, elementId, flowScopeKey: scope, bpmnElementType: type as 'PROCESS' };
+      const life = { key, valueType: 'PROCESS_INSTANCE', value } as const;
+      this.list.add({ ...life, at: since, timestamp: startedMs, intent: 'ELEMENT_ACTIVATING' });
+      if (state === COMPLETED)
+        this.list.add({ ...life, at: until, timestamp: endedMs, intent: 'ELEMENT_COMPLETED' });
+      if (state === TERMINATED)
+        this.list.add({ ...life, at: until, timestamp: endedMs, intent: 'ELEMENT_TERMINATED' });
+    }
+    // Later ones first: what a signal has brought is looked for behind its position.
+    for (const element of [...this.#elements].reverse()) {
+      const event = this.awaited.get(element.elementId);
+      if (event !== undefined) this.#tellEvent(element, event);
+    }
+  }
+
+  #tellEvent(element: ElementRow, event: AwaitedEvent): void {
+    const wait = this.#waitOf(element, event);
+    if (wait === undefined) return;
+    const { host, fromMs, from, toMs, to } = wait;
+    const created = { at: from, order: Order.FOLLOWING, timestamp: fromMs } as const;
+    const happened = { at: to, order: Order.CAUSE, timestamp: toMs } as const;
+    if (event.kind === 'timer') {
+      const waitedMs = Math.floor((toMs - fromMs) / SECOND_MS) * SECOND_MS;
+      const dueDate = event.isDate || waitedMs === 0 ? toMs : fromMs + waitedMs;
+      const value = {
+        ...this.#place,
+        elementInstanceKey: host,
+        dueDate,
+        targetElementId: element.elementId,
+        repetitions: 1,
+      };
+      const timer = { key: element.key, valueType: 'TIMER', value } as const;
+      this.list.add({ ...timer, ...created, intent: 'CREATED' });
+      this.list.add({ ...timer, ...happened, intent: 'TRIGGERED' });
+    } else {
+      const { signalName } = event;
+      const value = { signalName, catchEventInstanceKey: host, catchEventId: element.elementId };
+      this.list.add({ ...created, valueType: 'SIGNAL_SUBSCRIPTION', intent: 'CREATED', value });
+      const variables = this.#values.ofEvent('SIGNAL', signalName, from);
+      this.list.add({
+        ...happened,
+        valueType: 'SIGNAL',
+        intent: 'BROADCASTED',
+        value: { signalName, variables },
+      });
+    }
+  }
+
+  /** From when to when an event was waited for, and where; undefined if it has not happened. */
+  #waitOf(element: ElementRow, { waitsAt }: AwaitedEvent) {
+    const { key, scope, since, startedMs } = element;
+    const from = (host: ElementRow) => ({ host: host.key, from: host.since, fromMs: host.startedMs });
+    if (element.type === 'START_EVENT') {
+      // Of an event sub-process, which waits in the scope around it.
+      const process = this.#elements.find((each) => each.key === scope);
+      if (process === undefined) return undefined;
+      const around = this.#elements.find((each) => each.key === process.scope);
+      const { since: first, startedMs: firstMs } = this.#times;
+      const wait = around === undefined ? { host: this.#key, from: first, fromMs: firstMs } : from(around);
+      return { ...wait, to: process.since, toMs: process.startedMs };
+    }
+    if (waitsAt !== undefined) {
+      const host = this.#elements.findLast(
+        (each) => each.scope === scope && each.since < since && each.elementId === waitsAt,
+      );
+      return host && { ...from(host), to: Math.min(since, host.until || since), toMs: startedMs };
+    }
+    if (element.state !== COMPLETED) return undefined;
+    return { host: key, from: since, fromMs: startedMs, to: element.until, toMs: element.endedMs };
+  }
+
+  #tellMessages(): void {
+    const rows = this.#rows('SELECT * FROM correlations WHERE instance = ? ORDER BY key DESC');
+    for (const row of rows) {
+      const messageName = String(row['messageName']);
+      const at = counterOfKey(Number(row['key']) as Key);
+      const value = {
+        ...this.#place,
+        messageName,
+        messageKey: Number(row['message']) as Key,
+        correlationKey: String(row['correlationKey'] ?? ''),
+        variables: this.#values.ofEvent('MESSAGE', messageName, at),
+      };
+      const draft = { at, timestamp: Number(row['correlatedMs']), intent: 'CORRELATED' } as const;
+      const elementId = String(row['elementId']);
+      if (row['elementInstance'] === null) {
+        const start = { ...value, startEventId: elementId };
+        this.list.add({ ...draft, valueType: 'MESSAGE_START_EVENT_SUBSCRIPTION', value: start });
+      } else {
+        const waiting = { ...value, elementId, elementInstanceKey: Number(row['elementInstance']) as Key };
+        this.list.add({ ...draft, valueType: 'PROCESS_MESSAGE_SUBSCRIPTION', value: waiting });
+      }
+    }
+  }
+
+  #tellJobs(): void {
+    const jobs = this.#rows(
+      `SELECT j.*, n.name AS jobType, i.since, i.until, elementId FROM jobs j JOIN names n ON n.id = j.type
+       JOIN elementInstances i ON i.key = j.elementInstance JOIN elements e ON e.id = i.element
+       WHERE j.instance = ? ORDER BY j.key`,
+    );
+    for (const row of jobs) this.#tellJob(row);
+  }
+
+  #tellJob(row: SqlRow): void {
+    const key = Number(row['key']) as Key;
+    const elementInstanceKey = Number(row['elementInstance']) as Key;
+    const elementId = String(row['elementId']);
+    const place = { ...this.#place, type: String(row['jobType']), elementId, elementInstanceKey };
+    const job = { key, valueType: 'JOB' } as const;
+    const since = Number(row['since']);
+    const timestamp = Number(row['createdMs']);
+    this.list.add({ ...job, at: since, order: Order.FOLLOWING, timestamp, intent: 'CREATED', value: place });
+
+    const failures = this.database.prepare('SELECT * FROM jobFailures WHERE job = ? ORDER BY since').all(key);
+    for (const failure of failures) {
+      const value = {
+        ...place,
+        retries: Number(failure['retries']),
+        errorMessage: String(failure['message']),
+      };
+      const draft = { at: Number(failure['since']), timestamp: Number(failure['failedMs']) };
+      this.list.add({ ...job, ...draft, intent: 'FAILED', value });
+    }
+    const updates = this.database
+      .prepare(
+        "SELECT position, sentMs FROM commands WHERE instance = ? AND target = ? AND intent = 'UPDATE_RETRIES' AND result = 1",
+      )
+      .all(this.#key, key);
+    for (const update of updates) {
+      const at = Number(update['position']);
+      // Each failure takes one.
+      const next = failures.find((failure) => Number(failure['since']) > at)?.['retries'];
+      const retries = Math.max(1, next === undefined ? Number(row['retries']) : Number(next) + 1);
+      const draft = { at, timestamp: Number(update['sentMs']) };
+      this.list.add({ ...job, ...draft, intent: 'RETRIES_UPDATED', value: { ...place, retries } });
+    }
+
+    const state = JOB_STATES[Number(row['state'])];
+    if (row['endedMs'] === null) return;
+    const variables = this.#values.ofJob(key);
+    const ended = {
+      ...job,
+      at: this.#endOfJob(elementInstanceKey, Number(row['until']), Number(row['endedMs'])),
+      order: Order.CAUSE,
+      timestamp: Number(row['endedMs']),
+    };
+    if (state === 'COMPLETED') {
+      this.list.add({ ...ended, intent: 'COMPLETED', value: { ...place, variables } });
+    } else if (state === 'ERROR_THROWN') {
+      const errorCode = String(row['errorCode'] ?? '');
+      const errorMessage = String(row['errorMessage'] ?? '');
+      const value = { ...place, variables, errorCode, errorMessage };
+      this.list.add({ ...ended, intent: 'ERROR_THROWN', value });
+    } else if (state === 'CANCELED') this.list.add({ ...ended, intent: 'CANCELED', value: place });
+  }
+
+  /** The element ends with its job, unless its outputs have made an incident first. */
+  #endOfJob(elementInstance: number, until: number, endedMs: number): number {
+    const incident = this.database
+      .prepare(
+        `SELECT min(since) AS since FROM incidents
+         WHERE instance = ? AND elementInstance = ? AND job IS NULL AND createdMs >= ?`,
+      )
+      .get(this.#key, elementInstance, endedMs)?.['since'];
+    return Math.min(until || Infinity, Number(incident ?? Infinity), Number.MAX_SAFE_INTEGER);
+  }
+
+  #tellIncidents(): void {
+    const resolved = this.#rows(
+      `SELECT x.key, x.job, x.elementInstance, x.until, e.elementId, c.position, c.sentMs
+       FROM incidents x JOIN elements e ON e.id = x.element JOIN commands c ON c.instance = x.instance AND c.target = x.key
+       WHERE x.instance = ? AND x.until IS NOT NULL AND c.valueType = 'INCIDENT' AND c.result = 1`,
+    );
+    for (const row of resolved) {
+      const value = {
+        ...this.#place,
+        elementId: String(row['elementId']),
+        elementInstanceKey: Number(row['elementInstance'] ?? NO_KEY) as Key,
+        jobKey: Number(row['job'] ?? NO_KEY) as Key,
+      };
+      const incident = {
+        key: Number(row['key']) as Key,
+        timestamp: Number(row['sentMs']),
+        valueType: 'INCIDENT',
+      } as const;
+      const at = Number(row['position']);
+      const source = this.list.add({ ...incident, at, recordType: 'COMMAND', intent: 'RESOLVE', value });
+      this.list.add({ ...incident, at: Number(row['until']), intent: 'RESOLVED', value, source });
+    }
+    const changed = this.#rows(
+      `SELECT 1 FROM commands WHERE instance = ? AND result = 1
+       AND valueType IN ('PROCESS_INSTANCE_MODIFICATION', 'PROCESS_INSTANCE_MIGRATION') LIMIT 1`,
+    );
+    if (changed.length > 0) this.#gap ??= 'Somebody has moved its tokens or migrated it.';
+  }
+
+  #rows(sql: string): readonly SqlRow[] {
+    return this.database.prepare(sql).all(this.#key);
+  }
+}

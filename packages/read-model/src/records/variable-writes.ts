@@ -1,0 +1,111 @@
+/** The values of an instance's variables by who has brought them: jobs, messages, signals and clients. */
+import { documentFromEntries, type JsonDocument, type JsonText } from '@grevy/protocol';
+import { ACTOR_COLUMNS, actorOf, JOIN_ACTOR, type Actor } from '../queries/actor.js';
+import type { Database } from '../storage/sqlite.js';
+
+interface VariableWrite {
+  readonly name: string;
+  readonly value: string;
+  /** Its element instance, or the process instance. */
+  readonly scope: number;
+  /** Of the record that has set it. */
+  readonly since: number;
+  readonly changedMs: number;
+  readonly job: number | null;
+  readonly by: Actor | null;
+  /** Only the beginning of the value was kept. */
+  readonly isCut: boolean;
+}
+
+export interface SetVariables {
+  readonly scope: number;
+  readonly at: number;
+  readonly timestamp: number;
+  readonly variables: JsonDocument;
+}
+
+const VALUES = `
+  SELECT changes.*, n.name, ${ACTOR_COLUMNS} FROM (
+    SELECT v.name AS variable, coalesce(scope, instance) AS scope, coalesce(l.value, v.value) AS value, since, changedMs,
+      actor, job, 0 AS isCut
+    FROM variables v LEFT JOIN largeValues l ON l.key = v.key WHERE instance = ?1
+    UNION ALL
+    SELECT v.name, coalesce(scope, instance), f.value, f.since, f.changedMs, f.actor, f.job, f.isTruncated
+    FROM formerValues f JOIN variables v ON v.key = f.variable WHERE instance = ?1) changes
+  JOIN names n ON n.id = changes.variable ${JOIN_ACTOR} ORDER BY since`;
+
+export class VariableWrites {
+  #values: readonly VariableWrite[];
+  readonly #ofJobs = new Map<number, VariableWrite[]>();
+
+  constructor(database: Database, instance: number) {
+    this.#values = database
+      .prepare(VALUES)
+      .all(instance)
+      .map((row) => ({
+        name: String(row['name']),
+        value: String(row['value']),
+        scope: Number(row['scope']),
+        since: Number(row['since']),
+        changedMs: Number(row['changedMs']),
+        job: row['job'] === null ? null : Number(row['job']),
+        by: actorOf(row),
+        isCut: row['isCut'] === 1,
+      }));
+    for (const value of this.#values) {
+      if (value.job === null) continue;
+      const same = this.#ofJobs.get(value.job);
+      if (same === undefined) this.#ofJobs.set(value.job, [value]);
+      else same.push(value);
+    }
+  }
+
+  /** Why they do not tell enough; undefined if they do. */
+  get gap(): string | undefined {
+    if (this.#values.some(({ by }) => by === null)) {
+      return 'An older version has written a part of its history, without where values came from.';
+    }
+    const cut = this.#values.find(({ isCut, by }) => isCut && by?.kind !== 'PROCESS');
+    return cut && `The variable ‘${cut.name}’ had a large value before, of which only the beginning is kept.`;
+  }
+
+  /** What was there before the instance began. */
+  atStart(since: number): JsonDocument {
+    return this.#take((value) => value.since < since);
+  }
+
+  ofJob(job: number): JsonDocument {
+    return documentOf(this.#ofJobs.get(job) ?? []);
+  }
+
+  /** What a message or signal has brought at this position; later ones of the same name have to be asked for first. */
+  ofEvent(kind: 'MESSAGE' | 'SIGNAL', name: string, at: number): JsonDocument {
+    return this.#take(({ by, since }) => by?.kind === kind && by.name === name && since >= at);
+  }
+
+  /** What clients have set while the instance ran; to be asked for last. */
+  ofClients(): readonly SetVariables[] {
+    const isSet = ({ by, job }: VariableWrite) =>
+      job === null && (by?.kind === 'USER' || by?.kind === 'CLIENT');
+    const sets: SetVariables[] = [];
+    for (let next = this.#values.find(isSet); next !== undefined; next = this.#values.find(isSet)) {
+      const { scope, changedMs, since } = next;
+      const variables = this.#take(
+        (value) => isSet(value) && value.scope === scope && value.changedMs === changedMs,
+      );
+      sets.push({ scope, at: since, timestamp: changedMs, variables });
+    }
+    return sets;
+  }
+
+  #take(isTaken: (value: VariableWrite) => boolean): JsonDocument {
+    const taken = this.#values.filter(isTaken);
+    if (taken.length > 0) this.#values = this.#values.filter((value) => !isTaken(value));
+    return documentOf(taken);
+  }
+}
+
+/** A value may have been set in several scopes. */
+function documentOf(values: readonly VariableWrite[]): JsonDocument {
+  return documentFromEntries(new Map(values.map(({ name, value }) => [name, value as JsonText])));
+}

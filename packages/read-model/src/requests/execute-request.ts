@@ -1,0 +1,32 @@
+/** Answers requests of another process from a read model of this one. */
+import type { BatchOperations } from '../batch-operations.js';
+import type { ReadModel } from '../read-model.js';
+import type { PositionRequest, Request } from './request.js';
+
+/** @throws {QueryError} for a request that makes no sense */
+export function executeRequest(readModel: ReadModel, request: Request | PositionRequest): Promise<unknown> {
+  switch (request.kind) {
+    case 'search':
+      return readModel.search(request.entity, request.query);
+    case 'find':
+      return readModel.find(request.entity, request.key, request.tenantIds);
+    case 'ask':
+      // The types held where the query was asked.
+      return readModel.ask(request.name, request.question as never);
+    case 'progress':
+      return readModel.progress();
+    case 'reached':
+      return readModel.reached(request.partitionId, request.position, request.timeoutMs);
+    case 'batchOperations':
+      return call(readModel.batchOperations, request.method, request.arguments);
+  }
+}
+
+function call(
+  operations: BatchOperations,
+  method: keyof BatchOperations,
+  given: readonly unknown[],
+): Promise<unknown> {
+  const run = operations[method] as (...given: readonly unknown[]) => Promise<unknown>;
+  return run(...given);
+}

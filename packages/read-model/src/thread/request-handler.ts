@@ -1,0 +1,93 @@
+/** Answers requests from the file, each from one state of it. */
+import { StoredBatchOperations } from '../batch/stored-batch-operations.js';
+import { ENTITIES } from '../entities/entities.js';
+import type { Progress } from '../progress.js';
+import { runQuery } from '../queries/run-query.js';
+import { withoutForeignKeys } from '../queries/foreign-keys.js';
+import { findPointInTimeState, type InstanceAtQuery } from '../queries/instance-at.js';
+import { findSteps, type InstanceStepsQuery } from '../queries/instance-steps.js';
+import { find, search } from '../search/search.js';
+import { countAll } from '../search/total.js';
+import { copyInto } from '../storage/copy.js';
+import { quickly } from '../storage/long-search.js';
+import { openForReading } from '../storage/open-database.js';
+import type { Database } from '../storage/sqlite.js';
+import { isStorageFailure } from '../storage/storage-failure.js';
+import type { Reading, ThreadRequest } from './messages.js';
+
+export class RequestHandler {
+  #connection: Database | undefined;
+  #batchOperations: StoredBatchOperations | undefined;
+
+  constructor(private readonly file: string) {}
+
+  /** @throws {QueryError} for a request that makes no sense, {LongSearch} for one that others would wait for */
+  to(request: ThreadRequest): unknown {
+    try {
+      return this.#execute(request);
+    } catch (error) {
+      if (isStorageFailure(error)) {
+        // The next request opens the file anew, without the pages and the transaction of this connection.
+        const failed = this.#connection;
+        this.#connection = undefined;
+        failed?.close();
+      }
+      throw error;
+    }
+  }
+
+  get #database(): Database {
+    return (this.#connection ??= openForReading(this.file));
+  }
+
+  #execute(request: ThreadRequest): unknown {
+    if (request.kind === 'batchOperations') {
+      this.#batchOperations ??= new StoredBatchOperations(this.file);
+      return this.#batchOperations.call(request.method, request.arguments);
+    }
+    if (request.kind === 'copy') {
+      copyInto(this.#database, request.target);
+      return undefined;
+    }
+    this.#database.exec('BEGIN');
+    let isIntact = true;
+    try {
+      if (request.kind === 'long') return this.#read(request.request);
+      if (request.kind === 'count') return countAll(this.#database, ENTITIES[request.entity], request);
+      return quickly(() => this.#read(request));
+    } catch (error) {
+      isIntact = !isStorageFailure(error);
+      throw error;
+    } finally {
+      // SQLite may have rolled back by itself, and the error of a commit would then hide the real one.
+      if (isIntact) this.#database.exec('COMMIT');
+    }
+  }
+
+  #read(request: Reading): unknown {
+    switch (request.kind) {
+      case 'search':
+        return search(this.#database, ENTITIES[request.entity], request.query);
+      case 'find':
+        return find(this.#database, ENTITIES[request.entity], request.key, request.tenantIds);
+      case 'ask': {
+        const query = withoutForeignKeys(this.#database, request.question);
+        // `decodeResult` does the rest.
+        if (request.name === 'instance-at')
+          return findPointInTimeState(this.#database, query as InstanceAtQuery);
+        if (request.name === 'instance-steps') return findSteps(this.#database, query as InstanceStepsQuery);
+        return runQuery(this.#database, request.name, query);
+      }
+      case 'progress':
+        return this.#database
+          .prepare('SELECT * FROM partitions')
+          .all()
+          .map((row): Progress => ({
+            partitionId: Number(row['id']),
+            position: Number(row['position']),
+            recordTimeMs: Number(row['recordTimeMs']),
+            completeSinceMs: row['completeSinceMs'] === null ? undefined : Number(row['completeSinceMs']),
+          }));
+    }
+  }
+}

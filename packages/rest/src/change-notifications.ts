@@ -1,0 +1,138 @@
+/**
+ * Tells everybody who listens what has changed: the first change at once, further ones together, and no client faster than
+ * it reads.
+ *
+ * Every event has a number. A client that sends back the last one it has heard may get a response that was made since then
+ * (`ResponseCache`): whatever has changed later comes with the next event.
+ */
+import type { Change, ReadModel } from '@grevy/read-model';
+import type { Runtime, Timer } from '@grevy/protocol';
+import type { EventSink } from './response.js';
+import { EVENT_PAUSE_MS, EVENT_SILENCE_MS, MAX_KEYS_OF_EVENT, MAX_UNREAD_EVENT_BYTES } from './limits.js';
+
+/** The header with the last event that a client has heard. */
+export const EVENT_HEADER = 'grevy-event';
+
+interface Listener {
+  readonly sink: EventSink;
+  /** False for callers who may not see everything: they only hear that something has changed. */
+  readonly seesEverything: boolean;
+  /** Whether it does not know what has changed, as at the beginning. */
+  isBehind: boolean;
+}
+
+const ANYTHING = JSON.stringify({
+  processInstanceKeys: [],
+  processDefinitionKeys: [],
+  hasAllDefinitions: false,
+  isIncomplete: true,
+});
+
+export class ChangeNotifications {
+  /** Tells this server from others: each counts its own events. */
+  readonly #name: string;
+  #lastEvent = 0;
+  #notifiedMs = -Infinity;
+  readonly #listeners = new Set<Listener>();
+  readonly #processInstanceKeys = new Set<string>();
+  readonly #processDefinitionKeys = new Set<string>();
+  #hasAllDefinitions = true;
+  #isIncomplete = false;
+  #hasChanges = false;
+  #next: Timer | undefined;
+  #stopListening: (() => void) | undefined;
+
+  constructor(
+    private readonly readModel: Pick<ReadModel, 'onChange'>,
+    private readonly runtime: Runtime,
+  ) {
+    this.#name = runtime.random().toString(36).slice(2, 10);
+  }
+
+  /** The number of the last event. */
+  get lastEvent(): number {
+    return this.#lastEvent;
+  }
+
+  /** The number in the header of a request; undefined without one, and for an event of another server. */
+  heardBy(header: string | readonly string[] | undefined): number | undefined {
+    const [name, number] = String(header ?? '').split(':');
+    return name === this.#name && /^\d{1,15}$/.test(number ?? '') ? Number(number) : undefined;
+  }
+
+  /** Returns what ends the events. */
+  tell(sink: EventSink, seesEverything: boolean): () => void {
+    this.#stopListening ??= this.readModel.onChange((change) => this.#note(change));
+    const listener = { sink, seesEverything, isBehind: true };
+    this.#listeners.add(listener);
+    this.#tellAll();
+    return () => {
+      this.#listeners.delete(listener);
+      if (this.#listeners.size > 0) return;
+      this.#stopListening?.();
+      this.#stopListening = undefined;
+      this.#next?.cancel();
+      this.#next = undefined;
+    };
+  }
+
+  #note(change: Change): void {
+    for (const key of change.processInstanceKeys) this.#processInstanceKeys.add(key);
+    for (const key of change.processDefinitionKeys) this.#processDefinitionKeys.add(key);
+    const count = this.#processInstanceKeys.size + this.#processDefinitionKeys.size;
+    if (!change.hasAllDefinitions || this.#processDefinitionKeys.size > MAX_KEYS_OF_EVENT)
+      this.#hasAllDefinitions = false;
+    if (change.isIncomplete || count > MAX_KEYS_OF_EVENT) this.#isIncomplete = true;
+    if (this.#hasChanges) return;
+    this.#hasChanges = true;
+    this.#plan(this.#notifiedMs + EVENT_PAUSE_MS - this.runtime.monotonicMs());
+  }
+
+  #plan(delayMs: number): void {
+    this.#next?.cancel();
+    this.#next = this.runtime.after(Math.max(0, delayMs), () => this.#tellAll());
+  }
+
+  #tellAll(): void {
+    const notifications = this.#hasChanges ? this.#taken() : undefined;
+    this.#lastEvent += 1;
+    this.#notifiedMs = this.runtime.monotonicMs();
+    const id = `${this.#name}:${this.#lastEvent}`;
+    for (const listener of this.#listeners) {
+      const { sink, seesEverything, isBehind } = listener;
+      if (notifications === undefined && !isBehind) {
+        sink.keepOpen();
+      } else if (sink.unreadBytes > MAX_UNREAD_EVENT_BYTES) {
+        listener.isBehind = true;
+      } else {
+        sink.send({
+          id,
+          name: 'change',
+          data: isBehind || !seesEverything ? ANYTHING : (notifications ?? ANYTHING),
+        });
+        listener.isBehind = false;
+      }
+    }
+    const isAnyBehind = [...this.#listeners].some(({ isBehind }) => isBehind);
+    this.#plan(isAnyBehind ? EVENT_PAUSE_MS : EVENT_SILENCE_MS);
+  }
+
+  #taken(): string {
+    const notifications =
+      this.#isIncomplete && !this.#hasAllDefinitions
+        ? ANYTHING
+        : JSON.stringify({
+            // A part of them would help nobody.
+            processInstanceKeys: this.#isIncomplete ? [] : [...this.#processInstanceKeys],
+            processDefinitionKeys: [...this.#processDefinitionKeys],
+            hasAllDefinitions: this.#hasAllDefinitions,
+            isIncomplete: this.#isIncomplete,
+          });
+    this.#processInstanceKeys.clear();
+    this.#processDefinitionKeys.clear();
+    this.#hasAllDefinitions = true;
+    this.#isIncomplete = false;
+    this.#hasChanges = false;
+    return notifications;
+  }
+}

@@ -1,0 +1,166 @@
+/** What needs somebody: incidents by cause and by hour, jobs that nobody takes, and what people did about them. */
+import { distance } from 'fastest-levenshtein';
+import { ok } from '../../response.js';
+import { operation } from '../../operation.js';
+import { badRequest } from '../../problem.js';
+import { listOf, object } from '../../schema/composites.js';
+import { date, flag, int64, integer, key, text } from '../../schema/scalars.js';
+import { nullable, optional } from '../../schema/schema.js';
+import { pageLimit } from '../../schema/search-request.js';
+import { actor } from './actor.js';
+import { queryItems } from './query-items.js';
+
+const incidentGroup = object({
+  processDefinitionKey: key,
+  processDefinitionId: text,
+  processDefinitionName: nullable(text),
+  processDefinitionVersion: integer,
+  elementId: text,
+  elementName: text,
+  errorType: text,
+  cause: text,
+  errorMessage: text,
+  hasOneMessage: flag,
+  activeIncidents: int64,
+  recentIncidents: int64,
+  firstDate: date,
+  lastDate: date,
+  processInstanceKey: key,
+});
+
+const jobType = object({
+  type: text,
+  waiting: int64,
+  activated: int64,
+  failed: int64,
+  oldestWaitingDate: nullable(date),
+  lastActivationDate: nullable(date),
+  processDefinitionId: text,
+  processDefinitionName: nullable(text),
+  elementId: text,
+  elementName: text,
+  similarType: nullable(text),
+  similarWorkers: integer,
+  workers: listOf(object({ name: text, lastAskedDate: date, waitsUntilDate: date })),
+});
+
+const commandLogEntry = object({
+  partitionId: integer,
+  position: int64,
+  date,
+  valueType: text,
+  intent: text,
+  key: nullable(key),
+  processInstanceKey: nullable(key),
+  sentBy: nullable(actor),
+  result: text,
+  rejectionType: nullable(text),
+  rejectionReason: nullable(text),
+});
+
+const RECENT_MS = 10 * 60_000;
+
+export const INCIDENT_JOB_AND_COMMAND_OPERATIONS = [
+  operation({
+    method: 'GET',
+    path: '/grevy/incidents/groups',
+    summary: 'Active incidents by cause, the largest group first; recent ones came up in the last 10 minutes',
+    writes: false,
+    isShared: true,
+    query: { processDefinitionKey: optional(key), limit: pageLimit },
+    response: ok(object({ items: listOf(incidentGroup) })),
+    handle: ({ query }, call) => {
+      const recentSince = new Date(call.services.runtime.now() - RECENT_MS).toISOString();
+      return queryItems('incident-groups', { ...query, recentSince }, call);
+    },
+  }),
+  operation({
+    method: 'GET',
+    path: '/grevy/incidents/trend',
+    summary: 'How many incidents came up, by hour; hours without any are left out',
+    writes: false,
+    isShared: true,
+    query: { from: date, to: date, processDefinitionKey: optional(key) },
+    response: ok(object({ items: listOf(object({ hour: date, created: int64 })) })),
+    handle: ({ query }, call) => queryItems('incident-trend', query, call),
+  }),
+  operation({
+    method: 'GET',
+    path: '/grevy/job-types',
+    summary: 'Open jobs by type, with the workers that have asked for them lately',
+    writes: false,
+    isShared: true,
+    response: ok(object({ items: listOf(jobType) })),
+    handle: async (_request, call) => {
+      const { gateway } = call.services;
+      const { items } = await queryItems('job-types', {}, call);
+      const seen = gateway.longPolling.workers.of(call.tenantIds);
+      const workersOf = (type: string) =>
+        seen
+          .filter(({ jobType }) => jobType === type)
+          .map(({ worker, lastAskedMs, waitsUntilMs }) => ({
+            name: worker,
+            lastAskedDate: new Date(lastAskedMs).toISOString(),
+            waitsUntilDate: new Date(waitsUntilMs).toISOString(),
+          }));
+      const asked = [...new Set(seen.map(({ jobType }) => jobType))];
+      return {
+        items: items.map((item) => {
+          const similarType = asked.includes(item.type) ? null : (similarTo(item.type, asked) ?? null);
+          const similarWorkers = similarType === null ? 0 : workersOf(similarType).length;
+          return { ...item, workers: workersOf(item.type), similarType, similarWorkers };
+        }),
+      };
+    },
+  }),
+  operation({
+    method: 'GET',
+    path: '/grevy/jobs/{jobKey}/failures',
+    summary: 'The failed attempts of a job, newest first',
+    writes: false,
+    isShared: true,
+    query: { limit: pageLimit },
+    response: ok(
+      object({
+        items: listOf(
+          object({ date, position: int64, worker: nullable(text), retriesLeft: integer, errorMessage: text }),
+        ),
+      }),
+    ),
+    handle: ({ path, query }, call) => queryItems('job-failures', { ...path, ...query }, call),
+  }),
+  operation({
+    method: 'GET',
+    path: '/grevy/commands',
+    summary: 'What clients have sent to change running instances, with its outcome; the newest first',
+    writes: false,
+    isShared: true,
+    query: { processInstanceKey: optional(key), before: optional(text), limit: pageLimit },
+    response: ok(object({ items: listOf(commandLogEntry) })),
+    handle: ({ query: { before, ...query } }, call) =>
+      queryItems(
+        'command-log',
+        { ...query, before: before === undefined ? undefined : placeOf(before) },
+        call,
+      ),
+  }),
+];
+
+/** More letters make another word. */
+const MAX_TYPO_LETTERS = 2;
+
+/** The type that may have been meant, by one or two letters. */
+function similarTo(type: string, others: readonly string[]): string | undefined {
+  return others.find((each) => distance(each, type) <= Math.min(MAX_TYPO_LETTERS, type.length / 4));
+}
+
+/** @throws Problem unless it is like `1:4711` */
+function placeOf(text: string): { readonly partitionId: number; readonly position: number } {
+  const [, partitionId, position] = /^(\d{1,4}):(\d{1,16})$/.exec(text) ?? [];
+  if (partitionId === undefined || position === undefined) {
+    throw badRequest(
+      `Expected before to be partition and position of an entry, like '1:4711', but was '${text}'`,
+    );
+  }
+  return { partitionId: Number(partitionId), position: Number(position) };
+}

@@ -1,0 +1,17 @@
+/** Lists that the read model answers just as they are shown. */
+import type { Queries } from '@grevy/read-model';
+import type { Call } from '../../call.js';
+
+type ListName = {
+  readonly [Name in keyof Queries]: Queries[Name]['result'] extends readonly object[] ? Name : never;
+}[keyof Queries];
+
+export async function queryItems<Name extends ListName>(
+  name: Name,
+  query: Omit<Queries[Name]['query'], 'tenantIds'>,
+  call: Call,
+): Promise<{ readonly items: Queries[Name]['result'] }> {
+  const readModel = await call.readModel();
+  const { tenantIds } = call;
+  return { items: await readModel.ask(name, { ...query, tenantIds }) };
+}

@@ -1,0 +1,78 @@
+/** What operations answer with, beyond plain JSON. */
+import { promisify } from 'node:util';
+import { constants, gzip } from 'node:zlib';
+import type { Schema } from './schema/schema.js';
+
+/** How a response looks in the OpenAPI description. */
+export interface ResponseSpec {
+  readonly status: 200 | 201 | 204;
+  /** Of JSON responses. */
+  readonly schema?: Schema<unknown>;
+  /** Of others. */
+  readonly contentType?: string;
+}
+
+/** An object becomes JSON; undefined is a response without body. */
+export type RestResponse = object | undefined;
+
+export const NO_CONTENT: ResponseSpec = { status: 204 };
+
+export function ok(schema: Schema<unknown>): ResponseSpec {
+  return { status: 200, schema };
+}
+
+export class TextResponse {
+  constructor(
+    readonly contentType: string,
+    readonly text: string,
+  ) {}
+}
+
+const gzipped = promisify(gzip);
+
+/** A text that may be sent more than once; it is compressed once. */
+export class EncodedText {
+  readonly plain: Buffer;
+  #compressed: Promise<Buffer> | undefined;
+
+  constructor(
+    readonly contentType: string,
+    text: string,
+  ) {
+    this.plain = Buffer.from(text);
+  }
+
+  get compressed(): Promise<Buffer> {
+    this.#compressed ??= gzipped(this.plain, { level: constants.Z_BEST_SPEED });
+    return this.#compressed;
+  }
+}
+
+/** JSON that must arrive: when it does not, what it gave away is taken back. */
+export class DeliveredResponse {
+  constructor(
+    readonly value: object,
+    readonly undelivered: () => void,
+  ) {}
+}
+
+/** No body, but a cookie for the browser. */
+export class CookieResponse {
+  constructor(readonly cookie: string) {}
+}
+
+/** Where server-sent events go. */
+export interface EventSink {
+  /** Bytes that the client has not read yet. */
+  readonly unreadBytes: number;
+  /** @param event `data` is one line */
+  send(event: { readonly id: string; readonly name: string; readonly data: string }): void;
+  /** Sends something that means nothing, because proxies close connections that are silent. */
+  keepOpen(): void;
+}
+
+/** A stream of events until the client leaves. */
+export class EventsResponse {
+  /** `begin` returns what ends the events. */
+  constructor(readonly begin: (sink: EventSink) => () => void) {}
+}
