@@ -36,7 +36,7 @@ export class GatewayProcess implements ConnectionTaker {
   readonly #requests = new Map<number, (metrics: object[]) => void>();
   /** Resolves when the process is gone. */
   readonly ended: Promise<void>;
-  #lastQuestion = 0;
+  #lastRequestId = 0;
   #connections = 0;
   #isRunning = true;
 
@@ -103,7 +103,7 @@ export class GatewayProcess implements ConnectionTaker {
   /** What it has counted; nothing when it is gone. */
   metrics(): Promise<object[]> {
     if (!this.#isRunning) return Promise.resolve([]);
-    const id = (this.#lastQuestion += 1);
+    const id = (this.#lastRequestId += 1);
     return new Promise((resolve) => {
       this.#requests.set(id, resolve);
       this.#tell({ kind: 'metrics', id });
