@@ -3,7 +3,7 @@ import type { Backups, ExportingOperation } from '@grevy/operations';
 import type { Key } from '@grevy/protocol';
 import type { PositionRequest, ReadModelRequest } from '@grevy/read-model';
 import type { BackupStep } from '../backup/broker-backup.js';
-import type { RefusedRecordsStep } from '../exporters/broker-refused-records.js';
+import type { RefusedRecordsStep } from '../exporters/refused-records-steps.js';
 
 /** Of a gateway whose operator wants a backup. */
 export interface BackupRequest {

@@ -2,44 +2,17 @@
  * One broker's part in dealing with refused records. They lie with the broker that led their partition at the time, and
  * only the present leader has a running exporter, so the leader fetches them from that broker piece by piece.
  */
-import { type Broker, RefusedBacklog, type RefusedClaim, type RefusedLines } from '@grevy/broker';
+import { type Broker, RefusedBacklog } from '@grevy/broker';
 import type { RefusedRecordsFile } from '@grevy/operations';
 import { SYSTEM_RUNTIME } from '@grevy/runtime';
-
-export type FileId = Pick<RefusedRecordsFile, 'brokerId' | 'partitionId' | 'exporterId'>;
-
-interface FilePosition {
-  readonly file: FileId;
-  readonly claimId: number;
-  readonly offset: number;
-}
-
-/** What each step is given and returns. They travel between brokers as JSON. */
-interface Steps {
-  list: { given: object; result: readonly RefusedRecordsFile[] };
-  claim: { given: { readonly file: FileId }; result: RefusedClaim };
-  read: { given: FilePosition; result: RefusedLines };
-  /** For the leader: exports the lines at the position. */
-  export: { given: FilePosition; result: { readonly records: number; readonly offset: number } };
-  release: { given: FilePosition; result: unknown };
-  discard: { given: { readonly file: FileId }; result: unknown };
-}
-
-export type RefusedRecordsStep = {
-  [Name in keyof Steps]: { readonly name: Name } & Steps[Name]['given'];
-}[keyof Steps];
-
-/** Has a broker carry out a step, which may be this one. */
-export type SendStep = (brokerId: number, step: RefusedRecordsStep) => Promise<unknown>;
-
-export function sendStep<Step extends RefusedRecordsStep>(
-  send: SendStep,
-  brokerId: number,
-  step: Step,
-): Promise<Steps[Step['name']]['result']> {
-  // `carryOut` gives it.
-  return send(brokerId, step);
-}
+import {
+  type FileId,
+  type FilePosition,
+  type RefusedRecordsStep,
+  type SendStep,
+  sendStep,
+  type Steps,
+} from './refused-records-steps.js';
 
 export interface BrokerRefusedRecordsOptions {
   readonly brokerId: number;

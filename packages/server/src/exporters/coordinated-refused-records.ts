@@ -2,7 +2,7 @@
 import type { BrokerRequests } from '@grevy/cluster';
 import type { RefusedRecordsControl, RefusedRecordsFile, RefusedRecordsReport } from '@grevy/operations';
 import { callBroker } from '../cluster/call-broker.js';
-import { type FileId, type SendStep, sendStep } from './broker-refused-records.js';
+import { type FileId, type SendStep, sendStep } from './refused-records-steps.js';
 
 export interface RefusingBrokers {
   /** Their ids go from 0; undefined while none is known. */

@@ -1,0 +1,38 @@
+/** The steps that a broker carries out for whoever coordinates the work on refused records, which may be a standalone gateway. */
+import type { RefusedClaim, RefusedLines } from '@grevy/broker';
+import type { RefusedRecordsFile } from '@grevy/operations';
+
+export type FileId = Pick<RefusedRecordsFile, 'brokerId' | 'partitionId' | 'exporterId'>;
+
+export interface FilePosition {
+  readonly file: FileId;
+  readonly claimId: number;
+  readonly offset: number;
+}
+
+/** What each step is given and returns. They travel between brokers as JSON. */
+export interface Steps {
+  list: { given: object; result: readonly RefusedRecordsFile[] };
+  claim: { given: { readonly file: FileId }; result: RefusedClaim };
+  read: { given: FilePosition; result: RefusedLines };
+  /** For the leader: exports the lines at the position. */
+  export: { given: FilePosition; result: { readonly records: number; readonly offset: number } };
+  release: { given: FilePosition; result: unknown };
+  discard: { given: { readonly file: FileId }; result: unknown };
+}
+
+export type RefusedRecordsStep = {
+  [Name in keyof Steps]: { readonly name: Name } & Steps[Name]['given'];
+}[keyof Steps];
+
+/** Has a broker carry out a step, which may be this one. */
+export type SendStep = (brokerId: number, step: RefusedRecordsStep) => Promise<unknown>;
+
+export function sendStep<Step extends RefusedRecordsStep>(
+  send: SendStep,
+  brokerId: number,
+  step: Step,
+): Promise<Steps[Step['name']]['result']> {
+  // `carryOut` gives it.
+  return send(brokerId, step);
+}
