@@ -33,6 +33,8 @@ const UTF_8_MARK = [0xef, 0xbb, 0xbf];
 const UTF_16_LE_START = [0x3c, 0, 0x3f, 0];
 const UTF_16_BE_START = [0, 0x3c, 0, 0x3f];
 
+const ENCODING_DECLARATION = /^(<\?xml\s[^>]*?encoding\s*=\s*["'])([A-Za-z0-9._-]+)(?=["'])/;
+
 const UNPAIRED_SURROGATE = /[\ud800-\udbff](?![\udc00-\udfff])|(?<![\ud800-\udbff])[\udc00-\udfff]/;
 
 /** Other names of encodings, in lower case. */
@@ -52,9 +54,26 @@ export function decode(bytes: Uint8Array): Decoded {
   if (bytes[0] === 0xff && bytes[1] === 0xfe) return decodeUtf16(bytes.subarray(2), 'utf-16le');
   if (UTF_16_BE_START.every((byte, index) => bytes[index] === byte)) return decodeUtf16(bytes, 'utf-16be');
   if (UTF_16_LE_START.every((byte, index) => bytes[index] === byte)) return decodeUtf16(bytes, 'utf-16le');
-  const isMarked = UTF_8_MARK.every((byte, index) => bytes[index] === byte);
-  const text = isMarked ? bytes.subarray(UTF_8_MARK.length) : bytes;
+  const text = hasUtf8Mark(bytes) ? bytes.subarray(UTF_8_MARK.length) : bytes;
   return decodeBytes(text, declaredEncoding(decodeLatin1(text.subarray(0, 200))) ?? 'UTF-8');
+}
+
+/**
+ * The text of a file, to be passed on in UTF-8: a declaration that names another encoding is corrected, and a file in UTF-8
+ * stays as it is. Of a file that cannot be decoded, it is the readable beginning.
+ */
+export function xmlText(bytes: Uint8Array): string {
+  const decoded = decode(bytes);
+  const text = (decoded.ok ? decoded.text : decoded.readable).replace(
+    ENCODING_DECLARATION,
+    (declaration: string, start: string, encoding: string) =>
+      encoding.toLowerCase() === 'utf-8' ? declaration : `${start}UTF-8`,
+  );
+  return hasUtf8Mark(bytes) ? `\uFEFF${text}` : text;
+}
+
+function hasUtf8Mark(bytes: Uint8Array): boolean {
+  return UTF_8_MARK.every((byte, index) => bytes[index] === byte);
 }
 
 /** Text in an encoding in which ASCII characters are one byte. */
@@ -84,7 +103,7 @@ function undecodable(message: string, readable = ''): Decoded {
 
 /** The encoding of the XML declaration with which a text begins. */
 function declaredEncoding(text: string): string | undefined {
-  return /^<\?xml\s[^>]*?encoding\s*=\s*["']([A-Za-z0-9._-]+)["']/.exec(text)?.[1];
+  return ENCODING_DECLARATION.exec(text)?.[2];
 }
 
 function decodeAscii(bytes: Uint8Array): Decoded {

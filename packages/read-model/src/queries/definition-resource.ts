@@ -1,5 +1,6 @@
 /** The file of a definition as it was deployed. */
 import { inflateRawSync } from 'node:zlib';
+import { xmlText } from '@grevy/xml';
 import { keyOf, keyTextOf } from './result-rows.js';
 import type { Database } from '../storage/sqlite.js';
 
@@ -48,13 +49,14 @@ export function definitionResource(
       .get(row['resource'] ?? null);
     const content = stored?.['content'];
     if (!(content instanceof Uint8Array)) continue;
+    const file = inflateRawSync(content);
     return {
       resourceId: String(row['id']),
       resourceKey: keyTextOf(row['key']) ?? '',
       resourceName: String(row['resourceName']),
       version: Number(row['version']),
       tenantId: String(row['tenantId']),
-      content: inflateRawSync(content).toString(),
+      content: place === TABLES.forms ? file.toString() : xmlText(file),
     };
   }
   return undefined;

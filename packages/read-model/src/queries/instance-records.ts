@@ -3,6 +3,7 @@
  * The log is compacted soon; this makes them anew of what is kept, also for an instance that ended long ago.
  */
 import { inflateRawSync } from 'node:zlib';
+import { xmlText } from '@grevy/xml';
 import { partitionOfKey, type AnyRecord, type Key } from '@grevy/protocol';
 import { type AwaitedEvent, awaitedEvents } from '../records/awaited-events.js';
 import { Order, RecordList } from '../records/record-list.js';
@@ -77,7 +78,7 @@ class Files {
     const resource = contentOf(row);
     const value = { ...process, resourceName: String(row['resourceName']), resource };
     this.list.add({ ...FILE, key: processDefinitionKey, valueType: 'PROCESS', intent: 'CREATED', value });
-    this.#tellForms(Buffer.from(resource).toString(), String(row['tenantId']));
+    this.#tellForms(xmlText(resource), String(row['tenantId']));
     const events = awaitedEvents(resource);
     this.#events.set(processDefinitionKey, events);
     return events;

@@ -1,6 +1,6 @@
 /** A model with everything that tests can pass in it, and how often they have. */
 import { readDeployedBpmn, type ExecutableProcess, type FlowNode, type SequenceFlow } from '@grevy/bpmn';
-import { parseXml, type XmlElement } from '@grevy/xml';
+import { parseXml, xmlText, type XmlElement } from '@grevy/xml';
 import { passOfElement, passOfFlow, passOfRule, type PassedFile } from './passes.js';
 
 export const PART_KINDS = ['element', 'flow', 'condition', 'rule'] as const;
@@ -37,7 +37,7 @@ export function coverageOf(files: readonly PassedFile[]): readonly CoveredFile[]
     const { root } = xml.document;
     const language = root.namespace.includes('/DMN/') ? 'dmn' : 'bpmn';
     const parts = language === 'dmn' ? ruleParts(root, file) : processParts(root, file);
-    return [{ name: file.name, language, text: Buffer.from(file.content).toString('utf8'), parts }];
+    return [{ name: file.name, language, text: xmlText(file.content), parts }];
   });
 }
 
