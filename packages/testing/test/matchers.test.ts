@@ -125,3 +125,32 @@ describe('assertions without a test runner', () => {
     );
   });
 });
+
+describe('an id that the process does not have', () => {
+  it.each([
+    () => assertThat(instance).hasPassedTimes('pakc', 0),
+    () => expect(instance).not.toHavePassed('start', 'pakc'),
+    () => expect(instance).not.toWaitAt('pakc'),
+    () => expect(instance).not.toHaveIncident({ elementId: 'pakc' }),
+    () => expect(instance).not.toHaveCalled('pakc'),
+  ])('fails assertion %#, which would otherwise always hold', (expectation) => {
+    expect(failureOf(expectation)).toMatch(/has no element 'pakc'|No process 'pakc'/);
+  });
+
+  it('is told from a known one on every partition', async () => {
+    await using cluster = await TestEngine.start({ partitions: 3 });
+    await cluster.deploy(parcel);
+    for (const order of ['A', 'B', 'C']) {
+      assertThat(await cluster.start('parcel', { order }))
+        .hasPassedTimes('end', 0)
+        .hasPassedTimes('parcel', 0);
+    }
+  });
+});
+
+it('prefers a variable of the process instance to a local one of the same name', async () => {
+  const variables = { order: 'local', note: 'local' };
+  await engine.client.setVariables({ elementInstanceKey: instance.keyOf('pay'), variables, local: true });
+
+  assertThat(instance).hasVariable('order', 'A-7').hasVariable('note', 'local');
+});

@@ -5,6 +5,7 @@
 import { isDeepStrictEqual } from 'node:util';
 import type { JsonValue } from '@grevy/client';
 import type { ProcessIncident, ProcessInstance } from '../process/process-instance.js';
+import { requireElements, requireProcess } from './known-ids.js';
 
 export interface CheckResult {
   readonly isTrue: boolean;
@@ -30,6 +31,7 @@ export const CHECKS = {
 
   /** Elements and sequence flows, in this order; others may lie between them. */
   havePassed(instance: ProcessInstance, ...elementIds: readonly string[]): CheckResult {
+    requireElements(instance, elementIds);
     let found = 0;
     for (const id of instance.trail) if (id === elementIds[found]) found += 1;
     const missing = elementIds[found];
@@ -45,6 +47,7 @@ export const CHECKS = {
   },
 
   havePassedTimes(instance: ProcessInstance, elementId: string, times: number): CheckResult {
+    requireElements(instance, [elementId]);
     const count = instance.trail.filter((id) => id === elementId).length;
     return {
       isTrue: count === times,
@@ -55,6 +58,7 @@ export const CHECKS = {
 
   /** All of these; it may wait at others as well. */
   waitAt(instance: ProcessInstance, ...elementIds: readonly string[]): CheckResult {
+    requireElements(instance, elementIds);
     const waiting = new Set(instance.waiting.map(({ elementId }) => elementId));
     const missing = elementIds.filter((id) => !waiting.has(id));
     return {
@@ -64,16 +68,16 @@ export const CHECKS = {
     };
   },
 
-  /** Without a value: whether there is such a variable, in any scope. */
+  /** A variable of the process instance; a local one counts only if the instance has none of this name. */
   haveVariable(
     instance: ProcessInstance,
     equals: Equals,
     name: string,
     ...expected: readonly [] | readonly [value: unknown]
   ): CheckResult {
-    const { allVariables } = instance;
-    const isThere = Object.hasOwn(allVariables, name);
-    const actual: JsonValue | undefined = isThere ? allVariables[name] : undefined;
+    const variables = { ...instance.allVariables, ...instance.variables };
+    const isThere = Object.hasOwn(variables, name);
+    const actual: JsonValue | undefined = isThere ? variables[name] : undefined;
     const value = expected.length === 0 ? '' : ` = ${json(expected[0])}`;
     return {
       isTrue: isThere && (expected.length === 0 || equals(actual, expected[0])),
@@ -85,6 +89,11 @@ export const CHECKS = {
   /** An incident that is not resolved. */
   haveIncident(instance: ProcessInstance, expected: ExpectedIncident = {}): CheckResult {
     const { incidents } = instance;
+    const { elementId: place } = expected;
+    // The incident of an uncaught error names no element of the model.
+    if (place !== undefined && !incidents.some(({ elementId }) => elementId === place)) {
+      requireElements(instance, [place]);
+    }
     const wanted = Object.entries(expected).map(([name, value]) => `${name} ${String(value)}`);
     return {
       isTrue: incidents.some((incident) => isLike(incident, expected)),
@@ -98,6 +107,7 @@ export const CHECKS = {
 
   /** Whether a call activity has started this process. */
   haveCalled(instance: ProcessInstance, processId: string): CheckResult {
+    requireProcess(instance, processId);
     const called = instance.called.map((child) => child.processId);
     return {
       isTrue: called.includes(processId),

@@ -1,4 +1,5 @@
 /** A process instance as a test asks about it. Everything is read from the records and the state of the engine. */
+import { readDeployedBpmn, type ExecutableProcess } from '@grevy/bpmn';
 import { EXACT_JSON, type JsonObject, type JsonValue } from '@grevy/client';
 import { keyToText, type AnyRecord, type Key, type RecordOf } from '@grevy/protocol';
 import type { MemoryPartition } from '../partition/memory-partition.js';
@@ -22,6 +23,7 @@ export interface PassedElement {
 
 export class ProcessInstance {
   readonly processId: string;
+  #definition: ExecutableProcess | undefined;
 
   /** @internal */
   constructor(
@@ -120,6 +122,32 @@ export class ProcessInstance {
           value.parentProcessInstanceKey === this.instanceKey,
       )
       .map(({ key, value }) => new ProcessInstance(this.partition, key, value.bpmnProcessId));
+  }
+
+  /** @internal The version of the process that the instance runs; the records have it even after its deletion. */
+  get definition(): ExecutableProcess {
+    return (this.#definition ??= this.#readDefinition());
+  }
+
+  /** @internal */
+  get deployedProcessIds(): readonly string[] {
+    return this.#deployments.map(({ value }) => value.bpmnProcessId);
+  }
+
+  get #deployments(): readonly RecordOf<'PROCESS'>[] {
+    return this.partition.records.filter(
+      (record): record is RecordOf<'PROCESS'> =>
+        record.valueType === 'PROCESS' && record.intent === 'CREATED',
+    );
+  }
+
+  #readDefinition(): ExecutableProcess {
+    const key = this.#elementRecords[0]?.value.processDefinitionKey;
+    const file = this.#deployments.find(({ value }) => value.processDefinitionKey === key)?.value;
+    const model = file && readDeployedBpmn({ name: file.resourceName, bytes: file.resource });
+    const process = model?.ok === true ? model.processes.find(({ id }) => id === this.processId) : undefined;
+    if (process === undefined) throw new Error(`The records do not hold the process '${this.processId}'.`);
+    return process;
   }
 
   /** Events of the instance, in log order. */

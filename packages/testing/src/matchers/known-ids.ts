@@ -1,0 +1,22 @@
+/** A misspelled id fails every assertion, negated ones too: "it has never passed 'notfiy'" would hold for ever. */
+import { AssertionError } from 'node:assert';
+import type { ProcessInstance } from '../process/process-instance.js';
+
+/** @throws AssertionError when an id is neither that of the process nor of one of its elements or sequence flows */
+export function requireElements({ definition, processId }: ProcessInstance, ids: readonly string[]): void {
+  const unknown = ids.find((id) => id !== processId && !definition.elementsById.has(id));
+  if (unknown === undefined) return;
+  throw new AssertionError({ message: `The process '${processId}' has no element '${unknown}'.` });
+}
+
+/** @throws AssertionError when the process is not deployed and no call activity names it */
+export function requireProcess(instance: ProcessInstance, id: string): void {
+  if (instance.deployedProcessIds.includes(id)) return;
+  const isNamed = instance.definition.elements.some(
+    (element) => 'processId' in element && element.processId.text === id,
+  );
+  if (isNamed) return;
+  throw new AssertionError({
+    message: `No process '${id}' is deployed, and no call activity of '${instance.processId}' names it.`,
+  });
+}
