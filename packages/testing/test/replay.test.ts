@@ -203,3 +203,32 @@ terminateInstructions: [{ elementInstanceKey: parcels.keyOf('pack', 2) }] });
     expect(() => replay('')).toThrow('no process instance');
   });
 });
+
+describe('untidy records', () => {
+  const CALLED = 'process called\n  start: startEvent\n  end: endEvent\n  f1: start -> end';
+  const CALLER =
+    'process caller\n  start: startEvent\n  call: callActivity calls=called\n  f1: start -> call';
+
+  async function recordsOfCall(): Promise<string> {
+    await using engine = await TestEngine.start();
+    await engine.deploy(model(CALLER));
+    await engine.deploy(model(CALLED));
+    await engine.start('caller');
+    return linesOf(engine);
+  }
+
+  it('are replayed when two files were deployed under one name', async () => {
+    const { test, resources } = replay(await recordsOfCall());
+
+    expect(resources.map(({ name }) => name)).toEqual(['model.bpmn', 'model-2.bpmn']);
+    await runTest(test, resources);
+  });
+
+  it('are replayed without a last line that breaks off', async () => {
+    const lines = await recordsOfCall();
+    const truncated = lines.slice(0, lines.lastIndexOf('ELEMENT_COMPLETED'));
+
+    expect(replay(truncated).truncatedLine).toBe(truncated.split('\n').length);
+    expect(() => replay(`${truncated}\n${lines}`)).toThrow('is no record');
+  });
+});

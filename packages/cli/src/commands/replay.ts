@@ -1,6 +1,8 @@
 /** `grevy replay FILE --as-test`: makes a test of what a process instance went through on a server. */
 import { open } from 'node:fs/promises';
 import { basename, extname } from 'node:path';
+import { findModelFiles } from '@grevy/client';
+import { encodingOf } from '@grevy/configuration/text-file';
 import {
   RefusedStep,
   replay as replayInstance,
@@ -26,7 +28,7 @@ export async function replay(
   { instance: instanceKey, asTest = false }: ReplayOptions,
 ): Promise<void> {
   const text = await textOf(file);
-  const resources = models.length === 0 ? undefined : await readResources(models);
+  const resources = models.length === 0 ? undefined : await readResources(await findModelFiles(...models));
   const replayed = run(() =>
     replayInstance(text, {
       instanceKey,
@@ -35,7 +37,10 @@ export async function replay(
       ...(resources === undefined ? {} : { resources }),
     }),
   );
-  const { key, processId } = replayed;
+  const { key, processId, truncatedLine } = replayed;
+  if (truncatedLine !== undefined) {
+    process.stderr.write(`Note: the last line (${truncatedLine}) is incomplete and was skipped.\n`);
+  }
   if (!asTest) {
     process.stdout.write(
       `Instance ${key} of ${processId} takes the same path again. Write a test of it with --as-test.\n`,
@@ -77,7 +82,9 @@ async function textOf(path: string): Promise<string> {
         `${path} is larger than ${MAX_REPLAYED_BYTES / 1024 ** 2} MB. Take the lines of the instance out of it, with those of PROCESS and DECISION_REQUIREMENTS: grep -e KEY -e CREATED`,
       );
     }
-    return await file.readFile('utf8');
+    const bytes = await file.readFile();
+    // Decoding is lenient, because a truncated file may end in the middle of a character.
+    return new TextDecoder(encodingOf(bytes)).decode(bytes);
   } finally {
     await file.close();
   }

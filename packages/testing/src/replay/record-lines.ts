@@ -58,30 +58,49 @@ export class RecordLine {
   }
 }
 
-/**
- * In log order, one partition after the other; a record that stands in the files twice counts once.
- * @throws SyntaxError with the number of the line that is no record
- */
-export function readRecordLines(text: string): readonly RecordLine[] {
-  const found = new Map<string, RecordLine>();
-  for (const [index, line] of text
-    .replace(/^\uFEFF/, '')
-    .split(/\r?\n/)
-    .entries()) {
-    if (line.trim() === '') continue;
-    const record = new RecordLine(recordIn(line, index + 1));
-    found.set(`${record.partitionId} ${record.position}`, record);
-  }
-  return [...found.values()].sort((a, b) => a.partitionId - b.partitionId || a.position - b.position);
+export interface RecordLines {
+  /** In log order, one partition after the other; a record that stands in the files twice counts once. */
+  readonly records: readonly RecordLine[];
+  /** The number of the last line, if it breaks off: the file was copied while a server wrote it, or after a crash. */
+  readonly truncatedLine: number | undefined;
 }
 
-function recordIn(line: string, number: number): JsonObject {
-  let value: unknown;
-  try {
-    value = EXACT_JSON.parse(line);
-  } catch {
-    value = undefined;
+/** @throws SyntaxError with the number of the line that is no record */
+export function readRecordLines(text: string): RecordLines {
+  const lines = text.replace(/^\uFEFF/, '').split(/\r?\n/);
+  const lastNumber = lines.findLastIndex((line) => line.trim() !== '') + 1;
+  const found = new Map<string, RecordLine>();
+  let truncatedLine: number | undefined;
+  for (const [index, line] of lines.entries()) {
+    if (line.trim() === '') continue;
+    const value = parsed(line);
+    if (value === undefined && index + 1 === lastNumber && found.size > 0 && mayBeTruncated(line)) {
+      truncatedLine = lastNumber;
+      break;
+    }
+    const record = new RecordLine(recordOf(value, index + 1));
+    found.set(`${record.partitionId} ${record.position}`, record);
   }
+  const records = [...found.values()].sort(
+    (a, b) => a.partitionId - b.partitionId || a.position - b.position,
+  );
+  return { records, truncatedLine };
+}
+
+/** After a power failure, a file system may show zeros in place of what was written last. */
+function mayBeTruncated(line: string): boolean {
+  return line.startsWith('{') || line.startsWith('\0');
+}
+
+function parsed(line: string): unknown {
+  try {
+    return EXACT_JSON.parse(line);
+  } catch {
+    return undefined;
+  }
+}
+
+function recordOf(value: unknown, number: number): JsonObject {
   if (typeof value === 'object' && value !== null && 'valueType' in value && 'value' in value) {
     return value as JsonObject;
   }

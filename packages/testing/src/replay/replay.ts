@@ -25,6 +25,8 @@ export interface ReplayedInstance {
   readonly resources: readonly ScenarioResource[];
   /** Of a test for Vitest. */
   readonly test: string;
+  /** The number of the last line, if it was incomplete and has been skipped. */
+  readonly truncatedLine?: number;
 }
 
 /** The file has several instances, or not the one that is asked for. */
@@ -39,7 +41,7 @@ export class UnknownInstance extends Error {
  * @throws RefusedStep when a test cannot repeat what has happened
  */
 export function replay(text: string, options: ReplayOptions = {}): ReplayedInstance {
-  const all = readRecordLines(text);
+  const { records: all, truncatedLine } = readRecordLines(text);
   const instance = chosen(recordedInstances(all), options.instanceKey);
   const records = all.filter(({ partitionId }) => partitionId === instance.partitionId);
   const resources = options.resources ?? recordedResources(records, instance);
@@ -61,7 +63,9 @@ export function replay(text: string, options: ReplayOptions = {}): ReplayedInsta
   const replayed = engine.instance(processId);
   const trail = replayed === undefined ? [] : comparedTrail(replayed, records);
   const difference = recorded.findIndex((id, index) => id !== trail[index]);
-  if (replayed === undefined || difference >= 0 || trail.length > recorded.length) {
+  // A truncated file may end amid the records of one command, which the replay executes whole.
+  const goesFurther = trail.length > recorded.length && truncatedLine === undefined;
+  if (replayed === undefined || difference >= 0 || goesFurther) {
     const there = recorded[difference] ?? 'its end';
     const here = trail[Math.max(difference, 0)] ?? 'its end';
     throw new RefusedStep(
@@ -79,7 +83,7 @@ export function replay(text: string, options: ReplayOptions = {}): ReplayedInsta
     steps,
     expectations: observed(replayed),
   });
-  return { key, processId, resources, test };
+  return { key, processId, resources, test, ...(truncatedLine === undefined ? {} : { truncatedLine }) };
 }
 
 /** Records that the monitor gives have no sequence flows: history keeps only how often each was taken. */
