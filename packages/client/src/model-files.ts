@@ -1,6 +1,7 @@
 /** The models that paths name: a file as it is named, and of a folder all processes, decisions and forms below it. */
 import { readdir, readFile, stat } from 'node:fs/promises';
 import { join } from 'node:path';
+import { resourceNameOf } from '@grevy/protocol/resource-name';
 import { MAX_DEPLOYED_FILES } from './limits.js';
 
 export interface ModelFile {
@@ -25,7 +26,7 @@ export async function readModelFiles(...paths: readonly string[]): Promise<Model
     const content = await readFile(path).catch((cause: unknown) => {
       throw new Error(`${path} cannot be read: ${cause instanceof Error ? cause.message : ''}`, { cause });
     });
-    files.push({ name: path.replace(MODEL, (ending) => ending.toLowerCase()), content });
+    files.push({ name: resourceNameOf(path), content });
   }
   return files;
 }

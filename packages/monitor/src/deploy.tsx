@@ -1,4 +1,5 @@
 /** Deploys files: those that are dropped on a page, and the example. */
+import { resourceNameOf } from '@grevy/protocol/resource-name';
 import { go, toDecisions, toProcess } from './address.js';
 import { ModelWarnings } from './dialogs/model-warnings.js';
 import { openDialog, tell } from './parts/stage.js';
@@ -22,7 +23,7 @@ const DEPLOYED = /\.(bpmn|dmn|form|xml)$/i;
 /** @param next what is opened afterwards; by default what was deployed */
 export async function deploy(files: readonly File[], next?: string): Promise<void> {
   const form = new FormData();
-  for (const file of files) form.append('resources', file, file.name);
+  for (const file of files) form.append('resources', file, resourceNameOf(file.name));
   try {
     const { deployments } = (await send('POST', '/deployments', form)) as Deployment;
     const processes = deployments.flatMap(({ processDefinition }) => processDefinition ?? []);

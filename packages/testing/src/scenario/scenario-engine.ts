@@ -8,6 +8,7 @@ import {
   type Key,
   type ValueType,
 } from '@grevy/protocol';
+import { resourceNameOf } from '@grevy/protocol/resource-name';
 import { seededRandom } from '@grevy/runtime';
 import { jobEndRequest } from '../jobs/job-end-request.js';
 import { jobsAt } from '../jobs/waiting-job.js';
@@ -77,7 +78,10 @@ export class ScenarioEngine {
 
   /** @throws RefusedStep with what is wrong in a model */
   deploy(resources: readonly ScenarioResource[]): void {
-    const files = resources.map(({ name, content }) => ({ resourceName: name, resource: content }));
+    const files = resources.map(({ name, content }) => ({
+      resourceName: resourceNameOf(name),
+      resource: content,
+    }));
     const value = VALUE_TYPES.DEPLOYMENT.value.create({ resources: files });
     this.#submit(requestOf('DEPLOYMENT', 'CREATE', NO_KEY, value));
   }

@@ -3,6 +3,7 @@ import type { ExecutableProcess, Expression, FlowNode, ProcessElement, VariableM
 import type { JsonObject } from '@grevy/client';
 import { readExpression } from '@grevy/feel/syntax';
 import type { XmlElement } from '@grevy/xml';
+import { dynamicCallTargets } from './called-processes.js';
 import { Domain, type Random, type ValueType } from './values/domain.js';
 import { ExpressionReader } from './values/expression-reader.js';
 
@@ -21,7 +22,7 @@ export class ModelValues {
   readonly #examples = new Map<string, JsonObject>();
 
   constructor(processes: readonly ExecutableProcess[], files: readonly XmlElement[]) {
-    const processIds = processes.map(({ id }) => id);
+    const processIds = dynamicCallTargets(processes);
     for (const { elements } of processes)
       for (const element of elements) this.#readElement(element, processIds);
     for (const root of files) {

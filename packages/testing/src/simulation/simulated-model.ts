@@ -1,15 +1,9 @@
 /** The files of a simulation, read once for all its paths. */
-import {
-  readBpmn,
-  type CallActivity,
-  type ExecutableProcess,
-  type FlowNode,
-  type ProcessElement,
-  type SequenceFlow,
-} from '@grevy/bpmn';
+import { readBpmn, type ExecutableProcess, type FlowNode, type SequenceFlow } from '@grevy/bpmn';
 import { parseXml } from '@grevy/xml';
 import { SIMULATED_RECORDS_WITHOUT_REST, SIMULATION_START_MS } from '../limits.js';
 import { ScenarioEngine, type ScenarioResource } from '../scenario/scenario-engine.js';
+import { calledProcesses } from './called-processes.js';
 import { ModelValues } from './model-values.js';
 import { ThrownErrors } from './thrown-errors.js';
 
@@ -96,12 +90,4 @@ function nextOf(node: FlowNode): readonly FlowNode[] {
       ? [node.event.target]
       : [];
   return [...targets, ...events, ...inside, ...link];
-}
-
-function calledProcesses({ id, elements }: ExecutableProcess): readonly string[] {
-  return elements
-    .filter((element: ProcessElement): element is CallActivity => element.elementType === 'CALL_ACTIVITY')
-    .flatMap(({ processId }) =>
-      processId.kind === 'static' && processId.text !== id ? [processId.text] : [],
-    );
 }

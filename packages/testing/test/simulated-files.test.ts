@@ -1,0 +1,24 @@
+import { expect, it } from 'vitest';
+import { modelToXml } from '../../engine/test/support/model-language.js';
+import { simulate } from '../src/simulation/index.js';
+
+const WORKER = 'process worker\n  start: startEvent\n  end: endEvent\n  f1: start -> end';
+
+function caller(id: string, called: string): string {
+  return `process ${id}\n  start: startEvent\n  call: callActivity calls="${called}"\n  f1: start -> call`;
+}
+
+function file(name: string, text: string) {
+  return { name, content: Buffer.from(modelToXml(text)) };
+}
+
+it('simulates a file whose extension is in upper case', () => {
+  expect(simulate([file('WORKER.BPMN', WORKER)], { paths: 1 })).toMatchObject({ findings: [], paths: 1 });
+});
+
+it('makes up no recursion for a call activity whose process id is an expression', () => {
+  const models = [caller('router', '=target'), caller('other', '=target'), caller('front', 'router'), WORKER];
+  const files = models.map((text, index) => file(`${index}.bpmn`, text));
+
+  expect(simulate(files, { paths: 30 }).findings).toEqual([]);
+});
