@@ -27,7 +27,7 @@ const ALLOWED_IMPORTS = {
   cluster: ['protocol', 'runtime', 'engine', 'log', 'store', 'operations', 'broker'],
   'read-model': ['protocol', 'xml', 'exporter-api'],
   rest: ['protocol', 'runtime', 'feel', 'gateway', 'read-model'],
-  /** Only types: what /v2/grevy answers, and what `grevy coverage` has found. Besides them `@grevy/protocol/plain-words`. */
+  /** Only types: what /v2/grevy answers, and what `grevy coverage` has found. Besides them `plain-words` and `resource-name` of `@grevy/protocol`. */
   monitor: ['read-model', 'testing'],
   'exporters/jsonl': ['protocol', 'exporter-api'],
   'exporters/debug': ['protocol', 'exporter-api'],

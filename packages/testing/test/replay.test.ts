@@ -31,7 +31,7 @@ function linesOf(engine: TestEngine): string {
 /** Does what a generated test does when a runner has it. */
 async function runTest(test: string, resources: ReplayedInstance['resources']): Promise<void> {
   const body = /async \(\) => \{\n([^]*)\n\}\);/.exec(test)?.[1] ?? '';
-  const code = body.replace('await using', 'const').replace(/new URL\([^)]+\)/g, '...resources');
+  const code = body.replace('await using', 'const').replace(/new URL\(.+import\.meta\.url\)/, '...resources');
   const AsyncFunction = runTest.constructor as new (
     ...code: string[]
   ) => (...values: unknown[]) => Promise<void>;
