@@ -6,7 +6,7 @@ import { ChangeNotifications } from '../src/change-notifications.js';
 import { EVENT_PAUSE_MS } from '../src/limits.js';
 import { ResponseCache } from '../src/response-cache.js';
 
-interface Told {
+interface ChangeEvent {
   readonly id: string;
   readonly data: string;
 }
@@ -49,7 +49,7 @@ beforeEach(() => {
 
 /** A page with its event stream. */
 function page(unreadBytes = () => 0) {
-  const told: Told[] = [];
+  const told: ChangeEvent[] = [];
   const close = notifications.tell(
     {
       get unreadBytes() {

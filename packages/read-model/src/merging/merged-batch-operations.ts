@@ -1,4 +1,4 @@
-/** Bulk operations over several read models: each keeps the operation and those of its items that belong to it. */
+/** Batch operations over several read models: each keeps the operation and those of its items that belong to it. */
 import type { BatchOperations } from '../batch-operations.js';
 import type { Page, Query, Row } from '../query.js';
 import { added, combined, pageOfCombined } from './combined-rows.js';

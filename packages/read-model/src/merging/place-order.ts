@@ -21,7 +21,7 @@ export interface StartPlace extends Place {
 }
 
 export class PlaceOrder {
-  /** Told by the first page. */
+  /** Taken from the first page. */
   #isDescending: readonly boolean[] = [];
 
   constructor(private readonly isBackwards: boolean) {}
