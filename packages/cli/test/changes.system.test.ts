@@ -76,6 +76,16 @@ describe('grevy cancel', () => {
 });
 
 describe('grevy move', () => {
+  it('fails when no token has moved', async () => {
+    const key = await scene.fail('stuck');
+
+    expect(await scene.grevy('move', key, 'start', 'end')).toMatchObject({
+      exitCode: 1,
+      stderr: expect.stringContaining('Nothing has moved: no token is at start.') as string,
+    });
+    await scene.client.cancelProcessInstance({ processInstanceKey: key });
+  });
+
   it('ends an element of an instance, and starts another in its place', async () => {
     const key = await scene.fail('stuck');
     await scene.seen(key);

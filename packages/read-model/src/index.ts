@@ -51,3 +51,4 @@ export type * from './queries/usage.js';
 export type * from './queries/variable-changes.js';
 export type * from './queries/variable-values.js';
 export type * from './queries/waiting-reasons.js';
+export { describeProcess } from './projection/model-description.js';

@@ -6,6 +6,7 @@ import { int64Of, referenceOf } from '../gateway-messages.js';
 import { jsonBody, optionalJsonBody } from '../http/request-body.js';
 import { operation } from '../operation.js';
 import { createProcessInstance } from '../process-instances/creation.js';
+import { checkModification } from '../process-instances/element-ids.js';
 import { modifyProcessInstance } from '../process-instances/modification.js';
 import { listOf } from '../schema/composites.js';
 import { get, search } from '../search.js';
@@ -100,6 +101,7 @@ export const PROCESS_INSTANCE_OPERATIONS = [
     body: jsonBody(processInstanceModificationInstruction),
     response: NO_CONTENT,
     handle: async ({ path: { processInstanceKey }, body }, call) => {
+      await checkModification(processInstanceKey, body, call);
       const readModel = () => call.currentReadModel(processInstanceKey);
       await modifyProcessInstance(processInstanceKey, body, readModel, call, call.services.gateway);
       return undefined;

@@ -6,6 +6,7 @@ import { JsonPart } from '../json-value.js';
 import { invalidArgument } from '../problem.js';
 import type { Read } from '../schema/schema.js';
 import type { processInstanceCreationInstruction } from '../types/process-instances.js';
+import { checkRuntimeInstructions } from './element-ids.js';
 
 type Instruction = Read<typeof processInstanceCreationInstruction>;
 
@@ -37,6 +38,7 @@ export async function createProcessInstance(instruction: Instruction, call: Call
   }
   // Before the instance is there: it must not run without them.
   const afterElement = call.afterElement();
+  await checkRuntimeInstructions(instruction, call);
   const created = await call.send(rpcs.createProcessInstance, request);
   const elementIds = runtimeInstructions.map(({ afterElementId }) => afterElementId);
   afterElement.cancelAfter(keyOf(created.processInstanceKey), elementIds, call);
