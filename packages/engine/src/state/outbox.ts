@@ -2,7 +2,7 @@
  * The commands that this partition has sent to other partitions, until they have been processed there (ADR 106). Each
  * receiver has a queue of its own.
  */
-import { estimateRecordSize, makeKey, VALUE_TYPES, type AnyRecord, type CommandRequest } from '@grevy/protocol';
+import { estimateRecordSize, makeKey, VALUE_TYPES, type CommandRequest } from '@grevy/protocol';
 import { object, type Infer } from '@grevy/protocol/schema';
 import { entityCodec } from './entity-codec.js';
 import type { Table } from './table/table.js';
@@ -87,5 +87,5 @@ export function commandOfEntry({ intent, key, content }: OutboxEntry): Command {
 /** About how large the command is. */
 export function bytesOfEntry(entry: OutboxEntry): number {
   const { valueType, value } = commandOfEntry(entry);
-  return estimateRecordSize({ valueType, value, rejectionReason: '' } as AnyRecord);
+  return estimateRecordSize({ valueType, value, rejectionReason: '' });
 }

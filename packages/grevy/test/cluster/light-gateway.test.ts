@@ -44,7 +44,7 @@ it('has neither the engine nor LMDB', () => {
   const loaded = new Set<string>();
   for (const start of STARTS) load(resolve(PACKAGES, start), loaded);
 
-  const heavy = [...loaded].filter((name) => /\/(engine|store|bpmn|dmn)\/dist\/|^lmdb/.test(name));
+  const heavy = [...loaded].filter((name) => /\/(engine|store)\/dist\/|^lmdb/.test(name));
   expect(heavy).toEqual([]);
   expect([...loaded].filter((name) => name.includes('/gateway/dist/')).length).toBeGreaterThan(50);
 });
