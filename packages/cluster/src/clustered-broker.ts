@@ -86,7 +86,7 @@ export function clusteredBroker(options: ClusteredBrokerOptions): JoinedCluster 
       openReplica({ ...broker, cluster, shape, membership: joined(), mayJoin, openDisk }, ...partition),
     ...(threads && { openOnThreads: (assignToThreads) => threads.open(joined(), assignToThreads) }),
     rebalance: () => rebalance(channel),
-    setLogCapacity: (hasRoom) => fullDisk?.roomIs(hasRoom),
+    setLogCapacity: (hasCapacity) => fullDisk?.setCapacity(hasCapacity),
     async close() {
       requests.close();
       bus.close();

@@ -126,7 +126,7 @@ export abstract class Stream {
 
   protected abstract dataRead(data: Buffer): void;
   /**
-   * Lets go of the receiver. Old tables of a `Map` keep streams alive until V8's next full collection, and with them all that
+   * Releases the receiver. Old tables of a `Map` keep streams alive until V8's next full collection, and with them all that
    * they refer to.
    */
   protected abstract ended(end: StreamEnd): void;

@@ -35,9 +35,9 @@ export function endFirstReading(directory: string): void {
 export function verifyCopy(directory: string): Promise<void> {
   return new Promise((resolve, reject) => {
     const args = [VERIFIER, directory, String(DEFAULT_MAP_SIZE_BYTES)];
-    execFile(process.execPath, args, (error, _output, complaint) => {
+    execFile(process.execPath, args, (error, _output, stderr) => {
       if (error === null) resolve();
-      else reject(new CheckpointCorruptionError(directory, complaint.trim() || error.message));
+      else reject(new CheckpointCorruptionError(directory, stderr.trim() || error.message));
     });
   });
 }

@@ -1,7 +1,7 @@
 /**
  * A thread with some of the partitions, as the broker sees it (ADR 26).
  *
- * Invariant: whatever becomes of the thread, every question and every request is answered.
+ * Invariant: whatever becomes of the thread, every command and every request is answered.
  */
 import { Worker, type ResourceLimits } from 'node:worker_threads';
 import { BusClient, type JobStreamHandle } from '@grevy/protocol';
@@ -15,7 +15,7 @@ import { threadChannel } from './thread-channel.js';
 import type {
   Answer,
   FromPartitionThread,
-  Question,
+  PartitionRequest,
   Statuses,
   ToPartitionThread,
 } from './thread-messages.js';
@@ -45,10 +45,10 @@ export class PartitionThread {
   readonly #bus: BusClient;
   /** Those that have not been closed. */
   readonly #partitions = new Map<number, ThreadedPartition>();
-  readonly #questions = new Map<number, (answer: Answer) => void>();
+  readonly #requests = new Map<number, (answer: Answer) => void>();
   readonly #streams = new Map<number, JobStreamHandle>();
   readonly #stopListening: () => void;
-  #lastQuestion = 0;
+  #lastRequestId = 0;
   /** Of the thread, not of a partition: one that has failed still exports, and can be asked. */
   #isRunning = true;
 
@@ -112,7 +112,7 @@ export class PartitionThread {
     if (status === undefined) throw new Error(`The thread has not opened partition ${partitionId}`);
     const link = {
       bus: this.#bus,
-      ask: (question: Question) => this.#ask(partitionId, question),
+      ask: (request: PartitionRequest) => this.#ask(partitionId, request),
       close: () => this.#close(partitionId),
     };
     const context = this.dependencies.contextOf(partitionId);
@@ -143,23 +143,23 @@ export class PartitionThread {
         this.dependencies.logger[message.level](message.fields, message.message);
         return;
       case 'answer':
-        this.#questions.get(message.id)?.(message);
-        this.#questions.delete(message.id);
+        this.#requests.get(message.id)?.(message);
+        this.#requests.delete(message.id);
         return;
       default:
     }
   }
 
   /** A thread that has ended has nothing to do and nothing to tell. */
-  #ask(partitionId: number, question: Question): Promise<Answer> {
+  #ask(partitionId: number, request: PartitionRequest): Promise<Answer> {
     if (!this.#isRunning) return Promise.resolve({});
-    const id = (this.#lastQuestion += 1);
+    const id = (this.#lastRequestId += 1);
     return new Promise((resolve, reject) => {
-      this.#questions.set(id, (answer) => {
+      this.#requests.set(id, (answer) => {
         if (answer.error === undefined) resolve(answer);
         else reject(new Error(answer.error));
       });
-      this.worker.postMessage({ kind: 'question', id, partitionId, question } satisfies ToPartitionThread);
+      this.worker.postMessage({ kind: 'request', id, partitionId, request } satisfies ToPartitionThread);
     });
   }
 
@@ -167,8 +167,8 @@ export class PartitionThread {
     if (!this.#isRunning) return;
     this.#isRunning = false;
     this.#stopListening();
-    for (const answer of this.#questions.values()) answer({});
-    this.#questions.clear();
+    for (const answer of this.#requests.values()) answer({});
+    this.#requests.clear();
     for (const [partitionId, partition] of this.#partitions) {
       this.dependencies.logger.error({ error, partitionId }, 'The thread of the partition has failed');
       partition.ended();

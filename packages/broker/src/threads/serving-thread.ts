@@ -1,4 +1,4 @@
-/** What a thread of partitions does: it opens them, offers them on the bus to the broker, and answers its questions. */
+/** What a thread of partitions does: it opens them, offers them on the bus to the broker, and answers its requests. */
 import type { MessagePort } from 'node:worker_threads';
 import { BusServer } from '@grevy/protocol';
 import { AdjustableRuntime, SYSTEM_RUNTIME } from '@grevy/runtime';
@@ -16,7 +16,7 @@ import { threadChannel } from './thread-channel.js';
 import type {
   Answer,
   FromPartitionThread,
-  Question,
+  PartitionRequest,
   Statuses,
   ToPartitionThread,
 } from './thread-messages.js';
@@ -34,7 +34,7 @@ export class ServingThread {
     const served = servedPartitions(this.#hosts, this.#jobStreams);
     this.#bus = new BusServer(threadChannel(port), SYSTEM_RUNTIME, served);
     port.on('message', (message: ToPartitionThread | { readonly kind?: undefined }) => {
-      if (message.kind === 'question') void this.#answer(message);
+      if (message.kind === 'request') void this.#answer(message);
     });
   }
 
@@ -93,33 +93,33 @@ export class ServingThread {
     });
   }
 
-  async #answer({ id, partitionId, question }: ToPartitionThread): Promise<void> {
+  async #answer({ id, partitionId, request }: ToPartitionThread): Promise<void> {
     try {
       const host = this.#hosts.get(partitionId);
-      this.#post({ kind: 'answer', id, ...(host && (await this.#carryOut(host, question))) });
+      this.#post({ kind: 'answer', id, ...(host && (await this.#carryOut(host, request))) });
     } catch (error) {
       this.#post({ kind: 'answer', id, error: String(error) });
     }
-    if (question.kind === 'close') this.#hosts.delete(partitionId);
+    if (request.kind === 'close') this.#hosts.delete(partitionId);
   }
 
-  async #carryOut(host: PartitionPort, question: Question): Promise<Answer | undefined> {
-    switch (question.kind) {
+  async #carryOut(host: PartitionPort, request: PartitionRequest): Promise<Answer | undefined> {
+    switch (request.kind) {
       case 'metrics':
         return { metrics: await host.metrics() };
       case 'status':
         this.#postStatus();
         return undefined;
       case 'read-log':
-        return { batches: await this.#readings.piece(question.reading, host, question.lastPosition) };
+        return { batches: await this.#readings.piece(request.reading, host, request.lastPosition) };
       case 'end-reading':
-        await this.#readings.end(question.reading);
+        await this.#readings.end(request.reading);
         return undefined;
       case 'checkpoint':
         await host.checkpoint();
         return undefined;
       case 'operate':
-        await host.operate(question.operation);
+        await host.operate(request.operation);
         this.#postStatus();
         return undefined;
       case 'close':

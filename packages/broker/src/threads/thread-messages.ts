@@ -8,7 +8,7 @@ import type { BrokerLogger } from '../broker-logger.js';
 import type { PartitionPort } from '../partition/partition-port.js';
 
 /** What the broker wants of a partition; each is answered. */
-export type Question =
+export type PartitionRequest =
   | { readonly kind: 'operate'; readonly operation: PartitionOperation }
   /** The number tells the readings of a thread apart. */
   | { readonly kind: 'read-log'; readonly reading: number; readonly lastPosition: number }
@@ -22,18 +22,18 @@ export interface Answer {
 }
 
 export interface ToPartitionThread {
-  readonly kind: 'question';
+  readonly kind: 'request';
   /** The answer has the same number. */
   readonly id: number;
   readonly partitionId: number;
-  readonly question: Question;
+  readonly request: PartitionRequest;
 }
 
 /** How a partition was when its thread last said so. */
-export type ToldStatus = Pick<PartitionPort, 'status' | 'epoch'>;
+export type ReportedStatus = Pick<PartitionPort, 'status' | 'epoch'>;
 
 /** By the id of the partition. */
-export type Statuses = ReadonlyMap<number, ToldStatus>;
+export type Statuses = ReadonlyMap<number, ReportedStatus>;
 
 export type FromPartitionThread =
   | { readonly kind: 'opened'; readonly statuses: Statuses }

@@ -11,7 +11,7 @@ import {
 } from '@grevy/protocol';
 import type { PartitionContext } from '../partition/partition-context.js';
 import type { PartitionPort } from '../partition/partition-port.js';
-import type { Answer, Question, ToldStatus } from './thread-messages.js';
+import type { Answer, PartitionRequest, ReportedStatus } from './thread-messages.js';
 
 const INTERNAL_TENANTS: readonly string[] = [DEFAULT_TENANT_ID];
 
@@ -20,7 +20,7 @@ let lastReading = 0;
 /** The way to the thread, which other partitions may share. */
 export interface ThreadLink {
   readonly bus: BusClient;
-  ask(question: Question): Promise<Answer>;
+  ask(request: PartitionRequest): Promise<Answer>;
   /** Closes the partition, and the thread with its last one. */
   close(): Promise<void>;
 }
@@ -30,24 +30,24 @@ export class ThreadedPartition implements PartitionPort {
     readonly partitionId: number,
     readonly context: PartitionContext,
     private readonly thread: ThreadLink,
-    private told: ToldStatus,
+    private reported: ReportedStatus,
   ) {}
 
   get epoch(): number | undefined {
-    return this.told.epoch;
+    return this.reported.epoch;
   }
 
   get status(): PartitionStatus {
-    return this.told.status;
+    return this.reported.status;
   }
 
   async refreshStatus(): Promise<void> {
     await this.thread.ask({ kind: 'status' });
   }
 
-  statusIs(told: ToldStatus): void {
-    const changed = told.status.health !== this.status.health;
-    this.told = told;
+  statusIs(reported: ReportedStatus): void {
+    const changed = reported.status.health !== this.status.health;
+    this.reported = reported;
     if (changed) this.context.statusChanged();
   }
 

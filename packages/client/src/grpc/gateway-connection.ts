@@ -19,7 +19,7 @@ export interface ConnectionSettings {
   readonly keepAliveMs: number;
   /** Makes a connection, or rejects with what prevented it. */
   readonly connect: () => Promise<Http2Connection>;
-  /** Nobody has answered for a while, and it goes on trying. Told once until somebody does. */
+  /** Nobody has answered for a while, and it goes on trying. Called once until somebody does. */
   readonly onNoAnswer: (cause: string) => void;
 }
 

@@ -23,10 +23,10 @@ export class FullDisk {
   constructor(private readonly options: FullDiskOptions) {}
 
   /** Changes happen one after the other. */
-  roomIs(hasRoom: boolean): void {
+  setCapacity(hasCapacity: boolean): void {
     const { logger } = this.options;
     this.#changes = this.#changes
-      .then(() => (hasRoom ? this.#takePart() : this.#becomeIneligible()))
+      .then(() => (hasCapacity ? this.#takePart() : this.#becomeIneligible()))
       .catch((error: unknown) => logger.error({ error }, 'nats-server did not hear of the disk space'));
   }
 

@@ -22,7 +22,7 @@ export const elementActivating: Applier<'PROCESS_INSTANCE'> = (state, key, value
   let events: EventScope = hasEventScope(element) ? NEW_EVENT_SCOPE : NO_EVENT_SCOPE;
   if (scope !== undefined) {
     if (value.bpmnElementType === 'START_EVENT' && scope.value.bpmnElementType === 'EVENT_SUB_PROCESS') {
-      events = takeOverTrigger(state, scope, value.elementId, events);
+      events = adoptTrigger(state, scope, value.elementId, events);
     }
     const isInner = scope.value.bpmnElementType === 'MULTI_INSTANCE_BODY';
     if (isInner) loopCounter = scope.loopCounter + 1;
@@ -190,7 +190,7 @@ function activeSequenceFlowsAfterCompletion(value: Value, scope: ElementInstance
  * The start event of an event sub-process takes its trigger from the scope around the event sub-process; it has none if a
  * client has activated the event sub-process.
  */
-function takeOverTrigger(
+function adoptTrigger(
   state: EngineState,
   eventSubProcess: ElementInstance,
   startEventId: string,

@@ -13,7 +13,7 @@ import { RefusalLog } from '../refusal-log.js';
 import { PingStrikes } from './ping-strikes.js';
 
 /** Is told what a connection does. */
-export interface ConnectionWatch {
+export interface ConnectionMonitor {
   /** The client has acknowledged the settings of the gateway. */
   agreed(): void;
   pinged(): void;
@@ -44,7 +44,7 @@ export class ConnectionGuard {
   }
 
   /** Watches one connection: what it does is told to what this returns. */
-  watchOne(connection: CallConnection, bytesSent: () => number): ConnectionWatch {
+  watchOne(connection: CallConnection, bytesSent: () => number): ConnectionMonitor {
     const { settings, runtime } = this;
     const handshake = runtime.after(settings.handshakeTimeoutMs, () => {
       this.#sendAway(connection, constants.NGHTTP2_SETTINGS_TIMEOUT, 'settings_timeout');

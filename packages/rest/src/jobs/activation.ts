@@ -18,7 +18,7 @@ export async function activateJobs(
 ): Promise<DeliveredResponse> {
   checkRequest(request);
   const jobs: ActivatedJob[] = [];
-  const giveBack = (): void => handBack(jobs.splice(0), call);
+  const yieldAll = (): void => yieldJobs(jobs.splice(0), call);
   await new Promise<void>((resolve, reject) => {
     rpcs.activateJobs.handle(
       {
@@ -38,7 +38,7 @@ export async function activateJobs(
         send: (response) => void jobs.push(...response.jobs),
         complete: resolve,
         fail: (error) => {
-          giveBack();
+          yieldAll();
           reject(error);
         },
         onGone: (listener) => call.onGone(listener),
@@ -47,7 +47,7 @@ export async function activateJobs(
       call.services.gateway,
     );
   });
-  return new DeliveredResponse({ jobs: jobs.map(jobOf) }, giveBack);
+  return new DeliveredResponse({ jobs: jobs.map(jobOf) }, yieldAll);
 }
 
 function checkRequest({ type, timeout, maxJobsToActivate }: Read<typeof jobActivationRequest>): void {
@@ -93,7 +93,7 @@ function jobOf(job: ActivatedJob): object {
 }
 
 /** With the retries that they had; if that fails as well, they are free again when their time is up. */
-function handBack(jobs: readonly ActivatedJob[], call: Call): void {
+function yieldJobs(jobs: readonly ActivatedJob[], call: Call): void {
   const { gateway } = call.services;
   for (const { key, retries, tenantId } of jobs) {
     const failure = {
