@@ -1,6 +1,7 @@
 // A started server with the process `order`, one instance of which has an incident, and the command line beside it.
 import { GrevyClient } from '@grevy/client';
 import { readFile } from 'node:fs/promises';
+import { expect } from 'vitest';
 import type { Finished, RunOptions } from '../../grevy/test/run-program.js';
 import { startServer, type RunningServer } from '../../grevy/test/running-server.js';
 import { run } from './run-in-process.js';
@@ -24,7 +25,8 @@ export class Scene {
     return this.run(args);
   }
 
-  run(args: readonly string[], options: RunOptions = {}): Promise<Finished> {
+  async run(args: readonly string[], options: RunOptions = {}): Promise<Finished> {
+    await this.#untilReadModelIsCurrent();
     const env = { ZEEBE_ADDRESS: this.server.address, ZEEBE_REST_ADDRESS: this.server.restAddress };
     return run('grevy', args, { ...options, env: { ...env, ...options.env } });
   }
@@ -60,6 +62,15 @@ export class Scene {
   async seen(processInstanceKey: string): Promise<void> {
     const address = `http://${this.server.restAddress}/v2/process-instances/${processInstanceKey}`;
     while (!(await fetch(address)).ok) await new Promise((resolve) => setTimeout(resolve, 20));
+  }
+
+  /** A command in this process starts at once, before the read model has what the client has just done. */
+  async #untilReadModelIsCurrent(): Promise<void> {
+    const lag = async () => {
+      const { partitions } = await (await fetch(`http://${this.server.restAddress}/v2/grevy/health`)).json();
+      return Math.max(...partitions.map(({ position, shownPosition }) => position - shownPosition));
+    };
+    await expect.poll(lag, { interval: 10 }).toBeLessThanOrEqual(0);
   }
 
   async stop(): Promise<void> {

@@ -303,6 +303,7 @@ describe('another tenant', { timeout: 120_000 }, () => {
       const unused = JSON.parse(withUnusedKeys(JSON.stringify(ofOwner.known)));
       const visits = await walk(server[api], OTHER.headers, READS, ofOwner.known);
       expect(showing(visits, ownersMarks())).toEqual([]);
+      expect(visits.filter(({ status }) => status === 500)).toEqual([]);
       const shown = (all: readonly Visit[]) => summary(all).map((line) => line.replace(/\n.*/s, ''));
       expect(shown(visits).map(withUnusedKeys)).toEqual(
         shown(await walk(server[api], OTHER.headers, READS, unused)),

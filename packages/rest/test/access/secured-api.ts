@@ -64,9 +64,9 @@ export async function startSecuredApi() {
     });
     return { ...api, restAddress: `127.0.0.1:${api.address.port}` };
   };
-  // Each part knows both partitions, so sums are doubled; what matters here is that every query is split and merged.
+  // Each shard knows both partitions, so sums are doubled; what matters here is that every query is split and merged.
   const merged = new MergedReadModel({
-    parts: () => [1, 2].map((id) => ({ partitionIds: [id], readModel })),
+    shards: () => [1, 2].map((id) => ({ partitionIds: [id], readModel })),
     onChange: (listener) => readModel.onChange(listener),
     close: () => Promise.resolve(),
   });
