@@ -15,14 +15,14 @@ import {
   type DeliveryAcknowledgement,
 } from '@grevy/protocol';
 import type { ReceivedCommand } from './command-queue.js';
-import { CommandReceiver } from './command-receiver.js';
-import { CommandSender } from './command-sender.js';
+import { InboxReceiver } from './inbox-receiver.js';
+import { OutboxSender } from './outbox-sender.js';
 import type { Moment } from './moment.js';
 
 interface Peer {
   readonly partitionId: number;
-  readonly sender: CommandSender;
-  readonly receiver: CommandReceiver;
+  readonly sender: OutboxSender;
+  readonly receiver: InboxReceiver;
 }
 
 /** Whether a partition has processed all that was sent to it before some moment, and this one all its responses. */
@@ -43,8 +43,8 @@ export class CommandExchange {
     const { state, environment } = engine;
     for (let partitionId = 1; partitionId <= environment.partitionCount; partitionId += 1) {
       if (partitionId === environment.partitionId) continue;
-      const receiver = new CommandReceiver({ position, sequence: state.inbox.lastSequenceFrom(partitionId) });
-      this.#peers.push({ partitionId, sender: new CommandSender(state, partitionId), receiver });
+      const receiver = new InboxReceiver({ position, sequence: state.inbox.lastSequenceFrom(partitionId) });
+      this.#peers.push({ partitionId, sender: new OutboxSender(state, partitionId), receiver });
     }
   }
 

@@ -27,7 +27,7 @@ interface AwaitedResponses {
 
 const AUTHORIZED_TENANTS: readonly string[] = [DEFAULT_TENANT_ID];
 
-export class CommandSender {
+export class OutboxSender {
   #sentIndex: number;
   #acknowledgedIndex: number;
   #settledIndex: number;

@@ -15,7 +15,7 @@ interface LoggedSequence {
   readonly sequence: number;
 }
 
-export class CommandReceiver {
+export class InboxReceiver {
   /** The last command that is on the log or queued for it. */
   #acceptedSequence: number;
   #processedSequence = 0;
