@@ -18,14 +18,15 @@ const ALLOWED_IMPORTS = {
   log: ['protocol', 'runtime'],
   store: [],
   'exporter-api': ['protocol', 'runtime'],
-  operations: ['protocol', 'runtime'],
-  broker: ['protocol', 'runtime', 'engine', 'log', 'store', 'exporter-api', 'operations'],
+  scaling: ['protocol', 'runtime'],
+  operations: ['protocol', 'runtime', 'scaling'],
+  broker: ['protocol', 'runtime', 'engine', 'log', 'store', 'exporter-api', 'scaling', 'operations'],
   /** Of `engine` only `@grevy/engine/deployment`, which has no state. */
   gateway: ['protocol', 'runtime', 'http2', 'xml', 'feel', 'bpmn', 'engine'],
   http2: ['runtime'],
   client: ['protocol', 'runtime', 'http2'],
   configuration: [],
-  cluster: ['protocol', 'runtime', 'engine', 'log', 'store', 'operations', 'broker'],
+  cluster: ['protocol', 'runtime', 'engine', 'log', 'store', 'scaling', 'operations', 'broker'],
   api: ['protocol'],
   'read-model': ['protocol', 'runtime', 'xml', 'exporter-api', 'api'],
   rest: ['protocol', 'runtime', 'feel', 'gateway', 'api', 'read-model'],
@@ -59,6 +60,7 @@ const ALLOWED_IMPORTS = {
     'engine',
     'log',
     'store',
+    'scaling',
     'broker',
     'gateway',
     'client',
@@ -72,6 +74,7 @@ const ALLOWED_IMPORTS = {
     'engine',
     'log',
     'store',
+    'scaling',
     'broker',
     'operations',
     'gateway',
@@ -93,6 +96,7 @@ const ALLOWED_IMPORTS = {
     'gateway',
     'client',
     'api',
+    'scaling',
     'server',
     'connectors',
     'testing',
@@ -115,6 +119,7 @@ const ON_RUNTIME = [
   'store',
   'cluster',
   'gateway',
+  'scaling',
   'operations',
   'read-model',
   'rest',
@@ -251,8 +256,9 @@ const requestsOutside = {
   rules: { 'no-restricted-properties': ['error', ...PLATFORM_TIME] },
 };
 
+const PLANNING = ['packages/scaling/src/configuration/**/*.ts', 'packages/scaling/src/planning/**/*.ts'];
 const pure = {
-  files: [...PURE.map((name) => `packages/${name}/src/**/*.ts`), ...CORE],
+  files: [...PURE.map((name) => `packages/${name}/src/**/*.ts`), ...CORE, ...PLANNING],
   rules: {
     'no-restricted-globals': [
       'error',

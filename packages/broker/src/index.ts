@@ -47,3 +47,4 @@ export { BackupBarrier } from './backup/backup-barrier.js';
 export { appendAll, decodeLog, encodeLog } from './backup/log-copy.js';
 export { writeFileAtomically } from './data-directory/atomic-file.js';
 export { DataDirectory, partitionRoot } from './data-directory/data-directory.js';
+export { ConfigurationFile } from './data-directory/configuration-file.js';

@@ -18,12 +18,12 @@ import { readOnce } from './jetstream/read-subject.js';
 import { untilAnswered, type WaitingOptions } from './jetstream/until-answered.js';
 import { BOOTSTRAP_RECORD_BYTES, REQUEST_TIMEOUT_MS } from './limits.js';
 import {
-  formatConfiguration,
-  isSameConfiguration,
-  isClusterConfiguration,
-  clusterConfigurationOf,
-  type ClusterConfiguration,
-} from './partition-distribution.js';
+  formatDimensions,
+  hasSameDimensions,
+  isClusterDimensions,
+  dimensionsOf,
+  type ClusterDimensions,
+} from '@grevy/scaling';
 
 export interface BootstrapOptions extends WaitingOptions {
   readonly connection: NatsConnection;
@@ -38,10 +38,7 @@ export interface BootstrapOptions extends WaitingOptions {
  * Waits for the majority that knows it.
  * @throws {ClusterError} SETTINGS, CLOSED
  */
-export async function refuseOtherSettings(
-  own: ClusterConfiguration,
-  options: BootstrapOptions,
-): Promise<void> {
+export async function refuseOtherSettings(own: ClusterDimensions, options: BootstrapOptions): Promise<void> {
   const { connection, stream, subject, ensureStream } = options;
   const noted = await untilAnswered(
     'a majority of the brokers',
@@ -56,13 +53,13 @@ export async function refuseOtherSettings(
     },
     options,
   );
-  if (noted === undefined || isSameConfiguration(noted, own)) return;
+  if (noted === undefined || hasSameDimensions(noted, own)) return;
   throw new ClusterError('SETTINGS', otherSettingsMessage(noted, own));
 }
 
-export function otherSettingsMessage(createdWith: ClusterConfiguration, own: ClusterConfiguration): string {
+export function otherSettingsMessage(createdWith: ClusterDimensions, own: ClusterDimensions): string {
   return (
-    `This cluster was created with ${formatConfiguration(createdWith)}; this broker is configured with ${formatConfiguration(own)}. ` +
+    `This cluster was created with ${formatDimensions(createdWith)}; this broker is configured with ${formatDimensions(own)}. ` +
     'They cannot be changed.'
   );
 }
@@ -85,8 +82,8 @@ export function bootstrapRecordOf(
 export function readFromAnyReplica(
   connection: NatsConnection,
   { clusterName, partitionsCount }: ClusterSettings,
-): Promise<ClusterConfiguration | undefined> {
-  const read = async (partitionId: number): Promise<ClusterConfiguration> => {
+): Promise<ClusterDimensions | undefined> {
+  const read = async (partitionId: number): Promise<ClusterDimensions> => {
     const request = {
       ...bootstrapRecordOf(clusterName, partitionId),
       from: 1,
@@ -94,7 +91,7 @@ export function readFromAnyReplica(
     };
     for await (const { bytes } of readOnce(connection, request)) {
       const note: unknown = JSON.parse(new TextDecoder().decode(bytes));
-      if (isClusterConfiguration(note)) return note;
+      if (isClusterDimensions(note)) return note;
     }
     throw new Error('The replica has no metadata.');
   };
@@ -107,12 +104,12 @@ async function readNote(
   connection: NatsConnection,
   stream: string,
   subject: string,
-): Promise<ClusterConfiguration | undefined> {
+): Promise<ClusterDimensions | undefined> {
   try {
     const request = { last_by_subj: subject };
     const { message } = await requestJetStream(connection, `STREAM.MSG.GET.${stream}`, request);
     const data = isObject(message) ? message['data'] : undefined;
-    return JSON.parse(Buffer.from(String(data), 'base64').toString()) as ClusterConfiguration;
+    return JSON.parse(Buffer.from(String(data), 'base64').toString()) as ClusterDimensions;
   } catch (error) {
     if (error instanceof JetStreamError && error.status === 404) return undefined;
     throw error;
@@ -122,11 +119,11 @@ async function readNote(
 async function writeFirst(
   connection: NatsConnection,
   subject: string,
-  shape: ClusterConfiguration,
+  shape: ClusterDimensions,
 ): Promise<void> {
   const expectation = headers();
   expectation.set('Nats-Expected-Last-Subject-Sequence', '0');
-  const note = JSON.stringify(clusterConfigurationOf(shape));
+  const note = JSON.stringify(dimensionsOf(shape));
   const answer = await connection.request(subject, note, {
     headers: expectation,
     timeout: REQUEST_TIMEOUT_MS,

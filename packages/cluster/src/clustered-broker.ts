@@ -7,7 +7,7 @@ import type { ClusterSettings } from './cluster-settings.js';
 import type { JoinedCluster } from './joined-cluster.js';
 import type { JoiningBroker } from './joining-broker.js';
 import type { Cluster } from './open-cluster.js';
-import { partitionsOf, replicasOf } from './partition-distribution.js';
+import { partitionsOf, replicasOf } from '@grevy/scaling';
 import { openReplica, type ReplicaDependencies } from './replicas/open-replica.js';
 import { ClockSkewMonitor } from './roles/clock-skew-monitor.js';
 import { FullDisk } from './roles/full-disk.js';

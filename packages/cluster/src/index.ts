@@ -18,7 +18,6 @@ export type { CheckpointCopy, ReplicaDisk } from './replicas/replica-disk.js';
 export type { LogSize } from './jetstream/log-size.js';
 export type { PartitionMetadata } from './snapshots/partition-metadata.js';
 export type { SnapshotStore, StoredSnapshot } from './snapshots/snapshot-store.js';
-export { partitionsOf, replicasOf, type ClusterConfiguration } from './partition-distribution.js';
 export { Membership, rebalance, type MembershipOptions } from './roles/membership.js';
 export type { NodeHeartbeat, PartitionHeartbeat, ReplicaRole } from './roles/node-heartbeat.js';
 export {

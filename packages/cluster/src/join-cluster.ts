@@ -7,7 +7,7 @@ import { clusteredBroker } from './clustered-broker.js';
 import type { JoinedCluster } from './joined-cluster.js';
 import type { JoiningBroker } from './joining-broker.js';
 import { openCluster } from './open-cluster.js';
-import { partitionsOf } from './partition-distribution.js';
+import { partitionsOf } from '@grevy/scaling';
 import { NodeIds } from './roles/node-ids.js';
 import { shareBroker } from './share-broker.js';
 import { ReplicaThreads } from './threads/replica-threads.js';

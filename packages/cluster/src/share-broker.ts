@@ -11,7 +11,7 @@ import type { JoinedCluster } from './joined-cluster.js';
 import type { JoiningBroker } from './joining-broker.js';
 import { brokerRole } from './nats/server-configuration.js';
 import { startConnected } from './nats/start-connected.js';
-import { partitionsOf } from './partition-distribution.js';
+import { partitionsOf } from '@grevy/scaling';
 import { Membership } from './roles/membership.js';
 import type { PartitionHeartbeat } from './roles/node-heartbeat.js';
 

@@ -3,7 +3,7 @@ import { expect, test } from 'vitest';
 import { checkSettings, loopbackWarningOf, warningOf } from '../src/check-settings.js';
 import type { ClusterSettings } from '../src/cluster-settings.js';
 import { brokerRole, serverConfiguration, withPaddedRoutes } from '../src/nats/server-configuration.js';
-import { partitionsOf, replicasOf } from '../src/partition-distribution.js';
+import { partitionsOf, replicasOf } from '@grevy/scaling';
 
 const SETTINGS: ClusterSettings = {
   clusterName: 'zeebe-cluster',

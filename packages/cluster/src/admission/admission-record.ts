@@ -3,11 +3,7 @@ import { existsSync } from 'node:fs';
 import { readFile, rm } from 'node:fs/promises';
 import { join } from 'node:path';
 import { writeFileAtomically } from '@grevy/broker';
-import {
-  isClusterConfiguration,
-  clusterConfigurationOf,
-  type ClusterConfiguration,
-} from '../partition-distribution.js';
+import { isClusterDimensions, dimensionsOf, type ClusterDimensions } from '@grevy/scaling';
 
 const RECORD_FILE = 'admitted.json';
 /** Where `nats-server` keeps the voters of its cluster. It bootstraps a new cluster when the file is missing. */
@@ -17,7 +13,7 @@ export interface AdmissionRecord {
   /** Whether the server has run with JetStream in a cluster. */
   readonly hasData: boolean;
   /** What that cluster was created with; undefined until the cluster has confirmed it. */
-  readonly createdWith: ClusterConfiguration | undefined;
+  readonly createdWith: ClusterDimensions | undefined;
 }
 
 export async function readAdmissionRecord(directory: string): Promise<AdmissionRecord> {
@@ -31,12 +27,9 @@ export async function readAdmissionRecord(directory: string): Promise<AdmissionR
   const recorded = await readFile(file, 'utf8')
     .then((text): unknown => JSON.parse(text))
     .catch(() => undefined);
-  return { hasData: true, createdWith: isClusterConfiguration(recorded) ? recorded : undefined };
+  return { hasData: true, createdWith: isClusterDimensions(recorded) ? recorded : undefined };
 }
 
-export function writeAdmissionRecord(directory: string, createdWith: ClusterConfiguration): Promise<void> {
-  return writeFileAtomically(
-    join(directory, RECORD_FILE),
-    `${JSON.stringify(clusterConfigurationOf(createdWith))}\n`,
-  );
+export function writeAdmissionRecord(directory: string, createdWith: ClusterDimensions): Promise<void> {
+  return writeFileAtomically(join(directory, RECORD_FILE), `${JSON.stringify(dimensionsOf(createdWith))}\n`);
 }

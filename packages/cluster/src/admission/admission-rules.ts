@@ -3,11 +3,7 @@
  * majority, so a broker that does not belong must be refused before (ADR 112).
  */
 import { ADMISSION_LISTEN_MS, ADMISSION_TIMEOUT_MS } from '../limits.js';
-import {
-  formatConfiguration,
-  isSameConfiguration,
-  type ClusterConfiguration,
-} from '../partition-distribution.js';
+import { formatDimensions, hasSameDimensions, type ClusterDimensions } from '@grevy/scaling';
 import { otherSettingsMessage } from '../bootstrap-configuration.js';
 import { duplicateNodeIdMessage } from '../roles/node-ids.js';
 
@@ -17,7 +13,7 @@ export interface Candidate {
   /** Tells the starts of a broker apart. */
   readonly member: string;
   readonly address: string;
-  readonly shape: ClusterConfiguration;
+  readonly shape: ClusterDimensions;
   /** False for an empty directory, and for a founder until the cluster exists. */
   readonly hasData: boolean;
   /** Whether it still waits to be admitted. */
@@ -33,7 +29,7 @@ export interface Observations {
   /** The other brokers that are running. */
   readonly peers: readonly Peer[];
   /** What the cluster was created with; undefined as long as no replica has answered. */
-  readonly createdWith: ClusterConfiguration | undefined;
+  readonly createdWith: ClusterDimensions | undefined;
   readonly sinceStartMs: number;
   /** Since the first message from any other broker or replica. */
   readonly sinceContactMs: number;
@@ -48,13 +44,13 @@ export type Verdict =
 
 export function admissionVerdict(own: Candidate, observations: Observations): Verdict {
   const { peers, createdWith, sinceStartMs, sinceContactMs } = observations;
-  if (createdWith !== undefined && !isSameConfiguration(createdWith, own.shape)) {
+  if (createdWith !== undefined && !hasSameDimensions(createdWith, own.shape)) {
     return { kind: 'refuse', reason: otherSettingsMessage(createdWith, own.shape) };
   }
   const duplicate = peers.find(({ nodeId }) => nodeId === own.nodeId);
   if (duplicate !== undefined) return verdictOnDuplicate(own, duplicate);
 
-  const alike = [own, ...peers.filter(({ shape }) => isSameConfiguration(shape, own.shape))];
+  const alike = [own, ...peers.filter(({ shape }) => hasSameDimensions(shape, own.shape))];
   // A broker with the same node id needs a moment to be heard.
   if (sinceContactMs >= ADMISSION_LISTEN_MS) {
     if (createdWith !== undefined || isMajority(alike.filter(({ hasData }) => hasData)))
@@ -66,8 +62,8 @@ export function admissionVerdict(own: Candidate, observations: Observations): Ve
   const outvoting = outvotingConfiguration(alike, peers);
   if (outvoting !== undefined && sinceContactMs >= ADMISSION_TIMEOUT_MS) {
     const reason =
-      `Most brokers are configured with ${formatConfiguration(outvoting)}; this broker is configured with ` +
-      `${formatConfiguration(own.shape)}. Give all brokers the same settings.`;
+      `Most brokers are configured with ${formatDimensions(outvoting)}; this broker is configured with ` +
+      `${formatDimensions(own.shape)}. Give all brokers the same settings.`;
     return { kind: 'refuse', reason };
   }
   // It is a voter already, and may be the one that the others lack for a majority.
@@ -89,9 +85,9 @@ function verdictOnDuplicate(own: Candidate, duplicate: Peer): Verdict {
 function outvotingConfiguration(
   alike: readonly Candidate[],
   peers: readonly Peer[],
-): ClusterConfiguration | undefined {
+): ClusterDimensions | undefined {
   return peers.find((peer) => {
-    const group = peers.filter(({ shape }) => isSameConfiguration(shape, peer.shape));
+    const group = peers.filter(({ shape }) => hasSameDimensions(shape, peer.shape));
     return isMajority(group) && nodeIdsOf(group).size > nodeIdsOf(alike).size;
   })?.shape;
 }
@@ -104,7 +100,7 @@ function whoIsMissing(own: Candidate, alike: readonly Candidate[], peers: readon
       const other = peers.find((peer) => peer.nodeId === nodeId);
       return other === undefined
         ? `broker ${nodeId} does not respond`
-        : `broker ${nodeId} is configured with ${formatConfiguration(other.shape)}`;
+        : `broker ${nodeId} is configured with ${formatDimensions(other.shape)}`;
     });
   const isFirstStart = alike.every(({ hasData }) => !hasData);
   const rule = isFirstStart

@@ -6,11 +6,7 @@ import { ClusterError } from '../cluster-error.js';
 import type { ClusterSettings } from '../cluster-settings.js';
 import { readFromAnyReplica } from '../bootstrap-configuration.js';
 import { untilAnswered, type WaitingOptions } from '../jetstream/until-answered.js';
-import {
-  isSameConfiguration,
-  clusterConfigurationOf,
-  type ClusterConfiguration,
-} from '../partition-distribution.js';
+import { hasSameDimensions, dimensionsOf, type ClusterDimensions } from '@grevy/scaling';
 import { writeAdmissionRecord, type AdmissionRecord } from './admission-record.js';
 import { admissionVerdict, type Candidate } from './admission-rules.js';
 import { PeerDiscovery } from './peer-discovery.js';
@@ -18,7 +14,7 @@ import { PeerDiscovery } from './peer-discovery.js';
 export class Admission {
   readonly #discovery: PeerDiscovery;
   #own: Candidate;
-  #createdWith: ClusterConfiguration | undefined;
+  #createdWith: ClusterDimensions | undefined;
   #reading: Promise<void> | undefined;
 
   constructor(
@@ -33,7 +29,7 @@ export class Admission {
       nodeId,
       member: randomBytes(8).toString('hex'),
       address: internalApi.advertised ?? `${internalApi.host}:${internalApi.port}`,
-      shape: clusterConfigurationOf(settings),
+      shape: dimensionsOf(settings),
       hasData: record.hasData,
       isWaiting: record.createdWith === undefined,
     };
@@ -77,7 +73,7 @@ export class Admission {
    */
   async confirm(): Promise<boolean> {
     if (this.record.createdWith !== undefined) return true;
-    const read = async (): Promise<ClusterConfiguration> => {
+    const read = async (): Promise<ClusterDimensions> => {
       await this.#readSettings();
       if (this.#createdWith === undefined) throw new Error('no replica responds');
       return this.#createdWith;
@@ -85,7 +81,7 @@ export class Admission {
     // The partitions wait for the same brokers, and say so.
     const silently = { ...this.waiting, onWaiting: () => undefined };
     const createdWith = await untilAnswered('the settings of the cluster', read, silently);
-    if (!isSameConfiguration(createdWith, this.settings)) return false;
+    if (!hasSameDimensions(createdWith, this.settings)) return false;
     this.#own = { ...this.#own, hasData: true };
     // On a full disk the next start asks again.
     await writeAdmissionRecord(this.settings.directory, createdWith).catch(() => undefined);

@@ -3,7 +3,7 @@ import type { Runtime } from '@grevy/protocol';
 import type { ClusterChannel } from '../cluster-channel.js';
 import { isObject } from '../jetstream/jetstream-api.js';
 import { GONE_AFTER_MS } from '../limits.js';
-import { isClusterConfiguration } from '../partition-distribution.js';
+import { isClusterDimensions } from '@grevy/scaling';
 import { decodeHeartbeat } from '../roles/node-heartbeat.js';
 import type { Candidate, Peer } from './admission-rules.js';
 
@@ -89,7 +89,7 @@ function isCandidate(value: unknown): value is Candidate {
     typeof nodeId === 'number' &&
     typeof member === 'string' &&
     typeof address === 'string' &&
-    isClusterConfiguration(shape) &&
+    isClusterDimensions(shape) &&
     typeof hasData === 'boolean' &&
     typeof isWaiting === 'boolean'
   );

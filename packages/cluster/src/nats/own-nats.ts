@@ -7,7 +7,7 @@ import { ClusterError } from '../cluster-error.js';
 import type { ClusterSettings } from '../cluster-settings.js';
 import { otherSettingsMessage } from '../bootstrap-configuration.js';
 import type { WaitingOptions } from '../jetstream/until-answered.js';
-import { isSameConfiguration } from '../partition-distribution.js';
+import { hasSameDimensions } from '@grevy/scaling';
 import { CatchUp } from './catch-up.js';
 import { Refusals } from './refusals.js';
 import { refuseOtherNode } from './same-node.js';
@@ -37,7 +37,7 @@ export async function startOwnNats(
   const { directory, clusterSize } = settings;
   await refuseOtherNode(settings);
   const record = await readAdmissionRecord(directory);
-  if (record.createdWith !== undefined && !isSameConfiguration(record.createdWith, settings)) {
+  if (record.createdWith !== undefined && !hasSameDimensions(record.createdWith, settings)) {
     throw new ClusterError('SETTINGS', otherSettingsMessage(record.createdWith, settings));
   }
   const role = brokerRole(settings);

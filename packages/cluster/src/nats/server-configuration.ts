@@ -3,7 +3,7 @@ import { hkdfSync, randomBytes } from 'node:crypto';
 import { join, resolve } from 'node:path';
 import type { ClusterSettings, ClusterTls, MemberSettings } from '../cluster-settings.js';
 import { MIN_PAYLOAD_BYTES, NATS_SERVER_LIMITS, PAYLOAD_MARGIN_BYTES } from '../limits.js';
-import { partitionsOf } from '../partition-distribution.js';
+import { partitionsOf } from '@grevy/scaling';
 
 export interface ClientAccess {
   /** On loopback. */

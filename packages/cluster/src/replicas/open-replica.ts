@@ -3,7 +3,7 @@ import type { PartitionContext, PartitionPort, PartitionSettings } from '@grevy/
 import type { PartitionLog } from '@grevy/log';
 import type { Runtime } from '@grevy/protocol';
 import type { Cluster } from '../open-cluster.js';
-import { replicasOf, type ClusterConfiguration } from '../partition-distribution.js';
+import { replicasOf, type ClusterDimensions } from '@grevy/scaling';
 import type { Membership } from '../roles/membership.js';
 import { CheckpointFiles } from './checkpoint-files.js';
 import type { FillReadModel } from './read-model-gap.js';
@@ -16,7 +16,7 @@ export interface ReplicaDependencies {
   /** A simulation has no servers that lead streams or keep replicas. */
   readonly cluster: Pick<Cluster, 'log' | 'logSize' | 'metadata' | 'snapshots'> &
     Partial<Pick<Cluster, 'leadStreamHere' | 'missingReplicas'>>;
-  readonly shape: ClusterConfiguration;
+  readonly shape: ClusterDimensions;
   readonly membership: Membership;
   readonly electionTimeoutMs: number;
   readonly fillReadModel?: FillReadModel | undefined;

@@ -1,6 +1,6 @@
 /** The heartbeat that each broker publishes several times a second and at each change. It says who leads which partition. */
 import { isObject } from '../jetstream/jetstream-api.js';
-import { isClusterConfiguration, type ClusterConfiguration } from '../partition-distribution.js';
+import { isClusterDimensions, type ClusterDimensions } from '@grevy/scaling';
 
 /** A leader that has stepped down is `resigned`: brokers of every version read that value. */
 export type ReplicaRole = 'leader' | 'resigned' | 'follower' | 'failed';
@@ -35,7 +35,7 @@ export interface NodeHeartbeat {
   /** The highest feature level that it can read; a broker that names none reads the initial one. */
   readonly featureLevel?: number;
   /** The field has this name in the heartbeats of every version. */
-  readonly shape: ClusterConfiguration;
+  readonly shape: ClusterDimensions;
   readonly partitions: readonly PartitionHeartbeat[];
 }
 
@@ -79,7 +79,7 @@ function isHeartbeat(value: unknown): value is NodeHeartbeat {
     typeof version === 'string' &&
     typeof host === 'string' &&
     typeof port === 'number' &&
-    isClusterConfiguration(shape) &&
+    isClusterDimensions(shape) &&
     Array.isArray(partitions) &&
     partitions.every(isPartitionHeartbeat)
   );

@@ -4,7 +4,7 @@ import type { PartitionPort, StartWorker } from '@grevy/broker';
 import type { ClusterSettings } from '../cluster-settings.js';
 import type { JoiningBroker } from '../joining-broker.js';
 import type { Cluster } from '../open-cluster.js';
-import { partitionsOf } from '../partition-distribution.js';
+import { partitionsOf } from '@grevy/scaling';
 import type { Membership } from '../roles/membership.js';
 import type { FromReplicas, ReplicaProgram, ReplicaThreadData, ToReplicas } from './replica-messages.js';
 import { ThreadHeartbeats } from './thread-heartbeats.js';

@@ -23,10 +23,22 @@ export interface BrokerTopology {
   readonly partitions: readonly PartitionTopology[];
 }
 
+/** Which partitions take the commands that have no key. Both counts are at most the number of partitions. */
+export interface Routing {
+  readonly version: number;
+  /** Partitions 1 to this count take new process instances. It is raised once new partitions have all definitions. */
+  readonly requestPartitionCount: number;
+  /** Correlation keys are hashed over partitions 1 to this count. It is the count of the first start, for ever. */
+  readonly messagePartitionCount: number;
+}
+
 export interface ClusterTopology {
   readonly clusterSize: number;
+  /** All partitions that searches and job activation have to cover. */
   readonly partitionsCount: number;
   readonly replicationFactor: number;
+  /** Undefined while no partitions have been added: all of them take everything. */
+  readonly routing?: Routing | undefined;
   readonly brokers: readonly BrokerTopology[];
 }
 

@@ -1,4 +1,5 @@
 /** Puts a backup into an empty data directory, or into those of a new cluster (spec 15 §13.4). */
+import { partitionsOf, replicasOf } from '@grevy/scaling';
 import { createWriteStream } from 'node:fs';
 import { readdir, rm } from 'node:fs/promises';
 import { join } from 'node:path';
@@ -124,7 +125,7 @@ async function restoreCluster(
   store: BackupStore,
   manifests: readonly Manifest[],
 ): Promise<void> {
-  const { openCluster, partitionsOf, replicasOf, untilAllAre } = await import('@grevy/cluster');
+  const { openCluster, untilAllAre } = await import('@grevy/cluster');
   await restoreReadModel(store, manifests, dataDirectory, partitionsOf(settings.nodeId, settings));
   const own = { ...settings, directory: join(dataDirectory, 'nats') };
   const cluster = await openCluster(own, { runtime: SYSTEM_RUNTIME, onWaiting: report });

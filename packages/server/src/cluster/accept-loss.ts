@@ -3,6 +3,7 @@
  * same time, as they restore a backup: so none runs meanwhile, no copy of the log is away, and none keeps a state that has
  * what is lost.
  */
+import { partitionsOf } from '@grevy/scaling';
 import { existsSync } from 'node:fs';
 import { mkdir, rename } from 'node:fs/promises';
 import { join } from 'node:path';
@@ -37,7 +38,7 @@ export async function acceptLoss(options: AcceptLossOptions): Promise<void> {
 
 async function withAllBrokers(options: AcceptLossOptions): Promise<void> {
   const { partitionId, dataDirectory, report } = options;
-  const { acceptEndOfLog, openCluster, partitionsOf, untilAllAre } = await import('@grevy/cluster');
+  const { acceptEndOfLog, openCluster, untilAllAre } = await import('@grevy/cluster');
   const settings = { ...options.cluster.settings, directory: join(dataDirectory, 'nats') };
   const cluster = await openCluster(settings, { runtime: SYSTEM_RUNTIME, onWaiting: report });
   const untilAll = (state: string) =>

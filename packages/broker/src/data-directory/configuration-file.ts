@@ -1,0 +1,89 @@
+/** The cluster's configuration in a file: the store of a single broker, and the last known version of any other. */
+import { readFile } from 'node:fs/promises';
+import { join } from 'node:path';
+import { systemErrorCode } from '@grevy/log';
+import {
+  decodeConfiguration,
+  encodeConfiguration,
+  type ClusterConfiguration,
+  type ConfigurationStore,
+} from '@grevy/scaling';
+import { writeFileAtomically } from './atomic-file.js';
+import { DataDirectoryError } from './data-directory-error.js';
+
+const FILE = 'cluster-configuration.json';
+
+export class ConfigurationFile implements ConfigurationStore {
+  readonly #listeners = new Set<() => void>();
+  #current: ClusterConfiguration;
+  #writing: Promise<unknown> = Promise.resolve();
+
+  /** Undefined until one has been written. @throws {DataDirectoryError} CORRUPT */
+  static async stored(directory: string): Promise<ClusterConfiguration | undefined> {
+    const path = join(directory, FILE);
+    try {
+      return decodeConfiguration(await readFile(path, 'utf8'));
+    } catch (error) {
+      if (systemErrorCode(error) === 'ENOENT') return undefined;
+      const reason = error instanceof Error ? error.message : String(error);
+      throw new DataDirectoryError('CORRUPT', `The cluster configuration ${path} cannot be read: ${reason}.`);
+    }
+  }
+
+  /**
+   * @param directory undefined keeps it in memory
+   * @param initial counts until one is written
+   * @throws {DataDirectoryError} CORRUPT
+   */
+  static async open(
+    directory: string | undefined,
+    initial: ClusterConfiguration,
+  ): Promise<ConfigurationFile> {
+    const stored = directory === undefined ? undefined : await ConfigurationFile.stored(directory);
+    return new ConfigurationFile(directory, stored ?? initial);
+  }
+
+  private constructor(
+    private readonly directory: string | undefined,
+    current: ClusterConfiguration,
+  ) {
+    this.#current = current;
+  }
+
+  get current(): ClusterConfiguration {
+    return this.#current;
+  }
+
+  onChange(listener: () => void): () => void {
+    this.#listeners.add(listener);
+    return () => this.#listeners.delete(listener);
+  }
+
+  async read(): Promise<ClusterConfiguration> {
+    await this.#writing;
+    return this.#current;
+  }
+
+  write(next: ClusterConfiguration): Promise<boolean> {
+    return this.#replaceIf(next, () => next.version === this.#current.version + 1);
+  }
+
+  /** Keeps a version that is stored elsewhere, unless a newer one is known. */
+  async follow(seen: ClusterConfiguration): Promise<void> {
+    await this.#replaceIf(seen, () => seen.version > this.#current.version);
+  }
+
+  #replaceIf(next: ClusterConfiguration, isAllowed: () => boolean): Promise<boolean> {
+    const replaced = this.#writing.then(async () => {
+      if (!isAllowed()) return false;
+      if (this.directory !== undefined) {
+        await writeFileAtomically(join(this.directory, FILE), `${encodeConfiguration(next)}\n`);
+      }
+      this.#current = next;
+      for (const listener of this.#listeners) listener();
+      return true;
+    });
+    this.#writing = replaced.catch(() => undefined);
+    return replaced;
+  }
+}

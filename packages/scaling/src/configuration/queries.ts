@@ -1,0 +1,65 @@
+/** What brokers and the coordinator read from a configuration. */
+import type {
+  BrokerConfiguration,
+  ClusterConfiguration,
+  PartitionConfiguration,
+  ReplicaConfiguration,
+} from './cluster-configuration.js';
+import type { ClusterDimensions } from './dimensions.js';
+
+export function brokerOf(
+  { brokers }: ClusterConfiguration,
+  brokerId: number,
+): BrokerConfiguration | undefined {
+  return brokers.find(({ id }) => id === brokerId);
+}
+
+export function partitionOf(
+  { partitions }: ClusterConfiguration,
+  partitionId: number,
+): PartitionConfiguration | undefined {
+  return partitions[partitionId - 1];
+}
+
+export function replicaOf(
+  configuration: ClusterConfiguration,
+  partitionId: number,
+  brokerId: number,
+): ReplicaConfiguration | undefined {
+  return partitionOf(configuration, partitionId)?.replicas.find((replica) => replica.brokerId === brokerId);
+}
+
+/** The partitions that a broker is to have open, ascending. */
+export function partitionsToOpen(configuration: ClusterConfiguration, brokerId: number): readonly number[] {
+  return configuration.partitions
+    .filter(({ id, state }) => {
+      const replica = replicaOf(configuration, id, brokerId);
+      return state === 'ACTIVE' && replica !== undefined && replica.state !== 'LEAVING';
+    })
+    .map(({ id }) => id);
+}
+
+/** The brokers that may lead a partition, the preferred leader first. */
+export function electableBrokers({ replicas }: PartitionConfiguration): readonly number[] {
+  return replicas
+    .filter(({ state }) => state === 'ACTIVE')
+    .sort((one, other) => other.priority - one.priority || one.brokerId - other.brokerId)
+    .map(({ brokerId }) => brokerId);
+}
+
+/** The tags that the `nats-server` of a broker is to carry. */
+export function placementTagsOf({ partitions }: ClusterConfiguration, brokerId: number): readonly string[] {
+  return partitions
+    .flatMap(({ placement, previousPlacement }) => [previousPlacement ?? [], placement].flat())
+    .filter(({ brokerIds }) => brokerIds.includes(brokerId))
+    .map(({ tag }) => tag);
+}
+
+/** What the topology reports. A partition counts once it can be opened. */
+export function currentDimensions(configuration: ClusterConfiguration): ClusterDimensions {
+  return {
+    clusterSize: configuration.brokers.length,
+    partitionsCount: configuration.partitions.filter(({ state }) => state === 'ACTIVE').length,
+    replicationFactor: configuration.replicationFactor,
+  };
+}
