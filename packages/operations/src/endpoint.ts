@@ -23,7 +23,7 @@ export interface Endpoint {
   /** Whether probes or scrapers call it. They may name the server in any way, so it must only report. */
   readonly isMonitoring?: true;
   /** Methods that it takes. */
-  readonly methods: readonly ('GET' | 'POST' | 'DELETE')[];
+  readonly methods: readonly ('GET' | 'POST' | 'PATCH' | 'DELETE')[];
   answer(request: ManagementRequest): ManagementResponse | Promise<ManagementResponse>;
 }
 

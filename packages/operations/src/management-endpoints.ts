@@ -5,6 +5,7 @@ import { actuatorHealth, type GatewayState } from './endpoints/actuator-health.j
 import { backups, type Backups } from './endpoints/backups.js';
 import { banning } from './endpoints/banning.js';
 import { clock } from './endpoints/clock.js';
+import { clusterChanges, type ManagedScaling } from './endpoints/cluster.js';
 import { exporting } from './endpoints/exporting.js';
 import { jobStreams } from './endpoints/job-streams.js';
 import { loggers, type Loggers } from './endpoints/loggers.js';
@@ -26,6 +27,8 @@ export interface ManagedServer extends ObservedBroker {
   refusedRecords?(): RefusedRecordsControl | undefined;
   /** Undefined until the server has started. */
   purge?(): ManagedPurge | undefined;
+  /** Undefined until the server has started. */
+  scaling?(): ManagedScaling | undefined;
   /** Undefined when levels cannot be changed. */
   readonly loggers: Loggers | undefined;
   /** Whether the settings leave an endpoint on; probes are always. */
@@ -58,6 +61,7 @@ export function managementEndpoints(server: ManagedServer): ManagementEndpoints 
     banning(broker, cluster),
     jobStreams(broker),
     clock(broker),
+    clusterChanges(() => server.scaling?.()),
     purge(() => server.purge?.()),
     rebalance(broker),
     backups(() => server.backups?.()),

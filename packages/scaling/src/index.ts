@@ -8,3 +8,6 @@ export * from './configuration/queries.js';
 export * from './configuration/round-robin.js';
 export type * from './coordination/configuration-store.js';
 export * from './coordination/ports.js';
+export type * from './api/responses.js';
+export { MAX_REPLICATION_FACTOR } from './limits.js';
+export * from './planning/change-request.js';

@@ -61,12 +61,14 @@ export interface Placement {
 }
 
 export interface PendingChange {
-  /** The version of the configuration that first had it. */
+  /** One more than that of the change or purge before it. */
   readonly id: number;
   /** Epoch milliseconds. */
   readonly startedAt: number;
   /** The replication factor once it is complete. */
   readonly replicationFactor: number;
+  /** Of a change that this one has replaced: these partitions have to be created, whatever happens to this one. */
+  readonly announcedPartitionCount?: number | undefined;
   readonly completed: readonly CompletedStep[];
   /** The first one is being executed. */
   readonly pending: readonly ChangeStep[];

@@ -63,3 +63,34 @@ export function currentDimensions(configuration: ClusterConfiguration): ClusterD
     replicationFactor: configuration.replicationFactor,
   };
 }
+
+/** The replicas of a broker in any state, ascending by partition. */
+export function replicasOfBroker(
+  { partitions }: ClusterConfiguration,
+  brokerId: number,
+): readonly (ReplicaConfiguration & { readonly partitionId: number })[] {
+  return partitions.flatMap(({ id, replicas }) =>
+    replicas
+      .filter((replica) => replica.brokerId === brokerId)
+      .map((replica) => ({ ...replica, partitionId: id })),
+  );
+}
+
+/** Changes and purges are numbered together, from 1. */
+export function nextChangeId({ pendingChange, lastChange }: ClusterConfiguration): number {
+  return ((pendingChange ?? lastChange)?.id ?? 0) + 1;
+}
+
+/** Whether a change is pending, or a cancelled one has left a step to finish. */
+export function isChanging({ pendingChange, brokers, partitions }: ClusterConfiguration): boolean {
+  return (
+    pendingChange !== undefined ||
+    brokers.some(({ state }) => state !== 'ACTIVE') ||
+    partitions.some(({ previousPlacement }) => previousPlacement !== undefined)
+  );
+}
+
+/** The partitions whose streams have been given another placement than their first one. */
+export function movedPartitions({ partitions }: ClusterConfiguration): readonly PartitionConfiguration[] {
+  return partitions.filter(({ id, placement }) => placement.tag !== `partition:${id}`);
+}

@@ -69,4 +69,6 @@ export interface ClusterActions {
   readonly voters: Voters;
   readonly streams: StreamPlacement;
   readonly partitions: PartitionScaling;
+  /** Asks every leader that is not the preferred one to transfer its leadership. */
+  rebalance(): void;
 }

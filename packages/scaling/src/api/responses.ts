@@ -1,0 +1,121 @@
+/** The JSON with which `/actuator/cluster` responds (spec 35 §2). Times are in ISO 8601. */
+import type { ChangeStep } from '../configuration/change-step.js';
+import type {
+  BrokerConfiguration,
+  ClusterConfiguration,
+  CompletedChange,
+  PendingChange,
+  ReplicaConfiguration,
+} from '../configuration/cluster-configuration.js';
+import { partitionOf, replicasOfBroker } from '../configuration/queries.js';
+import type { ChangePlan } from '../planning/plan-change.js';
+
+export interface BrokerJson {
+  readonly id: number;
+  readonly state: BrokerConfiguration['state'];
+  readonly version: number;
+  readonly lastUpdatedAt: string;
+  readonly partitions: readonly {
+    readonly id: number;
+    readonly state: ReplicaConfiguration['state'] | 'BOOTSTRAPPING';
+    readonly priority: number;
+    /** Zeebe lists the exporters that can be switched here. Grevy's are in the settings. */
+    readonly config: { readonly exporting: { readonly exporters: readonly never[] } };
+  }[];
+}
+
+export interface PendingChangeJson {
+  readonly id: number;
+  readonly status: 'IN_PROGRESS';
+  readonly startedAt: string;
+  readonly completed: readonly (ChangeStep & { readonly completedAt: string })[];
+  readonly pending: readonly ChangeStep[];
+  /** Grevy's own: what the first pending step is waiting for. */
+  readonly waitingFor?: string | undefined;
+}
+
+export interface ClusterResponse {
+  readonly version: number;
+  readonly clusterId: string;
+  readonly brokers: readonly BrokerJson[];
+  readonly lastChange?:
+    | (Pick<CompletedChange, 'id' | 'status'> & { readonly startedAt: string; readonly completedAt: string })
+    | undefined;
+  readonly pendingChange?: PendingChangeJson | undefined;
+  readonly routing: {
+    readonly version: number;
+    readonly requestHandling: { readonly strategy: 'AllPartitions'; readonly partitionCount: number };
+    readonly messageCorrelation: { readonly strategy: 'HashMod'; readonly partitionCount: number };
+  };
+}
+
+export interface ChangeResponse {
+  readonly changeId: number;
+  readonly currentTopology: readonly BrokerJson[];
+  readonly plannedChanges: readonly ChangeStep[];
+  readonly expectedTopology: readonly BrokerJson[];
+}
+
+export function clusterResponse(
+  configuration: ClusterConfiguration,
+  waitingFor: string | undefined,
+): ClusterResponse {
+  const { version, clusterId, lastChange, pendingChange, routing } = configuration;
+  return {
+    version,
+    clusterId,
+    brokers: brokersJson(configuration),
+    lastChange: lastChange && {
+      ...lastChange,
+      startedAt: isoTime(lastChange.startedAt),
+      completedAt: isoTime(lastChange.completedAt),
+    },
+    pendingChange: pendingChange && { ...pendingChangeJson(pendingChange), waitingFor },
+    routing: {
+      version: routing.version,
+      requestHandling: { strategy: 'AllPartitions', partitionCount: routing.requestPartitionCount },
+      messageCorrelation: { strategy: 'HashMod', partitionCount: routing.messagePartitionCount },
+    },
+  };
+}
+
+export function changeResponse(current: ClusterConfiguration, plan: ChangePlan): ChangeResponse {
+  return {
+    changeId: plan.changeId,
+    currentTopology: brokersJson(current),
+    plannedChanges: plan.steps,
+    expectedTopology: brokersJson(plan.expected),
+  };
+}
+
+function pendingChangeJson({ id, startedAt, completed, pending }: PendingChange): PendingChangeJson {
+  return {
+    id,
+    status: 'IN_PROGRESS',
+    startedAt: isoTime(startedAt),
+    completed: completed.map(({ step, completedAt }) => ({ ...step, completedAt: isoTime(completedAt) })),
+    pending,
+  };
+}
+
+function brokersJson(configuration: ClusterConfiguration): readonly BrokerJson[] {
+  return configuration.brokers.map(({ id, state, version, lastUpdatedAt }) => ({
+    id,
+    state,
+    version,
+    lastUpdatedAt: isoTime(lastUpdatedAt),
+    partitions: replicasOfBroker(configuration, id).map((replica) => ({
+      id: replica.partitionId,
+      state:
+        partitionOf(configuration, replica.partitionId)?.state === 'BOOTSTRAPPING'
+          ? 'BOOTSTRAPPING'
+          : replica.state,
+      priority: replica.priority,
+      config: { exporting: { exporters: [] } },
+    })),
+  }));
+}
+
+function isoTime(epochMs: number): string {
+  return new Date(epochMs).toISOString();
+}

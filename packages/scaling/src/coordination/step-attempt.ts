@@ -1,0 +1,234 @@
+/**
+ * One attempt to get on with a step (spec 35 §3). How far the step has come follows from the configuration alone, so any
+ * coordinator can go on with it. An attempt ends with something to store, or with something to wait for.
+ */
+import type {
+  BrokerAdd,
+  BrokerRemove,
+  ChangeStep,
+  PartitionBootstrap,
+  PartitionForceReconfigure,
+  PartitionJoin,
+  PartitionLeave,
+} from '../configuration/change-step.js';
+import type { ClusterConfiguration, PartitionConfiguration } from '../configuration/cluster-configuration.js';
+import {
+  withBroker,
+  withoutReplicas,
+  withPartition,
+  withPlacement,
+  withReplica,
+} from '../configuration/edits.js';
+import { newPartition } from '../configuration/initial-configuration.js';
+import { brokerOf, partitionOf, replicaOf } from '../configuration/queries.js';
+import {
+  applyStep,
+  brokersAfterJoin,
+  brokersWithout,
+  isPlacedOn,
+  lostBrokers,
+  partitionOfStep,
+} from '../planning/apply-step.js';
+import { formatBrokers } from '../planning/messages.js';
+import { brokersBehind, hasLeader, isCaughtUp, isUp, observedReplica } from './observations.js';
+import type { ClusterActions, ObservedBroker, Progress } from './ports.js';
+
+export type Outcome =
+  | { readonly kind: 'waiting'; readonly waitingFor: string }
+  /** The step goes on once this is stored. */
+  | { readonly kind: 'edited'; readonly configuration: ClusterConfiguration };
+
+/** Undefined: there is nothing to wait for and nothing to store, so the step may go on, or is done. */
+type Next = Outcome | undefined;
+
+export class StepAttempt {
+  readonly #observed: readonly ObservedBroker[];
+
+  /** @param isCurrent reads the stored configuration, and says whether this is still that one and still to be executed here */
+  constructor(
+    private readonly configuration: ClusterConfiguration,
+    private readonly actions: ClusterActions,
+    private readonly isCurrent: () => Promise<boolean>,
+  ) {
+    this.#observed = actions.observe();
+  }
+
+  /** @returns undefined when only `applyStep` is left to do */
+  async run(step: ChangeStep): Promise<Next> {
+    const { partitions } = this.actions;
+    switch (step.operation) {
+      case 'BROKER_ADD':
+        return this.#addBroker(step);
+      case 'BROKER_REMOVE':
+        return this.#removeBroker(step);
+      case 'PARTITION_JOIN':
+        return this.#join(step);
+      case 'PARTITION_LEAVE':
+        return this.#leave(step);
+      case 'PARTITION_RECONFIGURE_PRIORITY':
+        return undefined;
+      case 'PARTITION_FORCE_RECONFIGURE':
+        return this.#forceReconfigure(step);
+      case 'START_PARTITION_SCALE_UP':
+        return this.#act(() => partitions.announce(step.partitionCount));
+      case 'PARTITION_BOOTSTRAP':
+        return this.#bootstrap(step);
+      case 'AWAIT_REDISTRIBUTION_COMPLETION':
+        return this.#act(() => partitions.redistribute(step.partitionCount));
+    }
+  }
+
+  /** Moves the streams of a partition that has a previous placement, and then forgets that placement. */
+  async finishMove(partition: PartitionConfiguration): Promise<Next> {
+    if (partition.previousPlacement === undefined) return undefined;
+    return (await this.place(partition)) ?? this.#edit({ ...partition, previousPlacement: undefined });
+  }
+
+  async place(partition: PartitionConfiguration): Promise<Next> {
+    return (
+      this.awaitVersion(partition.placement.brokerIds) ??
+      this.#act(() => this.actions.streams.place(partition, this.configuration))
+    );
+  }
+
+  awaitVersion(brokerIds: readonly number[]): Next {
+    const { version } = this.configuration;
+    const behind = brokersBehind(this.#observed, brokerIds, version);
+    const down = behind.filter((id) => !isUp(this.#observed, id));
+    if (down.length > 0) return waiting(`${formatBrokers(down)} to come back`);
+    if (behind.length === 0) return undefined;
+    return waiting(`${formatBrokers(behind)} to apply version ${version} of the configuration`);
+  }
+
+  async #addBroker({ brokerId }: BrokerAdd): Promise<Next> {
+    const broker = brokerOf(this.configuration, brokerId);
+    if (broker === undefined) return edited(withBroker(this.configuration, brokerId, 'JOINING'));
+    return this.awaitVersion([brokerId]) ?? this.#act(() => this.actions.voters.add(broker));
+  }
+
+  async #removeBroker({ brokerId, isForced }: BrokerRemove): Promise<Next> {
+    const broker = brokerOf(this.configuration, brokerId);
+    if (broker === undefined) return undefined;
+    if (broker.state !== 'LEAVING') return edited(withBroker(this.configuration, brokerId, 'LEAVING'));
+    return (
+      this.awaitVersion(isForced ? [] : [brokerId]) ??
+      this.#act(() => this.actions.voters.remove(broker, isForced === true))
+    );
+  }
+
+  async #join(step: PartitionJoin): Promise<Next> {
+    const { brokerId, partitionId, priority } = step;
+    const partition = partitionOfStep(this.configuration, step);
+    if (replicaOf(this.configuration, partitionId, brokerId) === undefined) {
+      return (
+        (await this.finishMove(partition)) ??
+        this.#edit(withReplica(partition, { brokerId, state: 'JOINING', priority }))
+      );
+    }
+    // Also after the streams have begun to move: the replica may have been restarted, and is about to become electable.
+    return (
+      this.#awaitCaughtUp(partitionId, [brokerId]) ??
+      this.#moveTo(partition, brokersAfterJoin(partition, step))
+    );
+  }
+
+  async #leave(step: PartitionLeave): Promise<Next> {
+    const { brokerId, partitionId } = step;
+    const partition = partitionOfStep(this.configuration, step);
+    const replica = replicaOf(this.configuration, partitionId, brokerId);
+    const staying = brokersWithout(partition, brokerId);
+    // The leaving replica may have the only complete history.
+    const unready = this.#awaitCaughtUp(partitionId, staying);
+    if (unready !== undefined) return unready;
+    if (replica?.state === 'ACTIVE') {
+      return (
+        (await this.#moveTo(partition, staying)) ??
+        this.#edit(
+          withReplica({ ...partition, previousPlacement: undefined }, { ...replica, state: 'LEAVING' }),
+        )
+      );
+    }
+    if (observedReplica(this.#observed, partitionId, brokerId) === undefined) return undefined;
+    return waiting(`broker ${brokerId} to close its replica of partition ${partitionId}`);
+  }
+
+  async #forceReconfigure(step: PartitionForceReconfigure): Promise<Next> {
+    const { configuration, actions } = this;
+    const partition = partitionOfStep(configuration, step);
+    const lost = lostBrokers(partition, step.brokers);
+    if (lost.length > 0) {
+      // A lost broker that comes back must not vote again.
+      const marked = lost.reduce((each, id) => withBroker(each, id, 'LEAVING'), configuration);
+      const reduced = withPlacement(withoutReplicas(partition, lost), step.brokers, configuration);
+      return edited(withPartition(marked, reduced));
+    }
+    for (const broker of configuration.brokers.filter(({ state }) => state === 'LEAVING')) {
+      const next = await this.#act(() => actions.voters.remove(broker, true));
+      if (next !== undefined) return next;
+    }
+    return this.place(partition);
+  }
+
+  async #bootstrap(step: PartitionBootstrap): Promise<Next> {
+    const { partitionId, brokers } = step;
+    const partition = partitionOf(this.configuration, partitionId);
+    const created = newPartition(partitionId, brokers, 'BOOTSTRAPPING');
+    if (partition === undefined) return this.#edit(created);
+    if (partition.state === 'ACTIVE') {
+      return hasLeader(this.#observed, partitionId)
+        ? undefined
+        : waiting(`a leader of partition ${partitionId}`);
+    }
+    // A change that was replaced has begun to create it on a broker that is lost.
+    if (!isPlacedOn(partition, brokers)) {
+      return this.#edit(
+        withPlacement({ ...partition, replicas: created.replicas }, brokers, this.configuration),
+      );
+    }
+    return (
+      this.awaitVersion(brokers) ??
+      (await this.#act(() => this.actions.partitions.bootstrap(partition))) ??
+      (await this.finishMove(partition)) ??
+      edited(applyStep(this.configuration, step))
+    );
+  }
+
+  /** NATS drops the source even if the target is down, so a move begins only while all its brokers are up. */
+  async #moveTo(partition: PartitionConfiguration, brokerIds: readonly number[]): Promise<Next> {
+    if (isPlacedOn(partition, brokerIds)) {
+      return partition.previousPlacement === undefined ? undefined : this.place(partition);
+    }
+    return (
+      (await this.finishMove(partition)) ??
+      this.awaitVersion(brokerIds) ??
+      this.#edit(withPlacement(partition, brokerIds, this.configuration))
+    );
+  }
+
+  /** One of the brokers is enough. */
+  #awaitCaughtUp(partitionId: number, brokerIds: readonly number[]): Next {
+    if (brokerIds.some((id) => isCaughtUp(this.#observed, partitionId, id))) return undefined;
+    const up = brokerIds.filter((id) => isUp(this.#observed, id));
+    if (up.length === 0) return waiting(`${formatBrokers(brokerIds)} to come back`);
+    return waiting(`${formatBrokers(up)} to catch up with partition ${partitionId}`);
+  }
+
+  /** Compare-and-set fences the writes of a deposed coordinator but not its actions, so it checks before each one. */
+  async #act(action: () => Promise<Progress>): Promise<Next> {
+    if (!(await this.isCurrent())) return waiting('the newest version of the configuration');
+    const progress = await action();
+    return progress.isDone ? undefined : waiting(progress.waitingFor);
+  }
+
+  #edit(partition: PartitionConfiguration): Outcome {
+    return edited(withPartition(this.configuration, partition));
+  }
+}
+
+export function waiting(waitingFor: string): Outcome {
+  return { kind: 'waiting', waitingFor };
+}
+
+export function edited(configuration: ClusterConfiguration): Outcome {
+  return { kind: 'edited', configuration };
+}
