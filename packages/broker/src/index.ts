@@ -34,6 +34,7 @@ export type { BrokerCluster, ClusteredBroker } from './replicas/broker-cluster.j
 export { neededPosition } from './partition/recovery.js';
 export { Partition, type PartitionOptions } from './partition/partition.js';
 export { statusOfLeader, type ProcessingStatus } from './partition/partition-status.js';
+export { readPauseFile, writePauseFile, type PausablePhase } from './exporting/pause-file.js';
 export { isProcessingPaused, storeProcessingPaused } from './partition/processing-pause-file.js';
 export { PartitionFollower } from './partition/partition-follower.js';
 export type { PartitionListener } from './partition/partition-listener.js';

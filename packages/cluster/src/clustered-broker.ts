@@ -7,18 +7,19 @@ import type { ClusterSettings } from './cluster-settings.js';
 import type { JoinedCluster } from './joined-cluster.js';
 import type { JoiningBroker } from './joining-broker.js';
 import type { Cluster } from './open-cluster.js';
-import { partitionsOf, replicasOf } from '@grevy/scaling';
+import { partitionsOf } from '@grevy/scaling';
 import { openReplica, type ReplicaDependencies } from './replicas/open-replica.js';
 import { ClockSkewMonitor } from './roles/clock-skew-monitor.js';
 import { FullDisk } from './roles/full-disk.js';
 import { Membership, rebalance } from './roles/membership.js';
+import { ReplicaSet } from './roles/replica-set.js';
 import type { ReplicaThreads } from './threads/replica-threads.js';
 
 export interface ClusteredBrokerOptions extends Pick<ReplicaDependencies, 'mayJoin' | 'openDisk'> {
   /** Is closed with it. */
   readonly cluster: ReplicaDependencies['cluster'] &
-    Pick<Cluster, 'channel' | 'close'> &
-    Partial<Pick<Cluster, 'hasCaughtUp' | 'keepReplicas'>>;
+    Pick<Cluster, 'channel' | 'close' | 'configuration'> &
+    Partial<Pick<Cluster, 'hasCaughtUp' | 'keepReplicas' | 'placement'>>;
   readonly settings: Pick<
     ClusterSettings,
     'nodeId' | 'clusterSize' | 'partitionsCount' | 'replicationFactor'
@@ -32,8 +33,8 @@ export interface ClusteredBrokerOptions extends Pick<ReplicaDependencies, 'mayJo
 
 export function clusteredBroker(options: ClusteredBrokerOptions): JoinedCluster {
   const { cluster, settings, broker, member, mayJoin, openDisk, threads } = options;
-  const { version, host, port, logger, runtime } = broker;
-  const { channel } = cluster;
+  const { version, host, port, logger, runtime, isReadModelCaughtUp } = broker;
+  const { channel, configuration } = cluster;
   const { nodeId, clusterSize, partitionsCount, replicationFactor } = settings;
   const channels = new MemberChannels({ member, channel, runtime, logger });
   const view = new ClusterView(channel, runtime);
@@ -61,11 +62,21 @@ export function clusteredBroker(options: ClusteredBrokerOptions): JoinedCluster 
       channels.accept(own.serve);
       bus.joined(own.bus);
       // From now on the others know of it, and may send commands.
-      membership = new Membership({ nodeId, member, version, host, port, shape, channel, runtime });
+      membership = new Membership({
+        nodeId,
+        member,
+        version,
+        host,
+        port,
+        shape,
+        channel,
+        runtime,
+        isReadModelCaughtUp,
+      });
       const { keepReplicas } = cluster;
       fullDisk = new FullDisk({
         membership,
-        hasOthers: replicationFactor > 1,
+        hasOthers: () => configuration.current.replicationFactor > 1,
         keepReplicas,
         runtime,
         logger,
@@ -73,9 +84,13 @@ export function clusteredBroker(options: ClusteredBrokerOptions): JoinedCluster 
       const clocks = new ClockSkewMonitor((message) => logger.warn({}, message));
       membership.onHeartbeat((heartbeat) => clocks.heard(heartbeat.nodeId, heartbeat.wallMs, runtime.now()));
     },
-    otherReplicasOf: (partitionId) => replicasOf(partitionId, shape).filter((other) => other !== nodeId),
+    replicaSetOf: (partitionId) => new ReplicaSet(configuration, partitionId, nodeId),
+    streams: cluster.placement?.((brokerId, partitionId) => view.canKeepStreams(brokerId, partitionId)),
     openPartition: (...partition) =>
-      openReplica({ ...broker, cluster, shape, membership: joined(), mayJoin, openDisk }, ...partition),
+      openReplica(
+        { ...broker, cluster, configuration, membership: joined(), mayJoin, openDisk },
+        ...partition,
+      ),
     ...(threads && { openOnThreads: (assignToThreads) => threads.open(joined(), assignToThreads) }),
     rebalance: () => rebalance(channel),
     setLogCapacity: (hasCapacity) => fullDisk?.setCapacity(hasCapacity),

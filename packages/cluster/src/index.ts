@@ -26,4 +26,5 @@ export {
   type LeadingState,
   type ReplicatedPartitionOptions,
 } from './roles/replicated-partition.js';
+export { ReplicaSet } from './roles/replica-set.js';
 export { loadEngineState, type EngineStateOptions } from './roles/engine-state.js';

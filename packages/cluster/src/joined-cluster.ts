@@ -1,12 +1,16 @@
 /** What a broker has of the cluster that it has joined. */
 import type { BrokerCluster } from '@grevy/broker';
+import type { StreamPlacement } from '@grevy/scaling';
 import type { BrokerRequests } from './bus/broker-requests.js';
 import type { JetStreamObjects } from './jetstream/jetstream-objects.js';
+import type { ReplicaSet } from './roles/replica-set.js';
 
 export interface JoinedCluster extends BrokerCluster {
   readonly requests: BrokerRequests;
   /** The replicated storage of documents. Undefined where the log is on this disk. */
   readonly documents?: JetStreamObjects;
-  /** The node ids of the other brokers that have a partition, whether they are up or not. Undefined where the log is on this disk. */
-  readonly otherReplicasOf?: (partitionId: number) => readonly number[];
+  /** The brokers that have a partition, whether they are up or not. Undefined where the log is on this disk. */
+  readonly replicaSetOf?: (partitionId: number) => ReplicaSet;
+  /** Moves the streams of partitions between brokers. Undefined where the log is on this disk. */
+  readonly streams?: StreamPlacement | undefined;
 }

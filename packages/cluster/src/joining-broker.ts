@@ -13,6 +13,8 @@ export interface JoiningBroker {
   readonly electionTimeoutMs: number;
   /** For replicas on the broker's thread; undefined when it keeps no history. */
   readonly fillReadModel?: FillReadModel | undefined;
+  /** Whether the read model of a replica has no gap and keeps up with the log; undefined when it keeps no history. */
+  readonly isReadModelCaughtUp?: ((partitionId: number) => boolean) | undefined;
   /** For replicas on other threads; without it there are none. */
   readonly replicaProgram?: ReplicaProgram;
   readonly logger: BrokerLogger;

@@ -92,6 +92,9 @@ export const NO_LEADER_MS = 500;
 /** Each replica waits so much longer than the one before it, so that they do not all try at once. */
 export const CANDIDATE_STEP_MS = 150;
 
+/** A follower counts as caught up while it has everything that the leader had so long ago. */
+export const CAUGHT_UP_WITHIN_MS = 2000;
+
 /** One attempt to lead, and the pause after one that found no majority. */
 export const LEAD_TIMEOUT_MS = 500;
 export const UNAVAILABLE_PAUSE_MS = 100;
@@ -134,6 +137,9 @@ export const STREAM_FOLLOWS_PERIOD_MS = 60_000;
 /** A leader looks so often at the replicas of its log, and tells of one that has not come closer for so long. */
 export const REPLICA_CHECK_PERIOD_MS = 10_000;
 export const REPLICA_BEHIND_MS = 60_000;
+
+/** The leader of a stream hears from a follower every second. A move is not done while one has been silent for so long. */
+export const STREAM_FOLLOWER_SILENCE_MS = 2500;
 
 /** A replica notes so often which batch of the log it has seen last. */
 export const HIGH_WATER_MARK_PERIOD_MS = 5000;

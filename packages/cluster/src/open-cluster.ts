@@ -1,6 +1,13 @@
 /** What a broker has of its cluster: the logs of partitions, messages to other processes, snapshots. */
 import { StreamLog, type PartitionLog } from '@grevy/log';
 import type { Runtime } from '@grevy/protocol';
+import {
+  initialConfiguration,
+  KnownConfiguration,
+  partitionOf,
+  type ConfigurationSource,
+  type StreamPlacement,
+} from '@grevy/scaling';
 import { checkSettings } from './check-settings.js';
 import { channelPrefix, natsChannel, type ClusterChannel } from './cluster-channel.js';
 import type { ClusterSettings } from './cluster-settings.js';
@@ -13,6 +20,8 @@ import {
 } from './jetstream/ensure-stream.js';
 import { JetStreamEntries } from './jetstream/jetstream-entries.js';
 import { JetStreamObjects } from './jetstream/jetstream-objects.js';
+import { JetStreamPlacement, type CanKeepStreams } from './jetstream/jetstream-placement.js';
+import { areStreamsBesideBrokers, streamDefinition } from './jetstream/partition-streams.js';
 import type { WaitingOptions } from './jetstream/until-answered.js';
 import { logSize, type LogSize } from './jetstream/log-size.js';
 import { refuseLostLog } from './jetstream/lost-log.js';
@@ -31,6 +40,8 @@ export interface Cluster {
    * @throws {ClusterError} SETTINGS when the broker does not belong to the cluster, SERVER_FAILED, CLOSED
    */
   readonly admitted: Promise<void>;
+  /** Says where the streams of the partitions belong. */
+  readonly configuration: ConfigurationSource;
   /**
    * Makes sure that the cluster was created with the settings of this broker, which holds no partition. Those that do are
    * checked with their logs. Waits for a majority that knows it.
@@ -61,6 +72,8 @@ export interface Cluster {
   readonly documents: JetStreamObjects;
   /** Creates that stream unless it exists; waits and throws as `log`. */
   ensureDocuments(): Promise<void>;
+  /** What moves the streams of partitions, for the coordinator. */
+  placement(canKeepStreams: CanKeepStreams): StreamPlacement;
   readonly channel: ClusterChannel;
   /** How other threads reach the `nats-server` beside the broker; undefined where it has none. */
   readonly server: NatsOfBroker['server'];
@@ -74,6 +87,8 @@ export interface Cluster {
 
 export interface ClusterContext {
   readonly runtime: Runtime;
+  /** By default, the first one that follows from the settings. */
+  readonly configuration?: ConfigurationSource;
   /** Called every 10 s with what a start waits for. */
   readonly onWaiting?: (reason: string) => void;
   /** How long a stream, or its last entries, may be unknown to its servers before they count as lost; 30 s by default. */
@@ -94,12 +109,15 @@ export async function openCluster(settings: ClusterSettings, context: ClusterCon
 /** The cluster over one connection; each thread of replicas has its own. @throws as `connect` */
 export async function clusterOn(
   settings: ClusterSettings,
-  { runtime, onWaiting = () => undefined, stopped, ...timeouts }: ClusterContext,
+  {
+    runtime,
+    onWaiting = () => undefined,
+    stopped,
+    configuration = new KnownConfiguration(initialConfiguration(settings.clusterName, settings)),
+    ...timeouts
+  }: ClusterContext,
   connect: (waiting: WaitingOptions) => Promise<NatsOfBroker>,
 ): Promise<Cluster> {
-  const { existingNats, clusterSize, replicationFactor } = settings;
-  // Whether replicas of the logs are on the machines of their brokers.
-  const isBesideBrokers = existingNats === undefined && clusterSize > 1;
   const closed = new AbortController();
   const unwanted = stopped === undefined ? closed.signal : AbortSignal.any([closed.signal, stopped]);
   const nats = await connect({ runtime, onWaiting, closed: unwanted });
@@ -109,47 +127,38 @@ export async function clusterOn(
   const entriesOf = new Map<number, JetStreamEntries>();
 
   const waiting = { connection, runtime, onWaiting, closed: unwanted };
+  const nameOf = (partitionId: number, kind: StreamKind) =>
+    streamName(settings.clusterName, kind, partitionId);
   const definitionOf = (partitionId: number, kind: StreamKind): StreamDefinition => {
-    const subject = `${prefix}${kind}.${partitionId}`;
-    return {
-      name: streamName(settings.clusterName, kind, partitionId),
-      partitionId,
-      replicas: existingNats?.replicas ?? replicationFactor,
-      isPlaced: isBesideBrokers,
-      ...(kind === 'log'
-        ? { subjects: [subject], tailSubject: `${prefix}tail.${partitionId}` }
-        : { subjects: [`${subject}.>`] }),
-    };
+    const partition = partitionOf(configuration.current, partitionId);
+    if (partition === undefined) throw new Error(`The cluster has no partition ${partitionId}.`);
+    return streamDefinition(settings, partition, kind);
   };
   const bootstraps = new Map<number, Promise<void>>();
   const bootstrapRecord = (partitionId: number) => bootstrapRecordOf(settings.clusterName, partitionId);
   const refuseOther = (partitionId: number): Promise<void> => {
-    const create = () => ensureStream(definitionOf(partitionId, 'snapshot'), waiting);
+    const create = () => ensureStream(() => definitionOf(partitionId, 'snapshot'), waiting);
     const bootstrap =
       bootstraps.get(partitionId) ??
       refuseOtherSettings(settings, { ...waiting, ...bootstrapRecord(partitionId), ensureStream: create });
     bootstraps.set(partitionId, bootstrap);
     return bootstrap;
   };
-  const streamOf = async (partitionId: number, kind: StreamKind): Promise<StreamDefinition> => {
+  const streamOf = async (partitionId: number, kind: StreamKind): Promise<string> => {
     await admitted;
     await refuseOther(partitionId);
-    const definition = definitionOf(partitionId, kind);
-    await ensureStream(definition, waiting);
-    return definition;
+    await ensureStream(() => definitionOf(partitionId, kind), waiting);
+    return nameOf(partitionId, kind);
   };
 
   const onLimit = throttledLog(waiting);
 
   return {
     admitted,
+    configuration,
+    placement: (canKeepStreams) => new JetStreamPlacement(connection, settings, canKeepStreams),
     channel: natsChannel(connection, prefix),
-    documents: new JetStreamObjects(
-      connection,
-      definitionOf(1, 'documents').name,
-      `${prefix}documents.1`,
-      runtime,
-    ),
+    documents: new JetStreamObjects(connection, nameOf(1, 'documents'), `${prefix}documents.1`, runtime),
     async ensureDocuments() {
       await streamOf(1, 'documents');
     },
@@ -174,10 +183,10 @@ export async function clusterOn(
     async log(partitionId, statePosition = 0) {
       await admitted;
       if (statePosition !== 0) {
-        const { name: stream } = definitionOf(partitionId, 'log');
+        const stream = nameOf(partitionId, 'log');
         await refuseLostLog({ ...waiting, ...timeouts, partitionId, statePosition, stream });
       }
-      const { name: stream } = await streamOf(partitionId, 'log');
+      const stream = await streamOf(partitionId, 'log');
       catchUp.begin();
       const entries = new JetStreamEntries({
         connection,
@@ -196,17 +205,17 @@ export async function clusterOn(
       });
     },
     async leadStreamHere(partitionId) {
-      if (isBesideBrokers) await entriesOf.get(partitionId)?.leadHere();
+      if (areStreamsBesideBrokers(settings)) await entriesOf.get(partitionId)?.leadHere();
     },
     async snapshots(partitionId) {
-      const { name } = await streamOf(partitionId, 'snapshot');
+      const name = await streamOf(partitionId, 'snapshot');
       return new JetStreamSnapshots(connection, name, `${prefix}snapshot.${partitionId}`, runtime);
     },
-    logSize: (partitionId) => logSize(connection, definitionOf(partitionId, 'log').name),
-    missingReplicas: (partitionId) => missingReplicas(connection, definitionOf(partitionId, 'log').name),
+    logSize: (partitionId) => logSize(connection, nameOf(partitionId, 'log')),
+    missingReplicas: (partitionId) => missingReplicas(connection, nameOf(partitionId, 'log')),
     keepReplicas: nats.keepReplicas,
     async metadata(partitionId) {
-      const { name } = await streamOf(partitionId, 'snapshot');
+      const name = await streamOf(partitionId, 'snapshot');
       return new JetStreamPartitionMetadata(connection, name, `${prefix}snapshot.${partitionId}.note`);
     },
     async close() {

@@ -7,9 +7,8 @@ const ELECTION_TIMEOUT_MS = 2500;
 
 /** That of a replica which has heard at 1,000 ms that a node leads. */
 function detectorOf(nodeId: number, leaderId: number): LeaderFailureDetector {
-  const rank = REPLICAS.indexOf(nodeId);
   const detector = new LeaderFailureDetector(
-    { electionTimeoutMs: ELECTION_TIMEOUT_MS, rank, replicas: REPLICAS },
+    { electionTimeoutMs: ELECTION_TIMEOUT_MS, replicas: { nodeId, electable: REPLICAS } },
     0,
   );
   detector.leads(leaderId, 1, 1000);
@@ -39,6 +38,12 @@ test('given a leader that names its successor, then that one tries at once, what
   named.steppedDown(4, 1, 2000, true);
   expect(named.candidateAtMs).toBe(2000);
   expect(other.candidateAtMs).toBe(2000 + CANDIDATE_STEP_MS);
+});
+
+test('given a replica that is not electable, then it never tries, even if it is named', () => {
+  const joining = detectorOf(7, 4);
+  joining.steppedDown(4, 1, 2000, true);
+  expect(joining.candidateAtMs).toBe(Infinity);
 });
 
 test('given a leader that only says nothing, then it is waited for', () => {

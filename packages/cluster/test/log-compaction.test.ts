@@ -26,6 +26,17 @@ describe('what the other replicas need', () => {
     expect(needs.lowestPosition(20)).toBe(40);
   });
 
+  test('given a change of the replicas, then a new one needs everything and a removed one nothing', () => {
+    const needs = new ReplicaCompactionBounds([1, 2], 0, 1000);
+    needs.heard(1, 50, 10);
+    needs.heard(2, 40, 10);
+    needs.setReplicas([1, 2, 3], 20);
+    expect(needs.lowestPosition(20)).toBe(0);
+    needs.heard(3, 60, 30);
+    needs.setReplicas([1, 3], 40);
+    expect(needs.lowestPosition(40)).toBe(50);
+  });
+
   test('given one that does not say what it needs, then nothing may go', () => {
     const needs = new ReplicaCompactionBounds([1], 0, 1000);
     needs.heard(1, undefined, 10);
@@ -57,7 +68,7 @@ describe('what a leader may compact', () => {
       },
     };
     const exporting = { sharedPosition: 59, ownPosition: 69 };
-    const replicas = [0, 1];
+    const replicas = { others: [1], onChange: () => ignore };
     const common = { partitionId: 3, replicas, membership, exporting, runtime: SYSTEM_RUNTIME };
     const options = { ...common, statePosition: () => statePosition };
     const heartbeat = (neededPosition: number) => {

@@ -294,6 +294,8 @@ class StartingServer {
         version: this.options.brokerVersion ?? COMPATIBLE_VERSION,
         electionTimeoutMs: cluster.electionTimeoutMs,
         fillReadModel: fillReplicaReadModel(history, logger),
+        isReadModelCaughtUp:
+          readModel && ((partitionId) => this.#history?.isCaughtUp?.(partitionId) === true),
         replicaProgram: replicaProgram(history),
         logger,
         runtime: SYSTEM_RUNTIME,

@@ -5,6 +5,7 @@ import { StreamLog } from '@grevy/log';
 import type { Runtime } from '@grevy/protocol';
 import { ReplicaStates } from './replica-states.js';
 import type { SimulatedNetwork } from './simulated-channel.js';
+import { initialConfiguration, KnownConfiguration } from '@grevy/scaling';
 import { SimulatedDisk } from './simulated-disk.js';
 import { SimulatedProcess } from './simulated-process.js';
 import { SimulatedSnapshots } from './simulated-snapshots.js';
@@ -132,13 +133,15 @@ export class SimulatedBrokers {
     const logger = { debug: quiet, info: quiet, warn: quiet, error };
     const { brokers: clusterSize, partitions: partitionsCount } = this.size;
     const joining = { version: VERSION, host: 'simulated', port: 26501, logger, runtime: process };
+    const dimensions = { clusterSize, partitionsCount, replicationFactor: clusterSize };
     const cluster = clusteredBroker({
       member: `broker${this.#starts}`,
-      settings: { nodeId, clusterSize, partitionsCount, replicationFactor: clusterSize },
+      settings: { nodeId, ...dimensions },
       broker: { ...joining, electionTimeoutMs: ELECTION_TIMEOUT_MS },
       openDisk: (partitionId) => this.#diskOf(nodeId, partitionId).connect(process),
       cluster: {
         channel: this.network.connect(process),
+        configuration: new KnownConfiguration(initialConfiguration('simulated', dimensions)),
         log: (partitionId) => Promise.resolve(this.log(partitionId, process)),
         logSize: (partitionId) => Promise.resolve(this.#stream(partitionId).size),
         snapshots: (partitionId) => Promise.resolve(this.#snapshotsOf(partitionId).connect(process)),

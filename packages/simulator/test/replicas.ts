@@ -2,12 +2,14 @@
 import {
   Membership,
   rebalance,
+  ReplicaSet,
   ReplicatedPartition,
   type FollowingState,
   type ReplicaRole,
 } from '@grevy/cluster';
 import { StreamLog, type PartitionLog } from '@grevy/log';
 import { drive, VirtualRuntime } from '@grevy/runtime';
+import { initialConfiguration, KnownConfiguration, type ReplicaConfiguration } from '@grevy/scaling';
 import { SimulatedNetwork } from '../src/simulated-channel.js';
 import { SimulatedProcess } from '../src/simulated-process.js';
 import { SimulatedStream } from '../src/simulated-stream.js';
@@ -35,6 +37,7 @@ export class Replicas<State> {
   readonly failures: unknown[] = [];
   readonly all: Replica<State>[];
   readonly #stream = new SimulatedStream(this.runtime);
+  readonly #configuration = new KnownConfiguration(initialConfiguration('simulated', BROKER.shape));
   readonly #network = new SimulatedNetwork(this.runtime);
 
   constructor(
@@ -53,6 +56,16 @@ export class Replicas<State> {
 
   delayAppendsOf({ process }: Replica<State>, delayMs: number): void {
     this.#stream.delaysMs.set(process, delayMs);
+  }
+
+  /** Stores a configuration in which the replicas of brokers 0, 1 and 2 differ like this from the present one. */
+  configure(changes: readonly Partial<ReplicaConfiguration>[]): void {
+    const { current } = this.#configuration;
+    const partitions = current.partitions.map((partition) => ({
+      ...partition,
+      replicas: partition.replicas.map((replica) => ({ ...replica, ...changes[replica.brokerId] })),
+    }));
+    this.#configuration.update({ ...current, version: current.version + 1, partitions });
   }
 
   rebalance(): void {
@@ -100,7 +113,7 @@ export class Replicas<State> {
       membership,
       runtime: process,
       electionTimeoutMs: 2500,
-      rank: nodeId,
+      replicas: new ReplicaSet(this.#configuration, 1, nodeId),
       load: () => {
         state = this.newState(process, log);
         return this.load(state);

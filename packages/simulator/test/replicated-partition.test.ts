@@ -166,3 +166,38 @@ test('given leaders that are killed and started again and again, then nothing co
   expect((await replicas.leader()).state.texts).toEqual(texts);
   expect(replicas.failures).toEqual([]);
 });
+
+test('given a joining replica with the highest priority, then it does not lead until it is active', async () => {
+  const first = await replicas.leader();
+  const [, second, joining] = replicas.all;
+  replicas.configure([{}, {}, { state: 'JOINING', priority: 9 }]);
+  await replicas.drive(first.partition.close());
+  expect(await replicas.leader(first)).toBe(second);
+
+  replicas.configure([{}, {}, { state: 'ACTIVE' }]);
+
+  expect(await replicas.leader(second)).toBe(joining);
+});
+
+test('given a leader that is to leave, then the only other active replica leads with its initial entry alone', async () => {
+  const first = await replicas.leader();
+  await replicas.drive(first.state.add('one'));
+
+  replicas.configure([{ state: 'LEAVING' }, { state: 'JOINING' }]);
+
+  const next = await replicas.leader(first);
+  expect(next).toBe(replicas.all[2]);
+  expect(next.state.texts).toEqual(['one']);
+  expect(next.state.entriesToLead).toBe(1);
+});
+
+test('given a leader that appends all the time, then a follower reports that it is caught up', async () => {
+  const first = await replicas.leader();
+  const reports = new Map<number, boolean | undefined>();
+  first.membership.onHeartbeat(({ nodeId, partitions }) => reports.set(nodeId, partitions[0]?.isCaughtUp));
+
+  const untilMs = replicas.runtime.monotonicMs() + 3000;
+  while (replicas.runtime.monotonicMs() < untilMs) await replicas.drive(first.state.add('more'));
+
+  expect([reports.get(1), reports.get(2)]).toEqual([true, true]);
+});

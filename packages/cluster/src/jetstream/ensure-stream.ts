@@ -1,26 +1,27 @@
-/** Creates a stream, or makes sure that the one which is there has the same configuration. */
+/** Makes sure that a stream exists and is fit for Grevy. It reads first: creating needs a majority of all brokers. */
 import type { NatsConnection } from '@nats-io/transport-node';
 import { ClusterError } from '../cluster-error.js';
-import { partitionTag } from '../nats/server-configuration.js';
-import { isObject, JetStreamError, requestJetStream, type JsonObject } from './jetstream-api.js';
+import { requestJetStream, type JsonObject } from './jetstream-api.js';
+import { streamInfo } from './stream-info.js';
 import { untilAnswered, type WaitingOptions } from './until-answered.js';
 
 export interface StreamDefinition {
   readonly name: string;
   readonly subjects: readonly string[];
-  readonly partitionId: number;
-  readonly replicas: number;
-  /** Whether it is to be where the partition is: there are other servers. */
-  readonly isPlaced: boolean;
   /** Subject under which the stream repeats what it has stored. */
   readonly tailSubject?: string;
+  readonly replicas: number;
+  /** Whether a setting fixes that number. Otherwise a stream may have another one while the cluster changes. */
+  readonly hasFixedReplicas: boolean;
+  /** That of the servers on which it is created; undefined where NATS chooses them. */
+  readonly tag: string | undefined;
+  /** Otherwise it is waited for. */
+  readonly mayCreate: boolean;
 }
 
 export interface EnsureStreamOptions extends WaitingOptions {
   readonly connection: NatsConnection;
 }
-
-const NAME_IN_USE = 10058;
 
 export type StreamKind = 'log' | 'snapshot' | 'documents';
 
@@ -30,47 +31,46 @@ export function streamName(clusterName: string, kind: StreamKind, partitionId: n
 
 /**
  * Waits for the majority that a stream needs, at the first start for all brokers.
+ * @param define is called for each attempt, since the configuration of the cluster may change meanwhile
  * @throws {ClusterError} OTHER_STREAM, CLOSED
  */
 export async function ensureStream(
-  definition: StreamDefinition,
+  define: () => StreamDefinition,
   options: EnsureStreamOptions,
 ): Promise<void> {
-  const { connection } = options;
-  const create = async (): Promise<void> => {
-    try {
-      await requestJetStream(connection, `STREAM.CREATE.${definition.name}`, configurationOf(definition));
-    } catch (error) {
-      if (!isNameInUse(error)) throw error;
-      if (!(await isFromBefore())) throw await differenceOf(definition, connection);
-    }
-  };
-  /** A stream without replicas that was created without a placement stays where it is. */
-  const isFromBefore = async (): Promise<boolean> => {
-    if (definition.replicas > 1) return false;
-    const configuration = configurationOf({ ...definition, isPlaced: false });
-    return requestJetStream(connection, `STREAM.CREATE.${definition.name}`, configuration).then(
-      () => true,
-      (error: unknown) => {
-        if (isNameInUse(error)) return false;
-        throw error;
-      },
-    );
-  };
-  await untilAnswered(`stream ${definition.name}`, create, options);
+  await untilAnswered(
+    `stream ${define().name}`,
+    () => ensureStreamOnce(define(), options.connection),
+    options,
+  );
 }
 
-function isNameInUse(error: unknown): boolean {
-  return error instanceof JetStreamError && error.code === NAME_IN_USE;
+/**
+ * @throws {ClusterError} OTHER_STREAM
+ * @throws any other error when another attempt may succeed
+ */
+export async function ensureStreamOnce(
+  definition: StreamDefinition,
+  connection: NatsConnection,
+): Promise<void> {
+  const { name, replicas, tag, mayCreate } = definition;
+  const info = await streamInfo(connection, name);
+  if (info !== undefined) return refuseDifference(definition, info.config);
+  if (!mayCreate) throw new Error('NATS does not find it');
+  // If it exists after all, NATS either changes nothing or rejects this.
+  await requestJetStream(connection, `STREAM.CREATE.${name}`, {
+    ...lastingConfigurationOf(definition),
+    num_replicas: replicas,
+    ...(tag === undefined ? {} : { placement: { tags: [tag] } }),
+  });
 }
 
-function configurationOf(definition: StreamDefinition): JsonObject {
-  const { name, subjects, partitionId, replicas, isPlaced, tailSubject } = definition;
+/** What no change of the cluster touches. */
+function lastingConfigurationOf({ name, subjects, tailSubject }: StreamDefinition): JsonObject {
   return {
     name,
     subjects,
     storage: 'file',
-    num_replicas: replicas,
     retention: 'limits',
     discard: 'new',
     max_age: 0,
@@ -83,23 +83,21 @@ function configurationOf(definition: StreamDefinition): JsonObject {
     deny_delete: true,
     deny_purge: false,
     ...(tailSubject === undefined ? {} : { republish: { src: subjects[0], dest: tailSubject } }),
-    ...(isPlaced ? { placement: { tags: [partitionTag(partitionId)] } } : {}),
   };
 }
 
-async function differenceOf(definition: StreamDefinition, connection: NatsConnection): Promise<ClusterError> {
-  const { config } = await requestJetStream(connection, `STREAM.INFO.${definition.name}`);
-  const present = isObject(config) ? config : {};
-  const wanted = configurationOf(definition);
-  const field = Object.keys(wanted).find(
-    (key) => JSON.stringify(wanted[key]) !== JSON.stringify(present[key]),
-  );
-  const difference =
-    field === undefined
-      ? 'another configuration'
-      : `${field} = ${JSON.stringify(present[field])}, must be ${JSON.stringify(wanted[field])}`;
-  return new ClusterError(
+function refuseDifference(definition: StreamDefinition, present: JsonObject): void {
+  const wanted: JsonObject = {
+    ...lastingConfigurationOf(definition),
+    ...(definition.hasFixedReplicas && { num_replicas: definition.replicas }),
+  };
+  // NATS may leave out a flag that is not set.
+  const presentValue = (key: string) => JSON.stringify(present[key] ?? false);
+  const field = Object.keys(wanted).find((key) => JSON.stringify(wanted[key]) !== presentValue(key));
+  if (field === undefined) return;
+  throw new ClusterError(
     'OTHER_STREAM',
-    `Stream '${definition.name}' has ${difference}. Grevy does not change an existing stream.`,
+    `Stream '${definition.name}' has ${field} = ${presentValue(field)}, must be ${JSON.stringify(wanted[field])}. ` +
+      'Grevy does not change an existing stream.',
   );
 }

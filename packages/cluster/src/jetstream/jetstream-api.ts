@@ -21,6 +21,13 @@ export type JsonObject = Readonly<Record<string, unknown>>;
 
 /** Codes that the log decides by. */
 export const WRONG_LAST_SEQUENCE = 10071;
+export const STREAM_NOT_FOUND = 10059;
+const NO_MESSAGE_FOUND = 10037;
+
+/** A stream that is not found has the same status, but a server that has just joined says that of streams that exist. */
+export function isNoMessage(error: unknown): boolean {
+  return error instanceof JetStreamError && error.code === NO_MESSAGE_FOUND;
+}
 
 /**
  * @param operation such as `STREAM.INFO.<name>`

@@ -7,6 +7,7 @@ import { HeldAppends } from './held-appends.js';
 import { LostAnswers } from './lost-answers.js';
 import { entryOf, readOnce } from './read-subject.js';
 import {
+  isNoMessage,
   isObject,
   JetStreamError,
   type JsonObject,
@@ -93,7 +94,7 @@ export class JetStreamEntries implements EntryStream {
       const { seq, data = '' } = message;
       return { entry: Number(seq), bytes: Buffer.from(String(data), 'base64') };
     } catch (error) {
-      if (error instanceof JetStreamError && error.status === 404) return undefined;
+      if (isNoMessage(error)) return undefined;
       throw error;
     }
   }

@@ -9,6 +9,7 @@ import {
   OBJECT_RETRY_DELAY_MS,
 } from '../limits.js';
 import {
+  isNoMessage,
   isObject,
   JetStreamError,
   type JsonObject,
@@ -16,9 +17,6 @@ import {
   requestJetStream,
   WRONG_LAST_SEQUENCE,
 } from './jetstream-api.js';
-
-/** A stream that is not found has the same status, but another code. */
-const NO_MESSAGE_FOUND = 10037;
 
 export class JetStreamObjects {
   constructor(
@@ -106,8 +104,4 @@ export class JetStreamObjects {
   #subjectOf(folder: string, name: string): string {
     return `${this.subject}.${folder}.${name}`;
   }
-}
-
-function isNoMessage(error: unknown): boolean {
-  return error instanceof JetStreamError && error.code === NO_MESSAGE_FOUND;
 }

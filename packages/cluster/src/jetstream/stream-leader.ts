@@ -26,7 +26,7 @@ export async function leadStreamHere(
 ): Promise<void> {
   const preferred = connection.info?.server_name;
   const followers = await followersOf(connection, stream);
-  if (!followers.some(({ name, current }) => name === preferred && current === true)) return;
+  if (!followers.some(({ server, isCurrent }) => server === preferred && isCurrent)) return;
   await appends.during(async () => {
     const elections = connection.subscribe(electionSubject(stream), { max: 1, timeout: REQUEST_TIMEOUT_MS });
     try {

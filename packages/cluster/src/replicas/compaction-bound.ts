@@ -5,14 +5,14 @@
 import type { Runtime } from '@grevy/protocol';
 import type { Membership } from '../roles/membership.js';
 import type { NodeHeartbeat } from '../roles/node-heartbeat.js';
+import type { ReplicaSet } from '../roles/replica-set.js';
 import type { ReplicaExporting } from './replica-exporting.js';
 import { ReplicaCompactionBounds } from './replica-compaction-bounds.js';
 
 export interface CompactionBoundOptions {
   readonly partitionId: number;
-  /** Node ids of all replicas. */
-  readonly replicas: readonly number[];
-  readonly membership: Pick<Membership, 'nodeId' | 'onHeartbeat'>;
+  readonly replicas: Pick<ReplicaSet, 'others' | 'onChange'>;
+  readonly membership: Pick<Membership, 'onHeartbeat'>;
   readonly exporting: Pick<ReplicaExporting, 'ownPosition' | 'sharedPosition'>;
   /** From where on the next start would read the log, for the state alone. */
   readonly statePosition: () => number;
@@ -22,16 +22,18 @@ export interface CompactionBoundOptions {
 export class CompactionBound {
   readonly #options: CompactionBoundOptions;
   readonly #others: ReplicaCompactionBounds;
-  readonly #stopListening: () => void;
+  readonly #stopListening: readonly (() => void)[];
   /** A backup reads all of it. */
   isBackedUp = false;
 
   constructor(options: CompactionBoundOptions) {
     this.#options = options;
     const { replicas, membership, runtime } = options;
-    const others = replicas.filter((nodeId) => nodeId !== membership.nodeId);
-    this.#others = new ReplicaCompactionBounds(others, runtime.monotonicMs());
-    this.#stopListening = membership.onHeartbeat((heartbeat) => this.#heard(heartbeat));
+    this.#others = new ReplicaCompactionBounds(replicas.others, runtime.monotonicMs());
+    this.#stopListening = [
+      membership.onHeartbeat((heartbeat) => this.#heard(heartbeat)),
+      replicas.onChange(() => this.#others.setReplicas(replicas.others, runtime.monotonicMs())),
+    ];
   }
 
   /** Of this replica: with its newest checkpoint, a start needs no snapshot. */
@@ -52,7 +54,7 @@ export class CompactionBound {
   }
 
   close(): void {
-    this.#stopListening();
+    for (const stop of this.#stopListening) stop();
   }
 
   #heard({ nodeId, partitions }: NodeHeartbeat): void {

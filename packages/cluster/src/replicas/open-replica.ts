@@ -3,8 +3,9 @@ import type { PartitionContext, PartitionPort, PartitionSettings } from '@grevy/
 import type { PartitionLog } from '@grevy/log';
 import type { Runtime } from '@grevy/protocol';
 import type { Cluster } from '../open-cluster.js';
-import { replicasOf, type ClusterDimensions } from '@grevy/scaling';
+import type { ConfigurationSource } from '@grevy/scaling';
 import type { Membership } from '../roles/membership.js';
+import { ReplicaSet } from '../roles/replica-set.js';
 import { CheckpointFiles } from './checkpoint-files.js';
 import type { FillReadModel } from './read-model-gap.js';
 import type { ReplicaDisk } from './replica-disk.js';
@@ -16,7 +17,7 @@ export interface ReplicaDependencies {
   /** A simulation has no servers that lead streams or keep replicas. */
   readonly cluster: Pick<Cluster, 'log' | 'logSize' | 'metadata' | 'snapshots'> &
     Partial<Pick<Cluster, 'leadStreamHere' | 'missingReplicas'>>;
-  readonly shape: ClusterDimensions;
+  readonly configuration: ConfigurationSource;
   readonly membership: Membership;
   readonly electionTimeoutMs: number;
   readonly fillReadModel?: FillReadModel | undefined;
@@ -35,7 +36,7 @@ export async function openReplica(
   context: PartitionContext,
   runtime: Runtime,
 ): Promise<PartitionPort> {
-  const { cluster, shape, membership, electionTimeoutMs, fillReadModel, mayJoin, openDisk, stopped } =
+  const { cluster, configuration, membership, electionTimeoutMs, fillReadModel, mayJoin, openDisk, stopped } =
     dependencies;
   const { partitionId } = settings;
   const disk = openDisk?.(partitionId) ?? checkpointFiles(settings);
@@ -67,7 +68,7 @@ export async function openReplica(
       fillReadModel,
       membership,
       sharedPositions: sharedPositions(metadata, partitionId),
-      replicas: replicasOf(partitionId, shape),
+      replicas: new ReplicaSet(configuration, partitionId, membership.nodeId),
       electionTimeoutMs,
     }),
   );

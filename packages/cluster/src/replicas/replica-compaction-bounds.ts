@@ -10,15 +10,21 @@ interface Bound {
 }
 
 export class ReplicaCompactionBounds {
-  readonly #bounds: Map<number, Bound>;
+  #bounds = new Map<number, Bound>();
 
-  /** @param others node ids. Until they are heard, they need everything. */
+  /** @param others as for `setReplicas` */
   constructor(
     others: readonly number[],
     nowMs: number,
     private readonly timeoutMs = ABSENT_REPLICA_MS,
   ) {
-    this.#bounds = new Map(others.map((nodeId) => [nodeId, { position: 0, heardMs: nowMs }]));
+    this.setReplicas(others, nowMs);
+  }
+
+  /** @param others node ids. A new one needs everything until it is heard, and one that is left out needs nothing. */
+  setReplicas(others: readonly number[], nowMs: number): void {
+    const unheard = { position: 0, heardMs: nowMs };
+    this.#bounds = new Map(others.map((nodeId) => [nodeId, this.#bounds.get(nodeId) ?? unheard]));
   }
 
   /** @param position undefined when the replica does not say: it is of a version that has no snapshots */

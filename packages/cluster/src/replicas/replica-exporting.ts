@@ -7,10 +7,13 @@
 import {
   ExporterDirector,
   ExporterLoadError,
+  readPauseFile,
   validateExporters,
   watchExporters,
+  writePauseFile,
   type ExporterSpec,
   type PartitionSettings,
+  type PausablePhase,
   type PositionStore,
 } from '@grevy/broker';
 import type { PartitionLog } from '@grevy/log';
@@ -18,6 +21,7 @@ import type { ExportingOperation } from '@grevy/operations';
 import type { Runtime } from '@grevy/protocol';
 import type { BrokerLogger } from '@grevy/broker';
 import { EXPORTERS_RETRY_MS } from '../limits.js';
+import type { Pauses } from '../roles/node-heartbeat.js';
 import { followedRecords } from './followed-records.js';
 
 export interface ReplicaExportingOptions {
@@ -34,12 +38,19 @@ export interface ReplicaExportingOptions {
   readonly runtime: Runtime;
 }
 
+const PHASES: Record<ExportingOperation['kind'], PausablePhase> = {
+  'pause-exporting': 'PAUSED',
+  'soft-pause-exporting': 'SOFT_PAUSED',
+  'resume-exporting': 'EXPORTING',
+};
+
 type Status = ReturnType<ExporterDirector['status']>;
 
 export class ReplicaExporting {
   readonly #options: ReplicaExportingOptions;
   #own: ExporterDirector | undefined;
   #led: ExporterDirector | undefined;
+  #phase: PausablePhase = 'EXPORTING';
   #isSuspended = false;
   #isLeader = false;
   #change: Promise<void> = Promise.resolve();
@@ -66,6 +77,8 @@ export class ReplicaExporting {
     return this.#inTurn(async () => {
       await this.#own?.close();
       this.#own = undefined;
+      const { directory } = this.#options;
+      if (directory !== undefined) this.#phase = await readPauseFile(directory);
       const passedPosition = this.#isSuspended ? undefined : await fillGap();
       if (passedPosition === undefined) return;
       const { position } = await this.#options.log.find(Number.MAX_SAFE_INTEGER);
@@ -122,6 +135,10 @@ export class ReplicaExporting {
     return this.#own?.lowestPosition() ?? -1;
   }
 
+  get pauses(): Pauses {
+    return this.#phase === 'EXPORTING' ? {} : { exportingPause: this.#phase };
+  }
+
   status(): Status {
     const own = this.#own?.status();
     const led = this.#led?.status();
@@ -138,6 +155,10 @@ export class ReplicaExporting {
 
   operate(kind: ExportingOperation['kind']): Promise<void> {
     return this.#inTurn(async () => {
+      const { directory } = this.#options;
+      // No director is open on a follower whose read model is being replaced, and the next one has to find the pause.
+      if (directory !== undefined) await writePauseFile(directory, PHASES[kind]);
+      this.#phase = PHASES[kind];
       for (const director of [this.#own, this.#led]) {
         if (kind === 'pause-exporting') await director?.pause();
         else if (kind === 'soft-pause-exporting') await director?.softPause();

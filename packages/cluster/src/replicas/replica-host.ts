@@ -25,6 +25,7 @@ import { join } from 'node:path';
 import { COMPACTION_LOG_BYTES, COMPACTION_PERIOD_MS, REPLICA_STOP_TIMEOUT_MS } from '../limits.js';
 import { loadEngineState, type EngineState } from '../roles/engine-state.js';
 import type { Membership } from '../roles/membership.js';
+import type { ReplicaSet } from '../roles/replica-set.js';
 import { ReplicatedPartition, type FollowingState } from '../roles/replicated-partition.js';
 import { CompactionBound } from './compaction-bound.js';
 import { LogCompaction, type LogCompactionOptions } from './log-compaction.js';
@@ -48,8 +49,7 @@ export interface ReplicaOptions {
   readonly fillReadModel: FillReadModel | undefined;
   readonly membership: Membership;
   readonly sharedPositions: PositionStore;
-  /** Node ids of all replicas, those first that are to lead. */
-  readonly replicas: readonly number[];
+  readonly replicas: ReplicaSet;
   readonly electionTimeoutMs: number;
 }
 
@@ -112,7 +112,7 @@ export class ReplicaHost implements PartitionPort {
     this.#hold = new BackupBarrier(options.runtime);
     this.#state = state;
     this.#exporting = exporting;
-    const { settings, context, membership, replicas } = options;
+    const { settings, context } = options;
     const { partitionId, directories } = settings;
     this.#seen = directories && new HighWaterMarkFile(directories.root, options.runtime);
     exporting.onAdmission(() => this.#admitCommands());
@@ -126,7 +126,10 @@ export class ReplicaHost implements PartitionPort {
     this.#metrics.observeCheckpoint(() => state.checkpoints.sizeBytes);
     this.#role = new ReplicatedPartition({
       ...options,
-      rank: replicas.indexOf(membership.nodeId),
+      pausable: {
+        pauses: () => ({ ...exporting.pauses, ...(this.#isPaused && { isProcessingPaused: true }) }),
+        operate: (operation) => this.operate(operation),
+      },
       load: () => this.#load(),
       neededPosition: () => this.#compactionBound.ownPosition,
       isUnhealthy: () => this.#isHeldUp || this.#partition?.health === 'UNHEALTHY',

@@ -10,7 +10,7 @@ import type { Membership } from './membership.js';
 export interface FullDiskOptions {
   readonly membership: Pick<Membership, 'setIneligible' | 'leadsAny'>;
   /** Whether its partitions have other replicas, which can lead them. */
-  readonly hasOthers: boolean;
+  readonly hasOthers: () => boolean;
   /** Undefined where the replicas are not on this disk. */
   readonly keepReplicas: ((isKeeping: boolean) => Promise<void>) | undefined;
   readonly runtime: Runtime;
@@ -34,7 +34,7 @@ export class FullDisk {
 
   async #becomeIneligible(): Promise<void> {
     const { membership, hasOthers, keepReplicas, runtime, logger } = this.options;
-    if (hasOthers) {
+    if (hasOthers()) {
       membership.setIneligible(true);
       // The others hear of it only as long as the server runs.
       for (

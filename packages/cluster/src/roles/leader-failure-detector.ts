@@ -4,14 +4,13 @@
  * Trying too early costs an initial entry on the log, never a record: the log decides (ADR 35).
  */
 import { CANDIDATE_STEP_MS, NO_LEADER_MS } from '../limits.js';
+import type { ReplicaSet } from './replica-set.js';
 
 export interface LeaderFailureDetectorSettings {
   /** A leader that says nothing for so long hangs, or is cut off. */
   readonly electionTimeoutMs: number;
-  /** Place among the replicas of the partition, 0 for the preferred leader: the later ones wait longer. */
-  readonly rank: number;
-  /** Node ids of the replicas in that order. Without them, the place of a leader that is gone is waited for as well. */
-  readonly replicas?: readonly number[];
+  /** The later a broker comes among the electable ones, the longer it waits. */
+  readonly replicas: Pick<ReplicaSet, 'nodeId' | 'electable'>;
 }
 
 export class LeaderFailureDetector {
@@ -20,15 +19,14 @@ export class LeaderFailureDetector {
   #heardMs: number;
   /** Since when it is known that nobody leads. */
   #goneSinceMs: number | undefined;
-  /** Place among those who may try to lead. */
-  #turn: number;
+  /** Whether the leader has named this replica as its successor; undefined when it has named none. */
+  #isNamed: boolean | undefined;
 
   constructor(
     private readonly settings: LeaderFailureDetectorSettings,
     nowMs: number,
   ) {
     this.#heardMs = nowMs;
-    this.#turn = settings.rank;
   }
 
   get leaderId(): number | undefined {
@@ -47,7 +45,7 @@ export class LeaderFailureDetector {
     this.#leader = { nodeId, epoch };
     this.#heardMs = nowMs;
     this.#goneSinceMs = undefined;
-    this.#turn = this.settings.rank;
+    this.#isNamed = undefined;
   }
 
   /** The process of a broker has ended. */
@@ -62,21 +60,25 @@ export class LeaderFailureDetector {
   steppedDown(nodeId: number, epoch: number, nowMs: number, isNamed?: boolean): void {
     if (nodeId !== this.leaderId || epoch < this.epoch) return;
     this.#goneSinceMs ??= nowMs;
-    // The others wait: two that try at once only hold each other up.
-    if (isNamed !== undefined) this.#turn = isNamed ? 0 : this.settings.rank + 1;
+    this.#isNamed = isNamed ?? this.#isNamed;
   }
 
-  /** The time at which to try to lead, unless something is heard before. */
+  /** The time at which to try to lead, unless something is heard before; infinite for a replica that is not electable. */
   get candidateAtMs(): number {
+    const { nodeId, electable } = this.settings.replicas;
+    const rank = electable.indexOf(nodeId);
+    if (rank < 0) return Infinity;
     const silenceMs = this.#leader === undefined ? NO_LEADER_MS : this.settings.electionTimeoutMs;
     const goneMs = Math.min(this.#goneSinceMs ?? Infinity, this.#heardMs + silenceMs);
-    return goneMs + (this.#turn - this.#placesFreed) * CANDIDATE_STEP_MS;
+    return goneMs + this.#turnOf(rank, electable) * CANDIDATE_STEP_MS;
   }
 
-  /** Who is behind the leader that is gone moves up. */
-  get #placesFreed(): number {
-    const { replicas = [] } = this.settings;
-    const place = this.leaderId === undefined ? -1 : replicas.indexOf(this.leaderId);
-    return place >= 0 && place < this.settings.rank && this.#turn > 0 ? 1 : 0;
+  /** Place among those who may try to lead. */
+  #turnOf(rank: number, electable: readonly number[]): number {
+    if (this.#isNamed === true) return 0;
+    // The others wait for the successor: two that try at once only hold each other up.
+    const turn = this.#isNamed === false ? rank + 1 : rank;
+    // Who is behind the leader that is gone moves up.
+    return electable.slice(0, rank).some((nodeId) => nodeId === this.leaderId) ? turn - 1 : turn;
   }
 }

@@ -23,6 +23,8 @@ export function rebalance(channel: ClusterChannel): void {
 export interface MembershipOptions extends BrokerIdentity {
   readonly channel: ClusterChannel;
   readonly runtime: Runtime;
+  /** A replica is caught up only if its read model is, which it cannot see from its own thread. */
+  readonly isReadModelCaughtUp?: ((partitionId: number) => boolean) | undefined;
   /** On a thread that has some of the partitions: it sends no heartbeats itself, but reports to the thread that does. */
   readonly thread?: {
     /** Unique in the cluster: letters and digits. */
@@ -163,7 +165,12 @@ export class Membership {
   #heartbeats(): readonly PartitionHeartbeat[] {
     return [...this.#partitions.values()]
       .map((state) => state())
-      .filter((heartbeat) => heartbeat !== undefined);
+      .filter((heartbeat) => heartbeat !== undefined)
+      .map((heartbeat) =>
+        heartbeat.isCaughtUp === true && this.#options.isReadModelCaughtUp?.(heartbeat.partitionId) === false
+          ? { ...heartbeat, isCaughtUp: false }
+          : heartbeat,
+      );
   }
 
   #heard(bytes: Uint8Array): void {

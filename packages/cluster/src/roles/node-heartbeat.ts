@@ -5,7 +5,13 @@ import { isClusterDimensions, type ClusterDimensions } from '@grevy/scaling';
 /** A leader that has stepped down is `resigned`: brokers of every version read that value. */
 export type ReplicaRole = 'leader' | 'resigned' | 'follower' | 'failed';
 
-export interface PartitionHeartbeat {
+/** What an operator has paused on a replica. */
+export interface Pauses {
+  readonly isProcessingPaused?: true;
+  readonly exportingPause?: 'PAUSED' | 'SOFT_PAUSED';
+}
+
+export interface PartitionHeartbeat extends Pauses {
   readonly partitionId: number;
   readonly role: ReplicaRole;
   /** The highest one that it has heard of. */
@@ -20,6 +26,8 @@ export interface PartitionHeartbeat {
   readonly neededPosition?: number;
   /** Whether it takes no commands for the time being. */
   readonly isUnhealthy?: boolean;
+  /** Whether it could lead at once: it follows the end of the log, and its read model has no gap. */
+  readonly isCaughtUp?: boolean;
 }
 
 export interface NodeHeartbeat {

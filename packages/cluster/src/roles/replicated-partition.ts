@@ -7,7 +7,8 @@
  * | leader | another initial entry is on the log: its state holds what was never confirmed, so it begins anew as a follower |
  * | failed | never: its state or the log cannot be read |
  *
- * While its broker is ineligible to lead (full-disk.ts), it is a follower that reads nothing.
+ * While the configuration lists it as joining, it follows but never tries to lead. While it is leaving, or its broker is
+ * ineligible to lead (full-disk.ts), it gives way and is a follower that reads nothing.
  */
 import {
   LogError,
@@ -20,9 +21,13 @@ import {
 } from '@grevy/log';
 import type { Runtime } from '@grevy/protocol';
 import { LEAD_TIMEOUT_MS, UNAVAILABLE_PAUSE_MS } from '../limits.js';
+import { FollowerLag } from './follower-lag.js';
+import { InheritedPauses, type PausableReplica } from './inherited-pauses.js';
 import { LeaderFailureDetector, type LeaderFailureDetectorSettings } from './leader-failure-detector.js';
 import type { Membership } from './membership.js';
 import type { NodeHeartbeat, PartitionHeartbeat, ReplicaRole } from './node-heartbeat.js';
+import { PreferredLeader } from './preferred-leader.js';
+import type { ReplicaSet } from './replica-set.js';
 import { Successors } from './successors.js';
 
 /** The state of a partition as one that follows has it. */
@@ -50,6 +55,7 @@ export interface LeadingState {
 export interface ReplicatedPartitionOptions extends LeaderFailureDetectorSettings {
   readonly log: PartitionLog;
   readonly membership: Membership;
+  readonly replicas: ReplicaSet;
   readonly runtime: Runtime;
   /** The state of the newest checkpoint, or an empty one. */
   readonly load: () => Promise<FollowingState>;
@@ -57,6 +63,8 @@ export interface ReplicatedPartitionOptions extends LeaderFailureDetectorSetting
   readonly neededPosition?: () => number;
   /** Whether it takes no commands for the time being. */
   readonly isUnhealthy?: () => boolean;
+  /** Undefined where nothing can be paused. */
+  readonly pausable?: PausableReplica;
   readonly onRole?: (role: ReplicaRole, epoch: number) => void;
   /** Called once, when the replica has failed. */
   readonly onFailure: (error: unknown) => void;
@@ -72,9 +80,14 @@ export class ReplicatedPartition {
   #epoch = 0;
   #entry = 0;
   #leading: LeadingState | undefined;
+  /** While it leads. */
+  #writer: LogWriter | undefined;
   /** Of the leader that has stepped down last, which may be this one. */
   #leadershipTransfer: LeadershipTransfer | undefined;
   readonly #successors = new Successors();
+  readonly #lag = new FollowerLag();
+  readonly #preferredLeader: PreferredLeader;
+  readonly #inheritedPauses: InheritedPauses | undefined;
   #outrun: () => void = () => undefined;
   #beginGivingWay: () => void = () => undefined;
   #givesWay = false;
@@ -83,7 +96,9 @@ export class ReplicatedPartition {
 
   constructor(options: ReplicatedPartitionOptions) {
     this.#options = options;
-    const { membership, runtime, log } = options;
+    const { membership, runtime, log, replicas, pausable } = options;
+    this.#preferredLeader = new PreferredLeader(replicas);
+    this.#inheritedPauses = pausable && new InheritedPauses(pausable);
     this.#failureDetector = new LeaderFailureDetector(options, runtime.monotonicMs());
     this.#stopHeartbeats = [
       membership.add(log.partitionId, () => this.#heartbeat()),
@@ -97,11 +112,13 @@ export class ReplicatedPartition {
       ),
       membership.onRebalance(() => {
         // The preferred one has nobody to give way to.
-        if (options.rank > 0) this.#askToGiveWay();
+        if (replicas.electable[0] !== replicas.nodeId) this.#askToGiveWay();
       }),
-      membership.onEligibilityChange(() => {
-        if (membership.isIneligible) this.#askToGiveWay();
-        this.#notify();
+      membership.onEligibilityChange(() => this.#checkEligibility()),
+      replicas.onChange(() => {
+        this.#preferredLeader.configurationChanged();
+        if (this.#role === 'leader') this.#preferredLeader.leads(replicas.nodeId);
+        this.#checkEligibility();
       }),
     ];
     this.#running = this.#run().catch((error: unknown) => {
@@ -133,13 +150,25 @@ export class ReplicatedPartition {
     for (const stop of this.#stopHeartbeats) stop();
   }
 
+  get #takesPart(): boolean {
+    const { membership, replicas } = this.#options;
+    return !membership.isIneligible && replicas.ownState !== 'LEAVING';
+  }
+
+  #checkEligibility(): void {
+    if (!this.#takesPart) this.#askToGiveWay();
+    this.#notify();
+  }
+
   async #run(): Promise<void> {
     while (!this.#closed.signal.aborted) {
-      if (this.#options.membership.isIneligible) {
+      if (!this.#takesPart) {
         await this.#whenTakingPart();
         continue;
       }
+      this.#lag.reset();
       const state = await this.#options.load();
+      this.#entry = state.cursor.entry;
       const leading = await this.#followUntilLeading(state).catch(async (error: unknown) => {
         await state.abandon?.();
         if (error instanceof LogError && error.code === 'TRIMMED') return 'too-late' as const;
@@ -163,13 +192,14 @@ export class ReplicatedPartition {
       if (this.#givesWay) await this.#giveWay(leading);
       await leading.close();
       this.#leading = undefined;
+      this.#writer = undefined;
       this.#become('follower');
     }
   }
 
-  /** Resolves when its broker takes part again, or it is closed. */
+  /** Resolves when it takes part again, or it is closed. */
   async #whenTakingPart(): Promise<void> {
-    while (this.#options.membership.isIneligible && !this.#closed.signal.aborted) {
+    while (!this.#takesPart && !this.#closed.signal.aborted) {
       await new Promise<void>((resolve) => {
         this.#notify = resolve;
       });
@@ -183,12 +213,12 @@ export class ReplicatedPartition {
     });
   }
 
-  /** Somebody wants the preferred replica to lead, or this broker has become ineligible, possibly during the failover. */
+  /** Somebody wants the preferred replica to lead, or this one no longer takes part, possibly since the failover. */
   #whenGivingWay(): Promise<void> {
     this.#givesWay = false;
     return new Promise((resolve) => {
       this.#beginGivingWay = resolve;
-      if (this.#options.membership.isIneligible) this.#askToGiveWay();
+      if (!this.#takesPart) this.#askToGiveWay();
     });
   }
 
@@ -215,7 +245,7 @@ export class ReplicatedPartition {
     while (!this.#closed.signal.aborted) {
       await this.#follow(state, lastEntry);
       if (this.#closed.signal.aborted) return undefined;
-      if (membership.isIneligible) {
+      if (!this.#takesPart) {
         await this.#whenTakingPart();
         continue;
       }
@@ -228,7 +258,8 @@ export class ReplicatedPartition {
       if (leadership.kind === 'leading') {
         this.#epoch = leadership.writer.epoch;
         this.#entry = leadership.at.entry;
-        this.#failureDetector.leads(nodeId, this.#epoch, runtime.monotonicMs());
+        this.#writer = leadership.writer;
+        this.#leads(nodeId, this.#epoch);
         return state.lead(leadership.writer, leadership.at);
       }
       if (leadership.kind === 'behind') lastEntry = leadership.lastEntry;
@@ -261,19 +292,19 @@ export class ReplicatedPartition {
     }
   }
 
-  /** Ends the following as soon as this replica may try to lead, or becomes ineligible. */
+  /** Ends the following as soon as this replica may try to lead, or no longer takes part. */
   async #endWithoutLeader(end: AbortController, isLevel: () => boolean): Promise<void> {
-    const { runtime, membership } = this.#options;
+    const { runtime } = this.#options;
     while (!end.signal.aborted) {
       const waitMs = this.#failureDetector.candidateAtMs - runtime.monotonicMs();
-      if (membership.isIneligible || (waitMs <= 0 && isLevel())) {
+      if (!this.#takesPart || (waitMs <= 0 && isLevel())) {
         end.abort();
         return;
       }
       const notify = new Promise<void>((resolve) => {
         this.#notify = resolve;
       });
-      const timer = waitMs > 0 ? runtime.after(waitMs, this.#notify) : undefined;
+      const timer = waitMs > 0 && waitMs < Infinity ? runtime.after(waitMs, this.#notify) : undefined;
       await notify;
       timer?.cancel();
     }
@@ -289,18 +320,26 @@ export class ReplicatedPartition {
 
   #leads(nodeId: number, epoch: number): void {
     this.#failureDetector.leads(nodeId, epoch, this.#options.runtime.monotonicMs());
+    this.#preferredLeader.leads(nodeId);
   }
 
   #heard({ nodeId, partitions }: NodeHeartbeat): void {
     const heartbeat = partitions.find(({ partitionId }) => partitionId === this.#options.log.partitionId);
     if (heartbeat === undefined) return;
-    const { membership, runtime } = this.#options;
+    const { membership, runtime, replicas } = this.#options;
     const nowMs = runtime.monotonicMs();
     this.#successors.heard(nodeId, heartbeat, nowMs);
-    if (heartbeat.role === 'follower') return;
+    if (heartbeat.role === 'follower') {
+      if (this.#role === 'leader' && this.#preferredLeader.takeTransferTo(nodeId, heartbeat))
+        this.#askToGiveWay();
+      return;
+    }
     if (heartbeat.role === 'leader') {
       this.#leads(nodeId, heartbeat.epoch);
       if (heartbeat.epoch > this.#epoch) this.#outrun();
+      if (heartbeat.epoch < this.#failureDetector.epoch) return;
+      this.#lag.leaderReported(heartbeat.entry, this.#entry, nowMs);
+      if (replicas.ownState === 'JOINING') this.#inheritedPauses?.leaderReported(heartbeat);
       return;
     }
     const { epoch, finalEntry } = heartbeat;
@@ -316,17 +355,29 @@ export class ReplicatedPartition {
     this.#options.membership.announce();
   }
 
+  get #isCaughtUp(): boolean {
+    const { replicas, runtime } = this.#options;
+    if (this.#role !== 'follower') return this.#role === 'leader';
+    if (replicas.ownState === 'JOINING' && this.#inheritedPauses?.isLikeLeader === false) return false;
+    return this.#takesPart && this.#lag.isCaughtUp(runtime.monotonicMs());
+  }
+
   #heartbeat(): PartitionHeartbeat {
-    const { log, neededPosition, isUnhealthy } = this.#options;
-    // Who gives way leaves it to the order of the replicas.
-    const isClosing = this.#role === 'resigned' && this.#closed.signal.aborted;
-    const successor = isClosing ? this.#successors.best(this.#options.runtime.monotonicMs()) : undefined;
+    const { log, neededPosition, isUnhealthy, pausable, replicas, runtime } = this.#options;
+    // Who gives way or leaves for good leaves it to the order of the replicas.
+    const isStopping =
+      this.#role === 'resigned' && this.#closed.signal.aborted && replicas.ownState === 'ACTIVE';
+    const successor = isStopping
+      ? this.#successors.best(replicas.electable, runtime.monotonicMs())
+      : undefined;
     const leadershipTransfer = this.#role === 'resigned' ? this.#leadershipTransfer : undefined;
     return {
       partitionId: log.partitionId,
       role: this.#role,
       epoch: this.#epoch,
-      entry: this.#entry,
+      entry: this.#writer?.confirmed?.entry ?? this.#entry,
+      isCaughtUp: this.#isCaughtUp,
+      ...pausable?.pauses(),
       ...(successor === undefined ? {} : { successor }),
       ...(leadershipTransfer?.epoch === this.#epoch ? { finalEntry: leadershipTransfer.entry } : {}),
       ...(neededPosition === undefined ? {} : { neededPosition: neededPosition() }),

@@ -18,9 +18,10 @@ export class Successors {
     else this.#followers.delete(nodeId);
   }
 
-  /** Undefined when none is there. */
-  best(nowMs: number): number | undefined {
+  /** Undefined when none of the electable brokers is there. */
+  best(electable: readonly number[], nowMs: number): number | undefined {
     const [first] = [...this.#followers]
+      .filter(([nodeId]) => electable.includes(nodeId))
       .filter(([, { heardMs }]) => nowMs - heardMs < HEARTBEATS_MISSED * HEARTBEAT_MS)
       .sort(([, one], [, other]) => other.entry - one.entry);
     return first?.[0];

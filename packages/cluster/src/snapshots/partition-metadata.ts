@@ -1,6 +1,6 @@
 /** Partition metadata: small values that the replicas of a partition store for their successors, beside its snapshots. */
 import type { NatsConnection } from '@nats-io/transport-node';
-import { isObject, JetStreamError, readAnswer, requestJetStream } from '../jetstream/jetstream-api.js';
+import { isNoMessage, isObject, readAnswer, requestJetStream } from '../jetstream/jetstream-api.js';
 import { REQUEST_TIMEOUT_MS } from '../limits.js';
 
 export interface PartitionMetadata {
@@ -27,7 +27,7 @@ export class JetStreamPartitionMetadata implements PartitionMetadata {
       const data = isObject(answer['message']) ? answer['message']['data'] : undefined;
       return Buffer.from(typeof data === 'string' ? data : '', 'base64');
     } catch (error) {
-      if (error instanceof JetStreamError && error.status === 404) return undefined;
+      if (isNoMessage(error)) return undefined;
       throw error;
     }
   }

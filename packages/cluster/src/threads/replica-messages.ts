@@ -1,5 +1,6 @@
 /** What a broker and a thread of its replicas tell each other besides what every thread of partitions is told (ADR 104). */
 import type { PartitionSettings } from '@grevy/broker';
+import type { ClusterConfiguration } from '@grevy/scaling';
 import type { ClusterSettings } from '../cluster-settings.js';
 import type { ClientAccess } from '../nats/server-configuration.js';
 import type { BrokerIdentity, PartitionHeartbeat } from '../roles/node-heartbeat.js';
@@ -14,6 +15,7 @@ export interface ReplicaProgram<Own = unknown> {
 export interface ReplicaThreadData<Own = unknown> {
   readonly partitions: readonly PartitionSettings[];
   readonly settings: ClusterSettings;
+  readonly configuration: ClusterConfiguration;
   /** Of the `nats-server` beside the broker; undefined where it has none. */
   readonly server: ClientAccess | undefined;
   readonly identity: BrokerIdentity;
@@ -23,6 +25,7 @@ export interface ReplicaThreadData<Own = unknown> {
 
 export type ToReplicas =
   | { readonly kind: 'eligibility'; readonly isIneligible: boolean }
+  | { readonly kind: 'configuration'; readonly configuration: ClusterConfiguration }
   /** Those that have not opened yet wait for no other broker any more. */
   | { readonly kind: 'stop-waiting' };
 

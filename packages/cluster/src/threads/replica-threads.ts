@@ -13,7 +13,7 @@ export interface ReplicaThreadsOptions extends Pick<
   JoiningBroker,
   'electionTimeoutMs' | 'runtime' | 'stopped'
 > {
-  readonly cluster: Pick<Cluster, 'server' | 'metadata' | 'beginCatchingUp'>;
+  readonly cluster: Pick<Cluster, 'server' | 'configuration' | 'metadata' | 'beginCatchingUp'>;
   readonly settings: ClusterSettings;
   readonly program: ReplicaProgram;
   /** Called when the others can be reached; rejects when this broker cannot take part. */
@@ -41,6 +41,8 @@ export class ReplicaThreads {
     membership.onEligibilityChange(() =>
       this.#post({ kind: 'eligibility', isIneligible: membership.isIneligible }),
     );
+    const { configuration } = cluster;
+    configuration.onChange(() => this.#post({ kind: 'configuration', configuration: configuration.current }));
     const partitions = await assignToThreads((...options) => this.#start(membership, ...options));
     cluster.beginCatchingUp();
     return partitions;
@@ -51,6 +53,7 @@ export class ReplicaThreads {
     const workerData: ReplicaThreadData = {
       partitions,
       settings,
+      configuration: cluster.configuration.current,
       server: cluster.server,
       identity: membership.identity,
       electionTimeoutMs,

@@ -5,6 +5,7 @@
 import { threadId, type MessagePort } from 'node:worker_threads';
 import { ServingThread, type BrokerLogger } from '@grevy/broker';
 import { SYSTEM_RUNTIME } from '@grevy/runtime';
+import { KnownConfiguration, type ConfigurationSource } from '@grevy/scaling';
 import { natsOfThread } from '../nats/nats-of-broker.js';
 import { clusterOn } from '../open-cluster.js';
 import type { FillReadModel } from '../replicas/read-model-gap.js';
@@ -20,9 +21,11 @@ export function serveReplicas(
 ): Promise<void> {
   const thread = new ServingThread(port);
   const stop = new AbortController();
-  const joining = join(port, data, thread.logger, stop.signal);
+  const configuration = new KnownConfiguration(data.configuration);
+  const joining = join(port, data, configuration, thread.logger, stop.signal);
   port.on('message', (message: ToReplicas) => {
     if (message.kind === 'stop-waiting') stop.abort();
+    if (message.kind === 'configuration') configuration.update(message.configuration);
     if (message.kind !== 'eligibility') return;
     // If it has not joined, its start has failed with the reason.
     joining.then(({ membership }) => membership.setIneligible(message.isIneligible)).catch(() => undefined);
@@ -36,12 +39,13 @@ export function serveReplicas(
 async function join(
   port: MessagePort,
   { settings, server, identity, electionTimeoutMs }: ReplicaThreadData,
+  configuration: ConfigurationSource,
   logger: BrokerLogger,
   stopped: AbortSignal,
 ): Promise<ReplicaDependencies> {
   const runtime = SYSTEM_RUNTIME;
   const onWaiting = (reason: string) => logger.warn({}, reason);
-  const cluster = await clusterOn(settings, { runtime, onWaiting, stopped }, (waiting) =>
+  const cluster = await clusterOn(settings, { runtime, onWaiting, stopped, configuration }, (waiting) =>
     natsOfThread(settings, server, waiting),
   );
   const membership = new Membership({
@@ -54,5 +58,5 @@ async function join(
         port.postMessage({ kind: 'heartbeats', partitions, hasChanged } satisfies FromReplicas),
     },
   });
-  return { cluster, shape: identity.shape, membership, electionTimeoutMs, stopped };
+  return { cluster, configuration, membership, electionTimeoutMs, stopped };
 }

@@ -47,12 +47,16 @@ export function electableBrokers({ replicas }: PartitionConfiguration): readonly
     .map(({ brokerId }) => brokerId);
 }
 
-/** The tags that the `nats-server` of a broker is to carry. */
+/**
+ * The tags that the `nats-server` of a broker is to carry. While streams move, their new servers carry the previous tag as well:
+ * NATS chooses further replicas by the tag that a stream has (ADR 164).
+ */
 export function placementTagsOf({ partitions }: ClusterConfiguration, brokerId: number): readonly string[] {
-  return partitions
-    .flatMap(({ placement, previousPlacement }) => [previousPlacement ?? [], placement].flat())
-    .filter(({ brokerIds }) => brokerIds.includes(brokerId))
-    .map(({ tag }) => tag);
+  return partitions.flatMap(({ placement, previousPlacement }) => {
+    const previousTags = previousPlacement === undefined ? [] : [previousPlacement.tag];
+    if (placement.brokerIds.includes(brokerId)) return [...previousTags, placement.tag];
+    return previousPlacement?.brokerIds.includes(brokerId) === true ? previousTags : [];
+  });
 }
 
 /** What the topology reports. A partition counts once it can be opened. */

@@ -34,11 +34,13 @@ async function answerTo(request: BrokerRequest, broker: RequestedBroker): Promis
       case 'read-model': {
         const { readModel } = broker;
         const { partitionId } = request;
+        if (request.isFromReplica === true) {
+          const offer = readModel?.copies?.offer(partitionId);
+          return { kind: 'answer', answer: offer === undefined ? [] : [offer] };
+        }
         if (readModel === undefined) {
           return { kind: 'unavailable', message: 'keeps no read model (setting grevy.readModel.enabled)' };
         }
-        if (request.isFromReplica === true)
-          return { kind: 'answer', answer: [readModel.copies?.offer(partitionId)] };
         const own = await readModel.ownReadModel(partitionId);
         return { kind: 'answer', answer: await executeRequest(own, request.request) };
       }

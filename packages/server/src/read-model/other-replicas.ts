@@ -18,6 +18,8 @@ export interface Offers {
   readonly offers: readonly Offer[];
   /** False if a replica is down, or is still starting. */
   readonly haveAllAnswered: boolean;
+  /** False as well if one is repairing its read model, so that it may have a better one later. */
+  readonly isFinal: boolean;
 }
 
 export class OtherReplicas {
@@ -26,14 +28,15 @@ export class OtherReplicas {
   constructor(
     private readonly requests: BrokerRequests,
     private readonly partitionId: number,
-    private readonly nodeIds: readonly number[],
+    private readonly nodeIds: () => readonly number[],
   ) {}
 
   async offers(): Promise<Offers> {
-    const answers = await Promise.all(this.nodeIds.map((nodeId) => this.#offerOf(nodeId)));
+    const answers = await Promise.all(this.nodeIds().map((nodeId) => this.#offerOf(nodeId)));
     const offers = answers.filter((answer) => typeof answer === 'object');
     offers.sort((one, other) => one.completeSinceMs - other.completeSinceMs);
-    return { offers, haveAllAnswered: !answers.includes('unreachable') };
+    const haveAllAnswered = !answers.includes('unreachable');
+    return { offers, haveAllAnswered, isFinal: haveAllAnswered && !answers.includes('unusable') };
   }
 
   /** Writes a copy of that replica's read model to a file. @throws when it does not arrive whole */
@@ -60,7 +63,7 @@ export class OtherReplicas {
     }
   }
 
-  async #offerOf(nodeId: number): Promise<Offer | 'none' | 'unreachable'> {
+  async #offerOf(nodeId: number): Promise<Offer | 'none' | 'unusable' | 'unreachable'> {
     const { requests, partitionId } = this;
     try {
       const [progress] = (await callBroker(requests, nodeId, {
@@ -73,7 +76,7 @@ export class OtherReplicas {
       return { nodeId, completeSinceMs: progress.completeSinceMs ?? 0 };
     } catch (error) {
       const isUnreachable = error instanceof ReadModelUnavailableError && error.cause instanceof ClusterError;
-      return isUnreachable ? 'unreachable' : 'none';
+      return isUnreachable ? 'unreachable' : 'unusable';
     }
   }
 }

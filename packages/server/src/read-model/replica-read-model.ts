@@ -2,7 +2,10 @@
  * The read model of one replica, which replaces itself with that of another replica when it is damaged, new or has a gap
  * (ADR 126). The engine never waits for this.
  *
- * Invariant: such a read model answers no query until the other replicas have been asked for a more complete one.
+ * Invariants:
+ *  1. Such a read model answers no query until the other replicas have been asked for a more complete one.
+ *  2. A replica that joins is not caught up until it has a copy of the most complete one. The log is no substitute, and the
+ *     replica that it replaces is about to delete its own (ADR 164).
  */
 import type { BrokerLogger, ExporterSpec, PartitionPort } from '@grevy/broker';
 import type { Runtime, Timer } from '@grevy/protocol';
@@ -29,6 +32,8 @@ export interface ReplicaReadModelOptions {
   /** Starts the read model that is in the replica's directory at that moment. */
   readonly startFile: () => Promise<StartedReadModel>;
   readonly others: Pick<OtherReplicas, 'offers' | 'fetch'>;
+  /** Whether the configuration of the cluster lists the replica as joining. */
+  readonly isJoining: () => boolean;
   readonly runtime: Runtime;
   readonly logger: BrokerLogger;
   /** Aborts when the server stops before it has started. */
@@ -47,6 +52,8 @@ export class ReplicaReadModel {
   /** The `completeSinceMs` for which no replica had anything better. */
   #acceptedSinceMs = 0;
   #isSuspended = false;
+  /** While the replica joins: it has a copy since this start, and has followed the log from there. */
+  #joining: 'copying' | 'following' | 'caught-up' = 'copying';
   /** The end of the log when it was first queried as the leader. */
   #catchUpPosition: number | undefined;
   #repairing: Promise<void> = Promise.resolve();
@@ -71,10 +78,15 @@ export class ReplicaReadModel {
   /** Why it does not answer at present; undefined while it does. */
   get failure(): string | undefined {
     const name = `The read model of partition ${this.options.partitionId}`;
-    if (this.#isSuspended) return `${name} is being fetched from another broker.`;
+    if (this.#isSuspended || this.#needsCopy) return `${name} is being fetched from another broker.`;
     if (this.#mayBeIncomplete)
       return `${name} may be incomplete; the other replicas are being asked for theirs.`;
     return this.#started.failure() ?? (this.#isExporterStopped ? `${name} is not being written.` : undefined);
+  }
+
+  /** Whether the replica could take the place of another one. */
+  get isCaughtUp(): boolean {
+    return this.failure === undefined && (this.#joining === 'caught-up' || !this.options.isJoining());
   }
 
   /** Resolves after the first repair, if it needs one. */
@@ -92,18 +104,21 @@ export class ReplicaReadModel {
   /** @throws {ReadModelUnavailableError} when another replica has to answer */
   async forQueries(): Promise<ReadModel> {
     const { failure } = this;
+    if (failure === undefined && !this.isCaughtUp) throw this.#catchingUpError();
     if (failure !== undefined) throw new ReadModelUnavailableError(failure);
     const { readModel } = this.#started;
     if (await this.#hasCaughtUp(readModel)) return readModel;
-    throw new ReadModelUnavailableError(
-      `The read model of partition ${this.options.partitionId} is catching up with the log.`,
-    );
+    throw this.#catchingUpError();
   }
 
   /** For another replica that looks for a better read model. @throws {ReadModelUnavailableError} when this is none */
   offer(): Progress {
     const isUsable =
-      !this.#isSuspended && !this.#isNew && !this.#isExporterStopped && !this.#started.isDamaged();
+      !this.#isSuspended &&
+      !this.#isNew &&
+      !this.#needsCopy &&
+      !this.#isExporterStopped &&
+      !this.#started.isDamaged();
     if (isUsable) return this.progress;
     throw new ReadModelUnavailableError('The read model is being repaired.');
   }
@@ -130,14 +145,28 @@ export class ReplicaReadModel {
     return this.progress.completeSinceMs ?? 0;
   }
 
+  get #needsCopy(): boolean {
+    return this.#joining === 'copying' && this.options.isJoining();
+  }
+
   get #mayBeIncomplete(): boolean {
     return this.#isNew || this.#completeSinceMs !== this.#acceptedSinceMs;
+  }
+
+  get #isBroken(): boolean {
+    return this.#isSuspended || this.#isExporterStopped || this.#started.isDamaged();
   }
 
   /** It has failed, was given up, or could not be opened. One that is blocked retries by itself. */
   get #isExporterStopped(): boolean {
     const status = this.#partition?.status.exporting.exporters.find(({ id }) => id === this.exporter.id);
     return status === undefined || status.failure !== undefined || status.isGivenUp === true;
+  }
+
+  #catchingUpError(): ReadModelUnavailableError {
+    return new ReadModelUnavailableError(
+      `The read model of partition ${this.options.partitionId} is catching up with the log.`,
+    );
   }
 
   #watchWriting(): void {
@@ -154,12 +183,12 @@ export class ReplicaReadModel {
   }
 
   async #check(): Promise<void> {
-    const { runtime, logger, partitionId } = this.options;
+    const { runtime, logger, partitionId, isJoining } = this.options;
     // A replica with a gap keeps asking, because one that was down may come back with everything.
     const isWhole = !this.#isNew && this.#completeSinceMs === 0;
-    const needsRepair = !isWhole || this.#isSuspended || this.#isExporterStopped || this.#started.isDamaged();
-    if (needsRepair && runtime.monotonicMs() >= this.#nextAttemptMs) {
-      this.#repairing = this.#repair().catch((error: unknown) => {
+    const needsRepair = !isWhole || this.#isBroken;
+    if ((needsRepair || isJoining()) && runtime.monotonicMs() >= this.#nextAttemptMs) {
+      this.#repairing = (isJoining() ? this.#join() : this.#repair()).catch((error: unknown) => {
         if (this.#ended.aborted) return;
         logger.warn(
           { error, partitionId },
@@ -167,12 +196,35 @@ export class ReplicaReadModel {
         );
       });
       await this.#repairing;
-      if (this.failure !== undefined || this.#completeSinceMs > 0) {
+      if (this.failure !== undefined || (this.#completeSinceMs > 0 && !isJoining())) {
         this.#nextAttemptMs = runtime.monotonicMs() + READ_MODEL_RETRY_MS;
       }
     }
     if (!this.#ended.aborted)
       this.#timer = runtime.after(READ_MODEL_CHECK_PERIOD_MS, () => void this.#check());
+  }
+
+  async #join(): Promise<void> {
+    if (this.#mayBeIncomplete || this.#isBroken) this.#joining = 'copying';
+    if (this.#joining === 'copying') await this.#copyMostComplete();
+    this.#joining = (await this.#hasCaughtUp(this.#started.readModel)) ? 'caught-up' : 'following';
+  }
+
+  /** @throws when that has to be tried again */
+  async #copyMostComplete(): Promise<void> {
+    const { offers, isFinal } = await this.options.others.offers();
+    const bestSinceMs = offers[0]?.completeSinceMs;
+    if (bestSinceMs !== 0 && !isFinal)
+      throw new Error('A replica that may have the complete history does not offer it.');
+    const best = offers.filter(({ completeSinceMs }) => completeSinceMs === bestSinceMs);
+    if (best.length > 0 || this.#isBroken) {
+      const fetched = await this.#replace(best);
+      if (best.length > 0 && fetched === undefined) throw new Error('No copy has arrived.');
+      if (this.#completeSinceMs > (bestSinceMs ?? Infinity))
+        throw new Error('The log does not go back to the copy.');
+    }
+    this.#accept();
+    this.#joining = 'following';
   }
 
   async #repair(): Promise<void> {
@@ -217,8 +269,11 @@ export class ReplicaReadModel {
     return this.#isNew ? completeSinceMs <= this.#completeSinceMs : completeSinceMs < this.#completeSinceMs;
   }
 
-  /** While the exporter is suspended, the log keeps the records that the fetched file will need. */
-  async #replace(offers: readonly Offer[]): Promise<void> {
+  /**
+   * While the exporter is suspended, the log keeps the records that the fetched file will need.
+   * @returns the offer that has arrived
+   */
+  async #replace(offers: readonly Offer[]): Promise<Offer | undefined> {
     const { startFile, runtime } = this.options;
     const { file } = this.#started;
     const arriving = `${file}.arriving`;
@@ -236,6 +291,7 @@ export class ReplicaReadModel {
     this.#watchWriting();
     await this.#partition?.operate({ kind: 'resume-replica-exporters' });
     this.#isSuspended = false;
+    return fetched;
   }
 
   /** @returns the offer that has arrived */

@@ -13,7 +13,7 @@ import { readModelDirectory, startReadModelFile, type ReadModelContext } from '.
 /** @param stopped aborts when the server stops before it has started */
 export async function startReplicaReadModels(
   context: ReadModelContext & { readonly dataDirectory: string },
-  { requests, otherReplicasOf }: JoinedCluster,
+  { requests, replicaSetOf }: JoinedCluster,
   stopped: AbortSignal | undefined,
 ): Promise<ServerReadModel> {
   const { dataDirectory, partitions, logger } = context;
@@ -32,8 +32,11 @@ export async function startReplicaReadModels(
       });
       return started;
     };
-    const others = new OtherReplicas(requests, partitionId, otherReplicasOf?.(partitionId) ?? []);
-    const options = { partitionId, startFile, others, runtime, logger, stopped };
+    const replicaSet = replicaSetOf?.(partitionId);
+    const sources = () => replicaSet?.electable.filter((nodeId) => nodeId !== requests.nodeId) ?? [];
+    const others = new OtherReplicas(requests, partitionId, sources);
+    const isJoining = () => replicaSet?.ownState === 'JOINING';
+    const options = { partitionId, startFile, others, isJoining, runtime, logger, stopped };
     replicas.set(partitionId, new ReplicaReadModel(options, await startFile()));
   }
   const replicaOf = (partitionId: number): ReplicaReadModel => {
@@ -54,6 +57,7 @@ export async function startReplicaReadModels(
       );
     },
     ownReadModel: (partitionId) => replicaOf(partitionId).forQueries(),
+    isCaughtUp: (partitionId) => replicas.get(partitionId)?.isCaughtUp === true,
     progress: () => Promise.resolve(all.map((replica) => replica.progress)),
     failure: () => all.map((replica) => replica.failure).find((failure) => failure !== undefined),
     async copyInto(partitionId, target) {

@@ -19,6 +19,8 @@ export interface ServerReadModel {
    * @throws {ReadModelUnavailableError} when another replica has to answer
    */
   ownReadModel(partitionId: number): Promise<ReadModel>;
+  /** Whether that of a replica has no gap and keeps up with the log; undefined where there are no replicas. */
+  isCaughtUp?(partitionId: number): boolean;
   /** How far those of this broker are. */
   progress(): Promise<readonly Progress[]>;
   /** Why one of them cannot be written or read at present; undefined while all work. */

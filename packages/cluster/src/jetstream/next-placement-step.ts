@@ -1,0 +1,87 @@
+/**
+ * The next step that brings a stream to the servers where it is wanted. Pure. The order follows from how NATS behaves (ADR 164):
+ *
+ *  - It rejects an update that changes both the placement and the number of replicas.
+ *  - A new placement moves the stream, also to a server that is down.
+ *  - More replicas are chosen by the tag that the stream already has.
+ *  - Fewer replicas are chosen regardless of tags: the leader stays, and those that lag least.
+ */
+import type { StreamInfo } from './stream-info.js';
+
+export interface WantedPlacement {
+  readonly replicas: number;
+  /** Undefined with an external NATS, which chooses the servers itself. */
+  readonly place: WantedPlace | undefined;
+}
+
+export interface WantedPlace {
+  readonly tag: string;
+  /** The wanted servers carry it as well. */
+  readonly previousTag: string | undefined;
+  readonly servers: readonly string[];
+  /** Those of them whose brokers are down or keep no streams. */
+  readonly unavailableServers: readonly string[];
+}
+
+export type PlacementStep =
+  /** The stream is where it is wanted, but its followers may still be catching up. */
+  | { readonly kind: 'none' }
+  /** `what` completes "Waiting for …". */
+  | { readonly kind: 'wait'; readonly what: string }
+  | { readonly kind: 'cancel-move' }
+  | { readonly kind: 'transfer-leadership'; readonly server: string }
+  | { readonly kind: 'scale'; readonly replicas: number }
+  | { readonly kind: 'move'; readonly tag: string }
+  /** Setting the tag again then counts as a move. */
+  | { readonly kind: 'clear-placement' };
+
+export function nextPlacementStep(stream: string, info: StreamInfo, wanted: WantedPlacement): PlacementStep {
+  const { reconfiguration, leader } = info;
+  const { replicas, place } = wanted;
+  if (reconfiguration !== undefined) {
+    // The move of a change that was cancelled would wait for its target for ever.
+    if (reconfiguration.offlineServers.some((server) => place?.servers.includes(server) === false)) {
+      if (info.tag !== place?.tag && info.replicas <= replicas) return { kind: 'cancel-move' };
+    }
+    const status = reconfiguration.status === undefined ? '' : ` (${reconfiguration.status})`;
+    return wait(`NATS to move the replicas of stream ${stream}${status}`);
+  }
+  if (leader === undefined) return wait(`a leader of stream ${stream}`);
+  if (place === undefined) return info.replicas === replicas ? { kind: 'none' } : { kind: 'scale', replicas };
+
+  const offline = info.followers.filter(({ isOffline }) => isOffline).map(({ server }) => server);
+  const down = place.servers.find(
+    (server) => place.unavailableServers.includes(server) || offline.includes(server),
+  );
+  if (down !== undefined) return wait(`${down}, which is to keep stream ${stream}, to be up`);
+  if (info.replicas > replicas) return stepToFewerReplicas(stream, info, leader, place);
+
+  const servers = [leader, ...info.followers.map(({ server }) => server)];
+  const areAllWanted = servers.every((server) => place.servers.includes(server));
+  const hasWantedTag = info.tag === place.tag;
+  if (info.replicas < replicas) {
+    const leadsToWantedServers = hasWantedTag || (info.tag !== undefined && info.tag === place.previousTag);
+    return leadsToWantedServers ? { kind: 'scale', replicas } : { kind: 'move', tag: place.tag };
+  }
+  if (!hasWantedTag) return { kind: 'move', tag: place.tag };
+  return areAllWanted && servers.length === replicas ? { kind: 'none' } : { kind: 'clear-placement' };
+}
+
+/** If NATS keeps a follower that is not wanted, the move afterwards replaces it. */
+function stepToFewerReplicas(
+  stream: string,
+  info: StreamInfo,
+  leader: string,
+  { servers }: WantedPlace,
+): PlacementStep {
+  if (servers.includes(leader)) return { kind: 'scale', replicas: servers.length };
+  const staying = info.followers.filter(({ server }) => servers.includes(server));
+  if (staying.length === 0) return { kind: 'scale', replicas: servers.length };
+  const successor = staying.find(({ isCurrent }) => isCurrent);
+  if (successor === undefined) return wait(`a replica of stream ${stream} that stays to catch up`);
+  return { kind: 'transfer-leadership', server: successor.server };
+}
+
+function wait(what: string): PlacementStep {
+  return { kind: 'wait', what };
+}

@@ -1,0 +1,45 @@
+/** The streams of a partition, as the configuration of the cluster wants them. */
+import { newPartition, type PartitionConfiguration } from '@grevy/scaling';
+import { channelPrefix } from '../cluster-channel.js';
+import type { ClusterSettings } from '../cluster-settings.js';
+import { streamName, type StreamDefinition, type StreamKind } from './ensure-stream.js';
+
+export type StreamSettings = Pick<ClusterSettings, 'clusterName' | 'clusterSize' | 'existingNats'>;
+
+/** Whether the replicas of the streams are on the machines of their brokers. */
+export function areStreamsBesideBrokers({ existingNats, clusterSize }: StreamSettings): boolean {
+  return existingNats === undefined && clusterSize > 1;
+}
+
+/** The documents of the cluster are kept with partition 1. */
+export function streamKindsOf(partitionId: number): readonly StreamKind[] {
+  return partitionId === 1 ? ['log', 'snapshot', 'documents'] : ['log', 'snapshot'];
+}
+
+export function streamDefinition(
+  settings: StreamSettings,
+  partition: PartitionConfiguration,
+  kind: StreamKind,
+): StreamDefinition {
+  const { clusterName, existingNats } = settings;
+  const { id, placement } = partition;
+  const prefix = channelPrefix(clusterName);
+  const subject = `${prefix}${kind}.${id}`;
+  return {
+    name: streamName(clusterName, kind, id),
+    ...(kind === 'log'
+      ? { subjects: [subject], tailSubject: `${prefix}tail.${id}` }
+      : { subjects: [`${subject}.>`] }),
+    replicas: existingNats?.replicas ?? placement.brokerIds.length,
+    hasFixedReplicas: existingNats?.replicas !== undefined,
+    tag: areStreamsBesideBrokers(settings) ? placement.tag : undefined,
+    // A cluster may be older than the stream of its documents.
+    mayCreate: kind === 'documents' || !hasEverMoved(partition),
+  };
+}
+
+/** The streams of such a partition have existed, and an empty one in their place would hide that they are missing. */
+function hasEverMoved({ id, placement, replicas }: PartitionConfiguration): boolean {
+  const firstTag = newPartition(id, [], 'ACTIVE').placement.tag;
+  return placement.tag !== firstTag || replicas.some(({ state }) => state !== 'ACTIVE');
+}

@@ -1,0 +1,101 @@
+/** What the leader of a stream says about its configuration and its servers. */
+import type { NatsConnection } from '@nats-io/transport-node';
+import {
+  isObject,
+  JetStreamError,
+  requestJetStream,
+  STREAM_NOT_FOUND,
+  type JsonObject,
+} from './jetstream-api.js';
+
+export interface StreamInfo {
+  /** As an update has to repeat it. */
+  readonly config: JsonObject;
+  readonly replicas: number;
+  /** The tag that its placement asks for. */
+  readonly tag: string | undefined;
+  /** Undefined during an election. */
+  readonly leader: string | undefined;
+  readonly followers: readonly StreamFollower[];
+  /** Undefined unless NATS is moving or scaling it. */
+  readonly reconfiguration: Reconfiguration | undefined;
+}
+
+export interface StreamFollower {
+  readonly server: string;
+  /** Under load, this flickers for a follower that keeps up. */
+  readonly isCurrent: boolean;
+  readonly isOffline: boolean;
+  /** Entries that it lacks. */
+  readonly lag: number;
+  /** Time since the leader has heard from it. */
+  readonly silenceMs: number;
+}
+
+export interface Reconfiguration {
+  /** What NATS is doing or waiting for, in its own words. */
+  readonly status: string | undefined;
+  /** The servers that the stream is to have and that are down. */
+  readonly offlineServers: readonly string[];
+}
+
+const NANOSECONDS_PER_MS = 1_000_000;
+
+/**
+ * @returns undefined when the server that responds does not know the stream. That is no proof that it is gone: a server that
+ * has just joined says the same.
+ * @throws when nobody responds
+ */
+export async function streamInfo(
+  connection: NatsConnection,
+  stream: string,
+): Promise<StreamInfo | undefined> {
+  try {
+    // https://docs.nats.io/reference/jetstream/api/stream/info
+    return infoOf(await requestJetStream(connection, `STREAM.INFO.${stream}`));
+  } catch (error) {
+    if (error instanceof JetStreamError && error.code === STREAM_NOT_FOUND) return undefined;
+    throw error;
+  }
+}
+
+function infoOf(response: JsonObject): StreamInfo {
+  const config = objectOf(response['config']);
+  const { tags } = objectOf(config['placement']);
+  const { leader, replicas, desired } = objectOf(response['cluster']);
+  return {
+    config,
+    replicas: Number(config['num_replicas']),
+    tag: Array.isArray(tags) ? textOf(tags[0]) : undefined,
+    leader: textOf(leader),
+    followers: objectsOf(replicas).map(({ name, current, offline, lag = 0, active = 0 }) => ({
+      server: String(name),
+      isCurrent: current === true,
+      isOffline: offline === true,
+      lag: Number(lag),
+      silenceMs: Number(active) / NANOSECONDS_PER_MS,
+    })),
+    reconfiguration: isObject(desired) ? reconfigurationOf(desired) : undefined,
+  };
+}
+
+function reconfigurationOf({ status, replicas }: JsonObject): Reconfiguration {
+  return {
+    status: textOf(objectOf(status)['description']),
+    offlineServers: objectsOf(replicas)
+      .filter(({ offline }) => offline === true)
+      .map(({ name }) => String(name)),
+  };
+}
+
+function objectOf(value: unknown): JsonObject {
+  return isObject(value) ? value : {};
+}
+
+function objectsOf(value: unknown): readonly JsonObject[] {
+  return Array.isArray(value) ? value.filter(isObject) : [];
+}
+
+function textOf(value: unknown): string | undefined {
+  return typeof value === 'string' && value !== '' ? value : undefined;
+}

@@ -1,0 +1,31 @@
+/**
+ * Whether a follower keeps up with the log. Under steady load it is never at the very end, so its lag is measured in time: it is
+ * caught up while it has everything that the leader had a moment ago.
+ */
+import { CAUGHT_UP_WITHIN_MS } from '../limits.js';
+
+export class FollowerLag {
+  /** The end of the log that it is reading towards, and when the leader reported it. */
+  #target: { readonly entry: number; readonly heardMs: number } | undefined;
+  /** It has everything that the log had at this time. */
+  #levelAtMs = -Infinity;
+
+  leaderReported(leaderEntry: number, ownEntry: number, nowMs: number): void {
+    if (this.#target !== undefined && ownEntry >= this.#target.entry) {
+      this.#levelAtMs = this.#target.heardMs;
+      this.#target = undefined;
+    }
+    if (ownEntry >= leaderEntry) this.#levelAtMs = nowMs;
+    else this.#target ??= { entry: leaderEntry, heardMs: nowMs };
+  }
+
+  /** The follower starts again from a checkpoint or a snapshot. */
+  reset(): void {
+    this.#target = undefined;
+    this.#levelAtMs = -Infinity;
+  }
+
+  isCaughtUp(nowMs: number): boolean {
+    return nowMs - this.#levelAtMs < CAUGHT_UP_WITHIN_MS;
+  }
+}

@@ -1,0 +1,55 @@
+/**
+ * Each replica keeps on its own disk whether an operator has paused processing or exporting. A replica that joins was not there
+ * to be asked, so it takes over the pauses that the leader reports in its heartbeats.
+ */
+import type { PartitionOperation } from '@grevy/operations';
+import type { Pauses } from './node-heartbeat.js';
+
+export interface PausableReplica {
+  pauses(): Pauses;
+  operate(operation: PartitionOperation): Promise<void>;
+}
+
+const EXPORTING_OPERATIONS = {
+  PAUSED: 'pause-exporting',
+  SOFT_PAUSED: 'soft-pause-exporting',
+  EXPORTING: 'resume-exporting',
+} as const;
+
+export class InheritedPauses {
+  #isApplying = false;
+  /** One that has failed may be in effect without being stored. */
+  #failed: PartitionOperation | undefined;
+  #isLikeLeader = false;
+
+  constructor(private readonly replica: PausableReplica) {}
+
+  get isLikeLeader(): boolean {
+    return this.#isLikeLeader;
+  }
+
+  /** Applies one difference. The next heartbeat brings the next one, or the retry. */
+  leaderReported(pauses: Pauses): void {
+    if (this.#isApplying) return;
+    const operation = this.#failed ?? operationTowards(pauses, this.replica.pauses());
+    this.#isLikeLeader = operation === undefined;
+    if (operation !== undefined) void this.#apply(operation);
+  }
+
+  async #apply(operation: PartitionOperation): Promise<void> {
+    this.#isApplying = true;
+    this.#failed = await this.replica.operate(operation).then(
+      () => undefined,
+      () => operation,
+    );
+    this.#isApplying = false;
+  }
+}
+
+function operationTowards(wanted: Pauses, own: Pauses): PartitionOperation | undefined {
+  if (wanted.isProcessingPaused !== own.isProcessingPaused) {
+    return { kind: wanted.isProcessingPaused === true ? 'pause-processing' : 'resume-processing' };
+  }
+  if (wanted.exportingPause === own.exportingPause) return undefined;
+  return { kind: EXPORTING_OPERATIONS[wanted.exportingPause ?? 'EXPORTING'] };
+}

@@ -1,0 +1,28 @@
+/** The newest configuration that a process or a thread has been told of. */
+import type { ClusterConfiguration } from '../configuration/cluster-configuration.js';
+import type { ConfigurationSource } from './configuration-store.js';
+
+export class KnownConfiguration implements ConfigurationSource {
+  readonly #listeners = new Set<() => void>();
+  #current: ClusterConfiguration;
+
+  constructor(first: ClusterConfiguration) {
+    this.#current = first;
+  }
+
+  get current(): ClusterConfiguration {
+    return this.#current;
+  }
+
+  /** Ignores a version that is not newer. */
+  update(next: ClusterConfiguration): void {
+    if (next.version <= this.#current.version) return;
+    this.#current = next;
+    for (const listener of this.#listeners) listener();
+  }
+
+  onChange(listener: () => void): () => void {
+    this.#listeners.add(listener);
+    return () => this.#listeners.delete(listener);
+  }
+}
