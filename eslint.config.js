@@ -37,6 +37,7 @@ const ALLOWED_IMPORTS = {
   'exporters/elasticsearch': ['protocol', 'exporter-api'],
   'exporters/opensearch': ['protocol', 'runtime', 'exporter-api', 'exporter-elasticsearch'],
   'exporters/kafka': ['protocol', 'exporter-api'],
+  'exporters/opentelemetry': ['protocol', 'exporter-api'],
   'exporters/redis': ['protocol', 'exporter-api'],
   'exporters/webhook': ['protocol', 'exporter-api'],
   'connector-kafka': ['connectors', 'exporter-kafka'],
@@ -85,6 +86,7 @@ const ALLOWED_IMPORTS = {
     'exporter-debug',
     'exporter-elasticsearch',
     'exporter-opensearch',
+    'exporter-opentelemetry',
     'exporter-webhook',
   ],
   cli: [

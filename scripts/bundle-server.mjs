@@ -53,6 +53,15 @@ const AWS_CREDENTIAL_PROVIDER = '@aws-sdk/credential-provider-node';
 /** Installed, it takes more than 20 MB with what it needs. The part that is used is loaded at the first MCP request (ADR 159). */
 const MCP_SDK = ['@modelcontextprotocol/server', '@modelcontextprotocol/client'];
 
+/** Installed, they take more than 25 MB. Only the exporter of traces loads the part that is in the bundle (ADR 167). */
+const OPENTELEMETRY = [
+  'api',
+  'core',
+  'resources',
+  'exporter-trace-otlp-http',
+  'exporter-trace-otlp-proto',
+].map((name) => `@opentelemetry/${name}`);
+
 /** They are CommonJS, which has `require` for what belongs to Node.js. */
 const WITH_REQUIRE =
   "import { createRequire as requireFrom } from 'node:module'; const require = requireFrom(import.meta.url);";
@@ -95,7 +104,13 @@ export async function bundleServer() {
     metafile: true,
     plugins: [
       awsAsModules,
-      onlyWorkspace(dependencies, [...LOADED_AT_START, NATS_CLIENT, AWS_CREDENTIAL_PROVIDER, ...MCP_SDK]),
+      onlyWorkspace(dependencies, [
+        ...LOADED_AT_START,
+        NATS_CLIENT,
+        AWS_CREDENTIAL_PROVIDER,
+        ...MCP_SDK,
+        ...OPENTELEMETRY,
+      ]),
     ],
   });
   writeFileSync(join(target, 'third-party-licences.txt'), licencesOf(Object.keys(metafile.inputs)));

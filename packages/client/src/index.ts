@@ -54,3 +54,4 @@ export type {
 export type { JobGateway, JobResultInput } from './worker/job-gateway.js';
 export type { JobHandler, JobWorkerOptions } from './worker/job-worker-options.js';
 export { JobWorker, type CloseOptions } from './worker/job-worker.js';
+export { traceContextOf } from './worker/trace-context.js';

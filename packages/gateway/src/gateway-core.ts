@@ -8,6 +8,7 @@ import { IdentityFollower } from './identity/identity-follower.js';
 import { InProcessCalls } from './in-process-calls.js';
 import { ClientJobStreams } from './jobs/client-job-streams.js';
 import { LongPolling } from './jobs/long-polling.js';
+import { traceContextAdder } from './jobs/trace-context.js';
 import { UndeliveredJobs } from './jobs/undelivered-jobs.js';
 import { type Logger, SILENT } from './logger.js';
 import { observedBus } from './observed-bus.js';
@@ -75,7 +76,7 @@ export function openGateway(options: GatewayCoreOptions): GatewayCore {
   );
   const undelivered = new UndeliveredJobs(bus, settings.requestTimeoutMs, logger);
   const longPolling = new LongPolling(bus, partitions, undelivered, settings, logger, runtime);
-  const jobStreams = new ClientJobStreams(bus, runtime, observer);
+  const jobStreams = new ClientJobStreams(bus, runtime, observer, traceContextAdder(settings.tracing));
   const commands = new CommandSender(bus, partitions, tenants, settings.requestTimeoutMs, runtime, observer);
   const identity = new IdentityFollower({
     // Its polls are no commands of clients, so the metrics do not count them.

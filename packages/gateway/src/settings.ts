@@ -1,4 +1,5 @@
 /** The settings of a gateway, with the names and defaults of spec 01 §8.2. */
+import type { TracingSettings } from '@grevy/protocol';
 import {
   type AuthenticationSettings,
   NO_AUTHENTICATION,
@@ -38,6 +39,8 @@ export interface GatewaySettings {
   readonly authentication: AuthenticationSettings;
   readonly connections: ConnectionSettings;
   readonly identityData?: IdentityDataSettings | undefined;
+  /** Those of the exporter of traces; with them, jobs have the custom header `traceparent`. */
+  readonly tracing?: TracingSettings | undefined;
 }
 
 export const DEFAULT_SETTINGS: GatewaySettings = {

@@ -145,3 +145,4 @@ export {
 export type * from './values/variable-document.js';
 export type * from './values/variable.js';
 export * from './sent-messages.js';
+export * from './trace-ids.js';

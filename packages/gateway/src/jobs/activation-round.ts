@@ -14,6 +14,7 @@ import type { UndeliveredJobs } from './undelivered-jobs.js';
 import type { Poll } from './poll.js';
 import { fitIntoMessage } from './response-size.js';
 import type { StartPartitions } from './start-partitions.js';
+import { type AddTraceContext, traceContextAdder } from './trace-context.js';
 
 export type RoundResult =
   /** `satisfied` if the client got as many jobs as it asked for, so that there may be more. */
@@ -24,13 +25,17 @@ export type RoundResult =
   | { readonly kind: 'client-gone' };
 
 export class ActivationRounds {
+  readonly #addTraceContext: AddTraceContext;
+
   constructor(
     private readonly bus: Bus,
     private readonly startPartitions: StartPartitions,
     private readonly undelivered: UndeliveredJobs,
     private readonly settings: GatewaySettings,
     private readonly logger: Logger,
-  ) {}
+  ) {
+    this.#addTraceContext = traceContextAdder(settings.tracing);
+  }
 
   async run(poll: Poll, table: PartitionTable): Promise<RoundResult> {
     const { jobType, maxJobs } = poll.request;
@@ -74,7 +79,7 @@ export class ActivationRounds {
   ): 'sent' | 'nothing-fits' | 'client-gone' {
     const items = jobKeys.flatMap((key, index) => {
       const job = jobs[index];
-      return job === undefined ? [] : [{ key, job }];
+      return job === undefined ? [] : [this.#addTraceContext({ key, job })];
     });
     if (client.gone) {
       this.undelivered.yieldJobs(items, CLIENT_GONE);

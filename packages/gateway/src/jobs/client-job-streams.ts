@@ -12,6 +12,7 @@ import type { GatewayObserver } from '../observer.js';
 import { MAX_OPEN_JOB_STREAMS, MAX_TRACKED_PUSHED_JOBS } from '../limits.js';
 import { activatedJob } from './activated-job.js';
 import { StreamedClient, type JobStreamClient } from './streamed-client.js';
+import { traceContextAdder } from './trace-context.js';
 import { UnreportedJobs } from './unreported-jobs.js';
 
 interface SharedStream {
@@ -35,6 +36,7 @@ export class ClientJobStreams {
     private readonly bus: Bus,
     private readonly runtime: Runtime,
     private readonly observer?: GatewayObserver,
+    private readonly addTraceContext = traceContextAdder(undefined),
   ) {}
 
   /** Streams of the bus that are open now. */
@@ -98,7 +100,9 @@ export class ClientJobStreams {
     const known = this.#shared.get(identity);
     if (known !== undefined) return known;
     const clients: StreamedClient[] = [];
-    const handle = this.bus.openJobStream(spec, (pushed) => this.#push(clients, pushed, spec.timeoutMs));
+    const handle = this.bus.openJobStream(spec, (pushed) =>
+      this.#push(clients, this.addTraceContext(pushed), spec.timeoutMs),
+    );
     const stream = { spec, clients, handle };
     this.#shared.set(identity, stream);
     return stream;

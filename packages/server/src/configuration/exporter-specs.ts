@@ -22,6 +22,7 @@ const BUILT_IN: Readonly<Record<string, BuiltInExporter>> = {
   'io.camunda.zeebe.exporter.opensearch.OpensearchExporter': 'opensearch',
   [DEBUG_LOG_EXPORTER]: 'debug',
   'io.grevy.exporter.JsonlExporter': 'jsonl',
+  'io.grevy.exporter.OpenTelemetryExporter': 'opentelemetry',
   'io.grevy.exporter.WebhookExporter': 'webhook',
 };
 

@@ -30,6 +30,7 @@ import { isEndpointEnabled, managementBasePath } from './management-options.js';
 import { logSettings } from './log-options.js';
 import { restOptions } from './rest-options.js';
 import { readModelOptions } from './read-model-options.js';
+import { withTracing } from './tracing-options.js';
 
 export interface LoadedConfiguration {
   readonly server: Omit<ServerOptions, 'logger'>;
@@ -48,10 +49,10 @@ export interface LoadedConfiguration {
 export function loadConfiguration(sources: ServerSources): LoadedConfiguration {
   const { configuration, notices } = readConfiguration(sources);
   const data = chooseDataDirectory(configuration);
-  const server = {
-    ...serverOptions(configuration, data.path, sources.isContainer),
-    dataDirectory: data.path,
-  };
+  const server = withTracing(
+    { ...serverOptions(configuration, data.path, sources.isContainer), dataDirectory: data.path },
+    sources.environment ?? {},
+  );
   const standaloneGateway = standaloneGatewayOptions(configuration);
   const isAlone = server.cluster === undefined && standaloneGateway === undefined;
   return {

@@ -6,6 +6,7 @@ const BUILT_IN = {
   debug: './debug-exporter.js',
   elasticsearch: './elasticsearch-exporter.js',
   opensearch: './opensearch-exporter.js',
+  opentelemetry: './opentelemetry-exporter.js',
   webhook: './webhook-exporter.js',
 } as const;
 

@@ -1,0 +1,80 @@
+/** Gives the span of a record its ids and times, in the form that the OpenTelemetry libraries send. */
+import { type SpanContext, SpanKind, SpanStatusCode, TraceFlags } from '@opentelemetry/api';
+import { millisToHrTime } from '@opentelemetry/core';
+import {
+  detectResources,
+  envDetector,
+  type Resource,
+  resourceFromAttributes,
+} from '@opentelemetry/resources';
+import type { ReadableSpan } from '@opentelemetry/sdk-trace';
+import { type AnyRecord, type Key, NO_KEY, TraceIds } from '@grevy/protocol';
+import { MAX_ERROR_MESSAGE_LENGTH } from './limits.js';
+import type { OpenTelemetryConfiguration } from './opentelemetry-configuration.js';
+import type { RecordSpan } from './record-spans.js';
+import type { StartTimes } from './start-times.js';
+
+const SCOPE = { name: 'grevy' };
+
+export class OtlpSpans {
+  readonly #ids: TraceIds;
+  readonly #resource: Resource;
+  readonly #includesErrorMessages: boolean;
+
+  constructor(configuration: OpenTelemetryConfiguration) {
+    const { namespace, serviceName, includeErrorMessages } = configuration;
+    this.#ids = new TraceIds(configuration);
+    this.#includesErrorMessages = includeErrorMessages;
+    this.#resource = resourceFromAttributes({ 'service.name': 'grevy', 'grevy.cluster.id': namespace })
+      .merge(detectResources({ detectors: [envDetector] }))
+      .merge(serviceName === '' ? null : resourceFromAttributes({ 'service.name': serviceName }));
+  }
+
+  /** Undefined if its process instance is not sampled. */
+  of(span: RecordSpan, { position, timestamp }: AnyRecord, startTimes: StartTimes): ReadableSpan | undefined {
+    const { name, processInstanceKey, key, parentKey, link, error } = span;
+    const ids = this.#ids;
+    if (!ids.isSampled(processInstanceKey)) return undefined;
+    const spanId = key === undefined ? ids.spanIdOfRecord(position) : ids.spanId(key);
+    const context = this.#context(processInstanceKey, spanId);
+    const knownStartMs = key === undefined ? timestamp : startTimes.of(key);
+    const startMs = Math.min(knownStartMs ?? timestamp, timestamp);
+    return {
+      name,
+      kind: SpanKind.INTERNAL,
+      spanContext: () => context,
+      ...(parentKey !== NO_KEY && { parentSpanContext: { ...context, spanId: ids.spanId(parentKey) } }),
+      startTime: millisToHrTime(startMs),
+      endTime: millisToHrTime(timestamp),
+      duration: millisToHrTime(timestamp - startMs),
+      status:
+        error === undefined
+          ? { code: SpanStatusCode.UNSET }
+          : { code: SpanStatusCode.ERROR, message: this.#messageOf(error) },
+      attributes: {
+        ...span.attributes,
+        ...(error !== undefined && { 'error.type': error.type }),
+        ...(knownStartMs === undefined && { 'grevy.start_unknown': true }),
+      },
+      links: link ? [{ context: this.#context(link.processInstanceKey, ids.spanId(link.key)) }] : [],
+      events: [],
+      ended: true,
+      resource: this.#resource,
+      instrumentationScope: SCOPE,
+      droppedAttributesCount: 0,
+      droppedEventsCount: 0,
+      droppedLinksCount: 0,
+    };
+  }
+
+  #context(processInstanceKey: Key, spanId: string): SpanContext {
+    const traceFlags = this.#ids.isSampled(processInstanceKey) ? TraceFlags.SAMPLED : TraceFlags.NONE;
+    return { traceId: this.#ids.traceId(processInstanceKey), spanId, traceFlags };
+  }
+
+  #messageOf({ type, message }: NonNullable<RecordSpan['error']>): string {
+    if (!this.#includesErrorMessages || message === '') return type;
+    // Half of a surrogate pair is not valid in a protobuf string.
+    return Buffer.from(message.slice(0, MAX_ERROR_MESSAGE_LENGTH)).toString();
+  }
+}

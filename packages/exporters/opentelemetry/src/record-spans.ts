@@ -1,0 +1,151 @@
+/** Which span a record stands for. A span is made from the record that ends it, so nothing is kept while an instance waits. */
+import type { Attributes } from '@opentelemetry/api';
+import {
+  type AnyRecord,
+  type Key,
+  keyToText,
+  NO_CATCH_EVENT_FOUND,
+  NO_KEY,
+  type RecordOf,
+  type ValueType,
+} from '@grevy/protocol';
+
+export const TRACED_VALUE_TYPES: ReadonlySet<ValueType> = new Set(['PROCESS_INSTANCE', 'JOB', 'INCIDENT']);
+
+/** The span of `key` in the trace of a process instance. */
+export interface SpanReference {
+  readonly processInstanceKey: Key;
+  readonly key: Key;
+}
+
+/** A span that ends at the time of its record. */
+export interface RecordSpan {
+  readonly name: string;
+  /** Its trace. */
+  readonly processInstanceKey: Key;
+  /** What it lasts as long as; undefined for the span of a moment. */
+  readonly key?: Key;
+  /** `NO_KEY` for the root of a trace. */
+  readonly parentKey: Key;
+  readonly attributes: Attributes;
+  readonly link?: SpanReference;
+  /** The message may quote variables. */
+  readonly error?: { readonly type: string; readonly message: string };
+}
+
+/** Whether the key of the record comes into use with it. */
+export function startsSpan({ intent }: AnyRecord): boolean {
+  return intent === 'ELEMENT_ACTIVATING' || intent === 'CREATED';
+}
+
+export function spanOf(record: AnyRecord): RecordSpan | undefined {
+  if (record.valueType === 'PROCESS_INSTANCE') return elementSpan(record) ?? callSpan(record);
+  if (record.valueType === 'JOB') return jobSpan(record);
+  return record.valueType === 'INCIDENT' ? incidentSpan(record) : undefined;
+}
+
+function elementSpan({ key, intent, value }: RecordOf<'PROCESS_INSTANCE'>): RecordSpan | undefined {
+  if (intent !== 'ELEMENT_COMPLETED' && intent !== 'ELEMENT_TERMINATED') return undefined;
+  const { processInstanceKey, parentProcessInstanceKey, bpmnEventType, businessId, tags } = value;
+  const isCalled = value.bpmnElementType === 'PROCESS' && parentProcessInstanceKey !== NO_KEY;
+  return {
+    name: value.elementId,
+    processInstanceKey,
+    key,
+    parentKey: value.flowScopeKey,
+    attributes: {
+      ...elementAttributes(value, key),
+      'bpmn.process.version': value.version,
+      'bpmn.element.type': value.bpmnElementType,
+      'bpmn.outcome': intent === 'ELEMENT_COMPLETED' ? 'completed' : 'terminated',
+      ...(bpmnEventType !== 'UNSPECIFIED' && { 'bpmn.event.type': bpmnEventType }),
+      ...(businessId !== '' && { 'bpmn.process_instance.business_id': businessId }),
+      ...(tags.length > 0 && { 'bpmn.process_instance.tags': [...tags] }),
+    },
+    ...(isCalled && {
+      link: { processInstanceKey: parentProcessInstanceKey, key: value.parentElementInstanceKey },
+    }),
+  };
+}
+
+/** The records of a call activity do not name the instance that it calls, so the link to it has a span of its own. */
+function callSpan({ key, intent, value }: RecordOf<'PROCESS_INSTANCE'>): RecordSpan | undefined {
+  const isProcessStart = intent === 'ELEMENT_ACTIVATING' && value.bpmnElementType === 'PROCESS';
+  if (!isProcessStart || value.parentProcessInstanceKey === NO_KEY) return undefined;
+  return {
+    name: `call ${value.bpmnProcessId}`,
+    processInstanceKey: value.parentProcessInstanceKey,
+    parentKey: value.parentElementInstanceKey,
+    attributes: {
+      'bpmn.process_instance.key': keyToText(value.parentProcessInstanceKey),
+      'bpmn.called_process.id': value.bpmnProcessId,
+      'bpmn.called_process_instance.key': keyToText(key),
+      'bpmn.tenant.id': value.tenantId,
+    },
+    link: { processInstanceKey: key, key },
+  };
+}
+
+const JOB_OUTCOMES: Partial<Record<RecordOf<'JOB'>['intent'], string>> = {
+  COMPLETED: 'completed',
+  CANCELED: 'canceled',
+  ERROR_THROWN: 'error_thrown',
+  FAILED: 'failed',
+  TIMED_OUT: 'timed_out',
+};
+
+function jobSpan({ key, intent, value }: RecordOf<'JOB'>): RecordSpan | undefined {
+  const outcome = JOB_OUTCOMES[intent];
+  if (outcome === undefined) return undefined;
+  const { processInstanceKey, elementInstanceKey, type, worker, errorCode, jobListenerEventType } = value;
+  const attributes = {
+    ...elementAttributes(value, elementInstanceKey),
+    'bpmn.job.key': keyToText(key),
+    'bpmn.job.type': type,
+    'bpmn.job.kind': value.jobKind,
+    'bpmn.job.retries': value.retries,
+    'bpmn.outcome': outcome,
+    ...(worker !== '' && { 'bpmn.job.worker': worker }),
+    ...(jobListenerEventType !== 'UNSPECIFIED' && { 'bpmn.job.listener_event': jobListenerEventType }),
+    ...(intent === 'ERROR_THROWN' && { 'bpmn.error.code': errorCode }),
+  };
+  // After an error that nothing catches, the job stays, with an incident.
+  const isUncaught = intent === 'ERROR_THROWN' && value.elementId === NO_CATCH_EVENT_FOUND;
+  if (intent !== 'FAILED' && intent !== 'TIMED_OUT' && !isUncaught) {
+    return { name: `job ${type}`, processInstanceKey, key, parentKey: elementInstanceKey, attributes };
+  }
+  const error = { type: intent, message: intent === 'TIMED_OUT' ? '' : value.errorMessage };
+  return { name: `failed attempt ${type}`, processInstanceKey, parentKey: key, attributes, error };
+}
+
+/** An incident shows at once, since the spans around it do not end until somebody acts. */
+function incidentSpan({ key, intent, value }: RecordOf<'INCIDENT'>): RecordSpan | undefined {
+  if (intent !== 'CREATED' && intent !== 'RESOLVED') return undefined;
+  const { processInstanceKey, elementInstanceKey, errorType, errorMessage, jobKey } = value;
+  const common = {
+    processInstanceKey,
+    parentKey: elementInstanceKey,
+    attributes: {
+      ...elementAttributes(value, elementInstanceKey),
+      'bpmn.incident.key': keyToText(key),
+      ...(jobKey !== NO_KEY && { 'bpmn.job.key': keyToText(jobKey) }),
+    },
+  };
+  return intent === 'CREATED'
+    ? { ...common, name: `incident ${errorType}`, error: { type: errorType, message: errorMessage } }
+    : { ...common, name: `resolve ${errorType}`, key };
+}
+
+function elementAttributes(
+  value: RecordOf<'PROCESS_INSTANCE' | 'JOB' | 'INCIDENT'>['value'],
+  elementInstanceKey: Key,
+): Attributes {
+  return {
+    'bpmn.process.id': value.bpmnProcessId,
+    'bpmn.process_definition.key': keyToText(value.processDefinitionKey),
+    'bpmn.process_instance.key': keyToText(value.processInstanceKey),
+    'bpmn.element.id': value.elementId,
+    'bpmn.element_instance.key': keyToText(elementInstanceKey),
+    'bpmn.tenant.id': value.tenantId,
+  };
+}

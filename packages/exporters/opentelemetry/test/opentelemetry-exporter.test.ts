@@ -1,0 +1,112 @@
+import { exampleRecord, PlayedExporter } from '@grevy/exporter-api/testing';
+import { makeKey, NO_KEY } from '@grevy/protocol';
+import { afterEach, beforeEach, expect, test, vi } from 'vitest';
+import { OpenTelemetryExporter } from '../src/index.js';
+import { startOtlpReceiver } from './otlp-receiver.js';
+
+let receiver;
+beforeEach(async () => {
+  receiver = await startOtlpReceiver();
+  vi.stubEnv('OTEL_EXPORTER_OTLP_ENDPOINT', receiver.origin);
+});
+afterEach(() => {
+  receiver.close();
+  vi.unstubAllEnvs();
+});
+
+const start = (args = {}, last = undefined) =>
+  PlayedExporter.start(new OpenTelemetryExporter(), { args, last });
+
+function instance(counter, intent, position, timestamp = position) {
+  const key = makeKey(1, counter);
+  const value = {
+    processInstanceKey: key,
+    flowScopeKey: NO_KEY,
+    parentProcessInstanceKey: NO_KEY,
+    bpmnElementType: 'PROCESS',
+  };
+  return exampleRecord('PROCESS_INSTANCE', { key, intent, position, timestamp, value }, '8.9');
+}
+
+async function exported(records, args = {}, last = undefined) {
+  const played = await start(args, last);
+  await played.play(records);
+  await played.stop();
+  return played.last;
+}
+
+test('given a failover that repeats a record, then both leaders send the same span, with its real start', async () => {
+  const last = await exported([instance(5, 'ELEMENT_ACTIVATING', 1, 1_000)]);
+  const end = [instance(5, 'ELEMENT_COMPLETED', 2, 90_000)];
+  await exported(end, {}, last);
+  await exported(end, {}, last);
+  expect(receiver.spans[0]).toMatchObject({ startMs: 1_000, endMs: 90_000, parentSpanId: undefined });
+  expect(receiver.spans).toEqual([receiver.spans[0], receiver.spans[0]]);
+});
+
+test('a span that began before the exporter was added says that its start is unknown', async () => {
+  await exported([instance(5, 'ELEMENT_TERMINATED', 7)]);
+  expect(receiver.spans).toMatchObject([
+    { startMs: 7, attributes: { 'grevy.start_unknown': true, 'bpmn.outcome': 'terminated' } },
+  ]);
+});
+
+test('two clusters give the same key different traces', async () => {
+  for (const namespace of ['test', 'production'])
+    await exported([instance(5, 'ELEMENT_COMPLETED', 1)], { namespace });
+  expect(new Set(receiver.spans.map(({ traceId }) => traceId)).size).toBe(2);
+});
+
+test('a sample ratio selects about that share of instances, in requests of bounded size', async () => {
+  const records = Array.from({ length: 400 }, (_, index) =>
+    instance(index * 9 + 1, 'ELEMENT_COMPLETED', index + 1),
+  );
+  await exported(records, { sampleRatio: 0.25, maxSpansPerRequest: 50 });
+  expect(Math.abs(receiver.spans.length - 100)).toBeLessThan(30);
+  expect(receiver.requests).toHaveLength(Math.ceil(receiver.spans.length / 50));
+});
+
+test('error messages, which may quote variables, are sent only on request', async () => {
+  const value = { errorType: 'CONDITION_ERROR', errorMessage: 'iban is "DE89"' };
+  const incident = exampleRecord('INCIDENT', { intent: 'CREATED', value });
+  await exported([incident]);
+  await exported([incident], { includeErrorMessages: true });
+  expect(receiver.spans.map(({ error }) => error)).toEqual(['CONDITION_ERROR', 'iban is "DE89"']);
+});
+
+test('the standard variables set protocol, headers, compression and resource', async () => {
+  vi.stubEnv('OTEL_EXPORTER_OTLP_PROTOCOL', 'http/json');
+  vi.stubEnv('OTEL_EXPORTER_OTLP_HEADERS', 'x-team=orders');
+  vi.stubEnv('OTEL_EXPORTER_OTLP_COMPRESSION', 'gzip');
+  vi.stubEnv('OTEL_SERVICE_NAME', 'engine');
+  vi.stubEnv('OTEL_RESOURCE_ATTRIBUTES', 'region=north');
+  await exported([instance(5, 'ELEMENT_COMPLETED', 1)], { authorization: 'Bearer token' });
+  expect(receiver.requests[0].url).toBe('/v1/traces');
+  expect(receiver.requests[0].headers).toMatchObject({
+    'content-type': 'application/json',
+    'content-encoding': 'gzip',
+    'x-team': 'orders',
+    authorization: 'Bearer token',
+  });
+  expect(receiver.spans[0].resource).toMatchObject({ 'service.name': 'engine', region: 'north' });
+});
+
+test('a batch that the endpoint rejects fails with advice, and its retry loses nothing', async () => {
+  const records = [instance(5, 'ELEMENT_ACTIVATING', 1), instance(5, 'ELEMENT_COMPLETED', 2)];
+  const played = await start();
+  receiver.status = 401;
+  await expect(played.play(records)).rejects.toThrow("status 401. Check the argument 'authorization'");
+  receiver.status = 200;
+  await played.play(records);
+  await played.stop();
+  expect(receiver.spans).toMatchObject([{ startMs: 1, endMs: 2 }]);
+});
+
+test.each([
+  ['OTEL_EXPORTER_OTLP_PROTOCOL', 'grpc'],
+  ['OTEL_EXPORTER_OTLP_ENDPOINT', 'collector:4318'],
+  ['OTEL_BSP_MAX_EXPORT_BATCH_SIZE', 'many'],
+])('%s=%s stops the start', async (name, value) => {
+  vi.stubEnv(name, value);
+  await expect(start()).rejects.toThrow(name);
+});

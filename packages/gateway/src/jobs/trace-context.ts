@@ -1,0 +1,26 @@
+/** Gives workers the W3C trace context of their job, as the custom header `traceparent` (ADR 167). Records do not have it. */
+import {
+  documentEntries,
+  documentFromEntries,
+  jsonString,
+  type PushedJob,
+  TraceIds,
+  type TracingSettings,
+} from '@grevy/protocol';
+
+const HEADER = 'traceparent';
+
+export type AddTraceContext = (job: PushedJob) => PushedJob;
+
+/** Without settings, jobs stay as they are. So does one whose model has a header of that name. */
+export function traceContextAdder(settings: TracingSettings | undefined): AddTraceContext {
+  if (settings === undefined) return (job) => job;
+  const ids = new TraceIds(settings);
+  return (pushed) => {
+    const { key, job } = pushed;
+    const headers = documentEntries(job.customHeaders);
+    if (headers.some(([name]) => name === HEADER)) return pushed;
+    const value = jsonString(ids.traceparent(job.processInstanceKey, key));
+    return { ...pushed, job: { ...job, customHeaders: documentFromEntries([...headers, [HEADER, value]]) } };
+  };
+}
