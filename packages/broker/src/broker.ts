@@ -1,55 +1,38 @@
-/**
- * A broker: it owns a data directory and the partitions in it, and offers them on the bus.
- *
- * One partition shares the broker's thread; several are assigned to other threads (ADR 26). The partition code is the same.
- */
-import type { PartitionStatus } from '@grevy/operations';
+/** A broker: it owns a data directory and the partitions in it, and offers them on the bus. */
 import type { DueCommand } from '@grevy/engine';
-import { DataDirectory, type PartitionDirectories } from './data-directory/data-directory.js';
-import { networkFileSystemOf } from './data-directory/network-file-system.js';
-import type {
-  Bus,
-  Channel,
-  ClusterTopology,
-  CommandRequest,
-  CommandTarget,
-  PartitionTopology,
-} from '@grevy/protocol';
+import type { PartitionOperation } from '@grevy/operations';
+import type { Bus, Channel, ClusterTopology, CommandRequest, CommandTarget, Runtime } from '@grevy/protocol';
+import { SYSTEM_RUNTIME } from '@grevy/runtime';
+import type { ConfigurationSource, ConfigurationStore } from '@grevy/scaling';
 import { AdjustableClock } from './adjustable-clock.js';
 import type { BrokerLogger } from './broker-logger.js';
+import { DataDirectory } from './data-directory/data-directory.js';
+import { networkFileSystemOf } from './data-directory/network-file-system.js';
 import { DiskSpaceMonitor } from './disk/disk-space-monitor.js';
 import { freeBytesOf, type DiskWatermarks } from './disk/disk-watermarks.js';
 import type { ExporterSpec } from './exporting/exporter-spec.js';
-import { OpenJobStreams } from './open-job-streams.js';
+import { HostedPartitions } from './hosting/hosted-partitions.js';
+import { localTopology } from './hosting/local-topology.js';
+import { openOwnConfiguration } from './hosting/own-configuration.js';
+import type { StartCompanion } from './hosting/partition-companion.js';
+import { PartitionOpener } from './hosting/partition-opener.js';
 import { LocalBus } from './local-bus.js';
 import { registerBrokerGauges } from './metrics/broker-gauges.js';
 import { BrokerMetrics } from './metrics/broker-metrics.js';
+import { OpenJobStreams } from './open-job-streams.js';
 import { DIRECT_LINKS, type PartitionLinks } from './partition-links.js';
-import { allOrClosed } from './partition/all-or-closed.js';
-import { PartitionHost } from './partition/partition-host.js';
-import type { PartitionOperation } from '@grevy/operations';
-import type { PartitionPort } from './partition/partition-port.js';
-import type { CommonPartitionSettings, PartitionSettings } from './partition/partition-settings.js';
 import type { PartitionContext } from './partition/partition-context.js';
+import type { PartitionPort } from './partition/partition-port.js';
+import type { CommonPartitionSettings } from './partition/partition-settings.js';
 import type { BrokerCluster } from './replicas/broker-cluster.js';
-import type { Runtime } from '@grevy/protocol';
-import { SYSTEM_RUNTIME, usableCores } from '@grevy/runtime';
-import { openOnThreads, usualThreads } from './threads/open-on-threads.js';
-import type { StartWorker } from './threads/partition-thread.js';
-
-/**
- * Called when the data directory belongs to this process, so that what is prepared there disturbs no other, and before its
- * partitions open.
- * @param partitions their directories in the order of their ids; empty when everything is kept in memory
- */
-export type PrepareExporters = (
-  partitions: readonly PartitionDirectories[],
-) => Promise<readonly ExporterSpec[]>;
 
 export interface BrokerOptions {
   /** Where log and checkpoints are; undefined keeps everything in memory. */
   readonly dataDirectory: string | undefined;
-  readonly partitionCount?: number;
+  /** It counts until the configuration is changed, and only for a broker that keeps that itself. Default: 1. */
+  readonly partitionCount?: number | undefined;
+  /** Likewise. */
+  readonly clusterId?: string | undefined;
   /** Whether partitions run on other threads; by default when there is more than one. */
   readonly threads?: boolean;
   /** How many threads they share, at most; 0 for none. By default one for each core but one, which is the gateway's. */
@@ -59,7 +42,8 @@ export interface BrokerOptions {
   /** Address that the topology shows to clients. */
   readonly advertisedHost: string;
   readonly advertisedPort: number;
-  readonly exporters: readonly ExporterSpec[] | PrepareExporters;
+  readonly exporters: readonly ExporterSpec[];
+  readonly startCompanion?: StartCompanion | undefined;
   readonly logger: BrokerLogger;
   readonly partitions?: CommonPartitionSettings;
   /** Only without threads. */
@@ -80,9 +64,12 @@ export class Broker {
   readonly jobStreams = new OpenJobStreams();
   /** Undefined when the time cannot be moved. */
   readonly adjustableClock: AdjustableClock | undefined;
-  readonly #partitions = new Map<number, PartitionPort>();
   readonly #bus: LocalBus;
   #directory: DataDirectory | undefined;
+  #configuration: ConfigurationSource | undefined;
+  #configurationStore: ConfigurationStore | undefined;
+  #unsubscribe: (() => void) | undefined;
+  #hosted: HostedPartitions | undefined;
   #diskSpace: DiskSpaceMonitor | undefined;
 
   /**
@@ -122,26 +109,41 @@ export class Broker {
     this.#bus.serve(channel);
   }
 
+  /** Those that are open at present, in the order of their ids. */
   get partitions(): readonly PartitionPort[] {
-    return [...this.#partitions.values()];
+    return this.#hosted?.all ?? [];
+  }
+
+  /** Says which partitions it has. */
+  get configuration(): ConfigurationSource {
+    if (this.#configuration === undefined)
+      throw new Error('The broker has not opened its data directory yet.');
+    return this.#configuration;
+  }
+
+  /** Where a single broker keeps its configuration; undefined when its cluster keeps it. */
+  get configurationStore(): ConfigurationStore | undefined {
+    return this.#configurationStore;
   }
 
   /**
-   * All partitions of this broker are there, and one of several has caught up with the others, so that these may be stopped.
+   * The active partitions of this broker work, and one of several has caught up with the others, so that these may be stopped.
    * Partitions of a full disk may take no commands for the time being.
    */
   get isReady(): boolean {
     return (
-      this.#partitions.size === this.#partitionIds.length &&
       this.options.cluster?.hasCaughtUp?.() !== false &&
-      this.partitions.every(({ status }) => status.health === 'HEALTHY' || status.health === 'UNHEALTHY')
+      this.#hosted?.active.every(
+        ({ status }) => status.health === 'HEALTHY' || status.health === 'UNHEALTHY',
+      ) === true
     );
   }
 
-  /** All partitions take commands, and no exporter is blocked or has failed. */
+  /** All partitions could be opened and take commands, and no exporter is blocked or has failed. */
   get isHealthy(): boolean {
     return (
       this.isReady &&
+      this.#hosted?.hasFailures === false &&
       this.partitions.every(({ status }) => status.health === 'HEALTHY' && status.exportersHealthy)
     );
   }
@@ -153,7 +155,7 @@ export class Broker {
 
   /** Has every partition do something; resolves when all have. */
   async operateAll(operation: PartitionOperation): Promise<void> {
-    await Promise.all(this.partitions.map((partition) => partition.operate(operation)));
+    await this.#hosted?.operateAll(operation);
   }
 
   /** Has all leaders of the cluster give way that are not the preferred ones. It does not wait for it. */
@@ -165,7 +167,8 @@ export class Broker {
   async close(): Promise<void> {
     this.#bus.close();
     this.#diskSpace?.close();
-    await Promise.all(this.partitions.map((partition) => partition.close()));
+    this.#unsubscribe?.();
+    await this.#hosted?.close();
     await this.options.cluster?.close();
     await this.#directory?.close();
   }
@@ -174,70 +177,57 @@ export class Broker {
     return this.options.runtime ?? SYSTEM_RUNTIME;
   }
 
-  get #partitionCount(): number {
-    return this.options.partitionCount ?? 1;
-  }
-
-  /** Of the partitions that this broker has. */
-  get #partitionIds(): readonly number[] {
-    const { cluster } = this.options;
-    if (cluster !== undefined) return cluster.partitionIds;
-    return Array.from({ length: this.#partitionCount }, (_, index) => index + 1);
-  }
-
   async #open(): Promise<void> {
-    const { dataDirectory, exporters: given, cluster } = this.options;
+    const { dataDirectory, partitionCount = 1, cluster, startCompanion } = this.options;
     if (dataDirectory !== undefined) {
-      this.#directory = await DataDirectory.open(dataDirectory, this.#partitionCount);
+      const firstCount = cluster?.configuration?.current.routing.messagePartitionCount ?? partitionCount;
+      this.#directory = await DataDirectory.open(dataDirectory, firstCount);
       await this.#warnOfNetwork(dataDirectory);
     }
-    const directory = this.#directory;
-    const directories = await Promise.all(
-      directory === undefined
-        ? []
-        : this.#partitionIds.map((partitionId) => directory.partition(partitionId)),
+    const configuration = (this.#configuration =
+      cluster?.configuration ??
+      (this.#configurationStore = await openOwnConfiguration(this.#directory, this.options)));
+    this.#unsubscribe = configuration.onChange(() => this.#bus.topologyChanged());
+    this.#hosted = this.#hostedPartitions(configuration);
+    await this.#hosted.start(startCompanion, () =>
+      cluster?.joined({
+        bus: this.#bus,
+        configuration,
+        serve: (channel) => this.serve(channel),
+        partitions: () => this.partitions,
+      }),
     );
-    const exporters = typeof given === 'function' ? await given(directories) : given;
-    cluster?.joined({
-      bus: this.#bus,
-      serve: (channel) => this.serve(channel),
-      partitions: () => this.partitions,
-    });
-    const partitions = this.#partitionIds.map((partitionId, index) =>
-      this.#settingsOf(partitionId, directories[index], exporters),
-    );
-    for (const partition of await this.#openPartitions(partitions)) {
-      this.#partitions.set(partition.partitionId, partition);
-      this.#bus.addPartition(partition);
-    }
     await this.#watchDisk();
   }
 
-  #openPartitions(partitions: readonly PartitionSettings[]): Promise<readonly PartitionPort[]> {
-    const { threads = partitions.length > 1, cluster, logger } = this.options;
-    const isReplicated = cluster?.openPartition !== undefined;
-    const { maxThreads = usualThreads(usableCores(), isReplicated) } = this.options;
-    const open = (startWorker?: StartWorker) =>
-      openOnThreads(partitions, maxThreads, {
-        startWorker,
+  #hostedPartitions(configuration: ConfigurationSource): HostedPartitions {
+    const { cluster, threads, maxThreads, partitions, version, exporters, logger } = this.options;
+    const runtime = this.#runtime;
+    const isClockAdjustable = this.adjustableClock !== undefined;
+    return new HostedPartitions({
+      nodeId: cluster?.nodeId ?? 0,
+      configuration,
+      directory: this.#directory,
+      isReplicated: cluster?.openPartition !== undefined,
+      settings: { ...partitions, brokerVersion: version, exporters, isClockAdjustable },
+      opener: new PartitionOpener({
+        threads,
+        maxThreads,
+        cluster,
+        runtime,
         logger,
         jobStreams: this.jobStreams,
         contextOf: (partitionId) => this.#contextOf(partitionId),
         sendCommand: (command) => this.#send(command),
-      });
-    if (threads && maxThreads > 0) {
-      if (!isReplicated) return open();
-      if (cluster.openOnThreads !== undefined) return cluster.openOnThreads(open);
-    }
-    return allOrClosed<PartitionPort>(
-      partitions.map(async (settings) => {
-        const context = this.#contextOf(settings.partitionId);
-        return (
-          cluster?.openPartition?.(settings, context, this.#runtime) ??
-          PartitionHost.open(settings, context, this.#runtime)
-        );
       }),
-    );
+      runtime,
+      logger,
+      onOpened: (partition) => this.#bus.addPartition(partition),
+      onClosed: (partitionId) => {
+        this.#bus.removePartition(partitionId);
+        cluster?.partitionClosed?.(partitionId);
+      },
+    });
   }
 
   async #warnOfNetwork(directory: string): Promise<void> {
@@ -268,23 +258,6 @@ export class Broker {
     });
   }
 
-  #settingsOf(
-    partitionId: number,
-    directories: PartitionDirectories | undefined,
-    exporters: readonly ExporterSpec[],
-  ): PartitionSettings {
-    const { partitions, version } = this.options;
-    return {
-      ...partitions,
-      partitionId,
-      partitionCount: this.#partitionCount,
-      brokerVersion: version,
-      directories,
-      exporters: exporters.filter((exporter) => (exporter.partitionId ?? partitionId) === partitionId),
-      isClockAdjustable: this.adjustableClock !== undefined,
-    };
-  }
-
   #contextOf(partitionId: number): PartitionContext {
     return {
       logger: this.options.logger,
@@ -292,7 +265,7 @@ export class Broker {
       jobsAvailable: (jobType) => this.#bus.jobsAvailable(jobType, partitionId),
       pushJob: (push) => {
         void this.jobStreams.pushOrYield(push, (commands) =>
-          this.#partitions.get(partitionId)?.write(commands),
+          this.#bus.partition(partitionId)?.write(commands),
         );
       },
       sendCommand: (command) => this.#send(command),
@@ -306,37 +279,14 @@ export class Broker {
   }
 
   #deliver(command: CommandRequest): void {
-    const partition = this.#partitions.get(command.partitionId);
+    const partition = this.#bus.partition(command.partitionId);
     // Without disk space it is lost; the sender repeats it until it is acknowledged (spec 15 §6).
     if (partition?.status.health === 'UNHEALTHY') return;
     partition?.write([command as DueCommand]);
   }
 
   #topology(): ClusterTopology | undefined {
-    if (this.#partitions.size === 0) return undefined;
-    const { version, advertisedHost, advertisedPort } = this.options;
-    return {
-      clusterSize: 1,
-      partitionsCount: this.#partitionCount,
-      replicationFactor: 1,
-      brokers: [
-        {
-          nodeId: 0,
-          host: advertisedHost,
-          port: advertisedPort,
-          version,
-          partitions: this.partitions.map(({ partitionId, status }) => ({
-            partitionId,
-            leader: status.health !== 'DEAD',
-            health: topologyHealth(status),
-          })),
-        },
-      ],
-    };
+    const { version, advertisedHost: host, advertisedPort: port } = this.options;
+    return localTopology(this.configuration.current, { nodeId: 0, host, port, version }, this.partitions);
   }
-}
-
-/** As the topology knows it (spec 01 §6). */
-function topologyHealth({ health }: PartitionStatus): PartitionTopology['health'] {
-  return health === 'RECOVERING' ? 'UNHEALTHY' : health;
 }

@@ -14,7 +14,8 @@ export { RefusedBacklog, type RefusedClaim, type RefusedLines } from './exportin
 export { commandsWait } from './exporting/lag-policy.js';
 export { ExporterLoadError } from './exporting/load-exporter.js';
 export { validateExporters } from './exporting/validate-exporters.js';
-export { Broker, type BrokerOptions, type PrepareExporters } from './broker.js';
+export { Broker, type BrokerOptions } from './broker.js';
+export type { PartitionCompanion, StartCompanion } from './hosting/partition-companion.js';
 export type { PartitionDirectories } from './data-directory/data-directory.js';
 export type { BrokerLogger } from './broker-logger.js';
 export { PartitionCore, type CommandFailure, type CoreSettings, type Offer } from './core/partition-core.js';

@@ -160,6 +160,9 @@ export const COMMITTED_NOTICE_PERIOD_MS = 50;
 /** How often an exporting thread tells what its exporters have counted. */
 export const EXPORTER_METRICS_PERIOD_MS = 1_000;
 
+/** Pause before a running broker tries again to open, close or delete a partition. */
+export const PARTITION_RETRY_MS = 5_000;
+
 /** The longest time that a partition waits at the backup barrier for the others. */
 export const BACKUP_BARRIER_TIMEOUT_MS = 5_000;
 

@@ -53,6 +53,15 @@ export class LocalBus implements Bus, CommandTarget {
     this.topologyChanged();
   }
 
+  removePartition(partitionId: number): void {
+    this.#partitions.delete(partitionId);
+    this.topologyChanged();
+  }
+
+  partition(partitionId: number): PartitionPort | undefined {
+    return this.#partitions.get(partitionId);
+  }
+
   /** Publishes the topology if it has changed. */
   topologyChanged(): void {
     const topology = this.options.topology();

@@ -7,7 +7,6 @@ import type { ClusterSettings } from './cluster-settings.js';
 import type { JoinedCluster } from './joined-cluster.js';
 import type { JoiningBroker } from './joining-broker.js';
 import type { Cluster } from './open-cluster.js';
-import { partitionsOf } from '@grevy/scaling';
 import { openReplica, type ReplicaDependencies } from './replicas/open-replica.js';
 import { ClockSkewMonitor } from './roles/clock-skew-monitor.js';
 import { FullDisk } from './roles/full-disk.js';
@@ -49,7 +48,8 @@ export function clusteredBroker(options: ClusteredBrokerOptions): JoinedCluster 
   };
 
   return {
-    partitionIds: partitionsOf(nodeId, settings),
+    nodeId,
+    configuration,
     hasCaughtUp: () => cluster.hasCaughtUp?.() ?? true,
     bus,
     requests,
@@ -91,7 +91,10 @@ export function clusteredBroker(options: ClusteredBrokerOptions): JoinedCluster 
         { ...broker, cluster, configuration, membership: joined(), mayJoin, openDisk },
         ...partition,
       ),
-    ...(threads && { openOnThreads: (assignToThreads) => threads.open(joined(), assignToThreads) }),
+    ...(threads && {
+      openOnThreads: (...opening) => threads.open(joined(), ...opening),
+      partitionClosed: (partitionId) => threads.closed(partitionId),
+    }),
     rebalance: () => rebalance(channel),
     setLogCapacity: (hasCapacity) => fullDisk?.setCapacity(hasCapacity),
     async close() {

@@ -11,7 +11,7 @@ import type { JoinedCluster } from './joined-cluster.js';
 import type { JoiningBroker } from './joining-broker.js';
 import { brokerRole } from './nats/server-configuration.js';
 import { startConnected } from './nats/start-connected.js';
-import { partitionsOf } from '@grevy/scaling';
+import { partitionsToOpen } from '@grevy/scaling';
 import { Membership } from './roles/membership.js';
 import type { PartitionHeartbeat } from './roles/node-heartbeat.js';
 
@@ -28,7 +28,6 @@ export async function shareBroker(
     { onProblem: (message) => logger.warn({}, message) },
   );
   const { nodeId, clusterSize, partitionsCount, replicationFactor } = settings;
-  const partitionIds = partitionsOf(nodeId, settings);
   const member = randomBytes(8).toString('hex');
   const channel = natsChannel(connection, channelPrefix(settings.clusterName));
   const channels = new MemberChannels({ member, channel, runtime, logger });
@@ -39,7 +38,7 @@ export async function shareBroker(
   let broker: ClusteredBroker | undefined;
 
   return {
-    partitionIds,
+    nodeId,
     requests,
     get bus() {
       if (broker === undefined) throw new Error('The bus is there when the broker has joined.');
@@ -50,8 +49,13 @@ export async function shareBroker(
       broker = own;
       channels.accept(own.serve);
       membership = new Membership({ nodeId, member, version, host, port, shape, channel, runtime });
-      for (const partitionId of partitionIds)
-        membership.add(partitionId, () => heartbeatOf(own, partitionId));
+      const addPartitions = () => {
+        for (const partitionId of partitionsToOpen(own.configuration.current, nodeId)) {
+          membership?.add(partitionId, () => heartbeatOf(own, partitionId));
+        }
+      };
+      addPartitions();
+      own.configuration.onChange(addPartitions);
     },
     async close() {
       requests.close();

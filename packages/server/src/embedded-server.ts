@@ -42,7 +42,7 @@ export interface EmbeddedServer {
 
 /** @throws when the data directory is locked, damaged or of a newer format */
 export async function startEmbedded(options: EmbeddedOptions): Promise<EmbeddedServer> {
-  const { dataDirectory, partitionCount = 1, exporters = [], logger = ERROR_OUTPUT } = options;
+  const { dataDirectory, partitionCount = 1, exporters = [], readModel, logger = ERROR_OUTPUT } = options;
   let history: ServerReadModel | undefined;
   const broker = await Broker.start({
     dataDirectory,
@@ -50,13 +50,13 @@ export async function startEmbedded(options: EmbeddedOptions): Promise<EmbeddedS
     version: COMPATIBLE_VERSION,
     advertisedHost: 'localhost',
     advertisedPort: COMMAND_API_PORT,
-    exporters: async (partitions) => {
-      if (options.readModel === undefined) return exporters;
-      history = await startSingleBrokerReadModel(
-        readModelContext({ ...options, dataDirectory, logger }, options.readModel, partitions),
-      );
-      return [...exporters, ...history.exporters];
-    },
+    exporters,
+    startCompanion:
+      readModel &&
+      (async (partitions) => {
+        const context = readModelContext({ ...options, logger }, readModel, partitions);
+        return (history = await startSingleBrokerReadModel(context));
+      }),
     logger,
     ...options.broker,
   }).catch(async (error: unknown) => {

@@ -2,7 +2,7 @@
  * The Grevy server: a broker with its partitions, a gateway in front of it, and the management endpoints, in one process.
  */
 import { DEFAULT_RECORD_FORMAT, type RecordFormat } from '@grevy/protocol';
-import { Broker, type BrokerLogger, type ExporterSpec, type PartitionDirectories } from '@grevy/broker';
+import { Broker, type BrokerLogger, type ExporterSpec } from '@grevy/broker';
 import {
   managementEndpoints,
   type GatewayState,
@@ -49,7 +49,7 @@ import { startReplicaReadModels } from './read-model/replica-read-models.js';
 import { gatewayResourceHistory } from './read-model/resource-history.js';
 import type { ServerReadModel } from './read-model/server-read-model.js';
 import { startSingleBrokerReadModel } from './read-model/single-broker-read-model.js';
-import { readModelContext } from './read-model/start-read-model.js';
+import { readModelContext, type ReadModelContext } from './read-model/start-read-model.js';
 import { ledPartitions, restServerState } from './rest-server-state.js';
 import { ServerPurge } from './server-purge.js';
 import { registerReadModelMetrics } from './metrics/read-model-metrics.js';
@@ -212,17 +212,24 @@ class StartingServer {
   }
 
   async #startBroker(): Promise<Broker> {
-    const { dataDirectory, partitionCount } = this.options;
+    const { dataDirectory, partitionCount, readModel } = this.options;
     const advertised = this.#advertisedAddress;
     const cluster = (this.#cluster = await this.#joinCluster());
     const broker = await Broker.start({
       dataDirectory,
-      partitionCount: partitionCount ?? 1,
+      partitionCount,
+      clusterId: this.options.gateway?.settings?.clusterId,
       version: this.options.brokerVersion ?? COMPATIBLE_VERSION,
       advertisedHost: advertised.host,
       advertisedPort: advertised.port,
       cluster,
-      exporters: (partitions) => this.#exporters(partitions),
+      exporters: this.#exporters(),
+      startCompanion:
+        readModel &&
+        (async (partitions) =>
+          (this.#history = await this.#steps.starting('read-model', () =>
+            this.#startReadModel(readModel, partitions),
+          ))),
       logger: this.options.logger,
       ...this.options.broker,
     });
@@ -253,12 +260,12 @@ class StartingServer {
       handleRequests(cluster.requests, asked);
     }
     // Other replicas can ask this one by now, so brokers that start together do not wait for each other.
-    await this.#history?.start(broker);
+    await this.#history?.start();
     return broker;
   }
 
   #startBackups(broker: Broker, documents: ObjectStorage): ServerBackups | undefined {
-    const { backups: settings, dataDirectory, partitionCount = 1, logger } = this.options;
+    const { backups: settings, dataDirectory, logger } = this.options;
     if (settings === undefined || dataDirectory === undefined) return undefined;
     const requests = this.#cluster?.requests;
     return serverBackups({
@@ -267,7 +274,6 @@ class StartingServer {
       readModel: this.#history,
       documents,
       requests,
-      partitionsCount: partitionCount,
       dataDirectory,
       logger,
     });
@@ -304,27 +310,22 @@ class StartingServer {
     );
   }
 
-  async #exporters(partitions: readonly PartitionDirectories[]): Promise<readonly ExporterSpec[]> {
-    const { exporters = [], recordsFile, recordsFileFormat, readModel: settings } = this.options;
-    if (settings !== undefined) {
-      this.#history = await this.#steps.starting('read-model', () =>
-        this.#startReadModel(settings, partitions),
-      );
-    }
+  #exporters(): readonly ExporterSpec[] {
+    const { exporters = [], recordsFile, recordsFileFormat } = this.options;
     const configured = [
       ...exporters,
       ...(recordsFile === undefined ? [] : [recordsExporter(recordsFile, recordsFileFormat)]),
     ];
-    return [...this.#refusedRecords.register(configured), ...(this.#history?.exporters ?? [])];
+    return this.#refusedRecords.register(configured);
   }
 
   async #startReadModel(
     settings: ReadModelSettings,
-    directories: readonly PartitionDirectories[],
+    partitions: ReadModelContext['partitions'],
   ): Promise<ServerReadModel> {
     const { dataDirectory, stopped } = this.options;
     const cluster = this.#cluster;
-    const context = readModelContext(this.options, settings, directories, cluster?.partitionIds);
+    const context = readModelContext(this.options, settings, partitions);
     if (cluster?.openPartition !== undefined && dataDirectory !== undefined) {
       return startReplicaReadModels({ ...context, dataDirectory }, cluster, stopped);
     }

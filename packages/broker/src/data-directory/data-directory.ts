@@ -1,7 +1,8 @@
 /**
  * The directory with everything a broker keeps:
  *
- *     format.json                 version of this layout, number of partitions
+ *     format.json                 version of this layout, number of partitions at the first start
+ *     cluster-configuration.json  brokers, replicas and routing, once they are stored
  *     lock                        held while a process uses the directory
  *     partitions/<id>/log/        segments of the log
  *     partitions/<id>/state/      checkpoints of the state
@@ -9,16 +10,21 @@
  * Invariants:
  *  1. At most one process has it open. The lock is one of the operating system on an open file, so it ends with its
  *     process however that ends; the process id in the file is only there for the error message.
- *  2. The number of partitions is that of the first start: keys and correlation keys belong to partitions by it.
+ *  2. A setting never changes the number of partitions: keys and correlation keys belong to partitions by it. Only the stored
+ *     configuration adds some.
  */
 import { open, readdir, readFile, type FileHandle } from 'node:fs/promises';
 import { join } from 'node:path';
 import { createDirectory, systemErrorCode } from '@grevy/log';
 import { tryLock } from 'fs-native-extensions';
 import { writeFileAtomically } from './atomic-file.js';
+import { ConfigurationFile } from './configuration-file.js';
 import { DataDirectoryError } from './data-directory-error.js';
 
-const DATA_FORMAT_VERSION = 1;
+const FIRST_FORMAT = 1;
+/** Partitions have been added. A release that knows only the first format would overlook them. */
+const FORMAT_WITH_ADDED_PARTITIONS = 2;
+const NEWEST_FORMAT = FORMAT_WITH_ADDED_PARTITIONS;
 
 export interface PartitionDirectories {
   readonly root: string;
@@ -32,16 +38,19 @@ export function partitionRoot(dataDirectory: string, partitionId: number): strin
 
 export class DataDirectory {
   readonly #lock: FileHandle;
+  #upgrading: Promise<void> | undefined;
 
   private constructor(
     readonly path: string,
     lock: FileHandle,
+    private readonly format: Format,
   ) {
     this.#lock = lock;
   }
 
   /**
    * Creates the directory if needed, takes the lock and checks the format.
+   * @param partitionCount of the settings; it does not count once the configuration has been changed
    * @throws {DataDirectoryError} LOCKED when another process uses it, NEWER_FORMAT, CORRUPT when its format file is
    * unreadable, OTHER_PARTITION_COUNT when it was created with another number of partitions (spec 15 §1), OF_ZEEBE
    * @throws the system's error when it cannot be created
@@ -51,17 +60,39 @@ export class DataDirectory {
     await refuseZeebe(path);
     const lock = await takeLock(path);
     try {
-      await checkFormat(path, partitionCount);
-      return new DataDirectory(path, lock);
+      return new DataDirectory(path, lock, await checkFormat(path, partitionCount));
     } catch (error) {
       await lock.close();
       throw error;
     }
   }
 
+  rootOf(partitionId: number): string {
+    return partitionRoot(this.path, partitionId);
+  }
+
+  /** Those that have a directory. */
+  partitionIds(): Promise<readonly number[]> {
+    return partitionIdsIn(this.path);
+  }
+
+  get hasAddedPartitions(): boolean {
+    return this.format.version >= FORMAT_WITH_ADDED_PARTITIONS;
+  }
+
+  /** From now on, releases that cannot add partitions refuse the directory. */
+  async notePartitionsAdded(): Promise<void> {
+    if (this.hasAddedPartitions) return;
+    this.#upgrading ??= writeFormat(this.path, { ...this.format, version: FORMAT_WITH_ADDED_PARTITIONS });
+    await this.#upgrading.catch((error: unknown) => {
+      this.#upgrading = undefined;
+      throw error;
+    });
+  }
+
   /** The directories of a partition; they are created. */
   async partition(partitionId: number): Promise<PartitionDirectories> {
-    const root = partitionRoot(this.path, partitionId);
+    const root = this.rootOf(partitionId);
     const directories = { root, log: join(root, 'log'), state: join(root, 'state') };
     await createDirectory(directories.log);
     await createDirectory(directories.state);
@@ -104,35 +135,44 @@ async function takeLock(path: string): Promise<FileHandle> {
   }
 }
 
-async function checkFormat(path: string, partitionCount: number): Promise<void> {
+async function checkFormat(path: string, partitionCount: number): Promise<Format> {
   const file = join(path, 'format.json');
   const text = await readFile(file, 'utf8').catch(whenMissing(undefined));
-  const format = text === undefined ? { version: DATA_FORMAT_VERSION } : formatOf(text);
+  const format: Format | undefined = text === undefined ? { version: FIRST_FORMAT } : formatOf(text);
   if (format === undefined) {
     throw new DataDirectoryError(
       'CORRUPT',
       `${file} does not say which format the data has: restore it from a backup.`,
     );
   }
-  if (format.version > DATA_FORMAT_VERSION) {
+  if (format.version > NEWEST_FORMAT) {
     throw new DataDirectoryError(
       'NEWER_FORMAT',
-      `The data directory ${path} has format ${format.version}, this version reads up to ${DATA_FORMAT_VERSION}. ` +
+      `The data directory ${path} has format ${format.version}, this version reads up to ${NEWEST_FORMAT}. ` +
         'Start the version that wrote it, or a newer one.',
     );
   }
-  const existing = format.partitionCount ?? (await countPartitions(path)) ?? partitionCount;
-  if (existing !== partitionCount) {
+  const stored = await ConfigurationFile.stored(path);
+  const isChanged = stored !== undefined && stored.version > 1;
+  const existing = isChanged
+    ? stored.routing.messagePartitionCount
+    : (format.partitionCount ?? positiveInteger((await partitionIdsIn(path)).length) ?? partitionCount);
+  if (!isChanged && existing !== partitionCount) {
     throw new DataDirectoryError(
       'OTHER_PARTITION_COUNT',
-      `The data directory ${path} was created with ${existing} partition(s), not with ${partitionCount}, and their ` +
-        `number cannot change. Start with ${existing}, or with another data directory.`,
+      `The data directory ${path} was created with ${existing} partition(s), not with ${partitionCount}, and a setting ` +
+        `cannot change their number. Start with ${existing} and add partitions with 'grevy cluster scale', or start with ` +
+        'another data directory.',
     );
   }
-  if (format.partitionCount === undefined) {
-    const content = { version: DATA_FORMAT_VERSION, partitionsCount: partitionCount };
-    await writeFileAtomically(file, `${JSON.stringify(content)}\n`);
-  }
+  const checked = { version: format.version, partitionCount: existing };
+  if (format.partitionCount === undefined) await writeFormat(path, checked);
+  return checked;
+}
+
+function writeFormat(path: string, { version, partitionCount }: Format): Promise<void> {
+  const content = JSON.stringify({ version, partitionsCount: partitionCount });
+  return writeFileAtomically(join(path, 'format.json'), `${content}\n`);
 }
 
 interface Format {
@@ -159,10 +199,9 @@ function positiveInteger(value: unknown): number | undefined {
   return typeof value === 'number' && Number.isSafeInteger(value) && value > 0 ? value : undefined;
 }
 
-/** Undefined before the first partition is there. */
-async function countPartitions(path: string): Promise<number | undefined> {
+async function partitionIdsIn(path: string): Promise<readonly number[]> {
   const names = await readdir(join(path, 'partitions')).catch(whenMissing([]));
-  return positiveInteger(names.filter((name) => /^[1-9]\d*$/.test(name)).length);
+  return names.filter((name) => /^[1-9]\d*$/.test(name)).map(Number);
 }
 
 function whenMissing<T>(value: T): (error: unknown) => T {

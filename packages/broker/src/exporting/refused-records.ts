@@ -21,8 +21,11 @@ export interface RefusedRecords {
   add(entries: readonly RefusedEntry[], now: number): Promise<void>;
 }
 
+/** In the directory of a partition. */
+export const REFUSED_RECORDS_DIRECTORY = 'refused-records';
+
 export function refusedRecordsPath(partitionDirectory: string, exporterId: string): string {
-  return join(partitionDirectory, 'refused-records', `${encodeURIComponent(exporterId)}.jsonl`);
+  return join(partitionDirectory, REFUSED_RECORDS_DIRECTORY, `${encodeURIComponent(exporterId)}.jsonl`);
 }
 
 /** One line of JSON for each record, in a file for each exporter. */

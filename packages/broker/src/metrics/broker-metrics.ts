@@ -67,6 +67,7 @@ export class BrokerMetrics {
       labelNames: ['partitionGroupName', 'partition'],
       registers: [registry],
       collect() {
+        this.reset();
         for (const { partitionId, status } of partitions()) {
           this.set({ partitionGroupName: PARTITION_GROUP, partition: String(partitionId) }, read(status));
         }
@@ -97,6 +98,7 @@ export class BrokerMetrics {
       labelNames: ['partition'],
       registers: [registry],
       collect() {
+        this.reset();
         for (const { partitionId, status } of partitions()) {
           this.set({ partition: String(partitionId) }, read(status));
         }

@@ -9,6 +9,8 @@ export interface PartitionContext {
   readonly jobStreams: JobStreamRegistry;
   /** Where partitions share a thread, they may share this one, too. */
   readonly exporterThread?: ExporterThread;
+  /** Aborts when a partition that is still opening is no longer wanted: it stops waiting for other brokers. */
+  readonly cancelled?: AbortSignal | undefined;
   jobsAvailable(jobType: string): void;
   /** Pushes a job to its stream; when nobody takes it the broker writes YIELD. */
   pushJob(push: JobPush): void;

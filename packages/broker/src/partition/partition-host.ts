@@ -46,6 +46,7 @@ export class PartitionHost implements PartitionPort {
    * @throws when the log or the checkpoint is damaged, or an exporter cannot be opened
    */
   static async open(
+    this: void,
     settings: PartitionSettings,
     context: PartitionContext,
     runtime: Runtime,

@@ -15,6 +15,7 @@ import type { CheckpointSettings } from './checkpoint-schedule.js';
 
 export interface PartitionSettings extends CommonPartitionSettings {
   readonly partitionId: number;
+  /** That of the cluster's first start. The engine learns of added partitions from its log. */
   readonly partitionCount: number;
   /** Version in records, `major.minor.patch`. */
   readonly brokerVersion: string;

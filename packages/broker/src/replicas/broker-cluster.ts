@@ -1,5 +1,6 @@
 /** What makes a broker one of several. Without it, a broker has all partitions, and each has its log on this disk. */
 import type { Bus, Channel, CommandTarget } from '@grevy/protocol';
+import type { ConfigurationSource } from '@grevy/scaling';
 import type { PartitionLinks } from '../partition-links.js';
 import type { OpenPartition, PartitionPort } from '../partition/partition-port.js';
 import type { StartWorker } from '../threads/partition-thread.js';
@@ -10,13 +11,16 @@ export interface ClusteredBroker {
   readonly bus: Bus & CommandTarget;
   /** Offers that bus to another process at the other end of a channel, until it closes. */
   serve(channel: Channel): void;
+  /** The one that the broker follows. */
+  readonly configuration: ConfigurationSource;
   /** Those that are open. */
   partitions(): readonly PartitionPort[];
 }
 
 export interface BrokerCluster {
-  /** Partitions that this broker holds a replica of. */
-  readonly partitionIds: readonly number[];
+  readonly nodeId: number;
+  /** Says which replicas this broker has. Undefined for a broker without others, which keeps it in its data directory. */
+  readonly configuration?: ConfigurationSource;
   /** The way to all partitions, wherever they are led. */
   readonly bus: Bus & CommandTarget;
   readonly links: PartitionLinks;
@@ -28,8 +32,12 @@ export interface BrokerCluster {
   readonly openPartition?: OpenPartition;
   /** Takes the place of `openPartition` for partitions on other threads. */
   readonly openOnThreads?: (
+    partitionIds: readonly number[],
     assignToThreads: (startWorker: StartWorker) => Promise<readonly PartitionPort[]>,
+    cancelled: AbortSignal | undefined,
   ) => Promise<readonly PartitionPort[]>;
+  /** Called when a partition has left the running broker. */
+  readonly partitionClosed?: (partitionId: number) => void;
   /** Has all leaders give way that are not the preferred ones; undefined when there is nobody to give way to. */
   readonly rebalance?: () => void;
   /** Called when the disk is almost too full for the logs, and when it has recovered; undefined where no log is shared. */

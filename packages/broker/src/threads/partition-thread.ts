@@ -1,7 +1,9 @@
 /**
  * A thread with some of the partitions, as the broker sees it (ADR 26).
  *
- * Invariant: whatever becomes of the thread, every command and every request is answered.
+ * Invariants:
+ *  1. Whatever becomes of the thread, every command and every request is answered.
+ *  2. The thread ends with its last partition.
  */
 import { Worker, type ResourceLimits } from 'node:worker_threads';
 import { BusClient, type JobStreamHandle } from '@grevy/protocol';
@@ -16,32 +18,28 @@ import type {
   Answer,
   FromPartitionThread,
   PartitionRequest,
-  Statuses,
+  OpeningRequest,
+  ReportedStatus,
   ToPartitionThread,
 } from './thread-messages.js';
 import { ThreadedPartition } from './threaded-partition.js';
-import { limitsOfThreadFor } from './young-generation.js';
 
 /** Starts a thread that opens partitions with a `ServingThread`. */
-export type StartWorker = (
-  partitions: readonly PartitionSettings[],
-  resourceLimits: ResourceLimits,
-) => Worker;
+export type StartWorker = (resourceLimits: ResourceLimits) => Worker;
 
-const withLocalLogs: StartWorker = (workerData, resourceLimits) =>
-  new Worker(new URL('./partition-thread-main.js', import.meta.url), { workerData, resourceLimits });
+const withLocalLogs: StartWorker = (resourceLimits) =>
+  new Worker(new URL('./partition-thread-main.js', import.meta.url), { resourceLimits });
 
 /** What the threads of a broker have in common. */
 export interface ThreadDependencies {
-  /** By default, the logs of the partitions are on this disk. */
-  readonly startWorker?: StartWorker | undefined;
   readonly logger: BrokerLogger;
   readonly jobStreams: OpenJobStreams;
-  contextOf(partitionId: number): PartitionContext;
+  readonly contextOf: (partitionId: number) => PartitionContext;
   readonly sendCommand: PartitionContext['sendCommand'];
 }
 
 export class PartitionThread {
+  readonly #worker: Worker;
   readonly #bus: BusClient;
   /** Those that have not been closed. */
   readonly #partitions = new Map<number, ThreadedPartition>();
@@ -49,31 +47,18 @@ export class PartitionThread {
   readonly #streams = new Map<number, JobStreamHandle>();
   readonly #stopListening: () => void;
   #lastRequestId = 0;
+  #openingCount = 0;
+  /** Why the thread has ended, if it has thrown. */
+  #failure: unknown;
   /** Of the thread, not of a partition: one that has failed still exports, and can be asked. */
   #isRunning = true;
 
-  /** @throws Error with the thread's reason when one of the partitions cannot be opened */
-  static async start(
-    partitions: readonly PartitionSettings[],
-    dependencies: ThreadDependencies,
-  ): Promise<PartitionThread> {
-    const { startWorker = withLocalLogs } = dependencies;
-    const worker = startWorker(partitions, limitsOfThreadFor(partitions.length));
-    try {
-      const statuses = await opened(worker, partitions, dependencies.logger);
-      return new PartitionThread(worker, partitions, statuses, dependencies);
-    } catch (error) {
-      await worker.terminate();
-      throw error;
-    }
-  }
-
-  private constructor(
-    private readonly worker: Worker,
-    partitions: readonly PartitionSettings[],
-    statuses: Statuses,
+  constructor(
     private readonly dependencies: ThreadDependencies,
+    limits: ResourceLimits,
+    startWorker = withLocalLogs,
   ) {
+    const worker = (this.#worker = startWorker(limits));
     const { jobStreams, sendCommand } = dependencies;
     this.#bus = new BusClient(threadChannel(worker), SYSTEM_RUNTIME, {
       jobsAvailable: (jobType, partitionId) =>
@@ -81,7 +66,6 @@ export class PartitionThread {
       onCommand: sendCommand,
       topologyChanged: () => undefined,
     });
-    for (const { partitionId } of partitions) this.#add(partitionId, statuses);
     this.#stopListening = jobStreams.listen({
       opened: ({ streamId, push: _push, ...spec }) => {
         const push = ({ key, job }: Parameters<typeof _push>[0]) => jobStreams.push({ streamId, key, job });
@@ -95,28 +79,47 @@ export class PartitionThread {
     worker.on('message', (message: FromPartitionThread | Uint8Array) => {
       if (!(message instanceof Uint8Array)) this.#receive(message);
     });
-    worker.on('error', (error) => this.#ended(error));
-    worker.once('exit', () => this.#ended(endedError(partitions)));
+    worker.on('error', (error) => this.#ended((this.#failure = error)));
+    worker.once('exit', () => this.#ended(endedError([...this.#partitions.keys()])));
   }
 
-  get partitions(): readonly PartitionPort[] {
-    return [...this.#partitions.values()];
+  /** Those that are open or opening. */
+  get partitionCount(): number {
+    return this.#partitions.size + this.#openingCount;
   }
 
-  async close(): Promise<void> {
-    await Promise.all(this.partitions.map((partition) => partition.close()));
+  get isInUse(): boolean {
+    return this.#isRunning && this.partitionCount > 0;
   }
 
-  #add(partitionId: number, statuses: Statuses): void {
-    const status = statuses.get(partitionId);
-    if (status === undefined) throw new Error(`The thread has not opened partition ${partitionId}`);
+  /** @throws Error with the thread's reason when the partition cannot be opened */
+  async open(settings: PartitionSettings, cancelled: AbortSignal | undefined): Promise<PartitionPort> {
+    const { partitionId } = settings;
+    const cancel = () => void this.#ask(partitionId, { kind: 'cancel-opening' });
+    this.#openingCount += 1;
+    try {
+      cancelled?.throwIfAborted();
+      cancelled?.addEventListener('abort', cancel);
+      const { opened } = await this.#ask(partitionId, { kind: 'open', settings });
+      if (opened !== undefined) return this.#add(partitionId, opened);
+      throw this.#failure instanceof Error ? this.#failure : endedError([partitionId]);
+    } finally {
+      cancelled?.removeEventListener('abort', cancel);
+      this.#openingCount -= 1;
+      if (this.partitionCount === 0) await this.#worker.terminate();
+    }
+  }
+
+  #add(partitionId: number, status: ReportedStatus): PartitionPort {
     const link = {
       bus: this.#bus,
       ask: (request: PartitionRequest) => this.#ask(partitionId, request),
       close: () => this.#close(partitionId),
     };
     const context = this.dependencies.contextOf(partitionId);
-    this.#partitions.set(partitionId, new ThreadedPartition(partitionId, context, link, status));
+    const partition = new ThreadedPartition(partitionId, context, link, status);
+    this.#partitions.set(partitionId, partition);
+    return partition;
   }
 
   async #close(partitionId: number): Promise<void> {
@@ -128,7 +131,7 @@ export class PartitionThread {
     } finally {
       this.#partitions.delete(partitionId);
       partition.ended();
-      if (this.#partitions.size === 0) await this.worker.terminate();
+      if (this.partitionCount === 0) await this.#worker.terminate();
     }
   }
 
@@ -151,7 +154,7 @@ export class PartitionThread {
   }
 
   /** A thread that has ended has nothing to do and nothing to tell. */
-  #ask(partitionId: number, request: PartitionRequest): Promise<Answer> {
+  #ask(partitionId: number, request: PartitionRequest | OpeningRequest): Promise<Answer> {
     if (!this.#isRunning) return Promise.resolve({});
     const id = (this.#lastRequestId += 1);
     return new Promise((resolve, reject) => {
@@ -159,7 +162,7 @@ export class PartitionThread {
         if (answer.error === undefined) resolve(answer);
         else reject(new Error(answer.error));
       });
-      this.worker.postMessage({ kind: 'request', id, partitionId, request } satisfies ToPartitionThread);
+      this.#worker.postMessage({ kind: 'request', id, partitionId, request } satisfies ToPartitionThread);
     });
   }
 
@@ -176,26 +179,7 @@ export class PartitionThread {
   }
 }
 
-/** The first status of each partition, once all are open. */
-function opened(
-  worker: Worker,
-  partitions: readonly PartitionSettings[],
-  logger: BrokerLogger,
-): Promise<Statuses> {
-  return new Promise<Statuses>((resolve, reject) => {
-    const listen = (message: FromPartitionThread): void => {
-      if (message.kind === 'log') logger[message.level](message.fields, message.message);
-      else if (message.kind === 'opened') resolve(message.statuses);
-      else if (message.kind === 'open-failed') reject(new Error(message.message));
-      if (message.kind === 'opened' || message.kind === 'open-failed') worker.off('message', listen);
-    };
-    worker.on('message', listen);
-    worker.once('error', reject);
-    worker.once('exit', () => reject(endedError(partitions)));
-  });
-}
-
-function endedError(partitions: readonly PartitionSettings[]): Error {
-  const ids = partitions.map(({ partitionId }) => partitionId).join(', ');
-  return new Error(`The thread of partition${partitions.length > 1 ? 's' : ''} ${ids} has ended`);
+function endedError(partitionIds: readonly number[]): Error {
+  const ids = partitionIds.join(', ');
+  return new Error(`The thread of partition${partitionIds.length > 1 ? 's' : ''} ${ids} has ended`);
 }

@@ -1,12 +1,11 @@
 /** What a thread of partitions does: it opens them, offers them on the bus to the broker, and answers its requests. */
-import type { MessagePort } from 'node:worker_threads';
+import { resourceLimits, type MessagePort } from 'node:worker_threads';
 import { BusServer } from '@grevy/protocol';
 import { SYSTEM_RUNTIME } from '@grevy/runtime';
 import type { BrokerLogger } from '../broker-logger.js';
 import { ExporterThread } from '../exporting/exporter-thread.js';
 import { STATUS_PERIOD_MS } from '../limits.js';
 import { OpenJobStreams } from '../open-job-streams.js';
-import { allOrClosed } from '../partition/all-or-closed.js';
 import type { OpenPartition, PartitionPort } from '../partition/partition-port.js';
 import type { PartitionSettings } from '../partition/partition-settings.js';
 import type { PartitionContext } from '../partition/partition-context.js';
@@ -20,7 +19,6 @@ import type {
   Statuses,
   ToPartitionThread,
 } from './thread-messages.js';
-import { limitsOfThreadFor } from './young-generation.js';
 
 export class ServingThread {
   /** Writes to the log of the broker. */
@@ -28,38 +26,56 @@ export class ServingThread {
   readonly #readings = new LogReadings();
   readonly #jobStreams = new OpenJobStreams();
   readonly #hosts = new Map<number, PartitionPort>();
+  readonly #opening = new Map<number, AbortController>();
+  /** It has as much room for young objects as this one. */
+  readonly #exporterThread = new ExporterThread({
+    maxYoungGenerationSizeMb: resourceLimits.maxYoungGenerationSizeMb,
+  });
   readonly #bus: BusServer;
 
   constructor(private readonly port: MessagePort) {
     const served = servedPartitions(this.#hosts, this.#jobStreams);
     this.#bus = new BusServer(threadChannel(port), SYSTEM_RUNTIME, served);
-    port.on('message', (message: ToPartitionThread | { readonly kind?: undefined }) => {
-      if (message.kind === 'request') void this.#answer(message);
-    });
   }
 
-  /** Tells the broker whether it has succeeded. */
-  async open(partitions: readonly PartitionSettings[], openPartition: OpenPartition): Promise<void> {
-    const exporterThread = new ExporterThread(limitsOfThreadFor(partitions.length));
+  /** Responds to the broker from now on. Call it at once: a request that arrives earlier is lost. */
+  serve(openPartition: OpenPartition): void {
+    this.port.on('message', (message: ToPartitionThread | { readonly kind?: undefined }) => {
+      if (message.kind !== 'request') return;
+      const { id, partitionId, request } = message;
+      if (request.kind === 'open') {
+        void this.#open(id, request.settings, openPartition);
+      } else if (request.kind === 'cancel-opening') {
+        this.#opening.get(partitionId)?.abort();
+        this.#post({ kind: 'answer', id });
+      } else {
+        void this.#answer(id, partitionId, request);
+      }
+    });
+    this.#postStatusAgainAndAgain();
+  }
+
+  async #open(id: number, settings: PartitionSettings, openPartition: OpenPartition): Promise<void> {
+    const { partitionId } = settings;
+    const cancel = new AbortController();
+    this.#opening.set(partitionId, cancel);
     try {
-      const hosts = await allOrClosed(
-        partitions.map((settings) =>
-          openPartition(settings, this.#contextOf(settings.partitionId, exporterThread), SYSTEM_RUNTIME),
-        ),
-      );
-      for (const host of hosts) this.#hosts.set(host.partitionId, host);
-      this.#post({ kind: 'opened', statuses: this.#statuses() });
-      this.#postStatusAgainAndAgain();
+      const host = await openPartition(settings, this.#contextOf(partitionId, cancel.signal), SYSTEM_RUNTIME);
+      this.#hosts.set(partitionId, host);
+      this.#post({ kind: 'answer', id, opened: { status: host.status, epoch: host.epoch } });
     } catch (error) {
-      this.#post({ kind: 'open-failed', message: error instanceof Error ? error.message : String(error) });
+      this.#post({ kind: 'answer', id, error: error instanceof Error ? error.message : String(error) });
+    } finally {
+      this.#opening.delete(partitionId);
     }
   }
 
-  #contextOf(partitionId: number, exporterThread: ExporterThread): PartitionContext {
+  #contextOf(partitionId: number, cancelled: AbortSignal): PartitionContext {
     return {
       logger: this.logger,
       jobStreams: this.#jobStreams,
-      exporterThread,
+      exporterThread: this.#exporterThread,
+      cancelled,
       jobsAvailable: (jobType) => this.#bus.jobsAvailable(jobType, partitionId),
       pushJob: (push) =>
         void this.#jobStreams.pushOrYield(push, (commands) => this.#hosts.get(partitionId)?.write(commands)),
@@ -92,7 +108,7 @@ export class ServingThread {
     });
   }
 
-  async #answer({ id, partitionId, request }: ToPartitionThread): Promise<void> {
+  async #answer(id: number, partitionId: number, request: PartitionRequest): Promise<void> {
     try {
       const host = this.#hosts.get(partitionId);
       this.#post({ kind: 'answer', id, ...(host && (await this.#carryOut(host, request))) });

@@ -6,6 +6,7 @@ import type { LogBatch } from '@grevy/log';
 import type { PartitionOperation } from '@grevy/operations';
 import type { BrokerLogger } from '../broker-logger.js';
 import type { PartitionPort } from '../partition/partition-port.js';
+import type { PartitionSettings } from '../partition/partition-settings.js';
 
 /** What the broker wants of a partition; each is answered. */
 export type PartitionRequest =
@@ -15,7 +16,12 @@ export type PartitionRequest =
   | { readonly kind: 'end-reading'; readonly reading: number }
   | { readonly kind: 'checkpoint' | 'status' | 'metrics' | 'close' };
 
+/** A request for a partition that is not open. */
+export type OpeningRequest =
+  { readonly kind: 'open'; readonly settings: PartitionSettings } | { readonly kind: 'cancel-opening' };
+
 export interface Answer {
+  readonly opened?: ReportedStatus;
   readonly metrics?: object[];
   readonly batches?: readonly LogBatch[];
   readonly error?: string;
@@ -26,7 +32,7 @@ export interface ToPartitionThread {
   /** The answer has the same number. */
   readonly id: number;
   readonly partitionId: number;
-  readonly request: PartitionRequest;
+  readonly request: PartitionRequest | OpeningRequest;
 }
 
 /** How a partition was when its thread last said so. */
@@ -36,8 +42,6 @@ export type ReportedStatus = Pick<PartitionPort, 'status' | 'epoch'>;
 export type Statuses = ReadonlyMap<number, ReportedStatus>;
 
 export type FromPartitionThread =
-  | { readonly kind: 'opened'; readonly statuses: Statuses }
-  | { readonly kind: 'open-failed'; readonly message: string }
   | { readonly kind: 'status'; readonly statuses: Statuses }
   | {
       readonly kind: 'log';

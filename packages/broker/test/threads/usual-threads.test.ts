@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { usualThreads } from '../../src/threads/open-on-threads.js';
+import { usualThreads } from '../../src/threads/thread-pool.js';
 
 test.each([
   [0.5, 1, 0],

@@ -6,6 +6,7 @@ import type { Cluster } from '../open-cluster.js';
 import type { ConfigurationSource } from '@grevy/scaling';
 import type { Membership } from '../roles/membership.js';
 import { ReplicaSet } from '../roles/replica-set.js';
+import { untilCancelled } from '../until-cancelled.js';
 import { CheckpointFiles } from './checkpoint-files.js';
 import type { FillReadModel } from './read-model-gap.js';
 import type { ReplicaDisk } from './replica-disk.js';
@@ -49,11 +50,16 @@ export async function openReplica(
     await mayJoin?.();
     return { log, metadata, snapshots };
   };
-  const { log, metadata, snapshots } = await sharedParts().catch(async (error: unknown) => {
-    await disk.close();
-    throw error;
-  });
-  return untilStopped(log, stopped, () =>
+  const { cancelled } = context;
+  const opening = sharedParts();
+  const { log, metadata, snapshots } = await untilCancelled(opening, cancelled).catch(
+    async (error: unknown) => {
+      opening.then((late) => late.log.close()).catch(() => undefined);
+      await disk.close();
+      throw error;
+    },
+  );
+  return untilStopped(log, [stopped, cancelled], () =>
     ReplicaHost.open({
       settings,
       context,
@@ -74,21 +80,21 @@ export async function openReplica(
   );
 }
 
-/** What waits for a log without a majority ends when the broker is stopped. */
+/** What waits for a log without a majority ends when the broker is stopped, or no longer wants the replica. */
 async function untilStopped<T>(
   log: PartitionLog,
-  stopped: AbortSignal | undefined,
+  signals: readonly (AbortSignal | undefined)[],
   waiting: () => Promise<T>,
 ): Promise<T> {
   const close = () => void log.close();
   // Node.js warns of more than ten listeners on one signal, and a broker may have more partitions.
-  const own = stopped && AbortSignal.any([stopped]);
-  own?.addEventListener('abort', close);
-  if (own?.aborted === true) close();
+  const own = AbortSignal.any(signals.filter((signal) => signal !== undefined));
+  own.addEventListener('abort', close);
+  if (own.aborted) close();
   try {
     return await waiting();
   } finally {
-    own?.removeEventListener('abort', close);
+    own.removeEventListener('abort', close);
   }
 }
 

@@ -1,5 +1,4 @@
 /** What a broker and a thread of its replicas tell each other besides what every thread of partitions is told (ADR 104). */
-import type { PartitionSettings } from '@grevy/broker';
 import type { ClusterConfiguration } from '@grevy/scaling';
 import type { ClusterSettings } from '../cluster-settings.js';
 import type { ClientAccess } from '../nats/server-configuration.js';
@@ -13,7 +12,6 @@ export interface ReplicaProgram<Own = unknown> {
 
 /** What the thread begins with. */
 export interface ReplicaThreadData<Own = unknown> {
-  readonly partitions: readonly PartitionSettings[];
   readonly settings: ClusterSettings;
   readonly configuration: ClusterConfiguration;
   /** Of the `nats-server` beside the broker; undefined where it has none. */

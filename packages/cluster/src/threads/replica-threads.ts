@@ -4,8 +4,8 @@ import type { PartitionPort, StartWorker } from '@grevy/broker';
 import type { ClusterSettings } from '../cluster-settings.js';
 import type { JoiningBroker } from '../joining-broker.js';
 import type { Cluster } from '../open-cluster.js';
-import { partitionsOf } from '@grevy/scaling';
 import type { Membership } from '../roles/membership.js';
+import { untilCancelled } from '../until-cancelled.js';
 import type { FromReplicas, ReplicaProgram, ReplicaThreadData, ToReplicas } from './replica-messages.js';
 import { ThreadHeartbeats } from './thread-heartbeats.js';
 
@@ -21,37 +21,37 @@ export interface ReplicaThreadsOptions extends Pick<
 }
 
 export class ReplicaThreads {
-  readonly #workers: Worker[] = [];
+  readonly #workers = new Set<Worker>();
+  /** Also of threads that have ended: their replicas are reported as failed. */
+  readonly #heartbeats: ThreadHeartbeats[] = [];
 
   constructor(private readonly options: ReplicaThreadsOptions) {}
 
   /** See `BrokerCluster.openOnThreads`. */
   async open(
     membership: Membership,
+    partitionIds: readonly number[],
     assignToThreads: (startWorker: StartWorker) => Promise<readonly PartitionPort[]>,
+    cancelled: AbortSignal | undefined,
   ): Promise<readonly PartitionPort[]> {
-    const { cluster, settings, mayJoin, stopped } = this.options;
+    const { cluster, mayJoin, stopped } = this.options;
     // The others can be reached when a stream answers. Only its replica may create a log: it knows whether there was one.
-    await Promise.all(
-      partitionsOf(settings.nodeId, settings).map((partitionId) => cluster.metadata(partitionId)),
-    );
+    await untilCancelled(Promise.all(partitionIds.map((id) => cluster.metadata(id))), cancelled);
     await mayJoin();
     stopped?.throwIfAborted();
-    stopped?.addEventListener('abort', () => this.#post({ kind: 'stop-waiting' }));
-    membership.onEligibilityChange(() =>
-      this.#post({ kind: 'eligibility', isIneligible: membership.isIneligible }),
-    );
-    const { configuration } = cluster;
-    configuration.onChange(() => this.#post({ kind: 'configuration', configuration: configuration.current }));
     const partitions = await assignToThreads((...options) => this.#start(membership, ...options));
     cluster.beginCatchingUp();
     return partitions;
   }
 
-  #start(membership: Membership, ...[partitions, resourceLimits]: Parameters<StartWorker>): Worker {
+  /** See `BrokerCluster.partitionClosed`. */
+  closed(partitionId: number): void {
+    for (const heartbeats of this.#heartbeats) heartbeats.forget(partitionId);
+  }
+
+  #start(membership: Membership, ...[resourceLimits]: Parameters<StartWorker>): Worker {
     const { cluster, settings, program, electionTimeoutMs, runtime } = this.options;
     const workerData: ReplicaThreadData = {
-      partitions,
       settings,
       configuration: cluster.configuration.current,
       server: cluster.server,
@@ -60,17 +60,29 @@ export class ReplicaThreads {
       own: program.own,
     };
     const worker = new Worker(program.entry, { workerData, resourceLimits });
-    const heartbeats = new ThreadHeartbeats(
-      partitions.map(({ partitionId }) => partitionId),
-      membership,
-      runtime,
-    );
+    const heartbeats = new ThreadHeartbeats(membership, runtime);
+    if (this.#heartbeats.length === 0) this.#informThreads(membership);
+    this.#heartbeats.push(heartbeats);
     worker.on('message', (message: FromReplicas | { readonly kind?: undefined }) => {
       if (message.kind === 'heartbeats') heartbeats.received(message);
     });
-    worker.once('exit', () => heartbeats.ended());
-    this.#workers.push(worker);
+    worker.once('exit', () => {
+      this.#workers.delete(worker);
+      heartbeats.ended();
+    });
+    this.#workers.add(worker);
+    if (membership.isIneligible)
+      worker.postMessage({ kind: 'eligibility', isIneligible: true } satisfies ToReplicas);
     return worker;
+  }
+
+  #informThreads(membership: Membership): void {
+    const { configuration } = this.options.cluster;
+    configuration.onChange(() => this.#post({ kind: 'configuration', configuration: configuration.current }));
+    this.options.stopped?.addEventListener('abort', () => this.#post({ kind: 'stop-waiting' }));
+    membership.onEligibilityChange(() =>
+      this.#post({ kind: 'eligibility', isIneligible: membership.isIneligible }),
+    );
   }
 
   #post(message: ToReplicas): void {

@@ -13,16 +13,18 @@ import { openReplica, type ReplicaDependencies } from '../replicas/open-replica.
 import { Membership } from '../roles/membership.js';
 import type { FromReplicas, ReplicaThreadData, ToReplicas } from './replica-messages.js';
 
-/** Opens the replicas of this thread; how that ends, the broker is told over the port. */
+/** Opens and closes replicas on this thread as the broker asks over the port. */
 export function serveReplicas(
   port: MessagePort,
   data: ReplicaThreadData,
   fillReadModelWith: (logger: BrokerLogger) => FillReadModel | undefined,
-): Promise<void> {
+): void {
   const thread = new ServingThread(port);
   const stop = new AbortController();
   const configuration = new KnownConfiguration(data.configuration);
   const joining = join(port, data, configuration, thread.logger, stop.signal);
+  // Each attempt to open a replica fails with the reason.
+  joining.catch(() => undefined);
   port.on('message', (message: ToReplicas) => {
     if (message.kind === 'stop-waiting') stop.abort();
     if (message.kind === 'configuration') configuration.update(message.configuration);
@@ -31,9 +33,7 @@ export function serveReplicas(
     joining.then(({ membership }) => membership.setIneligible(message.isIneligible)).catch(() => undefined);
   });
   const fillReadModel = fillReadModelWith(thread.logger);
-  return thread.open(data.partitions, async (...options) =>
-    openReplica({ ...(await joining), fillReadModel }, ...options),
-  );
+  thread.serve(async (...options) => openReplica({ ...(await joining), fillReadModel }, ...options));
 }
 
 async function join(

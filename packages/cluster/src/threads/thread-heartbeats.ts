@@ -12,21 +12,36 @@ import type { FromReplicas } from './replica-messages.js';
 
 export class ThreadHeartbeats {
   #partitions: readonly PartitionHeartbeat[] = [];
+  /** For each partition, the function that takes it out of the broker's heartbeats. */
+  readonly #added = new Map<number, () => void>();
   #toldMs = 0;
   #hasEnded = false;
 
   constructor(
-    partitionIds: readonly number[],
     private readonly membership: Pick<Membership, 'add' | 'announce'>,
     private readonly runtime: Pick<Runtime, 'monotonicMs'>,
-  ) {
-    for (const partitionId of partitionIds) membership.add(partitionId, () => this.#heartbeatOf(partitionId));
-  }
+  ) {}
 
   received({ partitions, hasChanged }: FromReplicas): void {
     this.#partitions = partitions;
     this.#toldMs = this.runtime.monotonicMs();
+    for (const partitionId of this.#added.keys()) {
+      if (!partitions.some((each) => each.partitionId === partitionId)) this.forget(partitionId);
+    }
+    for (const { partitionId } of partitions) {
+      if (this.#added.has(partitionId)) continue;
+      this.#added.set(
+        partitionId,
+        this.membership.add(partitionId, () => this.#heartbeatOf(partitionId)),
+      );
+    }
     if (hasChanged) this.membership.announce();
+  }
+
+  /** The replica has left the broker. */
+  forget(partitionId: number): void {
+    this.#added.get(partitionId)?.();
+    this.#added.delete(partitionId);
   }
 
   /** Replicas that it has not closed before have failed. */

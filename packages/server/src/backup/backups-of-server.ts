@@ -3,6 +3,7 @@ import { join } from 'node:path';
 import type { Broker, BrokerLogger } from '@grevy/broker';
 import type { BrokerRequests } from '@grevy/cluster';
 import type { Backups } from '@grevy/operations';
+import { currentDimensions } from '@grevy/scaling';
 import { callBroker } from '../cluster/call-broker.js';
 import { COMPATIBLE_VERSION } from '../compatible-version.js';
 import type { BackupStep } from '../cluster/broker-request.js';
@@ -21,14 +22,14 @@ export interface ServerBackupOptions {
   readonly readModel: BrokerBackupOptions['readModel'];
   readonly documents: BrokerBackupOptions['documents'];
   readonly requests: BrokerRequests | undefined;
-  readonly partitionsCount: number;
   readonly dataDirectory: string;
   readonly logger: BrokerLogger;
 }
 
 export function serverBackups(options: ServerBackupOptions): ServerBackups {
-  const { settings, broker, readModel, requests, partitionsCount, dataDirectory, logger } = options;
+  const { settings, broker, readModel, requests, dataDirectory, logger } = options;
   const store = openBackupStore(settings);
+  const partitionsCount = () => currentDimensions(broker.configuration.current).partitionsCount;
   const own = new BrokerBackup({
     store,
     broker,
@@ -36,7 +37,9 @@ export function serverBackups(options: ServerBackupOptions): ServerBackups {
     documents: options.documents,
     brokerId: requests?.nodeId ?? 0,
     brokerVersion: COMPATIBLE_VERSION,
-    partitionsCount,
+    get partitionsCount() {
+      return partitionsCount();
+    },
     // Not `backup`: people choose that name for the store itself, whose directories are also named by partition.
     directory: join(dataDirectory, 'checkpoint-copies.tmp'),
     logger,
@@ -44,7 +47,9 @@ export function serverBackups(options: ServerBackupOptions): ServerBackups {
   void own.failInterrupted();
   const carryOut = (step: BackupStep, backupId: number) => own.carryOut(step, backupId);
   const brokers = {
-    partitionsCount,
+    get partitionsCount() {
+      return partitionsCount();
+    },
     leaders: () => JSON.stringify(requests?.partitions?.map(({ nodeIds, epoch }) => [nodeIds[0], epoch])),
     carryOut: requests === undefined ? carryOut : everywhere(requests),
     failInterrupted: () => own.failInterrupted(),

@@ -6,5 +6,5 @@ import type { ReadModelLocation } from './replica-program.js';
 
 if (parentPort !== null) {
   const data = workerData as ReplicaThreadData<ReadModelLocation>;
-  void serveReplicas(parentPort, data, (logger) => fillReplicaReadModel(data.own, logger));
+  serveReplicas(parentPort, data, (logger) => fillReplicaReadModel(data.own, logger));
 }

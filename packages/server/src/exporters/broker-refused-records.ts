@@ -16,23 +16,35 @@ import {
 
 export interface BrokerRefusedRecordsOptions {
   readonly brokerId: number;
-  readonly partitions: readonly Pick<Broker['partitions'][number], 'partitionId' | 'operate'>[];
+  /** Those that are open. */
+  readonly partitions: () => readonly Pick<Broker['partitions'][number], 'partitionId' | 'operate'>[];
+  /** Of the whole cluster: refused records stay here when their replica moves to another broker. */
+  readonly partitionIds: () => readonly number[];
   readonly exporterIds: readonly string[];
   readonly directoryOf: (partitionId: number) => string;
   readonly send: SendStep;
 }
 
-export class BrokerRefusedRecords {
-  readonly #backlogs: readonly { readonly file: FileId; readonly backlog: RefusedBacklog }[];
+interface Backlog {
+  readonly file: FileId;
+  readonly backlog: RefusedBacklog;
+}
 
-  constructor(private readonly options: BrokerRefusedRecordsOptions) {
-    const { brokerId, partitions, exporterIds, directoryOf } = options;
-    this.#backlogs = partitions.flatMap(({ partitionId }) =>
-      exporterIds.map((exporterId) => ({
+export class BrokerRefusedRecords {
+  readonly #byPartition = new Map<number, readonly Backlog[]>();
+
+  constructor(private readonly options: BrokerRefusedRecordsOptions) {}
+
+  get #backlogs(): readonly Backlog[] {
+    const { brokerId, partitionIds, exporterIds, directoryOf } = this.options;
+    for (const partitionId of partitionIds().filter((id) => !this.#byPartition.has(id))) {
+      const backlogs = exporterIds.map((exporterId) => ({
         file: { brokerId, partitionId, exporterId },
         backlog: new RefusedBacklog(directoryOf(partitionId), exporterId),
-      })),
-    );
+      }));
+      this.#byPartition.set(partitionId, backlogs);
+    }
+    return [...this.#byPartition.values()].flat();
   }
 
   /** The files that hold records. */
@@ -67,7 +79,7 @@ export class BrokerRefusedRecords {
   async #export({ file, claimId, offset }: FilePosition): Promise<Steps['export']['result']> {
     const { partitions, send } = this.options;
     const { brokerId, partitionId, exporterId } = file;
-    const partition = partitions.find((each) => each.partitionId === partitionId);
+    const partition = partitions().find((each) => each.partitionId === partitionId);
     if (partition === undefined) throw new Error(`This broker does not have partition ${partitionId}.`);
     const { lines, offset: next } = await sendStep(send, brokerId, { name: 'read', file, claimId, offset });
     if (lines.length > 0) await partition.operate({ kind: 'retry-refused-records', exporterId, lines });

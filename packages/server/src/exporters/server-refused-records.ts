@@ -35,14 +35,15 @@ export class ServerRefusedRecords {
     return exporters.map((spec) => ({ ...spec, refusedRecordsDirectory: this.#directory }));
   }
 
-  start({ partitions }: Broker, requests: BrokerRequests | undefined): BrokerRefusedRecords {
+  start(broker: Broker, requests: BrokerRequests | undefined): BrokerRefusedRecords {
     const brokers: RefusingBrokers =
       requests === undefined
         ? { count: () => 1, leaderOf: () => 0, send: (_, step) => own.carryOut(step) }
         : brokersOfCluster(requests);
     const own = new BrokerRefusedRecords({
       brokerId: requests?.nodeId ?? 0,
-      partitions,
+      partitions: () => broker.partitions,
+      partitionIds: () => broker.configuration.current.partitions.map(({ id }) => id),
       exporterIds: this.#exporterIds,
       directoryOf: (partitionId) => partitionRoot(this.#directory, partitionId),
       send: brokers.send,

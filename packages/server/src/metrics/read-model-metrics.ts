@@ -25,6 +25,7 @@ export function registerReadModelMetrics(broker: Broker, readModel: ShownHistory
         // A read model that fails must not take the other metrics with it.
         const all = await readModel.progress().catch(() => undefined);
         if (all === undefined) return;
+        this.reset();
         for (const partition of broker.partitions) {
           const progress = all.find(({ partitionId }) => partitionId === partition.partitionId);
           this.set({ partition: String(partition.partitionId) }, read(partition, progress));

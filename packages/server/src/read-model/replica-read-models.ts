@@ -1,7 +1,9 @@
 /** The read models of a broker that is one of several: one for each partition that it has a replica of. */
+import type { PartitionPort } from '@grevy/broker';
 import type { JoinedCluster } from '@grevy/cluster';
 import { ReadModelUnavailableError } from '@grevy/read-model';
 import { SYSTEM_RUNTIME } from '@grevy/runtime';
+import { rm } from 'node:fs/promises';
 import { clusterReadModel } from '../cluster/cluster-read-model.js';
 import { ReadModelCopies } from '../cluster/read-model-copies.js';
 import { IncidentLog } from '../logging/incident-log.js';
@@ -11,16 +13,18 @@ import type { ServerReadModel } from './server-read-model.js';
 import { readModelDirectory, startReadModelFile, type ReadModelContext } from './start-read-model.js';
 
 /** @param stopped aborts when the server stops before it has started */
-export async function startReplicaReadModels(
+export function startReplicaReadModels(
   context: ReadModelContext & { readonly dataDirectory: string },
   { requests, replicaSetOf }: JoinedCluster,
   stopped: AbortSignal | undefined,
-): Promise<ServerReadModel> {
-  const { dataDirectory, partitions, logger } = context;
+): ServerReadModel {
+  const { dataDirectory, logger } = context;
   const runtime = SYSTEM_RUNTIME;
   const incidents = new IncidentLog(logger, () => runtime.now());
   const replicas = new Map<number, ReplicaReadModel>();
-  for (const partitionId of partitions.keys()) {
+  /** The partitions that have opened before `start`; undefined after it. */
+  let waiting: PartitionPort[] | undefined = [];
+  const open = async (partitionId: number): Promise<ReplicaReadModel> => {
     const isLedHere = () => requests.partitions?.[partitionId - 1]?.nodeIds[0] === requests.nodeId;
     const startFile = async () => {
       const started = await startReadModelFile(context, partitionId);
@@ -37,39 +41,62 @@ export async function startReplicaReadModels(
     const others = new OtherReplicas(requests, partitionId, sources);
     const isJoining = () => replicaSet?.ownState === 'JOINING';
     const options = { partitionId, startFile, others, isJoining, runtime, logger, stopped };
-    replicas.set(partitionId, new ReplicaReadModel(options, await startFile()));
-  }
+    return new ReplicaReadModel(options, await startFile());
+  };
   const replicaOf = (partitionId: number): ReplicaReadModel => {
     const replica = replicas.get(partitionId);
     if (replica !== undefined) return replica;
     throw new ReadModelUnavailableError(`This broker has no replica of partition ${partitionId}.`);
   };
-  const all = [...replicas.values()];
+  const all = () => [...replicas.values()];
   const copies = new ReadModelCopies(readModelDirectory(dataDirectory), replicaOf, runtime);
   return {
     readModel: clusterReadModel(requests),
-    exporters: all.map(({ exporter }) => exporter),
     isOneFile: false,
     copies,
-    async start(broker) {
-      await Promise.all(
-        broker.partitions.map((partition) => replicaOf(partition.partitionId).start(partition)),
-      );
+    async beforeOpen(partitionId) {
+      const replica = await open(partitionId);
+      replicas.set(partitionId, replica);
+      return [replica.exporter];
+    },
+    afterOpen(partition) {
+      if (waiting === undefined) void replicaOf(partition.partitionId).start(partition);
+      else waiting.push(partition);
+    },
+    async beforeClose(partitionId) {
+      waiting = waiting?.filter((partition) => partition.partitionId !== partitionId);
+      await replicas.get(partitionId)?.stopRepairs();
+    },
+    async afterClose(partitionId) {
+      const replica = replicas.get(partitionId);
+      replicas.delete(partitionId);
+      await replica?.close();
+    },
+    delete: (partitionId) =>
+      rm(readModelDirectory(dataDirectory, partitionId), { recursive: true, force: true }),
+    async start() {
+      const partitions = waiting ?? [];
+      waiting = undefined;
+      await Promise.all(partitions.map((partition) => replicaOf(partition.partitionId).start(partition)));
     },
     ownReadModel: (partitionId) => replicaOf(partitionId).forQueries(),
     isCaughtUp: (partitionId) => replicas.get(partitionId)?.isCaughtUp === true,
-    progress: () => Promise.resolve(all.map((replica) => replica.progress)),
-    failure: () => all.map((replica) => replica.failure).find((failure) => failure !== undefined),
+    progress: () => Promise.resolve(all().map((replica) => replica.progress)),
+    failure: () =>
+      all()
+        .map((replica) => replica.failure)
+        .find((failure) => failure !== undefined),
     async copyInto(partitionId, target) {
       await replicaOf(partitionId).repaired();
       await replicaOf(partitionId).copyInto(target);
     },
     async stopRepairs() {
-      await Promise.all(all.map((replica) => replica.stopRepairs()));
+      waiting = [];
+      await Promise.all(all().map((replica) => replica.stopRepairs()));
     },
     async close() {
       await copies.close();
-      await Promise.all(all.map((replica) => replica.close()));
+      await Promise.all(all().map((replica) => replica.close()));
     },
   };
 }

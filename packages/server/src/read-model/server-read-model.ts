@@ -1,19 +1,17 @@
 /** The read model of a server: that of a single broker, or those of the replicas on a broker of a cluster. */
-import type { Broker, ExporterSpec } from '@grevy/broker';
+import type { PartitionCompanion } from '@grevy/broker';
 import type { Progress, ReadModel } from '@grevy/read-model';
 import type { ReadModelCopies } from '../cluster/read-model-copies.js';
 
-export interface ServerReadModel {
+export interface ServerReadModel extends PartitionCompanion {
   /** Answers for every partition, wherever it is led. */
   readonly readModel: ReadModel;
-  /** They feed it. */
-  readonly exporters: readonly ExporterSpec[];
   /** Whether one file has all partitions. Otherwise each partition has its own. */
   readonly isOneFile: boolean;
   /** For other replicas of the same partitions; undefined where there are none. */
   readonly copies?: ReadModelCopies;
-  /** Is called when the partitions are open. Resolves when a replica has fetched what it lacks, if another one has it. */
-  start(broker: Pick<Broker, 'partitions'>): Promise<void>;
+  /** Is called when other brokers can ask this one. Resolves when a replica has fetched what it lacks, if another one has it. */
+  start(): Promise<void>;
   /**
    * The one that answers for a partition of this broker.
    * @throws {ReadModelUnavailableError} when another replica has to answer

@@ -2,7 +2,9 @@
  * The read model of a broker whose logs are on its own disk. One file has all partitions, unless the broker was restored from
  * the backup of a cluster: then each partition keeps the file that it had there, and their results are merged.
  */
+import type { PartitionPort } from '@grevy/broker';
 import {
+  type Change,
   MergedReadModel,
   READ_MODEL_FILE,
   ReadModelUnavailableError,
@@ -21,38 +23,50 @@ import { writeFailure } from './write-failure.js';
 /** By partition id; the key of the file that has all partitions is undefined. */
 type Files = ReadonlyMap<number | undefined, StartedReadModel>;
 
-/** Starts it with what it has missed while it was off, and logs new incidents. */
+/** Each partition restores what it has missed before it opens. New incidents are logged. */
 export async function startSingleBrokerReadModel(context: ReadModelContext): Promise<ServerReadModel> {
   const isOneFile = !hasFileForEachPartition(context);
   const files = new Map<number | undefined, StartedReadModel>();
+  const partitions: PartitionPort[] = [];
+  const listeners = new Set<(change: Change) => void>();
   const incidents = new IncidentLog(context.logger, () => SYSTEM_RUNTIME.now());
-  for (const partitionId of isOneFile ? [undefined] : context.partitions.keys()) {
+  const startFile = async (partitionId?: number): Promise<void> => {
     const started = await startReadModelFile(context, partitionId);
     started.onIncidents((notification) => incidents.report(notification));
+    started.watchWriting(() => writeFailure(partitions, started.exporter.id));
+    if (!isOneFile) started.readModel.onChange((change) => listeners.forEach((listener) => listener(change)));
     files.set(partitionId, started);
-  }
-  for (const [partitionId, directories] of context.partitions) {
-    if (directories === undefined) continue;
-    await fillGapOfLocalLog(fileOf(files, partitionId), partitionId, directories);
-  }
-  const all = [...files.values()];
-  const readModel = files.get(undefined)?.readModel ?? merged(files, [...context.partitions.keys()]);
+  };
+  if (isOneFile) await startFile();
+  const all = () => [...files.values()];
+  const readModel = files.get(undefined)?.readModel ?? merged(files, listeners);
+  // Its partitions never leave it.
+  const nothing = () => Promise.resolve();
   return {
     readModel,
-    exporters: [...files].map(([partitionId, { exporter }]) =>
-      partitionId === undefined ? exporter : { ...exporter, partitionId },
-    ),
     isOneFile,
-    start(broker) {
-      for (const each of all) each.watchWriting(() => writeFailure(broker.partitions, each.exporter.id));
-      return Promise.resolve();
+    async beforeOpen(partitionId, directories) {
+      if (!isOneFile && !files.has(partitionId)) await startFile(partitionId);
+      const file = fileOf(files, partitionId);
+      if (directories !== undefined) await fillGapOfLocalLog(file, partitionId, directories);
+      return [file.exporter];
     },
+    afterOpen(partition) {
+      partitions.push(partition);
+    },
+    beforeClose: nothing,
+    afterClose: nothing,
+    delete: nothing,
+    start: nothing,
     ownReadModel: () => Promise.resolve(readModel),
     progress: () => readModel.progress(),
-    failure: () => all.map((each) => each.failure()).find((failure) => failure !== undefined),
+    failure: () =>
+      all()
+        .map((each) => each.failure())
+        .find((failure) => failure !== undefined),
     copyInto: (partitionId, target) => fileOf(files, partitionId).copyInto(target),
     async close() {
-      await Promise.all(all.map((each) => each.close()));
+      await Promise.all(all().map((each) => each.close()));
     },
   };
 }
@@ -70,15 +84,15 @@ function fileOf(files: Files, partitionId: number): StartedReadModel {
   return file;
 }
 
-function merged(files: Files, partitionIds: readonly number[]): ReadModel {
-  const shards = partitionIds.map((id) => ({ partitionIds: [id], readModel: fileOf(files, id).readModel }));
+function merged(files: Files, listeners: Set<(change: Change) => void>): ReadModel {
   return new MergedReadModel({
-    shards: () => shards,
+    shards: () =>
+      [...files].flatMap(([id, { readModel }]) =>
+        id === undefined ? [] : [{ partitionIds: [id], readModel }],
+      ),
     onChange(listener) {
-      const subscriptions = shards.map(({ readModel }) => readModel.onChange(listener));
-      return () => {
-        for (const unsubscribe of subscriptions) unsubscribe();
-      };
+      listeners.add(listener);
+      return () => listeners.delete(listener);
     },
     close: () => Promise.resolve(),
   });

@@ -1,5 +1,10 @@
 /** Starts one file of a server's read model, and says where these files are. */
-import { FilePositionStore, type BrokerLogger, type PartitionDirectories } from '@grevy/broker';
+import {
+  FilePositionStore,
+  partitionRoot,
+  type BrokerLogger,
+  type PartitionDirectories,
+} from '@grevy/broker';
 import { startReadModel, type StartedReadModel } from '@grevy/read-model';
 import { SYSTEM_RUNTIME } from '@grevy/runtime';
 import { join } from 'node:path';
@@ -13,26 +18,22 @@ export interface ReadModelContext {
   readonly isClockAdjustable: boolean;
   /** Undefined when everything is kept in memory. */
   readonly dataDirectory: string | undefined;
-  /** The partitions of this broker by their ids; they have no directories when everything is kept in memory. */
+  /** The partitions that this broker starts with, by their ids; they have no directories when everything is kept in memory. */
   readonly partitions: ReadonlyMap<number, PartitionDirectories | undefined>;
   readonly logger: BrokerLogger;
 }
 
 interface BrokerSettings {
   readonly dataDirectory: string | undefined;
-  readonly partitionCount?: number;
   readonly broker?: ConfiguredBroker;
   readonly logger: BrokerLogger;
 }
 
-/** @param directories of the broker's partitions, in the order of `partitionIds` */
 export function readModelContext(
-  { dataDirectory, partitionCount = 1, broker, logger }: BrokerSettings,
+  { dataDirectory, broker, logger }: BrokerSettings,
   settings: ReadModelSettings,
-  directories: readonly PartitionDirectories[],
-  partitionIds: readonly number[] = Array.from({ length: partitionCount }, (_, index) => index + 1),
+  partitions: ReadModelContext['partitions'],
 ): ReadModelContext {
-  const partitions = new Map(partitionIds.map((partitionId, index) => [partitionId, directories[index]]));
   return {
     settings,
     isClockAdjustable: broker?.isClockAdjustable === true,
@@ -56,7 +57,7 @@ export async function startReadModelFile(
     ...settings,
     directory: dataDirectory === undefined ? undefined : readModelDirectory(dataDirectory, partitionId),
     partitionIds: partitionId === undefined ? [...partitions.keys()] : [partitionId],
-    exportedPosition: (exporterId, id) => exportedPosition(partitions.get(id), exporterId),
+    exportedPosition: (exporterId, id) => exportedPosition(dataDirectory, id, exporterId),
     followsWallClock: !isClockAdjustable,
     runtime: SYSTEM_RUNTIME,
   });
@@ -73,10 +74,12 @@ export async function startReadModelFile(
 }
 
 async function exportedPosition(
-  directories: PartitionDirectories | undefined,
+  dataDirectory: string | undefined,
+  partitionId: number,
   exporterId: string,
 ): Promise<number | undefined> {
-  if (directories === undefined) return undefined;
-  const positions = await new FilePositionStore(join(directories.root, 'exporters.json')).load();
+  if (dataDirectory === undefined) return undefined;
+  const file = join(partitionRoot(dataDirectory, partitionId), 'exporters.json');
+  const positions = await new FilePositionStore(file).load();
   return positions.get(exporterId)?.position;
 }

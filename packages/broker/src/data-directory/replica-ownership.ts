@@ -1,0 +1,93 @@
+/**
+ * Whose replica the directory of a partition holds, in its file `owner.json`. Data is deleted only on the word of that cluster: a
+ * wrong setting, or a volume that is mounted on the wrong broker, deletes nothing.
+ */
+import { readdir, readFile, rm } from 'node:fs/promises';
+import { join } from 'node:path';
+import { systemErrorCode } from '@grevy/log';
+import { replicaOf, type ClusterConfiguration } from '@grevy/scaling';
+import { REFUSED_RECORDS_DIRECTORY } from '../exporting/refused-records.js';
+import { writeFileAtomically } from './atomic-file.js';
+import type { DataDirectory } from './data-directory.js';
+
+const FILE = 'owner.json';
+
+interface Owner {
+  readonly clusterId: string;
+  readonly brokerId: number;
+  /** A version of the configuration that lists the replica. */
+  readonly version: number;
+}
+
+export class ReplicaOwnership {
+  constructor(
+    private readonly directory: DataDirectory,
+    private readonly brokerId: number,
+  ) {}
+
+  /** Notes that the configuration lists the replica. */
+  async claim(partitionId: number, { clusterId, version }: ClusterConfiguration): Promise<void> {
+    if (this.#isOwn(await this.#ownerOf(partitionId), clusterId)) return;
+    const owner: Owner = { clusterId, brokerId: this.brokerId, version };
+    await writeFileAtomically(this.#fileOf(partitionId), `${JSON.stringify(owner)}\n`);
+  }
+
+  /** As `claim`, for a replica that is assigned to a running broker. @throws Error when its directory has another owner */
+  async claimUnlessForeign(partitionId: number, configuration: ClusterConfiguration): Promise<void> {
+    const owner = await this.#ownerOf(partitionId);
+    if (owner === undefined || this.#isOwn(owner, configuration.clusterId))
+      return this.claim(partitionId, configuration);
+    throw new Error(
+      `${this.directory.rootOf(partitionId)} has the data of another cluster or broker: move it away.`,
+    );
+  }
+
+  /** The partitions that have an owner, whoever it is. */
+  async claimed(): Promise<readonly number[]> {
+    const partitionIds = await this.directory.partitionIds();
+    const owners = await Promise.all(partitionIds.map((partitionId) => this.#ownerOf(partitionId)));
+    return partitionIds.filter((_, index) => owners[index] !== undefined);
+  }
+
+  /** Whether a later configuration of the same cluster no longer lists the replica. The first one, of the settings, is never later. */
+  async isReleased(partitionId: number, configuration: ClusterConfiguration): Promise<boolean> {
+    const owner = await this.#ownerOf(partitionId);
+    return (
+      this.#isOwn(owner, configuration.clusterId) &&
+      configuration.version > (owner?.version ?? Infinity) &&
+      replicaOf(configuration, partitionId, this.brokerId) === undefined
+    );
+  }
+
+  /** Refused records stay, because no other replica has them. The owner goes last, so that a restart finishes the deletion. */
+  async delete(partitionId: number): Promise<void> {
+    const root = this.directory.rootOf(partitionId);
+    const names = await readdir(root);
+    for (const name of names.filter((each) => each !== FILE && each !== REFUSED_RECORDS_DIRECTORY)) {
+      await rm(join(root, name), { recursive: true, force: true });
+    }
+    await rm(names.includes(REFUSED_RECORDS_DIRECTORY) ? this.#fileOf(partitionId) : root, {
+      recursive: true,
+    });
+  }
+
+  #isOwn(owner: Partial<Owner> | undefined, clusterId: string): boolean {
+    return owner?.clusterId === clusterId && owner.brokerId === this.brokerId;
+  }
+
+  /** A damaged file names nobody. */
+  async #ownerOf(partitionId: number): Promise<Partial<Owner> | undefined> {
+    try {
+      const content: unknown = JSON.parse(await readFile(this.#fileOf(partitionId), 'utf8'));
+      return typeof content === 'object' && content !== null ? content : {};
+    } catch (error) {
+      if (error instanceof SyntaxError) return {};
+      if (systemErrorCode(error) === 'ENOENT') return undefined;
+      throw error;
+    }
+  }
+
+  #fileOf(partitionId: number): string {
+    return join(this.directory.rootOf(partitionId), FILE);
+  }
+}

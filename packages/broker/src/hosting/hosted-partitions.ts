@@ -1,0 +1,280 @@
+/**
+ * The partitions of a broker. They follow the cluster's configuration: each opens, closes and is deleted as that says, and none
+ * waits for another (ADR 162).
+ *
+ * Invariants:
+ *  1. At most one step is under way for a partition.
+ *  2. After the start, a step that fails is logged and retried. It never stops the broker.
+ */
+import type { PartitionOperation } from '@grevy/operations';
+import type { Runtime } from '@grevy/protocol';
+import { partitionsToOpen, replicaOf, type ConfigurationSource } from '@grevy/scaling';
+import type { BrokerLogger } from '../broker-logger.js';
+import type { DataDirectory, PartitionDirectories } from '../data-directory/data-directory.js';
+import { ReplicaOwnership } from '../data-directory/replica-ownership.js';
+import type { ExporterSpec } from '../exporting/exporter-spec.js';
+import { PARTITION_RETRY_MS } from '../limits.js';
+import type { PartitionPort } from '../partition/partition-port.js';
+import type { PartitionSettings } from '../partition/partition-settings.js';
+import type { PartitionCompanion, StartCompanion } from './partition-companion.js';
+import type { PartitionOpener } from './partition-opener.js';
+import { StandingOperations } from './standing-operations.js';
+
+export interface HostedPartitionsOptions {
+  readonly nodeId: number;
+  readonly configuration: ConfigurationSource;
+  /** Undefined when everything is kept in memory. */
+  readonly directory: DataDirectory | undefined;
+  /** Whether other brokers may take over its partitions. */
+  readonly isReplicated: boolean;
+  /** What all partitions are told. */
+  readonly settings: Omit<PartitionSettings, 'partitionId' | 'partitionCount' | 'directories'>;
+  readonly opener: PartitionOpener;
+  readonly runtime: Runtime;
+  readonly logger: BrokerLogger;
+  onOpened(partition: PartitionPort): void;
+  onClosed(partitionId: number): void;
+}
+
+type Step = 'open' | 'close' | 'delete';
+
+interface Work {
+  readonly step: Step;
+  /** Aborts when the configuration asks for something else, or the broker closes. */
+  readonly cancel: AbortController;
+  readonly ended: Promise<void>;
+}
+
+const PARTICIPLES: Readonly<Record<Step, string>> = { open: 'opened', close: 'closed', delete: 'deleted' };
+
+export class HostedPartitions {
+  #open: readonly PartitionPort[] = [];
+  /** Those that have data here which may have to be deleted. */
+  readonly #stored = new Set<number>();
+  readonly #work = new Map<number, Work>();
+  readonly #failing = new Set<number>();
+  readonly #standing = new StandingOperations();
+  readonly #ownership: ReplicaOwnership | undefined;
+  #companion: PartitionCompanion | undefined;
+  #unsubscribe: (() => void) | undefined;
+  #isClosed = false;
+
+  constructor(private readonly options: HostedPartitionsOptions) {
+    const { directory, isReplicated, nodeId } = options;
+    this.#ownership = isReplicated && directory ? new ReplicaOwnership(directory, nodeId) : undefined;
+  }
+
+  /** Those that are open, in the order of their ids. */
+  get all(): readonly PartitionPort[] {
+    return this.#open;
+  }
+
+  /** Those that the cluster counts on: a replica that is still joining is not among them. */
+  get active(): readonly PartitionPort[] {
+    return this.#open.filter(({ partitionId }) => this.#isActive(partitionId));
+  }
+
+  /** Whether a partition could not be opened, closed or deleted at the last attempt. */
+  get hasFailures(): boolean {
+    return this.#failing.size > 0;
+  }
+
+  /**
+   * Opens the active partitions, and follows the configuration from then on.
+   * @param beforeOpening called when all of them are prepared
+   * @throws Error when one of them cannot be opened; none stays open then
+   */
+  async start(startCompanion: StartCompanion | undefined, beforeOpening: () => void): Promise<void> {
+    const { configuration, opener } = this.options;
+    const first = new Map<number, PartitionDirectories | undefined>();
+    for (const partitionId of this.#wanted.filter((id) => this.#isActive(id))) {
+      first.set(partitionId, await this.#createDirectories(partitionId));
+    }
+    this.#companion = await startCompanion?.(first);
+    const settings: PartitionSettings[] = [];
+    for (const [partitionId, directories] of first)
+      settings.push(await this.#prepare(partitionId, directories));
+    beforeOpening();
+    for (const partition of await opener.open(settings, this.#wanted.length)) this.#add(partition);
+    for (const partitionId of first.keys()) await this.#ownership?.claim(partitionId, configuration.current);
+    const [lowest] = first.values();
+    if (lowest !== undefined) await this.#standing.restoreFrom(lowest.root);
+    for (const partitionId of (await this.#ownership?.claimed()) ?? []) this.#stored.add(partitionId);
+    this.#unsubscribe = configuration.onChange(() => this.#follow());
+    this.#follow();
+  }
+
+  /** Has every partition do something. A pause and a full disk also hold for those that open later. */
+  async operateAll(operation: PartitionOperation): Promise<void> {
+    this.#standing.remember(operation);
+    await Promise.all(this.#open.map((partition) => partition.operate(operation)));
+  }
+
+  async close(): Promise<void> {
+    this.#isClosed = true;
+    this.#unsubscribe?.();
+    const work = [...this.#work.values()];
+    for (const { cancel } of work) cancel.abort();
+    await Promise.all(work.map(({ ended }) => ended));
+    await Promise.all(this.#open.map((partition) => partition.close()));
+  }
+
+  get #wanted(): readonly number[] {
+    return partitionsToOpen(this.options.configuration.current, this.options.nodeId);
+  }
+
+  #isActive(partitionId: number): boolean {
+    const { configuration, nodeId } = this.options;
+    return replicaOf(configuration.current, partitionId, nodeId)?.state === 'ACTIVE';
+  }
+
+  #follow(): void {
+    const open = this.#open.map(({ partitionId }) => partitionId);
+    for (const partitionId of new Set([...this.#wanted, ...open, ...this.#stored, ...this.#work.keys()])) {
+      this.#advance(partitionId);
+    }
+  }
+
+  #nextStep(partitionId: number): Step | undefined {
+    const { configuration, nodeId } = this.options;
+    const isOpen = this.#open.some((partition) => partition.partitionId === partitionId);
+    if (this.#wanted.includes(partitionId)) return isOpen ? undefined : 'open';
+    if (isOpen) return 'close';
+    const isListed = replicaOf(configuration.current, partitionId, nodeId) !== undefined;
+    return !isListed && this.#stored.has(partitionId) ? 'delete' : undefined;
+  }
+
+  #advance(partitionId: number): void {
+    if (this.#isClosed) return;
+    const step = this.#nextStep(partitionId);
+    const work = this.#work.get(partitionId);
+    if (work !== undefined) {
+      if (work.step !== step) work.cancel.abort();
+      return;
+    }
+    if (step === undefined) {
+      this.#failing.delete(partitionId);
+      return;
+    }
+    const cancel = new AbortController();
+    const ended = this.#attempt(step, partitionId, cancel.signal).then(() => {
+      this.#work.delete(partitionId);
+      this.#advance(partitionId);
+    });
+    this.#work.set(partitionId, { step, cancel, ended });
+  }
+
+  /** After a failure, it resolves when the next attempt is due. */
+  async #attempt(step: Step, partitionId: number, cancelled: AbortSignal): Promise<void> {
+    const { logger, runtime } = this.options;
+    try {
+      if (step === 'open') await this.#openOne(partitionId, cancelled);
+      else if (step === 'close') await this.#closeOne(partitionId);
+      else await this.#deleteOne(partitionId);
+    } catch (error) {
+      if (cancelled.aborted && step === 'open') return;
+      this.#failing.add(partitionId);
+      logger.error(
+        { error, partitionId },
+        `Partition ${partitionId} could not be ${PARTICIPLES[step]}; this is retried: ${String(error)}`,
+      );
+      await pause(runtime, PARTITION_RETRY_MS, cancelled);
+    }
+  }
+
+  async #openOne(partitionId: number, cancelled: AbortSignal): Promise<void> {
+    const { configuration, opener, logger } = this.options;
+    logger.info({ partitionId }, `Partition ${partitionId} is being opened`);
+    const directories = await this.#createDirectories(partitionId);
+    await this.#ownership?.claimUnlessForeign(partitionId, configuration.current);
+    this.#stored.add(partitionId);
+    let opened: readonly PartitionPort[];
+    try {
+      const settings = await this.#prepare(partitionId, directories);
+      cancelled.throwIfAborted();
+      opened = await opener.open([settings], this.#wanted.length, cancelled);
+    } catch (error) {
+      await this.#companion?.afterClose(partitionId);
+      throw error;
+    }
+    for (const partition of opened) {
+      const applied = this.#standing.applyTo(partition);
+      this.#add(partition);
+      await applied.catch((error: unknown) => {
+        logger.error(
+          { error, partitionId },
+          `Partition ${partitionId} could not take over a pause of its broker`,
+        );
+      });
+    }
+  }
+
+  async #closeOne(partitionId: number): Promise<void> {
+    const partition = this.#open.find((each) => each.partitionId === partitionId);
+    await this.#companion?.beforeClose(partitionId);
+    try {
+      await partition?.close();
+    } finally {
+      this.#open = this.#open.filter((each) => each !== partition);
+      this.options.onClosed(partitionId);
+      await this.#companion?.afterClose(partitionId);
+    }
+    this.options.logger.info({ partitionId }, `Partition ${partitionId} has left this broker`);
+  }
+
+  async #deleteOne(partitionId: number): Promise<void> {
+    const { configuration, logger } = this.options;
+    const ownership = this.#ownership;
+    if (ownership !== undefined && (await ownership.isReleased(partitionId, configuration.current))) {
+      await this.#companion?.delete(partitionId);
+      await ownership.delete(partitionId);
+      logger.info({ partitionId }, `The data of partition ${partitionId} has been deleted from this broker`);
+    } else if (ownership !== undefined) {
+      logger.warn(
+        { partitionId },
+        `The data directory has data of partition ${partitionId}, which this broker does not host. It is kept, because this cluster is not known to have moved it away`,
+      );
+    }
+    this.#stored.delete(partitionId);
+  }
+
+  async #createDirectories(partitionId: number): Promise<PartitionDirectories | undefined> {
+    const { directory, configuration } = this.options;
+    const { partitions, routing } = configuration.current;
+    if (partitions.length > routing.messagePartitionCount) await directory?.notePartitionsAdded();
+    return directory?.partition(partitionId);
+  }
+
+  async #prepare(
+    partitionId: number,
+    directories: PartitionDirectories | undefined,
+  ): Promise<PartitionSettings> {
+    const { settings, configuration } = this.options;
+    const isOwn = (exporter: ExporterSpec) => (exporter.partitionId ?? partitionId) === partitionId;
+    const ofCompanion = (await this.#companion?.beforeOpen(partitionId, directories)) ?? [];
+    return {
+      ...settings,
+      partitionId,
+      partitionCount: configuration.current.routing.messagePartitionCount,
+      directories,
+      exporters: [...settings.exporters.filter(isOwn), ...ofCompanion],
+    };
+  }
+
+  #add(partition: PartitionPort): void {
+    this.#open = [...this.#open, partition].sort((one, other) => one.partitionId - other.partitionId);
+    this.options.onOpened(partition);
+    this.#companion?.afterOpen(partition);
+  }
+}
+
+function pause(runtime: Runtime, durationMs: number, cancelled: AbortSignal): Promise<void> {
+  if (cancelled.aborted) return Promise.resolve();
+  return new Promise((resolve) => {
+    const timer = runtime.after(durationMs, resolve);
+    cancelled.addEventListener('abort', () => {
+      timer.cancel();
+      resolve();
+    });
+  });
+}

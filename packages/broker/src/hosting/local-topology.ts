@@ -1,0 +1,24 @@
+/** The topology of a broker that leads all its partitions itself (spec 01 §6). */
+import type { BrokerTopology, ClusterTopology } from '@grevy/protocol';
+import { currentDimensions, type ClusterConfiguration } from '@grevy/scaling';
+import type { PartitionPort } from '../partition/partition-port.js';
+
+/** Undefined while no partition is open. */
+export function localTopology(
+  configuration: ClusterConfiguration,
+  broker: Omit<BrokerTopology, 'partitions'>,
+  open: readonly PartitionPort[],
+): ClusterTopology | undefined {
+  if (open.length === 0) return undefined;
+  const { routing } = configuration;
+  const partitions = open.map(({ partitionId, status: { health } }) => ({
+    partitionId,
+    leader: health !== 'DEAD',
+    health: health === 'RECOVERING' ? 'UNHEALTHY' : health,
+  }));
+  return {
+    ...currentDimensions(configuration),
+    ...(configuration.partitions.length > routing.messagePartitionCount && { routing }),
+    brokers: [{ ...broker, partitions }],
+  };
+}

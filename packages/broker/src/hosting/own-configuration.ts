@@ -1,0 +1,39 @@
+/** The configuration of a single broker: the stored one, and until there is one, that of its settings. */
+import { initialConfiguration, type ConfigurationStore } from '@grevy/scaling';
+import type { BrokerLogger } from '../broker-logger.js';
+import { ConfigurationFile } from '../data-directory/configuration-file.js';
+import { DataDirectoryError } from '../data-directory/data-directory-error.js';
+import type { DataDirectory } from '../data-directory/data-directory.js';
+
+export interface FoundingSettings {
+  readonly partitionCount?: number | undefined;
+  readonly clusterId?: string | undefined;
+  readonly logger: BrokerLogger;
+}
+
+/**
+ * @param directory undefined keeps it in memory
+ * @throws {DataDirectoryError} CORRUPT
+ */
+export async function openOwnConfiguration(
+  directory: DataDirectory | undefined,
+  { partitionCount = 1, clusterId = 'zeebe-cluster', logger }: FoundingSettings,
+): Promise<ConfigurationStore> {
+  const dimensions = { clusterSize: 1, partitionsCount: partitionCount, replicationFactor: 1 };
+  const store = await ConfigurationFile.open(directory?.path, initialConfiguration(clusterId, dimensions));
+  const { version, partitions } = store.current;
+  if (version === 1 && directory?.hasAddedPartitions === true) {
+    throw new DataDirectoryError(
+      'CORRUPT',
+      `Partitions have been added to the data directory ${directory.path}, but its file cluster-configuration.json is missing: restore it from a backup.`,
+    );
+  }
+  // One partition is what a start without the setting asks for.
+  if (partitionCount !== 1 && partitionCount !== partitions.length) {
+    logger.warn(
+      { configured: partitionCount, actual: partitions.length },
+      `The settings ask for ${partitionCount} partitions, but this broker has ${partitions.length}. The setting only counts at the first start; 'grevy cluster scale' adds partitions`,
+    );
+  }
+  return store;
+}

@@ -1,0 +1,54 @@
+/**
+ * Opens a partition where it is to run. One partition shares the broker's thread; several are assigned to other threads
+ * (ADR 26). The partition code is the same.
+ */
+import type { Runtime } from '@grevy/protocol';
+import { usableCores } from '@grevy/runtime';
+import { allOrClosed } from '../partition/all-or-closed.js';
+import { PartitionHost } from '../partition/partition-host.js';
+import type { PartitionPort } from '../partition/partition-port.js';
+import type { PartitionSettings } from '../partition/partition-settings.js';
+import type { BrokerCluster } from '../replicas/broker-cluster.js';
+import type { StartWorker, ThreadDependencies } from '../threads/partition-thread.js';
+import { ThreadPool, usualThreads } from '../threads/thread-pool.js';
+
+export interface PartitionOpenerOptions extends ThreadDependencies {
+  readonly threads: boolean | undefined;
+  readonly maxThreads: number | undefined;
+  readonly cluster: BrokerCluster | undefined;
+  readonly runtime: Runtime;
+}
+
+export class PartitionOpener {
+  readonly #pool: ThreadPool;
+
+  constructor(private readonly options: PartitionOpenerOptions) {
+    const isReplicated = options.cluster?.openPartition !== undefined;
+    this.#pool = new ThreadPool(options.maxThreads ?? usualThreads(usableCores(), isReplicated), options);
+  }
+
+  /**
+   * @param hostedCount how many partitions the broker has with these
+   * @param cancelled ends a wait for other brokers
+   * @throws Error with the reason of the first that cannot be opened; none stays open then
+   */
+  open(
+    partitions: readonly PartitionSettings[],
+    hostedCount: number,
+    cancelled?: AbortSignal,
+  ): Promise<readonly PartitionPort[]> {
+    const { threads = hostedCount > 1, cluster, contextOf, runtime } = this.options;
+    const onThreads = (startWorker?: StartWorker) =>
+      allOrClosed(partitions.map((each) => this.#pool.open(each, { hostedCount, startWorker, cancelled })));
+    if (threads && this.#pool.maxThreads > 0 && partitions.length > 0) {
+      if (cluster?.openPartition === undefined) return onThreads();
+      const partitionIds = partitions.map(({ partitionId }) => partitionId);
+      if (cluster.openOnThreads !== undefined)
+        return cluster.openOnThreads(partitionIds, onThreads, cancelled);
+    }
+    const open = cluster?.openPartition ?? PartitionHost.open;
+    return allOrClosed<PartitionPort>(
+      partitions.map(async (each) => open(each, { ...contextOf(each.partitionId), cancelled }, runtime)),
+    );
+  }
+}
