@@ -19,4 +19,6 @@ export { dueTimers } from './checks/timers.js';
 export { distributionsToResend, type DistributionCycles } from './checks/pending-distributions.js';
 export { queryIdentities } from './commands/identity/query.js';
 export { visibleVariables } from './state/variable-scopes.js';
+export { currentPartitionCount, isReadyPartition } from './behaviours/partitions.js';
+export { scalingProgress } from './commands/scale/scale-up.js';
 export { lastCompletedPurge } from './commands/purge/purge.js';

@@ -145,3 +145,10 @@ export const MAX_IDENTITY_ENTRIES = 250_000;
 
 /** A gateway gets the identity data in pages of about this size. */
 export const IDENTITY_PAGE_BYTES = 256 * 1024;
+
+/**
+ * A page of the copy to new partitions covers at most so many keys, and fills at most this share of a batch unless one
+ * resource is larger. One page is in flight at a time (ADR 166).
+ */
+export const COPY_PAGE_KEYS = 500;
+export const COPY_PAGE_BATCH_SHARE = 1 / 4;

@@ -19,6 +19,33 @@ const SIGNALLED = {
   },
 };
 
+describe('after partitions were added', () => {
+  const routing = { version: 2, requestPartitionCount: 2, messagePartitionCount: 1 };
+
+  test('instances and signals go only to partitions that have the definitions', async () => {
+    const { bus, client } = await givenGateway();
+    bus.setTopology({ ...topologyOf(3), routing });
+    bus.script = ({ valueType }) => (valueType === 'SIGNAL' ? SIGNALLED : created());
+
+    for (let call = 0; call < 3; call++) await client.call('CreateProcessInstance', CREATE);
+    for (let call = 0; call < 3; call++) await client.call('BroadcastSignal', { signalName: 's' });
+
+    expect(bus.commands.map(({ partitionId }) => partitionId)).toEqual([1, 2, 1, 1, 2, 1]);
+  });
+
+  test('messages stay on the partitions of the first start, and keys reach all', async () => {
+    const { bus, client } = await givenGateway();
+    bus.setTopology({ ...topologyOf(3), routing });
+
+    for (const correlationKey of ['a', 'b', 'c']) {
+      await client.call('PublishMessage', { name: 'paid', correlationKey }).catch(() => undefined);
+    }
+    await client.call('CompleteJob', { jobKey: String(3n * 2n ** 51n + 1n) }).catch(() => undefined);
+
+    expect(bus.commands.map(({ partitionId }) => partitionId)).toEqual([1, 1, 1, 3]);
+  });
+});
+
 describe('creating process instances', () => {
   test('takes the partitions in turn', async () => {
     const { bus, client } = await givenGateway();

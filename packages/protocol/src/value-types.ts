@@ -102,6 +102,7 @@ import { resourceDeletion, resourceDeletionIntents } from './values/resource-del
 import { purge, purgeIntents } from './values/purge.js';
 import { resource, resourceIntents } from './values/resource.js';
 import { runtimeInstruction, runtimeInstructionIntents } from './values/runtime-instruction.js';
+import { scale, scaleIntents } from './values/scale.js';
 import { signal, signalIntents } from './values/signal.js';
 import { signalSubscription, signalSubscriptionIntents } from './values/signal-subscription.js';
 import { timer, timerIntents } from './values/timer.js';
@@ -596,6 +597,14 @@ export const VALUE_TYPES = {
     id: 220,
     value: purge,
     intents: purgeIntents,
+    since: STORED_ONLY_SINCE_8_9,
+    owner: 'none',
+    consumers: [],
+  },
+  SCALE: {
+    id: 221,
+    value: scale,
+    intents: scaleIntents,
     since: STORED_ONLY_SINCE_8_9,
     owner: 'none',
     consumers: [],

@@ -17,3 +17,6 @@ export const STREAM_CHECK_PERIOD_MS = 10_000;
 
 /** How often a request is planned again when the configuration has changed before the plan was stored. */
 export const MAX_PLANNING_ATTEMPTS = 10;
+
+/** How long a command that adds partitions waits for the first partition. It is sent again afterwards. */
+export const SCALE_COMMAND_TIMEOUT_MS = 5000;

@@ -3,7 +3,7 @@
  * repeat and reorder them (ADR 106). It has a sender and a receiver for each other partition, and it writes what they have
  * to remember into the attachments of the records.
  */
-import { EMPTY_ATTACHMENT, type Attachment, type Engine } from '@grevy/engine';
+import { currentPartitionCount, EMPTY_ATTACHMENT, type Attachment, type Engine } from '@grevy/engine';
 import {
   DEFAULT_TENANT_ID,
   EMPTY_COMMAND_VALUE,
@@ -33,6 +33,8 @@ export type DeliveryBarrier = (partitionId: number) => boolean;
 
 export class CommandExchange {
   readonly #peers: Peer[] = [];
+  /** There is a peer for every other partition up to this one. */
+  #partitionCount = 0;
 
   /**
    * @param position of the last record on the log
@@ -40,15 +42,10 @@ export class CommandExchange {
    */
   constructor(
     private readonly engine: Engine,
-    position: number,
+    private readonly position: number,
     private readonly clusterFeatureLevel: () => number,
   ) {
-    const { state, environment } = engine;
-    for (let partitionId = 1; partitionId <= environment.partitionCount; partitionId += 1) {
-      if (partitionId === environment.partitionId) continue;
-      const receiver = new InboxReceiver({ position, sequence: state.inbox.lastSequenceFrom(partitionId) });
-      this.#peers.push({ partitionId, sender: new OutboxSender(state, partitionId), receiver });
-    }
+    this.#addPeers(currentPartitionCount(engine));
   }
 
   /** Whether every broker can read a command. */
@@ -64,6 +61,8 @@ export class CommandExchange {
     at: Moment,
     accept: (command: ReceivedCommand, sequence: CommandSequence) => void,
   ): void {
+    // A partition that is being added may hear from another one before it has heard of it.
+    this.#addPeers(delivery.fromPartitionId);
     const peer = this.#peerOf(delivery.fromPartitionId);
     if (delivery.kind === 'command') {
       peer?.receiver.receive({ ...command, delivery }, at, (next) => accept(next, next.delivery));
@@ -104,6 +103,7 @@ export class CommandExchange {
    * @param unprocessedPosition of the first command on the log that still waits; infinite if none does
    */
   transmit(unprocessedPosition: number, at: Moment, send: (command: CommandRequest) => void): void {
+    this.#addPeers(currentPartitionCount(this.engine));
     for (const { partitionId, sender, receiver } of this.#peers) {
       receiver.processedBefore(unprocessedPosition, at);
       sender.responsesProcessed(receiver.processedSequence);
@@ -135,6 +135,20 @@ export class CommandExchange {
     const endIndexes = new Map(this.#peers.map(({ partitionId, sender }) => [partitionId, sender.endIndex]));
     return (partitionId) =>
       (this.#peerOf(partitionId)?.sender.settledIndex ?? 0) >= (endIndexes.get(partitionId) ?? 0);
+  }
+
+  #addPeers(partitionCount: number): void {
+    const { state, environment } = this.engine;
+    while (this.#partitionCount < partitionCount) {
+      const partitionId = (this.#partitionCount += 1);
+      if (partitionId === environment.partitionId) continue;
+      const start = { position: this.position, sequence: state.inbox.lastSequenceFrom(partitionId) };
+      this.#peers.push({
+        partitionId,
+        sender: new OutboxSender(state, partitionId),
+        receiver: new InboxReceiver(start),
+      });
+    }
   }
 
   #peerOf(partitionId: number): Peer | undefined {

@@ -11,6 +11,7 @@
 import {
   lastCompletedPurge,
   queryIdentities,
+  scalingProgress,
   type DueCommand,
   type Engine,
   type EngineResponse,
@@ -39,6 +40,7 @@ import type { CheckSettings } from './check-settings.js';
 import { CommandExchange } from './command-exchange.js';
 import { Fifo, type IncomingCommand, type LoggedCommand, type ReceivedCommand } from './command-queue.js';
 import type { CountEvent } from './counted-events.js';
+import { misrouted } from './misrouted-commands.js';
 import type { Moment } from './moment.js';
 import { ScheduledChecks } from './scheduled-checks.js';
 import { Turn, type TurnResult } from './turn.js';
@@ -321,6 +323,9 @@ export class PartitionCore {
     if (request.valueType === 'PURGE') {
       return { valueType: 'PURGE', intent: 'QUERIED', key: NO_KEY, value: lastCompletedPurge(state) };
     }
+    if (request.valueType === 'SCALE') {
+      return { valueType: 'SCALE', intent: 'QUERIED', key: NO_KEY, value: scalingProgress(this.engine) };
+    }
     this.#leadership ??= `${this.#startedAt.nowMs}/${environment.random()}`;
     const value = queryIdentities(state, this.#leadership, request.value as IdentityQueryValue);
     return { valueType: 'IDENTITY_QUERY', intent: 'QUERIED', key: NO_KEY, value };
@@ -333,6 +338,8 @@ export class PartitionCore {
 
   #refusal<V extends ValueType>(command: DueCommand, request: CommandRequest<V>): CommandFailure | undefined {
     if (this.#phase !== 'LEADING') return this.#notSent();
+    const wrongPartition = misrouted(this.engine, command);
+    if (wrongPartition !== undefined) return wrongPartition;
     if (!this.#hasDiskSpace) {
       return exhausted(
         `Cannot accept requests for partition ${this.partitionId}. Broker is out of disk space`,

@@ -10,6 +10,8 @@ const EXEMPT: ReadonlySet<string> = new Set([
   'COMMAND_DISTRIBUTION#ACKNOWLEDGE',
   // A test may have left a process that never rests.
   'PURGE#PURGE',
+  // Partitions are added because the load is high.
+  'SCALE#SCALE_UP',
   // An operator must be able to stop a batch operation under load, and a gateway sends its chunks one at a time.
   'BATCH_OPERATION_CHUNK#CREATE',
   'BATCH_OPERATION_LIFECYCLE_MANAGEMENT#START',

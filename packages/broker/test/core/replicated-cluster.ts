@@ -18,24 +18,31 @@ const STEP_MS = 500;
 const AT_ONCE = () => [0];
 
 export class ReplicatedCluster implements ClientCluster {
-  readonly partitions: readonly ReplicatedPartition[];
+  readonly partitions: ReplicatedPartition[] = [];
   /** What the links do with a command: the delay of each copy that arrives. */
   delaysOf: (command: CommandRequest) => readonly number[] = AT_ONCE;
   readonly #sent: { readonly command: CommandRequest; readonly arrivalMs: number }[] = [];
   #passedMs = 0;
 
   constructor(
-    partitionCount: number,
+    private readonly partitionCount: number,
     private readonly roll: Roll,
-    clusterFeatureLevel = LATEST_FEATURE_LEVEL,
+    private readonly clusterFeatureLevel = LATEST_FEATURE_LEVEL,
+    private readonly maxBatchBytes?: number,
   ) {
-    this.partitions = Array.from(
-      { length: partitionCount },
-      (_, index) =>
+    this.openPartitionsUpTo(partitionCount);
+  }
+
+  /** They start empty. */
+  openPartitionsUpTo(count: number): void {
+    const { partitionCount, clusterFeatureLevel, maxBatchBytes, roll } = this;
+    while (this.partitions.length < count) {
+      this.partitions.push(
         new ReplicatedPartition({
-          partitionId: index + 1,
+          partitionId: this.partitions.length + 1,
           partitionCount,
           clusterFeatureLevel,
+          maxBatchBytes,
           roll,
           now: () => ({ nowMs: START_TIME + this.#passedMs, monotonicMs: this.#passedMs }),
           send: (command) => {
@@ -43,7 +50,8 @@ export class ReplicatedCluster implements ClientCluster {
               this.#sent.push({ command, arrivalMs: this.#passedMs + delayMs });
           },
         }),
-    );
+      );
+    }
   }
 
   partition(id: number): ReplicatedPartition {

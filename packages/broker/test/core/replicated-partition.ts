@@ -32,6 +32,7 @@ export interface ReplicatedPartitionOptions {
   readonly partitionId: number;
   readonly partitionCount: number;
   readonly clusterFeatureLevel: number;
+  readonly maxBatchBytes?: number;
   roll: Roll;
   now(): Moment;
   send(command: CommandRequest): void;
@@ -234,13 +235,14 @@ export class ReplicatedPartition implements ClientPartition {
   }
 
   #newReplay(): Replay {
-    const { partitionId, partitionCount } = this.options;
+    const { partitionId, partitionCount, maxBatchBytes = DEFAULT_LIMITS.maxBatchBytes } = this.options;
     return new Replay(
       new Engine(new EngineState(partitionId), {
         partitionId,
         partitionCount,
         brokerVersion: '8.3.13',
-        limits: { ...DEFAULT_LIMITS, maxCommandsInBatch: 12 },
+        limits: { ...DEFAULT_LIMITS, maxCommandsInBatch: 12, maxBatchBytes },
+        isClockAdjustable: true,
         jobStreams: NO_JOB_STREAMS,
         zone: 'UTC',
         random: () => 0.5,

@@ -16,6 +16,7 @@ import {
 } from '@grevy/protocol';
 import type { Processing } from '../kernel/processing.js';
 import type { PendingDistribution } from '../state/pending-distribution.js';
+import { currentPartitionCount } from './partitions.js';
 
 const DISTRIBUTABLE: ReadonlySet<string> = new Set(DISTRIBUTED_VALUE_TYPES);
 
@@ -56,11 +57,9 @@ export function distribute(
   }
 }
 
-export function otherPartitions({
-  environment: { partitionId, partitionCount },
-}: Processing): readonly number[] {
-  const all = Array.from({ length: partitionCount }, (_, index) => index + 1);
-  return all.filter((other) => other !== partitionId);
+export function otherPartitions(processing: Processing): readonly number[] {
+  const all = Array.from({ length: currentPartitionCount(processing) }, (_, index) => index + 1);
+  return all.filter((other) => other !== processing.environment.partitionId);
 }
 
 function isDistributable(valueType: string): valueType is DistributedValueType {

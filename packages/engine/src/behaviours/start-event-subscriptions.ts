@@ -11,6 +11,7 @@ import {
   conditionalStartSubscriptionOf,
 } from './conditional-subscriptions.js';
 import { evaluateString } from './expressions.js';
+import { awaitsDefinitions } from './partitions.js';
 import { cancelTimer, createStartTimer, evaluateFirstOccurrence } from './timers.js';
 
 /** A start timer of a deployment cannot be created although its model was accepted (spec 12 §12.10). */
@@ -40,6 +41,8 @@ export function cancelStartTimers(processing: Processing, processDefinitionKeys:
 }
 
 export function openStartEventSubscriptions(processing: Processing, definition: ValueOf<'PROCESS'>): void {
+  // A new partition may lack later versions and cluster variables. It gets its subscriptions from the first one (ADR 166).
+  if (awaitsDefinitions(processing)) return;
   const { processDefinitionKey, bpmnProcessId, tenantId } = definition;
   for (const startEvent of processing.state.processModel(processDefinitionKey).startEvents) {
     const { id, event } = startEvent;

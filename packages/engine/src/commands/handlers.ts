@@ -65,6 +65,13 @@ import { terminateElement } from './process-instance/terminate-element.js';
 import { correlateMessage } from './process-message-subscription/correlate.js';
 import { acknowledgeOpening } from './process-message-subscription/create.js';
 import { acknowledgeClosing } from './process-message-subscription/delete.js';
+import {
+  announcePartitions,
+  copyDefinitions,
+  copyStartEvents,
+  finishScaleUp,
+} from './scale/receive-steps.js';
+import { scaleUp } from './scale/scale-up.js';
 import { broadcastSignal } from './signal/broadcast.js';
 import { evaluateConditional } from './conditional-evaluation/evaluate.js';
 import { triggerCondition, triggerConditions } from './conditional-subscription/trigger.js';
@@ -139,6 +146,14 @@ const HANDLERS: { readonly [V in WithCommands]: HandlersByIntent<V> } = {
     CLEAR: clearPartition,
     FLUSH: flushPartition,
     FINISH: finishPurge,
+    QUERY: SKIPPED,
+  },
+  SCALE: {
+    SCALE_UP: scaleUp,
+    ANNOUNCE: announcePartitions,
+    COPY_DEFINITIONS: copyDefinitions,
+    COPY_START_EVENTS: copyStartEvents,
+    FINISH: finishScaleUp,
     QUERY: SKIPPED,
   },
   INCIDENT: { RESOLVE: resolveIncident },

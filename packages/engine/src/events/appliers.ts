@@ -22,6 +22,7 @@ import {
   batchOperationSuspended,
 } from './batch-operation.js';
 import { cleared, purgeCompleted, purged } from './purge.js';
+import { definitionsCopied, partitionCountsSet, startEventsCopied } from './scale.js';
 import { clockOffsetSet, clockPinned } from './clock.js';
 import {
   distributing,
@@ -296,6 +297,13 @@ const APPLIERS: { readonly [V in WithEvents]: AppliersByIntent<V> } = {
     FLUSHED: [noChange],
     PURGED: [purged],
     COMPLETED: [purgeCompleted],
+    QUERIED: [noChange],
+  },
+  SCALE: {
+    ANNOUNCED: [partitionCountsSet],
+    DEFINITIONS_COPIED: [definitionsCopied],
+    START_EVENTS_COPIED: [startEventsCopied],
+    SCALED_UP: [partitionCountsSet],
     QUERIED: [noChange],
   },
   INCIDENT: { CREATED: [incidentCreated], RESOLVED: [incidentResolved], MIGRATED: [incidentMigrated] },

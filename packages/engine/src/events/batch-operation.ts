@@ -5,7 +5,8 @@ import type { Applier } from './applier.js';
 type LifecycleApplier = Applier<'BATCH_OPERATION_LIFECYCLE_MANAGEMENT'>;
 
 export const batchOperationCreated: Applier<'BATCH_OPERATION_CREATION'> = (state, key, value) => {
-  state.batchOperations.table.put(key, batchOperation.create({ value }));
+  const { partitionCount } = state.scaling.status;
+  state.batchOperations.table.put(key, batchOperation.create({ value, partitionCount }));
 };
 
 export const batchOperationChunkCreated: Applier<'BATCH_OPERATION_CHUNK'> = (state, _key, value) => {

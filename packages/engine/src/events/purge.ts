@@ -1,11 +1,13 @@
 /** PURGE events: the state of the partition is deleted (ADR 154). The key counter goes on, so no key is given twice. */
 import { isKey, type Key, type ValueType } from '@grevy/protocol';
 import type { EngineState } from '../state/engine-state.js';
+import type { TableName } from '../state/table-scopes.js';
 import type { Applier } from './applier.js';
 
 /** They are about the partition and its links to the others. Any other table is emptied, also one that is added later. */
-const KEPT_TABLES: ReadonlySet<string> = new Set([
+const KEPT_TABLES: ReadonlySet<TableName> = new Set([
   'purges',
+  'scaling',
   'clock',
   'feature-level',
   'inbox',

@@ -22,6 +22,8 @@ export const batchOperation = object((field) => ({
   openItems: field.int(0),
   /** Only the coordinator has any. */
   completedPartitions: field.listOf(completedPartition),
+  /** How many partitions there were at its creation; 0 for those of the first start. Later ones do not take part. */
+  partitionCount: field.int(0),
 }));
 export type BatchOperation = Infer<typeof batchOperation>;
 

@@ -23,11 +23,11 @@ export class ClusterVariables {
   );
   readonly #byTenant = new GroupIndex<ClusterVariable, string>(({ tenantId }) => tenantScoped(tenantId, ''));
   /** By the key of the event that gave them their value. */
-  readonly #variables: Table<ClusterVariable>;
+  readonly table: Table<ClusterVariable>;
   readonly #lastChange: StringTable<Infer<typeof lastChange>>;
 
   constructor(tables: TableSet) {
-    this.#variables = tables.table(
+    this.table = tables.table(
       'cluster-variables',
       entityCodec(VALUE_TYPES.CLUSTER_VARIABLE.value, ({ value }) => value.length),
       [this.#byName, this.#byTenant],
@@ -37,17 +37,17 @@ export class ClusterVariables {
 
   get(tenantId: string, name: string): JsonText | undefined {
     const key = this.#byName.first(tenantScoped(tenantId, name));
-    return key === undefined ? undefined : this.#variables.getOrThrow(key).value;
+    return key === undefined ? undefined : this.table.getOrThrow(key).value;
   }
 
   namesOf(tenantId: string): readonly string[] {
     return [...this.#byTenant.keysOf(tenantScoped(tenantId, ''))].map(
-      (key) => this.#variables.getOrThrow(key).name,
+      (key) => this.table.getOrThrow(key).name,
     );
   }
 
   *all(): Generator<{ readonly key: Key; readonly value: ClusterVariable }> {
-    for (const [key, value] of this.#variables.entries()) if (isKey(key)) yield { key, value };
+    for (const [key, value] of this.table.entries()) if (isKey(key)) yield { key, value };
   }
 
   /** One partition makes all changes, so their keys ascend. */
@@ -57,12 +57,13 @@ export class ClusterVariables {
 
   put(changeKey: Key, variable: ClusterVariable): void {
     this.delete(changeKey, variable);
-    this.#variables.put(changeKey, variable);
+    this.table.put(changeKey, variable);
   }
 
   delete(changeKey: Key, { tenantId, name }: ClusterVariable): void {
     const key = this.#byName.first(tenantScoped(tenantId, name));
-    if (key !== undefined) this.#variables.delete(key);
-    this.#lastChange.put(ONLY_ROW, { key: changeKey });
+    if (key !== undefined) this.table.delete(key);
+    // A partition that is being added gets copies of old values between the new changes.
+    if (!this.hasApplied(changeKey)) this.#lastChange.put(ONLY_ROW, { key: changeKey });
   }
 }

@@ -53,6 +53,7 @@ import { ProcessStartTriggers } from './process-start-triggers.js';
 import { Purges } from './purges.js';
 import { resource } from './resource.js';
 import { runtimeInstructions } from './runtime-instructions.js';
+import { Scaling } from './scaling.js';
 import { SignalSubscriptions } from './signal-subscriptions.js';
 import { DueIndex } from './table/due-index.js';
 import { GroupIndex } from './table/group-index.js';
@@ -145,6 +146,7 @@ export class EngineState {
   readonly messageCorrelations;
   readonly clock: Clock;
   readonly purges: Purges;
+  readonly scaling: Scaling;
   readonly featureLevel: FeatureLevel;
   readonly outbox: Outbox;
   readonly inbox: Inbox;
@@ -225,6 +227,7 @@ export class EngineState {
     this.globalListeners = new GlobalListeners(tables);
     this.identities = new Identities(tables);
     this.purges = new Purges(tables);
+    this.scaling = new Scaling(tables);
     this.processModels = new ProcessModels((key) => this.processDefinitions.get(key)?.value);
     this.decisionModels = new DecisionModels(
       (key) => this.decisionRequirements.get(key)?.value.resource,

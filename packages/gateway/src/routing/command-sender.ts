@@ -15,7 +15,7 @@ import {
   type ValueOf,
   type ValueType,
 } from '@grevy/protocol';
-import { NO_KEY, partitionOfKey, senderOfCommand, subscriptionPartition } from '@grevy/protocol';
+import { NO_KEY, partitionOfKey, senderOfCommand } from '@grevy/protocol';
 import type { Caller } from '../caller.js';
 import {
   allPartitionsFailed,
@@ -150,7 +150,7 @@ export class CommandSender {
   partitionOfMessage(correlationKey: string): number {
     const table = this.partitions.current();
     if (table === undefined) throw noTopologyForMessage(correlationKey);
-    return subscriptionPartition(correlationKey, table.ids.length);
+    return table.ownerOf(correlationKey);
   }
 
   /** The next partition for commands that any partition can handle (decisions and signals share the counter). */
@@ -158,7 +158,7 @@ export class CommandSender {
     const deadline = this.#deadline();
     for (;;) {
       const table = this.partitions.current();
-      if (table !== undefined) return this.#decisionsAndSignals.next(table);
+      if (table !== undefined) return this.#decisionsAndSignals.next(table.forRequests);
       await this.#leaderNews(deadline, caller);
     }
   }
@@ -186,9 +186,12 @@ export class CommandSender {
       }
       const attempts: Failed[] = [];
       const { businessId } = command.value;
-      const owner = businessId === '' ? undefined : subscriptionPartition(businessId, table.ids.length);
+      const owner = businessId === '' ? undefined : table.ownerOf(businessId);
+      const { forRequests } = table;
       const candidates =
-        owner === undefined ? eligiblePartitionsFrom(table, this.#creations.next(table)) : [owner];
+        owner === undefined
+          ? eligiblePartitionsFrom(forRequests, this.#creations.next(forRequests))
+          : [owner];
       for (const partitionId of candidates) {
         let outcome = await this.#attempt(partitionId, command, caller, timeoutMs);
         this.#ended(partitionId, outcome, caller);

@@ -1,5 +1,5 @@
 /** The partitions of the cluster, as the gateway knows them: which exist, and which have a leader. */
-import type { Bus, ClusterTopology } from '@grevy/protocol';
+import { subscriptionPartition, type Bus, type ClusterTopology } from '@grevy/protocol';
 
 export interface PartitionTable {
   /** Partition ids 1 … n, ascending. Never empty. */
@@ -9,25 +9,41 @@ export interface PartitionTable {
   isEligible(partitionId: number): boolean;
 }
 
+export interface RoutingTable extends PartitionTable {
+  /** The partitions that take new instances, signals and decisions: those that are still being added do not. */
+  readonly forRequests: PartitionTable;
+  /** The partition of a correlation key or a business id. It stays the same when partitions are added (ADR 166). */
+  ownerOf(hashedKey: string): number;
+}
+
 export class Partitions {
   #topology: ClusterTopology | undefined;
-  #table: PartitionTable | undefined;
+  #table: RoutingTable | undefined;
 
   constructor(private readonly bus: Bus) {}
 
   /** Undefined while the cluster, or its number of partitions, is unknown. */
-  current(): PartitionTable | undefined {
+  current(): RoutingTable | undefined {
     const topology = this.bus.topology();
     if (topology !== this.#topology) {
       this.#topology = topology;
-      this.#table = topology === undefined ? undefined : tableOf(topology);
+      this.#table = topology === undefined ? undefined : routingTableOf(topology);
     }
     return this.#table;
   }
 }
 
-function tableOf({ partitionsCount, brokers }: ClusterTopology): PartitionTable | undefined {
+function routingTableOf({ partitionsCount, routing, brokers }: ClusterTopology): RoutingTable | undefined {
   if (partitionsCount < 1) return undefined;
+  const messagePartitionCount = routing?.messagePartitionCount ?? partitionsCount;
+  return {
+    ...tableOf(partitionsCount, brokers),
+    forRequests: tableOf(routing?.requestPartitionCount ?? partitionsCount, brokers),
+    ownerOf: (hashedKey) => subscriptionPartition(hashedKey, messagePartitionCount),
+  };
+}
+
+function tableOf(partitionsCount: number, brokers: ClusterTopology['brokers']): PartitionTable {
   const led = new Set<number>();
   const healthy = new Set<number>();
   for (const { leader, partitionId, health } of brokers.flatMap(({ partitions }) => partitions)) {

@@ -28,7 +28,7 @@ export interface Routing {
   readonly version: number;
   /** Partitions 1 to this count take new process instances. It is raised once new partitions have all definitions. */
   readonly requestPartitionCount: number;
-  /** Correlation keys are hashed over partitions 1 to this count. It is the count of the first start, for ever. */
+  /** Correlation keys and business ids are hashed over partitions 1 to this count. It is the count of the first start, for ever. */
   readonly messagePartitionCount: number;
 }
 

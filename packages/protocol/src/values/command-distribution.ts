@@ -13,6 +13,7 @@ import { message } from './message.js';
 import { messageSubscription } from './message-subscription.js';
 import { purge } from './purge.js';
 import { resourceDeletion } from './resource-deletion.js';
+import { scale } from './scale.js';
 import { signal } from './signal.js';
 
 /**
@@ -32,6 +33,7 @@ export const EXCHANGED_VALUES = {
   MESSAGE: message,
   GLOBAL_LISTENER: globalListener,
   PURGE: purge,
+  SCALE: scale,
 } as const;
 
 export type DistributedValueType = 'NULL_VAL' | keyof typeof EXCHANGED_VALUES;

@@ -55,11 +55,11 @@ export interface StreamPlacement {
 
 /** What the engine has to do for new partitions, in this order. */
 export interface PartitionScaling {
-  /** Done when every existing partition holds back what it distributes to the new ones. */
+  /** Done when the first partition can take new ones: it responds, and no earlier ones are still being added. */
   announce(partitionCount: number): Promise<Progress>;
-  /** Done when the partition's first snapshot, with the global state, is where its replicas will find it. */
+  /** Done when its replicas can open the partition, which starts empty. */
   bootstrap(partition: PartitionConfiguration): Promise<Progress>;
-  /** Done when the new partitions, which are open by now, have acknowledged all that was held back. */
+  /** Done when the new partitions, which are open by now, have the global state, and all others know them. */
   redistribute(partitionCount: number): Promise<Progress>;
 }
 

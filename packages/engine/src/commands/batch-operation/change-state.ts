@@ -96,7 +96,7 @@ function handlerOf({ command, event, isAllowed }: Transition): CommandHandler<Li
       } else if (isAllowed(operation.state, value)) {
         processing.event(LIFECYCLE, event, key, value);
         processing.respond(LIFECYCLE, event, key, value);
-        sendToOtherPartitions(processing, { valueType: LIFECYCLE, intent: command, value });
+        sendToOtherPartitions(processing, operation, { valueType: LIFECYCLE, intent: command, value });
       } else {
         rejectInState(processing, operation, verb);
       }

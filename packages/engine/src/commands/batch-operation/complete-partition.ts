@@ -6,7 +6,7 @@ import { partitionOfKey, VALUE_TYPES, type Key } from '@grevy/protocol';
 import type { Processing } from '../../kernel/processing.js';
 import { hasCompleted } from '../../state/batch-operations.js';
 import type { CommandHandler } from '../handler.js';
-import { isCoordinator, operationFor, sendTo } from './coordination.js';
+import { isCoordinator, operationFor, partitionCountOf, sendTo } from './coordination.js';
 
 const LIFECYCLE = 'BATCH_OPERATION_LIFECYCLE_MANAGEMENT';
 
@@ -43,7 +43,7 @@ function recordCompletion(processing: Processing, batchOperationKey: Key, partit
   }
   const value = VALUE_TYPES[LIFECYCLE].value.create({ batchOperationKey, partitionId });
   processing.event(LIFECYCLE, 'PARTITION_COMPLETED', batchOperationKey, value);
-  if (operation.completedPartitions.length + 1 === processing.environment.partitionCount) {
+  if (operation.completedPartitions.length + 1 === partitionCountOf(processing, operation)) {
     processing.event(LIFECYCLE, 'COMPLETED', batchOperationKey, { ...value, partitionId: 0 });
   }
 }

@@ -36,8 +36,18 @@ export function sendTo(
   processing.afterCommit({ kind: 'send-command', command });
 }
 
-export function sendToOtherPartitions(processing: Processing, command: Command): void {
-  const { partitionId: own, partitionCount } = processing.environment;
+/** Partitions 1 to this count take part. Those that were added later have no instance from before the operation. */
+export function partitionCountOf({ environment }: Processing, operation: BatchOperation): number {
+  return Math.max(environment.partitionCount, operation.partitionCount);
+}
+
+export function sendToOtherPartitions(
+  processing: Processing,
+  operation: BatchOperation,
+  command: Command,
+): void {
+  const own = processing.environment.partitionId;
+  const partitionCount = partitionCountOf(processing, operation);
   for (let partitionId = 1; partitionId <= partitionCount; partitionId += 1) {
     if (partitionId !== own) sendTo(processing, partitionId, command);
   }

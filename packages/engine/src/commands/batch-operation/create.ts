@@ -21,7 +21,7 @@ export const createBatchOperation: CommandHandler<'BATCH_OPERATION_CREATION'> = 
     };
     processing.event('BATCH_OPERATION_CREATION', 'CREATED', key, created);
     processing.respond('BATCH_OPERATION_CREATION', 'CREATED', key, created);
-    sendToOtherPartitions(processing, {
+    sendToOtherPartitions(processing, processing.state.batchOperations.table.getOrThrow(key), {
       valueType: 'BATCH_OPERATION_CREATION',
       intent: 'CREATE',
       value: created,

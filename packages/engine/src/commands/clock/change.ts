@@ -14,6 +14,7 @@ import {
   type Key,
 } from '@grevy/protocol';
 import { acknowledgeDistribution, distribute, isDistributed } from '../../behaviours/command-distribution.js';
+import { currentPartitionCount } from '../../behaviours/partitions.js';
 import type { Processing } from '../../kernel/processing.js';
 import type { CommandHandler } from '../handler.js';
 
@@ -26,7 +27,7 @@ export function changeClock(intent: CommandIntentOf<'CLOCK'>): CommandHandler<'C
         changeForClient(processing, changed);
         return;
       }
-      if (command.key > setting.key) apply(processing, command.key, recordsOf(changed));
+      if (command.key > setting.key) adoptClock(processing, { ...changed, key: command.key });
       else
         processing.reject(
           'ALREADY_EXISTS',
@@ -35,6 +36,11 @@ export function changeClock(intent: CommandIntentOf<'CLOCK'>): CommandHandler<'C
       acknowledgeDistribution(processing, command);
     },
   };
+}
+
+/** Takes a setting that the first partition has made. */
+export function adoptClock(processing: Processing, setting: ClockSetting): void {
+  apply(processing, setting.key, recordsOf(setting));
 }
 
 /** Every partition has acknowledged the change with this key. */
@@ -46,7 +52,7 @@ export function respondToClockChange(processing: Processing, key: Key): void {
 }
 
 function changeForClient(processing: Processing, changed: Omit<ClockSetting, 'key'>): void {
-  const { isClockAdjustable, partitionCount, systemTimeMs } = processing.environment;
+  const { isClockAdjustable, systemTimeMs } = processing.environment;
   if (isClockAdjustable !== true) {
     processing.rejectAndRespond(
       'INVALID_STATE',
@@ -63,7 +69,7 @@ function changeForClient(processing: Processing, changed: Omit<ClockSetting, 'ke
   }
   const records = recordsOf(changed);
   const { command, event, value } = records;
-  if (partitionCount === 1) {
+  if (currentPartitionCount(processing) === 1) {
     // Only a distribution needs a key. Without one, instances get the same keys whether a test moves the clock or not.
     apply(processing, NO_KEY, records);
     processing.respond('CLOCK', event, NO_KEY, value);

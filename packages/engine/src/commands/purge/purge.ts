@@ -21,6 +21,7 @@ import {
   distribute,
   otherPartitions,
 } from '../../behaviours/command-distribution.js';
+import { currentPartitionCount, readyPartitionCount } from '../../behaviours/partitions.js';
 import { dueListenerConfiguration } from '../../checks/global-listeners.js';
 import { OUTLASTING_COMMANDS } from '../../events/purge.js';
 import type { Processing } from '../../kernel/processing.js';
@@ -31,7 +32,8 @@ const { value: purgeValue } = VALUE_TYPES.PURGE;
 
 export const startPurge: CommandHandler<'PURGE'> = {
   process(processing) {
-    const { isClockAdjustable, allowsPurge, partitionCount } = processing.environment;
+    const { isClockAdjustable, allowsPurge } = processing.environment;
+    const partitionCount = currentPartitionCount(processing);
     const { clearedId, completedId } = processing.state.purges.status;
     if (isClockAdjustable !== true && allowsPurge !== true) {
       processing.rejectAndRespond(
@@ -42,6 +44,13 @@ export const startPurge: CommandHandler<'PURGE'> = {
     }
     if (clearedId > completedId) {
       processing.rejectAndRespond('INVALID_STATE', `The purge with change id ${clearedId} is still running.`);
+      return;
+    }
+    if (readyPartitionCount(processing) < partitionCount) {
+      processing.rejectAndRespond(
+        'INVALID_STATE',
+        'Partitions are being added. Purge when that is complete.',
+      );
       return;
     }
     const changeId = completedId + 1;
@@ -125,7 +134,7 @@ function distributeStep(
   distribute(processing, key, { valueType: 'PURGE', intent, commandValue }, targets);
 }
 
-function purgePartition(processing: Processing, key: Key, changeId: number): void {
+export function purgePartition(processing: Processing, key: Key, changeId: number): void {
   deleteState(processing, 'PURGED', key, changeId);
   const configuration = dueListenerConfiguration(
     processing.state,

@@ -3,6 +3,7 @@
  * start events.
  */
 import { NO_BYTES, type ProcessValue } from '@grevy/protocol';
+import { isAddedPartition } from '../../behaviours/partitions.js';
 import {
   cancelStartTimers,
   closeStartEventSubscriptions,
@@ -24,7 +25,7 @@ export function deleteProcess(processing: Processing, definition: ProcessValue):
     closeStartEventSubscriptions(processing, [processDefinitionKey]);
     const previous = state.latestProcess(bpmnProcessId, tenantId);
     if (previous !== undefined) {
-      createStartTimers(processing, previous.value);
+      if (!isAddedPartition(processing)) createStartTimers(processing, previous.value);
       openStartEventSubscriptions(processing, previous.value);
     }
   }

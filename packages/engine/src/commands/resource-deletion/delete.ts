@@ -4,6 +4,7 @@
  */
 import { keyToText, type Key, type RecordOf } from '@grevy/protocol';
 import { acknowledgeDistribution, distribute, isDistributed } from '../../behaviours/command-distribution.js';
+import { awaitsDefinitions } from '../../behaviours/partitions.js';
 import type { Processing } from '../../kernel/processing.js';
 import type { CommandHandler } from '../handler.js';
 import { deleteDecisionRequirements } from './delete-decision-requirements.js';
@@ -33,7 +34,8 @@ export const deleteResource: CommandHandler<'RESOURCE_DELETION'> = {
 function deleteDistributed(processing: Processing, command: RecordOf<'RESOURCE_DELETION'>): void {
   const { resourceKey } = command.value;
   if (!processing.state.deletedResources.has(resourceKey)) {
-    if (!canDelete(processing, resourceKey, undefined)) return;
+    // What has not been copied to a new partition by now never will be.
+    if (!awaitsDefinitions(processing) && !canDelete(processing, resourceKey, undefined)) return;
     writeDeletion(processing, command.key, command);
   }
   acknowledgeDistribution(processing, command);

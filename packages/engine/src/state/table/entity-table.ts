@@ -135,6 +135,16 @@ export abstract class EntityTable<K extends number | string, S extends number | 
     }
   }
 
+  /** In no particular order; it reads no evicted entity back. */
+  *keys(): Generator<K> {
+    for (const page of this.#pages.values()) {
+      for (const slot of new Set([...page.hot.keys(), ...page.stored])) {
+        const key = this.keyAt(page.number, slot);
+        if (this.has(key)) yield key;
+      }
+    }
+  }
+
   dump(): Map<K, Uint8Array> {
     const sorted = [...this.entries()].sort(([left], [right]) => (left < right ? -1 : 1));
     return new Map(sorted.map(([key, value]) => [key, this.#codec.encode(value)]));

@@ -3,6 +3,7 @@
 import type { ColdReader } from './cold-reader.js';
 import type { StoredTable, TableChange } from './stored-table.js';
 import { InvariantError } from '../../failure.js';
+import type { TableName } from '../table-scopes.js';
 import { StringTable } from './string-table.js';
 import type { Entity, TableCodec } from './table-codec.js';
 import type { TableContext } from './table-context.js';
@@ -56,7 +57,7 @@ export class TableSet {
 
   /** Adds a table with numeric keys. Its name is its name in checkpoints for ever. */
   table<V extends Entity>(
-    name: string,
+    name: TableName,
     codec: TableCodec<V>,
     indexes: readonly TableIndex<V>[] = [],
   ): Table<V> {
@@ -64,7 +65,7 @@ export class TableSet {
   }
 
   /** Adds a table with string keys. Its name is its name in checkpoints for ever. */
-  stringTable<V extends Entity>(name: string, codec: TableCodec<V>): StringTable<V> {
+  stringTable<V extends Entity>(name: TableName, codec: TableCodec<V>): StringTable<V> {
     return this.#register(new StringTable(this.#context, name, codec));
   }
 

@@ -1,0 +1,29 @@
+/**
+ * Requests that a partition must not take once partitions have been added (ADR 166). They come from a gateway that does not
+ * know the routing, and would be processed without an error but with a wrong result.
+ */
+import { isReadyPartition, type DueCommand, type Engine } from '@grevy/engine';
+import { subscriptionPartition, type CommandOutcome } from '@grevy/protocol';
+
+type Failure = Extract<CommandOutcome, { readonly kind: 'failed' }>;
+
+/** Undefined if the command belongs to this partition. */
+export function misrouted(engine: Engine, command: DueCommand): Failure | undefined {
+  const { partitionId, partitionCount } = engine.environment;
+  const hashed = hashedKeyOf(command);
+  const owner = hashed === undefined ? partitionId : subscriptionPartition(hashed, partitionCount);
+  if (owner !== partitionId) {
+    const message =
+      `Partition ${partitionId} has got a request that belongs to partition ${owner}. ` +
+      `The gateway does not know that partitions were added: upgrade it to the version of the brokers.`;
+    return { kind: 'failed', code: 'INTERNAL_ERROR', message };
+  }
+  // Workers poll all partitions, and simply find no job here.
+  if (isReadyPartition(engine) || command.valueType === 'JOB_BATCH') return undefined;
+  return { kind: 'failed', code: 'NOT_SENT', message: `Partition ${partitionId} is still being added` };
+}
+
+function hashedKeyOf({ valueType, value }: DueCommand): string | undefined {
+  if (valueType === 'MESSAGE' || valueType === 'MESSAGE_CORRELATION') return value.correlationKey;
+  return valueType === 'PROCESS_INSTANCE_CREATION' && value.businessId !== '' ? value.businessId : undefined;
+}

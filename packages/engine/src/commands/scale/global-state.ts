@@ -1,0 +1,126 @@
+/** Reads the global state of the first partition for those that are added (ADR 166). */
+import {
+  estimateRecordSize,
+  isKey,
+  NO_KEY,
+  type CopiedEntity,
+  type CopiedValue,
+  type Key,
+  type ScaleValue,
+} from '@grevy/protocol';
+import type { Processing } from '../../kernel/processing.js';
+import { COPY_PAGE_BATCH_SHARE, COPY_PAGE_KEYS } from '../../limits.js';
+import type { EngineState } from '../../state/engine-state.js';
+import type { TableWithScope } from '../../state/table-scopes.js';
+
+export type CopyPass = 'COPY_DEFINITIONS' | 'COPY_START_EVENTS';
+
+type Page = Pick<ScaleValue, 'entities' | 'lastKey'>;
+
+/** A table whose keys come from the first partition. */
+interface CopiedTable {
+  keys(): Iterable<number>;
+  /** None if it does not have the key. */
+  entitiesOf(key: Key): readonly CopiedEntity[];
+}
+
+/** What is small enough to travel with the announcement. */
+export function announcedState(state: EngineState, key: Key): Partial<ScaleValue> {
+  const { purgedId: purgeId, purgedKey: purgeKey } = state.purges.status;
+  const { key: clockKey, isPinned: isClockPinned, valueMs: clockMs } = state.clock.setting;
+  // Each partition takes the other listeners from the settings of its broker.
+  const entities = state.globalListeners.all
+    .filter(({ source }) => source === 'API')
+    .map((value): CopiedEntity => ({ key, content: { type: 'GLOBAL_LISTENER', value } }));
+  return { purgeId, purgeKey, clockKey, isClockPinned, clockMs, entities };
+}
+
+/** What has a key between the two, ascending, as far as one page takes it. The `lastKey` of the last page is `endKey`. */
+export function nextPage(
+  { state, environment }: Processing,
+  pass: CopyPass,
+  afterKey: Key,
+  endKey: Key,
+): Page {
+  const tables = pass === 'COPY_DEFINITIONS' ? Object.values(definitionTables(state)) : [startEvents(state)];
+  const keys = keysBefore(endKey, state, tables);
+  const first = keys.findIndex((key) => key > afterKey);
+  const entities: CopiedEntity[] = [];
+  let freeBytes = environment.limits.maxBatchBytes * COPY_PAGE_BATCH_SHARE;
+  let lastKey = afterKey;
+  for (const key of first < 0 ? [] : keys.slice(first, first + COPY_PAGE_KEYS)) {
+    const ofKey = tables.flatMap((table) => table.entitiesOf(key));
+    freeBytes -= ofKey.reduce((bytes, entity) => bytes + bytesOf(entity), 0);
+    if (freeBytes < 0 && entities.length > 0) break;
+    entities.push(...ofKey);
+    lastKey = key;
+  }
+  return { entities, lastKey: lastKey < (keys.at(-1) ?? NO_KEY) ? lastKey : endKey };
+}
+
+function definitionTables(state: EngineState): Record<TableWithScope<'copied'>, CopiedTable> {
+  const { clusterVariables } = state;
+  return {
+    'process-definitions': copied(state.processDefinitions, ({ value }) => ({ type: 'PROCESS', value })),
+    'decision-requirements': copied(state.decisionRequirements, ({ value }) => ({
+      type: 'DECISION_REQUIREMENTS',
+      value,
+    })),
+    decisions: copied(state.decisions, ({ value }) => ({ type: 'DECISION', value })),
+    forms: copied(state.forms, ({ value }) => ({ type: 'FORM', value })),
+    resources: copied(state.resources, ({ value }) => ({ type: 'RESOURCE', value })),
+    'cluster-variables': copied(clusterVariables.table, (value) => ({ type: 'CLUSTER_VARIABLE', value })),
+  };
+}
+
+function copied<Row>(
+  table: { keys(): Iterable<number>; get(key: number): Row | undefined },
+  contentOf: (row: Row) => CopiedValue,
+): CopiedTable {
+  return {
+    keys: () => table.keys(),
+    entitiesOf(key) {
+      const row = table.get(key);
+      return row === undefined ? [] : [{ key, content: contentOf(row) }];
+    },
+  };
+}
+
+/** By process definition. They are copied and not derived, because a name may come from a cluster variable that has changed. */
+function startEvents(state: EngineState): CopiedTable {
+  return {
+    keys: () => state.processDefinitions.keys(),
+    entitiesOf: (key) =>
+      [
+        ...state.messageStartEventSubscriptions
+          .ofDefinition(key)
+          .map(({ value }): CopiedValue => ({ type: 'MESSAGE_START_EVENT_SUBSCRIPTION', value })),
+        ...state.signalSubscriptions
+          .ofSubscriber(key)
+          .map(({ value }): CopiedValue => ({ type: 'SIGNAL_SUBSCRIPTION', value })),
+        ...state.conditionalSubscriptions
+          .ofSubscriber(key)
+          .map(({ value }): CopiedValue => ({ type: 'CONDITIONAL_SUBSCRIPTION', value })),
+      ].map((content) => ({ key: NO_KEY, content })),
+  };
+}
+
+/**
+ * Ascending. A list is made once for each pass. It may keep keys that were deleted since, and a new leader makes it without
+ * them; nothing is added before its end.
+ */
+const KEYS_OF_PASS = new WeakMap<EngineState, { readonly endKey: Key; readonly keys: readonly Key[] }>();
+
+function keysBefore(endKey: Key, state: EngineState, tables: readonly CopiedTable[]): readonly Key[] {
+  const known = KEYS_OF_PASS.get(state);
+  if (known?.endKey === endKey) return known.keys;
+  const all = tables.flatMap((table) => [...table.keys()].filter(isKey));
+  const keys = all.filter((key) => key < endKey).sort((one, other) => one - other);
+  KEYS_OF_PASS.set(state, { endKey, keys });
+  return keys;
+}
+
+function bytesOf({ content }: CopiedEntity): number {
+  if (content === null) return 0;
+  return estimateRecordSize({ valueType: content.type, value: content.value, rejectionReason: '' });
+}

@@ -1,0 +1,73 @@
+/** SCALE ANNOUNCE, COPY_DEFINITIONS, COPY_START_EVENTS and FINISH: what the other partitions do at the steps of scale-up.ts. */
+import { NO_KEY, VALUE_TYPES, type CopiedEntity, type EventIntentOf, type ScaleValue } from '@grevy/protocol';
+import { acknowledgeDistribution } from '../../behaviours/command-distribution.js';
+import { isReadyPartition } from '../../behaviours/partitions.js';
+import { closeStartEventSubscriptions } from '../../behaviours/start-event-subscriptions.js';
+import type { Processing } from '../../kernel/processing.js';
+import { adoptClock } from '../clock/change.js';
+import type { CommandHandler } from '../handler.js';
+import { purgePartition } from '../purge/purge.js';
+
+export const announcePartitions = distributedStep('ANNOUNCED', (processing, value) => {
+  if (isReadyPartition(processing)) return;
+  const { purgeId, purgeKey, clockKey: key, isClockPinned: isPinned, clockMs: valueMs } = value;
+  // Read models ignore the records of a partition until it has come to the last purge.
+  if (purgeId > 0) purgePartition(processing, purgeKey, purgeId);
+  if (key !== NO_KEY || isPinned || valueMs !== 0) adoptClock(processing, { key, isPinned, valueMs });
+  create(processing, value.entities);
+});
+
+export const copyDefinitions = distributedStep('DEFINITIONS_COPIED', (processing, { entities }) => {
+  const { deletedResources } = processing.state;
+  // A page that was rejected comes again, behind the deletions that have followed it.
+  const isDeleted = ({ key, content }: CopiedEntity): boolean =>
+    deletedResources.has(content?.type === 'DECISION' ? content.value.decisionRequirementsKey : key);
+  create(
+    processing,
+    entities.filter((entity) => !isDeleted(entity)),
+  );
+});
+
+export const copyStartEvents = distributedStep('START_EVENTS_COPIED', (processing, { entities }) => {
+  const definitionKeys = entities.flatMap(({ content }) =>
+    content !== null && 'processDefinitionKey' in content.value ? [content.value.processDefinitionKey] : [],
+  );
+  // The deletion of a later version may have opened them already.
+  closeStartEventSubscriptions(processing, [...new Set(definitionKeys)]);
+  create(processing, entities);
+});
+
+export const finishScaleUp = distributedStep('SCALED_UP');
+
+function distributedStep(
+  event: EventIntentOf<'SCALE'>,
+  process?: (processing: Processing, value: ScaleValue) => void,
+): CommandHandler<'SCALE'> {
+  return {
+    process(processing, command) {
+      const { key, value } = command;
+      if (key > processing.state.scaling.status.lastStepKey) {
+        process?.(processing, value);
+        const { partitionCount } = value;
+        const readyPartitionCount = event === 'SCALED_UP' ? partitionCount : value.readyPartitionCount;
+        processing.event(
+          'SCALE',
+          event,
+          key,
+          VALUE_TYPES.SCALE.value.create({ partitionCount, readyPartitionCount }),
+        );
+      } else {
+        processing.reject('ALREADY_EXISTS', 'This step of adding partitions has been applied before');
+      }
+      acknowledgeDistribution(processing, command);
+    },
+  };
+}
+
+/** The events are those of a deployment or of a client's change, so read models and exporters need nothing else. */
+function create(processing: Processing, entities: readonly CopiedEntity[]): void {
+  for (const { key, content } of entities) {
+    if (content === null) continue;
+    processing.event(content.type, 'CREATED', key === NO_KEY ? processing.newKey() : key, content.value);
+  }
+}

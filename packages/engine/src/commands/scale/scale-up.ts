@@ -1,0 +1,125 @@
+/**
+ * SCALE SCALE_UP: the first partition brings in partitions that have been opened empty (ADR 166). Each step is a distribution,
+ * and begins when all receivers have acknowledged the one before:
+ *  1. ANNOUNCE, to all others: from here on, whatever is distributed also goes to the new partitions.
+ *  2. COPY_DEFINITIONS, page by page: the definitions and cluster variables from before the announcement.
+ *  3. COPY_START_EVENTS, page by page: what the definitions wait for with their start events.
+ *  4. FINISH: the new partitions take requests.
+ *
+ * A page has the state of the moment at which it is sent, and travels in one queue with the changes of that state. So the
+ * receivers end with the state of the first partition, and deployments need not wait.
+ */
+import {
+  MAX_PARTITIONS,
+  NO_KEY,
+  SCALE_PARTITION_ID,
+  VALUE_TYPES,
+  type CommandIntentOf,
+  type Key,
+  type ScaleValue,
+} from '@grevy/protocol';
+import { distribute } from '../../behaviours/command-distribution.js';
+import { currentPartitionCount, readyPartitionCount } from '../../behaviours/partitions.js';
+import type { Processing } from '../../kernel/processing.js';
+import type { CommandHandler } from '../handler.js';
+import { announcedState, nextPage, type CopyPass } from './global-state.js';
+
+const { value: scaleValue } = VALUE_TYPES.SCALE;
+
+type Counts = Pick<ScaleValue, 'partitionCount' | 'readyPartitionCount'>;
+
+export const scaleUp: CommandHandler<'SCALE'> = {
+  process(processing, { value: { partitionCount } }) {
+    const violation = violationOf(processing, partitionCount);
+    if (violation !== undefined) {
+      processing.rejectAndRespond(
+        'INVALID_STATE',
+        `Expected to scale up to ${partitionCount} partitions, but ${violation}`,
+      );
+      return;
+    }
+    const counts = scaleValue.create({
+      partitionCount,
+      readyPartitionCount: readyPartitionCount(processing),
+    });
+    const key = processing.newEvent('SCALE', 'ANNOUNCED', counts);
+    processing.respond('SCALE', 'ANNOUNCED', key, counts);
+    distributeStep(processing, 'ANNOUNCE', key, { ...counts, ...announcedState(processing.state, key) });
+  },
+};
+
+/** What SCALE QUERY responds with. */
+export function scalingProgress(partition: Pick<Processing, 'state' | 'environment'>): ScaleValue {
+  return scaleValue.create({
+    partitionCount: currentPartitionCount(partition),
+    readyPartitionCount: readyPartitionCount(partition),
+  });
+}
+
+/** Every receiver has acknowledged the step that was distributed under this key. */
+export function continueScaleUp(processing: Processing, key: Key, step: string, value: ScaleValue): void {
+  const { partitionCount, lastKey, endKey } = value;
+  const counts = { partitionCount, readyPartitionCount: value.readyPartitionCount };
+  if (step === 'ANNOUNCE') {
+    distributePage(processing, 'COPY_DEFINITIONS', counts, NO_KEY, key);
+  } else if (step === 'FINISH') {
+    processing.event('SCALE', 'SCALED_UP', key, { ...value, readyPartitionCount: partitionCount });
+  } else if (lastKey < endKey) {
+    distributePage(
+      processing,
+      step === 'COPY_DEFINITIONS' ? step : 'COPY_START_EVENTS',
+      counts,
+      lastKey,
+      endKey,
+    );
+  } else if (step === 'COPY_DEFINITIONS') {
+    // It also covers what was deployed since the announcement, for which the receivers have opened no subscriptions.
+    distributePage(processing, 'COPY_START_EVENTS', counts, NO_KEY, processing.newKey());
+  } else {
+    distributeStep(processing, 'FINISH', processing.newKey(), counts, newPartitions(counts));
+  }
+}
+
+function violationOf(processing: Processing, partitionCount: number): string | undefined {
+  const current = currentPartitionCount(processing);
+  const { clearedId, completedId } = processing.state.purges.status;
+  if (processing.environment.partitionId !== SCALE_PARTITION_ID) {
+    return `only partition ${SCALE_PARTITION_ID} does that`;
+  }
+  if (readyPartitionCount(processing) < current) return `the change to ${current} is still running`;
+  if (partitionCount <= current) return `there are ${current} already`;
+  if (partitionCount > MAX_PARTITIONS) return `there can be at most ${MAX_PARTITIONS}`;
+  return clearedId > completedId ? `the purge with change id ${clearedId} is still running` : undefined;
+}
+
+function distributePage(
+  processing: Processing,
+  pass: CopyPass,
+  counts: Counts,
+  afterKey: Key,
+  endKey: Key,
+): void {
+  const page = nextPage(processing, pass, afterKey, endKey);
+  distributeStep(
+    processing,
+    pass,
+    processing.newKey(),
+    { ...counts, ...page, endKey },
+    newPartitions(counts),
+  );
+}
+
+function distributeStep(
+  processing: Processing,
+  intent: CommandIntentOf<'SCALE'>,
+  key: Key,
+  fields: Partial<ScaleValue>,
+  targets?: readonly number[],
+): void {
+  const commandValue = { type: 'SCALE', value: scaleValue.create(fields) } as const;
+  distribute(processing, key, { valueType: 'SCALE', intent, commandValue }, targets);
+}
+
+function newPartitions({ partitionCount, readyPartitionCount: ready }: Counts): readonly number[] {
+  return Array.from({ length: partitionCount - ready }, (_, index) => ready + index + 1);
+}

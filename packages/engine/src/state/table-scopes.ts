@@ -1,0 +1,78 @@
+/** The names of all tables, and what a partition that is added gets of each (ADR 166). A table that is missing here does not compile. */
+
+/**
+ * Global tables have the same content on every partition:
+ *  - `copied`: row by row, see commands/scale/global-state.ts.
+ *  - `derived`: the appliers of the copied rows fill it.
+ *  - `announced`: it comes with SCALE ANNOUNCE.
+ *  - `start events`: only the rows of process definitions are global.
+ *
+ * A `local` table starts empty.
+ */
+type TableScope = 'copied' | 'derived' | 'announced' | 'start events' | 'local';
+
+export const TABLE_SCOPES = {
+  'process-definitions': 'copied',
+  'decision-requirements': 'copied',
+  decisions: 'copied',
+  forms: 'copied',
+  resources: 'copied',
+  'cluster-variables': 'copied',
+
+  // The numbers of deleted versions are not derived. Only the first partition needs them, because it takes all deployments.
+  'process-versions': 'derived',
+  'decision-requirements-versions': 'derived',
+  'decision-versions': 'derived',
+  'form-versions': 'derived',
+  'resource-versions': 'derived',
+  'tagged-versions': 'derived',
+  'cluster-variables-last-change': 'derived',
+
+  clock: 'announced',
+  'feature-level': 'announced',
+  'global-listeners': 'announced',
+  purges: 'announced',
+  scaling: 'announced',
+
+  'message-start-event-subscriptions': 'start events',
+  'signal-subscriptions': 'start events',
+  'conditional-subscriptions': 'start events',
+
+  // Only the first partition has identity data, and only it runs start timers.
+  'identity-entries': 'local',
+  'identity-summary': 'local',
+  timers: 'local',
+  // It guards against late distributions, and none from before the announcement goes to a new partition.
+  'deleted-resources': 'local',
+  'banned-instances': 'local',
+  'batch-operation-chunks': 'local',
+  'batch-operations': 'local',
+  'business-ids': 'local',
+  'compensation-subscriptions': 'local',
+  'element-instances': 'local',
+  'history-deletion-count': 'local',
+  'history-deletions': 'local',
+  inbox: 'local',
+  incidents: 'local',
+  'input-collections': 'local',
+  jobs: 'local',
+  'message-correlations': 'local',
+  'message-start-locks': 'local',
+  'message-subscriptions': 'local',
+  messages: 'local',
+  'outbox-entries': 'local',
+  'outbox-queues': 'local',
+  'pending-distributions': 'local',
+  'process-message-subscriptions': 'local',
+  'process-start-triggers': 'local',
+  'runtime-instructions': 'local',
+  'user-task-job-attributes': 'local',
+  'user-tasks': 'local',
+  variables: 'local',
+} as const satisfies Readonly<Record<string, TableScope>>;
+
+export type TableName = keyof typeof TABLE_SCOPES;
+
+export type TableWithScope<Scope extends TableScope> = {
+  [Name in TableName]: (typeof TABLE_SCOPES)[Name] extends Scope ? Name : never;
+}[TableName];

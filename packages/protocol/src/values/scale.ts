@@ -1,0 +1,76 @@
+/** SCALE (ADR 166): partitions that were added get the global state. The value type is Grevy's own. */
+import { NO_KEY } from '../key.js';
+import type { Infer, VariantOf } from '../schema/description.js';
+import { command, event } from '../schema/intents.js';
+import { object } from '../schema/object.js';
+import { clusterVariable } from './cluster-variable.js';
+import { conditionalSubscription } from './conditional-subscription.js';
+import { decisionRequirements } from './decision-requirements.js';
+import { decision } from './decision.js';
+import { form } from './form.js';
+import { globalListener } from './global-listener.js';
+import { messageStartEventSubscription } from './message-start-event-subscription.js';
+import { process } from './process.js';
+import { resource } from './resource.js';
+import { signalSubscription } from './signal-subscription.js';
+
+/** Every change of the global state goes through it, so it is the one that copies that state. */
+export const SCALE_PARTITION_ID = 1;
+
+/** The value types whose CREATED events make up the global state. The order is stored: append only. */
+const COPIED_VALUES = {
+  PROCESS: process,
+  DECISION_REQUIREMENTS: decisionRequirements,
+  DECISION: decision,
+  FORM: form,
+  RESOURCE: resource,
+  CLUSTER_VARIABLE: clusterVariable,
+  GLOBAL_LISTENER: globalListener,
+  MESSAGE_START_EVENT_SUBSCRIPTION: messageStartEventSubscription,
+  SIGNAL_SUBSCRIPTION: signalSubscription,
+  CONDITIONAL_SUBSCRIPTION: conditionalSubscription,
+};
+export type CopiedValue = VariantOf<typeof COPIED_VALUES>;
+
+const copiedEntity = object((field) => ({
+  /** The key of its event; none if the receiver takes one of its own. */
+  key: field.key(NO_KEY),
+  content: field.variant(COPIED_VALUES),
+}));
+export type CopiedEntity = Infer<typeof copiedEntity>;
+
+export const scale = object((field) => ({
+  /** Including those that are being added. */
+  partitionCount: field.int(0),
+  /** Partitions 1 to this count have the global state. */
+  readyPartitionCount: field.int(0),
+  entities: field.listOf(copiedEntity),
+  /** A page of the copy: the last key that it has covered, and the key before which its pass ends. */
+  lastKey: field.key(NO_KEY),
+  endKey: field.key(NO_KEY),
+  /** ANNOUNCE: the change id and the key of the last purge, if there was one. */
+  purgeId: field.long(0),
+  purgeKey: field.key(NO_KEY),
+  /** ANNOUNCE: the setting of the clock. */
+  clockKey: field.key(NO_KEY),
+  isClockPinned: field.boolean(false),
+  clockMs: field.long(0),
+}));
+export type ScaleValue = Infer<typeof scale>;
+
+export const scaleIntents = {
+  SCALE_UP: command(0),
+  ANNOUNCE: command(1),
+  /** From here on, what the partition distributes also goes to the new ones. */
+  ANNOUNCED: event(2),
+  COPY_DEFINITIONS: command(3),
+  DEFINITIONS_COPIED: event(4),
+  COPY_START_EVENTS: command(5),
+  START_EVENTS_COPIED: event(6),
+  FINISH: command(7),
+  /** The new partitions take new process instances. */
+  SCALED_UP: event(8),
+  /** The leader responds from its state, without a record. */
+  QUERY: command(9),
+  QUERIED: event(10),
+} as const;
