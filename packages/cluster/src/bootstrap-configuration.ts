@@ -1,6 +1,6 @@
 /**
- * A cluster keeps the number of brokers, partitions and replicas with which it was created: the first broker notes them, and one
- * with others is refused. It would look for partitions where they are not, or found new ones beside them.
+ * The first broker notes the number of brokers, partitions and replicas with which a cluster is created. Until the cluster has
+ * changed, a member with others is refused: it would look for partitions where they are not, or found new ones beside them.
  */
 import { headers, type NatsConnection } from '@nats-io/transport-node';
 import { channelPrefix } from './cluster-channel.js';
@@ -60,7 +60,7 @@ export async function refuseOtherSettings(own: ClusterDimensions, options: Boots
 export function otherSettingsMessage(createdWith: ClusterDimensions, own: ClusterDimensions): string {
   return (
     `This cluster was created with ${formatDimensions(createdWith)}; this broker is configured with ${formatDimensions(own)}. ` +
-    'They cannot be changed.'
+    "Start it with the cluster's settings; 'grevy cluster scale' changes a running cluster."
   );
 }
 

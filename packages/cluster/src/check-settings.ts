@@ -67,8 +67,11 @@ function refuse(problem: string | undefined): void {
   if (problem !== undefined) throw new ClusterError('SETTINGS', problem);
 }
 
-function problemOfBroker({ nodeId, clusterSize, replicationFactor }: ClusterSettings): string | undefined {
-  if (nodeId < 0 || nodeId >= clusterSize) {
+function problemOfBroker(settings: ClusterSettings): string | undefined {
+  const { nodeId, clusterSize, replicationFactor, existingNats } = settings;
+  // In a cluster, a broker with a higher id waits until it is added.
+  const isAlone = clusterSize === 1 && existingNats === undefined;
+  if (nodeId < 0 || (isAlone && nodeId > 0)) {
     return `Node id ${nodeId} needs to be non negative and smaller then cluster size ${clusterSize}.`;
   }
   if (replicationFactor < 1 || replicationFactor > clusterSize) {

@@ -3,10 +3,13 @@ import { BrokerRequests } from './bus/broker-requests.js';
 import { ClusterBus } from './bus/cluster-bus.js';
 import { ClusterView } from './bus/cluster-view.js';
 import { MemberChannels } from './bus/member-channels.js';
+import { observedBroker } from './bus/observed-broker.js';
 import type { ClusterSettings } from './cluster-settings.js';
+import { versionOf } from './configuration/cluster-layout.js';
 import type { JoinedCluster } from './joined-cluster.js';
 import type { JoiningBroker } from './joining-broker.js';
 import type { Cluster } from './open-cluster.js';
+import { currentDimensions, type ConfigurationSource } from '@grevy/scaling';
 import { openReplica, type ReplicaDependencies } from './replicas/open-replica.js';
 import { ClockSkewMonitor } from './roles/clock-skew-monitor.js';
 import { FullDisk } from './roles/full-disk.js';
@@ -17,12 +20,13 @@ import type { ReplicaThreads } from './threads/replica-threads.js';
 export interface ClusteredBrokerOptions extends Pick<ReplicaDependencies, 'mayJoin' | 'openDisk'> {
   /** Is closed with it. */
   readonly cluster: ReplicaDependencies['cluster'] &
-    Pick<Cluster, 'channel' | 'close' | 'configuration'> &
-    Partial<Pick<Cluster, 'hasCaughtUp' | 'keepReplicas' | 'placement'>>;
-  readonly settings: Pick<
-    ClusterSettings,
-    'nodeId' | 'clusterSize' | 'partitionsCount' | 'replicationFactor'
-  >;
+    Pick<Cluster, 'channel' | 'close'> &
+    Partial<
+      Pick<Cluster, 'hasCaughtUp' | 'keepReplicas' | 'placement' | 'appliedVersion' | 'natsVersion'>
+    > & {
+      readonly configuration: ConfigurationSource & Partial<Pick<Cluster['configuration'], 'heardOf'>>;
+    };
+  readonly settings: Pick<ClusterSettings, 'nodeId'>;
   readonly broker: JoiningBroker;
   /** Tells the starts of a broker apart: letters and digits. */
   readonly member: string;
@@ -33,13 +37,13 @@ export interface ClusteredBrokerOptions extends Pick<ReplicaDependencies, 'mayJo
 export function clusteredBroker(options: ClusteredBrokerOptions): JoinedCluster {
   const { cluster, settings, broker, member, mayJoin, openDisk, threads } = options;
   const { version, host, port, logger, runtime, isReadModelCaughtUp } = broker;
-  const { channel, configuration } = cluster;
-  const { nodeId, clusterSize, partitionsCount, replicationFactor } = settings;
+  const { channel, configuration, appliedVersion, natsVersion } = cluster;
+  const { nodeId } = settings;
   const channels = new MemberChannels({ member, channel, runtime, logger });
   const view = new ClusterView(channel, runtime);
   const bus = new ClusterBus({ view, channels, runtime, nodeId });
   const requests = new BrokerRequests({ member, channel, view, runtime, nodeId });
-  const shape = { clusterSize, partitionsCount, replicationFactor };
+  const shape = currentDimensions(configuration.current);
   let membership: Membership | undefined;
   let fullDisk: FullDisk | undefined;
   const joined = (): Membership => {
@@ -50,6 +54,7 @@ export function clusteredBroker(options: ClusteredBrokerOptions): JoinedCluster 
   return {
     nodeId,
     configuration,
+    observe: () => view.heartbeats.map(observedBroker),
     hasCaughtUp: () => cluster.hasCaughtUp?.() ?? true,
     bus,
     requests,
@@ -72,7 +77,11 @@ export function clusteredBroker(options: ClusteredBrokerOptions): JoinedCluster 
         channel,
         runtime,
         isReadModelCaughtUp,
+        natsVersion,
+        configuration,
+        appliedVersion,
       });
+      membership.onHeartbeat((heartbeat) => configuration.heardOf?.(versionOf(heartbeat)));
       const { keepReplicas } = cluster;
       fullDisk = new FullDisk({
         membership,

@@ -4,10 +4,11 @@ import { loopbackWarningOf, warningOf } from './check-settings.js';
 import { ClusterError } from './cluster-error.js';
 import type { ClusterSettings } from './cluster-settings.js';
 import { clusteredBroker } from './clustered-broker.js';
+import { logMembership } from './configuration/log-membership.js';
 import type { JoinedCluster } from './joined-cluster.js';
 import type { JoiningBroker } from './joining-broker.js';
 import { openCluster } from './open-cluster.js';
-import { partitionsOf } from '@grevy/scaling';
+import { partitionsToOpen } from '@grevy/scaling';
 import { NodeIds } from './roles/node-ids.js';
 import { shareBroker } from './share-broker.js';
 import { ReplicaThreads } from './threads/replica-threads.js';
@@ -32,10 +33,12 @@ export async function joinCluster(settings: ClusterSettings, broker: JoiningBrok
     throw error;
   }
   const member = randomBytes(8).toString('hex');
-  const { nodeId, clusterSize } = settings;
-  const nodeIds = new NodeIds({ nodeId, member, clusterSize, channel: cluster.channel, runtime });
+  const { nodeId } = settings;
+  logMembership(cluster.configuration, settings, logger);
+  const partitionIds = partitionsToOpen(cluster.configuration.current, nodeId);
+  const nodeIds = new NodeIds({ nodeId, member, channel: cluster.channel, runtime });
   // Who opens no partition is checked here, the others with their logs.
-  if (partitionsOf(nodeId, settings).length === 0) {
+  if (partitionIds.length === 0) {
     try {
       await cluster.refuseOtherSettings();
       await nodeIds.refuseTwin();
@@ -48,7 +51,7 @@ export async function joinCluster(settings: ClusterSettings, broker: JoiningBrok
   const { replicaProgram: program } = broker;
   const threads = program && new ReplicaThreads({ ...broker, cluster, settings, program, mayJoin });
   // Not at the first upload: NATS may refuse to create a stream while one of its brokers is down.
-  if (partitionsOf(nodeId, settings).includes(1)) {
+  if (partitionIds.includes(1)) {
     cluster.ensureDocuments().catch((error: unknown) => {
       // Every other error also ends the start of the partitions, which report it.
       if (error instanceof ClusterError && error.code === 'OTHER_STREAM')
@@ -56,5 +59,10 @@ export async function joinCluster(settings: ClusterSettings, broker: JoiningBrok
     });
   }
   const joined = clusteredBroker({ cluster, settings, broker, member, mayJoin, threads });
-  return { ...joined, documents: cluster.documents };
+  return {
+    ...joined,
+    documents: cluster.documents,
+    configurationStore: cluster.configuration,
+    voters: cluster.voters,
+  };
 }

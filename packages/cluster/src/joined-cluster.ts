@@ -1,12 +1,18 @@
 /** What a broker has of the cluster that it has joined. */
 import type { BrokerCluster } from '@grevy/broker';
-import type { StreamPlacement } from '@grevy/scaling';
+import type { ConfigurationStore, ObservedBroker, StreamPlacement, Voters } from '@grevy/scaling';
 import type { BrokerRequests } from './bus/broker-requests.js';
 import type { JetStreamObjects } from './jetstream/jetstream-objects.js';
 import type { ReplicaSet } from './roles/replica-set.js';
 
 export interface JoinedCluster extends BrokerCluster {
   readonly requests: BrokerRequests;
+  /** The stream of the cluster's configuration. Undefined where the log is on this disk. */
+  readonly configurationStore?: ConfigurationStore;
+  /** Undefined where the log is on this disk. */
+  readonly voters?: Voters;
+  /** See `ClusterActions.observe`. Undefined where the log is on this disk. */
+  readonly observe?: () => readonly ObservedBroker[];
   /** The replicated storage of documents. Undefined where the log is on this disk. */
   readonly documents?: JetStreamObjects;
   /** The brokers that have a partition, whether they are up or not. Undefined where the log is on this disk. */

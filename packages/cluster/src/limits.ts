@@ -156,6 +156,12 @@ export const ADMISSION_TIMEOUT_MS = 5000;
 /** The note of what a cluster was created with is read with this limit. */
 export const BOOTSTRAP_RECORD_BYTES = 4096;
 
+/** The stream of the cluster's configuration keeps so many versions; only the last one is read. */
+export const CONFIGURATION_VERSIONS_KEPT = 8;
+
+/** A broker reads that stream so often, and at once when a heartbeat has a newer version. */
+export const CONFIGURATION_CHECK_PERIOD_MS = 5000;
+
 /** A broker checks so often for voters that do not belong; an election has had its time after so many checks. */
 export const VOTER_CHECK_PERIOD_MS = 3000;
 export const LEADERLESS_CHECKS_UNTIL_RESCUE = 4;

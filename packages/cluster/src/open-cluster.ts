@@ -2,8 +2,8 @@
 import { StreamLog, type PartitionLog } from '@grevy/log';
 import type { Runtime } from '@grevy/protocol';
 import {
-  initialConfiguration,
-  KnownConfiguration,
+  brokerOf,
+  hasChanged,
   partitionOf,
   type ConfigurationSource,
   type StreamPlacement,
@@ -12,6 +12,7 @@ import { checkSettings } from './check-settings.js';
 import { channelPrefix, natsChannel, type ClusterChannel } from './cluster-channel.js';
 import type { ClusterSettings } from './cluster-settings.js';
 import { bootstrapRecordOf, refuseOtherSettings } from './bootstrap-configuration.js';
+import { openKnownConfiguration } from './configuration/known-configuration.js';
 import {
   ensureStream,
   streamName,
@@ -28,23 +29,24 @@ import { refuseLostLog } from './jetstream/lost-log.js';
 import { missingReplicas, type MissingReplica } from './jetstream/missing-replicas.js';
 import { BATCH_MARGIN_BYTES } from './limits.js';
 import { throttledLog } from './nats/connection-log.js';
-import { natsOfBroker, type NatsOfBroker } from './nats/nats-of-broker.js';
+import { natsOfBroker, type ClusterMember, type NatsOfBroker } from './nats/nats-of-broker.js';
 import { JetStreamSnapshots } from './snapshots/jetstream-snapshots.js';
 import { JetStreamPartitionMetadata, type PartitionMetadata } from './snapshots/partition-metadata.js';
 import type { SnapshotStore } from './snapshots/snapshot-store.js';
 
-export interface Cluster {
+export type Cluster = ClusterStreams & ClusterMember;
+
+/** What threads of replicas have as well. */
+export interface ClusterStreams {
   /**
-   * Resolves when the `nats-server` of this broker takes part in JetStream. Logs, metadata and snapshots wait for it by
+   * Resolves when the `nats-server` of this broker takes part in JetStream, or is known not to be a member. Logs, metadata and snapshots wait for it by
    * themselves.
    * @throws {ClusterError} SETTINGS when the broker does not belong to the cluster, SERVER_FAILED, CLOSED
    */
   readonly admitted: Promise<void>;
-  /** Says where the streams of the partitions belong. */
-  readonly configuration: ConfigurationSource;
   /**
    * Makes sure that the cluster was created with the settings of this broker, which holds no partition. Those that do are
-   * checked with their logs. Waits for a majority that knows it.
+   * checked with their logs. Waits for a majority that knows it, unless the cluster has changed.
    * @throws {ClusterError} SETTINGS, CLOSED
    */
   refuseOtherSettings(): Promise<void>;
@@ -87,8 +89,6 @@ export interface Cluster {
 
 export interface ClusterContext {
   readonly runtime: Runtime;
-  /** By default, the first one that follows from the settings. */
-  readonly configuration?: ConfigurationSource;
   /** Called every 10 s with what a start waits for. */
   readonly onWaiting?: (reason: string) => void;
   /** How long a stream, or its last entries, may be unknown to its servers before they count as lost; 30 s by default. */
@@ -103,21 +103,20 @@ export interface ClusterContext {
  */
 export async function openCluster(settings: ClusterSettings, context: ClusterContext): Promise<Cluster> {
   checkSettings(settings);
-  return clusterOn(settings, context, (waiting) => natsOfBroker(settings, waiting));
+  const known = await openKnownConfiguration(settings);
+  const { nats, ...streams } = await clusterOn(settings, { ...context, configuration: known }, (waiting) =>
+    natsOfBroker(settings, known, waiting),
+  );
+  return { ...streams, ...nats.member };
 }
 
 /** The cluster over one connection; each thread of replicas has its own. @throws as `connect` */
-export async function clusterOn(
+export async function clusterOn<Nats extends NatsOfBroker>(
   settings: ClusterSettings,
-  {
-    runtime,
-    onWaiting = () => undefined,
-    stopped,
-    configuration = new KnownConfiguration(initialConfiguration(settings.clusterName, settings)),
-    ...timeouts
-  }: ClusterContext,
-  connect: (waiting: WaitingOptions) => Promise<NatsOfBroker>,
-): Promise<Cluster> {
+  context: ClusterContext & { readonly configuration: ConfigurationSource },
+  connect: (waiting: WaitingOptions) => Promise<Nats>,
+): Promise<ClusterStreams & { readonly nats: Nats }> {
+  const { runtime, onWaiting = () => undefined, stopped, configuration, ...timeouts } = context;
   const closed = new AbortController();
   const unwanted = stopped === undefined ? closed.signal : AbortSignal.any([closed.signal, stopped]);
   const nats = await connect({ runtime, onWaiting, closed: unwanted });
@@ -136,7 +135,10 @@ export async function clusterOn(
   };
   const bootstraps = new Map<number, Promise<void>>();
   const bootstrapRecord = (partitionId: number) => bootstrapRecordOf(settings.clusterName, partitionId);
+  const followsSettings = () =>
+    !hasChanged(configuration.current) && brokerOf(configuration.current, settings.nodeId) !== undefined;
   const refuseOther = (partitionId: number): Promise<void> => {
+    if (!followsSettings()) return Promise.resolve();
     const create = () => ensureStream(() => definitionOf(partitionId, 'snapshot'), waiting);
     const bootstrap =
       bootstraps.get(partitionId) ??
@@ -154,8 +156,8 @@ export async function clusterOn(
   const onLimit = throttledLog(waiting);
 
   return {
+    nats,
     admitted,
-    configuration,
     placement: (canKeepStreams) => new JetStreamPlacement(connection, settings, canKeepStreams),
     channel: natsChannel(connection, prefix),
     documents: new JetStreamObjects(connection, nameOf(1, 'documents'), `${prefix}documents.1`, runtime),
@@ -167,6 +169,7 @@ export async function clusterOn(
     beginCatchingUp: () => catchUp.begin(),
     async refuseOtherSettings() {
       await admitted;
+      if (!followsSettings()) return catchUp.begin();
       const isKnown = new AbortController();
       const options = {
         ...waiting,

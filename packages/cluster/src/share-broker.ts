@@ -48,7 +48,17 @@ export async function shareBroker(
     joined(own) {
       broker = own;
       channels.accept(own.serve);
-      membership = new Membership({ nodeId, member, version, host, port, shape, channel, runtime });
+      membership = new Membership({
+        nodeId,
+        member,
+        version,
+        host,
+        port,
+        shape,
+        configuration: own.configuration,
+        channel,
+        runtime,
+      });
       const addPartitions = () => {
         for (const partitionId of partitionsToOpen(own.configuration.current, nodeId)) {
           membership?.add(partitionId, () => heartbeatOf(own, partitionId));

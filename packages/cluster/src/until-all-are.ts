@@ -1,14 +1,13 @@
 /** Brokers wait for each other: nobody goes on before all have come so far. */
 import type { Runtime } from '@grevy/protocol';
-import type { ClusterChannel } from './cluster-channel.js';
-import type { ClusterSettings } from './cluster-settings.js';
 import { HEARTBEAT_MS, GONE_AFTER_MS } from './limits.js';
+import type { Cluster } from './open-cluster.js';
 
 /** @param state names how far they shall be: letters and digits */
 export async function untilAllAre(
   state: string,
-  { nodeId, clusterSize }: Pick<ClusterSettings, 'nodeId' | 'clusterSize'>,
-  channel: ClusterChannel,
+  nodeId: number,
+  { channel, configuration }: Pick<Cluster, 'channel' | 'configuration'>,
   runtime: Runtime,
 ): Promise<void> {
   const there = new Set<string>();
@@ -21,7 +20,8 @@ export async function untilAllAre(
   while (allSinceMs === undefined || runtime.monotonicMs() - allSinceMs < GONE_AFTER_MS) {
     channel.publish(`wait.${state}.${nodeId}`, new Uint8Array(0));
     await pause();
-    if (there.size === clusterSize) allSinceMs ??= runtime.monotonicMs();
+    if (configuration.current.brokers.every(({ id }) => there.has(String(id))))
+      allSinceMs ??= runtime.monotonicMs();
   }
   unsubscribe();
 }

@@ -35,7 +35,7 @@ describe.skipIf(NATS_SERVER === undefined)('a cluster that was created with one 
 
   test('given another number of partitions, then it is refused', async () => {
     await expect(restartedWith({ partitionsCount: 3 })).rejects.toThrow(
-      'This cluster was created with 1 partition, 1 broker and replication factor 1; this broker is configured with 3 partitions, 1 broker and replication factor 1. They cannot be changed.',
+      'This cluster was created with 1 partition, 1 broker and replication factor 1; this broker is configured with 3 partitions, 1 broker and replication factor 1.',
     );
   });
 

@@ -39,7 +39,10 @@ test('given more than ten brokers, then they are sorted as text', () => {
 
 test.each([
   [{ clusterName: 'my cluster' }, /'my cluster' may contain letters/],
-  [{ nodeId: 3 }, /Node id 3 needs to be non negative and smaller then cluster size 3/],
+  [
+    { clusterSize: 1, replicationFactor: 1 },
+    /Node id 1 needs to be non negative and smaller then cluster size 1/,
+  ],
   [{ replicationFactor: 4 }, /Replication factor 4 needs to be/],
   [{ clusterSize: 7, replicationFactor: 6 }, /at most 5 are possible/],
   [{ secret: 'short' }, /has 5 characters, it needs at least 16/],

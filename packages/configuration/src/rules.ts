@@ -12,7 +12,9 @@ type Rule = (configuration: Configuration) => string | undefined;
 const NODE_ID: Rule = (configuration) => {
   const nodeId = configuration.value(SETTINGS['zeebe.broker.cluster.nodeId']);
   const clusterSize = configuration.value(SETTINGS['zeebe.broker.cluster.clusterSize']);
-  return nodeId >= 0 && nodeId < clusterSize
+  // In a cluster, a broker with a higher id waits until it is added.
+  const isAlone = clusterSize === 1 && configuration.value(SETTINGS['grevy.nats.url']).length === 0;
+  return nodeId === 0 || (nodeId > 0 && !isAlone)
     ? undefined
     : `Node id ${nodeId} needs to be non negative and smaller then cluster size ${clusterSize}.`;
 };

@@ -9,9 +9,10 @@ export function clusterStatusOf(
 ): ClusterStatus {
   if (topology === undefined) return { replicationFactor: 0, brokers: [], partitions: [] };
   const { replicationFactor, clusterSize, partitionsCount } = topology;
+  const brokerIds = topology.brokerIds ?? Array.from({ length: clusterSize }, (_, nodeId) => nodeId);
   return {
     replicationFactor,
-    brokers: Array.from({ length: clusterSize }, (_, nodeId) => brokerOf(nodeId, topology, reports)),
+    brokers: brokerIds.map((nodeId) => brokerOf(nodeId, topology, reports)),
     partitions: Array.from({ length: partitionsCount }, (_, index) =>
       partitionOf(index + 1, topology, reports),
     ),

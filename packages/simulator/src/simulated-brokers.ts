@@ -136,7 +136,7 @@ export class SimulatedBrokers {
     const dimensions = { clusterSize, partitionsCount, replicationFactor: clusterSize };
     const cluster = clusteredBroker({
       member: `broker${this.#starts}`,
-      settings: { nodeId, ...dimensions },
+      settings: { nodeId },
       broker: { ...joining, electionTimeoutMs: ELECTION_TIMEOUT_MS },
       openDisk: (partitionId) => this.#diskOf(nodeId, partitionId).connect(process),
       cluster: {

@@ -73,6 +73,11 @@ export class ConfigurationFile implements ConfigurationStore {
     await this.#replaceIf(seen, () => seen.version > this.#current.version);
   }
 
+  /** Only before anybody follows it: what was known may be of another cluster, or a guess from the settings. */
+  async replace(actual: ClusterConfiguration): Promise<void> {
+    await this.#replaceIf(actual, () => true);
+  }
+
   #replaceIf(next: ClusterConfiguration, isAllowed: () => boolean): Promise<boolean> {
     const replaced = this.#writing.then(async () => {
       if (!isAllowed()) return false;

@@ -16,6 +16,8 @@ export interface Candidate {
   readonly shape: ClusterDimensions;
   /** False for an empty directory, and for a founder until the cluster exists. */
   readonly hasData: boolean;
+  /** The version of the configuration that it knows, if that has it as a member. Older releases name none. */
+  readonly memberOfVersion?: number | undefined;
   /** Whether it still waits to be admitted. */
   readonly isWaiting: boolean;
 }
@@ -30,6 +32,10 @@ export interface Observations {
   readonly peers: readonly Peer[];
   /** What the cluster was created with; undefined as long as no replica has answered. */
   readonly createdWith: ClusterDimensions | undefined;
+  /** The version of the configuration that a replica has responded with; undefined as long as none has. */
+  readonly storedVersion?: number | undefined;
+  /** Whether the directory of this broker says that the cluster has changed. */
+  readonly hasSeenChange?: boolean;
   readonly sinceStartMs: number;
   /** Since the first message from any other broker or replica. */
   readonly sinceContactMs: number;
@@ -38,19 +44,27 @@ export interface Observations {
 export type Verdict =
   /** All brokers are there and none has data. */
   | { readonly kind: 'found' }
+  /** The cluster exists. Its configuration says whether this broker is a member, or waits to be added. */
   | { readonly kind: 'join' }
   | { readonly kind: 'wait'; readonly reason: string }
   | { readonly kind: 'refuse'; readonly reason: string };
 
 export function admissionVerdict(own: Candidate, observations: Observations): Verdict {
   const { peers, createdWith, sinceStartMs, sinceContactMs } = observations;
+  const isOutside = own.nodeId >= (createdWith ?? own.shape).clusterSize;
+  if (isOutside || hasClusterChanged(observations)) return verdictByConfiguration(own, observations);
   if (createdWith !== undefined && !hasSameDimensions(createdWith, own.shape)) {
+    // The heartbeats of the members may yet say that the cluster has changed.
+    if (observations.storedVersion === undefined && sinceContactMs < ADMISSION_LISTEN_MS) {
+      return { kind: 'wait', reason: 'the other brokers have not been heard yet' };
+    }
     return { kind: 'refuse', reason: otherSettingsMessage(createdWith, own.shape) };
   }
   const duplicate = peers.find(({ nodeId }) => nodeId === own.nodeId);
   if (duplicate !== undefined) return verdictOnDuplicate(own, duplicate);
 
-  const alike = [own, ...peers.filter(({ shape }) => hasSameDimensions(shape, own.shape))];
+  const founders = peers.filter(({ nodeId, shape }) => nodeId < shape.clusterSize);
+  const alike = [own, ...founders.filter(({ shape }) => hasSameDimensions(shape, own.shape))];
   // A broker with the same node id needs a moment to be heard.
   if (sinceContactMs >= ADMISSION_LISTEN_MS) {
     if (createdWith !== undefined || isMajority(alike.filter(({ hasData }) => hasData)))
@@ -59,7 +73,7 @@ export function admissionVerdict(own: Candidate, observations: Observations): Ve
       return { kind: alike.some(({ hasData }) => hasData) ? 'join' : 'found' };
     }
   }
-  const outvoting = outvotingConfiguration(alike, peers);
+  const outvoting = outvotingConfiguration(alike, founders);
   if (outvoting !== undefined && sinceContactMs >= ADMISSION_TIMEOUT_MS) {
     const reason =
       `Most brokers are configured with ${formatDimensions(outvoting)}; this broker is configured with ` +
@@ -69,6 +83,30 @@ export function admissionVerdict(own: Candidate, observations: Observations): Ve
   // It is a voter already, and may be the one that the others lack for a majority.
   if (own.hasData && outvoting === undefined && sinceStartMs >= ADMISSION_TIMEOUT_MS) return { kind: 'join' };
   return { kind: 'wait', reason: whoIsMissing(own, alike, peers) };
+}
+
+function hasClusterChanged({ peers, storedVersion = 1, hasSeenChange = false }: Observations): boolean {
+  return hasSeenChange || storedVersion > 1 || peers.some(({ memberOfVersion = 1 }) => memberOfVersion > 1);
+}
+
+/** The settings of such a broker decide nothing. It founds no cluster, and waits until it has the newest configuration. */
+function verdictByConfiguration(own: Candidate, observations: Observations): Verdict {
+  const { peers, createdWith, storedVersion, sinceContactMs } = observations;
+  const duplicate = peers.find(({ nodeId }) => nodeId === own.nodeId);
+  if (duplicate !== undefined) return verdictOnDuplicate(own, duplicate);
+  if (hasClusterChanged(observations)) {
+    if (
+      storedVersion === undefined ||
+      peers.some(({ memberOfVersion = 1 }) => memberOfVersion > storedVersion)
+    ) {
+      return { kind: 'wait', reason: 'no replica responds with the newest configuration of the cluster' };
+    }
+  } else if (createdWith === undefined) {
+    return { kind: 'wait', reason: `broker ${own.nodeId} can only be added to a cluster that is running` };
+  }
+  return sinceContactMs >= ADMISSION_LISTEN_MS
+    ? { kind: 'join' }
+    : { kind: 'wait', reason: 'another broker with this node id may not have been heard yet' };
 }
 
 /** Of two that both wait, exactly one gives up: the one without data, or else the one with the higher member id. */

@@ -1,58 +1,78 @@
 /** Takes a broker into its cluster: it runs `nats-server` without JetStream until the rules admit it (ADR 112). */
 import { randomBytes } from 'node:crypto';
+import type { ConfigurationFile } from '@grevy/broker';
 import type { NatsConnection } from '@nats-io/transport-node';
 import { channelPrefix, natsChannel } from '../cluster-channel.js';
 import { ClusterError } from '../cluster-error.js';
 import type { ClusterSettings } from '../cluster-settings.js';
 import { readFromAnyReplica } from '../bootstrap-configuration.js';
+import { ConfigurationStream } from '../configuration/configuration-stream.js';
 import { untilAnswered, type WaitingOptions } from '../jetstream/until-answered.js';
-import { hasSameDimensions, dimensionsOf, type ClusterDimensions } from '@grevy/scaling';
+import {
+  brokerOf,
+  dimensionsOf,
+  hasChanged,
+  hasSameDimensions,
+  initialConfiguration,
+  type ClusterConfiguration,
+  type ClusterDimensions,
+} from '@grevy/scaling';
 import { writeAdmissionRecord, type AdmissionRecord } from './admission-record.js';
 import { admissionVerdict, type Candidate } from './admission-rules.js';
 import { PeerDiscovery } from './peer-discovery.js';
+
+export interface AdmissionOptions {
+  readonly settings: ClusterSettings;
+  readonly record: AdmissionRecord;
+  readonly known: ConfigurationFile;
+  /** Whether its directory has admitted it already. */
+  readonly isAdmitted: boolean;
+  readonly connection: NatsConnection;
+  readonly waiting: WaitingOptions;
+}
 
 export class Admission {
   readonly #discovery: PeerDiscovery;
   #own: Candidate;
   #createdWith: ClusterDimensions | undefined;
+  #stored: ClusterConfiguration | undefined;
   #reading: Promise<void> | undefined;
 
-  constructor(
-    private readonly settings: ClusterSettings,
-    private readonly record: AdmissionRecord,
-    private readonly connection: NatsConnection,
-    private readonly waiting: WaitingOptions,
-  ) {
+  constructor(private readonly options: AdmissionOptions) {
+    const { settings, record, known, isAdmitted, connection, waiting } = options;
     const { nodeId, clusterName, internalApi } = settings;
-    this.#createdWith = record.createdWith;
+    this.#createdWith = isAdmitted ? record.createdWith : undefined;
     this.#own = {
       nodeId,
       member: randomBytes(8).toString('hex'),
       address: internalApi.advertised ?? `${internalApi.host}:${internalApi.port}`,
       shape: dimensionsOf(settings),
-      hasData: record.hasData,
-      isWaiting: record.createdWith === undefined,
+      hasData: record.hasData || hasChanged(known.current),
+      isWaiting: !isAdmitted,
     };
     const channel = natsChannel(connection, channelPrefix(clusterName));
-    this.#discovery = new PeerDiscovery(() => this.#own, channel, waiting.runtime);
+    this.#discovery = new PeerDiscovery(() => this.#candidate(), channel, waiting.runtime);
   }
 
   /**
-   * Waits until this broker may start JetStream.
+   * Waits until this broker knows the configuration of its cluster, and so whether it may start JetStream.
    * @throws {ClusterError} SETTINGS when it does not belong to the cluster, CLOSED
    */
   async decide(): Promise<'found' | 'join'> {
-    const { runtime } = this.waiting;
+    const { known, waiting } = this.options;
+    const { runtime } = waiting;
     const startedMs = runtime.monotonicMs();
     let contactMs: number | undefined;
     const attempt = (): Promise<'found' | 'join'> => {
-      void this.#readSettings();
+      void this.#readCluster();
       const nowMs = runtime.monotonicMs();
       const peers = this.#discovery.poll();
-      if (peers.length > 0 || this.#createdWith !== undefined) contactMs ??= nowMs;
+      if (peers.length > 0 || (this.#createdWith ?? this.#stored) !== undefined) contactMs ??= nowMs;
       const verdict = admissionVerdict(this.#own, {
         peers,
         createdWith: this.#createdWith,
+        storedVersion: this.#stored?.version,
+        hasSeenChange: hasChanged(known.current),
         sinceStartMs: nowMs - startedMs,
         sinceContactMs: nowMs - (contactMs ?? nowMs),
       });
@@ -60,7 +80,8 @@ export class Admission {
       if (verdict.kind === 'wait') throw new Error(verdict.reason);
       return Promise.resolve(verdict.kind);
     };
-    const decision = await untilAnswered('a majority of the brokers', attempt, this.waiting);
+    const decision = await untilAnswered('a majority of the brokers', attempt, waiting);
+    await this.#adoptConfiguration();
     this.#own = { ...this.#own, isWaiting: false };
     this.#discovery.stopListening();
     return decision;
@@ -72,27 +93,53 @@ export class Admission {
    * @throws {ClusterError} CLOSED
    */
   async confirm(): Promise<boolean> {
-    if (this.record.createdWith !== undefined) return true;
+    const { settings, record, known, waiting } = this.options;
+    const isFounder = !hasChanged(known.current) && brokerOf(known.current, settings.nodeId) !== undefined;
+    // The others have their configuration from the cluster, not from their settings.
+    if (!isFounder || record.createdWith !== undefined) return true;
     const read = async (): Promise<ClusterDimensions> => {
-      await this.#readSettings();
+      await this.#readCluster();
       if (this.#createdWith === undefined) throw new Error('no replica responds');
       return this.#createdWith;
     };
     // The partitions wait for the same brokers, and say so.
-    const silently = { ...this.waiting, onWaiting: () => undefined };
+    const silently = { ...waiting, onWaiting: () => undefined };
     const createdWith = await untilAnswered('the settings of the cluster', read, silently);
-    if (!hasSameDimensions(createdWith, this.settings)) return false;
+    if (!hasSameDimensions(createdWith, settings)) return false;
     this.#own = { ...this.#own, hasData: true };
     // On a full disk the next start asks again.
-    await writeAdmissionRecord(this.settings.directory, createdWith).catch(() => undefined);
+    await writeAdmissionRecord(settings.directory, createdWith).catch(() => undefined);
     return true;
   }
 
-  #readSettings(): Promise<void> {
-    this.#reading ??= readFromAnyReplica(this.connection, this.settings).then((createdWith) => {
+  #candidate(): Candidate {
+    const { current } = this.options.known;
+    const isMember = brokerOf(current, this.#own.nodeId) !== undefined;
+    return { ...this.#own, memberOfVersion: isMember ? current.version : undefined };
+  }
+
+  async #adoptConfiguration(): Promise<void> {
+    const { known, settings } = this.options;
+    const stored = this.#stored;
+    if (stored !== undefined && (hasChanged(stored) || hasChanged(known.current))) {
+      // What a removed broker knows may be of a cluster that has since been restored from a backup.
+      const isMember = brokerOf(known.current, settings.nodeId) !== undefined;
+      await (isMember ? known.follow(stored) : known.replace(stored));
+    } else if (this.#createdWith !== undefined && !hasSameDimensions(this.#createdWith, settings)) {
+      await known.replace(initialConfiguration(settings.clusterName, this.#createdWith));
+    }
+  }
+
+  /** Both at once: the bootstrap note alone would pass for the configuration of a cluster that has changed. */
+  #readCluster(): Promise<void> {
+    const { connection, settings } = this.options;
+    this.#reading ??= (async () => {
+      const createdWith = await readFromAnyReplica(connection, settings);
+      const stored = await new ConfigurationStream(connection, settings.clusterName).readFromAnyReplica();
       this.#createdWith ??= createdWith;
+      if ((stored?.version ?? 0) > (this.#stored?.version ?? 0)) this.#stored = stored;
       this.#reading = undefined;
-    });
+    })();
     return this.#reading;
   }
 }

@@ -60,10 +60,19 @@ export class PeerDiscovery {
   #onHeartbeat(bytes: Uint8Array): void {
     const heartbeat = decodeHeartbeat(bytes);
     if (heartbeat === undefined) return;
-    const { nodeId, member, shape, host, port, partitions } = heartbeat;
+    const { nodeId, member, shape, layout, host, port, partitions } = heartbeat;
     // A founder sends heartbeats too, but has no partitions before the cluster exists.
     const hasData = partitions.length > 0;
-    this.#record({ nodeId, member, shape, address: `${host}:${port}`, hasData, isWaiting: false });
+    const memberOfVersion = layout?.brokerIds.includes(nodeId) === true ? layout.version : undefined;
+    this.#record({
+      nodeId,
+      member,
+      shape,
+      address: `${host}:${port}`,
+      hasData,
+      memberOfVersion,
+      isWaiting: false,
+    });
   }
 
   #record(candidate: Candidate): void {

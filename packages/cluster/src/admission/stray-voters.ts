@@ -2,11 +2,12 @@
  * Removes voters from JetStream that are not brokers of the cluster. Each of them raises the majority, and a broker with an
  * empty disk counts only when all voters answer (ADR 112).
  */
+import { brokerOf } from '@grevy/scaling';
+import type { ReplicatedConfiguration } from '../configuration/replicated-configuration.js';
 import { isObject, readAnswer, type JsonObject } from '../jetstream/jetstream-api.js';
 import type { WaitingOptions } from '../jetstream/until-answered.js';
 import { LEADERLESS_CHECKS_UNTIL_RESCUE, VOTER_CHECK_PERIOD_MS } from '../limits.js';
 import { repeatUntilClosed } from '../nats/repeat-until-closed.js';
-import { brokerName } from '../nats/server-configuration.js';
 import type { SystemAccount } from '../nats/system-account.js';
 
 export interface Voter {
@@ -15,38 +16,53 @@ export interface Voter {
   /** Raft id; undefined for the server that reports. */
   readonly peer: string | undefined;
   readonly isOffline: boolean;
+  /** Only the leader knows it of the others. */
+  readonly isCurrent: boolean;
 }
 
 /** The voters as one server sees them. */
 export interface MetaGroup {
   readonly voters: readonly Voter[];
-  readonly hasLeader: boolean;
+  readonly leader: string | undefined;
   readonly quorum: number;
 }
 
-/**
- * Checks periodically, until it is closed. Every broker does, since the one that leads may be of an older version.
- * @param clusterSize as the cluster has confirmed it
- */
-export function removeStrayVoters(system: SystemAccount, clusterSize: number, waiting: WaitingOptions): void {
+export interface StrayVoterOptions {
+  readonly system: SystemAccount;
+  /** As the cluster has confirmed it. */
+  readonly configuration: Pick<ReplicatedConfiguration, 'current' | 'refresh'>;
+  readonly nodeId: number;
+}
+
+/** Checks periodically, until it is closed. Every member does, since the one that leads may be of an older version. */
+export function removeStrayVoters(
+  { system, configuration, nodeId }: StrayVoterOptions,
+  waiting: WaitingOptions,
+): void {
+  const serverNames = () => configuration.current.brokers.map(({ serverName }) => serverName);
   let leaderlessChecks = 0;
   repeatUntilClosed(VOTER_CHECK_PERIOD_MS, waiting, async () => {
+    if (brokerOf(configuration.current, nodeId)?.state !== 'ACTIVE') return;
     const group = await currentMetaGroup(system);
-    const [stray] = strayVoters(group, clusterSize);
-    leaderlessChecks = stray === undefined || group.hasLeader ? 0 : leaderlessChecks + 1;
+    const hasLeader = group.leader !== undefined;
+    // A broker is in the configuration before it is a voter, so a version that is read afterwards has every real one.
+    if (hasLeader && strayVoters(group, serverNames()).length > 0) await configuration.refresh();
+    const brokers = serverNames();
+    const [stray] = strayVoters(group, brokers);
+    leaderlessChecks = stray === undefined || hasLeader ? 0 : leaderlessChecks + 1;
     if (stray === undefined) return;
-    if (group.hasLeader) {
+    if (hasLeader) {
       readAnswer(await system.request('$JS.API.SERVER.REMOVE', { peer: stray.name, peer_id: stray.peer }));
       waiting.onWaiting(
         `Removed a voter from JetStream that is not a broker of this cluster: ${stray.name}.`,
       );
       return;
     }
-    const quorum = rescueQuorum(group, clusterSize);
+    const quorum = rescueQuorum(group, brokers);
     if (quorum === undefined || leaderlessChecks < LEADERLESS_CHECKS_UNTIL_RESCUE) return;
     leaderlessChecks = 0;
     waiting.onWaiting(
-      `All ${clusterSize} brokers are running, but JetStream waits for a voter that is not a broker of this cluster. ` +
+      `All ${brokers.length} brokers are running, but JetStream waits for a voter that is not a broker of this cluster. ` +
         'The brokers elect a leader without it.',
     );
     await system.request('$JS.API.META.RESCUE', { quorum_needed: quorum });
@@ -56,14 +72,13 @@ export function removeStrayVoters(system: SystemAccount, clusterSize: number, wa
 /** A server with an empty disk learns the voters from a leader, so without one the others are asked as well. */
 async function currentMetaGroup(system: SystemAccount): Promise<MetaGroup> {
   const own = metaGroupOf(await system.askOwnServer('VARZ'));
-  if (own.hasLeader) return own;
+  if (own.leader !== undefined) return own;
   const views = (await system.askAllServers('VARZ')).map(metaGroupOf);
   return views.reduce((best, view) => (view.voters.length > best.voters.length ? view : best), own);
 }
 
 /** None as long as a broker is not identified: a voter without a known name could be that broker. */
-export function strayVoters({ voters }: MetaGroup, clusterSize: number): readonly Voter[] {
-  const brokers = brokerNames(clusterSize);
+export function strayVoters({ voters }: MetaGroup, brokers: readonly string[]): readonly Voter[] {
   const areAllIdentified = brokers.every((broker) => voters.some(({ name }) => name === broker));
   return areAllIdentified ? voters.filter(({ name }) => !brokers.includes(name)) : [];
 }
@@ -72,9 +87,9 @@ export function strayVoters({ voters }: MetaGroup, clusterSize: number): readonl
  * The votes that elect a leader without the strays: those of all brokers, or as many as are needed anyway. So the quorum never
  * falls below a majority of the brokers. Undefined while a broker is down, since it may have the newest log.
  */
-export function rescueQuorum({ voters, quorum }: MetaGroup, clusterSize: number): number | undefined {
+export function rescueQuorum({ voters, quorum }: MetaGroup, brokers: readonly string[]): number | undefined {
   const isOnline = (broker: string) => voters.some(({ name, isOffline }) => name === broker && !isOffline);
-  return brokerNames(clusterSize).every(isOnline) ? Math.min(clusterSize, quorum) : undefined;
+  return brokers.every(isOnline) ? Math.min(brokers.length, quorum) : undefined;
 }
 
 /** @param report the answer to `VARZ`: https://docs.nats.io/running-a-nats-service/nats_admin/monitoring */
@@ -85,18 +100,18 @@ export function metaGroupOf(report: JsonObject): MetaGroup {
   const others = (Array.isArray(replicas) ? replicas : [])
     .filter(isObject)
     .filter(({ name }) => name !== ownName)
-    .map(({ name, peer, offline }) => ({
+    .map(({ name, peer, offline, current }) => ({
       name: String(name),
       peer: String(peer),
       isOffline: offline === true,
+      isCurrent: current === true,
     }));
   return {
-    voters: [{ name: String(ownName), peer: undefined, isOffline: false }, ...others],
-    hasLeader: typeof leader === 'string' && leader !== '',
+    voters: [
+      { name: String(ownName), peer: undefined, isOffline: false, isCurrent: leader === ownName },
+      ...others,
+    ],
+    leader: typeof leader === 'string' && leader !== '' ? leader : undefined,
     quorum: Number(quorum),
   };
-}
-
-function brokerNames(clusterSize: number): readonly string[] {
-  return Array.from({ length: clusterSize }, (_, nodeId) => brokerName(nodeId));
 }

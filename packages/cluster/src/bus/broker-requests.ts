@@ -84,16 +84,18 @@ export class BrokerRequests {
     });
   }
 
-  /** Brokers, those that are away included; undefined until one has said it. */
-  get clusterSize(): number | undefined {
-    return this.#options.view.topology?.clusterSize;
+  /** The members of the cluster, including those that are down; undefined until a broker has been heard. */
+  get brokerIds(): readonly number[] | undefined {
+    const { topology } = this.#options.view;
+    if (topology === undefined) return undefined;
+    return topology.brokerIds ?? Array.from({ length: topology.clusterSize }, (_, nodeId) => nodeId);
   }
 
   /** Whether a single broker has everything on its own disk: only such a one leads without an epoch. */
   get isOneBroker(): boolean {
     const [broker] = this.#options.view.topology?.brokers ?? [];
     return (
-      this.clusterSize === 1 &&
+      this.brokerIds?.length === 1 &&
       broker?.partitions.some(({ leader, epoch = 0 }) => leader && epoch === 0) === true
     );
   }

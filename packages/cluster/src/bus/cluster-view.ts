@@ -4,6 +4,7 @@
  * Invariants:
  *  1. The topology is the same object until it changes.
  *  2. A partition has one leader at most: that of the highest epoch that any broker has heard of.
+ *  3. Dimensions, members and routing are those of the newest configuration that any broker has announced.
  */
 import {
   FEATURE_LEVELS,
@@ -13,6 +14,7 @@ import {
   type Timer,
 } from '@grevy/protocol';
 import type { ClusterChannel } from '../cluster-channel.js';
+import { brokerIdsOf, versionOf, type AnnouncedCluster } from '../configuration/cluster-layout.js';
 import { GONE_AFTER_MS } from '../limits.js';
 import { decodeHeartbeat, type NodeHeartbeat, type PartitionHeartbeat } from '../roles/node-heartbeat.js';
 
@@ -33,6 +35,8 @@ export class ClusterView {
   readonly #unsubscribe: () => void;
   #leaders: ReadonlyMap<number, PartitionLeader> = new Map();
   #topology: ClusterTopology | undefined;
+  /** Undefined until the cluster has changed. */
+  #changed: AnnouncedCluster | undefined;
   #shown = '';
 
   constructor(
@@ -52,6 +56,13 @@ export class ClusterView {
   /** The processes of the brokers that are there, by node id. */
   get members(): ReadonlyMap<number, string> {
     return new Map([...this.#nodes].map(([nodeId, { heartbeat }]) => [nodeId, heartbeat.member]));
+  }
+
+  /** The last one of each broker that is there, member or not, by ascending node id. */
+  get heartbeats(): readonly NodeHeartbeat[] {
+    return [...this.#nodes.values()]
+      .map(({ heartbeat }) => heartbeat)
+      .sort((left, right) => left.nodeId - right.nodeId);
   }
 
   get leaders(): ReadonlyMap<number, PartitionLeader> {
@@ -111,11 +122,13 @@ export class ClusterView {
   }
 
   #update(): void {
-    const heartbeats = [...this.#nodes.values()]
-      .map(({ heartbeat }) => heartbeat)
-      .sort((left, right) => left.nodeId - right.nodeId);
-    this.#leaders = leadersOf(heartbeats);
-    const topology = topologyOf(heartbeats, this.#leaders);
+    const { heartbeats } = this;
+    this.#changed = newestChange(this.#changed, heartbeats);
+    const cluster = this.#changed ?? heartbeats[0];
+    const brokerIds = cluster === undefined ? [] : brokerIdsOf(cluster);
+    const members = heartbeats.filter(({ nodeId }) => brokerIds.includes(nodeId));
+    this.#leaders = leadersOf(members);
+    const topology = cluster && members.length > 0 ? topologyOf(cluster, members, this.#leaders) : undefined;
     // A process that took the place of another is a change, too: there are no channels to it yet.
     const shown = JSON.stringify([topology, heartbeats.map(({ member }) => member)]);
     if (shown === this.#shown) return;
@@ -125,9 +138,26 @@ export class ClusterView {
   }
 }
 
+/** A gateway may outlive its cluster: when all brokers of an unchanged one are there, it has been restored from a backup. */
+function newestChange(
+  known: AnnouncedCluster | undefined,
+  heartbeats: readonly NodeHeartbeat[],
+): AnnouncedCluster | undefined {
+  const [first] = heartbeats;
+  const isUnchanged = (nodeId: number) =>
+    heartbeats.some((each) => each.nodeId === nodeId && each.layout === undefined);
+  const isRestored = first !== undefined && brokerIdsOf(first).every(isUnchanged);
+  return heartbeats.reduce<AnnouncedCluster | undefined>(
+    (newest, heartbeat) =>
+      versionOf(heartbeat) > (newest === undefined ? 1 : versionOf(newest)) ? heartbeat : newest,
+    isRestored ? undefined : known,
+  );
+}
+
 /** Most heartbeats only say that all is as before, and how far the logs have been read. */
 function isShownAlike(one: NodeHeartbeat, other: NodeHeartbeat): boolean {
   if (one.member !== other.member || one.partitions.length !== other.partitions.length) return false;
+  if (versionOf(one) !== versionOf(other)) return false;
   return one.partitions.every((partition, index) => {
     const now = other.partitions[index];
     return (
@@ -153,11 +183,10 @@ function leadersOf(heartbeats: readonly NodeHeartbeat[]): ReadonlyMap<number, Pa
 }
 
 function topologyOf(
+  { shape, layout }: AnnouncedCluster,
   heartbeats: readonly NodeHeartbeat[],
   leaders: ReadonlyMap<number, PartitionLeader>,
-): ClusterTopology | undefined {
-  const [first] = heartbeats;
-  if (first === undefined) return undefined;
+): ClusterTopology {
   const brokers = heartbeats.map(({ nodeId, host, port, version, partitions }): BrokerTopology => ({
     nodeId,
     host,
@@ -172,7 +201,7 @@ function topologyOf(
         health: healthOf(partition),
       })),
   }));
-  return { ...first.shape, brokers };
+  return { ...shape, ...(layout && { brokerIds: layout.brokerIds, routing: layout.routing }), brokers };
 }
 
 function healthOf({ role, isUnhealthy = false }: PartitionHeartbeat): 'HEALTHY' | 'UNHEALTHY' | 'DEAD' {

@@ -1,21 +1,29 @@
 /** The NATS that keeps the logs of a broker: the `nats-server` beside it, or one that is there already. */
+import type { ConfigurationFile } from '@grevy/broker';
 import type { NatsConnection } from '@nats-io/transport-node';
+import { admitToExistingNats } from '../admission/existing-nats-admission.js';
+import { NO_VOTERS } from '../admission/meta-voters.js';
 import type { ClusterSettings, ExistingNats } from '../cluster-settings.js';
+import { ReplicatedConfiguration } from '../configuration/replicated-configuration.js';
 import { untilAnswered, type WaitingOptions } from '../jetstream/until-answered.js';
 import { CONNECT_TIMEOUT_MS } from '../limits.js';
 import { connectTo } from './connection.js';
 import { connectToExisting, refuseUnsafeNats } from './existing-nats.js';
-import { startOwnNats, type NatsOfBroker } from './own-nats.js';
+import { startOwnNats, type ClusterMember, type NatsOfBroker, type NatsOfMember } from './own-nats.js';
 import type { ClientAccess } from './server-configuration.js';
 
-export type { NatsOfBroker };
+export type { ClusterMember, NatsOfBroker };
 
 /** @throws {ClusterError} SETTINGS, NO_SERVER, SERVER_FAILED, CLOSED */
-export function natsOfBroker(settings: ClusterSettings, waiting: WaitingOptions): Promise<NatsOfBroker> {
+export function natsOfBroker(
+  settings: ClusterSettings,
+  known: ConfigurationFile,
+  waiting: WaitingOptions,
+): Promise<NatsOfMember> {
   const { existingNats } = settings;
   return existingNats === undefined
-    ? startOwnNats(settings, waiting)
-    : existing(existingNats, settings, waiting);
+    ? startOwnNats(settings, known, waiting)
+    : existing(existingNats, settings, known, waiting);
 }
 
 /**
@@ -39,15 +47,27 @@ export async function natsOfThread(
 async function existing(
   nats: ExistingNats,
   settings: ClusterSettings,
+  known: ConfigurationFile,
   waiting: WaitingOptions,
-): Promise<NatsOfBroker> {
+): Promise<NatsOfMember> {
   const connection = await connectToExisting(nats, settings, waiting);
   const connected = onlyConnected(connection);
   await refuseUnsafeNats(nats, connection, settings, waiting).catch(async (error: unknown) => {
     await connection.close();
     throw error;
   });
-  return connected;
+  const configuration = new ReplicatedConfiguration(known, connection, settings);
+  const admitted = admitToExistingNats(settings, known, connection, waiting).then(() =>
+    configuration.keepCurrent(waiting),
+  );
+  // It may fail before anybody waits for it.
+  admitted.catch(() => undefined);
+  const appliedVersion = () => known.current.version;
+  return {
+    ...connected,
+    admitted,
+    member: { configuration, voters: NO_VOTERS, appliedVersion, natsVersion: undefined },
+  };
 }
 
 /** It looks after no server, and so after no replica of a log that others could miss. */

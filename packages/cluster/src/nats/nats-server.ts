@@ -7,7 +7,7 @@
 import { spawn, type ChildProcess } from 'node:child_process';
 import { randomBytes } from 'node:crypto';
 import { once } from 'node:events';
-import { mkdir, readFile, writeFile } from 'node:fs/promises';
+import { mkdir, readFile, rename, rm, writeFile } from 'node:fs/promises';
 import { createServer } from 'node:net';
 import { join } from 'node:path';
 import type { Runtime } from '@grevy/protocol';
@@ -15,6 +15,7 @@ import { ClusterError } from '../cluster-error.js';
 import type { MemberSettings } from '../cluster-settings.js';
 import { RESTART_PAUSES_MS, STOP_TIMEOUT_MS } from '../limits.js';
 import { stopOrphan } from './orphaned-server.js';
+import { dataOwnerOf } from './same-node.js';
 import {
   serverConfiguration,
   withoutStreams,
@@ -33,7 +34,8 @@ export class NatsServer {
   readonly #settings: MemberSettings;
   readonly #directory: string;
   readonly #runtime: Runtime;
-  #configuration = CONFIGURATION;
+  #role: ServerRole | undefined;
+  #isKeepingStreams = true;
   /** Undefined once it is told to end. */
   #child: ChildProcess | undefined;
   #ending: Promise<void> = Promise.resolve();
@@ -67,13 +69,22 @@ export class NatsServer {
     const server = new NatsServer(program, settings, client, runtime);
     await server.#configure(CONFIGURATION, role);
     if (role.hasStreams) await server.#configure(CONFIGURATION_WITHOUT_STREAMS, withoutStreams(role));
-    if (!isAdmitted) server.#configuration = CONFIGURATION_WITHOUT_STREAMS;
+    if (isAdmitted) server.#role = role;
     server.#spawn();
     return server;
   }
 
   get pid(): number | undefined {
     return this.#child?.pid;
+  }
+
+  /** Undefined while it is not admitted. */
+  get role(): ServerRole | undefined {
+    return this.#role;
+  }
+
+  dataOwner(): Promise<string | undefined> {
+    return dataOwnerOf(this.#directory);
   }
 
   /** @throws {ClusterError} SERVER_FAILED when it has ended although nobody stopped it, CLOSED when somebody has */
@@ -96,14 +107,33 @@ export class NatsServer {
    * broker with the others.
    */
   keepStreams(isKeeping: boolean): Promise<void> {
-    this.#configuration = isKeeping ? CONFIGURATION : CONFIGURATION_WITHOUT_STREAMS;
+    this.#isKeepingStreams = isKeeping;
     return this.restart();
   }
 
-  /** Starts it anew with streams, in the role that its admission has decided on. */
+  /** Starts a server that is not admitted anew, with streams. What it stored under another name is of a removed voter. */
   async admit(role: ServerRole): Promise<void> {
+    const owner = await this.dataOwner();
+    if (owner !== undefined && owner !== role.name) {
+      await rm(join(this.#directory, 'jetstream'), { recursive: true, force: true });
+    }
     await this.#configure(CONFIGURATION, role);
-    await this.keepStreams(true);
+    this.#role = role;
+    await this.restart();
+  }
+
+  /** Starts it anew without streams, unless it is not admitted anyway. */
+  async dismiss(): Promise<void> {
+    if (this.#role === undefined) return;
+    this.#role = undefined;
+    await this.restart();
+  }
+
+  /** The server has the tags after its next reload or start. */
+  async retag(tags: readonly string[]): Promise<void> {
+    if (this.#role === undefined) return;
+    this.#role = { ...this.#role, tags };
+    await this.#configure(CONFIGURATION, this.#role);
   }
 
   async restart(): Promise<void> {
@@ -119,9 +149,11 @@ export class NatsServer {
     return this.#end();
   }
 
-  #configure(file: string, role: ServerRole): Promise<void> {
-    const text = serverConfiguration(this.#settings, role, this.client);
-    return writeFile(join(this.#directory, file), text, { mode: 0o600 });
+  /** The server may be restarted at any moment, so it must never find half a file. */
+  async #configure(file: string, role: ServerRole): Promise<void> {
+    const path = join(this.#directory, file);
+    await writeFile(`${path}.new`, serverConfiguration(this.#settings, role, this.client), { mode: 0o600 });
+    await rename(`${path}.new`, path);
   }
 
   #end(): Promise<void> {
@@ -135,8 +167,10 @@ export class NatsServer {
   }
 
   #spawn(): void {
+    const hasRole = this.#role !== undefined && this.#isKeepingStreams;
+    const file = hasRole ? CONFIGURATION : CONFIGURATION_WITHOUT_STREAMS;
     // In a group of its own: an interrupt of the terminal is for the broker, which stops it in good order.
-    const child = spawn(this.#program, ['-c', join(this.#directory, this.#configuration)], {
+    const child = spawn(this.#program, ['-c', join(this.#directory, file)], {
       stdio: 'ignore',
       detached: true,
     });

@@ -1,17 +1,27 @@
 /** The `nats-server` beside a broker, from its admission to the cluster to its supervision. */
+import type { ConfigurationFile } from '@grevy/broker';
 import type { NatsConnection } from '@nats-io/transport-node';
 import { readAdmissionRecord } from '../admission/admission-record.js';
 import { Admission } from '../admission/admission.js';
+import { MetaVoters } from '../admission/meta-voters.js';
 import { removeStrayVoters } from '../admission/stray-voters.js';
 import { ClusterError } from '../cluster-error.js';
 import type { ClusterSettings } from '../cluster-settings.js';
 import { otherSettingsMessage } from '../bootstrap-configuration.js';
+import { ReplicatedConfiguration } from '../configuration/replicated-configuration.js';
 import type { WaitingOptions } from '../jetstream/until-answered.js';
-import { hasSameDimensions } from '@grevy/scaling';
+import { hasChanged, hasSameDimensions, type Voters } from '@grevy/scaling';
 import { CatchUp } from './catch-up.js';
 import { Refusals } from './refusals.js';
-import { refuseOtherNode } from './same-node.js';
-import { brokerRole, maxPayloadOf, withPaddedRoutes, type ClientAccess } from './server-configuration.js';
+import { dataOwnerOf, refuseOtherNode } from './same-node.js';
+import {
+  brokerRole,
+  configuredRole,
+  maxPayloadOf,
+  withPaddedRoutes,
+  type ClientAccess,
+} from './server-configuration.js';
+import { ServerRoleFollower } from './server-role-follower.js';
 import { connectWhenReady, startConnected } from './start-connected.js';
 
 export interface NatsOfBroker {
@@ -28,45 +38,78 @@ export interface NatsOfBroker {
   close(): Promise<void>;
 }
 
+/** A broker's part in the changes of its cluster. */
+export interface ClusterMember {
+  /** Its `current` is that of the cluster once the broker is admitted. */
+  readonly configuration: ReplicatedConfiguration;
+  readonly voters: Voters;
+  /** The newest version of the configuration whose tags and JetStream role the `nats-server` has. */
+  readonly appliedVersion: () => number;
+  /** Of the `nats-server` beside the broker; undefined where it has none. */
+  readonly natsVersion: string | undefined;
+}
+
+export interface NatsOfMember extends NatsOfBroker {
+  readonly member: ClusterMember;
+}
+
 /** @throws {ClusterError} SETTINGS, NO_SERVER, SERVER_FAILED */
 export async function startOwnNats(
   settings: ClusterSettings,
+  known: ConfigurationFile,
   waiting: WaitingOptions,
-): Promise<NatsOfBroker> {
+): Promise<NatsOfMember> {
   const { runtime, onWaiting } = waiting;
-  const { directory, clusterSize } = settings;
-  await refuseOtherNode(settings);
+  const { directory, clusterSize, nodeId } = settings;
+  const dataOwner = await dataOwnerOf(directory);
+  refuseOtherNode(settings, dataOwner);
   const record = await readAdmissionRecord(directory);
-  if (record.createdWith !== undefined && !hasSameDimensions(record.createdWith, settings)) {
-    throw new ClusterError('SETTINGS', otherSettingsMessage(record.createdWith, settings));
+  const { createdWith } = record;
+  if (!hasChanged(known.current) && createdWith !== undefined && !hasSameDimensions(createdWith, settings)) {
+    throw new ClusterError('SETTINGS', otherSettingsMessage(createdWith, settings));
   }
-  const role = brokerRole(settings);
+  const configured = configuredRole(known.current, nodeId);
   // A server without routes has no voters.
   const isAlone = clusterSize === 1;
-  const isAdmitted = isAlone || record.createdWith !== undefined;
+  const isConfirmed = hasChanged(known.current) ? record.hasData : createdWith !== undefined;
+  const isAdmitted =
+    isAlone ||
+    (isConfirmed && configured !== undefined && configured.name === (dataOwner ?? configured.name));
+  const assumed = configured ?? brokerRole(settings);
+  // Until its admission, the server's file has to say whose the data is.
+  const role = { ...assumed, name: dataOwner ?? assumed.name };
   const connected = await startConnected(settings, role, runtime, {
     isAdmitted,
     onProblem: onWaiting,
     onRestart: () => catchUp.again(),
   });
   const { server, connection, system } = connected;
+  const natsVersion = connection.info?.version;
   const refusals = new Refusals(directory, runtime, onWaiting);
   const catchUp: CatchUp = new CatchUp(system, runtime, onWaiting);
+  const configuration = new ReplicatedConfiguration(known, connection, settings);
+  const follower = new ServerRoleFollower({ nodeId, configuration, server, system, waiting });
 
   const join = async (): Promise<void> => {
-    const admission = new Admission(settings, record, connection, waiting);
+    const admission = new Admission({ settings, record, known, isAdmitted, connection, waiting });
     if (!isAdmitted) {
       const isFounder = (await admission.decide()) === 'found';
-      await server.admit(isFounder ? role : withPaddedRoutes(role));
-      await (await connectWhenReady(server, runtime)).close();
+      const decided = configuredRole(known.current, nodeId);
+      if (decided !== undefined) {
+        await server.admit(isFounder ? decided : withPaddedRoutes(decided));
+        await (await connectWhenReady(server, runtime)).close();
+      }
     }
     // A broker whose settings the cluster has not confirmed could take real brokers for strays.
     admission.confirm().then(
-      (isConfirmed) => isConfirmed && removeStrayVoters(system, clusterSize, waiting),
+      (isSame) => isSame && removeStrayVoters({ system, configuration, nodeId }, waiting),
       () => undefined,
     );
   };
-  const admitted = isAlone ? Promise.resolve() : join();
+  const admitted = (isAlone ? Promise.resolve() : join()).then(() => {
+    configuration.keepCurrent(waiting);
+    return follower.start();
+  });
   // It may fail before anybody waits for it.
   admitted.catch(() => undefined);
 
@@ -74,6 +117,12 @@ export async function startOwnNats(
     connection,
     maxPayloadBytes: maxPayloadOf(settings.maxMessageSize),
     admitted,
+    member: {
+      configuration,
+      voters: new MetaVoters(system, configuration, configuration.stream),
+      appliedVersion: () => follower.appliedVersion,
+      natsVersion,
+    },
     server: server.client,
     catchUp,
     async keepReplicas(isKeeping) {

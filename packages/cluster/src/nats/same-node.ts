@@ -4,17 +4,20 @@ import { readFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { ClusterError } from '../cluster-error.js';
 import type { ClusterSettings } from '../cluster-settings.js';
-import { brokerName } from './server-configuration.js';
+
+/** The name of the server that has written the JetStream data in the directory; undefined when there is none. */
+export async function dataOwnerOf(directory: string): Promise<string | undefined> {
+  // A broker that was refused has left a configuration, but no data.
+  if (!existsSync(join(directory, 'jetstream'))) return undefined;
+  const configuration = await readFile(join(directory, 'server.conf'), 'utf8').catch(() => '');
+  return /"server_name": "([^"]*)"/.exec(configuration)?.[1];
+}
 
 /** @throws {ClusterError} SETTINGS */
-export async function refuseOtherNode({ directory, nodeId }: ClusterSettings): Promise<void> {
-  // A broker that was refused has left a configuration, but no data.
-  if (!existsSync(join(directory, 'jetstream'))) return;
-  const configuration = await readFile(join(directory, 'server.conf'), 'utf8').catch(() => '');
-  const name = /"server_name": "([^"]*)"/.exec(configuration)?.[1];
-  if (name === undefined || name === brokerName(nodeId)) return;
+export function refuseOtherNode({ directory, nodeId }: ClusterSettings, dataOwner: string | undefined): void {
+  if (dataOwner === undefined || /^broker-(\d+)(?:-|$)/.exec(dataOwner)?.[1] === String(nodeId)) return;
   throw new ClusterError(
     'SETTINGS',
-    `The data in ${directory} is that of ${name}, and this broker has node id ${nodeId}. Start it with its old node id, or with an empty data directory.`,
+    `The data in ${directory} is that of ${dataOwner}, and this broker has node id ${nodeId}. Start it with its old node id, or with an empty data directory.`,
   );
 }

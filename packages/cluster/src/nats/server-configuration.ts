@@ -3,7 +3,7 @@ import { hkdfSync, randomBytes } from 'node:crypto';
 import { join, resolve } from 'node:path';
 import type { ClusterSettings, ClusterTls, MemberSettings } from '../cluster-settings.js';
 import { MIN_PAYLOAD_BYTES, NATS_SERVER_LIMITS, PAYLOAD_MARGIN_BYTES } from '../limits.js';
-import { partitionsOf } from '@grevy/scaling';
+import { brokerOf, partitionsOf, placementTagsOf, type ClusterConfiguration } from '@grevy/scaling';
 
 export interface ClientAccess {
   /** On loopback. */
@@ -26,6 +26,19 @@ export interface ServerRole {
   readonly brokers: number;
 }
 
+/** Undefined when the broker is no member, or leaves: its server runs without JetStream. */
+export function configuredRole(configuration: ClusterConfiguration, nodeId: number): ServerRole | undefined {
+  const broker = brokerOf(configuration, nodeId);
+  if (broker === undefined || broker.state === 'LEAVING') return undefined;
+  return {
+    name: broker.serverName,
+    tags: placementTagsOf(configuration, nodeId),
+    hasStreams: true,
+    brokers: configuration.brokers.length,
+  };
+}
+
+/** The role in a cluster that has not changed. */
 export function brokerRole(settings: ClusterSettings): ServerRole {
   const { nodeId, clusterSize } = settings;
   return {
@@ -53,7 +66,7 @@ export function withoutStreams(role: ServerRole): ServerRole {
   return { ...role, name, tags: [], hasStreams: false };
 }
 
-export function brokerName(nodeId: number): string {
+function brokerName(nodeId: number): string {
   return `broker-${nodeId}`;
 }
 

@@ -14,11 +14,18 @@ export class SystemAccount {
 
   /** @throws when it does not answer in time */
   async askOwnServer(report: 'HEALTHZ' | 'VARZ'): Promise<JsonObject> {
-    const serverId = this.connection.info?.server_id;
-    if (serverId === undefined) throw new Error('nats-server is not connected');
-    const { data } = readAnswer(await this.request(`$SYS.REQ.SERVER.${serverId}.${report}`, {}));
-    if (!isObject(data)) throw new Error(`nats-server responded to ${report} without a report`);
-    return data;
+    return reportOf(await this.request(this.#subjectOfOwnServer(report), {}));
+  }
+
+  /** @throws when it does not answer in time */
+  async askServer(name: string, report: 'VARZ'): Promise<JsonObject> {
+    const filter = { server_name: name, exact_match: true };
+    return reportOf(await this.request(`$SYS.REQ.SERVER.PING.${report}`, filter));
+  }
+
+  /** Has it read its configuration file again. @throws when it rejects the file, or does not answer in time */
+  async reloadOwnServer(): Promise<void> {
+    readAnswer(await this.request(this.#subjectOfOwnServer('RELOAD'), {}));
   }
 
   /** The reports of the servers that answer in time. */
@@ -44,4 +51,16 @@ export class SystemAccount {
     const { status, error } = await this.askOwnServer('HEALTHZ');
     return status === 'ok' ? undefined : String(error ?? status);
   }
+
+  #subjectOfOwnServer(request: string): string {
+    const serverId = this.connection.info?.server_id;
+    if (serverId === undefined) throw new Error('nats-server is not connected');
+    return `$SYS.REQ.SERVER.${serverId}.${request}`;
+  }
+}
+
+function reportOf(response: Uint8Array): JsonObject {
+  const { data } = readAnswer(response);
+  if (!isObject(data)) throw new Error('nats-server responded without a report');
+  return data;
 }

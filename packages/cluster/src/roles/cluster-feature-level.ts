@@ -1,5 +1,6 @@
 /** The highest feature level that every broker of the cluster can read, as their heartbeats announce it (ADR 107). */
 import { FEATURE_LEVELS, LATEST_FEATURE_LEVEL } from '@grevy/protocol';
+import { brokerIdsOf, versionOf, type AnnouncedCluster } from '../configuration/cluster-layout.js';
 
 export class ClusterFeatureLevel {
   /** By node id. A broker that is down keeps the level that it announced last. */
@@ -8,19 +9,32 @@ export class ClusterFeatureLevel {
 
   constructor(
     ownNodeId: number,
-    private readonly clusterSize: number,
+    private cluster: AnnouncedCluster,
   ) {
     this.announced(ownNodeId, LATEST_FEATURE_LEVEL);
   }
 
-  /** The initial level until every broker has been heard. */
+  /** The initial level until every broker has been heard. Brokers that wait to be added do not count. */
   get level(): number {
     return this.#level;
   }
 
   announced(nodeId: number, level: number = FEATURE_LEVELS.INITIAL): void {
-    if (nodeId >= this.clusterSize || this.#announced.get(nodeId) === level) return;
+    if (this.#announced.get(nodeId) === level) return;
     this.#announced.set(nodeId, level);
-    if (this.#announced.size === this.clusterSize) this.#level = Math.min(...this.#announced.values());
+    this.#update();
+  }
+
+  /** Only the newest version counts. */
+  configured(cluster: AnnouncedCluster): void {
+    if (versionOf(cluster) <= versionOf(this.cluster)) return;
+    this.cluster = cluster;
+    this.#update();
+  }
+
+  #update(): void {
+    const levels = brokerIdsOf(this.cluster).map((nodeId) => this.#announced.get(nodeId));
+    const known = levels.filter((level) => level !== undefined);
+    if (known.length === levels.length) this.#level = Math.min(LATEST_FEATURE_LEVEL, ...known);
   }
 }

@@ -1,6 +1,8 @@
 /** Tells the other brokers how this one is, and hears how they are. */
 import { LATEST_FEATURE_LEVEL, NO_BYTES, type Runtime, type Timer } from '@grevy/protocol';
+import type { ConfigurationSource } from '@grevy/scaling';
 import type { ClusterChannel } from '../cluster-channel.js';
+import { announcedCluster, type AnnouncedCluster } from '../configuration/cluster-layout.js';
 import { HEARTBEAT_MS } from '../limits.js';
 import { ClusterFeatureLevel } from './cluster-feature-level.js';
 import {
@@ -25,6 +27,10 @@ export interface MembershipOptions extends BrokerIdentity {
   readonly runtime: Runtime;
   /** A replica is caught up only if its read model is, which it cannot see from its own thread. */
   readonly isReadModelCaughtUp?: ((partitionId: number) => boolean) | undefined;
+  /** What heartbeats announce in place of `shape` and `layout`, as it changes. */
+  readonly configuration?: ConfigurationSource | undefined;
+  /** See `ClusterMember.appliedVersion`; the current version by default. */
+  readonly appliedVersion?: (() => number) | undefined;
   /** On a thread that has some of the partitions: it sends no heartbeats itself, but reports to the thread that does. */
   readonly thread?: {
     /** Unique in the cluster: letters and digits. */
@@ -41,14 +47,22 @@ export class Membership {
   readonly #unsubscribe: () => void;
   readonly #processes: ProcessFailureDetector;
   readonly #featureLevel: ClusterFeatureLevel;
+  readonly #stopFollowing: (() => void) | undefined;
+  #cluster: AnnouncedCluster;
   #timer: Timer | undefined;
   #isIneligible = false;
   #isClosed = false;
 
   constructor(options: MembershipOptions) {
     this.#options = options;
-    this.#featureLevel = new ClusterFeatureLevel(options.nodeId, options.shape.clusterSize);
-    const { thread } = options;
+    const { thread, configuration, shape, layout } = options;
+    this.#cluster = configuration === undefined ? { shape, layout } : announcedCluster(configuration.current);
+    this.#featureLevel = new ClusterFeatureLevel(options.nodeId, this.#cluster);
+    this.#stopFollowing = configuration?.onChange(() => {
+      this.#cluster = announcedCluster(configuration.current);
+      this.#featureLevel.configured(this.#cluster);
+      this.announce();
+    });
     this.#processes = new ProcessFailureDetector({
       ...options,
       ...(thread && { member: thread.name, isObserver: true }),
@@ -66,8 +80,8 @@ export class Membership {
   }
 
   get identity(): BrokerIdentity {
-    const { nodeId, member, version, host, port, shape } = this.#options;
-    return { nodeId, member, version, host, port, shape };
+    const { nodeId, member, version, host, port, natsVersion } = this.#options;
+    return { nodeId, member, version, host, port, natsVersion, ...this.#cluster };
   }
 
   get version(): string {
@@ -136,6 +150,7 @@ export class Membership {
   close(): void {
     this.#isClosed = true;
     this.#timer?.cancel();
+    this.#stopFollowing?.();
     this.#processes.close();
     this.#unsubscribe();
   }
@@ -147,7 +162,7 @@ export class Membership {
 
   #publish(hasChanged: boolean): void {
     if (this.#isClosed) return;
-    const { thread, channel, runtime } = this.#options;
+    const { thread, channel, runtime, configuration, appliedVersion } = this.#options;
     const partitions = this.#heartbeats();
     if (thread !== undefined) {
       thread.publish(partitions, hasChanged);
@@ -157,6 +172,7 @@ export class Membership {
       ...this.identity,
       wallMs: runtime.now(),
       featureLevel: LATEST_FEATURE_LEVEL,
+      configurationVersion: appliedVersion?.() ?? configuration?.current.version,
       partitions,
     };
     channel.publish('beat', encodeHeartbeat(heartbeat));
@@ -175,7 +191,9 @@ export class Membership {
 
   #heard(bytes: Uint8Array): void {
     const heartbeat = decodeHeartbeat(bytes);
-    if (heartbeat === undefined || heartbeat.nodeId === this.nodeId) return;
+    if (heartbeat === undefined) return;
+    this.#featureLevel.configured(heartbeat);
+    if (heartbeat.nodeId === this.nodeId) return;
     this.#processes.heard(heartbeat.nodeId);
     this.#featureLevel.announced(heartbeat.nodeId, heartbeat.featureLevel);
     for (const listener of this.#listeners) listener(heartbeat);

@@ -1,6 +1,7 @@
 /** The heartbeat that each broker publishes several times a second and at each change. It says who leads which partition. */
+import { isClusterLayout, type AnnouncedCluster } from '../configuration/cluster-layout.js';
 import { isObject } from '../jetstream/jetstream-api.js';
-import { isClusterDimensions, type ClusterDimensions } from '@grevy/scaling';
+import { isClusterDimensions } from '@grevy/scaling';
 
 /** A leader that has stepped down is `resigned`: brokers of every version read that value. */
 export type ReplicaRole = 'leader' | 'resigned' | 'follower' | 'failed';
@@ -30,7 +31,7 @@ export interface PartitionHeartbeat extends Pauses {
   readonly isCaughtUp?: boolean;
 }
 
-export interface NodeHeartbeat {
+export interface NodeHeartbeat extends AnnouncedCluster {
   readonly nodeId: number;
   /** Tells the starts of a broker apart. */
   readonly member: string;
@@ -42,13 +43,18 @@ export interface NodeHeartbeat {
   readonly wallMs?: number;
   /** The highest feature level that it can read; a broker that names none reads the initial one. */
   readonly featureLevel?: number;
-  /** The field has this name in the heartbeats of every version. */
-  readonly shape: ClusterDimensions;
+  /** See `ObservedBroker.configurationVersion`. */
+  readonly configurationVersion?: number | undefined;
+  /** Of the `nats-server` beside it. */
+  readonly natsVersion?: string | undefined;
   readonly partitions: readonly PartitionHeartbeat[];
 }
 
-/** What all heartbeats of a process say. */
-export type BrokerIdentity = Omit<NodeHeartbeat, 'partitions' | 'wallMs' | 'featureLevel'>;
+/** What the heartbeats of a process say besides its partitions. */
+export type BrokerIdentity = Omit<
+  NodeHeartbeat,
+  'partitions' | 'wallMs' | 'featureLevel' | 'configurationVersion'
+>;
 
 const ROLES: readonly unknown[] = ['leader', 'resigned', 'follower', 'failed'];
 const decoder = new TextDecoder();
@@ -80,7 +86,7 @@ function parse(bytes: Uint8Array): unknown {
 
 function isHeartbeat(value: unknown): value is NodeHeartbeat {
   if (!isObject(value)) return false;
-  const { nodeId, member, version, host, port, shape, partitions } = value;
+  const { nodeId, member, version, host, port, shape, layout, partitions } = value;
   return (
     typeof nodeId === 'number' &&
     typeof member === 'string' &&
@@ -88,6 +94,7 @@ function isHeartbeat(value: unknown): value is NodeHeartbeat {
     typeof host === 'string' &&
     typeof port === 'number' &&
     isClusterDimensions(shape) &&
+    (layout === undefined || isClusterLayout(layout)) &&
     Array.isArray(partitions) &&
     partitions.every(isPartitionHeartbeat)
   );

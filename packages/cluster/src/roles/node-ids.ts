@@ -14,7 +14,6 @@ import { decodeHeartbeat } from './node-heartbeat.js';
 export interface NodeIdsOptions {
   readonly nodeId: number;
   readonly member: string;
-  readonly clusterSize: number;
   readonly channel: ClusterChannel;
   readonly runtime: Runtime;
 }
@@ -30,19 +29,14 @@ export class NodeIds {
     string,
     { readonly nodeId: number; readonly address: string; readonly atMs: number }
   >();
+  /** The node ids that it responds for. */
+  readonly #known = new Set<number>();
   readonly #startedMs: number;
 
+  /** Its subscriptions last as long as the connection. */
   constructor(private readonly options: NodeIdsOptions) {
-    const { nodeId: own, clusterSize, channel, runtime } = options;
-    this.#startedMs = runtime.monotonicMs();
-    const others = Array.from({ length: clusterSize }, (_, nodeId) => nodeId).filter((id) => id !== own);
-    // Both last as long as the connection.
-    channel.subscribe('beat', ({ bytes }) => this.#heartbeat(bytes));
-    for (const nodeId of others) {
-      channel.subscribe(`who.${nodeId}`, ({ answer }) =>
-        answer(new TextEncoder().encode(JSON.stringify(this.#sightings(nodeId)))),
-      );
-    }
+    this.#startedMs = options.runtime.monotonicMs();
+    options.channel.subscribe('beat', ({ bytes }) => this.#heartbeat(bytes));
   }
 
   /** Asks when others can be reached. @throws {ClusterError} SETTINGS */
@@ -73,10 +67,19 @@ export class NodeIds {
     if (heartbeat === undefined) return;
     const atMs = this.options.runtime.monotonicMs();
     const { nodeId, member, host, port } = heartbeat;
+    this.#respondFor(nodeId);
     this.#heard.set(member, { nodeId, address: `${host}:${port}`, atMs });
     for (const [each, sighting] of this.#heard) {
       if (atMs - sighting.atMs > GONE_AFTER_MS) this.#heard.delete(each);
     }
+  }
+
+  #respondFor(nodeId: number): void {
+    if (nodeId === this.options.nodeId || this.#known.has(nodeId)) return;
+    this.#known.add(nodeId);
+    this.options.channel.subscribe(`who.${nodeId}`, ({ answer }) =>
+      answer(new TextEncoder().encode(JSON.stringify(this.#sightings(nodeId)))),
+    );
   }
 
   #sightings(nodeId: number): readonly Sighting[] {

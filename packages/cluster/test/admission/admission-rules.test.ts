@@ -34,7 +34,9 @@ test('an empty broker never founds a cluster when another one has data', () => {
 test.each([FOUR, { ...THREE, partitionsCount: 3 }, { ...THREE, replicationFactor: 1 }])(
   'a broker configured with %j is refused as soon as a replica answers',
   (shape) => {
-    expect(verdict(broker(2, { shape }), { createdWith: THREE, sinceContactMs: 0 })).toEqual({
+    expect(
+      verdict(broker(2, { shape }), { createdWith: THREE, storedVersion: 1, sinceContactMs: 0 }),
+    ).toEqual({
       kind: 'refuse',
       reason: expect.stringContaining('created with 2 partitions, 3 brokers and replication factor 3'),
     });
@@ -79,6 +81,38 @@ test('a running broker keeps its node id, but the last message of a predecessor 
     kind: 'refuse',
     reason: 'Another broker has node id 1: host-1:26502. Give each broker an id of its own.',
   });
+});
+
+test('a broker beyond the cluster size founds nothing, and stands in for no founder', () => {
+  const newcomers = [broker(4), broker(5)];
+
+  expect(verdict(broker(3), { peers: newcomers, ...LATER })).toEqual({
+    kind: 'wait',
+    reason: 'broker 3 can only be added to a cluster that is running',
+  });
+  expect(verdict(broker(0), { peers: newcomers, ...LATER }).kind).toBe('wait');
+});
+
+test.each([THREE, FOUR])(
+  'a broker that the cluster does not have is let in to wait, with the settings %j',
+  (shape) => {
+    expect(verdict(broker(3, { shape }), { createdWith: THREE }).kind).toBe('join');
+  },
+);
+
+test('in a cluster that has changed, other settings are no reason to refuse, but an old configuration is one to wait', () => {
+  const own = broker(2, { shape: FOUR });
+  const peers = [{ ...member(0), memberOfVersion: 7 }];
+
+  expect(verdict(own, { peers, createdWith: THREE, ...LATER }).kind).toBe('wait');
+  expect(verdict(own, { peers, createdWith: THREE, storedVersion: 6 }).kind).toBe('wait');
+  expect(verdict(own, { peers, createdWith: THREE, storedVersion: 7 }).kind).toBe('join');
+});
+
+test('removed brokers do not found a cluster of their own', () => {
+  expect(verdict(broker(0), { peers: [broker(1), broker(2)], hasSeenChange: true, ...LATER }).kind).toBe(
+    'wait',
+  );
 });
 
 test('of two waiting brokers with one node id, exactly one is refused', () => {

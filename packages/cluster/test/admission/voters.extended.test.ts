@@ -36,14 +36,13 @@ describe.skipIf(NATS_SERVER === undefined)('a running cluster of three', { timeo
   }, 120_000);
   afterAll(() => cluster.destroy());
 
-  test.each([
-    ['fourth', { nodeId: 3, clusterSize: 4 }, /created with 1 partition, 3 brokers/],
-    ['duplicate', { nodeId: 1 }, /Another broker has node id 1/],
-  ])('refuses a %s broker before it has started JetStream', async (name, change, message) => {
-    const settings = await newcomer(name, change);
+  test('refuses a broker with the node id of another one before it has started JetStream', async () => {
+    const settings = await newcomer('duplicate', { nodeId: 1 });
     const refused = await openCluster(settings, { runtime: SYSTEM_RUNTIME });
 
-    await expect(refused.log(1).finally(() => refused.close())).rejects.toThrow(message);
+    await expect(refused.log(1).finally(() => refused.close())).rejects.toThrow(
+      /Another broker has node id 1/,
+    );
 
     expect(existsSync(join(settings.directory, 'jetstream'))).toBe(false);
     expect(await voters()).toEqual(BROKERS);

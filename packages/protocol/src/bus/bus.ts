@@ -34,6 +34,8 @@ export interface Routing {
 
 export interface ClusterTopology {
   readonly clusterSize: number;
+  /** Including the brokers that are down. Undefined until the cluster has changed: they count from 0 then. */
+  readonly brokerIds?: readonly number[] | undefined;
   /** All partitions that searches and job activation have to cover. */
   readonly partitionsCount: number;
   readonly replicationFactor: number;

@@ -7,6 +7,11 @@ import type {
 } from './cluster-configuration.js';
 import type { ClusterDimensions } from './dimensions.js';
 
+/** Until it has, the settings of every broker must be those of the first start. */
+export function hasChanged({ version }: ClusterConfiguration): boolean {
+  return version > 1;
+}
+
 export function brokerOf(
   { brokers }: ClusterConfiguration,
   brokerId: number,

@@ -150,7 +150,7 @@ async function restoreCluster(
     });
     await Promise.all(restoring);
     // A broker that leaves earlier takes the majority away that the others still need.
-    await untilAllAre('restored', settings, cluster.channel, SYSTEM_RUNTIME);
+    await untilAllAre('restored', settings.nodeId, cluster, SYSTEM_RUNTIME);
   } finally {
     await cluster.close();
   }

@@ -3,7 +3,7 @@
  * same time, as they restore a backup: so none runs meanwhile, no copy of the log is away, and none keeps a state that has
  * what is lost.
  */
-import { partitionsOf } from '@grevy/scaling';
+import { replicaOf } from '@grevy/scaling';
 import { existsSync } from 'node:fs';
 import { mkdir, rename } from 'node:fs/promises';
 import { join } from 'node:path';
@@ -42,14 +42,14 @@ async function withAllBrokers(options: AcceptLossOptions): Promise<void> {
   const settings = { ...options.cluster.settings, directory: join(dataDirectory, 'nats') };
   const cluster = await openCluster(settings, { runtime: SYSTEM_RUNTIME, onWaiting: report });
   const untilAll = (state: string) =>
-    untilAllAre(`${state}${partitionId}`, settings, cluster.channel, SYSTEM_RUNTIME);
+    untilAllAre(`${state}${partitionId}`, settings.nodeId, cluster, SYSTEM_RUNTIME);
   try {
     report(
-      `Waiting until all ${settings.clusterSize} brokers run this command for partition ${partitionId}.`,
+      `Waiting until all ${cluster.configuration.current.brokers.length} brokers run this command for partition ${partitionId}.`,
     );
     await untilAll('accepting');
     try {
-      if (partitionsOf(settings.nodeId, settings).includes(partitionId)) {
+      if (replicaOf(cluster.configuration.current, partitionId, settings.nodeId) !== undefined) {
         const end = await acceptEndOfLog(cluster, partitionId, join(dataDirectory, 'snapshot-to-check'));
         const aside = await moveAside(dataDirectory, partitionId);
         report(

@@ -33,7 +33,7 @@ export async function reportsOfBrokers(
       const report = callBroker(requests, nodeId, { kind: 'report' }) as Promise<BrokerReport | undefined>;
       void report.then(resolve, () => resolve(undefined)).finally(() => timer.cancel());
     });
-  const nodeIds = Array.from({ length: requests.clusterSize ?? 0 }, (_, nodeId) => nodeId);
+  const nodeIds = requests.brokerIds ?? [];
   const reports = await Promise.all(nodeIds.map(reportOf));
   return reports.flatMap((report) => report ?? []);
 }

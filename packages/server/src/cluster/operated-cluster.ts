@@ -7,12 +7,10 @@ import { callBroker } from './call-broker.js';
 export function operatedCluster(requests: BrokerRequests): ManagedCluster {
   return {
     async operateAll(operation) {
-      const { clusterSize } = requests;
-      if (clusterSize === undefined) throw new Error('No broker is known yet.');
+      const { brokerIds } = requests;
+      if (brokerIds === undefined) throw new Error('No broker is known yet.');
       const outcomes = await Promise.allSettled(
-        Array.from({ length: clusterSize }, (_, nodeId) =>
-          callBroker(requests, nodeId, { kind: 'exporting', operation }),
-        ),
+        brokerIds.map((nodeId) => callBroker(requests, nodeId, { kind: 'exporting', operation })),
       );
       const failures = outcomes.flatMap((outcome) =>
         outcome.status === 'rejected' ? [textOf(outcome.reason)] : [],

@@ -5,15 +5,15 @@ import { callBroker } from '../cluster/call-broker.js';
 import { type FileId, type SendStep, sendStep } from './refused-records-steps.js';
 
 export interface RefusingBrokers {
-  /** Their ids go from 0; undefined while none is known. */
-  count(): number | undefined;
+  /** Undefined while none is known. */
+  ids(): readonly number[] | undefined;
   leaderOf(partitionId: number): number | undefined;
   readonly send: SendStep;
 }
 
 export function brokersOfCluster(requests: BrokerRequests): RefusingBrokers {
   return {
-    count: () => requests.clusterSize,
+    ids: () => requests.brokerIds,
     leaderOf: (partitionId) => requests.partitions?.[partitionId - 1]?.nodeIds[0],
     send: (brokerId, step) => callBroker(requests, brokerId, { kind: 'refused-records', step }),
   };
@@ -23,10 +23,10 @@ export class CoordinatedRefusedRecords implements RefusedRecordsControl {
   constructor(private readonly brokers: RefusingBrokers) {}
 
   async list(exporterId: string | undefined): Promise<RefusedRecordsReport> {
-    const count = this.brokers.count() ?? 0;
-    const problems = count === 0 ? ['No broker is known yet.'] : [];
+    const ids = this.brokers.ids() ?? [];
+    const problems = ids.length === 0 ? ['No broker is known yet.'] : [];
     const lists = await Promise.all(
-      Array.from({ length: count }, (_, brokerId) =>
+      ids.map((brokerId) =>
         sendStep(this.brokers.send, brokerId, { name: 'list' }).catch((error: unknown) => {
           problems.push(`The records of broker ${brokerId} are left out: ${sentenceOf(error)}`);
           return [];

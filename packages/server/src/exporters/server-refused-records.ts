@@ -38,7 +38,7 @@ export class ServerRefusedRecords {
   start(broker: Broker, requests: BrokerRequests | undefined): BrokerRefusedRecords {
     const brokers: RefusingBrokers =
       requests === undefined
-        ? { count: () => 1, leaderOf: () => 0, send: (_, step) => own.carryOut(step) }
+        ? { ids: () => [0], leaderOf: () => 0, send: (_, step) => own.carryOut(step) }
         : brokersOfCluster(requests);
     const own = new BrokerRefusedRecords({
       brokerId: requests?.nodeId ?? 0,

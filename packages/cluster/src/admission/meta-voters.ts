@@ -1,0 +1,76 @@
+/** Adds brokers to the voters of JetStream and removes them, and keeps the configuration's stream on those that stay. */
+import { createHash } from 'node:crypto';
+import {
+  DONE,
+  waitingFor,
+  type BrokerConfiguration,
+  type ConfigurationSource,
+  type Progress,
+  type Voters,
+} from '@grevy/scaling';
+import { configurationReplicas, type ConfigurationStream } from '../configuration/configuration-stream.js';
+import { JetStreamError, readAnswer } from '../jetstream/jetstream-api.js';
+import type { SystemAccount } from '../nats/system-account.js';
+import { metaGroupOf } from './stray-voters.js';
+
+/** https://docs.nats.io/reference/jetstream/errors */
+const SERVER_NOT_MEMBER = 10044;
+
+/** The servers of an external NATS are not those of the brokers. */
+export const NO_VOTERS: Voters = { add: () => Promise.resolve(DONE), remove: () => Promise.resolve(DONE) };
+
+export class MetaVoters implements Voters {
+  constructor(
+    private readonly system: Pick<SystemAccount, 'askOwnServer' | 'askServer' | 'request'>,
+    private readonly configuration: ConfigurationSource,
+    private readonly stream: Pick<ConfigurationStream, 'resize'>,
+  ) {}
+
+  /** A server with JetStream becomes a voter by itself. Only the leader knows whether it is current. */
+  async add({ id, serverName }: BrokerConfiguration): Promise<Progress> {
+    const { leader } = metaGroupOf(await this.system.askOwnServer('VARZ'));
+    if (leader === undefined) return waitingFor('JetStream to elect a leader');
+    const { voters } = metaGroupOf(await this.system.askServer(leader, 'VARZ'));
+    if (!voters.some(({ name, isCurrent }) => name === serverName && isCurrent)) {
+      return waitingFor(`the nats-server of broker ${id} to catch up with JetStream`);
+    }
+    return this.#keepConfigurationOn(this.configuration.current.brokers);
+  }
+
+  /** JetStream replaces the server's replica of the configuration if another voter is free. */
+  async remove({ id, serverName }: BrokerConfiguration): Promise<Progress> {
+    try {
+      const server = { peer: serverName, peer_id: raftIdOf(serverName) };
+      readAnswer(await this.system.request('$JS.API.SERVER.REMOVE', server));
+    } catch (error) {
+      if (!(error instanceof JetStreamError && error.code === SERVER_NOT_MEMBER)) throw error;
+    }
+    return this.#keepConfigurationOn(this.configuration.current.brokers.filter((other) => other.id !== id));
+  }
+
+  async #keepConfigurationOn(brokers: readonly BrokerConfiguration[]): Promise<Progress> {
+    const replicas = configurationReplicas(brokers.length);
+    const servers = await this.stream.resize(replicas);
+    const isPlaced =
+      servers?.length === replicas &&
+      servers.every(
+        (name) => brokers.some(({ serverName }) => name === serverName) || isUnidentified(name, brokers),
+      );
+    return isPlaced ? DONE : waitingFor(`the configuration to be replicated on ${replicas} brokers`);
+  }
+}
+
+/** A server that has been down since the start of the one that reports has only its Raft id in place of a name. */
+function isUnidentified(name: string, brokers: readonly BrokerConfiguration[]): boolean {
+  return brokers.some(({ serverName }) => name.includes(raftIdOf(serverName)));
+}
+
+/**
+ * How `nats-server` derives the id from the name. A leader that has started since a broker went down knows that broker only by
+ * it, and would call it no member when asked by name. A test against the real server guards this.
+ */
+export function raftIdOf(serverName: string): string {
+  const digits = '0123456789ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz';
+  const hash = createHash('sha256').update(serverName).digest();
+  return Array.from(hash.subarray(0, 8), (byte) => digits.charAt(byte % digits.length)).join('');
+}

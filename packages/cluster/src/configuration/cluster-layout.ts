@@ -1,0 +1,44 @@
+/** What heartbeats say of the configuration, so that gateways and threads need not read it. */
+import type { Routing } from '@grevy/protocol';
+import {
+  currentDimensions,
+  hasChanged,
+  type ClusterConfiguration,
+  type ClusterDimensions,
+} from '@grevy/scaling';
+import { isObject } from '../jetstream/jetstream-api.js';
+
+export interface ClusterLayout {
+  /** Of the configuration. */
+  readonly version: number;
+  readonly brokerIds: readonly number[];
+  readonly routing: Routing;
+}
+
+export interface AnnouncedCluster {
+  /** The field has this name in the heartbeats of every version. */
+  readonly shape: ClusterDimensions;
+  /** Undefined until the cluster has changed: the dimensions say everything then. */
+  readonly layout?: ClusterLayout | undefined;
+}
+
+export function announcedCluster(configuration: ClusterConfiguration): AnnouncedCluster {
+  const { version, brokers, routing } = configuration;
+  const shape = currentDimensions(configuration);
+  if (!hasChanged(configuration)) return { shape };
+  return { shape, layout: { version, brokerIds: brokers.map(({ id }) => id), routing } };
+}
+
+export function versionOf({ layout }: AnnouncedCluster): number {
+  return layout?.version ?? 1;
+}
+
+export function brokerIdsOf({ shape, layout }: AnnouncedCluster): readonly number[] {
+  return layout?.brokerIds ?? Array.from({ length: shape.clusterSize }, (_, nodeId) => nodeId);
+}
+
+export function isClusterLayout(value: unknown): value is ClusterLayout {
+  if (!isObject(value)) return false;
+  const { version, brokerIds, routing } = value;
+  return Number.isSafeInteger(version) && Array.isArray(brokerIds) && isObject(routing);
+}

@@ -1,0 +1,113 @@
+/** The configuration of a cluster: stored in a stream, with the last known version in a file of each broker (ADR 163). */
+import type { ConfigurationFile } from '@grevy/broker';
+import {
+  brokerOf,
+  currentDimensions,
+  hasChanged,
+  hasSameDimensions,
+  type ClusterConfiguration,
+  type ConfigurationStore,
+} from '@grevy/scaling';
+import type { NatsConnection } from '@nats-io/transport-node';
+import { readFromAnyReplica } from '../bootstrap-configuration.js';
+import type { ClusterSettings } from '../cluster-settings.js';
+import type { WaitingOptions } from '../jetstream/until-answered.js';
+import { CONFIGURATION_CHECK_PERIOD_MS } from '../limits.js';
+import { repeatUntilClosed } from '../nats/repeat-until-closed.js';
+import { configurationReplicas, ConfigurationStream } from './configuration-stream.js';
+
+export class ReplicatedConfiguration implements ConfigurationStore {
+  readonly stream: ConfigurationStream;
+  #isCatchingUp = false;
+
+  constructor(
+    private readonly known: ConfigurationFile,
+    private readonly connection: NatsConnection,
+    private readonly settings: ClusterSettings,
+  ) {
+    this.stream = new ConfigurationStream(connection, settings.clusterName);
+  }
+
+  get current(): ClusterConfiguration {
+    return this.known.current;
+  }
+
+  onChange(listener: () => void): () => void {
+    return this.known.onChange(listener);
+  }
+
+  /** It stores the first version if nobody has. */
+  async read(): Promise<ClusterConfiguration> {
+    await this.#readOrCreate();
+    return this.current;
+  }
+
+  async write(next: ClusterConfiguration): Promise<boolean> {
+    const sequence = await this.#readOrCreate();
+    if (next.version !== this.current.version + 1) return false;
+    const isStored = await this.stream.append(next, sequence);
+    if (isStored) await this.known.follow(next);
+    return isStored;
+  }
+
+  /**
+   * Brings `current` up to date, without creating anything.
+   * @returns the last sequence of the stream; undefined when nothing is stored
+   * @throws when the leader of the stream does not respond
+   */
+  async refresh(): Promise<number | undefined> {
+    const stored = await this.stream.readFromLeader();
+    if (stored !== undefined) await this.known.follow(stored.configuration);
+    return stored?.sequence;
+  }
+
+  /** Another broker has this version. If reading it fails, that broker's next heartbeat is the next attempt. */
+  heardOf(version: number): void {
+    if (version <= this.current.version || this.#isCatchingUp) return;
+    this.#isCatchingUp = true;
+    this.refresh()
+      .catch(() => this.#followAnyReplica())
+      .catch(() => undefined)
+      .finally(() => (this.#isCatchingUp = false));
+  }
+
+  /**
+   * Reads periodically, since a writer may exit before any heartbeat has its version. It also stores the first version, because
+   * a stream cannot be created once a broker is lost.
+   */
+  keepCurrent(waiting: WaitingOptions): void {
+    repeatUntilClosed(CONFIGURATION_CHECK_PERIOD_MS, waiting, async () => {
+      if ((await this.refresh()) === undefined && (await this.#isConfirmed())) await this.#readOrCreate();
+    });
+  }
+
+  async #followAnyReplica(): Promise<void> {
+    const stored = await this.stream.readFromAnyReplica();
+    if (stored !== undefined) await this.known.follow(stored);
+  }
+
+  /** Whether `current` is known to be that of the cluster, and more than the settings of this broker. */
+  async #isConfirmed(): Promise<boolean> {
+    if (brokerOf(this.current, this.settings.nodeId) === undefined) return false;
+    if (hasChanged(this.current)) return true;
+    const createdWith = await readFromAnyReplica(this.connection, this.settings);
+    return createdWith !== undefined && hasSameDimensions(createdWith, currentDimensions(this.current));
+  }
+
+  /** @returns the last sequence of the stream */
+  async #readOrCreate(): Promise<number> {
+    const sequence = await this.refresh();
+    if (sequence !== undefined) return sequence;
+    const { existingNats, replicationFactor } = this.settings;
+    await this.stream.create(
+      existingNats === undefined
+        ? configurationReplicas(this.current.brokers.length)
+        : (existingNats.replicas ?? replicationFactor),
+    );
+    // Several brokers may come here at once. Only the first one appends, and all read.
+    await this.stream.append(this.current, 0);
+    const first = await this.refresh();
+    if (first === undefined) throw new Error('the configuration of the cluster has not been stored yet');
+    return first;
+  }
+}
