@@ -1,8 +1,8 @@
 /** The checks of `startServer`, whose callers may have no compiler: nothing that protects or stores is silently dropped. */
 import { checkEmbeddedEnvironment, ConfigurationError } from '@grevy/configuration';
 import { type AuthenticationSettings, isApiProtected } from '@grevy/gateway';
-import type { EmbeddedOptions } from './embedded-server.js';
-import type { ServerOptions } from './server.js';
+import type { EmbeddedOptions } from './embedded-options.js';
+import type { ServerOptions } from './server-options.js';
 
 /** Names about security, the shape of the cluster or where data is stored. */
 const UNSAFE_TO_IGNORE = /secur|auth|tls|ssl|tenan|role|mask|cluster|replica|partition|^data|dir|backup/i;

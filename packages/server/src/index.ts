@@ -6,9 +6,9 @@ import type { startStandaloneGateway as StartStandaloneGateway } from './standal
 export { serverLog } from './logging/server-log.js';
 export { COMPATIBLE_VERSION } from './compatible-version.js';
 export { openToOthers } from './open-to-others.js';
-export type { EmbeddedOptions, EmbeddedServer } from './embedded-server.js';
+export type { EmbeddedOptions, EmbeddedServer } from './embedded-options.js';
 export type { RestoreOptions } from './backup/restore.js';
-export type { Server, ServerOptions } from './server.js';
+export type { Server, ServerOptions } from './server-options.js';
 export { startServer } from './start-server.js';
 
 /** See `standalone-gateway.ts`, which is loaded when it is needed: a server with a broker starts without it. */

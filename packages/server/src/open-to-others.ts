@@ -1,7 +1,7 @@
 /** What `grevy start` says when everybody who reaches the gateway may use it. */
 import { isApiProtected, NO_AUTHENTICATION } from '@grevy/gateway';
 import { isLoopback } from './loopback.js';
-import type { ServerOptions } from './server.js';
+import type { ServerOptions } from './server-options.js';
 
 type OpenedServer = Pick<ServerOptions, 'host' | 'gateway'>;
 

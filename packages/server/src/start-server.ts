@@ -2,8 +2,8 @@
  * Starts a server that listens, or one for this process alone. Each is loaded when it is started: a gateway without a broker
  * carries neither engine nor LMDB.
  */
-import type { EmbeddedOptions, EmbeddedServer } from './embedded-server.js';
-import type { Server, ServerOptions } from './server.js';
+import type { EmbeddedOptions, EmbeddedServer } from './embedded-options.js';
+import type { Server, ServerOptions } from './server-options.js';
 
 /**
  * Starts everything; it serves when the promise resolves. The probes answer from the beginning.

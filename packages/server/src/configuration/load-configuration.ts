@@ -11,7 +11,7 @@ import {
 import { systemZone } from '@grevy/runtime';
 import { REPORTED_VERSIONS } from '../compatible-version.js';
 import type { LogSettings } from '../logging/log-settings.js';
-import type { ServerOptions } from '../server.js';
+import type { ServerOptions } from '../server-options.js';
 import { backupOptions } from './backup-options.js';
 import { brokerOptions } from './broker-options.js';
 import {

@@ -3,7 +3,7 @@ import type { ExporterSpec } from '@grevy/broker';
 import { ConfigurationError, relaxed } from '@grevy/configuration';
 import type { TracingSettings } from '@grevy/protocol';
 import { builtInExporter } from '../exporters/built-in-exporters.js';
-import type { ServerOptions } from '../server.js';
+import type { ServerOptions } from '../server-options.js';
 
 type Environment = Readonly<Record<string, string | undefined>>;
 type TracedOptions = Pick<ServerOptions, 'exporters' | 'gateway' | 'dataDirectory'>;

@@ -1,0 +1,211 @@
+/** The backend of a server: a broker, alone or in a cluster, with its documents, backups and refused records. */
+import type { Broker, ExporterSpec } from '@grevy/broker';
+import type { JoinedCluster } from '@grevy/cluster';
+import { DEFAULT_RECORD_FORMAT, type RecordFormat } from '@grevy/protocol';
+import type { ObjectStorage } from '@grevy/rest';
+import { SYSTEM_RUNTIME } from '@grevy/runtime';
+import { join } from 'node:path';
+import { type ServerBackups, serverBackups } from '../backup/backups-of-server.js';
+import { brokerReport, type ReportingBroker } from '../broker-report.js';
+import { handleRequests } from '../cluster/handle-requests.js';
+import { operatedCluster } from '../cluster/operated-cluster.js';
+import { replicaProgram } from '../cluster/replica-program.js';
+import { COMMAND_API_PORT, COMPATIBLE_VERSION } from '../compatible-version.js';
+import { brokerStorage } from '../documents/broker-storage.js';
+import { ServerDocuments } from '../documents/server-documents.js';
+import { builtInExporter } from '../exporters/built-in-exporters.js';
+import { ServerRefusedRecords } from '../exporters/server-refused-records.js';
+import { registerReadModelMetrics } from '../metrics/read-model-metrics.js';
+import type { StepTimes } from '../metrics/step-times.js';
+import { fillReplicaReadModel } from '../read-model/fill-gap.js';
+import { startReplicaReadModels } from '../read-model/replica-read-models.js';
+import type { ServerReadModel } from '../read-model/server-read-model.js';
+import { startSingleBrokerReadModel } from '../read-model/single-broker-read-model.js';
+import type { ReadModelContext } from '../read-model/start-read-model.js';
+import { ledPartitions, restServerState } from '../rest-server-state.js';
+import type { ServerOptions } from '../server-options.js';
+import { EngineBackend } from './engine-backend.js';
+import type { RunningServedBackend, ServedBackend } from './served-backend.js';
+
+export class BrokerBackend implements ServedBackend {
+  readonly hasBroker = true;
+  readonly managed: ServedBackend['managed'] = {
+    broker: () => this.#broker,
+    cluster: () => this.#cluster && operatedCluster(this.#cluster.requests),
+    backups: () => this.#backups,
+    readModelFailure: () => this.#history?.failure(),
+    ownRefusedRecords: () => this.#refusedRecords.own?.list(),
+    refusedRecords: () => this.#refusedRecords.control,
+  };
+
+  readonly #engine: EngineBackend;
+  readonly #refusedRecords: ServerRefusedRecords;
+  /** Undefined until the backend has started. */
+  #broker: Broker | undefined;
+  #cluster: JoinedCluster | undefined;
+  #backups: ServerBackups | undefined;
+  #documents: ServerDocuments | undefined;
+
+  constructor(
+    private readonly options: ServerOptions,
+    private readonly steps: StepTimes,
+  ) {
+    this.#engine = new EngineBackend(options, steps);
+    this.#refusedRecords = new ServerRefusedRecords(options.dataDirectory);
+  }
+
+  async start(): Promise<RunningServedBackend> {
+    const { broker, documents } = await this.steps.starting('broker', () => this.#startBroker());
+    this.#broker = broker;
+    const { bus, metrics } = broker;
+    const history = this.#history;
+    this.steps.register(metrics.registry);
+    if (history !== undefined) registerReadModelMetrics(broker, history, () => SYSTEM_RUNTIME.now());
+    return {
+      bus,
+      readModel: history?.readModel,
+      state: restServerState(this.#reporting(broker), this.#cluster?.requests, this.#backups),
+      documents: documents.stores,
+      clock: broker.adjustableClock ?? SYSTEM_RUNTIME,
+      registry: metrics.registry,
+      observeGateways: (gateways) => metrics.include(() => gateways.metrics()),
+    };
+  }
+
+  async close(): Promise<void> {
+    this.#documents?.close();
+    await this.#engine.close();
+    await this.#refusedRecords.close();
+  }
+
+  get #history(): ServerReadModel | undefined {
+    return this.#engine.history;
+  }
+
+  async #startBroker(): Promise<{ readonly broker: Broker; readonly documents: ServerDocuments }> {
+    const { dataDirectory, gateway, logger } = this.options;
+    const { host: advertisedHost, port: advertisedPort, version } = this.#identity;
+    const cluster = (this.#cluster = await this.#joinCluster());
+    const clusterId = gateway?.settings?.clusterId;
+    const { broker } = await this.#engine.start(
+      { clusterId, version, advertisedHost, advertisedPort, cluster, exporters: this.#exporters() },
+      (context) => this.#startReadModel(context),
+    );
+    const storage = brokerStorage({
+      broker,
+      replicated: cluster?.documents,
+      dataDirectory,
+      neededDiskBytes: this.#neededDiskBytes,
+    });
+    const documents = (this.#documents = new ServerDocuments({
+      settings: this.options.documents,
+      builtIn: cluster === undefined ? { own: storage } : { cluster: cluster.requests },
+      clock: broker.adjustableClock ?? SYSTEM_RUNTIME,
+      logger,
+    }));
+    this.#backups = this.#startBackups(broker, documents.builtIn);
+    const refusedRecords = this.#refusedRecords.start(broker, cluster?.requests);
+    if (cluster !== undefined) {
+      const asked = {
+        managed: broker,
+        refusedRecords,
+        documents: storage,
+        backups: () => this.#backups,
+        readModel: this.#history,
+        partitions: (isFresh: boolean) => ledPartitions(broker, isFresh),
+        report: () => brokerReport(this.#reporting(broker)),
+      };
+      handleRequests(cluster.requests, asked);
+    }
+    // Other replicas can ask this one by now, so brokers that start together do not wait for each other.
+    await this.#history?.start();
+    return { broker, documents };
+  }
+
+  #startBackups(broker: Broker, documents: ObjectStorage): ServerBackups | undefined {
+    const { backups: settings, dataDirectory, logger } = this.options;
+    if (settings === undefined || dataDirectory === undefined) return undefined;
+    const requests = this.#cluster?.requests;
+    return serverBackups({
+      settings,
+      broker,
+      readModel: this.#history,
+      documents,
+      requests,
+      dataDirectory,
+      logger,
+    });
+  }
+
+  /** What the topology shows of this broker. */
+  get #identity(): { readonly host: string; readonly port: number; readonly version: string } {
+    const {
+      host,
+      advertisedHost,
+      advertisedPort,
+      brokerVersion: version = COMPATIBLE_VERSION,
+    } = this.options;
+    return { host: advertisedHost ?? host, port: advertisedPort ?? COMMAND_API_PORT, version };
+  }
+
+  async #joinCluster(): Promise<JoinedCluster | undefined> {
+    const { cluster, dataDirectory, readModel, logger, stopped } = this.options;
+    if (cluster === undefined) return undefined;
+    if (dataDirectory === undefined) {
+      throw new Error('Several brokers need a data directory each: start without --ephemeral.');
+    }
+    // A broker that is alone does not wait for what only several need.
+    const { joinCluster } = await import('@grevy/cluster');
+    const history = readModel && dataDirectory;
+    return joinCluster(
+      { ...cluster.settings, directory: join(dataDirectory, 'nats') },
+      {
+        ...this.#identity,
+        electionTimeoutMs: cluster.electionTimeoutMs,
+        fillReadModel: fillReplicaReadModel(history, logger),
+        isReadModelCaughtUp:
+          readModel && ((partitionId) => this.#history?.isCaughtUp?.(partitionId) === true),
+        replicaProgram: replicaProgram(history),
+        logger,
+        runtime: SYSTEM_RUNTIME,
+        stopped,
+      },
+    );
+  }
+
+  #exporters(): readonly ExporterSpec[] {
+    const { exporters = [], recordsFile, recordsFileFormat } = this.options;
+    return this.#refusedRecords.register([
+      ...exporters,
+      ...(recordsFile === undefined ? [] : [recordsExporter(recordsFile, recordsFileFormat)]),
+    ]);
+  }
+
+  async #startReadModel(context: ReadModelContext): Promise<ServerReadModel> {
+    const { dataDirectory, stopped } = this.options;
+    const cluster = this.#cluster;
+    if (cluster?.openPartition !== undefined && dataDirectory !== undefined) {
+      return startReplicaReadModels({ ...context, dataDirectory }, cluster, stopped);
+    }
+    const started = await startSingleBrokerReadModel(context);
+    if (cluster !== undefined) started.readModel.onChange((change) => cluster.requests.publish(change));
+    return started;
+  }
+
+  get #neededDiskBytes(): number {
+    return this.options.broker?.diskWatermarks?.processingBytes ?? 0;
+  }
+
+  #reporting(broker: Broker): ReportingBroker {
+    return {
+      broker,
+      nodeId: this.#cluster?.requests.nodeId ?? 0,
+      neededDiskBytes: this.#neededDiskBytes,
+      refusedRecords: () => this.#refusedRecords.own?.list(),
+    };
+  }
+}
+
+function recordsExporter(file: string, recordFormat: RecordFormat = DEFAULT_RECORD_FORMAT): ExporterSpec {
+  return { id: 'records', module: builtInExporter('jsonl'), recordFormat, args: { path: file } };
+}

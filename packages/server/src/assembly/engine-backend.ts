@@ -1,0 +1,70 @@
+/** A broker with its read model. It is the whole backend of an embedded engine, and the core of a server's. */
+import { Broker, type BrokerOptions } from '@grevy/broker';
+import { COMMAND_API_PORT, COMPATIBLE_VERSION } from '../compatible-version.js';
+import type { EmbeddedOptions } from '../embedded-options.js';
+import { StepTimes } from '../metrics/step-times.js';
+import type { ServerReadModel } from '../read-model/server-read-model.js';
+import { startSingleBrokerReadModel } from '../read-model/single-broker-read-model.js';
+import { readModelContext, type ReadModelContext } from '../read-model/start-read-model.js';
+import { ledPartitions } from '../rest-server-state.js';
+import type { Backend, RunningBackend } from './assemble.js';
+
+type EngineOptions = EmbeddedOptions & Pick<BrokerOptions, 'logger'>;
+
+export interface RunningEngine extends RunningBackend {
+  readonly broker: Broker;
+}
+
+export class EngineBackend implements Backend<RunningEngine> {
+  #broker: Broker | undefined;
+  #history: ServerReadModel | undefined;
+
+  constructor(
+    private readonly options: EngineOptions,
+    private readonly steps = new StepTimes(),
+  ) {}
+
+  /** Undefined without a read model, and until it has started. */
+  get history(): ServerReadModel | undefined {
+    return this.#history;
+  }
+
+  /** @param ofServer what a server knows better than an embedded engine */
+  async start(
+    ofServer: Partial<BrokerOptions> = {},
+    startReadModel: (context: ReadModelContext) => Promise<ServerReadModel> = startSingleBrokerReadModel,
+  ): Promise<RunningEngine> {
+    const { dataDirectory, partitionCount, exporters = [], readModel, logger } = this.options;
+    const broker = (this.#broker = await Broker.start({
+      dataDirectory,
+      partitionCount,
+      version: COMPATIBLE_VERSION,
+      advertisedHost: 'localhost',
+      advertisedPort: COMMAND_API_PORT,
+      exporters,
+      startCompanion:
+        readModel &&
+        (async (partitions) => {
+          const context = readModelContext(this.options, readModel, partitions);
+          return (this.#history = await this.steps.starting('read-model', () => startReadModel(context)));
+        }),
+      logger,
+      ...ofServer,
+      ...this.options.broker,
+    }));
+    return {
+      broker,
+      bus: broker.bus,
+      readModel: this.#history?.readModel,
+      state: { partitions: (isFresh = false) => ledPartitions(broker, isFresh) },
+    };
+  }
+
+  async close(): Promise<void> {
+    const broker = this.#broker;
+    const history = this.#history;
+    await history?.stopRepairs?.();
+    if (broker !== undefined) await this.steps.closing('broker', () => broker.close());
+    if (history !== undefined) await this.steps.closing('read-model', () => history.close());
+  }
+}

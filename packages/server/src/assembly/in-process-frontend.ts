@@ -1,0 +1,24 @@
+/** A gateway that listens nowhere, for clients and workers in the same process. */
+import { openGateway, type Logger } from '@grevy/gateway';
+import { publicReadModel } from '@grevy/read-model';
+import type { EmbeddedOptions, EmbeddedServer } from '../embedded-options.js';
+import { STOP_GRACE_MS } from '../limits.js';
+import { gatewayResourceHistory } from '../read-model/resource-history.js';
+import type { Frontend, RunningBackend } from './assemble.js';
+
+export function inProcessFrontend(
+  settings: EmbeddedOptions['gateway'],
+  logger: Logger,
+): Frontend<RunningBackend, Omit<EmbeddedServer, 'stop'>> {
+  let gateway: ReturnType<typeof openGateway> | undefined;
+  return {
+    serve({ bus, readModel, state }) {
+      const resourceHistory = gatewayResourceHistory(readModel, bus, () => state.partitions(true));
+      gateway = openGateway({ bus, logger, resourceHistory, ...settings });
+      return Promise.resolve({ calls: gateway.calls, readModel: readModel && publicReadModel(readModel) });
+    },
+    async stopServing() {
+      await gateway?.close(STOP_GRACE_MS);
+    },
+  };
+}

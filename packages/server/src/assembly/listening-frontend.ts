@@ -1,0 +1,117 @@
+/** The ports of a server or a standalone gateway: management endpoints, gRPC and the REST API. */
+import { managementEndpoints, type GatewayState, type ManagementServer } from '@grevy/operations';
+import { publicReadModel } from '@grevy/read-model';
+import { type RestApi, startRestApi } from '@grevy/rest';
+import type { RunningGateways } from '../gateways/running-gateways.js';
+import { startGateways } from '../gateways/start-gateways.js';
+import { STOP_GRACE_MS } from '../limits.js';
+import { openManagementPort } from '../management-port.js';
+import { GatewayMetrics, registerGatewayLoad, registerTopology } from '../metrics/gateway-metrics.js';
+import type { StepTimes } from '../metrics/step-times.js';
+import { gatewayResourceHistory } from '../read-model/resource-history.js';
+import type { Server, ServerOptions } from '../server-options.js';
+import { ServerPurge } from '../server-purge.js';
+import type { Frontend } from './assemble.js';
+import type { RunningServedBackend, ServedBackend } from './served-backend.js';
+
+export class ListeningFrontend implements Frontend<RunningServedBackend, Omit<Server, 'stop'>> {
+  #state: GatewayState = 'INITIAL';
+  #endpoints: ReturnType<typeof managementEndpoints> | undefined;
+  #management: ManagementServer | undefined;
+  #gateway: RunningGateways | undefined;
+  #purge: ServerPurge | undefined;
+  #rest: RestApi | undefined;
+
+  constructor(
+    private readonly options: ServerOptions,
+    private readonly backend: Pick<ServedBackend, 'managed' | 'hasBroker'>,
+    private readonly steps: StepTimes,
+  ) {}
+
+  async openProbes(): Promise<void> {
+    const { loggers, isEndpointEnabled } = this.options;
+    const { endpoints } = (this.#endpoints = managementEndpoints({
+      ...this.backend.managed,
+      gatewayState: () => this.#state,
+      purge: () => this.#purge,
+      loggers,
+      isEnabled: isEndpointEnabled ?? (() => true),
+    }));
+    this.#management = await this.steps.starting('management', () =>
+      openManagementPort(this.options, endpoints),
+    );
+    if (!this.backend.hasBroker) this.#state = 'STARTING';
+  }
+
+  async serve(backend: RunningServedBackend): Promise<Omit<Server, 'stop'>> {
+    const { rest, logger, gatewayLogger = logger, stopped } = this.options;
+    const { readModel, documents, state } = backend;
+    if (this.#management === undefined) throw new Error('The management port opens before the others.');
+    this.#state = 'STARTING';
+    const gateway = (this.#gateway = await this.steps.starting('gateway', () =>
+      this.#startGateways(backend),
+    ));
+    const shared = { gateway: gateway.services, readModel, documents };
+    const purge = (this.#purge = new ServerPurge({
+      ...shared,
+      settings: this.options.broker,
+      ledPartitions: () => state.partitions(true),
+    }));
+    if (rest !== undefined) {
+      this.#rest = await this.steps.starting('rest', () =>
+        startRestApi({
+          ...rest,
+          ...shared,
+          server: { ...state, lastCompletedChangeId: () => purge.lastCompletedChangeId() },
+          runtime: backend.clock,
+          logger: gatewayLogger,
+        }),
+      );
+    }
+    // A server that was told to stop while it started is never ready.
+    if (stopped?.aborted !== true) {
+      gateway.reportServing();
+      this.#state = 'RUNNING';
+    }
+    return {
+      calls: gateway.calls,
+      gatewayAddress: gateway.address,
+      managementAddress: this.#management.address,
+      restAddress: this.#rest?.address,
+      readModel: readModel && publicReadModel(readModel),
+    };
+  }
+
+  async stopServing(): Promise<void> {
+    this.#state = 'SHUTDOWN';
+    const rest = this.#rest;
+    const gateway = this.#gateway;
+    // Together, because requests for jobs over either of them wait in the gateway, which lets them go.
+    await Promise.all([
+      rest && this.steps.closing('rest', () => rest.close(STOP_GRACE_MS)),
+      gateway && this.steps.closing('gateway', () => gateway.close(STOP_GRACE_MS)),
+    ]);
+  }
+
+  async closeProbes(): Promise<void> {
+    this.#endpoints?.close();
+    await this.#management?.close();
+  }
+
+  async #startGateways(backend: RunningServedBackend): Promise<RunningGateways> {
+    const { host, port, gateway, logger, gatewayLogger = logger, loggers } = this.options;
+    const { bus, registry, readModel, state } = backend;
+    const { processes = 1, ...settings } = gateway ?? {};
+    const observer = new GatewayMetrics(registry);
+    const resourceHistory = gatewayResourceHistory(readModel, bus, () => state.partitions(true));
+    const gateways = await startGateways(
+      { bus, host, port, logger: gatewayLogger, observer, resourceHistory, ...settings },
+      processes,
+    );
+    registerGatewayLoad(registry, gateways.load);
+    registerTopology(registry, bus);
+    backend.observeGateways(gateways);
+    loggers?.onChange(() => gateways.logLevelsChanged());
+    return gateways;
+  }
+}

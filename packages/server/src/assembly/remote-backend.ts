@@ -1,0 +1,108 @@
+/** The backend of a standalone gateway: the brokers of a cluster, which run elsewhere. */
+import { joinAsGateway, type GatewayMembership } from '@grevy/cluster/gateway';
+import type { ManagedBroker } from '@grevy/operations';
+import { SYSTEM_RUNTIME } from '@grevy/runtime';
+import { AggregatorRegistry, Registry } from 'prom-client';
+import { backupsOfBrokers } from '../backup/backups-of-brokers.js';
+import { listBackups } from '../backup/list-backups.js';
+import { clusterReadModel } from '../cluster/cluster-read-model.js';
+import { partitionsOfCluster, reportsOfBrokers } from '../cluster/cluster-state.js';
+import { operatedCluster } from '../cluster/operated-cluster.js';
+import type { StandaloneGatewaySettings } from '../configuration/cluster-options.js';
+import { ServerDocuments } from '../documents/server-documents.js';
+import { brokersOfCluster, CoordinatedRefusedRecords } from '../exporters/coordinated-refused-records.js';
+import type { RunningGateways } from '../gateways/running-gateways.js';
+import type { ServerOptions } from '../server-options.js';
+import type { RunningServedBackend, ServedBackend } from './served-backend.js';
+
+export class RemoteBackend implements ServedBackend {
+  readonly hasBroker = false;
+  readonly managed: ServedBackend['managed'] = {
+    broker: () =>
+      this.#membership && withoutPartitions(this.#membership, this.#gateway, () => this.#metrics()),
+    cluster: () => this.#membership && operatedCluster(this.#membership.requests),
+    backups: () => this.#membership && backupsOfBrokers(this.#membership.requests),
+    refusedRecords: () =>
+      this.#membership && new CoordinatedRefusedRecords(brokersOfCluster(this.#membership.requests)),
+  };
+
+  readonly #registry = new Registry();
+  #membership: GatewayMembership | undefined;
+  #gateway: RunningGateways | undefined;
+  #documents: ServerDocuments | undefined;
+
+  constructor(
+    private readonly options: ServerOptions,
+    private readonly cluster: StandaloneGatewaySettings,
+  ) {}
+
+  /** Resolves whether brokers are there or not. */
+  async start(): Promise<RunningServedBackend> {
+    const { readModel, documents, logger, stopped } = this.options;
+    this.#membership = await joinAsGateway(this.cluster, SYSTEM_RUNTIME, logger, stopped);
+    const { bus, requests } = this.#membership;
+    this.#documents = new ServerDocuments({
+      settings: documents,
+      builtIn: { cluster: requests },
+      clock: SYSTEM_RUNTIME,
+      logger,
+    });
+    return {
+      bus,
+      readModel: readModel && clusterReadModel(requests),
+      state: {
+        partitions: (isFresh) => partitionsOfCluster(requests, isFresh),
+        disk: () => undefined,
+        brokers: () => reportsOfBrokers(requests, SYSTEM_RUNTIME),
+        backups: () => listBackups(backupsOfBrokers(requests)),
+      },
+      documents: this.#documents.stores,
+      clock: SYSTEM_RUNTIME,
+      registry: this.#registry,
+      observeGateways: (gateways) => {
+        this.#gateway = gateways;
+      },
+    };
+  }
+
+  async close(): Promise<void> {
+    this.#documents?.close();
+    await this.#membership?.close();
+  }
+
+  /** Those of all gateway processes, as Prometheus text. */
+  async #metrics(): Promise<string> {
+    const own = await this.#registry.getMetricsAsJSON();
+    const others = (await this.#gateway?.metrics()) ?? [];
+    return AggregatorRegistry.aggregate([own, ...others]).metrics();
+  }
+}
+
+/** What the endpoints can say without a broker. It is ready when it knows a partition that is led (spec 15 §11). */
+function withoutPartitions(
+  { bus, rebalance }: GatewayMembership,
+  gateway: RunningGateways | undefined,
+  exposition: () => Promise<string>,
+): ManagedBroker {
+  const knowsLeader = () =>
+    bus.topology()?.brokers.some(({ partitions }) => partitions.some(({ leader }) => leader)) === true;
+  return {
+    get isReady() {
+      return knowsLeader();
+    },
+    get isHealthy() {
+      return knowsLeader();
+    },
+    partitions: [],
+    adjustableClock: undefined,
+    bus,
+    get jobStreams() {
+      const streams = gateway?.services.jobStreams.all() ?? [];
+      return streams.map(({ spec }, index) => ({ ...spec, streamId: index + 1 }));
+    },
+    metrics: { exposition },
+    rebalance,
+    operateAll: () =>
+      Promise.reject(new Error('This gateway has no partitions: use the management port of each broker.')),
+  };
+}

@@ -1,0 +1,28 @@
+/** What a frontend with ports needs of its backend besides the bus: it also has management endpoints and the REST API. */
+import type { managementEndpoints } from '@grevy/operations';
+import type { Runtime } from '@grevy/protocol';
+import type { ServerState } from '@grevy/rest';
+import type { Registry } from 'prom-client';
+import type { ServerDocuments } from '../documents/server-documents.js';
+import type { RunningGateways } from '../gateways/running-gateways.js';
+import type { Backend, RunningBackend } from './assemble.js';
+
+type ManagedServer = Parameters<typeof managementEndpoints>[0];
+
+export interface RunningServedBackend extends RunningBackend {
+  readonly state: ServerState;
+  readonly documents: ServerDocuments['stores'];
+  /** The time as the engine has it. */
+  readonly clock: Runtime;
+  /** Where the gateway registers its metrics. */
+  readonly registry: Registry;
+  /** The management endpoints show the metrics and job streams of these gateways from now on. */
+  observeGateways(gateways: RunningGateways): void;
+}
+
+export interface ServedBackend extends Backend<RunningServedBackend> {
+  /** Without a broker, the start of the backend is part of the start of the gateway. */
+  readonly hasBroker: boolean;
+  /** It is asked before the start, too. */
+  readonly managed: Omit<ManagedServer, 'gatewayState' | 'purge' | 'loggers' | 'isEnabled'>;
+}
