@@ -50,3 +50,4 @@ export { appendAll, decodeLog, encodeLog } from './backup/log-copy.js';
 export { writeFileAtomically } from './data-directory/atomic-file.js';
 export { DataDirectory, partitionRoot } from './data-directory/data-directory.js';
 export { ConfigurationFile } from './data-directory/configuration-file.js';
+export { DEFAULT_CLUSTER_ID } from './hosting/own-configuration.js';

@@ -94,3 +94,6 @@ export const PURGE_TIMEOUT_MS = 15_000;
 
 /** How long the topology waits for the change id of the last purge, before it reports the last one that it knows. */
 export const PURGE_QUERY_TIMEOUT_MS = 1000;
+
+/** The pause before a restore tries again to store the routing of a cluster. */
+export const RESTORE_ROUTING_RETRY_MS = 2000;

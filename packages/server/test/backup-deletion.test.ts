@@ -4,12 +4,15 @@ import { tmpdir } from 'node:os';
 import { dirname, join, relative } from 'node:path';
 import { FileBackupStore } from '@grevy/broker';
 import { MemoryStorage } from '@grevy/rest';
+import { initialConfiguration, newPartition } from '@grevy/scaling';
 import { afterEach, beforeEach, expect, it, onTestFinished, vi } from 'vitest';
 import { serverBackups } from '../src/backup/backups-of-server.js';
 import { CoordinatedBackups } from '../src/backup/coordinated-backups.js';
 import { restoreBackup } from '../src/backup/restore.js';
 
 const logger = { debug: vi.fn(), info: vi.fn(), warn: vi.fn(), error: vi.fn() };
+
+const FOUNDED = initialConfiguration('test', { clusterSize: 1, partitionsCount: 1, replicationFactor: 1 });
 
 let directory: string;
 beforeEach(() => {
@@ -47,7 +50,11 @@ const backupsIn = (store = new FileBackupStore(directory)) =>
   new CoordinatedBackups(store, { partitionsCount: 1, leaders: () => '', carryOut: async () => [] }, logger);
 
 /** A server with one partition, whose log is as long as `readLog` says. */
-function serverWith(store: string, readLog: () => AsyncIterable<unknown>) {
+function serverWith(
+  store: string,
+  readLog: () => AsyncIterable<unknown>,
+  configuration = { current: FOUNDED },
+) {
   const partition = {
     partitionId: 1,
     status: { confirmedPosition: 1 },
@@ -56,10 +63,9 @@ function serverWith(store: string, readLog: () => AsyncIterable<unknown>) {
   };
   return serverBackups({
     settings: { directory: join(directory, store) },
-    broker: { partitions: [partition] } as never,
+    broker: { partitions: [partition], configuration } as never,
     documents: new MemoryStorage(),
     requests: undefined,
-    partitionsCount: 1,
     dataDirectory: directory,
     logger,
   });
@@ -187,4 +193,17 @@ it('records the failure of a backup once the store is back', async () => {
   await backups.schedule(1);
   await expect.poll(() => backups.all()).toMatchObject([{ backupId: 1, state: 'FAILED' }]);
   expect(files()).toEqual(['store/1/1/0/manifest.json']);
+});
+
+it('fails a backup during which partitions are added, and rejects the next one', async () => {
+  const configuration = { current: FOUNDED };
+  const backups = serverWith('store', async function* () {}, configuration);
+
+  await backups.schedule(1);
+  const partitions = [...FOUNDED.partitions, newPartition(2, [0], 'BOOTSTRAPPING')];
+  configuration.current = { ...FOUNDED, partitions };
+
+  const failed = { state: 'FAILED', failureReason: expect.stringContaining('added meanwhile') };
+  await vi.waitFor(async () => expect(await backups.all()).toMatchObject([failed]), { timeout: 30_000 });
+  await expect(backups.schedule(2)).rejects.toThrow('Partitions are being added');
 });

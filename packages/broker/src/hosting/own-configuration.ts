@@ -5,6 +5,8 @@ import { ConfigurationFile } from '../data-directory/configuration-file.js';
 import { DataDirectoryError } from '../data-directory/data-directory-error.js';
 import type { DataDirectory } from '../data-directory/data-directory.js';
 
+export const DEFAULT_CLUSTER_ID = 'zeebe-cluster';
+
 export interface FoundingSettings {
   readonly partitionCount?: number | undefined;
   readonly clusterId?: string | undefined;
@@ -17,7 +19,7 @@ export interface FoundingSettings {
  */
 export async function openOwnConfiguration(
   directory: DataDirectory | undefined,
-  { partitionCount = 1, clusterId = 'zeebe-cluster', logger }: FoundingSettings,
+  { partitionCount = 1, clusterId = DEFAULT_CLUSTER_ID, logger }: FoundingSettings,
 ): Promise<ConfigurationStore> {
   const dimensions = { clusterSize: 1, partitionsCount: partitionCount, replicationFactor: 1 };
   const store = await ConfigurationFile.open(directory?.path, initialConfiguration(clusterId, dimensions));

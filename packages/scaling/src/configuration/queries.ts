@@ -64,6 +64,11 @@ export function placementTagsOf({ partitions }: ClusterConfiguration, brokerId: 
   });
 }
 
+/** Whether some partitions do not take new instances yet. */
+export function isAddingPartitions({ partitions, routing }: ClusterConfiguration): boolean {
+  return routing.requestPartitionCount < partitions.length;
+}
+
 /** What the topology reports. A partition counts once it can be opened. */
 export function currentDimensions(configuration: ClusterConfiguration): ClusterDimensions {
   return {

@@ -3,7 +3,7 @@ import { join } from 'node:path';
 import type { Broker, BrokerLogger } from '@grevy/broker';
 import type { BrokerRequests } from '@grevy/cluster';
 import type { Backups } from '@grevy/operations';
-import { currentDimensions } from '@grevy/scaling';
+import { currentDimensions, isAddingPartitions } from '@grevy/scaling';
 import { callBroker } from '../cluster/call-broker.js';
 import { COMPATIBLE_VERSION } from '../compatible-version.js';
 import type { BackupStep } from '../cluster/broker-request.js';
@@ -49,6 +49,9 @@ export function serverBackups(options: ServerBackupOptions): ServerBackups {
   const brokers = {
     get partitionsCount() {
       return partitionsCount();
+    },
+    get isAddingPartitions() {
+      return isAddingPartitions(broker.configuration.current);
     },
     leaders: () => JSON.stringify(requests?.partitions?.map(({ nodeIds, epoch }) => [nodeIds[0], epoch])),
     carryOut: requests === undefined ? carryOut : everywhere(requests),

@@ -19,6 +19,7 @@ import type { PartitionOperation } from '@grevy/operations';
 import { READ_MODEL_FILE } from '@grevy/read-model';
 import type { ObjectStorage } from '@grevy/rest';
 import { SYSTEM_RUNTIME } from '@grevy/runtime';
+import { isAddingPartitions } from '@grevy/scaling';
 import type { BackupStep } from '../cluster/broker-request.js';
 import { isDoneInTime } from '../cluster/is-done-in-time.js';
 import type { ServerReadModel } from '../read-model/server-read-model.js';
@@ -29,7 +30,7 @@ type Partition = Broker['partitions'][number];
 
 export interface BrokerBackupOptions {
   readonly store: BackupStore;
-  readonly broker: Pick<Broker, 'partitions'>;
+  readonly broker: Pick<Broker, 'partitions' | 'configuration'>;
   /** Undefined when the server keeps none. */
   readonly readModel: Pick<ServerReadModel, 'isOneFile' | 'copyInto'> | undefined;
   /** The built-in storage of documents. */
@@ -113,6 +114,7 @@ export class BrokerBackup {
         break;
       case 'release':
         await this.#operate({ kind: 'release-from-backup' });
+        await this.#failIfScaled();
         break;
       case 'copy':
         this.#copying = this.#copy();
@@ -126,6 +128,10 @@ export class BrokerBackup {
   async #plan(backupId: number): Promise<void> {
     if (this.#backupId !== undefined) throw new Error(`Backup ${this.#backupId} is still in progress.`);
     const { broker, brokerId, brokerVersion, partitionsCount } = this.options;
+    const { current } = broker.configuration;
+    if (isAddingPartitions(current)) throw new Error('Partitions are being added.');
+    const { routing } = current;
+    const ofScaled = routing.messagePartitionCount < partitionsCount ? { routing } : {};
     this.#backupId = backupId;
     // It would take the new backup for an interrupted one.
     await this.#failingInterrupted;
@@ -135,9 +141,20 @@ export class BrokerBackup {
       .map((partition) => {
         const { partitionId } = partition;
         const common = { partitionId, backupId, brokerId, brokerVersion, partitionsCount, createdAt };
-        return { partition, manifest: { ...common, state: 'IN_PROGRESS', snapshotFiles: [] } };
+        return { partition, manifest: { ...common, ...ofScaled, state: 'IN_PROGRESS', snapshotFiles: [] } };
       });
     await this.#each((part) => this.#note(part, {}));
+  }
+
+  /** The state of the first partition would count on partitions that the backup does not have, or not whole. */
+  async #failIfScaled(): Promise<void> {
+    const { current } = this.options.broker.configuration;
+    const isUnchanged = this.#parts.every(
+      ({ manifest }) => manifest.partitionsCount === current.partitions.length,
+    );
+    if (isUnchanged && !isAddingPartitions(current)) return;
+    await this.#each((part) => this.#fail(part, 'partitions that were added meanwhile'));
+    throw new Error('Partitions were added meanwhile.');
   }
 
   async #copyReadModels(): Promise<void> {

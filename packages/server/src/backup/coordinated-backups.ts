@@ -10,6 +10,7 @@ import { backupInfos, type Manifest, readManifests, removePartitionBackup } from
 /** All brokers with partitions. */
 export interface BackedUpBrokers {
   readonly partitionsCount: number;
+  readonly isAddingPartitions: boolean;
   /** Who leads which partition, in which epoch; another text as soon as that changes. */
   leaders(): string;
   /** Has each leader carry out a step. @returns the partitions that have taken part */
@@ -26,6 +27,12 @@ export class CoordinatedBackups implements Backups {
   ) {}
 
   async schedule(backupId: number): Promise<void> {
+    if (this.brokers.isAddingPartitions) {
+      throw new BackupRefusal(
+        409,
+        "Partitions are being added. Take the backup when that is complete; 'grevy cluster status' shows the progress.",
+      );
+    }
     // A manifest that cannot be read reserves its own ID, but does not block the lower ones.
     const manifests = await this.#manifests();
     const [latest] = backupInfos(
@@ -64,11 +71,10 @@ export class CoordinatedBackups implements Backups {
   }
 
   async #make(backupId: number, leaders: string): Promise<void> {
+    const { partitionsCount } = this.brokers;
     try {
       await this.#carryOut('begin', backupId);
-      while (
-        (await this.brokers.carryOut('copy-read-model', backupId)).length < this.brokers.partitionsCount
-      ) {
+      while ((await this.brokers.carryOut('copy-read-model', backupId)).length < partitionsCount) {
         this.#checkLeaders(leaders);
       }
       for (const step of ['hold', 'release'] as const) await this.#carryOut(step, backupId);

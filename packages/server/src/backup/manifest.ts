@@ -1,6 +1,7 @@
 /** What a backup says of one partition, and what all of them say together (spec 15 §13.3). */
 import type { BackupStore, BrokerLogger } from '@grevy/broker';
 import type { BackupInfo, BackupState, PartitionBackupInfo } from '@grevy/operations';
+import type { Routing } from '@grevy/protocol';
 import { READ_MODEL_FILE } from '@grevy/read-model';
 import { DATA_FILE } from '@grevy/store';
 import { ByteAccumulator } from '@grevy/runtime/memory';
@@ -10,6 +11,8 @@ import { DOCUMENTS_ARCHIVE } from './documents-archive.js';
 export interface Manifest extends PartitionBackupInfo {
   readonly backupId: number;
   readonly partitionsCount: number;
+  /** Only if partitions were added after the first start. */
+  readonly routing?: Routing | undefined;
   readonly brokerId: number;
   /** First position of the log in the backup. */
   readonly firstPosition?: number;
@@ -132,15 +135,26 @@ function placeholderFor(name: string, partitionsCount: number, error: unknown): 
 
 function isManifest(content: unknown): content is Manifest {
   if (typeof content !== 'object' || content === null) return false;
-  const { partitionId, backupId, brokerId, partitionsCount, state, snapshotFiles } = content as Partial<
-    Record<keyof Manifest, unknown>
-  >;
+  const { partitionId, backupId, brokerId, partitionsCount, routing, state, snapshotFiles } =
+    content as Partial<Record<keyof Manifest, unknown>>;
   return (
     [partitionId, backupId, brokerId, partitionsCount].every((number) => Number.isSafeInteger(number)) &&
+    (routing === undefined || isRoutingOver(Number(partitionsCount), routing)) &&
     typeof state === 'string' &&
     Array.isArray(snapshotFiles) &&
     // A path could lead out of the backup, and out of the data directory at a restore.
     snapshotFiles.every((file) => typeof file === 'string' && /^\w[\w.-]*$/.test(file))
+  );
+}
+
+function isRoutingOver(partitionsCount: number, routing: unknown): boolean {
+  if (typeof routing !== 'object' || routing === null) return false;
+  const { version, requestPartitionCount, messagePartitionCount = 0 }: Partial<Routing> = routing;
+  return (
+    [version, messagePartitionCount].every(Number.isSafeInteger) &&
+    requestPartitionCount === partitionsCount &&
+    messagePartitionCount >= 1 &&
+    messagePartitionCount <= partitionsCount
   );
 }
 

@@ -5,7 +5,14 @@ import { readdir, rm } from 'node:fs/promises';
 import { join } from 'node:path';
 import { Readable } from 'node:stream';
 import { pipeline } from 'node:stream/promises';
-import { appendAll, type BackupStore, DataDirectory, decodeLog } from '@grevy/broker';
+import {
+  appendAll,
+  type BackupStore,
+  ConfigurationFile,
+  DataDirectory,
+  decodeLog,
+  DEFAULT_CLUSTER_ID,
+} from '@grevy/broker';
 import { LogError, type LogCursor, logStartAt, type PartitionLog, SegmentLog } from '@grevy/log';
 import { SYSTEM_RUNTIME } from '@grevy/runtime';
 import { DATA_FILE } from '@grevy/store';
@@ -16,12 +23,16 @@ import { DOCUMENTS_ARCHIVE, restoreDocuments } from './documents-archive.js';
 import { type BackupSettings, openBackupStore } from './open-backup-store.js';
 import { type Manifest, manifestOf, nameOf, readManifests } from './manifest.js';
 import { moveReadModelAside, restoreReadModel } from './restore-read-model.js';
+import { restoreRoutingOfBroker, restoreRoutingOfCluster } from './restore-routing.js';
 
 export interface RestoreOptions {
   readonly backupId: number;
   readonly backups: BackupSettings;
   readonly dataDirectory: string;
+  /** That of the settings. A backup with added partitions brings its own. */
   readonly partitionCount: number;
+  /** Of a single broker. */
+  readonly clusterId?: string | undefined;
   readonly cluster: ConfiguredCluster | undefined;
   /** Is told what is being done. */
   readonly report: (text: string) => void;
@@ -44,13 +55,26 @@ export async function restoreBackup(options: RestoreOptions): Promise<void> {
       `The data directory ${dataDirectory} already contains partitions: restore into an empty one.`,
     );
   }
+  if ((await ConfigurationFile.stored(dataDirectory)) !== undefined) {
+    throw new Error(
+      `The data directory ${dataDirectory} already contains the configuration of a cluster: restore into an empty one.`,
+    );
+  }
+  const routing = manifests[0]?.routing;
+  if (routing !== undefined) {
+    report(
+      `The backup has ${manifests.length} partitions. Messages stay on the ${routing.messagePartitionCount} of its first start.`,
+    );
+  }
   const existing: readonly string[] = await readdir(dataDirectory).catch(() => []);
-  const directory = await DataDirectory.open(dataDirectory, partitionCount);
+  const directory = await DataDirectory.open(dataDirectory, routing?.messagePartitionCount ?? partitionCount);
   const aside = await moveReadModelAside(dataDirectory);
   if (aside !== undefined) report(`The read model that was in the data directory is now in ${aside}.`);
   try {
     if (sharesLogs(cluster)) await restoreCluster(options, cluster, store, manifests);
     else {
+      const { clusterId = DEFAULT_CLUSTER_ID } = options;
+      if (routing !== undefined) await restoreRoutingOfBroker(dataDirectory, clusterId, routing);
       await restoreReadModel(store, manifests, dataDirectory, undefined);
       for (const manifest of manifests) {
         await restorePartition(directory, store, manifest);
@@ -64,6 +88,7 @@ export async function restoreBackup(options: RestoreOptions): Promise<void> {
     for (const name of [
       'partitions',
       'read-model',
+      'cluster-configuration.json',
       ...['nats', 'documents', 'format.json'].filter((each) => !existing.includes(each)),
     ]) {
       await rm(join(dataDirectory, name), { recursive: true, force: true });
@@ -84,12 +109,12 @@ async function wholeBackup(
   );
   if (manifests.length === 0) throw new Error(`Backup with id ${backupId} does not exist`);
   const first = manifests.find(({ isUnreadable }) => isUnreadable !== true);
-  if (first !== undefined && first.partitionsCount !== partitionCount) {
+  if (first !== undefined && first.routing === undefined && first.partitionsCount !== partitionCount) {
     throw new Error(
       `Backup ${backupId} has ${first.partitionsCount} partition(s), not ${partitionCount}: set zeebe.broker.cluster.partitionsCount.`,
     );
   }
-  return Array.from({ length: partitionCount }, (_, index) => {
+  return Array.from({ length: first?.partitionsCount ?? partitionCount }, (_, index) => {
     const found = manifestOf(manifests, index + 1);
     if (found?.state === 'COMPLETED') return found;
     const reason = found?.isUnreadable === true ? ` due to ${found.failureReason}` : '';
@@ -121,10 +146,11 @@ async function restorePartition(
 /** Brokers without data follow the log from its first record, or begin with the snapshot where that is not in the backup. */
 async function restoreCluster(
   { dataDirectory, report }: RestoreOptions,
-  { settings }: ConfiguredCluster,
+  configured: ConfiguredCluster,
   store: BackupStore,
   manifests: readonly Manifest[],
 ): Promise<void> {
+  const settings = { ...configured.settings, partitionsCount: manifests.length };
   const { openCluster, untilAllAre } = await import('@grevy/cluster');
   await restoreReadModel(store, manifests, dataDirectory, partitionsOf(settings.nodeId, settings));
   const own = { ...settings, directory: join(dataDirectory, 'nats') };
@@ -149,6 +175,8 @@ async function restoreCluster(
       await log.close();
     });
     await Promise.all(restoring);
+    const routing = manifests[0]?.routing;
+    if (routing !== undefined) await restoreRoutingOfCluster(cluster.configuration, routing, report);
     // A broker that leaves earlier takes the majority away that the others still need.
     await untilAllAre('restored', settings.nodeId, cluster, SYSTEM_RUNTIME);
   } finally {
