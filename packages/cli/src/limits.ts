@@ -58,6 +58,12 @@ export const MANAGEMENT_TIMEOUT_MS = 120_000;
 /** How often `grevy backup create` polls the state of its backup, in ms. */
 export const BACKUP_POLL_MS = 250;
 
+/** How often `grevy cluster` polls the progress of a change, in ms. */
+export const CLUSTER_POLL_MS = 250;
+
+/** How long it goes on polling a server that does not respond, in ms. */
+export const CLUSTER_UNREACHABLE_MS = 60_000;
+
 /** How long a worker waits until the server shows the incident of a job, in ms, and the pause between two looks. */
 export const INCIDENT_WAIT_MS = 2_000;
 export const INCIDENT_POLL_MS = 100;

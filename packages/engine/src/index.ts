@@ -21,4 +21,4 @@ export { queryIdentities } from './commands/identity/query.js';
 export { visibleVariables } from './state/variable-scopes.js';
 export { currentPartitionCount, isReadyPartition } from './behaviours/partitions.js';
 export { scalingProgress } from './commands/scale/scale-up.js';
-export { lastCompletedPurge } from './commands/purge/purge.js';
+export { runningPurge } from './commands/purge/purge.js';

@@ -92,8 +92,8 @@ export const BROKER_REPORT_TIMEOUT_MS = 3_000;
 /** How long a purge waits for the partitions, and then for the read model. Camunda Process Test waits for 30 seconds. */
 export const PURGE_TIMEOUT_MS = 15_000;
 
-/** How long the topology waits for the change id of the last purge, before it reports the last one that it knows. */
-export const PURGE_QUERY_TIMEOUT_MS = 1000;
+/** How long the topology waits for the id of the last change or purge, before it reports the last one that it knows. */
+export const LAST_CHANGE_TIMEOUT_MS = 1000;
 
 /** The pause before a restore tries again to store the routing of a cluster. */
 export const RESTORE_ROUTING_RETRY_MS = 2000;

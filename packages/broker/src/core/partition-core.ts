@@ -9,7 +9,7 @@
  *  4. The same calls with the same times give the same batches, byte by byte.
  */
 import {
-  lastCompletedPurge,
+  runningPurge,
   queryIdentities,
   scalingProgress,
   type DueCommand,
@@ -321,7 +321,7 @@ export class PartitionCore {
   #queried<V extends ValueType>(request: CommandRequest<V>): ResponseRecord {
     const { state, environment } = this.engine;
     if (request.valueType === 'PURGE') {
-      return { valueType: 'PURGE', intent: 'QUERIED', key: NO_KEY, value: lastCompletedPurge(state) };
+      return { valueType: 'PURGE', intent: 'QUERIED', key: NO_KEY, value: runningPurge(state) };
     }
     if (request.valueType === 'SCALE') {
       return { valueType: 'SCALE', intent: 'QUERIED', key: NO_KEY, value: scalingProgress(this.engine) };

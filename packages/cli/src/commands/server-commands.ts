@@ -6,6 +6,7 @@ import { addFlags, FlagValues } from '../terminal/flag-options.js';
 import { addGatewayFlags } from '../terminal/help-layout.js';
 import type { AcceptLossCommandOptions } from './accept-loss.js';
 import { addBackupCommands } from './backup-commands.js';
+import { addClusterCommands } from './cluster-commands.js';
 import type { ConfigOptions } from './config.js';
 import type { ConnectorsCommandOptions } from './connectors.js';
 import { addRefusedCommands } from './refused-commands.js';
@@ -75,6 +76,7 @@ export function addServerCommands(program: Command): void {
       await start({ ...options, isGatewayAlone: true });
     });
   addConnectorsCommand(program);
+  addClusterCommands(program);
   addBackupCommands(program);
   program
     .command('restore')

@@ -19,7 +19,7 @@ const ADDRESS_ADVICE =
  */
 export async function managementRequest<Result>(
   { managementAddress }: ManagementOptions,
-  method: 'GET' | 'POST' | 'DELETE',
+  method: 'GET' | 'POST' | 'PATCH' | 'DELETE',
   path: string,
   body?: object,
 ): Promise<Result> {
@@ -40,7 +40,7 @@ export async function managementRequest<Result>(
   if (typeof result === 'object' && result !== null && 'message' in result) {
     throw new CommandFailure(String(result.message));
   }
-  const [, , endpoint = ''] = path.split('/');
+  const [, , endpoint = ''] = path.split(/[/?]/);
   throw new CommandFailure(
     `${root} does not serve /actuator/${endpoint} (status ${response.status}).\n` +
       `Enable it on the server with MANAGEMENT_ENDPOINT_${endpoint.toUpperCase()}_ENABLED=true, or check --management-address.`,

@@ -1,6 +1,7 @@
 /** `/actuator/cluster`: the configuration of the cluster, and the requests that change it (spec 35 §2). */
 import {
   isRefusal,
+  refusal,
   type ChangeRequest,
   type ChangeResponse,
   type ClusterResponse,
@@ -23,7 +24,15 @@ const STATUS_OF_REFUSAL: Readonly<Record<Refusal['reason'], number>> = {
   'timed-out': 504,
 };
 
-export function clusterChanges(managed: () => ManagedScaling | undefined): Endpoint {
+/** Stands for the requests that change the cluster when the settings are asked which endpoints are enabled. */
+export const CLUSTER_CHANGES_ID = 'cluster-changes';
+
+const CHANGES_DISABLED = refusal(
+  'forbidden',
+  'The management port has no authentication, so it changes the cluster only if that is enabled. Start the broker or gateway that you call with MANAGEMENT_ENDPOINT_CLUSTER_ENABLED=true.',
+);
+
+export function clusterChanges(managed: () => ManagedScaling | undefined, allowsChanges: boolean): Endpoint {
   return {
     id: 'cluster',
     path: '/actuator/cluster',
@@ -32,6 +41,8 @@ export function clusterChanges(managed: () => ManagedScaling | undefined): Endpo
       const { parseRequest } = await import('@grevy/scaling/changes');
       const parsed = parseRequest(request);
       if (isRefusal(parsed)) return refused(parsed);
+      const onlyReads = parsed.kind === 'status' || (parsed.kind === 'change' && parsed.isDryRun);
+      if (!onlyReads && !allowsChanges) return refused(CHANGES_DISABLED);
       const scaling = managed();
       if (scaling === undefined) return NOT_STARTED;
       switch (parsed.kind) {

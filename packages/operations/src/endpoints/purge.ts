@@ -1,18 +1,16 @@
 /** `/actuator/cluster/purge`: deletes all data, as Camunda Process Test asks for after each test (spec 33 §8). */
 import type { ClusterTopology } from '@grevy/protocol';
+import { isRefusal, type Refusal } from '@grevy/scaling';
 import { json, NOT_FOUND, NOT_STARTED, type Endpoint, type ManagementResponse } from '../endpoint.js';
+import { refused } from './cluster.js';
 
-export type PurgeOutcome =
-  | { readonly kind: 'accepted'; readonly changeId: number }
-  | { readonly kind: 'forbidden' | 'running' | 'unavailable' | 'timed-out'; readonly message: string };
+export type PurgeOutcome = { readonly changeId: number } | Refusal;
 
 export interface ManagedPurge {
   /** Resolves when nothing of the data can be seen any more. A dry run only finds the change id that a purge would get. */
   purge(isDryRun: boolean): Promise<PurgeOutcome>;
   topology(): ClusterTopology | undefined;
 }
-
-const STATUS_OF_FAILURE = { forbidden: 403, running: 409, unavailable: 503, 'timed-out': 504 } as const;
 
 /** Camunda's manual has the second spelling for a purge, and the first for all other changes of a cluster. */
 const DRY_RUN_PARAMETERS: ReadonlySet<string> = new Set(['dryRun', 'dry-run']);
@@ -31,8 +29,7 @@ export function purge(managed: () => ManagedPurge | undefined): Endpoint {
       const outcome = await cluster.purge(
         [...query.values()].some((value) => value.toLowerCase() !== 'false'),
       );
-      if (outcome.kind !== 'accepted')
-        return json({ message: outcome.message }, STATUS_OF_FAILURE[outcome.kind]);
+      if (isRefusal(outcome)) return refused(outcome);
       return json(planOf(outcome.changeId, cluster.topology()), 202);
     },
   };

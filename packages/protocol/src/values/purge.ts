@@ -8,7 +8,7 @@ import { object } from '../schema/object.js';
 export const PURGE_PARTITION_ID = 1;
 
 export const purge = object((field) => ({
-  /** Purges are numbered from 1. QUERIED: the last one that is complete, or 0. */
+  /** Purges are numbered from 1. QUERIED: the one that is running, or 0. */
   changeId: field.long(0),
   /** FLUSH: the key of the CLEAR that is acknowledged when all partitions have the FLUSH. */
   clearKey: field.key(NO_KEY),

@@ -26,6 +26,7 @@ export interface ExecutorOptions {
 }
 
 export class ChangeExecutor {
+  readonly #stopListening: () => void;
   #timer: Timer | undefined;
   #logTimer: Timer | undefined;
   #isRunning = false;
@@ -33,20 +34,21 @@ export class ChangeExecutor {
   #waitingFor: string | undefined;
   #streamChecks = 0;
 
-  constructor(private readonly options: ExecutorOptions) {}
+  constructor(private readonly options: ExecutorOptions) {
+    this.#stopListening = options.store.onChange(() => {
+      if (!this.#isRunning) this.#schedule(0);
+    });
+    this.#schedule(0);
+  }
 
   /** What the current step is waiting for; undefined when it is not waiting. */
   get waitingFor(): string | undefined {
     return this.#waitingFor;
   }
 
-  /** To be called when the configuration or the leader of partition 1 may have changed. */
-  wake(): void {
-    if (!this.#isRunning) this.#schedule(0);
-  }
-
   close(): void {
     this.#isClosed = true;
+    this.#stopListening();
     this.#timer?.cancel();
     this.#stopWaiting();
   }
@@ -55,16 +57,18 @@ export class ChangeExecutor {
     return !this.#isClosed && this.options.isLeader();
   }
 
-  /** @param delayMs applies while the cluster is changing */
+  /**
+   * A broker that does not lead keeps its timer too, which is how it notices that it has taken over.
+   * @param delayMs applies while the cluster is changing
+   */
   #schedule(delayMs: number): void {
     const { store, runtime } = this.options;
-    const hasWork = this.#isActive && isChanging(store.current);
-    if (hasWork) this.#logTimer ??= this.#logWaitLater(1);
+    const hasWork = isChanging(store.current);
+    if (hasWork && this.#isActive) this.#logTimer ??= this.#logWaitLater(1);
     else this.#stopWaiting();
     this.#timer?.cancel();
-    if (hasWork || (this.#isActive && movedPartitions(store.current).length > 0)) {
-      this.#timer = runtime.after(hasWork ? delayMs : STREAM_CHECK_PERIOD_MS, () => void this.#run());
-    }
+    if (this.#isClosed || (!hasWork && movedPartitions(store.current).length === 0)) return;
+    this.#timer = runtime.after(hasWork ? delayMs : STREAM_CHECK_PERIOD_MS, () => void this.#run());
   }
 
   async #run(): Promise<void> {

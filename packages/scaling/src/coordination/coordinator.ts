@@ -27,7 +27,10 @@ interface Decision<Response> {
   readonly response: Response;
 }
 
-export const NO_COORDINATOR = refusal(
+/** Its leader coordinates. */
+export const COORDINATING_PARTITION_ID = 1;
+
+const NO_COORDINATOR = refusal(
   'unavailable',
   'Partition 1 has no leader at the moment, and its leader coordinates changes. Repeat the request.',
 );
@@ -39,24 +42,15 @@ const PURGE_RUNNING = refusal(
 
 export class Coordinator {
   readonly #executor: ChangeExecutor;
-  readonly #stopListening: () => void;
   /** Requests that are being planned, which a purge must not overtake. */
   #openChanges = 0;
   #isPurging = false;
 
   constructor(private readonly options: CoordinatorOptions) {
     this.#executor = new ChangeExecutor(options);
-    this.#stopListening = options.store.onChange(() => this.wake());
-    this.wake();
-  }
-
-  /** To be called when the leader of partition 1 may have changed. */
-  wake(): void {
-    this.#executor.wake();
   }
 
   close(): void {
-    this.#stopListening();
     this.#executor.close();
   }
 

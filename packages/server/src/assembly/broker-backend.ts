@@ -23,6 +23,8 @@ import type { ServerReadModel } from '../read-model/server-read-model.js';
 import { startSingleBrokerReadModel } from '../read-model/single-broker-read-model.js';
 import type { ReadModelContext } from '../read-model/start-read-model.js';
 import { ledPartitions, restServerState } from '../rest-server-state.js';
+import { BrokerScaling } from '../scaling/broker-scaling.js';
+import { ScalingClient } from '../scaling/scaling-client.js';
 import type { ServerOptions } from '../server-options.js';
 import { EngineBackend } from './engine-backend.js';
 import type { RunningServedBackend, ServedBackend } from './served-backend.js';
@@ -45,6 +47,7 @@ export class BrokerBackend implements ServedBackend {
   #cluster: JoinedCluster | undefined;
   #backups: ServerBackups | undefined;
   #documents: ServerDocuments | undefined;
+  #scaling: BrokerScaling | undefined;
 
   constructor(
     private readonly options: ServerOptions,
@@ -66,6 +69,7 @@ export class BrokerBackend implements ServedBackend {
       readModel: history?.readModel,
       state: restServerState(this.#reporting(broker), this.#cluster?.requests, this.#backups),
       documents: documents.stores,
+      scaling: new ScalingClient({ bus, requests: this.#cluster?.requests, own: this.#scaling }),
       clock: broker.adjustableClock ?? SYSTEM_RUNTIME,
       registry: metrics.registry,
       observeGateways: (gateways) => metrics.include(() => gateways.metrics()),
@@ -73,6 +77,7 @@ export class BrokerBackend implements ServedBackend {
   }
 
   async close(): Promise<void> {
+    await this.#scaling?.close();
     this.#documents?.close();
     await this.#engine.close();
     await this.#refusedRecords.close();
@@ -104,11 +109,13 @@ export class BrokerBackend implements ServedBackend {
       logger,
     }));
     this.#backups = this.#startBackups(broker, documents.builtIn);
+    const scaling = (this.#scaling = new BrokerScaling({ broker, cluster, backups: this.#backups, logger }));
     const refusedRecords = this.#refusedRecords.start(broker, cluster?.requests);
     if (cluster !== undefined) {
       const asked = {
         managed: broker,
         refusedRecords,
+        scaling,
         documents: storage,
         backups: () => this.#backups,
         readModel: this.#history,

@@ -9,6 +9,7 @@ import { openManagementPort } from '../management-port.js';
 import { GatewayMetrics, registerGatewayLoad, registerTopology } from '../metrics/gateway-metrics.js';
 import type { StepTimes } from '../metrics/step-times.js';
 import { gatewayResourceHistory } from '../read-model/resource-history.js';
+import type { ScalingClient } from '../scaling/scaling-client.js';
 import type { Server, ServerOptions } from '../server-options.js';
 import { ServerPurge } from '../server-purge.js';
 import type { Frontend } from './assemble.js';
@@ -20,6 +21,7 @@ export class ListeningFrontend implements Frontend<RunningServedBackend, Omit<Se
   #management: ManagementServer | undefined;
   #gateway: RunningGateways | undefined;
   #purge: ServerPurge | undefined;
+  #scaling: ScalingClient | undefined;
   #rest: RestApi | undefined;
 
   constructor(
@@ -34,6 +36,7 @@ export class ListeningFrontend implements Frontend<RunningServedBackend, Omit<Se
       ...this.backend.managed,
       gatewayState: () => this.#state,
       purge: () => this.#purge,
+      scaling: () => this.#scaling,
       loggers,
       isEnabled: isEndpointEnabled ?? (() => true),
     }));
@@ -45,7 +48,8 @@ export class ListeningFrontend implements Frontend<RunningServedBackend, Omit<Se
 
   async serve(backend: RunningServedBackend): Promise<Omit<Server, 'stop'>> {
     const { rest, logger, gatewayLogger = logger, stopped } = this.options;
-    const { readModel, documents, state } = backend;
+    const { readModel, documents, state, scaling } = backend;
+    this.#scaling = scaling;
     if (this.#management === undefined) throw new Error('The management port opens before the others.');
     this.#state = 'STARTING';
     const gateway = (this.#gateway = await this.steps.starting('gateway', () =>
@@ -54,6 +58,7 @@ export class ListeningFrontend implements Frontend<RunningServedBackend, Omit<Se
     const shared = { gateway: gateway.services, readModel, documents };
     const purge = (this.#purge = new ServerPurge({
       ...shared,
+      scaling,
       settings: this.options.broker,
       ledPartitions: () => state.partitions(true),
     }));

@@ -12,6 +12,7 @@ import type { StandaloneGatewaySettings } from '../configuration/cluster-options
 import { ServerDocuments } from '../documents/server-documents.js';
 import { brokersOfCluster, CoordinatedRefusedRecords } from '../exporters/coordinated-refused-records.js';
 import type { RunningGateways } from '../gateways/running-gateways.js';
+import { ScalingClient } from '../scaling/scaling-client.js';
 import type { ServerOptions } from '../server-options.js';
 import type { RunningServedBackend, ServedBackend } from './served-backend.js';
 
@@ -57,6 +58,7 @@ export class RemoteBackend implements ServedBackend {
         backups: () => listBackups(backupsOfBrokers(requests)),
       },
       documents: this.#documents.stores,
+      scaling: new ScalingClient({ bus, requests, own: undefined }),
       clock: SYSTEM_RUNTIME,
       registry: this.#registry,
       observeGateways: (gateways) => {

@@ -5,6 +5,7 @@ import type { ServerState } from '@grevy/rest';
 import type { Registry } from 'prom-client';
 import type { ServerDocuments } from '../documents/server-documents.js';
 import type { RunningGateways } from '../gateways/running-gateways.js';
+import type { ScalingClient } from '../scaling/scaling-client.js';
 import type { Backend, RunningBackend } from './assemble.js';
 
 type ManagedServer = Parameters<typeof managementEndpoints>[0];
@@ -12,6 +13,7 @@ type ManagedServer = Parameters<typeof managementEndpoints>[0];
 export interface RunningServedBackend extends RunningBackend {
   readonly state: ServerState;
   readonly documents: ServerDocuments['stores'];
+  readonly scaling: ScalingClient;
   /** The time as the engine has it. */
   readonly clock: Runtime;
   /** Where the gateway registers its metrics. */
@@ -24,5 +26,5 @@ export interface ServedBackend extends Backend<RunningServedBackend> {
   /** Without a broker, the start of the backend is part of the start of the gateway. */
   readonly hasBroker: boolean;
   /** It is asked before the start, too. */
-  readonly managed: Omit<ManagedServer, 'gatewayState' | 'purge' | 'loggers' | 'isEnabled'>;
+  readonly managed: Omit<ManagedServer, 'gatewayState' | 'purge' | 'scaling' | 'loggers' | 'isEnabled'>;
 }

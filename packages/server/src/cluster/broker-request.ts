@@ -4,6 +4,10 @@ import type { Key } from '@grevy/protocol';
 import type { BrokerReadModelRequest } from '@grevy/read-model';
 import type { StorageRequest } from '../documents/storage-requests.js';
 import type { RefusedRecordsStep } from '../exporters/refused-records-steps.js';
+import type { ScalingRequest } from '../scaling/scaling-request.js';
+
+/** With this a broker of any release responds to a kind of request that it does not know. */
+export const UNSUPPORTED_REQUEST = 'runs a version that does not support the request';
 
 /** Of a gateway whose operator wants a backup. */
 export interface BackupRequest {
@@ -50,6 +54,8 @@ export type BrokerRequest =
   | { readonly kind: 'exporting'; readonly operation: ExportingOperation }
   /** Its part in listing, retrying or discarding refused records: see `broker-refused-records.ts`. */
   | { readonly kind: 'refused-records'; readonly step: RefusedRecordsStep }
+  /** For the coordinator of changes. */
+  | { readonly kind: 'scaling'; readonly request: ScalingRequest }
   /** For the leader of the instance's partition. */
   | { readonly kind: 'ban'; readonly processInstanceKey: Key };
 

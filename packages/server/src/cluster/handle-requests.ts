@@ -3,12 +3,13 @@ import type { BrokerRequests } from '@grevy/cluster';
 import { banHere, type ManagedBroker } from '@grevy/operations';
 import { executeRequest, QueryError, ReadModelUnavailableError } from '@grevy/read-model';
 import type { BrokerReport, ObjectStorage, PartitionState } from '@grevy/rest';
-import type { BrokerResponse, BrokerRequest } from './broker-request.js';
+import { UNSUPPORTED_REQUEST, type BrokerResponse, type BrokerRequest } from './broker-request.js';
 import { answerOfBackups } from '../backup/backups-of-brokers.js';
 import type { ServerBackups } from '../backup/backups-of-server.js';
 import { answerStorageRequest } from '../documents/storage-requests.js';
 import type { BrokerRefusedRecords } from '../exporters/broker-refused-records.js';
 import type { ServerReadModel } from '../read-model/server-read-model.js';
+import type { BrokerScaling } from '../scaling/broker-scaling.js';
 
 export interface RequestedBroker {
   readonly managed: ManagedBroker;
@@ -18,6 +19,7 @@ export interface RequestedBroker {
   backups(): ServerBackups | undefined;
   readonly documents: ObjectStorage;
   readonly refusedRecords: BrokerRefusedRecords;
+  readonly scaling: BrokerScaling;
   /** Those that it leads. */
   partitions(isFresh: boolean): Promise<readonly PartitionState[]>;
   report(): Promise<BrokerReport>;
@@ -66,10 +68,12 @@ async function answerTo(request: BrokerRequest, broker: RequestedBroker): Promis
         return { kind: 'answer', answer: await broker.managed.operateAll(request.operation) };
       case 'refused-records':
         return { kind: 'answer', answer: await broker.refusedRecords.carryOut(request.step) };
+      case 'scaling':
+        return { kind: 'answer', answer: await broker.scaling.respond(request.request) };
       case 'ban':
         return { kind: 'answer', answer: await banHere(broker.managed, request.processInstanceKey) };
       default:
-        return { kind: 'failure', message: 'runs a version that does not support the request' };
+        return { kind: 'failure', message: UNSUPPORTED_REQUEST };
     }
   } catch (error) {
     const message = error instanceof Error ? error.message : String(error);

@@ -102,8 +102,9 @@ export function continuePurge(processing: Processing, key: Key, step: string, va
 }
 
 /** What PURGE QUERY responds with. */
-export function lastCompletedPurge({ purges }: EngineState): PurgeValue {
-  return purgeValue.create({ changeId: purges.status.completedId });
+export function runningPurge({ purges }: EngineState): PurgeValue {
+  const { clearedId, completedId } = purges.status;
+  return purgeValue.create({ changeId: clearedId > completedId ? clearedId : 0 });
 }
 
 /** A step that is sent again may arrive after the end of its purge, and must not delete anything then. */

@@ -1,0 +1,80 @@
+// `grevy cluster` and `/actuator/cluster` on a single broker, which can get more partitions.
+import { startServer } from '@grevy/server';
+import { afterAll, beforeAll, describe, expect, it } from 'vitest';
+import { run } from './run-in-process.js';
+
+const quiet = () => undefined;
+const logger = { debug: quiet, info: quiet, warn: quiet, error: quiet };
+const OPTIONS = {
+  host: '127.0.0.1',
+  port: 0,
+  managementPort: 0,
+  dataDirectory: undefined,
+  recordsFile: undefined,
+  logger,
+};
+
+let server;
+beforeAll(async () => {
+  server = await startServer({ ...OPTIONS, broker: { threads: false, isClockAdjustable: true } });
+});
+afterAll(() => server.stop());
+
+const addressOf = ({ managementAddress }) => `127.0.0.1:${managementAddress.port}`;
+const cluster = (args, target = server) =>
+  run('grevy', ['cluster', ...args.split(' '), '--management-address', addressOf(target)]);
+
+describe('grevy cluster', () => {
+  it('shows the steps of a dry run, and changes nothing', async () => {
+    const { stdout } = await cluster('scale --partitions 2 --dry-run');
+
+    expect(stdout).toContain('1. Prepare for 2 partitions\n2. Create partition 2 on broker 0\n');
+    expect((await cluster('status')).stdout).toBe(
+      'BROKER  STATE   PARTITIONS  PREFERRED LEADER OF\n0       ACTIVE  1           1\n',
+    );
+  });
+
+  it('adds partitions and waits until they take instances', async () => {
+    const { stdout, stderr } = await cluster('scale --partitions 3');
+
+    expect(stderr).toBe('');
+    expect(stdout).toContain('0       ACTIVE  1, 2, 3');
+    expect(stdout).toContain(
+      'New instances go to partitions 1 to 3, messages to partition 1.\nChange 1 was completed',
+    );
+  });
+
+  it('numbers purges and changes together', async () => {
+    const purge = await fetch(`http://${addressOf(server)}/actuator/cluster/purge`, { method: 'POST' });
+
+    expect(await purge.json()).toMatchObject({ changeId: 2 });
+    expect(JSON.parse((await cluster('status --json')).stdout).lastChange).toMatchObject({
+      id: 2,
+      status: 'COMPLETED',
+    });
+    expect(JSON.parse((await cluster('scale --json')).stdout).lastChange).toMatchObject({ id: 3 });
+  });
+
+  it.each([
+    ['scale --partitions 0', 1, 'cannot go down'],
+    ['scale --add 1,2', 1, 'Make it a cluster first'],
+    ['remove 4', 1, 'Broker 4 is not in the cluster'],
+    ['cancel', 1, 'No change is in progress'],
+    ['cancel 9', 1, 'Change 9 is not in progress'],
+    ['scale --brokers six', 2, "--brokers must be a whole number, not 'six'"],
+  ])('fails for "%s"', async (args, exitCode, message) => {
+    expect(await cluster(args)).toMatchObject({ exitCode, stderr: expect.stringContaining(message) });
+  });
+
+  it('only reads where changes are not enabled', async () => {
+    const guarded = await startServer({ ...OPTIONS, isEndpointEnabled: (id) => id === 'cluster' });
+    try {
+      expect((await cluster('scale --partitions 2 --dry-run', guarded)).exitCode).toBe(0);
+      expect((await cluster('scale --partitions 2', guarded)).stderr).toContain(
+        'MANAGEMENT_ENDPOINT_CLUSTER_ENABLED=true',
+      );
+    } finally {
+      await guarded.stop();
+    }
+  });
+});

@@ -1,0 +1,54 @@
+/** A broker's part in changing its cluster. It loads the coordinator when there is a request, or a change to go on with. */
+import { isChanging, movedPartitions } from '@grevy/scaling';
+import type { Coordinator } from '@grevy/scaling/changes';
+import { purgePartitions } from './purge-partitions.js';
+import type { ScalingRequest, ScalingResponse } from './scaling-request.js';
+import type { ScalingBroker } from './start-coordinator.js';
+
+export class BrokerScaling {
+  readonly #stopListening: () => void;
+  #coordinator: Promise<Coordinator> | undefined;
+
+  constructor(private readonly options: ScalingBroker) {
+    this.#stopListening = options.broker.configuration.onChange(() => this.#loadIfNeeded());
+    this.#loadIfNeeded();
+  }
+
+  async respond(request: ScalingRequest): Promise<ScalingResponse> {
+    const { broker } = this.options;
+    if (request.operation === 'last-change') {
+      return { changeId: broker.configuration.current.lastChange?.id ?? -1 };
+    }
+    const coordinator = await this.#load();
+    switch (request.operation) {
+      case 'status':
+        return coordinator.status();
+      case 'change':
+        return coordinator.change(request.request, request.isDryRun);
+      case 'cancel':
+        return coordinator.cancel(request.changeId);
+      case 'purge':
+        return coordinator.purge(request.isDryRun ? undefined : () => purgePartitions(broker.bus));
+    }
+  }
+
+  async close(): Promise<void> {
+    this.#stopListening();
+    (await this.#coordinator?.catch(() => undefined))?.close();
+  }
+
+  #loadIfNeeded(): void {
+    const { broker, logger } = this.options;
+    const { current } = broker.configuration;
+    if (!isChanging(current) && movedPartitions(current).length === 0) return;
+    this.#load().catch((error: unknown) =>
+      logger.error({ error }, 'The coordinator of changes could not be started'),
+    );
+  }
+
+  #load(): Promise<Coordinator> {
+    return (this.#coordinator ??= import('./start-coordinator.js').then(({ startCoordinator }) =>
+      startCoordinator(this.options),
+    ));
+  }
+}

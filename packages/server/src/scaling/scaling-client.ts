@@ -1,0 +1,96 @@
+/** Brings a request from any broker or gateway to the coordinator, which runs on the leader of the first partition. */
+import type { BrokerRequests } from '@grevy/cluster';
+import type { ManagedScaling } from '@grevy/operations';
+import type { Bus } from '@grevy/protocol';
+import { SYSTEM_RUNTIME } from '@grevy/runtime';
+import { isRefusal, refusal, type ChangeRequest, type Refusal } from '@grevy/scaling';
+import { UNSUPPORTED_REQUEST } from '../cluster/broker-request.js';
+import { callBroker } from '../cluster/call-broker.js';
+import { LAST_CHANGE_TIMEOUT_MS } from '../limits.js';
+import type { BrokerScaling } from './broker-scaling.js';
+import type { ScalingRequest, ScalingResponse } from './scaling-request.js';
+
+export interface ScalingClientOptions {
+  readonly bus: Pick<Bus, 'topology'>;
+  /** Undefined without a cluster. */
+  readonly requests: BrokerRequests | undefined;
+  /** That of the broker in this process, if there is one. */
+  readonly own: BrokerScaling | undefined;
+}
+
+const NO_BROKER = refusal('unavailable', 'No broker is reachable.');
+
+export class ScalingClient implements ManagedScaling {
+  #lastChangeId = -1;
+
+  constructor(private readonly options: ScalingClientOptions) {}
+
+  status(): ReturnType<ManagedScaling['status']> {
+    return this.#query({ operation: 'status' });
+  }
+
+  change(request: ChangeRequest, isDryRun: boolean): ReturnType<ManagedScaling['change']> {
+    return this.#send(this.#brokerIds()[0], { operation: 'change', request, isDryRun });
+  }
+
+  cancel(changeId: number): ReturnType<ManagedScaling['cancel']> {
+    return this.#send(this.#brokerIds()[0], { operation: 'cancel', changeId });
+  }
+
+  /** Purges the partitions only. */
+  purge(isDryRun: boolean): Promise<{ readonly changeId: number } | Refusal> {
+    return this.#send(this.#brokerIds()[0], { operation: 'purge', isDryRun });
+  }
+
+  /** Of the last change or purge that has ended, or -1. The topology has it, and must respond while brokers do not. */
+  lastChangeId(): Promise<number> {
+    const request = { operation: 'last-change' } as const;
+    const response = this.options.own === undefined ? this.#query(request) : this.#send(undefined, request);
+    return new Promise((resolve) => {
+      const timer = SYSTEM_RUNTIME.after(LAST_CHANGE_TIMEOUT_MS, () => resolve(this.#lastChangeId));
+      void response.then((last) => {
+        timer.cancel();
+        if (!isRefusal(last)) this.#lastChangeId = Math.max(this.#lastChangeId, last.changeId);
+        resolve(this.#lastChangeId);
+      });
+    });
+  }
+
+  /** The coordinator knows best, but every broker can respond. */
+  async #query<Request extends ScalingRequest>(request: Request): Promise<ScalingResponse<Request>> {
+    const [first, ...others] = this.#brokerIds();
+    let response = await this.#send(first, request);
+    for (const nodeId of this.options.own === undefined ? others : [undefined]) {
+      if (isRefusal(response)) response = await this.#send(nodeId, request);
+    }
+    return response;
+  }
+
+  /** The leader of the first partition comes first, then its followers. */
+  #brokerIds(): readonly number[] {
+    const { requests, bus } = this.options;
+    const all = bus.topology()?.brokers.map(({ nodeId }) => nodeId) ?? [];
+    return [...new Set([...(requests?.partitions?.[0]?.nodeIds ?? []), ...all])];
+  }
+
+  /** @param nodeId undefined for the broker in this process */
+  async #send<Request extends ScalingRequest>(
+    nodeId: number | undefined,
+    request: Request,
+  ): Promise<ScalingResponse<Request>> {
+    const { requests, own } = this.options;
+    const isOwn = requests === undefined || nodeId === undefined || nodeId === requests.nodeId;
+    const response = isOwn
+      ? (own?.respond(request) ?? NO_BROKER)
+      : callBroker(requests, nodeId, { kind: 'scaling', request }).catch(refusalOf);
+    // Each operation has its response.
+    return (await response) as ScalingResponse<Request>;
+  }
+}
+
+function refusalOf(error: unknown): Refusal {
+  const message = error instanceof Error ? error.message : String(error);
+  return message.endsWith(UNSUPPORTED_REQUEST)
+    ? refusal('conflict', `${message}. Finish the upgrade of all brokers, then repeat the request.`)
+    : refusal('timed-out', `${message} GET /actuator/cluster shows whether the request was accepted.`);
+}
