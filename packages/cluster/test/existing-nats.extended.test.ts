@@ -25,7 +25,7 @@ async function started(options?: ForeignNatsOptions): Promise<ExistingNats> {
   };
 }
 
-async function opened(existingNats: ExistingNats, stopped?: AbortSignal): Promise<Cluster> {
+async function opened(existingNats: ExistingNats, stopped?: AbortSignal, change = {}): Promise<Cluster> {
   const cluster = await openCluster(
     {
       clusterName: 'test',
@@ -36,8 +36,9 @@ async function opened(existingNats: ExistingNats, stopped?: AbortSignal): Promis
       initialContactPoints: [],
       internalApi: { host: '127.0.0.1', port: 0 },
       maxMessageSize: MAX_MESSAGE_SIZE,
-      directory: 'unused',
+      directory: await newDirectory(),
       existingNats,
+      ...change,
     },
     { runtime: SYSTEM_RUNTIME, stopped },
   );
@@ -157,3 +158,27 @@ describe.skipIf(NATS_SERVER === undefined)('a NATS that exists', { timeout: TIME
     await connection.close();
   });
 });
+
+test.skipIf(NATS_SERVER === undefined)(
+  'brokers with empty directories learn from NATS whether they are members',
+  async () => {
+    const nats = await started();
+    const first = await opened(nats);
+    await (await first.log(1)).close();
+    const founded = first.configuration.current;
+
+    const waiting = await opened(nats, undefined, { nodeId: 1, clusterSize: 2 });
+    await waiting.refuseOtherSettings();
+    expect(waiting.configuration.current).toEqual(founded);
+
+    const added = { ...founded.brokers[0], id: 1, serverName: 'broker-1-2' };
+    expect(
+      await first.configuration.write({ ...founded, version: 2, brokers: [...founded.brokers, added] }),
+    ).toBe(true);
+    expect(await first.voters.add(added)).toEqual({ isDone: true });
+    const replaced = await opened(nats, undefined, { nodeId: 1, clusterSize: 4 });
+    await replaced.refuseOtherSettings();
+    expect(replaced.configuration.current.brokers).toContainEqual(added);
+  },
+  TIMEOUT_MS,
+);

@@ -13,6 +13,7 @@ import {
 import { CONFIGURATION_VERSIONS_KEPT, REQUEST_TIMEOUT_MS } from '../limits.js';
 
 /** By `err_code`: https://docs.nats.io/reference/jetstream/errors */
+const NO_SUITABLE_SERVERS = 10005;
 const STREAM_NAME_IN_USE = 10058;
 const OTHER_APPEND_IN_FLIGHT = 10164;
 
@@ -60,12 +61,18 @@ export class ConfigurationStream {
       .catch(() => undefined);
   }
 
-  /** Does nothing if it exists. It asks for no tag: any voter may have it. @throws when JetStream refuses or does not respond */
-  async create(replicas: number): Promise<void> {
+  /**
+   * Does nothing if it exists. It asks for no tag: any voter may have it.
+   * @param fewest replicas that will do when servers are down
+   * @throws when JetStream refuses or does not respond
+   */
+  async create(replicas: number, fewest = replicas): Promise<void> {
     try {
       await this.#request('CREATE', this.#definition(replicas));
     } catch (error) {
-      if (!(error instanceof JetStreamError && error.code === STREAM_NAME_IN_USE)) throw error;
+      const code = error instanceof JetStreamError ? error.code : undefined;
+      if (code === NO_SUITABLE_SERVERS && replicas > fewest) await this.create(replicas - 1, fewest);
+      else if (code !== STREAM_NAME_IN_USE) throw error;
     }
   }
 

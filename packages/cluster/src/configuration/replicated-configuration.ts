@@ -36,14 +36,13 @@ export class ReplicatedConfiguration implements ConfigurationStore {
     return this.known.onChange(listener);
   }
 
-  /** It stores the first version if nobody has. */
   async read(): Promise<ClusterConfiguration> {
-    await this.#readOrCreate();
+    await this.refresh();
     return this.current;
   }
 
   async write(next: ClusterConfiguration): Promise<boolean> {
-    const sequence = await this.#readOrCreate();
+    const sequence = (await this.refresh()) ?? (await this.#storeFirst({ mayLackBrokers: true }));
     if (next.version !== this.current.version + 1) return false;
     const isStored = await this.stream.append(next, sequence);
     if (isStored) await this.known.follow(next);
@@ -72,12 +71,13 @@ export class ReplicatedConfiguration implements ConfigurationStore {
   }
 
   /**
-   * Reads periodically, since a writer may exit before any heartbeat has its version. It also stores the first version, because
-   * a stream cannot be created once a broker is lost.
+   * Reads periodically, since a writer may exit before any heartbeat has its version. It also stores the first version
+   * while all brokers are there.
    */
   keepCurrent(waiting: WaitingOptions): void {
     repeatUntilClosed(CONFIGURATION_CHECK_PERIOD_MS, waiting, async () => {
-      if ((await this.refresh()) === undefined && (await this.#isConfirmed())) await this.#readOrCreate();
+      if ((await this.refresh()) === undefined && (await this.#isConfirmed()))
+        await this.#storeFirst({ mayLackBrokers: false });
     });
   }
 
@@ -94,16 +94,16 @@ export class ReplicatedConfiguration implements ConfigurationStore {
     return createdWith !== undefined && hasSameDimensions(createdWith, currentDimensions(this.current));
   }
 
-  /** @returns the last sequence of the stream */
-  async #readOrCreate(): Promise<number> {
-    const sequence = await this.refresh();
-    if (sequence !== undefined) return sequence;
+  /**
+   * @param mayLackBrokers a change that is accepted while brokers are down removes them, and resizes the stream when it does
+   * @returns the last sequence of the stream
+   */
+  async #storeFirst({ mayLackBrokers }: { readonly mayLackBrokers: boolean }): Promise<number> {
     const { existingNats, replicationFactor } = this.settings;
-    await this.stream.create(
-      existingNats === undefined
-        ? configurationReplicas(this.current.brokers.length)
-        : (existingNats.replicas ?? replicationFactor),
-    );
+    if (existingNats === undefined) {
+      const replicas = configurationReplicas(this.current.brokers.length);
+      await this.stream.create(replicas, mayLackBrokers ? Math.floor(replicas / 2) + 1 : replicas);
+    } else await this.stream.create(existingNats.replicas ?? replicationFactor);
     // Several brokers may come here at once. Only the first one appends, and all read.
     await this.stream.append(this.current, 0);
     const first = await this.refresh();

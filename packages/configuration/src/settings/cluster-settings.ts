@@ -18,7 +18,8 @@ export const CLUSTER_SETTINGS = {
   'zeebe.broker.cluster.nodeId': integer({
     field: 'cluster.nodeId',
     default: 0,
-    documentation: 'ID of this broker, counted from 0.',
+    documentation:
+      'ID of this broker, counted from 0. A broker whose ID the cluster does not have waits until it is added.',
   }),
   'zeebe.broker.cluster.partitionsCount': integer({
     field: 'cluster.partitionsCount',
@@ -26,18 +27,18 @@ export const CLUSTER_SETTINGS = {
     min: 1,
     max: MAX_PARTITIONS,
     minError: 'Partition count must not be smaller than 1.',
-    documentation: 'Number of partitions. It cannot change after the first start.',
+    documentation: 'Number of partitions at the first start. `grevy cluster scale` adds more.',
   }),
   'zeebe.broker.cluster.replicationFactor': integer({
     field: 'cluster.replicationFactor',
     default: 1,
     documentation:
-      'Number of replicas of each partition, each on a different broker. It cannot change after the first start.',
+      'Number of replicas of each partition, each on a different broker, at the first start. `grevy cluster scale` changes it.',
   }),
   'zeebe.broker.cluster.clusterSize': integer({
     field: 'cluster.clusterSize',
     default: 1,
-    documentation: 'Number of brokers. It cannot change after the first start.',
+    documentation: 'Number of brokers at the first start. `grevy cluster scale` changes it.',
   }),
   'zeebe.broker.cluster.clusterName': text({
     field: 'cluster.clusterName',

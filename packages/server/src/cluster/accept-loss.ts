@@ -7,7 +7,7 @@ import { replicaOf } from '@grevy/scaling';
 import { existsSync } from 'node:fs';
 import { mkdir, rename } from 'node:fs/promises';
 import { join } from 'node:path';
-import { DataDirectory } from '@grevy/broker';
+import { ConfigurationFile, DataDirectory } from '@grevy/broker';
 import { syncDirectory } from '@grevy/log';
 import { SYSTEM_RUNTIME } from '@grevy/runtime';
 import type { ConfiguredCluster } from '../configuration/cluster-options.js';
@@ -28,7 +28,9 @@ export interface AcceptLossOptions {
 export async function acceptLoss(options: AcceptLossOptions): Promise<void> {
   const { dataDirectory, cluster } = options;
   if (!existsSync(dataDirectory)) throw new Error(`There is no data directory ${dataDirectory}.`);
-  const directory = await DataDirectory.open(dataDirectory, cluster.settings.partitionsCount);
+  const known = await ConfigurationFile.stored(join(dataDirectory, 'nats'));
+  const firstCount = known?.routing.messagePartitionCount ?? cluster.settings.partitionsCount;
+  const directory = await DataDirectory.open(dataDirectory, firstCount);
   try {
     await withAllBrokers(options);
   } finally {
