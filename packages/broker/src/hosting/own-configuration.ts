@@ -7,7 +7,7 @@ import type { DataDirectory } from '../data-directory/data-directory.js';
 
 export const DEFAULT_CLUSTER_ID = 'zeebe-cluster';
 
-export interface FoundingSettings {
+export interface BootstrapSettings {
   readonly partitionCount?: number | undefined;
   readonly clusterId?: string | undefined;
   readonly logger: BrokerLogger;
@@ -19,7 +19,7 @@ export interface FoundingSettings {
  */
 export async function openOwnConfiguration(
   directory: DataDirectory | undefined,
-  { partitionCount = 1, clusterId = DEFAULT_CLUSTER_ID, logger }: FoundingSettings,
+  { partitionCount = 1, clusterId = DEFAULT_CLUSTER_ID, logger }: BootstrapSettings,
 ): Promise<ConfigurationStore> {
   const dimensions = { clusterSize: 1, partitionsCount: partitionCount, replicationFactor: 1 };
   const store = await ConfigurationFile.open(directory?.path, initialConfiguration(clusterId, dimensions));
