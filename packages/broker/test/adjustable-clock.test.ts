@@ -5,6 +5,7 @@ import { join } from 'node:path';
 import { DEFAULT_TENANT_ID, NO_KEY, VALUE_TYPES } from '@grevy/protocol';
 import { expect, onTestFinished, test } from 'vitest';
 import { Broker } from '../src/broker.js';
+import { correlationKeyOn } from './support/running-broker.js';
 
 const quiet = () => undefined;
 
@@ -25,7 +26,8 @@ test.each([1, 3])('with %i partitions', async (partitionCount) => {
   };
   /** A message without time to live expires at the time of its partition. */
   const timeOfLastPartition = async () => {
-    const value = VALUE_TYPES.MESSAGE.value.create({ name: 'now', correlationKey: '', timeToLive: 0 });
+    const correlationKey = correlationKeyOn(partitionCount, partitionCount);
+    const value = VALUE_TYPES.MESSAGE.value.create({ name: 'now', correlationKey, timeToLive: 0 });
     const command = {
       partitionId: partitionCount,
       valueType: 'MESSAGE',

@@ -7,7 +7,13 @@ import {
   type Profile,
   type Role,
 } from '@grevy/gateway';
-import { type Access, keyFromText, partitionOfKey, withAllPermissions } from '@grevy/protocol';
+import {
+  type Access,
+  keyFromText,
+  partitionOfKey,
+  partitionsInUse,
+  withAllPermissions,
+} from '@grevy/protocol';
 import type { ReadModel } from '@grevy/read-model';
 import type { RestResponse } from './response.js';
 import { FOLLOW_UP_TIMEOUT_MS, POSITION_TIMEOUT_MS } from './limits.js';
@@ -169,8 +175,8 @@ export class Call implements Caller {
   }
 
   #partitionIdsOf(processInstanceKey: string | undefined): readonly number[] {
-    const count = this.services.gateway.bus.topology()?.partitionsCount ?? 1;
-    const all = Array.from({ length: count }, (_, index) => index + 1);
+    const topology = this.services.gateway.bus.topology();
+    const all = topology === undefined ? [1] : partitionsInUse(topology);
     if (processInstanceKey === undefined) return all;
     const key = keyFromText(processInstanceKey);
     return all.filter((partitionId) => key !== undefined && partitionOfKey(key) === partitionId);

@@ -4,6 +4,7 @@ import {
   DEFAULT_TENANT_ID,
   NO_KEY,
   partitionOfKey,
+  subscriptionPartition,
   VALUE_TYPES,
   type AnyRecord,
   type CommandIntentOf,
@@ -54,13 +55,23 @@ export function sendTo<V extends ValueType>(
   return bus.send(request, REQUEST_TIMEOUT_MS);
 }
 
+/** One that the partition takes, if there is such a partition. */
+export function correlationKeyOn(partitionId: number, partitionCount: number): string {
+  return (
+    [...'abcdefghijklmnopqrstuvwxyz'].find(
+      (key) => subscriptionPartition(key, partitionCount) === partitionId,
+    ) ?? 'a'
+  );
+}
+
 /** The partition that has given the message its key, or why there is none. */
 export async function publishOn(
   { bus }: Broker,
   partitionId: number,
   timeoutMs = REQUEST_TIMEOUT_MS,
 ): Promise<number | string> {
-  const value = VALUE_TYPES.MESSAGE.value.create({ name: 'paid', correlationKey: 'a', timeToLive: 0 });
+  const correlationKey = correlationKeyOn(partitionId, bus.topology()?.partitionsCount ?? 1);
+  const value = VALUE_TYPES.MESSAGE.value.create({ name: 'paid', correlationKey, timeToLive: 0 });
   const authorizedTenants = [DEFAULT_TENANT_ID];
   const outcome = await bus.send(
     { partitionId, valueType: 'MESSAGE', intent: 'PUBLISH', key: NO_KEY, value, authorizedTenants },

@@ -6,7 +6,7 @@
  *     piece.<asker>.<number>                 the pieces before it, in order: an answer may be larger than a message
  *     news                                   to whoever listens
  */
-import type { Runtime } from '@grevy/protocol';
+import { partitionsInUse, type Runtime } from '@grevy/protocol';
 import type { ClusterChannel, ReceivedMessage } from '../cluster-channel.js';
 import { ClusterError } from '../cluster-error.js';
 import { ANSWER_PIECE_BYTES, BROKER_REQUEST_TIMEOUT_MS } from '../limits.js';
@@ -67,14 +67,12 @@ export class BrokerRequests {
     return this.#options.nodeId;
   }
 
-  /** Every partition; undefined until a broker has said how many there are. */
+  /** Every partition that is in use; undefined until a broker has said how many there are. */
   get partitions(): readonly PartitionHolders[] | undefined {
     const { topology } = this.#options.view;
     if (topology === undefined) return undefined;
-    const { brokers, partitionsCount } = topology;
-    return Array.from({ length: partitionsCount }, (_, index) => {
-      const partitionId = index + 1;
-      const replicas = brokers.flatMap(({ nodeId, partitions }) =>
+    return partitionsInUse(topology).map((partitionId) => {
+      const replicas = topology.brokers.flatMap(({ nodeId, partitions }) =>
         partitions
           .filter((partition) => partition.partitionId === partitionId && partition.health !== 'DEAD')
           .map(({ leader, epoch = 0 }) => ({ nodeId, leader, epoch })),

@@ -39,10 +39,13 @@ test('new partitions take instances and serve an open job stream, and their mess
   await deployed(server, modelToXml(ORDER));
   const jobs = client.streamActivatedJobs({ type: 'pack', worker: 'streaming', timeout: 60_000 });
   const firstJob = jobs.next();
-  const streams = async () => (await new ManagementCalls(server.managementAddress).get('/actuator/jobstreams')).text;
+  const streams = async () =>
+    (await new ManagementCalls(server.managementAddress).get('/actuator/jobstreams')).text;
   await expect.poll(streams, WAIT).toContain('streaming');
 
-  expect(await run('grevy', ['cluster', 'scale', '--partitions', '3', ...management])).toMatchObject({ exitCode: 0 });
+  expect(await run('grevy', ['cluster', 'scale', '--partitions', '3', ...management])).toMatchObject({
+    exitCode: 0,
+  });
 
   for (const id of IDS) await post('/process-instances', { processDefinitionId: 'order', variables: { id } });
   const keys = [await firstJob, await jobs.next(), await jobs.next()].map(({ value }) => value.key);
@@ -53,10 +56,13 @@ test('new partitions take instances and serve an open job stream, and their mess
   expect(await run('grevy', ['backup', 'create', '1', ...management])).toMatchObject({ exitCode: 0 });
   await server.stop();
   const restored = ['--data', join(directory, 'restored')];
-  expect(await run('grevy', ['restore', '--backup-id', '1', ...restored], { env })).toMatchObject({ exitCode: 0 });
+  expect(await run('grevy', ['restore', '--backup-id', '1', ...restored], { env })).toMatchObject({
+    exitCode: 0,
+  });
   server = await startServer(restored, env);
 
-  for (const correlationKey of IDS) await post('/messages/publication', { name: 'paid', correlationKey, timeToLive: 60_000 });
+  for (const correlationKey of IDS)
+    await post('/messages/publication', { name: 'paid', correlationKey, timeToLive: 60_000 });
   await expect.poll(() => found('process-instances', { state: 'COMPLETED' }), WAIT).toHaveLength(3);
   expect(await found('process-definitions')).toHaveLength(1);
 }, 180_000);

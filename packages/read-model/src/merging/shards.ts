@@ -11,7 +11,7 @@ export interface Shard {
 
 export interface ShardSource {
   /**
-   * In the order of their partitions, always the same ones.
+   * In the order of their partitions, which stays the same; added partitions come last.
    * @throws {ReadModelUnavailableError} while nobody knows which partitions there are
    */
   shards(): readonly Shard[];
