@@ -64,9 +64,11 @@ export function placementTagsOf({ partitions }: ClusterConfiguration, brokerId: 
   });
 }
 
-/** Whether some partitions do not take new instances yet. */
-export function isAddingPartitions({ partitions, routing }: ClusterConfiguration): boolean {
-  return routing.requestPartitionCount < partitions.length;
+/** Whether a change is going to add partitions, or some do not take new instances yet. */
+export function isAddingPartitions({ partitions, routing, pendingChange }: ClusterConfiguration): boolean {
+  const isPlanned =
+    pendingChange?.pending.some(({ operation }) => operation === 'PARTITION_BOOTSTRAP') === true;
+  return isPlanned || routing.requestPartitionCount < partitions.length;
 }
 
 /** What the topology reports. A partition counts once it can be opened. */
