@@ -18,6 +18,9 @@ export class BenchPartition {
   });
   now = START_TIME;
   records = 0;
+  logBytes = 0;
+  /** Called for every record that the engine writes. */
+  onRecord = undefined;
   /** Keys of the jobs that were created, in order. */
   jobs = [];
   #writer = new BatchWriter();
@@ -51,11 +54,13 @@ export class BenchPartition {
       const result = this.engine.process(queue[head], this.#position + 1, this.now);
       this.#writer.reset();
       for (const record of result.records) encodeRecord(this.#writer, record);
+      this.logBytes += this.#writer.bytes().length;
       this.#position += result.records.length;
       this.records += result.records.length + (queue[head].sourceRecordPosition === -1 ? 1 : 0);
       for (const record of result.records) {
         if (record.recordType === 'COMMAND' && !record.processedInBatch) queue.push(record);
         if (record.valueType === 'JOB' && record.intent === 'CREATED') this.jobs.push(record.key);
+        this.onRecord?.(record);
       }
     }
   }

@@ -1,5 +1,5 @@
 // One multi-instance activity over many items: does its cost stay linear, and does any batch block the loop?
-// Every batch is encoded as for the log, because the records of the output collection are long: n records of n items.
+// Every batch is encoded as for the log, so that the bytes that an output collection writes are counted.
 // A command of another instance waits for the commands that are in the log before it: at most for what one
 // PROCESS_INSTANCE_BATCH has written, `longestWaitCpuMs`.
 // ITEMS sets the largest number of items; the run with half of them shows how the cost grows.

@@ -178,3 +178,6 @@ export const RETRIED_BYTES_PER_STEP = 1024 * 1024;
 
 /** How long `/actuator/clock` waits until all partitions have a change of the clock, in ms. */
 export const CLOCK_CHANGE_TIMEOUT_MS = 15_000;
+
+/** Characters of the output collections that an exporter keeps in memory. Others are rebuilt from the log (ADR 171). */
+export const MAX_EXPORTED_LISTS_LENGTH = 32 * 1024 * 1024;

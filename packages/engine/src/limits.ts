@@ -59,8 +59,8 @@ export const MAX_CHILDREN_PER_BATCH_COMMAND = 200;
 export const MAX_AD_HOC_ACTIVATIONS = 2_000;
 
 /**
- * Items in the output collection of an ad-hoc sub-process; the flow that would add another gets an incident. Each item writes
- * the whole variable again, so a sub-process that never ends would cost more with every step.
+ * Items in the output collection of an ad-hoc sub-process; the flow that would add another gets an incident. Workers and
+ * exporters get the whole variable with each item, so a sub-process that never ends would cost more with every step.
  */
 export const MAX_AD_HOC_OUTPUT_ITEMS = 10_000;
 
@@ -101,11 +101,14 @@ export const MAX_BUSINESS_ID_CHARACTERS = 256;
  */
 export const MAX_INPUT_COLLECTION_SHARE = 0.25;
 
-/** Lists of fewer items are evaluated and searched anew instead of being remembered (kernel/loop-caches.ts). */
+/** An output collection of at least this many characters is written item by item, and a shorter one whole (ADR 171). */
+export const MIN_ITEMWISE_LIST_LENGTH = 512;
+
+/** Lists of fewer items are evaluated anew instead of being remembered (kernel/loop-caches.ts). */
 export const MIN_REMEMBERED_ITEMS = 32;
 
 /**
- * Input collections, and output collections, that the engine remembers, and the items of them all; beyond either the
+ * Input collections that the engine remembers, and the items of them all; beyond either the
  * least recently used is forgotten.
  */
 export const MAX_REMEMBERED_LISTS = 32;

@@ -25,6 +25,8 @@ export interface ExporterStatus {
   readonly acknowledgedPosition: number;
   /** Last position that survives a crash; -1 if none. */
   readonly storedPosition: number;
+  /** An earlier position from which a restart needs the log, to rebuild output collections (ADR 171). */
+  readonly basePosition?: number | undefined;
   readonly blocked: BlockedExport | undefined;
   /** Records that the target has refused for good since the start; they are in the file of refused records. */
   readonly refusedRecords?: number;

@@ -1,68 +1,97 @@
 /**
- * Canonical JSON text of a list whose items are replaced one by one.
- *
- * Invariant: `#ends[i]` is the offset behind item i in `text`. Replacing an item moves text and offsets, and reads no
- * item, so it costs about as much as writing the new text anywhere.
+ * An immutable list of canonical JSON texts. A changed copy shares all but one chunk of items with the original, and the text of
+ * the whole list is built only when somebody asks for it.
  */
 import { endOfValue } from './json-scanner.js';
-import type { JsonText } from './json-text.js';
+import { JSON_NULL, type JsonText } from './json-text.js';
 
 const EMPTY_LIST = '[]';
-const NULL_AND_COMMA_LENGTH = 5;
+const CHUNK_ITEMS = 64;
+
+interface Chunk {
+  readonly items: readonly JsonText[];
+  /** The items with commas between them, once they have been joined. */
+  text: string | undefined;
+}
 
 export class JsonList {
-  #text: JsonText;
-  readonly #ends: Int32Array;
+  readonly #chunks: readonly Chunk[];
+  #text: JsonText | undefined;
 
-  private constructor(text: JsonText, ends: Int32Array) {
+  private constructor(
+    chunks: readonly Chunk[],
+    readonly size: number,
+    readonly textLength: number,
+    text?: JsonText,
+  ) {
+    this.#chunks = chunks;
     this.#text = text;
-    this.#ends = ends;
   }
 
   /** The list of this text; undefined if the text is not a list. */
   static of(text: JsonText): JsonList | undefined {
     if (!text.startsWith('[')) return undefined;
-    const ends: number[] = [];
-    if (text !== EMPTY_LIST) {
-      for (let end = 0; end < text.length - 1;) {
-        end = endOfValue(text, end + 1);
-        ends.push(end);
-      }
+    const items: JsonText[] = [];
+    for (let start = 1; start < text.length - 1;) {
+      const end = endOfValue(text, start);
+      items.push(text.slice(start, end) as JsonText);
+      start = end + 1;
     }
-    return new JsonList(text, Int32Array.from(ends));
+    const chunks: Chunk[] = [];
+    for (let first = 0; first < items.length; first += CHUNK_ITEMS) {
+      chunks.push({ items: items.slice(first, first + CHUNK_ITEMS), text: undefined });
+    }
+    return new JsonList(chunks, items.length, text.length, text);
   }
 
-  /** A list of this many nulls. */
-  static ofNulls(size: number): JsonList {
-    const text = size === 0 ? EMPTY_LIST : `[null${',null'.repeat(size - 1)}]`;
-    const ends = new Int32Array(size);
-    for (let i = 0; i < size; i++) ends[i] = (i + 1) * NULL_AND_COMMA_LENGTH;
-    return new JsonList(text as JsonText, ends);
+  /** The text of a list of this many nulls. */
+  static textOfNulls(size: number): JsonText {
+    return (size === 0 ? EMPTY_LIST : `[${JSON_NULL}${`,${JSON_NULL}`.repeat(size - 1)}]`) as JsonText;
   }
 
   get text(): JsonText {
-    return this.#text;
-  }
-
-  get size(): number {
-    return this.#ends.length;
+    return (this.#text ??= `[${this.#chunks.map(textOf).join(',')}]` as JsonText);
   }
 
   get items(): readonly JsonText[] {
-    return Array.from(
-      this.#ends,
-      (end, index) => this.#text.slice((this.#ends[index - 1] ?? 0) + 1, end) as JsonText,
-    );
+    return this.#chunks.flatMap(({ items }) => items);
   }
 
-  /** @throws RangeError when there is no item at this index */
-  replace(index: number, item: JsonText): void {
-    const end = this.#ends[index];
-    if (end === undefined) throw new RangeError(`Expected an index below ${this.size}, but was ${index}`);
-    const start = (this.#ends[index - 1] ?? 0) + 1;
-    this.#text = (this.#text.slice(0, start) + item + this.#text.slice(end)) as JsonText;
-    const growth = start + item.length - end;
-    if (growth === 0) return;
-    for (let i = index; i < this.#ends.length; i++) this.#ends[i] = (this.#ends[i] ?? 0) + growth;
+  at(index: number): JsonText | undefined {
+    return this.#chunks[Math.floor(index / CHUNK_ITEMS)]?.items[index % CHUNK_ITEMS];
   }
+
+  /** The first characters of the text. The rest of it is not built. */
+  textStart(length: number): string {
+    if (this.textLength <= length) return this.text;
+    let start = '';
+    for (const chunk of this.#chunks) {
+      if (start.length >= length) break;
+      start += (start === '' ? '[' : ',') + textOf(chunk);
+    }
+    return start.slice(0, length);
+  }
+
+  /**
+   * A copy with this item at the index. The index behind the last item appends it.
+   * @throws RangeError for an index beyond that
+   */
+  with(index: number, item: JsonText): JsonList {
+    if (index < 0 || index > this.size) {
+      throw new RangeError(`Expected an index from 0 to ${this.size}, but was ${index}`);
+    }
+    const chunkIndex = Math.floor(index / CHUNK_ITEMS);
+    const items = this.#chunks[chunkIndex]?.items.slice() ?? [];
+    const replaced = items[index % CHUNK_ITEMS];
+    items[index % CHUNK_ITEMS] = item;
+    const chunks = this.#chunks.slice();
+    chunks[chunkIndex] = { items, text: undefined };
+    const commaLength = this.size === 0 ? 0 : 1;
+    const growth = replaced === undefined ? commaLength + item.length : item.length - replaced.length;
+    return new JsonList(chunks, Math.max(this.size, index + 1), this.textLength + growth);
+  }
+}
+
+function textOf(chunk: Chunk): string {
+  return (chunk.text ??= chunk.items.join(','));
 }

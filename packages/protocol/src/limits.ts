@@ -44,3 +44,9 @@ export const MAX_CAUSE_LENGTH = 1_000;
 
 /** Characters of an error message that lists and tables show. */
 export const MAX_SUMMARY_LENGTH = 400;
+
+/**
+ * The log is divided into windows of this many records. The first update of a long list in a window writes all of it, and the
+ * others write one item (ADR 171). Readers of stored logs rely on this number, so it must not change.
+ */
+export const LIST_WINDOW_RECORDS = 250_000;

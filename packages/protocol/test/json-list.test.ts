@@ -3,45 +3,49 @@ import { describe, expect, it } from 'vitest';
 import { JsonList, type JsonText } from '../src/index.js';
 
 const textOf = (value: unknown) => JSON.stringify(value) as JsonText;
+const listOf = (items: readonly unknown[]) => JsonList.of(textOf(items)) as JsonList;
 
 describe('JsonList', () => {
-  it('is the list of its items, whatever was replaced', () => {
+  it('is the list of its items, whatever was replaced or appended, and leaves the original as it was', () => {
     fc.assert(
       fc.property(
-        fc.array(fc.jsonValue(), { minLength: 1 }),
+        fc.integer({ min: 0, max: 200 }),
         fc.array(fc.tuple(fc.nat(), fc.jsonValue())),
-        (items, replacements) => {
-          const list = JsonList.of(textOf(items));
-          expect(list?.size).toBe(items.length);
+        fc.nat(900),
+        (size, changes, startLength) => {
+          const items = Array.from({ length: size }, (_, index): unknown => index);
+          const original = listOf(items);
           const expected = [...items];
-          for (const [at, item] of replacements) {
-            const index = at % items.length;
+          let list = original;
+          for (const [at, item] of changes) {
+            const index = at % 2 === 0 ? expected.length : at % (expected.length + 1);
             expected[index] = item;
-            list?.replace(index, textOf(item));
-            expect(list?.text).toBe(textOf(expected));
+            list = list.with(index, textOf(item));
+            expect(list.textStart(startLength)).toBe(textOf(expected).slice(0, startLength));
+            expect(list.textLength).toBe(textOf(expected).length);
+            expect(list.at(index)).toBe(textOf(item));
           }
+          expect([list.size, list.text]).toEqual([expected.length, textOf(expected)]);
+          expect(JsonList.of(list.text)?.items).toEqual(expected.map(textOf));
+          expect(original.items).toEqual(items.map(textOf));
         },
       ),
     );
   });
 
   it('begins as nulls', () => {
-    expect(JsonList.ofNulls(0).text).toBe('[]');
-    const list = JsonList.ofNulls(3);
-    expect(list.text).toBe('[null,null,null]');
-    list.replace(2, textOf('last'));
-    list.replace(0, textOf([1, 2]));
-    expect(list.text).toBe('[[1,2],null,"last"]');
+    expect(JsonList.textOfNulls(0)).toBe('[]');
+    expect(JsonList.textOfNulls(3)).toBe('[null,null,null]');
   });
 
   it('is made of lists only', () => {
     for (const text of ['{"a":[1]}', 'null', '"[1]"', '1']) {
       expect(JsonList.of(text as JsonText)).toBeUndefined();
     }
-    expect(JsonList.of('[]' as JsonText)?.size).toBe(0);
+    expect(listOf([]).size).toBe(0);
   });
 
-  it('has no item behind its end', () => {
-    expect(() => JsonList.ofNulls(1).replace(1, textOf(1))).toThrow(RangeError);
+  it('leaves no gap behind its end', () => {
+    expect(() => listOf([null]).with(2, textOf(1))).toThrow(RangeError);
   });
 });

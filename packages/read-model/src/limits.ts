@@ -180,3 +180,6 @@ export const SELECTION_WAIT_MS = 10_000;
 
 /** Up to so many open tasks of a candidate are looked up and sorted; of more, the page is found sooner in the order of the list. */
 export const MAX_LOOKED_UP_TASKS = 15_000;
+
+/** Characters of the output collections that stay in memory between transactions. Others are read back when they change. */
+export const MAX_CACHED_LISTS_LENGTH = 8 * 1024 * 1024;

@@ -92,6 +92,7 @@ export class ExporterDirector {
       phase,
       settings: options.settings ?? {},
       committedPosition,
+      isLogInMemory: log.kind === 'store',
       timing: { ...DEFAULT_EXPORTING_TIMING, ...options.timing },
     };
     const observer: ExportingObserver = {
@@ -117,9 +118,13 @@ export class ExporterDirector {
     this.#watchLag();
   }
 
-  /** All below it has been exported for good: -1 if an exporter has acknowledged nothing yet, infinite without exporters. */
+  /** No exporter needs the log up to it any more: -1 if an exporter has acknowledged nothing yet, infinite without exporters. */
   lowestPosition(): number {
-    return lowestStoredPosition(this.#status.exporters);
+    return lowestStoredPosition(
+      this.#status.exporters.map((exporter) =>
+        exporter.basePosition === undefined ? exporter : { ...exporter, storedPosition: exporter.basePosition - 1 },
+      ),
+    );
   }
 
   status(): ExportingStatus {

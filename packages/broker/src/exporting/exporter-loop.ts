@@ -14,16 +14,19 @@ import type { Delivery } from './delivery.js';
 import type { ExporterProgress } from './exporter-progress.js';
 import type { ExportingTiming } from './exporting-timing.js';
 import type { PausablePhase } from './pause-file.js';
+import type { StoredPosition } from './position-store.js';
 import type { FeedReader, RecordFeed } from './record-feed.js';
 import { RecordSelection } from './record-selection.js';
 import { sleep } from './sleep.js';
 import { confined } from './uncaught-errors.js';
 import type { WakeUp } from './wake-up.js';
+import { WholeLists } from './whole-lists.js';
 
 /** What the exporters of a partition share. */
 export interface ExportingContext {
   readonly partitionId: number;
   readonly feed: RecordFeed;
+  readonly isLogInMemory: boolean;
   readonly runtime: Runtime;
   readonly timing: ExportingTiming;
   /** Positions of records that no exporter gets. */
@@ -64,6 +67,8 @@ export class ExporterLoop {
   readonly filter: RecordFilter;
   readonly #options: ExporterLoopOptions;
   readonly #selection: RecordSelection;
+  /** Undefined for an exporter that takes no variables, or takes them as the log has them. */
+  readonly #lists: WholeLists | undefined;
   #opening: Promise<number | undefined> | undefined;
   #reader: FeedReader | undefined;
   #running: Promise<void> = Promise.resolve();
@@ -82,6 +87,23 @@ export class ExporterLoop {
     this.filter = options.filter;
     this.#options = options;
     this.#selection = new RecordSelection([options.filter], options.context.skippedPositions);
+    const { context, view, filter, logger } = options;
+    if (!view.readsWholeLog && filter.acceptType('EVENT') && filter.acceptValue('VARIABLE')) {
+      const { feed, committedPosition, isLogInMemory } = context;
+      this.#lists = new WholeLists({ openSource: (from) => feed.open(from), committedPosition, logger, isLogInMemory });
+    }
+  }
+
+  /** Takes up the position where the exporter has stopped. */
+  restore(stored: StoredPosition): void {
+    this.progress.restore(stored);
+    this.#lists?.restore(stored);
+  }
+
+  positionToStore(): StoredPosition {
+    const { basePosition: _restored, ...effective } = this.progress.effective;
+    const basePosition = this.#lists?.baseNeededAfter(effective.position);
+    return basePosition === undefined ? effective : { ...effective, basePosition };
   }
 
   get isGivenUp(): boolean {
@@ -95,6 +117,7 @@ export class ExporterLoop {
       exportedPosition: progress.exportedPosition,
       acknowledgedPosition: progress.effective.position,
       storedPosition: progress.stored.position,
+      basePosition: progress.stored.basePosition,
       blocked: this.#blocked ?? this.#reported,
       refusedRecords: this.#refusedRecords,
       failure: this.#failure,
@@ -221,8 +244,11 @@ export class ExporterLoop {
   }
 
   async #open(): Promise<number | undefined> {
+    const stored = this.progress.effective.position;
     try {
-      return await this.#options.delivery.open();
+      const position = await this.#options.delivery.open();
+      if (position !== undefined) this.#lists?.moved(stored, position);
+      return position;
     } catch (cause) {
       const reason = cause instanceof Error ? cause.message : String(cause);
       throw new Error(`Cannot open exporter [${this.id}]: ${reason}`, { cause });
@@ -291,14 +317,20 @@ export class ExporterLoop {
     const isSparse = wanted.length < records.length * SPARSE_SHARE;
     if (!(await this.#mayGoOn())) return;
     let next = 0;
-    for (const exported of records) {
-      if (exported !== wanted[next]) {
-        progress.passedBy(exported.position);
+    for (const logged of records) {
+      const listUpdate = this.#lists?.observe(logged);
+      const isWanted = logged === wanted[next];
+      if (isWanted) next += 1;
+      // The first batch may begin below what is to be exported.
+      if (logged.position <= progress.exportedPosition) continue;
+      let exported = isWanted ? logged : undefined;
+      if (listUpdate !== undefined && this.#selection.has(logged)) {
+        exported = await this.#lists?.wholeRecordOf(listUpdate, logged);
+      }
+      if (exported === undefined) {
+        progress.passedBy(logged.position);
         continue;
       }
-      next += 1;
-      // The first batch may begin below what is to be exported.
-      if (exported.position <= progress.exportedPosition) continue;
       if (isSparse) exported.detach();
       const running = delivery.offer(exported);
       if (running !== undefined) await running;

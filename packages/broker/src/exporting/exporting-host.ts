@@ -34,6 +34,7 @@ export interface ExportingStart {
   readonly phase: PausablePhase;
   readonly settings: ExportingSettings;
   readonly committedPosition: number;
+  readonly isLogInMemory?: boolean;
   readonly timing: ExportingTiming;
 }
 

@@ -44,6 +44,7 @@ export interface PartitionExportingOptions {
     readonly exporter: LoadedExporter;
   }[];
   readonly openSource: OpenRecordSource;
+  readonly isLogInMemory?: boolean;
   readonly positions: PositionStore;
   readonly refusedRecords: (
     spec: Pick<ExporterSpec, 'id' | 'refusedRecordsDirectory'>,
@@ -84,6 +85,7 @@ export class PartitionExporting {
     this.#context = {
       partitionId,
       feed: this.#feed,
+      isLogInMemory: options.isLogInMemory ?? false,
       runtime,
       timing,
       skippedPositions: new Set(settings.skippedRecords),

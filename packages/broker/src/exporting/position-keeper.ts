@@ -56,7 +56,7 @@ export class PositionKeeper {
             'Restore the data directory from a backup or a replica.',
         );
       }
-      loop.progress.restore(entry);
+      loop.restore(entry);
     }
     for (const id of stored.keys()) {
       if (loops.some((loop) => loop.id === id)) continue;
@@ -102,11 +102,12 @@ export class PositionKeeper {
       const { loops, store, onAttempt } = this.#options;
       const acknowledged = new Map(loops.map(({ id, progress }) => [id, progress.effective] as const));
       if (this.#stored === undefined || equal(acknowledged, this.#stored)) return;
+      const saved = new Map(loops.map((loop) => [loop.id, loop.positionToStore()] as const));
       try {
-        await store.save(acknowledged);
+        await store.save(saved);
         this.#stored = acknowledged;
         for (const { id, progress } of loops) {
-          progress.markStored(acknowledged.get(id) ?? NEVER_ACKNOWLEDGED);
+          progress.markStored(saved.get(id) ?? NEVER_ACKNOWLEDGED);
         }
         this.#failure = undefined;
       } catch (error) {

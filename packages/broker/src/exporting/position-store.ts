@@ -14,6 +14,8 @@ export interface StoredPosition {
   readonly metadata: Uint8Array | undefined;
   /** Last record that an exporter of batches was given; those after it up to `position` it did not want. */
   readonly deliveredPosition?: number;
+  /** The log is needed from here on, for lists whose later changes refer to a record up to `position` (ADR 171). */
+  readonly basePosition?: number;
   /** The log has kept nothing for this exporter since. */
   readonly isGivenUp?: true;
 }
@@ -102,6 +104,7 @@ function parseEntry(entry: unknown, path: string): StoredPosition {
     position,
     metadata: metadata === undefined ? undefined : Buffer.from(metadata, 'base64'),
     ...(delivered === undefined ? {} : { deliveredPosition: delivered }),
+    ...('basePosition' in entry && isPosition(entry.basePosition) ? { basePosition: entry.basePosition } : {}),
     ...('isGivenUp' in entry && entry.isGivenUp === true ? { isGivenUp: true } : {}),
   };
 }

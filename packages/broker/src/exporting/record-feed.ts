@@ -62,7 +62,7 @@ export class RecordFeed {
     return batch.positions.map((_, index) => new ExportedRecord(batch, index));
   }
 
-  open(position: number): Promise<RecordSource> {
+  open(position: number | 'start'): Promise<RecordSource> {
     return this.#openSource(position);
   }
 

@@ -1,17 +1,18 @@
 /** The local variables of an ad-hoc sub-process: the descriptions of its elements, and its output collection (spec 30 §4.3, §4.4). */
 import type { AdHocSubProcess } from '@grevy/bpmn';
 import { fromJson } from '@grevy/feel';
-import { JsonList, type JsonText } from '@grevy/protocol';
+import { JsonList } from '@grevy/protocol';
 import type { ElementContext } from '../elements/element.js';
 import { Failure, invariant, isFailure } from '../failure.js';
 import { MAX_AD_HOC_OUTPUT_ITEMS } from '../limits.js';
+import { listOf } from '../state/variable.js';
 import { evaluate, evaluationContextOf, type EvaluationContext } from './expressions.js';
 import { storedTypeOf } from './loop-output.js';
 import { resultText } from './result-text.js';
-import { setLocalVariable } from './variables.js';
+import { setListItem, setLocalVariable } from './variables.js';
 
 const ELEMENTS_VARIABLE = 'adHocSubProcessElements';
-const EMPTY_LIST = JsonList.ofNulls(0).text;
+const EMPTY_LIST = JsonList.textOfNulls(0);
 
 export function createAdHocVariables({
   processing,
@@ -46,45 +47,30 @@ export function nextOutput(
   if (isFailure(result)) return result;
   const item = resultText(result.value, 'EXTRACT_VALUE_ERROR');
   if (isFailure(item)) return item;
-  const list = appended(context, collection, item);
-  if (isFailure(list)) return list;
-  const lookup = (name: string) => (name === collection ? fromJson(list) : scope.lookup(name));
-  return {
-    evaluationContext: { lookup, runtime: scope.runtime },
-    write: () => setLocalVariable(processing, key, value, collection, list),
-  };
-}
-
-function appended(
-  { processing, key }: ElementContext,
-  collection: string,
-  item: JsonText,
-): JsonText | Failure {
+  const variable = processing.state.localVariable(key, collection);
+  const list = variable && listOf(variable);
   const fail = (problem: string) =>
     new Failure(
       'EXTRACT_VALUE_ERROR',
       `Unable to append an item to output collection '${collection}' because ${problem}`,
       key,
     );
-  const list = processing.state.localVariable(key, collection)?.value;
-  if (list?.startsWith('[') !== true) {
+  if (variable === undefined || list === undefined) {
     return fail(
-      `the type of the output collection is: ${storedTypeOf(list)}. ` +
+      `the type of the output collection is: ${storedTypeOf(variable?.value)}. ` +
         'This may happen when multiple BPMN elements write to the same variable.',
     );
   }
-  if (isFull(list)) {
+  if (list.size >= MAX_AD_HOC_OUTPUT_ITEMS) {
     return fail(
       `it has ${MAX_AD_HOC_OUTPUT_ITEMS} items already (MAX_AD_HOC_OUTPUT_ITEMS). ` +
         'Check why the ad-hoc sub-process does not complete, or remove items from the variable.',
     );
   }
-  return (list === EMPTY_LIST ? `[${item}]` : `${list.slice(0, -1)},${item}]`) as JsonText;
-}
-
-/** An item takes two characters at least, so a short text need not be scanned. */
-function isFull(list: JsonText): boolean {
-  return (
-    list.length > 2 * MAX_AD_HOC_OUTPUT_ITEMS && (JsonList.of(list)?.size ?? 0) >= MAX_AD_HOC_OUTPUT_ITEMS
-  );
+  const longer = list.with(list.size, item);
+  const lookup = (name: string) => (name === collection ? fromJson(longer.text) : scope.lookup(name));
+  return {
+    evaluationContext: { lookup, runtime: scope.runtime },
+    write: () => setListItem(processing, value, variable, longer, list.size),
+  };
 }

@@ -14,9 +14,10 @@ import {
 import type { ElementContext, ExecutableElement } from '../elements/element.js';
 import { Failure, isFailure } from '../failure.js';
 import type { EngineState } from '../state/engine-state.js';
+import { listOf } from '../state/variable.js';
 import { evaluate } from './expressions.js';
 import { resultText } from './result-text.js';
-import { mergePropagating, setLocalVariable } from './variables.js';
+import { mergePropagating, setListItem, setLocalVariable } from './variables.js';
 
 /** Creates the collection with a null for every item. */
 export function createOutputCollection(
@@ -25,7 +26,7 @@ export function createOutputCollection(
 ): void {
   const { output } = element.loop;
   if (output !== undefined)
-    setLocalVariable(processing, key, value, output.collection, JsonList.ofNulls(size).text);
+    setLocalVariable(processing, key, value, output.collection, JsonList.textOfNulls(size));
 }
 
 /** Puts the result of an inner instance that completes in its place. */
@@ -54,17 +55,17 @@ function replaceOutput(
         `This may happen when multiple BPMN elements write to the same variable.`,
       key,
     );
-  const text = processing.state.localVariable(key, collection)?.value;
-  const list = text === undefined ? undefined : processing.loopCaches.listOf(text);
-  if (list === undefined) {
-    return fail(`because the type of the output collection is: ${storedTypeOf(text)}`);
+  const variable = processing.state.localVariable(key, collection);
+  const list = variable && listOf(variable);
+  if (variable === undefined || list === undefined) {
+    return fail(`because the type of the output collection is: ${storedTypeOf(variable?.value)}`);
   }
   const { loopCounter } = processing.state.instanceOf(innerKey);
   if (loopCounter > list.size) {
     return fail(`at position ${loopCounter} because the size of the collection is: ${list.size}`);
   }
-  list.replace(loopCounter - 1, result);
-  setLocalVariable(processing, key, value, collection, list.text);
+  const index = loopCounter - 1;
+  if (list.at(index) !== result) setListItem(processing, value, variable, list.with(index, result), index);
   return undefined;
 }
 

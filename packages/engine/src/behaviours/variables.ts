@@ -4,8 +4,10 @@
  * A variable's value is its canonical JSON text everywhere; two values are equal when their texts are.
  * Conditional events are evaluated after each write, when its whole document is merged (spec 30 §3.2).
  */
-import { documentEntries, type JsonDocument, type JsonText, type Key, type ValueOf } from '@grevy/protocol';
+import { documentEntries, listWindowEnd, type JsonDocument, type JsonList, type JsonText, type Key, type ValueOf } from '@grevy/protocol';
 import type { Processing } from '../kernel/processing.js';
+import { MIN_ITEMWISE_LIST_LENGTH } from '../limits.js';
+import type { Variable } from '../state/variable.js';
 import { evaluateConditionsAfter, type VariableChange } from './conditions.js';
 
 /** The fields that every VARIABLE record copies from its process instance. */
@@ -41,6 +43,43 @@ export function setLocalVariable(
   finishWrite(processing, owner, changes);
 }
 
+/**
+ * Sets a variable to a list that differs from its value in one item. Of a long list only that item is written, but for the first
+ * time in each window of the log (ADR 171).
+ */
+export function setListItem(
+  processing: Processing,
+  owner: VariableOwner,
+  { key, scopeKey, name, basePosition }: Variable,
+  list: JsonList,
+  itemIndex: number,
+): void {
+  const item = list.at(itemIndex);
+  if (item === undefined || !isWrittenByItem(processing, list)) {
+    setLocalVariable(processing, scopeKey, owner, name, list.text);
+    return;
+  }
+  const position = processing.batch.nextPosition;
+  const hasBase = basePosition > 0 && position <= listWindowEnd(basePosition);
+  processing.event('VARIABLE', hasBase ? 'ITEM_UPDATED' : 'LIST_UPDATED', key, {
+    ...variableValue(scopeKey, owner, name, hasBase ? item : list.text),
+    itemIndex,
+    basePosition: hasBase ? basePosition : position,
+  });
+  const changes = noChangesYet(processing, owner);
+  changes?.push({ scopeKey, name, kind: 'update' });
+  finishWrite(processing, owner, changes);
+}
+
+/** A list that outgrows a batch is written whole, so that the item that makes it too large fails. */
+function isWrittenByItem({ state, environment }: Processing, { textLength }: JsonList): boolean {
+  return (
+    textLength >= MIN_ITEMWISE_LIST_LENGTH &&
+    textLength <= environment.limits.maxBatchBytes &&
+    state.featureLevel.has('ENGINE_OF_8_9')
+  );
+}
+
 function writeVariable(
   processing: Processing,
   scopeKey: Key,
@@ -68,6 +107,8 @@ function variableValue(scopeKey: Key, owner: VariableOwner, name: string, value:
     processDefinitionKey: owner.processDefinitionKey,
     bpmnProcessId: owner.bpmnProcessId,
     tenantId: owner.tenantId,
+    itemIndex: 0,
+    basePosition: 0,
   };
 }
 

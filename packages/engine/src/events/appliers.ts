@@ -111,7 +111,7 @@ import {
   userTaskRemoved,
   variablesOfTaskUpdating,
 } from './user-task.js';
-import { variableSet } from './variable.js';
+import { itemUpdated, listUpdated, variableSet } from './variable.js';
 
 /** The appliers of one intent: index 0 is version 1. Undefined: a version that this engine never wrote. */
 type Versions<V extends ValueType> = readonly (Applier<V> | undefined)[];
@@ -258,7 +258,7 @@ const APPLIERS: { readonly [V in WithEvents]: AppliersByIntent<V> } = {
     MIGRATED: [conditionalSubscriptionSet],
   },
   CONDITIONAL_EVALUATION: { EVALUATED: [noChange] },
-  VARIABLE: { CREATED: [variableSet], UPDATED: [variableSet], MIGRATED: [noChange] },
+  VARIABLE: { CREATED: [variableSet], UPDATED: [variableSet], MIGRATED: [noChange], LIST_UPDATED: [listUpdated], ITEM_UPDATED: [itemUpdated] },
   VARIABLE_DOCUMENT: { UPDATING: [variablesOfTaskUpdating], UPDATED: [noChange], UPDATE_DENIED: [noChange] },
   USER_TASK: {
     CREATING: [userTaskChanging('CREATING')],

@@ -1,6 +1,8 @@
 /** VARIABLE events (spec 13 §8.2). */
 import type { Key } from '@grevy/protocol';
+import { invariant } from '../failure.js';
 import type { EngineState } from '../state/engine-state.js';
+import { listOf, ListVariable } from '../state/variable.js';
 import type { Applier } from './applier.js';
 
 /** CREATED and UPDATED alike: the record holds the whole variable. */
@@ -9,8 +11,20 @@ export const variableSet: Applier<'VARIABLE'> = (
   key,
   { scopeKey, name, value, processInstanceKey },
 ) => {
-  state.variables.put(key, { key, scopeKey, name, value });
+  state.variables.put(key, { key, scopeKey, name, value, basePosition: 0 });
   if (!state.elementInstances.has(scopeKey)) awaitScope(state, processInstanceKey, scopeKey);
+};
+
+export const listUpdated: Applier<'VARIABLE'> = (state, key, { scopeKey, name, value, basePosition }) => {
+  state.variables.put(key, { key, scopeKey, name, value, basePosition });
+};
+
+export const itemUpdated: Applier<'VARIABLE'> = (state, key, { itemIndex, value }) => {
+  state.variables.update(key, (variable) => {
+    const list = listOf(variable);
+    invariant(list !== undefined, `Expected variable '${variable.name}' to be a list`);
+    return new ListVariable(variable, list.with(itemIndex, value));
+  });
 };
 
 /** A modification gives variables to elements that it activates later; the process instance may end before that. */

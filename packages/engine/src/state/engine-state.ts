@@ -63,7 +63,7 @@ import { UniqueIndex } from './table/unique-index.js';
 import { TaggedVersions } from './tagged-versions.js';
 import { Timers } from './timers.js';
 import { UserTasks } from './user-tasks.js';
-import { variable, type Variable } from './variable.js';
+import { valueLengthOf, variable, type Variable } from './variable.js';
 
 type ProcessInstanceValue = ValueOf<'PROCESS_INSTANCE'>;
 
@@ -168,7 +168,7 @@ export class EngineState {
     ]);
     this.variables = tables.table(
       'variables',
-      entityCodec(variable, ({ value }) => value.length),
+      entityCodec(variable, valueLengthOf),
       [this.#variablesByName],
     );
     this.jobs = tables.table('jobs', entityCodec(job), [

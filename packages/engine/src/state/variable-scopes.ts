@@ -41,20 +41,32 @@ export function visibleVariables(
   scopeKey: Key,
   fetchVariables: readonly string[] = [],
 ): JsonDocument {
-  const wanted = fetchVariables.length > 0 ? new Set(fetchVariables) : undefined;
+  const wanted = fetchVariables.length > 1 ? [...new Set(fetchVariables)] : fetchVariables;
   const entries: DocumentEntry[] = [];
   // Most variables are those of one scope, where nothing can be hidden.
   let hidden: Set<string> | undefined;
   for (let scope: Key | undefined = scopeKey; scope !== undefined; scope = state.parentScopeOf(scope)) {
-    const variables = inStorageOrder(state.localVariables(scope));
+    const variables = inStorageOrder(
+      wanted.length === 0 ? state.localVariables(scope) : namedVariables(state, scope, wanted),
+    );
     if (variables.length > 0 && entries.length > 0) hidden ??= new Set(entries.map(([name]) => name));
-    for (const { name, value } of variables) {
-      if (hidden?.has(name) === true || wanted?.has(name) === false) continue;
-      hidden?.add(name);
-      entries.push([name, value]);
+    for (const variable of variables) {
+      if (hidden?.has(variable.name) === true) continue;
+      hidden?.add(variable.name);
+      entries.push([variable.name, variable.value]);
     }
   }
   return documentFromEntries(entries);
+}
+
+/** Reads no other variable: the scope may have many, and they may have left the memory. */
+function namedVariables(state: VariableScopes, scopeKey: Key, names: readonly string[]): Variable[] {
+  const variables: Variable[] = [];
+  for (const name of names) {
+    const variable = state.localVariable(scopeKey, name);
+    if (variable !== undefined) variables.push(variable);
+  }
+  return variables;
 }
 
 /** Up to so many variables are put in order one by one: the built-in sort takes a kilobyte to begin. */

@@ -1,4 +1,5 @@
 /** A variable of a scope; its value is canonical JSON text (spec 13 §8). */
+import { JsonList, type JsonText, type Key } from '@grevy/protocol';
 import { object, type Infer } from '@grevy/protocol/schema';
 
 export const variable = object((field) => ({
@@ -6,5 +7,38 @@ export const variable = object((field) => ({
   scopeKey: field.key(),
   name: field.identifier(),
   value: field.jsonText(),
+  /** Of a list that is written item by item: the position of the record that last had all of it (ADR 171). Otherwise 0. */
+  basePosition: field.long(0),
 }));
 export type Variable = Infer<typeof variable>;
+
+/** A list that is written item by item. Its text is built only for those who read `value`, such as a checkpoint. */
+export class ListVariable implements Variable {
+  readonly key: Key;
+  readonly scopeKey: Key;
+  readonly name: string;
+  readonly basePosition: number;
+
+  constructor(
+    { key, scopeKey, name, basePosition }: Omit<Variable, 'value'>,
+    readonly list: JsonList,
+  ) {
+    this.key = key;
+    this.scopeKey = scopeKey;
+    this.name = name;
+    this.basePosition = basePosition;
+  }
+
+  get value(): JsonText {
+    return this.list.text;
+  }
+}
+
+/** Undefined if the value is not a list. */
+export function listOf(stored: Variable): JsonList | undefined {
+  return stored instanceof ListVariable ? stored.list : JsonList.of(stored.value);
+}
+
+export function valueLengthOf(stored: Variable): number {
+  return stored instanceof ListVariable ? stored.list.textLength : stored.value.length;
+}

@@ -10,10 +10,10 @@ const names = fc.uniqueArray(fc.stringMatching(/^[a-cä]{1,2}$/), { maxLength: 1
 /** The innermost scope first; the value of a variable is the depth of its scope. */
 function scopesWith(namesOfScopes: readonly (readonly string[])[]): VariableScopes {
   const depthOf = (scopeKey: Key): number => scopeKey - makeKey(1, 0);
-  return {
+  const scopes: VariableScopes = {
     parentScopeOf: (key) =>
       depthOf(key) + 1 < namesOfScopes.length ? makeKey(1, depthOf(key) + 1) : undefined,
-    localVariable: () => undefined,
+    localVariable: (scopeKey, name) => scopes.localVariables(scopeKey).find((each) => each.name === name),
     localVariables: (scopeKey) =>
       (namesOfScopes[depthOf(scopeKey)] ?? []).map((name) => ({
         key: scopeKey,
@@ -22,6 +22,7 @@ function scopesWith(namesOfScopes: readonly (readonly string[])[]): VariableScop
         value: String(depthOf(scopeKey)) as JsonText,
       })),
   };
+  return scopes;
 }
 
 it('given any scopes, then inner ones come first and hide outer ones, and each is in the order of storage', () => {

@@ -3,10 +3,11 @@ import { DEFAULT_TENANT_ID } from '../enums.js';
 import type { Infer } from '../schema/description.js';
 import { event } from '../schema/intents.js';
 import { object } from '../schema/object.js';
+import { STORED_ONLY_SINCE_8_9 } from '../schema/since.js';
 
 export const variable = object((field) => ({
   name: field.identifier(),
-  /** Canonical JSON text of the value; `NO_JSON` in MIGRATED. */
+  /** Canonical JSON text of the value; `NO_JSON` in MIGRATED, and one item in ITEM_UPDATED. */
   value: field.jsonText(),
   /** Element instance key of the owning scope. */
   scopeKey: field.key(),
@@ -14,6 +15,10 @@ export const variable = object((field) => ({
   processDefinitionKey: field.key(),
   bpmnProcessId: field.identifier(''),
   tenantId: field.identifier(DEFAULT_TENANT_ID),
+  /** Of LIST_UPDATED and ITEM_UPDATED: the item that was replaced or appended. */
+  itemIndex: field.int(0, STORED_ONLY_SINCE_8_9),
+  /** Of both: the position of the variable's last LIST_UPDATED. */
+  basePosition: field.long(0, STORED_ONLY_SINCE_8_9),
 }));
 export type VariableValue = Infer<typeof variable>;
 
@@ -22,4 +27,7 @@ export const variableIntents = {
   UPDATED: event(1),
   /** Of later versions (spec 03 §12). */
   MIGRATED: event(2),
+  /** An item of a long output collection has changed. Exporters get both as UPDATED with the whole value (ADR 171). */
+  LIST_UPDATED: event(100, STORED_ONLY_SINCE_8_9),
+  ITEM_UPDATED: event(101, STORED_ONLY_SINCE_8_9),
 } as const;

@@ -38,6 +38,7 @@ import { FinishedCounts } from './finished-counts.js';
 import { IncidentNotifications } from './new-incidents.js';
 import { PendingStatements } from './pending-statements.js';
 import { StartOrder } from './start-order.js';
+import { StoredLists } from './stored-lists.js';
 import { TakenFlows } from './taken-flows.js';
 
 export class Tables {
@@ -70,6 +71,7 @@ export class Tables {
   readonly actors;
   readonly joins: JoinModels;
   readonly statements: PendingStatements;
+  readonly lists: StoredLists;
   readonly changes = new Changes();
   readonly incidentNotifications = new IncidentNotifications();
   readonly startOrder: StartOrder;
@@ -141,6 +143,7 @@ export class Tables {
     this.actors = new Dictionary<[number, string]>(database, 'actors', ['kind', 'name'], MAX_CACHED_ROWS);
     this.joins = new JoinModels(database);
     this.statements = new PendingStatements(database);
+    this.lists = new StoredLists(this.statements);
     this.startOrder = new StartOrder(database, partitionId);
     this.#written = [
       this.processInstances,
@@ -197,6 +200,7 @@ export class Tables {
   /** @param cachedRows how many of each table stay in memory */
   written(cachedRows: number): void {
     for (const table of this.#written) table.written(cachedRows);
+    this.lists.written();
   }
 }
 

@@ -5,6 +5,7 @@ import type { Database } from '../storage/sqlite.js';
 import type { QueryDefinition } from './query-definition.js';
 import { isVisible, keyOf } from './result-rows.js';
 import { READ_INSTANCES } from '../search/permissions.js';
+import { WHOLE_VALUE } from '../search/variable-value.js';
 
 export interface VariableValuesQuery {
   readonly processInstanceKeys: readonly string[];
@@ -27,7 +28,7 @@ const VARIABLES = `
   SELECT v.key, n.name FROM callers CROSS JOIN variables v ON v.instance = callers.key JOIN names n ON n.id = v.name`;
 
 const VALUES = `
-  SELECT coalesce(l.value, v.value) AS value FROM variables v LEFT JOIN largeValues l ON l.key = v.key WHERE v.key = ?
+  SELECT ${WHOLE_VALUE} AS value FROM variables WHERE key = ?
   UNION SELECT value FROM formerValues WHERE variable = ?`;
 
 export const VARIABLE_VALUES: QueryDefinition<VariableValuesQuery, readonly VariableValues[]> = {

@@ -3,6 +3,7 @@ import type { Actor } from '@grevy/api';
 import { documentFromEntries, type JsonDocument, type JsonText } from '@grevy/protocol';
 import { ACTOR_COLUMNS, actorOf, JOIN_ACTOR } from '../queries/actor.js';
 import type { Database } from '../storage/sqlite.js';
+import { WHOLE_VALUE } from '../search/variable-value.js';
 
 interface VariableWrite {
   readonly name: string;
@@ -27,9 +28,9 @@ export interface SetVariables {
 
 const VALUES = `
   SELECT changes.*, n.name, ${ACTOR_COLUMNS} FROM (
-    SELECT v.name AS variable, coalesce(scope, instance) AS scope, coalesce(l.value, v.value) AS value, since, changedMs,
+    SELECT name AS variable, coalesce(scope, instance) AS scope, ${WHOLE_VALUE} AS value, since, changedMs,
       actor, job, 0 AS isCut
-    FROM variables v LEFT JOIN largeValues l ON l.key = v.key WHERE instance = ?1
+    FROM variables WHERE instance = ?1
     UNION ALL
     SELECT v.name, coalesce(scope, instance), f.value, f.since, f.changedMs, f.actor, f.job, f.isTruncated
     FROM formerValues f JOIN variables v ON v.key = f.variable WHERE instance = ?1) changes

@@ -21,7 +21,7 @@ import {
 } from '../projection/subscriptions.js';
 import type { ProjectedEvent } from '../projection/projected-event.js';
 import { applyVariable } from '../projection/variable.js';
-import { MAX_INLINE_VALUE_LENGTH, MAX_UNWRITTEN_ROWS } from '../limits.js';
+import { MAX_UNWRITTEN_ROWS } from '../limits.js';
 import { attributeColumns, applyUserTask, followJob } from '../projection/user-task.js';
 import {
   JobPhase,
@@ -192,8 +192,8 @@ class Restoring {
   #restoreVariable(variable: Entity<'VARIABLE'>): void {
     const known = this.#tables.variables.find(variable.key);
     const { value } = variable.value;
-    if (known === undefined || known.value !== value.slice(0, MAX_INLINE_VALUE_LENGTH)) {
-      applyVariable(this.#tables, this.#eventOf(variable, 'CREATED'));
+    if (known?.value !== value) {
+      applyVariable(this.#tables, this.#eventOf(variable, known === undefined ? 'CREATED' : 'UPDATED'));
     }
     this.#writeSometimes();
   }

@@ -9,9 +9,11 @@ import { normalForm, spellingsOf, storedText } from './value-spellings.js';
 /** What the index of values has of each. */
 export const INDEXED_VALUE = `substr(value, 1, ${INDEXED_VALUE_LENGTH})`;
 
-/** The row of a long value has only its beginning. */
-export const WHOLE_VALUE =
-  'iif(isTruncated, (SELECT l.value FROM largeValues l WHERE l.key = variables.key), value)';
+/** The row of a long value has only its beginning. The whole of it is one row elsewhere, or one for each item of a list. */
+export const WHOLE_VALUE = `iif(isTruncated, coalesce(
+  (SELECT l.value FROM largeValues l WHERE l.key = variables.key),
+  (SELECT '[' || group_concat(item, ',') || ']'
+   FROM (SELECT item FROM listItems WHERE variable = variables.key ORDER BY place))), value)`;
 
 /** Whether the condition needs nothing else of a variable. */
 export function isInIndexOfValues({ sql }: Condition): boolean {

@@ -215,6 +215,11 @@ CREATE TABLE globalListeners (
   afterNonGlobal INTEGER NOT NULL, priority INTEGER NOT NULL, source TEXT NOT NULL
 );
 
+-- The items of a long output collection, in place of its row of largeValues.
+CREATE TABLE listItems (
+  variable INTEGER NOT NULL, place INTEGER NOT NULL, item TEXT NOT NULL, PRIMARY KEY (variable, place)
+) WITHOUT ROWID;
+
 -- The change id of the last purge that the partition has come to.
 ALTER TABLE partitions ADD COLUMN purgeId INTEGER NOT NULL DEFAULT 0;
 

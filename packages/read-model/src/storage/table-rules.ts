@@ -42,6 +42,10 @@ export const TABLE_RULES: Readonly<Record<string, TableRule>> = {
     partition: partitionOf('key'),
     ofInstance: 'key IN (SELECT key FROM variables WHERE instance = ?1)',
   },
+  listItems: {
+    partition: partitionOf('variable'),
+    ofInstance: 'variable IN (SELECT key FROM variables WHERE instance = ?1)',
+  },
   variables: PART_OF_INSTANCE,
   jobFailures: {
     partition: partitionOf('job'),

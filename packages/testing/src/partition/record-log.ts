@@ -1,10 +1,11 @@
 /** The log of a partition in memory. Records are decoded when somebody reads them: most tests read few. */
-import { BatchReader, decodeRecord, type AnyRecord } from '@grevy/protocol';
+import { BatchReader, decodeRecord, isListUpdate, UpdatedLists, type AnyRecord } from '@grevy/protocol';
 
 export class RecordLog {
   /** Batches as they were written, in log order. */
   readonly payloads: Uint8Array[] = [];
   readonly #records: AnyRecord[] = [];
+  readonly #lists = new UpdatedLists();
   #decodedPayloads = 0;
 
   append(payload: Uint8Array): void {
@@ -15,9 +16,16 @@ export class RecordLog {
   get records(): readonly AnyRecord[] {
     for (const payload of this.payloads.slice(this.#decodedPayloads)) {
       const reader = new BatchReader(payload);
-      while (!reader.atEnd) this.#records.push(decodeRecord(reader));
+      while (!reader.atEnd) this.#records.push(this.#withWholeValue(decodeRecord(reader)));
     }
     this.#decodedPayloads = this.payloads.length;
     return this.#records;
+  }
+
+  /** Tests see variables as exporters do (ADR 171). */
+  #withWholeValue(record: AnyRecord): AnyRecord {
+    if (!isListUpdate(record)) return record;
+    this.#lists.apply(record);
+    return this.#lists.wholeRecordOf(record) ?? record;
   }
 }

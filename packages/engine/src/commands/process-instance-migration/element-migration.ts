@@ -130,6 +130,8 @@ function migrateVariables(migration: Migration, { instance: { key }, context }: 
   const variables = [...processing.state.localVariables(key)];
   for (const variable of variables.sort((a, b) => compareStoredText(a.name, b.name))) {
     processing.event('VARIABLE', 'MIGRATED', variable.key, {
+      itemIndex: 0,
+      basePosition: 0,
       name: variable.name,
       value: NO_JSON,
       scopeKey: key,

@@ -1,0 +1,152 @@
+/**
+ * Gives one exporter the whole values of lists that the log has item by item (ADR 171).
+ *
+ * Invariants:
+ *  1. The lists in memory are a cache. One that is missing is rebuilt from the log, beginning at its base.
+ *  2. The log keeps every base that a record behind the exporter's stored position may refer to.
+ */
+import { ExportedRecord, type ExporterLogger } from '@grevy/exporter-api';
+import { decodeRecords, LogError } from '@grevy/log';
+import {
+  isListUpdate,
+  listWindowEnd,
+  listWindowStart,
+  UpdatedLists,
+  type Key,
+  type ListUpdate,
+} from '@grevy/protocol';
+import { MAX_EXPORTED_LISTS_LENGTH } from '../limits.js';
+import type { StoredPosition } from './position-store.js';
+import type { OpenRecordSource } from './record-source.js';
+
+/** The part of the log in which changes may refer to a base. */
+interface BaseSpan {
+  readonly basePosition: number;
+  endPosition: number;
+}
+
+interface OpenList {
+  readonly variableKey: Key;
+  readonly span: BaseSpan;
+}
+
+export interface WholeListsOptions {
+  readonly openSource: OpenRecordSource;
+  readonly committedPosition: () => number;
+  readonly logger: ExporterLogger;
+  /** A log in memory has little capacity and no restart, so it keeps no bases, and all open lists stay in the cache. */
+  readonly isLogInMemory: boolean;
+}
+
+export class WholeLists {
+  readonly #options: WholeListsOptions;
+  readonly #lists = new UpdatedLists();
+  /** By the key of their scope, which has one output collection at most. */
+  readonly #open = new Map<Key, OpenList>();
+  #spans: BaseSpan[] = [];
+  /** The newest base that the log no longer has. */
+  #lostPosition = 0;
+
+  constructor(options: WholeListsOptions) {
+    this.#options = options;
+  }
+
+  /** Takes up what an earlier run has stored. */
+  restore({ basePosition }: StoredPosition): void {
+    if (basePosition !== undefined) this.#keep(basePosition);
+  }
+
+  /** The exporter goes on behind another position than the stored one, so it has not seen which bases are in use there. */
+  moved(from: number, to: number): void {
+    for (const scopeKey of this.#open.keys()) this.#close(scopeKey, Infinity);
+    if (to > from) this.#keep(Math.max(from + 1, listWindowStart(to)));
+  }
+
+  /** The oldest base that records behind this position may refer to. Positions must not decrease from call to call. */
+  baseNeededAfter(position: number): number | undefined {
+    for (const [scopeKey, { span }] of this.#open) {
+      if (span.endPosition <= position) this.#close(scopeKey, position);
+    }
+    this.#spans = this.#spans.filter(({ endPosition }) => endPosition > position);
+    const oldest = this.#spans.reduce((least, span) => Math.min(least, span.basePosition), Infinity);
+    return oldest <= position && !this.#options.isLogInMemory ? oldest : undefined;
+  }
+
+  /** Takes every record of the log, in order. @returns the record if it is a list update */
+  observe(exported: ExportedRecord): ListUpdate | undefined {
+    if (exported.valueType === 'PROCESS_INSTANCE' && this.#open.size > 0) {
+      const { key, intent, position } = exported.envelope;
+      if (intent === 'ELEMENT_COMPLETED' || intent === 'ELEMENT_TERMINATED') this.#close(key, position);
+    }
+    if (!exported.isLeftOut || !isListUpdate(exported.record)) return undefined;
+    const update = exported.record;
+    const { scopeKey, basePosition } = update.value;
+    if (this.#open.get(scopeKey)?.span.basePosition !== basePosition) {
+      this.#close(scopeKey, basePosition);
+      this.#open.set(scopeKey, { variableKey: update.key, span: this.#keep(basePosition) });
+    }
+    this.#apply(update, update.key);
+    return update;
+  }
+
+  /** The UPDATED record for the update that was observed last. Undefined if the log no longer has its base. */
+  async wholeRecordOf(
+    update: ListUpdate,
+    { recordFormat }: Pick<ExportedRecord, 'recordFormat'>,
+  ): Promise<ExportedRecord | undefined> {
+    const whole = this.#lists.wholeRecordOf(update) ?? (await this.#rebuild(update));
+    return whole && ExportedRecord.inFormat(recordFormat, whole);
+  }
+
+  /** Other lists that begin in this part of the log are rebuilt on the way. */
+  async #rebuild(update: ListUpdate): Promise<ReturnType<UpdatedLists['wholeRecordOf']>> {
+    const { basePosition, name } = update.value;
+    if (basePosition <= this.#lostPosition) return undefined;
+    try {
+      await this.#readAgain(update);
+    } catch (error) {
+      if (!(error instanceof LogError) || error.code !== 'TRIMMED') throw error;
+      this.#lostPosition = basePosition;
+      this.#options.logger.warn(
+        `The exporter began while the output collection '${name}' was being filled, and the log no longer has its earlier ` +
+          'items. Updates of such collections are skipped until their whole value is written again.',
+      );
+    }
+    return this.#lists.wholeRecordOf(update);
+  }
+
+  async #readAgain({ key, position, value }: ListUpdate): Promise<void> {
+    const source = await this.#options.openSource(value.basePosition);
+    try {
+      for (let lastPosition = 0; lastPosition < position;) {
+        const payload = await source.next(this.#options.committedPosition());
+        if (payload === undefined) throw new Error(`Expected the log to reach position ${position}.`);
+        for (const record of decodeRecords(payload)) {
+          lastPosition = record.position;
+          if (lastPosition <= position && isListUpdate(record)) this.#apply(record, key);
+        }
+      }
+    } finally {
+      await source.close();
+    }
+  }
+
+  #apply(update: ListUpdate, keptKey: Key): void {
+    this.#lists.apply(update);
+    if (!this.#options.isLogInMemory) this.#lists.shrink(MAX_EXPORTED_LISTS_LENGTH, keptKey);
+  }
+
+  #keep(basePosition: number): BaseSpan {
+    const span = { basePosition, endPosition: listWindowEnd(basePosition) };
+    this.#spans.push(span);
+    return span;
+  }
+
+  #close(scopeKey: Key, position: number): void {
+    const open = this.#open.get(scopeKey);
+    if (open === undefined) return;
+    open.span.endPosition = Math.min(open.span.endPosition, position);
+    this.#lists.forget(open.variableKey);
+    this.#open.delete(scopeKey);
+  }
+}

@@ -1,0 +1,83 @@
+// Exporters get whole values of the output collections that the log has item by item (ADR 171).
+import { encodeRecords } from '@grevy/log';
+import { FEATURE_LEVELS } from '@grevy/protocol';
+import { expect, it } from 'vitest';
+import { completeItems, startLongLoop } from '../../../engine/test/support/long-loop.js';
+import { SimulatedExporting } from './simulated-exporting.js';
+
+const ITEMS = 110;
+
+function recordsAt(featureLevel: number) {
+  const driver = startLongLoop(ITEMS, { featureLevel });
+  completeItems(driver, ITEMS);
+  return driver.records;
+}
+
+const records = recordsAt(FEATURE_LEVELS.ENGINE_OF_8_9);
+const base = records.find(({ intent }) => intent === 'LIST_UPDATED');
+const middle = records.filter(({ intent }) => intent === 'ITEM_UPDATED')[ITEMS / 2].position;
+
+async function appendUpTo({ log }: SimulatedExporting, lastPosition: number): Promise<void> {
+  while (log.lastPosition < lastPosition) {
+    const batch = records.slice(log.lastPosition, Math.min(log.lastPosition + 50, lastPosition));
+    const firstPosition = log.lastPosition + 1;
+    await log.append({ firstPosition, recordCount: batch.length, payload: encodeRecords(batch) });
+  }
+}
+
+/** Runs an exporter until it has had the whole log, and returns the JSON of its variable records. */
+async function exportVariables(exporting: SimulatedExporting): Promise<object[]> {
+  const seen: object[] = [];
+  const exportBatch = (batch) => {
+    for (const record of batch.records) {
+      if (record.valueType === 'VARIABLE') seen.push(JSON.parse(record.toJson()));
+    }
+  };
+  await exporting.start([{ id: 'e', exporter: { configure: () => undefined, exportBatch } }]);
+  await exporting.pass(1_000);
+  await exporting.stop();
+  return seen;
+}
+
+const storedBase = async ({ positions }: SimulatedExporting) =>
+  (await positions.load()).get('e')?.basePosition;
+
+it('gives the same records across a restart in the middle, and keeps the base until the loop has ended', async () => {
+  const exporting = new SimulatedExporting();
+  await appendUpTo(exporting, middle);
+  const before = await exportVariables(exporting);
+  expect(await storedBase(exporting)).toBe(base.position);
+
+  await exporting.log.trimBefore(base.position);
+  await appendUpTo(exporting, records.length);
+  const after = await exportVariables(exporting);
+
+  const summary = ({ intent, value }) => [intent, value.name, value.value];
+  const whole = recordsAt(FEATURE_LEVELS.EXACTLY_ONCE_DELIVERY);
+  expect([...before, ...after].map(summary)).toEqual(
+    whole.filter(({ valueType }) => valueType === 'VARIABLE').map(summary),
+  );
+  expect(Object.keys(before.at(-1).value)).toEqual(Object.keys(before[0].value));
+  expect(exporting.logLines).toEqual([]);
+});
+
+it('needs no base after a loop that it has seen to its end', async () => {
+  const exporting = new SimulatedExporting();
+  await appendUpTo(exporting, records.length);
+
+  await exportVariables(exporting);
+
+  expect(await storedBase(exporting)).toBeUndefined();
+});
+
+it('tells a new exporter once that the beginning of a list was compacted, and gives it the final value', async () => {
+  const exporting = new SimulatedExporting();
+  await appendUpTo(exporting, records.length);
+  await exporting.log.trimBefore(middle);
+
+  const seen = await exportVariables(exporting);
+
+  const results = seen.filter(({ value }) => value.name === 'results');
+  expect(results.map(({ value }) => JSON.parse(value.value).length)).toEqual([ITEMS]);
+  expect(exporting.logLines).toEqual([expect.stringContaining("output collection 'results'")]);
+});

@@ -1,0 +1,71 @@
+// Long output collections are logged item by item (ADR 171).
+import { FEATURE_LEVELS, isListUpdate, listWindowEnd, UpdatedLists } from '@grevy/protocol';
+import { expect, it } from 'vitest';
+import { completeItems, startLongLoop } from './support/long-loop.js';
+
+const ITEMS = 120;
+
+const updatesOf = ({ records }) => records.filter(isListUpdate);
+
+it('logs the items, from which follow the records that a lower feature level logs', () => {
+  const itemwise = startLongLoop(ITEMS);
+  const whole = startLongLoop(ITEMS, { featureLevel: FEATURE_LEVELS.EXACTLY_ONCE_DELIVERY });
+  completeItems(itemwise, ITEMS);
+  completeItems(whole, ITEMS);
+
+  const lists = new UpdatedLists();
+  const rebuilt = itemwise.records.map((record) => {
+    if (!isListUpdate(record)) return record;
+    lists.apply(record);
+    return lists.wholeRecordOf(record);
+  });
+  const variables = (records) =>
+    records
+      .filter(({ valueType }) => valueType === 'VARIABLE')
+      .map(({ intent, value }) => [intent, value.name, value.value]);
+  expect(updatesOf(whole)).toEqual([]);
+  expect(updatesOf(itemwise).map(({ intent }) => intent)).toEqual([
+    'LIST_UPDATED',
+    ...Array(ITEMS - 1).fill('ITEM_UPDATED'),
+  ]);
+  expect(variables(rebuilt)).toEqual(variables(whole.records));
+});
+
+it('is replayed to the same state in the middle, and goes on item by item', () => {
+  const driver = startLongLoop(ITEMS);
+  completeItems(driver, 5);
+  const before = driver.state.tables.dump();
+
+  driver.restart();
+
+  expect(driver.state.tables.dump()).toEqual(before);
+  completeItems(driver, 1);
+  expect(updatesOf(driver).at(-1)).toMatchObject({ intent: 'ITEM_UPDATED' });
+});
+
+it('writes the whole list again in the next window of the log', () => {
+  const driver = startLongLoop(ITEMS);
+  completeItems(driver, 2);
+
+  // The driver takes the next position from the number of its records.
+  driver.records.length = listWindowEnd(driver.records.length);
+  completeItems(driver, 2);
+
+  const [, , base, change] = updatesOf(driver);
+  expect(base).toMatchObject({ intent: 'LIST_UPDATED', value: { basePosition: base.position } });
+  expect(change).toMatchObject({ intent: 'ITEM_UPDATED', value: { basePosition: base.position } });
+});
+
+it('writes the whole list again after a client has replaced it', () => {
+  const driver = startLongLoop(ITEMS);
+  completeItems(driver, 2);
+  const { scopeKey } = updatesOf(driver)[0].value;
+  const variables = JSON.stringify({ results: Array(ITEMS).fill('replaced') });
+
+  driver.send('VARIABLE_DOCUMENT', 'UPDATE', -1, { scopeKey, updateSemantics: 'LOCAL', variables });
+  completeItems(driver, 1);
+
+  const { intent, value } = updatesOf(driver).at(-1);
+  expect(intent).toBe('LIST_UPDATED');
+  expect(JSON.parse(value.value).filter((item) => item === 'replaced')).toHaveLength(ITEMS - 1);
+});
