@@ -9,6 +9,7 @@ const BENCHMARKS = {
   engine: 'engine/engine-alone.mjs',
   elements: 'engine/elements.mjs',
   'multi-instance': 'engine/multi-instance.mjs',
+  dimensions: 'engine/dimensions.mjs',
   codec: 'protocol/record-codec.mjs',
   tables: 'state/tables.mjs',
   log: 'log/append.mjs',

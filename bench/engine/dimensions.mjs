@@ -9,14 +9,19 @@ const SIZE = Number(process.env.SIZE ?? 1_000);
 const times = (count, make) => Array.from({ length: count }, (_, index) => make(index));
 const extension = (xml) => `<extensionElements>${xml}</extensionElements>`;
 const flow = (from, to) => `<sequenceFlow id="${from}_${to}" sourceRef="${from}" targetRef="${to}" />`;
-const chain = (...ids) => ids.slice(1).map((id, index) => flow(ids[index], id)).join('');
+const chain = (...ids) =>
+  ids
+    .slice(1)
+    .map((id, index) => flow(ids[index], id))
+    .join('');
 const task = (id, content = '') =>
   `<serviceTask id="${id}">${extension('<zeebe:taskDefinition type="work" />')}${content}</serviceTask>`;
 const loop = (attributes = '', isSequential = false) =>
   `<multiInstanceLoopCharacteristics isSequential="${isSequential}">${extension(
     `<zeebe:loopCharacteristics inputCollection="=items" inputElement="item" ${attributes} />`,
   )}</multiInstanceLoopCharacteristics>`;
-const catching = (id, definition) => `<intermediateCatchEvent id="${id}">${definition}</intermediateCatchEvent>`;
+const catching = (id, definition) =>
+  `<intermediateCatchEvent id="${id}">${definition}</intermediateCatchEvent>`;
 const condition = (text) =>
   `<conditionalEventDefinition><condition xsi:type="tFormalExpression">=${text}</condition></conditionalEventDefinition>`;
 const forEachItem = (content) =>
@@ -47,7 +52,9 @@ function work(partition, variablesOf = (index) => ({ result: index + 1 })) {
   for (let index = 0; index < partition.jobs.length; index += 1) {
     const request = { type: 'work', worker: 'w', timeout: 60_000, maxJobsToActivate: 1, variables: ['item'] };
     partition.send('JOB_BATCH', 'ACTIVATE', NO_KEY, request);
-    partition.send('JOB', 'COMPLETE', partition.jobs[index], { variables: JSON.stringify(variablesOf(index)) });
+    partition.send('JOB', 'COMPLETE', partition.jobs[index], {
+      variables: JSON.stringify(variablesOf(index)),
+    });
   }
 }
 
@@ -110,7 +117,10 @@ const CASES = {
       `branches of ${kind} joins`,
       (partition, count) => {
         const branches = times(count / 5, (index) => task(`t${index}`) + chain('fork', `t${index}`, 'join'));
-        deploy(partition, `<parallelGateway id="fork" /><${kind}Gateway id="join" />${branches.join('')}${flow('start', 'fork')}`);
+        deploy(
+          partition,
+          `<parallelGateway id="fork" /><${kind}Gateway id="join" />${branches.join('')}${flow('start', 'fork')}`,
+        );
         create(partition);
         work(partition);
       },
@@ -144,7 +154,10 @@ const CASES = {
   'versions of a process'(partition, count) {
     times(count / 2, (index) => deploy(partition, `<task id="t${index}" />`));
     times(count / 2, (index) =>
-      partition.send('PROCESS_INSTANCE_CREATION', 'CREATE', NO_KEY, { bpmnProcessId: 'p', version: index + 1 }),
+      partition.send('PROCESS_INSTANCE_CREATION', 'CREATE', NO_KEY, {
+        bpmnProcessId: 'p',
+        version: index + 1,
+      }),
     );
   },
   'jobs of a type'(partition, count) {
@@ -159,7 +172,7 @@ const CASES = {
       partition,
       `<exclusiveGateway id="more" default="more_work" />${task('work')}<callActivity id="call">${extension(call + input)}</callActivity>
       <sequenceFlow id="down" sourceRef="more" targetRef="call"><conditionExpression>=n > 0</conditionExpression></sequenceFlow>
-      ${chain('start', 'more', 'work')}`,
+      ${task('first')}${chain('start', 'first', 'more', 'work')}`,
     );
     times(10, () => create(partition, { n: Math.min(count / 11, 999) | 0 }));
     work(partition);
@@ -169,13 +182,17 @@ const CASES = {
     const keys = instancesOf(partition, 'each');
     withItems(partition, count);
     for (const scopeKey of keys.slice(1)) {
-      partition.send('VARIABLE_DOCUMENT', 'UPDATE', NO_KEY, { scopeKey, updateSemantics: 'LOCAL', variables: '{"item":-1}' });
+      partition.send('VARIABLE_DOCUMENT', 'UPDATE', NO_KEY, {
+        scopeKey,
+        updateSemantics: 'LOCAL',
+        variables: '{"item":-1}',
+      });
     }
   },
   compensation: overItems(
     forEachItem(
       `${task('work')}<boundaryEvent id="undo" attachedToRef="work"><compensateEventDefinition /></boundaryEvent>
-      <task id="handler" isForCompensation="true" /><association id="a" sourceRef="undo" targetRef="handler" />${flow('inner', 'work')}`,
+      <task id="handler" isForCompensation="true" />${flow('inner', 'work')}<association id="a" sourceRef="undo" targetRef="handler" />`,
     ) + `<endEvent id="throw"><compensateEventDefinition /></endEvent>${flow('each', 'throw')}`,
   ),
   'children that are terminated'(partition, count) {
@@ -203,7 +220,12 @@ const results = Object.entries(CASES)
       // The first run compiles the code.
       const [, small, large] = [SIZE, SIZE, SIZE * 10].map((count) => measure(run, count));
       const factor = (field) => Number((large[field] / small[field]).toFixed(1));
-      return { name, cpuMs: Math.round(large.cpuMs), cpuFactor: factor('cpuMs'), logFactor: factor('logBytes') };
+      return {
+        name,
+        cpuMs: Math.round(large.cpuMs),
+        cpuFactor: factor('cpuMs'),
+        logFactor: factor('logBytes'),
+      };
     } catch (error) {
       process.exitCode = 1;
       return { name, error: error.message };

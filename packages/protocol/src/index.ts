@@ -40,7 +40,13 @@ export {
 } from './documents.js';
 export * from './enums.js';
 export { JsonList } from './json-list.js';
-export { isListUpdate, listWindowEnd, listWindowStart, UpdatedLists, type ListUpdate } from './list-updates.js';
+export {
+  isListUpdate,
+  listWindowEnd,
+  listWindowStart,
+  UpdatedLists,
+  type ListUpdate,
+} from './list-updates.js';
 export { jsonString } from './json-string.js';
 export * from './json-text.js';
 export * from './key.js';

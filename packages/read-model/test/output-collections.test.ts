@@ -17,7 +17,9 @@ it('has the whole value after every step, across restarts, and writes one row fo
   function expectInStep(): void {
     for (const record of driver.records) projection.apply(record);
     projection.write();
-    const row = database.prepare(`SELECT value, ${WHOLE_VALUE} AS whole FROM variables WHERE key = ?`).get(key);
+    const row = database
+      .prepare(`SELECT value, ${WHOLE_VALUE} AS whole FROM variables WHERE key = ?`)
+      .get(key);
     const { value } = results();
     expect({ ...row }).toEqual({ value: value.slice(0, MAX_INLINE_VALUE_LENGTH), whole: value });
   }

@@ -122,7 +122,9 @@ export class ExporterDirector {
   lowestPosition(): number {
     return lowestStoredPosition(
       this.#status.exporters.map((exporter) =>
-        exporter.basePosition === undefined ? exporter : { ...exporter, storedPosition: exporter.basePosition - 1 },
+        exporter.basePosition === undefined
+          ? exporter
+          : { ...exporter, storedPosition: exporter.basePosition - 1 },
       ),
     );
   }

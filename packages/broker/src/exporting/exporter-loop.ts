@@ -90,7 +90,12 @@ export class ExporterLoop {
     const { context, view, filter, logger } = options;
     if (!view.readsWholeLog && filter.acceptType('EVENT') && filter.acceptValue('VARIABLE')) {
       const { feed, committedPosition, isLogInMemory } = context;
-      this.#lists = new WholeLists({ openSource: (from) => feed.open(from), committedPosition, logger, isLogInMemory });
+      this.#lists = new WholeLists({
+        openSource: (from) => feed.open(from),
+        committedPosition,
+        logger,
+        isLogInMemory,
+      });
     }
   }
 

@@ -104,7 +104,9 @@ function parseEntry(entry: unknown, path: string): StoredPosition {
     position,
     metadata: metadata === undefined ? undefined : Buffer.from(metadata, 'base64'),
     ...(delivered === undefined ? {} : { deliveredPosition: delivered }),
-    ...('basePosition' in entry && isPosition(entry.basePosition) ? { basePosition: entry.basePosition } : {}),
+    ...('basePosition' in entry && isPosition(entry.basePosition)
+      ? { basePosition: entry.basePosition }
+      : {}),
     ...('isGivenUp' in entry && entry.isGivenUp === true ? { isGivenUp: true } : {}),
   };
 }

@@ -4,7 +4,15 @@
  * A variable's value is its canonical JSON text everywhere; two values are equal when their texts are.
  * Conditional events are evaluated after each write, when its whole document is merged (spec 30 §3.2).
  */
-import { documentEntries, listWindowEnd, type JsonDocument, type JsonList, type JsonText, type Key, type ValueOf } from '@grevy/protocol';
+import {
+  documentEntries,
+  listWindowEnd,
+  type JsonDocument,
+  type JsonList,
+  type JsonText,
+  type Key,
+  type ValueOf,
+} from '@grevy/protocol';
 import type { Processing } from '../kernel/processing.js';
 import { MIN_ITEMWISE_LIST_LENGTH } from '../limits.js';
 import type { Variable } from '../state/variable.js';

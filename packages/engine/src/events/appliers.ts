@@ -258,7 +258,13 @@ const APPLIERS: { readonly [V in WithEvents]: AppliersByIntent<V> } = {
     MIGRATED: [conditionalSubscriptionSet],
   },
   CONDITIONAL_EVALUATION: { EVALUATED: [noChange] },
-  VARIABLE: { CREATED: [variableSet], UPDATED: [variableSet], MIGRATED: [noChange], LIST_UPDATED: [listUpdated], ITEM_UPDATED: [itemUpdated] },
+  VARIABLE: {
+    CREATED: [variableSet],
+    UPDATED: [variableSet],
+    MIGRATED: [noChange],
+    LIST_UPDATED: [listUpdated],
+    ITEM_UPDATED: [itemUpdated],
+  },
   VARIABLE_DOCUMENT: { UPDATING: [variablesOfTaskUpdating], UPDATED: [noChange], UPDATE_DENIED: [noChange] },
   USER_TASK: {
     CREATING: [userTaskChanging('CREATING')],

@@ -7,7 +7,7 @@
  *     follow-up commands.
  */
 import type { ExecutableProcess, FlowNode } from '@grevy/bpmn';
-import { isKey, makeKey, VALUE_TYPES, type Key, type ValueOf } from '@grevy/protocol';
+import { isKey, makeKey, NO_KEY, VALUE_TYPES, type Key, type ValueOf } from '@grevy/protocol';
 import { InvariantError } from '../failure.js';
 import { bannedInstance } from './banned-instance.js';
 import { BatchOperations } from './batch-operations.js';
@@ -166,11 +166,7 @@ export class EngineState {
         [this.#childrenByScope, this.#processInstancesByDefinition],
       ),
     ]);
-    this.variables = tables.table(
-      'variables',
-      entityCodec(variable, valueLengthOf),
-      [this.#variablesByName],
-    );
+    this.variables = tables.table('variables', entityCodec(variable, valueLengthOf), [this.#variablesByName]);
     this.jobs = tables.table('jobs', entityCodec(job), [
       this.#activatableJobs,
       this.jobDeadlines,
@@ -357,10 +353,14 @@ export class EngineState {
   }
 
   processByVersion(bpmnProcessId: string, version: number, tenantId: string): ProcessDefinition | undefined {
-    const versions = this.processVersions.get(tenantScoped(tenantId, bpmnProcessId));
-    for (const key of versions?.keys ?? []) {
-      const definition = this.processDefinitions.get(key);
-      if (definition?.value.version === version) return definition;
+    const keys = this.processVersions.get(tenantScoped(tenantId, bpmnProcessId))?.keys ?? [];
+    // The keys ascend by version, and deleted versions leave gaps.
+    for (let low = 0, high = keys.length; low < high;) {
+      const middle = (low + high) >>> 1;
+      const definition = this.processDefinitions.getOrThrow(keys[middle] ?? NO_KEY);
+      if (definition.value.version === version) return definition;
+      if (definition.value.version < version) low = middle + 1;
+      else high = middle;
     }
     return undefined;
   }

@@ -20,7 +20,7 @@ export function startLongLoop(itemCount: number, options: EngineDriverOptions = 
 export function completeItems(driver: EngineDriver, count: number): void {
   for (let done = 0; done < count; done += 1) {
     const keys = [...driver.state.jobs.entries()].map(([key]) => key).sort();
-    const key = keys[(keys.length * 7) % 11 % keys.length];
+    const key = keys[((keys.length * 7) % 11) % keys.length];
     const result = { left: keys.length, text: 'ä,"]'.repeat(16) };
     driver.send('JOB', 'COMPLETE', key, { variables: JSON.stringify({ result }) });
   }

@@ -98,7 +98,17 @@ function* variablesOf(state: EngineState): Generator<{ key: Key; value: ValueOf<
     const { processInstanceKey, processDefinitionKey, bpmnProcessId, tenantId } = scope;
     yield {
       key,
-      value: { name, value, scopeKey, processInstanceKey, processDefinitionKey, bpmnProcessId, tenantId, itemIndex: 0, basePosition: 0 },
+      value: {
+        name,
+        value,
+        scopeKey,
+        processInstanceKey,
+        processDefinitionKey,
+        bpmnProcessId,
+        tenantId,
+        itemIndex: 0,
+        basePosition: 0,
+      },
     };
   }
 }

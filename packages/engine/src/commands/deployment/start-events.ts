@@ -40,6 +40,7 @@ function olderVersions(processing: Processing, definition: ValueOf<'PROCESS'>): 
   return versions(processing, definition).filter((key) => key !== definition.processDefinitionKey);
 }
 
+/** The newest two. Each version has closed the start events of the one before it, so no older one has any. */
 function versions({ state }: Processing, { bpmnProcessId, tenantId }: ValueOf<'PROCESS'>): readonly Key[] {
-  return state.processVersions.get(tenantScoped(tenantId, bpmnProcessId))?.keys ?? [];
+  return state.processVersions.get(tenantScoped(tenantId, bpmnProcessId))?.keys.slice(-2) ?? [];
 }
