@@ -21,9 +21,7 @@ export interface ClusteredBrokerOptions extends Pick<ReplicaDependencies, 'mayJo
   /** Is closed with it. */
   readonly cluster: ReplicaDependencies['cluster'] &
     Pick<Cluster, 'channel' | 'close'> &
-    Partial<
-      Pick<Cluster, 'hasCaughtUp' | 'keepReplicas' | 'placement' | 'appliedVersion' | 'natsVersion'>
-    > & {
+    Partial<Pick<Cluster, 'hasCaughtUp' | 'keepReplicas' | 'streams' | 'appliedVersion' | 'natsVersion'>> & {
       readonly configuration: ConfigurationSource & Partial<Pick<Cluster['configuration'], 'heardOf'>>;
     };
   readonly settings: Pick<ClusterSettings, 'nodeId'>;
@@ -94,7 +92,7 @@ export function clusteredBroker(options: ClusteredBrokerOptions): JoinedCluster 
       membership.onHeartbeat((heartbeat) => clocks.heard(heartbeat.nodeId, heartbeat.wallMs, runtime.now()));
     },
     replicaSetOf: (partitionId) => new ReplicaSet(configuration, partitionId, nodeId),
-    streams: cluster.placement?.((brokerId, partitionId) => view.canKeepStreams(brokerId, partitionId)),
+    streams: cluster.streams,
     openPartition: (...partition) =>
       openReplica(
         { ...broker, cluster, configuration, membership: joined(), mayJoin, openDisk },

@@ -138,9 +138,6 @@ export const STREAM_FOLLOWS_PERIOD_MS = 60_000;
 export const REPLICA_CHECK_PERIOD_MS = 10_000;
 export const REPLICA_BEHIND_MS = 60_000;
 
-/** The leader of a stream hears from a follower every second. A move is not done while one has been silent for so long. */
-export const STREAM_FOLLOWER_SILENCE_MS = 2500;
-
 /** A replica notes so often which batch of the log it has seen last. */
 export const HIGH_WATER_MARK_PERIOD_MS = 5000;
 

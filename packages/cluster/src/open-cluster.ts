@@ -1,13 +1,7 @@
 /** What a broker has of its cluster: the logs of partitions, messages to other processes, snapshots. */
 import { StreamLog, type PartitionLog } from '@grevy/log';
 import type { Runtime } from '@grevy/protocol';
-import {
-  brokerOf,
-  hasChanged,
-  partitionOf,
-  type ConfigurationSource,
-  type StreamPlacement,
-} from '@grevy/scaling';
+import { brokerOf, hasChanged, partitionOf, type ConfigurationSource } from '@grevy/scaling';
 import { checkSettings } from './check-settings.js';
 import { channelPrefix, natsChannel, type ClusterChannel } from './cluster-channel.js';
 import type { ClusterSettings } from './cluster-settings.js';
@@ -21,7 +15,6 @@ import {
 } from './jetstream/ensure-stream.js';
 import { JetStreamEntries } from './jetstream/jetstream-entries.js';
 import { JetStreamObjects } from './jetstream/jetstream-objects.js';
-import { JetStreamPlacement, type CanKeepStreams } from './jetstream/jetstream-placement.js';
 import { areStreamsBesideBrokers, streamDefinition } from './jetstream/partition-streams.js';
 import type { WaitingOptions } from './jetstream/until-answered.js';
 import { logSize, type LogSize } from './jetstream/log-size.js';
@@ -74,8 +67,6 @@ export interface ClusterStreams {
   readonly documents: JetStreamObjects;
   /** Creates that stream unless it exists; waits and throws as `log`. */
   ensureDocuments(): Promise<void>;
-  /** What moves the streams of partitions, for the coordinator. */
-  placement(canKeepStreams: CanKeepStreams): StreamPlacement;
   readonly channel: ClusterChannel;
   /** How other threads reach the `nats-server` beside the broker; undefined where it has none. */
   readonly server: NatsOfBroker['server'];
@@ -158,7 +149,6 @@ export async function clusterOn<Nats extends NatsOfBroker>(
   return {
     nats,
     admitted,
-    placement: (canKeepStreams) => new JetStreamPlacement(connection, settings, canKeepStreams),
     channel: natsChannel(connection, prefix),
     documents: new JetStreamObjects(connection, nameOf(1, 'documents'), `${prefix}documents.1`, runtime),
     async ensureDocuments() {

@@ -97,3 +97,6 @@ export const LAST_CHANGE_TIMEOUT_MS = 1000;
 
 /** The pause before a restore tries again to store the routing of a cluster. */
 export const RESTORE_ROUTING_RETRY_MS = 2000;
+
+/** Pause before a broker tries again to hand over the refused records of a replica that has left it. */
+export const REFUSED_RECORDS_HANDOVER_RETRY_MS = 5_000;

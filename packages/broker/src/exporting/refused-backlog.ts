@@ -11,7 +11,7 @@ import { rename, rm, stat } from 'node:fs/promises';
 import { pipeline } from 'node:stream/promises';
 import { systemErrorCode } from '@grevy/log';
 import { RETRIED_BYTES_PER_STEP, RETRIED_RECORDS_PER_STEP } from '../limits.js';
-import { refusedRecordsPath } from './refused-records.js';
+import { refusedRecordsPath, storeRefusedLines } from './refused-records.js';
 
 const LINE_FEED = 0x0a;
 
@@ -87,6 +87,11 @@ export class RefusedBacklog {
       );
       await rename(shortened, this.#claimedPath);
     });
+  }
+
+  /** Takes over lines of another broker. They go into the claimed file, because the exporter may be appending to the other one. */
+  adopt(lines: readonly string[]): Promise<void> {
+    return this.#inTurn(() => storeRefusedLines(this.#claimedPath, lines));
   }
 
   /** The records no longer count, but their files are kept under another name. */

@@ -33,14 +33,21 @@ export function refusedRecordsFile(partitionDirectory: string, exporterId: strin
   const path = refusedRecordsPath(partitionDirectory, exporterId);
   return {
     place: path,
-    async add(entries, now) {
-      const lines = entries.map(({ record, reason }) => `${refusedLine(record, reason, now)}\n`).join('');
-      await createDirectory(dirname(path));
-      let isStored = false;
-      while (!isStored) isStored = await appendLines(path, lines);
-      await syncDirectory(dirname(path));
-    },
+    add: (entries, now) =>
+      storeRefusedLines(
+        path,
+        entries.map(({ record, reason }) => refusedLine(record, reason, now)),
+      ),
   };
+}
+
+/** Resolves when they are durable. */
+export async function storeRefusedLines(path: string, lines: readonly string[]): Promise<void> {
+  const text = lines.map((line) => `${line}\n`).join('');
+  await createDirectory(dirname(path));
+  let isStored = false;
+  while (!isStored) isStored = await appendLines(path, text);
+  await syncDirectory(dirname(path));
 }
 
 /** @returns false when a retry has renamed the file meanwhile, and may have read it without these lines */

@@ -74,13 +74,6 @@ export class ClusterView {
     return this.#nodes.get(nodeId)?.heartbeat.featureLevel ?? FEATURE_LEVELS.INITIAL;
   }
 
-  /** Whether a broker is up and replicates. An unhealthy follower has a full disk, and its server keeps no streams. */
-  canKeepStreams(nodeId: number, partitionId: number): boolean {
-    const replicas = this.#nodes.get(nodeId)?.heartbeat.partitions;
-    const replica = replicas?.find((each) => each.partitionId === partitionId);
-    return replicas !== undefined && !(replica?.role === 'follower' && replica.isUnhealthy === true);
-  }
-
   /** Calls when the topology has changed. */
   onChange(listener: () => void): () => void {
     this.#listeners.add(listener);

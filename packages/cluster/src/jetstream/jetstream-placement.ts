@@ -9,61 +9,82 @@ import {
   type StreamPlacement,
 } from '@grevy/scaling';
 import type { NatsConnection } from '@nats-io/transport-node';
-import { STREAM_FOLLOWER_SILENCE_MS } from '../limits.js';
+import type { SystemAccount } from '../nats/system-account.js';
 import type { StreamDefinition } from './ensure-stream.js';
 import { requestJetStream, type JsonObject } from './jetstream-api.js';
 import { nextPlacementStep, type WantedPlace } from './next-placement-step.js';
-import { streamDefinition, streamKindsOf, type StreamSettings } from './partition-streams.js';
+import {
+  areStreamsBesideBrokers,
+  streamDefinition,
+  streamKindsOf,
+  type StreamSettings,
+} from './partition-streams.js';
+import { serverStreams, type ServerStreams } from './server-streams.js';
 import { streamInfo, type StreamInfo } from './stream-info.js';
 
-/** Whether a broker is up, and its `nats-server` keeps streams. */
-export type CanKeepStreams = (brokerId: number, partitionId: number) => boolean;
+/** The wanted servers of a partition, and what they have at the moment. */
+interface Destination extends WantedPlace {
+  readonly streamsOf: ReadonlyMap<string, ServerStreams>;
+}
 
 export class JetStreamPlacement implements StreamPlacement {
-  /**
-   * By stream, the followers that have been current since it reached its servers. Under load, a moment in which all followers of
-   * all streams are current may never come.
-   */
-  readonly #caughtUp = new Map<string, ReadonlySet<string>>();
+  /** By stream, its last sequence when it had reached its servers. Under load, a follower may never be at the very end. */
+  readonly #catchUpSequences = new Map<string, number>();
 
+  /** @param system undefined with an external NATS */
   constructor(
     private readonly connection: NatsConnection,
+    private readonly system: SystemAccount | undefined,
     private readonly settings: StreamSettings,
-    private readonly canKeepStreams: CanKeepStreams,
   ) {}
 
   async place(partition: PartitionConfiguration, configuration: ClusterConfiguration): Promise<Progress> {
     const definitions = streamKindsOf(partition.id).map((kind) =>
       streamDefinition(this.settings, partition, kind),
     );
-    const place = this.#placeOf(partition, configuration);
-    const progress = await Promise.all(definitions.map((definition) => this.#advance(definition, place)));
+    const destination = await this.#destinationOf(partition, configuration);
+    const progress = await Promise.all(
+      definitions.map((definition) => this.#advance(definition, destination)),
+    );
     return progress.find(({ isDone }) => !isDone) ?? DONE;
   }
 
-  #placeOf(partition: PartitionConfiguration, configuration: ClusterConfiguration): WantedPlace {
-    const { id, placement, previousPlacement } = partition;
-    const serverOf = (brokerId: number): string => {
+  /** Undefined where NATS chooses the servers. */
+  async #destinationOf(
+    { id, placement, previousPlacement }: PartitionConfiguration,
+    configuration: ClusterConfiguration,
+  ): Promise<Destination | undefined> {
+    const { system, settings } = this;
+    if (system === undefined || !areStreamsBesideBrokers(settings)) return undefined;
+    const servers = placement.brokerIds.map((brokerId) => {
       const broker = brokerOf(configuration, brokerId);
       if (broker !== undefined) return broker.serverName;
       throw new Error(`Partition ${id} is placed on broker ${brokerId}, which is not in the cluster.`);
-    };
+    });
+    const streamsOf = new Map(
+      await Promise.all(
+        servers.map(async (server) => [server, await serverStreams(system, server)] as const),
+      ),
+    );
+    const unavailableServers = servers.filter((server) => streamsOf.get(server) === undefined);
     return {
       tag: placement.tag,
       previousTag: previousPlacement?.tag,
-      servers: placement.brokerIds.map(serverOf),
-      unavailableServers: placement.brokerIds
-        .filter((brokerId) => !this.canKeepStreams(brokerId, id))
-        .map(serverOf),
+      servers,
+      unavailableServers,
+      streamsOf,
     };
   }
 
-  async #advance({ name, replicas, tag }: StreamDefinition, place: WantedPlace): Promise<Progress> {
+  async #advance(
+    { name, replicas }: StreamDefinition,
+    destination: Destination | undefined,
+  ): Promise<Progress> {
     const info = await streamInfo(this.connection, name);
     if (info === undefined) return waitingFor(`NATS to find stream ${name}`);
-    const step = nextPlacementStep(name, info, { replicas, place: tag === undefined ? undefined : place });
-    if (step.kind === 'none') return this.#catchUpProgress(name, info);
-    this.#caughtUp.delete(name);
+    const step = nextPlacementStep(name, info, { replicas, place: destination });
+    if (step.kind === 'none') return this.#catchUpProgress(name, info, destination);
+    this.#catchUpSequences.delete(name);
     const request = (operation: string, body?: JsonObject) =>
       requestJetStream(this.connection, `STREAM.${operation}.${name}`, body);
     switch (step.kind) {
@@ -88,16 +109,14 @@ export class JetStreamPlacement implements StreamPlacement {
     return waitingFor(`NATS to move the replicas of stream ${name}`);
   }
 
-  #catchUpProgress(stream: string, { followers, replicas }: StreamInfo): Progress {
-    const before = this.#caughtUp.get(stream);
-    // A server that hangs stays current for a while.
-    const caughtUp = followers
-      .filter(({ isOffline, silenceMs }) => !isOffline && silenceMs < STREAM_FOLLOWER_SILENCE_MS)
-      .filter(({ server, isCurrent }) => isCurrent || before?.has(server) === true)
-      .map(({ server }) => server);
-    this.#caughtUp.set(stream, new Set(caughtUp));
-    if (caughtUp.length === replicas - 1) return DONE;
-    const behind = followers.find(({ server }) => !caughtUp.includes(server));
-    return waitingFor(`${behind?.server ?? 'another server'} to catch up with stream ${stream}`);
+  #catchUpProgress(stream: string, info: StreamInfo, destination: Destination | undefined): Progress {
+    const sequence = this.#catchUpSequences.get(stream) ?? info.lastSequence;
+    this.#catchUpSequences.set(stream, sequence);
+    const behind = info.followers.find(({ server, isCurrent }) =>
+      destination === undefined
+        ? !isCurrent
+        : (destination.streamsOf.get(server)?.get(stream) ?? -1) < sequence,
+    );
+    return behind === undefined ? DONE : waitingFor(`${behind.server} to catch up with stream ${stream}`);
   }
 }

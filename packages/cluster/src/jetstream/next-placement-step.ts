@@ -19,7 +19,7 @@ export interface WantedPlace {
   /** The wanted servers carry it as well. */
   readonly previousTag: string | undefined;
   readonly servers: readonly string[];
-  /** Those of them whose brokers are down or keep no streams. */
+  /** Those of them that are down or keep no streams. */
   readonly unavailableServers: readonly string[];
 }
 

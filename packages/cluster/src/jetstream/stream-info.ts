@@ -3,6 +3,8 @@ import type { NatsConnection } from '@nats-io/transport-node';
 import {
   isObject,
   JetStreamError,
+  objectOf,
+  objectsOf,
   requestJetStream,
   STREAM_NOT_FOUND,
   type JsonObject,
@@ -12,6 +14,7 @@ export interface StreamInfo {
   /** As an update has to repeat it. */
   readonly config: JsonObject;
   readonly replicas: number;
+  readonly lastSequence: number;
   /** The tag that its placement asks for. */
   readonly tag: string | undefined;
   /** Undefined during an election. */
@@ -28,8 +31,6 @@ export interface StreamFollower {
   readonly isOffline: boolean;
   /** Entries that it lacks. */
   readonly lag: number;
-  /** Time since the leader has heard from it. */
-  readonly silenceMs: number;
 }
 
 export interface Reconfiguration {
@@ -38,8 +39,6 @@ export interface Reconfiguration {
   /** The servers that the stream is to have and that are down. */
   readonly offlineServers: readonly string[];
 }
-
-const NANOSECONDS_PER_MS = 1_000_000;
 
 /**
  * @returns undefined when the server that responds does not know the stream. That is no proof that it is gone: a server that
@@ -66,14 +65,14 @@ function infoOf(response: JsonObject): StreamInfo {
   return {
     config,
     replicas: Number(config['num_replicas']),
+    lastSequence: Number(objectOf(response['state'])['last_seq']),
     tag: Array.isArray(tags) ? textOf(tags[0]) : undefined,
     leader: textOf(leader),
-    followers: objectsOf(replicas).map(({ name, current, offline, lag = 0, active = 0 }) => ({
+    followers: objectsOf(replicas).map(({ name, current, offline, lag = 0 }) => ({
       server: String(name),
       isCurrent: current === true,
       isOffline: offline === true,
       lag: Number(lag),
-      silenceMs: Number(active) / NANOSECONDS_PER_MS,
     })),
     reconfiguration: isObject(desired) ? reconfigurationOf(desired) : undefined,
   };
@@ -86,14 +85,6 @@ function reconfigurationOf({ status, replicas }: JsonObject): Reconfiguration {
       .filter(({ offline }) => offline === true)
       .map(({ name }) => String(name)),
   };
-}
-
-function objectOf(value: unknown): JsonObject {
-  return isObject(value) ? value : {};
-}
-
-function objectsOf(value: unknown): readonly JsonObject[] {
-  return Array.isArray(value) ? value.filter(isObject) : [];
 }
 
 function textOf(value: unknown): string | undefined {

@@ -5,6 +5,7 @@ import { admitToExistingNats } from '../admission/existing-nats-admission.js';
 import { NO_VOTERS } from '../admission/meta-voters.js';
 import type { ClusterSettings, ExistingNats } from '../cluster-settings.js';
 import { ReplicatedConfiguration } from '../configuration/replicated-configuration.js';
+import { JetStreamPlacement } from '../jetstream/jetstream-placement.js';
 import { untilAnswered, type WaitingOptions } from '../jetstream/until-answered.js';
 import { CONNECT_TIMEOUT_MS } from '../limits.js';
 import { connectTo } from './connection.js';
@@ -63,10 +64,11 @@ async function existing(
   // It may fail before anybody waits for it.
   admitted.catch(() => undefined);
   const appliedVersion = () => known.current.version;
+  const streams = new JetStreamPlacement(connection, undefined, settings);
   return {
     ...connected,
     admitted,
-    member: { configuration, voters: NO_VOTERS, appliedVersion, natsVersion: undefined },
+    member: { configuration, voters: NO_VOTERS, streams, appliedVersion, natsVersion: undefined },
   };
 }
 

@@ -9,8 +9,9 @@ import { ClusterError } from '../cluster-error.js';
 import type { ClusterSettings } from '../cluster-settings.js';
 import { otherSettingsMessage } from '../bootstrap-configuration.js';
 import { ReplicatedConfiguration } from '../configuration/replicated-configuration.js';
+import { JetStreamPlacement } from '../jetstream/jetstream-placement.js';
 import type { WaitingOptions } from '../jetstream/until-answered.js';
-import { hasChanged, hasSameDimensions, type Voters } from '@grevy/scaling';
+import { hasChanged, hasSameDimensions, type StreamPlacement, type Voters } from '@grevy/scaling';
 import { CatchUp } from './catch-up.js';
 import { Refusals } from './refusals.js';
 import { dataOwnerOf, refuseOtherNode } from './same-node.js';
@@ -43,6 +44,7 @@ export interface ClusterMember {
   /** Its `current` is that of the cluster once the broker is admitted. */
   readonly configuration: ReplicatedConfiguration;
   readonly voters: Voters;
+  readonly streams: StreamPlacement;
   /** The newest version of the configuration whose tags and JetStream role the `nats-server` has. */
   readonly appliedVersion: () => number;
   /** Of the `nats-server` beside the broker; undefined where it has none. */
@@ -120,6 +122,7 @@ export async function startOwnNats(
     member: {
       configuration,
       voters: new MetaVoters(system, configuration, configuration.stream),
+      streams: new JetStreamPlacement(connection, system, settings),
       appliedVersion: () => follower.appliedVersion,
       natsVersion,
     },

@@ -18,9 +18,9 @@ export class SystemAccount {
   }
 
   /** @throws when it does not answer in time */
-  async askServer(name: string, report: 'VARZ'): Promise<JsonObject> {
+  async askServer(name: string, report: 'VARZ' | 'JSZ', options: JsonObject = {}): Promise<JsonObject> {
     const filter = { server_name: name, exact_match: true };
-    return reportOf(await this.request(`$SYS.REQ.SERVER.PING.${report}`, filter));
+    return reportOf(await this.request(`$SYS.REQ.SERVER.PING.${report}`, { ...options, ...filter }));
   }
 
   /** Has it read its configuration file again. @throws when it rejects the file, or does not answer in time */

@@ -110,7 +110,7 @@ export class BrokerBackend implements ServedBackend {
     }));
     this.#backups = this.#startBackups(broker, documents.builtIn);
     const scaling = (this.#scaling = new BrokerScaling({ broker, cluster, backups: this.#backups, logger }));
-    const refusedRecords = this.#refusedRecords.start(broker, cluster?.requests);
+    const refusedRecords = this.#refusedRecords.start(broker, cluster?.requests, logger);
     if (cluster !== undefined) {
       const asked = {
         managed: broker,

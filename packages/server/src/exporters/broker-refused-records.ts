@@ -18,7 +18,7 @@ export interface BrokerRefusedRecordsOptions {
   readonly brokerId: number;
   /** Those that are open. */
   readonly partitions: () => readonly Pick<Broker['partitions'][number], 'partitionId' | 'operate'>[];
-  /** Of the whole cluster: refused records stay here when their replica moves to another broker. */
+  /** Of the whole cluster: refused records are still here for a moment after their replica has left. */
   readonly partitionIds: () => readonly number[];
   readonly exporterIds: readonly string[];
   readonly directoryOf: (partitionId: number) => string;
@@ -71,6 +71,8 @@ export class BrokerRefusedRecords {
         return this.#export(step);
       case 'release':
         return this.#backlogOf(step.file).release(step.claimId, step.offset);
+      case 'adopt':
+        return this.#backlogOf(step.file).adopt(step.lines);
       case 'discard':
         return this.#backlogOf(step.file).discard(SYSTEM_RUNTIME.now());
     }

@@ -18,6 +18,8 @@ export interface Steps {
   /** For the leader: exports the lines at the position. */
   export: { given: FilePosition; result: { readonly records: number; readonly offset: number } };
   release: { given: FilePosition; result: unknown };
+  /** Stores lines that come from a broker whose replica has left. */
+  adopt: { given: { readonly file: FileId; readonly lines: readonly string[] }; result: unknown };
   discard: { given: { readonly file: FileId }; result: unknown };
 }
 

@@ -3,15 +3,17 @@ import { randomUUID } from 'node:crypto';
 import { rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { type Broker, type ExporterSpec, partitionRoot } from '@grevy/broker';
+import { type Broker, type BrokerLogger, type ExporterSpec, partitionRoot } from '@grevy/broker';
 import type { BrokerRequests } from '@grevy/cluster';
 import type { RefusedRecordsControl } from '@grevy/operations';
+import { SYSTEM_RUNTIME } from '@grevy/runtime';
 import { BrokerRefusedRecords } from './broker-refused-records.js';
 import {
   brokersOfCluster,
   CoordinatedRefusedRecords,
   type RefusingBrokers,
 } from './coordinated-refused-records.js';
+import { RefusedRecordsHandover } from './refused-records-handover.js';
 
 export class ServerRefusedRecords {
   /** This broker's part; undefined until it has started. */
@@ -21,6 +23,7 @@ export class ServerRefusedRecords {
   readonly #directory: string;
   readonly #isTemporary: boolean;
   #exporterIds: readonly string[] = [];
+  #handover: RefusedRecordsHandover | undefined;
 
   /** Without a data directory, a temporary one is created with the first refused record. */
   constructor(dataDirectory: string | undefined) {
@@ -35,13 +38,14 @@ export class ServerRefusedRecords {
     return exporters.map((spec) => ({ ...spec, refusedRecordsDirectory: this.#directory }));
   }
 
-  start(broker: Broker, requests: BrokerRequests | undefined): BrokerRefusedRecords {
+  start(broker: Broker, requests: BrokerRequests | undefined, logger: BrokerLogger): BrokerRefusedRecords {
     const brokers: RefusingBrokers =
       requests === undefined
         ? { ids: () => [0], leaderOf: () => 0, send: (_, step) => own.carryOut(step) }
         : brokersOfCluster(requests);
+    const brokerId = requests?.nodeId ?? 0;
     const own = new BrokerRefusedRecords({
-      brokerId: requests?.nodeId ?? 0,
+      brokerId,
       partitions: () => broker.partitions,
       partitionIds: () => broker.configuration.current.partitions.map(({ id }) => id),
       exporterIds: this.#exporterIds,
@@ -50,11 +54,23 @@ export class ServerRefusedRecords {
     });
     this.own = own;
     this.control = new CoordinatedRefusedRecords(brokers);
+    if (requests !== undefined) {
+      const { configuration } = broker;
+      this.#handover = new RefusedRecordsHandover({
+        brokerId,
+        own,
+        send: brokers.send,
+        configuration,
+        runtime: SYSTEM_RUNTIME,
+        logger,
+      });
+    }
     return own;
   }
 
   /** Close the partitions first. A temporary directory stays while it holds records: the log has named their files. */
   async close(): Promise<void> {
+    await this.#handover?.close();
     if (!this.#isTemporary || (await this.own?.list())?.length !== 0) return;
     await rm(this.#directory, { recursive: true, force: true });
   }

@@ -84,9 +84,13 @@ export class ReplicaReadModel {
     return this.#started.failure() ?? (this.#isExporterStopped ? `${name} is not being written.` : undefined);
   }
 
+  get isJoining(): boolean {
+    return this.options.isJoining();
+  }
+
   /** Whether the replica could take the place of another one. */
   get isCaughtUp(): boolean {
-    return this.failure === undefined && (this.#joining === 'caught-up' || !this.options.isJoining());
+    return this.failure === undefined && (this.#joining === 'caught-up' || !this.isJoining);
   }
 
   /** Resolves after the first repair, if it needs one. */
@@ -146,7 +150,7 @@ export class ReplicaReadModel {
   }
 
   get #needsCopy(): boolean {
-    return this.#joining === 'copying' && this.options.isJoining();
+    return this.#joining === 'copying' && this.isJoining;
   }
 
   get #mayBeIncomplete(): boolean {

@@ -84,6 +84,8 @@ export function startReplicaReadModels(
     progress: () => Promise.resolve(all().map((replica) => replica.progress)),
     failure: () =>
       all()
+        // The cluster does not count on a replica that is still joining.
+        .filter((replica) => !replica.isJoining)
         .map((replica) => replica.failure)
         .find((failure) => failure !== undefined),
     async copyInto(partitionId, target) {

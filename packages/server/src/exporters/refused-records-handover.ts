@@ -1,0 +1,94 @@
+/**
+ * Passes the refused records of a replica that has left this broker to one that stays: this broker may be removed next, and its
+ * disk with it. A line is removed here only after the other broker has stored it, so after a crash it may be there twice.
+ */
+import type { BrokerLogger } from '@grevy/broker';
+import type { Runtime, Timer } from '@grevy/protocol';
+import { electableBrokers, partitionOf, partitionsToOpen, type ConfigurationSource } from '@grevy/scaling';
+import { REFUSED_RECORDS_HANDOVER_RETRY_MS } from '../limits.js';
+import type { BrokerRefusedRecords } from './broker-refused-records.js';
+import { sendStep, type FileId, type SendStep } from './refused-records-steps.js';
+
+export interface RefusedRecordsHandoverOptions {
+  readonly brokerId: number;
+  readonly configuration: ConfigurationSource;
+  readonly own: Pick<BrokerRefusedRecords, 'list' | 'carryOut'>;
+  readonly send: SendStep;
+  readonly runtime: Runtime;
+  readonly logger: BrokerLogger;
+}
+
+export class RefusedRecordsHandover {
+  readonly #stopListening: () => void;
+  #running: Promise<void> = Promise.resolve();
+  #retry: Timer | undefined;
+  #isClosed = false;
+
+  constructor(private readonly options: RefusedRecordsHandoverOptions) {
+    this.#stopListening = options.configuration.onChange(() => this.#check());
+    this.#check();
+  }
+
+  async close(): Promise<void> {
+    this.#isClosed = true;
+    this.#stopListening();
+    this.#retry?.cancel();
+    await this.#running;
+  }
+
+  /** Hands over what there is, after the handover that is under way. */
+  #check(): void {
+    const { runtime, logger } = this.options;
+    this.#running = this.#running
+      .then(() => this.#handOverAll())
+      .catch((error: unknown) => {
+        logger.warn(
+          { error },
+          `Refused records could not be handed over to another broker, so keep this data directory; this is retried: ${String(error)}`,
+        );
+        if (!this.#isClosed)
+          this.#retry = runtime.after(REFUSED_RECORDS_HANDOVER_RETRY_MS, () => this.#check());
+      });
+  }
+
+  async #handOverAll(): Promise<void> {
+    const { brokerId, configuration, own, logger } = this.options;
+    this.#retry?.cancel();
+    for (const { partitionId, exporterId, records } of await own.list()) {
+      const partition = partitionOf(configuration.current, partitionId);
+      const [receiver] = partition === undefined ? [] : electableBrokers(partition);
+      if (receiver === undefined || partitionsToOpen(configuration.current, brokerId).includes(partitionId))
+        continue;
+      const file = { brokerId, partitionId, exporterId };
+      const hasMore = await this.#handOverClaimed(file, receiver);
+      if (hasMore) await this.#handOverClaimed(file, receiver);
+      logger.info(
+        { partitionId, exporterId, records },
+        `The records of partition ${partitionId} that exporter '${exporterId}' refused have moved to broker ${receiver}`,
+      );
+    }
+  }
+
+  /** @returns whether it was the rest of an earlier claim, behind which more records may wait */
+  async #handOverClaimed(file: FileId, receiver: number): Promise<boolean> {
+    const { send, own, brokerId } = this.options;
+    const here: SendStep = (_, step) => own.carryOut(step);
+    const { claimId, isRest } = await sendStep(here, brokerId, { name: 'claim', file });
+    let offset = 0;
+    try {
+      for (;;) {
+        const { lines, offset: next } = await sendStep(here, brokerId, {
+          name: 'read',
+          file,
+          claimId,
+          offset,
+        });
+        if (lines.length === 0) return isRest;
+        await sendStep(send, receiver, { name: 'adopt', file: { ...file, brokerId: receiver }, lines });
+        offset = next;
+      }
+    } finally {
+      await sendStep(here, brokerId, { name: 'release', file, claimId, offset });
+    }
+  }
+}
