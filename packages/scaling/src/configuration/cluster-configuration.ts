@@ -34,7 +34,7 @@ export interface BrokerConfiguration {
 
 export interface PartitionConfiguration {
   readonly id: number;
-  /** BOOTSTRAPPING: its servers carry its tag, but it may have no streams yet, so no broker opens it. */
+  /** BOOTSTRAPPING: its servers are getting its tag. No broker opens it, which would create its streams. */
   readonly state: 'BOOTSTRAPPING' | 'ACTIVE';
   readonly replicas: readonly ReplicaConfiguration[];
   /** Where its streams are, or are moving to. */

@@ -13,11 +13,9 @@ import { DONE, waitingFor, type PartitionScaling, type Progress } from './ports.
 export interface PartitionScalingOptions {
   /** It must reach the leader of the first partition. */
   readonly bus: Pick<Bus, 'send'>;
-  /** Creates the empty streams of a partition. A single broker has none: it creates the files when it opens the partition. */
-  readonly createStreams?: PartitionScaling['bootstrap'] | undefined;
 }
 
-export function partitionScaling({ bus, createStreams }: PartitionScalingOptions): PartitionScaling {
+export function partitionScaling({ bus }: PartitionScalingOptions): PartitionScaling {
   const send = async (intent: 'SCALE_UP' | 'QUERY', partitionCount: number): Promise<ScaleValue> => {
     const request = {
       partitionId: SCALE_PARTITION_ID,
@@ -40,7 +38,6 @@ export function partitionScaling({ bus, createStreams }: PartitionScalingOptions
       const isFree = current.readyPartitionCount === current.partitionCount;
       return isFree || current.partitionCount === partitionCount ? DONE : waitingForCopy(current);
     },
-    bootstrap: createStreams ?? (() => Promise.resolve(DONE)),
     async redistribute(partitionCount) {
       const current = await send('QUERY', partitionCount);
       if (current.readyPartitionCount >= partitionCount) return DONE;

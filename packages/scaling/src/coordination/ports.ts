@@ -55,12 +55,10 @@ export interface StreamPlacement {
   place(partition: PartitionConfiguration, configuration: ClusterConfiguration): Promise<Progress>;
 }
 
-/** What the engine has to do for new partitions, in this order. */
+/** What the engine has to do for new partitions, before and after their brokers open them empty (ADR 166). */
 export interface PartitionScaling {
   /** Done when the first partition can take new ones: it responds, and no earlier ones are still being added. */
   announce(partitionCount: number): Promise<Progress>;
-  /** Done when its replicas can open the partition, which starts empty. */
-  bootstrap(partition: PartitionConfiguration): Promise<Progress>;
   /** Done when the new partitions, which are open by now, have the global state, and all others know them. */
   redistribute(partitionCount: number): Promise<Progress>;
 }

@@ -187,7 +187,6 @@ export class StepAttempt {
     }
     return (
       this.awaitVersion(brokers) ??
-      (await this.#act(() => this.actions.partitions.bootstrap(partition))) ??
       (await this.finishMove(partition)) ??
       edited(applyStep(this.configuration, step))
     );
