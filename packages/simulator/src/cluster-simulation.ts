@@ -133,7 +133,7 @@ class SimulatedCluster {
     this.#calmDown();
     await this.#drive(Promise.all([ordering, this.#pause(LAST_FAULT_MS)]));
     for (let nodeId = 0; nodeId < SIZE.brokers; nodeId++) await this.#leadAlone(nodeId);
-    await this.#until(() => this.#problem() ?? this.#difference());
+    await this.#until(() => this.#problem() ?? this.#brokers.difference());
     for (let partitionId = 1; partitionId <= SIZE.partitions; partitionId++) {
       const records = this.#events.records.filter((record) => record.partitionId === partitionId);
       const interruptions = this.#brokers.checkpointPositionsOf(partitionId);
@@ -244,12 +244,9 @@ class SimulatedCluster {
 
   /** What does not hold yet. The reader of the logs may be a moment behind what clients were told. */
   #problem(): string | undefined {
-    const { ended, completed } = this.#events;
-    for (const { confirmed, completedJobs } of this.#clients) {
-      const lostJob = completedJobs.find((key) => !completed.has(key));
-      if (lostJob !== undefined) return `The completion of job ${lostJob} was confirmed and is lost.`;
-      const open = confirmed.find((key) => !ended.has(key));
-      if (open !== undefined) return `Instance ${open} was confirmed and does not end.`;
+    for (const clients of this.#clients) {
+      const loss = clients.lossIn(this.#events);
+      if (loss !== undefined) return loss;
     }
     const { missing } = this.#events.deliveries;
     if (missing !== undefined) return `${missing} does not take effect.`;
@@ -263,13 +260,6 @@ class SimulatedCluster {
       this.#brokers.takeCheckpoints();
       this.#compareAgainAndAgain();
     });
-  }
-
-  /** Whether some replica is still behind; the brokers compare those that are not. */
-  #difference(): string | undefined {
-    if (this.#brokers.areLevel) return undefined;
-    this.#brokers.takeCheckpoints();
-    return 'The replicas of a partition do not come to the same position.';
   }
 
   #upTo(limit: number): number {

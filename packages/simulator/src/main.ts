@@ -1,6 +1,6 @@
 /**
  * `npm run simulate`: runs many seeds, prints those that fail, and ends with 1 if there are any. With `--cluster` it is whole
- * clusters with their engines and clients, otherwise the log that they share.
+ * clusters with their engines and clients, with `--scaling` changes of such clusters, otherwise the log that they share.
  */
 import { availableParallelism } from 'node:os';
 import { parseArgs } from 'node:util';
@@ -16,6 +16,7 @@ const { values } = parseArgs({
     first: { type: 'string', default: '1' },
     workers: { type: 'string', default: String(availableParallelism()) },
     cluster: { type: 'boolean', default: false },
+    scaling: { type: 'boolean', default: false },
   },
 });
 const [first, count, threads] = [values.first, values.seeds, values.workers].map(Number) as [
@@ -25,12 +26,13 @@ const [first, count, threads] = [values.first, values.seeds, values.workers].map
 ];
 if (![first, count, threads].every(Number.isSafeInteger) || count < 1 || threads < 1) {
   console.error(
-    'Usage: npm run simulate -- [--cluster] [--first SEED] [--seeds COUNT] [--workers COUNT]\n' +
+    'Usage: npm run simulate -- [--cluster | --scaling] [--first SEED] [--seeds COUNT] [--workers COUNT]\n' +
       'Workers are threads; by default there is one for each processor.',
   );
   process.exit(2);
 }
 
+const simulation = (['cluster', 'scaling'] as const).find((name) => values[name]);
 const totals = new Map<string, number>();
 const failed: number[] = [];
 let ended = 0;
@@ -43,7 +45,7 @@ function note(outcome: SeedOutcome): void {
     failed.push(seed);
     console.error(`Seed ${seed}: ${problem}`);
     console.error(
-      `  again: npm run simulate -- ${values.cluster ? '--cluster ' : ''}--first ${seed} --seeds 1`,
+      `  again: npm run simulate -- ${simulation === undefined ? '' : `--${simulation} `}--first ${seed} --seeds 1`,
     );
   } else {
     for (const [name, number] of Object.entries(outcome.counts)) {
@@ -57,7 +59,7 @@ function note(outcome: SeedOutcome): void {
 }
 
 await runSeeds({
-  simulation: values.cluster ? 'cluster' : 'log',
+  simulation: simulation ?? 'log',
   first,
   count,
   threads,

@@ -2,8 +2,9 @@
 import { parentPort, workerData } from 'node:worker_threads';
 import { simulateCluster } from './cluster-simulation.js';
 import { simulateLog } from './log-simulation.js';
+import { simulateScaling } from './scaling/scaling-simulation.js';
 
-export type SimulationName = 'cluster' | 'log';
+export type SimulationName = 'cluster' | 'log' | 'scaling';
 
 /** Either what happened, by its name, or why the seed has failed. */
 export type SeedOutcome = { readonly seed: number } & (
@@ -13,6 +14,7 @@ export type SeedOutcome = { readonly seed: number } & (
 const SIMULATIONS: Record<SimulationName, (seed: number) => Promise<object>> = {
   cluster: simulateCluster,
   log: simulateLog,
+  scaling: simulateScaling,
 };
 
 async function outcomeOf(seed: number): Promise<SeedOutcome> {

@@ -1,11 +1,18 @@
 /** The brokers of a cluster with their engines, each in a process that may be lost; what they share outlives them. */
 import { Broker, type PartitionLinks } from '@grevy/broker';
-import { clusteredBroker, type PartitionMetadata } from '@grevy/cluster';
+import { clusteredBroker, type JoinedCluster, type PartitionMetadata } from '@grevy/cluster';
 import { StreamLog } from '@grevy/log';
 import type { Runtime } from '@grevy/protocol';
+import {
+  initialConfiguration,
+  replicaOf,
+  type ClusterConfiguration,
+  type ClusterDimensions,
+  type ConfigurationStore,
+} from '@grevy/scaling';
 import { ReplicaStates } from './replica-states.js';
+import { SimulatedConfiguration } from './scaling/simulated-configuration.js';
 import type { SimulatedNetwork } from './simulated-channel.js';
-import { initialConfiguration, KnownConfiguration } from '@grevy/scaling';
 import { SimulatedDisk } from './simulated-disk.js';
 import { SimulatedProcess } from './simulated-process.js';
 import { SimulatedSnapshots } from './simulated-snapshots.js';
@@ -14,6 +21,16 @@ import { SimulatedStream } from './simulated-stream.js';
 export interface ClusterSize {
   readonly brokers: number;
   readonly partitions: number;
+  /** With what the cluster begins if it is to change. By default every broker has every partition. */
+  readonly first?: ClusterDimensions;
+}
+
+export interface StartedBroker {
+  readonly nodeId: number;
+  readonly broker: Broker;
+  readonly cluster: JoinedCluster;
+  readonly store: ConfigurationStore;
+  readonly process: SimulatedProcess;
 }
 
 const VERSION = '8.3.13';
@@ -34,6 +51,7 @@ const LATEST_REPETITION_MS = 60_000;
 export class SimulatedBrokers {
   /** Of each partition, the first one at 0. */
   readonly streams: readonly SimulatedStream[];
+  readonly configuration: SimulatedConfiguration;
   /** By node id. */
   readonly processes: SimulatedProcess[] = [];
   /** By node id, those that have started. */
@@ -51,11 +69,16 @@ export class SimulatedBrokers {
 
   /** @param onError is told what a broker itself calls an error */
   constructor(
-    private readonly size: ClusterSize,
+    size: ClusterSize,
     private readonly runtime: Runtime,
     private readonly network: SimulatedNetwork,
     private readonly onError: (error: unknown) => void,
+    private readonly onStarted?: (broker: StartedBroker) => void,
   ) {
+    const { brokers, partitions: partitionsCount } = size;
+    const { first = { clusterSize: brokers, partitionsCount, replicationFactor: brokers } } = size;
+    this.configuration = new SimulatedConfiguration(initialConfiguration('simulated', first));
+    this.configuration.onStored((stored) => this.#deleteMovedReplicas(stored));
     this.streams = Array.from({ length: size.partitions }, () => new SimulatedStream(runtime));
     this.#snapshots = this.streams.map(() => new SimulatedSnapshots());
     for (let nodeId = 0; nodeId < size.brokers; nodeId++) this.start(nodeId);
@@ -66,14 +89,18 @@ export class SimulatedBrokers {
     return this.#states.compared;
   }
 
-  /** Whether the newest checkpoints of all replicas of each partition are of the same position. */
-  get areLevel(): boolean {
-    return this.streams.every((_, index) => {
-      const positions = new Set(
-        this.processes.map((_, nodeId) => this.#diskOf(nodeId, index + 1).newest.position),
-      );
-      return positions.size === 1 && !positions.has(0);
+  /**
+   * Whether some replica is still behind; it has them take checkpoints then. Those that are not behind are compared.
+   * @returns undefined when the newest checkpoints of all replicas of each partition are of the same position
+   */
+  difference(): string | undefined {
+    const behind = this.configuration.newest.partitions.find(({ id, replicas }) => {
+      const positions = new Set(replicas.map(({ brokerId }) => this.#diskOf(brokerId, id).newest.position));
+      return positions.size > 1 || positions.has(0);
     });
+    if (behind === undefined) return undefined;
+    this.takeCheckpoints();
+    return `The replicas of partition ${behind.id} do not come to the same position.`;
   }
 
   /** By node id, where the replicas of a partition have taken checkpoints since their disks were last wiped. */
@@ -111,6 +138,16 @@ export class SimulatedBrokers {
     });
   }
 
+  isUp(nodeId: number): boolean {
+    return this.processes[nodeId]?.isKilled === false;
+  }
+
+  /** As the broker believes. */
+  leads(nodeId: number, partitionId: number): boolean {
+    const replica = this.#brokers[nodeId]?.partitions.find((each) => each.partitionId === partitionId);
+    return replica?.epoch !== undefined;
+  }
+
   leadsAll(nodeId: number): boolean {
     return this.#brokers[nodeId]?.partitions.every(({ epoch }) => epoch !== undefined) ?? false;
   }
@@ -131,9 +168,8 @@ export class SimulatedBrokers {
       if (!process.isKilled) this.onError(new Error(message, { cause: fields }));
     };
     const logger = { debug: quiet, info: quiet, warn: quiet, error };
-    const { brokers: clusterSize, partitions: partitionsCount } = this.size;
     const joining = { version: VERSION, host: 'simulated', port: 26501, logger, runtime: process };
-    const dimensions = { clusterSize, partitionsCount, replicationFactor: clusterSize };
+    const store = this.configuration.connect(nodeId, process);
     const cluster = clusteredBroker({
       member: `broker${this.#starts}`,
       settings: { nodeId },
@@ -141,7 +177,7 @@ export class SimulatedBrokers {
       openDisk: (partitionId) => this.#diskOf(nodeId, partitionId).connect(process),
       cluster: {
         channel: this.network.connect(process),
-        configuration: new KnownConfiguration(initialConfiguration('simulated', dimensions)),
+        configuration: store,
         log: (partitionId) => Promise.resolve(this.log(partitionId, process)),
         logSize: (partitionId) => Promise.resolve(this.#stream(partitionId).size),
         snapshots: (partitionId) => Promise.resolve(this.#snapshotsOf(partitionId).connect(process)),
@@ -152,7 +188,6 @@ export class SimulatedBrokers {
     Broker.start({
       dataDirectory: undefined,
       threads: false,
-      partitionCount: partitionsCount,
       version: VERSION,
       advertisedHost: joining.host,
       advertisedPort: joining.port,
@@ -164,7 +199,9 @@ export class SimulatedBrokers {
       links: repeating(cluster.links, process),
     }).then(
       (broker) => {
-        if (this.processes[nodeId] === process) this.#brokers[nodeId] = broker;
+        if (this.processes[nodeId] !== process) return;
+        this.#brokers[nodeId] = broker;
+        this.onStarted?.({ nodeId, broker, cluster, store, process });
       },
       (failure: unknown) => {
         if (!process.isKilled) this.onError(failure);
@@ -176,6 +213,14 @@ export class SimulatedBrokers {
   log(partitionId: number, process: SimulatedProcess): StreamLog {
     const stream = this.#stream(partitionId).connect(process);
     return new StreamLog({ partitionId, stream, runtime: process });
+  }
+
+  /** A broker deletes only what is in a data directory, and these have none. */
+  #deleteMovedReplicas(configuration: ClusterConfiguration): void {
+    for (const name of this.#disks.keys()) {
+      const [nodeId = 0, partitionId = 0] = name.split('/').map(Number);
+      if (replicaOf(configuration, partitionId, nodeId) === undefined) this.#disks.delete(name);
+    }
   }
 
   #stream(partitionId: number): SimulatedStream {

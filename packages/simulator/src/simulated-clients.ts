@@ -3,6 +3,7 @@ import { GrevyClient, inProcess } from '@grevy/client';
 import { clusteredGateway } from '@grevy/cluster';
 import { openGateway } from '@grevy/gateway';
 import type { Runtime } from '@grevy/protocol';
+import type { ConfirmedEvents } from './confirmed-events.js';
 import { LISTENER, SimulatedBroadcaster } from './simulated-broadcaster.js';
 import type { SimulatedNetwork } from './simulated-channel.js';
 import { PARKED, SimulatedOperator } from './simulated-operator.js';
@@ -94,6 +95,14 @@ export class SimulatedClients {
         this.completedJobs.push(key);
       },
     });
+  }
+
+  /** Something that they were told, and that the logs do not show yet. */
+  lossIn({ ended, completed }: ConfirmedEvents): string | undefined {
+    const lostJob = this.completedJobs.find((key) => !completed.has(key));
+    if (lostJob !== undefined) return `The completion of job ${lostJob} was confirmed and is lost.`;
+    const open = this.confirmed.find((key) => !ended.has(key));
+    return open && `Instance ${open} was confirmed and does not end.`;
   }
 
   async deploy(): Promise<void> {

@@ -1,0 +1,324 @@
+/**
+ * One change of a running cluster under one seed, in which the coordinator, the source or the target of a step is killed. The
+ * coordinator, the brokers with their engines, and the gateway with its client and worker are the real ones; NATS is a model.
+ *
+ * What must hold: the change ends with the planned configuration; every version on the way meets its invariants; voters and
+ * streams end where the configuration says; every instance and job that was confirmed ends once; every partition takes new
+ * instances; and the replicas of each partition come to the same state.
+ */
+import { drive, VirtualRuntime } from '@grevy/runtime';
+import {
+  isChanging,
+  isRefusal,
+  partitionOf,
+  partitionScaling,
+  type BrokerJson,
+  type ChangeRequest,
+  type ChangeResponse,
+  type ChangeStep,
+} from '@grevy/scaling';
+import { clusterResponse, Coordinator, COORDINATING_PARTITION_ID } from '@grevy/scaling/changes';
+import { BatchOperationEvents } from '../batch-operation-events.js';
+import { ConfirmedEvents } from '../confirmed-events.js';
+import { DeliveredCommands } from '../delivered-commands.js';
+import { SimulatedBrokers, type StartedBroker } from '../simulated-brokers.js';
+import { SimulatedNetwork } from '../simulated-channel.js';
+import { SimulatedClients } from '../simulated-clients.js';
+import { SimulatedProcess } from '../simulated-process.js';
+import { brokenInvariant } from './configuration-invariants.js';
+import { crashOf, scenarioOf, type Crash, type Scenario } from './scenarios.js';
+import { SimulatedPlacement } from './simulated-placement.js';
+
+const START_MS = 1_700_000_000_000;
+const LONGEST_WAIT_MS = 120_000;
+const POLL_MS = 250;
+const LONGEST_ORDER_PAUSE_MS = 5000;
+/** Both shorter and longer than the others take to notice it. */
+const LONGEST_DOWNTIME_MS = 6000;
+/** In this share of the runs the coordinator also hangs for a while, and then goes on with what it believes. */
+const HANGING_COORDINATORS = 0.25;
+
+export interface ScalingSimulationResult {
+  readonly steps: number;
+  readonly versions: number;
+  readonly crashes: number;
+  /** Those whose creation and message were confirmed. */
+  readonly instances: number;
+  /** How often two replicas were at the same position, and had the same state. */
+  readonly compared: number;
+}
+
+/** @throws {Error} what did not hold; the same seed gives the same run */
+export async function simulateScaling(seed: number): Promise<ScalingSimulationResult> {
+  const scenario = scenarioOf(seed);
+  return new SimulatedChange(seed, scenario).run().catch((error: unknown) => {
+    throw new Error(`${scenario.name}: ${error instanceof Error ? error.message : String(error)}`, {
+      cause: error,
+    });
+  });
+}
+
+class SimulatedChange {
+  readonly #runtime: VirtualRuntime;
+  readonly #outside: SimulatedProcess;
+  readonly #brokers: SimulatedBrokers;
+  readonly #placement: SimulatedPlacement;
+  readonly #clients: SimulatedClients;
+  readonly #events: ConfirmedEvents;
+  /** By node id. */
+  readonly #coordinators = new Map<number, Coordinator>();
+  readonly #failed: Promise<never>;
+  #fail: (error: unknown) => void = () => undefined;
+  #crashed: number | undefined;
+  #isOrdering = true;
+
+  constructor(
+    private readonly seed: number,
+    private readonly scenario: Scenario,
+  ) {
+    const { dimensions, request, started } = scenario;
+    const runtime = (this.#runtime = new VirtualRuntime({ seed, startMs: START_MS }));
+    const network = new SimulatedNetwork(runtime);
+    this.#outside = new SimulatedProcess(runtime);
+    this.#failed = new Promise((_, reject) => {
+      this.#fail = reject;
+    });
+    this.#failed.catch(() => undefined);
+    const partitions = request.partitionCount ?? dimensions.partitionsCount;
+    const size = { brokers: started, partitions, first: dimensions };
+    this.#brokers = new SimulatedBrokers(size, runtime, network, this.#fail, (broker) =>
+      this.#coordinate(broker),
+    );
+    this.#placement = new SimulatedPlacement(this.#brokers, runtime, this.#fail);
+    this.#clients = new SimulatedClients('gateway', runtime, network);
+    this.#events = new ConfirmedEvents(
+      new DeliveredCommands(dimensions.partitionsCount),
+      new BatchOperationEvents(partitions),
+    );
+    for (let partitionId = 1; partitionId <= partitions; partitionId++) {
+      this.#events.follow(this.#brokers.log(partitionId, this.#outside)).catch(this.#fail);
+    }
+    this.#checkEveryVersion();
+  }
+
+  async run(): Promise<ScalingSimulationResult> {
+    const steps = await drive(
+      this.#runtime,
+      Promise.race([this.#change(), this.#failed]),
+      10 * LONGEST_WAIT_MS,
+    );
+    return {
+      steps,
+      versions: this.#brokers.configuration.newest.version - 1,
+      crashes: this.#crashed === undefined ? 0 : 1,
+      instances: this.#clients.confirmed.length,
+      compared: this.#brokers.comparedStates,
+    };
+  }
+
+  /** @returns the number of steps */
+  async #change(): Promise<number> {
+    const { request, lostBrokerId, after } = this.scenario;
+    await this.#clients.deploy();
+    const ordering = this.#keepOrdering();
+    if (lostBrokerId !== undefined) this.#brokers.processes[lostBrokerId]?.kill();
+    const plan = await this.#plan(request);
+    const crashed = this.#crashAt(crashOf(this.seed, plan.plannedChanges), plan.plannedChanges);
+    await this.#start(request, plan);
+    if (this.#runtime.random() < HANGING_COORDINATORS) this.#hangCoordinator();
+    const victim = await crashed;
+    if (after !== 'loss')
+      this.#runtime.after(this.#upTo(LONGEST_DOWNTIME_MS), () => this.#brokers.start(victim));
+    if (after === 'loss') await this.#removeByForce(victim, plan.changeId + 1);
+    if (after === 'cancel') await this.#cancel(plan.changeId);
+    await this.#until(() => this.#openStep() ?? this.#placement.difference);
+    if (this.#brokers.configuration.newest.lastChange?.id === plan.changeId) this.#checkLayout(plan);
+    await this.#until(() => this.#idlePartition());
+    this.#isOrdering = false;
+    await ordering;
+    await this.#until(() => this.#clients.lossIn(this.#events) ?? this.#brokers.difference());
+    return plan.plannedChanges.length;
+  }
+
+  #coordinate({ nodeId, broker, cluster, store, process }: StartedBroker): void {
+    const quiet = () => undefined;
+    const coordinator = new Coordinator({
+      store,
+      actions: {
+        ...this.#placement.connect(process),
+        observe: () => cluster.observe?.() ?? [],
+        partitions: partitionScaling({ bus: broker.bus }),
+        rebalance: () => broker.rebalance(),
+      },
+      isSingleBroker: false,
+      isLeader: () => this.#brokers.leads(nodeId, COORDINATING_PARTITION_ID),
+      findConflict: () => Promise.resolve(undefined),
+      runtime: process,
+      logger: { info: quiet, warn: quiet },
+    });
+    this.#coordinators.set(nodeId, coordinator);
+  }
+
+  get #coordinatorId(): number | undefined {
+    const brokers = this.#brokers;
+    return [...this.#coordinators.keys()].find(
+      (nodeId) => brokers.isUp(nodeId) && brokers.leads(nodeId, COORDINATING_PARTITION_ID),
+    );
+  }
+
+  /** Repeats a request as an operator would, until it is accepted or no longer needed. */
+  async #request<Response extends object>(
+    send: (coordinator: Coordinator) => Promise<Response>,
+    isNeeded: () => boolean,
+  ): Promise<Response | undefined> {
+    let response: Response | undefined;
+    await this.#until(async () => {
+      if (!isNeeded()) return undefined;
+      const coordinator = this.#coordinators.get(this.#coordinatorId ?? -1);
+      // A coordinator that is killed does not respond.
+      const outcome = coordinator && (await Promise.race([send(coordinator), this.#outside.sleep(1000)]));
+      if (outcome === undefined) return 'No coordinator responds.';
+      if (isRefusal(outcome)) return outcome.message;
+      response = outcome;
+      return undefined;
+    });
+    return response;
+  }
+
+  async #plan(request: ChangeRequest): Promise<ChangeResponse> {
+    const plan = await this.#request(
+      (coordinator) => coordinator.change(request, true),
+      () => true,
+    );
+    if (plan === undefined || isRefusal(plan)) throw new Error('There is no plan.');
+    return plan;
+  }
+
+  async #start(request: ChangeRequest, { changeId }: ChangeResponse): Promise<void> {
+    const isNeeded = () => {
+      const { pendingChange, lastChange } = this.#brokers.configuration.newest;
+      return ((pendingChange ?? lastChange)?.id ?? 0) < changeId;
+    };
+    await this.#request((coordinator) => coordinator.change(request, false), isNeeded);
+  }
+
+  /** Partitions that are being added cannot be cancelled, so the change may complete instead. */
+  async #cancel(changeId: number): Promise<void> {
+    const isPending = () => this.#brokers.configuration.newest.pendingChange !== undefined;
+    await this.#request((coordinator) => coordinator.cancel(changeId), isPending);
+  }
+
+  /** A broker can be removed only while it is a member, which it may not be yet, or not any more. */
+  async #removeByForce(lost: number, changeId: number): Promise<void> {
+    const { configuration } = this.#brokers;
+    const stateOfLost = () => configuration.newest.brokers.find(({ id }) => id === lost)?.state;
+    await this.#until(() => (stateOfLost() !== undefined ? undefined : this.#openStep()));
+    const request = { brokers: { add: [], remove: [lost] }, isForced: true };
+    const isNeeded = () => stateOfLost() !== undefined && configuration.newest.pendingChange?.id !== changeId;
+    await this.#request((coordinator) => coordinator.change(request, false), isNeeded);
+  }
+
+  /** @returns the id of the broker, once it is killed */
+  #crashAt({ victim, stepIndex, writes }: Crash, steps: readonly ChangeStep[]): Promise<number> {
+    const { configuration, processes } = this.#brokers;
+    let versionsInStep = 0;
+    return new Promise((resolve) => {
+      configuration.onStored(({ pendingChange }) => {
+        const completed = pendingChange?.completed.length ?? steps.length;
+        if (completed === stepIndex) versionsInStep += 1;
+        if (this.#crashed !== undefined || (completed <= stepIndex && versionsInStep <= writes)) return;
+        const nodeId = (this.#crashed = this.#brokerInRole(victim, steps[stepIndex]));
+        // Either before anybody has heard of this version, or in the middle of what follows from it.
+        this.#runtime.after(this.#runtime.random() < 0.5 ? 0 : this.#upTo(2 * POLL_MS), () => {
+          processes[nodeId]?.kill();
+          resolve(nodeId);
+        });
+      });
+    });
+  }
+
+  /** Where a step has no source, it is the broker that leads its partition, or another member. */
+  #brokerInRole(role: Crash['victim'], step: ChangeStep | undefined): number {
+    const brokers = this.#brokers;
+    const { newest } = brokers.configuration;
+    const partition = step && 'partitionId' in step ? partitionOf(newest, step.partitionId) : undefined;
+    const holders = partition?.replicas.map(({ brokerId }) => brokerId) ?? [];
+    const others = [...holders, ...newest.brokers.map(({ id }) => id)].filter((id) => id !== step?.brokerId);
+    const replaced = step?.operation === 'PARTITION_JOIN' ? step.replaces : undefined;
+    const leader = holders.find((id) => partition !== undefined && brokers.leads(id, partition.id));
+    const preferred = {
+      coordinator: this.#coordinatorId,
+      source: replaced ?? leader,
+      target: step?.brokerId,
+    }[role];
+    return [preferred, ...others].find((id) => id !== undefined && brokers.isUp(id)) ?? 0;
+  }
+
+  #hangCoordinator(): void {
+    this.#runtime.after(this.#upTo(3000), () => {
+      const process = this.#brokers.processes[this.#coordinatorId ?? -1];
+      process?.hang();
+      this.#runtime.after(this.#upTo(LONGEST_DOWNTIME_MS), () => process?.wakeUp());
+    });
+  }
+
+  #checkEveryVersion(): void {
+    const { dimensions, request, lostBrokerId, after } = this.scenario;
+    const lost = lostBrokerId !== undefined || after === 'loss' ? 1 : 0;
+    const fewest = Math.min(dimensions.replicationFactor, request.replicationFactor ?? Infinity) - lost;
+    let before = this.#brokers.configuration.newest;
+    this.#brokers.configuration.onStored((stored) => {
+      const broken = brokenInvariant(before, stored, fewest);
+      if (broken !== undefined)
+        this.#fail(new Error(`In version ${stored.version} it is not true that ${broken}.`));
+      before = stored;
+    });
+  }
+
+  #checkLayout({ expectedTopology }: ChangeResponse): void {
+    const { newest } = this.#brokers.configuration;
+    if (newest.lastChange?.status !== 'COMPLETED') return;
+    const layoutOf = (brokers: readonly BrokerJson[]) =>
+      JSON.stringify(brokers.map(({ id, state, partitions }) => [id, state, partitions]));
+    const layout = layoutOf(clusterResponse(newest, undefined).brokers);
+    if (layout !== layoutOf(expectedTopology))
+      throw new Error(`The change has not ended as planned: ${layout}`);
+  }
+
+  #openStep(): string | undefined {
+    const { newest } = this.#brokers.configuration;
+    if (!isChanging(newest)) return undefined;
+    const waitingFor = this.#coordinators.get(this.#coordinatorId ?? -1)?.status().pendingChange?.waitingFor;
+    return `The change does not end: ${JSON.stringify(newest.pendingChange?.pending[0])} waits for ${waitingFor}.`;
+  }
+
+  #idlePartition(): string | undefined {
+    const { records } = this.#events;
+    const idle = this.#brokers.configuration.newest.partitions.find(
+      ({ id }) => !records.some((each) => each.partitionId === id && each.valueType === 'JOB'),
+    );
+    return idle && `Partition ${idle.id} gets no instances.`;
+  }
+
+  async #keepOrdering(): Promise<void> {
+    while (this.#isOrdering) {
+      await this.#clients.orderOnce();
+      await this.#outside.sleep(this.#upTo(LONGEST_ORDER_PAUSE_MS));
+    }
+  }
+
+  /** @param problemOf says what does not hold yet */
+  async #until(problemOf: () => string | undefined | Promise<string | undefined>): Promise<void> {
+    const deadlineMs = this.#runtime.monotonicMs() + LONGEST_WAIT_MS;
+    for (;;) {
+      const problem = await problemOf();
+      if (problem === undefined) return;
+      if (this.#runtime.monotonicMs() > deadlineMs) throw new Error(problem);
+      await this.#outside.sleep(POLL_MS);
+    }
+  }
+
+  #upTo(limit: number): number {
+    return this.#runtime.random() * limit;
+  }
+}

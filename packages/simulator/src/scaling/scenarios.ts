@@ -1,0 +1,85 @@
+/** The kinds of change that are simulated, and which broker fails in which step. Consecutive seeds go through all combinations. */
+import type { ChangeRequest, ChangeStep, ClusterDimensions } from '@grevy/scaling';
+
+export interface Scenario {
+  readonly name: string;
+  readonly dimensions: ClusterDimensions;
+  /** How many brokers run, including those that wait to be added. */
+  readonly started: number;
+  readonly request: ChangeRequest;
+  /** Lost for good before the request. */
+  readonly lostBrokerId?: number;
+  /** What follows the crash: by default a restart. After `loss` the broker is removed by force. */
+  readonly after?: 'cancel' | 'loss';
+}
+
+export interface Crash {
+  readonly victim: 'coordinator' | 'source' | 'target';
+  readonly stepIndex: number;
+  /** How many versions that step has stored by then. If it stores fewer, the crash comes at its end. */
+  readonly writes: number;
+}
+
+const VICTIMS = ['coordinator', 'source', 'target'] as const;
+/** A step stores at most two versions before the one that completes it. */
+const PHASES = 3;
+
+function cluster(clusterSize: number, partitionsCount: number, replicationFactor: number): ClusterDimensions {
+  return { clusterSize, partitionsCount, replicationFactor };
+}
+
+const REPLACE_AND_GROW = {
+  dimensions: cluster(3, 1, 3),
+  started: 4,
+  request: { brokers: { ids: [1, 2, 3] }, partitionCount: 2 },
+};
+
+export const SCENARIOS: readonly Scenario[] = [
+  { name: 'add a broker', dimensions: cluster(3, 2, 3), started: 4, request: { brokers: { count: 4 } } },
+  {
+    name: 'remove a broker',
+    dimensions: cluster(4, 2, 3),
+    started: 4,
+    request: { brokers: { ids: [0, 2, 3] } },
+  },
+  {
+    name: 'move only replicas',
+    dimensions: cluster(2, 2, 1),
+    started: 3,
+    request: { brokers: { ids: [1, 2] } },
+  },
+  { name: 'more replicas', dimensions: cluster(3, 2, 1), started: 3, request: { replicationFactor: 3 } },
+  { name: 'fewer replicas', dimensions: cluster(3, 2, 3), started: 3, request: { replicationFactor: 1 } },
+  { name: 'more partitions', dimensions: cluster(3, 1, 3), started: 3, request: { partitionCount: 3 } },
+  {
+    name: 'remove a lost broker',
+    dimensions: cluster(4, 2, 3),
+    started: 4,
+    lostBrokerId: 1,
+    request: { brokers: { ids: [0, 2, 3] }, isForced: true },
+  },
+  { name: 'replace a broker and add a partition', ...REPLACE_AND_GROW },
+  { name: 'cancel', ...REPLACE_AND_GROW, after: 'cancel' },
+  { name: 'lose a broker in a change', ...REPLACE_AND_GROW, after: 'loss' },
+];
+
+export function scenarioOf(seed: number): Scenario {
+  return pick(SCENARIOS, seed);
+}
+
+/** 1,000 seeds reach every phase of every step of plans with up to 11 steps. */
+export function crashOf(seed: number, steps: readonly ChangeStep[]): Crash {
+  const round = Math.floor(seed / SCENARIOS.length);
+  const point = Math.floor(round / VICTIMS.length);
+  return {
+    victim: pick(VICTIMS, round),
+    stepIndex: point % steps.length,
+    writes: Math.floor(point / steps.length) % PHASES,
+  };
+}
+
+function pick<T>(all: readonly T[], index: number): T {
+  const picked = all[index % all.length];
+  if (picked === undefined) throw new Error('A seed is not negative.');
+  return picked;
+}
