@@ -1,9 +1,10 @@
 /** Refuses settings with which a cluster could not start, or would let strangers in. */
 import { BlockList, isIP } from 'node:net';
 import { hostname, networkInterfaces } from 'node:os';
+import { MAX_REPLICATION_FACTOR } from '@grevy/scaling';
 import { ClusterError } from './cluster-error.js';
 import type { ClusterSettings, MemberSettings } from './cluster-settings.js';
-import { MAX_REPLICATION_FACTOR, MIN_SECRET_LENGTH } from './limits.js';
+import { MIN_SECRET_LENGTH } from './limits.js';
 
 /** Addresses that the internet does not route: RFC 1918, 4193, 6598, loopback and link-local. */
 const PRIVATE = new BlockList();

@@ -4,9 +4,6 @@
 export const MIN_PAYLOAD_BYTES = 9 * 1024 * 1024;
 export const PAYLOAD_MARGIN_BYTES = 1024 * 1024;
 
-/** A stream has at most so many replicas. */
-export const MAX_REPLICATION_FACTOR = 5;
-
 /** A secret that is shorter can be guessed. */
 export const MIN_SECRET_LENGTH = 16;
 

@@ -20,7 +20,7 @@ export interface ServerState {
   brokers(): Promise<readonly BrokerReport[]>;
   /** The newest first; undefined without a store. @throws Error when the store cannot be read */
   backups(): Promise<readonly Backup[] | undefined>;
-  /** The change id of the last purge; absent, or -1, if there was none. */
+  /** The id of the last purge or change of the cluster; absent, or -1, if there was none. */
   lastCompletedChangeId?(): Promise<number>;
 }
 

@@ -89,7 +89,7 @@ function problemOfAbsence(
   if (leaving.length > 0) return `${brokersAre(leaving)} still being removed. Repeat the request afterwards.`;
   const down = memberIds(configuration).filter((id) => !up.includes(id));
   if (down.length > 0) {
-    return `${brokersAre(down)} down, and a change needs all brokers. Start them, or remove those that are lost with force.`;
+    return `${brokersAre(down)} down, and a change needs all brokers. Start every broker, or remove those that are lost with force.`;
   }
   const missing = wanted.filter((id) => !up.includes(id));
   if (missing.length === 0) return undefined;
