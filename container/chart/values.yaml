@@ -12,7 +12,7 @@ existingSecret: ''
 # This user is created at the first start, with the role admin and the password of the Secret.
 adminUser: admin
 
-# None of these three can change after the first start.
+# These three decide the first start. To change them later, run `grevy cluster scale` first (docs/guides/scaling.md).
 clusterSize: 3
 partitionCount: 3
 replicationFactor: 3
