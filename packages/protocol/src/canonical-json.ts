@@ -77,6 +77,9 @@ const LITERALS = [
 const KEPT_ESCAPES = '"\\bfnrt';
 const IDENTIFIER_PART = /[\p{L}\p{Nl}\p{Sc}\p{Pc}\p{Nd}\p{Mn}\p{Mc}]/u;
 const IDENTIFIER_START = /[\p{L}\p{Nl}\p{Sc}\p{Pc}]/u;
+/** Printable ASCII without quotes and backslash. Beyond `SHORT_TEXT_LENGTH` characters, it is faster than a loop. */
+const PLAIN_TEXT = /[ !#-&(-[\]-~]*/y;
+const SHORT_TEXT_LENGTH = 16;
 const SAFE_DIGITS = 18;
 const MAX_DIGITS = 20;
 const SMALLEST_INTEGER = -(2n ** 63n);
@@ -364,12 +367,17 @@ function hexDigit(codeUnit: number): number | undefined {
   return lower >= 0x61 && lower <= 0x66 ? lower - 0x61 + 10 : undefined;
 }
 
-/** Where the printable ASCII ends that a string keeps as it is. */
+/** Behind printable ASCII that a string keeps as it is; more of it may follow. */
 function plainEnd(input: string, start: number, quote: number): number {
   let at = start;
   for (; at < input.length; at++) {
     const unit = input.charCodeAt(at);
     if (unit < SPACE || unit > TILDE || unit === quote || unit === DOUBLE_QUOTE || unit === BACKSLASH) break;
+    if (at - start === SHORT_TEXT_LENGTH) {
+      PLAIN_TEXT.lastIndex = at + 1;
+      PLAIN_TEXT.test(input);
+      return PLAIN_TEXT.lastIndex;
+    }
   }
   return at;
 }

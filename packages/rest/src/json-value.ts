@@ -1,22 +1,39 @@
 /** JSON of responses, in which parts stand as the text that they are: variables lose no digit and are not parsed. */
 
+/** Printable ASCII without quote and backslash. */
+const PLAIN_TEXT = /^[ !#-[\]-~]*$/;
+
 export class JsonPart {
   constructor(readonly text: string) {}
 }
 
 /** Properties that are undefined are left out. */
 export function jsonText(value: unknown): string {
+  if (typeof value === 'string') return quoted(value);
   if (value instanceof JsonPart) return value.text;
   // Many times quicker, which counts for answers with thousands of rows.
-  if (typeof value !== 'object' || value === null || !hasPart(value)) return JSON.stringify(value) ?? 'null';
-  if (Array.isArray(value)) return `[${value.map(jsonText).join(',')}]`;
-  const properties = Object.entries(value).flatMap(([name, each]) =>
-    each === undefined ? [] : [`${JSON.stringify(name)}:${jsonText(each)}`],
-  );
-  return `{${properties.join(',')}}`;
+  if (!hasPart(value)) return JSON.stringify(value) ?? 'null';
+  let text = '';
+  if (Array.isArray(value)) {
+    for (const item of value) text += `${text === '' ? '[' : ','}${jsonText(item)}`;
+    return `${text}]`;
+  }
+  for (const name in value) {
+    const each = value[name];
+    if (each !== undefined) text += `${text === '' ? '{' : ','}${quoted(name)}:${jsonText(each)}`;
+  }
+  return `${text}}`;
 }
 
-function hasPart(value: unknown): boolean {
+function quoted(text: string): string {
+  return PLAIN_TEXT.test(text) ? `"${text}"` : JSON.stringify(text);
+}
+
+function hasPart(value: unknown): value is Readonly<Record<string, unknown>> {
   if (typeof value !== 'object' || value === null) return false;
-  return value instanceof JsonPart || Object.values(value).some(hasPart);
+  if (value instanceof JsonPart) return true;
+  if (Array.isArray(value)) return value.some(hasPart);
+  const properties = value as Readonly<Record<string, unknown>>;
+  for (const name in properties) if (hasPart(properties[name])) return true;
+  return false;
 }

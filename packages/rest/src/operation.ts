@@ -4,7 +4,7 @@
  */
 import { type Fields, key, knownNames, Place, type ReadFields, type Schema, text } from '@grevy/api';
 import type { Role } from '@grevy/gateway';
-import type { JsonText, RequiredPermission } from '@grevy/protocol';
+import { jsonString, type RequiredPermission } from '@grevy/protocol';
 import type { RestResponse, ResponseSpec } from './response.js';
 import type { Call } from './call.js';
 import type { BodyReader, RequestBody } from './http/request-body.js';
@@ -87,6 +87,8 @@ export function operation<P extends string, B = undefined, Q extends Fields = Re
   const clientOptions = clientOptionsOf(method, path);
   const names = [...path.matchAll(/\{(\w+)\}/g)].map(([, name]) => name ?? '');
   const pathParameters = Object.fromEntries(names.map((name) => [name, pathParameter(name)]));
+  const pathSchemas = Object.entries(pathParameters);
+  const querySchemas = Object.entries(queryParameters);
   const handle: typeof definition.handle = (request, call) =>
     writes
       ? definition.handle(request, call)
@@ -107,12 +109,11 @@ export function operation<P extends string, B = undefined, Q extends Fields = Re
       if (resourceId === undefined) checkPermission({ permission, writes }, call);
       const place = new Place('', [], clientOptions);
       checkQueryNames(request.query, queryParameters, place);
-      const values = Object.fromEntries(names.map((name, index) => [name, request.pathValues[index]]));
       // The schemas above read exactly these types.
       const read: OperationRequest<P, Q, B> = {
-        path: readTexts(pathParameters, (name) => values[name], place) as PathParameters<P>,
+        path: readTexts(pathSchemas, (_name, index) => request.pathValues[index], place) as PathParameters<P>,
         query: readTexts(
-          queryParameters,
+          querySchemas,
           (name) => request.query.get(name) ?? undefined,
           place,
         ) as ReadFields<Q>,
@@ -120,8 +121,8 @@ export function operation<P extends string, B = undefined, Q extends Fields = Re
       };
       if (place.validationErrors.length > 0) throw problemOfValidationErrors(place.validationErrors);
       if (resourceId !== undefined) checkPermission({ permission, writes }, call, resourceId(read));
-      if (definition.isShared !== true) return handle(read, call);
-      return call.shared([method, path, read], async () => handle(read, call));
+      if (definition.isShared !== true) return await handle(read, call);
+      return await call.shared([method, path, read], async () => handle(read, call));
     },
   };
 }
@@ -133,6 +134,7 @@ function pathParameter(name: string): Schema<string> {
 
 /** `_` is what libraries add to get past caches. */
 function checkQueryNames(query: URLSearchParams, fields: Fields, place: Place): void {
+  if (query.size === 0) return;
   const unknown = [...query].find(
     ([name, value]) => value !== '' && name !== '_' && !Object.hasOwn(fields, name),
   );
@@ -141,13 +143,17 @@ function checkQueryNames(query: URLSearchParams, fields: Fields, place: Place): 
   }
 }
 
-function readTexts(fields: Fields, valueOf: (name: string) => string | undefined, place: Place): object {
-  const entries = Object.entries(fields).map(([name, schema]): [string, unknown] => {
-    const value = valueOf(name);
-    if (value !== undefined)
-      return [name, schema.read(JSON.stringify(value) as JsonText, place.property(name))];
-    if (schema.whenAbsent === undefined) throw badRequest(`Required parameter '${name}' is not present.`);
-    return [name, schema.whenAbsent.value];
+function readTexts(
+  schemas: readonly (readonly [name: string, schema: Schema<unknown>])[],
+  valueOf: (name: string, index: number) => string | undefined,
+  place: Place,
+): object {
+  const values: Record<string, unknown> = {};
+  schemas.forEach(([name, schema], index) => {
+    const value = valueOf(name, index);
+    if (value !== undefined) values[name] = schema.read(jsonString(value), place.property(name));
+    else if (schema.whenAbsent !== undefined) values[name] = schema.whenAbsent.value;
+    else throw badRequest(`Required parameter '${name}' is not present.`);
   });
-  return Object.fromEntries<unknown>(entries);
+  return values;
 }

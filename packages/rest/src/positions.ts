@@ -41,7 +41,10 @@ export class Positions {
   }
 
   toHeader(): string {
-    return [...this.#byPartition].map(([partitionId, position]) => `${partitionId}:${position}`).join(', ');
+    let header = '';
+    for (const [partitionId, position] of this.#byPartition)
+      header += `${header === '' ? '' : ', '}${partitionId}:${position}`;
+    return header;
   }
 
   /** Resolves to whether the read model shows everything up to here. */

@@ -17,3 +17,4 @@ export { SYSTEM_RUNTIME } from './system-runtime.js';
 export { systemZone, type SystemZone } from './system-zone.js';
 export { usableCores } from './usable-cores.js';
 export { VirtualRuntime, type VirtualRuntimeOptions } from './virtual-runtime.js';
+export { rememberLast } from './http/remember-last.js';

@@ -24,17 +24,19 @@ export function object<F extends Fields>(
   fields: F,
   unknownFields: UnknownFields = 'allowed if empty',
 ): ObjectSchema<F> {
+  /** Made at the first request, since most schemas never get one. */
+  let schemas: readonly (readonly [string, Schema<unknown>])[] | undefined;
   return {
     fields,
     read: (json, place) => {
       const properties = propertiesOf(json, place);
       if (properties === undefined) return undefined;
       checkProperties(properties, fields, unknownFields, place);
-      const entries = Object.entries(fields).map(([name, schema]) => [
-        name,
-        propertyValue(schema, properties.get(name), place.property(name)),
-      ]);
-      return Object.fromEntries(entries) as ReadFields<F>;
+      const values: Record<string, unknown> = {};
+      for (const [name, schema] of (schemas ??= Object.entries(fields))) {
+        values[name] = propertyValue(schema, properties.get(name), place, name);
+      }
+      return values as ReadFields<F>;
     },
     shape: (components) => shapeOfFields(fields, unknownFields, components),
   };
@@ -43,7 +45,9 @@ export function object<F extends Fields>(
 /** The properties of an object by name; undefined if it is none. */
 export function propertiesOf(json: JsonText, place: Place): ReadonlyMap<string, JsonText> | undefined {
   if (!json.startsWith('{')) return place.unreadable();
-  return new Map(documentEntries(json as JsonDocument));
+  const properties = new Map<string, JsonText>();
+  for (const [name, value] of documentEntries(json as JsonDocument)) properties.set(name, value);
+  return properties;
 }
 
 /** Rejects the properties that would have no effect: unknown ones, and those that the operation does not support. */
@@ -55,13 +59,9 @@ export function checkProperties(
 ): void {
   for (const [name, json] of properties) {
     if (place.validationErrors.length >= MAX_REPORTED_PROPERTIES) return;
+    if (unknownFields === 'ignored' || Object.hasOwn(fields, name)) continue;
     const { path, isTolerated } = place.property(name);
-    if (
-      !isTolerated &&
-      unknownFields !== 'ignored' &&
-      !Object.hasOwn(fields, name) &&
-      (unknownFields === 'refused' || !isEmptyJson(json))
-    ) {
+    if (!isTolerated && (unknownFields === 'refused' || !isEmptyJson(json))) {
       place.invalid(`Request property [${path}] is unknown; known are: ${knownNames(fields)}`);
     }
   }
@@ -71,13 +71,18 @@ export function knownNames(fields: Fields): string {
   return Object.keys(fields).join(', ') || 'none';
 }
 
-function propertyValue(schema: Schema<unknown>, json: JsonText | undefined, place: Place): unknown {
-  const { whenAbsent } = schema;
-  if (json === undefined || (json === 'null' && whenAbsent !== undefined)) {
+function propertyValue(
+  schema: Schema<unknown>,
+  json: JsonText | undefined,
+  owner: Place,
+  name: string,
+): unknown {
+  if (json === undefined || json === 'null') {
+    const { whenAbsent } = schema;
     if (whenAbsent !== undefined) return whenAbsent.value;
-    return place.invalid(`No ${place.path} provided`);
   }
-  return schema.read(json, place);
+  const place = owner.property(name);
+  return json === undefined ? place.invalid(`No ${place.path} provided`) : schema.read(json, place);
 }
 
 export function shapeOfFields(fields: Fields, unknownFields: UnknownFields, components: Components): Shape {

@@ -66,8 +66,8 @@ export class Admission {
   ): Promise<{ readonly identified: Identified; readonly token?: string | undefined }> {
     const { request } = browserRequest.incoming;
     const authorization = authorizationOf(request.headers);
-    const session =
-      authorization === undefined ? await this.#sessionOf(browserRequest, isUnprotected) : undefined;
+    const mayHaveSession = authorization === undefined && this.browserSignIn !== undefined;
+    const session = mayHaveSession ? await this.#sessionOf(browserRequest, isUnprotected) : undefined;
     if (session !== undefined) return session;
     const identified = await this.gateway.authenticate(authorization, browserRequest.peer);
     const hasToken = authorization !== undefined && this.gateway.passwordSignIn === undefined;

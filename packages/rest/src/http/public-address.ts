@@ -2,7 +2,7 @@
 import type { IncomingMessage } from 'node:http';
 import { TLSSocket } from 'node:tls';
 import type { TrustedProxies } from '@grevy/gateway';
-import { isPathPrefix } from '@grevy/runtime';
+import { isPathPrefix, rememberLast } from '@grevy/runtime';
 
 export interface PublicAddressSettings {
   /** The URL under which browsers reach the server; undefined: as each browser has asked for it. */
@@ -21,6 +21,8 @@ export interface PublicAddress {
   /** Whether the browser uses TLS, to this server or to a proxy in front of it. */
   readonly isEncrypted: boolean;
 }
+
+const originOf = rememberLast((url) => (URL.canParse(url) ? new URL(url).origin : undefined));
 
 export function publicAddressOf(
   request: IncomingMessage,
@@ -46,7 +48,7 @@ function requestedAddressOf(
   const scheme = isEncrypted ? 'https' : 'http';
   const url = `${scheme}://${firstOf(forwarded['x-forwarded-host']) ?? headers.host ?? ''}`;
   const prefix = firstOf(forwarded['x-forwarded-prefix'])?.replace(/\/+$/, '') ?? '';
-  const origin = URL.canParse(url) ? new URL(url).origin : `${scheme}://localhost`;
+  const origin = originOf(url) ?? `${scheme}://localhost`;
   return addressOf(origin, (isPathPrefix(prefix) ? prefix : '') + contextPath);
 }
 

@@ -2,32 +2,43 @@
 import { BodyRejection, type IncomingRequest } from '@grevy/runtime';
 import { MAX_HELD_BODY_BYTES, MAX_UPLOAD_OVERHEAD_BYTES } from '../limits.js';
 import { contentTooLarge, Problem } from '../problem.js';
-import type { RequestBody } from './request-body.js';
+import type { RequestBody, StreamLimits } from './request-body.js';
 
 /** Nothing is read before `bytes` or `stream` is called. */
-export function bodyOf(incoming: IncomingRequest, maxMessageSizeBytes: number): RequestBody {
-  const contentType = incoming.request.headers['content-type'] ?? '';
-  const maxBytes = maxMessageSizeBytes + (/^multipart\//i.test(contentType) ? MAX_UPLOAD_OVERHEAD_BYTES : 0);
-  const reject = async (error: unknown, limit: number, setting: string): Promise<never> => {
+export class ReceivedBody implements RequestBody {
+  readonly contentType: string;
+
+  constructor(
+    private readonly incoming: IncomingRequest,
+    private readonly maxMessageSizeBytes: number,
+  ) {
+    this.contentType = incoming.request.headers['content-type'] ?? '';
+  }
+
+  async bytes(): Promise<Uint8Array> {
+    const overheadBytes = /^multipart\//i.test(this.contentType) ? MAX_UPLOAD_OVERHEAD_BYTES : 0;
+    const maxBytes = this.maxMessageSizeBytes + overheadBytes;
+    try {
+      return await this.incoming.readBody(maxBytes);
+    } catch (error) {
+      return this.#reject(error, maxBytes, 'zeebe.broker.network.maxMessageSize');
+    }
+  }
+
+  async *stream({ maxBytes, heldBytes, setting }: StreamLimits): AsyncGenerator<Buffer> {
+    try {
+      yield* this.incoming.streamBody(maxBytes, heldBytes);
+    } catch (error) {
+      await this.#reject(error, maxBytes, setting);
+    }
+  }
+
+  async #reject(error: unknown, maxBytes: number, setting: string): Promise<never> {
     if (!(error instanceof BodyRejection)) throw error;
     // The problem closes the connection.
-    await incoming.discardBody();
-    throw error.reason === 'too-large' ? tooLarge(limit, setting) : tooMuchAtOnce();
-  };
-  return {
-    contentType,
-    bytes: () =>
-      incoming
-        .readBody(maxBytes)
-        .catch((error: unknown) => reject(error, maxBytes, 'zeebe.broker.network.maxMessageSize')),
-    async *stream(limits) {
-      try {
-        yield* incoming.streamBody(limits.maxBytes, limits.heldBytes);
-      } catch (error) {
-        await reject(error, limits.maxBytes, limits.setting);
-      }
-    },
-  };
+    await this.incoming.discardBody();
+    throw error.reason === 'too-large' ? tooLarge(maxBytes, setting) : tooMuchAtOnce();
+  }
 }
 
 function tooLarge(maxBytes: number, setting: string): Problem {

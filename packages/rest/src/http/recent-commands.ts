@@ -8,16 +8,19 @@ import { Positions } from '../positions.js';
 export class RecentCommands {
   /** In the order of the last command. */
   readonly #byAddress = new Map<string, Positions>();
+  #newest: string | undefined;
 
-  of(address: string | undefined): Positions {
-    return this.#byAddress.get(address ?? '') ?? new Positions();
+  of(address: string): Positions {
+    return this.#byAddress.get(address) ?? new Positions();
   }
 
-  add(address: string | undefined, reached: Positions): void {
+  add(address: string, reached: Positions): void {
     const positions = this.of(address);
     positions.include(reached);
-    this.#byAddress.delete(address ?? '');
-    this.#byAddress.set(address ?? '', positions);
+    if (address === this.#newest) return;
+    this.#newest = address;
+    this.#byAddress.delete(address);
+    this.#byAddress.set(address, positions);
     const [oldest] = this.#byAddress.keys();
     if (oldest !== undefined && this.#byAddress.size > MAX_FOLLOWED_CLIENTS) this.#byAddress.delete(oldest);
   }

@@ -5,6 +5,9 @@ import { canonicalJson, type JsonText } from '@grevy/protocol';
 import { badRequest, Problem } from '../problem.js';
 import { readUpload, type Upload } from './upload.js';
 
+const REQUEST_BODY = 'The request body';
+const UTF_8 = new TextDecoder('utf-8', { fatal: true });
+
 export interface RequestBody {
   readonly contentType: string;
   /** @throws Problem when it is too large, or does not come in time */
@@ -52,7 +55,7 @@ export function jsonBody<T>(schema: Schema<T>): BodyReader<T> {
     contentType: 'application/json',
     isRequired: true,
     read: async (body, place) => {
-      const json = await jsonOf(body);
+      const json = parseJson(await body.bytes(), REQUEST_BODY);
       if (json === undefined) throw badRequest('Required request body is missing');
       return schema.read(json, place);
     },
@@ -66,7 +69,7 @@ export function optionalJsonBody<T>(schema: Schema<T>): BodyReader<T> {
     contentType: 'application/json',
     isRequired: false,
     read: async (body, place) => {
-      const json = await jsonOf(body);
+      const json = parseJson(await body.bytes(), REQUEST_BODY);
       return schema.read(json === undefined || json === 'null' ? ('{}' as JsonText) : json, place);
     },
     shape: (components) => schema.shape(components),
@@ -83,10 +86,6 @@ export const EMPTY_BODY: BodyReader<undefined> = {
     return undefined;
   },
 };
-
-async function jsonOf(body: RequestBody): Promise<JsonText | undefined> {
-  return parseJson(await body.bytes(), 'The request body');
-}
 
 /**
  * Undefined if there is nothing but white space.
@@ -112,7 +111,7 @@ export function parseJson(bytes: Uint8Array, subject: string): JsonText | undefi
 
 function utf8Text(bytes: Uint8Array, subject: string): string {
   try {
-    return new TextDecoder('utf-8', { fatal: true }).decode(bytes);
+    return UTF_8.decode(bytes);
   } catch {
     throw badRequest(`${subject} is not encoded as UTF-8`);
   }

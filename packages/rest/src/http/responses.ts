@@ -16,43 +16,44 @@ import type { Problem } from '../problem.js';
 import { acceptsGzip } from './accepted-encoding.js';
 import { sendFile } from './downloads.js';
 
-export async function sendResponse(
-  request: IncomingMessage,
-  response: ServerResponse,
+const JSON_TYPE = 'application/json';
+
+export interface Exchange {
+  readonly request: IncomingMessage;
+  readonly response: ServerResponse;
+  /** Further headers of the response, names and values in turn. One call of `setHeader` slows the writing of all others. */
+  readonly headers: readonly string[];
+}
+
+/** Returns a promise if sending takes longer than this call. */
+export function sendResponse(
+  exchange: Exchange,
   status: number,
   answer: RestResponse,
-): Promise<void> {
-  if (answer === undefined) {
-    // Also where most answers have content: a form that is not there, for instance.
-    response.writeHead(204).end();
-  } else if (answer instanceof CookieResponse) {
-    response.writeHead(status, { 'set-cookie': answer.cookies }).end();
-  } else if (answer instanceof TextResponse) {
-    await sendText(request, response, status, new EncodedText(answer.contentType, answer.text));
-  } else if (answer instanceof EncodedText) {
-    await sendText(request, response, status, answer);
-  } else if (answer instanceof FileResponse) {
-    await sendFile(request, response, answer);
-  } else if (answer instanceof MultiStatusResponse) {
-    await sendText(request, response, 207, encodedJson(answer.value));
-  } else if (answer instanceof RelayedResponse) {
-    if (answer.json === '') response.writeHead(answer.status).end();
-    else await sendText(request, response, answer.status, new EncodedText('application/json', answer.json));
-  } else if (answer instanceof DeliveredResponse) {
-    // Whether all bytes have left is known only when the response has ended.
-    response.once('close', () => {
-      if (!response.writableFinished) answer.undelivered();
-    });
-    if (response.destroyed) answer.undelivered();
-    else await sendText(request, response, status, encodedJson(answer.value));
-  } else {
-    await sendText(request, response, status, encodedJson(answer));
+): Promise<void> | undefined {
+  const { request, response } = exchange;
+  // Also where most answers have content: a form that is not there, for instance.
+  if (answer === undefined) return sendEmpty(exchange, 204);
+  if (answer instanceof CookieResponse) {
+    response.setHeader('set-cookie', answer.cookies);
+    return sendEmpty(exchange, status);
   }
+  if (answer instanceof TextResponse) return sendText(exchange, status, answer.contentType, answer.text);
+  if (answer instanceof EncodedText) return sendEncoded(exchange, status, answer);
+  if (answer instanceof FileResponse) return sendFile(request, response, answer);
+  if (answer instanceof MultiStatusResponse)
+    return sendText(exchange, 207, JSON_TYPE, jsonText(answer.value));
+  if (answer instanceof RelayedResponse) {
+    if (answer.json === '') return sendEmpty(exchange, answer.status);
+    return sendText(exchange, answer.status, JSON_TYPE, answer.json);
+  }
+  if (answer instanceof DeliveredResponse) return deliver(exchange, status, answer);
+  return sendText(exchange, status, JSON_TYPE, jsonText(answer));
 }
 
 export function encodedJson(value: object): EncodedText {
   if (value instanceof EncodedText) return value;
-  return new EncodedText('application/json', jsonText(value));
+  return new EncodedText(JSON_TYPE, jsonText(value));
 }
 
 export function sendProblem(response: ServerResponse, problem: Problem, path: string): void {
@@ -70,20 +71,61 @@ export function sendProblem(response: ServerResponse, problem: Problem, path: st
   response.end(text);
 }
 
-async function sendText(
-  request: IncomingMessage,
-  response: ServerResponse,
-  status: number,
-  text: EncodedText,
-): Promise<void> {
-  const isCompressed = text.plain.length >= MIN_COMPRESSED_BYTES && acceptsGzip(request);
-  const body = isCompressed ? await text.compressed : text.plain;
-  response.writeHead(status, {
-    'content-type': text.contentType,
-    'content-length': body.length,
-    'cache-control': 'no-store',
-    'x-content-type-options': 'nosniff',
-    ...(isCompressed ? { 'content-encoding': 'gzip', vary: 'accept-encoding' } : {}),
+function deliver(exchange: Exchange, status: number, answer: DeliveredResponse): Promise<void> | undefined {
+  const { response } = exchange;
+  // Whether all bytes have left is known only when the response has ended.
+  response.on('close', () => {
+    if (!response.writableFinished) answer.undelivered();
   });
+  if (!response.destroyed) return sendText(exchange, status, JSON_TYPE, jsonText(answer.value));
+  answer.undelivered();
+  return undefined;
+}
+
+function sendEmpty({ response, headers }: Exchange, status: number): undefined {
+  response.writeHead(status, [...headers]).end();
+}
+
+/** A string is written together with the headers, which costs less than a buffer. */
+function sendText(
+  exchange: Exchange,
+  status: number,
+  contentType: string,
+  text: string,
+): Promise<void> | undefined {
+  const length = Buffer.byteLength(text);
+  if (isCompressed(exchange, length))
+    return sendEncoded(exchange, status, new EncodedText(contentType, text));
+  return sendBody(exchange, status, contentType, text, length);
+}
+
+async function sendEncoded(exchange: Exchange, status: number, text: EncodedText): Promise<void> {
+  const { contentType, plain } = text;
+  if (!isCompressed(exchange, plain.length))
+    return sendBody(exchange, status, contentType, plain, plain.length);
+  const body = await text.compressed;
+  const headers = [...exchange.headers, 'content-encoding', 'gzip', 'vary', 'accept-encoding'];
+  sendBody({ ...exchange, headers }, status, contentType, body, body.length);
+}
+
+function isCompressed({ request }: Exchange, length: number): boolean {
+  return length >= MIN_COMPRESSED_BYTES && acceptsGzip(request);
+}
+
+function sendBody(
+  { request, response, headers }: Exchange,
+  status: number,
+  contentType: string,
+  body: string | Buffer,
+  length: number,
+): undefined {
+  // prettier-ignore
+  response.writeHead(status, [
+    'content-type', contentType,
+    'content-length', String(length),
+    'cache-control', 'no-store',
+    'x-content-type-options', 'nosniff',
+    ...headers,
+  ]);
   response.end(request.method === 'HEAD' ? undefined : body);
 }

@@ -38,14 +38,14 @@ import { badRequest, forbidden, notFound, Problem, readOnlyServer, unavailable }
 import type { RestServices } from '../rest-services.js';
 import { BrowserSignIn, type SessionSettings } from '../sign-in/browser-sign-in.js';
 import type { BrowserRequest } from '../sign-in/sign-in-method.js';
-import { Admission, type Admitted } from './admission.js';
+import { Admission } from './admission.js';
 import { sendFile } from './downloads.js';
 import { EventStreams } from './event-streams.js';
 import { readableTo } from './older-clients.js';
 import { Pages } from './pages.js';
 import { isFromThisMachine, peerOf } from './peer.js';
 import { publicAddressOf, type PublicAddressSettings } from './public-address.js';
-import { bodyOf } from './received-body.js';
+import { ReceivedBody } from './received-body.js';
 import { RecentCommands } from './recent-commands.js';
 import { sendResponse, sendProblem } from './responses.js';
 import { Router } from './router.js';
@@ -89,6 +89,10 @@ export class RestServer {
   readonly #proxies: TrustedProxies;
   #hasWarnedOfProxy = false;
   #isClosing = false;
+  /** Clients keep their connections, so the last response must end them. */
+  readonly #responseClosed = (): void => {
+    if (this.#isClosing) this.services.runtime.defer(() => this.#server.closeIdleConnections());
+  };
 
   private constructor(
     private readonly services: RestServices,
@@ -188,10 +192,7 @@ export class RestServer {
 
   async #serve(incoming: IncomingRequest): Promise<void> {
     const { request, response } = incoming;
-    // Clients keep their connections, so the last response must end them.
-    response.once('close', () => {
-      if (this.#isClosing) this.services.runtime.defer(() => this.#server.closeIdleConnections());
-    });
+    response.on('close', this.#responseClosed);
     const location = locationOf(request);
     try {
       const url = withoutContextPath(location, this.settings);
@@ -209,14 +210,16 @@ export class RestServer {
         await sendFile(request, response, file);
         return;
       }
-      const { identified, signIn } = await this.#admit(browserRequest);
+      this.#checkReachable(browserRequest);
+      const { identified, signIn } = await this.#admission.admit(browserRequest);
+      if (signIn !== undefined) checkRole(signIn, this.settings.roles, 'viewer');
       const { operation, pathValues } = this.#operationOf(browserRequest);
       const checkRoleOfCaller = (needed: Role): void => {
         if (signIn !== undefined) checkRole(signIn, this.settings.roles, needed);
       };
       checkRoleOfCaller(operation.needs);
       incoming.admitted();
-      const body = bodyOf(incoming, this.services.gateway.settings.maxMessageSizeBytes);
+      const body = new ReceivedBody(incoming, this.services.gateway.settings.maxMessageSizeBytes);
       const reached = new Positions();
       const heard = this.services.notifications?.heardBy(request.headers[EVENT_HEADER]);
       const call = new Call(this.services, {
@@ -235,19 +238,19 @@ export class RestServer {
         isFromThisMachine: () => isFromThisMachine(request, this.settings, this.#proxies),
         isGone: () => response.destroyed,
         onGone: (listener) => {
-          response.once('close', () => {
+          response.on('close', () => {
             if (!response.writableFinished) listener();
           });
         },
       });
       const served = await operation.serve({ pathValues, query: searchParams, body }, call);
       const answer = readableTo(request.headers['user-agent'], operation, served);
-      if (!reached.isEmpty) {
-        response.setHeader(POSITION_HEADER, reached.toHeader());
-        this.#recentCommands.add(peer.address, reached);
-      }
+      if (!reached.isEmpty) this.#recentCommands.add(peer.address, reached);
       if (answer instanceof EventsResponse) this.#events.send(request, response, answer, call);
-      else await sendResponse(request, response, operation.response.status, answer);
+      else {
+        const headers = reached.isEmpty ? [] : [POSITION_HEADER, reached.toHeader()];
+        await sendResponse({ request, response, headers }, operation.response.status, answer);
+      }
     } catch (error) {
       if (response.destroyed) return;
       const problem = this.#admission.problemOf(error, request.headers);
@@ -267,14 +270,11 @@ export class RestServer {
     );
   }
 
-  /** Who the caller is. @throws Problem or GrpcError for one who may not come in */
-  async #admit(request: BrowserRequest): Promise<Admitted> {
-    const refusal = refusalOfHost(request.incoming.request.headers, request.address, this.settings);
+  /** @throws Problem if the server does not answer under this name, or no longer at all */
+  #checkReachable({ incoming, address }: BrowserRequest): void {
+    const refusal = refusalOfHost(incoming.request.headers, address, this.settings);
     if (refusal !== undefined) throw refusal;
     if (this.#isClosing) throw unavailable('The server is shutting down. Please try again later.');
-    const admitted = await this.#admission.admit(request);
-    if (admitted.signIn !== undefined) checkRole(admitted.signIn, this.settings.roles, 'viewer');
-    return admitted;
   }
 
   #operationOf({ incoming: { request }, url: { pathname }, address }: BrowserRequest) {
@@ -313,8 +313,11 @@ function checkRole({ claims }: SignIn, roles: RoleSettings | undefined, needed: 
 }
 
 function locationOf({ url }: IncomingMessage): URL {
-  const address = `http://grevy${url?.startsWith('/') === true ? url : '/'}`;
-  return new URL(URL.canParse(address) ? address : 'http://grevy/');
+  try {
+    return new URL(`http://grevy${url?.startsWith('/') === true ? url : '/'}`);
+  } catch {
+    return new URL('http://grevy/');
+  }
 }
 
 /** @throws Problem for a path outside of it */
@@ -330,7 +333,9 @@ function withoutContextPath(location: URL, { contextPath = '' }: PublicAddressSe
 }
 
 function decodedParts(path: string): readonly string[] {
-  return path.split('/').map((part) => {
+  const parts = path.split('/');
+  if (!path.includes('%')) return parts;
+  return parts.map((part) => {
     try {
       return decodeURIComponent(part);
     } catch {

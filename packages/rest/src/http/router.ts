@@ -13,6 +13,12 @@ interface Branch {
   readonly operations: Map<string, Operation>;
 }
 
+/** A branch at which a path ends. */
+interface Match {
+  readonly at: Branch;
+  readonly pathValues: readonly string[];
+}
+
 const UNKNOWN: Route = { kind: 'unknown' };
 
 export class Router {
@@ -39,12 +45,13 @@ export class Router {
 
   /** `parts`: of the path below `/v2`, decoded. */
   route(method: string, parts: readonly string[]): Route {
-    const ends = [...endsOf(this.#root, parts, [])];
-    for (const { at, pathValues } of ends) {
+    const matches: Match[] = [];
+    collectMatches(matches, this.#root, parts, 0, []);
+    for (const { at, pathValues } of matches) {
       const operation = at.operations.get(method);
       if (operation !== undefined) return { kind: 'found', operation, pathValues };
     }
-    const methods = ends.flatMap(({ at }) => [...at.operations.values()].map((each) => each.method));
+    const methods = matches.flatMap(({ at }) => [...at.operations.values()].map((each) => each.method));
     return methods.length === 0 ? UNKNOWN : { kind: 'other-methods', methods };
   }
 }
@@ -53,16 +60,21 @@ function branch(): Branch {
   return { literals: new Map(), parameter: undefined, operations: new Map() };
 }
 
-function* endsOf(
+/** @param depth how many of the parts have led to this branch */
+function collectMatches(
+  matches: Match[],
   at: Branch,
-  [part, ...rest]: readonly string[],
+  parts: readonly string[],
+  depth: number,
   pathValues: readonly string[],
-): Generator<{ readonly at: Branch; readonly pathValues: readonly string[] }> {
+): void {
+  const part = parts[depth];
   if (part === undefined) {
-    yield { at, pathValues };
+    matches.push({ at, pathValues });
     return;
   }
   const literal = at.literals.get(part);
-  if (literal !== undefined) yield* endsOf(literal, rest, pathValues);
-  if (at.parameter !== undefined && part !== '') yield* endsOf(at.parameter, rest, [...pathValues, part]);
+  if (literal !== undefined) collectMatches(matches, literal, parts, depth + 1, pathValues);
+  if (at.parameter !== undefined && part !== '')
+    collectMatches(matches, at.parameter, parts, depth + 1, [...pathValues, part]);
 }

@@ -25,7 +25,7 @@ export function refusalOfHost(
 ): Problem | undefined {
   if (settings.hasSignIn) return undefined;
   // A proxy that replaces `Host` would otherwise hide the name that the browser has used.
-  return refusalOfName(host, settings) ?? refusalOfName(new URL(origin).host, settings);
+  return refusalOfName(host, settings) ?? refusalOfName(origin.slice(origin.indexOf('//') + 2), settings);
 }
 
 function refusalOfName(

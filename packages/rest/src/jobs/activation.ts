@@ -1,5 +1,6 @@
 /** Gives jobs to a worker. Those that it does not get, because it has gone away, are given back at once. */
 import type { jobActivationRequest, Read } from '@grevy/api';
+import type { PollClient } from '@grevy/gateway';
 import { activateJobs as activate } from '@grevy/gateway/commands/activate-jobs';
 import { failJob } from '@grevy/gateway/commands/fail-job';
 import {
@@ -23,7 +24,6 @@ export async function activateJobs(
 ): Promise<DeliveredResponse> {
   checkRequest(request);
   const jobs: PushedJob[] = [];
-  const yieldAll = (): void => yieldJobs(jobs.splice(0), call);
   await new Promise<void>((resolve, reject) => {
     const stop = call.send(activate, {
       jobType: request.type,
@@ -34,21 +34,34 @@ export async function activateJobs(
       requestTimeoutMs: Number(request.requestTimeout ?? 0n),
       tenantFilter: request.tenantFilter ?? 'PROVIDED',
       tenantIds: request.tenantIds ?? [],
-      client: {
-        get gone() {
-          return call.gone;
-        },
-        send: (activated) => void jobs.push(...activated),
-        complete: resolve,
-        fail: (error) => {
-          yieldAll();
-          reject(error);
-        },
-      },
+      client: new CollectingClient(call, jobs, resolve, reject),
     });
     call.onGone(stop);
   });
-  return new DeliveredResponse({ jobs: jobs.map(jobOf) }, yieldAll);
+  return new DeliveredResponse({ jobs: jobs.map(jobOf) }, () => yieldJobs(jobs.splice(0), call));
+}
+
+/** Collects the jobs of all partitions for one response. A class, because an object literal with a getter is slow to create. */
+class CollectingClient implements PollClient {
+  constructor(
+    private readonly call: Call,
+    private readonly jobs: PushedJob[],
+    readonly complete: () => void,
+    private readonly reject: (error: Error) => void,
+  ) {}
+
+  get gone(): boolean {
+    return this.call.gone;
+  }
+
+  send(activated: readonly PushedJob[]): void {
+    for (const job of activated) this.jobs.push(job);
+  }
+
+  fail(error: Error): void {
+    yieldJobs(this.jobs.splice(0), this.call);
+    this.reject(error);
+  }
 }
 
 function checkRequest({ type, timeout, maxJobsToActivate }: Read<typeof jobActivationRequest>): void {

@@ -16,10 +16,10 @@ export type CreatedInstance = ReturnType<typeof resultOf>;
 
 export async function createProcessInstance(instruction: Instruction, call: Call): Promise<CreatedInstance> {
   const { awaitCompletion, fetchVariables = [], requestTimeout } = instruction;
+  const isByKey = 'processDefinitionKey' in instruction;
   const request = {
-    ...('processDefinitionKey' in instruction
-      ? { processDefinitionKey: givenKey(instruction.processDefinitionKey), bpmnProcessId: '' }
-      : { processDefinitionKey: givenKey(0n), bpmnProcessId: instruction.processDefinitionId }),
+    processDefinitionKey: givenKey(isByKey ? instruction.processDefinitionKey : 0n),
+    bpmnProcessId: isByKey ? '' : instruction.processDefinitionId,
     version: instruction.processDefinitionVersion,
     variables: instruction.variables ?? '',
     startInstructions: instruction.startInstructions ?? [],

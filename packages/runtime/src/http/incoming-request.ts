@@ -1,7 +1,7 @@
 /** One request of HTTP/1, whose body is read only when the server asks for it. */
 import type { IncomingMessage, ServerResponse } from 'node:http';
 import { MAX_DISCARDED_BODY_BYTES } from '../limits.js';
-import { ByteAccumulator, type ByteBudget, holdBack, type RequestSlot } from '../memory/index.js';
+import { ByteAccumulator, type ByteBudget, compacted, holdBack, type RequestSlot } from '../memory/index.js';
 
 /** A body was not read: it is `too-large` itself, or all bodies together are `over-budget`. */
 export class BodyRejection extends Error {
@@ -15,6 +15,8 @@ export class BodyRejection extends Error {
 export class IncomingRequest {
   /** Undefined for a request without a body. */
   readonly #releaseBody: (() => void) | undefined;
+  /** A body that came in one piece, until it is read. The stream of the request never gets it. */
+  #wholeBody: Buffer | undefined;
   #heldBytes = 0;
   /** Set when the first bytes did not fit the budget; they and the rest are discarded. */
   #isOverBudget = false;
@@ -33,6 +35,7 @@ export class IncomingRequest {
     this.#releaseBody = holdBack(request, (bytes) => {
       if (!this.#hold(bytes)) this.#dropBody();
     });
+    if (encoding === undefined) this.#catchWholeBody(Number(length));
   }
 
   /** The caller may use the server, so a flood of other requests does not evict this one while it is served. */
@@ -54,7 +57,7 @@ export class IncomingRequest {
       if (announcedBytes > maxBytes) throw new BodyRejection('too-large');
       if (this.awaitsContinue) this.response.writeContinue();
       this.awaitsContinue = false;
-      const body = await this.#receive(announcedBytes);
+      const body = this.#takeWholeBody() ?? (await this.#receive(announcedBytes));
       this.slot.protect();
       return body;
     } catch (error) {
@@ -80,6 +83,8 @@ export class IncomingRequest {
     if (this.awaitsContinue) this.response.writeContinue();
     this.awaitsContinue = false;
     this.#releaseBody();
+    const wholeBody = this.#takeWholeBody();
+    if (wholeBody !== undefined) yield wholeBody;
     let bytes = 0;
     // A reader that stops early must not cut the connection before the client has heard why.
     for await (const chunk of request.iterator({ destroyOnReturn: false }) as AsyncIterable<Buffer>) {
@@ -120,6 +125,29 @@ export class IncomingRequest {
   end(): void {
     this.#freeBody();
     this.slot.release();
+  }
+
+  /**
+   * Most bodies come in one piece with their headers. Holding such a one back would stop and restart the socket, and a stream
+   * would take several turns to deliver it. Releasing the body ends this too, since that restores `push`.
+   */
+  #catchWholeBody(announcedBytes: number): void {
+    const { request } = this;
+    const { push } = request;
+    // It has a name for the reason that `holdBack` gives.
+    const takeFirstChunk = (chunk: Buffer | null): boolean => {
+      request.push = push;
+      if (chunk?.length !== announcedBytes || !this.#hold(announcedBytes)) return request.push(chunk);
+      this.#wholeBody = compacted(chunk);
+      return true;
+    };
+    request.push = takeFirstChunk;
+  }
+
+  #takeWholeBody(): Buffer | undefined {
+    const body = this.#wholeBody;
+    this.#wholeBody = undefined;
+    return this.request.destroyed ? undefined : body;
   }
 
   /** Uses listeners, because a loop that ends early would cut the connection before the client has heard why. */
@@ -165,5 +193,6 @@ export class IncomingRequest {
   #freeBody(): void {
     this.bodies.free(this.#heldBytes);
     this.#heldBytes = 0;
+    this.#wholeBody = undefined;
   }
 }

@@ -4,12 +4,18 @@
  */
 import type { IncomingHttpHeaders } from 'node:http';
 import { isIP } from 'node:net';
+import { rememberLast } from './remember-last.js';
+
+const parseHostName = rememberLast((host) => {
+  const address = `http://${host}`;
+  return URL.canParse(address) ? new URL(address).hostname.toLowerCase().replace(/\.$/, '') : undefined;
+});
+
+const isAddress = rememberLast((name) => isIP(name.replace(/^\[|\]$/g, '')) !== 0);
 
 /** The name in a `Host` header, in lower case and without port; undefined if it has none. */
 export function hostNameOf(host: string | undefined): string | undefined {
-  const address = `http://${host ?? ''}`;
-  if (host === undefined || !URL.canParse(address)) return undefined;
-  return new URL(address).hostname.toLowerCase().replace(/\.$/, '');
+  return host === undefined ? undefined : parseHostName(host);
 }
 
 /** Whether no stranger can point the name elsewhere: it is `localhost`, an address, or one of the configured names. */
@@ -17,7 +23,7 @@ export function isOwnHostName(name: string, hostNames: readonly string[]): boole
   return (
     name === 'localhost' ||
     name.endsWith('.localhost') ||
-    isIP(name.replace(/^\[|\]$/g, '')) !== 0 ||
+    isAddress(name) ||
     hostNames.some((each) => each.toLowerCase() === name)
   );
 }

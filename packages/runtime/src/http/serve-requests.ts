@@ -54,11 +54,12 @@ export function serveRequests(
     const incoming = new IncomingRequest(request, response, slot, bodies, awaitsContinue);
     const served = serve(incoming);
     const end = (): void => {
-      if (open.includes(end)) open.splice(open.indexOf(end), 1);
+      if (open[0] === end) open.shift();
+      else if (open.includes(end)) open.splice(open.indexOf(end), 1);
       void served.then(() => incoming.end());
     };
     open.push(end);
-    response.once('finish', () => {
+    response.on('finish', () => {
       incoming.answered();
       if (request.complete) end();
       else request.once('end', end);

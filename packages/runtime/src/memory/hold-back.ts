@@ -21,7 +21,9 @@ export function holdBack(stream: Readable, onGrowth?: (bytes: number) => void): 
     stream.push = push;
     if (held.length > 0) stream.push(held.take());
   };
-  stream.push = (chunk: Buffer | null): boolean => {
+  // V8 allocates a function that is assigned to a property where it is written among the old objects. From there it would keep
+  // the stream, and all that the stream refers to, alive until the next full garbage collection.
+  const hold = (chunk: Buffer | null): boolean => {
     if (chunk === null) {
       release();
       return stream.push(null);
@@ -31,5 +33,6 @@ export function holdBack(stream: Readable, onGrowth?: (bytes: number) => void): 
     if (held.memoryBytes > before) onGrowth?.(held.memoryBytes - before);
     return false;
   };
+  stream.push = hold;
   return release;
 }
