@@ -4,6 +4,7 @@ import {
   envelopeInFormat,
   recordInFormat,
   recordToJsonIn,
+  shownRecordInFormat,
   StoredRecords,
   utf8Bytes,
   type AnyRecord,
@@ -86,7 +87,7 @@ export class ExportedRecord {
 
   /** The record; keys in it have the in-memory form: take `readable` for those that people know. */
   get record(): AnyRecord {
-    this.#record ??= this.#batch && recordInFormat(this.recordFormat, this.#batch.record(this.#index));
+    this.#record ??= this.#batch && shownRecordInFormat(this.recordFormat, this.#batch.record(this.#index));
     if (this.#record === undefined) throw new Error('Expected a record or a batch.');
     return this.#record;
   }

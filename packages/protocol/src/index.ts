@@ -60,6 +60,7 @@ export {
   envelopeInFormat,
   isIntentShownIn,
   recordInFormat,
+  shownRecordInFormat,
   valueTypesIn,
 } from './record-format/record-in-format.js';
 export { valueIn8_3 } from './record-format/values-of-8.3.js';

@@ -93,6 +93,8 @@ export class StoredRecords {
 
   /** What most exporters want to know of every record. */
   about(index: number): Pick<RecordEnvelope, 'position' | 'timestamp' | 'valueType' | 'recordType'> {
+    const record = this.#records?.[index];
+    if (record !== undefined) return record;
     const { valueType, recordType } = this.#one(this.kinds, index);
     const position = this.#one(this.positions, index);
     return { position, timestamp: this.#one(this.timestamps, index), valueType, recordType };
@@ -107,7 +109,8 @@ export class StoredRecords {
   record(index: number): AnyRecord {
     this.#demand.addRecords();
     this.#records ??= readRecords(this.#payload);
-    return this.#one(this.#records, index);
+    // `#one` sees arrays of many kinds, which makes it slow.
+    return this.#records[index] ?? this.#one(this.#records, index);
   }
 
   /** The JSON of a record as UTF-8, in bytes of its own. */
@@ -174,13 +177,18 @@ interface BatchJson {
 
 function withoutJson(records: readonly AnyRecord[], format: RecordFormat): BatchJson {
   let doubtful: Set<number> | undefined;
-  records.forEach(({ valueType, intent }, index) => {
-    if (isIntentShownIn(format, valueType, intent) && !dependsOnValue(format, valueType, true)) return;
-    (doubtful ??= new Set()).add(index);
-  });
+  const positions: number[] = [];
+  const timestamps: number[] = [];
+  for (const { position, timestamp, valueType, intent } of records) {
+    if (!isIntentShownIn(format, valueType, intent) || dependsOnValue(format, valueType, true)) {
+      (doubtful ??= new Set()).add(positions.length);
+    }
+    positions.push(position);
+    timestamps.push(timestamp);
+  }
   return {
-    positions: records.map(({ position }) => position),
-    timestamps: records.map(({ timestamp }) => timestamp),
+    positions,
+    timestamps,
     kinds: records,
     records: [],
     bytes: new Uint8Array(),

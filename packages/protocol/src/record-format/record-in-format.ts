@@ -41,7 +41,11 @@ export function dependsOnValue(format: RecordFormat, valueType: ValueType, hasNe
 
 /** The record as an exporter with this format gets it; undefined if the format leaves it out. */
 export function recordInFormat(format: RecordFormat, record: AnyRecord): AnyRecord | undefined {
-  if (isLeftOut(format, record)) return undefined;
+  return isLeftOut(format, record) ? undefined : shownRecordInFormat(format, record);
+}
+
+/** The same for a record of which the caller knows that the format has it. */
+export function shownRecordInFormat(format: RecordFormat, record: AnyRecord): AnyRecord {
   // An exporter may serialize the value itself, so leaving the hash out of the JSON is not enough.
   if (record.valueType === 'USER') return { ...record, value: { ...record.value, passwordHash: '' } };
   if (format !== '8.3') return record;

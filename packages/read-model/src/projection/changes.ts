@@ -9,13 +9,18 @@ export class Changes {
   /** Whether an instance was touched whose definition nobody knows. */
   #hasUnknownDefinition = false;
   #isAllTouched = false;
+  /** Most records are about the definition of the one before. */
+  #lastDefinition = 0;
 
   /** @param definition of the instance; undefined if it is not known */
   touch(processInstanceKey: number, definition: number | undefined): void {
     if (processInstanceKey > 0 && this.#instances.size <= MAX_NAMED_CHANGES)
       this.#instances.add(processInstanceKey);
     if (definition === undefined || definition <= 0) this.#hasUnknownDefinition ||= processInstanceKey > 0;
-    else if (this.#definitions.size <= MAX_NAMED_CHANGES) this.#definitions.add(definition);
+    else if (definition !== this.#lastDefinition && this.#definitions.size <= MAX_NAMED_CHANGES) {
+      this.#definitions.add(definition);
+      this.#lastDefinition = definition;
+    }
   }
 
   touchAll(): void {
@@ -35,6 +40,7 @@ export class Changes {
     };
     this.#instances = new Set();
     this.#definitions = new Set();
+    this.#lastDefinition = 0;
     this.#hasUnknownDefinition = false;
     this.#isAllTouched = false;
     return change;

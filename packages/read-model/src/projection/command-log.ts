@@ -71,7 +71,7 @@ export class CommandLog {
 
   apply(record: AnyRecord): void {
     if (record.recordType === 'COMMAND') this.#sent(record);
-    else if (this.#pending.delete(record.sourceRecordPosition))
+    else if (this.#pending.size > 0 && this.#pending.delete(record.sourceRecordPosition))
       this.#answered(record, record.sourceRecordPosition);
     // The rejection of a batch operation's command is the very next record.
     else if (record.recordType === 'COMMAND_REJECTION' && isOfBatchItem(record))

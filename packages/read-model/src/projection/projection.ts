@@ -11,7 +11,7 @@ import { AuditLog } from '../audit/audit-log.js';
 import { MAX_CACHED_ROWS } from '../limits.js';
 import type { Change, Progress } from '../progress.js';
 import type { Database } from '../storage/sqlite.js';
-import { inTransaction } from '../storage/transaction.js';
+import { inTransaction, inTransactionOfSmallStatements } from '../storage/transaction.js';
 import { Authors } from './authors.js';
 import {
   addItems,
@@ -185,7 +185,7 @@ export class Projection {
 
   #store(cachedRows: number): void {
     const { tables } = this;
-    inTransaction(this.database, () => {
+    inTransactionOfSmallStatements(this.database, () => {
       this.#isBehindPurge = latestPurgeId(this.database) > this.#purgeId;
       if (!this.#isBehindPurge) tables.write();
       this.#storeProgress(this.#purgeId, tables.startOrder.backMs);
@@ -195,8 +195,8 @@ export class Projection {
   }
 
   #storeProgress(purgeId: number, startsBackMs: number): void {
-    this.database
-      .prepare(
+    this.tables.statements
+      .prepared(
         `INSERT INTO partitions (id, position, recordTimeMs, completeSinceMs, isRestoring, startsBackMs, purgeId)
          VALUES (?, ?, ?, ?, ?, ?, ?)
          ON CONFLICT (id) DO UPDATE SET position = excluded.position, recordTimeMs = excluded.recordTimeMs,

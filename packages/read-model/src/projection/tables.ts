@@ -42,7 +42,7 @@ import { StoredLists } from './stored-lists.js';
 import { TakenFlows } from './taken-flows.js';
 
 export class Tables {
-  readonly processInstances;
+  readonly processInstances: RowTable<ProcessInstanceRow>;
   readonly elementInstances;
   readonly variables;
   readonly incidents;
@@ -87,7 +87,9 @@ export class Tables {
     this.#elementId = database.prepare('SELECT elementId FROM elements WHERE id = ?');
     this.processInstances = new RowTable<ProcessInstanceRow>(database, PROCESS_INSTANCES, partitionId);
     this.elementInstances = new RowTable<ElementInstanceRow>(database, ELEMENT_INSTANCES, partitionId);
-    this.variables = new RowTable<VariableRow>(database, VARIABLES, partitionId);
+    // The instances come first in `written`, and those that have ended are gone by then.
+    const isFinished = ({ instance }: VariableRow): boolean => !this.processInstances.isCached(instance);
+    this.variables = new RowTable<VariableRow>(database, { ...VARIABLES, isFinished }, partitionId);
     this.incidents = new RowTable<IncidentRow>(database, INCIDENTS, partitionId);
     this.jobs = new RowTable<JobRow>(database, JOBS, partitionId);
     this.userTasks = new RowTable<UserTaskRow>(database, USER_TASKS, partitionId);

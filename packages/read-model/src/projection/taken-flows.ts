@@ -2,12 +2,10 @@
 import { CounterTable } from '../storage/counter-table.js';
 import { Insertion } from '../storage/insertion.js';
 import type { Database, Statement } from '../storage/sqlite.js';
-import { TupleMap } from '../storage/tuple-map.js';
-
-type Row = [instance: number, element: number, taken: number, since: number];
 
 export class TakenFlows {
-  readonly #taken = new TupleMap<[element: number, instance: number], Row>();
+  /** The columns of the rows to add, row after row. */
+  #taken: number[] = [];
   readonly #add: Insertion;
   readonly #stored: Statement;
   readonly #totals: CounterTable<[number]>;
@@ -25,9 +23,7 @@ export class TakenFlows {
 
   add(instance: number, element: number, position: number, change: 1 | -1 = 1): void {
     this.#totals.add(change, element);
-    const known = this.#taken.get([element, instance]);
-    if (known === undefined) this.#taken.add([element, instance], [instance, element, change, position]);
-    else known[2] += change;
+    this.#taken.push(instance, element, change, position);
   }
 
   /** Takes what a process instance has stored from the totals. */
@@ -38,12 +34,12 @@ export class TakenFlows {
   }
 
   write(): void {
-    this.#add.run(this.#taken.values);
+    this.#add.run(this.#taken);
     this.#totals.write();
   }
 
   written(): void {
-    this.#taken.clear();
+    this.#taken = [];
     this.#totals.written();
   }
 }

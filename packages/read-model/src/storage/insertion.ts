@@ -1,38 +1,42 @@
 /** Inserts rows, some with each statement: one for each row would take twice the time. */
 import type { Database, SqlValue, Statement } from './sqlite.js';
 
-const ROWS_PER_STATEMENT = 16;
+/** The largest that fits is used first. */
+const ROWS_PER_STATEMENT = [64, 8, 1];
 
 export class Insertion {
-  readonly #one: Statement;
-  readonly #some: Statement;
+  /** By their number of rows. Most tables never need the long ones. */
+  readonly #statements = new Map<number, Statement>();
 
   /** @param onConflict what becomes of a row that is there already */
   constructor(
-    database: Database,
-    table: string,
+    private readonly database: Database,
+    private readonly table: string,
     private readonly columns: readonly string[],
-    onConflict: string,
-  ) {
-    const row = `(${columns.map(() => '?').join(', ')})`;
-    const prepare = (rows: string) =>
-      database.prepare(`INSERT INTO ${table} (${columns.join(', ')}) VALUES ${rows} ${onConflict}`);
-    this.#one = prepare(row);
-    this.#some = prepare(Array(ROWS_PER_STATEMENT).fill(row).join(', '));
+    private readonly onConflict: string,
+  ) {}
+
+  /** @param values the columns of the first row in their order, then those of the second, and so on */
+  run(values: readonly SqlValue[]): void {
+    let start = 0;
+    for (const rows of ROWS_PER_STATEMENT) {
+      const length = rows * this.columns.length;
+      for (; start + length <= values.length; start += length) {
+        this.#statementFor(rows).run(...values.slice(start, start + length));
+      }
+    }
   }
 
-  /** @param rows the columns of each, in their order */
-  run(rows: Iterable<readonly SqlValue[]>): void {
-    const { length } = this.columns;
-    let values: SqlValue[] = [];
-    for (const row of rows) {
-      values.push(...row);
-      if (values.length < ROWS_PER_STATEMENT * length) continue;
-      this.#some.run(...values);
-      values = [];
+  #statementFor(rows: number): Statement {
+    let statement = this.#statements.get(rows);
+    if (statement === undefined) {
+      const { table, columns, onConflict } = this;
+      const tuples = Array(rows).fill(`(${columns.map(() => '?').join(', ')})`);
+      statement = this.database.prepare(
+        `INSERT INTO ${table} (${columns.join(', ')}) VALUES ${tuples.join(', ')} ${onConflict}`,
+      );
+      this.#statements.set(rows, statement);
     }
-    for (let start = 0; start < values.length; start += length) {
-      this.#one.run(...values.slice(start, start + length));
-    }
+    return statement;
   }
 }

@@ -15,19 +15,22 @@ export interface TableDescription<Row> {
   /** Columns that no `change` changes: their indexes are left alone. */
   readonly fixed: readonly (keyof Row & string)[];
   readonly changing: readonly (keyof Row & string)[];
+  /** Whether records will hardly ask for the row again, so that it leaves the memory when it has been written. */
+  readonly isFinished?: (row: Row) => boolean;
 }
 
-interface KeptRow<Row> {
-  row: Row;
-  /** Whether the whole row is to be written, or only what changes. */
-  unwritten: 'whole' | 'changes' | 'nothing';
+interface UnwrittenRow<Row> {
+  readonly row: Row;
+  /** Whether the whole row is to be written, or only the columns that change. */
+  readonly isWhole: boolean;
 }
 
 export class RowTable<Row extends StoredRow<Row> & { readonly key: number }> {
-  /** By the distance of their keys from the first one: a `Map` finds small integers several times faster. */
-  readonly #kept = new Map<number, KeptRow<Row>>();
+  /** Rows as they are stored, by the distance of their keys from the first one: a `Map` finds small integers several times faster. */
+  readonly #cached = new Map<number, Row>();
+  /** By the same distance. Each transaction has a new map, so that it dies young together with its finished rows. */
+  #unwritten = new Map<number, UnwrittenRow<Row>>();
   readonly #firstKey: number;
-  readonly #unwritten: KeptRow<Row>[] = [];
   readonly #removed = new Set<number>();
   readonly #columns: readonly (keyof Row & string)[];
   readonly #select: Statement;
@@ -67,40 +70,42 @@ export class RowTable<Row extends StoredRow<Row> & { readonly key: number }> {
   }
 
   get unwritten(): number {
-    return this.#unwritten.length + this.#removed.size;
+    return this.#unwritten.size + this.#removed.size;
   }
 
   /** Rows that the next `write` writes whole, in the order in which they were first put or changed. */
   *unwrittenRows(): Iterable<Row> {
-    for (const { row, unwritten } of this.#unwritten) if (unwritten === 'whole') yield row;
+    for (const { row, isWhole } of this.#unwritten.values()) if (isWhole) yield row;
   }
 
   find(key: number): Row | undefined {
     if (key <= 0 || key > this.#highestKey) return undefined;
-    const known = this.#kept.get(key - this.#firstKey);
-    if (known !== undefined || this.#removed.has(key)) return known?.row;
+    const place = key - this.#firstKey;
+    const known = this.#unwritten.get(place)?.row ?? this.#cached.get(place);
+    if (known !== undefined || this.#removed.has(key)) return known;
     // The columns are those of the description, and their types those that were written.
     const row = this.#select.get(key) as Row | undefined;
-    return row && this.#keep(row).row;
+    if (row !== undefined) this.#cached.set(place, row);
+    return row;
+  }
+
+  isCached(key: number): boolean {
+    return this.#cached.has(key - this.#firstKey);
   }
 
   /** Writes the whole row, new or not. */
   put(row: Row): void {
     this.#highestKey = Math.max(this.#highestKey, row.key);
     if (this.#removed.size > 0) this.#removed.delete(row.key);
-    const kept = this.#kept.get(row.key - this.#firstKey) ?? this.#keep(row);
-    if (kept.unwritten === 'nothing') this.#unwritten.push(kept);
-    kept.row = row;
-    kept.unwritten = 'whole';
+    this.#unwritten.set(row.key - this.#firstKey, { row, isWhole: true });
   }
 
   /** Changes columns of a row that `find` or `put` gave. */
   change(row: Row, changes: Partial<Row>): void {
     Object.assign(row, changes);
-    const kept = this.#kept.get(row.key - this.#firstKey);
-    if (kept?.unwritten !== 'nothing') return;
-    kept.unwritten = 'changes';
-    this.#unwritten.push(kept);
+    const place = row.key - this.#firstKey;
+    if (this.#unwritten.has(place) || !this.#cached.has(place)) return;
+    this.#unwritten.set(place, { row, isWhole: false });
   }
 
   remove(key: number): void {
@@ -112,37 +117,36 @@ export class RowTable<Row extends StoredRow<Row> & { readonly key: number }> {
   write(): void {
     const { changing } = this.description;
     for (const key of this.#removed) this.#delete.run(key);
-    const whole: SqlValue[][] = [];
-    for (const { row, unwritten } of this.#unwritten) {
-      if (unwritten === 'whole') whole.push(this.#columns.map((column) => row[column]));
-      if (unwritten === 'changes') this.#update.run(...changing.map((column) => row[column]), row.key);
+    const values: SqlValue[] = [];
+    for (const { row, isWhole } of this.#unwritten.values()) {
+      if (isWhole) for (const column of this.#columns) values.push(row[column]);
+      else this.#update.run(...changing.map((column) => row[column]), row.key);
     }
-    this.#replace.run(whole);
+    this.#replace.run(values);
   }
 
   /** @param cachedRows how many stay in memory */
   written(cachedRows: number): void {
-    this.#removed.clear();
-    for (const kept of this.#unwritten.splice(0)) kept.unwritten = 'nothing';
-    let surplus = this.#kept.size - cachedRows;
-    for (const place of this.#kept.keys()) {
-      if (surplus <= 0) break;
-      this.#kept.delete(place);
-      surplus -= 1;
+    if (this.#removed.size > 0) this.#removed.clear();
+    if (this.#unwritten.size > 0) this.#cacheWrittenRows();
+    for (const place of this.#cached.keys()) {
+      if (this.#cached.size <= cachedRows) break;
+      this.#cached.delete(place);
     }
   }
 
   /** Drops what is in memory about rows that were removed from the table by other means. */
   forget(key: number): void {
-    const kept = this.#kept.get(key - this.#firstKey);
-    if (kept === undefined) return;
-    kept.unwritten = 'nothing';
-    this.#kept.delete(key - this.#firstKey);
+    this.#unwritten.delete(key - this.#firstKey);
+    this.#cached.delete(key - this.#firstKey);
   }
 
-  #keep(row: Row): KeptRow<Row> {
-    const kept: KeptRow<Row> = { row, unwritten: 'nothing' };
-    this.#kept.set(row.key - this.#firstKey, kept);
-    return kept;
+  #cacheWrittenRows(): void {
+    const { isFinished } = this.description;
+    this.#unwritten.forEach(({ row }, place) => {
+      if (isFinished?.(row) === true) this.#cached.delete(place);
+      else this.#cached.set(place, row);
+    });
+    this.#unwritten = new Map();
   }
 }

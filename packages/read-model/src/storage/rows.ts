@@ -38,6 +38,7 @@ export const PROCESS_INSTANCES: TableDescription<ProcessInstanceRow> = {
     'businessId',
   ],
   changing: ['state', 'endedMs', 'until', 'incidents', 'hadIncident', 'tokens'],
+  isFinished: ({ endedMs }) => endedMs !== null,
 };
 
 export interface ElementInstanceRow {
@@ -67,6 +68,7 @@ export const ELEMENT_INSTANCES: TableDescription<ElementInstanceRow> = {
   name: 'elementInstances',
   fixed: ['instance', 'scope', 'element', 'type', 'startedMs', 'since'],
   changing: ['state', 'endedMs', 'until', 'incidents', 'incident', 'called', 'cardinality', 'tokens'],
+  isFinished: ({ endedMs }) => endedMs !== null,
 };
 
 export interface VariableRow {
@@ -174,6 +176,7 @@ export const JOBS: TableDescription<JobRow> = {
     'errorCode',
     'errorMessage',
   ],
+  isFinished: ({ endedMs }) => endedMs !== null,
 };
 
 export interface TimerRow {
@@ -371,4 +374,5 @@ export const AUDIT_LOG: TableDescription<AuditRow> = {
     'assigneeType',
   ],
   changing: [],
+  isFinished: ({ result }) => result !== null,
 };

@@ -1,6 +1,19 @@
 /** All of it or nothing. */
 import type { Database } from './sqlite.js';
 
+/**
+ * For many statements that each change few pages. SQLite copies the pages that a statement changes, in case it has to undo
+ * that statement alone. By default the copies go into a temporary file, with many times the writes of the transaction itself.
+ */
+export function inTransactionOfSmallStatements(database: Database, work: () => void): void {
+  database.exec('PRAGMA temp_store = MEMORY');
+  try {
+    inTransaction(database, work);
+  } finally {
+    database.exec('PRAGMA temp_store = DEFAULT');
+  }
+}
+
 /** Takes the lock for writing at once, so that nothing has to be done again because another writer was faster. */
 export function inTransaction<Result>(database: Database, work: () => Result): Result {
   database.exec('BEGIN IMMEDIATE');

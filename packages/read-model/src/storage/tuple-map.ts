@@ -5,6 +5,9 @@ import type { SqlValue } from './sqlite.js';
 interface Branch<Value> {
   value: Value | undefined;
   branches: Map<SqlValue, Branch<Value>> | undefined;
+  /** The branch that was taken last. Most keys begin like the one before, and large numbers are slow to look up. */
+  lastColumn: SqlValue;
+  lastBranch: Branch<Value> | undefined;
 }
 
 export class TupleMap<Key extends readonly SqlValue[], Value extends object | number> {
@@ -18,7 +21,9 @@ export class TupleMap<Key extends readonly SqlValue[], Value extends object | nu
 
   get(key: Key): Value | undefined {
     let branch: Branch<Value> | undefined = this.#root;
-    for (const column of key) branch = branch?.branches?.get(column);
+    for (let index = 0; branch !== undefined && index < key.length; index++) {
+      branch = branchBelow(branch, key[index] ?? null);
+    }
     return branch?.value;
   }
 
@@ -41,6 +46,14 @@ export class TupleMap<Key extends readonly SqlValue[], Value extends object | nu
   }
 }
 
+function branchBelow<Value>(branch: Branch<Value>, column: SqlValue): Branch<Value> | undefined {
+  if (branch.lastBranch === undefined || branch.lastColumn !== column) {
+    branch.lastColumn = column;
+    branch.lastBranch = branch.branches?.get(column);
+  }
+  return branch.lastBranch;
+}
+
 function newBranch<Value>(): Branch<Value> {
-  return { value: undefined, branches: undefined };
+  return { value: undefined, branches: undefined, lastColumn: null, lastBranch: undefined };
 }
