@@ -2,12 +2,16 @@
 import { type JsonDocument, parseDocument } from '@grevy/protocol';
 import { invalidArgument } from './errors.js';
 
+/** The JSON text of a client, or a document that was read with the rest of its request and need not be checked again. */
+export type GivenVariables = string | { readonly document: JsonDocument };
+
 /**
  * The canonical document of a JSON text; blank text is the empty document (spec 01 §9).
  * @throws GrpcError (INVALID_ARGUMENT) if the text is not JSON, or no object.
  */
-export function parseVariables(text: string): JsonDocument {
-  const parsed = parseDocument(text);
+export function parseVariables(given: GivenVariables): JsonDocument {
+  if (typeof given !== 'string') return given.document;
+  const parsed = parseDocument(given);
   if (!parsed.ok) throw invalidArgument(parsed.message);
   return parsed.document;
 }

@@ -172,6 +172,15 @@ describe('numbers', () => {
 });
 
 describe('strings', () => {
+  test('a special character is treated alike wherever it stands in a long string', () => {
+    for (let length = 0; length < 40; length++) {
+      const plain = 'x'.repeat(length);
+      expect(canonicalJson(`"${plain}'\\/ä${plain}"`)).toMatchObject({ text: `"${plain}'/ä${plain}"` });
+      expect(canonicalJson(`'${plain}"${plain}'`)).toMatchObject({ text: `"${plain}\\"${plain}"` });
+      expect(canonicalJson(`"${plain}\n"`)).toEqual({ kind: 'malformed', offset: length + 1 });
+    }
+  });
+
   test.each([
     ['"é日本"', '"é日本"'],
     ['"\\u00e9"', '"é"'],

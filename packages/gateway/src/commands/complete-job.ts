@@ -10,12 +10,12 @@ import {
 import type { UnaryCommand } from '../command.js';
 import { invalidArgument } from '../errors.js';
 import type { GivenKey } from '../given-key.js';
-import { parseVariables } from '../variables.js';
+import { type GivenVariables, parseVariables } from '../variables.js';
 import { type GivenActivation, parseActivation } from './activate-ad-hoc-elements.js';
 
 export interface CompleteJob {
   readonly jobKey: GivenKey;
-  readonly variables: string;
+  readonly variables: GivenVariables;
   /** If it is given, a job of another type counts as not found. */
   readonly jobType?: string;
   readonly result?: GivenJobResult | undefined;

@@ -10,14 +10,14 @@ import { definitionKeyOf, type GivenKey, givenKeyText } from '../given-key.js';
 import { MAX_TIMER_MS } from '../limits.js';
 import type { RecordCommand } from '../routing/command-sender.js';
 import type { Tenants } from '../tenants.js';
-import { parseVariables } from '../variables.js';
+import { type GivenVariables, parseVariables } from '../variables.js';
 
 export interface CreateProcessInstance extends Referenced {
   /** Empty if the key names the definition. */
   readonly bpmnProcessId: string;
   readonly version: number;
   readonly processDefinitionKey: GivenKey;
-  readonly variables: string;
+  readonly variables: GivenVariables;
   readonly startInstructions: readonly { readonly elementId: string }[];
   /** The instance is terminated when one of these elements has ended. */
   readonly runtimeInstructions: readonly { readonly afterElementId: string }[];

@@ -2,7 +2,7 @@
 import { type Key, NO_KEY, perResource, VALUE_TYPES } from '@grevy/protocol';
 import type { UnaryCommand } from '../command.js';
 import { saturatedDurationMs } from '../durations.js';
-import { parseVariables } from '../variables.js';
+import { type GivenVariables, parseVariables } from '../variables.js';
 import { authorize } from '../authorize.js';
 
 export interface PublishMessage {
@@ -10,7 +10,7 @@ export interface PublishMessage {
   readonly correlationKey: string;
   readonly messageId: string;
   readonly timeToLiveMs: number;
-  readonly variables: string;
+  readonly variables: GivenVariables;
   readonly tenantId: string;
 }
 

@@ -12,7 +12,7 @@ import { completeJob } from '@grevy/gateway/commands/complete-job';
 import { failJob } from '@grevy/gateway/commands/fail-job';
 import { throwError } from '@grevy/gateway/commands/throw-error';
 import { updateJob } from '@grevy/gateway/commands/update-job';
-import { perResource } from '@grevy/protocol';
+import { EMPTY_DOCUMENT, perResource } from '@grevy/protocol';
 import { NO_CONTENT, ok } from '../response.js';
 import { jsonBody, optionalJsonBody } from '../http/request-body.js';
 import { activateJobs } from '../jobs/activation.js';
@@ -46,7 +46,7 @@ export const JOB_OPERATIONS = [
     handle: async ({ path, body }, call) => {
       await call.send(completeJob, {
         jobKey: givenKey(path.jobKey),
-        variables: body.variables ?? '',
+        variables: { document: body.variables ?? EMPTY_DOCUMENT },
         result: body.result,
       });
       return undefined;

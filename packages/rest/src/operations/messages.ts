@@ -10,7 +10,7 @@ import {
 import { broadcastSignal } from '@grevy/gateway/commands/broadcast-signal';
 import { correlateMessage } from '@grevy/gateway/commands/correlate-message';
 import { publishMessage } from '@grevy/gateway/commands/publish-message';
-import { keyToText } from '@grevy/protocol';
+import { EMPTY_DOCUMENT, keyToText } from '@grevy/protocol';
 import { ok } from '../response.js';
 import { jsonBody } from '../http/request-body.js';
 import { operation } from '../operation.js';
@@ -31,7 +31,7 @@ export const MESSAGE_OPERATIONS = [
         correlationKey: body.correlationKey,
         timeToLiveMs: Number(body.timeToLive),
         messageId: body.messageId ?? '',
-        variables: body.variables ?? '',
+        variables: { document: body.variables ?? EMPTY_DOCUMENT },
         tenantId: body.tenantId ?? '',
       });
       return { tenantId, messageKey: keyToText(key) };

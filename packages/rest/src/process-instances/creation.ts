@@ -5,7 +5,7 @@ import {
   createProcessInstance as create,
   createProcessInstanceWithResult,
 } from '@grevy/gateway/commands/create-process-instance';
-import { keyToText, type ValueOf } from '@grevy/protocol';
+import { EMPTY_DOCUMENT, keyToText, type ValueOf } from '@grevy/protocol';
 import type { Call } from '../call.js';
 import { JsonPart } from '../json-value.js';
 import { invalidArgument } from '../problem.js';
@@ -21,7 +21,7 @@ export async function createProcessInstance(instruction: Instruction, call: Call
     processDefinitionKey: givenKey(isByKey ? instruction.processDefinitionKey : 0n),
     bpmnProcessId: isByKey ? '' : instruction.processDefinitionId,
     version: instruction.processDefinitionVersion,
-    variables: instruction.variables ?? '',
+    variables: { document: instruction.variables ?? EMPTY_DOCUMENT },
     startInstructions: instruction.startInstructions ?? [],
     runtimeInstructions: instruction.runtimeInstructions ?? [],
     tenantId: instruction.tenantId ?? '',
