@@ -155,7 +155,13 @@ export const JSON_LENGTH_OF_EXPORT_BATCH = 10 * 1024 * 1024;
 export const EXPORTING_STATUS_PERIOD_MS = 100;
 
 /** Pause between two notices to an exporting thread that more is committed: it works through larger parts of the log then. */
-export const COMMITTED_NOTICE_PERIOD_MS = 50;
+export const COMMITTED_NOTICE_PERIOD_MS = 35;
+
+/**
+ * Each notice is delayed by so much more. A commit is often followed by others that a client waits for, such as the activation
+ * and the completion of a job, and an exporter that began at once would compete with them for the processor.
+ */
+export const COMMITTED_NOTICE_DELAY_MS = 15;
 
 /** How often an exporting thread tells what its exporters have counted. */
 export const EXPORTER_METRICS_PERIOD_MS = 1_000;

@@ -55,18 +55,26 @@ it('lets many changes wait for more, but not for long', async () => {
   expect(exporter.last.position).toBe(position);
 });
 
-it('writes many changes soon when somebody waits for them', async () => {
+it('writes many changes at once when somebody waits for them', async () => {
   const position = await createMany();
   const { readModel, close } = await startReadModel({ directory, runtime: SYSTEM_RUNTIME });
   // given a read that must see the last change
   const isReached = readModel.reached(1, position, 10_000);
   // Messages between threads take real time.
   await readModel.progress();
-  // when the next short pause is over
-  await exporter.pass(WRITE_PAUSE_MS);
+  // when no pause is over yet
+  await exporter.pass(1);
   // then it is written
   expect(await isReached).toBe(true);
   expect(exporter.last.position).toBe(position);
+  // but the next reader waits for the end of a pause, so that readers cannot multiply the transactions
+  const nextPosition = await createMany();
+  const isNextReached = readModel.reached(1, nextPosition, 10_000);
+  await readModel.progress();
+  await exporter.pass(1);
+  expect(exporter.last.position).toBe(position);
+  await exporter.pass(WRITE_PAUSE_MS);
+  expect(await isNextReached).toBe(true);
   await close();
 });
 

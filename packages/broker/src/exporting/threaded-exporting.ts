@@ -1,4 +1,7 @@
 /** The exporters of one partition on an exporting thread, as the partition sees them. */
+import type { Timer } from '@grevy/protocol';
+import { SYSTEM_RUNTIME } from '@grevy/runtime';
+import { COMMITTED_NOTICE_DELAY_MS } from '../limits.js';
 import type { FromExporting, ToExporting } from './exporter-thread-messages.js';
 import type { ExportingHost } from './exporting-host.js';
 import type { ExportingObserver } from './exporting-observer.js';
@@ -14,7 +17,9 @@ export interface ExportingLink {
 export class ThreadedExporting implements ExportingHost {
   /** At most one notice is on its way: the thread may be slower than the log. */
   #noticeUnderWay = false;
+  /** The position that the thread has not heard of yet. */
   #latestCommitted: number | undefined;
+  #noticeDelay: Timer | undefined;
   #metrics: readonly object[] = [];
   /** Who waits for a retry of refused records, by its id. */
   readonly #retries = new Map<number, (failure: string | undefined) => void>();
@@ -26,15 +31,13 @@ export class ThreadedExporting implements ExportingHost {
   ) {}
 
   notifyCommitted(position: number): void {
-    if (this.#noticeUnderWay) {
-      this.#latestCommitted = position;
-    } else {
-      this.#noticeUnderWay = true;
-      this.link.send({ kind: 'committed', position });
-    }
+    this.#latestCommitted = position;
+    if (this.#noticeUnderWay || this.#noticeDelay !== undefined) return;
+    this.#noticeDelay = SYSTEM_RUNTIME.after(COMMITTED_NOTICE_DELAY_MS, () => this.#sendDelayedNotice());
   }
 
   setPhase(phase: PausablePhase): void {
+    this.#sendDelayedNotice();
     this.link.send({ kind: 'phase', phase });
   }
 
@@ -47,6 +50,7 @@ export class ThreadedExporting implements ExportingHost {
   }
 
   async close(): Promise<void> {
+    this.#sendDelayedNotice();
     await this.link.close();
     this.failRetries('The exporter has stopped.');
   }
@@ -76,10 +80,18 @@ export class ThreadedExporting implements ExportingHost {
       this.#retries.get(message.id)?.(message.failure);
       this.#retries.delete(message.id);
     } else if (message.kind === 'committedSeen') {
-      const position = this.#latestCommitted;
       this.#noticeUnderWay = false;
-      this.#latestCommitted = undefined;
-      if (position !== undefined) this.notifyCommitted(position);
+      if (this.#latestCommitted !== undefined) this.notifyCommitted(this.#latestCommitted);
     }
+  }
+
+  #sendDelayedNotice(): void {
+    const position = this.#latestCommitted;
+    if (this.#noticeDelay === undefined || position === undefined) return;
+    this.#noticeDelay.cancel();
+    this.#noticeDelay = undefined;
+    this.#latestCommitted = undefined;
+    this.#noticeUnderWay = true;
+    this.link.send({ kind: 'committed', position });
   }
 }

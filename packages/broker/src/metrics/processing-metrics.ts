@@ -153,6 +153,7 @@ export class ProcessingMetrics {
   /** @param durationMs from the opening of the partition on */
   recovered({ replay, batchDurationsMs }: Recovered, durationMs: number): void {
     const { partition } = this;
+    this.#repetitions.inc({ partition }, 0);
     this.#replayed.inc({ partition }, replay.replayedRecords);
     this.#replaySource.set({ partition }, replay.lastProcessedPosition);
     for (const batchMs of batchDurationsMs) this.#replayDuration.observe({ partition }, batchMs / 1_000);
@@ -169,7 +170,7 @@ export class ProcessingMetrics {
     this.#records.inc(['written'], result.recordCount);
     this.#records.inc(['skipped'], result.skippedCommands.length);
     if (result.recordCount === 0) return;
-    this.#repetitions.inc({ partition }, result.repeatedBatches);
+    if (result.repeatedBatches > 0) this.#repetitions.inc({ partition }, result.repeatedBatches);
     this.#postCommit.observe(NO_LABELS, postCommitMs / 1_000);
     for (const { latencyMs, durationMs, batchCommands } of timings) {
       this.#batchCommands.observe(NO_LABELS, batchCommands);

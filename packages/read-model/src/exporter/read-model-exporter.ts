@@ -8,6 +8,7 @@ import type {
   ExporterContext,
   ExporterController,
   ExporterLogger,
+  ScheduledTask,
 } from '@grevy/exporter-api';
 import { SYSTEM_RUNTIME } from '@grevy/runtime';
 import type { BroadcastChannel } from 'node:worker_threads';
@@ -65,7 +66,9 @@ class OpenReadModel {
   readonly #awaited: BroadcastChannel;
   /** Somebody waits until this record can be seen. */
   #awaitedPosition = 0;
-  #isWritePlanned = false;
+  #plannedWrite: ScheduledTask | undefined;
+  /** Within a pause, only one write is brought forward for a reader. */
+  #mayWriteEarly = true;
   /** Since the last write. */
   #pauses = 0;
   /** The last attempt has failed, and the log says so. */
@@ -87,6 +90,7 @@ class OpenReadModel {
       const awaited = (event as { readonly data: Awaited }).data;
       if (awaited.partitionId !== partitionId) return;
       this.#awaitedPosition = Math.max(awaited.position, this.#awaitedPosition);
+      this.#writeEarlyIfAwaited();
     };
     if (this.#projection.writtenPosition > 0) {
       controller.updateLastExportedRecordPosition(this.#projection.writtenPosition);
@@ -100,6 +104,7 @@ class OpenReadModel {
       this.#cleanup.observe(record);
       if (this.#projection.unwritten >= MAX_UNWRITTEN_ROWS) this.#write();
       else this.#planWrite();
+      this.#writeEarlyIfAwaited();
     } catch (error) {
       if (isDamage(error)) markDamaged(this.settings.file);
       throw error;
@@ -117,10 +122,8 @@ class OpenReadModel {
   }
 
   #planWrite(pauseMs = WRITE_PAUSE_MS): void {
-    if (this.#isWritePlanned) return;
-    this.#isWritePlanned = true;
-    this.controller.scheduleCancellableTask(pauseMs, () => {
-      this.#isWritePlanned = false;
+    this.#plannedWrite ??= this.controller.scheduleCancellableTask(pauseMs, () => {
+      this.#plannedWrite = undefined;
       this.#pauses += 1;
       if (this.#mayWait()) this.#planWrite();
       else {
@@ -129,6 +132,20 @@ class OpenReadModel {
         });
       }
     });
+  }
+
+  /** A reader whose record has come does not wait for the end of the pause. */
+  #writeEarlyIfAwaited(): void {
+    const { position, writtenPosition } = this.#projection;
+    const isDue = this.#awaitedPosition > writtenPosition && this.#awaitedPosition <= position;
+    if (!isDue || !this.#mayWriteEarly || this.#isFailing) return;
+    this.#mayWriteEarly = false;
+    this.controller.scheduleCancellableTask(WRITE_PAUSE_MS, () => {
+      this.#mayWriteEarly = true;
+    });
+    this.#plannedWrite?.cancel();
+    this.#plannedWrite = undefined;
+    this.#planWrite(0);
   }
 
   /** Whether to write later: then what has changed again by that time is written once. */

@@ -85,6 +85,11 @@ export class Projection {
     this.#writers = this.#newWriters();
   }
 
+  /** Position of the last record that was applied. */
+  get position(): number {
+    return this.#position;
+  }
+
   /** Position of the last record that was written; 0 if none was. */
   get writtenPosition(): number {
     return this.#writtenPosition;
