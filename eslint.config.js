@@ -71,6 +71,7 @@ const ALLOWED_IMPORTS = {
   server: [
     'protocol',
     'runtime',
+    'bpmn',
     'configuration',
     'engine',
     'log',

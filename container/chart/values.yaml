@@ -32,5 +32,14 @@ settings: {}
 # Further environment variables, as in a container's `env`.
 env: []
 
+monitoring:
+  # These two need the Prometheus Operator.
+  podMonitor: false
+  rules: false
+  # A ConfigMap for the dashboard sidecar of Grafana.
+  dashboard: false
+  # Further labels on all three.
+  labels: {}
+
 nodeSelector: {}
 tolerations: []

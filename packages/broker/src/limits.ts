@@ -142,6 +142,11 @@ export const MAX_YOUNG_MB_OF_THREAD = 192;
 /** How often the thread of a partition tells the broker how the partition is doing. */
 export const STATUS_PERIOD_MS = 250;
 
+/** The broker checks so often whether such a thread still does. After so many silent checks it hangs, which is logged every minute. */
+export const HANG_CHECK_PERIOD_MS = 1_000;
+export const SILENT_CHECKS_UNTIL_HANG = 5;
+export const SILENT_CHECKS_PER_HANG_LINE = 60;
+
 /** Bytes of the log that stay in memory, decoded, for exporters that are a little behind the fastest one. */
 export const SHARED_LOG_BYTES = 4 * 1024 * 1024;
 

@@ -53,6 +53,7 @@ export function clusteredBroker(options: ClusteredBrokerOptions): JoinedCluster 
     nodeId,
     configuration,
     observe: () => view.heartbeats.map(observedBroker),
+    heartbeats: () => view.heartbeats,
     hasCaughtUp: () => cluster.hasCaughtUp?.() ?? true,
     bus,
     requests,

@@ -15,6 +15,7 @@ export { serveReplicas } from './threads/serve-replicas.js';
 export type { ReplicaProgram, ReplicaThreadData } from './threads/replica-messages.js';
 export type { FillReadModel, KnownPast } from './replicas/read-model-gap.js';
 export type { CheckpointCopy, ReplicaDisk } from './replicas/replica-disk.js';
+export type { StreamFollower } from './jetstream/stream-info.js';
 export type { LogSize } from './jetstream/log-size.js';
 export type { PartitionMetadata } from './snapshots/partition-metadata.js';
 export type { SnapshotStore, StoredSnapshot } from './snapshots/snapshot-store.js';

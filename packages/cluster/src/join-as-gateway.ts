@@ -1,8 +1,5 @@
 /** A gateway without a broker joins a cluster: it holds no logs, and finds the leaders of the partitions by itself. */
 import { randomBytes } from 'node:crypto';
-import { mkdtemp, rm } from 'node:fs/promises';
-import { tmpdir } from 'node:os';
-import { join } from 'node:path';
 import type { BrokerLogger } from '@grevy/broker';
 import type { Bus, CommandTarget, Runtime } from '@grevy/protocol';
 import type { BrokerRequests } from './bus/broker-requests.js';
@@ -12,10 +9,13 @@ import { clusteredGateway } from './clustered-gateway.js';
 import type { MemberSettings } from './cluster-settings.js';
 import type { WaitingOptions } from './jetstream/until-answered.js';
 import { connectToExisting } from './nats/existing-nats.js';
+import { createGatewayDirectory } from './nats/gateway-directory.js';
+import { type NatsReport, reportOfExistingNats } from './nats/nats-report.js';
 import { Refusals } from './nats/refusals.js';
 import { startConnected, type ConnectedServer } from './nats/start-connected.js';
 
 export { ClusterError } from './cluster-error.js';
+export type { NatsReport };
 
 export interface GatewayMembership {
   /** The way to all partitions. */
@@ -23,6 +23,7 @@ export interface GatewayMembership {
   readonly requests: BrokerRequests;
   /** Has all leaders give way that are not the preferred ones. */
   readonly rebalance: () => void;
+  readonly natsReport: () => Promise<NatsReport>;
   close(): Promise<void>;
 }
 
@@ -51,6 +52,7 @@ export async function joinAsGateway(
     bus: gateway.bus,
     requests: gateway.requests,
     rebalance: () => gateway.rebalance(),
+    natsReport: nats.report,
     async close() {
       gateway.close();
       await nats.close();
@@ -62,13 +64,12 @@ async function natsOfGateway(
   settings: GatewaySettings,
   member: string,
   waiting: WaitingOptions,
-): Promise<Pick<ConnectedServer, 'connection' | 'close'>> {
+): Promise<Pick<ConnectedServer, 'connection' | 'report' | 'close'>> {
   if (settings.existingNats !== undefined) {
     const connection = await connectToExisting(settings.existingNats, settings, waiting);
-    return { connection, close: () => connection.close() };
+    return { connection, report: () => reportOfExistingNats(connection), close: () => connection.close() };
   }
-  const directory = await mkdtemp(join(tmpdir(), 'grevy-gateway-'));
-  const removeDirectory = () => rm(directory, { recursive: true, force: true });
+  const { path: directory, remove: removeDirectory } = await createGatewayDirectory(waiting.runtime);
   try {
     // The name may be that of another gateway.
     const role = { name: `gateway-${settings.memberId}-${member}`, tags: [], hasStreams: false, brokers: 0 };
@@ -78,6 +79,7 @@ async function natsOfGateway(
     const refusals = new Refusals(directory, waiting.runtime, waiting.onWaiting);
     return {
       connection: server.connection,
+      report: server.report,
       async close() {
         refusals.close();
         await server.close();

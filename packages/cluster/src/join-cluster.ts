@@ -64,5 +64,7 @@ export async function joinCluster(settings: ClusterSettings, broker: JoiningBrok
     documents: cluster.documents,
     configurationStore: cluster.configuration,
     voters: cluster.voters,
+    logFollowers: cluster.logFollowers,
+    natsReport: cluster.natsReport,
   };
 }

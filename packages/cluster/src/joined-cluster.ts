@@ -3,6 +3,9 @@ import type { BrokerCluster } from '@grevy/broker';
 import type { ConfigurationStore, ObservedBroker, StreamPlacement, Voters } from '@grevy/scaling';
 import type { BrokerRequests } from './bus/broker-requests.js';
 import type { JetStreamObjects } from './jetstream/jetstream-objects.js';
+import type { StreamFollower } from './jetstream/stream-info.js';
+import type { NatsReport } from './nats/nats-report.js';
+import type { NodeHeartbeat } from './roles/node-heartbeat.js';
 import type { ReplicaSet } from './roles/replica-set.js';
 
 export interface JoinedCluster extends BrokerCluster {
@@ -19,4 +22,10 @@ export interface JoinedCluster extends BrokerCluster {
   readonly replicaSetOf?: (partitionId: number) => ReplicaSet;
   /** Moves the streams of partitions between brokers. Undefined where the log is on this disk. */
   readonly streams?: StreamPlacement | undefined;
+  /** The last one of each broker that is up. Undefined where the log is on this disk. */
+  readonly heartbeats?: () => readonly NodeHeartbeat[];
+  /** See `Cluster.logFollowers`. Undefined where the log is on this disk. */
+  readonly logFollowers?: (partitionId: number) => Promise<readonly StreamFollower[]>;
+  /** Undefined in a simulation. */
+  readonly natsReport?: () => Promise<NatsReport>;
 }

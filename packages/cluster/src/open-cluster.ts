@@ -19,7 +19,8 @@ import { areStreamsBesideBrokers, streamDefinition } from './jetstream/partition
 import type { WaitingOptions } from './jetstream/until-answered.js';
 import { logSize, type LogSize } from './jetstream/log-size.js';
 import { refuseLostLog } from './jetstream/lost-log.js';
-import { missingReplicas, type MissingReplica } from './jetstream/missing-replicas.js';
+import { followersOf, missingReplicas, type MissingReplica } from './jetstream/missing-replicas.js';
+import type { StreamFollower } from './jetstream/stream-info.js';
 import { BATCH_MARGIN_BYTES } from './limits.js';
 import { throttledLog } from './nats/connection-log.js';
 import { natsOfBroker, type ClusterMember, type NatsOfBroker } from './nats/nats-of-broker.js';
@@ -57,6 +58,9 @@ export interface ClusterStreams {
   missingReplicas(partitionId: number): Promise<readonly MissingReplica[]>;
   /** Has this machine keep its replicas of the logs, or leave them as they are; undefined where they are elsewhere. */
   readonly keepReplicas: NatsOfBroker['keepReplicas'];
+  /** The servers that follow the leader of such a log. @throws when it has no leader at the moment */
+  readonly logFollowers: (partitionId: number) => Promise<readonly StreamFollower[]>;
+  readonly natsReport: NatsOfBroker['report'];
   /** The snapshots of such a partition; waits and throws as `log`. */
   snapshots(partitionId: number): Promise<SnapshotStore>;
   /** How much the log of such a partition holds. */
@@ -207,6 +211,8 @@ export async function clusterOn<Nats extends NatsOfBroker>(
     logSize: (partitionId) => logSize(connection, nameOf(partitionId, 'log')),
     missingReplicas: (partitionId) => missingReplicas(connection, nameOf(partitionId, 'log')),
     keepReplicas: nats.keepReplicas,
+    logFollowers: (partitionId) => followersOf(connection, nameOf(partitionId, 'log')),
+    natsReport: nats.report,
     async metadata(partitionId) {
       const name = await streamOf(partitionId, 'snapshot');
       return new JetStreamPartitionMetadata(connection, name, `${prefix}snapshot.${partitionId}.note`);

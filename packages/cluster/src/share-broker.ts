@@ -21,7 +21,7 @@ export async function shareBroker(
   { version, host, port, runtime, logger }: JoiningBroker,
 ): Promise<JoinedCluster> {
   checkSettings(settings);
-  const { connection, close } = await startConnected(
+  const { connection, report, close } = await startConnected(
     settings,
     { ...brokerRole(settings), hasStreams: false },
     runtime,
@@ -40,6 +40,7 @@ export async function shareBroker(
   return {
     nodeId,
     requests,
+    natsReport: report,
     get bus() {
       if (broker === undefined) throw new Error('The bus is there when the broker has joined.');
       return broker.bus;

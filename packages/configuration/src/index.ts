@@ -16,5 +16,6 @@ export type { Flags } from './sources/flags.js';
 export { originText } from './sources/given-setting.js';
 export { decodeText } from './text-file.js';
 export { checkEmbeddedEnvironment } from './unsupported/embedded-environment.js';
+export { parseDurationMs } from './values/duration.js';
 export type { Setting } from './values/setting.js';
 export { isTree, leavesOf, relaxed, type SettingTree } from './values/setting-tree.js';

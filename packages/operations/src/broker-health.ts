@@ -19,11 +19,15 @@ export async function brokerHealth(observed: ObservedBroker): Promise<ComponentH
   // Read before the files: an exporter stops being blocked only after it has written them.
   const { isHealthy } = broker;
   const exporters = exporterProblems(broker);
+  const hungPartitions = broker.partitions
+    .filter(({ status }) => status.isThreadHung === true)
+    .map(({ partitionId }) => partitionId);
   const readModel = observed.readModelFailure?.();
   const refusedRecords = ((await observed.ownRefusedRecords?.()) ?? []).map(
     ({ partitionId, exporterId, records }) => ({ partitionId, exporterId, records }),
   );
   const details = {
+    ...(hungPartitions.length === 0 ? {} : { hungPartitions }),
     ...(exporters.length === 0 ? {} : { exporters }),
     ...(refusedRecords.length === 0 ? {} : { refusedRecords }),
     ...(readModel === undefined ? {} : { readModel }),

@@ -31,6 +31,8 @@ export interface PartitionStatus {
   readonly health: PartitionHealth;
   /** Whether another broker leads it. */
   readonly isFollower?: boolean;
+  /** Its thread does not respond, so all else is as the thread last reported it. */
+  readonly isThreadHung?: boolean;
   /** False while an exporter is blocked or has failed. */
   readonly exportersHealthy: boolean;
   readonly exporting: ExportingStatus;

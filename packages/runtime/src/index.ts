@@ -18,3 +18,4 @@ export { systemZone, type SystemZone } from './system-zone.js';
 export { usableCores } from './usable-cores.js';
 export { VirtualRuntime, type VirtualRuntimeOptions } from './virtual-runtime.js';
 export { rememberLast } from './http/remember-last.js';
+export { whileWaiting } from './while-waiting.js';

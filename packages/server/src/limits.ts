@@ -100,3 +100,16 @@ export const RESTORE_ROUTING_RETRY_MS = 2000;
 
 /** Pause before a broker tries again to hand over the refused records of a replica that has left it. */
 export const REFUSED_RECORDS_HANDOVER_RETRY_MS = 5_000;
+
+/** How often the leader of partition 1 checks whether a backup or a cleanup is due, and whether a backup has ended. */
+export const BACKUP_CHECK_PERIOD_MS = 5_000;
+
+/** The schedule and the metrics read an unchanged backup store at most so often. */
+export const BACKUP_LIST_MAX_AGE_MS = 5 * 60_000;
+
+/** The pause after a scheduled backup has failed. It doubles with each failure, up to the maximum. */
+export const BACKUP_RETRY_MS = 60_000;
+export const MAX_BACKUP_RETRY_MS = 60 * 60_000;
+
+/** How long a scrape waits for NATS or the backup store. Prometheus gives up after 10 s by default. */
+export const MAX_SCRAPE_WAIT_MS = 3_000;

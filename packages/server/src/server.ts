@@ -9,7 +9,7 @@ import type { Server, ServerOptions } from './server-options.js';
 
 /** See `startServer`. */
 export function startListening(options: ServerOptions): Promise<Server> {
-  const steps = new StepTimes();
+  const steps = new StepTimes(options.logger);
   const backend = new BrokerBackend(options, steps);
   return assemble(backend, new ListeningFrontend(options, backend, steps));
 }

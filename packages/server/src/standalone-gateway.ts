@@ -16,5 +16,5 @@ export function startStandaloneGateway(
   cluster: StandaloneGatewaySettings,
 ): Promise<Omit<Server, 'readModel'>> {
   const backend = new RemoteBackend(options, cluster);
-  return assemble(backend, new ListeningFrontend(options, backend, new StepTimes()));
+  return assemble(backend, new ListeningFrontend(options, backend, new StepTimes(options.logger)));
 }

@@ -40,8 +40,13 @@ export class BrokerMetrics {
     );
     this.#gauge(
       'zeebe_health',
-      '1 healthy, 0 an exporter is blocked, the disk is full or the log does not respond, -1 dead',
+      '1 healthy, 0 an exporter is blocked, the disk is full, or the log or the thread does not respond, -1 dead',
       healthNumber,
+    );
+    this.#gauge(
+      'grevy_partition_thread_hung',
+      '1 while the thread of the partition does not respond',
+      (status) => Number(status.isThreadHung === true),
     );
     this.#raftGauge(
       'atomix_role',
@@ -107,7 +112,7 @@ export class BrokerMetrics {
   }
 }
 
-function healthNumber({ health, exportersHealthy }: PartitionStatus): number {
+function healthNumber({ health, exportersHealthy, isThreadHung }: PartitionStatus): number {
   if (health === 'DEAD') return -1;
-  return health === 'HEALTHY' && exportersHealthy ? 1 : 0;
+  return health === 'HEALTHY' && exportersHealthy && isThreadHung !== true ? 1 : 0;
 }

@@ -9,8 +9,10 @@ import {
   type Respond,
   type ValueType,
 } from '@grevy/protocol';
+import { SYSTEM_RUNTIME } from '@grevy/runtime';
 import type { PartitionContext } from '../partition/partition-context.js';
 import type { PartitionPort } from '../partition/partition-port.js';
+import { HangMonitor } from './hang-monitor.js';
 import type { Answer, PartitionRequest, ReportedStatus } from './thread-messages.js';
 
 const INTERNAL_TENANTS: readonly string[] = [DEFAULT_TENANT_ID];
@@ -26,33 +28,42 @@ export interface ThreadLink {
 }
 
 export class ThreadedPartition implements PartitionPort {
+  readonly #hangs: HangMonitor;
+  /** They stand in while the thread hangs, so that counters do not vanish. */
+  #lastMetrics: object[] = [];
+
   constructor(
     readonly partitionId: number,
     readonly context: PartitionContext,
     private readonly thread: ThreadLink,
     private reported: ReportedStatus,
-  ) {}
+  ) {
+    this.#hangs = new HangMonitor(partitionId, SYSTEM_RUNTIME, context.logger);
+  }
 
   get epoch(): number | undefined {
     return this.reported.epoch;
   }
 
   get status(): PartitionStatus {
-    return this.reported.status;
+    const { status } = this.reported;
+    return this.#hangs.isHung ? { ...status, isThreadHung: true } : status;
   }
 
   async refreshStatus(): Promise<void> {
-    await this.thread.ask({ kind: 'status' });
+    await this.#hangs.unlessHung(() => this.thread.ask({ kind: 'status' }));
   }
 
   statusIs(reported: ReportedStatus): void {
     const changed = reported.status.health !== this.status.health;
     this.reported = reported;
+    this.#hangs.heard();
     if (changed) this.context.statusChanged();
   }
 
   /** It was closed, or its thread has ended. */
   ended(): void {
+    this.#hangs.stop();
     this.statusIs({ status: { ...this.status, health: 'DEAD' } });
   }
 
@@ -94,7 +105,9 @@ export class ThreadedPartition implements PartitionPort {
   }
 
   async metrics(): Promise<object[]> {
-    return (await this.thread.ask({ kind: 'metrics' })).metrics ?? [];
+    const answer = await this.#hangs.unlessHung(() => this.thread.ask({ kind: 'metrics' }));
+    if (answer !== undefined) this.#lastMetrics = answer.metrics ?? [];
+    return this.#lastMetrics;
   }
 
   close(): Promise<void> {

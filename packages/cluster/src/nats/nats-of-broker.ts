@@ -10,6 +10,7 @@ import { untilAnswered, type WaitingOptions } from '../jetstream/until-answered.
 import { CONNECT_TIMEOUT_MS } from '../limits.js';
 import { connectTo } from './connection.js';
 import { connectToExisting, refuseUnsafeNats } from './existing-nats.js';
+import { reportOfExistingNats } from './nats-report.js';
 import { startOwnNats, type ClusterMember, type NatsOfBroker, type NatsOfMember } from './own-nats.js';
 import type { ClientAccess } from './server-configuration.js';
 
@@ -81,6 +82,7 @@ function onlyConnected(connection: NatsConnection): NatsOfBroker {
     server: undefined,
     catchUp: { begin: () => undefined, isDone: true },
     keepReplicas: undefined,
+    report: () => reportOfExistingNats(connection),
     close: () => connection.close(),
   };
 }

@@ -29,6 +29,10 @@ const CONFIGURATION = 'server.conf';
 const CONFIGURATION_WITHOUT_STREAMS = 'server-without-streams.conf';
 
 export class NatsServer {
+  /** How often it was started anew because it had exited or had stopped working. */
+  unplannedRestarts = 0;
+  /** Is told when it has exited by itself. */
+  onExit: ((message: string) => void) | undefined;
   readonly client: ClientAccess;
   readonly #program: string;
   readonly #settings: MemberSettings;
@@ -183,6 +187,11 @@ export class NatsServer {
     if (this.#child !== ended) return;
     const pauseMs = RESTART_PAUSES_MS[this.#restarts] ?? RESTART_PAUSES_MS.at(-1) ?? 0;
     this.#restarts += 1;
+    this.unplannedRestarts += 1;
+    const how = ended.signalCode ?? `code ${ended.exitCode}`;
+    this.onExit?.(
+      `nats-server has exited with ${how} and is restarted. See ${join(this.#directory, 'server.log')}.`,
+    );
     this.#runtime.after(pauseMs, () => {
       if (this.#child === ended) this.#spawn();
     });

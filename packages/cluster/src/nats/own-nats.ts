@@ -13,6 +13,7 @@ import { JetStreamPlacement } from '../jetstream/jetstream-placement.js';
 import type { WaitingOptions } from '../jetstream/until-answered.js';
 import { hasChanged, hasSameDimensions, type StreamPlacement, type Voters } from '@grevy/scaling';
 import { CatchUp } from './catch-up.js';
+import type { NatsReport } from './nats-report.js';
 import { Refusals } from './refusals.js';
 import { dataOwnerOf, refuseOtherNode } from './same-node.js';
 import {
@@ -36,6 +37,7 @@ export interface NatsOfBroker {
   readonly catchUp: Pick<CatchUp, 'begin' | 'isDone'>;
   /** Has this machine keep its replicas, or leave them as they are; undefined where it has none. */
   readonly keepReplicas: ((isKeeping: boolean) => Promise<void>) | undefined;
+  readonly report: () => Promise<NatsReport>;
   close(): Promise<void>;
 }
 
@@ -128,6 +130,7 @@ export async function startOwnNats(
     },
     server: server.client,
     catchUp,
+    report: connected.report,
     async keepReplicas(isKeeping) {
       if (!isKeeping) catchUp.forget();
       await server.keepStreams(isKeeping);

@@ -4,6 +4,7 @@ import type { NatsConnection } from '@nats-io/transport-node';
 import type { MemberSettings } from '../cluster-settings.js';
 import { CONNECT_PAUSE_MS, CONNECT_TIMEOUT_MS } from '../limits.js';
 import { connectTo } from './connection.js';
+import { type NatsReport, reportOfOwnServer } from './nats-report.js';
 import { NatsServer } from './nats-server.js';
 import { CLIENT_USER, SYSTEM_USER, type ServerRole } from './server-configuration.js';
 import { isDiskWritable, superviseServer } from './server-supervisor.js';
@@ -14,6 +15,7 @@ export interface ConnectedServer {
   /** It finds the server again after each restart. */
   readonly connection: NatsConnection;
   readonly system: SystemAccount;
+  readonly report: () => Promise<NatsReport>;
   /** Ends the connections and the server. */
   close(): Promise<void>;
 }
@@ -50,16 +52,20 @@ export async function startConnected(
   try {
     const connection = await connectAs(CLIENT_USER);
     const system = new SystemAccount(await connectAs(SYSTEM_USER));
+    server.onExit = onProblem;
     superviseServer(
       {
         pid: () => server.pid,
         healthProblem: () => system.healthProblem(),
         isDiskWritable: () => isDiskWritable(settings.directory),
-        restart: () => server.restart().then(onRestart),
+        restart() {
+          server.unplannedRestarts += 1;
+          return server.restart().then(onRestart);
+        },
       },
       { runtime, onWaiting: onProblem, closed: closed.signal },
     );
-    return { server, connection, system, close };
+    return { server, connection, system, report: () => reportOfOwnServer(server, system), close };
   } catch (error) {
     await close();
     throw error;

@@ -79,11 +79,20 @@ export class ReplicaState {
    * @throws {ClusterError} LOST_LOG
    */
   async refuseLostLog(seen?: HighWaterMark): Promise<void> {
-    const { log, runtime } = this.options;
+    const { log, runtime, logger } = this.options;
     const position = Math.max(this.checkpoints.position, seen?.position ?? 0);
     const sinceMs = runtime.monotonicMs();
+    let lastLineMs = sinceMs;
     while (position > 0 && (await endsBefore(log, position))) {
       if (runtime.monotonicMs() - sinceMs >= LOST_LOG_MS) throw lostRecords(log.partitionId, position);
+      if (runtime.monotonicMs() - lastLineMs >= WAITING_LINE_MS) {
+        lastLineMs = runtime.monotonicMs();
+        const { partitionId } = log;
+        logger.warn(
+          { partitionId },
+          `Waiting for the log of partition ${partitionId} to reach position ${position}, which this broker has read`,
+        );
+      }
       await new Promise<void>((resolve) => runtime.after(SNAPSHOT_RETRY_MS, resolve));
     }
     if (seen !== undefined && (await hasOtherBatch(log, seen)))

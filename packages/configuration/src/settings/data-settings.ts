@@ -4,6 +4,7 @@ import {
   dataSize,
   decimal,
   duration,
+  durationOrUnlimited,
   integer,
   optionalText,
   text,
@@ -97,6 +98,23 @@ export const DATA_SETTINGS = {
     default: 'NONE',
     documentation:
       'Where backups are stored. `FILESYSTEM` is a directory. GCS and AZURE are not supported and prevent the start.',
+  }),
+  'zeebe.broker.data.backup.schedule': text({
+    default: 'none',
+    documentation:
+      'When backups are taken: an interval such as `PT6H`, a cron expression with six fields such as `0 30 2 * * *`, or `none`.',
+  }),
+  'zeebe.broker.data.backup.retention.window': durationOrUnlimited({
+    default: 'unlimited',
+    documentation: 'Scheduled backups that are older are deleted, except the newest complete one.',
+  }),
+  'zeebe.broker.data.backup.retention.cleanupSchedule': text({
+    default: 'PT1H',
+    documentation: 'When expired backups are deleted: an interval, a cron expression, or `none`.',
+  }),
+  'zeebe.broker.data.backup.retention.includeManual': toggle({
+    default: false,
+    documentation: 'Whether the retention window also applies to backups that the schedule has not taken.',
   }),
   'zeebe.broker.data.backup.filesystem.basePath': optionalText({
     documentation: 'Directory for backups; the brokers of a cluster share it.',

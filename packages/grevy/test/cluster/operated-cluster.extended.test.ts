@@ -8,6 +8,7 @@ import { leaderOfStream } from '../../../cluster/test/log-extent.js';
 import { send } from '../../../rest/test/rest-calls.js';
 import { chargeProcess } from '../clients/models/charge-process.js';
 import { ManagementCalls } from '../operations/management-calls.js';
+import { missingIn } from '../operations/monitoring-queries.js';
 import { startServer, type RunningServer } from '../running-server.js';
 import { GatewayCalls } from '../support/gateway-calls.js';
 import { CLUSTER_ENVIRONMENT, freePorts, NATS_SERVER, RunningCluster } from './running-cluster.js';
@@ -36,6 +37,9 @@ describe.skipIf(NATS_SERVER === undefined)('a gateway in front of three brokers 
       partitionsCount: 1,
       env: { ...ENDPOINTS, GREVY_EXPORTING_MAXLAG: String(MAX_LAG) },
       envOf: (_, directory) => ({
+        ZEEBE_BROKER_DATA_BACKUP_STORE: 'FILESYSTEM',
+        ZEEBE_BROKER_DATA_BACKUP_FILESYSTEM_BASEPATH: join(directory, 'backups'),
+        ZEEBE_BROKER_DATA_BACKUP_SCHEDULE: 'P1D',
         ZEEBE_BROKER_EXPORTERS_NOTES_JARPATH: RECORDING_EXPORTER,
         ZEEBE_BROKER_EXPORTERS_NOTES_ARGS_FILE: join(directory, 'notes'),
         ZEEBE_BROKER_EXPORTERS_NOTES_ARGS_FAILWHILEEXISTS: join(directory, 'target-is-down'),
@@ -91,6 +95,33 @@ describe.skipIf(NATS_SERVER === undefined)('a gateway in front of three brokers 
       expect((await send(asked, 'GET', '/grevy/backups')).body).toEqual({ hasStore: false, items: [] });
     }
   }, 120_000);
+
+  test('given a scheduled backup and an instance, then the brokers have all that alerts and dashboard query', async () => {
+    const leading = manage(cluster.broker(await leader()));
+    await expect.poll(() => leading.metric('grevy_backups', { state: 'COMPLETED' }), POLLING).toBe(1);
+    const atBroker = new GatewayCalls(cluster.broker(0).address);
+    await atBroker.call('CreateProcessInstance', INSTANCE).finally(() => atBroker.close());
+    const scrape = async (nodeId) => (await manage(cluster.broker(nodeId)).get('/actuator/prometheus')).text;
+
+    await expect
+      .poll(async () => missingIn((await Promise.all([0, 1, 2].map(scrape))).join('')), POLLING)
+      .toEqual([]);
+    expect(await leading.metric('grevy_nats_storage_bytes')).toBeGreaterThan(0);
+    await expect.poll(() => leading.metric('grevy_nats_peers'), POLLING).toBe(3);
+    await expect.poll(() => manage(gateway).metric('grevy_nats_healthy'), POLLING).toBe(1);
+  }, 90_000);
+
+  test('given a nats-server that is killed, then its broker logs it and counts the restart', async () => {
+    const follower = ((await leader()) + 1) % 3;
+    const metric = (name) => manage(cluster.broker(follower)).metric(name);
+    expect(await metric('grevy_nats_restarts_total')).toBe(0);
+
+    await cluster.killServer(follower);
+
+    await expect.poll(() => metric('grevy_nats_restarts_total'), POLLING).toBe(1);
+    await expect.poll(() => metric('grevy_nats_healthy'), POLLING).toBe(1);
+    expect(cluster.broker(follower).output()).toContain('nats-server has exited with SIGKILL');
+  }, 90_000);
 
   test('given a ban at the gateway and one at a follower, then the leader has both', async () => {
     const leading = await leader();

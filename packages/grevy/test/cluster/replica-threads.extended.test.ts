@@ -53,11 +53,22 @@ describe.skipIf(NATS_SERVER === undefined)('three brokers with two partitions on
 
   test('given a thread that hangs, then another broker leads, and the thread follows when it goes on', async () => {
     const former = await stopLeader('hang');
+    const management = new ManagementCalls(cluster.broker(former).managementAddress);
+    const ofPartition = { partition: '1' };
+    await expect
+      .poll(() => management.metric('grevy_partition_thread_hung', ofPartition), { timeout: 40_000 })
+      .toBe(1);
+    expect(await management.metric('grevy_replica_up', { ...ofPartition, broker: String(former) })).toBe(0);
+    expect((await management.get('/actuator/health')).text).toMatch(/"hungPartitions":\[1\b/);
+    await expect
+      .poll(() => cluster.broker(former).output())
+      .toContain('The thread of partition 1 has not responded');
 
     await rm(join(cluster.directory, `order-${former}`));
 
     await expect.poll(() => cluster.broker(former).output()).toContain('Partition 1: follower');
     await expect.poll(() => partitionsAt(former)).toMatchObject({ 1: { role: 'FOLLOWER' } });
+    await expect.poll(() => management.metric('grevy_partition_thread_hung', ofPartition)).toBe(0);
   }, 90_000);
 
   test('given a thread that ends, then another broker leads, and the other thread goes on', async () => {

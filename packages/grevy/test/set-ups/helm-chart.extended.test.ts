@@ -8,6 +8,7 @@ import { afterAll, describe, expect, it } from 'vitest';
 import { parseAllDocuments } from 'yaml';
 import { loadConfiguration } from '../../../server/src/configuration/load-configuration.js';
 import { openToOthers } from '../../../server/src/open-to-others.js';
+import { ALERTS, DASHBOARD } from '../operations/monitoring-queries.js';
 
 const HELM = process.env['GREVY_HELM'] ?? 'helm';
 const CHART = fileURLToPath(new URL('../../../../container/chart', import.meta.url));
@@ -37,15 +38,30 @@ function render(...values: string[]) {
     value ?? POD[valueFrom.fieldRef?.fieldPath ?? valueFrom.secretKeyRef.key],
   ]);
   const file = join(directory, 'application.yaml');
-  writeFileSync(file, ofKind('ConfigMap')[0].data['application.yaml']);
+  writeFileSync(
+    file,
+    ofKind('ConfigMap').find(({ data }) => 'application.yaml' in data).data['application.yaml'],
+  );
   const loaded = loadConfiguration({ file, environment: Object.fromEntries(variables) });
-  return { ...loaded, container, services: ofKind('Service') };
+  return { ...loaded, container, services: ofKind('Service'), ofKind };
 }
 
 describe.skipIf(helm('version').status !== 0)('the Helm chart', () => {
   it('passes the lint', () => {
     const { status, stdout } = helm('lint', '--strict', CHART, ...REQUIRED);
     expect(status, stdout).toBe(0);
+  });
+
+  it('offers scraping, the alert rules and the dashboard', () => {
+    const values = ['podMonitor=true', 'rules=true', 'dashboard=true', 'labels.release=metrics'];
+    const { ofKind, container } = render(...values.flatMap((value) => ['--set', `monitoring.${value}`]));
+    const [monitor] = ofKind('PodMonitor');
+    const dashboard = ofKind('ConfigMap').find(({ metadata }) => metadata.labels.grafana_dashboard === '1');
+
+    expect(monitor.metadata.labels.release).toBe('metrics');
+    expect(container.ports.map(({ name }) => name)).toContain(monitor.spec.podMetricsEndpoints[0].port);
+    expect(ofKind('PrometheusRule')[0].spec.groups.flatMap(({ rules }) => rules)).toEqual(ALERTS);
+    expect(JSON.parse(dashboard.data['grevy.json'])).toEqual(DASHBOARD);
   });
 
   it('describes a protected cluster of three brokers that find each other', () => {

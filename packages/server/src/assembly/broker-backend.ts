@@ -3,7 +3,7 @@ import type { Broker, ExporterSpec } from '@grevy/broker';
 import type { JoinedCluster } from '@grevy/cluster';
 import { DEFAULT_RECORD_FORMAT, type RecordFormat } from '@grevy/protocol';
 import type { ObjectStorage } from '@grevy/rest';
-import { SYSTEM_RUNTIME } from '@grevy/runtime';
+import { SYSTEM_RUNTIME, whileWaiting } from '@grevy/runtime';
 import { join } from 'node:path';
 import { type ServerBackups, serverBackups } from '../backup/backups-of-server.js';
 import { brokerReport, type ReportingBroker } from '../broker-report.js';
@@ -15,6 +15,8 @@ import { brokerStorage } from '../documents/broker-storage.js';
 import { ServerDocuments } from '../documents/server-documents.js';
 import { builtInExporter } from '../exporters/built-in-exporters.js';
 import { ServerRefusedRecords } from '../exporters/server-refused-records.js';
+import { registerBackupMetrics } from '../metrics/backup-metrics.js';
+import { registerClusterMetrics } from '../metrics/cluster-metrics.js';
 import { registerReadModelMetrics } from '../metrics/read-model-metrics.js';
 import type { StepTimes } from '../metrics/step-times.js';
 import { fillReplicaReadModel } from '../read-model/fill-gap.js';
@@ -63,6 +65,8 @@ export class BrokerBackend implements ServedBackend {
     const { bus, metrics } = broker;
     const history = this.#history;
     this.steps.register(metrics.registry);
+    registerClusterMetrics(broker, this.#cluster);
+    if (this.#backups !== undefined) registerBackupMetrics(metrics.registry, this.#backups.scheduler);
     if (history !== undefined) registerReadModelMetrics(broker, history, () => SYSTEM_RUNTIME.now());
     return {
       bus,
@@ -78,6 +82,7 @@ export class BrokerBackend implements ServedBackend {
 
   async close(): Promise<void> {
     await this.#scaling?.close();
+    this.#backups?.scheduler.close();
     this.#documents?.close();
     await this.#engine.close();
     await this.#refusedRecords.close();
@@ -125,7 +130,9 @@ export class BrokerBackend implements ServedBackend {
       handleRequests(cluster.requests, asked);
     }
     // Other replicas can ask this one by now, so brokers that start together do not wait for each other.
-    await this.#history?.start();
+    await whileWaiting(this.#history?.start() ?? Promise.resolve(), SYSTEM_RUNTIME, () =>
+      logger.info({}, 'Waiting for the read models to be checked, and completed from other replicas'),
+    );
     return { broker, documents };
   }
 

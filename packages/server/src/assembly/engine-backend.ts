@@ -21,7 +21,7 @@ export class EngineBackend implements Backend<RunningEngine> {
 
   constructor(
     private readonly options: EngineOptions,
-    private readonly steps = new StepTimes(),
+    private readonly steps = new StepTimes(options.logger),
   ) {}
 
   /** Undefined without a read model, and until it has started. */

@@ -1,7 +1,7 @@
 /** The backend of a standalone gateway: the brokers of a cluster, which run elsewhere. */
 import { joinAsGateway, type GatewayMembership } from '@grevy/cluster/gateway';
 import type { ManagedBroker } from '@grevy/operations';
-import { SYSTEM_RUNTIME } from '@grevy/runtime';
+import { SYSTEM_RUNTIME, whileWaiting } from '@grevy/runtime';
 import { AggregatorRegistry, Registry } from 'prom-client';
 import { backupsOfBrokers } from '../backup/backups-of-brokers.js';
 import { listBackups } from '../backup/list-backups.js';
@@ -13,6 +13,7 @@ import { ServerDocuments } from '../documents/server-documents.js';
 import { brokersOfCluster, CoordinatedRefusedRecords } from '../exporters/coordinated-refused-records.js';
 import type { RunningGateways } from '../gateways/running-gateways.js';
 import { ScalingClient } from '../scaling/scaling-client.js';
+import { registerNatsMetrics } from '../metrics/nats-metrics.js';
 import type { ServerOptions } from '../server-options.js';
 import type { RunningServedBackend, ServedBackend } from './served-backend.js';
 
@@ -40,8 +41,12 @@ export class RemoteBackend implements ServedBackend {
   /** Resolves whether brokers are there or not. */
   async start(): Promise<RunningServedBackend> {
     const { readModel, documents, logger, stopped } = this.options;
-    this.#membership = await joinAsGateway(this.cluster, SYSTEM_RUNTIME, logger, stopped);
-    const { bus, requests } = this.#membership;
+    this.#membership = await this.#reported(
+      'connecting to',
+      joinAsGateway(this.cluster, SYSTEM_RUNTIME, logger, stopped),
+    );
+    const { bus, requests, natsReport } = this.#membership;
+    registerNatsMetrics(this.#registry, natsReport);
     this.#documents = new ServerDocuments({
       settings: documents,
       builtIn: { cluster: requests },
@@ -69,7 +74,13 @@ export class RemoteBackend implements ServedBackend {
 
   async close(): Promise<void> {
     this.#documents?.close();
-    await this.#membership?.close();
+    if (this.#membership !== undefined) await this.#reported('disconnecting from', this.#membership.close());
+  }
+
+  #reported<T>(doing: string, work: Promise<T>): Promise<T> {
+    return whileWaiting(work, SYSTEM_RUNTIME, (seconds) =>
+      this.options.logger.info({}, `Still ${doing} NATS after ${seconds} s`),
+    );
   }
 
   /** Those of all gateway processes, as Prometheus text. */

@@ -4,16 +4,21 @@ import type { Broker, BrokerLogger } from '@grevy/broker';
 import type { BrokerRequests } from '@grevy/cluster';
 import type { Backups } from '@grevy/operations';
 import { currentDimensions, isAddingPartitions } from '@grevy/scaling';
+import { SYSTEM_RUNTIME } from '@grevy/runtime';
 import { callBroker } from '../cluster/call-broker.js';
 import { COMPATIBLE_VERSION } from '../compatible-version.js';
 import type { BackupStep } from '../cluster/broker-request.js';
+import { BackupScheduler } from './backup-scheduler.js';
 import { BrokerBackup, type BrokerBackupOptions } from './broker-backup.js';
 import { CoordinatedBackups } from './coordinated-backups.js';
+import { readManifests, removePartitionBackup } from './manifest.js';
 import { type BackupSettings, openBackupStore } from './open-backup-store.js';
+import { storedBackups } from './stored-backups.js';
 
 export interface ServerBackups extends Backups {
   /** The part of this broker. */
   carryOut(step: BackupStep, backupId: number): Promise<readonly number[]>;
+  readonly scheduler: BackupScheduler;
 }
 
 export interface ServerBackupOptions {
@@ -45,7 +50,8 @@ export function serverBackups(options: ServerBackupOptions): ServerBackups {
     logger,
   });
   void own.failInterrupted();
-  const carryOut = (step: BackupStep, backupId: number) => own.carryOut(step, backupId);
+  const carryOut = (step: BackupStep, backupId: number) =>
+    own.carryOut(step, backupId).finally(() => scheduler.invalidate());
   const brokers = {
     get partitionsCount() {
       return partitionsCount();
@@ -57,7 +63,38 @@ export function serverBackups(options: ServerBackupOptions): ServerBackups {
     carryOut: requests === undefined ? carryOut : everywhere(requests),
     failInterrupted: () => own.failInterrupted(),
   };
-  return Object.assign(new CoordinatedBackups(store, brokers, logger), { carryOut });
+  const backups = new CoordinatedBackups(store, brokers, logger);
+  const isBrokerUp = (id: number) =>
+    broker.bus.topology()?.brokers.some(({ nodeId }) => nodeId === id) === true;
+  const scheduler: BackupScheduler = new BackupScheduler({
+    schedule: settings.schedule,
+    retention: settings.retention,
+    leadsFirstPartition: () => leadsFirstPartition(broker),
+    async list() {
+      await own.failInterrupted();
+      return storedBackups(await readManifests(store, partitionsCount()), isBrokerUp);
+    },
+    take(backupId) {
+      own.scheduledId = backupId;
+      return backups.schedule(backupId);
+    },
+    async remove({ manifests }) {
+      // What an interrupted deletion leaves must still be known as scheduled.
+      const ordered = [...manifests].sort(
+        (one, other) => Number(one.isScheduled ?? 0) - Number(other.isScheduled ?? 0),
+      );
+      for (const manifest of ordered) await removePartitionBackup(store, manifest, logger);
+    },
+    runtime: SYSTEM_RUNTIME,
+    logger,
+  });
+  return Object.assign(backups, { carryOut, scheduler });
+}
+
+function leadsFirstPartition({ partitions }: Broker): boolean {
+  const status = partitions.find(({ partitionId }) => partitionId === 1)?.status;
+  if (status === undefined || status.isFollower === true || status.isThreadHung === true) return false;
+  return status.health === 'HEALTHY' || status.health === 'UNHEALTHY';
 }
 
 function everywhere(requests: BrokerRequests) {

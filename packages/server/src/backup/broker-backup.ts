@@ -49,6 +49,8 @@ interface PartitionBackup {
 }
 
 export class BrokerBackup {
+  /** The backup that the schedule has started last on this broker. */
+  scheduledId: number | undefined;
   #parts: readonly PartitionBackup[] = [];
   #backupId: number | undefined;
   #copyingReadModels: Promise<void> | undefined;
@@ -136,12 +138,16 @@ export class BrokerBackup {
     // It would take the new backup for an interrupted one.
     await this.#failingInterrupted;
     const createdAt = nowText();
+    const origin = backupId === this.scheduledId ? ({ isScheduled: true } as const) : {};
     this.#parts = broker.partitions
       .filter(({ status }) => status.isFollower !== true)
       .map((partition) => {
         const { partitionId } = partition;
         const common = { partitionId, backupId, brokerId, brokerVersion, partitionsCount, createdAt };
-        return { partition, manifest: { ...common, ...ofScaled, state: 'IN_PROGRESS', snapshotFiles: [] } };
+        return {
+          partition,
+          manifest: { ...common, ...ofScaled, ...origin, state: 'IN_PROGRESS', snapshotFiles: [] },
+        };
       });
     await this.#each((part) => this.#note(part, {}));
   }

@@ -22,6 +22,8 @@ export interface Manifest extends PartitionBackupInfo {
   readonly readModel?: 'this-partition' | 'all-partitions';
   /** The documents of the built-in store are kept with the first partition, if there are any. */
   readonly hasDocuments?: true;
+  /** The schedule has taken the backup. Only the manifests of the broker that has started it say so. */
+  readonly isScheduled?: true;
   /** This is a placeholder for a manifest that cannot be read, of which only the name is known. */
   readonly isUnreadable?: true;
 }

@@ -1,10 +1,18 @@
 /** The store that the settings name. */
 import { type BackupStore, FileBackupStore } from '@grevy/broker';
 import { SYSTEM_RUNTIME } from '@grevy/runtime';
+import type { BackupRetention, Schedule } from './backup-schedule.js';
 import { S3BackupStore, type S3Settings } from './s3-backup-store.js';
 
+export interface BackupTiming {
+  /** When backups are taken; without it, only on request. */
+  readonly schedule?: Schedule;
+  /** When backups are deleted; without it, only on request. */
+  readonly retention?: BackupRetention;
+}
+
 /** The brokers of a cluster have the same one. */
-export type BackupSettings = { readonly directory: string } | { readonly s3: S3Settings };
+export type BackupSettings = BackupTiming & ({ readonly directory: string } | { readonly s3: S3Settings });
 
 export function openBackupStore(settings: BackupSettings): BackupStore {
   return 'directory' in settings

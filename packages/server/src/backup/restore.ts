@@ -14,7 +14,7 @@ import {
   DEFAULT_CLUSTER_ID,
 } from '@grevy/broker';
 import { LogError, type LogCursor, logStartAt, type PartitionLog, SegmentLog } from '@grevy/log';
-import { SYSTEM_RUNTIME } from '@grevy/runtime';
+import { SYSTEM_RUNTIME, whileWaiting } from '@grevy/runtime';
 import { DATA_FILE } from '@grevy/store';
 import { sharesLogs, type ConfiguredCluster } from '../configuration/cluster-options.js';
 import { COMPATIBLE_VERSION } from '../compatible-version.js';
@@ -45,7 +45,14 @@ const LEAD_TIMEOUT_MS = 10_000;
  * at the same time.
  * @throws Error which says what is missing
  */
-export async function restoreBackup(options: RestoreOptions): Promise<void> {
+export function restoreBackup(options: RestoreOptions): Promise<void> {
+  const { backupId, report } = options;
+  return whileWaiting(restoreAll(options), SYSTEM_RUNTIME, (seconds) =>
+    report(`Still restoring backup ${backupId} after ${seconds} s.`),
+  );
+}
+
+async function restoreAll(options: RestoreOptions): Promise<void> {
   const { backupId, backups, dataDirectory, partitionCount, cluster, report } = options;
   const store = openBackupStore(backups);
   const manifests = await wholeBackup(store, backupId, partitionCount);
@@ -178,7 +185,7 @@ async function restoreCluster(
     const routing = manifests[0]?.routing;
     if (routing !== undefined) await restoreRoutingOfCluster(cluster.configuration, routing, report);
     // A broker that leaves earlier takes the majority away that the others still need.
-    await untilAllAre('restored', settings.nodeId, cluster, SYSTEM_RUNTIME);
+    await untilAllAre('restored', settings.nodeId, cluster, SYSTEM_RUNTIME, report);
   } finally {
     await cluster.close();
   }

@@ -44,7 +44,7 @@ async function withAllBrokers(options: AcceptLossOptions): Promise<void> {
   const settings = { ...options.cluster.settings, directory: join(dataDirectory, 'nats') };
   const cluster = await openCluster(settings, { runtime: SYSTEM_RUNTIME, onWaiting: report });
   const untilAll = (state: string) =>
-    untilAllAre(`${state}${partitionId}`, settings.nodeId, cluster, SYSTEM_RUNTIME);
+    untilAllAre(`${state}${partitionId}`, settings.nodeId, cluster, SYSTEM_RUNTIME, report);
   try {
     report(
       `Waiting until all ${cluster.configuration.current.brokers.length} brokers run this command for partition ${partitionId}.`,

@@ -6,10 +6,11 @@ import { LONG_WORK_WAIT_MS } from '../limits.js';
 export async function isDoneInTime(
   work: Promise<unknown>,
   runtime: Pick<Runtime, 'after'>,
+  timeoutMs = LONG_WORK_WAIT_MS,
 ): Promise<boolean> {
   let timer: Timer | undefined;
   const timeout = new Promise<boolean>((resolve) => {
-    timer = runtime.after(LONG_WORK_WAIT_MS, () => resolve(false));
+    timer = runtime.after(timeoutMs, () => resolve(false));
   });
   try {
     return await Promise.race([work.then(() => true), timeout]);

@@ -2,24 +2,30 @@
 import { ConfigurationError, SETTINGS, type Configuration } from '@grevy/configuration';
 import type { BackupSettings } from '../backup/open-backup-store.js';
 import type { S3Settings } from '../backup/s3-backup-store.js';
+import { backupTiming } from './backup-schedule-options.js';
 
 const PATH = 'zeebe.broker.data.backup';
 
 /** Undefined for no backups. @throws ConfigurationError for a store that there is not, or that lacks something */
 export function backupOptions(configuration: Configuration): BackupSettings | undefined {
   const store = configuration.value(SETTINGS['zeebe.broker.data.backup.store']);
+  const timing = backupTiming(configuration);
   switch (store) {
     case 'NONE':
+      if (timing.schedule !== undefined) {
+        throw new ConfigurationError([`${PATH}.schedule: it needs a store, so set ${PATH}.store.`]);
+      }
       return undefined;
     case 'FILESYSTEM':
       return {
+        ...timing,
         directory: needed(
           configuration.value(SETTINGS['zeebe.broker.data.backup.filesystem.basePath']),
           'filesystem.basePath',
         ),
       };
     case 'S3':
-      return { s3: s3Settings(configuration) };
+      return { ...timing, s3: s3Settings(configuration) };
     default:
       throw new ConfigurationError([
         `${PATH}.store: backups to ${store} are not supported; use FILESYSTEM or S3.`,

@@ -1,12 +1,23 @@
-/** How long the parts of the server take to start and to stop (spec 15 §12.2). */
-import { SYSTEM_RUNTIME } from '@grevy/runtime';
+/** How long the parts of the server take to start and to stop (spec 15 §12.2). One that takes long says so in the log. */
+import type { BrokerLogger } from '@grevy/broker';
+import { SYSTEM_RUNTIME, whileWaiting } from '@grevy/runtime';
 import { Gauge, type Registry } from 'prom-client';
 
 export type ServerStep = 'management' | 'broker' | 'read-model' | 'gateway' | 'rest';
 
+const PARTS: Readonly<Record<ServerStep, string>> = {
+  management: 'the management port',
+  broker: 'the broker and its partitions',
+  'read-model': 'the read model',
+  gateway: 'the gateway',
+  rest: 'the REST API',
+};
+
 export class StepTimes {
   readonly #started = new Map<string, number>();
   readonly #closed = new Map<string, number>();
+
+  constructor(private readonly logger: Pick<BrokerLogger, 'info'>) {}
 
   register(registry: Registry): void {
     const gauge = (name: string, help: string, times: ReadonlyMap<string, number>): void => {
@@ -25,11 +36,17 @@ export class StepTimes {
   }
 
   starting<T>(step: ServerStep, work: () => Promise<T>): Promise<T> {
-    return measured(this.#started, step, work);
+    return measured(this.#started, step, () => this.#reported('starting', step, work()));
   }
 
   closing<T>(step: ServerStep, work: () => Promise<T>): Promise<T> {
-    return measured(this.#closed, step, work);
+    return measured(this.#closed, step, () => this.#reported('stopping', step, work()));
+  }
+
+  #reported<T>(doing: string, step: ServerStep, work: Promise<T>): Promise<T> {
+    return whileWaiting(work, SYSTEM_RUNTIME, (seconds) =>
+      this.logger.info({ step }, `Still ${doing} ${PARTS[step]} after ${seconds} s`),
+    );
   }
 }
 

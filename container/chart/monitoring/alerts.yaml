@@ -1,0 +1,177 @@
+# Prometheus alert rules for Grevy. docs/guides/monitoring.md says what each alert means and what to do.
+# The labels `namespace` and `job` tell clusters apart, so give all nodes of a cluster the same ones.
+groups:
+  - name: grevy-servers
+    rules:
+      - alert: GrevyServerDown
+        expr: >-
+          up == 0 and on (job, instance) (last_over_time(grevy_cluster_configuration_version[1d]) or
+          last_over_time(grevy_nats_up[1d]))
+        for: 5m
+        labels: { severity: critical }
+        annotations:
+          summary: '{{ $labels.instance }} cannot be scraped.'
+      - alert: GrevyPartitionFailed
+        expr: zeebe_health == -1
+        for: 1m
+        labels: { severity: critical }
+        annotations:
+          summary: 'Partition {{ $labels.partition }} has failed on {{ $labels.instance }}.'
+      - alert: GrevyPartitionUnhealthy
+        expr: zeebe_health == 0
+        for: 5m
+        labels: { severity: warning }
+        annotations:
+          summary: 'Partition {{ $labels.partition }} is unhealthy on {{ $labels.instance }}.'
+      - alert: GrevyThreadHung
+        expr: grevy_partition_thread_hung == 1
+        for: 1m
+        labels: { severity: critical }
+        annotations:
+          summary: 'The thread of partition {{ $labels.partition }} hangs on {{ $labels.instance }}.'
+      - alert: GrevyDiskFillingUp
+        expr: >-
+          predict_linear(grevy_disk_free_bytes[1h], 6 * 3600) < 2 * 1024 ^ 3 and grevy_disk_free_bytes > 0
+        for: 15m
+        labels: { severity: warning }
+        annotations:
+          summary: 'The data disk of {{ $labels.instance }} is filling up.'
+      - alert: GrevyBackPressure
+        expr: >-
+          sum by (namespace, job, partition) (rate(zeebe_dropped_request_count_total[5m])) / sum by
+          (namespace, job, partition) (rate(zeebe_received_request_count_total[5m])) > 0.05
+        for: 10m
+        labels: { severity: warning }
+        annotations:
+          summary: 'Partition {{ $labels.partition }} rejects {{ $value | humanizePercentage }} of its commands.'
+      - alert: GrevySlowCommits
+        expr: >-
+          histogram_quantile(0.9, sum by (namespace, job, instance, le)
+          (rate(zeebe_log_appender_commit_latency_bucket[5m]))) > 0.1
+        for: 15m
+        labels: { severity: warning }
+        annotations:
+          summary: 'Commits are slow on {{ $labels.instance }}.'
+      - alert: GrevyMainThreadBusy
+        expr: >-
+          nodejs_eventloop_lag_p99_seconds > 0.1 and on (job, instance) grevy_cluster_configuration_version
+        for: 15m
+        labels: { severity: warning }
+        annotations:
+          summary: 'The main thread of {{ $labels.instance }} is saturated.'
+      - alert: GrevyIncidentsRising
+        expr: >-
+          max by (namespace, job, partition) (zeebe_pending_incidents_total) > max by (namespace, job,
+          partition) (zeebe_pending_incidents_total offset 1h)
+        for: 15m
+        labels: { severity: warning }
+        annotations:
+          summary: 'Partition {{ $labels.partition }} has more open incidents than an hour ago.'
+  - name: grevy-exporters
+    rules:
+      - alert: GrevyExporterBlocked
+        expr: grevy_exporter_blocked == 1
+        for: 5m
+        labels: { severity: warning }
+        annotations:
+          summary: 'Exporter {{ $labels.exporter }} is blocked on partition {{ $labels.partition }}.'
+      - alert: GrevyExporterNearLimit
+        expr: grevy_exporter_lag_share > 0.5
+        for: 5m
+        labels: { severity: critical }
+        annotations:
+          summary: 'Exporter {{ $labels.exporter }} has used more than half of its lag limit on partition {{ $labels.partition }}.'
+      - alert: GrevyExporterRecordsRejected
+        expr: delta(grevy_exporter_refused_records[1h]) > 0
+        labels: { severity: warning }
+        annotations:
+          summary: 'The target of exporter {{ $labels.exporter }} has rejected records.'
+      - alert: GrevyReadModelBehind
+        expr: grevy_read_model_lag_seconds > 10
+        for: 5m
+        labels: { severity: warning }
+        annotations:
+          summary: 'The read model of partition {{ $labels.partition }} is behind on {{ $labels.instance }}.'
+  - name: grevy-cluster
+    rules:
+      - alert: GrevyPartitionWithoutLeader
+        expr: max by (namespace, job, partition) (grevy_partition_has_leader) == 0
+        for: 1m
+        labels: { severity: critical }
+        annotations:
+          summary: 'Partition {{ $labels.partition }} has no leader.'
+      - alert: GrevyBrokerUnreachable
+        expr: min by (namespace, job, broker) (grevy_broker_up) == 0
+        for: 5m
+        labels: { severity: warning }
+        annotations:
+          summary: 'Broker {{ $labels.broker }} sends no heartbeats.'
+      - alert: GrevyReplicaDown
+        expr: max by (namespace, job, partition, broker) (grevy_replica_up) == 0
+        for: 5m
+        labels: { severity: warning }
+        annotations:
+          summary: 'The replica of partition {{ $labels.partition }} on broker {{ $labels.broker }} is down.'
+      - alert: GrevyReplicaBehind
+        expr: >-
+          zeebe_log_appender_last_committed_position < on (namespace, job, partition) group_left () max by
+          (namespace, job, partition) (zeebe_log_appender_last_committed_position offset 2m)
+        for: 5m
+        labels: { severity: warning }
+        annotations:
+          summary: 'The replica of partition {{ $labels.partition }} on {{ $labels.instance }} is more than two minutes behind.'
+      - alert: GrevyLogReplicaBehind
+        expr: >-
+          min by (namespace, job, partition, server) (grevy_log_replica_up) == 0 or max by (namespace, job,
+          partition, server) (grevy_log_replica_lag_entries) > 1000
+        for: 5m
+        labels: { severity: warning }
+        annotations:
+          summary: '{{ $labels.server }} does not keep up with the log of partition {{ $labels.partition }}.'
+      - alert: GrevyFrequentElections
+        expr: max by (namespace, job, partition) (changes(grevy_partition_epoch[30m])) > 4
+        labels: { severity: warning }
+        annotations:
+          summary: 'Partition {{ $labels.partition }} keeps changing its leader.'
+      - alert: GrevyNatsDown
+        expr: grevy_nats_up == 0
+        for: 1m
+        labels: { severity: critical }
+        annotations:
+          summary: 'NATS does not respond to {{ $labels.instance }}.'
+      - alert: GrevyNatsUnhealthy
+        expr: grevy_nats_healthy == 0
+        for: 10m
+        labels: { severity: warning }
+        annotations:
+          summary: 'The nats-server of {{ $labels.instance }} fails its health check.'
+      - alert: GrevyNatsRestarted
+        expr: increase(grevy_nats_restarts_total[30m]) > 0
+        labels: { severity: warning }
+        annotations:
+          summary: 'The nats-server of {{ $labels.instance }} was restarted.'
+      - alert: GrevyClusterChangeStuck
+        expr: time() - max by (namespace, job) (grevy_cluster_change_progress_timestamp_seconds > 0) > 1800
+        labels: { severity: warning }
+        annotations:
+          summary: 'A change of the cluster has not completed a step for 30 minutes.'
+  - name: grevy-backups
+    rules:
+      - alert: GrevyBackupFailed
+        expr: max by (namespace, job) (grevy_backup_consecutive_failures) > 0
+        for: 15m
+        labels: { severity: warning }
+        annotations:
+          summary: 'The last backup has failed.'
+      - alert: GrevyBackupOverdue
+        expr: time() - max by (namespace, job) (grevy_backup_due_timestamp_seconds) > 2 * 3600
+        for: 5m
+        labels: { severity: critical }
+        annotations:
+          summary: 'The scheduled backup is more than two hours late.'
+      - alert: GrevyBackupStoreDown
+        expr: min by (namespace, job) (grevy_backup_store_up) == 0
+        for: 15m
+        labels: { severity: warning }
+        annotations:
+          summary: 'The backup store cannot be read.'

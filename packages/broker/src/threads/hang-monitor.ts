@@ -1,0 +1,78 @@
+/**
+ * Notices that the thread of a partition hangs: it has stopped sending its status. It counts checks instead of time, so that a
+ * pause of the whole process is not blamed on the thread.
+ */
+import type { Runtime, Timer } from '@grevy/protocol';
+import type { BrokerLogger } from '../broker-logger.js';
+import { HANG_CHECK_PERIOD_MS, SILENT_CHECKS_PER_HANG_LINE, SILENT_CHECKS_UNTIL_HANG } from '../limits.js';
+
+export class HangMonitor {
+  readonly #waiting = new Set<() => void>();
+  #silentChecks = 0;
+  #timer: Timer;
+
+  constructor(
+    private readonly partitionId: number,
+    private readonly runtime: Pick<Runtime, 'after'>,
+    private readonly logger: Pick<BrokerLogger, 'info' | 'error'>,
+  ) {
+    this.#timer = this.#checkLater();
+  }
+
+  get isHung(): boolean {
+    return this.#silentChecks >= SILENT_CHECKS_UNTIL_HANG;
+  }
+
+  /** The thread has sent its status. */
+  heard(): void {
+    const { partitionId } = this;
+    if (this.isHung) {
+      this.logger.info(
+        { partitionId },
+        `The thread of partition ${partitionId} responds again after ${this.#silentSeconds} s`,
+      );
+    }
+    this.#silentChecks = 0;
+  }
+
+  /** The response to a request to the thread, or undefined as soon as it hangs. Operators need answers most at that time. */
+  unlessHung<T>(request: () => Promise<T>): Promise<T | undefined> {
+    if (this.isHung) return Promise.resolve(undefined);
+    return new Promise((resolve, reject) => {
+      const giveUp = () => resolve(undefined);
+      this.#waiting.add(giveUp);
+      void request()
+        .then(resolve, reject)
+        .finally(() => this.#waiting.delete(giveUp));
+    });
+  }
+
+  /** A thread that has ended does not hang. */
+  stop(): void {
+    this.#timer.cancel();
+    this.#silentChecks = 0;
+  }
+
+  get #silentSeconds(): number {
+    return (this.#silentChecks * HANG_CHECK_PERIOD_MS) / 1_000;
+  }
+
+  #checkLater(): Timer {
+    return this.runtime.after(HANG_CHECK_PERIOD_MS, () => {
+      this.#timer = this.#checkLater();
+      this.#check();
+    });
+  }
+
+  #check(): void {
+    this.#silentChecks += 1;
+    if (!this.isHung) return;
+    for (const giveUp of this.#waiting) giveUp();
+    if ((this.#silentChecks - SILENT_CHECKS_UNTIL_HANG) % SILENT_CHECKS_PER_HANG_LINE !== 0) return;
+    const { partitionId } = this;
+    this.logger.error(
+      { partitionId },
+      `The thread of partition ${partitionId} has not responded for ${this.#silentSeconds} s. An exporter may be blocking it, or the disk. Restart this broker if it does not recover`,
+    );
+  }
+}

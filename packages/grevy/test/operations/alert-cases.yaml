@@ -1,0 +1,241 @@
+# Unit tests for `promtool test rules`. Each alert is silent at the first time and fires at the second.
+rule_files: [../../../../container/chart/monitoring/alerts.yaml]
+tests:
+  - interval: 1m
+    input_series:
+      - series: up{job="grevy", instance="d"}
+        values: 1x19 0x40
+      - series: grevy_cluster_configuration_version{job="grevy", instance="d"}
+        values: 1x19
+      - series: up{job="other", instance="x"}
+        values: 0x60
+      - series: zeebe_health{job="grevy", instance="b", partition="1"}
+        values: 1x19 -1x40
+      - series: zeebe_health{job="grevy", instance="a", partition="1"}
+        values: 1x9 0 0 1x7 0x40
+      - series: grevy_partition_thread_hung{job="grevy", instance="a", partition="1"}
+        values: 0x19 1x40
+      - series: grevy_disk_free_bytes{job="grevy", instance="a"}
+        values: 50000000000x19 50000000000-1000000000x40
+      - series: grevy_disk_free_bytes{job="grevy", instance="unmonitored"}
+        values: 0x60
+      - series: zeebe_received_request_count_total{job="grevy", instance="a", partition="1"}
+        values: 0+100x60
+      - series: zeebe_dropped_request_count_total{job="grevy", instance="a", partition="1"}
+        values: 0+1x19 20+50x40
+      - series: zeebe_log_appender_commit_latency_bucket{job="grevy", instance="a", partition="1", le="0.05"}
+        values: 0+10x19 200x40
+      - series: zeebe_log_appender_commit_latency_bucket{job="grevy", instance="a", partition="1", le="1"}
+        values: 0+10x60
+      - series: zeebe_log_appender_commit_latency_bucket{job="grevy", instance="a", partition="1", le="+Inf"}
+        values: 0+10x60
+      - series: nodejs_eventloop_lag_p99_seconds{job="grevy", instance="a"}
+        values: 0.01x19 0.5x40
+      - series: grevy_cluster_configuration_version{job="grevy", instance="a"}
+        values: 1x60
+      - series: nodejs_eventloop_lag_p99_seconds{job="other", instance="x"}
+        values: 1x60
+      - series: zeebe_pending_incidents_total{job="grevy", instance="a", partition="1"}
+        values: 3x79 9x40
+      - series: grevy_exporter_blocked{job="grevy", instance="a", partition="1", exporter="search"}
+        values: 0x19 1x40
+      - series: grevy_exporter_lag_share{job="grevy", instance="a", partition="1", exporter="search"}
+        values: 0.4x19 0.6x40
+      - series: grevy_exporter_refused_records{job="grevy", instance="a", partition="1", exporter="search"}
+        values: 2x19 3x40
+      - series: grevy_read_model_lag_seconds{job="grevy", instance="a", partition="1"}
+        values: 1x19 30x40
+      - series: grevy_partition_has_leader{job="grevy", instance="a", partition="1"}
+        values: 0x60
+      - series: grevy_partition_has_leader{job="grevy", instance="b", partition="1"}
+        values: 1x19 0x40
+      - series: grevy_broker_up{job="grevy", instance="a", broker="2"}
+        values: 1x19 0x40
+      - series: grevy_broker_up{job="grevy", instance="c", broker="2"}
+        values: 1x60
+      - series: grevy_replica_up{job="grevy", instance="a", partition="1", broker="2"}
+        values: 0x60
+      - series: grevy_replica_up{job="grevy", instance="b", partition="1", broker="2"}
+        values: 1x19 0x40
+      - series: zeebe_log_appender_last_committed_position{job="grevy", instance="a", partition="1"}
+        values: 0+1000x19 20000x40
+      - series: zeebe_log_appender_last_committed_position{job="grevy", instance="b", partition="1"}
+        values: 500+1000x60
+      - series: grevy_log_replica_up{job="grevy", instance="a", partition="1", server="broker-2"}
+        values: 1x60
+      - series: grevy_log_replica_lag_entries{job="grevy", instance="a", partition="1", server="broker-2"}
+        values: 20x19 5000x40
+      - series: grevy_partition_epoch{job="grevy", instance="a", partition="1"}
+        values: 1x9 2 3x8 4+1x40
+      - series: grevy_nats_up{job="grevy", instance="a"}
+        values: 1x19 0x40
+      - series: grevy_nats_healthy{job="grevy", instance="a"}
+        values: 1x19 0x40
+      - series: grevy_nats_restarts_total{job="grevy", instance="a"}
+        values: 0x19 1x40
+      - series: grevy_cluster_change_progress_timestamp_seconds{job="grevy", instance="a"}
+        values: 0x39 2400x40
+      - series: grevy_backup_consecutive_failures{job="grevy", instance="a"}
+        values: 0x9 1 1 0x7 1x40
+      - series: grevy_backup_due_timestamp_seconds{job="grevy", instance="a"}
+        values: 600x150
+      - series: grevy_backup_store_up{job="grevy", instance="a"}
+        values: 1x19 0x40
+    alert_rule_test:
+      - { alertname: GrevyServerDown, eval_time: 19m }
+      - alertname: GrevyServerDown
+        eval_time: 45m
+        exp_alerts:
+          - exp_labels: { severity: critical, job: grevy, instance: d }
+            exp_annotations: { summary: d cannot be scraped. }
+      - { alertname: GrevyPartitionFailed, eval_time: 19m }
+      - alertname: GrevyPartitionFailed
+        eval_time: 45m
+        exp_alerts:
+          - exp_labels: { severity: critical, job: grevy, instance: b, partition: '1' }
+            exp_annotations: { summary: Partition 1 has failed on b. }
+      - { alertname: GrevyPartitionUnhealthy, eval_time: 19m }
+      - alertname: GrevyPartitionUnhealthy
+        eval_time: 45m
+        exp_alerts:
+          - exp_labels: { severity: warning, job: grevy, instance: a, partition: '1' }
+            exp_annotations: { summary: Partition 1 is unhealthy on a. }
+      - { alertname: GrevyThreadHung, eval_time: 19m }
+      - alertname: GrevyThreadHung
+        eval_time: 45m
+        exp_alerts:
+          - exp_labels: { severity: critical, job: grevy, instance: a, partition: '1' }
+            exp_annotations: { summary: The thread of partition 1 hangs on a. }
+      - { alertname: GrevyDiskFillingUp, eval_time: 19m }
+      - alertname: GrevyDiskFillingUp
+        eval_time: 45m
+        exp_alerts:
+          - exp_labels: { severity: warning, job: grevy, instance: a }
+            exp_annotations: { summary: The data disk of a is filling up. }
+      - { alertname: GrevyBackPressure, eval_time: 19m }
+      - alertname: GrevyBackPressure
+        eval_time: 45m
+        exp_alerts:
+          - exp_labels: { severity: warning, job: grevy, partition: '1' }
+            exp_annotations: { summary: Partition 1 rejects 50% of its commands. }
+      - { alertname: GrevySlowCommits, eval_time: 19m }
+      - alertname: GrevySlowCommits
+        eval_time: 45m
+        exp_alerts:
+          - exp_labels: { severity: warning, job: grevy, instance: a }
+            exp_annotations: { summary: Commits are slow on a. }
+      - { alertname: GrevyMainThreadBusy, eval_time: 19m }
+      - alertname: GrevyMainThreadBusy
+        eval_time: 45m
+        exp_alerts:
+          - exp_labels: { severity: warning, job: grevy, instance: a }
+            exp_annotations: { summary: The main thread of a is saturated. }
+      - { alertname: GrevyIncidentsRising, eval_time: 79m }
+      - alertname: GrevyIncidentsRising
+        eval_time: 110m
+        exp_alerts:
+          - exp_labels: { severity: warning, job: grevy, partition: '1' }
+            exp_annotations: { summary: Partition 1 has more open incidents than an hour ago. }
+      - { alertname: GrevyExporterBlocked, eval_time: 19m }
+      - alertname: GrevyExporterBlocked
+        eval_time: 45m
+        exp_alerts:
+          - exp_labels: { severity: warning, job: grevy, instance: a, partition: '1', exporter: search }
+            exp_annotations: { summary: Exporter search is blocked on partition 1. }
+      - { alertname: GrevyExporterNearLimit, eval_time: 19m }
+      - alertname: GrevyExporterNearLimit
+        eval_time: 45m
+        exp_alerts:
+          - exp_labels: { severity: critical, job: grevy, instance: a, partition: '1', exporter: search }
+            exp_annotations:
+              { summary: Exporter search has used more than half of its lag limit on partition 1. }
+      - { alertname: GrevyExporterRecordsRejected, eval_time: 19m }
+      - alertname: GrevyExporterRecordsRejected
+        eval_time: 45m
+        exp_alerts:
+          - exp_labels: { severity: warning, job: grevy, instance: a, partition: '1', exporter: search }
+            exp_annotations: { summary: The target of exporter search has rejected records. }
+      - { alertname: GrevyReadModelBehind, eval_time: 19m }
+      - alertname: GrevyReadModelBehind
+        eval_time: 45m
+        exp_alerts:
+          - exp_labels: { severity: warning, job: grevy, instance: a, partition: '1' }
+            exp_annotations: { summary: The read model of partition 1 is behind on a. }
+      - { alertname: GrevyPartitionWithoutLeader, eval_time: 19m }
+      - alertname: GrevyPartitionWithoutLeader
+        eval_time: 45m
+        exp_alerts:
+          - exp_labels: { severity: critical, job: grevy, partition: '1' }
+            exp_annotations: { summary: Partition 1 has no leader. }
+      - { alertname: GrevyBrokerUnreachable, eval_time: 19m }
+      - alertname: GrevyBrokerUnreachable
+        eval_time: 45m
+        exp_alerts:
+          - exp_labels: { severity: warning, job: grevy, broker: '2' }
+            exp_annotations: { summary: Broker 2 sends no heartbeats. }
+      - { alertname: GrevyReplicaDown, eval_time: 19m }
+      - alertname: GrevyReplicaDown
+        eval_time: 45m
+        exp_alerts:
+          - exp_labels: { severity: warning, job: grevy, partition: '1', broker: '2' }
+            exp_annotations: { summary: The replica of partition 1 on broker 2 is down. }
+      - { alertname: GrevyReplicaBehind, eval_time: 19m }
+      - alertname: GrevyReplicaBehind
+        eval_time: 45m
+        exp_alerts:
+          - exp_labels: { severity: warning, job: grevy, instance: a, partition: '1' }
+            exp_annotations: { summary: The replica of partition 1 on a is more than two minutes behind. }
+      - { alertname: GrevyLogReplicaBehind, eval_time: 19m }
+      - alertname: GrevyLogReplicaBehind
+        eval_time: 45m
+        exp_alerts:
+          - exp_labels: { severity: warning, job: grevy, partition: '1', server: broker-2 }
+            exp_annotations: { summary: broker-2 does not keep up with the log of partition 1. }
+      - { alertname: GrevyFrequentElections, eval_time: 19m }
+      - alertname: GrevyFrequentElections
+        eval_time: 45m
+        exp_alerts:
+          - exp_labels: { severity: warning, job: grevy, partition: '1' }
+            exp_annotations: { summary: Partition 1 keeps changing its leader. }
+      - { alertname: GrevyNatsDown, eval_time: 19m }
+      - alertname: GrevyNatsDown
+        eval_time: 45m
+        exp_alerts:
+          - exp_labels: { severity: critical, job: grevy, instance: a }
+            exp_annotations: { summary: NATS does not respond to a. }
+      - { alertname: GrevyNatsUnhealthy, eval_time: 19m }
+      - alertname: GrevyNatsUnhealthy
+        eval_time: 45m
+        exp_alerts:
+          - exp_labels: { severity: warning, job: grevy, instance: a }
+            exp_annotations: { summary: The nats-server of a fails its health check. }
+      - { alertname: GrevyNatsRestarted, eval_time: 19m }
+      - alertname: GrevyNatsRestarted
+        eval_time: 45m
+        exp_alerts:
+          - exp_labels: { severity: warning, job: grevy, instance: a }
+            exp_annotations: { summary: The nats-server of a was restarted. }
+      - { alertname: GrevyClusterChangeStuck, eval_time: 39m }
+      - alertname: GrevyClusterChangeStuck
+        eval_time: 75m
+        exp_alerts:
+          - exp_labels: { severity: warning, job: grevy }
+            exp_annotations: { summary: A change of the cluster has not completed a step for 30 minutes. }
+      - { alertname: GrevyBackupFailed, eval_time: 19m }
+      - alertname: GrevyBackupFailed
+        eval_time: 45m
+        exp_alerts:
+          - exp_labels: { severity: warning, job: grevy }
+            exp_annotations: { summary: The last backup has failed. }
+      - { alertname: GrevyBackupOverdue, eval_time: 125m }
+      - alertname: GrevyBackupOverdue
+        eval_time: 140m
+        exp_alerts:
+          - exp_labels: { severity: critical, job: grevy }
+            exp_annotations: { summary: The scheduled backup is more than two hours late. }
+      - { alertname: GrevyBackupStoreDown, eval_time: 19m }
+      - alertname: GrevyBackupStoreDown
+        eval_time: 45m
+        exp_alerts:
+          - exp_labels: { severity: warning, job: grevy }
+            exp_annotations: { summary: The backup store cannot be read. }

@@ -1,0 +1,213 @@
+/**
+ * Takes the scheduled backups, deletes the expired ones, and knows how backups are doing (ADR 168).
+ *
+ * Invariants:
+ *  1. Only the broker that leads partition 1 acts, and it reads the store before it does.
+ *  2. The store is all that it remembers, so another broker can take its place at any time.
+ */
+import type { BrokerLogger } from '@grevy/broker';
+import type { Runtime, Timer } from '@grevy/protocol';
+import { BACKUP_CHECK_PERIOD_MS, BACKUP_LIST_MAX_AGE_MS } from '../limits.js';
+import {
+  type BackupRetention,
+  dueTime,
+  expiredBackups,
+  firstTime,
+  nextTime,
+  retryTime,
+  type Schedule,
+} from './backup-schedule.js';
+import type { StoredBackup } from './stored-backups.js';
+
+export interface BackupSchedulerOptions {
+  readonly schedule: Schedule | undefined;
+  readonly retention: BackupRetention | undefined;
+  readonly leadsFirstPartition: () => boolean;
+  /** The newest first. */
+  readonly list: () => Promise<readonly StoredBackup[]>;
+  /** Resolves when the backup has begun. */
+  readonly take: (backupId: number) => Promise<void>;
+  readonly remove: (backup: StoredBackup) => Promise<void>;
+  readonly runtime: Pick<Runtime, 'after' | 'now'>;
+  readonly logger: BrokerLogger;
+}
+
+export interface BackupStatus {
+  readonly isStoreUp: boolean;
+  /** As they were when the store last responded; undefined if it never has. */
+  readonly backups: readonly StoredBackup[] | undefined;
+  /** Attempts that have failed since the last complete backup, scheduled or not. */
+  readonly failures: number;
+  /** Undefined without a schedule. */
+  readonly dueMs: number | undefined;
+}
+
+export class BackupScheduler {
+  readonly #sinceMs: number;
+  #backups: readonly StoredBackup[] | undefined;
+  #isStoreUp = true;
+  /** Until when `#backups` need not be read again. */
+  #freshUntilMs = 0;
+  #reading: Promise<void> | undefined;
+  /** The scheduled attempts in a row that could not begin, and so may have left nothing in the store. */
+  #failedStarts = { count: 0, lastMs: 0 };
+  /** The scheduled backup whose end has not been logged yet. */
+  #runningId: number | undefined;
+  #cleanupMs = Infinity;
+  #timer: Timer | undefined;
+  #isClosed = false;
+
+  constructor(private readonly options: BackupSchedulerOptions) {
+    const { schedule, retention, runtime } = options;
+    this.#sinceMs = runtime.now();
+    if (retention !== undefined) this.#cleanupMs = firstTime(retention.cleanupSchedule, this.#sinceMs);
+    if (schedule !== undefined || retention !== undefined) this.#checkLater();
+  }
+
+  /** A backup has begun or is being deleted. */
+  invalidate(): void {
+    this.#freshUntilMs = 0;
+  }
+
+  /** Reads the store, unless that is recent or not up to this broker. It does not throw. */
+  async refresh(): Promise<void> {
+    if (!this.options.leadsFirstPartition()) this.invalidate();
+    else if (this.options.runtime.now() >= this.#freshUntilMs) await this.#read();
+  }
+
+  /** Undefined on the other brokers. */
+  get status(): BackupStatus | undefined {
+    const { schedule, leadsFirstPartition } = this.options;
+    if (!leadsFirstPartition()) return undefined;
+    const backups = this.#backups;
+    const newestMs = backups?.find(({ state }) => state === 'COMPLETED')?.startedMs ?? 0;
+    const { count, lastMs } = this.#failedStarts;
+    return {
+      isStoreUp: this.#isStoreUp,
+      backups,
+      failures: Math.max(failuresOf(backups ?? []).length, lastMs > newestMs ? count : 0),
+      dueMs: schedule && dueTime(schedule, backups ?? [], this.#sinceMs),
+    };
+  }
+
+  close(): void {
+    this.#isClosed = true;
+    this.#timer?.cancel();
+  }
+
+  get #mayAct(): boolean {
+    return !this.#isClosed && this.options.leadsFirstPartition();
+  }
+
+  #checkLater(): void {
+    if (this.#isClosed) return;
+    this.#timer = this.options.runtime.after(BACKUP_CHECK_PERIOD_MS, () => {
+      void this.#check().finally(() => this.#checkLater());
+    });
+  }
+
+  async #check(): Promise<void> {
+    const { runtime } = this.options;
+    await this.refresh();
+    if (!this.#mayAct) return;
+    this.#logEnd();
+    // First, because a store that is full takes no backup.
+    if (runtime.now() >= this.#cleanupMs) await this.#cleanUp();
+    if (runtime.now() >= this.#attemptMs) await this.#attempt();
+  }
+
+  get #attemptMs(): number {
+    const { schedule } = this.options;
+    const backups = this.#backups ?? [];
+    if (schedule === undefined || (this.#isStoreUp && backups.some(({ isRunning }) => isRunning)))
+      return Infinity;
+    const dueMs = dueTime(schedule, backups, this.#sinceMs);
+    const failed = failuresOf(backups.filter(({ isScheduled }) => isScheduled));
+    const failures = Math.max(failed.length, this.#failedStarts.count);
+    if (failures === 0) return dueMs;
+    const lastFailureMs = Math.max(failed[0]?.startedMs ?? 0, this.#failedStarts.lastMs);
+    return Math.max(dueMs, retryTime(schedule, lastFailureMs, failures));
+  }
+
+  async #attempt(): Promise<void> {
+    const { take, runtime, logger } = this.options;
+    await this.#read();
+    if (!this.#mayAct || runtime.now() < this.#attemptMs) return;
+    // As `grevy backup create` does, unless an operator has chosen higher ids.
+    const backupId = Math.max(runtime.now(), (this.#backups?.[0]?.backupId ?? 0) + 1);
+    try {
+      if (!this.#isStoreUp) throw new Error('The store cannot be read.');
+      await take(backupId);
+      logger.info({ backupId }, `Scheduled backup ${backupId} has started`);
+      this.#runningId = backupId;
+      this.#failedStarts = { count: 0, lastMs: 0 };
+    } catch (error) {
+      this.#failedStarts = { count: this.#failedStarts.count + 1, lastMs: runtime.now() };
+      logger.error(
+        { error, backupId },
+        `A scheduled backup could not start and will be retried: ${String(error)}`,
+      );
+    }
+    this.invalidate();
+  }
+
+  #logEnd(): void {
+    const { logger } = this.options;
+    const backup = this.#backups?.find(({ backupId }) => backupId === this.#runningId);
+    if (backup === undefined || backup.isRunning) return;
+    const { backupId, state } = backup;
+    this.#runningId = undefined;
+    if (state === 'COMPLETED') logger.info({ backupId }, `Scheduled backup ${backupId} is complete`);
+    else logger.error({ backupId }, `Scheduled backup ${backupId} has failed and will be retried`);
+  }
+
+  async #cleanUp(): Promise<void> {
+    const { retention, remove, runtime, logger } = this.options;
+    if (retention === undefined) return;
+    this.#cleanupMs = nextTime(retention.cleanupSchedule, runtime.now());
+    await this.#read();
+    if (!this.#isStoreUp) return;
+    for (const backup of expiredBackups(this.#backups ?? [], retention, runtime.now())) {
+      if (!this.#mayAct) return;
+      const { backupId } = backup;
+      try {
+        await remove(backup);
+        logger.info(
+          { backupId },
+          `Backup ${backupId} is deleted, because it is older than the retention window`,
+        );
+      } catch (error) {
+        logger.warn(
+          { error, backupId },
+          `The expired backup ${backupId} cannot be deleted: ${String(error)}`,
+        );
+      }
+      this.invalidate();
+    }
+  }
+
+  #read(): Promise<void> {
+    return (this.#reading ??= this.#readStore().finally(() => (this.#reading = undefined)));
+  }
+
+  async #readStore(): Promise<void> {
+    const { list, runtime, logger } = this.options;
+    // Set before, so that a change in the meantime invalidates what is being read.
+    this.#freshUntilMs = runtime.now() + BACKUP_LIST_MAX_AGE_MS;
+    try {
+      this.#backups = await list();
+      this.#isStoreUp = true;
+      if (!this.#backups.some(({ isRunning }) => isRunning)) return;
+      this.#freshUntilMs = Math.min(this.#freshUntilMs, runtime.now() + BACKUP_CHECK_PERIOD_MS);
+    } catch (error) {
+      if (this.#isStoreUp) logger.warn({ error }, `The backup store cannot be read: ${String(error)}`);
+      this.#isStoreUp = false;
+    }
+  }
+}
+
+/** The failed ones that are newer than the newest complete one. */
+function failuresOf(backups: readonly StoredBackup[]): readonly StoredBackup[] {
+  const complete = backups.findIndex(({ state }) => state === 'COMPLETED');
+  return backups.slice(0, complete === -1 ? undefined : complete).filter(({ isRunning }) => !isRunning);
+}

@@ -1,0 +1,35 @@
+/** The backups in a store, as the schedule, the retention and the metrics need them. */
+import type { BackupState } from '@grevy/operations';
+import { backupInfos, type Manifest } from './manifest.js';
+
+export interface StoredBackup {
+  readonly backupId: number;
+  readonly state: BackupState;
+  /** Epoch milliseconds; 0 if no manifest says it. */
+  readonly startedMs: number;
+  readonly isScheduled: boolean;
+  /** A broker is working on it. One that is down leaves its manifests in progress until it starts again. */
+  readonly isRunning: boolean;
+  readonly manifests: readonly Manifest[];
+}
+
+/** The newest first. */
+export function storedBackups(
+  all: readonly Manifest[],
+  isBrokerUp: (brokerId: number) => boolean,
+): readonly StoredBackup[] {
+  const byId = new Map<number, Manifest[]>();
+  for (const manifest of all) byId.set(manifest.backupId, [...(byId.get(manifest.backupId) ?? []), manifest]);
+  return [...byId.values()]
+    .flatMap((manifests) =>
+      backupInfos(manifests).map(({ backupId, state }) => ({
+        backupId,
+        state,
+        startedMs: Math.max(...manifests.map(({ createdAt = '' }) => Date.parse(createdAt) || 0)),
+        isScheduled: manifests.some(({ isScheduled }) => isScheduled === true),
+        isRunning: manifests.some((each) => each.state === 'IN_PROGRESS' && isBrokerUp(each.brokerId)),
+        manifests,
+      })),
+    )
+    .sort((one, other) => other.backupId - one.backupId);
+}

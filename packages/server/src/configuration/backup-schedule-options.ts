@@ -1,0 +1,47 @@
+/** When backups are taken and deleted. */
+import { ConfigurationError, parseDurationMs, SETTINGS, type Configuration } from '@grevy/configuration';
+import { SYSTEM_RUNTIME, systemZone } from '@grevy/runtime';
+import { nextTime, type Schedule } from '../backup/backup-schedule.js';
+import type { BackupTiming } from '../backup/open-backup-store.js';
+
+const SCHEDULE = 'zeebe.broker.data.backup.schedule';
+const WINDOW = 'zeebe.broker.data.backup.retention.window';
+const CLEANUP_SCHEDULE = 'zeebe.broker.data.backup.retention.cleanupSchedule';
+
+/** A bare number counts milliseconds, which nobody means here. */
+const MIN_DURATION_MS = 1_000;
+
+/** @throws ConfigurationError */
+export function backupTiming(configuration: Configuration): BackupTiming {
+  const schedule = scheduleOf(SCHEDULE, configuration.value(SETTINGS[SCHEDULE]));
+  const cleanupSchedule = scheduleOf(CLEANUP_SCHEDULE, configuration.value(SETTINGS[CLEANUP_SCHEDULE]));
+  const windowMs = configuration.value(SETTINGS[WINDOW]);
+  if (windowMs !== undefined && windowMs < MIN_DURATION_MS) {
+    throw new ConfigurationError([`${WINDOW}: expected at least one second, such as P7D or 12h.`]);
+  }
+  const includesManual = configuration.value(SETTINGS['zeebe.broker.data.backup.retention.includeManual']);
+  return {
+    ...(schedule && { schedule }),
+    ...(windowMs !== undefined &&
+      cleanupSchedule && { retention: { windowMs, cleanupSchedule, includesManual } }),
+  };
+}
+
+function scheduleOf(path: string, given: string): Schedule | undefined {
+  const text = given.trim();
+  if (text === '' || text.toLowerCase() === 'none') return undefined;
+  try {
+    if (/^@|\s\S+\s/.test(text)) {
+      const schedule = { cron: text, zone: systemZone().id };
+      nextTime(schedule, SYSTEM_RUNTIME.now());
+      return schedule;
+    }
+    const intervalMs = parseDurationMs(text);
+    if (intervalMs < MIN_DURATION_MS) throw new RangeError('An interval is at least one second.');
+    return { intervalMs };
+  } catch (error) {
+    throw new ConfigurationError([
+      `${path}: expected none, a duration such as PT6H, or a cron expression with six fields such as "0 30 2 * * *", but got "${text}" (${error instanceof Error ? error.message : String(error)})`,
+    ]);
+  }
+}

@@ -1,0 +1,43 @@
+/** Metrics whose values are worked out when they are scraped, so that they cost nothing in between. */
+import { Counter, Gauge, type Registry } from 'prom-client';
+import { SYSTEM_RUNTIME } from '@grevy/runtime';
+import { isDoneInTime } from '../cluster/is-done-in-time.js';
+import { MAX_SCRAPE_WAIT_MS } from '../limits.js';
+
+export type Sample = readonly [labels: Readonly<Record<string, string | number>>, value: number | boolean];
+
+export interface ScrapedMetric<Source> {
+  /** That of a counter ends with `_total`. */
+  readonly name: string;
+  readonly help: string;
+  readonly labelNames?: readonly string[];
+  /** Undefined leaves the metric out. */
+  readonly read: (source: Source) => number | boolean | readonly Sample[] | undefined;
+}
+
+/** @param load is called once for each scrape and must not throw; without a result, the metrics are left out */
+export function registerScrapedMetrics<Source>(
+  registry: Registry,
+  load: () => Source | Promise<Source | undefined>,
+  metrics: readonly ScrapedMetric<Source>[],
+): void {
+  let loading: Promise<Source | undefined> | undefined;
+  for (const { name, help, labelNames = [], read } of metrics) {
+    const collect = async (): Promise<void> => {
+      const source = await (loading ??= Promise.resolve(load()).finally(() => (loading = undefined)));
+      const found = (source === undefined ? undefined : read(source)) ?? [];
+      const samples: readonly Sample[] = typeof found === 'object' ? found : [[{}, found]];
+      metric.reset();
+      // A reset leaves a 0 in a metric without labels.
+      if (labelNames.length === 0) metric.remove({});
+      for (const [labels, value] of samples) metric.inc(labels, Number(value));
+    };
+    const options = { name, help, labelNames, registers: [registry], collect };
+    const metric: Counter | Gauge = name.endsWith('_total') ? new Counter(options) : new Gauge(options);
+  }
+}
+
+/** What does not respond must not hold up the metrics that would show it. */
+export async function resultInTime<T>(work: Promise<T>): Promise<T | undefined> {
+  return (await isDoneInTime(work, SYSTEM_RUNTIME, MAX_SCRAPE_WAIT_MS)) ? work : undefined;
+}

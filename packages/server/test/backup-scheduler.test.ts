@@ -1,0 +1,163 @@
+import { VirtualRuntime } from '@grevy/runtime';
+import { expect, test } from 'vitest';
+import { BackupScheduler } from '../src/backup/backup-scheduler.js';
+import { storedBackups } from '../src/backup/stored-backups.js';
+import { loadConfiguration } from '../src/configuration/load-configuration.js';
+
+const MINUTE = 60_000;
+const HOUR = 60 * MINUTE;
+const MIDNIGHT = Date.parse('2026-03-02T00:00:00Z');
+const HOURLY = { cron: '0 0 * * * *', zone: 'UTC' };
+
+/** Brokers that share a store. */
+function cluster(settings) {
+  const runtime = new VirtualRuntime({ startMs: MIDNIGHT + 10 * MINUTE });
+  const world = {
+    manifests: [],
+    leader: 0,
+    brokersUp: [0, 1],
+    outcome: 'COMPLETED',
+    isStoreUp: true,
+    put(backupId, startedMs, more) {
+      const createdAt = new Date(startedMs).toISOString();
+      const common = { partitionId: 1, partitionsCount: 1, brokerId: 0, state: 'COMPLETED' };
+      world.manifests.push({ ...common, backupId, createdAt, ...more });
+    },
+    start: (brokerId) =>
+      new BackupScheduler({
+        ...settings,
+        leadsFirstPartition: () => world.leader === brokerId,
+        async list() {
+          if (!world.isStoreUp) throw new Error('no route');
+          return storedBackups(world.manifests, (id) => world.brokersUp.includes(id));
+        },
+        take: async (id) =>
+          world.put(id, runtime.now(), { brokerId, state: world.outcome, isScheduled: true }),
+        remove: async ({ backupId }) => {
+          world.manifests = world.manifests.filter((each) => each.backupId !== backupId);
+        },
+        runtime,
+        logger: { info() {}, warn() {}, error() {} },
+      }),
+    async passUntil(minute) {
+      while (runtime.now() < MIDNIGHT + minute * MINUTE) {
+        runtime.advance(5_000);
+        await new Promise(setImmediate);
+      }
+    },
+    /** When the backups in the store were started, in minutes since midnight. */
+    minutes: () =>
+      world.manifests.map(({ createdAt }) => Math.floor((Date.parse(createdAt) - MIDNIGHT) / MINUTE)),
+  };
+  return world;
+}
+
+test('a cluster takes each backup once, also across a failover, and makes up for missed ones with one', async () => {
+  const world = cluster({ schedule: HOURLY });
+  const schedulers = [world.start(0), world.start(1)];
+  await world.passUntil(61);
+  world.leader = 1;
+  await world.passUntil(130);
+  expect(schedulers[0].status).toBeUndefined();
+  for (const scheduler of schedulers) scheduler.close();
+  await world.passUntil(270);
+  world.start(1);
+  await world.passUntil(301);
+  expect(world.minutes()).toEqual([60, 120, 270, 300]);
+});
+
+test('an interval begins at once, a restart does not shift it, and ids stay above those of operators', async () => {
+  const world = cluster({ schedule: { intervalMs: 30 * MINUTE } });
+  world.put(20260302000000, MIDNIGHT);
+  const first = world.start(0);
+  await world.passUntil(25);
+  first.close();
+  world.start(0);
+  await world.passUntil(45);
+  expect(world.minutes()).toEqual([0, 10, 40]);
+  expect(world.manifests.at(-1).backupId).toBe(20260302000002);
+});
+
+test('failed backups are retried with growing pauses, and count until one is complete', async () => {
+  const world = cluster({ schedule: HOURLY });
+  const scheduler = world.start(0);
+  world.outcome = 'FAILED';
+  await world.passUntil(65);
+  expect(scheduler.status).toMatchObject({ failures: 3, dueMs: MIDNIGHT + HOUR });
+  world.outcome = 'COMPLETED';
+  await world.passUntil(80);
+  expect(world.minutes()).toEqual([60, 61, 63, 67]);
+  expect(scheduler.status).toMatchObject({ failures: 0, dueMs: MIDNIGHT + 2 * HOUR });
+});
+
+test('a store that is down counts as a failure, and the backup is taken when it is back', async () => {
+  const world = cluster({ schedule: HOURLY });
+  const scheduler = world.start(0);
+  world.isStoreUp = false;
+  await world.passUntil(62);
+  expect(scheduler.status).toMatchObject({ isStoreUp: false, failures: 2 });
+  world.isStoreUp = true;
+  await world.passUntil(70);
+  expect(world.minutes()).toEqual([63]);
+  expect(scheduler.status).toMatchObject({ isStoreUp: true, failures: 0 });
+});
+
+test('a backup in progress delays the next one, unless its broker is down', async () => {
+  const world = cluster({ schedule: HOURLY });
+  world.put(1, MIDNIGHT, { state: 'IN_PROGRESS', brokerId: 1 });
+  world.start(0);
+  await world.passUntil(70);
+  world.brokersUp = [0];
+  await world.passUntil(75);
+  expect(world.minutes()).toEqual([0, 70]);
+});
+
+test.each([
+  [false, [1, 3, 5, 6]],
+  [true, [3, 5, 6]],
+])('with includesManual %s, retention keeps the backups %j', async (includesManual, kept) => {
+  const retention = { windowMs: HOUR, cleanupSchedule: { intervalMs: HOUR }, includesManual };
+  const world = cluster({ retention });
+  const old = MIDNIGHT - 9 * HOUR;
+  world.put(1, old);
+  world.put(2, old, { isScheduled: true });
+  world.put(3, old, { isScheduled: true });
+  world.put(4, old, { isScheduled: true, state: 'FAILED' });
+  world.put(5, old, { isScheduled: true, state: 'FAILED', isUnreadable: true });
+  world.put(6, MIDNIGHT, { isScheduled: true, state: 'FAILED' });
+  world.start(0);
+  await world.passUntil(11);
+  expect(world.manifests.map(({ backupId }) => backupId)).toEqual(kept);
+});
+
+const PREFIX = 'CAMUNDA_DATA_PRIMARYSTORAGE_BACKUP';
+const STORE = { [`${PREFIX}_STORE`]: 'FILESYSTEM', [`${PREFIX}_FILESYSTEM_BASEPATH`]: 'backups' };
+const load = (environment) => loadConfiguration({ environment, files: [], flags: {} }).server.backups;
+
+test('the settings have the names of Camunda 8.9', () => {
+  expect(
+    load({
+      ...STORE,
+      [`${PREFIX}_SCHEDULE`]: '0 30 2 * * ?',
+      [`${PREFIX}_RETENTION_WINDOW`]: 'P7D',
+      [`${PREFIX}_RETENTION_CLEANUPSCHEDULE`]: 'PT5M',
+    }),
+  ).toMatchObject({
+    schedule: { cron: '0 30 2 * * ?' },
+    retention: {
+      windowMs: 7 * 24 * HOUR,
+      cleanupSchedule: { intervalMs: 5 * MINUTE },
+      includesManual: false,
+    },
+  });
+});
+
+test.each([
+  [{ ...STORE, [`${PREFIX}_SCHEDULE`]: '30 2 * * *' }, 'six fields'],
+  [{ ...STORE, [`${PREFIX}_SCHEDULE`]: '0 0 0 31 2 *' }, 'no time in the future'],
+  [{ ...STORE, [`${PREFIX}_SCHEDULE`]: '24' }, 'at least one second'],
+  [{ ...STORE, [`${PREFIX}_RETENTION_WINDOW`]: '7' }, 'at least one second'],
+  [{ [`${PREFIX}_SCHEDULE`]: 'PT1H' }, 'needs a store'],
+])('%j stops the start', (environment, message) => {
+  expect(() => load(environment)).toThrow(message);
+});
