@@ -1,4 +1,5 @@
 /** A replica with data from before the log begins: what it takes up, and from where. */
+import { followedRecords } from '@grevy/broker';
 import { createReadStream } from 'node:fs';
 import { mkdtemp, readdir, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
@@ -8,7 +9,6 @@ import { SYSTEM_RUNTIME, VirtualRuntime } from '@grevy/runtime';
 import { CheckpointStore } from '@grevy/store';
 import { afterEach, beforeEach, describe, expect, test } from 'vitest';
 import { CheckpointFiles } from '../src/replicas/checkpoint-files.js';
-import { followedRecords } from '../src/replicas/followed-records.js';
 import { ReplicaState, type ReplicaStateOptions } from '../src/replicas/replica-state.js';
 import type { SnapshotStore } from '../src/snapshots/snapshot-store.js';
 

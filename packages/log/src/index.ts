@@ -14,10 +14,10 @@ export type {
 export { LOG_START, logStartAt } from './chain-position.js';
 export type { EntryStream, PublishOutcome, StreamEntry } from './entry-stream.js';
 export { StreamLog, type StreamLogOptions } from './stream/stream-log.js';
-export type { LogStore } from './log-store.js';
 export {
   LogError,
   CorruptLogError,
+  isTrimmed,
   systemErrorCode,
   type CorruptionLocation,
   type LogErrorCode,
@@ -30,7 +30,6 @@ export {
 } from './segment-log.js';
 export { VolatileLog, type VolatileLogOptions, type VolatileLogSettings } from './volatile-log.js';
 export { LocalLog } from './local-log.js';
-export { MemoryLog } from './memory-log.js';
 export { LocalLogReader, type LocalLogReaderOptions } from './local-log-reader.js';
 export { decodeRecords, encodeRecords } from './record-batch.js';
 export { createDirectory, syncDirectory } from './directories.js';

@@ -1,11 +1,10 @@
-/** The log in segment files with its writer, as a `LogStore`. */
+/** A log in segment files together with its only writer, for tests and benchmarks that write or read one without a partition. */
 import { LocalLogReader } from './local-log-reader.js';
 import { LogError } from './log-error.js';
-import type { LogStore } from './log-store.js';
 import type { AppendRequest, LogBatch, LogWriter } from './partition-log.js';
 import { SegmentLog, type SegmentLogOptions } from './segment-log.js';
 
-export class LocalLog implements LogStore {
+export class LocalLog {
   readonly #options: SegmentLogOptions;
   readonly #log: SegmentLog;
   readonly #writer: LogWriter;
@@ -84,6 +83,6 @@ export class LocalLog implements LogStore {
 }
 
 /** A log with one writer is only fenced by a mistake. */
-export function refuseFenced(outcome: 'durable' | 'fenced'): void {
+function refuseFenced(outcome: 'durable' | 'fenced'): void {
   if (outcome === 'fenced') throw new LogError('FENCED', 'Another writer has taken over the log.');
 }

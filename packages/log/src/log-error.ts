@@ -85,3 +85,8 @@ export function isDiskFull(error: unknown): boolean {
   const code = systemErrorCode(error);
   return code === 'ENOSPC' || code === 'EDQUOT' || code === 'EFBIG';
 }
+
+/** Whether what was asked for has been compacted. */
+export function isTrimmed(error: unknown): boolean {
+  return error instanceof LogError && error.code === 'TRIMMED';
+}

@@ -3,7 +3,7 @@ import { BatchReader, BatchWriter, decodeRecord, encodeRecord, type AnyRecord } 
 
 const writer = new BatchWriter();
 
-/** The records as bytes of their own, ready for `LogStore.append`. */
+/** The records as bytes of their own, ready for `LogWriter.append`. */
 export function encodeRecords(records: readonly AnyRecord[]): Uint8Array {
   writer.reset();
   for (const record of records) encodeRecord(writer, record);

@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import { openSegmentFile, type OpenSegmentFile, type SegmentFile } from '../src/segment-file.js';
-import { appendTexts, payload, readTexts } from './conformance/log-store.js';
+import { appendTexts, payload, readTexts } from './conformance/local-log.js';
 import { temporaryLog } from './temporary-log.js';
 
 /** Real files on which one operation fails once `failing` is set. */

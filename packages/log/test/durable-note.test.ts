@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
 import { readDurableNote } from '../src/durable-note.js';
 import { openSegmentFile, type OpenSegmentFile } from '../src/segment-file.js';
-import { appendTexts, readTexts } from './conformance/log-store.js';
+import { appendTexts, readTexts } from './conformance/local-log.js';
 import { batchesIn, temporaryLog, withFlippedBit, type TemporaryLog } from './temporary-log.js';
 
 const FIRST_SEGMENT = 'segment-0000000001.log';

@@ -2,7 +2,7 @@
 import { expect, onTestFinished, test, vi } from 'vitest';
 import { openSegmentFile, type OpenSegmentFile } from '../src/segment-file.js';
 import { SegmentLog } from '../src/segment-log.js';
-import { payload, readTexts } from './conformance/log-store.js';
+import { payload, readTexts } from './conformance/local-log.js';
 import { SMALL_SEGMENT, temporaryLog } from './temporary-log.js';
 
 type Operation = 'create' | 'write' | 'sync';

@@ -3,7 +3,7 @@ import { join } from 'node:path';
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { CorruptLogError } from '../src/log-error.js';
-import { appendTexts, readTexts } from './conformance/log-store.js';
+import { appendTexts, readTexts } from './conformance/local-log.js';
 import { batchesIn, temporaryLog, withFlippedBit, type TemporaryLog } from './temporary-log.js';
 
 const FIRST_SEGMENT = 'segment-0000000001.log';

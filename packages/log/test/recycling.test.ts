@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { LocalLogReader } from '../src/local-log-reader.js';
-import { appendTexts, readTexts } from './conformance/log-store.js';
+import { appendTexts, readTexts } from './conformance/local-log.js';
 import { temporaryLog } from './temporary-log.js';
 
 const text = (index: number) => `${index}`.padEnd(400, '.');

@@ -6,7 +6,6 @@
  *  1. `lowestPosition()` is durable, so the log below it may be trimmed.
  *  2. What the log keeps for an exporter is bounded by its `lag` policy, but for what is under way when that is noticed.
  */
-import type { LogStore } from '@grevy/log';
 import type { Runtime } from '@grevy/protocol';
 import { SYSTEM_RUNTIME } from '@grevy/runtime';
 import type { BrokerLogger } from '../broker-logger.js';
@@ -24,18 +23,14 @@ import {
 import type { ExportingSettings } from './exporting-settings.js';
 import { DEFAULT_EXPORTING_TIMING, type ExportingTiming } from './exporting-timing.js';
 import { judgeLag, lagLevel, type LagVerdict, type LogExtent } from './lag-policy.js';
-import { lowestStoredPosition, type ExportingStatus } from '@grevy/operations';
-import { readPauseFile, writePauseFile, type PausablePhase } from './pause-file.js';
-import { MemoryPositionStore } from './position-store.js';
-import { logStoreSource } from './record-source.js';
+import { lowestStoredPosition, type ExportingOperation, type ExportingStatus } from '@grevy/operations';
+import { PHASE_AFTER, readPauseFile, writePauseFile, type PausablePhase } from './pause-file.js';
 
 export interface ExporterDirectorOptions {
   readonly partitionId: number;
   /** Where the records come from: files, which a thread of its own reads, or a log that only this thread can read. */
   readonly log:
-    | ({ readonly kind: 'directory' } & ExportingDirectories)
-    | { readonly kind: 'store'; readonly store: LogStore }
-    | ({ readonly kind: 'shared' } & SharedLog);
+    ({ readonly kind: 'directory' } & ExportingDirectories) | ({ readonly kind: 'shared' } & SharedLog);
   readonly exporters: readonly ExporterSpec[];
   /** Reads the files instead of a thread of its own, if all exporters may share one. */
   readonly sharedThread?: ExporterThread | undefined;
@@ -82,7 +77,7 @@ export class ExporterDirector {
    */
   static async open(options: ExporterDirectorOptions): Promise<ExporterDirector> {
     const { log, exporters, partitionId, committedPosition } = options;
-    const partitionDirectory = log.kind === 'store' ? undefined : log.partitionDirectory;
+    const { partitionDirectory } = log;
     const phase = partitionDirectory === undefined ? 'EXPORTING' : await readPauseFile(partitionDirectory);
     const director = new ExporterDirector(options, partitionDirectory, initialStatus(exporters, phase));
     if (exporters.length === 0) return director;
@@ -92,7 +87,7 @@ export class ExporterDirector {
       phase,
       settings: options.settings ?? {},
       committedPosition,
-      isLogInMemory: log.kind === 'store',
+      isLogInMemory: log.kind === 'shared' && log.isInMemory === true,
       timing: { ...DEFAULT_EXPORTING_TIMING, ...options.timing },
     };
     const observer: ExportingObserver = {
@@ -107,7 +102,7 @@ export class ExporterDirector {
     director.#host =
       log.kind === 'directory'
         ? await threadFor(options).open({ start, directories: log }, observer, onDeath)
-        : await startBesideLog(start, sharedLogOf(log), options.runtime ?? SYSTEM_RUNTIME, observer);
+        : await startBesideLog(start, log, options.runtime ?? SYSTEM_RUNTIME, observer);
     return director;
   }
 
@@ -152,6 +147,11 @@ export class ExporterDirector {
   onStatusChange(listener: (status: ExportingStatus) => void): () => void {
     this.#listeners.add(listener);
     return () => this.#listeners.delete(listener);
+  }
+
+  /** One of the next three. */
+  operate(kind: ExportingOperation['kind']): Promise<void> {
+    return this.#changePhase(PHASE_AFTER[kind]);
   }
 
   /** Stops reading records; survives a restart. This and the next two resolve when the exporters act accordingly. */
@@ -242,14 +242,6 @@ export class ExporterDirector {
 function threadFor({ exporters, sharedThread }: ExporterDirectorOptions): ExporterThread {
   const mayShare = exporters.every(({ mayShareThread }) => mayShareThread === true);
   return mayShare && sharedThread !== undefined ? sharedThread : new ExporterThread();
-}
-
-function sharedLogOf(
-  log: Exclude<ExporterDirectorOptions['log'], { readonly kind: 'directory' }>,
-): SharedLog {
-  return log.kind === 'shared'
-    ? log
-    : { openSource: logStoreSource(log.store), positions: new MemoryPositionStore() };
 }
 
 /** What holds until the exporters report: nothing is known to be exported. */

@@ -49,6 +49,8 @@ export interface ExportingDirectories {
 export interface SharedLog {
   readonly openSource: OpenRecordSource;
   readonly positions: PositionStore;
+  /** Whether the log ends with the process. */
+  readonly isInMemory?: boolean;
   /** Holds a pause, and records that were refused; without it the first ends with the process, and these are logged. */
   readonly partitionDirectory?: string | undefined;
   /** Whether what an exporter does not catch stops it alone; it makes promises slower. By default it ends the process. */

@@ -2,9 +2,16 @@
 import { readFile, rm } from 'node:fs/promises';
 import { join } from 'node:path';
 import { systemErrorCode } from '@grevy/log';
+import type { ExportingOperation } from '@grevy/operations';
 import { writeFileAtomically } from '../data-directory/atomic-file.js';
 
 export type PausablePhase = 'EXPORTING' | 'PAUSED' | 'SOFT_PAUSED';
+
+export const PHASE_AFTER: Readonly<Record<ExportingOperation['kind'], PausablePhase>> = {
+  'pause-exporting': 'PAUSED',
+  'soft-pause-exporting': 'SOFT_PAUSED',
+  'resume-exporting': 'EXPORTING',
+};
 
 const FILE_NAME = '.exporterPaused';
 

@@ -1,10 +1,8 @@
 /** Where the export loop gets the committed records from, batch by batch. */
-import { LocalLogReader, LogError, type LogBatch, type LogStore } from '@grevy/log';
-
-const NOTHING = new Uint8Array();
+import { LocalLogReader } from '@grevy/log';
 
 export interface RecordSource {
-  /** The records of the next batch up to the committed position; undefined when there is none yet, empty when reading has to begin anew. */
+  /** The records of the next batch up to the committed position; undefined when there is none yet. */
   next(committedPosition: number): Promise<Uint8Array | undefined>;
   close(): Promise<void>;
 }
@@ -23,40 +21,5 @@ export function logDirectorySource(directory: string): OpenRecordSource {
       },
       close: () => cursor.close(),
     };
-  };
-}
-
-/** Reads through an open log, in its own thread. */
-export function logStoreSource(log: LogStore): OpenRecordSource {
-  return (from) => {
-    let nextPosition = from === 'start' ? log.firstPosition : from;
-    if (nextPosition < log.firstPosition) {
-      return Promise.reject(new LogError('TRIMMED', `Position ${nextPosition} is no longer in the log.`));
-    }
-    let batches: AsyncIterator<LogBatch> | undefined;
-    let held: LogBatch | undefined;
-    return Promise.resolve({
-      async next(committedPosition) {
-        if (held === undefined) {
-          if (nextPosition > Math.min(committedPosition, log.lastPosition)) return undefined;
-          batches ??= log.read(nextPosition)[Symbol.asyncIterator]();
-          const result = await batches.next();
-          if (result.done === true) {
-            // The iteration ends with what was durable when it began.
-            batches = undefined;
-            return NOTHING;
-          }
-          held = result.value;
-          nextPosition = held.lastPosition + 1;
-        }
-        if (held.lastPosition > committedPosition) return undefined;
-        const { payload } = held;
-        held = undefined;
-        return payload;
-      },
-      async close() {
-        await batches?.return?.();
-      },
-    });
   };
 }

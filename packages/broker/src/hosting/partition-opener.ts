@@ -5,7 +5,7 @@
 import type { Runtime } from '@grevy/protocol';
 import { usableCores } from '@grevy/runtime';
 import { allOrClosed } from '../partition/all-or-closed.js';
-import { PartitionHost } from '../partition/partition-host.js';
+import { openLocalPartition } from '../local-replica/local-replica.js';
 import type { PartitionPort } from '../partition/partition-port.js';
 import type { PartitionSettings } from '../partition/partition-settings.js';
 import type { BrokerCluster } from '../replicas/broker-cluster.js';
@@ -46,7 +46,7 @@ export class PartitionOpener {
       if (cluster.openOnThreads !== undefined)
         return cluster.openOnThreads(partitionIds, onThreads, cancelled);
     }
-    const open = cluster?.openPartition ?? PartitionHost.open;
+    const open = cluster?.openPartition ?? openLocalPartition;
     return allOrClosed<PartitionPort>(
       partitions.map(async (each) => open(each, { ...contextOf(each.partitionId), cancelled }, runtime)),
     );

@@ -12,3 +12,13 @@ export interface LoopStatus {
   /** Commands of the checks that are on the log and not yet processed, by intent. */
   readonly scheduledCommands: Readonly<Record<string, number>>;
 }
+
+/** Of a replica that does not lead. */
+export const IDLE_LOOP: LoopStatus = {
+  appendedPosition: 0,
+  triedAppends: 0,
+  deferredAppends: 0,
+  appendsInFlight: 0,
+  incomingCommands: 0,
+  scheduledCommands: {},
+};

@@ -1,324 +1,150 @@
-/** A partition with everything that belongs to it alone: its log, its checkpoints and its exporters. */
-import type { PartitionStatus } from '@grevy/operations';
+/**
+ * A replica of a partition as its broker uses it: admission of commands, pauses, backups, bans, status and metrics. A single
+ * broker is the case of one replica, over the local log (ADR 162).
+ */
 import type { DueCommand, RequestId } from '@grevy/engine';
-import { type LogBatch, SegmentLog, VolatileLog } from '@grevy/log';
-import type { CommandRequest, ValueType } from '@grevy/protocol';
-import { CheckpointStore, MemoryCheckpoints, type Checkpoints } from '@grevy/store';
+import type { LogBatch } from '@grevy/log';
+import { isHealthy, type PartitionOperation, type PartitionStatus } from '@grevy/operations';
+import type { CommandRequest, Runtime, ValueType } from '@grevy/protocol';
 import { BackupBarrier } from '../backup/backup-barrier.js';
-import { readLocalLog } from '../backup/read-local-log.js';
-import { PartitionMetrics } from '../metrics/partition-metrics.js';
-import { ExporterDirector } from '../exporting/exporter-director.js';
-import { exportedLog } from './exported-log.js';
-import { watchExporters } from '../exporting/exporter-alarm.js';
 import { commandsWait } from '../exporting/lag-policy.js';
-import { isHealthy } from '@grevy/operations';
-import type { Runtime } from '@grevy/protocol';
-import { partitionOptions, type PartitionParts } from './partition-options.js';
-import { Partition } from './partition.js';
-import type { PartitionOperation } from '@grevy/operations';
+import { PartitionMetrics } from '../metrics/partition-metrics.js';
+import { IDLE_LOOP } from './loop-status.js';
+import type { PartitionContext } from './partition-context.js';
 import type { PartitionPort } from './partition-port.js';
 import type { PartitionSettings } from './partition-settings.js';
 import { statusOfLeader } from './partition-status.js';
-import type { PartitionContext } from './partition-context.js';
-import { isProcessingPaused, storeProcessingPaused } from './processing-pause-file.js';
+import { ProcessingControl } from './processing-control.js';
+import type { OpenReplica, Replica, ReplicaEnvironment } from './replica.js';
 import type { Respond } from './waiting-requests.js';
 
-/** A log that no other broker writes. */
-type OwnLog = SegmentLog | VolatileLog;
-
-/** A backup reads the log: nothing of it may go. */
-interface KeptLog {
-  isKept: boolean;
-}
-
-interface Closable {
-  close(): Promise<void>;
-}
-
 export class PartitionHost implements PartitionPort {
+  readonly partitionId: number;
+  readonly #processing: ProcessingControl;
+  readonly #metrics: PartitionMetrics;
   readonly #backupBarrier: BackupBarrier;
-  #hasDiskSpace = true;
-  /** A write has found the disk full before the watermarks did, and waits. */
-  #isLogWaiting = false;
 
-  /**
-   * Opens the log, recovers the state and starts the exporters and the loop.
-   * @throws when the log or the checkpoint is damaged, or an exporter cannot be opened
-   */
+  /** @throws what `openReplica` throws */
   static async open(
-    this: void,
     settings: PartitionSettings,
     context: PartitionContext,
     runtime: Runtime,
-  ): Promise<PartitionHost> {
-    const opened: Closable[] = [];
-    try {
-      return await PartitionHost.#open(settings, context, runtime, opened);
-    } catch (error) {
-      // What stays open would keep the process alive, and with it the lock of the data directory.
-      for (const part of opened.reverse()) await part.close();
-      throw error;
-    }
-  }
-
-  /** Adds what it has opened to `opened`, in the order in which it did. */
-  static async #open(
-    settings: PartitionSettings,
-    context: PartitionContext,
-    runtime: Runtime,
-    opened: Closable[],
+    openReplica: OpenReplica,
   ): Promise<PartitionHost> {
     const { partitionId, directories } = settings;
     const metrics = new PartitionMetrics(partitionId, settings.metrics);
-    const checkpoints =
-      directories === undefined ? new MemoryCheckpoints() : CheckpointStore.open(directories.state);
-    opened.push(checkpoints);
-    const log =
-      directories === undefined
-        ? openMemoryLog(settings, runtime)
-        : await openLog(directories.log, settings, { checkpoints, metrics, runtime });
-    opened.push(log);
-    const exporters = await openExporters(settings, log, context, runtime);
-    opened.push(exporters);
-    watchExporters(exporters, partitionId, context.logger);
-    const keptLog = { isKept: false };
-    const partition = await openPartition(settings, keptLog, {
-      log,
-      checkpoints,
-      exporters,
-      metrics,
-      context,
-      runtime,
-    });
-    const host = new PartitionHost(
-      settings,
-      partition,
-      log,
-      checkpoints,
-      exporters,
-      metrics,
-      runtime,
-      keptLog,
-    );
-    exporters.onCommandsStopped((isStopped) => {
-      host.#admitCommands();
-      if (isStopped) return;
-      // What the log has kept for the exporters goes now, and not with the next checkpoint.
-      partition.checkpoint().catch((error: unknown) => {
-        context.logger.error({ error, partitionId }, 'A checkpoint could not be written');
-      });
-    });
-    metrics.observeStatus(
-      () => host.status,
-      () => partition.loopStatus,
-    );
-    if (log instanceof SegmentLog) {
-      metrics.observeSegments(() => log.segmentCount);
-      host.#waitWhenDiskIsFull(log, context);
+    const processing = await ProcessingControl.open(directories?.root);
+    if (processing.isPaused) {
+      context.logger.warn(
+        { partitionId },
+        'Processing of the partition is paused, as it was before the last shutdown',
+      );
     }
-    metrics.observeCheckpoint(() => checkpoints.sizeBytes);
-    return host;
+    const environment = { settings, context, runtime, metrics, processing };
+    return new PartitionHost(environment, await openReplica(environment));
   }
 
   private constructor(
-    private readonly settings: PartitionSettings,
-    readonly partition: Partition,
-    private readonly log: OwnLog,
-    private readonly checkpoints: Checkpoints,
-    readonly exporters: ExporterDirector,
-    private readonly counted: PartitionMetrics,
-    runtime: Runtime,
-    private readonly keptLog: KeptLog,
+    { settings, runtime, metrics, processing }: ReplicaEnvironment,
+    private readonly replica: Replica,
   ) {
+    this.partitionId = settings.partitionId;
+    this.#processing = processing;
+    this.#metrics = metrics;
     this.#backupBarrier = new BackupBarrier(runtime);
+    metrics.observeStatus(
+      () => this.status,
+      () => processing.leader?.loopStatus ?? IDLE_LOOP,
+    );
+    metrics.observeCheckpoint(() => replica.checkpointBytes);
   }
 
-  get partitionId(): number {
-    return this.partition.partitionId;
+  get epoch(): number | undefined {
+    return this.#processing.leader && this.replica.epoch;
   }
 
   get status(): PartitionStatus {
-    const exporting = this.exporters.status();
-    return { ...statusOfLeader(this.partition), exporting, exportersHealthy: isHealthy(exporting) };
+    const { replica } = this;
+    const { leader } = this.#processing;
+    const status = leader === undefined ? replica.followerStatus : statusOfLeader(leader);
+    if (status === undefined) throw new Error(`Partition ${this.partitionId} neither leads nor follows.`);
+    const health = replica.isHeldUp === true && status.health === 'HEALTHY' ? 'UNHEALTHY' : status.health;
+    const exporting = replica.exporting.status();
+    return { ...status, health, exporting, exportersHealthy: isHealthy(exporting) };
   }
 
   submit<V extends ValueType>(request: CommandRequest<V>, respond: Respond): RequestId | undefined {
-    if (this.exporters.stopsCommands && this.partition.health !== 'DEAD') {
+    const { leader } = this.#processing;
+    if (leader === undefined) {
+      const message = `Partition ${this.partitionId} is not led by this broker.`;
+      respond({ kind: 'failed', code: 'PARTITION_LEADER_MISMATCH', message });
+      return undefined;
+    }
+    if (this.replica.exporting.stopsCommands && leader.health !== 'DEAD') {
       respond({ kind: 'failed', code: 'RESOURCE_EXHAUSTED', message: commandsWait(this.partitionId) });
       return undefined;
     }
-    return this.partition.submit(request, respond);
+    return leader.submit(request, respond);
   }
 
   forget(requestId: RequestId): void {
-    this.partition.forget(requestId);
+    this.#processing.leader?.forget(requestId);
   }
 
   write(commands: readonly DueCommand[]): void {
-    this.partition.write(commands);
+    this.#processing.leader?.write(commands);
   }
 
   checkpoint(): Promise<void> {
-    return this.partition.checkpoint();
+    return this.replica.checkpoint();
   }
 
   async operate(operation: PartitionOperation): Promise<void> {
-    const { partition, exporters } = this;
+    const { replica } = this;
+    const { leader } = this.#processing;
     switch (operation.kind) {
       case 'pause-processing':
-        partition.pause();
-        return this.#storePaused(true);
       case 'resume-processing':
-        partition.resume();
-        return this.#storePaused(false);
+        return this.#processing.setPaused(operation.kind === 'pause-processing');
       case 'pause-exporting':
-        return exporters.pause();
       case 'soft-pause-exporting':
-        return exporters.softPause();
       case 'resume-exporting':
-        return exporters.resume();
+        return replica.exporting.operate(operation.kind);
       case 'retry-refused-records':
-        return exporters.retryRefused(operation.exporterId, operation.lines);
+        return replica.exporting.retryRefused(operation.exporterId, operation.lines);
       case 'suspend-replica-exporters':
       case 'resume-replica-exporters':
-        throw new Error('A partition whose log is on this disk has no replicas.');
+        if (replica.setOwnExportersSuspended === undefined) {
+          throw new Error('A partition whose log is on this disk has no other replicas.');
+        }
+        return replica.setOwnExportersSuspended(operation.kind === 'suspend-replica-exporters');
       case 'disk-space':
-        this.#hasDiskSpace = operation.isEnough;
-        return this.#admitCommands();
+        return this.#processing.setBlocked('disk-space', !operation.isEnough);
       case 'begin-backup':
-        this.keptLog.isKept = true;
-        if (this.checkpoints instanceof CheckpointStore) await this.checkpoints.backup(operation.directory);
-        return;
+        return replica.beginBackup(operation.directory);
       case 'hold-for-backup':
-        return this.#backupBarrier.begin(partition);
+        return this.#backupBarrier.begin(leader);
       case 'release-from-backup':
-        return this.#backupBarrier.release(partition);
+        return this.#backupBarrier.release(leader);
       case 'end-backup':
-        this.keptLog.isKept = false;
-        return;
+        return replica.endBackup();
       case 'ban-instance':
-        return partition.ban(operation.processInstanceKey);
+        return leader?.ban(operation.processInstanceKey);
     }
   }
 
   readLog(lastPosition: number): AsyncIterable<LogBatch> {
-    return readLocalLog(this.settings.directories, lastPosition);
+    return this.replica.readLog(lastPosition);
   }
 
   async metrics(): Promise<object[]> {
-    return [...(await this.counted.registry.getMetricsAsJSON()), ...(await this.exporters.metrics())];
+    return [
+      ...(await this.#metrics.registry.getMetricsAsJSON()),
+      ...(await this.replica.exporting.metrics()),
+    ];
   }
 
-  #waitWhenDiskIsFull(log: SegmentLog, context: PartitionContext): void {
-    const { partitionId } = this;
-    const setWaiting = (isWaiting: boolean): void => {
-      this.#isLogWaiting = isWaiting;
-      this.#admitCommands();
-      context.statusChanged();
-    };
-    log.fullDiskRetry.enable({
-      full(error) {
-        const message = `Out of disk space: partition ${partitionId} rejects commands until its log can be written`;
-        context.logger.error({ error, partitionId }, message);
-        setWaiting(true);
-      },
-      recovered() {
-        context.logger.info({ partitionId }, `The log of partition ${partitionId} can be written again`);
-        setWaiting(false);
-      },
-    });
+  close(): Promise<void> {
+    return this.replica.close();
   }
-
-  /** Nothing is written while the disk is full or an exporter is too far behind. */
-  #admitCommands(): void {
-    this.partition.diskSpace(this.#hasDiskSpace && !this.#isLogWaiting && !this.exporters.stopsCommands);
-  }
-
-  async #storePaused(isPaused: boolean): Promise<void> {
-    const { directories } = this.settings;
-    if (directories !== undefined) await storeProcessingPaused(directories.root, isPaused);
-  }
-
-  async close(): Promise<void> {
-    // The partition waits for its appends, and a stop must not wait for free space.
-    if (this.log instanceof SegmentLog) this.log.fullDiskRetry.disable();
-    await this.partition.close();
-    await this.exporters.close();
-    await this.checkpoints.close();
-    await this.log.close();
-  }
-}
-
-function openMemoryLog({ partitionId, memoryLog }: PartitionSettings, runtime: Runtime): VolatileLog {
-  return new VolatileLog({ ...memoryLog, partitionId, runtime });
-}
-
-async function openLog(
-  directory: string,
-  { partitionId, log: settings }: PartitionSettings,
-  { checkpoints, metrics, runtime }: Pick<OwnParts, 'checkpoints' | 'metrics' | 'runtime'>,
-): Promise<SegmentLog> {
-  const openedAt = runtime.monotonicMs();
-  const log = await SegmentLog.open({
-    ...settings,
-    directory,
-    partitionId,
-    durablePosition: checkpoints.position,
-    observer: metrics.log,
-  });
-  metrics.log.opened(runtime.monotonicMs() - openedAt);
-  return log;
-}
-
-interface OwnParts extends PartitionParts<ExporterDirector> {
-  readonly log: OwnLog;
-}
-
-function openExporters(
-  { partitionId, directories, exporters, exporting }: PartitionSettings,
-  log: OwnLog,
-  { logger, exporterThread }: PartitionContext,
-  runtime: Runtime,
-): Promise<ExporterDirector> {
-  return ExporterDirector.open({
-    partitionId,
-    log:
-      directories === undefined
-        ? { kind: 'store', store: exportedLog(log) }
-        : { kind: 'directory', logDirectory: directories.log, partitionDirectory: directories.root },
-    exporters,
-    sharedThread: exporterThread,
-    settings: exporting,
-    committedPosition: log.end.position,
-    logger,
-    extent: () => ({
-      firstPosition: log.firstPosition,
-      fill: log instanceof VolatileLog ? log.byteLength / log.maxBytes : 0,
-    }),
-    runtime,
-  });
-}
-
-async function openPartition(
-  settings: PartitionSettings,
-  keptLog: KeptLog,
-  parts: OwnParts,
-): Promise<Partition> {
-  const { log, context } = parts;
-  const { partitionId, directories } = settings;
-  const isPaused = directories !== undefined && (await isProcessingPaused(directories.root));
-  if (isPaused) {
-    context.logger.warn(
-      { partitionId },
-      'Processing of the partition is paused, as it was before the last shutdown',
-    );
-  }
-  const options = partitionOptions(settings, parts);
-  return Partition.open({
-    ...options,
-    lowestExportedPosition: () => (keptLog.isKept ? 0 : options.lowestExportedPosition()),
-    logEnd: log.end,
-    leader: { nodeId: 0, member: 'local', version: settings.brokerVersion },
-    isPaused,
-  });
 }

@@ -2,7 +2,6 @@ import { mkdir, readFile, rm, rmdir, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { ExporterDirector } from '@grevy/broker';
 import { isHealthy } from '@grevy/operations';
-import { MemoryLog } from '@grevy/log';
 import { describe, expect, test } from 'vitest';
 import {
   appendRecords,
@@ -13,6 +12,7 @@ import {
   storedAt,
   until,
 } from './exporting-partition.js';
+import { MemoryLog } from './memory-log.js';
 
 const SILENT = {
   debug: () => undefined,
@@ -71,10 +71,10 @@ describe('delivery', () => {
 
   test('given a log in memory, then it is exported in the same thread', async () => {
     const partition = await exportingPartition();
-    const log = new MemoryLog(1);
+    const log = new MemoryLog();
     await appendRecords(log, 10);
     const director = await partition.start([partition.exporter('a')], {
-      log: { kind: 'store', store: log },
+      log: log.exported,
       committedPosition: 10,
     });
     await appendRecords(log, 10);
@@ -137,15 +137,15 @@ describe('failure', () => {
     expect(await partition.notes('a')).toEqual(['open -1', 'failed', 'close']);
   });
 
-  test.each(['directory', 'store'] as const)(
-    'given an exporter that hangs (log in a %s), then it is visible, and closing does not wait for it for ever',
+  test.each(['a directory', 'memory'] as const)(
+    'given an exporter that hangs (log in %s), then it is visible, and closing does not wait for it for ever',
     async (kind) => {
       const partition = await exportingPartition();
-      const memoryLog = new MemoryLog(1);
+      const memoryLog = new MemoryLog();
       await appendRecords(partition.log, 3);
       await appendRecords(memoryLog, 3);
       const director = await partition.start([partition.exporter('a', { hangs: true })], {
-        ...(kind === 'store' ? { log: { kind, store: memoryLog } } : {}),
+        ...(kind === 'memory' ? { log: memoryLog.exported } : {}),
         timing: { ...FAST, slowExportMs: 5, closeTimeoutMs: 20 },
       });
       await until(director, (status) => !isHealthy(status));
@@ -465,7 +465,7 @@ describe('loading', () => {
     await expect(
       ExporterDirector.open({
         partitionId: 1,
-        log: { kind: 'store', store: new MemoryLog(1) },
+        log: new MemoryLog().exported,
         exporters: [{ id: 'x', module: '/does/not/exist.mjs' }],
         committedPosition: 0,
         logger: SILENT,

@@ -6,7 +6,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { ExporterDirector, type ExporterDirectorOptions, type ExporterSpec } from '@grevy/broker';
-import { encodeRecords, LocalLog, type LogStore } from '@grevy/log';
+import { encodeRecords, LocalLog } from '@grevy/log';
 import { makeKey, NO_KEY, type AnyRecord } from '@grevy/protocol';
 import { onTestFinished } from 'vitest';
 
@@ -42,7 +42,10 @@ export function timerRecord(position: number): AnyRecord {
 }
 
 /** Appends `count` records, a few to a batch. */
-export async function appendRecords(log: LogStore, count: number): Promise<void> {
+export async function appendRecords(
+  log: Pick<LocalLog, 'lastPosition' | 'append'>,
+  count: number,
+): Promise<void> {
   const end = log.lastPosition + count;
   while (log.lastPosition < end) {
     const firstPosition = log.lastPosition + 1;

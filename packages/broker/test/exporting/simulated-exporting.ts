@@ -1,7 +1,6 @@
 /** Exporting of a log in memory, in virtual time: hours pass in a moment. */
 import { setImmediate } from 'node:timers/promises';
 import type { BatchExporter, BatchResult, Exporter, ExporterController } from '@grevy/exporter-api';
-import { MemoryLog } from '@grevy/log';
 import type { ExportingStatus } from '@grevy/operations';
 import { VirtualRuntime } from '@grevy/runtime';
 import { onTestFinished } from 'vitest';
@@ -13,10 +12,10 @@ import {
   type PartitionExportingOptions,
 } from '../../src/exporting/partition-exporting.js';
 import { MemoryPositionStore } from '../../src/exporting/position-store.js';
-import { logStoreSource } from '../../src/exporting/record-source.js';
 import type { RefusalPolicy } from '../../src/exporting/refusal-policy.js';
 import type { RefusedEntry } from '../../src/exporting/refused-records.js';
 import { appendRecords } from './exporting-partition.js';
+import { MemoryLog } from './memory-log.js';
 
 export interface SimulatedExporter {
   readonly id: string;
@@ -26,7 +25,7 @@ export interface SimulatedExporter {
 
 export class SimulatedExporting {
   readonly runtime = new VirtualRuntime();
-  readonly log = new MemoryLog(1);
+  readonly log = new MemoryLog();
   readonly positions = new MemoryPositionStore();
   readonly refused: RefusedEntry[] = [];
   readonly logLines: string[] = [];
@@ -47,7 +46,7 @@ export class SimulatedExporting {
         spec: { id, ...(refusal === undefined ? {} : { refusal }) },
         exporter: loaded(exporter),
       })),
-      openSource: logStoreSource(this.log),
+      openSource: this.log.exported.openSource,
       positions: this.positions,
       refusedRecords: () => ({
         place: 'the test',

@@ -2,13 +2,13 @@
 import { NO_KEY, VALUE_TYPES, EMPTY_DOCUMENT, DEFAULT_TENANT_ID, type CommandOutcome } from '@grevy/protocol';
 import { SYSTEM_RUNTIME } from '@grevy/runtime';
 import { expect, it, onTestFinished } from 'vitest';
-import { PartitionHost } from '../../src/partition/partition-host.js';
+import { openLocalPartition } from '../../src/local-replica/local-replica.js';
 import { MODEL } from '../support/partition-fixture.js';
 import { loggerTo } from '../support/running-broker.js';
 
 it('given an exception while a job is created, then the log names the command and the exception', async () => {
   const lines: string[] = [];
-  const host = await PartitionHost.open(
+  const host = await openLocalPartition(
     {
       partitionId: 1,
       partitionCount: 1,

@@ -6,11 +6,10 @@
 import { readFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { writeFileAtomically } from '@grevy/broker';
-import { systemErrorCode, type LogCursor, type LogWriter, type PartitionLog } from '@grevy/log';
+import { isTrimmed, systemErrorCode, type LogCursor, type LogWriter, type PartitionLog } from '@grevy/log';
 import type { Runtime, Timer } from '@grevy/protocol';
 import { isObject } from '../jetstream/jetstream-api.js';
 import { HIGH_WATER_MARK_PERIOD_MS } from '../limits.js';
-import { isTrimmed } from './followed-records.js';
 
 export interface HighWaterMark {
   /** Of its last record. */

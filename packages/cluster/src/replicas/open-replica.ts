@@ -1,5 +1,12 @@
 /** Opens the replica of a partition with what it needs of its cluster, on whichever thread. */
-import type { PartitionContext, PartitionPort, PartitionSettings } from '@grevy/broker';
+import {
+  PartitionHost,
+  type PartitionContext,
+  type PartitionPort,
+  type PartitionSettings,
+  type Replica,
+  type ReplicaEnvironment,
+} from '@grevy/broker';
 import type { PartitionLog } from '@grevy/log';
 import type { Runtime } from '@grevy/protocol';
 import type { Cluster } from '../open-cluster.js';
@@ -10,8 +17,8 @@ import { untilCancelled } from '../until-cancelled.js';
 import { CheckpointFiles } from './checkpoint-files.js';
 import type { FillReadModel } from './read-model-gap.js';
 import type { ReplicaDisk } from './replica-disk.js';
-import { ReplicaHost } from './replica-host.js';
 import { sharedPositions } from './shared-positions.js';
+import { StreamReplica } from './stream-replica.js';
 
 /** What the replicas of a broker have in common. */
 export interface ReplicaDependencies {
@@ -30,13 +37,23 @@ export interface ReplicaDependencies {
   readonly stopped?: AbortSignal | undefined;
 }
 
-/** Waits for the majority of its log. @throws as `Cluster.log` and `ReplicaHost.open` */
-export async function openReplica(
+/** Waits for the majority of its log. @throws as `Cluster.log` and `StreamReplica.open` */
+export function openReplica(
   dependencies: ReplicaDependencies,
   settings: PartitionSettings,
   context: PartitionContext,
   runtime: Runtime,
 ): Promise<PartitionPort> {
+  return PartitionHost.open(settings, context, runtime, (environment) =>
+    openStreamReplica(dependencies, environment),
+  );
+}
+
+async function openStreamReplica(
+  dependencies: ReplicaDependencies,
+  environment: ReplicaEnvironment,
+): Promise<Replica> {
+  const { settings, context } = environment;
   const { cluster, configuration, membership, electionTimeoutMs, fillReadModel, mayJoin, openDisk, stopped } =
     dependencies;
   const { partitionId } = settings;
@@ -60,10 +77,8 @@ export async function openReplica(
     },
   );
   return untilStopped(log, [stopped, cancelled], () =>
-    ReplicaHost.open({
-      settings,
-      context,
-      runtime,
+    StreamReplica.open({
+      ...environment,
       disk,
       log,
       compaction: { snapshots, logSize: () => cluster.logSize(partitionId) },

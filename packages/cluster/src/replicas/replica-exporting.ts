@@ -7,6 +7,8 @@
 import {
   ExporterDirector,
   ExporterLoadError,
+  followedRecords,
+  PHASE_AFTER,
   readPauseFile,
   validateExporters,
   watchExporters,
@@ -22,7 +24,6 @@ import type { Runtime } from '@grevy/protocol';
 import type { BrokerLogger } from '@grevy/broker';
 import { EXPORTERS_RETRY_MS } from '../limits.js';
 import type { Pauses } from '../roles/node-heartbeat.js';
-import { followedRecords } from './followed-records.js';
 
 export interface ReplicaExportingOptions {
   readonly log: PartitionLog;
@@ -37,12 +38,6 @@ export interface ReplicaExportingOptions {
   readonly logger: BrokerLogger;
   readonly runtime: Runtime;
 }
-
-const PHASES: Record<ExportingOperation['kind'], PausablePhase> = {
-  'pause-exporting': 'PAUSED',
-  'soft-pause-exporting': 'SOFT_PAUSED',
-  'resume-exporting': 'EXPORTING',
-};
 
 type Status = ReturnType<ExporterDirector['status']>;
 
@@ -157,13 +152,9 @@ export class ReplicaExporting {
     return this.#inTurn(async () => {
       const { directory } = this.#options;
       // No director is open on a follower whose read model is being replaced, and the next one has to find the pause.
-      if (directory !== undefined) await writePauseFile(directory, PHASES[kind]);
-      this.#phase = PHASES[kind];
-      for (const director of [this.#own, this.#led]) {
-        if (kind === 'pause-exporting') await director?.pause();
-        else if (kind === 'soft-pause-exporting') await director?.softPause();
-        else await director?.resume();
-      }
+      if (directory !== undefined) await writePauseFile(directory, PHASE_AFTER[kind]);
+      this.#phase = PHASE_AFTER[kind];
+      for (const director of [this.#own, this.#led]) await director?.operate(kind);
     });
   }
 

@@ -1,12 +1,11 @@
 /** The checkpoints of a replica. When the log no longer goes back to them, the newest snapshot takes their place. */
 import { neededPosition, type BrokerLogger } from '@grevy/broker';
-import type { PartitionLog } from '@grevy/log';
+import { isTrimmed, type PartitionLog } from '@grevy/log';
 import type { Runtime } from '@grevy/protocol';
 import type { Checkpoints } from '@grevy/store';
 import { lostRecords } from '../jetstream/lost-log.js';
 import { LOST_LOG_MS, SNAPSHOT_RETRY_MS, WAITING_LINE_MS } from '../limits.js';
 import type { SnapshotStore } from '../snapshots/snapshot-store.js';
-import { isTrimmed } from './followed-records.js';
 import type { ReplicaDisk } from './replica-disk.js';
 import { hasOtherBatch, type HighWaterMark } from './high-water-mark.js';
 

@@ -2,12 +2,14 @@
  * Each replica keeps on its own disk whether an operator has paused processing or exporting. A replica that joins was not there
  * to be asked, so it takes over the pauses that the leader reports in its heartbeats.
  */
-import type { PartitionOperation } from '@grevy/operations';
+import type { ExportingOperation } from '@grevy/operations';
 import type { Pauses } from './node-heartbeat.js';
+
+type PauseOperation = ExportingOperation | { readonly kind: 'pause-processing' | 'resume-processing' };
 
 export interface PausableReplica {
   pauses(): Pauses;
-  operate(operation: PartitionOperation): Promise<void>;
+  operate(operation: PauseOperation): Promise<void>;
 }
 
 const EXPORTING_OPERATIONS = {
@@ -19,7 +21,7 @@ const EXPORTING_OPERATIONS = {
 export class InheritedPauses {
   #isApplying = false;
   /** One that has failed may be in effect without being stored. */
-  #failed: PartitionOperation | undefined;
+  #failed: PauseOperation | undefined;
   #isLikeLeader = false;
 
   constructor(private readonly replica: PausableReplica) {}
@@ -36,7 +38,7 @@ export class InheritedPauses {
     if (operation !== undefined) void this.#apply(operation);
   }
 
-  async #apply(operation: PartitionOperation): Promise<void> {
+  async #apply(operation: PauseOperation): Promise<void> {
     this.#isApplying = true;
     this.#failed = await this.replica.operate(operation).then(
       () => undefined,
@@ -46,7 +48,7 @@ export class InheritedPauses {
   }
 }
 
-function operationTowards(wanted: Pauses, own: Pauses): PartitionOperation | undefined {
+function operationTowards(wanted: Pauses, own: Pauses): PauseOperation | undefined {
   if (wanted.isProcessingPaused !== own.isProcessingPaused) {
     return { kind: wanted.isProcessingPaused === true ? 'pause-processing' : 'resume-processing' };
   }

@@ -1,26 +1,16 @@
-/** A replica of a partition with everything that belongs to it: its state on this disk, its role, and its exporters. */
+/** A replica over a replicated stream: its state on this disk, its role, and its exporters. `PartitionHost` has the rest. */
 import {
-  BackupBarrier,
-  commandsWait,
   FilePositionStore,
-  isProcessingPaused,
   MemoryPositionStore,
   neededPosition,
   partitionOptions,
-  PartitionMetrics,
   type Partition,
-  type PartitionPort,
-  type PartitionSettings,
-  type PartitionContext,
   type PositionStore,
-  type Respond,
-  statusOfLeader,
-  storeProcessingPaused,
+  type ProcessingStatus,
+  type Replica,
+  type ReplicaEnvironment,
 } from '@grevy/broker';
-import type { DueCommand, RequestId } from '@grevy/engine';
 import type { LogBatch, LogWriter, PartitionLog } from '@grevy/log';
-import { isHealthy, type PartitionOperation, type PartitionStatus } from '@grevy/operations';
-import type { CommandRequest, Runtime, ValueType } from '@grevy/protocol';
 import { join } from 'node:path';
 import { COMPACTION_LOG_BYTES, COMPACTION_PERIOD_MS, REPLICA_STOP_TIMEOUT_MS } from '../limits.js';
 import { loadEngineState, type EngineState } from '../roles/engine-state.js';
@@ -38,10 +28,7 @@ import { ReplicaState } from './replica-state.js';
 import { statusOfFollower } from './replica-status.js';
 import { readHighWaterMark, HighWaterMarkFile } from './high-water-mark.js';
 
-export interface ReplicaOptions {
-  readonly settings: PartitionSettings;
-  readonly context: PartitionContext;
-  readonly runtime: Runtime;
+export interface ReplicaOptions extends ReplicaEnvironment {
   readonly log: PartitionLog;
   readonly disk: ReplicaDisk;
   readonly compaction: Pick<LogCompactionOptions, 'snapshots' | 'logSize'>;
@@ -53,32 +40,27 @@ export interface ReplicaOptions {
   readonly electionTimeoutMs: number;
 }
 
-export class ReplicaHost implements PartitionPort {
+export class StreamReplica implements Replica {
+  readonly exporting: ReplicaExporting;
   readonly #options: ReplicaOptions;
   readonly #state: ReplicaState;
-  readonly #metrics: PartitionMetrics;
-  readonly #exporting: ReplicaExporting;
   readonly #role: ReplicatedPartition;
   readonly #compactionBound: CompactionBound;
   /** Undefined without a directory. */
   readonly #seen: HighWaterMarkFile | undefined;
   readonly #closed = new AbortController();
   /** While this broker leads. */
-  #partition: Partition | undefined;
   #compaction: LogCompaction | undefined;
   #logMonitor: LeaderLogMonitor | undefined;
   #following: EngineState | undefined;
-  readonly #hold: BackupBarrier;
   /** What the checkpoint of the newest backup needs of the log. */
   #backupPosition = 1;
-  #hasDiskSpace = true;
-  #isPaused = false;
 
   /**
    * @throws when an exporter of this machine cannot be opened, or the log is closed
    * @throws {ClusterError} LOST_LOG
    */
-  static async open(options: ReplicaOptions): Promise<ReplicaHost> {
+  static async open(options: ReplicaOptions): Promise<StreamReplica> {
     const { settings, disk, log, compaction, runtime, context, membership } = options;
     const { partitionId, directories } = settings;
     const { snapshots } = compaction;
@@ -97,7 +79,7 @@ export class ReplicaHost implements PartitionPort {
       await state.catchUp(new AbortController().signal);
       await state.refuseLostLog(directories && (await readHighWaterMark(directories.root)));
       await exporting.open(() => fillGap(options, state));
-      return new ReplicaHost(options, state, exporting);
+      return new StreamReplica(options, state, exporting);
     } catch (error) {
       leave();
       await log.close();
@@ -109,30 +91,26 @@ export class ReplicaHost implements PartitionPort {
 
   private constructor(options: ReplicaOptions, state: ReplicaState, exporting: ReplicaExporting) {
     this.#options = options;
-    this.#hold = new BackupBarrier(options.runtime);
     this.#state = state;
-    this.#exporting = exporting;
-    const { settings, context } = options;
+    this.exporting = exporting;
+    const { settings, context, processing } = options;
     const { partitionId, directories } = settings;
     this.#seen = directories && new HighWaterMarkFile(directories.root, options.runtime);
-    exporting.onAdmission(() => this.#admitCommands());
+    exporting.onAdmission(() => processing.setBlocked('exporter-lag', exporting.stopsCommands));
     const statePosition = () => neededPosition(state.checkpoints);
     this.#compactionBound = new CompactionBound({ ...options, partitionId, exporting, statePosition });
-    this.#metrics = new PartitionMetrics(partitionId, settings.metrics);
-    this.#metrics.observeStatus(
-      () => this.status,
-      () => this.#partition?.loopStatus ?? NOT_LEADING,
-    );
-    this.#metrics.observeCheckpoint(() => state.checkpoints.sizeBytes);
     this.#role = new ReplicatedPartition({
       ...options,
       pausable: {
-        pauses: () => ({ ...exporting.pauses, ...(this.#isPaused && { isProcessingPaused: true }) }),
-        operate: (operation) => this.operate(operation),
+        pauses: () => ({ ...exporting.pauses, ...(processing.isPaused && { isProcessingPaused: true }) }),
+        operate: ({ kind }) =>
+          kind === 'pause-processing' || kind === 'resume-processing'
+            ? processing.setPaused(kind === 'pause-processing')
+            : exporting.operate(kind),
       },
       load: () => this.#load(),
       neededPosition: () => this.#compactionBound.ownPosition,
-      isUnhealthy: () => this.#isHeldUp || this.#partition?.health === 'UNHEALTHY',
+      isUnhealthy: () => this.isHeldUp || processing.leader?.health === 'UNHEALTHY',
       onRole: (role, epoch) => {
         context.logger.info(
           { partitionId, role, epoch },
@@ -154,91 +132,48 @@ export class ReplicaHost implements PartitionPort {
     return this.#options.settings.partitionId;
   }
 
-  get epoch(): number | undefined {
-    return this.#partition === undefined ? undefined : this.#role.epoch;
+  get epoch(): number {
+    return this.#role.epoch;
   }
 
-  get status(): PartitionStatus {
-    const exporting = this.#exporting.status();
-    const status =
-      this.#partition === undefined
-        ? statusOfFollower(
-            this.#following?.cursor.position ?? 0,
-            this.#following?.checkpointStatus,
-            this.#role.role === 'failed',
-            this.#following?.clock,
-          )
-        : statusOfLeader(this.#partition);
-    const health = this.#isHeldUp && status.health === 'HEALTHY' ? 'UNHEALTHY' : status.health;
-    return { ...status, health, exporting, exportersHealthy: isHealthy(exporting) };
+  get followerStatus(): ProcessingStatus {
+    return statusOfFollower(
+      this.#following?.cursor.position ?? 0,
+      this.#following?.checkpointStatus,
+      this.#role.role === 'failed',
+      this.#following?.clock,
+    );
+  }
+
+  get checkpointBytes(): number {
+    return this.#state.checkpoints.sizeBytes;
   }
 
   /** By a log that does not answer, or by a disk without room for it. */
-  get #isHeldUp(): boolean {
+  get isHeldUp(): boolean {
     return this.#logMonitor?.isStalled === true || this.#options.membership.isIneligible;
-  }
-
-  submit<V extends ValueType>(request: CommandRequest<V>, respond: Respond): RequestId | undefined {
-    if (this.#partition !== undefined && this.#exporting.stopsCommands) {
-      respond({ kind: 'failed', code: 'RESOURCE_EXHAUSTED', message: commandsWait(this.partitionId) });
-      return undefined;
-    }
-    if (this.#partition !== undefined) return this.#partition.submit(request, respond);
-    const message = `Partition ${this.partitionId} is not led by this broker.`;
-    respond({ kind: 'failed', code: 'PARTITION_LEADER_MISMATCH', message });
-    return undefined;
-  }
-
-  forget(requestId: RequestId): void {
-    this.#partition?.forget(requestId);
-  }
-
-  write(commands: readonly DueCommand[]): void {
-    this.#partition?.write(commands);
   }
 
   /** Compacts the shared log as well, as far as nobody needs it. */
   async checkpoint(): Promise<void> {
     if (this.#compaction !== undefined) await this.#compaction.now();
-    else await (this.#partition ?? this.#following)?.checkpoint();
+    else await (this.#options.processing.leader ?? this.#following)?.checkpoint();
   }
 
-  async operate(operation: PartitionOperation): Promise<void> {
-    switch (operation.kind) {
-      case 'pause-processing':
-        this.#isPaused = true;
-        this.#partition?.pause();
-        return this.#storePaused();
-      case 'resume-processing':
-        this.#isPaused = false;
-        this.#partition?.resume();
-        return this.#storePaused();
-      case 'disk-space':
-        this.#hasDiskSpace = operation.isEnough;
-        return this.#admitCommands();
-      case 'begin-backup':
-        this.#compactionBound.isBackedUp = true;
-        this.#backupPosition = neededPosition(this.#state.checkpoints);
-        return this.#options.disk.copyInto(operation.directory);
-      case 'end-backup':
-        this.#compactionBound.isBackedUp = false;
-        return;
-      case 'hold-for-backup':
-        return this.#hold.begin(this.#partition);
-      case 'release-from-backup':
-        return this.#hold.release(this.#partition);
-      case 'retry-refused-records':
-        return this.#exporting.retryRefused(operation.exporterId, operation.lines);
-      case 'suspend-replica-exporters':
-        return this.#exporting.suspend();
-      case 'resume-replica-exporters':
-        return this.#exporting.resume(() => fillGap(this.#options, this.#state));
-      case 'ban-instance':
-        this.#partition?.ban(operation.processInstanceKey);
-        return;
-      default:
-        await this.#exporting.operate(operation.kind);
-    }
+  beginBackup(directory: string): Promise<void> {
+    this.#compactionBound.isBackedUp = true;
+    this.#backupPosition = neededPosition(this.#state.checkpoints);
+    return this.#options.disk.copyInto(directory);
+  }
+
+  endBackup(): void {
+    this.#compactionBound.isBackedUp = false;
+  }
+
+  setOwnExportersSuspended(isSuspended: boolean): Promise<void> {
+    return isSuspended
+      ? this.exporting.suspend()
+      : this.exporting.resume(() => fillGap(this.#options, this.#state));
   }
 
   /** All that the log has. @throws when that does not go back to the checkpoint of the backup */
@@ -249,10 +184,6 @@ export class ReplicaHost implements PartitionPort {
       throw new Error('The log was compacted during the backup, because the partition has a new leader.');
     }
     yield* readLog(log, start, lastPosition);
-  }
-
-  async metrics(): Promise<object[]> {
-    return [...(await this.#metrics.registry.getMetricsAsJSON()), ...(await this.#exporting.metrics())];
   }
 
   /** Steps down, so that another broker leads at once. It ends without a majority as well. */
@@ -272,13 +203,13 @@ export class ReplicaHost implements PartitionPort {
     await this.#role.close();
     this.#compactionBound.close();
     await this.#seen?.close();
-    await this.#exporting.close();
+    await this.exporting.close();
   }
 
   async #load(): Promise<FollowingState> {
     for (;;) {
       if (await this.#state.catchUp(this.#closed.signal)) {
-        await this.#exporting.open(() => fillGap(this.#options, this.#state));
+        await this.exporting.open(() => fillGap(this.#options, this.#state));
       }
       try {
         return await this.#loadCheckpoint();
@@ -290,19 +221,17 @@ export class ReplicaHost implements PartitionPort {
   }
 
   async #loadCheckpoint(): Promise<FollowingState> {
-    const { settings, context, runtime, log, membership } = this.#options;
+    const { settings, context, runtime, metrics, log, membership } = this.#options;
     const { nodeId, member, version } = membership;
-    const { directories } = settings;
-    if (directories !== undefined) this.#isPaused = await isProcessingPaused(directories.root);
     const options = partitionOptions(settings, {
       log,
       checkpoints: this.#state.checkpoints,
       // Another replica may need what this one does not.
       exporters: {
         lowestPosition: () => -1,
-        notifyCommitted: (position) => this.#exporting.notifyCommitted(position),
+        notifyCommitted: (position) => this.exporting.notifyCommitted(position),
       },
-      metrics: this.#metrics,
+      metrics,
       context,
       runtime,
       clusterFeatureLevel: () => membership.clusterFeatureLevel,
@@ -321,7 +250,7 @@ export class ReplicaHost implements PartitionPort {
       apply: (batch) => {
         state.apply(batch);
         if (batch.payload.length > 0) this.#seen?.follows(batch.cursor);
-        this.#exporting.notifyCommitted(batch.lastPosition);
+        this.exporting.notifyCommitted(batch.lastPosition);
       },
       lead: (writer) => {
         const leading = state.lead(writer);
@@ -334,23 +263,11 @@ export class ReplicaHost implements PartitionPort {
     };
   }
 
-  /** Nothing is written while the disk is full or an exporter is too far behind. */
-  #admitCommands(): void {
-    this.#partition?.diskSpace(this.#hasDiskSpace && !this.#exporting.stopsCommands);
-  }
-
-  async #storePaused(): Promise<void> {
-    const { directories } = this.#options.settings;
-    if (directories !== undefined) await storeProcessingPaused(directories.root, this.#isPaused);
-  }
-
   #leads(partition: Partition | undefined): void {
-    this.#partition = partition;
     this.#logMonitor?.stop();
     this.#logMonitor = undefined;
-    this.#admitCommands();
-    if (this.#isPaused) partition?.pause();
-    this.#exporting.leads(partition !== undefined);
+    this.#options.processing.setLeader(partition);
+    this.exporting.leads(partition !== undefined);
     this.#compaction?.stop();
     this.#compaction = partition && this.#startCompaction(partition);
   }
@@ -402,12 +319,3 @@ function exportingOf({ settings, context, log, runtime, sharedPositions }: Repli
     runtime,
   });
 }
-
-const NOT_LEADING = {
-  appendedPosition: 0,
-  triedAppends: 0,
-  deferredAppends: 0,
-  appendsInFlight: 0,
-  incomingCommands: 0,
-  scheduledCommands: {},
-};

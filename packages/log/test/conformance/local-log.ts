@@ -1,13 +1,13 @@
-/** What every implementation of the LogStore port must do. */
+/** What a log in segment files must do for its only writer. */
 import { afterEach, beforeEach, describe, expect, test } from 'vitest';
-import type { LogStore } from '../../src/log-store.js';
+import type { LocalLog } from '../../src/local-log.js';
 import type { LogBatch } from '../../src/partition-log.js';
 
-export interface LogStoreFactory {
+export interface LocalLogFactory {
   /** A new, empty log of partition 1. */
-  create(): Promise<LogStore>;
-  /** Opens the log again after it was closed. Absent where nothing outlives a close. */
-  reopen?(): Promise<LogStore>;
+  create(): Promise<LocalLog>;
+  /** Opens the log again after it was closed. */
+  reopen(): Promise<LocalLog>;
   /** Removes everything. */
   destroy(): Promise<void>;
 }
@@ -16,18 +16,18 @@ export function payload(text: string): Uint8Array {
   return new TextEncoder().encode(text);
 }
 
-export async function readAll(log: LogStore, from: number): Promise<readonly LogBatch[]> {
+export async function readAll(log: LocalLog, from: number): Promise<readonly LogBatch[]> {
   const batches: LogBatch[] = [];
   for await (const batch of log.read(from)) batches.push(batch);
   return batches;
 }
 
-export async function readTexts(log: LogStore, from: number): Promise<readonly string[]> {
+export async function readTexts(log: LocalLog, from: number): Promise<readonly string[]> {
   return (await readAll(log, from)).map((batch) => new TextDecoder().decode(batch.payload));
 }
 
 /** Appends `count` batches of one record each after what is there. */
-export async function appendTexts(log: LogStore, texts: readonly string[]): Promise<void> {
+export async function appendTexts(log: LocalLog, texts: readonly string[]): Promise<void> {
   const first = log.lastPosition + 1;
   await Promise.all(
     texts.map((text, index) =>
@@ -36,10 +36,10 @@ export async function appendTexts(log: LogStore, texts: readonly string[]): Prom
   );
 }
 
-export function describeLogStore(name: string, newFactory: () => LogStoreFactory): void {
-  describe(`${name} as a LogStore`, () => {
-    let factory: LogStoreFactory;
-    let log: LogStore;
+export function describeLocalLog(name: string, newFactory: () => LocalLogFactory): void {
+  describe(name, () => {
+    let factory: LocalLogFactory;
+    let log: LocalLog;
 
     beforeEach(async () => {
       factory = newFactory();
@@ -166,7 +166,6 @@ export function describeLogStore(name: string, newFactory: () => LogStoreFactory
     });
 
     test('given a log that was closed, when it is opened again, then it goes on under a higher epoch', async () => {
-      if (factory.reopen === undefined) return;
       await appendTexts(log, ['one', 'two']);
       const before = log.epoch;
       await log.close();

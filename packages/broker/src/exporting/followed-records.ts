@@ -1,6 +1,6 @@
-/** The records of a shared log, as exporters read them. */
-import type { OpenRecordSource } from '@grevy/broker';
-import { LogError, type FollowedBatch, type LogCursor, type PartitionLog } from '@grevy/log';
+/** The records of an open log, as exporters on the same thread read them. */
+import { isTrimmed, type FollowedBatch, type LogCursor, type PartitionLog } from '@grevy/log';
+import type { OpenRecordSource } from './record-source.js';
 
 /**
  * @param passedPosition up to here, exporters have had what the log no longer holds, though their positions may say less:
@@ -57,9 +57,4 @@ async function findOrOldest(
     if (oldest.position > passedPosition) throw error;
     return oldest;
   }
-}
-
-/** Whether what was asked for has been compacted. */
-export function isTrimmed(error: unknown): boolean {
-  return error instanceof LogError && error.code === 'TRIMMED';
 }

@@ -1,0 +1,185 @@
+/** The only replica of a partition, which always leads: its log and its checkpoints are on this disk, or in memory. */
+import { type LogBatch, SegmentLog, VolatileLog } from '@grevy/log';
+import { CheckpointStore, MemoryCheckpoints, type Checkpoints } from '@grevy/store';
+import { watchExporters } from '../exporting/exporter-alarm.js';
+import { ExporterDirector } from '../exporting/exporter-director.js';
+import { followedRecords } from '../exporting/followed-records.js';
+import { MemoryPositionStore } from '../exporting/position-store.js';
+import { PartitionHost } from '../partition/partition-host.js';
+import { partitionOptions } from '../partition/partition-options.js';
+import type { OpenPartition } from '../partition/partition-port.js';
+import { Partition } from '../partition/partition.js';
+import type { Replica, ReplicaEnvironment } from '../partition/replica.js';
+import { readLocalLog } from './read-local-log.js';
+
+type OwnLog = SegmentLog | VolatileLog;
+
+interface Closable {
+  close(): Promise<void>;
+}
+
+/**
+ * Opens the log, recovers the state, and starts the exporters and the loop.
+ * @throws when the log or the checkpoint is damaged, or an exporter cannot be opened
+ */
+export const openLocalPartition: OpenPartition = (settings, context, runtime) =>
+  PartitionHost.open(settings, context, runtime, openLocalReplica);
+
+async function openLocalReplica(environment: ReplicaEnvironment): Promise<Replica> {
+  const { directories } = environment.settings;
+  const opened: Closable[] = [];
+  try {
+    const checkpoints =
+      directories === undefined ? new MemoryCheckpoints() : CheckpointStore.open(directories.state);
+    opened.push(checkpoints);
+    const log = await openLog(environment, checkpoints);
+    opened.push(log);
+    const exporters = await openExporters(environment, log);
+    opened.push(exporters);
+    const replica = new LocalReplica(environment, log, checkpoints, exporters);
+    await replica.lead();
+    return replica;
+  } catch (error) {
+    // What stays open would keep the process alive, and with it the lock of the data directory.
+    for (const part of opened.reverse()) await part.close();
+    throw error;
+  }
+}
+
+class LocalReplica implements Replica {
+  /** A backup reads the log, so nothing of it may be compacted. */
+  #isBackedUp = false;
+
+  constructor(
+    private readonly environment: ReplicaEnvironment,
+    private readonly log: OwnLog,
+    private readonly checkpoints: Checkpoints,
+    readonly exporting: ExporterDirector,
+  ) {}
+
+  async lead(): Promise<void> {
+    const { log, checkpoints, exporting: exporters } = this;
+    const { settings, context, runtime, metrics, processing } = this.environment;
+    const { partitionId } = settings;
+    watchExporters(exporters, partitionId, context.logger);
+    const options = partitionOptions(settings, { log, checkpoints, exporters, metrics, context, runtime });
+    const partition = await Partition.open({
+      ...options,
+      lowestExportedPosition: () => (this.#isBackedUp ? 0 : options.lowestExportedPosition()),
+      logEnd: log.end,
+      leader: { nodeId: 0, member: 'local', version: settings.brokerVersion },
+      isPaused: processing.isPaused,
+    });
+    processing.setLeader(partition);
+    exporters.onCommandsStopped((isStopped) => {
+      processing.setBlocked('exporter-lag', isStopped);
+      if (isStopped) return;
+      // What the log has kept for the exporters goes now, and not with the next checkpoint.
+      partition.checkpoint().catch((error: unknown) => {
+        context.logger.error({ error, partitionId }, 'A checkpoint could not be written');
+      });
+    });
+    if (log instanceof SegmentLog) {
+      metrics.observeSegments(() => log.segmentCount);
+      this.#waitWhenDiskIsFull(log);
+    }
+  }
+
+  get checkpointBytes(): number {
+    return this.checkpoints.sizeBytes;
+  }
+
+  async checkpoint(): Promise<void> {
+    await this.environment.processing.leader?.checkpoint();
+  }
+
+  async beginBackup(directory: string): Promise<void> {
+    this.#isBackedUp = true;
+    if (this.checkpoints instanceof CheckpointStore) await this.checkpoints.backup(directory);
+  }
+
+  endBackup(): void {
+    this.#isBackedUp = false;
+  }
+
+  readLog(lastPosition: number): AsyncIterable<LogBatch> {
+    return readLocalLog(this.environment.settings.directories, lastPosition);
+  }
+
+  async close(): Promise<void> {
+    // The partition waits for its appends, and a stop must not wait for free space.
+    if (this.log instanceof SegmentLog) this.log.fullDiskRetry.disable();
+    await this.environment.processing.leader?.close();
+    await this.exporting.close();
+    await this.checkpoints.close();
+    await this.log.close();
+  }
+
+  #waitWhenDiskIsFull(log: SegmentLog): void {
+    const { context, processing } = this.environment;
+    const { partitionId } = log;
+    const setWaiting = (isWaiting: boolean): void => {
+      processing.setBlocked('full-log', isWaiting);
+      context.statusChanged();
+    };
+    log.fullDiskRetry.enable({
+      full(error) {
+        const message = `Out of disk space: partition ${partitionId} rejects commands until its log can be written`;
+        context.logger.error({ error, partitionId }, message);
+        setWaiting(true);
+      },
+      recovered() {
+        context.logger.info({ partitionId }, `The log of partition ${partitionId} can be written again`);
+        setWaiting(false);
+      },
+    });
+  }
+}
+
+async function openLog(
+  { settings, metrics, runtime }: ReplicaEnvironment,
+  checkpoints: Checkpoints,
+): Promise<OwnLog> {
+  const { partitionId, directories } = settings;
+  if (directories === undefined) return new VolatileLog({ ...settings.memoryLog, partitionId, runtime });
+  const openedAt = runtime.monotonicMs();
+  const log = await SegmentLog.open({
+    ...settings.log,
+    directory: directories.log,
+    partitionId,
+    durablePosition: checkpoints.position,
+    observer: metrics.log,
+  });
+  metrics.log.opened(runtime.monotonicMs() - openedAt);
+  return log;
+}
+
+/** They read the files of the log on another thread, and a log in memory on this one. */
+function openExporters(
+  { settings, context, runtime }: ReplicaEnvironment,
+  log: OwnLog,
+): Promise<ExporterDirector> {
+  const { partitionId, directories, exporters, exporting } = settings;
+  return ExporterDirector.open({
+    partitionId,
+    log:
+      directories === undefined
+        ? {
+            kind: 'shared',
+            openSource: followedRecords(log, 0),
+            positions: new MemoryPositionStore(),
+            isInMemory: true,
+          }
+        : { kind: 'directory', logDirectory: directories.log, partitionDirectory: directories.root },
+    exporters,
+    sharedThread: context.exporterThread,
+    settings: exporting,
+    committedPosition: log.end.position,
+    logger: context.logger,
+    extent: () => ({
+      firstPosition: log.firstPosition,
+      fill: log instanceof VolatileLog ? log.byteLength / log.maxBytes : 0,
+    }),
+    runtime,
+  });
+}
