@@ -109,7 +109,8 @@ export function serverConfiguration(
     accounts: {
       SYS: { users: [{ user: SYSTEM_USER, password: client.password }] },
       GREVY: {
-        ...(hasStreams ? { jetstream: 'enabled' } : {}),
+        // A server without streams then forwards requests for JetStream to those that have them.
+        jetstream: 'enabled',
         users: [{ user: CLIENT_USER, password: client.password }],
       },
     },

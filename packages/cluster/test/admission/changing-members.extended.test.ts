@@ -137,6 +137,9 @@ describe.skipIf(NATS_SERVER === undefined)(
 
       await start(3);
       await change(() => ({}));
+      // What it had begun to open with its old configuration must not wait for ever.
+      const log = await cluster.brokers[3].log(1, 'existing');
+      expect((await log.find(2).finally(() => log.close())).position).toBe(1);
       expect(await voters()).toEqual(FOUNDERS);
       const name = await add(3);
 
