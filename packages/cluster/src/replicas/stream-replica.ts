@@ -78,7 +78,9 @@ export class StreamReplica implements Replica {
       await exporting.validate();
       await state.catchUp(new AbortController().signal);
       await state.refuseLostLog(directories && (await readHighWaterMark(directories.root)));
-      await exporting.open(() => fillGap(options, state));
+      // The read model of a joining replica is replaced by a copy, which then resumes its exporter.
+      const awaitsCopy = options.fillReadModel !== undefined && options.replicas.ownState === 'JOINING';
+      await exporting.open(() => (awaitsCopy ? Promise.resolve(undefined) : fillGap(options, state)));
       return new StreamReplica(options, state, exporting);
     } catch (error) {
       leave();
