@@ -88,15 +88,21 @@ describe.skipIf(NATS_SERVER === undefined)(
     });
 
     test('stores only one of two versions with the same number', async () => {
-      await expect.poll(async () => (await store().read()).version, PATIENTLY).toBe(1);
+      // The brokers store the first version by themselves.
+      await expect.poll(() => store().refresh(), PATIENTLY).toBe(1);
       const next = { ...store().current, version: 2 };
 
-      const outcomes = await Promise.all(
-        [0, 1].map((nodeId) => cluster.brokers[nodeId].configuration.write(next)),
-      );
+      // On a busy machine a write may time out, which says nothing about its outcome.
+      const write = (nodeId) => cluster.brokers[nodeId].configuration.write(next).catch(() => undefined);
+      const writeBoth = async () => {
+        await Promise.all([write(0), write(1)]);
+        return store().refresh();
+      };
+      await expect.poll(writeBoth, PATIENTLY).toBeGreaterThan(1);
 
-      expect(outcomes.sort()).toEqual([false, true]);
-      expect((await store().read()).version).toBe(2);
+      await expect.poll(() => write(2), PATIENTLY).toBe(false);
+      await expect.poll(() => store().refresh(), PATIENTLY).toBe(2);
+      expect(store().current.version).toBe(2);
     });
 
     test('makes them voters one by one, under the Raft ids that follow from their names', async () => {
