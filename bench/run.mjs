@@ -12,6 +12,7 @@ const BENCHMARKS = {
   dimensions: 'engine/dimensions.mjs',
   codec: 'protocol/record-codec.mjs',
   tables: 'state/tables.mjs',
+  'large-state': 'state/large-state.mjs',
   log: 'log/append.mjs',
   feel: 'feel/expressions.mjs',
   dmn: 'dmn/decision-table.mjs',

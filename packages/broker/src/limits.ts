@@ -38,6 +38,11 @@ export const CHECKPOINT_PERIOD_MS = 60_000;
 
 /** Entities that are encoded for a checkpoint in one go; between two goes the partition does other work. */
 export const CHECKPOINT_SLICE_ENTITIES = 1_000;
+export const CHECKPOINT_SLICE_BYTES = 1024 * 1024;
+
+/** A checkpoint that is too large to be read at a start is verified in the background: first after this time, then daily. */
+export const FIRST_VERIFICATION_MS = 10 * 60_000;
+export const VERIFICATION_PERIOD_MS = 24 * 60 * 60_000;
 
 /** Memory for the entities of a partition; colder ones are read back from the checkpoint when needed. */
 export const STATE_BUDGET_BYTES = 32 * 1024 * 1024;

@@ -22,6 +22,9 @@ export const FEW_ROWS = 200;
 /** Rows that wait to be written; more are written at once. */
 export const MAX_UNWRITTEN_ROWS = 5_000;
 
+/** So many characters of a text that waits to be written count as one more row. */
+export const CHARACTERS_PER_ROW = 1_000;
+
 /** Rows of one table that stay in memory between two writes, for all partitions on a thread; each has at least the second. */
 export const MAX_CACHED_ROWS = 4_000;
 export const MIN_CACHED_ROWS = 300;

@@ -3,10 +3,13 @@
  *
  * The digest of a table is the sum of the checksums of its entries. A lost entry, or an old one that came
  * back intact, changes it: each entry alone would pass its own check.
+ *
+ * Tables of indexes are listed apart. A version that does not know them ignores that list, and leaves it out of its next
+ * checkpoint, which tells later versions that the indexes are out of date.
  */
 
 import { CheckpointCorruptionError, CheckpointFormatError } from './checkpoint-error.js';
-import { HEADER_KEY } from './entry-key.js';
+import { HEADER_KEY, isIndexTable } from './entry-key.js';
 import { isIntact, openValue, sealValue } from './entry-value.js';
 import type { Environment } from './environment.js';
 
@@ -61,12 +64,13 @@ export class RunningSummary implements TableSummary {
 }
 
 export function encodeHeader({ formatVersion, position, metadata, tables }: CheckpointHeader): Buffer {
-  const summaries = [...tables].map(([table, { count, digest }]) => [table, count, digest]);
+  const summaries = [...tables].map(([table, { count, digest }]) => [table, count, digest] as const);
   const json = JSON.stringify({
     formatVersion,
     position,
     metadata: Buffer.from(metadata).toString('base64'),
-    tables: summaries,
+    tables: summaries.filter(([table]) => !isIndexTable(table)),
+    indexTables: summaries.filter(([table]) => isIndexTable(table)),
   });
   return sealValue(HEADER_KEY, Buffer.from(json));
 }
@@ -85,17 +89,22 @@ export function readHeader(environment: Environment, directory: string): Checkpo
   if (!isRecord(content) || typeof content['formatVersion'] !== 'number') {
     throw new CheckpointCorruptionError(directory, 'the header does not match its checksum');
   }
-  const { formatVersion, position, metadata, tables } = content;
+  const { formatVersion, position, metadata, tables, indexTables = [] } = content;
   if (formatVersion > FORMAT_VERSION)
     throw new CheckpointFormatError(directory, formatVersion, FORMAT_VERSION);
-  if (typeof position !== 'number' || typeof metadata !== 'string' || !Array.isArray(tables)) {
+  if (
+    typeof position !== 'number' ||
+    typeof metadata !== 'string' ||
+    !Array.isArray(tables) ||
+    !Array.isArray(indexTables)
+  ) {
     throw new CheckpointCorruptionError(directory, 'the header is incomplete');
   }
   return {
     formatVersion,
     position,
     metadata: new Uint8Array(Buffer.from(metadata, 'base64')),
-    tables: new Map(tables.map(tableSummary)),
+    tables: new Map([...tables.map(tableSummary), ...indexTables.map(tableSummary)]),
   };
 }
 

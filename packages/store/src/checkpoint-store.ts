@@ -12,14 +12,19 @@ import { join } from 'node:path';
 import { CheckpointCorruptionError, CheckpointWriteError, type EntityKey } from './checkpoint-error.js';
 import { readHeader, type CheckpointHeader } from './checkpoint-header.js';
 import { CheckpointWriter } from './checkpoint-writer.js';
-import type { Checkpoints } from './checkpoints.js';
+import type { Checkpoints, NextCheckpointOptions } from './checkpoints.js';
 import { guarded, needsReopening } from './corruption.js';
 import { recordDataSize, requireReadableDataFile } from './data-file.js';
-import { entryKey, isHashed, tablePrefix } from './entry-key.js';
+import { entryKey, isHashed, isIndexTable, tablePrefix } from './entry-key.js';
 import { isIntact, openHashedValue, openValue } from './entry-value.js';
 import { DATA_FILE, openEnvironment, type Environment } from './environment.js';
-import { beginFirstReading, endFirstReading } from './first-reading.js';
-import { DEFAULT_MAP_SIZE_BYTES } from './limits.js';
+import { beginFirstReading, endFirstReading, verifyInUse } from './first-reading.js';
+import {
+  DEFAULT_MAP_SIZE_BYTES,
+  MAX_MAPPED_BYTES,
+  MAX_SMALL_CHECKPOINT_BYTES,
+  MAX_SMALL_CHECKPOINT_ENTRIES,
+} from './limits.js';
 import { scanTable } from './table-scan.js';
 import { WriterThread } from './writer-thread.js';
 
@@ -41,6 +46,13 @@ export class CheckpointStore implements Checkpoints {
   #leastBytes: number;
   #thread: WriterThread | undefined;
   #writer: CheckpointWriter | undefined;
+  /** Read since the last checkpoint began, and since the file was mapped. */
+  #recentBytes = 0;
+  #mappedBytes = 0;
+  #runningBackups = 0;
+  readonly #closed = new AbortController();
+  /** What a verification has found. */
+  #damage: CheckpointCorruptionError | undefined;
 
   /**
    * Opens the checkpoints in a directory, which is made when it is missing. One process at a time: the caller
@@ -60,7 +72,7 @@ export class CheckpointStore implements Checkpoints {
     [this.#environment, this.#header] = openNewest(directory, mapSizeBytes);
     this.#file = openSync(join(directory, DATA_FILE), 'r');
     this.#leastBytes = this.sizeBytes;
-    this.#unread = new Set(this.#header.tables.keys());
+    this.#unread = new Set(this.tables);
     this.#noteRead();
   }
 
@@ -79,9 +91,13 @@ export class CheckpointStore implements Checkpoints {
     return this.#header.metadata;
   }
 
-  /** The tables of the newest checkpoint. */
+  /** The tables of the newest checkpoint, without those of indexes. */
   get tables(): string[] {
-    return [...this.#header.tables.keys()];
+    return [...this.#header.tables.keys()].filter((table) => !isIndexTable(table));
+  }
+
+  get wantsCheckpoint(): boolean {
+    return this.#recentBytes > MAX_MAPPED_BYTES;
   }
 
   /**
@@ -89,12 +105,16 @@ export class CheckpointStore implements Checkpoints {
    * @throws CheckpointCorruptionError when they are damaged.
    */
   read(table: string, key: EntityKey): Uint8Array | undefined {
+    if (this.#damage !== undefined) throw this.#damage;
     this.#requireWholeFile();
+    if (isIndexTable(table) && !this.#header.tables.has(table)) return undefined;
     const storedKey = entryKey(this.#prefix(table), key);
     const sealed = this.#reopeningOnce(() =>
       guarded(this.directory, () => this.#environment.getBinary(storedKey), table, key),
     );
     if (sealed === undefined) return undefined;
+    this.#recentBytes += sealed.length;
+    this.#mappedBytes += sealed.length;
     if (!isIntact(storedKey, sealed)) {
       throw new CheckpointCorruptionError(this.directory, 'a value does not match its checksum', table, key);
     }
@@ -112,30 +132,64 @@ export class CheckpointStore implements Checkpoints {
     const next = (): IteratorResult<readonly [EntityKey, Uint8Array]> =>
       guarded(this.directory, () => entities.next(), table);
     for (let step = next(); step.done !== true; step = next()) yield step.value;
-    this.#unread.delete(table);
-    this.#noteRead();
+    if (this.#unread.delete(table)) this.#noteRead();
   }
 
   /** Starts the next checkpoint. @throws CheckpointWriteError while another one is written. */
-  begin(): CheckpointWriter {
+  begin({ dropsIndexes }: NextCheckpointOptions = {}): CheckpointWriter {
+    this.#recentBytes = 0;
+    if (this.#damage !== undefined) throw this.#damage;
     if (this.#writer !== undefined) throw new CheckpointWriteError('A checkpoint is already being written');
     if (this.#thread?.isAlive !== true) this.#thread = new WriterThread(this.directory, this.#mapSizeBytes);
-    this.#writer = new CheckpointWriter(this.#thread, (isCommitted) => {
-      this.#writer = undefined;
-      if (isCommitted) this.#showNewest();
-      else if (this.#thread?.isAlive === false) this.#reopen();
-    });
+    this.#writer = new CheckpointWriter(
+      this.#thread,
+      (isCommitted) => {
+        this.#writer = undefined;
+        if (isCommitted) this.#showNewest();
+        else if (this.#thread?.isAlive === false) this.#reopen();
+      },
+      dropsIndexes,
+    );
     return this.#writer;
+  }
+
+  verifyIfSmall(): void {
+    for (const table of this.#isSmall ? this.#header.tables.keys() : []) {
+      for (const _entry of this.scan(table));
+    }
+    this.#unread.clear();
+    this.#noteRead();
+  }
+
+  async verifyIfLarge(): Promise<void> {
+    if (this.#isSmall) return;
+    try {
+      await verifyInUse(this.directory, this.#mapSizeBytes, this.#closed.signal);
+    } catch (error) {
+      if (error instanceof CheckpointCorruptionError) this.#damage = error;
+      throw error;
+    }
+  }
+
+  get #isSmall(): boolean {
+    const entries = [...this.#header.tables.values()].reduce((sum, { count }) => sum + count, 0);
+    return entries <= MAX_SMALL_CHECKPOINT_ENTRIES && this.sizeBytes <= MAX_SMALL_CHECKPOINT_BYTES;
   }
 
   /** Copies the newest checkpoint, compacted, into another directory, which must be empty or missing. */
   async backup(directory: string): Promise<void> {
     mkdirSync(directory, { recursive: true });
-    await this.#environment.backup(directory, true);
+    this.#runningBackups += 1;
+    try {
+      await this.#environment.backup(directory, true);
+    } finally {
+      this.#runningBackups -= 1;
+    }
   }
 
   /** Drops a checkpoint that is being written and closes the files. */
   async close(): Promise<void> {
+    this.#closed.abort();
     await this.#writer?.abort();
     await this.#thread?.close();
     await this.#environment.close();
@@ -166,6 +220,15 @@ export class CheckpointStore implements Checkpoints {
     this.#header = readHeader(this.#environment, this.directory);
     recordDataSize(this.directory);
     this.#leastBytes = this.sizeBytes;
+    if (this.#mappedBytes > MAX_MAPPED_BYTES && this.#runningBackups === 0) this.#mapAnew();
+  }
+
+  /** Both threads share the map, so both have to close it. */
+  #mapAnew(): void {
+    void this.#thread?.close();
+    this.#reopen();
+    this.#thread = undefined;
+    this.#mappedBytes = 0;
   }
 
   /** The file is mapped into memory: reading what was cut off would kill the process. */

@@ -34,7 +34,7 @@ class CheckpointWorker {
     let last: WriterReply | undefined;
     for (let request = this.#next(); request.type !== 'close'; request = this.#next()) {
       if (request.type !== 'begin') continue;
-      const reply = this.#serveCheckpoint();
+      const reply = this.#serveCheckpoint(request.dropsIndexes);
       if (reply.type === 'failed') {
         last = reply;
         break;
@@ -48,11 +48,11 @@ class CheckpointWorker {
     this.#port.close();
   }
 
-  #serveCheckpoint(): WriterReply {
+  #serveCheckpoint(dropsIndexes: boolean): WriterReply {
     let reply: WriterReply = { type: 'aborted' };
     try {
       this.#environment.transactionSync(() => {
-        if (this.#writeCheckpoint()) {
+        if (this.#writeCheckpoint(dropsIndexes)) {
           reply = { type: 'committed' };
           return undefined;
         }
@@ -65,9 +65,10 @@ class CheckpointWorker {
   }
 
   /** Returns whether the checkpoint is to be committed. */
-  #writeCheckpoint(): boolean {
+  #writeCheckpoint(dropsIndexes: boolean): boolean {
     const previous = readHeader(this.#environment, this.#directory);
     const transaction = new WriteTransaction(this.#environment, previous);
+    if (dropsIndexes) transaction.dropIndexes();
     for (;;) {
       const request = this.#next();
       if (request.type === 'write') {

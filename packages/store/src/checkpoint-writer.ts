@@ -30,12 +30,12 @@ export class CheckpointWriter implements NextCheckpoint, WriterListener {
   #waiting: Waiter[] = [];
   #ending: Waiter | undefined;
 
-  constructor(thread: WriterThread, ended: WriterEnd) {
+  constructor(thread: WriterThread, ended: WriterEnd, dropsIndexes = false) {
     this.#thread = thread;
     this.#ended = ended;
     thread.listener = this;
     thread.hold(true);
-    thread.send({ type: 'begin' });
+    thread.send({ type: 'begin', dropsIndexes });
   }
 
   /**

@@ -7,15 +7,22 @@
 import type { EntityChange } from './change-batch.js';
 import type { EntityKey } from './checkpoint-error.js';
 
+export interface NextCheckpointOptions {
+  /** Whether it begins without the tables of indexes. */
+  readonly dropsIndexes?: boolean;
+}
+
 export interface Checkpoints {
   /** The position of the log that the newest checkpoint reflects; 0 when there is none. */
   readonly position: number;
   /** What the newest checkpoint was committed with; empty when there is none. */
   readonly metadata: Uint8Array;
-  /** The tables of the newest checkpoint. */
+  /** The tables of the newest checkpoint, without those of indexes, whose names begin with `#`. */
   readonly tables: readonly string[];
   /** Size of the newest checkpoint where it is kept; 0 once it is closed. */
   readonly sizeBytes: number;
+  /** Whether so much was read that a checkpoint would free memory. */
+  readonly wantsCheckpoint?: boolean;
   /**
    * The bytes of one entity in the newest checkpoint; undefined when it is not there.
    * @throws CheckpointCorruptionError when they are damaged
@@ -27,7 +34,17 @@ export interface Checkpoints {
    */
   scan(table: string): Iterable<readonly [EntityKey, Uint8Array]>;
   /** Starts the next checkpoint. @throws CheckpointWriteError while another one is written */
-  begin(): NextCheckpoint;
+  begin(options?: NextCheckpointOptions): NextCheckpoint;
+  /**
+   * Called when a start has read what it needs. Reads the rest of a small checkpoint.
+   * @throws CheckpointCorruptionError
+   */
+  readonly verifyIfSmall?: () => void;
+  /**
+   * Has a large checkpoint read while it stays in use. After damage is found, it can neither be read nor written.
+   * @throws CheckpointError
+   */
+  readonly verifyIfLarge?: () => Promise<void>;
   /** Drops a checkpoint that is being written, and frees everything. */
   close(): Promise<void>;
 }

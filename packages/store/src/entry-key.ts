@@ -17,6 +17,19 @@ const HASHED_STRING = 3;
 /** The key of the record that describes the checkpoint. No table has an empty name. */
 export const HEADER_KEY: Buffer = Buffer.from([0]);
 
+/** The names of the tables of indexes begin with it. They follow from the other tables, and may be dropped (ADR 172). */
+const INDEX_MARK = '#';
+
+/** The keys of all their entries. */
+export const INDEX_KEYS = {
+  start: Buffer.from(INDEX_MARK),
+  end: Buffer.from([INDEX_MARK.charCodeAt(0) + 1]),
+} as const;
+
+export function isIndexTable(table: string): boolean {
+  return table.startsWith(INDEX_MARK);
+}
+
 /** What precedes the key of each entry of a table. @throws RangeError when the name is not usable. */
 export function tablePrefix(table: string): Buffer {
   const prefix = Buffer.from(`${table}\0`);

@@ -15,10 +15,15 @@ const CHECKSUM_BYTES = 4;
 const KEY_LENGTH_BYTES = 4;
 
 /** Seals the bytes of an entity for `key` (of LMDB). `longKey` is the entity's key when `key` is its hash. */
-export function sealValue(key: Uint8Array, bytes: Uint8Array, longKey?: string): Buffer {
+export function sealValue(
+  key: Uint8Array,
+  bytes: Uint8Array,
+  longKey?: string,
+  allocate = (length: number): Buffer => Buffer.allocUnsafe(length),
+): Buffer {
   const keyBytes = longKey === undefined ? undefined : Buffer.from(longKey, 'utf16le');
   const head = keyBytes === undefined ? 0 : KEY_LENGTH_BYTES + keyBytes.length;
-  const sealed = Buffer.allocUnsafe(CHECKSUM_BYTES + head + bytes.length);
+  const sealed = allocate(CHECKSUM_BYTES + head + bytes.length);
   if (keyBytes !== undefined) {
     sealed.writeUInt32LE(keyBytes.length, CHECKSUM_BYTES);
     keyBytes.copy(sealed, CHECKSUM_BYTES + KEY_LENGTH_BYTES);

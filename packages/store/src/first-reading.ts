@@ -1,19 +1,20 @@
 /**
  * Survives a checkpoint that is so damaged that reading it kills the process.
  *
- * A mark stands in the directory from opening until everything was read once. A process that finds the mark
+ * A mark stands in the directory from opening until the start has read what it needs, and after damage was found. A process that finds the mark
  * of another one lets a child process read the checkpoint first: either the other one was only stopped too
  * early, or the child dies in its place.
  */
 
 import { execFile, spawnSync } from 'node:child_process';
-import { existsSync, rmSync, writeFileSync } from 'node:fs';
+import { existsSync, rmSync, writeFile, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
-import { CheckpointCorruptionError } from './checkpoint-error.js';
+import { CheckpointCorruptionError, CheckpointError } from './checkpoint-error.js';
 import { DEFAULT_MAP_SIZE_BYTES } from './limits.js';
 
 const MARK_FILE = 'unread';
+const CRASHES: readonly unknown[] = ['SIGSEGV', 'SIGBUS', 'SIGABRT'];
 const VERIFIER = fileURLToPath(new URL('./verify-checkpoint.js', import.meta.url));
 
 /** @throws CheckpointCorruptionError when the last process did not survive reading, and none can. */
@@ -23,7 +24,7 @@ export function beginFirstReading(directory: string, mapSizeBytes: number): void
   writeFileSync(mark, '');
 }
 
-/** Everything was read. */
+/** The start has read what it needs. */
 export function endFirstReading(directory: string): void {
   rmSync(join(directory, MARK_FILE), { force: true });
 }
@@ -38,6 +39,26 @@ export function verifyCopy(directory: string): Promise<void> {
     execFile(process.execPath, args, (error, _output, stderr) => {
       if (error === null) resolve();
       else reject(new CheckpointCorruptionError(directory, stderr.trim() || error.message));
+    });
+  });
+}
+
+/**
+ * Reads a checkpoint that is in use in a process of its own. Damage also leaves the mark, so that the next start refuses it.
+ * @throws CheckpointCorruptionError at damage, and CheckpointError when the process could not do its work
+ */
+export function verifyInUse(directory: string, mapSizeBytes: number, closed: AbortSignal): Promise<void> {
+  return new Promise((resolve, reject) => {
+    const args = [VERIFIER, directory, String(mapSizeBytes)];
+    execFile(process.execPath, args, { signal: closed }, (error, _output, stderr) => {
+      if (error === null || closed.aborted) return resolve();
+      const detail = stderr.trim() || error.message;
+      const isDamaged = error.code === 1 || CRASHES.includes(error.signal);
+      if (!isDamaged)
+        return reject(new CheckpointError(`The checkpoint in ${directory} could not be verified: ${detail}`));
+      writeFile(join(directory, MARK_FILE), '', () =>
+        reject(new CheckpointCorruptionError(directory, detail)),
+      );
     });
   });
 }

@@ -4,7 +4,8 @@
  */
 import type { EntityChange } from './change-batch.js';
 import { CheckpointWriteError, type EntityKey } from './checkpoint-error.js';
-import type { Checkpoints, NextCheckpoint } from './checkpoints.js';
+import type { Checkpoints, NextCheckpoint, NextCheckpointOptions } from './checkpoints.js';
+import { isIndexTable } from './entry-key.js';
 
 const NO_METADATA = new Uint8Array(0);
 
@@ -24,7 +25,7 @@ export class MemoryCheckpoints implements Checkpoints {
   }
 
   get tables(): readonly string[] {
-    return [...this.#tables.keys()];
+    return [...this.#tables.keys()].filter((table) => !isIndexTable(table));
   }
 
   /** Bytes of all entities, without their keys. */
@@ -41,7 +42,7 @@ export class MemoryCheckpoints implements Checkpoints {
     return entities.sort(([a], [b]) => (typeof a === 'number' && typeof b === 'number' ? a - b : 0));
   }
 
-  begin(): NextCheckpoint {
+  begin({ dropsIndexes = false }: NextCheckpointOptions = {}): NextCheckpoint {
     if (this.#next !== undefined) throw new CheckpointWriteError('A checkpoint is already being written');
     const written: (readonly [string, readonly EntityChange[]])[] = [];
     const next: NextCheckpoint = {
@@ -55,6 +56,7 @@ export class MemoryCheckpoints implements Checkpoints {
           return Promise.reject(new CheckpointWriteError(message));
         }
         this.#next = undefined;
+        if (dropsIndexes) this.#dropIndexes();
         for (const [table, changes] of written) this.#change(table, changes);
         this.#position = position;
         this.#metadata = metadata.slice();
@@ -73,6 +75,14 @@ export class MemoryCheckpoints implements Checkpoints {
     this.#tables.clear();
     this.#sizeBytes = 0;
     return Promise.resolve();
+  }
+
+  #dropIndexes(): void {
+    for (const [table, entries] of this.#tables) {
+      if (!isIndexTable(table)) continue;
+      for (const bytes of entries.values()) this.#sizeBytes -= bytes.length;
+      this.#tables.delete(table);
+    }
   }
 
   #change(table: string, changes: readonly EntityChange[]): void {

@@ -1,20 +1,25 @@
 /**
  * The program that reads a whole checkpoint in a process of its own; see first-reading.ts.
- * Arguments: the directory and the size of the map. Ends with 0 when everything is intact, else with 1.
+ * Arguments: the directory and the size of the map. Ends with 0 when everything is intact, with 1 at damage, else with 2.
+ * It reads in one synchronous run, and so in one transaction: another process may write checkpoints meanwhile.
  */
 
+import { CheckpointCorruptionError } from './checkpoint-error.js';
 import { readHeader } from './checkpoint-header.js';
+import { guarded } from './corruption.js';
 import { openEnvironment } from './environment.js';
 import { scanTable } from './table-scan.js';
 
 const [directory = '', mapSizeBytes = '0'] = process.argv.slice(2);
 try {
-  const environment = openEnvironment(directory, Number(mapSizeBytes));
-  for (const [table, summary] of readHeader(environment, directory).tables) {
-    for (const _entity of scanTable(environment, directory, table, summary));
-  }
+  guarded(directory, () => {
+    const environment = openEnvironment(directory, Number(mapSizeBytes));
+    for (const [table, summary] of readHeader(environment, directory).tables) {
+      for (const _entity of scanTable(environment, directory, table, summary));
+    }
+  });
   process.exitCode = 0;
 } catch (error) {
   console.error(error instanceof Error ? error.message : String(error));
-  process.exitCode = 1;
+  process.exitCode = error instanceof CheckpointCorruptionError ? 1 : 2;
 }

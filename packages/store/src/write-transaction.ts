@@ -2,7 +2,7 @@
 
 import { RunningSummary, encodeHeader, FORMAT_VERSION, type CheckpointHeader } from './checkpoint-header.js';
 import { unpackChanges } from './change-batch.js';
-import { HEADER_KEY, entryKey, isHashed, tablePrefix } from './entry-key.js';
+import { HEADER_KEY, INDEX_KEYS, entryKey, isHashed, isIndexTable, tablePrefix } from './entry-key.js';
 import { sealValue, sealedChecksum } from './entry-value.js';
 import type { Environment } from './environment.js';
 
@@ -10,6 +10,13 @@ import type { Environment } from './environment.js';
 export class WriteTransaction {
   readonly #environment: Environment;
   readonly #summaries = new Map<string, RunningSummary>();
+  #buffer = Buffer.alloc(0);
+
+  /** LMDB copies a value at once, so one buffer serves them all. */
+  readonly #reuseBuffer = (length: number): Buffer => {
+    if (length > this.#buffer.length) this.#buffer = Buffer.allocUnsafe(2 * length);
+    return this.#buffer.subarray(0, length);
+  };
 
   constructor(environment: Environment, previous: CheckpointHeader) {
     this.#environment = environment;
@@ -25,13 +32,19 @@ export class WriteTransaction {
       const previous = this.#environment.getBinaryFast(storedKey);
       if (previous !== undefined) summary.remove(sealedChecksum(previous));
       if (bytes !== undefined) {
-        const sealed = sealValue(storedKey, bytes, isHashed(key) ? key : undefined);
+        const sealed = sealValue(storedKey, bytes, isHashed(key) ? key : undefined, this.#reuseBuffer);
         summary.add(sealedChecksum(sealed));
         this.#environment.putSync(storedKey, sealed);
       } else if (previous !== undefined) {
         this.#environment.removeSync(storedKey);
       }
     }
+  }
+
+  /** Also removes entries that the header does not list: an older version has left them behind. */
+  dropIndexes(): void {
+    for (const key of [...this.#environment.getKeys(INDEX_KEYS)]) this.#environment.removeSync(key);
+    for (const table of this.#summaries.keys()) if (isIndexTable(table)) this.#summaries.delete(table);
   }
 
   /** Writes the header; the checkpoint is complete. */

@@ -12,7 +12,7 @@ export interface WriterSetup {
 
 /** To the writing thread. A checkpoint is `begin`, any number of `write`, then `commit` or `abort`. */
 export type WriterRequest =
-  | { readonly type: 'begin' }
+  | { readonly type: 'begin'; readonly dropsIndexes: boolean }
   | { readonly type: 'write'; readonly table: string; readonly changes: ArrayBuffer }
   | { readonly type: 'commit'; readonly position: number; readonly metadata: Uint8Array }
   | { readonly type: 'abort' }

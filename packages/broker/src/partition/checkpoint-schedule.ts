@@ -5,7 +5,12 @@ import { LogError, type AppendRequest, type PartitionLog } from '@grevy/log';
 import type { Runtime, Timer } from '@grevy/protocol';
 import type { Checkpoints } from '@grevy/store';
 import type { ReplayStart } from '../core/replay.js';
-import { CHECKPOINT_PERIOD_MS, RECORDS_PER_CHECKPOINT } from '../limits.js';
+import {
+  CHECKPOINT_PERIOD_MS,
+  FIRST_VERIFICATION_MS,
+  RECORDS_PER_CHECKPOINT,
+  VERIFICATION_PERIOD_MS,
+} from '../limits.js';
 import { Checkpointing } from './checkpointing.js';
 import type { PartitionListener } from './partition-listener.js';
 
@@ -45,6 +50,7 @@ export class CheckpointSchedule {
   /** The least memory that the entities have taken since the last checkpoint was begun. */
   #leastHotBytes = 0;
   #timer: Timer | undefined;
+  #verificationDueMs: number;
   #isStopped = false;
   #isAbandoned = false;
 
@@ -64,7 +70,10 @@ export class CheckpointSchedule {
     });
     this.#begunPosition = newest.position;
     if (newest.position > 0) this.#show(newest.position, newest.lastProcessedPosition);
-    this.#takeAfterPeriod();
+    this.#verificationDueMs = runtime.monotonicMs() + FIRST_VERIFICATION_MS;
+    const { hasUnstoredIndexes } = core.engine.state.tables;
+    if (hasUnstoredIndexes) options.listener.indexesBuilt?.();
+    this.#takeAfter(hasUnstoredIndexes ? 0 : this.#periodMs);
   }
 
   /** The newest checkpoint, undefined before the first one. */
@@ -74,11 +83,12 @@ export class CheckpointSchedule {
 
   /** Takes a checkpoint if the log or the state has grown enough since the last one. */
   appended({ payload }: Pick<AppendRequest, 'payload'>): void {
-    const { core, bytesPerCheckpoint = Infinity } = this.options;
+    const { core, checkpoints, bytesPerCheckpoint = Infinity } = this.options;
     this.#appendedBytes += payload.length;
     const records = core.lastPosition - this.#begunPosition;
     if (
       this.#outgrowsBudget() ||
+      checkpoints.wantsCheckpoint === true ||
       records >= RECORDS_PER_CHECKPOINT ||
       this.#appendedBytes >= bytesPerCheckpoint
     ) {
@@ -104,7 +114,7 @@ export class CheckpointSchedule {
     const { core, runtime, checkpoints, listener } = this.options;
     const position = core.lastPosition;
     const newest = this.#newest;
-    if (position <= (newest?.position ?? 0)) {
+    if (position <= (newest?.position ?? 0) && !core.engine.state.tables.hasUnstoredIndexes) {
       if (newest !== undefined) await this.#releaseLog(newest.position, newest.processedPosition);
       return;
     }
@@ -153,12 +163,23 @@ export class CheckpointSchedule {
     return this.settled();
   }
 
-  #takeAfterPeriod(): void {
-    const { runtime, checkpointing } = this.options;
-    this.#timer = runtime.after(checkpointing?.periodMs ?? CHECKPOINT_PERIOD_MS, () => {
+  get #periodMs(): number {
+    return this.options.checkpointing?.periodMs ?? CHECKPOINT_PERIOD_MS;
+  }
+
+  #takeAfter(delayMs: number): void {
+    this.#timer = this.options.runtime.after(delayMs, () => {
       this.#takeInBackground();
-      this.#takeAfterPeriod();
+      this.#verifyIfDue();
+      this.#takeAfter(this.#periodMs);
     });
+  }
+
+  #verifyIfDue(): void {
+    const { runtime, checkpoints, listener } = this.options;
+    if (runtime.monotonicMs() < this.#verificationDueMs) return;
+    this.#verificationDueMs = runtime.monotonicMs() + VERIFICATION_PERIOD_MS;
+    checkpoints.verifyIfLarge?.().catch((error: unknown) => listener.checkpointFailed(error));
   }
 
   #takeInBackground(): void {

@@ -8,7 +8,7 @@
  */
 import type { EngineState } from '@grevy/engine';
 import type { Checkpoints } from '@grevy/store';
-import { CHECKPOINT_SLICE_ENTITIES, EVICTION_SLICE_ENTITIES } from '../limits.js';
+import { CHECKPOINT_SLICE_BYTES, CHECKPOINT_SLICE_ENTITIES, EVICTION_SLICE_ENTITIES } from '../limits.js';
 import type { Runtime } from '@grevy/protocol';
 import { writeCheckpointMetadata, type CheckpointMetadata } from './checkpoint-metadata.js';
 
@@ -62,15 +62,15 @@ export class Checkpointing {
       lastProcessedPosition: at.lastProcessedPosition,
       keyCounter: keys.counter,
     };
-    const writer = this.store.begin();
+    const writer = this.store.begin({ dropsIndexes: tables.hasUnstoredIndexes });
     tables.beginCheckpoint();
     let committed = false;
     let persistMs: number;
     try {
-      for (let slice = tables.nextChanges(CHECKPOINT_SLICE_ENTITIES); slice !== undefined;) {
+      const nextSlice = () => tables.nextChanges(CHECKPOINT_SLICE_ENTITIES, CHECKPOINT_SLICE_BYTES);
+      for (let slice = nextSlice(); slice !== undefined; slice = nextSlice()) {
         await writer.write(slice.table, slice.changes);
         await this.#otherWorkFirst();
-        slice = tables.nextChanges(CHECKPOINT_SLICE_ENTITIES);
       }
       await this.events.whenConfirmed(at.position);
       const persistingSince = this.runtime.monotonicMs();

@@ -23,6 +23,8 @@ export interface PartitionListener {
   recovered(recovered: Recovered): void;
   /** Some deployed definitions ignore a part of their model; only the first partition says so. */
   readonly outdatedDefinitionsFound?: (message: string) => void;
+  /** The checkpoint had no indexes that this version can use, so the start has read all of it. */
+  readonly indexesBuilt?: () => void;
   readonly countEvent?: CountEvent;
   /** A batch is durable: exporters may read it. */
   committed(result: TurnResult, timing: CommitTiming): void;

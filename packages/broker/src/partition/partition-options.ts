@@ -77,6 +77,11 @@ export function partitionOptions(
         logger.info({ partitionId, replayedRecords }, 'Partition recovered');
       },
       outdatedDefinitionsFound: (message) => logger.warn({ partitionId }, message),
+      indexesBuilt: () =>
+        logger.info(
+          { partitionId },
+          `Another version wrote the checkpoint of partition ${partitionId}, so its indexes were built anew. Later starts read them from the checkpoint.`,
+        ),
       countEvent: (event) => metrics.countEvent(event),
       committed(result, timing) {
         metrics.committed(result, timing);
@@ -88,7 +93,8 @@ export function partitionOptions(
       pushJob: (push) => context.pushJob(push),
       sendCommand: (command) => context.sendCommand(command),
       clockChanged: () => context.statusChanged(),
-      checkpointFailed: (error) => logger.error({ error, partitionId }, 'A checkpoint could not be written'),
+      checkpointFailed: (error) =>
+        logger.error({ error, partitionId }, 'A checkpoint could not be written or verified'),
       engineFailed({ command: { position, valueType, intent }, error }) {
         const fields = { error, partitionId, position, valueType, intent };
         logger.error(

@@ -64,13 +64,14 @@ export async function recover(engine: Engine, options: RecoveryOptions): Promise
   }
 }
 
-/** Gives an empty state what the newest checkpoint has. */
+/** Lets an empty state continue from the newest checkpoint. It reads all entities only if it has to build the indexes. */
 export function loadCheckpoint(state: EngineState, checkpoints: Checkpoints): ReplayStart {
   const { position } = checkpoints;
   if (position === 0) return FROM_THE_BEGINNING;
-  for (const table of checkpoints.tables) {
+  for (const table of state.tables.restore(checkpoints.tables)) {
     for (const [key, bytes] of checkpoints.scan(table)) state.tables.load(table, key, bytes);
   }
+  if (!state.tables.hasUnstoredIndexes) checkpoints.verifyIfSmall?.();
   const { keyCounter, lastProcessedPosition } = readCheckpointMetadata(checkpoints.metadata);
   state.keys.restore(keyCounter);
   return { position, lastProcessedPosition };

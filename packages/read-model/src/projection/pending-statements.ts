@@ -1,19 +1,24 @@
 /** Changes that are written as they are, together with the rows. */
+import { CHARACTERS_PER_ROW } from '../limits.js';
 import type { Database, SqlValue, Statement } from '../storage/sqlite.js';
 
 export class PendingStatements {
   readonly #prepared = new Map<string, Statement>();
   #waiting: { readonly sql: string; readonly parameters: readonly SqlValue[] }[] = [];
+  #characters = 0;
 
   constructor(private readonly database: Database) {}
 
+  /** In rows. Long texts count as several, so that large variables are written before they fill the memory. */
   get unwritten(): number {
-    return this.#waiting.length;
+    return this.#waiting.length + Math.floor(this.#characters / CHARACTERS_PER_ROW);
   }
 
   /** @param sql one of few texts: each is prepared once */
   add(sql: string, ...parameters: readonly SqlValue[]): void {
     this.#waiting.push({ sql, parameters });
+    for (const parameter of parameters)
+      if (typeof parameter === 'string') this.#characters += parameter.length;
   }
 
   /** For a statement that is run at once. @param sql one of few texts: each is prepared once */
@@ -32,5 +37,6 @@ export class PendingStatements {
 
   written(): void {
     this.#waiting = [];
+    this.#characters = 0;
   }
 }

@@ -65,7 +65,8 @@ function writeItem(
 function writeValue(tables: Tables, event: VariableEvent, author: Author, text: JsonText): void {
   const { key } = event;
   const isTruncated = text.length > MAX_INLINE_VALUE_LENGTH;
-  const start = isTruncated ? text.slice(0, MAX_INLINE_VALUE_LENGTH) : text;
+  // The row stays in memory, and a slice would keep the whole text there with it.
+  const start = isTruncated ? structuredClone(text.slice(0, MAX_INLINE_VALUE_LENGTH)) : text;
   const wasTruncated = writeRow(tables, event, author, start, isTruncated);
   if (wasTruncated) deleteLargeValue(tables, key);
   if (isTruncated) {

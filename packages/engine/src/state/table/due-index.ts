@@ -11,6 +11,7 @@ export type DueOrder = readonly [number] | readonly [number, number] | readonly 
 export class DueIndex<V extends Entity> implements TableIndex<V> {
   readonly #order: (value: V, key: number) => DueOrder | undefined;
   readonly #members = new SortedTuples(4);
+  readonly parts = [this.#members];
 
   constructor(order: (value: V, key: number) => DueOrder | undefined) {
     this.#order = order;

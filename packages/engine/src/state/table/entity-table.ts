@@ -6,17 +6,28 @@
  *     stays what it was.
  *  2. Every change goes through `#apply`, which keeps size, dirtiness, frozen values and indexes in step.
  *  3. A checkpoint contains exactly the values at the moment it began, whatever happens while it is written.
+ *  4. A page that is not in memory is empty, or is as the newest checkpoint has it.
  */
 
 import { InvariantError } from '../../failure.js';
+import type { IndexPart } from './index-part.js';
 import { Page, type Generation, type PageParts } from './page.js';
-import type { StoredTable, TableChange } from './stored-table.js';
+import type { PageStorage } from './stored-pages.js';
+import type { StoredTable } from './stored-table.js';
+import type { TableChange } from './table-change.js';
 import type { Entity, TableCodec } from './table-codec.js';
 import type { TableContext } from './table-context.js';
 import type { Undoable } from './undo-journal.js';
 
 /** What an entity takes of the heap besides its documents, with its place in a page: the mean of a waiting instance. */
 const ENTITY_BYTES = 350;
+
+/**
+ * A large document counts several times. Until a checkpoint is committed, the store has a copy of it, and the buffers in which it
+ * got there are freed late, because the garbage collector sees little of them.
+ */
+const LARGE_DOCUMENT_BYTES = 32 * 1024;
+const LARGE_DOCUMENT_WEIGHT = 3;
 
 /** How far back the list of dirty pages is searched for one that has become empty. */
 const RECENTLY_LISTED_PAGES = 32;
@@ -25,10 +36,13 @@ export abstract class EntityTable<K extends number | string, S extends number | 
   implements Undoable, StoredTable
 {
   readonly name: string;
+  abstract readonly indexParts: readonly IndexPart[];
   readonly #context: TableContext;
   readonly #codec: TableCodec<V>;
   readonly #pages = new Map<number, Page<S, V>>();
   readonly #pageParts: PageParts<S, V>;
+  /** Undefined for a table whose pages all stay in memory. */
+  readonly #storage: PageStorage<S> | undefined;
   #recentPage: Page<S, V> | undefined;
   #keptPage: Page<S, V> | undefined;
   #size = 0;
@@ -42,13 +56,17 @@ export abstract class EntityTable<K extends number | string, S extends number | 
   readonly #dirtyPages: [Page<S, V>[], Page<S, V>[]] = [[], []];
   /** Index of the next frozen page to encode; `undefined` when no checkpoint is being written. */
   #nextFrozenPage: number | undefined;
+  /** What is left to encode of the page before it, the last entity first. */
+  #frozenEntities: (readonly [K, V | undefined])[] = [];
 
   protected constructor(
     context: TableContext,
     name: string,
     codec: TableCodec<V>,
     pageParts: PageParts<S, V>,
+    storage?: PageStorage<S>,
   ) {
+    this.#storage = storage;
     this.#context = context;
     this.name = name;
     this.#codec = codec;
@@ -124,22 +142,17 @@ export abstract class EntityTable<K extends number | string, S extends number | 
     for (const [key, value] of [...this.entries()]) this.#change(key, value, undefined);
   }
 
-  /** All entities, in no particular order; reads evicted ones back. */
+  /** All entities, in the order of `keys`; reads evicted ones back. */
   *entries(): Generator<readonly [K, V]> {
-    for (const page of this.#pages.values()) {
-      for (const slot of new Set([...page.hot.keys(), ...page.stored])) {
-        const key = this.keyAt(page.number, slot);
-        const value = this.#read(page, slot, key);
-        if (value !== undefined) yield [key, value];
-      }
-    }
+    for (const key of this.keys()) yield [key, this.getOrThrow(key)];
   }
 
-  /** In no particular order; it reads no evicted entity back. */
+  /** Numeric keys ascend. It reads no evicted entity back. */
   *keys(): Generator<K> {
-    for (const page of this.#pages.values()) {
-      for (const slot of new Set([...page.hot.keys(), ...page.stored])) {
-        const key = this.keyAt(page.number, slot);
+    for (const number of sortedUnion(this.#pages.keys(), this.#storage?.numbers ?? [])) {
+      const page = this.#page(number);
+      for (const slot of page === undefined ? [] : sortedUnion(page.hot.keys(), page.stored)) {
+        const key = this.keyAt(number, slot);
         if (this.has(key)) yield key;
       }
     }
@@ -169,17 +182,26 @@ export abstract class EntityTable<K extends number | string, S extends number | 
     if (this.#nextFrozenPage !== undefined) throw new InvariantError('A checkpoint is already being written');
     this.#generation = this.#frozenGeneration;
     this.#nextFrozenPage = 0;
+    if (this.#storage !== undefined) this.#storage.entityCount = this.#size;
   }
 
-  nextChanges(maxEntries: number): TableChange<K>[] {
+  nextChanges(maxEntries: number, maxBytes: number): TableChange<K>[] {
     if (this.#nextFrozenPage === undefined) throw new InvariantError('No checkpoint is being written');
     const pages = this.#dirtyPages[this.#frozenGeneration];
     const changes: TableChange<K>[] = [];
-    while (changes.length < maxEntries) {
-      const page = pages[this.#nextFrozenPage];
-      if (page === undefined) break;
-      this.#nextFrozenPage++;
-      this.#encodePage(page, changes);
+    for (let byteCount = 0; changes.length < maxEntries && byteCount < maxBytes;) {
+      const entity = this.#frozenEntities.pop();
+      if (entity === undefined) {
+        const page = pages[this.#nextFrozenPage];
+        if (page === undefined) break;
+        this.#nextFrozenPage++;
+        this.#frozenEntities = this.#takeFrozen(page).reverse();
+        continue;
+      }
+      const [key, value] = entity;
+      const bytes = value === undefined ? undefined : this.#codec.encode(value);
+      changes.push({ key, bytes });
+      byteCount += bytes?.length ?? 0;
     }
     return changes;
   }
@@ -196,7 +218,12 @@ export abstract class EntityTable<K extends number | string, S extends number | 
       this.#dropIfEmpty(page);
     }
     this.#dirtyPages[frozen] = [];
+    this.#frozenEntities = [];
     this.#nextFrozenPage = undefined;
+  }
+
+  restore(): void {
+    this.#size = this.#storage?.entityCount ?? 0;
   }
 
   load(key: number | string, bytes: Uint8Array, keep: boolean): void {
@@ -205,6 +232,8 @@ export abstract class EntityTable<K extends number | string, S extends number | 
     const slot = this.slot(key);
     const value = this.#codec.decode(bytes);
     page.stored.add(slot);
+    // The next checkpoint has to store which keys the page has.
+    if (this.#storage !== undefined) this.#list(page, this.#generation);
     if (keep) {
       page.hot.set(slot, value);
       this.#hotBytes += this.#bytesOf(value);
@@ -215,12 +244,15 @@ export abstract class EntityTable<K extends number | string, S extends number | 
 
   *evict(epoch: number): Generator<number, void, undefined> {
     for (const page of this.#pages.values()) {
-      if (page.hot.size > 0 && page.lastUse < epoch) yield this.#evictPage(page);
+      const count = page.lastUse < epoch ? this.#evictPage(page) : 0;
+      if (count > 0) yield count;
     }
   }
 
   #bytesOf(value: V | undefined): number {
-    return value === undefined ? 0 : ENTITY_BYTES + (this.#codec.documentBytes?.(value) ?? 0);
+    if (value === undefined) return 0;
+    const bytes = this.#codec.documentBytes?.(value) ?? 0;
+    return ENTITY_BYTES + (bytes < LARGE_DOCUMENT_BYTES ? bytes : bytes * LARGE_DOCUMENT_WEIGHT);
   }
 
   get #frozenGeneration(): Generation {
@@ -230,8 +262,16 @@ export abstract class EntityTable<K extends number | string, S extends number | 
   #page(number: number): Page<S, V> | undefined {
     const recent = this.#recentPage;
     if (recent?.number === number) return recent;
-    const page = this.#pages.get(number);
+    const page = this.#pages.get(number) ?? this.#readPageBack(number);
     if (page !== undefined) this.#recentPage = page;
+    return page;
+  }
+
+  #readPageBack(number: number): Page<S, V> | undefined {
+    if (this.#storage?.numbers.has(number) !== true) return undefined;
+    const page = new Page<S, V>(number, this.#pageParts);
+    this.#storage.readInto(number, page.stored);
+    this.#pages.set(number, page);
     return page;
   }
 
@@ -325,7 +365,8 @@ export abstract class EntityTable<K extends number | string, S extends number | 
     if (place >= 0) pages.splice(place, 1);
   }
 
-  #encodePage(page: Page<S, V>, changes: TableChange<K>[]): void {
+  #takeFrozen(page: Page<S, V>): (readonly [K, V | undefined])[] {
+    const entities: (readonly [K, V | undefined])[] = [];
     for (const slot of page.dirty[this.#frozenGeneration]) {
       const value = page.preserved?.has(slot) === true ? page.preserved.get(slot) : page.hot.get(slot);
       if (value === undefined) {
@@ -333,13 +374,12 @@ export abstract class EntityTable<K extends number | string, S extends number | 
       } else {
         page.stored.add(slot);
       }
-      changes.push({
-        key: this.keyAt(page.number, slot),
-        bytes: value === undefined ? undefined : this.#codec.encode(value),
-      });
+      entities.push([this.keyAt(page.number, slot), value]);
     }
+    this.#storage?.written(page.number, page.stored);
     page.encoded = true;
     page.preserved = undefined;
+    return entities;
   }
 
   #refreeze(page: Page<S, V>): void {
@@ -359,13 +399,23 @@ export abstract class EntityTable<K extends number | string, S extends number | 
       page.hot.delete(slot);
       evicted++;
     }
+    const isUnchanged = !page.listed[0] && !page.listed[1];
+    if (isUnchanged && this.#storage?.numbers.has(page.number) === true) this.#drop(page);
     return evicted;
   }
 
   #dropIfEmpty(page: Page<S, V>): void {
     if (!page.isEmpty || page === this.#keptPage || this.#pages.get(page.number) !== page) return;
-    this.#pages.delete(page.number);
-    if (this.#recentPage === page) this.#recentPage = undefined;
+    this.#drop(page);
     this.#unlist(page);
   }
+
+  #drop(page: Page<S, V>): void {
+    this.#pages.delete(page.number);
+    if (this.#recentPage === page) this.#recentPage = undefined;
+  }
+}
+
+function sortedUnion<T extends number | string>(some: Iterable<T>, others: Iterable<T>): T[] {
+  return [...new Set([...some, ...others])].sort((left, right) => (left < right ? -1 : 1));
 }

@@ -18,6 +18,7 @@ export class GroupHeadsIndex<V extends Entity> implements TableIndex<V> {
   readonly #members = new SortedTuples(4);
   readonly #groups = new StringIds();
   readonly #subgroups = new StringIds();
+  readonly parts = [this.#members, this.#groups, this.#subgroups];
 
   constructor(place: (value: V, key: number) => GroupPlace | undefined) {
     this.#place = place;

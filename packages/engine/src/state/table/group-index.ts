@@ -15,6 +15,7 @@ export class GroupIndex<V extends Entity, G extends string | number> implements 
   readonly #group: (value: V, key: number) => G | undefined;
   readonly #members = new SortedTuples(2);
   readonly #ids = new StringIds();
+  readonly parts = [this.#members, this.#ids];
 
   constructor(group: (value: V, key: number) => G | undefined) {
     this.#group = group;

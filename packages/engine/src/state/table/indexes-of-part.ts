@@ -1,5 +1,6 @@
 /** Indexes that look at one part of their entities only, and need not hear of changes that leave it as it is. */
 
+import type { IndexPart } from './index-part.js';
 import type { Entity } from './table-codec.js';
 import type { TableIndex } from './table-index.js';
 
@@ -9,6 +10,10 @@ export class IndexesOfPart<V extends Entity> implements TableIndex<V> {
     private readonly partOf: (value: V) => object,
     private readonly indexes: readonly TableIndex<V>[],
   ) {}
+
+  get parts(): readonly IndexPart[] {
+    return this.indexes.flatMap(({ parts }) => parts);
+  }
 
   added(key: number, value: V): void {
     for (const index of this.indexes) index.added(key, value);

@@ -5,6 +5,7 @@ import type { TableIndex } from './table-index.js';
 
 export class MultiGroupIndex<V extends Entity> implements TableIndex<V> {
   readonly #members = new GroupIndex<{ readonly group: string }, string>(({ group }) => group);
+  readonly parts = this.#members.parts;
   readonly #groups: (value: V) => readonly string[];
 
   /** @param groups a pure function of the entity, which names no group twice */

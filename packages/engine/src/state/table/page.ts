@@ -32,7 +32,7 @@ export class Page<S, V extends Entity> {
   readonly listed: [boolean, boolean] = [false, false];
   /** Values at the freeze, of frozen slots that changed before they were encoded; `undefined`: deleted. */
   preserved: Map<S, V | undefined> | undefined;
-  /** Whether the frozen slots have been encoded for the running checkpoint. */
+  /** Whether the frozen slots have been taken for the running checkpoint. */
   encoded = false;
   /** Epoch of the last access; what was not touched for a while may be evicted. */
   lastUse = 0;

@@ -3,18 +3,20 @@
  *
  * Tuples lie in chunks of a typed array each, so a million of them are a few thousand heap objects, and the
  * longest single step is moving one chunk. The first tuples of all chunks lie side by side in the directory,
- * which is what a search reads before it looks into one chunk.
+ * which is what a search reads before it looks into one chunk. Only the directory has to be in memory: a chunk is
+ * read back from the checkpoint when it is used.
  *
  * Invariants
  *  1. Tuples are distinct and ascend within a chunk and from chunk to chunk.
  *  2. No chunk is empty, and the directory has its first tuple.
  */
 
+import type { IndexPart, PartChanges, PartReader } from './index-part.js';
+import { CHUNK_SIZE, EVICTED, TupleChunks, type Chunk } from './tuple-chunks.js';
+
 /** How many numbers one tuple has. */
 export type TupleWidth = 2 | 3 | 4;
 
-/** Tuples per chunk. */
-const CHUNK_SIZE = 256;
 /** A chunk below this size is merged with a neighbour when both fit into half a chunk. */
 const SPARSE_SIZE = CHUNK_SIZE / 8;
 
@@ -24,28 +26,23 @@ const INITIAL_DIRECTORY_SIZE = 4;
 /** Up to so many numbers a loop moves faster than the built-in function, which takes a while to begin. */
 const SHORT_MOVE = 64;
 
-interface Chunk {
-  readonly data: Float64Array;
-  size: number;
-}
-
 /** A position in the order; valid until the next change. `NO_TUPLE` when there is none. */
 export type TuplePosition = number;
 export const NO_TUPLE: TuplePosition = -1;
 
 /** Components beyond the width are ignored everywhere. */
-export class SortedTuples {
+export class SortedTuples implements IndexPart {
   readonly #width: TupleWidth;
-  readonly #chunks: Chunk[] = [];
+  readonly #storage: TupleChunks;
+  #chunks: Chunk[] = [];
   #directory: Float64Array;
-  /** The chunk dropped last: an order that breathes around the end of a chunk allocates nothing. */
-  #spare: Chunk | undefined;
   #size = 0;
   #version = 0;
   #recentChunk = 0;
 
   constructor(width: TupleWidth) {
     this.#width = width;
+    this.#storage = new TupleChunks(width);
     this.#directory = new Float64Array(INITIAL_DIRECTORY_SIZE * width);
   }
 
@@ -61,7 +58,7 @@ export class SortedTuples {
   /** Adds a tuple; returns false when it was there. */
   add(a: number, b: number, c = 0, d = 0): boolean {
     const chunks = this.#chunks;
-    if (chunks.length === 0) this.#insertChunk(0, this.#newChunk());
+    if (chunks.length === 0) this.#insertChunk(0, this.#storage.create());
     let chunkIndex = this.#chunkOf(a, b, c, d);
     let chunk = this.#chunkAt(chunkIndex);
     let index = this.#lowerBound(chunk, a, b, c, d);
@@ -78,6 +75,7 @@ export class SortedTuples {
     this.#write(chunk.data, index, a, b, c, d);
     if (index === 0) this.#write(this.#directory, chunkIndex, a, b, c, d);
     chunk.size++;
+    chunk.isDirty = true;
     this.#size++;
     this.#version++;
     this.#recentChunk = chunkIndex;
@@ -94,6 +92,7 @@ export class SortedTuples {
     const width = this.#width;
     moveNumbers(chunk.data, index * width, (index + 1) * width, chunk.size * width);
     chunk.size--;
+    chunk.isDirty = true;
     this.#size--;
     this.#version++;
     this.#recentChunk = chunkIndex;
@@ -133,18 +132,38 @@ export class SortedTuples {
     return this.#chunkAt(chunkIndex).data[index * this.#width + component] ?? NaN;
   }
 
-  #newChunk(): Chunk {
-    const spare = this.#spare;
-    if (spare !== undefined) {
-      this.#spare = undefined;
-      return spare;
-    }
-    return { data: new Float64Array(CHUNK_SIZE * this.#width), size: 0 };
+  get hotBytes(): number {
+    return this.#storage.hotBytes;
+  }
+
+  attach(read: PartReader): void {
+    this.#storage.read = read;
+  }
+
+  restore(): void {
+    const { chunks, firstTuples } = this.#storage.restore();
+    this.#chunks = chunks;
+    this.#directory = firstTuples;
+    this.#size = chunks.reduce((sum, { size }) => sum + size, 0);
+  }
+
+  beginCheckpoint(): PartChanges {
+    return this.#storage.freeze(this.#chunks, this.#directory).values();
+  }
+
+  endCheckpoint(succeeded: boolean): void {
+    this.#storage.endCheckpoint(succeeded);
+  }
+
+  *evict(epoch: number): Generator<number, void, undefined> {
+    for (const chunk of this.#chunks) if (chunk.lastUse < epoch && this.#storage.evict(chunk)) yield 1;
   }
 
   #chunkAt(index: number): Chunk {
     const chunk = this.#chunks[index];
     if (chunk === undefined) throw new RangeError(`No chunk ${index} of ${this.#chunks.length}`);
+    if (chunk.data === EVICTED) this.#storage.readBack(chunk);
+    chunk.lastUse = this.#storage.epoch;
     return chunk;
   }
 
@@ -221,13 +240,14 @@ export class SortedTuples {
    */
   #split(chunkIndex: number, insertAt: number): number {
     const chunk = this.#chunkAt(chunkIndex);
-    const right = this.#newChunk();
+    const right = this.#storage.create();
     const isLast = chunkIndex === this.#chunks.length - 1;
     const ascendingSize = isLast ? CHUNK_SIZE : CHUNK_SIZE - SPARSE_SIZE;
     const leftSize = insertAt === CHUNK_SIZE ? ascendingSize : CHUNK_SIZE / 2;
     right.data.set(chunk.data.subarray(leftSize * this.#width, CHUNK_SIZE * this.#width));
     right.size = CHUNK_SIZE - leftSize;
     chunk.size = leftSize;
+    chunk.isDirty = true;
     this.#insertChunk(chunkIndex + 1, right);
     return leftSize;
   }
@@ -239,8 +259,10 @@ export class SortedTuples {
       this.#recentChunk = 0;
       return;
     }
-    const left = this.#chunks[chunkIndex - 1];
-    if (left === undefined || left.size + chunk.size > CHUNK_SIZE / 2) return;
+    const leftSize = this.#chunks[chunkIndex - 1]?.size;
+    if (leftSize === undefined || leftSize + chunk.size > CHUNK_SIZE / 2) return;
+    const left = this.#chunkAt(chunkIndex - 1);
+    left.isDirty = true;
     left.data.set(chunk.data.subarray(0, chunk.size * this.#width), left.size * this.#width);
     left.size += chunk.size;
     chunk.size = 0;
@@ -264,7 +286,8 @@ export class SortedTuples {
   #removeChunk(chunkIndex: number): void {
     const width = this.#width;
     this.#directory.copyWithin(chunkIndex * width, (chunkIndex + 1) * width, this.#chunks.length * width);
-    this.#spare = this.#chunks.splice(chunkIndex, 1)[0];
+    this.#storage.drop(this.#chunkAt(chunkIndex));
+    this.#chunks.splice(chunkIndex, 1);
   }
 }
 

@@ -1,13 +1,12 @@
 /** A table as checkpoints see it: entities are bytes, keys are numbers or strings. */
 
-/** One entry of a checkpoint: the bytes of an entity, or `undefined` when it was deleted. */
-export interface TableChange<K extends number | string> {
-  readonly key: K;
-  readonly bytes: Uint8Array | undefined;
-}
+import type { IndexPart } from './index-part.js';
+import type { TableChange } from './table-change.js';
 
 export interface StoredTable {
   readonly name: string;
+  /** What checkpoints keep besides its entities. A table without any has to be loaded whole at a start. */
+  readonly indexParts: readonly IndexPart[];
   /** How many entities the table holds, evicted ones included. */
   readonly size: number;
   /** About how much memory the entities take that are not evicted. */
@@ -16,10 +15,12 @@ export interface StoredTable {
   clear(): void;
   /** Freezes the changes since the last checkpoint, in constant time. */
   beginCheckpoint(): void;
-  /** The next frozen changes, whole pages until `maxEntries` is reached; empty when all have been given. */
-  nextChanges(maxEntries: number): TableChange<number | string>[];
+  /** The next frozen changes, until one of the limits is reached; empty when all have been given. */
+  nextChanges(maxEntries: number, maxBytes: number): TableChange<number | string>[];
   /** Ends the checkpoint. When it failed, everything that was frozen is dirty again. */
   endCheckpoint(succeeded: boolean): void;
+  /** Continues from the newest checkpoint without reading an entity. Its index parts have been restored. */
+  restore(): void;
   /** Takes an entity of a checkpoint at recovery; `keep` tells whether it stays in memory. */
   load(key: number | string, bytes: Uint8Array, keep: boolean): void;
   /**

@@ -1,60 +1,178 @@
 /**
- * Small numbers for strings that index entries refer to, for as long as they do.
+ * Numbers for strings that index entries refer to, for as long as they do.
  *
- * The numbers depend on history, so nothing visible may depend on their order.
+ * Invariants
+ *  1. The numbers depend on history, so nothing visible may depend on their order.
+ *  2. A string that is not in memory has the use that the newest checkpoint has for it, or none.
  */
 
+import {
+  bytesOfNumbers,
+  NOTHING_STORED,
+  numbersOfBytes,
+  requireEntry,
+  type IndexPart,
+  type PartChanges,
+  type PartReader,
+} from './index-part.js';
 import { stringHash } from './string-hash.js';
 
 /** Strings are spread over this many maps, so that growing one of them does not stall. */
 const SHARD_COUNT = 256;
-/** Longest string that keeps its number while nothing refers to it. */
+
+/**
+ * A few names come and go with every instance. Short ones stay in memory while nothing refers to them, as long as their map is
+ * small: that spares making the map anew, and asking the checkpoint for them.
+ */
 const KEPT_LENGTH = 256;
+const KEPT_SHARD_SIZE = 2;
+
+/** What a string takes of the heap besides its characters. */
+const USE_BYTES = 120;
+
+/** The entry with the next number, and the count of the strings. */
+const SUMMARY_KEY = 0;
+
+/** In place of `storedCount` while a checkpoint is being written, and after one has failed. */
+const UNKNOWN = -1;
 
 interface StringUse {
   readonly id: number;
   count: number;
+  /** The count in the newest checkpoint, 0 if it does not have the string. */
+  storedCount: number;
 }
 
-export class StringIds {
-  readonly #shards: (Map<string, StringUse> | undefined)[] = [];
-  readonly #freeIds: number[] = [];
+interface FrozenUse {
+  readonly text: string;
+  readonly use: StringUse;
+  readonly count: number;
+}
+
+type Shard = Map<string, StringUse>;
+
+export class StringIds implements IndexPart {
+  readonly #shards: (Shard | undefined)[] = [];
   #nextId = 0;
+  #read = NOTHING_STORED;
+  /** Strings that only the checkpoint has. While there are none, it is never asked. */
+  #evictedCount = 0;
+  #hotBytes = 0;
+  #frozen: readonly FrozenUse[] = [];
   /** One change asks several times for the same string. */
   #recentText = '';
   #recentShard = stringHash('') % SHARD_COUNT;
 
+  get hotBytes(): number {
+    return this.#hotBytes;
+  }
+
   /** The number of `text`; it may have none when nothing refers to it. */
   find(text: string): number | undefined {
-    return this.#shards[this.#shardOf(text)]?.get(text)?.id;
+    return this.#useOf(text)?.id;
   }
 
   /** Adds a reference to `text` and returns its number. */
   acquire(text: string): number {
-    const shard = (this.#shards[this.#shardOf(text)] ??= new Map<string, StringUse>());
-    const use = shard.get(text);
-    if (use !== undefined) {
-      use.count++;
-      return use.id;
-    }
-    const id = this.#freeIds.pop() ?? this.#nextId++;
-    shard.set(text, { id, count: 1 });
-    return id;
+    const use = this.#useOf(text) ?? this.#add(text, this.#nextId++, 0);
+    use.count++;
+    return use.id;
   }
 
   /** Takes a reference away that `acquire` added. */
   release(text: string): void {
-    const shard = this.#shards[this.#shardOf(text)];
-    const use = shard?.get(text);
-    if (shard === undefined || use === undefined || --use.count > 0) return;
-    // A few names come and go with every instance, and a map that becomes empty is made anew.
-    if (shard.size === 1 && text.length <= KEPT_LENGTH) return;
-    shard.delete(text);
-    this.#freeIds.push(use.id);
+    const use = this.#useOf(text);
+    if (use === undefined || --use.count > 0 || use.storedCount !== 0) return;
+    const shard = this.#shardOf(text);
+    if (shard.size > KEPT_SHARD_SIZE || text.length > KEPT_LENGTH) this.#remove(shard, text);
   }
 
-  #shardOf(text: string): number {
+  attach(read: PartReader): void {
+    this.#read = read;
+  }
+
+  restore(): void {
+    [this.#nextId = 0, this.#evictedCount = 0] = numbersOfBytes(requireEntry(this.#read, SUMMARY_KEY));
+  }
+
+  beginCheckpoint(): PartChanges {
+    const frozen: FrozenUse[] = [];
+    let stringCount = this.#evictedCount;
+    for (const shard of this.#shards) {
+      shard?.forEach((use, text) => {
+        if (use.count > 0) stringCount++;
+        if (use.count !== use.storedCount) {
+          frozen.push({ text, use, count: use.count });
+          use.storedCount = UNKNOWN;
+        } else if (use.count === 0) {
+          this.#remove(shard, text);
+        }
+      });
+    }
+    this.#frozen = frozen;
+    return changesOf(frozen, [this.#nextId, stringCount]);
+  }
+
+  endCheckpoint(succeeded: boolean): void {
+    if (succeeded) for (const { use, count } of this.#frozen) use.storedCount = count;
+    this.#frozen = [];
+  }
+
+  /** Strings go whenever they were last used: one is read back quickly. */
+  *evict(): Generator<number, void, undefined> {
+    for (const shard of this.#shards) {
+      if (shard === undefined) continue;
+      const sizeBefore = shard.size;
+      shard.forEach(({ count, storedCount }, text) => {
+        if (count !== storedCount) return;
+        if (count > 0) this.#evictedCount++;
+        this.#remove(shard, text);
+      });
+      if (shard.size < sizeBefore) yield sizeBefore - shard.size;
+    }
+  }
+
+  #useOf(text: string): StringUse | undefined {
+    const use = this.#shards[this.#shardIndexOf(text)]?.get(text);
+    return use !== undefined || this.#evictedCount === 0 ? use : this.#readBack(text);
+  }
+
+  #readBack(text: string): StringUse | undefined {
+    const bytes = this.#read(text);
+    if (bytes === undefined) {
+      const isKept = this.#shardOf(text).size < KEPT_SHARD_SIZE && text.length <= KEPT_LENGTH;
+      return isKept ? this.#add(text, this.#nextId++, 0) : undefined;
+    }
+    const [id = 0, count = 0] = numbersOfBytes(bytes);
+    this.#evictedCount--;
+    return this.#add(text, id, count);
+  }
+
+  #add(text: string, id: number, storedCount: number): StringUse {
+    const use = { id, count: storedCount, storedCount };
+    this.#shardOf(text).set(text, use);
+    this.#hotBytes += USE_BYTES + text.length;
+    return use;
+  }
+
+  #remove(shard: Shard, text: string): void {
+    shard.delete(text);
+    this.#hotBytes -= USE_BYTES + text.length;
+  }
+
+  #shardOf(text: string): Shard {
+    return (this.#shards[this.#shardIndexOf(text)] ??= new Map<string, StringUse>());
+  }
+
+  #shardIndexOf(text: string): number {
     if (text !== this.#recentText) this.#recentShard = stringHash((this.#recentText = text)) % SHARD_COUNT;
     return this.#recentShard;
   }
+}
+
+function* changesOf(frozen: readonly FrozenUse[], summary: readonly number[]): PartChanges {
+  for (const { text, use, count } of frozen) {
+    yield { key: text, bytes: count === 0 ? undefined : bytesOfNumbers([use.id, count]) };
+  }
+  if (frozen.length > 0) yield { key: SUMMARY_KEY, bytes: bytesOfNumbers(summary) };
 }

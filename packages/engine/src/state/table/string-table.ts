@@ -9,6 +9,8 @@ import type { TableContext } from './table-context.js';
 const PAGE_COUNT = 256;
 
 export class StringTable<V extends Entity> extends EntityTable<string, string, V> {
+  override readonly indexParts = [];
+
   constructor(context: TableContext, name: string, codec: TableCodec<V>) {
     super(context, name, codec, { newMap: () => new Map<string, V>(), newSet: () => new Set<string>() });
   }

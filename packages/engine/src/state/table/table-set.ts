@@ -1,7 +1,9 @@
 /** The whole state of one partition: its named tables, their journal, their checkpoints. */
 
 import type { ColdReader } from './cold-reader.js';
-import type { StoredTable, TableChange } from './stored-table.js';
+import { StoredIndexes } from './stored-indexes.js';
+import type { StoredTable } from './stored-table.js';
+import type { TableChanges } from './table-change.js';
 import { InvariantError } from '../../failure.js';
 import type { TableName } from '../table-scopes.js';
 import { StringTable } from './string-table.js';
@@ -16,16 +18,10 @@ export interface TableSetOptions {
   readonly partitionBase: number;
   /** Collects changes for checkpoints. Without it nothing can be stored or evicted. Default: false. */
   readonly tracksChanges?: boolean;
-  /** Where evicted entities are read back from. Without it nothing is evicted. */
+  /** Where evicted entries are read back from. Without it nothing is evicted, and checkpoints get no indexes. */
   readonly coldReader?: ColdReader;
-  /** About how much memory the entities may take; what is beyond it is evicted (ADR 100). Default: no limit. */
+  /** About how much memory entities and indexes may take; what is beyond it is evicted (ADR 100). Default: no limit. */
   readonly budgetBytes?: number | undefined;
-}
-
-/** A slice of a checkpoint: changes of one table. */
-export interface TableChanges {
-  readonly table: string;
-  readonly changes: readonly TableChange<number | string>[];
 }
 
 /**
@@ -42,7 +38,9 @@ export class TableSet {
   readonly #tables = new Map<string, StoredTable>();
   /** The tables whose frozen changes have not all been given; `undefined` when no checkpoint is written. */
   #unwritten: StoredTable[] | undefined;
+  readonly #indexes: StoredIndexes | undefined;
   #keepsLoaded = true;
+  #hasUnstoredIndexes = false;
 
   constructor(options: TableSetOptions) {
     this.#context = {
@@ -52,6 +50,7 @@ export class TableSet {
       coldReader: options.coldReader,
       epoch: 0,
     };
+    this.#indexes = options.coldReader && new StoredIndexes(options.coldReader);
     this.budgetBytes = options.coldReader === undefined ? Infinity : (options.budgetBytes ?? Infinity);
   }
 
@@ -69,9 +68,9 @@ export class TableSet {
     return this.#register(new StringTable(this.#context, name, codec));
   }
 
-  /** About how much memory the entities take that are not evicted. */
+  /** About how much memory the entities and indexes take that are not evicted. */
   get hotBytes(): number {
-    let bytes = 0;
+    let bytes = this.#indexes?.hotBytes ?? 0;
     for (const table of this.#tables.values()) bytes += table.hotBytes;
     return bytes;
   }
@@ -85,26 +84,46 @@ export class TableSet {
     if (!this.journal.isEmpty) throw new InvariantError('A checkpoint cannot begin inside a batch');
     if (this.#unwritten !== undefined) throw new InvariantError('A checkpoint is already being written');
     for (const table of this.#tables.values()) table.beginCheckpoint();
+    this.#indexes?.beginCheckpoint();
     this.#unwritten = [...this.#tables.values()];
     this.#context.epoch++;
   }
 
-  /** The next frozen changes, about `maxEntries` (a page more at most); `undefined` when all were given. */
-  nextChanges(maxEntries: number): TableChanges | undefined {
+  /** The next frozen changes, until one of the limits is reached; `undefined` when all were given. */
+  nextChanges(maxEntries: number, maxBytes = Infinity): TableChanges | undefined {
     if (this.#unwritten === undefined) throw new InvariantError('No checkpoint is being written');
     for (let table = this.#unwritten[0]; table !== undefined; table = this.#unwritten[0]) {
-      const changes = table.nextChanges(maxEntries);
+      const changes = table.nextChanges(maxEntries, maxBytes);
       if (changes.length > 0) return { table: table.name, changes };
       this.#unwritten.shift();
     }
-    return undefined;
+    return this.#indexes?.nextChanges(maxEntries, maxBytes);
   }
 
   /** Ends the checkpoint: `succeeded` when the store holds it durably. */
   endCheckpoint(succeeded: boolean): void {
     if (this.#unwritten === undefined) throw new InvariantError('No checkpoint is being written');
     for (const table of this.#tables.values()) table.endCheckpoint(succeeded);
+    this.#indexes?.endCheckpoint(succeeded);
+    if (succeeded) this.#hasUnstoredIndexes = false;
     this.#unwritten = undefined;
+  }
+
+  /**
+   * Continues from the newest checkpoint with the indexes that it has, if this version can use them.
+   * @param storedTables the tables of that checkpoint
+   * @returns those whose entities have to be loaded: all of them, if the indexes have to be built
+   */
+  restore(storedTables: readonly string[]): readonly string[] {
+    this.#hasUnstoredIndexes = this.#indexes?.restore() !== true;
+    if (this.#hasUnstoredIndexes) return storedTables;
+    for (const table of this.#tables.values()) table.restore();
+    return storedTables.filter((name) => (this.#tables.get(name)?.indexParts.length ?? 0) === 0);
+  }
+
+  /** Whether the indexes were built from the entities, and the next checkpoint has to replace whatever the store has of them. */
+  get hasUnstoredIndexes(): boolean {
+    return this.#hasUnstoredIndexes;
   }
 
   /** Takes one entity of a checkpoint at recovery. It stays in memory while half of the budget is free. */
@@ -116,15 +135,15 @@ export class TableSet {
   }
 
   /**
-   * Drops entities that the newest checkpoint has from memory until half of the budget is free, those first that were not
+   * Drops what the newest checkpoint has from memory until half of the budget is free, those first that were not
    * used for longest. Each step takes one page and yields how many went; batches may run between two steps.
    */
   *evict(): Generator<number, void, undefined> {
     const { epoch } = this.#context;
     if (this.#hasCapacity) return;
     for (const unusedSince of [epoch - 1, epoch, Infinity]) {
-      for (const table of this.#tables.values()) {
-        for (const count of table.evict(unusedSince)) {
+      for (const holder of [...this.#tables.values(), ...(this.#indexes?.parts ?? [])]) {
+        for (const count of holder.evict(unusedSince)) {
           yield count;
           if (this.#hasCapacity) return;
         }
@@ -146,6 +165,7 @@ export class TableSet {
   #register<T extends StoredTable>(table: T): T {
     if (this.#tables.has(table.name)) throw new InvariantError(`There are two tables '${table.name}'`);
     this.#tables.set(table.name, table);
+    this.#indexes?.add(table.name, table.indexParts);
     return table;
   }
 }

@@ -1,17 +1,17 @@
 /** A table of entities with numeric keys and secondary indexes. */
 
 import { EntityTable } from './entity-table.js';
+import type { IndexPart } from './index-part.js';
 import { SlotArray } from './slot-map.js';
 import { SlotBitmap } from './slot-set.js';
+import { PAGE_SIZE, StoredPages } from './stored-pages.js';
 import type { Entity, TableCodec } from './table-codec.js';
 import type { TableContext } from './table-context.js';
 import type { TableIndex } from './table-index.js';
 
-/** Keys per page; a power of two. */
-const PAGE_SIZE = 1024;
-
 /** Entities by key (`partition * 2^45 + counter`). Keys of other partitions are fine; few are expected. */
 export class Table<V extends Entity> extends EntityTable<number, number, V> {
+  override readonly indexParts: readonly IndexPart[];
   readonly #base: number;
   readonly #indexes: readonly TableIndex<V>[];
 
@@ -21,10 +21,18 @@ export class Table<V extends Entity> extends EntityTable<number, number, V> {
     codec: TableCodec<V>,
     indexes: readonly TableIndex<V>[] = [],
   ) {
-    super(context, name, codec, {
-      newMap: () => new SlotArray<V>(PAGE_SIZE),
-      newSet: () => new SlotBitmap(PAGE_SIZE),
-    });
+    const pages = new StoredPages(context.partitionBase);
+    super(
+      context,
+      name,
+      codec,
+      {
+        newMap: () => new SlotArray<V>(PAGE_SIZE),
+        newSet: () => new SlotBitmap(PAGE_SIZE),
+      },
+      pages,
+    );
+    this.indexParts = [pages, ...indexes.flatMap(({ parts }) => parts)];
     this.#base = context.partitionBase;
     this.#indexes = indexes;
   }

@@ -17,6 +17,7 @@ export class UniqueIndex<V extends Entity> implements TableIndex<V> {
   readonly #scopedName: (value: V, key: number) => ScopedName | undefined;
   readonly #members = new SortedTuples(3);
   readonly #ids = new StringIds();
+  readonly parts = [this.#members, this.#ids];
 
   constructor(scopedName: (value: V, key: number) => ScopedName | undefined) {
     this.#scopedName = scopedName;

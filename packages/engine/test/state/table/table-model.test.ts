@@ -37,6 +37,11 @@ class Store {
     return JSON.stringify([table, key]);
   }
 
+  /** As after a checkpoint of a version that stores none. */
+  dropIndexes(): void {
+    for (const [id, { table }] of this.committed) if (table.startsWith('#')) this.committed.delete(id);
+  }
+
   end(succeeded: boolean): void {
     for (const [id, row] of succeeded ? this.pending : []) {
       if (row.bytes === undefined) this.committed.delete(id);
@@ -64,8 +69,9 @@ class World {
     const { byType, byParent, byDueDate, byName } = this.indexes;
     this.things = this.set.table('things', entityCodec, [byType, byParent, byDueDate, byName]);
     this.labels = this.set.stringTable('labels', entityCodec);
+    const loaded = this.set.restore(['things', 'labels']);
     for (const { table, key, bytes } of store.committed.values()) {
-      if (bytes !== undefined) this.set.load(table, key, bytes);
+      if (bytes !== undefined && loaded.includes(table)) this.set.load(table, key, bytes);
     }
   }
 }
@@ -142,7 +148,7 @@ const aStep = fc.oneof(
     arbitrary: fc.record({ do: fc.constant('evict' as const), pages: fc.integer({ min: 1, max: 9 }) }),
   },
   { weight: 3, arbitrary: fc.record({ do: fc.constant('whole checkpoint' as const) }) },
-  { weight: 1, arbitrary: fc.record({ do: fc.constant('crash' as const) }) },
+  { weight: 1, arbitrary: fc.record({ do: fc.constant('crash' as const), keepsIndexes: fc.boolean() }) },
 );
 
 describe('a set of tables', () => {
@@ -235,14 +241,17 @@ describe('a set of tables', () => {
             }
             case 'crash':
               store.end(false);
+              if (!step.keepsIndexes) store.dropIndexes();
               world = new World(store);
               model = copy(stored);
               atBatchStart = copy(model);
               frozen = undefined;
               break;
           }
-          expectSame(world, model);
+          // Comparing reads everything back, so the next step would never meet anything that is evicted.
+          if (step.do !== 'evict' && step.do !== 'crash') expectSame(world, model);
         }
+        expectSame(world, model);
         expectSameValues(world, model);
       }),
       { numRuns: 100 },

@@ -122,37 +122,3 @@ describe('a checkpoint', () => {
     expect(() => set.beginCheckpoint()).toThrow(InvariantError);
   });
 });
-
-describe('eviction', () => {
-  it('keeps indexes in memory and asks the store only for entities that are there', () => {
-    // Given three entities in a checkpoint, of which none may stay in memory
-    const stored = new Map<number | string, Uint8Array>();
-    const asked: (number | string)[] = [];
-    const { set, things, byType } = aSet({
-      tracksChanges: true,
-      budgetBytes: 0,
-      coldReader: (_table, key) => {
-        asked.push(key);
-        return stored.get(key);
-      },
-    });
-    for (const key of [1, 2, 3]) things.insert(key, entity({ type: 'a' }));
-    set.journal.commit();
-    for (let checkpoint = 0; checkpoint < 3; checkpoint++) {
-      set.beginCheckpoint();
-      for (const { key, bytes } of set.nextChanges(10)?.changes ?? []) if (bytes) stored.set(key, bytes);
-      set.endCheckpoint(true);
-    }
-    // When they are evicted
-    expect([...set.evict()]).toEqual([3]);
-    expect(set.hotBytes).toBe(0);
-    // Then the index knows them, and only one that is wanted is read
-    expect(things.size).toBe(3);
-    expect([...byType.keysOf('a')]).toEqual([1, 2, 3]);
-    expect(things.has(2)).toBe(true);
-    expect(things.get(7)).toBeUndefined();
-    expect(asked).toEqual([]);
-    expect(things.get(2)).toEqual(entity({ type: 'a' }));
-    expect(asked).toEqual([2]);
-  });
-});

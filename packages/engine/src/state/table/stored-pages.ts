@@ -1,0 +1,98 @@
+/**
+ * Which keys of a table the checkpoint has: a bitmap for each page, and the list of these pages. With it, a page need not be in
+ * memory, and a key that does not exist is not searched for in the checkpoint.
+ */
+import {
+  bytesOfNumbers,
+  NOTHING_STORED,
+  numbersOfBytes,
+  requireEntry,
+  type IndexPart,
+  type PartChanges,
+  type PartReader,
+} from './index-part.js';
+import type { SlotSet } from './slot-set.js';
+import type { TableChange } from './table-change.js';
+
+/** Keys per page of a table with numeric keys; a power of two. */
+export const PAGE_SIZE = 1024;
+
+/** The entry with the number of entities, followed by the numbers of the pages. */
+const SUMMARY_KEY = 'summary';
+
+/** What a table needs to keep pages outside the memory. */
+export interface PageStorage<S> {
+  /** The pages of which the checkpoint has entities. */
+  readonly numbers: ReadonlySet<number>;
+  /** How many entities it has. The table sets it when a checkpoint begins. */
+  entityCount: number;
+  readInto(pageNumber: number, slots: SlotSet<S>): void;
+  /** The running checkpoint has these slots of the page. */
+  written(pageNumber: number, slots: SlotSet<S>): void;
+}
+
+export class StoredPages implements IndexPart, PageStorage<number> {
+  readonly hotBytes = 0;
+  readonly numbers = new Set<number>();
+  entityCount = 0;
+  /** Added to the number of a page, which is negative for keys of lower partitions. */
+  readonly #firstKey: number;
+  #read = NOTHING_STORED;
+  #changes: TableChange<number>[] | undefined;
+
+  constructor(partitionBase: number) {
+    this.#firstKey = Math.ceil(partitionBase / PAGE_SIZE);
+  }
+
+  readInto(pageNumber: number, slots: SlotSet<number>): void {
+    requireEntry(this.#read, this.#firstKey + pageNumber).forEach((byte, index) => {
+      for (let bit = 0; byte >> bit !== 0; bit++) if (((byte >> bit) & 1) === 1) slots.add(index * 8 + bit);
+    });
+  }
+
+  written(pageNumber: number, slots: SlotSet<number>): void {
+    if (this.#changes === undefined) return;
+    const key = this.#firstKey + pageNumber;
+    if (slots.size === 0) {
+      this.numbers.delete(pageNumber);
+      this.#changes.push({ key, bytes: undefined });
+      return;
+    }
+    const bytes = new Uint8Array(PAGE_SIZE / 8);
+    for (const slot of slots) bytes[slot >> 3] = (bytes[slot >> 3] ?? 0) | (1 << (slot & 7));
+    this.numbers.add(pageNumber);
+    this.#changes.push({ key, bytes });
+  }
+
+  attach(read: PartReader): void {
+    this.#read = read;
+  }
+
+  restore(): void {
+    const summary = numbersOfBytes(requireEntry(this.#read, SUMMARY_KEY));
+    this.entityCount = summary[0] ?? 0;
+    for (const number of summary.subarray(1)) this.numbers.add(number);
+  }
+
+  beginCheckpoint(): PartChanges {
+    this.#changes = [];
+    return this.#changesOf(this.#changes);
+  }
+
+  /** After a failure, the table writes the same pages again. */
+  endCheckpoint(): void {
+    this.#changes = undefined;
+  }
+
+  /** The table drops its pages itself. */
+  evict(): Iterable<number> {
+    return [];
+  }
+
+  /** Begins to run when the table has written its pages. */
+  *#changesOf(changes: readonly TableChange<number>[]): PartChanges {
+    yield* changes;
+    if (changes.length > 0)
+      yield { key: SUMMARY_KEY, bytes: bytesOfNumbers([this.entityCount, ...this.numbers]) };
+  }
+}

@@ -1,0 +1,132 @@
+/**
+ * Which chunks of a `SortedTuples` are in memory, and which the checkpoint has.
+ *
+ * Invariant: a chunk leaves the memory only while the newest checkpoint has it as it is.
+ */
+import { bytesOfNumbers, NOTHING_STORED, numbersOfBytes, requireEntry } from './index-part.js';
+import type { TableChange } from './table-change.js';
+
+/** Tuples per chunk. */
+export const CHUNK_SIZE = 256;
+
+/** The data of a chunk that only the checkpoint has. */
+export const EVICTED: Float64Array = new Float64Array(0);
+
+/** The entry that lists the chunks in their order. Their own ids begin at 1. */
+const DIRECTORY_KEY = 0;
+
+export interface Chunk {
+  readonly id: number;
+  data: Float64Array;
+  size: number;
+  /** It has changed since the last checkpoint began. */
+  isDirty: boolean;
+  /** A checkpoint has it, or may have it. */
+  isStored: boolean;
+  /** The number of checkpoints that had begun when it was last used. */
+  lastUse: number;
+}
+
+export class TupleChunks {
+  read = NOTHING_STORED;
+  epoch = 0;
+  readonly #width: number;
+  #nextId = 1;
+  #hotCount = 0;
+  /** Of the chunk dropped last: an order that grows and shrinks around the end of a chunk allocates little. */
+  #spareData: Float64Array | undefined;
+  #droppedIds: number[] = [];
+  /** What the running checkpoint writes and deletes. */
+  #frozen: { readonly chunks: ReadonlySet<Chunk>; readonly droppedIds: readonly number[] } | undefined;
+
+  constructor(width: number) {
+    this.#width = width;
+  }
+
+  /** Every index that is in use has one chunk in memory, which does not count. */
+  get hotBytes(): number {
+    return Math.max(0, this.#hotCount - 1) * CHUNK_SIZE * this.#width * Float64Array.BYTES_PER_ELEMENT;
+  }
+
+  create(): Chunk {
+    const id = this.#nextId++;
+    return { id, data: this.#newData(), size: 0, isDirty: true, isStored: false, lastUse: this.epoch };
+  }
+
+  /** The chunk must be in memory. */
+  drop(chunk: Chunk): void {
+    this.#spareData = chunk.data;
+    this.#hotCount--;
+    if (chunk.isStored) this.#droppedIds.push(chunk.id);
+  }
+
+  readBack(chunk: Chunk): void {
+    const numbers = numbersOfBytes(requireEntry(this.read, chunk.id));
+    chunk.data = this.#newData();
+    chunk.data.set(numbers);
+  }
+
+  /** The chunks of the newest checkpoint, none of them in memory, and their first tuples. */
+  restore(): { readonly chunks: Chunk[]; readonly firstTuples: Float64Array } {
+    const stored = numbersOfBytes(requireEntry(this.read, DIRECTORY_KEY));
+    const count = stored.length / (2 + this.#width);
+    const chunks = Array.from({ length: count }, (_, index): Chunk => {
+      const id = stored[2 * index] ?? 0;
+      const size = (stored[2 * index + 1] ?? 0) | 0;
+      this.#nextId = Math.max(this.#nextId, id + 1);
+      return { id, data: EVICTED, size, isDirty: false, isStored: true, lastUse: 0 };
+    });
+    return { chunks, firstTuples: stored.slice(2 * count) };
+  }
+
+  /** Copies what has changed, since chunks are changed in place. */
+  freeze(chunks: readonly Chunk[], firstTuples: Float64Array): TableChange<number>[] {
+    const dirty = chunks.filter(({ isDirty }) => isDirty);
+    const droppedIds = this.#droppedIds;
+    this.#frozen = { chunks: new Set(dirty), droppedIds };
+    this.#droppedIds = [];
+    this.epoch++;
+    if (dirty.length === 0 && droppedIds.length === 0) return [];
+    const changes: TableChange<number>[] = droppedIds.map((key) => ({ key, bytes: undefined }));
+    for (const chunk of dirty) {
+      chunk.isDirty = false;
+      chunk.isStored = true;
+      changes.push({
+        key: chunk.id,
+        bytes: bytesOfNumbers(chunk.data.subarray(0, chunk.size * this.#width)),
+      });
+    }
+    const directory = new Float64Array(chunks.length * (2 + this.#width));
+    chunks.forEach(({ id, size }, index) => {
+      directory[2 * index] = id;
+      directory[2 * index + 1] = size;
+    });
+    directory.set(firstTuples.subarray(0, chunks.length * this.#width), 2 * chunks.length);
+    changes.push({ key: DIRECTORY_KEY, bytes: new Uint8Array(directory.buffer) });
+    return changes;
+  }
+
+  endCheckpoint(succeeded: boolean): void {
+    if (!succeeded && this.#frozen !== undefined) {
+      for (const chunk of this.#frozen.chunks) chunk.isDirty = true;
+      this.#droppedIds = this.#frozen.droppedIds.concat(this.#droppedIds);
+    }
+    this.#frozen = undefined;
+  }
+
+  /** @returns whether it has left the memory */
+  evict(chunk: Chunk): boolean {
+    const isInCheckpoint = !chunk.isDirty && this.#frozen?.chunks.has(chunk) !== true;
+    if (!isInCheckpoint || chunk.data === EVICTED || this.#hotCount <= 1) return false;
+    chunk.data = EVICTED;
+    this.#hotCount--;
+    return true;
+  }
+
+  #newData(): Float64Array {
+    const data = this.#spareData ?? new Float64Array(CHUNK_SIZE * this.#width);
+    this.#spareData = undefined;
+    this.#hotCount++;
+    return data;
+  }
+}
