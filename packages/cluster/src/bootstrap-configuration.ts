@@ -64,6 +64,19 @@ export function otherSettingsMessage(createdWith: ClusterDimensions, own: Cluste
   );
 }
 
+export function clusterExistsError({ clusterName, directory, existingNats }: ClusterSettings): ClusterError {
+  const anew =
+    existingNats === undefined
+      ? `stop all brokers, delete ${directory} and the data directories of the other brokers, and start them again`
+      : `delete ${directory}, choose another cluster name, and start the other brokers with empty data directories`;
+  return new ClusterError(
+    'SETTINGS',
+    `This broker has the data of a single broker, but the cluster '${clusterName}' already exists, and their data cannot be ` +
+      `merged. The data has not been changed. To join that cluster, start with an empty data directory. To give that cluster up and ` +
+      `found a new one with this data, ${anew}.`,
+  );
+}
+
 /** Each partition has the note, since the replicas of another one may be down. */
 export function bootstrapRecordOf(
   clusterName: string,
@@ -99,8 +112,8 @@ export function readFromAnyReplica(
   return Promise.any(answers).catch(() => undefined);
 }
 
-/** Undefined when there is none. */
-async function readNote(
+/** Asks the leader of the stream. Undefined when there is none. */
+export async function readNote(
   connection: NatsConnection,
   stream: string,
   subject: string,

@@ -51,6 +51,8 @@ export interface ClusterSettings extends MemberSettings {
   readonly clusterSize: number;
   readonly partitionsCount: number;
   readonly replicationFactor: number;
+  /** The broker has the data of a single broker, which only a new cluster can take (ADR 174). */
+  readonly bringsData?: boolean;
 }
 
 export interface ClusterTls {

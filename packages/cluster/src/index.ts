@@ -7,6 +7,10 @@ export { BrokerRequests, type PartitionHolders } from './bus/broker-requests.js'
 export type { JoinedCluster } from './joined-cluster.js';
 export type { JoiningBroker } from './joining-broker.js';
 export type { ClusterSettings, ExistingNats, MemberSettings, NatsLogin } from './cluster-settings.js';
+export { FOUNDER_ID } from './founding.js';
+export { CheckpointFiles } from './replicas/checkpoint-files.js';
+export { sharedPositions } from './replicas/shared-positions.js';
+export { untilAnswered } from './jetstream/until-answered.js';
 export { untilAllAre } from './until-all-are.js';
 export { ClusterError, type ClusterErrorCode } from './cluster-error.js';
 export type { ChannelAnswer, ClusterChannel, ReceivedMessage } from './cluster-channel.js';

@@ -20,14 +20,15 @@ import { ReplicaThreads } from './threads/replica-threads.js';
  */
 export async function joinCluster(settings: ClusterSettings, broker: JoiningBroker): Promise<JoinedCluster> {
   if (settings.clusterSize === 1 && settings.existingNats === undefined) return shareBroker(settings, broker);
-  const { logger, runtime, stopped } = broker;
+  const { bringsData = false, logger, runtime, stopped } = broker;
   const onWaiting = (reason: string) => logger.warn({}, reason);
-  const cluster = await openCluster(settings, { runtime, onWaiting, stopped });
+  const cluster = await openCluster({ ...settings, bringsData }, { runtime, onWaiting, stopped });
   for (const warning of [warningOf(settings), loopbackWarningOf(settings)]) {
     if (warning !== undefined) logger.warn({}, warning);
   }
   try {
     await cluster.admitted;
+    await broker.prepare?.(cluster);
   } catch (error) {
     await cluster.close();
     throw error;

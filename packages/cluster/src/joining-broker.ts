@@ -1,6 +1,7 @@
 /** What a broker says of itself when it comes to others. */
 import type { BrokerLogger } from '@grevy/broker';
 import type { Runtime } from '@grevy/protocol';
+import type { Cluster } from './open-cluster.js';
 import type { FillReadModel } from './replicas/read-model-gap.js';
 import type { ReplicaProgram } from './threads/replica-messages.js';
 
@@ -17,6 +18,10 @@ export interface JoiningBroker {
   readonly isReadModelCaughtUp?: ((partitionId: number) => boolean) | undefined;
   /** For replicas on other threads; without it there are none. */
   readonly replicaProgram?: ReplicaProgram;
+  /** See `ClusterSettings.bringsData`; `prepare` has to call `Cluster.found` then. */
+  readonly bringsData?: boolean;
+  /** Is called after its admission, before it uses any stream. */
+  readonly prepare?: (cluster: Cluster) => Promise<void>;
   readonly logger: BrokerLogger;
   readonly runtime: Runtime;
   /** Aborts when the broker stops before its partitions are open: it waits for no other broker then. */

@@ -7,6 +7,7 @@ import { channelPrefix, natsChannel, type ClusterChannel } from './cluster-chann
 import type { ClusterSettings } from './cluster-settings.js';
 import { bootstrapRecordOf, refuseOtherSettings } from './bootstrap-configuration.js';
 import { openKnownConfiguration } from './configuration/known-configuration.js';
+import { clearUnfoundedStreams, untilFounded } from './founding.js';
 import {
   ensureStream,
   streamName,
@@ -28,7 +29,15 @@ import { JetStreamSnapshots } from './snapshots/jetstream-snapshots.js';
 import { JetStreamPartitionMetadata, type PartitionMetadata } from './snapshots/partition-metadata.js';
 import type { SnapshotStore } from './snapshots/snapshot-store.js';
 
-export type Cluster = ClusterStreams & ClusterMember;
+export type Cluster = ClusterStreams & ClusterMember & ClusterFounding;
+
+/** See founding.ts. Both throw as the functions there. */
+export interface ClusterFounding {
+  /** For a broker without data. */
+  untilFounded(): Promise<void>;
+  /** For a broker that brings data, before each attempt to copy it. */
+  clearUnfoundedStreams(): Promise<void>;
+}
 
 /** What threads of replicas have as well. */
 export interface ClusterStreams {
@@ -63,6 +72,10 @@ export interface ClusterStreams {
   readonly natsReport: NatsOfBroker['report'];
   /** The snapshots of such a partition; waits and throws as `log`. */
   snapshots(partitionId: number): Promise<SnapshotStore>;
+  /** The read model that a single broker had of such a partition, until the next snapshot; waits and throws as `log`. */
+  importedHistory(partitionId: number): Promise<SnapshotStore>;
+  /** Writes the first bootstrap note, which a broker that brings data holds back until then; waits and throws as `log`. */
+  found(): Promise<void>;
   /** How much the log of such a partition holds. */
   logSize(partitionId: number): Promise<LogSize>;
   /** What its replicas tell those that come after them; waits and throws as `log`. */
@@ -99,10 +112,18 @@ export interface ClusterContext {
 export async function openCluster(settings: ClusterSettings, context: ClusterContext): Promise<Cluster> {
   checkSettings(settings);
   const known = await openKnownConfiguration(settings);
-  const { nats, ...streams } = await clusterOn(settings, { ...context, configuration: known }, (waiting) =>
-    natsOfBroker(settings, known, waiting),
+  const { nats, waiting, ...streams } = await clusterOn(
+    settings,
+    { ...context, configuration: known },
+    (options) => natsOfBroker(settings, known, options),
   );
-  return { ...streams, ...nats.member };
+  const founding = { ...waiting, connection: nats.connection, configuration: nats.member.configuration };
+  return {
+    ...streams,
+    ...nats.member,
+    untilFounded: () => untilFounded(settings, founding),
+    clearUnfoundedStreams: () => clearUnfoundedStreams(settings, founding),
+  };
 }
 
 /** The cluster over one connection; each thread of replicas has its own. @throws as `connect` */
@@ -110,7 +131,7 @@ export async function clusterOn<Nats extends NatsOfBroker>(
   settings: ClusterSettings,
   context: ClusterContext & { readonly configuration: ConfigurationSource },
   connect: (waiting: WaitingOptions) => Promise<Nats>,
-): Promise<ClusterStreams & { readonly nats: Nats }> {
+): Promise<ClusterStreams & { readonly nats: Nats; readonly waiting: WaitingOptions }> {
   const { runtime, onWaiting = () => undefined, stopped, configuration, ...timeouts } = context;
   const closed = new AbortController();
   const unwanted = stopped === undefined ? closed.signal : AbortSignal.any([closed.signal, stopped]);
@@ -132,8 +153,8 @@ export async function clusterOn<Nats extends NatsOfBroker>(
   const bootstrapRecord = (partitionId: number) => bootstrapRecordOf(settings.clusterName, partitionId);
   const followsSettings = () =>
     !hasChanged(configuration.current) && brokerOf(configuration.current, settings.nodeId) !== undefined;
+  let isImporting = settings.bringsData === true;
   const refuseOther = (partitionId: number): Promise<void> => {
-    if (!followsSettings()) return Promise.resolve();
     const create = () => ensureStream(() => definitionOf(partitionId, 'snapshot'), waiting);
     const bootstrap =
       bootstraps.get(partitionId) ??
@@ -143,15 +164,21 @@ export async function clusterOn<Nats extends NatsOfBroker>(
   };
   const streamOf = async (partitionId: number, kind: StreamKind): Promise<string> => {
     await admitted;
-    await refuseOther(partitionId);
+    if (followsSettings() && !isImporting) await refuseOther(partitionId);
     await ensureStream(() => definitionOf(partitionId, kind), waiting);
     return nameOf(partitionId, kind);
+  };
+
+  const snapshotsOf = async (partitionId: number, ending?: 'history'): Promise<SnapshotStore> => {
+    const name = await streamOf(partitionId, 'snapshot');
+    return new JetStreamSnapshots(connection, name, `${prefix}snapshot.${partitionId}`, runtime, ending);
   };
 
   const onLimit = throttledLog(waiting);
 
   return {
     nats,
+    waiting,
     admitted,
     channel: natsChannel(connection, prefix),
     documents: new JetStreamObjects(connection, nameOf(1, 'documents'), `${prefix}documents.1`, runtime),
@@ -204,9 +231,11 @@ export async function clusterOn<Nats extends NatsOfBroker>(
     async leadStreamHere(partitionId) {
       if (areStreamsBesideBrokers(settings)) await entriesOf.get(partitionId)?.leadHere();
     },
-    async snapshots(partitionId) {
-      const name = await streamOf(partitionId, 'snapshot');
-      return new JetStreamSnapshots(connection, name, `${prefix}snapshot.${partitionId}`, runtime);
+    snapshots: (partitionId) => snapshotsOf(partitionId),
+    importedHistory: (partitionId) => snapshotsOf(partitionId, 'history'),
+    found() {
+      isImporting = false;
+      return refuseOther(1);
     },
     logSize: (partitionId) => logSize(connection, nameOf(partitionId, 'log')),
     missingReplicas: (partitionId) => missingReplicas(connection, nameOf(partitionId, 'log')),

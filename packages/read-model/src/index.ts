@@ -10,7 +10,7 @@ export {
 } from './start-read-model.js';
 export { gapsOf, type Gaps } from './restoring/gaps.js';
 export { replaceReadModel } from './storage/damage.js';
-export { keepOnlyPartition } from './storage/partition-copy.js';
+export { copyPartition, keepOnlyPartition } from './storage/partition-copy.js';
 export { READ_MODEL_VERSION } from './storage/schema.js';
 export { type LogEnds, resourceHistoryOf } from './selection/resource-history.js';
 export { countItems, ITEM_PERMISSIONS, selectItems } from './selection/select-items.js';

@@ -113,3 +113,9 @@ export const MAX_BACKUP_RETRY_MS = 60 * 60_000;
 
 /** How long a scrape waits for NATS or the backup store. Prometheus gives up after 10 s by default. */
 export const MAX_SCRAPE_WAIT_MS = 3_000;
+
+/** So often a single broker tries to copy its data into a new cluster, before its start fails. */
+export const CONVERSION_ATTEMPTS = 3;
+
+/** Its read model is read in pieces of this size, each of which becomes a message. */
+export const IMPORTED_HISTORY_READ_BYTES = 512 * 1024;

@@ -201,10 +201,12 @@ describe('data of an earlier start', () => {
     expect(load(named('zeebe-cluster')).server.dataDirectory).toBe(directory);
   });
 
-  it('of a single broker stops the start of a cluster', () => {
+  it('of a single broker stops the start of a cluster without contact points', () => {
     const directory = withData('.');
     const environment = { ZEEBE_BROKER_DATA_DIRECTORY: directory, CAMUNDA_CLUSTER_SIZE: '3' };
     expect(() => load(environment)).toThrow('has the data of a single broker');
+    const converting = { ...environment, ZEEBE_BROKER_CLUSTER_INITIALCONTACTPOINTS: 'grevy-1:26502' };
+    expect(load(converting).server.cluster.settings.clusterSize).toBe(3);
     mkdirSync(join(directory, 'nats'));
     expect(load(environment).server.cluster.settings.clusterSize).toBe(3);
   });

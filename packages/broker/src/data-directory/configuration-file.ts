@@ -1,5 +1,5 @@
 /** The cluster's configuration in a file: the store of a single broker, and the last known version of any other. */
-import { readFile } from 'node:fs/promises';
+import { readFile, rm } from 'node:fs/promises';
 import { join } from 'node:path';
 import { systemErrorCode } from '@grevy/log';
 import {
@@ -41,6 +41,10 @@ export class ConfigurationFile implements ConfigurationStore {
   ): Promise<ConfigurationFile> {
     const stored = directory === undefined ? undefined : await ConfigurationFile.stored(directory);
     return new ConfigurationFile(directory, stored ?? initial);
+  }
+
+  static remove(directory: string): Promise<void> {
+    return rm(join(directory, FILE), { force: true });
   }
 
   private constructor(

@@ -8,6 +8,8 @@ export type DataDirectoryErrorCode =
   /** Written by a newer version of this software. */
   | 'NEWER_FORMAT'
   | 'CORRUPT'
+  /** Its logs have moved into a cluster, and the broker runs alone. */
+  | 'CONVERTED'
   /** Zeebe itself has written it. */
   | 'OF_ZEEBE';
 

@@ -24,7 +24,9 @@ import { DataDirectoryError } from './data-directory-error.js';
 const FIRST_FORMAT = 1;
 /** Partitions have been added. A release that knows only the first format would overlook them. */
 const FORMAT_WITH_ADDED_PARTITIONS = 2;
-const NEWEST_FORMAT = FORMAT_WITH_ADDED_PARTITIONS;
+/** The data of a single broker has moved into a cluster. A broker that ran alone on it would start a second history. */
+const CONVERTED_FORMAT = 3;
+const NEWEST_FORMAT = CONVERTED_FORMAT;
 
 export interface PartitionDirectories {
   readonly root: string;
@@ -43,7 +45,7 @@ export class DataDirectory {
   private constructor(
     readonly path: string,
     lock: FileHandle,
-    private readonly format: Format,
+    private format: Format,
   ) {
     this.#lock = lock;
   }
@@ -88,6 +90,18 @@ export class DataDirectory {
       this.#upgrading = undefined;
       throw error;
     });
+  }
+
+  /** Whether it was that of a single broker, and its logs have moved into the streams of a cluster (ADR 174). */
+  get isConverted(): boolean {
+    return this.format.version >= CONVERTED_FORMAT;
+  }
+
+  /** From now on, single brokers and older releases refuse the directory. */
+  async noteConverted(): Promise<void> {
+    const format = { ...this.format, version: CONVERTED_FORMAT };
+    await writeFormat(this.path, format);
+    this.format = format;
   }
 
   /** The directories of a partition; they are created. */
@@ -199,7 +213,8 @@ function positiveInteger(value: unknown): number | undefined {
   return typeof value === 'number' && Number.isSafeInteger(value) && value > 0 ? value : undefined;
 }
 
-async function partitionIdsIn(path: string): Promise<readonly number[]> {
+/** Those that have a directory. */
+export async function partitionIdsIn(path: string): Promise<readonly number[]> {
   const names = await readdir(join(path, 'partitions')).catch(whenMissing([]));
   return names.filter((name) => /^[1-9]\d*$/.test(name)).map(Number);
 }

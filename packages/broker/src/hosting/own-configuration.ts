@@ -15,12 +15,19 @@ export interface BootstrapSettings {
 
 /**
  * @param directory undefined keeps it in memory
- * @throws {DataDirectoryError} CORRUPT
+ * @throws {DataDirectoryError} CORRUPT, CONVERTED
  */
 export async function openOwnConfiguration(
   directory: DataDirectory | undefined,
   { partitionCount = 1, clusterId = DEFAULT_CLUSTER_ID, logger }: BootstrapSettings,
 ): Promise<ConfigurationStore> {
+  if (directory?.isConverted === true) {
+    throw new DataDirectoryError(
+      'CONVERTED',
+      `The data directory ${directory.path} has been converted to that of a cluster, which has its logs. Start this broker with ` +
+        'the settings of that cluster. To go back to a single broker, take a backup and restore it into an empty directory.',
+    );
+  }
   const dimensions = { clusterSize: 1, partitionsCount: partitionCount, replicationFactor: 1 };
   const store = await ConfigurationFile.open(directory?.path, initialConfiguration(clusterId, dimensions));
   const { version, partitions } = store.current;

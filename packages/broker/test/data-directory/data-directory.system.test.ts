@@ -75,12 +75,12 @@ test('given a directory that does not say how many partitions it has, then those
 
 test('given a format newer than this version, then it is refused with what to do and left untouched', async () => {
   await (await DataDirectory.open(path, 1)).close();
-  const newer = JSON.stringify({ version: 3, more: true });
+  const newer = JSON.stringify({ version: 4, more: true });
   await writeFile(join(path, 'format.json'), newer);
 
   await expect(DataDirectory.open(path, 1)).rejects.toMatchObject({
     code: 'NEWER_FORMAT',
-    message: expect.stringMatching(/has format 3.*reads up to 2.*Start the version that wrote it/),
+    message: expect.stringMatching(/has format 4.*reads up to 3.*Start the version that wrote it/),
   });
   expect(await readFile(join(path, 'format.json'), 'utf8')).toBe(newer);
 });

@@ -5,7 +5,7 @@ import type { NatsConnection } from '@nats-io/transport-node';
 import { channelPrefix, natsChannel } from '../cluster-channel.js';
 import { ClusterError } from '../cluster-error.js';
 import type { ClusterSettings } from '../cluster-settings.js';
-import { readFromAnyReplica } from '../bootstrap-configuration.js';
+import { clusterExistsError, readFromAnyReplica } from '../bootstrap-configuration.js';
 import { ConfigurationStream } from '../configuration/configuration-stream.js';
 import { untilAnswered, type WaitingOptions } from '../jetstream/until-answered.js';
 import {
@@ -59,7 +59,7 @@ export class Admission {
    * @throws {ClusterError} SETTINGS when it does not belong to the cluster, CLOSED
    */
   async decide(): Promise<'found' | 'join'> {
-    const { known, waiting } = this.options;
+    const { settings, known, waiting } = this.options;
     const { runtime } = waiting;
     const startedMs = runtime.monotonicMs();
     let contactMs: number | undefined;
@@ -67,7 +67,9 @@ export class Admission {
       void this.#readCluster();
       const nowMs = runtime.monotonicMs();
       const peers = this.#discovery.poll();
-      if (peers.length > 0 || (this.#createdWith ?? this.#stored) !== undefined) contactMs ??= nowMs;
+      const exists = (this.#createdWith ?? this.#stored) !== undefined;
+      if (exists && settings.bringsData === true) throw clusterExistsError(settings);
+      if (peers.length > 0 || exists) contactMs ??= nowMs;
       const verdict = admissionVerdict(this.#own, {
         peers,
         createdWith: this.#createdWith,

@@ -2,12 +2,12 @@
 import type { ConfigurationFile } from '@grevy/broker';
 import { brokerOf, hasChanged, initialConfiguration } from '@grevy/scaling';
 import type { NatsConnection } from '@nats-io/transport-node';
-import { readFromAnyReplica } from '../bootstrap-configuration.js';
+import { clusterExistsError, readFromAnyReplica } from '../bootstrap-configuration.js';
 import type { ClusterSettings } from '../cluster-settings.js';
 import { ConfigurationStream } from '../configuration/configuration-stream.js';
 import { untilAnswered, type WaitingOptions } from '../jetstream/until-answered.js';
 
-/** Only a broker that is no member, as far as it knows, waits for a response. @throws {ClusterError} CLOSED */
+/** Only a broker that is no member, as far as it knows, waits for a response. @throws {ClusterError} SETTINGS, CLOSED */
 export function admitToExistingNats(
   settings: ClusterSettings,
   known: ConfigurationFile,
@@ -18,6 +18,7 @@ export function admitToExistingNats(
   const isMember = brokerOf(known.current, nodeId) !== undefined;
   const attempt = async (): Promise<void> => {
     const stored = await new ConfigurationStream(connection, clusterName).readFromAnyReplica();
+    if (stored !== undefined && settings.bringsData === true) throw clusterExistsError(settings);
     if (stored !== undefined && hasChanged(stored))
       return isMember ? known.follow(stored) : known.replace(stored);
     if (isMember && hasChanged(known.current)) return;

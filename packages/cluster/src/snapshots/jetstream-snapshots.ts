@@ -4,6 +4,9 @@
  *     <subject>.<position>.<writer>.chunk     512 KB each, with its number
  *     <subject>.<position>.<writer>.end       JSON: cursor, number of chunks, bytes, SHA-256
  *
+ * The history that a single broker has brought along is stored in the same way, at position 0 and with `history` in place of
+ * `end`. So the next snapshot deletes it: the replica that writes one has the history, and others can fetch it there (ADR 174).
+ *
  * Invariants:
  *  1. A snapshot without its end does not exist. The end is written after the chunks were read back whole, so the log may be
  *     compacted below every snapshot that exists.
@@ -32,19 +35,23 @@ interface SnapshotName {
   readonly writer: string;
 }
 
+/** The last part of the subject that completes a snapshot. */
+type Ending = 'end' | 'history';
+
 export class JetStreamSnapshots implements SnapshotStore {
   constructor(
     private readonly connection: NatsConnection,
     private readonly stream: string,
     private readonly subject: string,
     private readonly runtime: Runtime,
+    private readonly ending: Ending = 'end',
   ) {}
 
   async newest(): Promise<StoredSnapshot | undefined> {
-    const ended = (await this.#subjects()).flatMap((subject) => nameOf(subject, 'end') ?? []);
+    const ended = (await this.#subjects()).flatMap((subject) => nameOf(subject, this.ending) ?? []);
     const newest = ended.sort((a, b) => b.position - a.position)[0];
     if (newest === undefined) return undefined;
-    const bytes = await this.#last(this.#subjectOf(newest, 'end'));
+    const bytes = await this.#last(this.#subjectOf(newest, this.ending));
     const end = decodeSnapshotEnd(bytes);
     return { cursor: end.cursor, byteLength: end.byteLength, read: () => this.#read(newest, end) };
   }
@@ -54,7 +61,7 @@ export class JetStreamSnapshots implements SnapshotStore {
     try {
       const end = await this.#writeChunks(name, cursor, bytes);
       await this.#readBack(name, end);
-      await this.#store(this.#subjectOf(name, 'end'), encodeSnapshotEnd(end));
+      await this.#store(this.#subjectOf(name, this.ending), encodeSnapshotEnd(end));
     } catch (error) {
       // If nobody answers, the next snapshot deletes them.
       await this.#release(this.#subjectOf(name, 'chunk')).catch(() => undefined);
@@ -138,10 +145,11 @@ export class JetStreamSnapshots implements SnapshotStore {
   }
 
   async #compactBefore(position: number): Promise<void> {
-    for (const subject of await this.#subjects()) {
-      const name = nameOf(subject, 'end') ?? nameOf(subject, 'chunk');
-      if (name === undefined || name.position >= position) continue;
-      await this.#release(subject);
+    const subjects = await this.#subjects();
+    // The chunks go last, so that nothing seems whole without them.
+    for (const part of ['end', 'history', 'chunk'] as const) {
+      const older = subjects.filter((subject) => (nameOf(subject, part)?.position ?? Infinity) < position);
+      for (const subject of older) await this.#release(subject);
     }
   }
 
@@ -165,12 +173,12 @@ export class JetStreamSnapshots implements SnapshotStore {
     return Buffer.from(isObject(message) ? String(message['data']) : '', 'base64');
   }
 
-  #subjectOf({ position, writer }: SnapshotName, part: 'chunk' | 'end'): string {
+  #subjectOf({ position, writer }: SnapshotName, part: 'chunk' | Ending): string {
     return `${this.subject}.${position}.${writer}.${part}`;
   }
 }
 
-function nameOf(subject: string, part: 'chunk' | 'end'): SnapshotName | undefined {
+function nameOf(subject: string, part: 'chunk' | Ending): SnapshotName | undefined {
   const [last, writer, position] = subject.split('.').reverse();
   return last === part && writer !== undefined ? { position: Number(position), writer } : undefined;
 }

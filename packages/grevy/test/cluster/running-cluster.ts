@@ -46,12 +46,12 @@ export class RunningCluster {
 
   /** Resolves when every broker is ready. */
   static async start(options: ClusterOptions): Promise<RunningCluster> {
-    return (await RunningCluster.#prepare(options)).#startAll();
+    return (await RunningCluster.prepare(options)).#startAll();
   }
 
   /** The same with the data of a backup, which all of them restore at once. */
   static async restore(options: ClusterOptions, backupId: number): Promise<RunningCluster> {
-    const cluster = await RunningCluster.#prepare(options);
+    const cluster = await RunningCluster.prepare(options);
     const restoring = cluster.ports.map((_, nodeId) =>
       cluster.run(nodeId, ['restore', '--backup-id', String(backupId)]),
     );
@@ -61,7 +61,8 @@ export class RunningCluster {
     return cluster.#startAll();
   }
 
-  static async #prepare(options: ClusterOptions): Promise<RunningCluster> {
+  /** No broker runs yet. */
+  static async prepare(options: ClusterOptions): Promise<RunningCluster> {
     const directory = await mkdtemp(join(tmpdir(), 'grevy-brokers-'));
     const { size, isRelayed = false } = options;
     const free = await freePorts(isRelayed ? 2 * size : size);

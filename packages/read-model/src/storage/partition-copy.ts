@@ -1,6 +1,8 @@
 /** Reduces a copy of a single broker's read model to one partition, as a replica keeps it. */
+import { rmSync } from 'node:fs';
 import { BPMN_ELEMENT_TYPES } from '@grevy/protocol';
 import { keepOnlyOwnShare } from '../projection/batch-operation.js';
+import { copyInto } from './copy.js';
 import { HOURLY_COUNT_ROWS } from './hourly-count-rows.js';
 import { openDatabase } from './open-database.js';
 import { ACTIVE, WITH_INCIDENT } from './states.js';
@@ -19,6 +21,24 @@ const COUNTS = {
   hourlyCounts: HOURLY_COUNT_ROWS,
   flowCounts: 'SELECT element, sum(taken) FROM takenFlows GROUP BY 1',
 };
+
+/** Nobody else may have the file open. @param target must not exist; it takes only the space that the partition needs */
+export function copyPartition(file: string, partitionId: number, target: string): void {
+  const whole = `${target}.whole`;
+  copyFile(file, whole);
+  keepOnlyPartition(whole, partitionId);
+  copyFile(whole, target);
+  rmSync(whole);
+}
+
+function copyFile(file: string, target: string): void {
+  const database = openDatabase(file);
+  try {
+    copyInto(database, target);
+  } finally {
+    database.close();
+  }
+}
 
 /** Nobody else may have the file open. */
 export function keepOnlyPartition(file: string, partitionId: number): void {

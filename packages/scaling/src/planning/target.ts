@@ -15,7 +15,8 @@ export interface Target {
 
 const CONVERT_SINGLE_BROKER =
   'This broker runs alone and keeps its logs in its own files, so its brokers and replicas cannot change. Make it a cluster ' +
-  'first: restart it once with zeebe.broker.cluster.initialContactPoints and grevy.cluster.secret, and start the other brokers.';
+  'first: restart it once as broker 0 with zeebe.broker.cluster.clusterSize, replicationFactor, initialContactPoints and ' +
+  'grevy.cluster.secret, and start the other brokers with the same settings and empty data directories. It keeps its data.';
 
 export function targetOf(
   configuration: ClusterConfiguration,

@@ -1,6 +1,6 @@
 /** The backend of a server: a broker, alone or in a cluster, with its documents, backups and refused records. */
 import type { Broker, ExporterSpec } from '@grevy/broker';
-import type { JoinedCluster } from '@grevy/cluster';
+import type { JoinedCluster, JoiningBroker } from '@grevy/cluster';
 import { DEFAULT_RECORD_FORMAT, type RecordFormat } from '@grevy/protocol';
 import type { ObjectStorage } from '@grevy/rest';
 import { SYSTEM_RUNTIME, whileWaiting } from '@grevy/runtime';
@@ -11,6 +11,7 @@ import { handleRequests } from '../cluster/handle-requests.js';
 import { operatedCluster } from '../cluster/operated-cluster.js';
 import { replicaProgram } from '../cluster/replica-program.js';
 import { COMMAND_API_PORT, COMPATIBLE_VERSION } from '../compatible-version.js';
+import { sharesLogs } from '../configuration/cluster-options.js';
 import { brokerStorage } from '../documents/broker-storage.js';
 import { ServerDocuments } from '../documents/server-documents.js';
 import { builtInExporter } from '../exporters/built-in-exporters.js';
@@ -163,28 +164,27 @@ export class BrokerBackend implements ServedBackend {
   }
 
   async #joinCluster(): Promise<JoinedCluster | undefined> {
-    const { cluster, dataDirectory, readModel, logger, stopped } = this.options;
+    const { cluster, dataDirectory, readModel, documents, logger, stopped } = this.options;
     if (cluster === undefined) return undefined;
     if (dataDirectory === undefined) {
       throw new Error('Several brokers need a data directory each: start without --ephemeral.');
     }
-    // A broker that is alone does not wait for what only several need.
-    const { joinCluster } = await import('@grevy/cluster');
     const history = readModel && dataDirectory;
-    return joinCluster(
-      { ...cluster.settings, directory: join(dataDirectory, 'nats') },
-      {
-        ...this.#identity,
-        electionTimeoutMs: cluster.electionTimeoutMs,
-        fillReadModel: fillReplicaReadModel(history, logger),
-        isReadModelCaughtUp:
-          readModel && ((partitionId) => this.#history?.isCaughtUp?.(partitionId) === true),
-        replicaProgram: replicaProgram(history),
-        logger,
-        runtime: SYSTEM_RUNTIME,
-        stopped,
-      },
-    );
+    const settings = { ...cluster.settings, directory: join(dataDirectory, 'nats') };
+    const broker: JoiningBroker = {
+      ...this.#identity,
+      electionTimeoutMs: cluster.electionTimeoutMs,
+      fillReadModel: fillReplicaReadModel(history, logger),
+      isReadModelCaughtUp: readModel && ((partitionId) => this.#history?.isCaughtUp?.(partitionId) === true),
+      replicaProgram: replicaProgram(history),
+      logger,
+      runtime: SYSTEM_RUNTIME,
+      stopped,
+    };
+    // A broker that is alone does not wait for what only several need.
+    if (!sharesLogs(cluster)) return (await import('@grevy/cluster')).joinCluster(settings, broker);
+    const { joinWithData } = await import('../conversion/join-with-data.js');
+    return joinWithData({ dataDirectory, settings, documents, logger, stopped }, broker);
   }
 
   #exporters(): readonly ExporterSpec[] {

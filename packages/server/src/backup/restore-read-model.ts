@@ -45,11 +45,17 @@ export async function restoreReadModel(
   }
 }
 
-async function download(store: BackupStore, manifest: Manifest, directory: string): Promise<string> {
+function download(store: BackupStore, manifest: Manifest, directory: string): Promise<string> {
+  return writeReadModel(store.read(nameOf(manifest, READ_MODEL_FILE)), directory);
+}
+
+/** The file gets its name when it is whole. @returns its path */
+export async function writeReadModel(bytes: AsyncIterable<Uint8Array>, directory: string): Promise<string> {
   await mkdir(directory, { recursive: true });
   const file = join(directory, READ_MODEL_FILE);
-  const bytes = Readable.from(store.read(nameOf(manifest, READ_MODEL_FILE)));
-  await pipeline(bytes, createWriteStream(file, { flush: true }));
+  const arriving = `${file}.arriving`;
+  await pipeline(Readable.from(bytes), createWriteStream(arriving, { flush: true }));
+  await rename(arriving, file);
   await syncDirectory(directory);
   return file;
 }

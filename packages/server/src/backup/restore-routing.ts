@@ -20,8 +20,10 @@ export async function restoreRoutingOfCluster(
   store: ConfigurationStore,
   routing: Routing,
   report: (text: string) => void,
+  stopped?: AbortSignal,
 ): Promise<void> {
   for (;;) {
+    stopped?.throwIfAborted();
     try {
       if (await storeRouting(store, routing)) return;
     } catch (error) {

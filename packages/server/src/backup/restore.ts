@@ -5,21 +5,14 @@ import { readdir, rm } from 'node:fs/promises';
 import { join } from 'node:path';
 import { Readable } from 'node:stream';
 import { pipeline } from 'node:stream/promises';
-import {
-  appendAll,
-  type BackupStore,
-  ConfigurationFile,
-  DataDirectory,
-  decodeLog,
-  DEFAULT_CLUSTER_ID,
-} from '@grevy/broker';
-import { LogError, type LogCursor, logStartAt, type PartitionLog, SegmentLog } from '@grevy/log';
+import { type BackupStore, ConfigurationFile, DataDirectory, DEFAULT_CLUSTER_ID } from '@grevy/broker';
+import { SegmentLog } from '@grevy/log';
 import { SYSTEM_RUNTIME, whileWaiting } from '@grevy/runtime';
 import { DATA_FILE } from '@grevy/store';
 import { sharesLogs, type ConfiguredCluster } from '../configuration/cluster-options.js';
-import { COMPATIBLE_VERSION } from '../compatible-version.js';
 import { documentsDirectory, FileStorage } from '../documents/file-storage.js';
 import { DOCUMENTS_ARCHIVE, restoreDocuments } from './documents-archive.js';
+import { importIntoStreams, importRecords, type PartitionSource } from './import-partition.js';
 import { type BackupSettings, openBackupStore } from './open-backup-store.js';
 import { type Manifest, manifestOf, nameOf, readManifests } from './manifest.js';
 import { moveReadModelAside, restoreReadModel } from './restore-read-model.js';
@@ -37,8 +30,6 @@ export interface RestoreOptions {
   /** Is told what is being done. */
   readonly report: (text: string) => void;
 }
-
-const LEAD_TIMEOUT_MS = 10_000;
 
 /**
  * The data directory must have no partitions; it has none after a failure either. The brokers of a cluster have to restore
@@ -144,13 +135,12 @@ async function restorePartition(
   }
   const log = await SegmentLog.open({ directory: directories.log, partitionId, firstPosition });
   try {
-    await fill(log, store, manifest, log.end);
+    await importRecords(log, sourceOf(store, manifest), log.end);
   } finally {
     await log.close();
   }
 }
 
-/** Brokers without data follow the log from its first record, or begin with the snapshot where that is not in the backup. */
 async function restoreCluster(
   { dataDirectory, report }: RestoreOptions,
   configured: ConfiguredCluster,
@@ -168,12 +158,7 @@ async function restoreCluster(
       const manifest = manifests[partitionId - 1];
       const isFirst = replicasOf(partitionId, settings)[0] === settings.nodeId;
       if (isFirst && manifest !== undefined) {
-        const start = logStartAt(manifest.firstPosition ?? 1);
-        if (start.position > 0) {
-          const snapshots = await cluster.snapshots(partitionId);
-          await snapshots.write(start, store.read(nameOf(manifest, `snapshot/${DATA_FILE}`)));
-        }
-        await fill(log, store, manifest, start);
+        await importIntoStreams(cluster, log, sourceOf(store, manifest));
         if (manifest.hasDocuments === true) {
           await cluster.ensureDocuments();
           await restoreDocuments(store.read(nameOf(manifest, DOCUMENTS_ARCHIVE)), cluster.documents);
@@ -191,29 +176,13 @@ async function restoreCluster(
   }
 }
 
-/** @param start of the log, which is empty */
-async function fill(
-  log: PartitionLog,
-  store: BackupStore,
-  manifest: Manifest,
-  start: LogCursor,
-): Promise<void> {
-  const { partitionId, checkpointPosition = 0, brokerId } = manifest;
-  const leader = { nodeId: brokerId, member: 'restore', version: COMPATIBLE_VERSION };
-  const leadership = await log.lead(start, leader, LEAD_TIMEOUT_MS);
-  if (leadership.kind !== 'leading') {
-    throw new LogError(
-      'FENCED',
-      `The log of partition ${partitionId} cannot be written: ${leadership.kind}.`,
-    );
-  }
-  const appended = await appendAll(leadership.writer, decodeLog(store.read(nameOf(manifest, 'log'))));
-  await leadership.writer.close();
-  // Without records, the checkpoint has everything.
-  const position = Math.max(appended, start.position);
-  if (position < checkpointPosition) {
-    throw new Error(
-      `The log of partition ${partitionId} in the backup ends at ${position}, not at ${checkpointPosition}.`,
-    );
-  }
+function sourceOf(store: BackupStore, manifest: Manifest): PartitionSource {
+  const { brokerId, firstPosition = 1, checkpointPosition = 0 } = manifest;
+  return {
+    brokerId,
+    firstPosition,
+    lastPosition: checkpointPosition,
+    checkpoint: () => store.read(nameOf(manifest, `snapshot/${DATA_FILE}`)),
+    records: () => store.read(nameOf(manifest, 'log')),
+  };
 }

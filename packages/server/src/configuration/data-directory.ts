@@ -72,11 +72,13 @@ function checkEarlierSingleBroker(configuration: Configuration, path: string): v
   const name = configuration.given(size)?.unified?.name;
   const hasOwnNats =
     configuration.value(size) > 1 && configuration.value(SETTINGS['grevy.nats.url']).length === 0;
+  // With contact points, the broker converts its data, or says why it cannot (ADR 174).
+  if (configuration.value(SETTINGS['zeebe.broker.cluster.initialContactPoints']).length > 0) return;
   if (name === undefined || !hasOwnNats || !hasData(path) || existsSync(join(path, 'nats'))) return;
   throw new ConfigurationError([
     `${name} asks for a cluster, but ${resolve(path)} has the data of a single broker. Earlier builds ignored that setting. ` +
       'To keep the data, set the size and the replication factor to 1, the node id to 0, and the partition count to that of the data. ' +
-      'To form a cluster, start with another, empty data directory.',
+      'To form a cluster with this data, set the contact points as well, and start the other brokers with empty data directories.',
   ]);
 }
 

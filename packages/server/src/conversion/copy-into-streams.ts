@@ -1,0 +1,93 @@
+/** Copies what a single broker has into the empty streams of a cluster: checkpoints, logs, exporter positions, history and documents. */
+import {
+  encodeLog,
+  FilePositionStore,
+  neededPosition,
+  readLocalLog,
+  type DataDirectory,
+} from '@grevy/broker';
+import { CheckpointFiles, FOUNDER_ID, sharedPositions, type Cluster } from '@grevy/cluster';
+import { SegmentLog } from '@grevy/log';
+import { join } from 'node:path';
+import { archiveOf, restoreDocuments } from '../backup/documents-archive.js';
+import { importIntoStreams, type PartitionSource } from '../backup/import-partition.js';
+import { documentsDirectory, FileStorage } from '../documents/file-storage.js';
+import type { ConversionOptions } from './conversion-options.js';
+import { storeImportedHistory } from './imported-history.js';
+
+/** The copies of a read model have ids and positions of their own. */
+const READ_MODEL_EXPORTER = /^read-model-/;
+
+export async function copyIntoStreams(
+  cluster: Cluster,
+  directory: DataDirectory,
+  { settings, logger, stopped }: ConversionOptions,
+): Promise<void> {
+  for (let partitionId = 1; partitionId <= settings.partitionsCount; partitionId++) {
+    logger.info({ partitionId }, `Partition ${partitionId} is being copied into the cluster`);
+    // This creates the stream of the snapshots, which has to exist before the others (cluster/src/founding.ts).
+    const metadata = await cluster.metadata(partitionId);
+    const positions = await new FilePositionStore(
+      join(directory.rootOf(partitionId), 'exporters.json'),
+    ).load();
+    const shared = [...positions].filter(([id]) => !READ_MODEL_EXPORTER.test(id));
+    await sharedPositions(metadata, partitionId).save(new Map(shared));
+    await copyStateAndLog(cluster, directory, partitionId, stopped);
+    // A snapshot that came after it would delete it.
+    await storeImportedHistory(cluster, directory.path, partitionId);
+  }
+  const documents = new FileStorage(documentsDirectory(directory.path));
+  await cluster.ensureDocuments();
+  await restoreDocuments(archiveOf(documents, await documents.list('entries')), cluster.documents);
+}
+
+async function copyStateAndLog(
+  cluster: Cluster,
+  directory: DataDirectory,
+  partitionId: number,
+  stopped: AbortSignal | undefined,
+): Promise<void> {
+  const directories = await directory.partition(partitionId);
+  const log = await cluster.log(partitionId);
+  // Appends wait for their majority until the log is closed.
+  const closeLog = () => void log.close();
+  stopped?.addEventListener('abort', closeLog);
+  let disk: CheckpointFiles | undefined;
+  try {
+    stopped?.throwIfAborted();
+    const files = (disk = new CheckpointFiles(directories.state));
+    const extent = await extentOf(directories.log, partitionId, files);
+    await importIntoStreams(cluster, log, {
+      ...extent,
+      brokerId: FOUNDER_ID,
+      checkpoint: () => checkpointOf(files),
+      records: () => encodeLog(readLocalLog(directories, extent.lastPosition)),
+    });
+  } finally {
+    stopped?.removeEventListener('abort', closeLog);
+    await disk?.close();
+    await log.close();
+  }
+}
+
+/** Opening the log cuts off what a kill has left of its last write. @throws when log and checkpoint give no state */
+async function extentOf(
+  directory: string,
+  partitionId: number,
+  { checkpoints }: CheckpointFiles,
+): Promise<Pick<PartitionSource, 'firstPosition' | 'lastPosition'>> {
+  const log = await SegmentLog.open({ directory, partitionId, durablePosition: checkpoints.position });
+  const { firstPosition, end } = log;
+  await log.close();
+  if (firstPosition <= neededPosition(checkpoints)) return { firstPosition, lastPosition: end.position };
+  throw new Error(`The log of partition ${partitionId} does not go back to its checkpoint.`);
+}
+
+async function* checkpointOf(files: CheckpointFiles): AsyncGenerator<Uint8Array> {
+  const copy = await files.copy();
+  try {
+    yield* copy?.read() ?? [];
+  } finally {
+    await copy?.remove();
+  }
+}

@@ -1,0 +1,61 @@
+/**
+ * The read model of a single broker, split by partition, on its way to the replicas. It goes through the streams, because the
+ * broker that had it may hold no replica of a partition.
+ */
+import { untilAnswered, type Cluster } from '@grevy/cluster';
+import { LOG_START } from '@grevy/log';
+import { copyPartition, READ_MODEL_FILE } from '@grevy/read-model';
+import { SYSTEM_RUNTIME } from '@grevy/runtime';
+import { partitionsToOpen } from '@grevy/scaling';
+import { createReadStream, existsSync } from 'node:fs';
+import { mkdir, rm } from 'node:fs/promises';
+import { join } from 'node:path';
+import { writeReadModel } from '../backup/restore-read-model.js';
+import { IMPORTED_HISTORY_READ_BYTES } from '../limits.js';
+import { readModelDirectory } from '../read-model/start-read-model.js';
+import type { ConversionOptions } from './conversion-options.js';
+
+export async function storeImportedHistory(
+  cluster: Cluster,
+  dataDirectory: string,
+  partitionId: number,
+): Promise<void> {
+  // A single broker that was restored from the backup of a cluster has a file for each partition.
+  const file = [fileOf(dataDirectory), fileOf(dataDirectory, partitionId)].find((each) => existsSync(each));
+  if (file === undefined) return;
+  const scratch = join(readModelDirectory(dataDirectory), 'leaving');
+  const copy = join(scratch, READ_MODEL_FILE);
+  const removeScratch = () => rm(scratch, { recursive: true, force: true });
+  await removeScratch();
+  await mkdir(scratch);
+  try {
+    copyPartition(file, partitionId, copy);
+    const store = await cluster.importedHistory(partitionId);
+    await store.write(LOG_START, createReadStream(copy, { highWaterMark: IMPORTED_HISTORY_READ_BYTES }));
+  } finally {
+    await removeScratch();
+  }
+}
+
+/** Gives each replica of this broker that has no read model the imported one, if there is one. @throws {ClusterError} */
+export async function fetchImportedHistory(
+  cluster: Cluster,
+  { dataDirectory, settings, logger, stopped = new AbortController().signal }: ConversionOptions,
+): Promise<void> {
+  const onWaiting = (reason: string) => logger.warn({}, reason);
+  const waiting = { runtime: SYSTEM_RUNTIME, onWaiting, closed: stopped };
+  const fetch = async (partitionId: number): Promise<void> => {
+    const history = await (await cluster.importedHistory(partitionId)).newest();
+    if (history === undefined) return;
+    logger.info({ partitionId }, `The history of partition ${partitionId} is being fetched from the cluster`);
+    await writeReadModel(history.read(), readModelDirectory(dataDirectory, partitionId));
+  };
+  const fetching = partitionsToOpen(cluster.configuration.current, settings.nodeId)
+    .filter((partitionId) => !existsSync(fileOf(dataDirectory, partitionId)))
+    .map((id) => untilAnswered(`the history of partition ${id}`, () => fetch(id), waiting));
+  await Promise.all(fetching);
+}
+
+function fileOf(dataDirectory: string, partitionId?: number): string {
+  return join(readModelDirectory(dataDirectory, partitionId), READ_MODEL_FILE);
+}

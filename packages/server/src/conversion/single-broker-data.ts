@@ -1,0 +1,110 @@
+/** The files of a single broker that is started as one of a cluster: whether they can move, and their removal afterwards. */
+import { ConfigurationFile, DataDirectory, partitionIdsIn, partitionRoot } from '@grevy/broker';
+import { ClusterError, FOUNDER_ID } from '@grevy/cluster';
+import type { Routing } from '@grevy/protocol';
+import { isAddingPartitions, replicaOf, type ClusterConfiguration } from '@grevy/scaling';
+import { existsSync, readdirSync } from 'node:fs';
+import { rm } from 'node:fs/promises';
+import { join, resolve, sep } from 'node:path';
+import { documentsDirectory } from '../documents/file-storage.js';
+import { readModelDirectory } from '../read-model/start-read-model.js';
+import type { ConversionOptions } from './conversion-options.js';
+
+/** Only a replica over a stream writes these. */
+const FILES_OF_REPLICA = ['seen.json', 'owner.json'];
+
+export class SingleBrokerData {
+  private constructor(
+    /** It is locked; whoever has opened this closes it. */
+    readonly directory: DataDirectory,
+    /** Undefined unless partitions have been added. */
+    readonly routing: Routing | undefined,
+    private readonly options: ConversionOptions,
+  ) {}
+
+  /**
+   * Undefined when the directory has no such files.
+   * @throws {ClusterError} SETTINGS when they do not fit the settings
+   * @throws {DataDirectoryError} as `DataDirectory.open`
+   */
+  static async open(options: ConversionOptions): Promise<SingleBrokerData | undefined> {
+    const { dataDirectory } = options;
+    const roots = (await partitionIdsIn(dataDirectory)).map((id) => partitionRoot(dataDirectory, id));
+    if (!roots.some(hasLocalLog) || roots.some(isOfReplica)) return undefined;
+    const stored = await ConfigurationFile.stored(dataDirectory);
+    const partitionCount = stored?.partitions.length ?? roots.length;
+    const problem = problemOf(options, partitionCount, stored);
+    if (problem !== undefined) {
+      const message = `${dataDirectory} has the data of a single broker, which has not been changed. ${problem}`;
+      throw new ClusterError('SETTINGS', message);
+    }
+    const firstCount = stored?.routing.messagePartitionCount ?? partitionCount;
+    const directory = await DataDirectory.open(dataDirectory, firstCount);
+    return new SingleBrokerData(
+      directory,
+      firstCount < partitionCount ? stored?.routing : undefined,
+      options,
+    );
+  }
+
+  removeReadModel(): Promise<void> {
+    return remove(readModelDirectory(this.directory.path));
+  }
+
+  /** The checkpoints of this broker's replicas stay, and so do refused records. */
+  async remove(configuration: ClusterConfiguration): Promise<void> {
+    const { path } = this.directory;
+    if (!this.#isDocumentsDirectoryConfigured()) await remove(documentsDirectory(path));
+    const partitionIds = await this.directory.partitionIds();
+    for (const partitionId of partitionIds) {
+      const root = this.directory.rootOf(partitionId);
+      await remove(join(root, 'exporters.json'));
+      if (replicaOf(configuration, partitionId, FOUNDER_ID) === undefined) await remove(join(root, 'state'));
+    }
+    // As long as there is a log, the next start completes the removal, and needs the configuration for that.
+    for (const partitionId of partitionIds) await remove(join(this.directory.rootOf(partitionId), 'log'));
+    await ConfigurationFile.remove(path);
+  }
+
+  /** A store of its own may use the directory of the built-in one, and goes on doing so. */
+  #isDocumentsDirectoryConfigured(): boolean {
+    const builtIn = resolve(documentsDirectory(this.directory.path)) + sep;
+    return Object.values(this.options.documents?.stores ?? {}).some(
+      (store) => store.kind === 'directory' && (resolve(store.directory) + sep).startsWith(builtIn),
+    );
+  }
+}
+
+function problemOf(
+  { settings: { nodeId, partitionsCount } }: ConversionOptions,
+  existingCount: number,
+  stored: ClusterConfiguration | undefined,
+): string | undefined {
+  if (nodeId !== FOUNDER_ID) {
+    return (
+      `Only broker ${FOUNDER_ID} can bring data into a cluster, and this one has node id ${nodeId}. Start it with node id ` +
+      `${FOUNDER_ID} and all others with empty data directories, or start it with an empty one. The data of several brokers cannot be merged.`
+    );
+  }
+  if (stored !== undefined && isAddingPartitions(stored)) {
+    return "Partitions are being added to it. Start it as a single broker, and wait with 'grevy cluster status --wait' until that is complete.";
+  }
+  if (partitionsCount === existingCount) return undefined;
+  return (
+    `It has ${existingCount} partition(s), not ${partitionsCount}. Set zeebe.broker.cluster.partitionsCount to ${existingCount} ` +
+    "on all brokers. 'grevy cluster scale' adds partitions afterwards."
+  );
+}
+
+function hasLocalLog(root: string): boolean {
+  const log = join(root, 'log');
+  return existsSync(log) && readdirSync(log).length > 0;
+}
+
+function isOfReplica(root: string): boolean {
+  return FILES_OF_REPLICA.some((name) => existsSync(join(root, name)));
+}
+
+function remove(path: string): Promise<void> {
+  return rm(path, { recursive: true, force: true });
+}
