@@ -66,6 +66,18 @@ describe('grevy cluster', () => {
     expect(await cluster(args)).toMatchObject({ exitCode, stderr: expect.stringContaining(message) });
   });
 
+  it('takes changes from this machine alone, unless they are enabled for all', async () => {
+    const guarded = await startServer({ ...OPTIONS, isEndpointEnabled: (id) => id !== 'cluster-changes' });
+    const change = (headers) =>
+      fetch(`http://${addressOf(guarded)}/actuator/cluster`, { method: 'PATCH', headers, body: '{}' });
+    try {
+      expect((await change({ 'x-forwarded-for': '192.0.2.1' })).status).toBe(403);
+      expect((await change({})).status).toBe(202);
+    } finally {
+      await guarded.stop();
+    }
+  });
+
   it('only reads where changes are not enabled', async () => {
     const guarded = await startServer({ ...OPTIONS, isEndpointEnabled: (id) => id === 'cluster' });
     try {

@@ -7,6 +7,8 @@ export interface ManagementRequest {
   readonly query: URLSearchParams;
   /** The JSON of the body; undefined for an empty one. */
   readonly body: unknown;
+  /** Whether it comes from this machine, and no proxy says otherwise. */
+  readonly isLocal: boolean;
 }
 
 export interface ManagementResponse {

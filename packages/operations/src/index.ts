@@ -7,7 +7,7 @@ export {
   type PartitionBackupInfo,
 } from './endpoints/backups.js';
 export { banHere } from './endpoints/banning.js';
-export { CLUSTER_CHANGES_ID, type ManagedScaling } from './endpoints/cluster.js';
+export { CLUSTER_CHANGES_IDS, type ManagedScaling } from './endpoints/cluster.js';
 export type { GatewayState } from './endpoints/actuator-health.js';
 export { LOGGER_LEVELS, type LoggerLevel, type Loggers } from './endpoints/loggers.js';
 export type {

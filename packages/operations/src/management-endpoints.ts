@@ -5,7 +5,7 @@ import { actuatorHealth, type GatewayState } from './endpoints/actuator-health.j
 import { backups, type Backups } from './endpoints/backups.js';
 import { banning } from './endpoints/banning.js';
 import { clock } from './endpoints/clock.js';
-import { CLUSTER_CHANGES_ID, clusterChanges, type ManagedScaling } from './endpoints/cluster.js';
+import { clusterChanges, type ManagedScaling } from './endpoints/cluster.js';
 import { exporting } from './endpoints/exporting.js';
 import { jobStreams } from './endpoints/job-streams.js';
 import { loggers, type Loggers } from './endpoints/loggers.js';
@@ -61,7 +61,10 @@ export function managementEndpoints(server: ManagedServer): ManagementEndpoints 
     banning(broker, cluster),
     jobStreams(broker),
     clock(broker),
-    clusterChanges(() => server.scaling?.(), server.isEnabled(CLUSTER_CHANGES_ID)),
+    clusterChanges(
+      () => server.scaling?.(),
+      (id) => server.isEnabled(id),
+    ),
     purge(() => server.purge?.()),
     rebalance(broker),
     backups(() => server.backups?.()),

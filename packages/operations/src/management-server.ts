@@ -11,7 +11,7 @@ import {
   REQUEST_RECEIVE_TIMEOUT_MS,
 } from './limits.js';
 import { json, NOT_FOUND, type Endpoint, type ManagementResponse } from './endpoint.js';
-import { rejectionOfSite, type SiteGuardSettings } from './site-guard.js';
+import { isFromThisMachine, rejectionOfSite, type SiteGuardSettings } from './site-guard.js';
 
 export interface ManagementOptions extends SiteGuardSettings {
   readonly host: string;
@@ -83,7 +83,7 @@ async function answer(options: ManagementOptions, incoming: IncomingRequest): Pr
   }
   const below = pathname.slice(endpoint.path.length).split('/').filter(Boolean).map(decodeName);
   const body = method === 'GET' ? undefined : await jsonBody(incoming);
-  return endpoint.answer({ method, below, query: searchParams, body });
+  return endpoint.answer({ method, below, query: searchParams, body, isLocal: isFromThisMachine(request) });
 }
 
 /** The endpoint with the longest path that the request's path begins with. */

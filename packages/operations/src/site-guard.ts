@@ -32,6 +32,16 @@ export function rejectionOfSite(
   return undefined;
 }
 
+/** Not the whole of 127.0.0.0/8: a service mesh passes on the requests of others from 127.0.0.6. */
+const OWN_ADDRESSES: ReadonlySet<string | undefined> = new Set(['127.0.0.1', '::ffff:127.0.0.1', '::1']);
+const PROXY_HEADERS = ['forwarded', 'x-forwarded-for', 'x-real-ip', 'via'];
+
+export function isFromThisMachine({ socket, headers }: IncomingMessage): boolean {
+  return (
+    OWN_ADDRESSES.has(socket.remoteAddress) && PROXY_HEADERS.every((name) => headers[name] === undefined)
+  );
+}
+
 function isServedHost(
   { headers }: IncomingMessage,
   endpoint: Endpoint | undefined,

@@ -47,6 +47,16 @@ describe('the settings of a server', () => {
     ]);
   });
 
+  it.each([
+    [{}, ['local-cluster-changes']],
+    [{ CAMUNDA_SECURITY_AUTHENTICATION_METHOD: 'basic' }, []],
+    [{ MANAGEMENT_ENDPOINT_CLUSTER_ENABLED: 'false' }, []],
+    [{ MANAGEMENT_ENDPOINT_CLUSTER_ENABLED: 'true' }, ['local-cluster-changes', 'cluster-changes']],
+  ])('decide who may change the cluster: %j', (environment, expected) => {
+    const { isEndpointEnabled } = loadConfiguration({ environment }).server;
+    expect(['local-cluster-changes', 'cluster-changes'].filter(isEndpointEnabled)).toEqual(expected);
+  });
+
   it('warn about an argument of an exporter that stands outside of args', () => {
     const environment = {
       ZEEBE_BROKER_EXPORTERS_FILE_CLASSNAME: 'io.grevy.exporter.JsonlExporter',

@@ -24,15 +24,18 @@ const STATUS_OF_REFUSAL: Readonly<Record<Refusal['reason'], number>> = {
   'timed-out': 504,
 };
 
-/** Stands for the requests that change the cluster when the settings are asked which endpoints are enabled. */
-export const CLUSTER_CHANGES_ID = 'cluster-changes';
+/** These stand for the requests that change the cluster when the settings are asked which endpoints are enabled. */
+export const CLUSTER_CHANGES_IDS = { local: 'local-cluster-changes', remote: 'cluster-changes' } as const;
 
 const CHANGES_DISABLED = refusal(
   'forbidden',
-  'The management port has no authentication, so it changes the cluster only if that is enabled. Start the broker or gateway that you call with MANAGEMENT_ENDPOINT_CLUSTER_ENABLED=true.',
+  'The management port has no authentication, so changes of the cluster have to be enabled for other machines, and wherever the API requires credentials. Start the broker or gateway that you call with MANAGEMENT_ENDPOINT_CLUSTER_ENABLED=true.',
 );
 
-export function clusterChanges(managed: () => ManagedScaling | undefined, allowsChanges: boolean): Endpoint {
+export function clusterChanges(
+  managed: () => ManagedScaling | undefined,
+  isEnabled: (id: string) => boolean,
+): Endpoint {
   return {
     id: 'cluster',
     path: '/actuator/cluster',
@@ -42,7 +45,8 @@ export function clusterChanges(managed: () => ManagedScaling | undefined, allows
       const parsed = parseRequest(request);
       if (isRefusal(parsed)) return refused(parsed);
       const onlyReads = parsed.kind === 'status' || (parsed.kind === 'change' && parsed.isDryRun);
-      if (!onlyReads && !allowsChanges) return refused(CHANGES_DISABLED);
+      const caller = request.isLocal ? 'local' : 'remote';
+      if (!onlyReads && !isEnabled(CLUSTER_CHANGES_IDS[caller])) return refused(CHANGES_DISABLED);
       const scaling = managed();
       if (scaling === undefined) return NOT_STARTED;
       switch (parsed.kind) {

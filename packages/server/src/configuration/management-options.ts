@@ -1,6 +1,6 @@
 /** Which management endpoints answer: those that only tell, and what settings switch on (spec 01 §8.7). */
-import { leavesOf, relaxed, SETTINGS, type Configuration } from '@grevy/configuration';
-import { CLUSTER_CHANGES_ID } from '@grevy/operations';
+import { leavesOf, relaxed, requiresCredentials, SETTINGS, type Configuration } from '@grevy/configuration';
+import { CLUSTER_CHANGES_IDS } from '@grevy/operations';
 
 /** Endpoints that answer unless a setting switches them off one by one. A purge has its own setting, which its refusal names. */
 const ALWAYS: ReadonlySet<string> = new Set(['health', 'prometheus', 'loggers', 'cluster']);
@@ -20,13 +20,15 @@ export function isEndpointEnabled(configuration: Configuration): (id: string) =>
   const names = (ids: readonly string[], id: string): boolean =>
     ids.includes('*') || ids.includes(relaxed(id));
   return (asked) => {
-    // Changes have the settings of their endpoint, but are not enabled by default.
-    const id = asked === CLUSTER_CHANGES_ID ? 'cluster' : asked;
+    // Changes have the settings of their endpoint, but other defaults.
+    const id = Object.values<string>(CLUSTER_CHANGES_IDS).includes(asked) ? 'cluster' : asked;
     const isExposed = (included.length === 0 || names(included, id)) && !names(excluded, id);
     // Probes need health, and it tells nothing about processes.
     if (!isExposed && id !== 'health') return false;
     const given = single.get(`${id}.enabled`);
     if (given !== undefined) return given.toString().toLowerCase() === 'true';
+    // Who is on this machine can delete everything through an open API anyway.
+    if (asked === CLUSTER_CHANGES_IDS.local && !requiresCredentials(configuration)) return true;
     // A clock that is to be controlled needs its endpoint; nobody would say so twice.
     return all || ALWAYS.has(asked) || (id === 'clock' && isClockControlled);
   };
