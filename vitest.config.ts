@@ -1,5 +1,6 @@
 // The three tiers of tests (CONTRIBUTING.md). The name of a file says to which one it belongs.
 import { defineConfig } from 'vitest/config';
+import { LongestFirst } from './test-setup/longest-first.js';
 
 const TESTS = 'packages/**/test/**/*';
 
@@ -19,6 +20,7 @@ export default defineConfig({
   test: {
     // The projects do not extend this configuration, so that `--maxWorkers` applies to them.
     maxWorkers: 2,
+    sequence: { sequencer: LongestFirst },
     projects: [
       {
         test: {

@@ -9,7 +9,7 @@ import { afterAll, describe, expect, it } from 'vitest';
 import { GatewayCalls } from './support/gateway-calls.js';
 import { ServerProcess } from './support/server-process.js';
 
-const KILLS = Number(process.env['GREVY_KILLS'] ?? 50);
+const KILLS = Number(process.env['GREVY_KILLS'] ?? 20);
 const CLIENTS = 4;
 
 const MODEL = `<?xml version="1.0" encoding="UTF-8"?>

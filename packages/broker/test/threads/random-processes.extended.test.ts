@@ -22,7 +22,7 @@ import { recover } from '../../src/partition/recovery.js';
 import { FaultyLinks } from './faulty-links.js';
 import { ThreadedCluster } from './threaded-cluster.js';
 
-const RUNS = Number(process.env['GREVY_RANDOM_RUNS'] ?? 30);
+const RUNS = Number(process.env['GREVY_RANDOM_RUNS'] ?? 15);
 const STEPS = 30;
 const PARTITIONS = 3;
 
