@@ -10,7 +10,7 @@ const SERVER_FLAGS = (process.env.BENCH_SERVER_FLAGS ?? '').split(' ').filter((f
 
 const path = (name) => fileURLToPath(new URL(name, import.meta.url));
 
-async function whenListening(port) {
+export async function whenListening(port) {
   for (;;) {
     const socket = connect(port, '127.0.0.1');
     const isThere = await new Promise((resolve) => {

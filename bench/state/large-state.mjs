@@ -1,31 +1,46 @@
-// Start time and memory must not grow with what waits. Linux only.
+// Start time and memory of `grevy start` must not grow with what waits. Linux only.
 //
 //   large-state.mjs start [directory]   starts a server with WAITING instances and an empty one in turn. The engine alone
 //                                       creates the instances, so the read model does not have them. A directory that is
 //                                       named is filled once, and kept.
 //   large-state.mjs variables           creates INSTANCES instances with 100 kB each through a server, and works them off.
+import { spawn } from 'node:child_process';
+import { once } from 'node:events';
 import { existsSync, mkdtempSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
+import { fileURLToPath } from 'node:url';
 import { Checkpointing } from '../../packages/broker/dist/partition/checkpointing.js';
 import { newPartitionEngine } from '../../packages/broker/dist/partition/partition-engine.js';
 import { loadCheckpoint } from '../../packages/broker/dist/partition/recovery.js';
 import { SYSTEM_RUNTIME } from '../../packages/runtime/dist/index.js';
 import { CheckpointStore } from '../../packages/store/dist/index.js';
-import { BenchServer } from '../end-to-end/server.mjs';
 import { connect, deploy, HALF_A_KILOBYTE, insist } from '../end-to-end/workload.mjs';
 import { BenchPartition } from '../engine/bench-partition.mjs';
+import { freePort } from '../free-port.mjs';
+import { processorTime } from '../growth/processor-time.mjs';
 import { machine, print } from '../machine.mjs';
+import { whenListening } from '../side-by-side/grevy.mjs';
 
 const WAITING = Number(process.env.WAITING ?? 100_000);
 const INSTANCES = Number(process.env.INSTANCES ?? 5_000);
 const STARTS = Number(process.env.STARTS ?? 3);
 const IN_FLIGHT = 16;
+const MAIN = fileURLToPath(new URL('../../packages/grevy/dist/main.js', import.meta.url));
 
 const [mode = 'start', keptDirectory] = process.argv.slice(2);
 const scratch = mkdtempSync(join(tmpdir(), 'grevy-bench-'));
 
-const startServer = (dataDirectory) => BenchServer.start({ dataDirectory, readModel: {} });
+async function startServer(dataDirectory) {
+  const [port, managementPort, restPort] = [await freePort(), await freePort(), await freePort()];
+  const ports = ['--port', port, '--management-port', managementPort, '--rest-port', restPort];
+  const args = [MAIN, 'start', '--data', dataDirectory, '--host', '127.0.0.1', ...ports];
+  const child = spawn(process.execPath, args, { cwd: scratch, stdio: ['ignore', 'ignore', 'inherit'] });
+  process.on('exit', () => child.kill());
+  await whenListening(port);
+  const stop = () => child.kill() && once(child, 'exit');
+  return { child, address: `127.0.0.1:${port}`, stop };
+}
 
 /** Mapped files count as resident, although the system takes their pages back whenever it needs them. */
 function memoryOf({ child }) {
@@ -59,12 +74,14 @@ async function addWaiting(dataDirectory) {
   await checkpoints.close();
 }
 
+/** Until the first instance has been created. */
 async function measureStart(dataDirectory) {
+  const startedAt = performance.now();
   const server = await startServer(dataDirectory);
-  const { cpuMs } = await server.usage();
   const client = await connect(server);
   await client.createProcessInstance({ bpmnProcessId: 'work', version: -1, variables: '{}' });
-  const figures = { readyMs: Math.round(server.readyMs), cpuMs: Math.round(cpuMs), ...memoryOf(server) };
+  const wallMs = Math.round(performance.now() - startedAt);
+  const figures = { wallMs, cpuMs: Math.round(processorTime(server.child.pid).process), ...memoryOf(server) };
   await client.close();
   await server.stop();
   return figures;

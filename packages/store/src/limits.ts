@@ -25,4 +25,4 @@ export const MAX_SMALL_CHECKPOINT_BYTES = 16 * 1024 * 1024;
  * What has been read from the mapped file counts as memory of the process. After this many bytes, the next checkpoint ends with
  * mapping the file anew.
  */
-export const MAX_MAPPED_BYTES = 24 * 1024 * 1024;
+export const MAX_MAPPED_BYTES = 16 * 1024 * 1024;

@@ -90,6 +90,8 @@ export const VARIABLES: TableDescription<VariableRow> = {
   name: 'variables',
   fixed: ['instance', 'scope', 'name'],
   changing: ['value', 'isTruncated', 'changedMs', 'since', 'actor', 'job'],
+  // Thousands of rows with the beginning of a large value would take tens of megabytes.
+  isFinished: ({ isTruncated }) => isTruncated === 1,
 };
 
 export interface IncidentRow {
