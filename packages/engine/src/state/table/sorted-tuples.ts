@@ -12,11 +12,13 @@
  */
 
 import type { IndexPart, PartChanges, PartReader } from './index-part.js';
-import { CHUNK_SIZE, EVICTED, TupleChunks, type Chunk } from './tuple-chunks.js';
+import { EVICTED, TupleChunks, type Chunk } from './tuple-chunks.js';
 
 /** How many numbers one tuple has. */
 export type TupleWidth = 2 | 3 | 4;
 
+/** Tuples per chunk. */
+const CHUNK_SIZE = 256;
 /** A chunk below this size is merged with a neighbour when both fit into half a chunk. */
 const SPARSE_SIZE = CHUNK_SIZE / 8;
 
@@ -42,7 +44,7 @@ export class SortedTuples implements IndexPart {
 
   constructor(width: TupleWidth) {
     this.#width = width;
-    this.#storage = new TupleChunks(width);
+    this.#storage = new TupleChunks(width, CHUNK_SIZE);
     this.#directory = new Float64Array(INITIAL_DIRECTORY_SIZE * width);
   }
 

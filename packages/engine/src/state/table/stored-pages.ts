@@ -14,9 +14,6 @@ import {
 import type { SlotSet } from './slot-set.js';
 import type { TableChange } from './table-change.js';
 
-/** Keys per page of a table with numeric keys; a power of two. */
-export const PAGE_SIZE = 1024;
-
 /** The entry with the number of entities, followed by the numbers of the pages. */
 const SUMMARY_KEY = 'summary';
 
@@ -37,11 +34,13 @@ export class StoredPages implements IndexPart, PageStorage<number> {
   entityCount = 0;
   /** Added to the number of a page, which is negative for keys of lower partitions. */
   readonly #firstKey: number;
+  readonly #pageSize: number;
   #read = NOTHING_STORED;
   #changes: TableChange<number>[] | undefined;
 
-  constructor(partitionBase: number) {
-    this.#firstKey = Math.ceil(partitionBase / PAGE_SIZE);
+  constructor(partitionBase: number, pageSize: number) {
+    this.#pageSize = pageSize;
+    this.#firstKey = Math.ceil(partitionBase / pageSize);
   }
 
   readInto(pageNumber: number, slots: SlotSet<number>): void {
@@ -58,7 +57,7 @@ export class StoredPages implements IndexPart, PageStorage<number> {
       this.#changes.push({ key, bytes: undefined });
       return;
     }
-    const bytes = new Uint8Array(PAGE_SIZE / 8);
+    const bytes = new Uint8Array(this.#pageSize / 8);
     for (const slot of slots) bytes[slot >> 3] = (bytes[slot >> 3] ?? 0) | (1 << (slot & 7));
     this.numbers.add(pageNumber);
     this.#changes.push({ key, bytes });

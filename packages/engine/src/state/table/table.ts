@@ -4,10 +4,13 @@ import { EntityTable } from './entity-table.js';
 import type { IndexPart } from './index-part.js';
 import { SlotArray } from './slot-map.js';
 import { SlotBitmap } from './slot-set.js';
-import { PAGE_SIZE, StoredPages } from './stored-pages.js';
+import { StoredPages } from './stored-pages.js';
 import type { Entity, TableCodec } from './table-codec.js';
 import type { TableContext } from './table-context.js';
 import type { TableIndex } from './table-index.js';
+
+/** Keys per page; a power of two. */
+const PAGE_SIZE = 1024;
 
 /** Entities by key (`partition * 2^45 + counter`). Keys of other partitions are fine; few are expected. */
 export class Table<V extends Entity> extends EntityTable<number, number, V> {
@@ -21,7 +24,7 @@ export class Table<V extends Entity> extends EntityTable<number, number, V> {
     codec: TableCodec<V>,
     indexes: readonly TableIndex<V>[] = [],
   ) {
-    const pages = new StoredPages(context.partitionBase);
+    const pages = new StoredPages(context.partitionBase, PAGE_SIZE);
     super(
       context,
       name,

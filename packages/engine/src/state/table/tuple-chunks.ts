@@ -6,9 +6,6 @@
 import { bytesOfNumbers, NOTHING_STORED, numbersOfBytes, requireEntry } from './index-part.js';
 import type { TableChange } from './table-change.js';
 
-/** Tuples per chunk. */
-export const CHUNK_SIZE = 256;
-
 /** The data of a chunk that only the checkpoint has. */
 export const EVICTED: Float64Array = new Float64Array(0);
 
@@ -31,6 +28,8 @@ export class TupleChunks {
   read = NOTHING_STORED;
   epoch = 0;
   readonly #width: number;
+  /** Numbers per chunk. */
+  readonly #capacity: number;
   #nextId = 1;
   #hotCount = 0;
   /** Of the chunk dropped last: an order that grows and shrinks around the end of a chunk allocates little. */
@@ -39,13 +38,14 @@ export class TupleChunks {
   /** What the running checkpoint writes and deletes. */
   #frozen: { readonly chunks: ReadonlySet<Chunk>; readonly droppedIds: readonly number[] } | undefined;
 
-  constructor(width: number) {
+  constructor(width: number, tuplesPerChunk: number) {
+    this.#capacity = tuplesPerChunk * width;
     this.#width = width;
   }
 
   /** Every index that is in use has one chunk in memory, which does not count. */
   get hotBytes(): number {
-    return Math.max(0, this.#hotCount - 1) * CHUNK_SIZE * this.#width * Float64Array.BYTES_PER_ELEMENT;
+    return Math.max(0, this.#hotCount - 1) * this.#capacity * Float64Array.BYTES_PER_ELEMENT;
   }
 
   create(): Chunk {
@@ -124,7 +124,7 @@ export class TupleChunks {
   }
 
   #newData(): Float64Array {
-    const data = this.#spareData ?? new Float64Array(CHUNK_SIZE * this.#width);
+    const data = this.#spareData ?? new Float64Array(this.#capacity);
     this.#spareData = undefined;
     this.#hotCount++;
     return data;

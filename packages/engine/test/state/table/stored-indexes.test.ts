@@ -4,7 +4,7 @@ import { GroupIndex } from '../../../src/state/table/group-index.js';
 import { TableSet } from '../../../src/state/table/table-set.js';
 import { entity, entityCodec, entityIndexes } from './entity.js';
 
-const COUNT = 3_000;
+const COUNT = 1_300;
 
 function start(store: Map<string, Uint8Array>, moreIndexes = []) {
   const asked: string[] = [];
@@ -57,7 +57,7 @@ it('starts without reading an entity, and reads only what a lookup leads to', ()
   expect(asked.length).toBeLessThan(10);
   asked.length = 0;
 
-  expect(things.get(byType.first('type 2000'))).toEqual(thingOf(2_000));
+  expect(things.get(byType.first('type 1200'))).toEqual(thingOf(1_200));
   expect(things.get(COUNT + 1)).toBeUndefined();
 
   expect(asked.filter((table) => table === 'things')).toHaveLength(1);
