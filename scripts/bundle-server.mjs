@@ -1,9 +1,11 @@
 // Bundles the server and the command line into packages/grevy/dist: one folder without other packages of this workspace,
 // which starts faster and is what people install. What every start loads from outside is in it as well (ADR 99).
-import { readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
-import { join } from 'node:path';
+import { copyFileSync, mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { createRequire } from 'node:module';
+import { basename, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { build } from 'esbuild';
+import { chunksAsScripts, FIRST_LINE, LOADER } from './chunks-as-scripts.mjs';
 import { markAsCommonJs } from './generated-files.mjs';
 import { onlyWorkspace } from './workspace-bundling.mjs';
 import { licencesOf } from './third-party-licences.mjs';
@@ -25,7 +27,7 @@ const ENTRIES = [
   'read-model/dist/exporter/read-model-exporter.js',
   'read-model/dist/thread/query-thread-main.js',
   ...readdirSync(join(packages, 'server/dist/exporters'))
-    .filter((file) => file.endsWith('.js'))
+    .filter((file) => file.endsWith('-exporter.js'))
     .map((file) => `server/dist/exporters/${file}`),
 ];
 
@@ -62,9 +64,8 @@ const OPENTELEMETRY = [
   'exporter-trace-otlp-proto',
 ].map((name) => `@opentelemetry/${name}`);
 
-/** They are CommonJS, which has `require` for what belongs to Node.js. */
-const WITH_REQUIRE =
-  "import { createRequire as requireFrom } from 'node:module'; const require = requireFrom(import.meta.url);";
+/** As an ES module that prom-client requires, it would keep the chunks of the server from becoming scripts (ADR 176). */
+const REQUIRED_BY_METRICS = '@opentelemetry/api';
 
 /** The AWS packages import each other dynamically, and a chunk that is made of CommonJS has no named exports. */
 const awsAsModules = {
@@ -78,6 +79,20 @@ const awsAsModules = {
     });
   },
 };
+
+async function writeBundle(outputFiles) {
+  mkdirSync(target, { recursive: true });
+  const sources = new Map();
+  for (const { path, text, contents } of outputFiles) {
+    if (path.endsWith('.js')) sources.set(`./${basename(path)}`, text);
+    else writeFileSync(path, contents);
+  }
+  const entries = ENTRIES.map((entry) => `./${basename(entry).replace(/\.ts$/, '.js')}`);
+  for (const [name, text] of await chunksAsScripts(sources, entries)) {
+    writeFileSync(join(target, name), text, { mode: text.startsWith('#!') ? 0o755 : 0o644 });
+  }
+  copyFileSync(new URL('./chunk-loader.mjs', import.meta.url), join(target, LOADER));
+}
 
 export async function bundleServer() {
   rmSync(target, { recursive: true, force: true });
@@ -93,14 +108,16 @@ export async function bundleServer() {
   };
   const entryPoints = ENTRIES.map((entry) => join(packages, entry));
   const chunkNames = '[name]-[hash]';
-  const { metafile } = await build({
+  const { metafile, outputFiles } = await build({
     ...options,
     entryPoints,
     chunkNames,
     outdir: target,
     splitting: true,
     format: 'esm',
-    banner: { js: WITH_REQUIRE },
+    banner: { js: FIRST_LINE },
+    write: false,
+    alias: { [REQUIRED_BY_METRICS]: createRequire(import.meta.url).resolve(REQUIRED_BY_METRICS) },
     metafile: true,
     plugins: [
       awsAsModules,
@@ -113,6 +130,7 @@ export async function bundleServer() {
       ]),
     ],
   });
+  await writeBundle(outputFiles);
   writeFileSync(join(target, 'third-party-licences.txt'), licencesOf(Object.keys(metafile.inputs)));
   const cjs = join(target, 'cjs');
   await build({

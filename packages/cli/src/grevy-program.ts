@@ -41,7 +41,7 @@ export async function runGrevy(args: readonly string[]): Promise<number> {
   const flags: readonly Flag[] = [...GATEWAY_FLAGS, ...GROUPED_COMMANDS.flatMap((command) => command.flags)];
   const isJson = args.includes('--json');
   try {
-    await buildProgram(isJson).parseAsync(withBareValues(args, flags), { from: 'user' });
+    await buildProgram(isJson, args[0]).parseAsync(withBareValues(args, flags), { from: 'user' });
     return ExitCode.OK;
   } catch (error) {
     if (error instanceof SilentFailure) return ExitCode.FAILURE;
@@ -54,7 +54,7 @@ export async function runGrevy(args: readonly string[]): Promise<number> {
   }
 }
 
-function buildProgram(isJson: boolean): Command {
+function buildProgram(isJson: boolean, commandName: string | undefined): Command {
   const program = new Command('grevy')
     .description('A BPMN workflow engine. Run "grevy start" to start a server.')
     .version(GREVY_VERSION, '-V, --version')
@@ -64,6 +64,8 @@ function buildProgram(isJson: boolean): Command {
     .showHelpAfterError('Run it with --help to see how it is used.');
   if (isJson) program.configureOutput({ writeErr: () => undefined });
   addServerCommands(program.commandsGroup('Server:'));
+  // Defining the other commands would delay the start of a server.
+  if (commandName === 'start') return program;
   addGatewayCommands(program.commandsGroup('Processes:'));
   addMonitoringCommands(program.commandsGroup('Inspect and repair:'));
   addTimerCommands(program);

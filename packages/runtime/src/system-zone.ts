@@ -1,4 +1,5 @@
 /** The time zone of this machine, or UTC where it has none that the time zone database knows: `TZ=""`, `TZ=UTC+3`. */
+import { readlinkSync } from 'node:fs';
 
 export interface SystemZone {
   /** Of the time zone database. */
@@ -12,8 +13,20 @@ let last: { readonly variable: string | undefined; readonly zone: SystemZone } |
 
 export function systemZone(): SystemZone {
   const variable = process.env['TZ'];
-  if (last === undefined || last.variable !== variable) last = { variable, zone: zoneOfPlatform() };
+  if (last === undefined || last.variable !== variable) {
+    last = { variable, zone: isUtc(variable) ? { id: 'UTC', isSubstitute: false } : zoneOfPlatform() };
+  }
   return last.zone;
+}
+
+/** Most servers run in UTC, and they start without loading the time zone database. */
+function isUtc(variable: string | undefined): boolean {
+  if (variable !== undefined) return variable === 'UTC' || variable === 'Etc/UTC';
+  try {
+    return /\/zoneinfo\/(Etc\/)?UTC$/.test(readlinkSync('/etc/localtime'));
+  } catch {
+    return false;
+  }
 }
 
 function zoneOfPlatform(): SystemZone {

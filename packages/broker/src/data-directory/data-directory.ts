@@ -16,7 +16,6 @@
 import { open, readdir, readFile, type FileHandle } from 'node:fs/promises';
 import { join } from 'node:path';
 import { createDirectory, systemErrorCode } from '@grevy/log';
-import { tryLock } from 'fs-native-extensions';
 import { writeFileAtomically } from './atomic-file.js';
 import { ConfigurationFile } from './configuration-file.js';
 import { DataDirectoryError } from './data-directory-error.js';
@@ -130,6 +129,8 @@ async function refuseZeebe(path: string): Promise<void> {
 }
 
 async function takeLock(path: string): Promise<FileHandle> {
+  // The other threads use this module, too, but take no lock.
+  const { tryLock } = await import('fs-native-extensions');
   const handle = await open(join(path, 'lock'), 'a+');
   try {
     if (!tryLock(handle.fd)) {

@@ -20,7 +20,17 @@ export function parseRecordFormat(setting: unknown): RecordFormat | undefined {
 
 /** One of something for each record format. */
 export function forEachFormat<T>(make: (format: RecordFormat) => T): Readonly<Record<RecordFormat, T>> {
-  return { '8.3': make('8.3'), '8.9': make('8.9') };
+  let older: T | undefined;
+  let newer: T | undefined;
+  // Most threads need no format at all, so each is made when it is first read.
+  return {
+    get '8.3'() {
+      return (older ??= make('8.3'));
+    },
+    get '8.9'() {
+      return (newer ??= make('8.9'));
+    },
+  };
 }
 
 /** Pass one of the constants below: a description runs for every value that is read. */

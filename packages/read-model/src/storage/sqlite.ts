@@ -2,6 +2,7 @@
  * SQLite: the one that is built into Node.js where there is one, else the same interface from a package (ADR 48).
  * The only file that knows which.
  */
+import { createRequire } from 'node:module';
 import { withPlainParameters } from './numbered-parameters.js';
 
 export type SqlValue = null | number | bigint | string | Uint8Array;
@@ -26,7 +27,7 @@ interface SqliteModule {
   readonly DatabaseSync: new (file: string, options: { readonly readOnly: boolean }) => Database;
 }
 
-const { DatabaseSync } = await load();
+const { DatabaseSync } = load();
 
 /** @throws {Error} of SQLite when the file cannot be opened or is no database */
 export function connect(file: string, readOnly: boolean): Database {
@@ -52,19 +53,15 @@ function prepare(database: Database, sql: string): Statement {
 }
 
 /** Node.js warns that its module is experimental; that tells the people who run a server nothing. */
-async function load(): Promise<SqliteModule> {
+function load(): SqliteModule {
+  const requireModule = createRequire(import.meta.url);
   const { emitWarning } = process;
   process.emitWarning = () => undefined;
   try {
-    return (await import(moduleName('node:sqlite'))) as SqliteModule;
+    return requireModule('node:sqlite') as SqliteModule;
   } catch {
-    return (await import(moduleName('@photostructure/sqlite'))) as SqliteModule;
+    return requireModule('@photostructure/sqlite') as SqliteModule;
   } finally {
     process.emitWarning = emitWarning;
   }
-}
-
-/** Types of both modules are `SqliteModule`: a plain string keeps the compiler from looking for others. */
-function moduleName(name: string): string {
-  return name;
 }
