@@ -27,6 +27,7 @@ const BENCHMARKS = {
   retention: 'read-model/retention.mjs',
   'unit-tests': 'testing/unit-tests.mjs',
   'side-by-side': 'side-by-side/side-by-side.mjs',
+  'other-engines': 'side-by-side/other-engines.mjs',
   'many-tasks': 'side-by-side/many-tasks.mjs',
   growth: 'growth/growth.mjs',
   stream: 'growth/stream.mjs',

@@ -1,127 +1,181 @@
-// This commit beside the released one and other engines, in turn: instances per second, processor time of each, and how
-// long one takes at ten a second. Every commit is on disk before it is answered. ENGINES names some of them, WORK_SECONDS
-// how long each is measured, after twice as long to warm up, ROUNDS how often all take their turn.
-import { mkdtempSync, rmSync } from 'node:fs';
+// Products as installed, in alternating rounds: throughput, CPU time, latency, start and memory.
+// The method and the variables are in docs/reference/performance.md.
 import { tmpdir } from 'node:os';
-import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
-import { fileURLToPath } from 'node:url';
-import { HALF_A_KILOBYTE, percentiles, round } from '../end-to-end/workload.mjs';
 import { fsyncMs } from '../end-to-end/fsync.mjs';
+import { percentiles, round } from '../end-to-end/workload.mjs';
 import { machine, print } from '../machine.mjs';
-import { Dbos } from './dbos.mjs';
-import { Grevy } from './grevy.mjs';
-import { Operaton } from './operaton.mjs';
-import { buildReleased, LATEST_RELEASE, RELEASED_COMMIT } from './released.mjs';
+import { Load } from './load.mjs';
+import { isInNamespace, runAgainInNamespace } from './loopback-only.mjs';
+import { MODELS } from './models.mjs';
+import { NANO_BPM, PRODUCTS } from './products.mjs';
+import { report, titleOf } from './report.mjs';
+import { TRANSPORTS } from './transports.mjs';
 
-const WORK_SECONDS = Number(process.env.WORK_SECONDS ?? 10);
 const ROUNDS = Number(process.env.ROUNDS ?? 3);
-const STEADY = Number(process.env.STEADY ?? 100);
-const IN_FLIGHT = 256;
+const WORK_SECONDS = Number(process.env.WORK_SECONDS ?? 2);
+const WARM_UP_SECONDS = Number(process.env.WARM_UP_SECONDS ?? 3 * WORK_SECONDS);
+const STEADY = Number(process.env.STEADY ?? 15);
+const IN_FLIGHT = Number(process.env.IN_FLIGHT ?? 256);
+const STARTS = Number(process.env.STARTS ?? 5);
 /** V8 gives back what a start has needed when nothing has happened for some seconds. */
-const IDLE_MS = 20_000;
-const here = fileURLToPath(new URL('../../', import.meta.url));
+const IDLE_SECONDS = Number(process.env.IDLE_SECONDS ?? 20);
 
-const WITHOUT_READ_MODEL = ['--no-read-model', '--rest-port', '0'];
-const PLATFORM_HTTP2 = { ZEEBE_BROKER_GATEWAY_NETWORK_HTTP2: 'platform', ZEEBE_CLIENT_HTTP2: 'platform' };
+function chosen(variable, names) {
+  const some = process.env[variable]?.split(',') ?? names;
+  const unknown = some.find((name) => !names.includes(name));
+  if (unknown !== undefined)
+    throw new Error(`${variable} has "${unknown}", but there are only ${names.join(', ')}.`);
+  return some;
+}
 
-const ENGINES = {
-  grevy: (directory) => Grevy.start(here, directory, WITHOUT_READ_MODEL),
-  'grevy with http2: platform': (directory) =>
-    Grevy.start(here, directory, WITHOUT_READ_MODEL, PLATFORM_HTTP2),
-  'grevy as installed': (directory) => Grevy.start(here, directory, ['--rest-port', '0']),
-  [`grevy ${RELEASED_COMMIT}`]: (directory) => Grevy.start(buildReleased(), directory),
-  [`grevy ${LATEST_RELEASE} as installed`]: (directory) =>
-    Grevy.start(buildReleased(LATEST_RELEASE), directory, ['--rest-port', '0']),
-  'Operaton on H2': (directory) => Operaton.start(directory, false),
-  'Operaton on PostgreSQL': (directory) => Operaton.start(directory, true),
-  'DBOS on PostgreSQL': (directory) => Dbos.start(directory),
-};
+/** A cluster takes long to start and to warm up, so it gets one scenario: the first model over the last transport. */
+function chosenScenarios() {
+  const transports = chosen('TRANSPORTS', Object.keys(TRANSPORTS));
+  const models = chosen('MODELS', Object.keys(MODELS));
+  const alone = transports.flatMap((transport) => models.map((model) => ({ transport, model, brokers: 1 })));
+  const cluster = { transport: transports.at(-1), model: models[0], brokers: 3 };
+  const sizes = chosen('BROKERS', ['1', '3']).map(Number);
+  return [...alone, cluster].filter(({ brokers }) => sizes.includes(brokers));
+}
 
-/** The first instances cost several times more, while the code is compiled. Gives the instances a second at the end. */
-async function warmUp(engine) {
-  let rate = IN_FLIGHT;
-  for (let seconds = 0; seconds < 2 * WORK_SECONDS;) {
-    const count = Math.ceil(2 * rate);
-    const taken = await engine.run(count, IN_FLIGHT, HALF_A_KILOBYTE);
-    rate = count / taken;
-    seconds += taken;
+function medianOf(samples, figure) {
+  return samples.map((sample) => sample[figure]).toSorted((a, b) => a - b)[Math.floor(samples.length / 2)];
+}
+
+/** A product in one scenario. After a failure it sits out, and its result says why. */
+class Contender {
+  samples = [];
+
+  constructor(name, product, scenario) {
+    Object.assign(this, { name, product, scenario });
   }
-  return rate;
+
+  async attempt(step) {
+    if (this.failure !== undefined) return;
+    try {
+      await step(this);
+    } catch (error) {
+      this.failure = error.message.replaceAll(/[\s|]+/g, ' ').slice(0, 300);
+      await this.stop();
+    }
+  }
+
+  /** Starts a fresh server and runs its first instance. */
+  async start() {
+    const { brokers, transport, model } = this.scenario;
+    this.server = await this.product.start(brokers);
+    this.load = new Load(this.server, transport, model);
+    await this.load.first();
+  }
+
+  async stop() {
+    const { load, server } = this;
+    this.load = this.server = undefined;
+    await load?.close();
+    await server?.stop();
+  }
 }
 
-async function measured(engine, count) {
-  const before = await engine.usage();
-  const seconds = await engine.run(count, IN_FLIGHT, HALF_A_KILOBYTE);
-  const after = await engine.usage();
-  const latencies = await engine.steady(STEADY, 100);
-  return {
-    instancesPerSecond: count / seconds,
-    cpuMs: (after.allCpuMs - before.allCpuMs) / count,
-    serverCpuMs: (after.serverCpuMs - before.serverCpuMs) / count,
-    latencies,
-  };
-}
-
-function median(values) {
-  return values.toSorted((a, b) => a - b)[Math.floor(values.length / 2)];
-}
-
-async function oneRound(start, isFirst) {
-  const directory = mkdtempSync(join(tmpdir(), 'grevy-bench-'));
+/** Gives each product's summary by its name. `run` gets a function that takes one step with each product in turn. */
+async function compare(products, scenario, run, summaryOf) {
+  const contenders = products
+    .filter(([, product]) => product.offers(scenario))
+    .map(([name, product]) => new Contender(name, product, scenario));
   try {
-    const engine = await start(directory);
-    if (engine === undefined) return undefined;
-    const { rssMb } = await engine.usage();
-    if (isFirst) await sleep(IDLE_MS);
-    const idle = await engine.usage();
-    const result = await measured(engine, Math.ceil(WORK_SECONDS * (await warmUp(engine))));
-    await engine.stop();
-    return { ...result, firstInstanceMs: engine.firstInstanceMs, rssMb, idleRssMb: idle.rssMb };
+    await run(async (step) => {
+      for (const contender of contenders) await contender.attempt(step);
+    });
   } finally {
-    rmSync(directory, { recursive: true, force: true });
+    for (const contender of contenders) await contender.stop();
   }
+  return Object.fromEntries(
+    contenders.map(({ name, failure, samples }) => [
+      name,
+      failure === undefined ? summaryOf(samples) : { failure },
+    ]),
+  );
 }
 
-function summary(rounds) {
-  const of = (name) => median(rounds.map((result) => result[name]));
-  return {
-    instancesPerSecond: Math.round(of('instancesPerSecond')),
-    cpuMsPerInstance: round(of('cpuMs'), 3),
-    serverCpuMsPerInstance: round(of('serverCpuMs'), 3),
-    createToCompletedMsAt10PerSecond: percentiles(rounds.flatMap(({ latencies }) => latencies)),
-    firstInstanceMs: Math.round(of('firstInstanceMs')),
-    rssMbAfterFirstInstance: Math.round(of('rssMb')),
-    idleRssMb: Math.round(rounds[0].idleRssMb),
-  };
+async function runStarts(inTurn) {
+  for (let i = 0; i < STARTS; i += 1) {
+    await inTurn(async (contender) => {
+      await contender.stop();
+      await contender.start();
+      const { server, samples } = contender;
+      samples.push({ wallMs: performance.now() - server.startedAt, cpuMs: server.cpuMs });
+      await server.whenQuiet();
+    });
+  }
+  await sleep(IDLE_SECONDS * 1_000);
+  await inTurn(({ server, samples }) => (samples.at(-1).idleMb = server.rssMb));
 }
 
-const names = process.env.ENGINES?.split(',') ?? Object.keys(ENGINES);
-const rounds = new Map(names.map((name) => [name, []]));
-for (let i = 0; i < ROUNDS; i += 1) {
-  for (const name of names) {
-    const result = await oneRound(ENGINES[name], i === 0);
-    if (result !== undefined) rounds.get(name).push(result);
-  }
-}
-const measuredOnes = [...rounds].filter(([, of]) => of.length > 0);
-const results = Object.fromEntries(measuredOnes.map(([name, of]) => [name, summary(of)]));
-console.error(
-  [
-    '| | instances/s | CPU ms each, all processes | server | create → completed, p50 / p99 ms |',
-    '| --- | --- | --- | --- | --- |',
-    ...Object.entries(results).map(
-      ([name, result]) =>
-        `| ${name} | ${result.instancesPerSecond} | ${result.cpuMsPerInstance} | ${result.serverCpuMsPerInstance} | ${result.createToCompletedMsAt10PerSecond.p50} / ${result.createToCompletedMsAt10PerSecond.p99} |`,
-    ),
-  ].join('\n'),
-);
-print({
-  benchmark: 'side by side',
-  machine: machine(),
-  fsyncMs: await fsyncMs(tmpdir()),
-  fsyncMsAt10PerSecond: await fsyncMs(tmpdir(), 100),
-  workSeconds: WORK_SECONDS,
-  rounds: ROUNDS,
-  results,
+const summaryOfStarts = (samples) => ({
+  wallMs: Math.round(medianOf(samples, 'wallMs')),
+  cpuMs: Math.round(medianOf(samples, 'cpuMs')),
+  idleMb: Math.round(samples.at(-1).idleMb),
 });
+
+async function runRounds(inTurn) {
+  await inTurn(async (contender) => {
+    await contender.start();
+    await contender.load.saturate(WARM_UP_SECONDS, IN_FLIGHT);
+    await contender.server.whenQuiet();
+  });
+  for (let i = 0; i < ROUNDS; i += 1)
+    await inTurn(async (contender) => contender.samples.push(await oneRound(contender)));
+}
+
+async function oneRound({ server, load }) {
+  const before = { cpuMs: server.cpuMs, retries: load.retries };
+  const { count, seconds } = await load.saturate(WORK_SECONDS, IN_FLIGHT);
+  const loadedMb = server.rssMb;
+  await server.whenQuiet();
+  const serverCpuMs = (server.cpuMs - before.cpuMs) / count;
+  const retries = load.retries - before.retries;
+  const latencies = await load.steady(STEADY, 100);
+  return { instancesPerSecond: count / seconds, serverCpuMs, loadedMb, retries, latencies };
+}
+
+const summaryOfRounds = (samples) => ({
+  instancesPerSecond: Math.round(medianOf(samples, 'instancesPerSecond')),
+  serverCpuMs: round(medianOf(samples, 'serverCpuMs'), 3),
+  serverCpuMsByRound: samples.map(({ serverCpuMs }) => round(serverCpuMs, 3)),
+  p50Ms: percentiles(samples.flatMap(({ latencies }) => latencies)).p50,
+  loadedMb: Math.round(medianOf(samples, 'loadedMb')),
+  retries: medianOf(samples, 'retries'),
+});
+
+async function measure(products, scenarios) {
+  const first = { transport: 'rest', model: 'one-task', brokers: 1 };
+  const start = STARTS === 0 ? {} : await compare(products, first, runStarts, summaryOfStarts);
+  const measured = [];
+  for (const scenario of scenarios) {
+    console.error(`Measuring ${titleOf(scenario)}`);
+    measured.push({ ...scenario, results: await compare(products, scenario, runRounds, summaryOfRounds) });
+  }
+  console.error(report({ start, scenarios: measured }));
+  print({
+    benchmark: 'side by side',
+    machine: machine(),
+    fsyncMs: await fsyncMs(tmpdir()),
+    workSeconds: WORK_SECONDS,
+    rounds: ROUNDS,
+    start,
+    scenarios: measured,
+  });
+}
+
+if (process.platform === 'linux') {
+  const scenarios = chosenScenarios();
+  // Installing needs the network, so it comes before the namespace.
+  const products = chosen('PRODUCTS', Object.keys(PRODUCTS))
+    .map((name) => [name, PRODUCTS[name]()])
+    .filter(([, product]) => product !== undefined);
+  if (products.some(([name]) => name === NANO_BPM) && !isInNamespace())
+    process.exitCode = runAgainInNamespace();
+  else await measure(products, scenarios);
+} else {
+  console.log('The side-by-side benchmark reads the CPU time of processes from /proc, which only Linux has.');
+}

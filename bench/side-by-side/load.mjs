@@ -1,0 +1,103 @@
+// Runs instances of one model on one server: creates them, completes their jobs and publishes their messages.
+import { setTimeout as sleep } from 'node:timers/promises';
+import { LAST_TASK, MODELS, PAYMENT_TASK } from './models.mjs';
+import { TRANSPORTS } from './transports.mjs';
+
+const RETRY_MS = 5;
+/** How long a server may take to start, or to finish the instances in flight. */
+const TIMEOUT_MS = 30_000;
+
+const isNotServing = ({ status, code }) =>
+  [429, 503].includes(status) || ['ECONNREFUSED', 'UNAVAILABLE', 'RESOURCE_EXHAUSTED'].includes(code);
+
+export class Load {
+  /** Requests that were sent again because the server was not listening yet or had too much to do. */
+  retries = 0;
+  #serial = 0;
+  /** Instances are alike, so whichever ends next counts for the one that has waited longest. */
+  #awaitedEnds = [];
+  #fail;
+  #failed = new Promise((_, reject) => (this.#fail = reject));
+  #isClosed = false;
+
+  constructor(server, transport, modelId) {
+    this.api = TRANSPORTS[transport](server);
+    this.modelId = modelId;
+    this.#failed.catch(() => undefined);
+  }
+
+  /** Deploys the model as soon as the server listens, and runs one instance. */
+  first() {
+    return this.#inTime(0, async () => {
+      await this.#call(() => this.api.deploy(MODELS[this.modelId].resources));
+      this.api.work((job) => this.#handle(job).catch(this.#fail), this.#fail);
+      await this.#instance();
+    });
+  }
+
+  /** Keeps `inFlight` instances running for `seconds`, and waits for the last ones. */
+  saturate(seconds, inFlight) {
+    return this.#inTime(seconds * 1_000, async () => {
+      const startedAt = performance.now();
+      const first = this.#serial;
+      const oneAfterAnother = async () => {
+        while (performance.now() - startedAt < seconds * 1_000) await this.#instance();
+      };
+      await Promise.all(Array.from({ length: inFlight }, oneAfterAnother));
+      return { count: this.#serial - first, seconds: (performance.now() - startedAt) / 1_000 };
+    });
+  }
+
+  /** The milliseconds that each of `count` instances takes when one begins every `intervalMs`. */
+  steady(count, intervalMs) {
+    return this.#inTime(count * intervalMs, async () => {
+      const latencies = [];
+      while (latencies.length < count) {
+        const startedAt = performance.now();
+        await this.#instance();
+        latencies.push(performance.now() - startedAt);
+        await sleep(Math.max(0, intervalMs - latencies.at(-1)));
+      }
+      return latencies;
+    });
+  }
+
+  async close() {
+    this.#isClosed = true;
+    await this.api.close();
+  }
+
+  #instance() {
+    const variables = MODELS[this.modelId].variablesOf(this.#serial++);
+    const ended = new Promise((resolve) => this.#awaitedEnds.push(resolve));
+    return Promise.all([ended, this.#call(() => this.api.create(this.modelId, variables))]);
+  }
+
+  async #handle(job) {
+    await this.#call(() => this.api.complete(job, `{"${job.elementId}Done":true}`));
+    if (job.elementId === PAYMENT_TASK) await this.#call(() => this.api.publish(job));
+    if (job.elementId === LAST_TASK) this.#awaitedEnds.shift()();
+  }
+
+  async #call(request) {
+    for (;;) {
+      try {
+        return await request();
+      } catch (error) {
+        if (this.#isClosed || !isNotServing(error)) throw error;
+      }
+      this.retries += 1;
+      await sleep(RETRY_MS);
+    }
+  }
+
+  async #inTime(expectedMs, work) {
+    const late = () => this.#fail(new Error(`An instance has not ended within ${TIMEOUT_MS / 1_000} s`));
+    const timer = setTimeout(late, expectedMs + TIMEOUT_MS);
+    try {
+      return await Promise.race([work(), this.#failed]);
+    } finally {
+      clearTimeout(timer);
+    }
+  }
+}

@@ -1,0 +1,83 @@
+// The models of the side-by-side benchmark, with the variables of their instances. Every task has the job type `work`.
+import { HALF_A_KILOBYTE } from '../end-to-end/workload.mjs';
+
+export const JOB_TYPE = 'work';
+/** An instance has ended when the job of this task is completed. */
+export const LAST_TASK = 'last';
+/** After this task, an instance waits for the message. */
+export const PAYMENT_TASK = 'pay';
+export const MESSAGE_NAME = 'paid';
+
+const task = (id) =>
+  `<bpmn:serviceTask id="${id}"><bpmn:extensionElements><zeebe:taskDefinition type="${JOB_TYPE}"/></bpmn:extensionElements></bpmn:serviceTask>`;
+
+const flows = (...ids) =>
+  ids
+    .slice(1)
+    .map((id, i) => `<bpmn:sequenceFlow id="${ids[i]}_${id}" sourceRef="${ids[i]}" targetRef="${id}"/>`)
+    .join('\n');
+
+const definitions = (content) => `<?xml version="1.0" encoding="UTF-8"?>
+<bpmn:definitions xmlns:bpmn="http://www.omg.org/spec/BPMN/20100524/MODEL" xmlns:zeebe="http://camunda.org/schema/zeebe/1.0"
+  xmlns:xsi="http://www.w3.org/2001/XMLSchema-instance" id="definitions" targetNamespace="http://grevy.test">
+${content}
+</bpmn:definitions>`;
+
+const ONE_TASK = definitions(`<bpmn:process id="one-task" isExecutable="true">
+  <bpmn:startEvent id="start"/>${task(LAST_TASK)}<bpmn:endEvent id="end"/>
+  ${flows('start', LAST_TASK, 'end')}
+</bpmn:process>`);
+
+const ORDER = definitions(`<bpmn:message id="payment" name="${MESSAGE_NAME}">
+  <bpmn:extensionElements><zeebe:subscription correlationKey="=orderId"/></bpmn:extensionElements>
+</bpmn:message>
+<bpmn:process id="realistic" isExecutable="true">
+  <bpmn:startEvent id="start"/>
+  ${['check', 'reserve', PAYMENT_TASK, 'ship', LAST_TASK].map(task).join('\n')}
+  <bpmn:businessRuleTask id="rate">
+    <bpmn:extensionElements><zeebe:calledDecision decisionId="risk" resultVariable="risk"/></bpmn:extensionElements>
+  </bpmn:businessRuleTask>
+  <bpmn:exclusiveGateway id="isSafe" default="isSafe_declined"/>
+  <bpmn:intermediateCatchEvent id="paid"><bpmn:messageEventDefinition messageRef="payment"/></bpmn:intermediateCatchEvent>
+  <bpmn:endEvent id="declined"/><bpmn:endEvent id="end"/>
+  ${flows('start', 'check', 'rate', 'isSafe', 'declined')}
+  <bpmn:sequenceFlow id="isSafe_reserve" sourceRef="isSafe" targetRef="reserve">
+    <bpmn:conditionExpression xsi:type="bpmn:tFormalExpression">=risk = "low"</bpmn:conditionExpression>
+  </bpmn:sequenceFlow>
+  ${flows('reserve', PAYMENT_TASK, 'paid', 'ship', LAST_TASK, 'end')}
+</bpmn:process>`);
+
+const rule = (risk, test) =>
+  `<rule id="${risk}"><inputEntry id="${risk}Amount"><text>${test}</text></inputEntry><outputEntry id="${risk}Risk"><text>"${risk}"</text></outputEntry></rule>`;
+
+const RISK = `<?xml version="1.0" encoding="UTF-8"?>
+<definitions xmlns="https://www.omg.org/spec/DMN/20191111/MODEL/" id="risks" name="Risks" namespace="http://grevy.test">
+  <decision id="risk" name="Risk">
+    <decisionTable id="table" hitPolicy="FIRST">
+      <input id="input"><inputExpression id="amount" typeRef="number"><text>amount</text></inputExpression></input>
+      <output id="output" name="risk" typeRef="string"/>
+      ${rule('high', '&gt; 10000')}${rule('medium', '&gt; 5000')}${rule('low', '-')}
+    </decisionTable>
+  </decision>
+</definitions>`;
+
+const ORDER_DETAILS = JSON.stringify({
+  customer: { id: 'c-4711', name: 'Ada Lovelace', city: 'London' },
+  note: 'x'.repeat(450),
+  items: Array.from({ length: 42 }, (_, i) => ({
+    sku: `sku-${1000 + i}`,
+    name: `Article number ${i} of the catalogue`,
+    quantity: i % 5,
+    price: 10.5 + i,
+    tags: ['new', 'sale'],
+  })),
+}).slice(1, -1);
+
+/** By the ID of the process. `variablesOf` gives the JSON of the instance with that serial number. */
+export const MODELS = {
+  'one-task': { resources: { 'one-task.bpmn': ONE_TASK }, variablesOf: () => HALF_A_KILOBYTE },
+  realistic: {
+    resources: { 'risk.dmn': RISK, 'order.bpmn': ORDER },
+    variablesOf: (serial) => `{"orderId":"o-${serial}","amount":${serial % 4_000},${ORDER_DETAILS}}`,
+  },
+};

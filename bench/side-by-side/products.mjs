@@ -1,0 +1,121 @@
+// The products of the side-by-side benchmark as they are installed: with history, and with every commit synced to disk.
+import { join } from 'node:path';
+import { setTimeout as sleep } from 'node:timers/promises';
+import { fileURLToPath } from 'node:url';
+import { freePort } from '../free-port.mjs';
+import { installed } from './installed.mjs';
+import { canEnterNamespace, isInNamespace } from './loopback-only.mjs';
+import { buildReleased, LATEST_RELEASE } from './released.mjs';
+import { RunningServer } from './running-server.mjs';
+
+export const NANO_BPM = 'nano-bpm';
+const NANO_BPM_PROGRAM = 'node_modules/@nanobpm/c8ctl-plugin-nano-linux-x64/nanobpm-gateway-rest-server';
+const MAX_CLUSTER_START_MS = 120_000;
+
+/** Flags of the servers' Node.js. */
+const SERVER_FLAGS = (process.env.BENCH_SERVER_FLAGS ?? '').split(' ').filter((flag) => flag !== '');
+
+/** Each installs or builds its product if necessary, and gives undefined if it cannot run here. */
+export const PRODUCTS = {
+  grevy: () => grevy(fileURLToPath(new URL('../../', import.meta.url))),
+  [LATEST_RELEASE]: () => grevy(buildReleased(LATEST_RELEASE)),
+  [NANO_BPM]: nanoBpm,
+};
+
+function grevy(folder) {
+  const main = join(folder, 'packages/grevy/dist/main.js');
+  return {
+    offers: () => true,
+    async start(size) {
+      const brokers = [];
+      while (brokers.length < size) brokers.push(await brokerPorts());
+      const server = new RunningServer(brokers[0]);
+      for (const [nodeId, { grpcPort, restPort, managementPort }] of brokers.entries()) {
+        const ports = ['--port', grpcPort, '--rest-port', restPort, '--management-port', managementPort];
+        const args = [
+          ...SERVER_FLAGS,
+          main,
+          'start',
+          '--data',
+          `data-${nodeId}`,
+          '--host',
+          '127.0.0.1',
+          ...ports,
+        ];
+        const variables = size === 1 ? {} : clusterVariables(brokers, nodeId);
+        server.run(process.execPath, args, { ZEEBE_BROKER_BACKPRESSURE_ENABLED: 'false', ...variables });
+      }
+      if (size > 1) await whenReady(server, brokers);
+      return server;
+    },
+  };
+}
+
+async function brokerPorts() {
+  const [grpcPort, restPort, managementPort, clusterPort] = await Promise.all(
+    Array.from({ length: 4 }, freePort),
+  );
+  return { grpcPort, restPort, managementPort, clusterPort };
+}
+
+/** There are as many partitions as brokers, and each broker has a replica of all. */
+function clusterVariables(brokers, nodeId) {
+  return {
+    GREVY_CLUSTER_SECRET: 'a secret of the benchmark',
+    GREVY_NATS_SERVER: process.env.GREVY_NATS_SERVER,
+    ZEEBE_BROKER_NETWORK_HOST: '127.0.0.1',
+    ZEEBE_BROKER_NETWORK_INTERNALAPI_PORT: brokers[nodeId].clusterPort,
+    ZEEBE_BROKER_CLUSTER_NODEID: nodeId,
+    ZEEBE_BROKER_CLUSTER_CLUSTERSIZE: brokers.length,
+    ZEEBE_BROKER_CLUSTER_REPLICATIONFACTOR: brokers.length,
+    ZEEBE_BROKER_CLUSTER_PARTITIONSCOUNT: brokers.length,
+    ZEEBE_BROKER_CLUSTER_INITIALCONTACTPOINTS: brokers
+      .map(({ clusterPort }) => `127.0.0.1:${clusterPort}`)
+      .join(','),
+  };
+}
+
+/** Every broker is ready, and every partition has a leader. */
+async function whenReady(server, brokers) {
+  const isReady = async ({ restPort }) => {
+    const topology = await (await fetch(`http://127.0.0.1:${restPort}/v2/topology`)).json();
+    const replicas = topology.brokers.flatMap(({ partitions }) => partitions);
+    const leaders = replicas.filter(({ role }) => role === 'leader');
+    return replicas.length === brokers.length ** 2 && leaders.length === brokers.length;
+  };
+  for (const broker of brokers) {
+    while (!(await isReady(broker).catch(() => false))) {
+      if (performance.now() - server.startedAt > MAX_CLUSTER_START_MS) {
+        await server.stop();
+        throw new Error(`The cluster has not started within ${MAX_CLUSTER_START_MS / 1_000} s`);
+      }
+      await sleep(250);
+    }
+  }
+}
+
+function nanoBpm() {
+  if (!isInNamespace() && !canEnterNamespace()) {
+    console.error(
+      `${NANO_BPM} is left out: it listens on all addresses, and unshare and ip cannot give it a network namespace here.`,
+    );
+    return undefined;
+  }
+  const folder = installed(NANO_BPM, 'npm', 'install', '--ignore-scripts', '--no-audit', '--no-fund');
+  if (folder === undefined) return undefined;
+  return {
+    offers: ({ transport, brokers }) => transport === 'rest' && brokers === 1,
+    async start() {
+      if (!isInNamespace())
+        throw new Error(`${NANO_BPM} runs only in a network namespace with loopback alone`);
+      const server = new RunningServer({ restPort: await freePort() });
+      server.run(join(folder, NANO_BPM_PROGRAM), [], {
+        PORT: server.restPort,
+        NANOBPMN_DATA_DIR: join(server.directory, 'data'),
+        NANOBPMN_DURABILITY: 'sync',
+        NANOBPMN_BACKPRESSURE_MAX_INFLIGHT: 'off',
+      });
+      return server;
+    },
+  };
+}

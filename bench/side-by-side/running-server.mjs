@@ -1,0 +1,77 @@
+// The processes of one product with their data directory, and what Linux says that they have used.
+import { spawn } from 'node:child_process';
+import { once } from 'node:events';
+import { mkdtempSync, readFileSync, rmSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { setTimeout as sleep } from 'node:timers/promises';
+
+const MS_PER_TICK = 10;
+/** A server is quiet when each of its programs uses less than a tenth of a core for this long. */
+const QUIET_MS = 300;
+const QUIET_SHARE = 0.1;
+const MAX_BUSY_MS = 30_000;
+
+const sum = (values) => values.reduce((total, value) => total + value, 0);
+
+function cpuMsOf(pid) {
+  const [user, system] = readFileSync(`/proc/${pid}/stat`, 'utf8').split(') ')[1].split(' ').slice(11);
+  return (Number(user) + Number(system)) * MS_PER_TICK;
+}
+
+const rssMbOf = (pid) =>
+  Number(/VmRSS:\s*(\d+)/.exec(readFileSync(`/proc/${pid}/status`, 'utf8'))[1]) / 1_000;
+
+/** Such as the `nats-server` of a broker. */
+const childrenOf = (pid) =>
+  (readFileSync(`/proc/${pid}/task/${pid}/children`, 'utf8').match(/\d+/g) ?? []).map(Number);
+
+export class RunningServer {
+  directory = mkdtempSync(join(tmpdir(), 'grevy-bench-'));
+  #programs = [];
+
+  /** @param ports `restPort`, and `grpcPort` if there is one */
+  constructor(ports) {
+    Object.assign(this, ports);
+  }
+
+  /** The program gets none of this shell's settings. */
+  run(program, args, variables) {
+    const env = { PATH: process.env.PATH, HOME: this.directory, ...variables };
+    this.startedAt ??= performance.now();
+    const child = spawn(program, args, { cwd: this.directory, env, stdio: ['ignore', 'ignore', 'inherit'] });
+    this.#programs.push({ child, exited: once(child, 'exit') });
+  }
+
+  get cpuMs() {
+    return sum(this.#pids.map(cpuMsOf));
+  }
+
+  get rssMb() {
+    return sum(this.#pids.map(rssMbOf));
+  }
+
+  /** Waits for the work that follows the responses, such as writing the history. */
+  async whenQuiet() {
+    for (let waitedMs = 0; waitedMs < MAX_BUSY_MS; waitedMs += QUIET_MS) {
+      const before = this.cpuMs;
+      await sleep(QUIET_MS);
+      if (this.cpuMs - before < QUIET_MS * QUIET_SHARE * this.#programs.length) return;
+    }
+    throw new Error(`The server is still busy ${MAX_BUSY_MS / 1_000} s after its last request`);
+  }
+
+  /** Nothing of it is needed again, so it is killed. */
+  async stop() {
+    for (const pid of this.#pids) process.kill(pid, 'SIGKILL');
+    await Promise.all(this.#programs.map(({ exited }) => exited));
+    rmSync(this.directory, { recursive: true, force: true, maxRetries: 5 });
+  }
+
+  get #pids() {
+    const running = this.#programs.filter(
+      ({ child }) => child.exitCode === null && child.signalCode === null,
+    );
+    return running.flatMap(({ child }) => [child.pid, ...childrenOf(child.pid)]);
+  }
+}
