@@ -80,6 +80,14 @@ const awsAsModules = {
   },
 };
 
+/** Nothing pushes metrics, and the class for it would load HTTP and TLS into every thread that has a metric. */
+const withoutPushgateway = {
+  name: 'without-pushgateway',
+  setup(bundler) {
+    bundler.onLoad({ filter: /prom-client[\\/]lib[\\/]pushgateway\.js$/ }, () => ({ contents: '' }));
+  },
+};
+
 async function writeBundle(outputFiles) {
   mkdirSync(target, { recursive: true });
   const sources = new Map();
@@ -121,6 +129,7 @@ export async function bundleServer() {
     metafile: true,
     plugins: [
       awsAsModules,
+      withoutPushgateway,
       onlyWorkspace(dependencies, [
         ...LOADED_AT_START,
         NATS_CLIENT,

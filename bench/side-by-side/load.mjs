@@ -4,14 +4,14 @@ import { LAST_TASK, MODELS, PAYMENT_TASK } from './models.mjs';
 import { TRANSPORTS } from './transports.mjs';
 
 const RETRY_MS = 5;
-/** How long a server may take to start, or to finish the instances in flight. */
+/** How long a server may take to get ready, or to finish the instances in flight. */
 const TIMEOUT_MS = 30_000;
 
 const isNotServing = ({ status, code }) =>
-  [429, 503].includes(status) || ['ECONNREFUSED', 'UNAVAILABLE', 'RESOURCE_EXHAUSTED'].includes(code);
+  [429, 503].includes(status) || ['UNAVAILABLE', 'RESOURCE_EXHAUSTED'].includes(code);
 
 export class Load {
-  /** Requests that were sent again because the server was not listening yet or had too much to do. */
+  /** Requests that were sent again because the server was not ready yet or had too much to do. */
   retries = 0;
   #serial = 0;
   /** Instances are alike, so whichever ends next counts for the one that has waited longest. */
@@ -26,10 +26,12 @@ export class Load {
     this.#failed.catch(() => undefined);
   }
 
-  /** Deploys the model as soon as the server listens, and runs one instance. */
+  /** Deploys the model as soon as the server is ready, and runs one instance. */
   first() {
     return this.#inTime(0, async () => {
-      await this.#call(() => this.api.deploy(MODELS[this.modelId].resources));
+      // A cluster that has just started may still move its leaders, and a deployment can be repeated safely.
+      const mayRetry = (error) => isNotServing(error) || error.code === 'ABORTED';
+      await this.#call(() => this.api.deploy(MODELS[this.modelId].resources), mayRetry);
       this.api.work((job) => this.#handle(job).catch(this.#fail), this.#fail);
       await this.#instance();
     });
@@ -79,12 +81,12 @@ export class Load {
     if (job.elementId === LAST_TASK) this.#awaitedEnds.shift()();
   }
 
-  async #call(request) {
+  async #call(request, mayRetry = isNotServing) {
     for (;;) {
       try {
         return await request();
       } catch (error) {
-        if (this.#isClosed || !isNotServing(error)) throw error;
+        if (this.#isClosed || !mayRetry(error)) throw error;
       }
       this.retries += 1;
       await sleep(RETRY_MS);

@@ -1,6 +1,5 @@
 // The products of the side-by-side benchmark as they are installed: with history, and with every commit synced to disk.
 import { join } from 'node:path';
-import { setTimeout as sleep } from 'node:timers/promises';
 import { fileURLToPath } from 'node:url';
 import { freePort } from '../free-port.mjs';
 import { installed } from './installed.mjs';
@@ -10,7 +9,6 @@ import { RunningServer } from './running-server.mjs';
 
 export const NANO_BPM = 'nano-bpm';
 const NANO_BPM_PROGRAM = 'node_modules/@nanobpm/c8ctl-plugin-nano-linux-x64/nanobpm-gateway-rest-server';
-const MAX_CLUSTER_START_MS = 120_000;
 
 /** Flags of the servers' Node.js. */
 const SERVER_FLAGS = (process.env.BENCH_SERVER_FLAGS ?? '').split(' ').filter((flag) => flag !== '');
@@ -75,7 +73,7 @@ function clusterVariables(brokers, nodeId) {
   };
 }
 
-/** Every broker is ready, and every partition has a leader. */
+/** Until every broker sees all replicas, and a leader for each partition. */
 async function whenReady(server, brokers) {
   const isReady = async ({ restPort }) => {
     const topology = await (await fetch(`http://127.0.0.1:${restPort}/v2/topology`)).json();
@@ -83,14 +81,11 @@ async function whenReady(server, brokers) {
     const leaders = replicas.filter(({ role }) => role === 'leader');
     return replicas.length === brokers.length ** 2 && leaders.length === brokers.length;
   };
-  for (const broker of brokers) {
-    while (!(await isReady(broker).catch(() => false))) {
-      if (performance.now() - server.startedAt > MAX_CLUSTER_START_MS) {
-        await server.stop();
-        throw new Error(`The cluster has not started within ${MAX_CLUSTER_START_MS / 1_000} s`);
-      }
-      await sleep(250);
-    }
+  try {
+    for (const broker of brokers) await server.startedWhen(() => isReady(broker).catch(() => false), 250);
+  } catch (error) {
+    await server.stop();
+    throw error;
   }
 }
 

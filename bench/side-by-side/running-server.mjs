@@ -2,6 +2,7 @@
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { mkdtempSync, readFileSync, rmSync } from 'node:fs';
+import { connect } from 'node:net';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
@@ -11,6 +12,8 @@ const MS_PER_TICK = 10;
 const QUIET_MS = 300;
 const QUIET_SHARE = 0.1;
 const MAX_BUSY_MS = 30_000;
+const MAX_START_MS = 120_000;
+const CONNECT_PERIOD_MS = 5;
 
 const sum = (values) => values.reduce((total, value) => total + value, 0);
 
@@ -25,6 +28,16 @@ const rssMbOf = (pid) =>
 /** Such as the `nats-server` of a broker. */
 const childrenOf = (pid) =>
   (readFileSync(`/proc/${pid}/task/${pid}/children`, 'utf8').match(/\d+/g) ?? []).map(Number);
+
+function accepts(port) {
+  const socket = connect(port, '127.0.0.1');
+  return once(socket, 'connect')
+    .then(
+      () => true,
+      () => false,
+    )
+    .finally(() => socket.destroy());
+}
 
 export class RunningServer {
   directory = mkdtempSync(join(tmpdir(), 'grevy-bench-'));
@@ -49,6 +62,22 @@ export class RunningServer {
 
   get rssMb() {
     return sum(this.#pids.map(rssMbOf));
+  }
+
+  /** The REST port is the last one that a server opens. */
+  whenListening() {
+    return this.startedWhen(() => accepts(this.restPort), CONNECT_PERIOD_MS);
+  }
+
+  /** Waits until `isReady` resolves to true. */
+  async startedWhen(isReady, periodMs) {
+    while (!(await isReady())) {
+      if (this.#pids.length === 0) throw new Error('The server has ended');
+      if (performance.now() - this.startedAt > MAX_START_MS) {
+        throw new Error(`The server has not started within ${MAX_START_MS / 1_000} s`);
+      }
+      await sleep(periodMs);
+    }
   }
 
   /** Waits for the work that follows the responses, such as writing the history. */

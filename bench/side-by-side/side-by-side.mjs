@@ -65,6 +65,7 @@ class Contender {
   async start() {
     const { brokers, transport, model } = this.scenario;
     this.server = await this.product.start(brokers);
+    await this.server.whenListening();
     this.load = new Load(this.server, transport, model);
     await this.load.first();
   }
