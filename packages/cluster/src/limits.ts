@@ -61,6 +61,13 @@ export const ABSENT_REPLICA_MS = 3_600_000;
 /** Pause before the next attempt to start the exporters of a partition that this broker has begun to lead. */
 export const EXPORTERS_RETRY_MS = 1000;
 
+/**
+ * The read model of a replica is notified of commits so much later, and then processes them together (ADR 177). A follower's is
+ * queried only while the leader's is unavailable, so it can wait longer.
+ */
+export const LEADER_EXPORT_DELAY_MS = 15;
+export const FOLLOWER_EXPORT_DELAY_MS = 500;
+
 /** Pause before the next attempt to get a snapshot that could not be read. */
 export const SNAPSHOT_RETRY_MS = 1000;
 

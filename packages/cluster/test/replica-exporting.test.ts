@@ -6,6 +6,8 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeEach, expect, test } from 'vitest';
 import { RECORDING_EXPORTER, timerRecord } from '../../broker/test/exporting/exporting-partition.js';
+import { ManualClock } from '../../broker/test/support/manual-clock.js';
+import { FOLLOWER_EXPORT_DELAY_MS } from '../src/limits.js';
 import { ReplicaExporting, type ReplicaExportingOptions } from '../src/replicas/replica-exporting.js';
 
 const POLLING = { timeout: 20_000 };
@@ -87,6 +89,23 @@ test('given a log that has been compacted by more than an exporter may lag, then
 
   await expect.poll(() => exporting.ownPosition, POLLING).toBe(100);
   expect(errors).toEqual([]);
+});
+
+test.each([
+  ['the delay ends', (clock: ManualClock) => clock.advance(1)],
+  ['it becomes the leader', () => exporting.leads(true)],
+])('given a follower, then its own exporters get new records when %s', async (_, release) => {
+  const clock = new ManualClock();
+  await open({ exporters: [{ ...recording(), runsOnEachReplica: true }], runtime: clock });
+  const exportedPosition = () => exporting.status().exporters[0]?.exportedPosition;
+  await writeRecords(3);
+
+  for (const position of [1, 2, 3]) exporting.notifyCommitted(position);
+  await clock.advance(FOLLOWER_EXPORT_DELAY_MS - 1);
+  expect(exportedPosition()).toBe(-1);
+  await release(clock);
+
+  await expect.poll(exportedPosition, POLLING).toBe(3);
 });
 
 test('given a record that its target refuses, then it is kept in the directory of the partition', async () => {

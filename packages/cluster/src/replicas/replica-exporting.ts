@@ -20,9 +20,9 @@ import {
 } from '@grevy/broker';
 import type { PartitionLog } from '@grevy/log';
 import type { ExportingOperation } from '@grevy/operations';
-import type { Runtime } from '@grevy/protocol';
+import type { Runtime, Timer } from '@grevy/protocol';
 import type { BrokerLogger } from '@grevy/broker';
-import { EXPORTERS_RETRY_MS } from '../limits.js';
+import { EXPORTERS_RETRY_MS, FOLLOWER_EXPORT_DELAY_MS, LEADER_EXPORT_DELAY_MS } from '../limits.js';
 import type { Pauses } from '../roles/node-heartbeat.js';
 
 export interface ReplicaExportingOptions {
@@ -50,6 +50,8 @@ export class ReplicaExporting {
   #isLeader = false;
   #change: Promise<void> = Promise.resolve();
   #committedPosition = 0;
+  /** Set while the exporters of this machine have not been notified of a commit. */
+  #ownDelay: Timer | undefined;
   #onAdmission: () => void = () => undefined;
 
   constructor(options: ReplicaExportingOptions) {
@@ -101,6 +103,7 @@ export class ReplicaExporting {
   /** Whether this replica leads from now on. */
   leads(isLeader: boolean): void {
     this.#isLeader = isLeader;
+    this.#notifyOwn();
     this.#inTurn(() => this.#changeRole()).catch((error: unknown) => this.#failed(error));
   }
 
@@ -116,8 +119,9 @@ export class ReplicaExporting {
 
   notifyCommitted(position: number): void {
     this.#committedPosition = Math.max(this.#committedPosition, position);
-    this.#own?.notifyCommitted(this.#committedPosition);
     this.#led?.notifyCommitted(this.#committedPosition);
+    const delayMs = this.#isLeader ? LEADER_EXPORT_DELAY_MS : FOLLOWER_EXPORT_DELAY_MS;
+    this.#ownDelay ??= this.#options.runtime.after(delayMs, () => this.#notifyOwn());
   }
 
   /** The log may go up to here for those that run where the partition is led; -1 where it is not. */
@@ -174,7 +178,14 @@ export class ReplicaExporting {
   async close(): Promise<void> {
     this.leads(false);
     await this.#change;
+    this.#notifyOwn();
     await this.#own?.close();
+  }
+
+  #notifyOwn(): void {
+    this.#ownDelay?.cancel();
+    this.#ownDelay = undefined;
+    this.#own?.notifyCommitted(this.#committedPosition);
   }
 
   #inTurn(work: () => Promise<void>): Promise<void> {
