@@ -39,6 +39,7 @@ const BENCHMARKS = {
   fairness: 'end-to-end/fairness.mjs',
   monitor: 'monitor/monitor.mjs',
   cluster: 'cluster/cluster.mjs',
+  replication: 'cluster/replication.mjs',
   'open-monitors': 'monitor/open-monitors.mjs',
   'monitor-pages': 'monitor/pages.mjs',
 };

@@ -8,7 +8,7 @@ import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { connect as connectToNats } from '@nats-io/transport-node';
 
-const MAIN = fileURLToPath(new URL('../../packages/grevy/dist/main.js', import.meta.url));
+const THIS_VERSION = fileURLToPath(new URL('../../', import.meta.url));
 /** Of Linux, in which `/proc` counts processor time. */
 const TICKS_PER_SECOND = 100;
 
@@ -31,9 +31,9 @@ async function freePort() {
 /** Of partitions, in each broker; as usual by default. */
 const { THREADS } = process.env;
 
-async function startProgram(args, env) {
+async function startProgram(version, args, env) {
   const free = ['--host', '127.0.0.1', '--port', '0', '--management-port', '0', '--rest-port', '0'];
-  const child = spawn(process.execPath, [MAIN, ...args, ...free], {
+  const child = spawn(process.execPath, [join(version, 'packages/grevy/dist/main.js'), ...args, ...free], {
     env: {
       PATH: process.env.PATH,
       HOME: tmpdir(),
@@ -69,19 +69,19 @@ export class BenchCluster {
   brokers = [];
   gateways = [];
 
-  constructor(ports, partitionsCount, env) {
-    Object.assign(this, { ports, partitionsCount, env });
+  constructor(ports, partitionsCount, env, version) {
+    Object.assign(this, { ports, partitionsCount, env, version });
     this.directory = mkdtempSync(join(tmpdir(), 'grevy-bench-cluster-'));
   }
 
-  /** Resolves when every broker is ready. */
-  static async start({ size, partitionsCount, env = {} }) {
+  /** Resolves when every broker is ready. `version` is the folder of a built clone. */
+  static async start({ size, partitionsCount, env = {}, version = THIS_VERSION }) {
     const ports = [];
     while (ports.length < size) {
       const port = await freePort();
       if (!ports.includes(port)) ports.push(port);
     }
-    const cluster = new BenchCluster(ports, partitionsCount, env);
+    const cluster = new BenchCluster(ports, partitionsCount, env, version);
     await Promise.all(ports.map((_, nodeId) => cluster.startBroker(nodeId)));
     return cluster;
   }
@@ -96,7 +96,8 @@ export class BenchCluster {
 
   async startBroker(nodeId) {
     const size = String(this.ports.length);
-    this.brokers[nodeId] = await startProgram(['start', '--data', join(this.directory, String(nodeId))], {
+    const args = ['start', '--data', join(this.directory, String(nodeId))];
+    this.brokers[nodeId] = await startProgram(this.version, args, {
       ...this.#shared,
       ZEEBE_BROKER_CLUSTER_NODEID: String(nodeId),
       ZEEBE_BROKER_CLUSTER_CLUSTERSIZE: size,
@@ -109,7 +110,7 @@ export class BenchCluster {
   }
 
   async startGateway() {
-    const gateway = await startProgram(['gateway', '--contact-points', this.#contactPoints], {
+    const gateway = await startProgram(this.version, ['gateway', '--contact-points', this.#contactPoints], {
       ...this.#shared,
       ZEEBE_GATEWAY_CLUSTER_PORT: String(await freePort()),
     });
