@@ -73,7 +73,7 @@ export function clusterExistsError({ clusterName, directory, existingNats }: Clu
     'SETTINGS',
     `This broker has the data of a single broker, but the cluster '${clusterName}' already exists, and their data cannot be ` +
       `merged. The data has not been changed. To join that cluster, start with an empty data directory. To give that cluster up and ` +
-      `found a new one with this data, ${anew}.`,
+      `bootstrap a new one with this data, ${anew}.`,
   );
 }
 

@@ -7,7 +7,7 @@ export { BrokerRequests, type PartitionHolders } from './bus/broker-requests.js'
 export type { JoinedCluster } from './joined-cluster.js';
 export type { JoiningBroker } from './joining-broker.js';
 export type { ClusterSettings, ExistingNats, MemberSettings, NatsLogin } from './cluster-settings.js';
-export { FOUNDER_ID } from './founding.js';
+export { BOOTSTRAP_NODE_ID } from './cluster-bootstrap.js';
 export { CheckpointFiles } from './replicas/checkpoint-files.js';
 export { sharedPositions } from './replicas/shared-positions.js';
 export { untilAnswered } from './jetstream/until-answered.js';

@@ -18,7 +18,7 @@ export interface JoiningBroker {
   readonly isReadModelCaughtUp?: ((partitionId: number) => boolean) | undefined;
   /** For replicas on other threads; without it there are none. */
   readonly replicaProgram?: ReplicaProgram;
-  /** See `ClusterSettings.bringsData`; `prepare` has to call `Cluster.found` then. */
+  /** See `ClusterSettings.bringsData`; `prepare` has to call `Cluster.bootstrap` then. */
   readonly bringsData?: boolean;
   /** Is called after its admission, before it uses any stream. */
   readonly prepare?: (cluster: Cluster) => Promise<void>;

@@ -7,7 +7,7 @@ import { channelPrefix, natsChannel, type ClusterChannel } from './cluster-chann
 import type { ClusterSettings } from './cluster-settings.js';
 import { bootstrapRecordOf, refuseOtherSettings } from './bootstrap-configuration.js';
 import { openKnownConfiguration } from './configuration/known-configuration.js';
-import { clearUnfoundedStreams, untilFounded } from './founding.js';
+import { deletePartialImport, untilBootstrapped } from './cluster-bootstrap.js';
 import {
   ensureStream,
   streamName,
@@ -26,17 +26,21 @@ import { BATCH_MARGIN_BYTES } from './limits.js';
 import { throttledLog } from './nats/connection-log.js';
 import { natsOfBroker, type ClusterMember, type NatsOfBroker } from './nats/nats-of-broker.js';
 import { JetStreamSnapshots } from './snapshots/jetstream-snapshots.js';
-import { JetStreamPartitionMetadata, type PartitionMetadata } from './snapshots/partition-metadata.js';
+import {
+  JetStreamPartitionMetadata,
+  metadataSubject,
+  type PartitionMetadata,
+} from './snapshots/partition-metadata.js';
 import type { SnapshotStore } from './snapshots/snapshot-store.js';
 
-export type Cluster = ClusterStreams & ClusterMember & ClusterFounding;
+export type Cluster = ClusterStreams & ClusterMember & ClusterBootstrap;
 
-/** See founding.ts. Both throw as the functions there. */
-export interface ClusterFounding {
+/** See cluster-bootstrap.ts. Both throw as the functions there. */
+export interface ClusterBootstrap {
   /** For a broker without data. */
-  untilFounded(): Promise<void>;
+  untilBootstrapped(): Promise<void>;
   /** For a broker that brings data, before each attempt to copy it. */
-  clearUnfoundedStreams(): Promise<void>;
+  deletePartialImport(): Promise<void>;
 }
 
 /** What threads of replicas have as well. */
@@ -75,7 +79,7 @@ export interface ClusterStreams {
   /** The read model that a single broker had of such a partition, until the next snapshot; waits and throws as `log`. */
   importedHistory(partitionId: number): Promise<SnapshotStore>;
   /** Writes the first bootstrap note, which a broker that brings data holds back until then; waits and throws as `log`. */
-  found(): Promise<void>;
+  bootstrap(): Promise<void>;
   /** How much the log of such a partition holds. */
   logSize(partitionId: number): Promise<LogSize>;
   /** What its replicas tell those that come after them; waits and throws as `log`. */
@@ -117,12 +121,12 @@ export async function openCluster(settings: ClusterSettings, context: ClusterCon
     { ...context, configuration: known },
     (options) => natsOfBroker(settings, known, options),
   );
-  const founding = { ...waiting, connection: nats.connection, configuration: nats.member.configuration };
+  const bootstrap = { ...waiting, connection: nats.connection, configuration: nats.member.configuration };
   return {
     ...streams,
     ...nats.member,
-    untilFounded: () => untilFounded(settings, founding),
-    clearUnfoundedStreams: () => clearUnfoundedStreams(settings, founding),
+    untilBootstrapped: () => untilBootstrapped(settings, bootstrap),
+    deletePartialImport: () => deletePartialImport(settings, bootstrap),
   };
 }
 
@@ -233,7 +237,7 @@ export async function clusterOn<Nats extends NatsOfBroker>(
     },
     snapshots: (partitionId) => snapshotsOf(partitionId),
     importedHistory: (partitionId) => snapshotsOf(partitionId, 'history'),
-    found() {
+    bootstrap() {
       isImporting = false;
       return refuseOther(1);
     },
@@ -244,7 +248,11 @@ export async function clusterOn<Nats extends NatsOfBroker>(
     natsReport: nats.report,
     async metadata(partitionId) {
       const name = await streamOf(partitionId, 'snapshot');
-      return new JetStreamPartitionMetadata(connection, name, `${prefix}snapshot.${partitionId}.note`);
+      return new JetStreamPartitionMetadata(
+        connection,
+        name,
+        metadataSubject(settings.clusterName, partitionId),
+      );
     },
     async close() {
       closed.abort();

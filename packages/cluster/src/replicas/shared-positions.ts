@@ -4,6 +4,10 @@ import type { PartitionMetadata } from '../snapshots/partition-metadata.js';
 
 const NAME = 'exporters';
 
+export async function hasSharedPositions(metadata: PartitionMetadata): Promise<boolean> {
+  return (await metadata.read(NAME)) !== undefined;
+}
+
 export function sharedPositions(metadata: PartitionMetadata, partitionId: number): PositionStore {
   return {
     async load() {

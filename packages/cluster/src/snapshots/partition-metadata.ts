@@ -1,5 +1,6 @@
 /** Partition metadata: small values that the replicas of a partition store for their successors, beside its snapshots. */
 import type { NatsConnection } from '@nats-io/transport-node';
+import { channelPrefix } from '../cluster-channel.js';
 import { isNoMessage, isObject, readAnswer, requestJetStream } from '../jetstream/jetstream-api.js';
 import { REQUEST_TIMEOUT_MS } from '../limits.js';
 
@@ -8,6 +9,10 @@ export interface PartitionMetadata {
   read(name: string): Promise<Uint8Array | undefined>;
   /** Takes the place of what was there. */
   write(name: string, bytes: Uint8Array): Promise<void>;
+}
+
+export function metadataSubject(clusterName: string, partitionId: number): string {
+  return `${channelPrefix(clusterName)}snapshot.${partitionId}.note`;
 }
 
 export class JetStreamPartitionMetadata implements PartitionMetadata {

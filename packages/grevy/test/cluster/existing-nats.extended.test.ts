@@ -110,7 +110,7 @@ describe.skipIf(NATS_SERVER === undefined)('a NATS that exists', { timeout: 180_
     const first = await startBroker('alone', 0, 1);
     const keys = await createInstances(await clientOf(first));
     await expectFound(first, keys);
-    expect(existsSync(join(dataOf('alone', 0), 'nats'))).toBe(false);
+    expect(existsSync(join(dataOf('alone', 0), 'nats', 'server.conf'))).toBe(false);
     await new ManagementCalls(first.managementAddress).post('/actuator/partitions/takeSnapshot');
 
     await first.stop('SIGKILL');

@@ -1,5 +1,6 @@
 // Data directories of released commits open whole. `data/<commit>.tar.gz` was written by the server of that commit: one order
 // waits for its job, another one for its message. In that of 7e7f472 the commands name who has signed in.
+// `format-2.tar.gz` is the directory of c44ac16 after a second partition was added to it.
 import { execFile } from 'node:child_process';
 import { mkdtemp, readdir, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';

@@ -6,7 +6,7 @@ import {
   readLocalLog,
   type DataDirectory,
 } from '@grevy/broker';
-import { CheckpointFiles, FOUNDER_ID, sharedPositions, type Cluster } from '@grevy/cluster';
+import { CheckpointFiles, BOOTSTRAP_NODE_ID, sharedPositions, type Cluster } from '@grevy/cluster';
 import { SegmentLog } from '@grevy/log';
 import { join } from 'node:path';
 import { archiveOf, restoreDocuments } from '../backup/documents-archive.js';
@@ -25,7 +25,7 @@ export async function copyIntoStreams(
 ): Promise<void> {
   for (let partitionId = 1; partitionId <= settings.partitionsCount; partitionId++) {
     logger.info({ partitionId }, `Partition ${partitionId} is being copied into the cluster`);
-    // This creates the stream of the snapshots, which has to exist before the others (cluster/src/founding.ts).
+    // The stream of the snapshots comes first, and in it the positions: they mark an import (cluster/src/cluster-bootstrap.ts).
     const metadata = await cluster.metadata(partitionId);
     const positions = await new FilePositionStore(
       join(directory.rootOf(partitionId), 'exporters.json'),
@@ -59,7 +59,7 @@ async function copyStateAndLog(
     const extent = await extentOf(directories.log, partitionId, files);
     await importIntoStreams(cluster, log, {
       ...extent,
-      brokerId: FOUNDER_ID,
+      brokerId: BOOTSTRAP_NODE_ID,
       checkpoint: () => checkpointOf(files),
       records: () => encodeLog(readLocalLog(directories, extent.lastPosition)),
     });

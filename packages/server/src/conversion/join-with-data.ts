@@ -3,7 +3,7 @@
  *
  *  1. It copies the data into new streams. The files still count, and the next start begins again.
  *  2. It writes the switch: format 3 of the directory. From here on the streams count, and the next start goes on with step 3.
- *  3. It founds the cluster, for which the other brokers have waited.
+ *  3. It bootstraps the cluster, for which the other brokers have waited.
  *  4. It removes the files.
  */
 import {
@@ -36,7 +36,7 @@ export async function joinWithData(
   options.logger.info(
     {},
     bringsData
-      ? `${options.dataDirectory} has the data of a single broker. It moves into the cluster as soon as that can be founded`
+      ? `${options.dataDirectory} has the data of a single broker. It moves into the cluster as soon as that can be bootstrapped`
       : 'The conversion to a cluster was interrupted, and is being completed',
   );
   try {
@@ -49,7 +49,7 @@ export async function joinWithData(
 
 async function prepareEmptyBroker(cluster: Cluster, options: ConversionOptions): Promise<void> {
   if (existsSync(join(options.dataDirectory, 'partitions'))) return;
-  await cluster.untilFounded();
+  await cluster.untilBootstrapped();
   await fetchImportedHistory(cluster, options);
 }
 
@@ -65,7 +65,7 @@ async function convert(cluster: Cluster, data: SingleBrokerData, options: Conver
   // It comes first, since the others would open their partitions with the routing of the settings.
   if (data.routing !== undefined)
     await restoreRoutingOfCluster(cluster.configuration, data.routing, report, stopped);
-  await cluster.found();
+  await cluster.bootstrap();
   await data.removeReadModel();
   await fetchImportedHistory(cluster, options);
   await data.remove(cluster.configuration.current);
@@ -80,7 +80,7 @@ async function copyWithRetries(
 ): Promise<void> {
   for (let attempt = 1; ; attempt++) {
     try {
-      await cluster.clearUnfoundedStreams();
+      await cluster.deletePartialImport();
       return await copyIntoStreams(cluster, data.directory, options);
     } catch (error) {
       if (error instanceof ClusterError) throw error;

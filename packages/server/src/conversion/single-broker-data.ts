@@ -1,6 +1,6 @@
 /** The files of a single broker that is started as one of a cluster: whether they can move, and their removal afterwards. */
 import { ConfigurationFile, DataDirectory, partitionIdsIn, partitionRoot } from '@grevy/broker';
-import { ClusterError, FOUNDER_ID } from '@grevy/cluster';
+import { ClusterError, BOOTSTRAP_NODE_ID } from '@grevy/cluster';
 import type { Routing } from '@grevy/protocol';
 import { isAddingPartitions, replicaOf, type ClusterConfiguration } from '@grevy/scaling';
 import { existsSync, readdirSync } from 'node:fs';
@@ -59,7 +59,8 @@ export class SingleBrokerData {
     for (const partitionId of partitionIds) {
       const root = this.directory.rootOf(partitionId);
       await remove(join(root, 'exporters.json'));
-      if (replicaOf(configuration, partitionId, FOUNDER_ID) === undefined) await remove(join(root, 'state'));
+      if (replicaOf(configuration, partitionId, BOOTSTRAP_NODE_ID) === undefined)
+        await remove(join(root, 'state'));
     }
     // As long as there is a log, the next start completes the removal, and needs the configuration for that.
     for (const partitionId of partitionIds) await remove(join(this.directory.rootOf(partitionId), 'log'));
@@ -80,10 +81,10 @@ function problemOf(
   existingCount: number,
   stored: ClusterConfiguration | undefined,
 ): string | undefined {
-  if (nodeId !== FOUNDER_ID) {
+  if (nodeId !== BOOTSTRAP_NODE_ID) {
     return (
-      `Only broker ${FOUNDER_ID} can bring data into a cluster, and this one has node id ${nodeId}. Start it with node id ` +
-      `${FOUNDER_ID} and all others with empty data directories, or start it with an empty one. The data of several brokers cannot be merged.`
+      `Only broker ${BOOTSTRAP_NODE_ID} can bring data into a cluster, and this one has node id ${nodeId}. Start it with node id ` +
+      `${BOOTSTRAP_NODE_ID} and all others with empty data directories, or start it with an empty one. The data of several brokers cannot be merged.`
     );
   }
   if (stored !== undefined && isAddingPartitions(stored)) {

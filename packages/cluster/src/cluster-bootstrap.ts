@@ -1,5 +1,5 @@
 /**
- * Broker 0 founds a cluster by writing the first bootstrap note, and brokers without data wait for that. Until then, broker 0 can
+ * Broker 0 bootstraps a cluster by writing the first bootstrap note, and brokers without data wait for that. Until then, broker 0 can
  * fill the streams with the data of a single broker, and nobody else touches them (ADR 174).
  */
 import { brokerOf, hasChanged } from '@grevy/scaling';
@@ -10,6 +10,7 @@ import {
   readFromAnyReplica,
   readNote,
 } from './bootstrap-configuration.js';
+import { ClusterError } from './cluster-error.js';
 import type { ClusterSettings } from './cluster-settings.js';
 import type { ReplicatedConfiguration } from './configuration/replicated-configuration.js';
 import { streamName } from './jetstream/ensure-stream.js';
@@ -17,49 +18,86 @@ import { requestJetStream } from './jetstream/jetstream-api.js';
 import { streamKindsOf } from './jetstream/partition-streams.js';
 import { streamInfo } from './jetstream/stream-info.js';
 import { untilAnswered, type WaitingOptions } from './jetstream/until-answered.js';
+import { hasSharedPositions } from './replicas/shared-positions.js';
+import { JetStreamPartitionMetadata, metadataSubject } from './snapshots/partition-metadata.js';
 
 /** Every single broker has this node id, and it holds partition 1 of every new cluster. */
-export const FOUNDER_ID = 0;
+export const BOOTSTRAP_NODE_ID = 0;
 
-export interface FoundingOptions extends WaitingOptions {
+export interface ClusterBootstrapOptions extends WaitingOptions {
   readonly connection: NatsConnection;
   readonly configuration: ReplicatedConfiguration;
 }
 
-/** Afterwards the broker has the configuration with which the cluster was founded, or a later one. @throws {ClusterError} CLOSED */
-export async function untilFounded(settings: ClusterSettings, options: FoundingOptions): Promise<void> {
+/**
+ * For a broker without data. Afterwards it has the configuration with which the cluster was bootstrapped, or a later one.
+ * @throws {ClusterError} SETTINGS when broker 0 would bootstrap the cluster on a part of somebody's data, CLOSED
+ */
+export async function untilBootstrapped(
+  settings: ClusterSettings,
+  options: ClusterBootstrapOptions,
+): Promise<void> {
   const { connection, configuration } = options;
   const { nodeId } = settings;
   // Whoever is no member was admitted by a cluster that exists.
-  if (nodeId === FOUNDER_ID || brokerOf(configuration.current, nodeId) === undefined) return;
+  if (brokerOf(configuration.current, nodeId) === undefined || hasChanged(configuration.current)) return;
+  if (nodeId === BOOTSTRAP_NODE_ID)
+    return untilAnswered(
+      'the streams of the cluster',
+      () => refusePartialImport(settings, connection),
+      options,
+    );
   const attempt = async (): Promise<void> => {
     if (hasChanged(configuration.current)) return;
     if ((await readFromAnyReplica(connection, settings)) === undefined)
       throw new Error('it is starting, or copying the data that it had as a single broker');
     await configuration.refresh();
   };
-  await untilAnswered(`broker ${FOUNDER_ID} to found the cluster`, attempt, options);
+  await untilAnswered(`broker ${BOOTSTRAP_NODE_ID} to bootstrap the cluster`, attempt, options);
+}
+
+/** An import begins with the positions of the exporters, which no replica writes before the bootstrap note. */
+async function refusePartialImport(
+  { clusterName, existingNats }: ClusterSettings,
+  connection: NatsConnection,
+): Promise<void> {
+  const { stream, subject } = bootstrapRecordOf(clusterName, 1);
+  const metadata = new JetStreamPartitionMetadata(connection, stream, metadataSubject(clusterName, 1));
+  if ((await streamInfo(connection, stream)) === undefined || !(await hasSharedPositions(metadata))) return;
+  if ((await readNote(connection, stream, subject)) !== undefined) return;
+  const anew =
+    existingNats === undefined
+      ? 'start all brokers with empty data directories'
+      : 'choose another cluster name';
+  throw new ClusterError(
+    'SETTINGS',
+    `A single broker has begun to copy its data into the cluster '${clusterName}', but this broker ${BOOTSTRAP_NODE_ID} has no data. Start it ` +
+      `with the data directory of that broker. To bootstrap a cluster without that data, ${anew}.`,
+  );
 }
 
 /**
  * Deletes the streams that an interrupted import has left.
- * @throws {ClusterError} SETTINGS when the cluster has been founded, CLOSED
+ * @throws {ClusterError} SETTINGS when the cluster has been bootstrapped, CLOSED
  */
-export function clearUnfoundedStreams(settings: ClusterSettings, options: FoundingOptions): Promise<void> {
+export function deletePartialImport(
+  settings: ClusterSettings,
+  options: ClusterBootstrapOptions,
+): Promise<void> {
   const { connection, configuration } = options;
   const { clusterName, partitionsCount } = settings;
   const exists = async (stream: string) => (await streamInfo(connection, stream)) !== undefined;
   const attempt = async (): Promise<void> => {
     if ((await configuration.stream.readFromLeader()) !== undefined) throw clusterExistsError(settings);
-    const unfounded: number[] = [];
+    const withoutNote: number[] = [];
     for (let partitionId = 1; partitionId <= partitionsCount; partitionId++) {
       const { stream, subject } = bootstrapRecordOf(clusterName, partitionId);
       // "Not found" proves nothing, so only a stream that is there without the note allows a deletion.
       if (!(await exists(stream))) continue;
       if ((await readNote(connection, stream, subject)) !== undefined) throw clusterExistsError(settings);
-      unfounded.push(partitionId);
+      withoutNote.push(partitionId);
     }
-    for (const partitionId of unfounded) {
+    for (const partitionId of withoutNote) {
       const others = streamKindsOf(partitionId).filter((kind) => kind !== 'snapshot');
       for (const kind of [...others, 'snapshot'] as const) {
         const stream = streamName(clusterName, kind, partitionId);
