@@ -7,6 +7,7 @@ image:
   pullSecrets: []
 
 # The name of a Secret with the keys `cluster-secret` (at least 16 characters) and `admin-password`.
+# The optional key `next-cluster-secret` rotates the cluster secret (docs/guides/cluster.md).
 existingSecret: ''
 
 # This user is created at the first start, with the role admin and the password of the Secret.

@@ -53,6 +53,8 @@ spec:
               valueFrom: { fieldRef: { fieldPath: "metadata.labels['apps.kubernetes.io/pod-index']" } }
             - name: CLUSTER_SECRET
               valueFrom: { secretKeyRef: { name: {{ $secret | quote }}, key: cluster-secret } }
+            - name: GREVY_CLUSTER_NEXTSECRET
+              valueFrom: { secretKeyRef: { name: {{ $secret | quote }}, key: next-cluster-secret, optional: true } }
             - name: ADMIN_PASSWORD
               valueFrom: { secretKeyRef: { name: {{ $secret | quote }}, key: admin-password } }
             {{- with .Values.env }}

@@ -85,7 +85,7 @@ function problemOfBroker(settings: ClusterSettings): string | undefined {
 }
 
 function problemOfMember(
-  { clusterName, secret, tls, internalApi, existingNats }: Omit<MemberSettings, 'directory'>,
+  { clusterName, secret, nextSecret, tls, internalApi, existingNats }: Omit<MemberSettings, 'directory'>,
   ownAddresses: readonly string[],
 ): string | undefined {
   if (!/^[A-Za-z0-9_-]+$/.test(clusterName)) {
@@ -95,6 +95,9 @@ function problemOfMember(
   if (existingNats !== undefined) return undefined;
   if (secret !== undefined && secret.length < MIN_SECRET_LENGTH) {
     return `The secret of the cluster has ${secret.length} characters, it needs at least ${MIN_SECRET_LENGTH}.`;
+  }
+  if (nextSecret !== undefined && nextSecret.length < MIN_SECRET_LENGTH) {
+    return `The next secret of the cluster has ${nextSecret.length} characters, it needs at least ${MIN_SECRET_LENGTH}.`;
   }
   if (secret === undefined && tls === undefined && !listensPrivately(internalApi.host, ownAddresses)) {
     return (

@@ -15,6 +15,10 @@ export interface MemberSettings {
   };
   /** The same text on all brokers and gateways. Without one, everybody who reaches the internal port can join. */
   readonly secret?: string;
+  /** Where `secret` was read from. New content of the file starts a rotation to it. */
+  readonly secretFile?: string;
+  /** The cluster switches to it once all brokers and gateways have it (ADR 175). */
+  readonly nextSecret?: string;
   /** TLS between the processes of the cluster; without it everybody on the way can read along. */
   readonly tls?: ClusterTls;
   /** Largest message in bytes. */

@@ -76,7 +76,7 @@ async function natsOfGateway(
     const server = await startConnected({ ...settings, directory }, role, waiting.runtime, {
       onProblem: waiting.onWaiting,
     });
-    const refusals = new Refusals(directory, waiting.runtime, waiting.onWaiting);
+    const refusals = new Refusals(directory, waiting.runtime, waiting.onWaiting, server.secret);
     return {
       connection: server.connection,
       report: server.report,

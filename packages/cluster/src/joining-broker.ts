@@ -12,6 +12,8 @@ export interface JoiningBroker {
   readonly port: number;
   /** Silence of a leader after which another broker tries to lead. */
   readonly electionTimeoutMs: number;
+  /** How long the preferred replica must be caught up before it gets the leadership back; undefined for never. */
+  readonly rebalanceDelayMs?: number | undefined;
   /** For replicas on the broker's thread; undefined when it keeps no history. */
   readonly fillReadModel?: FillReadModel | undefined;
   /** Whether the read model of a replica has no gap and keeps up with the log; undefined when it keeps no history. */

@@ -7,6 +7,22 @@ export const PAYLOAD_MARGIN_BYTES = 1024 * 1024;
 /** A secret that is shorter can be guessed. */
 export const MIN_SECRET_LENGTH = 16;
 
+/** The file of the secret is read so often. */
+export const SECRET_FILE_PERIOD_MS = 5000;
+
+/** A process with a new secret looks at its routes and announces its state so often. An announcement counts for so long. */
+export const ROTATION_ROUND_MS = 1000;
+export const ROTATION_ANNOUNCEMENT_MS = 10_000;
+
+/** It switches, or reports the end of the rotation, when so many rounds in a row have allowed that. */
+export const ROTATION_STEADY_ROUNDS = 3;
+
+/** A broker that responds but is not connected for so many rounds is dialled again. */
+export const ROTATION_ROUNDS_UNTIL_REDIAL = 3;
+
+/** A broker that has announced its switch is probed up to so many times in quick succession. */
+export const ROTATION_PROBES_AFTER_SWITCH = 20;
+
 /** Requests that read from or manage a stream; during an election no answer comes, and asking again does. */
 export const REQUEST_TIMEOUT_MS = 1000;
 
@@ -98,6 +114,15 @@ export const CANDIDATE_STEP_MS = 150;
 
 /** A follower counts as caught up while it has everything that the leader had so long ago. */
 export const CAUGHT_UP_WITHIN_MS = 2000;
+
+/** Leaderships return to the preferred replicas one partition at a time, each in a slot of this length. */
+export const REBALANCE_SLOT_MS = 3000;
+
+/** The delay of that return begins again when the preferred replica is silent for so long. */
+export const REBALANCE_SILENCE_MS = 2000;
+
+/** The delay grows up to this factor while the preferred replica keeps losing the leadership. */
+export const MAX_REBALANCE_BACKOFF = 16;
 
 /** One attempt to lead, and the pause after one that found no majority. */
 export const LEAD_TIMEOUT_MS = 500;
@@ -206,6 +231,8 @@ export const NATS_SERVER_LIMITS = {
   unansweredPings: 5,
   /** A lost route to a server that is no contact point is dialled once a second, so many times. By default it is given up. */
   routeRetries: 86_400,
+  /** Connections between two servers, besides that of the system account. */
+  routePoolSize: 3,
 } as const;
 
 /** A request to the stream of documents gets so many attempts, each with this timeout and this pause after it. */

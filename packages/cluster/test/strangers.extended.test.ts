@@ -9,6 +9,8 @@ import { afterEach, describe, expect, test } from 'vitest';
 import type { ClusterTls, MemberSettings } from '../src/cluster-settings.js';
 import { refusalIn } from '../src/nats/refusals.js';
 import { startConnected, type ConnectedServer } from '../src/nats/start-connected.js';
+import { probeRoute } from '../src/secret/probe-route.js';
+import { routePassword } from '../src/secret/route-passwords.js';
 import { freePort } from './free-port.js';
 import { NATS_SERVER } from './nats-program.js';
 
@@ -76,6 +78,20 @@ describe.skipIf(NATS_SERVER === undefined)('the port between members', () => {
       .toContain('second');
 
     expect(heard).not.toContain('stranger');
+  });
+
+  test('given a member with TLS, when it is probed, then the password that it accepts is found', async () => {
+    const tls = certificate('own');
+    const { connection } = await start('member', { secret, tls });
+    const address = await routeAddress();
+    const password = routePassword('test', secret);
+    const probe = (...passwords: string[]) =>
+      probeRoute(address, passwords, { clusterName: 'test', tls }, SYSTEM_RUNTIME);
+
+    await expect
+      .poll(() => probe('wrong', password), { timeout: 10_000 })
+      .toEqual({ serverId: connection.info?.server_id, password });
+    expect(await probe('wrong')).toBeUndefined();
   });
 
   async function routeAddress(): Promise<string> {

@@ -43,6 +43,7 @@ export class Replicas<State> {
   constructor(
     private readonly newState: (process: SimulatedProcess, log: PartitionLog) => State,
     private readonly load: (state: State) => Promise<FollowingState>,
+    private readonly rebalanceDelayMs?: number,
   ) {
     this.all = [0, 1, 2].map((nodeId) => this.#start(nodeId));
   }
@@ -113,6 +114,7 @@ export class Replicas<State> {
       membership,
       runtime: process,
       electionTimeoutMs: 2500,
+      rebalanceDelayMs: this.rebalanceDelayMs,
       replicas: new ReplicaSet(this.#configuration, 1, nodeId),
       load: () => {
         state = this.newState(process, log);

@@ -125,6 +125,31 @@ test('given a leader that is not the preferred one, when the cluster is balanced
   expect(next.partition.role).toBe('leader');
 });
 
+test('given a preferred replica that was restarted, when it has been caught up for the delay, then it leads again and stays', async () => {
+  replicas = new Replicas(
+    () => new List(),
+    (list) => Promise.resolve(list),
+    10_000,
+  );
+  const pass = (durationMs: number) =>
+    replicas.drive(new Promise<void>((resolve) => replicas.runtime.after(durationMs, resolve)));
+  const first = await replicas.leader();
+  first.process.kill();
+  const other = await replicas.leader(first);
+  await replicas.drive(other.state.add('one'));
+  replicas.restart(first);
+
+  await pass(9000);
+  expect(other.roles).toEqual(['leader']);
+  const next = await replicas.leader(other);
+  await pass(25_000);
+
+  expect(next).toBe(replicas.all[0]);
+  expect(next.state.texts).toEqual(['one']);
+  expect(next.roles).toEqual(['leader']);
+  expect(other.roles).toEqual(['leader', 'resigned', 'follower']);
+});
+
 test('given brokers that are ineligible, then they give way and do not lead, until one takes part again', async () => {
   const preferred = await replicas.leader();
   await replicas.drive(preferred.state.add('one'));

@@ -8,6 +8,8 @@ export interface NatsReport {
   readonly isUp: boolean;
   /** Undefined for a NATS that somebody else runs. */
   readonly restarts?: number | undefined;
+  /** Whether the old cluster secret is still needed; undefined if this process has never had a new one. */
+  readonly isRotatingSecret?: boolean | undefined;
   /** Undefined as well while the server does not respond. */
   readonly server?: NatsServerReport;
 }

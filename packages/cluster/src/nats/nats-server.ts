@@ -14,6 +14,7 @@ import type { Runtime } from '@grevy/protocol';
 import { ClusterError } from '../cluster-error.js';
 import type { MemberSettings } from '../cluster-settings.js';
 import { RESTART_PAUSES_MS, STOP_TIMEOUT_MS } from '../limits.js';
+import type { RoutePasswords } from '../secret/route-passwords.js';
 import { stopOrphan } from './orphaned-server.js';
 import { dataOwnerOf } from './same-node.js';
 import {
@@ -38,6 +39,10 @@ export class NatsServer {
   readonly #settings: MemberSettings;
   readonly #directory: string;
   readonly #runtime: Runtime;
+  /** The role that each configuration file was written for. */
+  readonly #files = new Map<string, ServerRole>();
+  #writing: Promise<void> = Promise.resolve();
+  #passwords: RoutePasswords | undefined;
   #role: ServerRole | undefined;
   #isKeepingStreams = true;
   /** Undefined once it is told to end. */
@@ -64,6 +69,7 @@ export class NatsServer {
     role: ServerRole,
     runtime: Runtime,
     isAdmitted: boolean,
+    passwords: RoutePasswords,
   ): Promise<NatsServer> {
     const { directory } = settings;
     const program = await findServerProgram(settings.natsServer);
@@ -71,6 +77,7 @@ export class NatsServer {
     await stopOrphan(directory, runtime);
     const client = { port: await freePort(), password: randomBytes(24).toString('base64url') };
     const server = new NatsServer(program, settings, client, runtime);
+    server.#passwords = passwords;
     await server.#configure(CONFIGURATION, role);
     if (role.hasStreams) await server.#configure(CONFIGURATION_WITHOUT_STREAMS, withoutStreams(role));
     if (isAdmitted) server.#role = role;
@@ -140,6 +147,12 @@ export class NatsServer {
     await this.#configure(CONFIGURATION, this.#role);
   }
 
+  /** The server has the passwords after its next reload or start. */
+  async setPasswords(passwords: RoutePasswords): Promise<void> {
+    this.#passwords = passwords;
+    await Promise.all([...this.#files].map(([file, role]) => this.#configure(file, role)));
+  }
+
   async restart(): Promise<void> {
     await this.#end();
     this.#restarts = 0;
@@ -154,10 +167,17 @@ export class NatsServer {
   }
 
   /** The server may be restarted at any moment, so it must never find half a file. */
-  async #configure(file: string, role: ServerRole): Promise<void> {
+  #configure(file: string, role: ServerRole): Promise<void> {
+    this.#files.set(file, role);
     const path = join(this.#directory, file);
-    await writeFile(`${path}.new`, serverConfiguration(this.#settings, role, this.client), { mode: 0o600 });
-    await rename(`${path}.new`, path);
+    const text = serverConfiguration(this.#settings, role, this.client, this.#passwords);
+    const write = async (): Promise<void> => {
+      await writeFile(`${path}.new`, text, { mode: 0o600 });
+      await rename(`${path}.new`, path);
+    };
+    // Tags and passwords change independently of each other.
+    this.#writing = this.#writing.then(write, write);
+    return this.#writing;
   }
 
   #end(): Promise<void> {

@@ -86,10 +86,11 @@ export async function startOwnNats(
     isAdmitted,
     onProblem: onWaiting,
     onRestart: () => catchUp.again(),
+    members: () => known.current.brokers.map(({ serverName }) => serverName),
   });
   const { server, connection, system } = connected;
   const natsVersion = connection.info?.version;
-  const refusals = new Refusals(directory, runtime, onWaiting);
+  const refusals = new Refusals(directory, runtime, onWaiting, connected.secret);
   const catchUp: CatchUp = new CatchUp(system, runtime, onWaiting);
   const configuration = new ReplicatedConfiguration(known, connection, settings);
   const follower = new ServerRoleFollower({ nodeId, configuration, server, system, waiting });

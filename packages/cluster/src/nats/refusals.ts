@@ -3,6 +3,7 @@ import { readFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import type { Runtime, Timer } from '@grevy/protocol';
 import { WAITING_LINE_MS } from '../limits.js';
+import type { ClusterSecret } from '../secret/cluster-secret.js';
 
 const REFUSALS = [
   [
@@ -23,6 +24,7 @@ export class Refusals {
     private readonly directory: string,
     private readonly runtime: Runtime,
     private readonly onRefused: (reason: string) => void,
+    private readonly secret: Pick<ClusterSecret, 'isRotating'>,
   ) {
     this.#plan();
   }
@@ -40,15 +42,17 @@ export class Refusals {
 
   async #check(): Promise<void> {
     const reason = refusalIn(await readFile(join(this.directory, 'server.log'), 'utf8').catch(() => ''));
-    if (this.#timer === undefined) return;
+    // Refusals are part of a rotation of the secret, which says itself whom it waits for.
+    if (this.#timer === undefined || this.secret.isRotating !== undefined) return;
     if (reason === undefined) this.#plan();
     else this.onRefused(reason);
   }
 }
 
 export function refusalIn(log: string): string | undefined {
+  const sinceStart = log.slice(Math.max(0, log.lastIndexOf('Starting nats-server')));
   for (const [pattern, cause] of REFUSALS) {
-    const [, address] = pattern.exec(log) ?? [];
+    const [, address] = pattern.exec(sinceStart) ?? [];
     if (address !== undefined) return `${address} and this process cannot connect to each other: ${cause}.`;
   }
   return undefined;

@@ -1,8 +1,9 @@
 /** The configuration of the `nats-server` beside a broker, made from Zeebe's settings alone. */
-import { hkdfSync, randomBytes } from 'node:crypto';
+import { randomBytes } from 'node:crypto';
 import { join, resolve } from 'node:path';
 import type { ClusterSettings, ClusterTls, MemberSettings } from '../cluster-settings.js';
 import { MIN_PAYLOAD_BYTES, NATS_SERVER_LIMITS, PAYLOAD_MARGIN_BYTES } from '../limits.js';
+import { onlyPassword, routePassword, type RoutePasswords } from '../secret/route-passwords.js';
 import { brokerOf, partitionsOf, placementTagsOf, type ClusterConfiguration } from '@grevy/scaling';
 
 export interface ClientAccess {
@@ -75,6 +76,7 @@ export function serverConfiguration(
   settings: MemberSettings,
   { name, tags, hasStreams, brokers }: ServerRole,
   client: ClientAccess,
+  passwords = onlyPassword(routePassword(settings.clusterName, settings.secret)),
 ): string {
   const { directory, maxMessageSize } = settings;
   const limits = NATS_SERVER_LIMITS;
@@ -116,7 +118,7 @@ export function serverConfiguration(
     },
     system_account: 'SYS',
     // Streams of a single server work only where there are no routes.
-    ...(hasStreams && brokers === 1 ? {} : { cluster: routesOf(settings, brokers) }),
+    ...(hasStreams && brokers === 1 ? {} : { cluster: routesOf(settings, brokers, passwords) }),
   };
   return `${JSON.stringify(configuration, undefined, 2)}\n`;
 }
@@ -130,28 +132,41 @@ export function partitionTag(partitionId: number): string {
   return `partition:${partitionId}`;
 }
 
-function routesOf(settings: MemberSettings, brokers: number): object {
-  const { clusterName, internalApi, initialContactPoints, tls } = settings;
-  const password = routePassword(settings);
-  const points = initialContactPoints.map((point) => point.trim()).filter((point) => point !== '');
+export function contactPointsOf({ initialContactPoints }: MemberSettings): readonly string[] {
+  return initialContactPoints.map((point) => point.trim()).filter((point) => point !== '');
+}
+
+/** Without one, those who only hear of this process look for it at the address from which it called others. */
+export function advertisedAddress({ internalApi }: MemberSettings): string | undefined {
+  const { host, port, advertised } = internalApi;
+  return advertised ?? (isEverywhere(host) ? undefined : hostAndPort(host, port));
+}
+
+function routesOf(settings: MemberSettings, brokers: number, { accepted, dialled }: RoutePasswords): object {
+  const { clusterName, internalApi, tls } = settings;
+  const points = contactPointsOf(settings);
   // A short list is filled up with the own address in other spellings: the server counts them, and knows itself.
-  const isEverywhere = internalApi.host === '0.0.0.0' || internalApi.host === '::';
-  const own = hostAndPort(isEverywhere ? '127.0.0.1' : internalApi.host, internalApi.port);
-  // Otherwise those who only hear of this process look for it at the address from which it called others.
-  const advertised = internalApi.advertised ?? (isEverywhere ? undefined : own);
+  const own = hostAndPort(isEverywhere(internalApi.host) ? '127.0.0.1' : internalApi.host, internalApi.port);
   const fill = Array.from(
     { length: Math.max(0, brokers - points.length) },
     (_, index) => `${own}/${index + 1}`,
   );
+  const further = [...dialled.keys()].filter((address) => !points.includes(address));
+  const urlOf = (address: string): string => {
+    const { password, redials } = dialled.get(address) ?? { password: accepted, redials: 0 };
+    // At a reload, the server replaces a route whose URL has changed.
+    return `nats://${CLIENT_USER}:${password}@${address}${redials === 0 ? '' : `/${redials}`}`;
+  };
+  const advertised = advertisedAddress(settings);
   return {
     name: clusterName,
     listen: hostAndPort(internalApi.host, internalApi.port),
     ...(advertised === undefined ? {} : { cluster_advertise: advertised }),
-    pool_size: 3,
+    pool_size: NATS_SERVER_LIMITS.routePoolSize,
     connect_retries: NATS_SERVER_LIMITS.routeRetries,
     ...(tls === undefined ? {} : { tls: tlsOf(tls) }),
-    authorization: { user: CLIENT_USER, password, timeout: 2 },
-    routes: [...points, ...fill].map((point) => `nats://${CLIENT_USER}:${password}@${point}`),
+    authorization: { user: CLIENT_USER, password: accepted, timeout: 2 },
+    routes: [...points, ...fill, ...further].map(urlOf),
   };
 }
 
@@ -167,12 +182,10 @@ function tlsOf({ certificateChainPath, privateKeyPath, checksHostNames }: Cluste
   };
 }
 
-/** Without a secret it only keeps clusters of different names apart. */
-function routePassword({ clusterName, secret }: MemberSettings): string {
-  const bytes = hkdfSync('sha256', secret ?? `open:${clusterName}`, 'grevy', 'routes', 24);
-  return Buffer.from(bytes).toString('base64url');
+function isEverywhere(host: string): boolean {
+  return host === '0.0.0.0' || host === '::';
 }
 
-function hostAndPort(host: string, port: number): string {
+export function hostAndPort(host: string, port: number): string {
   return host.includes(':') ? `[${host}]:${port}` : `${host}:${port}`;
 }

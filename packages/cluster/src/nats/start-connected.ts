@@ -3,6 +3,7 @@ import type { Runtime } from '@grevy/protocol';
 import type { NatsConnection } from '@nats-io/transport-node';
 import type { MemberSettings } from '../cluster-settings.js';
 import { CONNECT_PAUSE_MS, CONNECT_TIMEOUT_MS } from '../limits.js';
+import { ClusterSecret } from '../secret/cluster-secret.js';
 import { connectTo } from './connection.js';
 import { type NatsReport, reportOfOwnServer } from './nats-report.js';
 import { NatsServer } from './nats-server.js';
@@ -16,6 +17,7 @@ export interface ConnectedServer {
   readonly connection: NatsConnection;
   readonly system: SystemAccount;
   readonly report: () => Promise<NatsReport>;
+  readonly secret: Pick<ClusterSecret, 'isRotating'>;
   /** Ends the connections and the server. */
   close(): Promise<void>;
 }
@@ -23,10 +25,12 @@ export interface ConnectedServer {
 export interface StartOptions {
   /** See `NatsServer.start`; true by default. */
   readonly isAdmitted?: boolean;
-  /** Is told why the server does not work. */
+  /** Is told why the server does not work, and how a rotation of the secret goes. */
   readonly onProblem?: (message: string) => void;
   /** Called when it was restarted for that reason. */
   readonly onRestart?: () => void;
+  /** The names of the servers that a rotation of the secret must wait for. */
+  readonly members?: () => readonly string[];
 }
 
 /** @throws {ClusterError} NO_SERVER, SERVER_FAILED */
@@ -34,9 +38,10 @@ export async function startConnected(
   settings: MemberSettings,
   role: ServerRole,
   runtime: Runtime,
-  { isAdmitted = true, onProblem = () => undefined, onRestart }: StartOptions = {},
+  { isAdmitted = true, onProblem = () => undefined, onRestart, members = () => [] }: StartOptions = {},
 ): Promise<ConnectedServer> {
-  const server = await NatsServer.start(settings, role, runtime, isAdmitted);
+  const secret = new ClusterSecret(settings, runtime);
+  const server = await NatsServer.start(settings, role, runtime, isAdmitted, await secret.initialPasswords());
   const connections: NatsConnection[] = [];
   const closed = new AbortController();
   const connectAs = async (user: string): Promise<NatsConnection> => {
@@ -65,7 +70,12 @@ export async function startConnected(
       },
       { runtime, onWaiting: onProblem, closed: closed.signal },
     );
-    return { server, connection, system, report: () => reportOfOwnServer(server, system), close };
+    secret.follow({ server, connection, system, members, log: onProblem }, closed.signal);
+    const report = async (): Promise<NatsReport> => ({
+      ...(await reportOfOwnServer(server, system)),
+      isRotatingSecret: secret.isRotating,
+    });
+    return { server, connection, system, report, secret, close };
   } catch (error) {
     await close();
     throw error;

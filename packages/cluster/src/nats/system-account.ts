@@ -13,7 +13,7 @@ export class SystemAccount {
   }
 
   /** @throws when it does not answer in time */
-  async askOwnServer(report: 'HEALTHZ' | 'VARZ'): Promise<JsonObject> {
+  async askOwnServer(report: 'HEALTHZ' | 'ROUTEZ' | 'VARZ'): Promise<JsonObject> {
     return reportOf(await this.request(this.#subjectOfOwnServer(report), {}));
   }
 

@@ -28,6 +28,7 @@ export interface ReplicaDependencies {
   readonly configuration: ConfigurationSource;
   readonly membership: Membership;
   readonly electionTimeoutMs: number;
+  readonly rebalanceDelayMs?: number | undefined;
   readonly fillReadModel?: FillReadModel | undefined;
   /** Called when the others can be reached, before the replica takes part; rejects when this broker cannot. */
   readonly mayJoin?: (() => Promise<void>) | undefined;
@@ -91,6 +92,7 @@ async function openStreamReplica(
       sharedPositions: sharedPositions(metadata, partitionId),
       replicas: new ReplicaSet(configuration, partitionId, membership.nodeId),
       electionTimeoutMs,
+      rebalanceDelayMs: dependencies.rebalanceDelayMs,
     }),
   );
 }

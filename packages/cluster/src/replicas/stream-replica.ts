@@ -38,6 +38,7 @@ export interface ReplicaOptions extends ReplicaEnvironment {
   readonly sharedPositions: PositionStore;
   readonly replicas: ReplicaSet;
   readonly electionTimeoutMs: number;
+  readonly rebalanceDelayMs?: number | undefined;
 }
 
 export class StreamReplica implements Replica {

@@ -37,6 +37,16 @@ export class ReplicaSet {
     return steps.some((step) => 'partitionId' in step && step.partitionId === this.partitionId);
   }
 
+  /** Whether any change of the cluster is in progress. */
+  get isClusterChanging(): boolean {
+    return this.source.current.pendingChange !== undefined;
+  }
+
+  /** Of the whole cluster. */
+  get partitionCount(): number {
+    return this.source.current.partitions.length;
+  }
+
   /** Calls when the configuration has changed, whether or not that concerns this partition. */
   onChange(listener: () => void): () => void {
     return this.source.onChange(listener);

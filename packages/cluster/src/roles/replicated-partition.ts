@@ -21,6 +21,7 @@ import {
 } from '@grevy/log';
 import type { Runtime } from '@grevy/protocol';
 import { LEAD_TIMEOUT_MS, UNAVAILABLE_PAUSE_MS } from '../limits.js';
+import { AutoRebalance } from './auto-rebalance.js';
 import { FollowerLag } from './follower-lag.js';
 import { InheritedPauses, type PausableReplica } from './inherited-pauses.js';
 import { LeaderFailureDetector, type LeaderFailureDetectorSettings } from './leader-failure-detector.js';
@@ -57,6 +58,8 @@ export interface ReplicatedPartitionOptions extends LeaderFailureDetectorSetting
   readonly membership: Membership;
   readonly replicas: ReplicaSet;
   readonly runtime: Runtime;
+  /** See `JoiningBroker.rebalanceDelayMs`. */
+  readonly rebalanceDelayMs?: number | undefined;
   /** The state of the newest checkpoint, or an empty one. */
   readonly load: () => Promise<FollowingState>;
   /** Position from which on this replica still has to read the log. */
@@ -87,6 +90,7 @@ export class ReplicatedPartition {
   readonly #successors = new Successors();
   readonly #lag = new FollowerLag();
   readonly #preferredLeader: PreferredLeader;
+  readonly #autoRebalance: AutoRebalance | undefined;
   readonly #inheritedPauses: InheritedPauses | undefined;
   #outrun: () => void = () => undefined;
   #beginGivingWay: () => void = () => undefined;
@@ -96,8 +100,11 @@ export class ReplicatedPartition {
 
   constructor(options: ReplicatedPartitionOptions) {
     this.#options = options;
-    const { membership, runtime, log, replicas, pausable } = options;
+    const { membership, runtime, log, replicas, pausable, rebalanceDelayMs: delayMs } = options;
     this.#preferredLeader = new PreferredLeader(replicas);
+    const pauses = () => pausable?.pauses() ?? {};
+    this.#autoRebalance =
+      delayMs === undefined ? undefined : new AutoRebalance({ delayMs, replicas, pauses });
     this.#inheritedPauses = pausable && new InheritedPauses(pausable);
     this.#failureDetector = new LeaderFailureDetector(options, runtime.monotonicMs());
     this.#stopHeartbeats = [
@@ -181,6 +188,7 @@ export class ReplicatedPartition {
       // The log was compacted before it has read it: it begins anew, with a snapshot.
       if (leading === 'too-late') continue;
       this.#leading = leading;
+      this.#autoRebalance?.restart();
       this.#become('leader');
       await Promise.race([
         leading.fenced,
@@ -323,15 +331,19 @@ export class ReplicatedPartition {
     this.#preferredLeader.leads(nodeId);
   }
 
-  #heard({ nodeId, partitions }: NodeHeartbeat): void {
+  #heard({ nodeId, member, partitions }: NodeHeartbeat): void {
     const heartbeat = partitions.find(({ partitionId }) => partitionId === this.#options.log.partitionId);
     if (heartbeat === undefined) return;
     const { membership, runtime, replicas } = this.#options;
     const nowMs = runtime.monotonicMs();
     this.#successors.heard(nodeId, heartbeat, nowMs);
+    this.#autoRebalance?.heard(nodeId, member, heartbeat, nowMs);
     if (heartbeat.role === 'follower') {
-      if (this.#role === 'leader' && this.#preferredLeader.takeTransferTo(nodeId, heartbeat))
-        this.#askToGiveWay();
+      if (this.#role !== 'leader') return;
+      const isTransferDue =
+        this.#preferredLeader.takeTransferTo(nodeId, heartbeat) ||
+        this.#autoRebalance?.takeTransferTo(nodeId, heartbeat.partitionId, runtime.now()) === true;
+      if (isTransferDue) this.#askToGiveWay();
       return;
     }
     if (heartbeat.role === 'leader') {

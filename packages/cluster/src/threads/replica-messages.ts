@@ -18,6 +18,7 @@ export interface ReplicaThreadData<Own = unknown> {
   readonly server: ClientAccess | undefined;
   readonly identity: BrokerIdentity;
   readonly electionTimeoutMs: number;
+  readonly rebalanceDelayMs?: number | undefined;
   readonly own: Own;
 }
 

@@ -11,7 +11,7 @@ import { ThreadHeartbeats } from './thread-heartbeats.js';
 
 export interface ReplicaThreadsOptions extends Pick<
   JoiningBroker,
-  'electionTimeoutMs' | 'runtime' | 'stopped'
+  'electionTimeoutMs' | 'rebalanceDelayMs' | 'runtime' | 'stopped'
 > {
   readonly cluster: Pick<Cluster, 'server' | 'configuration' | 'metadata' | 'beginCatchingUp'>;
   readonly settings: ClusterSettings;
@@ -50,13 +50,14 @@ export class ReplicaThreads {
   }
 
   #start(membership: Membership, ...[resourceLimits]: Parameters<StartWorker>): Worker {
-    const { cluster, settings, program, electionTimeoutMs, runtime } = this.options;
+    const { cluster, settings, program, electionTimeoutMs, rebalanceDelayMs, runtime } = this.options;
     const workerData: ReplicaThreadData = {
       settings,
       configuration: cluster.configuration.current,
       server: cluster.server,
       identity: membership.identity,
       electionTimeoutMs,
+      rebalanceDelayMs,
       own: program.own,
     };
     const worker = new Worker(program.entry, { workerData, resourceLimits });

@@ -111,7 +111,21 @@ export const CLUSTER_SETTINGS = {
       'A string of at least 16 characters that all brokers and gateways need to join the cluster.',
   }),
   'grevy.cluster.secretFile': optionalText({
-    documentation: 'A file that contains the secret. Surrounding whitespace is ignored.',
+    documentation:
+      'A file that contains the secret. Surrounding whitespace is ignored. When its content changes, the cluster rotates to the new secret.',
+  }),
+  'grevy.cluster.nextSecret': optionalText({
+    documentation: 'A new secret. The running cluster switches to it once all brokers and gateways have it.',
+  }),
+  'grevy.cluster.autoRebalance': toggle({
+    default: true,
+    documentation:
+      'Whether leadership returns to the preferred replica of each partition after a restart or a failover.',
+  }),
+  'grevy.cluster.autoRebalanceDelay': duration({
+    default: '5m',
+    min: 1,
+    documentation: 'How long the preferred replica must have been caught up before leadership returns to it.',
   }),
   'grevy.cluster.tlsHostNames': toggle({
     default: true,

@@ -18,6 +18,7 @@ const POD = {
   'metadata.name': 'orders-2',
   "metadata.labels['apps.kubernetes.io/pod-index']": '2',
   'cluster-secret': 'a secret of the tests',
+  'next-cluster-secret': 'the next secret of the tests',
   'admin-password': 'a password of the tests',
 };
 
@@ -75,6 +76,7 @@ describe.skipIf(helm('version').status !== 0)('the Helm chart', () => {
       nodeId: 2,
       clusterSize: 3,
       secret: POD['cluster-secret'],
+      nextSecret: POD['next-cluster-secret'],
       initialContactPoints: addresses,
       internalApi: { advertised: addresses[2] },
     });

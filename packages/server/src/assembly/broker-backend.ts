@@ -174,6 +174,7 @@ export class BrokerBackend implements ServedBackend {
     const broker: JoiningBroker = {
       ...this.#identity,
       electionTimeoutMs: cluster.electionTimeoutMs,
+      rebalanceDelayMs: cluster.rebalanceDelayMs,
       fillReadModel: fillReplicaReadModel(history, logger),
       isReadModelCaughtUp: readModel && ((partitionId) => this.#history?.isCaughtUp?.(partitionId) === true),
       replicaProgram: replicaProgram(history),

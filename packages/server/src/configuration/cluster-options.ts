@@ -14,6 +14,8 @@ import { clusterHost } from './listen-hosts.js';
 export interface ConfiguredCluster {
   readonly settings: Omit<ClusterSettings, 'directory'>;
   readonly electionTimeoutMs: number;
+  /** Undefined when leadership does not return to the preferred replicas by itself. */
+  readonly rebalanceDelayMs?: number | undefined;
 }
 
 /** Whether the logs are in NATS; otherwise a broker has them on its disk, though gateways may be elsewhere. */
@@ -36,6 +38,9 @@ export function clusterOptions(configuration: Configuration): ConfiguredCluster 
   if (cluster.clusterSize === 1 && hasGateway && existing.existingNats === undefined) return undefined;
   return {
     electionTimeoutMs: configuration.value(SETTINGS['zeebe.broker.cluster.electionTimeout']),
+    rebalanceDelayMs: configuration.value(SETTINGS['grevy.cluster.autoRebalance'])
+      ? configuration.value(SETTINGS['grevy.cluster.autoRebalanceDelay'])
+      : undefined,
     settings: {
       ...cluster,
       internalApi: internalApi(configuration),
@@ -73,10 +78,14 @@ export function standaloneGatewayOptions(
 
 function common(configuration: Configuration) {
   const secret = clusterSecretOf(configuration);
+  const secretFile = configuration.value(SETTINGS['grevy.cluster.secretFile']);
+  const nextSecret = configuration.value(SETTINGS['grevy.cluster.nextSecret']);
   const natsServer = configuration.value(SETTINGS['grevy.nats.server']);
   return {
     maxMessageSize: configuration.value(SETTINGS['zeebe.broker.network.maxMessageSize']),
     ...(secret === undefined ? {} : { secret }),
+    ...(secretFile === undefined ? {} : { secretFile }),
+    ...(nextSecret === undefined ? {} : { nextSecret }),
     ...(natsServer === undefined ? {} : { natsServer }),
   };
 }

@@ -35,6 +35,11 @@ const METRICS: readonly ScrapedMetric<NatsReport>[] = [
     help: 'Connections and routes that nats-server has found too slow',
     read: ({ server }) => server?.slowConsumers,
   },
+  {
+    name: 'grevy_cluster_secret_rotating',
+    help: '1 while the old cluster secret is still needed, 0 when the rotation is complete',
+    read: ({ isRotatingSecret }) => isRotatingSecret,
+  },
 ];
 
 export function registerNatsMetrics(registry: Registry, report: () => Promise<NatsReport>): void {

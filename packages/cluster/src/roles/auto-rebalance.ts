@@ -1,0 +1,86 @@
+/**
+ * Decides when a leader gives the partition back to the preferred replica after a restart or a failover. Pure: it is told what
+ * was heard, and the time.
+ */
+import { MAX_REBALANCE_BACKOFF, REBALANCE_SLOT_MS, REBALANCE_SILENCE_MS } from '../limits.js';
+import type { PartitionHeartbeat, Pauses } from './node-heartbeat.js';
+import type { ReplicaSet } from './replica-set.js';
+
+export interface AutoRebalanceOptions {
+  readonly delayMs: number;
+  readonly replicas: Pick<ReplicaSet, 'electable' | 'isClusterChanging' | 'partitionCount'>;
+  /** Of this replica. */
+  readonly pauses: () => Pauses;
+}
+
+/** For how long the preferred replica has been in one role and in good order. */
+interface Streak {
+  readonly member: string;
+  readonly role: PartitionHeartbeat['role'];
+  readonly sinceMs: number;
+  readonly heardMs: number;
+}
+
+export class AutoRebalance {
+  #streak: Streak | undefined;
+  /** Doubles with each transfer, until the preferred replica has kept the leadership for the delay. */
+  #backoff = 1;
+
+  constructor(private readonly options: AutoRebalanceOptions) {}
+
+  /** This replica has become the leader. Whatever made it so, the cluster has to be calm for the whole delay again. */
+  restart(): void {
+    this.#streak = undefined;
+  }
+
+  /** Is told every heartbeat of another replica of the partition. */
+  heard(nodeId: number, member: string, heartbeat: PartitionHeartbeat, nowMs: number): void {
+    if (nodeId !== this.options.replicas.electable[0]) return;
+    const { role } = heartbeat;
+    if (!this.#isFit(heartbeat)) {
+      this.#streak = undefined;
+      return;
+    }
+    const last = this.#streak;
+    const goesOn =
+      last?.member === member && last.role === role && nowMs - last.heardMs < REBALANCE_SILENCE_MS;
+    this.#streak = goesOn ? { ...last, heardMs: nowMs } : { member, role, sinceMs: nowMs, heardMs: nowMs };
+    if (role === 'leader' && nowMs - this.#streak.sinceMs >= this.options.delayMs) this.#backoff = 1;
+  }
+
+  /**
+   * For the leader, right after `heard`.
+   * @returns whether to give way to that broker
+   */
+  takeTransferTo(nodeId: number, partitionId: number, wallMs: number): boolean {
+    const { replicas, delayMs } = this.options;
+    const streak = this.#streak;
+    if (nodeId !== replicas.electable[0] || streak?.role !== 'follower') return false;
+    if (streak.heardMs - streak.sinceMs < delayMs * this.#backoff) return false;
+    if (!isTurnOf(partitionId, replicas.partitionCount, wallMs)) return false;
+    this.#streak = undefined;
+    this.#backoff = Math.min(2 * this.#backoff, MAX_REBALANCE_BACKOFF);
+    return true;
+  }
+
+  /** A transfer must not start or end a pause that an operator has set on one replica only. */
+  #isFit({ isCaughtUp, isUnhealthy, isProcessingPaused, exportingPause }: PartitionHeartbeat): boolean {
+    const own = this.options.pauses();
+    return (
+      isCaughtUp === true &&
+      isUnhealthy !== true &&
+      isProcessingPaused === own.isProcessingPaused &&
+      exportingPause === own.exportingPause &&
+      !this.options.replicas.isClusterChanging
+    );
+  }
+}
+
+/**
+ * Partitions take turns by the wall clock, so their leaders need not agree on anything. A transfer begins in the first third of
+ * a slot. The rest is for the transfer itself, and for clocks that differ.
+ */
+function isTurnOf(partitionId: number, partitionCount: number, wallMs: number): boolean {
+  const intoSlotMs = (wallMs % (partitionCount * REBALANCE_SLOT_MS)) - (partitionId - 1) * REBALANCE_SLOT_MS;
+  return intoSlotMs >= 0 && intoSlotMs < REBALANCE_SLOT_MS / 3;
+}

@@ -1,0 +1,74 @@
+/** The addresses of the brokers during a rotation of the cluster secret, and the password that each of them accepts. */
+import { ROTATION_ROUNDS_UNTIL_REDIAL } from '../limits.js';
+import type { ProbedServer } from './probe-route.js';
+import type { DialledRoute } from './route-passwords.js';
+
+interface BrokerRoute extends ProbedServer, DialledRoute {
+  /** For so many rounds the server has responded to probes without being connected. */
+  readonly unconnectedRounds: number;
+}
+
+export class BrokerRoutes {
+  readonly #routes = new Map<string, BrokerRoute>();
+
+  constructor(
+    private readonly contactPoints: readonly string[],
+    private readonly probe: (address: string) => Promise<ProbedServer | undefined>,
+  ) {}
+
+  isAcceptedByAny(password: string): boolean {
+    return [...this.#routes.values()].some((route) => route.password === password);
+  }
+
+  /** The addresses at which that server is dialled with another password than this one. */
+  outdatedAddresses(serverId: string, password: string): readonly string[] {
+    return [...this.#routes]
+      .filter(([, route]) => route.serverId === serverId && route.password !== password)
+      .map(([address]) => address);
+  }
+
+  /**
+   * Probes every address whose server is not connected.
+   * @param announced the addresses that other processes know
+   * @param connected the ids of servers, with the own one
+   */
+  async refresh(announced: readonly string[], connected: ReadonlySet<string>): Promise<void> {
+    const addresses = new Set([...this.contactPoints, ...this.#routes.keys(), ...announced]);
+    const refreshOne = async (address: string): Promise<void> => {
+      const known = this.#routes.get(address);
+      if (known !== undefined && connected.has(known.serverId)) {
+        this.#routes.set(address, { ...known, unconnectedRounds: 0 });
+        return;
+      }
+      const route = await this.update(address);
+      if (route === undefined) return;
+      // Dials with an outdated password can leave a route half open, and the server does not repair that.
+      const isStuck = route.unconnectedRounds >= ROTATION_ROUNDS_UNTIL_REDIAL;
+      const unconnectedRounds = isStuck ? 0 : route.unconnectedRounds + 1;
+      this.#routes.set(address, { ...route, unconnectedRounds, redials: route.redials + Number(isStuck) });
+    };
+    await Promise.all([...addresses].map(refreshOne));
+  }
+
+  /** Probes one address. @returns undefined if that fails; what is known of it stays */
+  async update(address: string): Promise<BrokerRoute | undefined> {
+    const probed = await this.probe(address);
+    if (probed === undefined) return undefined;
+    const route = { redials: 0, unconnectedRounds: 0, ...this.#routes.get(address), ...probed };
+    this.#routes.set(address, route);
+    return route;
+  }
+
+  /** Every contact point, and one address of each other broker: a second route to a server would compete with the first. */
+  dialled(ownServerId: string | undefined): ReadonlyMap<string, DialledRoute> {
+    const listed = new Set(this.contactPoints.map((address) => this.#routes.get(address)?.serverId));
+    const dialled = new Map<string, DialledRoute>();
+    for (const [address, { serverId, password, redials }] of this.#routes) {
+      if (serverId === ownServerId) continue;
+      if (listed.has(serverId) && !this.contactPoints.includes(address)) continue;
+      listed.add(serverId);
+      dialled.set(address, { password, redials });
+    }
+    return dialled;
+  }
+}

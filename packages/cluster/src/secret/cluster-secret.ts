@@ -1,0 +1,76 @@
+/** Starts a rotation when a process is given a new cluster secret: by a setting at its start, or in the file of the secret. */
+import { readFile } from 'node:fs/promises';
+import { decodeText } from '@grevy/configuration';
+import type { Runtime } from '@grevy/protocol';
+import type { MemberSettings } from '../cluster-settings.js';
+import { MIN_SECRET_LENGTH, SECRET_FILE_PERIOD_MS } from '../limits.js';
+import { repeatUntilClosed } from '../nats/repeat-until-closed.js';
+import { onlyPassword, routePassword, type RoutePasswords } from './route-passwords.js';
+import type { RotatedServer, SecretRotation } from './secret-rotation.js';
+
+export class ClusterSecret {
+  /** The password of the newest secret. */
+  #wanted: string;
+  #rotation: SecretRotation | undefined;
+  #isFileUnusable = false;
+
+  constructor(
+    private readonly settings: MemberSettings,
+    private readonly runtime: Runtime,
+  ) {
+    this.#wanted = routePassword(settings.clusterName, settings.secret);
+  }
+
+  /** Undefined if this process has never had a new secret. */
+  get isRotating(): boolean | undefined {
+    return this.#rotation && !this.#rotation.isFinished;
+  }
+
+  /** What the `nats-server` starts with. */
+  async initialPasswords(): Promise<RoutePasswords> {
+    const { nextSecret } = this.settings;
+    const rotation = nextSecret === undefined ? undefined : await this.#rotationTo(nextSecret);
+    return rotation?.initialPasswords() ?? onlyPassword(this.#wanted);
+  }
+
+  /** Called once, when the `nats-server` runs. */
+  follow(rotated: RotatedServer, closed: AbortSignal): void {
+    const { secretFile, nextSecret } = this.settings;
+    this.#rotation?.start(rotated);
+    closed.addEventListener('abort', () => this.#rotation?.close());
+    if (secretFile === undefined || nextSecret !== undefined) return;
+    repeatUntilClosed(SECRET_FILE_PERIOD_MS, { runtime: this.runtime, closed }, async () => {
+      const secret = await this.#read(secretFile, rotated.log);
+      const rotation = secret === undefined ? undefined : await this.#rotationTo(secret);
+      if (!closed.aborted) rotation?.start(rotated);
+    });
+  }
+
+  async #read(file: string, log: RotatedServer['log']): Promise<string | undefined> {
+    const secret = await readFile(file)
+      .then((bytes) => decodeText(bytes).trim())
+      .catch(() => '');
+    const isUnusable = secret.length < MIN_SECRET_LENGTH;
+    if (isUnusable && !this.#isFileUnusable) {
+      log(
+        `${file} cannot be read or has fewer than ${MIN_SECRET_LENGTH} characters. The cluster secret stays as it is.`,
+      );
+    }
+    this.#isFileUnusable = isUnusable;
+    return isUnusable ? undefined : secret;
+  }
+
+  /** It replaces an unfinished one. @returns undefined if the secret is not new */
+  async #rotationTo(secret: string): Promise<SecretRotation | undefined> {
+    const { settings, runtime } = this;
+    const wanted = routePassword(settings.clusterName, secret);
+    if (wanted === this.#wanted) return undefined;
+    const { SecretRotation } = await import('./secret-rotation.js');
+    this.#rotation?.close();
+    const accepted = this.#rotation?.accepted ?? this.#wanted;
+    const former = accepted === this.#wanted ? ([accepted] as const) : ([accepted, this.#wanted] as const);
+    this.#wanted = wanted;
+    this.#rotation = new SecretRotation({ settings, runtime, wanted, former });
+    return this.#rotation;
+  }
+}

@@ -1,0 +1,26 @@
+/**
+ * `nats-server` logs the URL of a route that a reload removes, with its password, and has no setting against that. The password is
+ * overwritten in place, which does not disturb the server's appends.
+ */
+import { open, readdir } from 'node:fs/promises';
+import { join } from 'node:path';
+
+const PASSWORD_IN_URL = /(?<=nats:\/\/\w+:)[\w-]+(?=@)/g;
+
+/** @param directory of the `nats-server` */
+export async function maskServerLog(directory: string): Promise<void> {
+  // The log may have been rotated during the reload.
+  const names = (await readdir(directory)).filter((name) => name.startsWith('server.log'));
+  for (const name of names) {
+    const file = await open(join(directory, name), 'r+');
+    try {
+      // In this encoding, an index is an offset in the file.
+      const text = await file.readFile('latin1');
+      for (const { 0: password, index } of text.matchAll(PASSWORD_IN_URL)) {
+        await file.write('*'.repeat(password.length), index);
+      }
+    } finally {
+      await file.close();
+    }
+  }
+}

@@ -1,0 +1,76 @@
+/**
+ * Finds out which password the `nats-server` at an address accepts. It logs in to the route port and leaves before it introduces
+ * itself, so no route is formed. Protocol: https://docs.nats.io/reference/reference-protocols/nats-server-protocol
+ */
+import { randomUUID } from 'node:crypto';
+import { readFileSync } from 'node:fs';
+import { connect, type Socket } from 'node:net';
+import { connect as connectTls } from 'node:tls';
+import type { Runtime } from '@grevy/protocol';
+import type { MemberSettings } from '../cluster-settings.js';
+import { NATS_SERVER_LIMITS, REMOTE_CONNECT_TIMEOUT_MS } from '../limits.js';
+import { CLIENT_USER } from '../nats/server-configuration.js';
+
+export interface ProbedServer {
+  /** Changes with each start of the server. */
+  readonly serverId: string;
+  readonly password: string;
+}
+
+type ProbeSettings = Pick<MemberSettings, 'clusterName' | 'tls'>;
+
+/** Undefined when the server cannot be reached, or accepts none of the passwords. */
+export async function probeRoute(
+  address: string,
+  passwords: readonly string[],
+  settings: ProbeSettings,
+  runtime: Runtime,
+): Promise<ProbedServer | undefined> {
+  try {
+    for (const password of passwords) {
+      const serverId = await logIn(address, password, settings, runtime);
+      if (serverId !== undefined) return { serverId, password };
+    }
+  } catch {
+    // The next round of the rotation tries again.
+  }
+  return undefined;
+}
+
+/** @returns the id of the server, or undefined if it refuses the password. @throws when it does not respond */
+async function logIn(
+  address: string,
+  password: string,
+  settings: ProbeSettings,
+  runtime: Runtime,
+): Promise<string | undefined> {
+  const socket = openSocket(address, settings);
+  const timer = runtime.after(REMOTE_CONNECT_TIMEOUT_MS, () => socket.destroy());
+  try {
+    const name = `probe-${randomUUID()}`;
+    const login = { user: CLIENT_USER, pass: password, name, cluster: settings.clusterName, verbose: false };
+    socket.write(`CONNECT ${JSON.stringify(login)}\r\nPING\r\n`);
+    let response = '';
+    for await (const chunk of socket) {
+      response += String(chunk);
+      if (/^-ERR/m.test(response)) return undefined;
+      if (/^PONG/m.test(response)) return /"server_id": ?"(\w+)"/.exec(response)?.[1];
+      if (response.length > NATS_SERVER_LIMITS.controlLineBytes) break;
+    }
+    throw new Error(`${address} does not respond as a nats-server.`);
+  } finally {
+    timer.cancel();
+    socket.destroy();
+  }
+}
+
+/** On a route, the TLS handshake comes before the greeting. */
+function openSocket(address: string, { tls }: ProbeSettings): Socket {
+  const url = new URL(`nats://${address}`);
+  const target = { host: url.hostname.replace(/^\[|\]$/g, ''), port: Number(url.port) };
+  if (tls === undefined) return connect(target);
+  const cert = readFileSync(tls.certificateChainPath);
+  const key = readFileSync(tls.privateKeyPath);
+  // It trusts what the server trusts: see `tlsOf` in server-configuration.ts.
+  return connectTls({ ...target, cert, key, ca: cert, rejectUnauthorized: tls.checksHostNames });
+}

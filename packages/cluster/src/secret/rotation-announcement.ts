@@ -1,0 +1,50 @@
+/** What the processes that have a new cluster secret tell each other. It is neither stored nor logged. */
+import { scrypt } from 'node:crypto';
+import { isObject } from '../jetstream/jetstream-api.js';
+import type { PeerState } from './rotation-step.js';
+
+export interface RotationAnnouncement extends PeerState {
+  readonly serverId: string;
+  /** Of the new secret. */
+  readonly fingerprint: string;
+  /** Of its route port. Without a host, that is the address from which its routes come. */
+  readonly address: { readonly advertised?: string | undefined; readonly port: number };
+  /** The addresses of the brokers that it is connected to, for a process that has reached only some of them. */
+  readonly brokers: readonly string[];
+}
+
+/** A guess costs 32 MB of memory, and the result is too short to confirm more than a likely match. */
+const SCRYPT = { N: 2 ** 15, r: 8, p: 1, maxmem: 64 * 1024 * 1024 } as const;
+const FINGERPRINT_BYTES = 4;
+
+export function fingerprintOf(password: string, clusterName: string): Promise<string> {
+  return new Promise((resolve, reject) => {
+    scrypt(password, `grevy secret rotation ${clusterName}`, FINGERPRINT_BYTES, SCRYPT, (error, bytes) => {
+      if (error === null) resolve(bytes.toString('hex'));
+      else reject(error);
+    });
+  });
+}
+
+/** Undefined for what is none. */
+export function decodeAnnouncement(text: string): RotationAnnouncement | undefined {
+  try {
+    const value: unknown = JSON.parse(text);
+    return isAnnouncement(value) ? value : undefined;
+  } catch {
+    return undefined;
+  }
+}
+
+function isAnnouncement(value: unknown): value is RotationAnnouncement {
+  if (!isObject(value)) return false;
+  const { serverId, fingerprint, hasSwitched, isSettled, address, brokers } = value;
+  return (
+    typeof serverId === 'string' &&
+    typeof fingerprint === 'string' &&
+    typeof hasSwitched === 'boolean' &&
+    typeof isSettled === 'boolean' &&
+    isObject(address) &&
+    Array.isArray(brokers)
+  );
+}

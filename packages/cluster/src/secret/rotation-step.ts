@@ -1,0 +1,60 @@
+/** What a process does next in a rotation of the cluster secret (ADR 175). Pure: it is told what the process sees. */
+
+/** What a process that has the new secret tells the others. */
+export interface PeerState {
+  readonly hasSwitched: boolean;
+  /** Its server is healthy and connected to all brokers. */
+  readonly isSettled: boolean;
+}
+
+export interface RotationView {
+  /** Of the own server. */
+  readonly name: string;
+  readonly own: PeerState;
+  /** Whether any server is known to accept the new secret. */
+  readonly hasBegun: boolean;
+  /** The servers of the brokers that are members. A gateway knows none. */
+  readonly members: readonly string[];
+  /** The connected servers by name. One is undefined if it has no new secret or another one, or has finished. */
+  readonly peers: ReadonlyMap<string, PeerState | undefined>;
+}
+
+export type RotationStep =
+  { readonly kind: 'switch' | 'finish' } | { readonly kind: 'wait'; readonly reason: string };
+
+/** The servers that every process needs a route to. Those of waiting and removed brokers are named like gateways. */
+export function isBrokerServer(name: string): boolean {
+  return name.startsWith('broker-');
+}
+
+export function absentMembers(view: Pick<RotationView, 'name' | 'members' | 'peers'>): readonly string[] {
+  return view.members.filter((member) => member !== view.name && !view.peers.has(member));
+}
+
+export function nextRotationStep(view: RotationView): RotationStep {
+  const { name, own, hasBegun, peers } = view;
+  const peersThat = (matches: (state: PeerState | undefined, peer: string) => boolean): readonly string[] =>
+    [...peers].filter(([peer, state]) => matches(state, peer)).map(([peer]) => peer);
+
+  const absent = absentMembers(view);
+  if (absent.length > 0) return waitFor(absent, 'to connect');
+  if (![name, ...peers.keys()].some(isBrokerServer)) return waitFor(['a broker'], 'to connect');
+
+  const unswitched = peersThat((state) => state?.hasSwitched === false);
+  if (own.hasSwitched) return unswitched.length > 0 ? waitFor(unswitched, 'to switch') : { kind: 'finish' };
+
+  const unprepared = hasBegun ? [] : peersThat((state) => state === undefined);
+  if (unprepared.length > 0) return waitFor(unprepared, 'to get the same new secret');
+
+  // Brokers switch in the order of their names, and gateways after them.
+  const earlier = unswitched.filter((peer) => isBrokerServer(peer) && (!isBrokerServer(name) || peer < name));
+  if (earlier.length > 0) return waitFor(earlier, 'to switch');
+
+  const unsettled = peersThat((state, peer) => isBrokerServer(peer) && state?.isSettled === false);
+  if (!own.isSettled) return waitFor([name], 'to catch up');
+  return unsettled.length > 0 ? waitFor(unsettled, 'to catch up') : { kind: 'switch' };
+}
+
+function waitFor(names: readonly string[], what: string): RotationStep {
+  return { kind: 'wait', reason: `${[...names].sort().join(', ')} ${what}` };
+}

@@ -1,0 +1,25 @@
+/** The passwords of the routes between `nats-server`s. They are derived from the cluster secret. */
+import { hkdfSync } from 'node:crypto';
+
+export interface DialledRoute {
+  readonly password: string;
+  /** Raised to make the server drop the route and dial it again. */
+  readonly redials: number;
+}
+
+export interface RoutePasswords {
+  /** A server accepts one password only. It also dials with that one, except for the routes in `dialled`. */
+  readonly accepted: string;
+  /** By `host:port`. An address that is no contact point becomes a further route. */
+  readonly dialled: ReadonlyMap<string, DialledRoute>;
+}
+
+/** Without a secret it only keeps clusters of different names apart. */
+export function routePassword(clusterName: string, secret: string | undefined): string {
+  const bytes = hkdfSync('sha256', secret ?? `open:${clusterName}`, 'grevy', 'routes', 24);
+  return Buffer.from(bytes).toString('base64url');
+}
+
+export function onlyPassword(password: string): RoutePasswords {
+  return { accepted: password, dialled: new Map() };
+}
