@@ -31,6 +31,7 @@ function leaderOf(partitionId = 1, partitionCount = 1) {
 test.each([
   ['is behind', { isCaughtUp: false }],
   ['is unhealthy', { isUnhealthy: true }],
+  ['is short of disk space', { isBlocked: true }],
   ['is restarted', { member: 'second' }],
   ['is silent', { nodeId: 2 }],
   ['has a pause of its own', { exportingPause: 'PAUSED' }],

@@ -36,6 +36,11 @@ export class ProcessingControl {
     return this.#isPaused;
   }
 
+  /** Whether it rejects commands, or would as the leader. */
+  get isBlocked(): boolean {
+    return this.#blockers.size > 0;
+  }
+
   setLeader(partition: Partition | undefined): void {
     this.#leader = partition;
     this.#admitCommands();
@@ -57,6 +62,6 @@ export class ProcessingControl {
   }
 
   #admitCommands(): void {
-    this.#leader?.diskSpace(this.#blockers.size === 0);
+    this.#leader?.diskSpace(!this.isBlocked);
   }
 }

@@ -114,6 +114,7 @@ export class StreamReplica implements Replica {
       load: () => this.#load(),
       neededPosition: () => this.#compactionBound.ownPosition,
       isUnhealthy: () => this.isHeldUp || processing.leader?.health === 'UNHEALTHY',
+      isBlocked: () => processing.isBlocked,
       onRole: (role, epoch) => {
         context.logger.info(
           { partitionId, role, epoch },

@@ -64,11 +64,18 @@ export class AutoRebalance {
   }
 
   /** A transfer must not start or end a pause that an operator has set on one replica only. */
-  #isFit({ isCaughtUp, isUnhealthy, isProcessingPaused, exportingPause }: PartitionHeartbeat): boolean {
+  #isFit({
+    isCaughtUp,
+    isUnhealthy,
+    isBlocked,
+    isProcessingPaused,
+    exportingPause,
+  }: PartitionHeartbeat): boolean {
     const own = this.options.pauses();
     return (
       isCaughtUp === true &&
       isUnhealthy !== true &&
+      isBlocked !== true &&
       isProcessingPaused === own.isProcessingPaused &&
       exportingPause === own.exportingPause &&
       !this.options.replicas.isClusterChanging

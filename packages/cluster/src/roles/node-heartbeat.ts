@@ -27,6 +27,8 @@ export interface PartitionHeartbeat extends Pauses {
   readonly neededPosition?: number;
   /** Whether it takes no commands for the time being. */
   readonly isUnhealthy?: boolean;
+  /** Whether it would reject commands as the leader, as with too little disk space. */
+  readonly isBlocked?: true;
   /** Whether it could lead at once: it follows the end of the log, and its read model has no gap. */
   readonly isCaughtUp?: boolean;
 }

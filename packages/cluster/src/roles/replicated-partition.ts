@@ -66,6 +66,8 @@ export interface ReplicatedPartitionOptions extends LeaderFailureDetectorSetting
   readonly neededPosition?: () => number;
   /** Whether it takes no commands for the time being. */
   readonly isUnhealthy?: () => boolean;
+  /** See `PartitionHeartbeat.isBlocked`. */
+  readonly isBlocked?: () => boolean;
   /** Undefined where nothing can be paused. */
   readonly pausable?: PausableReplica;
   readonly onRole?: (role: ReplicaRole, epoch: number) => void;
@@ -375,7 +377,7 @@ export class ReplicatedPartition {
   }
 
   #heartbeat(): PartitionHeartbeat {
-    const { log, neededPosition, isUnhealthy, pausable, replicas, runtime } = this.#options;
+    const { log, neededPosition, isUnhealthy, isBlocked, pausable, replicas, runtime } = this.#options;
     // Who gives way or leaves for good leaves it to the order of the replicas.
     const isStopping =
       this.#role === 'resigned' && this.#closed.signal.aborted && replicas.ownState === 'ACTIVE';
@@ -394,6 +396,7 @@ export class ReplicatedPartition {
       ...(leadershipTransfer?.epoch === this.#epoch ? { finalEntry: leadershipTransfer.entry } : {}),
       ...(neededPosition === undefined ? {} : { neededPosition: neededPosition() }),
       ...(isUnhealthy?.() === true ? { isUnhealthy: true } : {}),
+      ...(isBlocked?.() === true ? { isBlocked: true } : {}),
     };
   }
 }
