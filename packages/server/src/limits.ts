@@ -99,7 +99,7 @@ export const LAST_CHANGE_TIMEOUT_MS = 1000;
 export const RESTORE_ROUTING_RETRY_MS = 2000;
 
 /** Pause before a broker tries again to hand over the refused records of a replica that has left it. */
-export const REFUSED_RECORDS_HANDOVER_RETRY_MS = 5_000;
+export const REFUSED_RECORDS_TRANSFER_RETRY_MS = 5_000;
 
 /** How often the leader of partition 1 checks whether a backup or a cleanup is due, and whether a backup has ended. */
 export const BACKUP_CHECK_PERIOD_MS = 5_000;

@@ -13,7 +13,7 @@ import {
   CoordinatedRefusedRecords,
   type RefusingBrokers,
 } from './coordinated-refused-records.js';
-import { RefusedRecordsHandover } from './refused-records-handover.js';
+import { RefusedRecordsTransfer } from './refused-records-transfer.js';
 
 export class ServerRefusedRecords {
   /** This broker's part; undefined until it has started. */
@@ -23,7 +23,7 @@ export class ServerRefusedRecords {
   readonly #directory: string;
   readonly #isTemporary: boolean;
   #exporterIds: readonly string[] = [];
-  #handover: RefusedRecordsHandover | undefined;
+  #transfer: RefusedRecordsTransfer | undefined;
 
   /** Without a data directory, a temporary one is created with the first refused record. */
   constructor(dataDirectory: string | undefined) {
@@ -56,7 +56,7 @@ export class ServerRefusedRecords {
     this.control = new CoordinatedRefusedRecords(brokers);
     if (requests !== undefined) {
       const { configuration } = broker;
-      this.#handover = new RefusedRecordsHandover({
+      this.#transfer = new RefusedRecordsTransfer({
         brokerId,
         own,
         send: brokers.send,
@@ -70,7 +70,7 @@ export class ServerRefusedRecords {
 
   /** Close the partitions first. A temporary directory stays while it holds records: the log has named their files. */
   async close(): Promise<void> {
-    await this.#handover?.close();
+    await this.#transfer?.close();
     if (!this.#isTemporary || (await this.own?.list())?.length !== 0) return;
     await rm(this.#directory, { recursive: true, force: true });
   }

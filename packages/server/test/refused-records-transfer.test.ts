@@ -5,10 +5,10 @@ import { VirtualRuntime } from '@grevy/runtime';
 import { initialConfiguration, KnownConfiguration, newPartition } from '@grevy/scaling';
 import { expect, onTestFinished, test, vi } from 'vitest';
 import { BrokerRefusedRecords } from '../src/exporters/broker-refused-records.js';
-import { RefusedRecordsHandover } from '../src/exporters/refused-records-handover.js';
+import { RefusedRecordsTransfer } from '../src/exporters/refused-records-transfer.js';
 
 test('given refused records of a replica that leaves, then they move to a broker that stays, once that is reachable', async () => {
-  const directory = await mkdtemp(join(tmpdir(), 'grevy-handover-'));
+  const directory = await mkdtemp(join(tmpdir(), 'grevy-transfer-'));
   onTestFinished(() => rm(directory, { recursive: true, force: true }));
   let isReachable = false;
   const send = (brokerId: number, step) =>
@@ -31,7 +31,7 @@ test('given refused records of a replica that leaves, then they move to a broker
   const configuration = new KnownConfiguration(first);
   const runtime = new VirtualRuntime();
   const logger = { debug: vi.fn(), info: vi.fn(), warn: vi.fn(), error: vi.fn() };
-  const handover = new RefusedRecordsHandover({
+  const transfer = new RefusedRecordsTransfer({
     brokerId: 0,
     own: brokers[0],
     send,
@@ -45,7 +45,7 @@ test('given refused records of a replica that leaves, then they move to a broker
   expect(await brokers[0].list()).toMatchObject([{ records: 2 }]);
   isReachable = true;
   runtime.runNext();
-  await handover.close();
+  await transfer.close();
 
   expect(await brokers[0].list()).toEqual([]);
   const [adopted] = await brokers[1].list();

@@ -5,11 +5,11 @@
 import type { BrokerLogger } from '@grevy/broker';
 import type { Runtime, Timer } from '@grevy/protocol';
 import { electableBrokers, partitionOf, partitionsToOpen, type ConfigurationSource } from '@grevy/scaling';
-import { REFUSED_RECORDS_HANDOVER_RETRY_MS } from '../limits.js';
+import { REFUSED_RECORDS_TRANSFER_RETRY_MS } from '../limits.js';
 import type { BrokerRefusedRecords } from './broker-refused-records.js';
 import { sendStep, type FileId, type SendStep } from './refused-records-steps.js';
 
-export interface RefusedRecordsHandoverOptions {
+export interface RefusedRecordsTransferOptions {
   readonly brokerId: number;
   readonly configuration: ConfigurationSource;
   readonly own: Pick<BrokerRefusedRecords, 'list' | 'carryOut'>;
@@ -18,13 +18,13 @@ export interface RefusedRecordsHandoverOptions {
   readonly logger: BrokerLogger;
 }
 
-export class RefusedRecordsHandover {
+export class RefusedRecordsTransfer {
   readonly #stopListening: () => void;
   #running: Promise<void> = Promise.resolve();
   #retry: Timer | undefined;
   #isClosed = false;
 
-  constructor(private readonly options: RefusedRecordsHandoverOptions) {
+  constructor(private readonly options: RefusedRecordsTransferOptions) {
     this.#stopListening = options.configuration.onChange(() => this.#check());
     this.#check();
   }
@@ -36,22 +36,22 @@ export class RefusedRecordsHandover {
     await this.#running;
   }
 
-  /** Hands over what there is, after the handover that is under way. */
+  /** Hands over what there is, after the transfer that is under way. */
   #check(): void {
     const { runtime, logger } = this.options;
     this.#running = this.#running
-      .then(() => this.#handOverAll())
+      .then(() => this.#transferAll())
       .catch((error: unknown) => {
         logger.warn(
           { error },
           `Refused records could not be handed over to another broker, so keep this data directory; this is retried: ${String(error)}`,
         );
         if (!this.#isClosed)
-          this.#retry = runtime.after(REFUSED_RECORDS_HANDOVER_RETRY_MS, () => this.#check());
+          this.#retry = runtime.after(REFUSED_RECORDS_TRANSFER_RETRY_MS, () => this.#check());
       });
   }
 
-  async #handOverAll(): Promise<void> {
+  async #transferAll(): Promise<void> {
     const { brokerId, configuration, own, logger } = this.options;
     this.#retry?.cancel();
     for (const { partitionId, exporterId, records } of await own.list()) {
@@ -60,8 +60,8 @@ export class RefusedRecordsHandover {
       if (receiver === undefined || partitionsToOpen(configuration.current, brokerId).includes(partitionId))
         continue;
       const file = { brokerId, partitionId, exporterId };
-      const hasMore = await this.#handOverClaimed(file, receiver);
-      if (hasMore) await this.#handOverClaimed(file, receiver);
+      const hasMore = await this.#transferClaimed(file, receiver);
+      if (hasMore) await this.#transferClaimed(file, receiver);
       logger.info(
         { partitionId, exporterId, records },
         `The records of partition ${partitionId} that exporter '${exporterId}' refused have moved to broker ${receiver}`,
@@ -70,7 +70,7 @@ export class RefusedRecordsHandover {
   }
 
   /** @returns whether it was the rest of an earlier claim, behind which more records may wait */
-  async #handOverClaimed(file: FileId, receiver: number): Promise<boolean> {
+  async #transferClaimed(file: FileId, receiver: number): Promise<boolean> {
     const { send, own, brokerId } = this.options;
     const here: SendStep = (_, step) => own.carryOut(step);
     const { claimId, isRest } = await sendStep(here, brokerId, { name: 'claim', file });
