@@ -147,6 +147,9 @@ export const RECONNECT_MS = 100;
 /** How long the answers of a former leader may be on their way when its successor is already known. */
 export const LAST_ANSWERS_MS = 500;
 
+/** One that has stepped down in good order responds to every request, but may be busy with its last checkpoint for so much longer. */
+export const TRANSFER_ANSWERS_MS = 10_000;
+
 /** Answers of brokers travel in pieces of this size. */
 export const ANSWER_PIECE_BYTES = 1024 * 1024;
 

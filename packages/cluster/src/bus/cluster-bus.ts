@@ -3,7 +3,8 @@
  *
  * Invariants:
  *  1. A command is for the leader of one epoch: no other one takes it.
- *  2. Requests that a former leader has not answered soon after there is a newer one end as OUTCOME_UNKNOWN.
+ *  2. Requests that a former leader has not answered soon after there is a newer one end as OUTCOME_UNKNOWN. One that has
+ *     stepped down in good order gets much more time, so that a planned transfer costs clients only a pause.
  *  3. Every job stream is open at every broker that is there.
  *  4. No broker is sent a command that it cannot read: it would lose the whole packet, with the commands of others in it.
  */
@@ -23,12 +24,13 @@ import {
   requiredFeatureLevel,
   type Respond,
   type Runtime,
+  type Timer,
   upgradeNotFinished,
   type ValueType,
 } from '@grevy/protocol';
 import type { ClusteredBroker } from '@grevy/broker';
 import { sendWithin } from '@grevy/runtime';
-import { LAST_ANSWERS_MS, RECONNECT_MS } from '../limits.js';
+import { LAST_ANSWERS_MS, RECONNECT_MS, TRANSFER_ANSWERS_MS } from '../limits.js';
 import type { ClusterView, PartitionLeader } from './cluster-view.js';
 import type { MemberChannel } from './member-channel.js';
 import type { MemberChannels } from './member-channels.js';
@@ -65,6 +67,7 @@ export class ClusterBus implements Bus, CommandTarget {
   readonly #jobsAvailableListeners = new Set<JobsAvailableListener>();
   /** Who led each partition last, as far as is known. */
   readonly #leaders = new Map<number, PartitionLeader>();
+  readonly #timers = new Set<Timer>();
   readonly #stopWatching: () => void;
   #own: ClusteredBroker['bus'] | undefined;
   #isClosed = false;
@@ -149,6 +152,7 @@ export class ClusterBus implements Bus, CommandTarget {
   close(): void {
     this.#isClosed = true;
     this.#stopWatching();
+    for (const timer of this.#timers) timer.cancel();
     for (const { channel } of [...this.#peers.values()]) channel.close();
   }
 
@@ -166,13 +170,30 @@ export class ClusterBus implements Bus, CommandTarget {
       const { epoch } = leader;
       if (former?.epoch === epoch) continue;
       this.#leaders.set(partitionId, leader);
-      // If its process has ended, that is known at once, and nobody waits for its answers any more.
-      if (former !== undefined) this.#peers.get(former.nodeId)?.channel.signOfLife();
-      // One that has stepped down still answers, or says that a request came too late: the heartbeat may overtake its response.
-      this.options.runtime.after(LAST_ANSWERS_MS, () => {
-        for (const { client } of this.#peers.values()) client.leaderIs(partitionId, epoch);
-      });
+      if (former !== undefined) this.#awaitLastAnswers(partitionId, former, epoch);
     }
+  }
+
+  /** A former leader may still respond, or say that a request came too late: the heartbeat can overtake its response. */
+  #awaitLastAnswers(partitionId: number, former: PartitionLeader, epoch: number): void {
+    // If its process has ended, that is known at once, and nobody waits for its answers any more.
+    this.#peers.get(former.nodeId)?.channel.signOfLife();
+    const giveUp = () => {
+      for (const { client } of this.#peers.values()) client.leaderIs(partitionId, epoch);
+    };
+    this.#after(LAST_ANSWERS_MS, () => {
+      if (this.options.view.isTransferred(partitionId, former.epoch))
+        this.#after(TRANSFER_ANSWERS_MS, giveUp);
+      else giveUp();
+    });
+  }
+
+  #after(delayMs: number, action: () => void): void {
+    const timer = this.options.runtime.after(delayMs, () => {
+      this.#timers.delete(timer);
+      action();
+    });
+    this.#timers.add(timer);
   }
 
   #connect(nodeId: number, member: string): void {

@@ -34,6 +34,8 @@ export class ClusterView {
   readonly #listeners = new Set<() => void>();
   readonly #unsubscribe: () => void;
   #leaders: ReadonlyMap<number, PartitionLeader> = new Map();
+  /** By partition, the last epoch whose leader has stepped down with all its commands on the log. */
+  readonly #transferredEpochs = new Map<number, number>();
   #topology: ClusterTopology | undefined;
   /** Undefined until the cluster has changed. */
   #changed: AnnouncedCluster | undefined;
@@ -69,6 +71,11 @@ export class ClusterView {
     return this.#leaders;
   }
 
+  /** Whether the leader of an epoch has stepped down in good order, so that it knows the outcome of every request. */
+  isTransferred(partitionId: number, epoch: number): boolean {
+    return epoch <= (this.#transferredEpochs.get(partitionId) ?? -1);
+  }
+
   /** The highest feature level that a broker can read. */
   featureLevelOf(nodeId: number): number {
     return this.#nodes.get(nodeId)?.heartbeat.featureLevel ?? FEATURE_LEVELS.INITIAL;
@@ -88,6 +95,10 @@ export class ClusterView {
   #heard(heartbeat: NodeHeartbeat): void {
     const { nodeId } = heartbeat;
     const heardMs = this.runtime.monotonicMs();
+    for (const { partitionId, epoch, finalEntry } of heartbeat.partitions) {
+      if (finalEntry !== undefined && !this.isTransferred(partitionId, epoch))
+        this.#transferredEpochs.set(partitionId, epoch);
+    }
     const node = this.#nodes.get(nodeId);
     if (node === undefined) {
       this.#nodes.set(nodeId, { heartbeat, heardMs, timer: this.#watch(nodeId, GONE_AFTER_MS) });
