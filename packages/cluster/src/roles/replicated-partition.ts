@@ -259,6 +259,8 @@ export class ReplicatedPartition {
         await this.#whenTakingPart();
         continue;
       }
+      // A read that was under way may have brought the initial entry of a new leader, which an attempt from here would depose.
+      if (this.#failureDetector.candidateAtMs > runtime.monotonicMs()) continue;
       const leadership = await log.lead(
         state.cursor,
         { nodeId, member, version },
