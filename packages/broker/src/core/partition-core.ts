@@ -236,6 +236,11 @@ export class PartitionCore {
     return this.#incoming.length + this.#bans.length > 0 || (!this.#isPaused && this.#logged.length > 0);
   }
 
+  /** Whether a client's command would be accepted now, and processed next. */
+  get hasSpareCapacity(): boolean {
+    return this.#phase === 'LEADING' && this.waitingCommands === 0 && !this.#limiter.isFull;
+  }
+
   /** Milliseconds until a turn has something to do; undefined while only a call from outside can change that. */
   dueInMs(at: Moment): number | undefined {
     if (this.hasCommands) return 0;

@@ -34,11 +34,14 @@ export class CommandLimiter {
     };
   }
 
+  get isFull(): boolean {
+    return this.#limit !== undefined && this.#acceptedAt.size >= this.#limit.limit;
+  }
+
   /** Whether a client's command may be accepted now. */
   admits(command: CommandKind): boolean {
     this.#received += 1;
-    const isFull = this.#limit !== undefined && this.#acceptedAt.size >= this.#limit.limit;
-    if (!isFull || isExempt(command)) return true;
+    if (!this.isFull || isExempt(command)) return true;
     this.#refused += 1;
     return false;
   }

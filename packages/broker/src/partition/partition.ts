@@ -3,7 +3,8 @@
  * answers requests, takes checkpoints, and has the core run a turn when it has something to do.
  *
  * Invariants:
- *  1. Nothing is answered, pushed or sent before the log has confirmed the batch that it belongs to.
+ *  1. Nothing is answered, pushed or sent before the log has confirmed the batch that it belongs to. Only the hint that jobs are
+ *     available may leave earlier, since the activation that follows it is behind that batch on the log (ADR 169).
  *  2. After a failed append, or when the state cannot be read, the partition processes nothing more and tells every
  *     request what is known of it. The process and its other partitions go on.
  */
@@ -80,6 +81,8 @@ export class Partition {
   #triedAppends = 0;
   #deferredAppends = 0;
   #isAppendDeferred = false;
+  /** The last turn whose jobs were announced before the log had confirmed it. */
+  #announcedEarly: TurnResult | undefined;
 
   /** Recovers the state and starts processing. @throws when the log or the checkpoint is damaged. */
   static async open(options: PartitionOptions): Promise<Partition> {
@@ -311,8 +314,9 @@ export class Partition {
     this.#isAppendDeferred = false;
     this.#isTurnScheduled = true;
     this.options.runtime.defer(() => {
-      this.#isTurnScheduled = false;
       this.#runTurn();
+      this.#isTurnScheduled = false;
+      this.#wake();
     });
   }
 
@@ -348,10 +352,23 @@ export class Partition {
       this.#triedAppends += 1;
       this.#pipeline.append(result);
       this.#checkpoints?.appended(result);
+      if (this.#pipeline.inFlight === 1 && this.core.hasSpareCapacity) this.#announceEarly(result);
     } else {
       this.#release(this.#pipeline.confirmedPosition, 0);
     }
-    this.#wake();
+  }
+
+  /** A long poll in this thread sends its activation at once, and a second turn lets it share the sync of the job's creation. */
+  #announceEarly(result: TurnResult): void {
+    this.#announcedEarly = result;
+    this.#announceJobs(result);
+    if (this.core.hasCommands && !this.#pipeline.isFull) this.#runTurn();
+  }
+
+  #announceJobs({ postCommitTasks }: TurnResult): void {
+    for (const task of postCommitTasks) {
+      if (task.kind === 'jobs-available') this.options.listener.jobsAvailable(task.jobType);
+    }
   }
 
   /** Lets out what the turns up to a durable position have caused. */
@@ -361,6 +378,8 @@ export class Partition {
     for (const result of this.core.committed(position, startedAt)) {
       for (const response of result.responses) this.#requests.answer(response, position);
       for (const task of result.postCommitTasks) this.#carryOut(task);
+      if (result === this.#announcedEarly) this.#announcedEarly = undefined;
+      else this.#announceJobs(result);
       for (const exception of result.exceptions) listener.engineFailed(exception);
       // A turn that has only passed over commands writes nothing, but operators want to see it.
       if (result.recordCount === 0 && result.skippedCommands.length === 0) continue;
@@ -371,9 +390,6 @@ export class Partition {
   #carryOut(task: PostCommitTask): void {
     const { listener } = this.options;
     switch (task.kind) {
-      case 'jobs-available':
-        listener.jobsAvailable(task.jobType);
-        break;
       case 'push-job':
         listener.pushJob(task.push);
         break;
@@ -383,7 +399,8 @@ export class Partition {
       case 'clock-changed':
         listener.clockChanged?.();
         break;
-      // The core has seen to it.
+      // `#announceJobs` and the core see to these.
+      case 'jobs-available':
       case 'due-date':
         break;
     }

@@ -112,6 +112,7 @@ export class PartitionFixture {
   readonly failures: unknown[] = [];
   readonly exceptions: EngineException[] = [];
   readonly jobTypes: string[] = [];
+  onJobsAvailable: ((jobType: string) => void) | undefined;
   /** Commands for other partitions; nobody gets them. */
   readonly sent: CommandRequest[] = [];
 
@@ -167,7 +168,10 @@ export class PartitionFixture {
       listener: {
         recovered: () => undefined,
         committed: () => undefined,
-        jobsAvailable: (jobType) => this.jobTypes.push(jobType),
+        jobsAvailable: (jobType) => {
+          this.jobTypes.push(jobType);
+          this.onJobsAvailable?.(jobType);
+        },
         pushJob: () => undefined,
         sendCommand: (command) => this.sent.push(command),
         checkpointTaken: () => undefined,
