@@ -48,6 +48,9 @@ export const MAX_SEEN_WORKERS = 10_000;
 /** Polls of one job type that run at the same time because jobs became available; the others wait their turn. */
 export const MAX_WOKEN_POLLS_PER_TYPE = 64;
 
+/** Milliseconds after a round has taken all jobs of a type in which new long polls wait for news without a round of their own. */
+export const DRAINED_QUEUE_MS = 250;
+
 /** Calls that one connection may have open at the same time (HTTP/2 SETTINGS_MAX_CONCURRENT_STREAMS). */
 export const MAX_CALLS_PER_CONNECTION = 10_000;
 

@@ -17,8 +17,11 @@ import type { StartPartitions } from './start-partitions.js';
 import { type AddTraceContext, traceContextAdder } from './trace-context.js';
 
 export type RoundResult =
-  /** `satisfied` if the client got as many jobs as it asked for, so that there may be more. */
-  | { readonly kind: 'delivered'; readonly satisfied: boolean }
+  /**
+   * `satisfied` if the client got as many jobs as it asked for, so that there may be more; `drained` if every partition has
+   * responded and has none left.
+   */
+  | { readonly kind: 'delivered'; readonly satisfied: boolean; readonly drained: boolean }
   /** Nothing to deliver; `exhausted` if the last partition that failed did so because it is too busy. */
   | { readonly kind: 'empty'; readonly exhausted: boolean }
   | { readonly kind: 'failed'; readonly error: GrpcError }
@@ -42,6 +45,7 @@ export class ActivationRounds {
     let remaining = maxJobs;
     let delivered = false;
     let exhausted = false;
+    let allResponded = true;
     if (remaining < 1) return { kind: 'empty', exhausted };
     for (const partitionId of eligiblePartitionsFrom(table, this.startPartitions.next(jobType, table))) {
       let truncated = true;
@@ -54,6 +58,7 @@ export class ActivationRounds {
         truncated = false;
         if (outcome.kind === 'rejected') return { kind: 'failed', error: rejected(outcome) };
         if (outcome.kind === 'failed') {
+          allResponded = false;
           exhausted = outcome.code === 'RESOURCE_EXHAUSTED';
           this.logger.debug({ jobType, partitionId, outcome }, 'A partition activated no jobs');
         } else if (outcome.record.valueType === 'JOB_BATCH') {
@@ -69,7 +74,8 @@ export class ActivationRounds {
       }
       if (remaining < 1) break;
     }
-    return delivered ? { kind: 'delivered', satisfied: remaining < 1 } : { kind: 'empty', exhausted };
+    if (!delivered) return { kind: 'empty', exhausted };
+    return { kind: 'delivered', satisfied: remaining < 1, drained: remaining > 0 && allResponded };
   }
 
   /** Sends the jobs of one batch as one message; yields what does not reach the client. */

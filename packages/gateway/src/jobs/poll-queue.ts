@@ -6,13 +6,16 @@
  * everybody: each piece of news, and each poll that got all it asked for, wakes the one that has waited longest. The
  * reference wakes all of them at once, with the same result for clients and many times the commands.
  *
+ * A worker that has taken the last jobs asks again at once. For a moment, such a poll waits without a round, which would find
+ * nothing (ADR 169).
+ *
  * Invariants: a poll is running, waiting or finished; news that arrives while a poll runs makes it run again before it
  * waits, so none is lost; `wakes` never exceeds the number of waiting polls.
  */
 import type { Runtime, Timer } from '@grevy/protocol';
 import { activationExhausted, clientGone, shuttingDown } from '../errors.js';
 import type { GrpcError } from '../grpc/status.js';
-import { MAX_WOKEN_POLLS_PER_TYPE } from '../limits.js';
+import { DRAINED_QUEUE_MS, MAX_WOKEN_POLLS_PER_TYPE } from '../limits.js';
 import type { LongPollingSettings } from '../settings.js';
 import type { RoundResult } from './activation-round.js';
 import type { Poll } from './poll.js';
@@ -40,6 +43,8 @@ export class PollQueue {
   #closed = false;
   #probeTimer: Timer;
   #lastRoundMs: number;
+  /** Set for a moment after a round has taken all jobs, unless there is news. The queue is kept meanwhile. */
+  #drained: { readonly timer: Timer; hasSkippedRound: boolean } | undefined;
 
   constructor(
     readonly tenantIds: readonly string[],
@@ -64,10 +69,15 @@ export class PollQueue {
     return this.#waiting.size + this.#idle.size;
   }
 
-  /** Runs a new poll at once, whoever waits already. Returns what to call when its client goes away. */
+  /** Runs a new poll at once, whoever waits already, unless it would find nothing. Returns what to call when its client goes away. */
   add(poll: Poll): () => void {
     const entry: Entry = { poll, newsWhileRunning: false, timer: undefined, timeIsUp: false };
-    this.#start(entry);
+    if (this.#drained !== undefined && mayWaitWithoutRound(poll)) {
+      this.#drained.hasSkippedRound = true;
+      this.#park(entry);
+    } else {
+      this.#start(entry);
+    }
     return () => this.#clientGone(entry);
   }
 
@@ -75,13 +85,16 @@ export class PollQueue {
   jobsAvailable(): void {
     this.#emptyResponses = 0;
     for (const entry of this.#running) entry.newsWhileRunning = true;
+    this.#forgetDrained();
     this.#wakeOne();
+    this.#reportIfEmptied();
   }
 
   /** Ends everything that waits, and what runs when its round ends. */
   close(): void {
     this.#closed = true;
     this.#probeTimer.cancel();
+    this.#forgetDrained();
     for (const entry of [...this.#waiting, ...this.#idle]) this.#fail(entry, shuttingDown());
   }
 
@@ -99,6 +112,7 @@ export class PollQueue {
     switch (result.kind) {
       case 'delivered':
         this.#emptyResponses = 0;
+        if (result.drained && !entry.newsWhileRunning && !this.#closed) this.#noteDrained();
         this.#complete(entry);
         if (result.satisfied) this.#wakeOne();
         else this.#wakeNext();
@@ -116,7 +130,27 @@ export class PollQueue {
         this.#wakeOne();
         break;
     }
-    if (this.size === 0) this.onEmptied(this);
+    this.#reportIfEmptied();
+  }
+
+  #noteDrained(): void {
+    this.#forgetDrained();
+    const timer = this.runtime.after(DRAINED_QUEUE_MS, () => {
+      // News may have been lost.
+      if (this.#drained?.hasSkippedRound === true) this.#wakeOne();
+      this.#drained = undefined;
+      this.#reportIfEmptied();
+    });
+    this.#drained = { timer, hasSkippedRound: false };
+  }
+
+  #forgetDrained(): void {
+    this.#drained?.timer.cancel();
+    this.#drained = undefined;
+  }
+
+  #reportIfEmptied(): void {
+    if (this.size === 0 && this.#drained === undefined) this.onEmptied(this);
   }
 
   #foundNothing(entry: Entry, exhausted: boolean): void {
@@ -183,14 +217,14 @@ export class PollQueue {
   #timeIsUp(entry: Entry): void {
     entry.timeIsUp = true;
     if (!this.#running.has(entry)) this.#complete(entry);
-    if (this.size === 0) this.onEmptied(this);
+    this.#reportIfEmptied();
   }
 
   /** A running poll notices by itself, when its round ends. */
   #clientGone(entry: Entry): void {
     if (this.#running.has(entry)) return;
     this.#fail(entry, clientGone());
-    if (this.size === 0) this.onEmptied(this);
+    this.#reportIfEmptied();
   }
 
   #complete(entry: Entry): void {
@@ -209,4 +243,9 @@ export class PollQueue {
     this.#idle.delete(entry);
     this.#wakes = Math.min(this.#wakes, this.#waiting.size);
   }
+}
+
+/** It waits long enough to get its round later, and the engine would not reject it. */
+function mayWaitWithoutRound({ request }: Poll): boolean {
+  return request.waitMs > DRAINED_QUEUE_MS && request.maxJobs > 0 && request.timeoutMs > 0;
 }
