@@ -4,7 +4,7 @@
  * Invariant: no operation is looked for, and no body is read, before the caller is known to be allowed in. A signed
  * link to a document is its own proof, and opens nothing else.
  */
-import { createServer, type IncomingMessage, type Server } from 'node:http';
+import { createServer, type Server } from 'node:http';
 import { createServer as createTlsServer, type Server as TlsServer } from 'node:https';
 import type { AddressInfo } from 'node:net';
 import {
@@ -41,6 +41,7 @@ import type { BrowserRequest } from '../sign-in/sign-in-method.js';
 import { Admission } from './admission.js';
 import { sendFile } from './downloads.js';
 import { EventStreams } from './event-streams.js';
+import { locationOf, withoutContextPath } from './location.js';
 import { readableTo } from './older-clients.js';
 import { Pages } from './pages.js';
 import { isFromThisMachine, peerOf } from './peer.js';
@@ -310,26 +311,6 @@ export class RestServer {
 function checkRole({ claims }: SignIn, roles: RoleSettings | undefined, needed: Role): void {
   const refusal = refusalOfRole(claims, roles, needed);
   if (refusal !== undefined) throw forbidden(refusal);
-}
-
-function locationOf({ url }: IncomingMessage): URL {
-  try {
-    return new URL(`http://grevy${url?.startsWith('/') === true ? url : '/'}`);
-  } catch {
-    return new URL('http://grevy/');
-  }
-}
-
-/** @throws Problem for a path outside of it */
-function withoutContextPath(location: URL, { contextPath = '' }: PublicAddressSettings): URL {
-  if (contextPath === '') return location;
-  const { pathname, search } = location;
-  if (`${pathname}/`.startsWith(`${contextPath}/`)) {
-    return new URL(`http://grevy${pathname.slice(contextPath.length)}${search}`);
-  }
-  throw notFound(
-    `There is nothing at ${pathname}. All paths of this server begin with ${contextPath} (server.servlet.context-path).`,
-  );
 }
 
 function decodedParts(path: string): readonly string[] {

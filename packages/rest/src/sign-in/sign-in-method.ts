@@ -3,6 +3,7 @@ import type { IncomingHttpHeaders } from 'node:http';
 import type { Identified, Peer } from '@grevy/gateway';
 import type { IncomingRequest } from '@grevy/runtime';
 import { PAGES_ROOT, startPageOf } from '../http/pages.js';
+import type { Location } from '../http/location.js';
 import type { PublicAddress } from '../http/public-address.js';
 import { joinedCookie, splitCookie } from './cookies.js';
 
@@ -11,7 +12,7 @@ const SESSION = 'grevy-session';
 export interface BrowserRequest {
   readonly incoming: IncomingRequest;
   /** Without the context path. */
-  readonly url: URL;
+  readonly url: Location;
   readonly address: PublicAddress;
   readonly peer: Peer;
 }

@@ -1,0 +1,36 @@
+/** The path and the query that a request asks for. */
+import type { IncomingMessage } from 'node:http';
+import { notFound } from '../problem.js';
+import type { PublicAddressSettings } from './public-address.js';
+
+export type Location = Readonly<Pick<URL, 'pathname' | 'search' | 'searchParams'>>;
+
+/** Nothing in it is normalized or encoded by the URL parser. Nearly all commands have such a path. */
+const PLAIN_PATH = /^\/[\w/-]*$/;
+
+export function locationOf({ url }: IncomingMessage): Location {
+  return parsed(url?.startsWith('/') === true ? url : '/');
+}
+
+/** @throws Problem for a path outside of it */
+export function withoutContextPath(
+  location: Location,
+  { contextPath = '' }: PublicAddressSettings,
+): Location {
+  if (contextPath === '') return location;
+  const { pathname, search } = location;
+  if (`${pathname}/`.startsWith(`${contextPath}/`))
+    return parsed(pathname.slice(contextPath.length) + search);
+  throw notFound(
+    `There is nothing at ${pathname}. All paths of this server begin with ${contextPath} (server.servlet.context-path).`,
+  );
+}
+
+function parsed(target: string): Location {
+  if (PLAIN_PATH.test(target)) return { pathname: target, search: '', searchParams: new URLSearchParams() };
+  try {
+    return new URL(`http://grevy${target}`);
+  } catch {
+    return new URL('http://grevy/');
+  }
+}
