@@ -133,7 +133,8 @@ async function variables() {
 }
 
 try {
-  print({ benchmark: 'large state', machine: machine(), ...(await { start: starts, variables }[mode]()) });
+  const measure = { start: starts, variables }[mode];
+  print({ benchmark: 'large state', machine: machine(), ...(await measure()) });
 } finally {
   rmSync(scratch, { recursive: true, force: true });
 }

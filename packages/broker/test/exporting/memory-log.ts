@@ -22,4 +22,8 @@ export class MemoryLog {
     if (leadership.kind !== 'leading') throw new Error('Expected to lead a new log.');
     await leadership.writer.append(request);
   }
+
+  compactBefore(position: number) {
+    return this.#log.compactBefore(position);
+  }
 }

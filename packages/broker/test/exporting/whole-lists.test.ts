@@ -48,7 +48,7 @@ it('gives the same records across a restart in the middle, and keeps the base un
   const before = await exportVariables(exporting);
   expect(await storedBase(exporting)).toBe(base.position);
 
-  await exporting.log.trimBefore(base.position);
+  await exporting.log.compactBefore(base.position);
   await appendUpTo(exporting, records.length);
   const after = await exportVariables(exporting);
 
@@ -73,7 +73,7 @@ it('needs no base after a loop that it has seen to its end', async () => {
 it('tells a new exporter once that the beginning of a list was compacted, and gives it the final value', async () => {
   const exporting = new SimulatedExporting();
   await appendUpTo(exporting, records.length);
-  await exporting.log.trimBefore(middle);
+  await exporting.log.compactBefore(middle);
 
   const seen = await exportVariables(exporting);
 

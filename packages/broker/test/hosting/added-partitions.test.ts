@@ -25,7 +25,7 @@ const format = async () => JSON.parse(await readFile(join(dataDirectory, 'format
 async function addPartition(): Promise<void> {
   const { current } = broker.configuration;
   const partitions = [...current.partitions, newPartition(current.partitions.length + 1, [0], 'ACTIVE')];
-  await broker.configurationStore!.write({ ...current, version: current.version + 1, partitions });
+  await broker.configurationStore.write({ ...current, version: current.version + 1, partitions });
 }
 
 test('given paused processing, when a partition is added, then it opens paused, on a thread, and the topology has it', async () => {

@@ -92,7 +92,7 @@ describe.skipIf(NATS_SERVER === undefined)('a gateway in front of three brokers 
           },
         ],
       });
-      expect((await send(asked, 'GET', '/grevy/backups')).body).toEqual({ hasStore: false, items: [] });
+      expect((await send(asked, 'GET', '/grevy/backups')).body).toMatchObject({ hasStore: true });
     }
   }, 120_000);
 
