@@ -37,6 +37,8 @@ export interface BatchExporterContext extends ExporterContext {
   readonly metrics: ExporterMetrics;
   /** Time, timers and randomness: use them instead of the platform's, and tests can let hours pass. */
   readonly runtime: Runtime;
+  /** When the broker's process started, in epoch milliseconds. A partition may take commands before its exporters are open. */
+  readonly brokerStartedAt?: number;
   /** Limits that are not named keep their defaults. */
   setBatchLimits(limits: Partial<BatchLimits>): void;
 }

@@ -214,6 +214,7 @@ export class PartitionExporting {
       logger,
       metrics,
       runtime,
+      brokerStartedAt: runtime.now() - Math.ceil(process.uptime() * 1_000),
       setFilter: (given) => {
         filter = given;
       },

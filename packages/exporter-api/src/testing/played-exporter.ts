@@ -26,6 +26,8 @@ export interface PlayOptions {
   readonly last?: ExportedPosition;
   /** The time at which it starts, in epoch milliseconds; 0 by default. */
   readonly nowMs?: number;
+  /** The time at which its broker started; `nowMs` by default. */
+  readonly brokerStartedAt?: number;
 }
 
 export class PlayedExporter {
@@ -68,6 +70,7 @@ export class PlayedExporter {
       partitionId = 1,
       last = { position: -1, metadata: undefined },
       nowMs = 0,
+      brokerStartedAt = nowMs,
     }: PlayOptions = {},
   ): Promise<PlayedExporter> {
     const configuration = new ExporterConfiguration('test', args, recordFormat);
@@ -78,6 +81,7 @@ export class PlayedExporter {
       partitionId,
       metrics: played.metrics,
       runtime: played.runtime,
+      brokerStartedAt,
       setFilter: (filter) => {
         played.#filter = filter;
       },

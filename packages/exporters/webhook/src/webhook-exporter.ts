@@ -1,7 +1,7 @@
 /**
  * Posts a message when something happens that people want to know at once: by default, when incidents are created.
  *
- * What happened before the exporter was added is not reported.
+ * What happened before the broker was first started with the exporter is not reported.
  */
 import {
   httpRequest,
@@ -25,6 +25,7 @@ const MAX_GATHERED = { records: 50_000, jsonLength: 64 * 1024 * 1024 };
 interface Running extends WebhookConfiguration {
   readonly partitionId: number;
   readonly runtime: Runtime;
+  readonly brokerStartedAt: number;
 }
 
 export class WebhookExporter implements BatchExporter {
@@ -35,10 +36,10 @@ export class WebhookExporter implements BatchExporter {
   readonly #posted = new WeakSet<ExportedRecord>();
 
   configure(context: BatchExporterContext): void {
-    const { partitionId, runtime } = context;
+    const { partitionId, runtime, brokerStartedAt = runtime.now() } = context;
     const configuration = readWebhookConfiguration(context.configuration);
     const { events, groupingMs } = configuration;
-    this.#running = { ...configuration, partitionId, runtime };
+    this.#running = { ...configuration, partitionId, runtime, brokerStartedAt };
     context.setFilter({
       acceptType: (recordType) => recordType === 'EVENT',
       acceptValue: (valueType) => events.has(valueType),
@@ -48,7 +49,7 @@ export class WebhookExporter implements BatchExporter {
 
   open({ position, metadata }: ExportedPosition): void {
     if (metadata !== undefined) this.#since = Number(Buffer.from(metadata).toString());
-    else if (position === -1) this.#since = this.#running?.runtime.now() ?? 0;
+    else if (position === -1) this.#since = this.#configured().brokerStartedAt;
   }
 
   async exportBatch({ records, signal }: RecordBatch): Promise<BatchResult> {

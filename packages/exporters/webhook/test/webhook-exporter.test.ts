@@ -82,6 +82,14 @@ test('given incidents from before the exporter was added, then they are not repo
   expect(messages).toHaveLength(1);
 });
 
+test('given an incident between the start of the broker and that of the exporter, then it is reported', async () => {
+  const { messages, url } = await receiver();
+  const times = { brokerStartedAt: 1_000, nowMs: 3_000 };
+  const played = await PlayedExporter.start(new WebhookExporter(), { args: { url }, ...times });
+  await played.play([{ ...incident(1), timestamp: 2_000 }]);
+  expect(messages).toHaveLength(1);
+});
+
 test('given a receiver that is away, then the message stays due; one that refuses it gives it back', async () => {
   const away = await PlayedExporter.start(new WebhookExporter(), {
     args: { url: (await receiver(503)).url },
