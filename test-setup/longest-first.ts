@@ -4,6 +4,7 @@ import { BaseSequencer, type TestSpecification } from 'vitest/node';
 
 const LONG_FILES = [
   /\/install\//,
+  /\/journey\./,
   /\/docs\/examples\./,
   /\/search-servers\./,
   /\/node-versions\./,

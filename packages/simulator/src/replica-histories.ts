@@ -77,7 +77,7 @@ function hasHistoryOf(database: Database, processInstanceKey: number): boolean {
 }
 
 /** The rows of each table as text. A counter that has gone back to zero is like one that was never written. */
-function tablesOf(database: Database): ReadonlyMap<string, string> {
+export function tablesOf(database: Database): ReadonlyMap<string, string> {
   const names = database.prepare("SELECT name FROM sqlite_schema WHERE type = 'table'").all();
   const compared = names.map(({ name }) => String(name)).filter((name) => !UNCOMPARED_TABLES.includes(name));
   const withoutUncompared = (column: string, value: unknown) =>

@@ -20,7 +20,8 @@ export class CheckedDeliveries {
 
   constructor(
     address: string,
-    private readonly partitionCount: number,
+    private partitionCount: number,
+    private readonly pauseMs = PAUSE_MS,
   ) {
     this.#client = new GrevyClient({ address, environment: {} });
   }
@@ -37,6 +38,11 @@ export class CheckedDeliveries {
       ...ids.map((id) => this.#repeat(() => this.#publish(id))),
       this.#repeat(() => this.#broadcast()),
     ]);
+  }
+
+  /** Signals that are sent from now on have to reach so many partitions. */
+  expectPartitions(partitionCount: number): void {
+    this.partitionCount = partitionCount;
   }
 
   /** What was sent at feature level 1 may arrive twice after a failover or a crash. */
@@ -65,7 +71,7 @@ export class CheckedDeliveries {
 
   /** A call that fails may have taken effect or not. */
   async #repeat(send: () => Promise<void>): Promise<void> {
-    for (; !this.#isEnding; await delay(PAUSE_MS)) await send().catch(() => undefined);
+    for (; !this.#isEnding; await delay(this.pauseMs)) await send().catch(() => undefined);
   }
 
   async #publish(correlationKey: string): Promise<void> {
@@ -74,8 +80,8 @@ export class CheckedDeliveries {
   }
 
   async #broadcast(): Promise<void> {
+    const { partitionCount } = this;
     const { key } = await this.#client.broadcastSignal({ signalName: 'alarm' });
-    for (let id = 1; id <= this.partitionCount; id += 1)
-      this.#expected.push(`signal ${key} on partition ${id}`);
+    for (let id = 1; id <= partitionCount; id += 1) this.#expected.push(`signal ${key} on partition ${id}`);
   }
 }

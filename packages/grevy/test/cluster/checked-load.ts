@@ -92,6 +92,7 @@ export class CheckedLoad {
   }
 
   async close(): Promise<void> {
+    this.#end.abort();
     await Promise.all(this.#workers.map((worker) => worker.close()));
     await Promise.all(this.#clients.map((client) => client.close()));
   }

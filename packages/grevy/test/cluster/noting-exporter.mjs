@@ -2,6 +2,9 @@
 import { appendFileSync } from 'node:fs';
 
 export default class NotingExporter {
+  /** Otherwise the records that add partitions are left out, and look like gaps. */
+  readsWholeLog = true;
+
   configure({ configuration }) {
     this.file = configuration.instantiate({ file: '' }).file;
   }

@@ -18,6 +18,8 @@ const READY_PAUSE_MS = 100;
 export interface ClusterOptions {
   readonly size: number;
   readonly partitionsCount: number;
+  /** Further brokers that the test may start later, with the same settings and the next node ids. */
+  readonly spareBrokers?: number;
   /** Whom a broker knows when it starts: all by default, or only the first, as in many compose files. */
   readonly contactPoints?: 'all' | 'first';
   /** Of the contact points; 127.0.0.1 by default. */
@@ -26,6 +28,8 @@ export interface ClusterOptions {
   readonly env?: Readonly<Record<string, string>>;
   /** Those of one broker, besides. */
   readonly envOf?: (nodeId: number, directory: string) => Readonly<Record<string, string>>;
+  /** Of the gateway of broker 0; any free one by default. */
+  readonly firstGatewayPort?: number;
   /** Whether the links between brokers can be cut. */
   readonly isRelayed?: boolean;
   /** `main.js` of the version that the brokers begin with; restarted, they are of this one. */
@@ -64,22 +68,25 @@ export class RunningCluster {
   /** No broker runs yet. */
   static async prepare(options: ClusterOptions): Promise<RunningCluster> {
     const directory = await mkdtemp(join(tmpdir(), 'grevy-brokers-'));
-    const { size, isRelayed = false } = options;
-    const free = await freePorts(isRelayed ? 2 * size : size);
-    const [ports, publicPorts] = [free.slice(0, size), free.slice(-size)];
+    const { size, spareBrokers = 0, isRelayed = false } = options;
+    const count = size + spareBrokers;
+    const free = await freePorts(isRelayed ? 2 * count : count);
+    const [ports, publicPorts] = [free.slice(0, count), free.slice(-count)];
     const relays = isRelayed ? await RelayedNetwork.start(ports, publicPorts) : undefined;
     return new RunningCluster(directory, ports, options, publicPorts, relays);
   }
 
   async #startAll(): Promise<this> {
-    await Promise.all(this.ports.map((_, nodeId) => this.startBroker(nodeId, this.options.firstEntry)));
+    const { size, firstEntry } = this.options;
+    await Promise.all(Array.from({ length: size }, (_, nodeId) => this.startBroker(nodeId, firstEntry)));
     return this;
   }
 
   /** Resolves when it is ready: from then on the cluster can do without another one. */
   async startBroker(nodeId: number, entry?: string): Promise<RunningServer> {
+    const port = nodeId === 0 ? (this.options.firstGatewayPort ?? 0) : 0;
     const broker = await startServer(
-      ['--data', this.#dataOf(nodeId)],
+      ['--data', this.#dataOf(nodeId), '--port', String(port)],
       this.#environmentOf(nodeId),
       'start',
       entry,
@@ -104,8 +111,11 @@ export class RunningCluster {
   }
 
   get contactPoints(): string {
-    const { contactHost = '127.0.0.1' } = this.options;
-    return this.publicPorts.map((port) => `${contactHost}:${port}`).join(',');
+    const { size, contactHost = '127.0.0.1' } = this.options;
+    return this.publicPorts
+      .slice(0, size)
+      .map((port) => `${contactHost}:${port}`)
+      .join(',');
   }
 
   /** Node ids of the brokers that run. */

@@ -21,6 +21,10 @@ export class ManagementCalls {
     return this.#call('POST', path, body === undefined ? undefined : JSON.stringify(body), headers);
   }
 
+  patch(path: string, body: unknown): Promise<ManagementAnswer> {
+    return this.#call('PATCH', path, JSON.stringify(body));
+  }
+
   postText(path: string, text: string): Promise<ManagementAnswer> {
     return this.#call('POST', path, text);
   }
