@@ -1,4 +1,4 @@
-// Runs a cluster under load and lets its brokers fail by chance, for an hour or for as many minutes as the argument says:
+// Runs a cluster under load, changes it, and lets its brokers fail by chance, for an hour or for as many minutes as the argument says:
 // npm run chaos -- 5
 // Clients order 20 times a second, so that it may run beside other work, or as often as the second argument says.
 import { spawnSync } from 'node:child_process';

@@ -1,4 +1,4 @@
-// What a run of the chaos test says at its end: which faults there were, and how much was checked after them.
+// What a run of the chaos test says at its end: which faults and changes there were, and how much was checked after them.
 import { status } from '@grpc/grpc-js';
 import type { CheckedLoad } from './checked-load.js';
 import type { ExportedNotes } from './exported-notes.js';
@@ -6,6 +6,11 @@ import type { FaultName } from './faults.js';
 
 export class ChaosReport {
   readonly #faults = new Map<FaultName, number>();
+  readonly #changes: string[] = [];
+
+  changed(change: string): void {
+    this.#changes.push(change);
+  }
 
   had(fault: FaultName): void {
     this.#faults.set(fault, (this.#faults.get(fault) ?? 0) + 1);
@@ -18,6 +23,10 @@ export class ChaosReport {
     return [
       `Faults: ${[...this.#faults.values()].reduce((sum, count) => sum + count, 0)}`,
       ...faults,
+      `Changes of the cluster: ${this.#changes.length}`,
+      ...[...new Set(this.#changes)].map(
+        (change) => `  ${change}: ${this.#changes.filter((each) => each === change).length}`,
+      ),
       'Confirmed to clients, and checked:',
       `  instances created: ${confirmed.created}`,
       `  messages published: ${confirmed.published}`,

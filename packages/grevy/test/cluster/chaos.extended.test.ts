@@ -1,11 +1,12 @@
-// Three brokers and two gateways under load, of which brokers are lost or cut off: nothing that a client was told is lost or done
-// twice. `npm run chaos` goes on for an hour and 300 faults by chance, whichever is later; GREVY_SEED repeats them.
+// Three brokers and two gateways under load, of which brokers are lost or cut off while the cluster changes: nothing that a client
+// was told is lost or done twice. `npm run chaos` has a fourth broker and all kinds of changes, and goes on for an hour and 300
+// faults by chance, whichever is later; GREVY_SEED repeats them.
 import { createWriteStream } from 'node:fs';
 import { join } from 'node:path';
 import { setTimeout as delay } from 'node:timers/promises';
 import { status } from '@grpc/grpc-js';
 import { seededRandom } from '@grevy/runtime';
-import { afterAll, beforeAll, describe, expect, test } from 'vitest';
+import { afterAll, beforeAll, describe, expect, test, vi } from 'vitest';
 import { ManagementCalls } from '../operations/management-calls.js';
 import { send } from '../../../rest/test/rest-calls.js';
 import { startServer, type RunningServer } from '../running-server.js';
@@ -14,10 +15,13 @@ import { ChaosReport } from './chaos-report.js';
 import { CheckedDeliveries } from './checked-deliveries.js';
 import { CheckedLoad } from './checked-load.js';
 import { LISTENER, MAILED_ORDERS, PAID_ORDERS, untilAllKnow } from './checked-processes.js';
+import { ClusterOperator } from './cluster-operator.js';
 import { exportedNotes, notingExporter, type ExportedNotes } from './exported-notes.js';
 import { FAULTS, type FaultName } from './faults.js';
+import { RandomChanges } from './random-changes.js';
 import { CLUSTER_ENVIRONMENT, freePorts, NATS_SERVER, RunningCluster } from './running-cluster.js';
 import { leaderOf, topologyOf } from './seen-topology.js';
+import { expectEqualHistories } from './stored-history.js';
 
 const MINUTES = Number(process.env['GREVY_CHAOS_MINUTES'] ?? 0);
 const SEED = Number(process.env['GREVY_SEED'] ?? Date.now() % 1_000_000);
@@ -25,11 +29,15 @@ const SEED = Number(process.env['GREVY_SEED'] ?? Date.now() % 1_000_000);
 const ORDERS_PER_SECOND = Number(process.env['GREVY_CHAOS_ORDERS'] ?? Infinity);
 /** Only these, separated by commas. */
 const CHOSEN = process.env['GREVY_FAULTS']?.split(',');
-const PARTITIONS = 3;
+/** At the start; messages stay on these. */
+const PARTITIONS = 2;
+/** A change goes on only between faults. */
+const CHANGE_TIMEOUT_MS = MINUTES > 0 ? 1_200_000 : 240_000;
 /** For how long clients work undisturbed. Without a limit on orders, a short time brings enough of them. */
 const PAUSE_MS = MINUTES > 0 ? 3000 : 1500;
 /** At least, for each minute that was asked for: a busy machine takes longer for them. */
 const FAULTS_PER_MINUTE = 5;
+const SET_UP = { timeout: 60_000, interval: 500 };
 /** In every run of the tests. */
 const USUAL: readonly FaultName[] = ['data', 'cut off'];
 /** What clients are told while nobody leads a partition, or when its leader was lost with their request. */
@@ -52,6 +60,7 @@ describe.skipIf(NATS_SERVER === undefined)('a cluster under load', () => {
   beforeAll(async () => {
     cluster = await RunningCluster.start({
       size: 3,
+      spareBrokers: MINUTES > 0 ? 1 : 0,
       partitionsCount: PARTITIONS,
       isRelayed: true,
       env: {
@@ -62,10 +71,15 @@ describe.skipIf(NATS_SERVER === undefined)('a cluster under load', () => {
       },
       envOf: (nodeId, directory) => notingExporter(join(directory, `exported-${nodeId}.jsonl`)),
     });
+    if (MINUTES > 0) await cluster.startBroker(3);
     const start = (port: number) =>
       startServer(
         ['--contact-points', cluster.contactPoints],
-        { ...CLUSTER_ENVIRONMENT, ZEEBE_GATEWAY_CLUSTER_PORT: String(port) },
+        {
+          ...CLUSTER_ENVIRONMENT,
+          MANAGEMENT_ENDPOINT_CLUSTER_ENABLED: 'true',
+          ZEEBE_GATEWAY_CLUSTER_PORT: String(port),
+        },
         'gateway',
       );
     gateways = await Promise.all((await freePorts(2)).map(start));
@@ -79,7 +93,7 @@ describe.skipIf(NATS_SERVER === undefined)('a cluster under load', () => {
   }, 60_000);
 
   test(
-    'given clients that create, publish and complete, when brokers are lost, then all that was confirmed ends once',
+    'given clients that create, publish and complete, when brokers are lost during changes, then all that was confirmed ends once',
     async () => {
       const [first] = gateways;
       if (first === undefined) throw new Error('There are two gateways.');
@@ -87,15 +101,22 @@ describe.skipIf(NATS_SERVER === undefined)('a cluster under load', () => {
       const note = (...words: readonly unknown[]) =>
         history.write(`${[new Date().toISOString(), ...words].join(' ')}\n`);
       const calls = new GatewayCalls(first.address);
-      const leaders = async () => (await topologyOf(calls)).leaders.size;
-      await expect.poll(leaders, { timeout: 20_000 }).toBe(PARTITIONS);
+      const operator = new ClusterOperator(first, CHANGE_TIMEOUT_MS);
+      const leaders = async () => {
+        const { partitionCount } = (await operator.status()).routing.requestHandling;
+        const topology = await topologyOf(calls);
+        return Array.from({ length: partitionCount }, (_, index) => leaderOf(topology, index + 1));
+      };
+      const untilAllAreLed = () => vi.waitFor(leaders, { timeout: 60_000, interval: 100 });
+      await untilAllAreLed();
       const resources = [
         { name: 'paid-orders.bpmn', content: PAID_ORDERS },
         { name: 'mailed-orders.bpmn', content: MAILED_ORDERS },
         { name: 'listener.bpmn', content: LISTENER },
       ];
-      await calls.call('DeployResource', { resources });
-      await untilAllKnow(calls, 'paid-orders', PARTITIONS);
+      // On a busy machine, a leader may be taken for lost before the first fault.
+      await vi.waitFor(() => calls.call('DeployResource', { resources }), SET_UP);
+      await vi.waitFor(() => untilAllKnow(calls, 'paid-orders', PARTITIONS), SET_UP);
       const deliveries = new CheckedDeliveries(first.address, PARTITIONS);
       await deliveries.start();
       const clients = new CheckedLoad(
@@ -106,26 +127,45 @@ describe.skipIf(NATS_SERVER === undefined)('a cluster under load', () => {
       load = clients;
 
       const random = seededRandom(SEED);
+      const changes = new RandomChanges({
+        operator,
+        nodeIds: cluster.running,
+        random: seededRandom(SEED + 1),
+        onEnd: (change, outcome, { routing }) => {
+          deliveries.expectPartitions(routing.requestHandling.partitionCount);
+          if (MINUTES > 0) console.log(`${new Date().toISOString()} ${change}: ${outcome}`);
+          note(change, outcome);
+          report.changed(`${change}, ${outcome.toLowerCase()}`);
+        },
+      });
+      await delay(PAUSE_MS);
+      if (MINUTES > 0) changes.startAll();
+      else changes.startOne('add a partition');
+      // The first fault is to hit the change, and not to delay its start.
+      await expect.poll(async () => (await operator.status()).version).toBeGreaterThan(1);
       for (const fault of MINUTES > 0 ? byChance(random) : USUAL) {
-        await delay(PAUSE_MS);
-        // The leader of a partition is what clients miss most.
-        const partitionId = 1 + Math.floor(random() * PARTITIONS);
-        const nodeId = leaderOf(await topologyOf(calls), partitionId);
+        // The leader of a partition is what clients miss most, and the broker of its step what a change does.
+        const step = (await operator.status()).pendingChange?.pending[0];
+        const candidates = [...(await untilAllAreLed()), ...(step === undefined ? [] : [step.brokerId])];
+        const nodeId = candidates[Math.floor(random() * candidates.length)] ?? 0;
         takeSnapshots(cluster);
         if (MINUTES > 0) console.log(`${new Date().toISOString()} ${fault}: broker ${nodeId}`);
         note(fault, 'begins: broker', nodeId);
         await FAULTS[fault](cluster, nodeId, random);
         note(fault, 'is over');
-        await expect.poll(leaders, { timeout: 60_000 }).toBe(PARTITIONS);
+        await untilAllAreLed();
         report.had(fault);
+        await delay(PAUSE_MS);
       }
+      await changes.end();
+      const replicas = await operator.replicas();
       // A fault in the state of a follower shows only when it leads.
-      for (const nodeId of cluster.ports.keys()) {
-        note('broker', nodeId, 'is to lead all partitions');
+      for (const [nodeId, partitionIds] of replicas) {
+        note('broker', nodeId, 'is to lead all its partitions');
         await cluster.whileOthersHang(nodeId, async () => {
           const ledPartitions = async () =>
             [...(await topologyOf(calls)).leaders.values()].filter((id) => id === nodeId).length;
-          await expect.poll(ledPartitions, { timeout: 60_000 }).toBe(PARTITIONS);
+          await expect.poll(ledPartitions, { timeout: 60_000 }).toBe(partitionIds.length);
           await delay(PAUSE_MS);
         });
         await delay(PAUSE_MS);
@@ -152,12 +192,13 @@ describe.skipIf(NATS_SERVER === undefined)('a cluster under load', () => {
         return (answer.body as { readonly page?: { readonly totalItems: number } }).page?.totalItems;
       };
       await expect.poll(inHistory, { timeout: 60_000 }).toBe(ended.size);
+      await expectEqualHistories(cluster, replicas);
       await clients.close();
       calls.close();
       history.end();
       isWhole = true;
     },
-    360_000 + 4 * MINUTES * 60_000,
+    360_000 + CHANGE_TIMEOUT_MS + 4 * MINUTES * 60_000,
   );
 });
 

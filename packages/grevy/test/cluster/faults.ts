@@ -71,10 +71,11 @@ export const FAULTS = {
   },
   /** Its partitions write the commands that they get, and process them up to 50 s later. */
   late: async (cluster, nodeId, random) => {
-    const management = new ManagementCalls(cluster.broker(nodeId).managementAddress);
-    await management.post('/actuator/partitions/pauseProcessing');
+    const managementOf = (id: number) => new ManagementCalls(cluster.broker(id).managementAddress);
+    await managementOf(nodeId).post('/actuator/partitions/pauseProcessing');
     await delay(5000 + random() * 45_000);
-    await management.post('/actuator/partitions/resumeProcessing');
+    // A replica that has joined meanwhile has taken over the pause from its leader.
+    for (const id of cluster.running) await managementOf(id).post('/actuator/partitions/resumeProcessing');
   },
   everything: async (cluster) => {
     const all = cluster.ports.map((_, nodeId) => nodeId);

@@ -4,8 +4,8 @@
 import { once } from 'node:events';
 import { connect, createServer, type Server, type Socket } from 'node:net';
 
-/** A `nats-server` names itself when it calls another one. */
-const CALLER = /"server_name":"broker-(\d+)"/;
+/** A `nats-server` names itself when it calls another one. That of an added broker has a version behind the node id. */
+const CALLER = /"server_name":"broker-(\d+)(?:-\d+)?"/;
 /** It does so at once. */
 const INTRODUCTION_BYTES = 8192;
 
