@@ -29,6 +29,9 @@ export const CHARACTERS_PER_ROW = 1_000;
 export const MAX_CACHED_ROWS = 4_000;
 export const MIN_CACHED_ROWS = 300;
 
+/** A variable with a longer value leaves the memory when it has been written, and is read again if it changes. */
+export const MAX_CACHED_VALUE_LENGTH = 1_000;
+
 /** Definitions whose elements stay in memory. */
 export const MAX_CACHED_DEFINITIONS = 200;
 

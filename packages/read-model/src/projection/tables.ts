@@ -1,6 +1,6 @@
 /** All tables that the records of one partition change. */
 import type { Key } from '@grevy/protocol';
-import { MAX_CACHED_DEFINITIONS, MAX_CACHED_ROWS } from '../limits.js';
+import { MAX_CACHED_DEFINITIONS, MAX_CACHED_ROWS, MAX_CACHED_VALUE_LENGTH } from '../limits.js';
 import { CounterTable } from '../storage/counter-table.js';
 import { Dictionary } from '../storage/dictionary.js';
 import { RowTable } from '../storage/row-table.js';
@@ -88,7 +88,8 @@ export class Tables {
     this.processInstances = new RowTable<ProcessInstanceRow>(database, PROCESS_INSTANCES, partitionId);
     this.elementInstances = new RowTable<ElementInstanceRow>(database, ELEMENT_INSTANCES, partitionId);
     // The instances come first in `written`, and those that have ended are gone by then.
-    const isFinished = ({ instance }: VariableRow): boolean => !this.processInstances.isCached(instance);
+    const isFinished = ({ instance, value }: VariableRow): boolean =>
+      value.length > MAX_CACHED_VALUE_LENGTH || !this.processInstances.isCached(instance);
     this.variables = new RowTable<VariableRow>(database, { ...VARIABLES, isFinished }, partitionId);
     this.incidents = new RowTable<IncidentRow>(database, INCIDENTS, partitionId);
     this.jobs = new RowTable<JobRow>(database, JOBS, partitionId);
@@ -198,8 +199,10 @@ export class Tables {
     this.startOrder.add(this.processInstances.unwrittenRows());
   }
 
-  /** The transaction has been committed. */
-  /** @param cachedRows how many of each table stay in memory */
+  /**
+   * The transaction has been committed.
+   * @param cachedRows how many of each table stay in memory
+   */
   written(cachedRows: number): void {
     for (const table of this.#written) table.written(cachedRows);
     this.lists.written();
