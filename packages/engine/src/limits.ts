@@ -73,11 +73,23 @@ export const MAX_TERMINATED_CALL_DEPTH = 1_000;
 /** The default of `maxCallDepth`: as deep as a termination can go. */
 export const DEFAULT_MAX_CALL_DEPTH = 1_000;
 
+/** A smaller depth of calls is counted anew instead of being remembered (state/call-depth.ts). */
+export const MIN_REMEMBERED_CALL_DEPTH = 8;
+
 /** The default of `maxQueuedTriggers`. */
 export const DEFAULT_MAX_QUEUED_TRIGGERS = 20_000;
 
 /** Conditional events that one command triggers, or writes a TRIGGER for. More are left to further commands (ADR 133). */
 export const MAX_TRIGGERS_PER_COMMAND = 100;
+
+/** Waiting elements that one command triggers for a signal that does not fit into one batch (spec 12 §12.13.2). */
+export const SIGNAL_TRIGGERS_PER_COMMAND = 100;
+
+/**
+ * The part of a batch that a signal may fill if it needs several batches; a larger one is rejected. Each further command and each
+ * triggered element repeats its variables, and could only be rejected after the sender has gone on.
+ */
+export const MAX_SPLIT_SIGNAL_SHARE = 0.2;
 
 /**
  * The part of a batch that a message of `zeebe:publishMessage` may fill; a larger one raises an incident. The partition that

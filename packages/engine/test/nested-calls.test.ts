@@ -1,6 +1,6 @@
 // Processes that call each other very deep: termination ends them from the inside out, up to a named limit.
 import type { Key } from '@grevy/protocol';
-import { describe, expect, it } from 'vitest';
+import { describe, expect, it, vi } from 'vitest';
 import { MAX_TERMINATED_CALL_DEPTH } from '../src/limits.js';
 import { EngineDriver } from './support/engine-driver.js';
 import { modelToXml } from './support/model-language.js';
@@ -43,6 +43,16 @@ describe('nested called processes', () => {
     expect(driver.records.at(-1)?.value).toMatchObject({ errorType: 'CALLED_ELEMENT_ERROR' });
     driver.send('PROCESS_INSTANCE', 'CANCEL', root, {});
     expect(driver.state.elementInstances.size).toBe(0);
+  });
+
+  it('read the state as often for each call, however deep it is', () => {
+    const readsFor = (depth: number) => {
+      const { driver } = nested(0);
+      const get = vi.spyOn(driver.state.elementInstances, 'get');
+      driver.create('p', `{"depth":${depth},"target":"p"}`);
+      return get.mock.calls.length;
+    };
+    expect(readsFor(200)).toBeLessThan(readsFor(20) * 11);
   });
 
   it('are banned at the innermost when there are too many', () => {

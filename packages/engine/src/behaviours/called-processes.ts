@@ -14,6 +14,7 @@ import { contextOfInstance, requestCompletion, valueForProcess } from '../elemen
 import { Failure, InvariantError, isFailure } from '../failure.js';
 import type { Processing } from '../kernel/processing.js';
 import { DEFAULT_MAX_CALL_DEPTH, MAX_TERMINATED_CALL_DEPTH } from '../limits.js';
+import { callDepthOf } from '../state/call-depth.js';
 import { canTerminate, isTerminating } from '../state/element-instance.js';
 import { localDocument, visibleVariables } from '../state/variable-scopes.js';
 import { resolveBinding } from './bindings.js';
@@ -46,13 +47,7 @@ function checkCallDepth(
   processId: string,
 ): Failure | undefined {
   const { maxCallDepth = DEFAULT_MAX_CALL_DEPTH } = environment.limits;
-  let depth = 0;
-  let caller = state.elementInstances.get(callerKey);
-  while (caller !== undefined && depth <= maxCallDepth) {
-    depth += 1;
-    caller = state.elementInstances.get(caller.value.parentProcessInstanceKey);
-  }
-  if (depth <= maxCallDepth) return undefined;
+  if (callDepthOf(state, callerKey) <= maxCallDepth) return undefined;
   return new Failure(
     'CALLED_ELEMENT_ERROR',
     `Expected to call process with BPMN process id '${processId}', but call activities have reached the maximum ` +

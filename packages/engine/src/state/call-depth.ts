@@ -1,0 +1,27 @@
+/** How deep a process instance lies in a chain of calls (spec 30 §7.4). */
+import type { Key, ValueOf } from '@grevy/protocol';
+import { MIN_REMEMBERED_CALL_DEPTH } from '../limits.js';
+import type { EngineState } from './engine-state.js';
+
+/**
+ * A cache, without which each call of a recursion would walk up to the root. An instance keeps its callers for life. It is known
+ * here by its value and not by its key, because a rollback gives the key to another instance.
+ */
+const knownDepths = new WeakMap<ValueOf<'PROCESS_INSTANCE'>, number>();
+
+/** 1 for a root instance. */
+export function callDepthOf({ elementInstances }: EngineState, processInstanceKey: Key): number {
+  const instance = elementInstances.get(processInstanceKey)?.value;
+  let depth = 0;
+  for (
+    let level = instance;
+    level !== undefined;
+    level = elementInstances.get(level.parentProcessInstanceKey)?.value
+  ) {
+    const known = knownDepths.get(level);
+    depth += known ?? 1;
+    if (known !== undefined) break;
+  }
+  if (instance !== undefined && depth >= MIN_REMEMBERED_CALL_DEPTH) knownDepths.set(instance, depth);
+  return depth;
+}
