@@ -47,6 +47,8 @@ test('create fills the defaults', () => {
     tenantId: '<default>',
     isRestricted: false,
     permittedProcessIds: [],
+    firstSubscriptionKey: -1,
+    lastSubscriptionKey: -1,
   });
 });
 

@@ -73,6 +73,7 @@ import {
 } from './scale/receive-steps.js';
 import { scaleUp } from './scale/scale-up.js';
 import { broadcastSignal } from './signal/broadcast.js';
+import { triggerSignalBatch } from './signal/trigger-batch.js';
 import { evaluateConditional } from './conditional-evaluation/evaluate.js';
 import { triggerCondition, triggerConditions } from './conditional-subscription/trigger.js';
 import { fireTimer, rescheduleTimer } from './timer/operate.js';
@@ -198,7 +199,7 @@ const HANDLERS: { readonly [V in WithCommands]: HandlersByIntent<V> } = {
     CORRELATE: correlateMessage,
     DELETE: acknowledgeClosing,
   },
-  SIGNAL: { BROADCAST: broadcastSignal },
+  SIGNAL: { BROADCAST: broadcastSignal, TRIGGER_BATCH: triggerSignalBatch },
   CONDITIONAL_SUBSCRIPTION: { TRIGGER: triggerCondition, TRIGGER_BATCH: triggerConditions },
   CONDITIONAL_EVALUATION: { EVALUATE: evaluateConditional },
   TIMER: { TRIGGER: triggerTimer, CANCEL: cancelTimer, FIRE: fireTimer, RESCHEDULE: rescheduleTimer },

@@ -48,6 +48,21 @@ export class SignalSubscriptions {
       .sort((a, b) => subscriberOf(a) - subscriberOf(b));
   }
 
+  /** The same for a range of subscription keys, ascending by those. */
+  ofSignalBetween(
+    signalName: string,
+    tenantId: string,
+    firstKey: Key,
+    lastKey: Key,
+  ): readonly SignalSubscription[] {
+    const keys: number[] = [];
+    for (const key of this.#bySignalName.keysOf(tenantScoped(tenantId, signalName), firstKey)) {
+      if (key > lastKey) break;
+      keys.push(key);
+    }
+    return keys.flatMap((key) => this.#get(key) ?? []);
+  }
+
   /** What an element instance or a process definition waits for, by signal name in storage order. */
   ofSubscriber(subscriberKey: Key): readonly SignalSubscription[] {
     if (!this.#bySubscriber.hasAny(subscriberKey)) return [];

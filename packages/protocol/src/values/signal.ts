@@ -1,6 +1,7 @@
 /** SIGNAL (spec 03 §8.26): a broadcast signal. */
 import { DEFAULT_TENANT_ID } from '../enums.js';
 import { EMPTY_DOCUMENT } from '../json-text.js';
+import { NO_KEY } from '../key.js';
 import type { Infer } from '../schema/description.js';
 import { command, event } from '../schema/intents.js';
 import { object } from '../schema/object.js';
@@ -13,10 +14,15 @@ export const signal = object((field) => ({
   /** Only between partitions: whether the sender may update no other processes than `permittedProcessIds` (ADR 149). */
   isRestricted: field.boolean(false, STORED_ONLY_SINCE_8_9),
   permittedProcessIds: field.identifiers(STORED_ONLY_SINCE_8_9),
+  /** Only of TRIGGER_BATCH: the range of the subscriptions that it triggers. */
+  firstSubscriptionKey: field.key(NO_KEY, STORED_ONLY_SINCE_8_9),
+  lastSubscriptionKey: field.key(NO_KEY, STORED_ONLY_SINCE_8_9),
 }));
 export type SignalValue = Infer<typeof signal>;
 
 export const signalIntents = {
   BROADCAST: command(0),
   BROADCASTED: event(1),
+  /** Our own: triggers a part of the elements that wait, if one batch cannot hold them all (spec 12 §12.13.2). */
+  TRIGGER_BATCH: command(100, STORED_ONLY_SINCE_8_9),
 } as const;

@@ -1,69 +1,73 @@
 /** SIGNAL BROADCAST: a client or a throw event broadcasts a signal (spec 12 §12.13.2). Signals are never buffered. */
-import { NO_KEY, type RecordOf, type ValueOf } from '@grevy/protocol';
+import { VALUE_TYPES, type Key, type RecordOf, type ValueOf } from '@grevy/protocol';
 import { acknowledgeDistribution, distribute, isDistributed } from '../../behaviours/command-distribution.js';
-import { canTriggerElement, catchEventById, triggerCatchEvent } from '../../behaviours/event-triggers.js';
 import { startProcess } from '../../behaviours/process-starts.js';
-import { ELEMENTS } from '../../elements/registry.js';
-import { contextOf } from '../../elements/transitions.js';
+import {
+  isOfStartEvent,
+  triggerInFurtherBatches,
+  triggerWaitingElement,
+} from '../../behaviours/signal-triggers.js';
+import { BatchSizeExceededError } from '../../kernel/errors.js';
 import type { Processing } from '../../kernel/processing.js';
-import { type SignalSubscription } from '../../state/signal-subscriptions.js';
+import { MAX_SPLIT_SIGNAL_SHARE } from '../../limits.js';
+import type { SignalSubscription } from '../../state/signal-subscriptions.js';
 import type { CommandHandler } from '../handler.js';
 
+type Signal = ValueOf<'SIGNAL'>;
+
+/** When the waiting elements are triggered. */
+type Triggering = 'at once' | 'in further batches';
+
 export const broadcastSignal: CommandHandler<'SIGNAL'> = {
-  process(processing, command) {
-    if (isDistributed(processing, command)) {
-      broadcastDistributed(processing, command);
-      return;
-    }
-    const { value } = command;
-    const signalKey = processing.newEvent('SIGNAL', 'BROADCASTED', value);
-    processing.respond('SIGNAL', 'BROADCASTED', signalKey, value);
-    for (const subscription of waitingFor(processing, value)) {
-      if (subscription.value.catchEventInstanceKey === NO_KEY) startBySignal(processing, subscription, value);
-      else triggerWaitingElement(processing, subscription, value);
-    }
-    const permittedProcessIds = processing.permittedProcessIds('UPDATE_PROCESS_INSTANCE');
-    distribute(processing, signalKey, {
-      valueType: 'SIGNAL',
-      intent: 'BROADCAST',
-      commandValue: {
-        type: 'SIGNAL',
-        value:
-          permittedProcessIds === undefined ? value : { ...value, isRestricted: true, permittedProcessIds },
-      },
-    });
+  process: (processing, command) => broadcast(processing, command, 'at once'),
+
+  onError(processing, command, error) {
+    if (!(error instanceof BatchSizeExceededError) || !canBeSplit(processing, command.value)) return false;
+    broadcast(processing, command, 'in further batches');
+    return true;
   },
 };
 
-/**
- * Elements of other partitions get the signal too, but only the partition that was asked first starts processes. The client has
- * its response already, so instances that it may not update are skipped.
- */
-function broadcastDistributed(processing: Processing, command: RecordOf<'SIGNAL'>): void {
+function canBeSplit({ state, environment }: Processing, signal: Signal): boolean {
+  const maxBytes = environment.limits.maxBatchBytes * MAX_SPLIT_SIGNAL_SHARE;
+  return state.featureLevel.has('ENGINE_OF_8_9') && VALUE_TYPES.SIGNAL.value.measureSize(signal) <= maxBytes;
+}
+
+function broadcast(processing: Processing, command: RecordOf<'SIGNAL'>, triggering: Triggering): void {
   const { key, value } = command;
-  for (const subscription of waitingFor(processing, value)) {
-    const { catchEventInstanceKey, bpmnProcessId } = subscription.value;
-    const isPermitted = !value.isRestricted || value.permittedProcessIds.includes(bpmnProcessId);
-    if (catchEventInstanceKey !== NO_KEY && isPermitted)
-      triggerWaitingElement(processing, subscription, value);
+  // A signal stays within its tenant (spec 12 §12.13).
+  const subscriptions = processing.state.signalSubscriptions.ofSignal(value.signalName, value.tenantId);
+  if (isDistributed(processing, command)) {
+    // Only the partition that was asked first starts processes.
+    const ofElements = subscriptions.filter((subscription) => !isOfStartEvent(subscription));
+    deliver(processing, key, value, ofElements, triggering);
+    processing.event('SIGNAL', 'BROADCASTED', key, value);
+    acknowledgeDistribution(processing, command);
+    return;
   }
-  processing.event('SIGNAL', 'BROADCASTED', key, value);
-  acknowledgeDistribution(processing, command);
+  const signalKey = processing.newEvent('SIGNAL', 'BROADCASTED', value);
+  processing.respond('SIGNAL', 'BROADCASTED', signalKey, value);
+  deliver(processing, signalKey, value, subscriptions, triggering);
+  distributeSignal(processing, signalKey, value);
 }
 
-/** A signal stays within its tenant (spec 12 §12.13). */
-function waitingFor(
-  { state }: Processing,
-  { signalName, tenantId }: ValueOf<'SIGNAL'>,
-): readonly SignalSubscription[] {
-  return state.signalSubscriptions.ofSignal(signalName, tenantId);
-}
-
-function startBySignal(
+function deliver(
   processing: Processing,
-  { value }: SignalSubscription,
-  signal: ValueOf<'SIGNAL'>,
+  signalKey: Key,
+  signal: Signal,
+  subscriptions: readonly SignalSubscription[],
+  triggering: Triggering,
 ): void {
+  const deferred: SignalSubscription[] = [];
+  for (const subscription of subscriptions) {
+    if (isOfStartEvent(subscription)) startBySignal(processing, subscription, signal);
+    else if (triggering === 'at once') triggerWaitingElement(processing, subscription, signal);
+    else deferred.push(subscription);
+  }
+  if (deferred.length > 0) triggerInFurtherBatches(processing, signalKey, signal, deferred);
+}
+
+function startBySignal(processing: Processing, { value }: SignalSubscription, signal: Signal): void {
   startProcess(
     processing,
     value.processDefinitionKey,
@@ -73,14 +77,14 @@ function startBySignal(
   );
 }
 
-/** An element that cannot take the signal now misses it. */
-function triggerWaitingElement(
-  processing: Processing,
-  { value }: SignalSubscription,
-  signal: ValueOf<'SIGNAL'>,
-): void {
-  const instance = processing.state.elementInstances.get(value.catchEventInstanceKey);
-  if (instance === undefined || !canTriggerElement(processing, instance, value.catchEventId)) return;
-  const scope = contextOf(processing, ELEMENTS, instance.key, instance.value);
-  triggerCatchEvent(scope, catchEventById(scope, value.catchEventId), signal.variables);
+/** The client has its response before other partitions get the signal, so they skip the instances that it may not update. */
+function distributeSignal(processing: Processing, signalKey: Key, signal: Signal): void {
+  const permittedProcessIds = processing.permittedProcessIds('UPDATE_PROCESS_INSTANCE');
+  const value =
+    permittedProcessIds === undefined ? signal : { ...signal, isRestricted: true, permittedProcessIds };
+  distribute(processing, signalKey, {
+    valueType: 'SIGNAL',
+    intent: 'BROADCAST',
+    commandValue: { type: 'SIGNAL', value },
+  });
 }

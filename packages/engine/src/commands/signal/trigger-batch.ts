@@ -1,0 +1,33 @@
+/** SIGNAL TRIGGER_BATCH: a signal reaches a part of the elements that waited when it was broadcast (spec 12 §12.13.2). */
+import type { ValueOf } from '@grevy/protocol';
+import {
+  isOfStartEvent,
+  triggerInFurtherBatches,
+  triggerWaitingElement,
+} from '../../behaviours/signal-triggers.js';
+import { BatchSizeExceededError } from '../../kernel/errors.js';
+import type { Processing } from '../../kernel/processing.js';
+import type { SignalSubscription } from '../../state/signal-subscriptions.js';
+import type { CommandHandler } from '../handler.js';
+
+export const triggerSignalBatch: CommandHandler<'SIGNAL'> = {
+  process(processing, { value }) {
+    for (const subscription of stillWaiting(processing, value))
+      triggerWaitingElement(processing, subscription, value);
+  },
+
+  /** Large variables: the part is divided again. */
+  onError(processing, { key, value }, error) {
+    const subscriptions = stillWaiting(processing, value);
+    if (!(error instanceof BatchSizeExceededError) || subscriptions.length < 2) return false;
+    triggerInFurtherBatches(processing, key, value, subscriptions);
+    return true;
+  },
+};
+
+function stillWaiting({ state }: Processing, signal: ValueOf<'SIGNAL'>): readonly SignalSubscription[] {
+  const { signalName, tenantId, firstSubscriptionKey, lastSubscriptionKey } = signal;
+  return state.signalSubscriptions
+    .ofSignalBetween(signalName, tenantId, firstSubscriptionKey, lastSubscriptionKey)
+    .filter((subscription) => !isOfStartEvent(subscription));
+}
