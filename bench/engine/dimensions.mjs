@@ -3,45 +3,27 @@
 import { NO_KEY } from '@grevy/protocol';
 import { machine, print } from '../machine.mjs';
 import { BenchPartition } from './bench-partition.mjs';
+import {
+  AWAITS_MESSAGE,
+  AWAITS_SIGNAL,
+  catching,
+  chain,
+  condition,
+  extension,
+  flow,
+  forEachItem,
+  loop,
+  MESSAGE,
+  modelOf,
+  ONE_TASK,
+  OUTPUT,
+  task,
+  times,
+} from './dimension-models.mjs';
 
 const SIZE = Number(process.env.SIZE ?? 1_000);
 
-const times = (count, make) => Array.from({ length: count }, (_, index) => make(index));
-const extension = (xml) => `<extensionElements>${xml}</extensionElements>`;
-const flow = (from, to) => `<sequenceFlow id="${from}_${to}" sourceRef="${from}" targetRef="${to}" />`;
-const chain = (...ids) =>
-  ids
-    .slice(1)
-    .map((id, index) => flow(ids[index], id))
-    .join('');
-const task = (id, content = '') =>
-  `<serviceTask id="${id}">${extension('<zeebe:taskDefinition type="work" />')}${content}</serviceTask>`;
-const loop = (attributes = '', isSequential = false) =>
-  `<multiInstanceLoopCharacteristics isSequential="${isSequential}">${extension(
-    `<zeebe:loopCharacteristics inputCollection="=items" inputElement="item" ${attributes} />`,
-  )}</multiInstanceLoopCharacteristics>`;
-const catching = (id, definition) =>
-  `<intermediateCatchEvent id="${id}">${definition}</intermediateCatchEvent>`;
-const condition = (text) =>
-  `<conditionalEventDefinition><condition xsi:type="tFormalExpression">=${text}</condition></conditionalEventDefinition>`;
-const forEachItem = (content) =>
-  `<subProcess id="each">${loop()}<startEvent id="inner" />${content}</subProcess>${flow('start', 'each')}`;
-
-const OUTPUT = 'outputCollection="results" outputElement="=result"';
-const MESSAGE = '<messageEventDefinition messageRef="m" />';
-const AWAITS_MESSAGE = catching('wait', MESSAGE) + flow('start', 'wait');
-const ONE_TASK = task('work') + flow('start', 'work');
-
-function deploy(partition, content) {
-  partition.deploy(
-    'p.bpmn',
-    `<definitions xmlns="http://www.omg.org/spec/BPMN/20100524/MODEL" xmlns:zeebe="http://camunda.org/schema/zeebe/1.0"
-      xmlns:xsi="http://www.w3.org/2001/XMLSchema-instance" targetNamespace="http://grevy.test">
-    <message id="m" name="m">${extension('<zeebe:subscription correlationKey="=key" />')}</message><signal id="s" name="s" />
-    <process id="p" isExecutable="true"><startEvent id="start" />${content}</process></definitions>`,
-  );
-}
-
+const deploy = (partition, content) => partition.deploy('p.bpmn', modelOf(content));
 const create = (partition, variables = {}) => partition.create('p', JSON.stringify(variables));
 const withItems = (partition, count, others) => create(partition, { items: times(count, Number), ...others });
 const publish = (partition, correlationKey, timeToLive = 0) =>
@@ -147,7 +129,7 @@ const CASES = {
     times(count, () => create(partition, { key: 'k' }));
   },
   'subscriptions of one signal'(partition, count) {
-    deploy(partition, catching('wait', '<signalEventDefinition signalRef="s" />') + flow('start', 'wait'));
+    deploy(partition, AWAITS_SIGNAL);
     times(count, () => create(partition));
     partition.send('SIGNAL', 'BROADCAST', NO_KEY, { signalName: 's' });
   },
