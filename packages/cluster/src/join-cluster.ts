@@ -8,7 +8,7 @@ import { logMembership } from './configuration/log-membership.js';
 import type { JoinedCluster } from './joined-cluster.js';
 import type { JoiningBroker } from './joining-broker.js';
 import { openCluster } from './open-cluster.js';
-import { partitionsToOpen } from '@grevy/scaling';
+import { activePartitionsOf, partitionsToOpen } from '@grevy/scaling';
 import { NodeIds } from './roles/node-ids.js';
 import { shareBroker } from './share-broker.js';
 import { ReplicaThreads } from './threads/replica-threads.js';
@@ -38,8 +38,8 @@ export async function joinCluster(settings: ClusterSettings, broker: JoiningBrok
   logMembership(cluster.configuration, settings, logger);
   const partitionIds = partitionsToOpen(cluster.configuration.current, nodeId);
   const nodeIds = new NodeIds({ nodeId, member, channel: cluster.channel, runtime });
-  // Who opens no partition is checked here, the others with their logs.
-  if (partitionIds.length === 0) {
+  // Other brokers are checked when they open their logs. A joining replica may be cancelled before it gets that far.
+  if (activePartitionsOf(cluster.configuration.current, nodeId).length === 0) {
     try {
       await cluster.refuseOtherSettings();
       await nodeIds.refuseTwin();

@@ -8,7 +8,7 @@
  */
 import type { PartitionOperation } from '@grevy/operations';
 import type { Runtime } from '@grevy/protocol';
-import { partitionsToOpen, replicaOf, type ConfigurationSource } from '@grevy/scaling';
+import { activePartitionsOf, partitionsToOpen, replicaOf, type ConfigurationSource } from '@grevy/scaling';
 import type { BrokerLogger } from '../broker-logger.js';
 import type { DataDirectory, PartitionDirectories } from '../data-directory/data-directory.js';
 import { ReplicaOwnership } from '../data-directory/replica-ownership.js';
@@ -85,9 +85,9 @@ export class HostedPartitions {
    * @throws Error when one of them cannot be opened; none stays open then
    */
   async start(startCompanion: StartCompanion | undefined, beforeOpening: () => void): Promise<void> {
-    const { configuration, opener } = this.options;
+    const { configuration, nodeId, opener } = this.options;
     const first = new Map<number, PartitionDirectories | undefined>();
-    for (const partitionId of this.#wanted.filter((id) => this.#isActive(id))) {
+    for (const partitionId of activePartitionsOf(configuration.current, nodeId)) {
       first.set(partitionId, await this.#createDirectories(partitionId));
     }
     this.#companion = await startCompanion?.(first);

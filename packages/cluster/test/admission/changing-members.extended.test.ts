@@ -5,6 +5,7 @@ import { join } from 'node:path';
 import { SYSTEM_RUNTIME } from '@grevy/runtime';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { raftIdOf } from '../../src/admission/meta-voters.js';
+import { joinCluster } from '../../src/join-cluster.js';
 import { openCluster } from '../../src/open-cluster.js';
 import { freePort } from '../free-port.js';
 import { appendAt, leadEmptyLog } from '../log-writing.js';
@@ -133,6 +134,25 @@ describe.skipIf(NATS_SERVER === undefined)(
 
       await expect.poll(() => cluster.brokers[3].hasCaughtUp(), PATIENTLY).toBe(true);
       expect(await votersOf(directoryOf(3))).toEqual(before);
+    });
+
+    test('lets a broker become ready that never opens the replica which was to join it', async () => {
+      const { partitions } = store().current;
+      const replicas = [...partitions[0].replicas, { brokerId: 3, state: 'JOINING', priority: 1 }];
+      await change(() => ({ partitions: [{ ...partitions[0], replicas }] }));
+      await stop(3);
+      const settings = { ...cluster.settings(3), internalApi: { host: '127.0.0.1', port: await freePort() } };
+      const logger = { info: () => undefined, warn: () => undefined };
+
+      const joined = await joinCluster(settings, { logger, runtime: SYSTEM_RUNTIME });
+      try {
+        await expect.poll(() => joined.hasCaughtUp(), PATIENTLY).toBe(true);
+      } finally {
+        await joined.close();
+      }
+
+      await start(3);
+      await change(() => ({ partitions }));
     });
 
     test('removes a running broker and a dead one, and adds the dead one again when it comes back', async () => {

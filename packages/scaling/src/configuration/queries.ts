@@ -44,6 +44,13 @@ export function partitionsToOpen(configuration: ClusterConfiguration, brokerId: 
     .map(({ id }) => id);
 }
 
+/** Those of them that the cluster counts on, and that the start of the broker waits for. */
+export function activePartitionsOf(configuration: ClusterConfiguration, brokerId: number): readonly number[] {
+  return partitionsToOpen(configuration, brokerId).filter(
+    (partitionId) => replicaOf(configuration, partitionId, brokerId)?.state === 'ACTIVE',
+  );
+}
+
 /** The brokers that may lead a partition, the preferred leader first. */
 export function electableBrokers({ replicas }: PartitionConfiguration): readonly number[] {
   return replicas
