@@ -13,6 +13,9 @@ export const STOP_GRACE_MS = 10_000;
 /** A broker without history fetches that of another one in pieces of this size. */
 export const READ_MODEL_PIECE_BYTES = 1024 * 1024;
 
+/** A piece is requested again for so long while its broker is unreachable. Then the copy begins again at another replica. */
+export const READ_MODEL_PIECE_RETRY_MS = 10_000;
+
 /** A copy of which nobody has fetched a piece for so long is removed. */
 export const READ_MODEL_COPY_SILENCE_MS = 60_000;
 

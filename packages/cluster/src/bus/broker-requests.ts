@@ -127,7 +127,10 @@ export class BrokerRequests {
         gone.promise,
       ]);
       if (answer.kind !== 'answer') {
-        throw unreachable(nodeId, answer.kind === 'unknown' ? answer.why : 'it has exited');
+        throw unreachable(
+          nodeId,
+          answer.kind === 'unknown' ? answer.why : 'it has exited, or its heartbeats are missing',
+        );
       }
       const count = new DataView(answer.bytes.buffer, answer.bytes.byteOffset).getUint32(0, true);
       if (count !== pieces.length) throw unreachable(nodeId, 'a part of its response was lost');

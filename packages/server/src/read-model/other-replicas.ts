@@ -1,10 +1,13 @@
 /** Asks the other replicas of a partition how complete their read models are, and fetches one of them. */
 import type { BrokerRequests } from '@grevy/cluster';
 import { ClusterError } from '@grevy/cluster/errors';
+import type { Runtime } from '@grevy/protocol';
 import { READ_MODEL_VERSION, ReadModelUnavailableError, type Progress } from '@grevy/read-model';
 import { open } from 'node:fs/promises';
+import type { ReadModelCopyRequest } from '../cluster/broker-request.js';
 import { callBroker } from '../cluster/call-broker.js';
 import type { ReadModelPiece } from '../cluster/read-model-copies.js';
+import { OTHER_BROKERS_PAUSE_MS, READ_MODEL_PIECE_RETRY_MS } from '../limits.js';
 
 /** A read model that can be fetched. */
 export interface Offer {
@@ -29,6 +32,7 @@ export class OtherReplicas {
     private readonly requests: BrokerRequests,
     private readonly partitionId: number,
     private readonly nodeIds: () => readonly number[],
+    private readonly runtime: Runtime,
   ) {}
 
   async offers(): Promise<Offers> {
@@ -47,9 +51,8 @@ export class OtherReplicas {
     const file = await open(target, 'w', 0o600);
     try {
       for (let from = 0, byteLength = 1; from < byteLength;) {
-        signal.throwIfAborted();
         const request = { kind: 'history', partitionId, asker, from, version: READ_MODEL_VERSION } as const;
-        const piece = (await callBroker(requests, nodeId, request)) as ReadModelPiece | 'pending';
+        const piece = await this.#piece(nodeId, request, signal);
         if (piece === 'pending') continue;
         const bytes = Buffer.from(piece.bytes, 'base64');
         if (bytes.length === 0) throw new Error('The copy of the read model is incomplete.');
@@ -60,6 +63,26 @@ export class OtherReplicas {
       await file.sync();
     } finally {
       await file.close();
+    }
+  }
+
+  /** A large copy takes minutes, and must not begin again whenever one of the two brokers is silent for a moment. */
+  async #piece(
+    nodeId: number,
+    request: ReadModelCopyRequest,
+    signal: AbortSignal,
+  ): Promise<ReadModelPiece | 'pending'> {
+    const { requests, runtime } = this;
+    let untilMs: number | undefined;
+    for (;;) {
+      signal.throwIfAborted();
+      try {
+        return (await callBroker(requests, nodeId, request)) as ReadModelPiece | 'pending';
+      } catch (error) {
+        untilMs ??= runtime.monotonicMs() + READ_MODEL_PIECE_RETRY_MS;
+        if (!isUnreachable(error) || runtime.monotonicMs() >= untilMs) throw error;
+      }
+      await new Promise<void>((resolve) => runtime.after(OTHER_BROKERS_PAUSE_MS, resolve));
     }
   }
 
@@ -75,8 +98,11 @@ export class OtherReplicas {
       if (progress === undefined || progress.position === 0) return 'none';
       return { nodeId, completeSinceMs: progress.completeSinceMs ?? 0 };
     } catch (error) {
-      const isUnreachable = error instanceof ReadModelUnavailableError && error.cause instanceof ClusterError;
-      return isUnreachable ? 'unreachable' : 'unusable';
+      return isUnreachable(error) ? 'unreachable' : 'unusable';
     }
   }
+}
+
+function isUnreachable(error: unknown): boolean {
+  return error instanceof ReadModelUnavailableError && error.cause instanceof ClusterError;
 }

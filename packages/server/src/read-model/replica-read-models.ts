@@ -38,7 +38,7 @@ export function startReplicaReadModels(
     };
     const replicaSet = replicaSetOf?.(partitionId);
     const sources = () => replicaSet?.electable.filter((nodeId) => nodeId !== requests.nodeId) ?? [];
-    const others = new OtherReplicas(requests, partitionId, sources);
+    const others = new OtherReplicas(requests, partitionId, sources, runtime);
     const isJoining = () => replicaSet?.ownState === 'JOINING';
     const options = { partitionId, startFile, others, isJoining, runtime, logger, stopped };
     return new ReplicaReadModel(options, await startFile());
