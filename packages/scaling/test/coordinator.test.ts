@@ -14,7 +14,8 @@ import {
 
 const REPLACE_BROKER_2 = { brokers: { ids: [0, 1, 3] } };
 
-function setUp() {
+/** @param externalServers of an external NATS */
+function setUp(externalServers) {
   const runtime = new VirtualRuntime();
   const known = new KnownConfiguration(
     initialConfiguration('test', { clusterSize: 3, partitionsCount: 1, replicationFactor: 3 }),
@@ -45,13 +46,16 @@ function setUp() {
         isCaughtUp: true,
       })),
     }));
-  const place = async ({ placement }) => (cluster.placed.push(placement.brokerIds.join()), unlessStuck());
+  const place = async ({ placement: { brokerIds } }) => {
+    cluster.placed.push(brokerIds.join());
+    return brokerIds.length > externalServers ? waitingFor('more servers') : unlessStuck();
+  };
   const coordinator = new Coordinator({
     store,
     actions: {
       observe,
       voters: { add: done, remove: done },
-      streams: { place },
+      streams: { place, isExternal: externalServers !== undefined },
       partitions: { announce: done, bootstrap: done, redistribute: async () => unlessStuck() },
       rebalance: () => undefined,
     },
@@ -102,6 +106,47 @@ describe('the coordinator', () => {
     expect([lastChange.status, pendingChange]).toEqual(['CANCELLED', undefined]);
     expect(holders()).toEqual([expected]);
     expect(cluster.placed.at(-1)).toBe(expected.join());
+  });
+
+  it('names the broker that a step waits for, and says what to do', async () => {
+    const { coordinator, cluster, pass, startStuck } = setUp();
+    await startStuck(REPLACE_BROKER_2);
+
+    cluster.up = [0, 1, 2];
+    await pass(1000);
+
+    expect(coordinator.status().pendingChange.waitingFor).toMatch(/^broker 3 to come back\. Start .* force$/);
+  });
+
+  it('shows what a cancelled change waits for until its move is taken back', async () => {
+    const { coordinator, cluster, pass, startStuck } = setUp();
+    await startStuck(REPLACE_BROKER_2);
+    cluster.up = [0, 1, 2];
+
+    await coordinator.cancel(1);
+    await pass(1000);
+    expect(coordinator.status().lastChange.waitingFor).toMatch(/^something slow\. That may need broker 3 /);
+
+    cluster.isStuck = false;
+    await pass(1000);
+    expect(coordinator.status().lastChange.waitingFor).toBeUndefined();
+  });
+
+  it('goes back from a replication factor for which an external NATS has too few servers', async () => {
+    const { coordinator, pass, holders } = setUp(3);
+    await coordinator.change({ brokers: { count: 4 }, replicationFactor: 4 }, false);
+    await pass(1000);
+    await coordinator.cancel(1);
+
+    await coordinator.change({ replicationFactor: 3 }, false);
+    await pass(1000);
+
+    expect(coordinator.status().lastChange).toMatchObject({
+      id: 2,
+      status: 'COMPLETED',
+      waitingFor: undefined,
+    });
+    expect(holders()).toEqual([[0, 1, 2]]);
   });
 
   it('completes added partitions although a forced removal replaces their change', async () => {

@@ -12,7 +12,11 @@ const add = (...ids) => ({ brokers: { add: ids, remove: [] } });
 const remove = (...ids) => ({ brokers: { add: [], remove: ids } });
 const force = (...ids) => ({ ...remove(...ids), isForced: true });
 
-function plan(configuration, request, { up = configuration.brokers.map(({ id }) => id), differs = {} } = {}) {
+function plan(
+  configuration,
+  request,
+  { up = configuration.brokers.map(({ id }) => id), differs = {}, hasExternalNats = false } = {},
+) {
   const observed = up.map((brokerId) => ({
     brokerId,
     version: '8.9.0',
@@ -22,7 +26,7 @@ function plan(configuration, request, { up = configuration.brokers.map(({ id }) 
     ...differs[brokerId],
   }));
   const isSingleBroker = configuration.brokers.length === 1;
-  return planChange({ configuration, observed, isSingleBroker, nowMs: 0 }, request);
+  return planChange({ configuration, observed, isSingleBroker, hasExternalNats, nowMs: 0 }, request);
 }
 
 function layout({ brokers, partitions, replicationFactor }) {
@@ -77,6 +81,12 @@ describe('the planner', () => {
         ['Nothing changes', three, { brokers: { count: 3 }, partitionCount: 3 }],
         ['A lost broker is removed', cluster(4, 4, 3), force(3), { up: range(3) }],
         ['The lost replicas are restored', plan(cluster(4, 4, 3), force(3), { up: range(3) }).expected, {}],
+        [
+          'An external NATS needs no majority of brokers',
+          cluster(3, 3, 2),
+          force(2),
+          { up: [0, 1], hasExternalNats: true },
+        ],
         ['A forced removal replaces a change', growing, force(2), { up: [0, 1, 3] }],
       ]),
     ).toMatchFileSnapshot('transcripts/plans.txt');
@@ -101,6 +111,12 @@ describe('the planner', () => {
         ['Force leaves a broker that is down', cluster(5, 1, 5), force(4), { up: range(3) }],
         ['A partition has lost its majority', cluster(5, 1, 3), force(1, 2), { up: [0, 3, 4] }],
         ['The voters have lost their majority', cluster(4, 1, 1), force(2, 3), { up: [0, 1] }],
+        [
+          'An external NATS, and no replica left',
+          cluster(3, 3, 1),
+          force(2),
+          { up: [0, 1], hasExternalNats: true },
+        ],
         ['A second change', growing, { partitionCount: 4 }],
         ['Force without a removal replaces no change', growing, { isForced: true }],
         [

@@ -16,8 +16,11 @@ export function formatCluster({ brokers, routing, lastChange, pendingChange }: C
   if (pendingChange !== undefined) {
     lines.push(`Change ${pendingChange.id} is in progress. ${formatProgress(pendingChange)}.`);
   } else if (lastChange !== undefined) {
-    const { id, status, completedAt } = lastChange;
+    const { id, status, completedAt, waitingFor } = lastChange;
     lines.push(`Change ${id} was ${status.toLowerCase()} at ${formatDate(completedAt)}.`);
+    if (waitingFor !== undefined) {
+      lines.push(`Its open step is still being finished or taken back; waiting for ${waitingFor}.`);
+    }
   }
   return [formatBrokerTable(brokers), lines.join('\n')].filter(Boolean).join('\n\n');
 }

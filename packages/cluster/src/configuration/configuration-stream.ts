@@ -3,6 +3,7 @@ import { decodeConfiguration, encodeConfiguration, type ClusterConfiguration } f
 import { headers, type NatsConnection } from '@nats-io/transport-node';
 import { channelPrefix } from '../cluster-channel.js';
 import {
+  hasTooFewServers,
   isObject,
   JetStreamError,
   readAnswer,
@@ -13,7 +14,6 @@ import {
 import { CONFIGURATION_VERSIONS_KEPT, REQUEST_TIMEOUT_MS } from '../limits.js';
 
 /** By `err_code`: https://docs.nats.io/reference/jetstream/errors */
-const NO_SUITABLE_SERVERS = 10005;
 const STREAM_NAME_IN_USE = 10058;
 const OTHER_APPEND_IN_FLIGHT = 10164;
 
@@ -71,7 +71,7 @@ export class ConfigurationStream {
       await this.#request('CREATE', this.#definition(replicas));
     } catch (error) {
       const code = error instanceof JetStreamError ? error.code : undefined;
-      if (code === NO_SUITABLE_SERVERS && replicas > fewest) await this.create(replicas - 1, fewest);
+      if (hasTooFewServers(error) && replicas > fewest) await this.create(replicas - 1, fewest);
       else if (code !== STREAM_NAME_IN_USE) throw error;
     }
   }

@@ -23,6 +23,13 @@ export type JsonObject = Readonly<Record<string, unknown>>;
 export const WRONG_LAST_SEQUENCE = 10071;
 export const STREAM_NOT_FOUND = 10059;
 const NO_MESSAGE_FOUND = 10037;
+const NO_SUITABLE_SERVERS = 10005;
+const REPLICAS_NEED_CLUSTER = 10074;
+
+/** JetStream cannot give a stream the number of replicas that was asked for. */
+export function hasTooFewServers(error: unknown): error is JetStreamError {
+  return error instanceof JetStreamError && [NO_SUITABLE_SERVERS, REPLICAS_NEED_CLUSTER].includes(error.code);
+}
 
 /** A stream that is not found has the same status, but a server that has just joined says that of streams that exist. */
 export function isNoMessage(error: unknown): boolean {

@@ -11,7 +11,7 @@ import {
 import type { NatsConnection } from '@nats-io/transport-node';
 import type { SystemAccount } from '../nats/system-account.js';
 import type { StreamDefinition } from './ensure-stream.js';
-import { requestJetStream, type JsonObject } from './jetstream-api.js';
+import { hasTooFewServers, requestJetStream, type JsonObject } from './jetstream-api.js';
 import { nextPlacementStep, type WantedPlace } from './next-placement-step.js';
 import {
   areStreamsBesideBrokers,
@@ -37,6 +37,10 @@ export class JetStreamPlacement implements StreamPlacement {
     private readonly system: SystemAccount | undefined,
     private readonly settings: StreamSettings,
   ) {}
+
+  get isExternal(): boolean {
+    return this.settings.existingNats !== undefined;
+  }
 
   async place(partition: PartitionConfiguration, configuration: ClusterConfiguration): Promise<Progress> {
     const definitions = streamKindsOf(partition.id).map((kind) =>
@@ -97,7 +101,15 @@ export class JetStreamPlacement implements StreamPlacement {
         await request('LEADER.STEPDOWN', { placement: { preferred: step.server } });
         break;
       case 'scale':
-        await request('UPDATE', { ...info.config, num_replicas: step.replicas });
+        try {
+          await request('UPDATE', { ...info.config, num_replicas: step.replicas });
+        } catch (error) {
+          if (!this.isExternal || !hasTooFewServers(error)) throw error;
+          return waitingFor(
+            `the external NATS to have servers for ${step.replicas} replicas of stream ${name} (${error.message}). ` +
+              'Add NATS servers, or cancel the change and lower the replication factor',
+          );
+        }
         break;
       case 'move':
         await request('UPDATE', { ...info.config, placement: { tags: [step.tag] } });

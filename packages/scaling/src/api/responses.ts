@@ -7,7 +7,7 @@ import type {
   PendingChange,
   ReplicaConfiguration,
 } from '../configuration/cluster-configuration.js';
-import { partitionOf, replicasOfBroker } from '../configuration/queries.js';
+import { isChanging, partitionOf, replicasOfBroker } from '../configuration/queries.js';
 import type { ChangePlan } from '../planning/plan-change.js';
 
 export interface BrokerJson {
@@ -34,13 +34,18 @@ export interface PendingChangeJson {
   readonly waitingFor?: string | undefined;
 }
 
+export interface LastChangeJson extends Pick<CompletedChange, 'id' | 'status'> {
+  readonly startedAt: string;
+  readonly completedAt: string;
+  /** Grevy's own. Present while the open step of a cancelled change is being finished or taken back. */
+  readonly waitingFor?: string | undefined;
+}
+
 export interface ClusterResponse {
   readonly version: number;
   readonly clusterId: string;
   readonly brokers: readonly BrokerJson[];
-  readonly lastChange?:
-    | (Pick<CompletedChange, 'id' | 'status'> & { readonly startedAt: string; readonly completedAt: string })
-    | undefined;
+  readonly lastChange?: LastChangeJson | undefined;
   readonly pendingChange?: PendingChangeJson | undefined;
   readonly routing: {
     readonly version: number;
@@ -61,6 +66,7 @@ export function clusterResponse(
   waitingFor: string | undefined,
 ): ClusterResponse {
   const { version, clusterId, lastChange, pendingChange, routing } = configuration;
+  const isCleaningUp = pendingChange === undefined && isChanging(configuration);
   return {
     version,
     clusterId,
@@ -69,6 +75,7 @@ export function clusterResponse(
       ...lastChange,
       startedAt: isoTime(lastChange.startedAt),
       completedAt: isoTime(lastChange.completedAt),
+      waitingFor: isCleaningUp ? (waitingFor ?? 'the leader of partition 1') : undefined,
     },
     pendingChange: pendingChange && { ...pendingChangeJson(pendingChange), waitingFor },
     routing: {

@@ -128,7 +128,13 @@ export class Coordinator {
   #plan(configuration: ClusterConfiguration, request: ChangeRequest): ChangePlan | Refusal {
     const { actions, isSingleBroker, runtime } = this.options;
     return planChange(
-      { configuration, observed: actions.observe(), isSingleBroker, nowMs: runtime.now() },
+      {
+        configuration,
+        observed: actions.observe(),
+        isSingleBroker,
+        hasExternalNats: actions.streams.isExternal,
+        nowMs: runtime.now(),
+      },
       request,
     );
   }

@@ -51,6 +51,8 @@ export interface Voters {
 }
 
 export interface StreamPlacement {
+  /** The streams are in an external NATS, so a placement only decides their number of replicas. */
+  readonly isExternal?: boolean;
   /** Done when all streams of the partition are on exactly the brokers of its placement, and these are current. */
   place(partition: PartitionConfiguration, configuration: ClusterConfiguration): Promise<Progress>;
 }

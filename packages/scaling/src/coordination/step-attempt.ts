@@ -85,17 +85,23 @@ export class StepAttempt {
   }
 
   async place(partition: PartitionConfiguration): Promise<Next> {
-    return (
-      this.awaitVersion(partition.placement.brokerIds) ??
-      this.#act(() => this.actions.streams.place(partition, this.configuration))
+    const { placement, previousPlacement } = partition;
+    const behind = this.awaitVersion(placement.brokerIds);
+    if (behind !== undefined) return behind;
+    const next = await this.#act(() => this.actions.streams.place(partition, this.configuration));
+    // NATS does not say that a move hangs because a server which it leaves is down.
+    const down = (previousPlacement?.brokerIds ?? []).filter(
+      (id) => !isUp(this.#observed, id) && brokerOf(this.configuration, id)?.state === 'ACTIVE',
     );
+    if (next?.kind !== 'waiting' || down.length === 0) return next;
+    return waiting(`${next.waitingFor}. That may need ${returnOf(down)}`);
   }
 
   awaitVersion(brokerIds: readonly number[]): Next {
     const { version } = this.configuration;
     const behind = brokersBehind(this.#observed, brokerIds, version);
     const down = behind.filter((id) => !isUp(this.#observed, id));
-    if (down.length > 0) return waiting(`${formatBrokers(down)} to come back`);
+    if (down.length > 0) return waiting(returnOf(down));
     if (behind.length === 0) return undefined;
     return waiting(`${formatBrokers(behind)} to apply version ${version} of the configuration`);
   }
@@ -121,7 +127,7 @@ export class StepAttempt {
     const partition = partitionOfStep(this.configuration, step);
     if (replicaOf(this.configuration, partitionId, brokerId) === undefined) {
       return (
-        (await this.finishMove(partition)) ??
+        (await this.#finishEarlierMove(partition)) ??
         this.#edit(withReplica(partition, { brokerId, state: 'JOINING', priority }))
       );
     }
@@ -198,17 +204,22 @@ export class StepAttempt {
       return partition.previousPlacement === undefined ? undefined : this.place(partition);
     }
     return (
-      (await this.finishMove(partition)) ??
+      (await this.#finishEarlierMove(partition)) ??
       this.awaitVersion(brokerIds) ??
       this.#edit(withPlacement(partition, brokerIds, this.configuration))
     );
+  }
+
+  /** An external NATS may have too few servers for the earlier placement, and needs none of its tags for the next one. */
+  async #finishEarlierMove(partition: PartitionConfiguration): Promise<Next> {
+    return this.actions.streams.isExternal === true ? undefined : this.finishMove(partition);
   }
 
   /** One of the brokers is enough. */
   #awaitCaughtUp(partitionId: number, brokerIds: readonly number[]): Next {
     if (brokerIds.some((id) => isCaughtUp(this.#observed, partitionId, id))) return undefined;
     const up = brokerIds.filter((id) => isUp(this.#observed, id));
-    if (up.length === 0) return waiting(`${formatBrokers(brokerIds)} to come back`);
+    if (up.length === 0) return waiting(returnOf(brokerIds));
     return waiting(`${formatBrokers(up)} to catch up with partition ${partitionId}`);
   }
 
@@ -222,6 +233,11 @@ export class StepAttempt {
   #edit(partition: PartitionConfiguration): Outcome {
     return edited(withPartition(this.configuration, partition));
   }
+}
+
+function returnOf(brokerIds: readonly number[]): string {
+  const sorted = [...brokerIds].sort((one, other) => one - other);
+  return `${formatBrokers(sorted)} to come back. Start every broker that is down, or remove those that are lost with force`;
 }
 
 export function waiting(waitingFor: string): Outcome {

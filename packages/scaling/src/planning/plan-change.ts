@@ -17,6 +17,8 @@ export interface ClusterState {
   readonly observed: readonly ObservedBroker[];
   /** It keeps its logs in its own files. */
   readonly isSingleBroker: boolean;
+  /** Its streams are not on the machines of the brokers. */
+  readonly hasExternalNats?: boolean | undefined;
   readonly nowMs: number;
 }
 
@@ -29,7 +31,7 @@ export interface ChangePlan {
 }
 
 export function planChange(state: ClusterState, request: ChangeRequest): ChangePlan | Refusal {
-  const { configuration: stored, observed, isSingleBroker, nowMs } = state;
+  const { configuration: stored, observed, isSingleBroker, hasExternalNats = false, nowMs } = state;
   const isForced = request.isForced === true;
   if (stored.pendingChange !== undefined && !isForced) return changeInProgress(stored.pendingChange.id);
   const asked = targetOf(stored, request, isSingleBroker);
@@ -39,7 +41,7 @@ export function planChange(state: ClusterState, request: ChangeRequest): ChangeP
     return changeInProgress(stored.pendingChange.id);
   }
   const configuration = stored.pendingChange ? withoutPendingChange(stored, observed, nowMs) : stored;
-  const problem = problemOfCluster(configuration, asked, observed, isForced);
+  const problem = problemOfCluster(configuration, asked, observed, { isForced, hasExternalNats });
   if (problem !== undefined) return refusal('conflict', problem);
 
   const announced = announcedPartitionCount(stored);

@@ -14,7 +14,7 @@ export function problemOfCluster(
   configuration: ClusterConfiguration,
   { brokerIds }: Target,
   observed: readonly ObservedBroker[],
-  isForced: boolean,
+  { isForced, hasExternalNats }: { readonly isForced: boolean; readonly hasExternalNats: boolean },
 ): string | undefined {
   const members = memberIds(configuration);
   const involved = observed.filter(({ brokerId }) => [...members, ...brokerIds].includes(brokerId));
@@ -22,7 +22,7 @@ export function problemOfCluster(
   return (
     problemOfReleases(involved) ??
     problemOfObstacles(involved) ??
-    problemOfMajorities(configuration, up) ??
+    (hasExternalNats ? problemOfLostReplicas : problemOfMajorities)(configuration, up) ??
     (isForced ? problemOfForce(members, brokerIds, up) : problemOfAbsence(configuration, brokerIds, up))
   );
 }
@@ -64,6 +64,21 @@ function problemOfMajorities(configuration: ClusterConfiguration, up: readonly n
   }
   const loss = lossOf(configuration.brokers.filter(({ state }) => state === 'ACTIVE').map(({ id }) => id));
   return loss && `${loss}, so the cluster has lost the majority that has to agree to a change. ${RESTORE}`;
+}
+
+/** An external NATS has the logs and the configuration, so the brokers need no majority. Only the history is theirs. */
+function problemOfLostReplicas(
+  { partitions }: ClusterConfiguration,
+  up: readonly number[],
+): string | undefined {
+  const lost = partitions.find(
+    ({ state, placement }) => state === 'ACTIVE' && !placement.brokerIds.some((id) => up.includes(id)),
+  );
+  if (lost === undefined) return undefined;
+  return (
+    `${brokersAre(lost.placement.brokerIds)} down, so partition ${lost.id} has no replica left. Start a broker with ` +
+    'such a node id. If its data is lost, give it an empty data directory: NATS has the log.'
+  );
 }
 
 function problemOfForce(

@@ -82,15 +82,21 @@ export class ScalingClient implements ManagedScaling {
     const isOwn = requests === undefined || nodeId === undefined || nodeId === requests.nodeId;
     const response = isOwn
       ? (own?.respond(request) ?? NO_BROKER)
-      : callBroker(requests, nodeId, { kind: 'scaling', request }).catch(refusalOf);
+      : callBroker(requests, nodeId, { kind: 'scaling', request }).catch((error: unknown) =>
+          refusalOf(error, request),
+        );
     // Each operation has its response.
     return (await response) as ScalingResponse<Request>;
   }
 }
 
-function refusalOf(error: unknown): Refusal {
+function refusalOf(error: unknown, { operation }: ScalingRequest): Refusal {
   const message = error instanceof Error ? error.message : String(error);
+  const advice =
+    operation === 'status'
+      ? 'Repeat the request.'
+      : 'GET /actuator/cluster shows whether the request was accepted.';
   return message.endsWith(UNSUPPORTED_REQUEST)
     ? refusal('conflict', `${message}. Finish the upgrade of all brokers, then repeat the request.`)
-    : refusal('timed-out', `${message} GET /actuator/cluster shows whether the request was accepted.`);
+    : refusal('timed-out', `${message} ${advice}`);
 }
