@@ -2,7 +2,7 @@
  * The W3C trace and span ids of process instances (ADR 167). They follow from keys alone, so the exporter of traces and all
  * gateways arrive at the same ones without talking to each other, also after a restart.
  */
-import { type Key, keyToInt64 } from './key.js';
+import { type Key, keyToInt64, makeKey } from './key.js';
 
 export interface TracingSettings {
   /** Tells this cluster from others, which have the same keys. */
@@ -35,9 +35,9 @@ export class TraceIds {
   }
 
   /** The span of a single record, for what can happen several times to one key. */
-  spanIdOfRecord(position: number): string {
-    // Keys are positive, so this is the id of no key.
-    return hex(scramble(scramble(this.#seed - BigInt(position))));
+  spanIdOfRecord(partitionId: number, position: number): string {
+    // Positions repeat in other partitions. Keys are positive, so this is the id of no key.
+    return hex(scramble(scramble(this.#seed - keyToInt64(makeKey(partitionId, position)))));
   }
 
   isSampled(processInstanceKey: Key): boolean {

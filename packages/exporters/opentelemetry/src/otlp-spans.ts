@@ -31,11 +31,12 @@ export class OtlpSpans {
   }
 
   /** Undefined if its process instance is not sampled. */
-  of(span: RecordSpan, { position, timestamp }: AnyRecord, startTimes: StartTimes): ReadableSpan | undefined {
+  of(span: RecordSpan, record: AnyRecord, startTimes: StartTimes): ReadableSpan | undefined {
+    const { partitionId, position, timestamp } = record;
     const { name, processInstanceKey, key, parentKey, link, error } = span;
     const ids = this.#ids;
     if (!ids.isSampled(processInstanceKey)) return undefined;
-    const spanId = key === undefined ? ids.spanIdOfRecord(position) : ids.spanId(key);
+    const spanId = key === undefined ? ids.spanIdOfRecord(partitionId, position) : ids.spanId(key);
     const context = this.#context(processInstanceKey, spanId);
     const knownStartMs = key === undefined ? timestamp : startTimes.of(key);
     const startMs = Math.min(knownStartMs ?? timestamp, timestamp);

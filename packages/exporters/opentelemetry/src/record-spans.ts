@@ -144,7 +144,8 @@ function elementAttributes(
     'bpmn.process.id': value.bpmnProcessId,
     'bpmn.process_definition.key': keyToText(value.processDefinitionKey),
     'bpmn.process_instance.key': keyToText(value.processInstanceKey),
-    'bpmn.element.id': value.elementId,
+    // After an error that nothing catches, the job and its incident have this marker in place of their element.
+    ...(value.elementId !== NO_CATCH_EVENT_FOUND && { 'bpmn.element.id': value.elementId }),
     'bpmn.element_instance.key': keyToText(elementInstanceKey),
     'bpmn.tenant.id': value.tenantId,
   };

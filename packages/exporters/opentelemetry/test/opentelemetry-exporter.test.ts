@@ -1,5 +1,5 @@
 import { exampleRecord, PlayedExporter } from '@grevy/exporter-api/testing';
-import { makeKey, NO_KEY } from '@grevy/protocol';
+import { makeKey, NO_CATCH_EVENT_FOUND, NO_KEY } from '@grevy/protocol';
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
 import { OpenTelemetryExporter } from '../src/index.js';
 import { startOtlpReceiver } from './otlp-receiver.js';
@@ -55,6 +55,19 @@ test('two clusters give the same key different traces', async () => {
   for (const namespace of ['test', 'production'])
     await exported([instance(5, 'ELEMENT_COMPLETED', 1)], { namespace });
   expect(new Set(receiver.spans.map(({ traceId }) => traceId)).size).toBe(2);
+});
+
+test('records at the same position of two partitions give spans with different ids', async () => {
+  for (const partitionId of [1, 2])
+    await exported([exampleRecord('INCIDENT', { intent: 'CREATED', partitionId, position: 7 })]);
+  expect(new Set(receiver.spans.map(({ spanId }) => spanId)).size).toBe(2);
+});
+
+test('the incident of an uncaught error does not give the marker of its record as an element id', async () => {
+  const value = { errorType: 'UNHANDLED_ERROR_EVENT', elementId: NO_CATCH_EVENT_FOUND };
+  await exported([exampleRecord('INCIDENT', { intent: 'CREATED', value })]);
+  expect(Object.keys(receiver.spans[0].attributes)).toContain('bpmn.element_instance.key');
+  expect(Object.keys(receiver.spans[0].attributes)).not.toContain('bpmn.element.id');
 });
 
 test('a sample ratio selects about that share of instances, in requests of bounded size', async () => {
