@@ -38,13 +38,19 @@ export function registerReadModelMetrics(broker: Broker, readModel: ShownHistory
     'Number of confirmed records that searches do not show yet',
     recordsBehind,
   );
+  // The age of the newest record that searches show would also count the time in which the partition was idle.
+  const upToDateAtMs = new Map<number, number>();
   gauge(
     'grevy_read_model_lag_seconds',
-    'Age of the newest record that searches show, 0 when they show all',
-    (partition, progress) =>
-      recordsBehind(partition, progress) === 0 || progress === undefined
-        ? 0
-        : Math.max(0, now() - progress.recordTimeMs) / 1_000,
+    'Age of the state that searches show, 0 when they show all records',
+    (partition, progress) => {
+      const { partitionId } = partition;
+      const nowMs = now();
+      const recordTimeMs = progress?.recordTimeMs ?? 0;
+      const hasNoTime = recordTimeMs <= 0 && !upToDateAtMs.has(partitionId);
+      if (hasNoTime || recordsBehind(partition, progress) === 0) upToDateAtMs.set(partitionId, nowMs);
+      return Math.max(0, nowMs - Math.max(recordTimeMs, upToDateAtMs.get(partitionId) ?? 0)) / 1_000;
+    },
   );
 }
 
