@@ -1,8 +1,8 @@
 /** Starts the read model of a server: who writes into it, and who answers from it. */
-import { mkdir, mkdtemp, rm } from 'node:fs/promises';
-import { tmpdir } from 'node:os';
+import { mkdir } from 'node:fs/promises';
 import { join } from 'node:path';
 import type { ConfigurationShape } from '@grevy/exporter-api';
+import { createTemporaryDirectory } from '@grevy/runtime/temporary-directory';
 import { EXPORTER_MODULE } from './exporter/exporter-module.js';
 import type { ReadModelExporterArguments } from './exporter/read-model-exporter.js';
 import { MAX_RECORDS_BEHIND } from './limits.js';
@@ -74,8 +74,11 @@ const DEFAULT_RETENTION: Retention = { afterEndMs: 30 * DAY_MS, ofProcess: {} };
 export async function startReadModel(options: ReadModelOptions): Promise<StartedReadModel> {
   const { directory, retention = DEFAULT_RETENTION, followsWallClock = false, runtime } = options;
   if (directory !== undefined) await mkdir(directory, { recursive: true });
-  const place = directory ?? (await mkdtemp(join(tmpdir(), 'grevy-read-model-')));
-  const file = join(place, READ_MODEL_FILE);
+  const { path, remove } =
+    directory === undefined
+      ? await createTemporaryDirectory({ prefix: 'grevy-read-model-' })
+      : { path: directory };
+  const file = join(path, READ_MODEL_FILE);
   const prepared = await prepareFile(file, options);
   const { exporterId, damagedFile, shrinkFailure } = prepared;
   const args: ReadModelExporterArguments = { file, retention, followsWallClock };
@@ -120,7 +123,7 @@ export async function startReadModel(options: ReadModelOptions): Promise<Started
     },
     async close() {
       await Promise.all([readModel.close(), ...[...copying].map((thread) => thread.close())]);
-      if (directory === undefined) await rm(place, { recursive: true, force: true });
+      await remove?.();
     },
   };
 }

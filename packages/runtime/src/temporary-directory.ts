@@ -1,0 +1,73 @@
+/**
+ * `@grevy/runtime/temporary-directory`: a directory for the files of one process. If that process is killed, the next one that
+ * creates a directory with the same prefix removes it.
+ */
+import { type FileHandle, lstat, mkdtemp, open, readdir, rename, rm } from 'node:fs/promises';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+
+/** The owner has it locked for as long as it lives. Process ids would not tell, since containers repeat them. */
+const LOCK = 'owner.lock';
+
+export interface TemporaryDirectoryOptions {
+  readonly prefix: string;
+  /** Default: the temporary directory of the system. */
+  readonly parent?: string | undefined;
+  /** Is called with each abandoned directory before it is removed. */
+  readonly onAbandoned?: (path: string) => Promise<void>;
+}
+
+export interface TemporaryDirectory {
+  readonly path: string;
+  readonly remove: () => Promise<void>;
+}
+
+export async function createTemporaryDirectory(
+  options: TemporaryDirectoryOptions,
+): Promise<TemporaryDirectory> {
+  const { prefix, parent = tmpdir() } = options;
+  for (const name of await readdir(parent).catch(() => [])) {
+    // What cannot be removed is no reason not to start.
+    if (name.startsWith(prefix)) await removeIfAbandoned(join(parent, name), options).catch(() => undefined);
+  }
+  const path = await mkdtemp(join(parent, prefix));
+  const lock = await createLock(path);
+  return {
+    path,
+    async remove() {
+      await lock.close();
+      await rm(path, { recursive: true, force: true });
+    },
+  };
+}
+
+/** It gets its name once it is locked, so that no other process takes the directory for abandoned in between. */
+async function createLock(directory: string): Promise<FileHandle> {
+  const unnamed = join(directory, `${LOCK}.new`);
+  const lock = await open(unnamed, 'w');
+  try {
+    if (await tryLock(lock)) await rename(unnamed, join(directory, LOCK));
+  } catch {
+    // On a platform or a file system without locks, no other process touches the directory.
+  }
+  return lock;
+}
+
+/** @throws for a directory without a lock file, which may belong to a running process of an older release */
+async function removeIfAbandoned(path: string, { onAbandoned }: TemporaryDirectoryOptions): Promise<void> {
+  const status = await lstat(path);
+  // The files of another user are not ours to act on.
+  if (!status.isDirectory() || status.uid !== (process.getuid?.() ?? status.uid)) return;
+  const lock = await open(join(path, LOCK), 'r+');
+  try {
+    if (!(await tryLock(lock))) return;
+  } finally {
+    await lock.close();
+  }
+  await onAbandoned?.(path);
+  await rm(path, { recursive: true, force: true });
+}
+
+async function tryLock({ fd }: FileHandle): Promise<boolean> {
+  return (await import('fs-native-extensions')).tryLock(fd);
+}
