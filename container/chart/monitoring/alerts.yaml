@@ -100,6 +100,13 @@ groups:
         labels: { severity: critical }
         annotations:
           summary: 'Partition {{ $labels.partition }} has no leader.'
+      # A leader keeps its role without a majority. The series leave out the server that leads the log, if there is one.
+      - alert: GrevyPartitionWithoutMajority
+        expr: avg by (namespace, job, partition) (grevy_log_replica_up) < 0.5
+        for: 1m
+        labels: { severity: critical }
+        annotations:
+          summary: 'Most replicas of the log of partition {{ $labels.partition }} are down.'
       - alert: GrevyBrokerUnreachable
         expr: min by (namespace, job, broker) (grevy_broker_up) == 0
         for: 5m

@@ -248,3 +248,6 @@ export const OBJECT_LIST_TIMEOUT_MS = 10_000;
 
 /** Pages are found by offset. They overlap by so many names, so that removals between two pages hide no other name. */
 export const OBJECT_LIST_OVERLAP = 10_000;
+
+/** After that, the metrics and the log report a follower of a stream as down. It responds to a heartbeat every second. */
+export const MAX_FOLLOWER_SILENCE_MS = 10_000;

@@ -16,7 +16,7 @@ export async function missingReplicas(
 ): Promise<readonly MissingReplica[]> {
   return (await followersOf(connection, stream))
     .filter(({ isCurrent }) => !isCurrent)
-    .map(({ server, lag, isOffline }) => ({ server, lag, isAway: isOffline }));
+    .map(({ server, lag, isDown }) => ({ server, lag, isAway: isDown }));
 }
 
 /** All servers of the stream but its leader. @throws when the stream has no leader at the moment */

@@ -1,5 +1,6 @@
 /** What the leader of a stream says about its configuration and its servers. */
 import type { NatsConnection } from '@nats-io/transport-node';
+import { MAX_FOLLOWER_SILENCE_MS } from '../limits.js';
 import {
   isObject,
   JetStreamError,
@@ -28,7 +29,10 @@ export interface StreamFollower {
   readonly server: string;
   /** Under load, this flickers for a follower that keeps up. */
   readonly isCurrent: boolean;
+  /** For a server that was killed, this takes about three minutes. */
   readonly isOffline: boolean;
+  /** It is offline, or the leader does not hear from it. */
+  readonly isDown: boolean;
   /** Entries that it lacks. */
   readonly lag: number;
 }
@@ -68,10 +72,12 @@ function infoOf(response: JsonObject): StreamInfo {
     lastSequence: Number(objectOf(response['state'])['last_seq']),
     tag: Array.isArray(tags) ? textOf(tags[0]) : undefined,
     leader: textOf(leader),
-    followers: objectsOf(replicas).map(({ name, current, offline, lag = 0 }) => ({
+    followers: objectsOf(replicas).map(({ name, current, offline, active, lag = 0 }) => ({
       server: String(name),
       isCurrent: current === true,
       isOffline: offline === true,
+      // `active` is the nanoseconds since its last response, and 0 if this leader has had none.
+      isDown: offline === true || active === 0 || Number(active) / 1e6 > MAX_FOLLOWER_SILENCE_MS,
       lag: Number(lag),
     })),
     reconfiguration: isObject(desired) ? reconfigurationOf(desired) : undefined,

@@ -63,6 +63,10 @@ tests:
         values: 500+1000x60
       - series: grevy_log_replica_up{job="grevy", instance="a", partition="1", server="broker-2"}
         values: 1x60
+      - series: grevy_log_replica_up{job="grevy", instance="a", partition="2", server="broker-1"}
+        values: 1x15 0x14 1x29
+      - series: grevy_log_replica_up{job="grevy", instance="a", partition="2", server="broker-2"}
+        values: 1x19 0x10 1x29
       - series: grevy_log_replica_lag_entries{job="grevy", instance="a", partition="1", server="broker-2"}
         values: 20x19 5000x40
       - series: grevy_partition_epoch{job="grevy", instance="a", partition="1"}
@@ -167,6 +171,12 @@ tests:
         exp_alerts:
           - exp_labels: { severity: critical, job: grevy, partition: '1' }
             exp_annotations: { summary: Partition 1 has no leader. }
+      - { alertname: GrevyPartitionWithoutMajority, eval_time: 19m }
+      - alertname: GrevyPartitionWithoutMajority
+        eval_time: 25m
+        exp_alerts:
+          - exp_labels: { severity: critical, job: grevy, partition: '2' }
+            exp_annotations: { summary: Most replicas of the log of partition 2 are down. }
       - { alertname: GrevyBrokerUnreachable, eval_time: 19m }
       - alertname: GrevyBrokerUnreachable
         eval_time: 45m

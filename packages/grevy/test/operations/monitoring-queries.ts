@@ -12,7 +12,7 @@ export const PANEL_QUERIES = DASHBOARD.panels.flatMap(({ targets = [] }) => targ
 
 /** Prometheus adds them. */
 const OF_PROMETHEUS = ['up', 'namespace', 'job', 'instance'];
-const KEYWORDS = ['and', 'or', 'unless', 'bool', 'offset', 'sum', 'min', 'max', 'count'];
+const KEYWORDS = ['and', 'or', 'unless', 'bool', 'offset', 'sum', 'avg', 'min', 'max', 'count'];
 const LABEL_LIST = /\b(?:by|on|without|ignoring|group_left|group_right) \(([^)]*)\)/g;
 
 const captures = (text: string, pattern: RegExp) => [...text.matchAll(pattern)].map(([, found]) => found);

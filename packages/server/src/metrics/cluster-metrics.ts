@@ -81,8 +81,7 @@ const LOG_REPLICA_METRICS: readonly ScrapedMetric<readonly LogReplica[]>[] = [
     name: 'grevy_log_replica_up',
     help: '1 if that NATS server takes part in the replicated log of a partition that this broker leads',
     labelNames: ['partition', 'server'],
-    read: (replicas) =>
-      replicas.map(({ partition, server, isOffline }) => [{ partition, server }, !isOffline]),
+    read: (replicas) => replicas.map(({ partition, server, isDown }) => [{ partition, server }, !isDown]),
   },
   {
     name: 'grevy_log_replica_lag_entries',
