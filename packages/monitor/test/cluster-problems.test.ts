@@ -16,6 +16,15 @@ const report = (nodeId: number, position: number, exporters = [], refusedRecords
   refusedRecords,
 });
 
+it('has the step of a change that any broker reports, which is not a problem', () => {
+  const members = topology(member(0, true), member(1, false), member(2, false));
+  const change = 'Step 1 of 4: Add broker 3';
+  const cluster = clusterStatusOf(members, [report(0, 9), { ...report(1, 9), change }, report(2, 9)]);
+  expect(cluster.change).toBe(change);
+  expect(problemsOf(cluster)).toEqual([]);
+  expect(clusterStatusOf(members, [report(0, 9)]).change).toBeNull();
+});
+
 it('measures the lag of followers against the leader', () => {
   const cluster = clusterStatusOf(topology(member(0, false), member(1, true), member(2, false)), [
     report(0, 60),

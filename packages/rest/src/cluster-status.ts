@@ -7,11 +7,12 @@ export function clusterStatusOf(
   topology: ClusterTopology | undefined,
   reports: readonly BrokerReport[],
 ): ClusterStatus {
-  if (topology === undefined) return { replicationFactor: 0, brokers: [], partitions: [] };
+  if (topology === undefined) return { replicationFactor: 0, change: null, brokers: [], partitions: [] };
   const { replicationFactor, clusterSize, partitionsCount } = topology;
   const brokerIds = topology.brokerIds ?? Array.from({ length: clusterSize }, (_, nodeId) => nodeId);
   return {
     replicationFactor,
+    change: reports.find(({ change }) => change !== undefined)?.change ?? null,
     brokers: brokerIds.map((nodeId) => brokerOf(nodeId, topology, reports)),
     partitions: Array.from({ length: partitionsCount }, (_, index) =>
       partitionOf(index + 1, topology, reports),

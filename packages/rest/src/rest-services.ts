@@ -29,6 +29,8 @@ export type ExporterReport = Omit<PartitionExporter, 'refusedRecords'>;
 export interface BrokerReport {
   readonly nodeId: number;
   readonly disk: ReturnType<ServerState['disk']>;
+  /** The step of the change of the cluster that is in progress, as a sentence. */
+  readonly change?: string | undefined;
   readonly replicas: readonly {
     readonly partitionId: number;
     readonly health: string;

@@ -22,6 +22,7 @@ export async function brokerReport(reporting: ReportingBroker): Promise<BrokerRe
   return {
     nodeId,
     disk: diskOf(reporting),
+    change: await changeOf(broker),
     replicas: broker.partitions.map(({ partitionId, status: { health, confirmedPosition, exporting } }) => ({
       partitionId,
       health,
@@ -48,6 +49,13 @@ export async function refreshStatuses({ partitions }: Broker): Promise<void> {
 export function diskOf({ broker, neededDiskBytes }: ReportingBroker): BrokerReport['disk'] {
   const freeBytes = broker.freeDiskBytes;
   return freeBytes === undefined ? undefined : { freeBytes, neededBytes: neededDiskBytes };
+}
+
+async function changeOf({ configuration }: Broker): Promise<string | undefined> {
+  const { pendingChange } = configuration.current;
+  if (pendingChange === undefined) return undefined;
+  const { formatCurrentStep } = await import('@grevy/scaling/changes');
+  return formatCurrentStep(pendingChange.completed.length, pendingChange.pending);
 }
 
 function exporterState(exporter: ExporterStatus, exporting: ExportingStatus): ExporterReport['state'] {

@@ -43,6 +43,8 @@ const clusterPartition = object({
 
 export const clusterStatus = object({
   replicationFactor: integer,
+  /** While the cluster is being scaled, its current step, such as `Step 1 of 4: Add broker 3`. */
+  change: nullable(text),
   brokers: listOf(clusterBroker),
   partitions: listOf(clusterPartition),
 });

@@ -1,6 +1,6 @@
 /** The configuration of a cluster, a plan and the progress of a change, for people. */
 import type { BrokerJson, ChangeResponse, ClusterResponse, PendingChangeJson } from '@grevy/scaling';
-import { formatStep } from '@grevy/scaling/changes';
+import { formatCurrentStep, formatStep } from '@grevy/scaling/changes';
 import { formatDate } from '../terminal/format-date.js';
 import { lineWidth } from '../terminal/output.js';
 import { tableText } from '../terminal/table.js';
@@ -31,10 +31,7 @@ export function formatPlan({ plannedChanges, expectedTopology }: ChangeResponse)
 }
 
 export function formatProgress({ completed, pending, waitingFor }: PendingChangeJson): string {
-  const [step] = pending;
-  const position = `Step ${completed.length + 1} of ${completed.length + pending.length}`;
-  const text =
-    step === undefined ? 'Moving leaders to their preferred brokers' : `${position}: ${formatStep(step)}`;
+  const text = formatCurrentStep(completed.length, pending);
   return waitingFor === undefined ? text : `${text}; waiting for ${waitingFor}`;
 }
 

@@ -51,7 +51,7 @@ export function Cluster() {
 }
 
 function Summary({ cluster }: { cluster: ClusterStatus }) {
-  const { brokers, partitions, replicationFactor } = cluster;
+  const { brokers, partitions, replicationFactor, change } = cluster;
   const problems = problemsOf(cluster);
   const up = brokers.filter(({ state }) => state !== 'DOWN').length;
   return (
@@ -61,6 +61,7 @@ function Summary({ cluster }: { cluster: ClusterStatus }) {
         {up} of {counted(brokers.length, 'broker')}, {counted(partitions.length, 'partition')}, replication
         factor {replicationFactor}
       </p>
+      {change !== null && <p>The cluster is being scaled. {change}.</p>}
       <ul>
         {problems.map((problem) => (
           <li key={problem} class="red">

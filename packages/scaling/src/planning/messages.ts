@@ -12,6 +12,13 @@ export function brokersAre(ids: readonly number[]): string {
   return `B${formatBrokers(ids).slice(1)} ${ids.length === 1 ? 'is' : 'are'}`;
 }
 
+/** What a change is doing. After its last step, it moves the leaders. */
+export function formatCurrentStep(completedCount: number, pending: readonly ChangeStep[]): string {
+  const [step] = pending;
+  if (step === undefined) return 'Moving leaders to their preferred brokers';
+  return `Step ${completedCount + 1} of ${completedCount + pending.length}: ${formatStep(step)}`;
+}
+
 export function formatStep(step: ChangeStep): string {
   const broker = `broker ${step.brokerId}`;
   switch (step.operation) {
