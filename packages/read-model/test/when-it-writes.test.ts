@@ -2,11 +2,12 @@
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { afterEach, beforeEach, expect, it } from 'vitest';
+import { afterEach, beforeEach, expect, it, onTestFinished } from 'vitest';
 import { PlayedExporter } from '@grevy/exporter-api/testing';
 import { startReadModel } from '@grevy/read-model';
 import { SYSTEM_RUNTIME } from '@grevy/runtime';
 import ReadModelExporter from '../src/exporter/read-model-exporter.js';
+import { awaitedChannel } from '../src/exporter/written.js';
 import { FEW_ROWS, MAX_WRITE_PAUSES, WRITE_PAUSE_MS } from '../src/limits.js';
 import { Scenario } from './support/scenario.js';
 
@@ -58,10 +59,17 @@ it('lets many changes wait for more, but not for long', async () => {
 it('writes many changes at once when somebody waits for them', async () => {
   const position = await createMany();
   const { readModel, close } = await startReadModel({ directory, runtime: SYSTEM_RUNTIME });
+  const channel = awaitedChannel(file);
+  onTestFinished(() => channel.close());
+  // Messages take real time. All channels of a thread get one in the same turn of the event loop.
+  const awaitedPositionArrived = () =>
+    new Promise((resolve) => {
+      channel.onmessage = () => setImmediate(resolve);
+      channel.ref();
+    });
   // given a read that must see the last change
-  const isReached = readModel.reached(1, position, 10_000);
-  // Messages between threads take real time.
-  await readModel.progress();
+  const isReached = readModel.reached(1, position, 30_000);
+  await awaitedPositionArrived();
   // when no pause is over yet
   await exporter.pass(1);
   // then it is written
@@ -69,8 +77,8 @@ it('writes many changes at once when somebody waits for them', async () => {
   expect(exporter.last.position).toBe(position);
   // but the next reader waits for the end of a pause, so that readers cannot multiply the transactions
   const nextPosition = await createMany();
-  const isNextReached = readModel.reached(1, nextPosition, 10_000);
-  await readModel.progress();
+  const isNextReached = readModel.reached(1, nextPosition, 30_000);
+  await awaitedPositionArrived();
   await exporter.pass(1);
   expect(exporter.last.position).toBe(position);
   await exporter.pass(WRITE_PAUSE_MS);
