@@ -21,6 +21,15 @@ test('given limits, then a batch goes when one is reached', async () => {
   expect(exporting.exporter('a')?.acknowledgedPosition).toBe(24);
 });
 
+test('an exporter is told when its broker started, which is before it is configured', async () => {
+  const exporting = new SimulatedExporting();
+  const configuredAt = exporting.runtime.now();
+  let startedAt;
+  const configure = ({ brokerStartedAt }: BatchExporterContext) => void (startedAt = brokerStartedAt);
+  await exporting.start([{ id: 'a', exporter: inBatches(() => undefined, { configure }) }]);
+  expect(startedAt).toBeLessThan(configuredAt);
+});
+
 test('given a limit for records that wait already, then a batch takes them, too', async () => {
   const exporting = new SimulatedExporting();
   const batches: (readonly number[])[] = [];
