@@ -80,6 +80,15 @@ const IDENTIFIER_START = /[\p{L}\p{Nl}\p{Sc}\p{Pc}]/u;
 /** Printable ASCII without quotes and backslash. Beyond `SHORT_TEXT_LENGTH` characters, it is faster than a loop. */
 const PLAIN_TEXT = /[ !#-&(-[\]-~]*/y;
 const SHORT_TEXT_LENGTH = 16;
+/**
+ * Scalars that are canonical as they stand: strings without escapes, integers that fit 64 bits, and fractions of up to 15 digits
+ * that are printed without an exponent.
+ */
+const PLAIN_STRING = String.raw`"[^"\\\x00-\x1f\ud800-\udfff]*"`;
+const PLAIN_SCALAR = String.raw`(?:${PLAIN_STRING}|-?[1-9](?:\d{0,6}\.\d{0,7}[1-9]|\d{0,16})|0|true|false|null)(?=[,\]}])`;
+/** Runs of them, each behind its comma. The limit bounds the backtracking stack. */
+const PLAIN_MEMBERS = new RegExp(`(?:,${PLAIN_STRING}:${PLAIN_SCALAR}){0,100}`, 'y');
+const PLAIN_ITEMS = new RegExp(`(?:,${PLAIN_SCALAR}){0,100}`, 'y');
 const SAFE_DIGITS = 18;
 const MAX_DIGITS = 20;
 const SMALLEST_INTEGER = -(2n ** 63n);
@@ -127,6 +136,7 @@ class CanonicalJsonReader {
     const closing = this.#open[this.#open.length - 1];
     const justOpened = this.#justOpened;
     this.#justOpened = false;
+    if (!justOpened) this.#skipPlain(closing === CLOSING_BRACE ? PLAIN_MEMBERS : PLAIN_ITEMS);
     this.#skipWhitespace();
     if (this.#peek() === closing) {
       this.#at++;
@@ -142,6 +152,13 @@ class CanonicalJsonReader {
   }
 
   #justOpened = false;
+
+  /** Most values are canonical already, and a regular expression passes over them several times faster. */
+  #skipPlain(values: RegExp): void {
+    if (this.#peek() !== COMMA || isWhitespace(this.#input.charCodeAt(this.#at + 1))) return;
+    values.lastIndex = this.#at;
+    if (values.test(this.#input)) this.#at = values.lastIndex;
+  }
 
   #name(): void {
     const quote = this.#peek();
