@@ -9,11 +9,10 @@ import { knownAscii } from './known-texts.js';
 import { decodeUtf8 } from './text-encoding.js';
 import { KEY_ABSENT, KEY_LITERAL, RECENT_KEYS } from './wire.js';
 
-/** Up to here a loop over the bytes is faster than the decoder. */
-const SHORT_STRING_LENGTH = 24;
-/** Longer identifiers are not looked for among those that were read before. */
+/** Longer strings and identifiers are not looked for among those that were read before. */
+const KNOWN_STRING_LENGTH = 24;
 const KNOWN_IDENTIFIER_LENGTH = 64;
-const TWO_POW_32 = 2 ** 32;
+const NO_KEYS = Array.from<Key | undefined>({ length: RECENT_KEYS });
 
 export class BatchReader {
   /** What the record before had; -1 before the first. Used by the record codec. */
@@ -43,7 +42,8 @@ export class BatchReader {
   readonly #identifiers: (string | undefined)[] = [''];
   /** Where each of them was written. */
   readonly #identifierOffsets = [0];
-  readonly #recentKeys: number[] = [];
+  /** An array of numbers alone would have V8 allocate a key anew each time that it is read. */
+  readonly #recentKeys = NO_KEYS.slice();
 
   constructor(bytes: Uint8Array) {
     this.#buffer = bytes;
@@ -105,13 +105,17 @@ export class BatchReader {
   readKey(): Key {
     const first = this.readByte();
     if (first === KEY_ABSENT) return NO_KEY;
-    if (first < RECENT_KEYS) return this.#checkedKey(this.#recentKeys[first] ?? Number.NaN);
+    if (first < RECENT_KEYS) return this.#recentKeys[first] ?? this.#checkedKey(Number.NaN);
+    return this.#readKeyLiteral(first);
+  }
+
+  #readKeyLiteral(first: number): Key {
     if (first !== KEY_LITERAL) throw this.error(`Expected a key, but its first byte is ${first}`);
     const at = this.#take(7);
     const buffer = this.#buffer;
-    const byte = (index: number): number => buffer[at + index] ?? 0;
-    const low = (byte(0) | (byte(1) << 8) | (byte(2) << 16) | (byte(3) << 24)) >>> 0;
-    const key = this.#checkedKey(low + (byte(4) | (byte(5) << 8) | (byte(6) << 16)) * TWO_POW_32);
+    const key = this.#checkedKey(
+      uint24At(buffer, at) + uint24At(buffer, at + 3) * 2 ** 24 + (buffer[at + 6] ?? 0) * 2 ** 48,
+    );
     this.#recentKeys[key & (RECENT_KEYS - 1)] = key;
     return key;
   }
@@ -124,18 +128,14 @@ export class BatchReader {
   }
 
   readString(): string {
-    const length = this.#readLength();
-    const at = this.#take(length);
-    return (
-      (length <= SHORT_STRING_LENGTH ? this.#shortAscii(at, length) : undefined) ?? this.#utf8(at, length)
-    );
+    return this.#readText(KNOWN_STRING_LENGTH);
   }
 
   readIdentifier(): string {
     const number = this.readUnsigned();
     if (number === 0) {
       this.#identifierOffsets.push(this.#offset);
-      const text = this.#readTextOfIdentifier();
+      const text = this.#readText(KNOWN_IDENTIFIER_LENGTH);
       this.#identifiers.push(text);
       return text;
     }
@@ -168,7 +168,7 @@ export class BatchReader {
   #readSkipped(number: number): string {
     const behind = this.#offset;
     this.#offset = this.#offsetOfIdentifier(number);
-    const text = this.#readTextOfIdentifier();
+    const text = this.#readText(KNOWN_IDENTIFIER_LENGTH);
     this.#offset = behind;
     this.#identifiers[number] = text;
     return text;
@@ -204,10 +204,10 @@ export class BatchReader {
     return value;
   }
 
-  #readTextOfIdentifier(): string {
+  #readText(maxKnownLength: number): string {
     const length = this.#readLength();
     const at = this.#take(length);
-    const known = length <= KNOWN_IDENTIFIER_LENGTH ? knownAscii(this.#buffer, at, at + length) : undefined;
+    const known = length <= maxKnownLength ? knownAscii(this.#buffer, at, at + length) : undefined;
     return known ?? this.#utf8(at, length);
   }
 
@@ -216,14 +216,8 @@ export class BatchReader {
     if (text === undefined) throw this.error('Expected UTF-8 text, but the bytes are not UTF-8');
     return text;
   }
+}
 
-  #shortAscii(at: number, length: number): string | undefined {
-    let text = '';
-    for (let i = at; i < at + length; i++) {
-      const code = this.#buffer[i] ?? 0;
-      if (code > 0x7f) return undefined;
-      text += String.fromCharCode(code);
-    }
-    return text;
-  }
+function uint24At(bytes: Uint8Array, at: number): number {
+  return (bytes[at] ?? 0) | ((bytes[at + 1] ?? 0) << 8) | ((bytes[at + 2] ?? 0) << 16);
 }

@@ -5,11 +5,9 @@
  *
  *     object((field) => ({ bpmnProcessId: field.identifier(''), version: field.int(-1), scopeKey: field.key() }))
  *
- * Everything else follows. The function runs with words that describe (`field.ts`), that read the binary form
- * (`object-reader.ts`) and that fill in defaults (`object-creator.ts`): so every value comes from its own literal and
- * has its own hidden class, which is ten times faster than assigning fields by name. From the described fields
- * follow the TypeScript types (here), the binary form (`object-writer.ts`), the JSON form (`object-json.ts`, from the binary
- * one `stored-json.ts`) and the size (`object-size.ts`).
+ * Everything else follows from the described fields (`field.ts`): the TypeScript types (here), the defaults
+ * (`object-creator.ts`), the binary form (`object-writer.ts`, `object-reader.ts`), the JSON form (`object-json.ts`, from the
+ * binary one `stored-json.ts`) and the size (`object-size.ts`).
  */
 import type { BatchReader } from '../codec/batch-reader.js';
 import type { BatchWriter } from '../codec/batch-writer.js';

@@ -3,6 +3,7 @@
  */
 export type * from './description.js';
 export { describedFields, EMPTY_LIST } from './field.js';
+export { generated } from './generated.js';
 export { NO_BYTES } from './no-bytes.js';
 export { object } from './object.js';
 export * from './since.js';

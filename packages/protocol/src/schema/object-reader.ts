@@ -1,8 +1,9 @@
-/**
- * Words that read the binary form: a description that runs with them yields the value (see `object-writer.ts`).
- */
+/** Reads the binary form of an object, which `object-writer.ts` describes. */
 import type { BatchReader } from '../codec/batch-reader.js';
-import type { AnyObjectSchema, NamedField, Variants } from './description.js';
+import type { FieldKind, NamedField, Variants } from './description.js';
+import { generated } from './generated.js';
+
+type ReadValue = (reader: BatchReader) => unknown;
 
 /**
  * The mask of the fields that are written.
@@ -18,130 +19,90 @@ export function readMask(reader: BatchReader, fieldCount: number): number {
   return mask;
 }
 
-export class ObjectReader {
-  readonly #describe: (words: ObjectReader) => object;
-  readonly #names: readonly string[];
-  readonly #defaults: readonly unknown[];
-  #reader: BatchReader;
-  #mask = 0;
-  #index = 0;
+/** Reads objects with these fields. The function throws a DecodeError if the bytes are no such object. */
+export function objectReader(fields: readonly NamedField[]): (reader: BatchReader) => object {
+  const scope: Record<string, unknown> = { readMask, missing };
+  const members = fields.map(([name, { kind, defaultValue }], index) => {
+    scope[`read${index}`] = readerOf(kind);
+    scope[`default${index}`] = defaultValue;
+    const quoted = JSON.stringify(name);
+    const unwritten = defaultValue === undefined ? `missing(reader, ${quoted})` : `default${index}`;
+    return `${quoted}: (mask & ${1 << index}) !== 0 ? read${index}(reader) : ${unwritten}`;
+  });
+  return generated(
+    `function decode(reader) {
+      const mask = readMask(reader, ${fields.length});
+      return { ${members.join(', ')} };
+    }`,
+    scope,
+  );
+}
 
-  constructor(describe: (words: ObjectReader) => object, fields: readonly NamedField[], reader: BatchReader) {
-    this.#describe = describe;
-    this.#names = fields.map(([name]) => name);
-    this.#defaults = fields.map(([, field]) => field.defaultValue);
-    this.#reader = reader;
+function missing(reader: BatchReader, name: string): never {
+  throw reader.error(`Expected the field ${name}, but it is missing`);
+}
+
+function readerOf(kind: FieldKind): ReadValue {
+  switch (kind.name) {
+    case 'string':
+    case 'document':
+    case 'jsonText':
+      return (reader) => reader.readString();
+    case 'identifier':
+      return (reader) => reader.readIdentifier();
+    case 'int':
+    case 'long':
+    case 'keyOrCount':
+      return (reader) => reader.readSigned();
+    case 'key':
+      return (reader) => reader.readKey();
+    case 'boolean':
+      return readBoolean;
+    case 'bytes':
+      return (reader) => reader.readBytes();
+    case 'enumeration':
+      return enumerationReader(kind.names);
+    case 'list':
+      return listReader(readerOf(kind.element));
+    case 'object':
+      return (reader) => kind.schema.decode(reader);
+    case 'variant':
+      return variantReader(kind.variants);
   }
+}
 
-  /**
-   * The value at the reader's offset.
-   * @throws DecodeError if the bytes are no such value.
-   */
-  read(reader: BatchReader): object {
-    this.#reader = reader;
-    this.#mask = readMask(reader, this.#names.length);
-    this.#index = 0;
-    return this.#describe(this);
-  }
+function readBoolean(reader: BatchReader): boolean {
+  const byte = reader.readByte();
+  if (byte > 1) throw reader.error(`Expected a boolean, but was ${byte}`);
+  return byte === 1;
+}
 
-  /** Whether the next field was written; else it has its default. */
-  #written(): boolean {
-    return ((this.#mask >> this.#index++) & 1) === 1;
-  }
-
-  #default(): unknown {
-    const index = this.#index - 1;
-    const defaultValue = this.#defaults[index];
-    if (defaultValue === undefined) {
-      throw this.#reader.error(`Expected the field ${this.#names[index]}, but it is missing`);
-    }
-    return defaultValue;
-  }
-
-  string(): unknown {
-    return this.#written() ? this.#reader.readString() : this.#default();
-  }
-
-  identifier(): unknown {
-    return this.#written() ? this.#reader.readIdentifier() : this.#default();
-  }
-
-  int(): unknown {
-    return this.#written() ? this.#reader.readSigned() : this.#default();
-  }
-
-  long(): unknown {
-    return this.int();
-  }
-
-  keyOrCount(): unknown {
-    return this.int();
-  }
-
-  key(): unknown {
-    return this.#written() ? this.#reader.readKey() : this.#default();
-  }
-
-  boolean(): unknown {
-    if (!this.#written()) return this.#default();
-    const byte = this.#reader.readByte();
-    if (byte > 1) throw this.#reader.error(`Expected a boolean, but was ${byte}`);
-    return byte === 1;
-  }
-
-  bytes(): unknown {
-    return this.#written() ? this.#reader.readBytes() : this.#default();
-  }
-
-  document(): unknown {
-    return this.string();
-  }
-
-  jsonText(): unknown {
-    return this.string();
-  }
-
-  enumeration(names: readonly string[]): unknown {
-    if (!this.#written()) return this.#default();
-    const number = this.#reader.readUnsigned();
+function enumerationReader(names: readonly string[]): ReadValue {
+  return (reader) => {
+    const number = reader.readUnsigned();
     const name = names[number];
-    if (name === undefined) {
-      throw this.#reader.error(`Expected one of ${names.length} names, but was number ${number}`);
-    }
+    if (name === undefined)
+      throw reader.error(`Expected one of ${names.length} names, but was number ${number}`);
     return name;
-  }
+  };
+}
 
-  listOf(schema: AnyObjectSchema): unknown {
-    return this.#list((reader) => schema.decode(reader));
-  }
-
-  keys(): unknown {
-    return this.#list((reader) => reader.readKey());
-  }
-
-  identifiers(): unknown {
-    return this.#list((reader) => reader.readIdentifier());
-  }
-
-  object(schema: AnyObjectSchema): unknown {
-    return this.#written() ? schema.decode(this.#reader) : this.#default();
-  }
-
-  variant(variants: Variants): unknown {
-    if (!this.#written()) return this.#default();
-    const number = this.#reader.readByte();
-    const type = Object.keys(variants)[number];
-    const schema = type === undefined ? undefined : variants[type];
-    if (schema === undefined) throw this.#reader.error(`Expected a variant, but was number ${number}`);
-    return { type, value: schema.decode(this.#reader) };
-  }
-
-  #list(readElement: (reader: BatchReader) => unknown): unknown {
-    if (!this.#written()) return this.#default();
-    const reader = this.#reader;
+function listReader(readElement: ReadValue): ReadValue {
+  return (reader) => {
     const length = reader.readUnsigned();
     const list: unknown[] = [];
     for (let i = 0; i < length; i++) list.push(readElement(reader));
     return list;
-  }
+  };
+}
+
+function variantReader(variants: Variants): ReadValue {
+  const types = Object.keys(variants);
+  return (reader) => {
+    const number = reader.readByte();
+    const type = types[number];
+    const schema = type === undefined ? undefined : variants[type];
+    if (schema === undefined) throw reader.error(`Expected a variant, but was number ${number}`);
+    return { type, value: schema.decode(reader) };
+  };
 }

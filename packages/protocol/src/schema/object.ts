@@ -1,11 +1,10 @@
 /** Object schemas: a description, and everything that follows from it. */
-import { BatchReader } from '../codec/batch-reader.js';
 import { MAX_STORED_FIELDS } from '../limits.js';
-import type { Describe, FieldMap, ObjectSchema, ValueOfFields } from './description.js';
+import type { Describe, FieldMap, ObjectSchema } from './description.js';
 import { describedFields } from './field.js';
 import { objectChanger, objectCreator } from './object-creator.js';
 import { objectToJson } from './object-json.js';
-import { ObjectReader } from './object-reader.js';
+import { objectReader } from './object-reader.js';
 import { estimatedSize, exactSize } from './object-size.js';
 import { objectWriter } from './object-writer.js';
 import { DEFAULT_RECORD_FORMAT, forEachFormat } from './since.js';
@@ -28,12 +27,6 @@ export function object<F extends FieldMap>(
       `Expected at most ${MAX_STORED_FIELDS} fields (MAX_STORED_FIELDS), but were ${fields.length}`,
     );
   }
-  // The words decide what the literal of the description holds: with those of the reader it is the value itself.
-  const reader = new ObjectReader(
-    (words) => describe(words as never),
-    fields,
-    new BatchReader(new Uint8Array()),
-  );
   const jsonWriters = forEachFormat((format) => objectToJson(fields, jsonConstants, format));
   // Most threads use few descriptions, so what is generated takes its place with the first call.
   const schema: { -readonly [Member in keyof ObjectSchema<F>]: ObjectSchema<F>[Member] } = {
@@ -44,7 +37,7 @@ export function object<F extends FieldMap>(
     with: (original, changes) =>
       (schema.with = objectChanger(fields) as ObjectSchema<F>['with'])(original, changes),
     encode: (writer, value) => (schema.encode = objectWriter(fields))(writer, value),
-    decode: (source) => reader.read(source) as ValueOfFields<F>,
+    decode: (source) => (schema.decode = objectReader(fields) as ObjectSchema<F>['decode'])(source),
     toJson: (value, format = DEFAULT_RECORD_FORMAT) => jsonWriters[format](value),
     copyJson: forEachFormat((format) => objectCopier(fields, jsonConstants, format)),
     skip: objectSkipper(fields),
