@@ -1,24 +1,22 @@
 /** The commands with which people change what runs. What workers and applications send all the time is left out. */
-import { type AnyRecord, partitionOfKey } from '@grevy/protocol';
+import { type AnyRecord, partitionOfKey, type ValueType } from '@grevy/protocol';
 import { COMMAND_RESULTS } from '../storage/states.js';
 import { senderOf } from './authors.js';
 import { instanceOf, placeOf } from './command-place.js';
 import { keyOrNull, type Tables } from './tables.js';
 
-const COMMANDS_OF_PEOPLE: ReadonlySet<string> = new Set([
-  'DEPLOYMENT CREATE',
-  'RESOURCE_DELETION DELETE',
-  'PROCESS_INSTANCE CANCEL',
-  'PROCESS_INSTANCE_MODIFICATION MODIFY',
-  'PROCESS_INSTANCE_MIGRATION MIGRATE',
-  'AD_HOC_SUB_PROCESS_INSTRUCTION ACTIVATE',
-  'TIMER FIRE',
-  'TIMER RESCHEDULE',
-  'INCIDENT RESOLVE',
-  'JOB UPDATE_RETRIES',
-  'JOB UPDATE_TIMEOUT',
-  'VARIABLE_DOCUMENT UPDATE',
-  'SIGNAL BROADCAST',
+const COMMANDS_OF_PEOPLE = new Map<ValueType, readonly string[]>([
+  ['DEPLOYMENT', ['CREATE']],
+  ['RESOURCE_DELETION', ['DELETE']],
+  ['PROCESS_INSTANCE', ['CANCEL']],
+  ['PROCESS_INSTANCE_MODIFICATION', ['MODIFY']],
+  ['PROCESS_INSTANCE_MIGRATION', ['MIGRATE']],
+  ['AD_HOC_SUB_PROCESS_INSTRUCTION', ['ACTIVATE']],
+  ['TIMER', ['FIRE', 'RESCHEDULE']],
+  ['INCIDENT', ['RESOLVE']],
+  ['JOB', ['UPDATE_RETRIES', 'UPDATE_TIMEOUT']],
+  ['VARIABLE_DOCUMENT', ['UPDATE']],
+  ['SIGNAL', ['BROADCAST']],
 ]);
 
 const DISTRIBUTED: ReadonlySet<string> = new Set(['DEPLOYMENT', 'RESOURCE_DELETION', 'SIGNAL']);
@@ -43,7 +41,7 @@ function intentOf(command: AnyRecord): string {
 }
 
 function isOfPeople(record: AnyRecord): boolean {
-  return COMMANDS_OF_PEOPLE.has(`${record.valueType} ${intentOf(record)}`);
+  return COMMANDS_OF_PEOPLE.get(record.valueType)?.includes(intentOf(record)) === true;
 }
 
 /** A command that concerns all partitions is listed once. Its copies have a key of the partition that received it. */

@@ -1,9 +1,14 @@
 /** When a job of each type was last handed to a worker. */
 import type { Database, Statement } from '../storage/sqlite.js';
 
+/** Most activations have the type and the tenant of the one before. */
+let last: { readonly type: string; readonly tenantId: string; readonly name: string } | undefined;
+
 /** Activations are noted twice: under the job type for all tenants, and under this name for the tenant of the job. */
 export function typeWithinTenant(type: string, tenantId: string): string {
-  return JSON.stringify([tenantId, type]);
+  if (last?.type !== type || last.tenantId !== tenantId)
+    last = { type, tenantId, name: JSON.stringify([tenantId, type]) };
+  return last.name;
 }
 
 export class JobActivations {

@@ -47,18 +47,17 @@ export function applyJob(tables: Tables, event: ProjectedEvent<'JOB'>): void {
   followJob(tables, job, value);
 
   function change(state: JobState, phase: number): void {
-    tables.jobs.change(job, {
-      state: JOB_STATES.indexOf(state),
-      phase,
-      updatedMs: event.timestamp,
-      endedMs: phase === JobPhase.ENDED ? event.timestamp : null,
-      retries: value.retries,
-      worker: value.worker,
-      deadlineMs: value.deadline > 0 ? value.deadline : null,
-      retryMs: phase === JobPhase.BACKING_OFF ? value.recurringTime : null,
-      errorCode: textOrNull(value.errorCode),
-      errorMessage: textOrNull(value.errorMessage),
-    });
+    job.state = JOB_STATES.indexOf(state);
+    job.phase = phase;
+    job.updatedMs = event.timestamp;
+    job.endedMs = phase === JobPhase.ENDED ? event.timestamp : null;
+    job.retries = value.retries;
+    job.worker = value.worker;
+    job.deadlineMs = value.deadline > 0 ? value.deadline : null;
+    job.retryMs = phase === JobPhase.BACKING_OFF ? value.recurringTime : null;
+    job.errorCode = textOrNull(value.errorCode);
+    job.errorMessage = textOrNull(value.errorMessage);
+    tables.jobs.changed(job);
   }
 }
 
@@ -90,13 +89,12 @@ export function applyJobBatch(tables: Tables, event: ProjectedEvent<'JOB_BATCH'>
     if (job === undefined || activated === undefined) return;
     tables.jobActivations.add(tables.names.idOf(typeWithinTenant(value.type, activated.tenantId)), timestamp);
     tables.changes.touch(activated.processInstanceKey, activated.processDefinitionKey);
-    tables.jobs.change(job, {
-      phase: JobPhase.ACTIVATED,
-      updatedMs: timestamp,
-      worker: activated.worker,
-      deadlineMs: activated.deadline,
-      retryMs: null,
-    });
+    job.phase = JobPhase.ACTIVATED;
+    job.updatedMs = timestamp;
+    job.worker = activated.worker;
+    job.deadlineMs = activated.deadline;
+    job.retryMs = null;
+    tables.jobs.changed(job);
   });
 }
 

@@ -6,6 +6,8 @@ import type { ElementInstanceRow, ProcessInstanceRow } from '../storage/rows.js'
 import { countByHour } from './hourly-counts.js';
 import type { Tables } from './tables.js';
 
+type End = Pick<ElementInstanceRow, 'state' | 'endedMs' | 'until'>;
+
 const BODY = BPMN_ELEMENT_TYPES.indexOf('MULTI_INSTANCE_BODY');
 
 /** The state that the counters know. */
@@ -45,6 +47,16 @@ export function changeInstance(
   countInstance(tables, row, -1);
   tables.processInstances.change(row, changes);
   countInstance(tables, row, 1);
+}
+
+export function endElement(tables: Tables, row: ElementInstanceRow, { state, endedMs, until }: End): void {
+  countElement(tables, row, -1);
+  row.state = state;
+  row.endedMs = endedMs;
+  row.until = until;
+  row.tokens = null;
+  tables.elementInstances.changed(row);
+  countElement(tables, row, 1);
 }
 
 export function changeElement(

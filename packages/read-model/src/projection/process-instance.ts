@@ -4,7 +4,7 @@ import { HOUR_MS } from '../storage/column-values.js';
 import type { ElementInstanceRow, ProcessInstanceRow } from '../storage/rows.js';
 import { ACTIVE, COMPLETED, TERMINATED, Usage } from '../storage/states.js';
 import { gatewayActivated, tokenArrived, tokenDeleted } from './joins.js';
-import { changeElement, changeInstance, countElement, countInstance } from './life.js';
+import { changeInstance, countElement, countInstance, endElement } from './life.js';
 import { keyOrNull, type Tables } from './tables.js';
 import type { ProjectedEvent } from './projected-event.js';
 
@@ -40,7 +40,7 @@ export function applyProcessInstance(tables: Tables, event: Event): void {
         tokens: null,
       };
       if (isProcess) endInstance(tables, event, ended);
-      else changeElement(tables, elementOf(tables, event), ended);
+      else endElement(tables, elementOf(tables, event), ended);
       break;
     }
     case 'ELEMENT_MIGRATED':

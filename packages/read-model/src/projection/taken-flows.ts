@@ -3,27 +3,32 @@ import { CounterTable } from '../storage/counter-table.js';
 import { Insertion } from '../storage/insertion.js';
 import type { Database, Statement } from '../storage/sqlite.js';
 
+interface TakenFlowRow {
+  readonly instance: number;
+  readonly element: number;
+  readonly taken: number;
+  readonly since: number;
+}
+
 export class TakenFlows {
-  /** The columns of the rows to add, row after row. */
-  #taken: number[] = [];
-  readonly #add: Insertion;
+  #taken: TakenFlowRow[] = [];
+  readonly #add: Insertion<TakenFlowRow>;
   readonly #stored: Statement;
   readonly #totals: CounterTable<[number]>;
 
   constructor(database: Database) {
-    this.#add = new Insertion(
-      database,
-      'takenFlows',
-      ['instance', 'element', 'taken', 'since'],
-      'ON CONFLICT (instance, element) DO UPDATE SET taken = taken + excluded.taken',
-    );
+    this.#add = new Insertion(database, {
+      table: 'takenFlows',
+      columns: ['instance', 'element', 'taken', 'since'],
+      onConflict: 'ON CONFLICT (instance, element) DO UPDATE SET taken = taken + excluded.taken',
+    });
     this.#stored = database.prepare('SELECT element, taken FROM takenFlows WHERE instance = ?');
     this.#totals = new CounterTable<[number]>(database, 'flowCounts', ['element']);
   }
 
   add(instance: number, element: number, position: number, change: 1 | -1 = 1): void {
     this.#totals.add(change, element);
-    this.#taken.push(instance, element, change, position);
+    this.#taken.push({ instance, element, taken: change, since: position });
   }
 
   /** Takes what a process instance has stored from the totals. */

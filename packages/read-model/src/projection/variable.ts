@@ -89,14 +89,6 @@ function writeRow(
   isTruncated: boolean,
 ): boolean {
   tables.changes.touch(value.processInstanceKey, value.processDefinitionKey);
-  const current = {
-    value: start,
-    isTruncated: isTruncated ? 1 : 0,
-    changedMs: timestamp,
-    since: position,
-    actor,
-    job,
-  };
   const known = tables.variables.find(key);
   if (known === undefined) {
     tables.variables.put({
@@ -104,7 +96,12 @@ function writeRow(
       instance: value.processInstanceKey,
       scope: value.scopeKey === value.processInstanceKey ? null : value.scopeKey,
       name: tables.names.idOf(value.name),
-      ...current,
+      value: start,
+      isTruncated: Number(isTruncated),
+      changedMs: timestamp,
+      since: position,
+      actor,
+      job,
     });
     return false;
   }
@@ -120,6 +117,13 @@ function writeRow(
     known.actor,
     known.job,
   );
-  tables.variables.change(known, current);
+  tables.variables.change(known, {
+    value: start,
+    isTruncated: Number(isTruncated),
+    changedMs: timestamp,
+    since: position,
+    actor,
+    job,
+  });
   return wasTruncated;
 }

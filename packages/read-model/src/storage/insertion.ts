@@ -1,42 +1,88 @@
-/** Inserts rows, some with each statement: one for each row would take twice the time. */
+/**
+ * Inserts many rows with each statement. Passing a value to SQLite costs about as much as storing it, so a column that is the
+ * same in all rows, as most optional ones are, is passed once for each statement.
+ */
+import { columnComparer, columnReader, type ColumnMask, type ReadColumns } from './column-access.js';
 import type { Database, SqlValue, Statement } from './sqlite.js';
 
-/** The largest that fits is used first. */
-const ROWS_PER_STATEMENT = [64, 8, 1];
+const MANY_ROWS = 32;
+const FEW_ROWS = 4;
 
-export class Insertion {
+export interface InsertionTarget<Row> {
+  readonly table: string;
+  readonly columns: readonly (keyof Row & string)[];
+  /** What becomes of a row that is there already. Without it, that row is left out. */
+  readonly onConflict?: string;
+}
+
+/** A statement for a number of rows. */
+interface Plan<Row> {
+  readonly statement: Statement;
+  readonly readShared: ReadColumns<Row>;
+  readonly readVarying: ReadColumns<Row>;
+}
+
+export class Insertion<Row> {
   /** By their number of rows. Most tables never need the long ones. */
-  readonly #statements = new Map<number, Statement>();
+  readonly #plans = new Map<number, Plan<Row>>();
+  #differences: ((one: Row, other: Row) => ColumnMask) | undefined;
+  /** The columns in which rows have differed so far. It only grows, so a statement is prepared at most once for each column. */
+  #varying: ColumnMask = 1;
 
-  /** @param onConflict what becomes of a row that is there already */
   constructor(
     private readonly database: Database,
-    private readonly table: string,
-    private readonly columns: readonly string[],
-    private readonly onConflict: string,
+    private readonly target: InsertionTarget<Row>,
   ) {}
 
-  /** @param values the columns of the first row in their order, then those of the second, and so on */
-  run(values: readonly SqlValue[]): void {
+  /** @param onLeftOut gets the rows of each statement that has not written all of them */
+  run(rows: readonly Row[], onLeftOut?: (rows: readonly Row[]) => void): void {
     let start = 0;
-    for (const rows of ROWS_PER_STATEMENT) {
-      const length = rows * this.columns.length;
-      for (; start + length <= values.length; start += length) {
-        this.#statementFor(rows).run(...values.slice(start, start + length));
+    for (const count of [MANY_ROWS, FEW_ROWS, 1]) {
+      for (; start + count <= rows.length; start += count) {
+        const some = rows.slice(start, start + count);
+        if (this.#insert(some) < count) onLeftOut?.(some);
       }
     }
   }
 
-  #statementFor(rows: number): Statement {
-    let statement = this.#statements.get(rows);
-    if (statement === undefined) {
-      const { table, columns, onConflict } = this;
-      const tuples = Array(rows).fill(`(${columns.map(() => '?').join(', ')})`);
-      statement = this.database.prepare(
-        `INSERT INTO ${table} (${columns.join(', ')}) VALUES ${tuples.join(', ')} ${onConflict}`,
-      );
-      this.#statements.set(rows, statement);
-    }
-    return statement;
+  /** @returns how many were written */
+  #insert(rows: readonly Row[]): number {
+    const [first] = rows;
+    if (first === undefined) return 0;
+    if (rows.length === MANY_ROWS) this.#findVaryingColumns(first, rows);
+    const { statement, readShared, readVarying } = this.#plans.get(rows.length) ?? this.#plan(rows.length);
+    const values: SqlValue[] = [];
+    readShared(first, values);
+    for (const row of rows) readVarying(row, values);
+    return Number(statement.run(...values).changes);
+  }
+
+  #findVaryingColumns(first: Row, rows: readonly Row[]): void {
+    const differences = (this.#differences ??= columnComparer(this.target.columns));
+    const before = this.#varying;
+    for (const row of rows) this.#varying |= differences(first, row);
+    if (this.#varying !== before) this.#plans.delete(MANY_ROWS);
+  }
+
+  #plan(count: number): Plan<Row> {
+    const { table, columns, onConflict } = this.target;
+    const varying = columns.filter((_, index) => count < MANY_ROWS || (this.#varying & (1 << index)) !== 0);
+    const shared = columns.filter((column) => !varying.includes(column));
+    const tuples = `VALUES ${Array(count)
+      .fill(`(${varying.map(() => '?').join(', ')})`)
+      .join(', ')}`;
+    // Without a WHERE, SQLite would take the ON of the conflict clause for that of a join.
+    const source =
+      shared.length === 0 ? tuples : `SELECT ${'?, '.repeat(shared.length)}* FROM (${tuples}) WHERE true`;
+    const into = `INTO ${table} (${[...shared, ...varying].join(', ')}) ${source}`;
+    const plan = {
+      statement: this.database.prepare(
+        onConflict === undefined ? `INSERT OR IGNORE ${into}` : `INSERT ${into} ${onConflict}`,
+      ),
+      readShared: columnReader<Row>(shared),
+      readVarying: columnReader<Row>(varying),
+    };
+    this.#plans.set(count, plan);
+    return plan;
   }
 }

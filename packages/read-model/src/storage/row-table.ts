@@ -32,9 +32,9 @@ export class RowTable<Row extends StoredRow<Row> & { readonly key: number }> {
   #unwritten = new Map<number, UnwrittenRow<Row>>();
   readonly #firstKey: number;
   readonly #removed = new Set<number>();
-  readonly #columns: readonly (keyof Row & string)[];
   readonly #select: Statement;
-  readonly #replace: Insertion;
+  readonly #insert: Insertion<Row>;
+  readonly #replace: Insertion<Row>;
   readonly #update: Statement;
   readonly #delete: Statement;
   /** Keys of a partition only grow, so there is no need to look for a higher one. */
@@ -47,17 +47,12 @@ export class RowTable<Row extends StoredRow<Row> & { readonly key: number }> {
   ) {
     const { name, fixed, changing } = description;
     const columns = ['key' as const, ...fixed, ...changing];
-    this.#columns = columns;
     this.#firstKey = makeKey(partitionId, 0);
     this.#select = database.prepare(`SELECT ${columns.join(', ')} FROM ${name} WHERE key = ?`);
-    // OR REPLACE would have SQLite copy each page that it changes, in case it has to undo the row.
+    this.#insert = new Insertion<Row>(database, { table: name, columns });
     const replaced = columns.map((column) => `${column} = excluded.${column}`);
-    this.#replace = new Insertion(
-      database,
-      name,
-      columns,
-      `ON CONFLICT (key) DO UPDATE SET ${replaced.join(', ')}`,
-    );
+    const onConflict = `ON CONFLICT (key) DO UPDATE SET ${replaced.join(', ')}`;
+    this.#replace = new Insertion<Row>(database, { table: name, columns, onConflict });
     const assignments = changing.map((column) => `${column} = ?`).join(', ');
     this.#update = database.prepare(
       `UPDATE ${name} SET ${assignments === '' ? 'key = key' : assignments} WHERE key = ?`,
@@ -102,7 +97,11 @@ export class RowTable<Row extends StoredRow<Row> & { readonly key: number }> {
 
   /** Changes columns of a row that `find` or `put` gave. */
   change(row: Row, changes: Partial<Row>): void {
-    Object.assign(row, changes);
+    this.changed(Object.assign(row, changes));
+  }
+
+  /** The same for a caller that has assigned the columns itself, which is several times faster. */
+  changed(row: Row): void {
     const place = row.key - this.#firstKey;
     if (this.#unwritten.has(place) || !this.#cached.has(place)) return;
     this.#unwritten.set(place, { row, isWhole: false });
@@ -117,12 +116,13 @@ export class RowTable<Row extends StoredRow<Row> & { readonly key: number }> {
   write(): void {
     const { changing } = this.description;
     for (const key of this.#removed) this.#delete.run(key);
-    const values: SqlValue[] = [];
+    const wholeRows: Row[] = [];
     for (const { row, isWhole } of this.#unwritten.values()) {
-      if (isWhole) for (const column of this.#columns) values.push(row[column]);
+      if (isWhole) wholeRows.push(row);
       else this.#update.run(...changing.map((column) => row[column]), row.key);
     }
-    this.#replace.run(values);
+    // Nearly all are new. For a statement that can fail, SQLite copies each page that it changes, in case it has to undo it.
+    this.#insert.run(wholeRows, (rows) => this.#replace.run(rows));
   }
 
   /** @param cachedRows how many stay in memory */
