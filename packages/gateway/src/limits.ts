@@ -57,8 +57,9 @@ export const MAX_CALLS_PER_CONNECTION = 10_000;
 /** Bytes of pushed jobs that may wait for a slow client before it gets no more. */
 export const MAX_UNREAD_PUSH_BYTES = 32 * 1024;
 
-/** The same for a client that has just read a job: what one turn of the event loop pushes waits for its end. */
-export const MAX_BURST_PUSH_BYTES = 128 * 1024;
+/** A client that is reading may have as many waiting as it has just read, within these limits: jobs are pushed in bursts. */
+export const MIN_BURST_PUSH_BYTES = 128 * 1024;
+export const MAX_BURST_PUSH_BYTES = 2 * 1024 * 1024;
 
 /** A client counts as reading for so long after each job that it has read, in ms. */
 export const MAX_READING_PAUSE_MS = 250;

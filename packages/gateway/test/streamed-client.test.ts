@@ -5,7 +5,7 @@ import type { ActivatedJob } from '../src/grpc/messages.js';
 import { StreamedClient } from '../src/jobs/streamed-client.js';
 import { UnreportedJobs } from '../src/jobs/unreported-jobs.js';
 
-const job = {} as ActivatedJob;
+const job = { variables: '{}' } as ActivatedJob;
 
 /** A client whose connection takes as much as the test says. */
 function given() {

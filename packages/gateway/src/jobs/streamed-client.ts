@@ -5,12 +5,8 @@
 import type { Runtime } from '@grevy/protocol';
 import type { ActivatedJob } from '../grpc/messages.js';
 import type { GrpcError } from '../grpc/status.js';
-import {
-  MAX_BURST_PUSH_BYTES,
-  MAX_PUSH_RECEIPT_MS,
-  MAX_READING_PAUSE_MS,
-  MAX_UNREAD_PUSH_BYTES,
-} from '../limits.js';
+import { MAX_PUSH_RECEIPT_MS } from '../limits.js';
+import { ReadingPace } from './reading-pace.js';
 import type { UnreportedJobs } from './unreported-jobs.js';
 
 export interface JobStreamClient {
@@ -27,7 +23,7 @@ export interface JobStreamClient {
 export class StreamedClient {
   /** When each job was sent that the client has not read yet; the oldest first. */
   readonly #sent = new Set<{ readonly atMs: number }>();
-  #lastReadMs = Number.NEGATIVE_INFINITY;
+  readonly #pace = new ReadingPace();
 
   /** @param unreported only for a client behind a proxy */
   constructor(
@@ -42,9 +38,7 @@ export class StreamedClient {
     const nowMs = this.runtime.monotonicMs();
     const [oldest] = this.#sent;
     if (oldest !== undefined && nowMs - oldest.atMs > MAX_PUSH_RECEIPT_MS) return false;
-    // In a burst a client that reads at once has much unread as well.
-    const isReading = nowMs - this.#lastReadMs <= MAX_READING_PAUSE_MS;
-    return unreadBytes <= (isReading ? MAX_BURST_PUSH_BYTES : MAX_UNREAD_PUSH_BYTES);
+    return unreadBytes <= this.#pace.allowedUnreadBytes(nowMs);
   }
 
   async deliver(job: ActivatedJob): Promise<boolean> {
@@ -53,7 +47,7 @@ export class StreamedClient {
     this.unreported?.pushed();
     try {
       const isRead = await this.client.deliver(job);
-      if (isRead) this.#lastReadMs = this.runtime.monotonicMs();
+      if (isRead) this.#pace.read(job.variables.length, this.runtime.monotonicMs());
       return isRead;
     } finally {
       this.#sent.delete(sent);
