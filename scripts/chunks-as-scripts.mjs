@@ -104,6 +104,8 @@ function withoutImports({ text, imports }, scripts, names) {
     const name = scripts.has(specifier) ? JSON.stringify(scriptName(specifier)) : undefined;
     if (kind === IMPORT_META) replace(start, end, names.meta);
     else if (kind !== STATIC_IMPORT && name !== undefined) replace(start, end, `$importChunk(${name})`);
+    else if (kind !== STATIC_IMPORT && REQUIRED_PACKAGES.includes(specifier))
+      replace(start, end, `Promise.resolve("${specifier}").then(require)`);
     else if (kind !== STATIC_IMPORT) replace(start, start + 'import'.length, names.call);
     else if (name !== undefined || isRequired(specifier)) {
       const load = name === undefined ? `require("${specifier}")` : `$loadChunk(${name})`;

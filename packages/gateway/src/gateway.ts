@@ -3,7 +3,7 @@ import { gatewayMethods } from './gateway-service.js';
 import { type GatewayCore, type GatewayCoreOptions, openGateway } from './gateway-core.js';
 import { GATEWAY_SERVICE } from './grpc/contract.js';
 import type { AcceptedConnections } from './grpc/accepting.js';
-import { startHttp2Transport } from './grpc/http2-transport.js';
+import { startHttp2Transport } from './grpc/lazy-http2-transport.js';
 import { startOwnTransport } from './grpc/own-transport.js';
 import { HealthService } from './grpc/health-service.js';
 import { observedMethod } from './grpc/observed-method.js';

@@ -32,7 +32,7 @@ export { RemoteBus } from './remote-bus.js';
 export type { GatewayServices } from './gateway-service.js';
 export { type GivenKey, givenKey } from './given-key.js';
 export type { AcceptedConnections, Http2TransportOptions } from './grpc/accepting.js';
-export { startHttp2Transport } from './grpc/http2-transport.js';
+export { startHttp2Transport } from './grpc/lazy-http2-transport.js';
 export type { MethodHandler, ResponseStream } from './grpc/transport.js';
 export { RejectionError } from './errors.js';
 export { GrpcError, StatusCode, statusName } from './grpc/status.js';

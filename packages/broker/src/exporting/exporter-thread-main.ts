@@ -1,5 +1,6 @@
 /** Entry of an exporting thread: starts the exporters of partitions and carries their messages. */
-import { parentPort } from 'node:worker_threads';
+import { pathToFileURL } from 'node:url';
+import { parentPort, workerData } from 'node:worker_threads';
 import type { ExportingStatus } from '@grevy/operations';
 import { SYSTEM_RUNTIME } from '@grevy/runtime';
 import {
@@ -15,6 +16,7 @@ import type {
   ToExporterThread,
   ToExporting,
 } from './exporter-thread-messages.js';
+import type { ExporterWorkerData } from './exporter-worker.js';
 import { startFromDirectories } from './exporting-host.js';
 import type { PartitionExporting } from './partition-exporting.js';
 
@@ -111,6 +113,10 @@ class ExportingOfPartition {
 
 const port = parentPort;
 if (port === null) throw new Error('This module is the entry of a worker thread.');
+
+const { preload } = workerData as ExporterWorkerData;
+// A failure is reported when a partition opens that exporter.
+if (preload !== undefined) import(pathToFileURL(preload).href).catch(() => undefined);
 
 const partitions = new Map<number, ExportingOfPartition>();
 

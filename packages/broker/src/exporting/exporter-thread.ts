@@ -5,7 +5,7 @@
  *  1. The thread begins with its first partition and ends with its last.
  *  2. Whatever becomes of the thread, every `open` and every `close` ends.
  */
-import { Worker, type ResourceLimits } from 'node:worker_threads';
+import type { ResourceLimits, Worker } from 'node:worker_threads';
 import { SYSTEM_RUNTIME } from '@grevy/runtime';
 import type {
   ExporterThreadData,
@@ -13,6 +13,7 @@ import type {
   FromExporting,
   ToExporterThread,
 } from './exporter-thread-messages.js';
+import { startExporterWorker } from './exporter-worker.js';
 import type { ExportingHost } from './exporting-host.js';
 import type { ExportingObserver } from './exporting-observer.js';
 import { ThreadedExporting } from './threaded-exporting.js';
@@ -27,7 +28,7 @@ interface Listener {
 export class ExporterThread {
   #running: RunningThread | undefined;
 
-  constructor(private readonly limits: ResourceLimits = {}) {}
+  constructor(private readonly limits?: ResourceLimits) {}
 
   /**
    * Waits until the exporters of a partition are open.
@@ -64,8 +65,8 @@ class RunningThread {
   readonly #ended: Promise<unknown>;
   readonly #listeners = new Map<number, Listener>();
 
-  constructor(resourceLimits: ResourceLimits) {
-    this.#worker = new Worker(new URL('./exporter-thread-main.js', import.meta.url), { resourceLimits });
+  constructor(resourceLimits: ResourceLimits | undefined) {
+    this.#worker = startExporterWorker(resourceLimits);
     this.#ended = new Promise((resolve) => this.#worker.once('exit', resolve));
     this.#worker.on('message', ({ partitionId, message }: FromExporterThread) => {
       this.#listeners.get(partitionId)?.receive(message);

@@ -2,7 +2,7 @@
  * What the gateway expects of every connection, below gRPC: a handshake in time, no flood of pings or settings, not too
  * many connections. Who does not keep to it is sent away with a reason (GOAWAY, RFC 9113 §6.8); nobody else notices.
  */
-import { constants } from 'node:http2';
+import { ErrorCode } from '@grevy/http2';
 import type { Server as NetServer } from 'node:net';
 import type { ConnectionSettings } from '../connection-settings.js';
 import type { CallConnection } from '../grpc/call-stream.js';
@@ -50,7 +50,7 @@ export class ConnectionGuard {
   watchOne(connection: CallConnection, bytesSent: () => number): ConnectionMonitor {
     const { settings, runtime } = this;
     const handshake = runtime.after(settings.handshakeTimeoutMs, () => {
-      this.#sendAway(connection, constants.NGHTTP2_SETTINGS_TIMEOUT, 'settings_timeout');
+      this.#sendAway(connection, ErrorCode.SETTINGS_TIMEOUT, 'settings_timeout');
     });
     // A proxy carries the calls of many clients over one connection. To end it would punish all of them for what some do.
     const isShared = this.#proxies.has(connection.peer);
@@ -63,7 +63,7 @@ export class ConnectionGuard {
       closed: () => handshake.cancel(),
       pinged: () => {
         if (isShared || connection.isOver || !pings.ping(runtime.monotonicMs(), bytesSent())) return;
-        this.#sendAway(connection, constants.NGHTTP2_ENHANCE_YOUR_CALM, 'too_many_pings');
+        this.#sendAway(connection, ErrorCode.ENHANCE_YOUR_CALM, 'too_many_pings');
       },
       callCancelled: () => {
         if (isShared) return;
@@ -72,12 +72,12 @@ export class ConnectionGuard {
         countedAtMs = nowMs;
         cancellationsLeft = Math.min(refilled, MAX_CANCELLED_CALLS) - 1;
         if (cancellationsLeft >= 0) return;
-        this.#sendAway(connection, constants.NGHTTP2_ENHANCE_YOUR_CALM, 'too_many_cancelled_calls');
+        this.#sendAway(connection, ErrorCode.ENHANCE_YOUR_CALM, 'too_many_cancelled_calls');
       },
       settingsCame: () => {
         settingsFrames += 1;
         if (settingsFrames !== MAX_SETTINGS_FRAMES + 1) return;
-        this.#sendAway(connection, constants.NGHTTP2_ENHANCE_YOUR_CALM, 'too_many_settings');
+        this.#sendAway(connection, ErrorCode.ENHANCE_YOUR_CALM, 'too_many_settings');
       },
     };
   }

@@ -3,7 +3,7 @@
  * until their streams close. A request beyond a bound is reset (ENHANCE_YOUR_CALM, which gRPC clients know as
  * RESOURCE_EXHAUSTED).
  */
-import { constants } from 'node:http2';
+import { ErrorCode } from '@grevy/http2';
 import type { Runtime, Timer } from '@grevy/protocol';
 import { type ByteBudget, type RequestSlot, RequestSlots } from '@grevy/runtime/memory';
 import type { CallStream } from '../grpc/call-stream.js';
@@ -59,7 +59,7 @@ export class RequestIntake {
   slotFor(stream: CallStream): RequestSlot | undefined {
     const evict = (): void => {
       this.#tooMany.refused({ maxBytes: this.#slots.maxBytes });
-      stream.reset(constants.NGHTTP2_ENHANCE_YOUR_CALM);
+      stream.reset(ErrorCode.ENHANCE_YOUR_CALM);
     };
     const slot = this.#slots.take(stream.memoryBytes, evict);
     if (slot === undefined) evict();
@@ -78,7 +78,7 @@ export class RequestIntake {
     if (this.requestBytes.hold(bytes)) return true;
     if (!stream.isWritable) return false;
     this.#tooMuch.refused({ maxBytes: this.requestBytes.maxBytes });
-    stream.reset(constants.NGHTTP2_ENHANCE_YOUR_CALM);
+    stream.reset(ErrorCode.ENHANCE_YOUR_CALM);
     return false;
   }
 
@@ -101,7 +101,7 @@ export class RequestIntake {
       if (request.startMs > latestStartMs) continue;
       this.ended(request);
       this.#tooSlow.refused({ receiveTimeoutMs: this.receiveTimeoutMs });
-      request.stream.reset(constants.NGHTTP2_ENHANCE_YOUR_CALM);
+      request.stream.reset(ErrorCode.ENHANCE_YOUR_CALM);
     }
   }
 }

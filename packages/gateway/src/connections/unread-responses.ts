@@ -4,7 +4,7 @@
  *
  * Invariant: `bytes` is the sum over the calls in `unread`; a call is in there while it has any.
  */
-import { constants } from 'node:http2';
+import { ErrorCode } from '@grevy/http2';
 import type { Runtime } from '@grevy/protocol';
 import type { CallConnection } from '../grpc/call-stream.js';
 import type { Logger } from '../logger.js';
@@ -59,7 +59,7 @@ export class UnreadResponses {
     this.#cut.refused({ peer: connection.peer, unreadBytes });
     for (const call of this.#unread) if (call.connection === connection) call.end();
     // Not at once: this is called while a response is being written.
-    this.runtime.defer(() => connection.leave(constants.NGHTTP2_ENHANCE_YOUR_CALM));
+    this.runtime.defer(() => connection.leave(ErrorCode.ENHANCE_YOUR_CALM));
   }
 }
 

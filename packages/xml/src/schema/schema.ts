@@ -174,13 +174,15 @@ function addComplexType(
 ): void {
   const entry = table.types[name];
   const flat = flatten(name, resolver, tables);
-  const content = compileContent(
-    flat.content.map((part) => ({
-      text: part.text,
-      resolve: (element) => ({ expanded: part.resolver.expand(element), namespace: table.namespace }),
-      resolveType: (type) => part.resolver.simpleType(type) ?? part.resolver.expand(type),
-    })),
-  );
+  let content: ContentModel | undefined;
+  const compile = (): ContentModel =>
+    compileContent(
+      flat.content.map((part) => ({
+        text: part.text,
+        resolve: (element) => ({ expanded: part.resolver.expand(element), namespace: table.namespace }),
+        resolveType: (type) => part.resolver.simpleType(type) ?? part.resolver.expand(type),
+      })),
+    );
   types.set(expandedName(table.namespace, name), {
     kind: 'complex',
     name,
@@ -190,6 +192,9 @@ function addComplexType(
     isMixed: flat.isMixed,
     attributes: new Map(flat.attributes.map((attribute) => [attribute.name, attribute])),
     anyAttribute: flat.anyAttribute,
-    content,
+    // A document uses few of the types, and compiling them all would delay the first deployment.
+    get content() {
+      return (content ??= compile());
+    },
   });
 }

@@ -1,0 +1,42 @@
+/**
+ * Starts the workers of exporting threads. One can be started ahead, so that it loads its code while the server loads its own
+ * (ADR 176). This module therefore loads nothing else of the broker.
+ */
+import { Worker, type ResourceLimits, type WorkerOptions } from 'node:worker_threads';
+import type { ToExporterThread } from './exporter-thread-messages.js';
+
+export interface ExporterWorkerData {
+  /** The path of a module that the thread loads before a partition asks for it. */
+  readonly preload?: string;
+}
+
+/** Those that were started ahead, and that no partition has taken yet. */
+const spares = new Set<Worker>();
+
+/** @returns a function that ends the worker, unless a partition has taken it */
+export function prestartExporterWorker(preload: string): () => Promise<void> {
+  const worker = newWorker({ preload });
+  spares.add(worker);
+  // The worker that is started in its place reports the failure.
+  const drop = (): void => void spares.delete(worker);
+  worker.once('error', drop).once('exit', drop);
+  return async () => {
+    if (!spares.delete(worker)) return;
+    // Terminating a thread while it loads a native module could abort the process.
+    worker.postMessage({ kind: 'end' } satisfies ToExporterThread);
+    await new Promise((resolve) => worker.once('exit', resolve));
+  };
+}
+
+/** @param resourceLimits undefined for the defaults, which a spare has */
+export function startExporterWorker(resourceLimits: ResourceLimits | undefined): Worker {
+  if (resourceLimits !== undefined) return newWorker({}, { resourceLimits });
+  const [spare] = spares;
+  if (spare === undefined) return newWorker({});
+  spares.delete(spare);
+  return spare;
+}
+
+function newWorker(workerData: ExporterWorkerData, options: WorkerOptions = {}): Worker {
+  return new Worker(new URL('./exporter-thread-main.js', import.meta.url), { ...options, workerData });
+}
