@@ -13,11 +13,14 @@ export const MASKED_PREFIX_LENGTH = 16;
 export const WRITE_PAUSE_MS = 50;
 
 /**
- * Such pauses that many changes wait for more, if nobody waits for them: what begins and ends meanwhile is written once.
- * As long as there are only `FEW_ROWS`, of all partitions on the thread together, nothing is gained by it.
+ * While records keep coming and no reader waits, a write is put off for up to so many pauses: what begins and ends meanwhile is
+ * written once. As long as a file has only `FEW_ROWS` to write, little is gained by it.
  */
 export const MAX_WRITE_PAUSES = 10;
-export const FEW_ROWS = 200;
+export const FEW_ROWS = 50;
+
+/** Records have stopped coming when so many pauses have ended since the last one. Under load they come about once a pause. */
+export const IDLE_WRITE_PAUSES = 3;
 
 /** Rows that wait to be written; more are written at once. */
 export const MAX_UNWRITTEN_ROWS = 5_000;

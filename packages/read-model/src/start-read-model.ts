@@ -42,6 +42,7 @@ export interface StartedReadModel extends Gaps {
     readonly args: ConfigurationShape;
     /** Partitions take turns at writing the file anyway. */
     readonly mayShareThread: true;
+    readonly isProjection: true;
     /** The engine never waits for it: what it misses is restored at the next start. */
     readonly lag: { readonly maxRecords: number; readonly then: 'give-up-exporter' };
   };
@@ -95,6 +96,7 @@ export async function startReadModel(options: ReadModelOptions): Promise<Started
       module: EXPORTER_MODULE,
       args: { ...args },
       mayShareThread: true,
+      isProjection: true,
       lag: { maxRecords: MAX_RECORDS_BEHIND, then: 'give-up-exporter' },
     },
     ...gapsOf(file, runtime),

@@ -8,7 +8,7 @@ import { startReadModel } from '@grevy/read-model';
 import { SYSTEM_RUNTIME } from '@grevy/runtime';
 import ReadModelExporter from '../src/exporter/read-model-exporter.js';
 import { awaitedChannel } from '../src/exporter/written.js';
-import { FEW_ROWS, MAX_WRITE_PAUSES, WRITE_PAUSE_MS } from '../src/limits.js';
+import { FEW_ROWS, IDLE_WRITE_PAUSES, MAX_WRITE_PAUSES, WRITE_PAUSE_MS } from '../src/limits.js';
 import { Scenario } from './support/scenario.js';
 
 const MODEL = `
@@ -48,9 +48,21 @@ it('writes a few changes after a short pause', async () => {
   expect(exporter.last.position).toBe(scenario.engine.records.at(-1)?.position);
 });
 
-it('lets many changes wait for more, but not for long', async () => {
+it('lets many changes wait while more keep coming, but not for long', async () => {
+  await createMany();
+  for (let pause = 0; pause < MAX_WRITE_PAUSES; pause += 1) {
+    expect(exporter.last.position).toBe(-1);
+    const played = scenario.engine.records.length;
+    scenario.create('order');
+    await exporter.play(scenario.engine.records.slice(played));
+    await exporter.pass(WRITE_PAUSE_MS);
+  }
+  expect(exporter.last.position).toBe(scenario.engine.records.at(-1)?.position);
+});
+
+it('writes many changes when no more have come for a moment', async () => {
   const position = await createMany();
-  await exporter.pass(WRITE_PAUSE_MS * (MAX_WRITE_PAUSES - 1));
+  await exporter.pass(WRITE_PAUSE_MS * (IDLE_WRITE_PAUSES - 1));
   expect(exporter.last.position).toBe(-1);
   await exporter.pass(WRITE_PAUSE_MS);
   expect(exporter.last.position).toBe(position);

@@ -1,5 +1,6 @@
 /** How records get from the loop of an exporter to the exporter: one by one, or in batches. */
 import type { ExportedRecord } from '@grevy/exporter-api';
+import type { AnyRecord } from '@grevy/protocol';
 
 export interface Delivery {
   /**
@@ -9,6 +10,11 @@ export interface Delivery {
   open(): Promise<number | undefined>;
   /** Passes a record that the exporter wants; a promise only if it takes time. */
   offer(record: ExportedRecord): Promise<void> | undefined;
+  /**
+   * Only for a projection: passes all records of a batch of the log.
+   * @returns false if they are to be offered one by one instead
+   */
+  readonly project?: ((records: readonly AnyRecord[]) => boolean) | undefined;
   /**
    * Passes records once more that were refused earlier. Those that are refused again are set aside again.
    * @throws {Error} when the target fails for another reason; it is not retried

@@ -13,10 +13,11 @@ import { RECORDS_PER_EXPORTING_TURN, SPARSE_SHARE } from '../limits.js';
 import type { Delivery } from './delivery.js';
 import type { ExporterProgress } from './exporter-progress.js';
 import type { ExportingTiming } from './exporting-timing.js';
+import type { FeedBatch } from './feed-batch.js';
 import type { PausablePhase } from './pause-file.js';
 import type { StoredPosition } from './position-store.js';
 import type { FeedReader, RecordFeed } from './record-feed.js';
-import { RecordSelection } from './record-selection.js';
+import { RecordSelection, type SelectableRecord } from './record-selection.js';
 import { sleep } from './sleep.js';
 import { confined } from './uncaught-errors.js';
 import type { WakeUp } from './wake-up.js';
@@ -36,7 +37,7 @@ export interface ExportingContext {
   readonly phase: () => PausablePhase;
   readonly committedPosition: () => number;
   /** Called with records that an exporter has had. */
-  readonly onPassed: (records: readonly ExportedRecord[]) => void;
+  readonly onPassed: (records: readonly SelectableRecord[]) => void;
   /** Called when the status has changed in a way that is to be seen at once. */
   readonly onChange: () => void;
 }
@@ -228,18 +229,19 @@ export class ExporterLoop {
   }
 
   async #openReader(): Promise<FeedReader> {
-    const { context, logger, view } = this.#options;
+    const { context, delivery, logger, view } = this.#options;
+    const form = delivery.project === undefined ? view.recordFormat : 'logged';
     const { position, isGivenUp } = this.progress.effective;
-    if (position < 0) return context.feed.reader('start', view.recordFormat);
+    if (position < 0) return context.feed.reader('start', form);
     try {
-      return await context.feed.reader(position + 1, view.recordFormat);
+      return await context.feed.reader(position + 1, form);
     } catch (error) {
       if (!(error instanceof LogError) || error.code !== 'TRIMMED') throw error;
       if (isGivenUp === true) {
         logger.error(
           `The exporter was disabled at position ${position} because of its lag. It resumes with the oldest record in the log; the records in between are missing in its target`,
         );
-        return context.feed.reader('start', view.recordFormat);
+        return context.feed.reader('start', form);
       }
       throw new Error(
         `Expected to find event with the snapshot position ${position} in log stream, but nothing was found. Failed to recover 'Exporter-${context.partitionId}'.`,
@@ -293,14 +295,15 @@ export class ExporterLoop {
   }
 
   async #exportUntilStopped(): Promise<void> {
-    const { context, delivery, stop, wakeUp } = this.#options;
+    const { context, delivery, stop, view, wakeUp } = this.#options;
     const { phase, committedPosition, onChange } = context;
     while (!stop.signal.aborted) {
       const retry = this.#retries.shift();
       if (retry !== undefined) await delivery.retry(retry.records).then(retry.resolve, retry.reject);
-      const records = phase() === 'PAUSED' ? undefined : await this.#reader?.next(committedPosition());
-      if (records !== undefined) {
-        await this.#exportAll(records);
+      const batch = phase() === 'PAUSED' ? undefined : await this.#reader?.next(committedPosition());
+      if (batch !== undefined) {
+        if (!this.#project(batch)) await this.#exportAll(batch.exported(view.recordFormat));
+        else if (this.#endsTurn(batch.logged().length)) await this.#nextTurn();
         continue;
       }
       const settling = delivery.settle();
@@ -310,6 +313,17 @@ export class ExporterLoop {
         await wakeUp.sleep();
       }
     }
+  }
+
+  /** Whether the exporter is a projection and has taken the whole batch. */
+  #project(batch: FeedBatch): boolean {
+    const { context, delivery, stop } = this.#options;
+    const isWanted = this.#selection.hasAll && batch.firstPosition > this.progress.exportedPosition;
+    if (!isWanted || stop.signal.aborted || context.phase() === 'PAUSED') return false;
+    if (delivery.project?.(batch.logged()) !== true) return false;
+    this.progress.passed(batch.lastPosition);
+    context.onPassed(batch.logged());
+    return true;
   }
 
   async #exportAll(records: readonly ExportedRecord[]): Promise<void> {

@@ -20,6 +20,8 @@ export interface ExporterSpec {
   readonly runsOnEachReplica?: boolean;
   /** Whether several partitions may load its module in one thread: it keeps nothing there that belongs to one of them. */
   readonly mayShareThread?: boolean;
+  /** Whether it is a `ProjectingExporter`. No setting says so, since such a one sees what records hide from exporters. */
+  readonly isProjection?: boolean;
   /** The only partition that has it; undefined for all. */
   readonly partitionId?: number;
 }

@@ -40,7 +40,10 @@ import { WakeUp } from './wake-up.js';
 export interface PartitionExportingOptions {
   readonly partitionId: number;
   readonly exporters: readonly {
-    readonly spec: Pick<ExporterSpec, 'id' | 'args' | 'recordFormat' | 'refusal' | 'refusedRecordsDirectory'>;
+    readonly spec: Pick<
+      ExporterSpec,
+      'id' | 'args' | 'recordFormat' | 'refusal' | 'refusedRecordsDirectory' | 'isProjection'
+    >;
     readonly exporter: LoadedExporter;
   }[];
   readonly openSource: OpenRecordSource;
@@ -257,6 +260,7 @@ export class PartitionExporting {
         : new RecordDelivery({
             ...common,
             exporter: loaded.exporter,
+            isProjection: spec.isProjection === true,
             onReported: (reason) => {
               loop.reportBlocked(reason);
             },

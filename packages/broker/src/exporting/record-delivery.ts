@@ -10,16 +10,27 @@ import type {
   ExporterLogger,
   ScheduledTask,
 } from '@grevy/exporter-api';
-import type { Runtime, Timer } from '@grevy/protocol';
+import type { AnyRecord, Runtime, Timer } from '@grevy/protocol';
 import { MAX_METADATA_BYTES } from '../limits.js';
 import type { Delivery } from './delivery.js';
 import type { ExporterProgress } from './exporter-progress.js';
 import type { RetryingExport } from './retrying-export.js';
 import { SerialExecutor } from './serial-executor.js';
 
+/** The read model. It takes every record of the log, so wrapping, filtering and passing each by itself would be wasted. */
+interface ProjectingExporter extends Exporter {
+  /** As `export` for each of the records. Both ignore a record that either has had before. */
+  project(records: readonly AnyRecord[]): void;
+}
+
+function canProject(exporter: Exporter): exporter is ProjectingExporter {
+  return 'project' in exporter;
+}
+
 export interface RecordDeliveryOptions {
   readonly id: string;
   readonly exporter: Exporter;
+  readonly isProjection: boolean;
   readonly progress: ExporterProgress;
   readonly retryingExport: RetryingExport;
   readonly runtime: Runtime;
@@ -31,6 +42,7 @@ export interface RecordDeliveryOptions {
 }
 
 export class RecordDelivery implements Delivery {
+  readonly project: Delivery['project'];
   readonly #options: RecordDeliveryOptions;
   readonly #executor = new SerialExecutor();
   readonly #timers = new Set<Timer>();
@@ -38,6 +50,8 @@ export class RecordDelivery implements Delivery {
 
   constructor(options: RecordDeliveryOptions) {
     this.#options = options;
+    const { exporter, isProjection } = options;
+    if (isProjection && canProject(exporter)) this.project = (records) => this.#project(exporter, records);
   }
 
   async open(): Promise<undefined> {
@@ -75,6 +89,17 @@ export class RecordDelivery implements Delivery {
       await this.#executor.run(() => exporter.close());
     } catch (error) {
       logger.error(`Error on close: ${error instanceof Error ? error.message : String(error)}`);
+    }
+  }
+
+  #project(exporter: ProjectingExporter, records: readonly AnyRecord[]): boolean {
+    if (this.#executor.isBusy) return false;
+    try {
+      exporter.project(records);
+      return true;
+    } catch {
+      // Offered by itself, the record that fails is reported and retried.
+      return false;
     }
   }
 

@@ -6,22 +6,14 @@
  *  2. No reader waits for another. One that is far behind reads the log by itself until it has caught up.
  *  3. What is kept for the slower ones is bounded, whatever they do.
  */
-import { ExportedRecord } from '@grevy/exporter-api';
-import { forEachFormat, JsonDemand, StoredRecords, type RecordFormat } from '@grevy/protocol';
+import { forEachFormat, JsonDemand } from '@grevy/protocol';
 import { SHARED_LOG_BYTES } from '../limits.js';
+import { FeedBatch, type RecordForm } from './feed-batch.js';
 import type { OpenRecordSource, RecordSource } from './record-source.js';
 
-interface FeedChunk {
-  readonly payload: Uint8Array;
-  /** In each format that a reader has asked for. */
-  readonly records: Partial<Record<RecordFormat, readonly ExportedRecord[]>>;
-  readonly firstPosition: number;
-  readonly lastPosition: number;
-}
-
 export interface FeedReader {
-  /** The next records up to the committed position, or undefined when there is none yet. The first may be below the wanted one. */
-  next(committedPosition: number): Promise<readonly ExportedRecord[] | undefined>;
+  /** The next batch up to the committed position, or undefined when there is none yet. It may begin below the wanted record. */
+  next(committedPosition: number): Promise<FeedBatch | undefined>;
   close(): Promise<void>;
 }
 
@@ -29,8 +21,8 @@ export class RecordFeed {
   readonly #openSource: OpenRecordSource;
   readonly #jsonDemands = forEachFormat((format) => new JsonDemand(format));
   readonly #readers = new Set<Reader>();
-  /** Consecutive chunks of the log; the front source stands behind the last one. */
-  #kept: FeedChunk[] = [];
+  /** Consecutive batches of the log; the front source stands behind the last one. */
+  #kept: FeedBatch[] = [];
   #keptBytes = 0;
   #front: { readonly source: RecordSource; position: number } | undefined;
   #advancing: Promise<boolean> | undefined;
@@ -40,35 +32,25 @@ export class RecordFeed {
   }
 
   /** @throws {LogError} TRIMMED when the log no longer has the position */
-  async reader(from: number | 'start', format: RecordFormat): Promise<FeedReader> {
-    const reader = new Reader(this, await this.#openSource(from), from === 'start' ? 0 : from, format);
+  async reader(from: number | 'start', form: RecordForm): Promise<FeedReader> {
+    const reader = new Reader(this, await this.#openSource(from), from === 'start' ? 0 : from, form);
     this.#readers.add(reader);
     return reader;
   }
 
-  /** The records of a batch; undefined when it has none. */
-  read(batch: Uint8Array, format: RecordFormat): FeedChunk | undefined {
+  /** Undefined for a batch without records. */
+  read(payload: Uint8Array, form: RecordForm): FeedBatch | undefined {
     // A copy: the batch is a part of much that was read together, and records may be kept for a while.
-    const payload = batch.slice();
-    const records = this.recordsOf(payload, format);
-    const firstPosition = records[0]?.position;
-    const lastPosition = records.at(-1)?.position;
-    if (firstPosition === undefined || lastPosition === undefined) return undefined;
-    return { payload, records: { [format]: records }, firstPosition, lastPosition };
-  }
-
-  recordsOf(payload: Uint8Array, format: RecordFormat): readonly ExportedRecord[] {
-    const batch = new StoredRecords(payload, this.#jsonDemands[format]);
-    return batch.positions.map((_, index) => new ExportedRecord(batch, index));
+    return payload.length === 0 ? undefined : new FeedBatch(payload.slice(), form, this.#jsonDemands);
   }
 
   open(position: number | 'start'): Promise<RecordSource> {
     return this.#openSource(position);
   }
 
-  /** The chunk that holds the position, if it is kept. */
-  find(position: number): FeedChunk | undefined {
-    return this.#kept.find((chunk) => chunk.firstPosition <= position && position <= chunk.lastPosition);
+  /** The batch that holds the position, if it is kept. */
+  find(position: number): FeedBatch | undefined {
+    return this.#kept.find((batch) => batch.firstPosition <= position && position <= batch.lastPosition);
   }
 
   /** Whether the record at this position is the next that the front reads. */
@@ -76,22 +58,22 @@ export class RecordFeed {
     return this.#front?.position === position;
   }
 
-  /** Reads the next chunk at the front, once for all who wait for it; false when there is none yet. */
-  advance(committedPosition: number, format: RecordFormat): Promise<boolean> {
-    this.#advancing ??= this.#advance(committedPosition, format).finally(() => {
+  /** Reads the next batch at the front, once for all who wait for it; false when there is none yet. */
+  advance(committedPosition: number, form: RecordForm): Promise<boolean> {
+    this.#advancing ??= this.#advance(committedPosition, form).finally(() => {
       this.#advancing = undefined;
     });
     return this.#advancing;
   }
 
   /** Takes the source of the reader that is ahead of all; from now on the others follow it. */
-  async lead(source: RecordSource, chunk: FeedChunk): Promise<boolean> {
+  async lead(source: RecordSource, batch: FeedBatch): Promise<boolean> {
     await this.#advancing?.catch(() => undefined);
     const old = this.#front;
-    if (old !== undefined && chunk.firstPosition <= old.position) return false;
-    this.#front = { source, position: chunk.lastPosition + 1 };
-    this.#kept = [chunk];
-    this.#keptBytes = chunk.payload.length;
+    if (old !== undefined && batch.firstPosition <= old.position) return false;
+    this.#front = { source, position: batch.lastPosition + 1 };
+    this.#kept = [batch];
+    this.#keptBytes = batch.payload.length;
     await old?.source.close();
     return true;
   }
@@ -106,11 +88,11 @@ export class RecordFeed {
     this.#front = undefined;
   }
 
-  async #advance(committedPosition: number, format: RecordFormat): Promise<boolean> {
+  async #advance(committedPosition: number, form: RecordForm): Promise<boolean> {
     const front = this.#front;
     const payload = await front?.source.next(committedPosition);
     if (front === undefined || payload === undefined) return false;
-    const next = this.read(payload, format);
+    const next = this.read(payload, form);
     if (next === undefined) return true;
     this.#dropPassed();
     this.#kept.push(next);
@@ -135,19 +117,19 @@ export class RecordFeed {
 
 class Reader implements FeedReader {
   readonly #feed: RecordFeed;
-  readonly #format: RecordFormat;
+  readonly #form: RecordForm;
   /** Used while this reader does not follow the front. */
   #own: RecordSource | undefined;
   position: number;
 
-  constructor(feed: RecordFeed, source: RecordSource, position: number, format: RecordFormat) {
+  constructor(feed: RecordFeed, source: RecordSource, position: number, form: RecordForm) {
     this.#feed = feed;
-    this.#format = format;
+    this.#form = form;
     this.#own = source;
     this.position = position;
   }
 
-  async next(committedPosition: number): Promise<readonly ExportedRecord[] | undefined> {
+  async next(committedPosition: number): Promise<FeedBatch | undefined> {
     for (;;) {
       const shared = this.#feed.find(this.position);
       if (shared !== undefined) {
@@ -155,7 +137,7 @@ class Reader implements FeedReader {
         return this.#take(shared);
       }
       if (!this.#feed.isNext(this.position)) return this.#readAlone(committedPosition);
-      if (!(await this.#feed.advance(committedPosition, this.#format))) return undefined;
+      if (!(await this.#feed.advance(committedPosition, this.#form))) return undefined;
     }
   }
 
@@ -164,20 +146,20 @@ class Reader implements FeedReader {
     await this.#closeOwn();
   }
 
-  async #readAlone(committedPosition: number): Promise<readonly ExportedRecord[] | undefined> {
+  async #readAlone(committedPosition: number): Promise<FeedBatch | undefined> {
     this.#own ??= await this.#feed.open(this.position);
     const own = this.#own;
     const payload = await own.next(committedPosition);
-    const chunk = payload && this.#feed.read(payload, this.#format);
-    if (chunk === undefined) return payload && [];
-    if (await this.#feed.lead(own, chunk)) this.#own = undefined;
+    const batch = payload && this.#feed.read(payload, this.#form);
+    if (batch === undefined) return payload && this.#readAlone(committedPosition);
+    if (await this.#feed.lead(own, batch)) this.#own = undefined;
     // Another reader may have read the same meanwhile, and then its objects are the shared ones.
-    return this.#take(this.#feed.find(chunk.firstPosition) ?? chunk);
+    return this.#take(this.#feed.find(batch.firstPosition) ?? batch);
   }
 
-  #take(chunk: FeedChunk): readonly ExportedRecord[] {
-    this.position = chunk.lastPosition + 1;
-    return (chunk.records[this.#format] ??= this.#feed.recordsOf(chunk.payload, this.#format));
+  #take(batch: FeedBatch): FeedBatch {
+    this.position = batch.lastPosition + 1;
+    return batch;
   }
 
   async #closeOwn(): Promise<void> {

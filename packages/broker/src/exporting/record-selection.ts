@@ -2,13 +2,16 @@
 import type { ExportedRecord, RecordFilter } from '@grevy/exporter-api';
 import { RECORD_TYPES, VALUE_TYPE_NAMES, type RecordType, type ValueType } from '@grevy/protocol';
 
+export type SelectableRecord = Pick<ExportedRecord, 'position' | 'recordType' | 'valueType'>;
+
 export class RecordSelection {
   // Filters are pure functions, so they are asked once for all records.
   readonly #types: ReadonlySet<RecordType>;
   readonly #values: ReadonlySet<ValueType>;
   readonly #skippedPositions: ReadonlySet<number>;
+  readonly hasAll: boolean;
   /** The answer for the record before: that of the next one is mostly the same. */
-  #last: { recordType?: RecordType; valueType?: ValueType; isWanted: boolean } = { isWanted: false };
+  readonly #last: { recordType?: RecordType; valueType?: ValueType; isWanted: boolean } = { isWanted: false };
 
   /** @param skippedPositions of records that no exporter gets */
   constructor(filters: readonly RecordFilter[], skippedPositions: ReadonlySet<number>) {
@@ -17,12 +20,18 @@ export class RecordSelection {
       VALUE_TYPE_NAMES.filter((type) => filters.some((filter) => filter.acceptValue(type))),
     );
     this.#skippedPositions = skippedPositions;
+    this.hasAll =
+      this.#types.size === RECORD_TYPES.length &&
+      this.#values.size === VALUE_TYPE_NAMES.length &&
+      skippedPositions.size === 0;
   }
 
-  has({ recordType, valueType, position }: ExportedRecord): boolean {
+  has({ recordType, valueType, position }: SelectableRecord): boolean {
+    if (this.hasAll) return true;
     if (recordType !== this.#last.recordType || valueType !== this.#last.valueType) {
-      const isWanted = this.#types.has(recordType) && this.#values.has(valueType);
-      this.#last = { recordType, valueType, isWanted };
+      this.#last.recordType = recordType;
+      this.#last.valueType = valueType;
+      this.#last.isWanted = this.#types.has(recordType) && this.#values.has(valueType);
     }
     return (
       this.#last.isWanted && (this.#skippedPositions.size === 0 || !this.#skippedPositions.has(position))

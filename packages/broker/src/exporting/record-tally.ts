@@ -1,7 +1,6 @@
 /** Counts the records that all exporters have had, once each: those that any could want, and those that none could. */
-import type { ExportedRecord } from '@grevy/exporter-api';
 import type { ValueType } from '@grevy/protocol';
-import type { RecordSelection } from './record-selection.js';
+import type { RecordSelection, SelectableRecord } from './record-selection.js';
 
 interface Counts {
   exported: number;
@@ -34,7 +33,7 @@ export class RecordTally {
    * @param records that one exporter has had
    * @param slowestPosition what all of them have had
    */
-  passed(records: readonly ExportedRecord[], slowestPosition: number): void {
+  passed(records: readonly SelectableRecord[], slowestPosition: number): void {
     if (slowestPosition <= this.#countedPosition) return;
     let last: ValueType | undefined;
     let counts: Counts = { exported: 0, skipped: 0 };

@@ -12,6 +12,10 @@ export class SerialExecutor {
   #waiting: (() => void)[] = [];
   #effects: (() => void)[] = [];
 
+  get isBusy(): boolean {
+    return this.#busy;
+  }
+
   /**
    * Runs a task when all before it have ended. Returns nothing if it has ended already, otherwise what settles as the
    * task does; throws if it has failed already. A task that fails does not hinder the next.

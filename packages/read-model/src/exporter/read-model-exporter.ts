@@ -10,9 +10,17 @@ import type {
   ExporterLogger,
   ScheduledTask,
 } from '@grevy/exporter-api';
+import type { AnyRecord } from '@grevy/protocol';
 import { SYSTEM_RUNTIME } from '@grevy/runtime';
 import type { BroadcastChannel } from 'node:worker_threads';
-import { FEW_ROWS, MAX_UNWRITTEN_ROWS, MAX_WRITE_PAUSES, RETRY_PAUSE_MS, WRITE_PAUSE_MS } from '../limits.js';
+import {
+  FEW_ROWS,
+  IDLE_WRITE_PAUSES,
+  MAX_UNWRITTEN_ROWS,
+  MAX_WRITE_PAUSES,
+  RETRY_PAUSE_MS,
+  WRITE_PAUSE_MS,
+} from '../limits.js';
 import type { Projection } from '../projection/projection.js';
 import { Cleanup, type CleanupSettings } from '../retention/cleanup.js';
 import { isDamage, markDamaged } from '../storage/damage.js';
@@ -49,7 +57,12 @@ export default class ReadModelExporter implements Exporter {
   }
 
   export({ record }: ExportedRecord): void {
-    this.#open?.export(record);
+    this.project([record]);
+  }
+
+  /** The broker passes a whole batch of the log where it can. */
+  project(records: readonly AnyRecord[]): void {
+    this.#open?.project(records);
   }
 
   close(): void {
@@ -71,6 +84,8 @@ class OpenReadModel {
   #mayWriteEarly = true;
   /** Since the last write. */
   #pauses = 0;
+  /** Those that have ended since the last record. */
+  #pausesSinceRecord = 0;
   /** The last attempt has failed, and the log says so. */
   #isFailing = false;
 
@@ -98,10 +113,14 @@ class OpenReadModel {
     this.#planCleanup(this.#cleanup.periodMs);
   }
 
-  export(record: ExportedRecord['record']): void {
+  project(records: readonly AnyRecord[]): void {
     try {
-      this.#projection.apply(record);
-      this.#cleanup.observe(record);
+      for (const record of records) {
+        if (record.position <= this.#projection.position) continue;
+        this.#projection.apply(record);
+        this.#cleanup.observe(record);
+      }
+      this.#pausesSinceRecord = 0;
       if (this.#projection.unwritten >= MAX_UNWRITTEN_ROWS) this.#write();
       else this.#planWrite();
       this.#writeEarlyIfAwaited();
@@ -125,6 +144,7 @@ class OpenReadModel {
     this.#plannedWrite ??= this.controller.scheduleCancellableTask(pauseMs, () => {
       this.#plannedWrite = undefined;
       this.#pauses += 1;
+      this.#pausesSinceRecord += 1;
       if (this.#mayWait()) this.#planWrite();
       else {
         this.#attempt(() => {
@@ -151,7 +171,8 @@ class OpenReadModel {
   /** Whether to write later: then what has changed again by that time is written once. */
   #mayWait(): boolean {
     const isAwaited = this.#awaitedPosition > this.#projection.writtenPosition;
-    return !isAwaited && this.#pauses < MAX_WRITE_PAUSES && this.#file.unwritten > FEW_ROWS;
+    const isBusy = this.#pausesSinceRecord < IDLE_WRITE_PAUSES && this.#file.unwritten > FEW_ROWS;
+    return isBusy && !isAwaited && this.#pauses < MAX_WRITE_PAUSES;
   }
 
   #write(): void {

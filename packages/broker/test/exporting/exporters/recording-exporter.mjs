@@ -67,6 +67,17 @@ export default class RecordingExporter {
   }
 }
 
+export class ProjectingExporter extends RecordingExporter {
+  readsWholeLog = true;
+
+  project(records) {
+    const { failWhileExists } = this.settings;
+    if (failWhileExists !== '' && existsSync(failWhileExists)) throw new Error('target is down');
+    this.note(records.map(({ position }) => position).join(' '));
+    this.controller.updateLastExportedRecordPosition(records.at(-1).position);
+  }
+}
+
 export const notAnExporter = () => ({ configure: () => undefined });
 export const broken = () => {
   throw new Error('no instance');
