@@ -84,6 +84,10 @@ export const EXPORTERS_RETRY_MS = 1000;
 export const LEADER_EXPORT_DELAY_MS = 15;
 export const FOLLOWER_EXPORT_DELAY_MS = 500;
 
+/** A follower that has received at least so many records within its delay waits again, for up to so many delays in all. */
+export const BUSY_FOLLOWER_RECORDS = 1_000;
+export const MAX_FOLLOWER_EXPORT_DELAYS = 3;
+
 /** Pause before the next attempt to get a snapshot that could not be read. */
 export const SNAPSHOT_RETRY_MS = 1000;
 

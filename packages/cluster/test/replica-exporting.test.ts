@@ -7,7 +7,11 @@ import { join } from 'node:path';
 import { afterEach, beforeEach, expect, test } from 'vitest';
 import { RECORDING_EXPORTER, timerRecord } from '../../broker/test/exporting/exporting-partition.js';
 import { ManualClock } from '../../broker/test/support/manual-clock.js';
-import { FOLLOWER_EXPORT_DELAY_MS } from '../src/limits.js';
+import {
+  BUSY_FOLLOWER_RECORDS,
+  FOLLOWER_EXPORT_DELAY_MS,
+  MAX_FOLLOWER_EXPORT_DELAYS,
+} from '../src/limits.js';
 import { ReplicaExporting, type ReplicaExportingOptions } from '../src/replicas/replica-exporting.js';
 
 const POLLING = { timeout: 20_000 };
@@ -107,6 +111,31 @@ test.each([
 
   await expect.poll(exportedPosition, POLLING).toBe(3);
 });
+
+test.each([
+  ['they stop coming', 1, 2],
+  ['it has waited for the longest time', MAX_FOLLOWER_EXPORT_DELAYS, MAX_FOLLOWER_EXPORT_DELAYS],
+])(
+  'given a follower that receives many records, then its own exporters get them when %s',
+  async (_, busyDelays, delays) => {
+    const clock = new ManualClock();
+    await open({
+      exporters: [{ ...recording({ onlyValueType: 'JOB' }), runsOnEachReplica: true }],
+      runtime: clock,
+    });
+    const exportedPosition = () => exporting.status().exporters[0]?.exportedPosition;
+    await writeRecords(1 + busyDelays * BUSY_FOLLOWER_RECORDS);
+    exporting.notifyCommitted(1);
+
+    for (let delay = 1; delay <= delays; delay += 1) {
+      expect(exportedPosition()).toBe(-1);
+      if (delay <= busyDelays) exporting.notifyCommitted(1 + delay * BUSY_FOLLOWER_RECORDS);
+      await clock.advance(FOLLOWER_EXPORT_DELAY_MS);
+    }
+
+    await expect.poll(exportedPosition, POLLING).toBe(log.end.position);
+  },
+);
 
 test('given a record that its target refuses, then it is kept in the directory of the partition', async () => {
   await writeRecords(3);

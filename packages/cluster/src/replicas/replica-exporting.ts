@@ -22,7 +22,13 @@ import type { PartitionLog } from '@grevy/log';
 import type { ExportingOperation } from '@grevy/operations';
 import type { Runtime, Timer } from '@grevy/protocol';
 import type { BrokerLogger } from '@grevy/broker';
-import { EXPORTERS_RETRY_MS, FOLLOWER_EXPORT_DELAY_MS, LEADER_EXPORT_DELAY_MS } from '../limits.js';
+import {
+  BUSY_FOLLOWER_RECORDS,
+  EXPORTERS_RETRY_MS,
+  FOLLOWER_EXPORT_DELAY_MS,
+  LEADER_EXPORT_DELAY_MS,
+  MAX_FOLLOWER_EXPORT_DELAYS,
+} from '../limits.js';
 import type { Pauses } from '../roles/node-heartbeat.js';
 
 export interface ReplicaExportingOptions {
@@ -120,8 +126,9 @@ export class ReplicaExporting {
   notifyCommitted(position: number): void {
     this.#committedPosition = Math.max(this.#committedPosition, position);
     this.#led?.notifyCommitted(this.#committedPosition);
-    const delayMs = this.#isLeader ? LEADER_EXPORT_DELAY_MS : FOLLOWER_EXPORT_DELAY_MS;
-    this.#ownDelay ??= this.#options.runtime.after(delayMs, () => this.#notifyOwn());
+    if (this.#ownDelay !== undefined) return;
+    if (this.#isLeader) this.#delayOwn(LEADER_EXPORT_DELAY_MS, 1);
+    else this.#delayOwn(FOLLOWER_EXPORT_DELAY_MS, MAX_FOLLOWER_EXPORT_DELAYS);
   }
 
   /** The log may go up to here for those that run where the partition is led; -1 where it is not. */
@@ -180,6 +187,16 @@ export class ReplicaExporting {
     await this.#change;
     this.#notifyOwn();
     await this.#own?.close();
+  }
+
+  /** The delay is repeated only while many records arrive, so it ends soon after the leader has failed (ADR 177). */
+  #delayOwn(delayMs: number, maxDelays: number): void {
+    const positionBefore = this.#committedPosition;
+    this.#ownDelay = this.#options.runtime.after(delayMs, () => {
+      const isBusy = this.#committedPosition - positionBefore >= BUSY_FOLLOWER_RECORDS;
+      if (isBusy && maxDelays > 1) this.#delayOwn(delayMs, maxDelays - 1);
+      else this.#notifyOwn();
+    });
   }
 
   #notifyOwn(): void {

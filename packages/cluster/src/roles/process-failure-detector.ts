@@ -43,8 +43,8 @@ export class ProcessFailureDetector {
     this.#options = options;
     const { nodeId, member, channel, isObserver = false } = options;
     this.#subscriptions = [
-      // As long as somebody subscribes, the process is there. Older versions wait for an answer.
-      ...(isObserver ? [] : [channel.subscribe(`node.${nodeId}`, ({ answer }) => answer(NO_BYTES))]),
+      // As long as somebody subscribes, the process is there.
+      ...(isObserver ? [] : [channel.subscribe(`node.${nodeId}`, () => undefined)]),
       channel.subscribe(`ended.${member}.>`, ({ subject, isUndelivered = false }) => {
         if (isUndelivered) this.#missed(Number(subject.split('.').at(-1)));
       }),
