@@ -42,6 +42,8 @@ export const CHAIN_START: Uint8Array = new Uint8Array(CHAIN_HASH_BYTES);
 const CHECKSUM_OFFSET = 4;
 const CHECKED_FROM = 8;
 const PREVIOUS_HASH_OFFSET = 56;
+/** Up to here, copying a batch into one piece costs less than creating a hash object. */
+const MAX_COPIED_PAYLOAD_BYTES = 4_000;
 
 export interface BatchHeader {
   readonly partitionId: number;
@@ -74,6 +76,7 @@ export function encodeBatchHeader(header: BatchHeader, payload: Uint8Array, salt
 
 /** Hash of a whole batch, which the next batch carries. */
 export function chainHash(header: Uint8Array, payload: Uint8Array): Uint8Array {
+  if (payload.length <= MAX_COPIED_PAYLOAD_BYTES) return chainHashOfWhole(Buffer.concat([header, payload]));
   return createHash('sha256').update(header).update(payload).digest().subarray(0, CHAIN_HASH_BYTES);
 }
 

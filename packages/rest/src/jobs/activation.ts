@@ -75,17 +75,16 @@ function checkRequest({ type, timeout, maxJobsToActivate }: Read<typeof jobActiv
   if (validationErrors.length > 0) throw invalidArgument(`${validationErrors.join('. ')}.`);
 }
 
-function jobOf({ key, job }: PushedJob): object {
-  return {
+/** The two documents come last, so that `JSON.stringify` can write all other fields in one call. */
+function jobOf({ key, job }: PushedJob): JsonPart {
+  const fields = JSON.stringify({
     type: job.type,
     processDefinitionId: job.bpmnProcessId,
     processDefinitionVersion: job.processDefinitionVersion,
     elementId: job.elementId,
-    customHeaders: new JsonPart(job.customHeaders),
     worker: job.worker,
     retries: job.retries,
     deadline: job.deadline,
-    variables: new JsonPart(job.variables),
     tenantId: job.tenantId,
     jobKey: keyToText(key),
     processInstanceKey: keyToText(job.processInstanceKey),
@@ -96,7 +95,10 @@ function jobOf({ key, job }: PushedJob): object {
     userTask: job.jobKind === 'TASK_LISTENER' ? userTaskOf(job.customHeaders) : null,
     tags: job.tags,
     rootProcessInstanceKey: null,
-  };
+  });
+  return new JsonPart(
+    `${fields.slice(0, -1)},"customHeaders":${job.customHeaders},"variables":${job.variables}}`,
+  );
 }
 
 function userTaskOf(headers: JsonDocument): object {
