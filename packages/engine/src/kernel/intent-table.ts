@@ -8,11 +8,5 @@ export function intentTable<T>(
   const maps = new Map(
     Object.entries(table).map(([valueType, byIntent]) => [valueType, new Map(Object.entries(byIntent))]),
   );
-  // Most records have the value type of the one before.
-  let lastValueType = '';
-  let byIntent: ReadonlyMap<string, T | undefined> | undefined;
-  return (valueType, intent) => {
-    if (valueType !== lastValueType) byIntent = maps.get((lastValueType = valueType));
-    return byIntent?.get(intent);
-  };
+  return (valueType, intent) => maps.get(valueType)?.get(intent);
 }

@@ -89,6 +89,14 @@ function writeRow(
   isTruncated: boolean,
 ): boolean {
   tables.changes.touch(value.processInstanceKey, value.processDefinitionKey);
+  const current = {
+    value: start,
+    isTruncated: isTruncated ? 1 : 0,
+    changedMs: timestamp,
+    since: position,
+    actor,
+    job,
+  };
   const known = tables.variables.find(key);
   if (known === undefined) {
     tables.variables.put({
@@ -96,12 +104,7 @@ function writeRow(
       instance: value.processInstanceKey,
       scope: value.scopeKey === value.processInstanceKey ? null : value.scopeKey,
       name: tables.names.idOf(value.name),
-      value: start,
-      isTruncated: Number(isTruncated),
-      changedMs: timestamp,
-      since: position,
-      actor,
-      job,
+      ...current,
     });
     return false;
   }
@@ -117,13 +120,6 @@ function writeRow(
     known.actor,
     known.job,
   );
-  tables.variables.change(known, {
-    value: start,
-    isTruncated: Number(isTruncated),
-    changedMs: timestamp,
-    since: position,
-    actor,
-    job,
-  });
+  tables.variables.change(known, current);
   return wasTruncated;
 }
