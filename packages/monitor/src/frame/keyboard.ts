@@ -9,14 +9,14 @@ const SECOND_KEY_MS = 800;
 
 interface Place {
   readonly to: string;
-  /** What gets the focus. */
+  /** What gets the focus. It must not match in the page that is being left. */
   readonly row: string;
 }
 
 const PLACES: Readonly<Record<string, Place>> = {
   p: { to: HOME, row: '.procs [data-row]' },
   i: { to: HOME, row: '.needs [data-row]' },
-  d: { to: toDecisions(), row: 'main [data-row]' },
+  d: { to: toDecisions(), row: '.decisions [data-row]' },
 };
 
 export function followKeys(): void {
@@ -30,7 +30,7 @@ export function followKeys(): void {
     if (isGoing && place !== undefined) {
       isGoing = false;
       go(place.to);
-      focusSoon(place.row);
+      focusWhenShown(place.row);
     } else if (event.key === 'g') {
       isGoing = true;
       clearTimeout(timeout);
@@ -75,8 +75,19 @@ const ACTIONS: Readonly<Record<string, Action>> = {
   },
 };
 
-function focusSoon(selector: string, triesLeft = 20): void {
-  const row = document.querySelector<HTMLElement>(selector);
-  if (row !== null) row.focus();
-  else if (triesLeft > 0) setTimeout(() => focusSoon(selector, triesLeft - 1), 50);
+/** Waits however long the list takes to load, but not beyond the next key or click. */
+function focusWhenShown(selector: string): void {
+  const waiting = new AbortController();
+  const focus = () => {
+    const row = document.querySelector<HTMLElement>(selector);
+    if (row === null) return;
+    row.focus();
+    waiting.abort();
+  };
+  const changes = new MutationObserver(focus);
+  changes.observe(document.body, { childList: true, subtree: true });
+  waiting.signal.addEventListener('abort', () => changes.disconnect());
+  for (const type of ['keydown', 'pointerdown'])
+    addEventListener(type, () => waiting.abort(), { capture: true, signal: waiting.signal });
+  focus();
 }

@@ -18,8 +18,11 @@ const FIRST_FIELD = '.sheet-body input, .sheet-body textarea, .sheet-body select
 
 export function Dialog({ title, subtitle, children, foot, isWide = false }: DialogProps) {
   const sheet = useRef<HTMLElement>(null);
+  // Read before the dialog is drawn: it may hide the part of the page that has the focus.
+  const opener = useRef(document.activeElement);
   useEffect(() => {
-    const before = document.activeElement;
+    // A dialog that this one has replaced is gone, and has given the focus back.
+    const before = opener.current?.isConnected === true ? opener.current : document.activeElement;
     const first =
       sheet.current?.querySelector('[data-first]') ??
       sheet.current?.querySelector(FIRST_FIELD) ??

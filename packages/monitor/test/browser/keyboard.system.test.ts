@@ -102,6 +102,29 @@ describe.skipIf(CHROMIUM === undefined)('by keyboard alone', () => {
     await expect.poll(() => focused(page)).toContain('Approval level');
   });
 
+  it('focuses the first row of a list that loads slowly', async () => {
+    const slow = await openWithoutProcesses();
+    await slow.page.keyboard.type('gp');
+    await slow.page.clock.runFor(5_000);
+
+    slow.sendProcesses();
+
+    await expect.poll(() => focused(slow.page)).toContain('Order');
+    await slow.page.close();
+  });
+
+  it('leaves the focus where somebody has put it while the list was loading', async () => {
+    const slow = await openWithoutProcesses();
+    await slow.page.keyboard.type('gp/');
+
+    slow.sendProcesses();
+
+    await slow.page.locator('.procs [data-row]').first().waitFor();
+    await slow.page.clock.runFor(200);
+    expect(await slow.page.locator('#search:focus').count()).toBe(1);
+    await slow.page.close();
+  });
+
   it('waits its whole time for the letter after g, however shortly before g was used', async () => {
     const timed = await browser.open('');
     await timed.clock.install();
@@ -144,7 +167,7 @@ describe.skipIf(CHROMIUM === undefined)('by keyboard alone', () => {
     await press('g', 'p');
     await expect.poll(() => focused(page)).toContain('Order');
     await press('?');
-    await page.getByRole('dialog', { name: 'Keys' }).waitFor();
+    await page.getByRole('dialog', { name: 'Keys' }).locator(':focus').waitFor();
     await press('Escape');
     await expect.poll(() => focused(page)).toContain('Order');
   });
@@ -160,6 +183,19 @@ describe.skipIf(CHROMIUM === undefined)('by keyboard alone', () => {
   });
 });
 
+/** The start page, whose list of processes arrives only when the test says so. */
+async function openWithoutProcesses() {
+  const page = await browser.open('');
+  let sendProcesses = () => {};
+  const maySend = new Promise<void>((resolve) => (sendProcesses = resolve));
+  await page.route('**/statistics/process-instances', (route) => maySend.then(() => route.continue()));
+  await page.clock.install();
+  await page.reload();
+  await page.getByText('3 incidents').waitFor();
+  return { page, sendProcesses };
+}
+
+/** Without a focus, the active element is the body, which has the text of all rows. */
 function focused(page: Page): Promise<string> {
-  return page.evaluate(() => document.activeElement?.textContent ?? '');
+  return page.evaluate(() => document.querySelector('[data-row]:focus')?.textContent ?? '');
 }
