@@ -5,6 +5,7 @@ import { mkdtemp, readFile, rm, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { freePort } from './free-port.js';
+import { freezeProcess } from './frozen-process.js';
 import { NATS_SERVER } from './nats-program.js';
 
 export const LOGIN = { user: 'engine', password: 'a password of the tests' };
@@ -79,8 +80,8 @@ export class ForeignNats {
   }
 
   /** Its sockets stay open, and nothing answers on them. */
-  freeze(index: number): void {
-    this.servers[index]?.kill('SIGSTOP');
+  async freeze(index: number): Promise<void> {
+    await freezeProcess(this.servers[index]);
   }
 
   resume(index: number): void {

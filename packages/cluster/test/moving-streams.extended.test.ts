@@ -25,7 +25,7 @@ describe.skipIf(NATS_SERVER === undefined)('the streams of a partition', { timeo
 
   test('given a target that hangs, then the source keeps its replica until the target is back', async () => {
     await streams.want([0, 1, 3]);
-    streams.nats.freeze(3);
+    await streams.nats.freeze(3);
     await vi.waitFor(async () => expect(await streams.place()).toMatch(/^broker-3, .* to be up$/), PATIENTLY);
     expect(new Set(await streams.servers())).toEqual(new Set(['broker-0 broker-1 broker-2']));
 

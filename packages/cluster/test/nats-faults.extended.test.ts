@@ -61,7 +61,7 @@ describe.skipIf(NATS_SERVER === undefined)('faults of NATS', { timeout: 90_000 }
     onTestFinished(() => connection.close());
     const frozen = nats.urls.indexOf(`nats://${connection.getServer()}`);
 
-    nats.freeze(frozen);
+    await nats.freeze(frozen);
     for (let count = 0; count < 32; count += 1) connection.publish('grevy.filler', new Uint8Array(MEGABYTE));
 
     await expect.poll(() => connection.info?.server_name, { timeout: 30_000 }).toBe(`server-${1 - frozen}`);
@@ -70,7 +70,7 @@ describe.skipIf(NATS_SERVER === undefined)('faults of NATS', { timeout: 90_000 }
 
   test('a connection fails over to a server that was down when it was opened', async () => {
     const { nats } = await foreignNats({ size: 2 });
-    nats.freeze(0);
+    await nats.freeze(0);
     const options = { servers: [...nats.urls], noRandomize: true, user: LOGIN.user, pass: LOGIN.password };
     const connection = await vi.waitFor(() => openConnection({ ...options, timeout: 1000 }), 30_000);
     onTestFinished(() => connection.close());

@@ -88,7 +88,7 @@ describe('Kafka', () => {
 
   test('given a server that falls silent, then the export fails, and works again when it is back', async (context) => {
     if (typeof server === 'string') return context.skip(server);
-    const { address, freeze } = server;
+    const { address, freeze, resume } = server;
     const args = {
       producer: { servers: address, requestTimeoutMs: 1_000 },
       records: { defaults: { topic: 'silence' } },
@@ -98,8 +98,8 @@ describe('Kafka', () => {
       exporter.play([exampleRecord('JOB', { position })]).then(() => 'exported', String);
     await expect.poll(() => exported(1)).toBe('exported');
 
-    freeze(true);
-    expect(await exported(2).finally(() => freeze(false))).toMatch(/timed out|timeout/);
+    await freeze();
+    expect(await exported(2).finally(resume)).toMatch(/timed out|timeout/);
 
     await expect.poll(() => exported(2)).toBe('exported');
     await exporter.stop();

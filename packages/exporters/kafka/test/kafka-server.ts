@@ -10,6 +10,7 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import { promisify } from 'node:util';
 import { copyMavenArtifacts } from '../../elasticsearch/test/maven-artifacts.js';
 import { freePorts } from '../../../cluster/test/free-port.js';
+import { freezeProcess } from '../../../cluster/test/frozen-process.js';
 
 const VERSION = '3.9.1';
 const CLUSTER_ID = 'MkU3OEVBNTcwNTJENDM2Qg';
@@ -17,7 +18,8 @@ const CLUSTER_ID = 'MkU3OEVBNTcwNTJENDM2Qg';
 export interface KafkaServer {
   readonly address: string;
   /** A frozen server keeps its connections, and answers nothing. */
-  freeze(isFrozen: boolean): void;
+  freeze(): Promise<void>;
+  resume(): void;
   stop(): Promise<void>;
 }
 
@@ -74,7 +76,8 @@ transaction.state.log.min.isr=1
   }
   return {
     address,
-    freeze: (isFrozen) => void server.kill(isFrozen ? 'SIGSTOP' : 'SIGCONT'),
+    freeze: () => freezeProcess(server),
+    resume: () => void server.kill('SIGCONT'),
     async stop() {
       server.kill('SIGKILL');
       await once(server, 'exit');

@@ -5,6 +5,7 @@ import { startServer, type Server } from '@grevy/server';
 import { spawn, type ChildProcess } from 'node:child_process';
 import { fileURLToPath } from 'node:url';
 import { afterEach, beforeEach, expect, it } from 'vitest';
+import { freezeProcess } from '../../../cluster/test/frozen-process.js';
 import { eventually } from './eventually.js';
 import { deployWork, startWork } from './work-process.js';
 
@@ -58,7 +59,7 @@ it.skipIf(process.platform === 'win32')(
     await eventually('a job was pushed', () => said.includes(before));
 
     // When
-    worker.kill('SIGSTOP');
+    await freezeProcess(worker);
     const meanwhile = new Set(await startWork(client, 'work', 3));
     const other = client.openWorker({
       type: 'work',

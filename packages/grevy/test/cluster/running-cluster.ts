@@ -7,6 +7,7 @@ import { ManagementCalls } from '../operations/management-calls.js';
 import { run, type Finished } from '../run-program.js';
 import { startServer, type RunningServer } from '../running-server.js';
 import { freePorts } from '../../../cluster/test/free-port.js';
+import { freezeProcess } from '../../../cluster/test/frozen-process.js';
 import { readMissingReplicas, logExtent } from '../../../cluster/test/log-extent.js';
 import { NATS_SERVER } from '../../../cluster/test/nats-program.js';
 import { RelayedNetwork } from './relayed-network.js';
@@ -153,7 +154,7 @@ export class RunningCluster {
   /** Stops its process for a time, as a machine that is too busy does. */
   async hang(nodeId: number, durationMs: number): Promise<void> {
     const { process: child } = this.broker(nodeId);
-    child.kill('SIGSTOP');
+    await freezeProcess(child);
     await delay(durationMs);
     child.kill('SIGCONT');
   }
@@ -163,7 +164,7 @@ export class RunningCluster {
     const others = this.running
       .filter((other) => other !== nodeId)
       .map((other) => this.broker(other).process);
-    for (const child of others) child.kill('SIGSTOP');
+    await Promise.all(others.map(freezeProcess));
     try {
       await action();
     } finally {
