@@ -60,7 +60,11 @@ export interface GatewayCore {
 
 const withoutReadModel = (): Promise<never> =>
   Promise.reject(new Error('This server keeps no read model (setting grevy.readModel.enabled).'));
-const WITHOUT_HISTORY: ResourceHistory = { kindOf: withoutReadModel, itemsOf: withoutReadModel };
+const WITHOUT_HISTORY: ResourceHistory = {
+  kindOf: withoutReadModel,
+  itemsOf: withoutReadModel,
+  showsDeletion: withoutReadModel,
+};
 
 /** @throws RangeError for settings that cannot work */
 export function openGateway(options: GatewayCoreOptions): GatewayCore {

@@ -14,6 +14,11 @@ export { copyPartition, keepOnlyPartition } from './storage/partition-copy.js';
 export { READ_MODEL_VERSION } from './storage/schema.js';
 export { type LogEnds, resourceHistoryOf } from './selection/resource-history.js';
 export { countItems, ITEM_PERMISSIONS, selectItems } from './selection/select-items.js';
+export {
+  type BatchOperationCheck,
+  hasWholeSelection,
+  showsBatchOperation,
+} from './selection/shown-batch-operation.js';
 export { Projection } from './projection/projection.js';
 export type { Database } from './storage/sqlite.js';
 export { MergedReadModel } from './merging/merged-read-model.js';

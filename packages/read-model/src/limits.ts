@@ -184,8 +184,11 @@ export const MAX_ELEMENTS_OF_SLOW_INSTANCE = 2_000;
 /** Rows that the selection of a batch operation reads at a time. */
 export const SELECTED_ITEMS_PER_PAGE = 1_000;
 
-/** Milliseconds for which the selection of a resource's history waits for the read model to catch up with the log. */
+/** Milliseconds to wait for the read model before a resource's history is selected, and until a batch operation is shown. */
 export const SELECTION_WAIT_MS = 10_000;
+
+/** Pause between two checks whether every partition shows a new or changed batch operation, in ms. */
+export const BATCH_OPERATION_POLL_MS = 20;
 
 /** Up to so many open tasks of a candidate are looked up and sorted; of more, the page is found sooner in the order of the list. */
 export const MAX_LOOKED_UP_TASKS = 15_000;

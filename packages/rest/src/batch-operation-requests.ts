@@ -13,17 +13,16 @@ import {
   type BatchOperationPlan,
   type CreatedBatchOperation,
 } from '@grevy/gateway/commands/create-batch-operation';
+import { type BatchOperationType, isPermitted, type Key, keyToText } from '@grevy/protocol';
 import {
-  type BatchOperationType,
-  isPermitted,
-  type Key,
-  keyToText,
-  withAllPermissions,
-} from '@grevy/protocol';
-import { type Filter, ReadModelUnavailableError, selectItems } from '@grevy/read-model';
+  type BatchOperationCheck,
+  type Filter,
+  hasWholeSelection,
+  selectItems,
+  showsBatchOperation,
+} from '@grevy/read-model';
 import type { Call } from './call.js';
 import { entity } from './entity.js';
-import { BATCH_OPERATION_POLL_MS, POSITION_TIMEOUT_MS } from './limits.js';
 import { conflict, Problem } from './problem.js';
 
 type Intent = ControlBatchOperation['intent'];
@@ -34,7 +33,7 @@ export interface BatchOperationCreated {
 }
 
 /** Whether an operation's state says that every partition has followed the command. */
-const HAS_TAKEN_EFFECT: Readonly<Record<Intent, (operation: BatchOperation) => boolean>> = {
+const HAS_TAKEN_EFFECT: Readonly<Record<Intent, BatchOperationCheck>> = {
   SUSPEND: (operation) => operation.state === 'SUSPENDED' || hasEnded(operation),
   RESUME: ({ state }) => state !== 'SUSPENDED',
   CANCEL: hasEnded,
@@ -53,7 +52,10 @@ export async function startBatchOperation(
   if (plan.targetProcessDefinitionKey !== undefined)
     await authorizeTarget(plan.targetProcessDefinitionKey, call);
   const items = selectItems(readModel, plan.batchOperationType, filter, call.access);
-  return responseTo(await call.send(createBatchOperation, { plan, items, operationReference }), call);
+  const created = await call.send(createBatchOperation, { plan, items, operationReference });
+  // The operation runs whether it is shown in time or not, so the caller gets its key in any case.
+  await isShownInTime(call, keyToText(created.batchOperationKey), hasWholeSelection(created.itemCount));
+  return responseTo(created);
 }
 
 /** The items of an operation are executed without permissions, so the target of a migration is checked here. */
@@ -68,16 +70,11 @@ async function authorizeTarget(processDefinitionKey: Key, call: Call): Promise<v
   authorize(call.access, permission, target.processDefinitionId);
 }
 
-/** The operation runs whether the read model shows it in time or not, so the caller gets its key in any case. */
-export async function responseTo(created: CreatedBatchOperation, call: Call): Promise<BatchOperationCreated> {
-  const batchOperationKey = keyToText(created.batchOperationKey);
-  await isShownInTime(
-    call,
-    batchOperationKey,
-    ({ state, operationsTotalCount }) =>
-      state === 'FAILED' || (state !== 'CREATED' && operationsTotalCount >= created.itemCount),
-  );
-  return { batchOperationKey, batchOperationType: created.batchOperationType };
+export function responseTo({
+  batchOperationKey,
+  batchOperationType,
+}: CreatedBatchOperation): BatchOperationCreated {
+  return { batchOperationKey: keyToText(batchOperationKey), batchOperationType };
 }
 
 /** @throws Problem (DEADLINE_EXCEEDED) if a partition may still be following the former state */
@@ -107,23 +104,7 @@ function hasEnded({ endDate }: BatchOperation): boolean {
   return endDate !== null;
 }
 
-async function isShownInTime(
-  call: Call,
-  key: string,
-  isShown: (operation: BatchOperation) => boolean,
-): Promise<boolean> {
+async function isShownInTime(call: Call, key: string, isShown: BatchOperationCheck): Promise<boolean> {
   const { readModel, gateway } = call.services;
-  const { runtime } = gateway;
-  const deadlineMs = runtime.monotonicMs() + POSITION_TIMEOUT_MS;
-  while (readModel !== undefined && !call.gone && runtime.monotonicMs() < deadlineMs) {
-    try {
-      await call.reachedBy(readModel, deadlineMs - runtime.monotonicMs());
-      const operation = await readModel.find('batch-operations', key, withAllPermissions(call.access));
-      if (operation !== undefined && isShown(operation)) return true;
-    } catch (error) {
-      if (!(error instanceof ReadModelUnavailableError)) throw error;
-    }
-    await new Promise<void>((resolve) => runtime.after(BATCH_OPERATION_POLL_MS, resolve));
-  }
-  return false;
+  return readModel !== undefined && showsBatchOperation(readModel, key, isShown, gateway.runtime, call);
 }

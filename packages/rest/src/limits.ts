@@ -39,9 +39,6 @@ export const POSITION_TIMEOUT_MS = 10_000;
 /** How long a read waits for the effect of the same client's commands before it, in ms; then it goes on. */
 export const FOLLOW_UP_TIMEOUT_MS = 1_000;
 
-/** Pause between two checks whether every partition shows a new or changed batch operation, in ms. */
-export const BATCH_OPERATION_POLL_MS = 20;
-
 /** Running instances that a search for wait states looks at if its filter names none. */
 export const MAX_WAITING_INSTANCES = 100;
 

@@ -197,6 +197,7 @@ it('deletes a resource with its history over gRPC', async () => {
     resourceKey,
     batchOperation: { batchOperationType: 'DELETE_PROCESS_INSTANCE' },
   });
+  expect((await search('batch-operations')).items).toMatchObject([{ operationsTotalCount: 3 }]);
   expect(await itemStates(deleted.batchOperation)).toEqual(['COMPLETED', 'COMPLETED', 'COMPLETED']);
   expect((await search('process-instances')).items).toEqual([]);
 });

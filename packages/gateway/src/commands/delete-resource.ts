@@ -1,5 +1,5 @@
 /** Deletes a process definition or a decision requirements graph, and its history if the caller asks for that. */
-import { perResource, VALUE_TYPES, withAllPermissions } from '@grevy/protocol';
+import { keyToText, perResource, VALUE_TYPES, withAllPermissions } from '@grevy/protocol';
 import type { Caller } from '../caller.js';
 import type { CommandServices, Referenced, UnaryCommand } from '../command.js';
 import { type GivenKey, givenKeyText } from '../given-key.js';
@@ -64,11 +64,14 @@ async function deleteWithHistory(
   // Only now, so that an instance that has ended a moment before the deletion is among them.
   const items = await resourceHistory.itemsOf(resourceKey, caller.access).catch(historyUnavailable);
   const batchOperationType = kind === 'decisions' ? 'DELETE_DECISION_INSTANCE' : 'DELETE_PROCESS_INSTANCE';
-  return logBatchOperation(
+  const created = await logBatchOperation(
     { plan: { batchOperationType }, items: [items], operationReference: request.operationReference },
     caller,
     services.commands,
   );
+  // The operation runs whether it is shown in time or not, so the caller gets its key in any case.
+  await resourceHistory.showsDeletion(keyToText(created.batchOperationKey), created.itemCount);
+  return created;
 }
 
 function sendDeletion(

@@ -1,10 +1,11 @@
 /** What a process definition has started, or what the decisions of a graph have decided: for deleting it with the resource. */
-import type { Access, BatchOperationItem, ResourceHistory } from '@grevy/protocol';
+import type { Access, BatchOperationItem, ResourceHistory, Runtime } from '@grevy/protocol';
 import { SELECTION_WAIT_MS } from '../limits.js';
 import type { EntityKind, Filter } from '../query.js';
 import type { ReadModel } from '../read-model.js';
 import { ReadModelUnavailableError } from '../storage/open-database.js';
 import { equals, selectItems } from './select-items.js';
+import { hasWholeSelection, showsBatchOperation } from './shown-batch-operation.js';
 
 /** The last durable position of each partition that has a leader, and how many partitions there are. */
 export interface LogEnds {
@@ -12,7 +13,11 @@ export interface LogEnds {
   readonly partitions: readonly { readonly partitionId: number; readonly position: number }[];
 }
 
-export function resourceHistoryOf(readModel: ReadModel, logEnds: () => Promise<LogEnds>): ResourceHistory {
+export function resourceHistoryOf(
+  readModel: ReadModel,
+  logEnds: () => Promise<LogEnds>,
+  runtime: Runtime,
+): ResourceHistory {
   return {
     async kindOf(resourceKey, access) {
       await catchUp(readModel, await logEnds());
@@ -37,6 +42,8 @@ export function resourceHistoryOf(readModel: ReadModel, logEnds: () => Promise<L
       }
       return items;
     },
+    showsDeletion: (batchOperationKey, itemCount) =>
+      showsBatchOperation(readModel, batchOperationKey, hasWholeSelection(itemCount), runtime),
   };
 }
 

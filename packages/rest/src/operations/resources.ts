@@ -78,7 +78,7 @@ export const RESOURCE_OPERATIONS = [
       });
       return {
         resourceKey,
-        batchOperation: batchOperation === undefined ? null : await responseTo(batchOperation, call),
+        batchOperation: batchOperation === undefined ? null : responseTo(batchOperation),
       };
     },
   }),

@@ -1,6 +1,6 @@
 /** What a server and the processes of its gateways tell each other, besides the packets of the bus. */
 import type { GatewaySettings, SeenWorker, TlsKeys, TlsSettings } from '@grevy/gateway';
-import type { Access, ResourceHistory } from '@grevy/protocol';
+import type { ResourceHistory } from '@grevy/protocol';
 
 /** From the most to the least talkative. */
 export const LOG_LEVELS = ['trace', 'debug', 'info', 'warn', 'error'] as const;
@@ -21,7 +21,7 @@ export interface HistoryRequest {
   readonly kind: 'history';
   readonly id: number;
   readonly method: keyof ResourceHistory;
-  readonly parameters: readonly [resourceKey: string, access: Access];
+  readonly parameters: Parameters<ResourceHistory[keyof ResourceHistory]>;
 }
 
 export interface HistoryResponse {

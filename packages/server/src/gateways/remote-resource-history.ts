@@ -2,6 +2,7 @@
 import type { ResourceHistory } from '@grevy/protocol';
 import type { HistoryRequest, HistoryResponse } from './gateway-messages.js';
 
+type Arguments<Method extends keyof ResourceHistory> = Parameters<ResourceHistory[Method]>;
 type Result<Method extends keyof ResourceHistory> = ReturnType<ResourceHistory[Method]>;
 
 /** In the process of the gateway. That ends with the server, so no request is left waiting. */
@@ -11,12 +12,16 @@ export class RemoteResourceHistory implements ResourceHistory {
 
   constructor(private readonly send: (request: HistoryRequest) => void) {}
 
-  kindOf(...parameters: HistoryRequest['parameters']): Result<'kindOf'> {
+  kindOf(...parameters: Arguments<'kindOf'>): Result<'kindOf'> {
     return this.#request('kindOf', parameters) as Result<'kindOf'>;
   }
 
-  itemsOf(...parameters: HistoryRequest['parameters']): Result<'itemsOf'> {
+  itemsOf(...parameters: Arguments<'itemsOf'>): Result<'itemsOf'> {
     return this.#request('itemsOf', parameters) as Result<'itemsOf'>;
+  }
+
+  showsDeletion(...parameters: Arguments<'showsDeletion'>): Result<'showsDeletion'> {
+    return this.#request('showsDeletion', parameters) as Result<'showsDeletion'>;
   }
 
   receive(response: HistoryResponse): void {
@@ -41,7 +46,7 @@ export async function respondTo(
   history: ResourceHistory,
 ): Promise<HistoryResponse> {
   try {
-    return { kind: 'history', id, result: await history[method](...parameters) };
+    return { kind: 'history', id, result: await Reflect.apply(history[method], history, parameters) };
   } catch (error) {
     return { kind: 'history', id, errorMessage: error instanceof Error ? error.message : String(error) };
   }

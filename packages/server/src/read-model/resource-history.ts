@@ -1,6 +1,7 @@
 /** Lets a gateway select the history of a resource that a client deletes. */
 import type { Bus, ResourceHistory } from '@grevy/protocol';
 import { type LogEnds, type ReadModel, resourceHistoryOf } from '@grevy/read-model';
+import { SYSTEM_RUNTIME } from '@grevy/runtime';
 
 /**
  * Undefined without a read model.
@@ -12,8 +13,9 @@ export function gatewayResourceHistory(
   ledPartitions: () => Promise<LogEnds['partitions']>,
 ): ResourceHistory | undefined {
   if (readModel === undefined) return undefined;
-  return resourceHistoryOf(readModel, async () => ({
+  const logEnds = async (): Promise<LogEnds> => ({
     partitions: await ledPartitions(),
     partitionCount: bus.topology()?.partitionsCount ?? 1,
-  }));
+  });
+  return resourceHistoryOf(readModel, logEnds, SYSTEM_RUNTIME);
 }

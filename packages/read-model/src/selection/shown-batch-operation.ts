@@ -1,0 +1,46 @@
+/**
+ * Waits until every partition shows a new or changed batch operation (ADR 124). Each partition adds its own share, so an
+ * operation whose other shares are still missing can look as if it had completed.
+ */
+import type { BatchOperation } from '@grevy/api';
+import { FULL_ACCESS, type Runtime } from '@grevy/protocol';
+import { BATCH_OPERATION_POLL_MS, SELECTION_WAIT_MS } from '../limits.js';
+import type { ReadModel } from '../read-model.js';
+import { ReadModelUnavailableError } from '../storage/open-database.js';
+
+export type BatchOperationCheck = (operation: BatchOperation) => boolean;
+
+/** The request that has changed the operation. */
+interface Waiter {
+  readonly gone: boolean;
+  /** Resolves when the read model shows the request's own commands. */
+  reachedBy(readModel: ReadModel, timeoutMs: number): Promise<unknown>;
+}
+
+/** Whether the operation has started with all its items, or will never start. */
+export function hasWholeSelection(itemCount: number): BatchOperationCheck {
+  return ({ state, operationsTotalCount }) =>
+    state === 'FAILED' || (state !== 'CREATED' && operationsTotalCount >= itemCount);
+}
+
+/** Resolves to false when that takes too long. */
+export async function showsBatchOperation(
+  readModel: ReadModel,
+  key: string,
+  isShown: BatchOperationCheck,
+  runtime: Runtime,
+  waiter?: Waiter,
+): Promise<boolean> {
+  const deadlineMs = runtime.monotonicMs() + SELECTION_WAIT_MS;
+  while (waiter?.gone !== true && runtime.monotonicMs() < deadlineMs) {
+    try {
+      await waiter?.reachedBy(readModel, deadlineMs - runtime.monotonicMs());
+      const operation = await readModel.find('batch-operations', key, FULL_ACCESS);
+      if (operation !== undefined && isShown(operation)) return true;
+    } catch (error) {
+      if (!(error instanceof ReadModelUnavailableError)) throw error;
+    }
+    await new Promise<void>((resolve) => runtime.after(BATCH_OPERATION_POLL_MS, resolve));
+  }
+  return false;
+}
