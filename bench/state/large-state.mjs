@@ -1,8 +1,7 @@
 // Start time and memory of `grevy start` must not grow with what waits. Linux only.
 //
-//   large-state.mjs start [directory]   starts a server with WAITING instances and an empty one in turn. The engine alone
-//                                       creates the instances, so the read model does not have them. A directory that is
-//                                       named is filled once, and kept.
+//   large-state.mjs start [directory]   creates WAITING instances through a server and kills it. Then it starts that server
+//                                       and an empty one in turn. A directory that is named is filled once, and kept.
 //   large-state.mjs variables           creates INSTANCES instances with 100 kB each through a server, and works them off.
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
@@ -10,13 +9,7 @@ import { existsSync, mkdtempSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
-import { Checkpointing } from '../../packages/broker/dist/partition/checkpointing.js';
-import { newPartitionEngine } from '../../packages/broker/dist/partition/partition-engine.js';
-import { loadCheckpoint } from '../../packages/broker/dist/partition/recovery.js';
-import { SYSTEM_RUNTIME } from '../../packages/runtime/dist/index.js';
-import { CheckpointStore } from '../../packages/store/dist/index.js';
 import { connect, deploy, HALF_A_KILOBYTE, insist } from '../end-to-end/workload.mjs';
-import { BenchPartition } from '../engine/bench-partition.mjs';
 import { freePort } from '../free-port.mjs';
 import { processorTime } from '../growth/processor-time.mjs';
 import { machine, print } from '../machine.mjs';
@@ -25,7 +18,8 @@ import { whenListening } from '../side-by-side/grevy.mjs';
 const WAITING = Number(process.env.WAITING ?? 100_000);
 const INSTANCES = Number(process.env.INSTANCES ?? 5_000);
 const STARTS = Number(process.env.STARTS ?? 3);
-const IN_FLIGHT = 16;
+const SMALL_IN_FLIGHT = 256;
+const LARGE_IN_FLIGHT = 16;
 const MAIN = fileURLToPath(new URL('../../packages/grevy/dist/main.js', import.meta.url));
 
 const [mode = 'start', keptDirectory] = process.argv.slice(2);
@@ -38,7 +32,7 @@ async function startServer(dataDirectory) {
   const child = spawn(process.execPath, args, { cwd: scratch, stdio: ['ignore', 'ignore', 'inherit'] });
   process.on('exit', () => child.kill());
   await whenListening(port);
-  const stop = () => child.kill() && once(child, 'exit');
+  const stop = (signal) => child.kill(signal) && once(child, 'exit');
   return { child, address: `127.0.0.1:${port}`, stop };
 }
 
@@ -49,29 +43,28 @@ function memoryOf({ child }) {
   return { peakMb: megabytes('VmHWM'), ownMb: megabytes('RssAnon'), mappedMb: megabytes('RssFile') };
 }
 
-async function deployInto(dataDirectory) {
+/** Creates `count` instances, `inFlight` at a time. */
+async function create(client, count, inFlight, bpmnProcessId, variablesOf) {
+  let created = 0;
+  const lane = async () => {
+    while (created < count) {
+      const variables = variablesOf((created += 1));
+      await insist(() => client.createProcessInstance({ bpmnProcessId, version: -1, variables }));
+    }
+  };
+  await Promise.all(Array.from({ length: inFlight }, lane));
+}
+
+/** Ends the server with `signal` when the last instance has been acknowledged. */
+async function addWaiting(dataDirectory, count, signal) {
   const server = await startServer(dataDirectory);
   const client = await connect(server);
   await deploy(client);
+  await create(client, count, SMALL_IN_FLIGHT, 'wait', () => HALF_A_KILOBYTE);
+  const memory = memoryOf(server);
   await client.close();
-  await server.stop();
-}
-
-/** Grows the checkpoint at the position that it has, so the log stays valid. */
-async function addWaiting(dataDirectory) {
-  const checkpoints = CheckpointStore.open(join(dataDirectory, 'partitions', '1', 'state'));
-  const partition = new BenchPartition();
-  partition.engine = newPartitionEngine({ checkpoints, environment: partition.engine.environment }).engine;
-  const { tables } = partition.state;
-  const at = loadCheckpoint(partition.state, checkpoints);
-  const done = () => Promise.resolve();
-  const events = { whenConfirmed: done, onCommitted: done };
-  const checkpointing = new Checkpointing(partition.state, checkpoints, SYSTEM_RUNTIME, events);
-  for (let created = 1; created <= WAITING; created += 1) {
-    partition.create('wait', HALF_A_KILOBYTE);
-    if (created === WAITING || tables.hotBytes > tables.budgetBytes) await checkpointing.take(at);
-  }
-  await checkpoints.close();
+  await server.stop(signal);
+  return memory;
 }
 
 /** Until the first instance has been created. */
@@ -89,15 +82,13 @@ async function measureStart(dataDirectory) {
 
 async function starts() {
   const [empty, full] = [join(scratch, 'empty'), keptDirectory ?? join(scratch, 'full')];
-  await deployInto(empty);
-  if (!existsSync(full)) {
-    await deployInto(full);
-    await addWaiting(full);
-  }
+  await addWaiting(empty, 0, 'SIGTERM');
+  const filled = existsSync(full) ? undefined : await addWaiting(full, WAITING, 'SIGKILL');
+  const afterKill = filled && (await measureStart(full));
   const rounds = [];
   while (rounds.length < STARTS)
     rounds.push({ empty: await measureStart(empty), full: await measureStart(full) });
-  return { waiting: WAITING, rounds };
+  return { waiting: WAITING, filled, afterKill, rounds };
 }
 
 async function variables() {
@@ -105,16 +96,8 @@ async function variables() {
   const client = await connect(server);
   await deploy(client);
   const idle = memoryOf(server);
-  let created = 0;
-  const lane = async () => {
-    while (created++ < INSTANCES) {
-      const text = JSON.stringify({ note: String(created).padEnd(100_000, 'x') });
-      await insist(() =>
-        client.createProcessInstance({ bpmnProcessId: 'work', version: -1, variables: text }),
-      );
-    }
-  };
-  await Promise.all(Array.from({ length: IN_FLIGHT }, lane));
+  const variablesOf = (number) => JSON.stringify({ note: String(number).padEnd(100_000, 'x') });
+  await create(client, INSTANCES, LARGE_IN_FLIGHT, 'work', variablesOf);
   const waiting = memoryOf(server);
   let resolve;
   const allCompleted = new Promise((resolved) => (resolve = resolved));
@@ -123,7 +106,7 @@ async function variables() {
     await insist(() => client.completeJob({ jobKey: key, variables: '{}' }));
     if (++completed === INSTANCES) resolve();
   };
-  const worker = client.openWorker({ type: 'work', maxJobsActive: IN_FLIGHT, handler });
+  const worker = client.openWorker({ type: 'work', maxJobsActive: LARGE_IN_FLIGHT, handler });
   await allCompleted;
   const workedOff = memoryOf(server);
   await worker.close();
