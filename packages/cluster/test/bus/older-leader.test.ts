@@ -1,6 +1,7 @@
 // A broker of an older version cannot decode what is new, and would lose the whole packet with it.
 import {
   DEFAULT_TENANT_ID,
+  FEATURE_LEVELS,
   LATEST_FEATURE_LEVEL,
   makeKey,
   upgradeNotFinished,
@@ -51,7 +52,7 @@ it.each(NEW_COMMANDS)(
   'a command with a new %s is sent only to a leader that can read it',
   (_kind, ...command) => {
     expect(gatewayOf(undefined)(...command)).toEqual(upgradeNotFinished());
-    expect(gatewayOf(LATEST_FEATURE_LEVEL - 1)(...command)).toEqual(upgradeNotFinished());
+    expect(gatewayOf(FEATURE_LEVELS.ENGINE_OF_8_9 - 1)(...command)).toEqual(upgradeNotFinished());
     expect(gatewayOf(LATEST_FEATURE_LEVEL)(...command)).toBe('sent');
   },
 );

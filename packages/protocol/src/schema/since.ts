@@ -53,6 +53,10 @@ export const STORED_ONLY_SINCE_8_9: Since = {
   featureLevel: FEATURE_LEVELS.ENGINE_OF_8_9,
   recordFormat: undefined,
 };
+export const STORED_ONLY_SINCE_HARDENING: Since = {
+  featureLevel: FEATURE_LEVELS.HARDENING,
+  recordFormat: undefined,
+};
 
 export function isShownIn(format: RecordFormat, { recordFormat }: Since): boolean {
   return recordFormat !== undefined && RECORD_FORMATS.indexOf(recordFormat) <= RECORD_FORMATS.indexOf(format);
