@@ -31,7 +31,7 @@ describe('reference/', () => {
 
   it('has every section that comments and pages cite', () => {
     const sources = SOURCES.flatMap((directory) => filesBelow(directory, /\.(ts|mjs|transcript|md)$/));
-    const pages = ['README.md', 'CONTRIBUTING.md', ...filesBelow('docs', /\.md$/)];
+    const pages = ['README.md', 'CONTRIBUTING.md', 'SECURITY.md', ...filesBelow('docs', /\.md$/)];
     expect(sources.length).toBeGreaterThan(1000);
     expect([...sources, ...pages].flatMap((path) => lost(path))).toEqual([]);
   });
