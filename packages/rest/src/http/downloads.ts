@@ -20,8 +20,6 @@ export async function sendFile(
     'content-type': isServable ? file.contentType : 'application/octet-stream',
     'content-length': file.size,
     'content-disposition': attachment(file.fileName),
-    'content-security-policy': "sandbox; default-src 'none'",
-    'x-content-type-options': 'nosniff',
     'cache-control': 'no-store',
     'referrer-policy': 'no-referrer',
   });

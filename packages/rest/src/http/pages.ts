@@ -135,7 +135,6 @@ async function send(
     'cache-control': isFile ? 'public, max-age=31536000, immutable' : 'no-cache',
     'content-security-policy': policy,
     'referrer-policy': 'same-origin',
-    'x-content-type-options': 'nosniff',
     vary: 'accept-encoding',
     ...(isCompressed ? { 'content-encoding': 'gzip' } : {}),
   });

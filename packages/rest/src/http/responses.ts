@@ -21,7 +21,7 @@ const JSON_TYPE = 'application/json';
 export interface Exchange {
   readonly request: IncomingMessage;
   readonly response: ServerResponse;
-  /** Further headers of the response, names and values in turn. One call of `setHeader` slows the writing of all others. */
+  /** Further headers of the response, names and values in turn. */
   readonly headers: readonly string[];
 }
 
@@ -124,7 +124,6 @@ function sendBody(
     'content-type', contentType,
     'content-length', String(length),
     'cache-control', 'no-store',
-    'x-content-type-options', 'nosniff',
     ...headers,
   ]);
   response.end(request.method === 'HEAD' ? undefined : body);

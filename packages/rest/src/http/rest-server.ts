@@ -50,6 +50,7 @@ import { ReceivedBody } from './received-body.js';
 import { RecentCommands } from './recent-commands.js';
 import { sendResponse, sendProblem } from './responses.js';
 import { Router } from './router.js';
+import { sandbox } from './sandbox.js';
 import { tokenCookies } from './sign-in-cookie.js';
 import { refusalOfHost, refusalOfOrigin, type SiteGuardSettings } from './site-guard.js';
 import type { TokenClaimSettings } from './sign-in.js';
@@ -193,6 +194,7 @@ export class RestServer {
 
   async #serve(incoming: IncomingRequest): Promise<void> {
     const { request, response } = incoming;
+    sandbox(response);
     response.on('close', this.#responseClosed);
     const location = locationOf(request);
     try {
