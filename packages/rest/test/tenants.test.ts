@@ -83,6 +83,14 @@ describe('two tenants at one API', () => {
     expect(await itemsFor(OTHER)).toEqual([]);
   });
 
+  it.each([
+    ['/messages/publication', { name: 'go' }],
+    ['/signals/broadcast', { signalName: 'go' }],
+  ])('%s is rejected without a tenant, also for a member of the default one', async (path, body) => {
+    expect((await ask(OTHER, 'POST', path, body)).status).toBe(400);
+    expect((await ask(OTHER, 'POST', path, { ...body, tenantId: '<default>' })).status).toBe(200);
+  });
+
   it('only the owner controls a batch operation', async () => {
     // Its selection is still being logged, because one that is at work would have ended before anybody else asks.
     const value = VALUE_TYPES.BATCH_OPERATION_CREATION.value.create({

@@ -1,10 +1,6 @@
-/**
- * Sends a signal to everything that waits for it, on all partitions. Clients of 8.3 name no tenant and mean the default one,
- * which is checked like any other (spec 01 §1.4).
- */
+/** Sends a signal to everything that waits for it, on all partitions. */
 import {
   type AnyPermission,
-  DEFAULT_TENANT_ID,
   isPermittedAnywhere,
   type Key,
   NO_KEY,
@@ -34,11 +30,7 @@ export const broadcastSignal: UnaryCommand<
   permission: perResource(...RECEIVING),
   execute: async (request, caller, { commands, tenants }) => {
     const variables = parseVariables(request.variables);
-    const tenantId = tenants.ofRequest(
-      'BroadcastSignal',
-      request.tenantId || DEFAULT_TENANT_ID,
-      caller.access,
-    );
+    const tenantId = tenants.ofRequest('BroadcastSignal', request.tenantId, caller.access);
     // The partition that answers may not be the one on which an instance waits.
     if (!RECEIVING.some((each) => isPermittedAnywhere(caller.access.permissions, each)))
       authorize(caller.access, RECEIVING);

@@ -1,9 +1,15 @@
 /** BroadcastSignal. */
+import { DEFAULT_TENANT_ID } from '@grevy/protocol';
 import { broadcastSignal } from '../commands/broadcast-signal.js';
 import { int64OfKey } from '../grpc/int64.js';
 import { commandRpc } from './unary-rpc.js';
 
 export const broadcastSignalRpc = commandRpc('BroadcastSignal', broadcastSignal, {
-  request: (message) => message,
+  // The request of 8.3 has no field for a tenant, so its clients mean the default one (spec 01 §1.4).
+  request: ({ signalName, variables, tenantId }) => ({
+    signalName,
+    variables,
+    tenantId: tenantId || DEFAULT_TENANT_ID,
+  }),
   response: ({ key, tenantId }) => ({ key: int64OfKey(key), tenantId }),
 });
