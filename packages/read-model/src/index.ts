@@ -13,7 +13,8 @@ export { replaceReadModel } from './storage/damage.js';
 export { copyPartition, keepOnlyPartition } from './storage/partition-copy.js';
 export { READ_MODEL_VERSION } from './storage/schema.js';
 export { type LogEnds, resourceHistoryOf } from './selection/resource-history.js';
-export { countItems, ITEM_PERMISSIONS, selectItems } from './selection/select-items.js';
+export { countItems, selectItems } from './selection/select-items.js';
+export { ITEM_PERMISSIONS, permissionToFilter } from './selection/selecting-access.js';
 export {
   type BatchOperationCheck,
   hasWholeSelection,

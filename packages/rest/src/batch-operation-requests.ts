@@ -23,6 +23,7 @@ import {
 } from '@grevy/read-model';
 import type { Call } from './call.js';
 import { entity } from './entity.js';
+import { checkSelection } from './permissions.js';
 import { conflict, Problem } from './problem.js';
 
 type Intent = ControlBatchOperation['intent'];
@@ -48,6 +49,7 @@ export async function startBatchOperation(
     operationReference,
   }: { readonly filter: Filter; readonly operationReference?: bigint | undefined },
 ): Promise<BatchOperationCreated> {
+  checkSelection(plan.batchOperationType, filter, call);
   const readModel = await call.currentReadModel();
   if (plan.targetProcessDefinitionKey !== undefined)
     await authorizeTarget(plan.targetProcessDefinitionKey, call);

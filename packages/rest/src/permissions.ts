@@ -1,12 +1,15 @@
 /** How operations refuse a caller who lacks their permission, and the permissions that many of them share (spec 32 §4). */
 import { authorize } from '@grevy/gateway';
 import {
+  type BatchOperationType,
+  isPermittedAnywhere,
   isPerResource,
   missingPermission,
   perResource,
   type RequiredPermission,
   unauthorizedReadReason,
 } from '@grevy/protocol';
+import { type Filter, permissionToFilter } from '@grevy/read-model';
 import type { Call } from './call.js';
 import { forbidden, Problem } from './problem.js';
 
@@ -23,6 +26,18 @@ export function checkPermission(
   if (writes) return authorize(access, permission, resourceId);
   const missing = missingPermission(access.permissions, permission, resourceId);
   if (missing !== undefined) throw forbidden(unauthorizedReadReason(missing));
+}
+
+/**
+ * A filter by business data selects only what the caller may read. If that is nothing at all, an empty selection would hide why.
+ * @throws Problem (FORBIDDEN)
+ */
+export function checkSelection(type: BatchOperationType, filter: Filter, { access }: Call): void {
+  const permission = permissionToFilter(type, filter);
+  if (permission === undefined || isPermittedAnywhere(access.permissions, permission)) return;
+  throw forbidden(
+    `${unauthorizedReadReason(permission)}, which a filter by variables or other business data needs`,
+  );
 }
 
 /**

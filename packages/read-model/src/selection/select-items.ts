@@ -4,19 +4,14 @@ import {
   type Access,
   type BatchOperationItem,
   type BatchOperationType,
-  isPermitted,
   type Key,
   keyFromText,
   NO_KEY,
-  type Permission,
-  scopeOfPermission,
-  withAllPermissions,
-  withScopes,
 } from '@grevy/protocol';
 import { SELECTED_ITEMS_PER_PAGE } from '../limits.js';
 import type { Comparison, EntityKind, Filter, Page, PageRequest } from '../query.js';
 import type { ReadModel } from '../read-model.js';
-import { permissionToRead } from '../entities/entities.js';
+import { selectingAccess } from './selecting-access.js';
 
 type Items = AsyncGenerator<readonly BatchOperationItem[], void, undefined>;
 
@@ -40,16 +35,6 @@ const CHANGEABLE_INSTANCES = {
   MODIFY_PROCESS_INSTANCE: IS_RUNNING,
 } as const;
 
-/** What the single command needs that an operation stands for. */
-export const ITEM_PERMISSIONS: Readonly<Record<BatchOperationType, Permission>> = {
-  CANCEL_PROCESS_INSTANCE: 'PROCESS_DEFINITION.CANCEL_PROCESS_INSTANCE',
-  DELETE_DECISION_INSTANCE: 'DECISION_DEFINITION.DELETE_DECISION_INSTANCE',
-  DELETE_PROCESS_INSTANCE: 'PROCESS_DEFINITION.DELETE_PROCESS_INSTANCE',
-  MIGRATE_PROCESS_INSTANCE: 'PROCESS_DEFINITION.UPDATE_PROCESS_INSTANCE',
-  MODIFY_PROCESS_INSTANCE: 'PROCESS_DEFINITION.MODIFY_PROCESS_INSTANCE',
-  RESOLVE_INCIDENT: 'PROCESS_DEFINITION.UPDATE_PROCESS_INSTANCE',
-};
-
 /**
  * Gives each item that the caller may change once, page by page.
  * @param filter of decision instances if the operation deletes those, otherwise of process instances
@@ -61,7 +46,8 @@ export async function* selectItems(
   filter: Filter,
   access: Access,
 ): Items {
-  const search: Search = (kind, matching) => pagesOf(readModel, kind, matching, changing(access, kind, type));
+  const search: Search = (kind, matching) =>
+    pagesOf(readModel, kind, matching, selectingAccess(access, kind, type, filter));
   if (type === 'DELETE_DECISION_INSTANCE') {
     for await (const rows of search('decision-instances', filter)) {
       yield rows.map((row) => itemOf(row.decisionEvaluationInstanceKey, row));
@@ -73,15 +59,6 @@ export async function* selectItems(
       yield rows.map((row) => itemOf(row.processInstanceKey, row));
     }
   }
-}
-
-/** The access that reads exactly those rows to which the caller may do what the operation does. */
-function changing(access: Access, kind: EntityKind, type: BatchOperationType): Access {
-  const { permissions } = access;
-  if (permissions.kind === 'all') return access;
-  if (isPermitted(permissions, ITEM_PERMISSIONS[type])) return withAllPermissions(access);
-  const scope = scopeOfPermission(permissions, ITEM_PERMISSIONS[type]);
-  return { ...access, permissions: withScopes(permissions, [[permissionToRead(kind), scope]]) };
 }
 
 /** How many items `selectItems` would give. */
@@ -103,8 +80,13 @@ export async function countItems(
     page,
     maxTotal: Number.MAX_SAFE_INTEGER - 1,
   };
-  return (await readModel.search('process-instances', query, changing(access, 'process-instances', type)))
-    .totalItems;
+  return (
+    await readModel.search(
+      'process-instances',
+      query,
+      selectingAccess(access, 'process-instances', type, filter),
+    )
+  ).totalItems;
 }
 
 /** A filter that names a cause means the incidents of that cause, and not the others of the same instances. */

@@ -12,6 +12,7 @@ import { keyToText } from '@grevy/protocol';
 import { selectItems } from '@grevy/read-model';
 import type { Call } from '../call.js';
 import { MAX_DRY_RUN_INSTANCES, MIGRATION_CHECKS_IN_FLIGHT } from '../limits.js';
+import { checkSelection } from '../permissions.js';
 
 type Request = Read<typeof automaticBatchMigration>;
 
@@ -35,6 +36,7 @@ export async function dryRunMigration(request: Request, call: Call): Promise<Mig
 
 /** More than the limit if the filter matches more. */
 async function selectedKeys({ filter }: Request, call: Call): Promise<readonly string[]> {
+  checkSelection('MIGRATE_PROCESS_INSTANCE', filter, call);
   const keys: string[] = [];
   const readModel = await call.currentReadModel();
   for await (const items of selectItems(readModel, 'MIGRATE_PROCESS_INSTANCE', filter, call.access)) {

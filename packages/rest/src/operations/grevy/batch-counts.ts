@@ -4,6 +4,7 @@ import { countItems, ITEM_PERMISSIONS } from '@grevy/read-model';
 import { perResource } from '@grevy/protocol';
 import { jsonBody } from '../../http/request-body.js';
 import { operation } from '../../operation.js';
+import { checkSelection } from '../../permissions.js';
 import { ok } from '../../response.js';
 
 const COUNTS = [
@@ -30,8 +31,9 @@ export const BATCH_COUNT_OPERATIONS = COUNTS.map(([name, type, summary]) =>
     permission: perResource(ITEM_PERMISSIONS[type]),
     body: jsonBody(processInstanceBatchOperationRequest),
     response: ok(object({ count: int64 })),
-    handle: async ({ body }, call) => ({
-      count: await countItems(await call.readModel(), type, body.filter, call.access),
-    }),
+    handle: async ({ body: { filter } }, call) => {
+      checkSelection(type, filter, call);
+      return { count: await countItems(await call.readModel(), type, filter, call.access) };
+    },
   }),
 );

@@ -1,0 +1,63 @@
+/** Which rows a caller's filter is applied to when it selects the items of a batch operation (spec 32 §4). */
+import {
+  type Access,
+  type BatchOperationType,
+  type Permission,
+  permittedIds,
+  withAllPermissions,
+  withScopes,
+} from '@grevy/protocol';
+import { permissionToRead } from '../entities/entities.js';
+import type { EntityKind, Filter } from '../query.js';
+
+/** What the single command needs that an operation stands for. */
+export const ITEM_PERMISSIONS: Readonly<Record<BatchOperationType, Permission>> = {
+  CANCEL_PROCESS_INSTANCE: 'PROCESS_DEFINITION.CANCEL_PROCESS_INSTANCE',
+  DELETE_DECISION_INSTANCE: 'DECISION_DEFINITION.DELETE_DECISION_INSTANCE',
+  DELETE_PROCESS_INSTANCE: 'PROCESS_DEFINITION.DELETE_PROCESS_INSTANCE',
+  MIGRATE_PROCESS_INSTANCE: 'PROCESS_DEFINITION.UPDATE_PROCESS_INSTANCE',
+  MODIFY_PROCESS_INSTANCE: 'PROCESS_DEFINITION.MODIFY_PROCESS_INSTANCE',
+  RESOLVE_INCIDENT: 'PROCESS_DEFINITION.UPDATE_PROCESS_INSTANCE',
+};
+
+/** The fields that hold no business data. A field that is added later counts as business data until it is listed here. */
+const STRUCTURAL_FIELDS: ReadonlySet<string> = new Set([
+  ...['tenantId', 'state', 'startDate', 'endDate', 'evaluationDate', 'batchOperationId', 'batchOperationKey'],
+  ...['processInstanceKey', 'parentProcessInstanceKey', 'parentElementInstanceKey', 'elementInstanceKey'],
+  ...['processDefinitionKey', 'processDefinitionId', 'processDefinitionName'],
+  ...['processDefinitionVersion', 'processDefinitionVersionTag'],
+  ...['elementId', 'elementInstanceState', 'hasIncident', 'hasElementInstanceIncident', 'hasRetriesLeft'],
+  ...['decisionEvaluationKey', 'decisionEvaluationInstanceKey', 'decisionRequirementsKey'],
+  ...['decisionDefinitionKey', 'rootDecisionDefinitionKey', 'decisionDefinitionId', 'decisionDefinitionName'],
+  ...['decisionDefinitionVersion', 'decisionDefinitionType'],
+]);
+
+/** The number of selected items tells whether a filter has matched, so such a filter is a way of reading. */
+function testsBusinessData(filter: Filter): boolean {
+  if (filter.kind === 'all' || filter.kind === 'any') return filter.filters.some(testsBusinessData);
+  return filter.kind !== 'field' || !STRUCTURAL_FIELDS.has(filter.field);
+}
+
+/** The permission to read that a selection needs besides that of its items; undefined if its filter reads nothing. */
+export function permissionToFilter(type: BatchOperationType, filter: Filter): Permission | undefined {
+  if (!testsBusinessData(filter)) return undefined;
+  return permissionToRead(type === 'DELETE_DECISION_INSTANCE' ? 'decision-instances' : 'process-instances');
+}
+
+/** The access that reads exactly those rows of a kind that the caller may change, and may test with the filter. */
+export function selectingAccess(
+  access: Access,
+  kind: EntityKind,
+  type: BatchOperationType,
+  filter: Filter,
+): Access {
+  const { permissions } = access;
+  if (permissions.kind === 'all') return access;
+  const toFilter = permissionToFilter(type, filter);
+  const changeable = permittedIds(permissions, ITEM_PERMISSIONS[type]);
+  const readable = toFilter && permittedIds(permissions, toFilter);
+  const resourceIds = changeable?.filter((id) => readable?.includes(id) !== false) ?? readable;
+  if (resourceIds === undefined) return withAllPermissions(access);
+  const scope = { resourceIds, properties: [] };
+  return { ...access, permissions: withScopes(permissions, [[permissionToRead(kind), scope]]) };
+}
