@@ -23,7 +23,21 @@ interface Compared {
 const CREATE = 'PROCESS_DEFINITION.CREATE_PROCESS_INSTANCE';
 const UPDATE = 'PROCESS_DEFINITION.UPDATE_PROCESS_INSTANCE';
 
-const COMPARED_PERMISSIONS = {
+const ON_USER_TASKS = {
+  needed: ['PROCESS_DEFINITION.UPDATE_USER_TASK'],
+  lesser: [
+    'PROCESS_DEFINITION.CLAIM_USER_TASK',
+    'PROCESS_DEFINITION.COMPLETE_USER_TASK',
+    'USER_TASK.UPDATE',
+    'USER_TASK.CLAIM',
+    'USER_TASK.COMPLETE',
+  ],
+} as const satisfies Compared;
+
+/** The key may be that of a native user task, which has its own rule. */
+const TO_COMPLETE_JOB: Compared = { needed: [UPDATE, ...ON_USER_TASKS.needed], lesser: ON_USER_TASKS.lesser };
+
+const COMPARED_PERMISSIONS: Readonly<Partial<Record<ValueType, Compared>>> = {
   AD_HOC_SUB_PROCESS_INSTRUCTION: { needed: [UPDATE] },
   CONDITIONAL_EVALUATION: { needed: [CREATE] },
   DECISION_EVALUATION: { needed: ['DECISION_DEFINITION.CREATE_DECISION_INSTANCE'] },
@@ -45,33 +59,27 @@ const COMPARED_PERMISSIONS = {
   },
   SIGNAL: { needed: [CREATE, UPDATE] },
   TIMER: { needed: [CREATE, UPDATE] },
-  USER_TASK: {
-    needed: ['PROCESS_DEFINITION.UPDATE_USER_TASK'],
-    lesser: [
-      'PROCESS_DEFINITION.CLAIM_USER_TASK',
-      'PROCESS_DEFINITION.COMPLETE_USER_TASK',
-      'USER_TASK.UPDATE',
-      'USER_TASK.CLAIM',
-      'USER_TASK.COMPLETE',
-    ],
-  },
+  USER_TASK: ON_USER_TASKS,
   VARIABLE_DOCUMENT: { needed: [UPDATE] },
-} as const satisfies Partial<Record<ValueType, Compared>>;
-
-/** The engine does not compile until it checks the commands of each. */
-export type ComparedValueType = keyof typeof COMPARED_PERMISSIONS;
-
-const BY_VALUE_TYPE: Readonly<Partial<Record<ValueType, Compared>>> = COMPARED_PERMISSIONS;
+};
 
 /** The sender of a command. It has permissions only if the partition has something to compare. */
-export function senderOfCommand({ sender, permissions }: Access, valueType: ValueType): Sender | undefined {
+export function senderOfCommand(
+  { sender, permissions }: Access,
+  valueType: ValueType,
+  intent: string,
+): Sender | undefined {
   if (permissions.kind === 'all') return sender;
-  const { needed = [], lesser = [] } = BY_VALUE_TYPE[valueType] ?? {};
+  const isJobCompletion = valueType === 'JOB' && intent === 'COMPLETE';
+  const { needed = [], lesser = [] } =
+    (isJobCompletion ? TO_COMPLETE_JOB : COMPARED_PERMISSIONS[valueType]) ?? {};
   if (needed.every((permission) => isPermitted(permissions, permission))) return sender;
   const scopes = [...needed, ...lesser]
     .filter((permission) => isPermittedAnywhere(permissions, permission))
     .map((permission) => [permission, scopeOfPermission(permissions, permission)] as const);
-  const groups = valueType === 'USER_TASK' ? permissions.groups : [];
+  const groups = scopes.some(([, { properties }]) => properties.includes('candidateGroups'))
+    ? permissions.groups
+    : [];
   return {
     kind: sender?.kind ?? 'user',
     name: sender?.name ?? permissions.username ?? '',

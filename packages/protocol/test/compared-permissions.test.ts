@@ -29,16 +29,26 @@ const levelOfCompletion = (sender) =>
   });
 
 test('a caller who has the permission on every process sends a command that older brokers can read', () => {
-  const sender = senderOfCommand(accessWith({ UPDATE_PROCESS_INSTANCE: on('*') }), 'JOB');
+  const sender = senderOfCommand(accessWith({ UPDATE_PROCESS_INSTANCE: on('*') }), 'JOB', 'FAIL');
 
   expect(sender).toBe(SENDER);
   expect(levelOfCompletion(sender)).toBe(FEATURE_LEVELS.INITIAL);
+});
+
+test('a completion also carries the grants on user tasks, because its key may be that of a native task', () => {
+  const grantsOf = (onProcesses) =>
+    senderOfCommand(accessWith(onProcesses), 'JOB', 'COMPLETE').permissions?.grants;
+  const worker = { UPDATE_PROCESS_INSTANCE: on('*'), COMPLETE_USER_TASK: on('order') };
+
+  expect(grantsOf(worker)).toEqual({ PROCESS_DEFINITION: worker });
+  expect(grantsOf({ ...worker, UPDATE_USER_TASK: on('*') })).toBeUndefined();
 });
 
 test('any other caller sends only the grants that matter, and waits for the upgrade', () => {
   const sender = senderOfCommand(
     accessWith({ UPDATE_PROCESS_INSTANCE: on('order'), READ_USER_TASK: on('*') }),
     'JOB',
+    'FAIL',
   );
 
   expect(sender.permissions).toEqual({

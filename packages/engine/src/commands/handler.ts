@@ -6,6 +6,8 @@ import type { AnyRecord, RecordOf, ValueType } from '@grevy/protocol';
 import type { Processing } from '../kernel/processing.js';
 
 export interface CommandHandler<V extends ValueType> {
+  /** A command that carries permissions is refused unless its handler says that it compares them, as `guarded` does. */
+  readonly comparesPermissions?: true;
   process(processing: Processing, command: RecordOf<V>): void;
   /**
    * Answers an error of the batch that the command began, where that error is an expected one (spec 10 §1.5.2).
@@ -16,6 +18,7 @@ export interface CommandHandler<V extends ValueType> {
 
 /** A handler as the kernel sees it: the table in handlers.ts gives it no other commands than its own. */
 export interface AnyCommandHandler {
+  readonly comparesPermissions?: true;
   process(processing: Processing, command: AnyRecord): void;
   onError?(processing: Processing, command: AnyRecord, error: unknown): boolean;
 }

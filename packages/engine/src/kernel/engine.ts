@@ -14,7 +14,6 @@ import { enqueueCommands } from '../delivery/enqueue-commands.js';
 import { applyEvent } from '../events/appliers.js';
 import { rememberRejection } from '../events/rejections.js';
 import { checkedLimits } from '../limits.js';
-import { rejectIfForbidden } from '../permissions/check-permissions.js';
 import type { EngineState } from '../state/engine-state.js';
 import { bannedFromOutside, isBanned } from './banning.js';
 import { Batch, fitsIntoBatch } from './batch.js';
@@ -221,9 +220,16 @@ function isLeftFromBeforePurge({ purges }: EngineState, { sourceRecordPosition }
 }
 
 function processCommand(processing: Processing, command: AnyRecord): void {
-  const permissions = command.sender?.permissions;
-  if (permissions !== undefined && rejectIfForbidden(processing, command, permissions)) return;
-  handlerOf(command)?.process(processing, command);
+  const handler = handlerOf(command);
+  if (command.sender?.permissions === undefined || handler?.comparesPermissions === true) {
+    handler?.process(processing, command);
+    return;
+  }
+  processing.rejectAndRespond(
+    'FORBIDDEN',
+    `Insufficient permissions to perform operation '${command.intent}' on resource '${command.valueType}', ` +
+      `which no permission on single resources allows`,
+  );
 }
 
 function handleExpectedError(processing: Processing, command: AnyRecord, error: unknown): boolean {

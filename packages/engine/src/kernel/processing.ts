@@ -31,6 +31,7 @@ import type { EngineState } from '../state/engine-state.js';
 import type { Batch } from './batch.js';
 import type { EngineEnvironment } from './environment.js';
 import type { LoopCaches } from './loop-caches.js';
+import type { Rejection } from './rejection.js';
 import type { EngineResponse, PostCommitTask, RequestId } from './responses.js';
 
 /** What expressions of the engine know besides the built-ins of FEEL. */
@@ -236,6 +237,10 @@ export class Processing {
   ): void {
     this.reject(rejectionType, reason);
     if (this.hasRequest) this.respondRejected(responseType, reason);
+  }
+
+  rejectWith({ type, reason }: Rejection): void {
+    this.rejectAndRespond(type, reason);
   }
 
   get hasRequest(): boolean {

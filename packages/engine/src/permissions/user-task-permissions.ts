@@ -2,36 +2,31 @@
 import {
   type GrantedPermissions,
   isPermitted,
-  type Permission,
-  type RecordOf,
   scopeOfPermission,
   type UserTaskProperty,
   type UserTaskValue,
 } from '@grevy/protocol';
+import { type NeededPermission, onProcess } from './guarded.js';
 
-/** The permission that the command needs on the process of the task; undefined if a lesser one allows it. */
-export function permissionForUserTask(
-  { intent, value }: RecordOf<'USER_TASK'>,
+/** `CLAIM` is a sender's claim for themselves, or the return of their own task. */
+export type UserTaskChange = 'UPDATE' | 'CLAIM' | 'COMPLETE';
+
+/** A change needs `UPDATE_USER_TASK` on the process, unless the sender has a lesser permission that covers the task. */
+export function toChangeUserTask(
+  change: UserTaskChange,
   task: UserTaskValue,
-  permissions: GrantedPermissions,
-): Permission | undefined {
-  const onTask = (permission: 'UPDATE' | 'CLAIM' | 'COMPLETE'): boolean =>
-    isPermitted(permissions, `USER_TASK.${permission}`) ||
-    scopeOfPermission(permissions, `USER_TASK.${permission}`).properties.some((property) =>
-      namesCaller(task, property, permissions),
+  granted: GrantedPermissions,
+): readonly NeededPermission[] {
+  const isGrantedOnTask = (permission: UserTaskChange): boolean =>
+    isPermitted(granted, `USER_TASK.${permission}`) ||
+    scopeOfPermission(granted, `USER_TASK.${permission}`).properties.some((property) =>
+      namesCaller(task, property, granted),
     );
-  const may = (permission: 'CLAIM' | 'COMPLETE'): boolean =>
-    isPermitted(permissions, `PROCESS_DEFINITION.${permission}_USER_TASK`, task.bpmnProcessId) ||
-    onTask(permission);
-  const { username } = permissions;
-  // Whoever may claim a task does so only for themselves, and may give it back.
-  const isOwnClaim = intent === 'CLAIM' && value.assignee === username;
-  const isOwnReturn = intent === 'ASSIGN' && value.assignee === '' && task.assignee === username;
   const isAllowed =
-    onTask('UPDATE') ||
-    ((isOwnClaim || isOwnReturn) && may('CLAIM')) ||
-    (intent === 'COMPLETE' && may('COMPLETE'));
-  return isAllowed ? undefined : 'PROCESS_DEFINITION.UPDATE_USER_TASK';
+    isGrantedOnTask('UPDATE') ||
+    isGrantedOnTask(change) ||
+    isPermitted(granted, `PROCESS_DEFINITION.${change}_USER_TASK`, task.bpmnProcessId);
+  return isAllowed ? [] : [onProcess('UPDATE_USER_TASK', task)];
 }
 
 function namesCaller(

@@ -45,7 +45,7 @@ export const activateJobs: GatewayCommand<ActivateJobs, () => void> = {
 /** Undefined for a caller who may get the jobs of all processes. */
 export function jobRestrictionOf(access: Access): JobRestriction | undefined {
   const processIds = permittedIds(access.permissions, 'PROCESS_DEFINITION.UPDATE_PROCESS_INSTANCE');
-  return processIds && { processIds, sender: senderOfCommand(access, 'JOB_BATCH') };
+  return processIds && { processIds, sender: senderOfCommand(access, 'JOB_BATCH', 'ACTIVATE') };
 }
 
 function waitMs(requestedMs: number, { longPolling }: GatewaySettings): number {

@@ -1,14 +1,17 @@
 /** A worker has done a job. */
 import {
   type GivenListenerResult,
+  isPermitted,
   type JobResultValue,
   listenerResult,
   NO_JOB_RESULT,
   perResource,
   VALUE_TYPES,
+  withAllPermissions,
 } from '@grevy/protocol';
+import type { Caller } from '../caller.js';
 import type { UnaryCommand } from '../command.js';
-import { invalidArgument } from '../errors.js';
+import { invalidArgument, UpgradeNotFinishedError } from '../errors.js';
 import type { GivenKey } from '../given-key.js';
 import { type GivenVariables, parseVariables } from '../variables.js';
 import { type GivenActivation, parseActivation } from './activate-ad-hoc-elements.js';
@@ -29,27 +32,41 @@ export interface GivenJobResult extends GivenListenerResult {
   readonly isCancelRemainingInstances?: boolean | undefined;
 }
 
+const UPDATE = 'PROCESS_DEFINITION.UPDATE_PROCESS_INSTANCE';
+
 export const completeJob: UnaryCommand<CompleteJob> = {
   needs: 'operator',
-  permission: perResource('PROCESS_DEFINITION.UPDATE_PROCESS_INSTANCE'),
+  permission: perResource(UPDATE),
   execute: (request, caller, { commands, jobStreams }) => {
     jobStreams.reported(request.jobKey);
     const variables = parseVariables(request.variables);
     const result = parseResult(request.result);
-    return commands.sendByKey(
-      {
-        valueType: 'JOB',
-        intent: 'COMPLETE',
-        keyOfRecord: 'entity',
-        valueFor: () => VALUE_TYPES.JOB.value.create({ type: request.jobType ?? '', variables, result }),
-        unknownKey: (key) => ({
-          rejectionType: 'NOT_FOUND',
-          reason: `Expected to complete job with key '${key}', but no such job was found`,
-        }),
-      },
-      request.jobKey,
-      caller,
-    );
+    const send = (sender: Caller) =>
+      commands.sendByKey(
+        {
+          valueType: 'JOB',
+          intent: 'COMPLETE',
+          keyOfRecord: 'entity',
+          valueFor: () => VALUE_TYPES.JOB.value.create({ type: request.jobType ?? '', variables, result }),
+          unknownKey: (key) => ({
+            rejectionType: 'NOT_FOUND',
+            reason: `Expected to complete job with key '${key}', but no such job was found`,
+          }),
+        },
+        request.jobKey,
+        sender,
+      );
+    const { access } = caller;
+    if (access.permissions.kind === 'all' || !isPermitted(access.permissions, UPDATE)) return send(caller);
+    return send(caller).catch((error: unknown) => {
+      if (!(error instanceof UpgradeNotFinishedError)) throw error;
+      // A partition that cannot compare permissions yet has no native user tasks, and this caller may complete every job.
+      return send({
+        access: withAllPermissions(access),
+        gone: caller.gone,
+        answered: (...at) => caller.answered?.(...at),
+      });
+    });
   },
 };
 

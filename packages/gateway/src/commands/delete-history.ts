@@ -40,6 +40,7 @@ function deletionOf(
       caller,
       { commands },
     ) => {
+      if (definitionIds.length === 0) authorize(caller.access, permission);
       for (const id of definitionIds) authorize(caller.access, permission, id);
       return commands.sendByKey(
         {

@@ -246,7 +246,7 @@ export class CommandSender {
     timeoutMs: number,
   ): Promise<CommandOutcome> {
     const authorizedTenants = this.tenants.authorizedFor(caller.access);
-    const sender = senderOfCommand(caller.access, valueType);
+    const sender = senderOfCommand(caller.access, valueType, intent);
     return this.bus.send(
       { partitionId, valueType, intent, key, value, authorizedTenants, operationReference, sender },
       timeoutMs,

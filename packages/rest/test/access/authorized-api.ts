@@ -8,14 +8,19 @@ export const EVERY_PERMISSION = Object.entries(RESOURCE_PERMISSIONS).flatMap(([t
 );
 
 /** @param grants the resource ids, or the properties of user tasks, by permission */
-export function caller(username: string, grants: Record<string, readonly string[]>, groups: string[] = []) {
+export function caller(
+  username: string,
+  grants: Record<string, readonly string[]>,
+  groups: string[] = [],
+  tenants?: string[],
+) {
   const isProperty = (name: string) => USER_TASK_PROPERTIES.includes(name);
   const scopes = Object.entries(grants).map(([permission, names]) => [
     permission,
     { resourceIds: names.filter((name) => !isProperty(name)), properties: names.filter(isProperty) },
   ]);
   const permissions = withScopes({ kind: 'granted', grants: {}, username, groups }, scopes);
-  const claims = Buffer.from(JSON.stringify({ sub: username, permissions })).toString('base64url');
+  const claims = Buffer.from(JSON.stringify({ sub: username, permissions, tenants })).toString('base64url');
   return { authorization: `Bearer e30.${claims}.` };
 }
 
@@ -29,8 +34,8 @@ export async function startAuthorizedApi(options: Parameters<typeof startEmbedde
     ...options,
     authenticate: (authorization) => {
       if (authorization === undefined) throw new GrpcError(StatusCode.UNAUTHENTICATED, 'Who is it?');
-      const { sub, permissions } = claimsOf(bearerTokenOf(authorization));
-      return { sender: { kind: 'user', name: sub }, permissions };
+      const { sub, permissions, tenants } = claimsOf(bearerTokenOf(authorization));
+      return { sender: { kind: 'user', name: sub }, permissions, tenants };
     },
   });
   return { ...api, gatewayAddress: `127.0.0.1:${api.gateway.address.port}` };

@@ -10,8 +10,9 @@ export async function callAll(
   gatewayAddress: string,
   headersFor: (rpc: string) => Record<string, string>,
   known: Known,
+  names: readonly string[] = RPC_NAMES,
 ) {
-  const fields = { ...NEUTRAL, ...known, variables: '{"a":1}', version: -1, requestTimeout: 1 };
+  const fields = { ...NEUTRAL, ...known, variables: '{"a":1}', version: -1, requestTimeout: 0 };
   const file = { name: 'quick.bpmn', content: Buffer.from(quickProcess('quick', 'any')) };
   const message = {
     ...fields,
@@ -22,13 +23,13 @@ export async function callAll(
     migrationPlan: { ...fields, mappingInstructions: [fields] },
   };
   const outcomes = [];
-  for (const name of RPC_NAMES) {
+  for (const name of names) {
     const calls = new GatewayCalls(gatewayAddress, headersFor(name));
     const answer =
       name === 'StreamActivatedJobs'
         ? streamedJobs(calls, message)
         : name === 'ActivateJobs'
-          ? calls.collect(name, message)
+          ? calls.collect(name, { ...message, requestTimeout: -1 })
           : calls.call(name, message);
     const { code, text } = await answer.then(
       (response) => ({ code: status.OK, text: JSON.stringify(response) }),

@@ -114,6 +114,25 @@ describe('an anonymous caller', WALK, () => {
   });
 });
 
+describe('a browser', WALK, () => {
+  it('runs nothing in a response, and guesses no type for it', async () => {
+    const requests = OPERATIONS.filter(({ writes }) => !writes).map(
+      (operation) => requestsFor(operation, { ...known, questions: [] })[0],
+    );
+    const others = ['/unknown', '/%', '/documents/link'].map((path) => ({ method: 'GET', path }));
+    for (const headers of [ADMIN, {}]) {
+      for (const { method, path } of [...requests, ...others]) {
+        const response = await fetch(`http://${server.restAddress}/v2${path}`, { method, headers });
+        await response.body?.cancel();
+        const guards = ['content-security-policy', 'x-content-type-options'].map((name) =>
+          response.headers.get(name),
+        );
+        expect(guards, path).toEqual(["sandbox; default-src 'none'", 'nosniff']);
+      }
+    }
+  });
+});
+
 describe.each(Object.entries(UNPERMITTED))('a caller with %s', WALK, (_, headers) => {
   it('is refused by every read, or finds nothing', async () => {
     const visits = await visitAll(READS, () => headers);

@@ -216,6 +216,74 @@ describe.each(['native', 'job-based'])('a %s user task', (processId) => {
   });
 });
 
+describe('a native user task that is completed as a job', () => {
+  const WORKER = caller('worker', { 'PROCESS_DEFINITION.UPDATE_PROCESS_INSTANCE': ['*'] });
+  const overRest = async (headers, jobKey) => (await post(headers, `/jobs/${jobKey}/completion`)).status;
+  const overGrpc = async (headers, jobKey) => {
+    const calls = new GatewayCalls(server.gatewayAddress, headers);
+    const code = await calls.call('CompleteJob', { jobKey }).then(
+      () => 0,
+      (error) => error.code,
+    );
+    calls.close();
+    return { 0: 204, 7: 403 }[code];
+  };
+
+  it.each([
+    ['REST', overRest],
+    ['gRPC', overGrpc],
+  ])('over %s needs the permission of the task', async (_, complete) => {
+    const instance = await start('native');
+    const tasks = async () =>
+      (await search(ADMIN, 'user-tasks', { processInstanceKey: instance.processInstanceKey })).items;
+    await expect.poll(tasks).toHaveLength(1);
+    const [{ userTaskKey }] = await tasks();
+    for (const headers of [caller('nobody', {}), taskWorker('eve'), ownerOf('kept'), WORKER])
+      expect(await complete(headers, userTaskKey)).toBe(403);
+    expect(await complete(taskWorker('carl'), userTaskKey)).toBe(204);
+    await expect.poll(() => stateOf(instance)).toBe('COMPLETED');
+  });
+});
+
+describe('a selection by business data', () => {
+  const CHANGES = ['CANCEL', 'MODIFY', 'UPDATE', 'DELETE'].map(
+    (each) => `PROCESS_DEFINITION.${each}_PROCESS_INSTANCE`,
+  );
+  const changer = (readable: string[]) =>
+    caller('changer', {
+      ...onAll([...CHANGES, 'BATCH.CREATE'], ['*']),
+      'PROCESS_DEFINITION.READ_PROCESS_INSTANCE': readable,
+    });
+  const salary = { variables: [{ name: 'salary', value: '90000' }] };
+  const count = (headers, filter) => post(headers, '/grevy/process-instances/cancellation/count', { filter });
+
+  it('matches only the processes that the caller may also read', async () => {
+    const { processInstanceKey } = await start('kept', { salary: 90_000 });
+    await expect.poll(async () => (await count(ADMIN, salary)).body).toEqual({ count: 1 });
+    expect((await count(changer(['kept']), salary)).body).toEqual({ count: 1 });
+    expect((await count(changer(['listed']), salary)).body).toEqual({ count: 0 });
+    expect((await count(changer(['listed']), { $or: [salary] })).body).toEqual({ count: 0 });
+    expect((await count(changer([]), { processInstanceKey })).body).toEqual({ count: 1 });
+  });
+
+  it.each([salary, { businessId: 'a' }, { errorMessage: 'a' }, { tags: ['a'] }])(
+    'is refused to a caller who may read nothing: %j',
+    async (filter) => {
+      const counts = ['cancellation', 'incident-resolution', 'modification', 'deletion'];
+      const replies = [
+        ...counts.map((name) => post(changer([]), `/grevy/process-instances/${name}/count`, { filter })),
+        post(changer([]), '/process-instances/cancellation', { filter }),
+        post(changer([]), '/grevy/process-instances/migration-dry-run', {
+          filter,
+          targetProcessDefinitionKey: '1',
+        }),
+      ];
+      for (const { status, body } of await Promise.all(replies))
+        expect([status, body.detail]).toEqual([403, expect.stringContaining('READ_PROCESS_INSTANCE')]);
+    },
+  );
+});
+
 describe('reads', () => {
   it('count and show only the permitted processes, also among the callers of an instance', async () => {
     const { processInstanceKey: parentProcessInstanceKey } = await start('calling');

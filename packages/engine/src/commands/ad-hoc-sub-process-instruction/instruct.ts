@@ -3,7 +3,7 @@
  * does so or completes it (spec 30 §4.5, §4.7).
  */
 import type { AdHocSubProcess } from '@grevy/bpmn';
-import { keyToText, type AdHocSubProcessInstructionValue as Instruction } from '@grevy/protocol';
+import { type Key, keyToText, type AdHocSubProcessInstructionValue as Instruction } from '@grevy/protocol';
 import {
   activateElements,
   activationsViolation,
@@ -17,7 +17,9 @@ import { isInterruptedByInstruction } from '../../behaviours/runtime-instruction
 import type { ElementContext } from '../../elements/element.js';
 import { ELEMENTS } from '../../elements/registry.js';
 import { contextOf, contextOfInstance } from '../../elements/transitions.js';
-import { isActive } from '../../state/element-instance.js';
+import { notFound, type Rejection } from '../../kernel/rejection.js';
+import { guarded, toUpdateInstance } from '../../permissions/guarded.js';
+import { type ElementInstance, isActive } from '../../state/element-instance.js';
 import type { CommandHandler } from '../handler.js';
 
 type Context = ElementContext<AdHocSubProcess>;
@@ -28,27 +30,28 @@ export const completeAdHoc = instructionHandler(complete);
 function instructionHandler(
   carryOut: (context: Context, instruction: Instruction) => void,
 ): CommandHandler<'AD_HOC_SUB_PROCESS_INSTRUCTION'> {
-  return {
-    process(processing, { value }) {
-      const key = value.adHocSubProcessInstanceKey;
+  return guarded<'AD_HOC_SUB_PROCESS_INSTRUCTION', ElementInstance>({
+    find(processing, { value: { adHocSubProcessInstanceKey: key } }) {
       const instance = processing.state.elementInstances.get(key);
-      const context = instance && contextOf(processing, ELEMENTS, key, instance.value);
-      if (
-        context === undefined ||
-        !isAdHocSubProcess(context) ||
-        !processing.isAuthorizedFor(context.value.tenantId)
-      ) {
-        processing.rejectAndRespond(
-          'NOT_FOUND',
-          `Expected to activate activities for ad-hoc sub-process but no ad-hoc sub-process instance found with key '${keyToText(key)}'.`,
-        );
-        return;
-      }
+      return instance !== undefined && processing.isAuthorizedFor(instance.value.tenantId)
+        ? instance
+        : noSuchSubProcess(key);
+    },
+    needs: toUpdateInstance,
+    process(processing, instance, { value }) {
+      const context = contextOf(processing, ELEMENTS, instance.key, instance.value);
+      if (!isAdHocSubProcess(context)) return processing.rejectWith(noSuchSubProcess(instance.key));
       const violation = instructionViolation(context, value);
       if (violation === undefined) carryOut(context, { ...value, tenantId: context.value.tenantId });
       else processing.rejectAndRespond(violation.type, violation.reason);
     },
-  };
+  });
+}
+
+function noSuchSubProcess(key: Key): Rejection {
+  return notFound(
+    `Expected to activate activities for ad-hoc sub-process but no ad-hoc sub-process instance found with key '${keyToText(key)}'.`,
+  );
 }
 
 /** Why the sub-process cannot do what it is told; undefined if it can. */

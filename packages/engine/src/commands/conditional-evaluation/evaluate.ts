@@ -5,23 +5,21 @@ import { isConditionMet } from '../../behaviours/conditions.js';
 import { variablesOf } from '../../behaviours/expressions.js';
 import { startProcess } from '../../behaviours/process-starts.js';
 import type { Processing } from '../../kernel/processing.js';
-import type { CommandHandler } from '../handler.js';
+import { notFound, type Rejection } from '../../kernel/rejection.js';
+import { guarded, onProcess } from '../../permissions/guarded.js';
 
 type Evaluation = ValueOf<'CONDITIONAL_EVALUATION'>;
 
-export const evaluateConditional: CommandHandler<'CONDITIONAL_EVALUATION'> = {
-  process(processing, { value }) {
-    const definitionKeys = candidatesOf(processing, value);
-    if (definitionKeys === undefined) {
-      processing.rejectAndRespond(
-        'NOT_FOUND',
-        `Expected to evaluate conditional start events of process definition with key ` +
-          `'${keyToText(value.processDefinitionKey)}', but no such process definition was found`,
-      );
-      return;
-    }
+/** The ids of the processes whose conditions are evaluated, by the keys of their definitions. */
+type Candidates = ReadonlyMap<Key, string>;
+
+export const evaluateConditional = guarded<'CONDITIONAL_EVALUATION', Candidates>({
+  find: (processing, { value }) => candidatesOf(processing, value),
+  needs: (candidates) =>
+    [...candidates.values()].map((bpmnProcessId) => onProcess('CREATE_PROCESS_INSTANCE', { bpmnProcessId })),
+  process(processing, candidates, { value }) {
     const given = new Map(documentEntries(value.variables));
-    const startedProcessInstances = definitionKeys.flatMap((definitionKey) => {
+    const startedProcessInstances = [...candidates.keys()].flatMap((definitionKey) => {
       const clusterVariables = variablesOf(processing, definitionKey);
       return startInstances(processing, definitionKey, value, (name) => {
         const text = given.get(name);
@@ -32,23 +30,28 @@ export const evaluateConditional: CommandHandler<'CONDITIONAL_EVALUATION'> = {
     const key = processing.newEvent('CONDITIONAL_EVALUATION', 'EVALUATED', evaluated);
     processing.respond('CONDITIONAL_EVALUATION', 'EVALUATED', key, evaluated);
   },
-};
+});
 
-/** Undefined if the command names a definition that its tenant does not have. */
+/** Without a definition in the command, the processes that the sender may not start are left out. */
 function candidatesOf(
   processing: Processing,
   { processDefinitionKey, tenantId }: Evaluation,
-): readonly Key[] | undefined {
+): Candidates | Rejection {
   const { state } = processing;
   if (processDefinitionKey !== NO_KEY) {
     const definition = state.processDefinitions.get(processDefinitionKey);
-    return definition?.value.tenantId === tenantId ? [processDefinitionKey] : undefined;
+    if (definition?.value.tenantId === tenantId)
+      return new Map([[processDefinitionKey, definition.value.bpmnProcessId]]);
+    return notFound(
+      `Expected to evaluate conditional start events of process definition with key ` +
+        `'${keyToText(processDefinitionKey)}', but no such process definition was found`,
+    );
   }
   const processIds = processing.permittedProcessIds('CREATE_PROCESS_INSTANCE');
   const subscriptions = state.conditionalSubscriptions
     .ofStartEvents(tenantId)
     .filter(({ value }) => processIds?.includes(value.bpmnProcessId) !== false);
-  return [...new Set(subscriptions.map(({ value }) => value.processDefinitionKey))];
+  return new Map(subscriptions.map(({ value }) => [value.processDefinitionKey, value.bpmnProcessId]));
 }
 
 function startInstances(

@@ -1,5 +1,5 @@
 /** CONDITIONAL_SUBSCRIPTION TRIGGER and TRIGGER_BATCH: conditions have been found true (spec 30 §3.2, ADR 133). */
-import { EMPTY_DOCUMENT, keyToText, type Key, type RejectionType } from '@grevy/protocol';
+import { EMPTY_DOCUMENT, keyToText, type Key } from '@grevy/protocol';
 import { areConditionsSuspended } from '../../behaviours/conditions.js';
 import { canTriggerElement, catchEventById, triggerCatchEvent } from '../../behaviours/event-triggers.js';
 import { raiseIncident } from '../../behaviours/incidents.js';
@@ -8,15 +8,11 @@ import { contextOf } from '../../elements/transitions.js';
 import { Failure } from '../../failure.js';
 import { BatchSizeExceededError } from '../../kernel/errors.js';
 import type { Processing } from '../../kernel/processing.js';
+import { Rejection } from '../../kernel/rejection.js';
 import { DEFAULT_MAX_QUEUED_TRIGGERS } from '../../limits.js';
 import type { ConditionalSubscription } from '../../state/conditional-subscriptions.js';
 import { isActive } from '../../state/element-instance.js';
 import type { CommandHandler } from '../handler.js';
-
-interface Rejection {
-  readonly type: RejectionType;
-  readonly reason: string;
-}
 
 export const triggerCondition: CommandHandler<'CONDITIONAL_SUBSCRIPTION'> = {
   process(processing, { key, value }) {
@@ -55,14 +51,14 @@ function trigger(processing: Processing, key: Key, expectedTriggerCount: number)
   const expected = `Expected to trigger conditional subscription with key '${keyToText(key)}', but`;
   const subscription = state.conditionalSubscriptions.table.get(key);
   if (subscription === undefined)
-    return { type: 'NOT_FOUND', reason: `${expected} no such subscription was found` };
+    return new Rejection('NOT_FOUND', `${expected} no such subscription was found`);
   const { value } = subscription;
   const instance = state.elementInstances.get(value.scopeKey);
   if (instance === undefined || !canTriggerElement(processing, instance, value.catchEventId)) {
-    return { type: 'INVALID_STATE', reason: `${expected} its element is not active anymore` };
+    return new Rejection('INVALID_STATE', `${expected} its element is not active anymore`);
   }
   if (suspendsConditions(processing, subscription, expectedTriggerCount)) {
-    return { type: 'INVALID_STATE', reason: `${expected} an incident has suspended the conditional events` };
+    return new Rejection('INVALID_STATE', `${expected} an incident has suspended the conditional events`);
   }
   processing.event('CONDITIONAL_SUBSCRIPTION', 'TRIGGERED', key, value);
   const scope = contextOf(processing, ELEMENTS, instance.key, instance.value);

@@ -12,24 +12,27 @@ import {
 } from '@grevy/protocol';
 import { clusterVariablesOf } from '../../behaviours/camunda-variable.js';
 import { lookupFailure, STANDALONE, writeEvaluation } from '../../behaviours/decisions.js';
+import { Rejection } from '../../kernel/rejection.js';
+import { guarded } from '../../permissions/guarded.js';
 import type { EngineState } from '../../state/engine-state.js';
-import type { CommandHandler } from '../handler.js';
 
-export const evaluateDecision: CommandHandler<'DECISION_EVALUATION'> = {
-  process(processing, { value }) {
-    const found = findDecision(processing.state, value);
-    if (typeof found === 'string') {
-      processing.rejectAndRespond('INVALID_ARGUMENT', found);
-      return;
-    }
+export const evaluateDecision = guarded<'DECISION_EVALUATION', DecisionValue>({
+  find({ state }, { value }) {
+    const found = findDecision(state, value);
+    return typeof found === 'string' ? new Rejection('INVALID_ARGUMENT', found) : found;
+  },
+  needs: ({ decisionId }) => [
+    { permission: 'DECISION_DEFINITION.CREATE_DECISION_INSTANCE', resourceId: decisionId },
+  ],
+  process(processing, found, { value }) {
     const variables = variablesOf(value.variables, clusterVariablesOf(processing.state, found.tenantId));
     const evaluation = writeEvaluation(processing, found, variables, STANDALONE);
     processing.respond('DECISION_EVALUATION', evaluation.intent, evaluation.key, evaluation.value);
   },
-};
+});
 
 /** The decision, or why it cannot be found. An id wins over a key. */
-export function findDecision(
+function findDecision(
   state: EngineState,
   { decisionId, decisionKey, tenantId }: ValueOf<'DECISION_EVALUATION'>,
 ): DecisionValue | string {

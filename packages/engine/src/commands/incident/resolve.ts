@@ -8,21 +8,25 @@ import { ELEMENTS } from '../../elements/registry.js';
 import { contextOf } from '../../elements/transitions.js';
 import { InvariantError } from '../../failure.js';
 import type { Processing } from '../../kernel/processing.js';
+import { notFound } from '../../kernel/rejection.js';
+import { guarded, toUpdateInstance } from '../../permissions/guarded.js';
 import type { ElementInstance } from '../../state/element-instance.js';
-import type { CommandHandler } from '../handler.js';
+import type { Incident } from '../../state/incident.js';
 import { continuationViolation } from '../process-instance/element-guard.js';
 
-export const resolveIncident: CommandHandler<'INCIDENT'> = {
-  process(processing, { key }) {
+export const resolveIncident = guarded<'INCIDENT', Incident & { readonly key: Key }>({
+  find(processing, { key }) {
+    const incident = processing.state.incidents.get(key);
+    if (incident !== undefined && processing.isAuthorizedFor(incident.value.tenantId))
+      return { ...incident, key };
+    return notFound(
+      `Expected to resolve incident with key '${keyToText(key)}', but no such incident was found`,
+    );
+  },
+  needs: toUpdateInstance,
+  process(processing, incident) {
     const { state } = processing;
-    const incident = state.incidents.get(key);
-    if (incident === undefined || !processing.isAuthorizedFor(incident.value.tenantId)) {
-      processing.rejectAndRespond(
-        'NOT_FOUND',
-        `Expected to resolve incident with key '${keyToText(key)}', but no such incident was found`,
-      );
-      return;
-    }
+    const { key } = incident;
     const { jobKey, elementInstanceKey, processInstanceKey } = incident.value;
     const job = state.jobs.get(jobKey);
     if (job !== undefined && job.value.retries <= 0) {
@@ -50,7 +54,7 @@ export const resolveIncident: CommandHandler<'INCIDENT'> = {
     else if (instance === undefined || taskState === 'CREATED') retryFailedStep(processing, key, instance);
     else continueChange(contextOf(processing, ELEMENTS, instance.key, instance.value));
   },
-};
+});
 
 /** Runs the failed activation or completion again, inside this command and without a command record of its own. */
 function retryFailedStep(

@@ -1,61 +1,68 @@
 /** JOB COMPLETE: a worker has done the job (spec 13 §3.1). */
-import { VALUE_TYPES } from '@grevy/protocol';
+import { VALUE_TYPES, type JobValue, type UserTaskValue } from '@grevy/protocol';
 import { storeResult } from '../../behaviours/event-triggers.js';
 import { completeListener } from '../../behaviours/execution-listeners.js';
 import { ELEMENTS } from '../../elements/registry.js';
 import { contextOf, requestCompletion } from '../../elements/transitions.js';
+import type { Processing } from '../../kernel/processing.js';
+import { Rejection } from '../../kernel/rejection.js';
+import { guarded, toUpdateInstance } from '../../permissions/guarded.js';
+import { toChangeUserTask } from '../../permissions/user-task-permissions.js';
 import { isActive } from '../../state/element-instance.js';
-import type { CommandHandler } from '../handler.js';
-import { completeNativeUserTask } from '../user-task/requested-changes.js';
+import { completeNativeUserTask, findUserTask } from '../user-task/requested-changes.js';
 import { completeAdHocJob } from './complete-ad-hoc-job.js';
 import { completeTaskListenerJob } from './complete-task-listener-job.js';
-import { jobFor, rejectMissing, REPORTABLE_STATES } from './job-precondition.js';
+import { checkState, findJob, noSuchJob, REPORTABLE_STATES, type KeyedJob } from './job-precondition.js';
 
-export const completeJob: CommandHandler<'JOB'> = {
-  process(processing, { key, value }) {
-    // Programs that complete a task as a job, with the key that a search has given them, also work with a native one.
-    if (processing.state.userTasks.native.has(key)) {
-      completeNativeUserTask(processing, key, value.variables, '');
-      return;
+/** Programs that complete a task as a job, with the key that a search has given them, also work with a native one. */
+type Completed = KeyedJob | UserTaskValue;
+
+export const completeJob = guarded<'JOB', Completed>({
+  find(processing, { key, value }) {
+    const { jobs, userTasks } = processing.state;
+    if (userTasks.native.has(key)) {
+      const task = findUserTask(processing, key, 'complete');
+      return task instanceof Rejection ? noSuchJob(key, 'complete') : task;
     }
     // A command that names a type is meant for such a job only: that is how a user task is completed.
-    if (value.type !== '' && processing.state.jobs.get(key)?.value.type !== value.type) {
-      rejectMissing(processing, key, 'complete');
-      return;
-    }
-    const job = jobFor(processing, key, {
-      verb: 'complete',
-      allowedStates: REPORTABLE_STATES,
-      verbForForeignTenant: 'update retries for',
-    });
-    if (job === undefined) return;
-    if (job.value.jobKind === 'AD_HOC_SUB_PROCESS') {
-      completeAdHocJob(processing, key, { ...job.value, variables: value.variables, result: value.result });
-      return;
-    }
-    if (job.value.jobKind === 'TASK_LISTENER') {
-      completeTaskListenerJob(processing, key, {
-        ...job.value,
-        variables: value.variables,
-        result: value.result,
-      });
-      return;
-    }
-    const completed = VALUE_TYPES.JOB.value.with(job.value, { variables: value.variables });
-    processing.event('JOB', 'COMPLETED', key, completed);
-    processing.respond('JOB', 'COMPLETED', key, completed);
-
-    const { state } = processing;
-    const instance = state.elementInstances.get(job.value.elementInstanceKey);
-    if (instance === undefined) return;
-    const context = contextOf(processing, ELEMENTS, instance.key, instance.value);
-    if (completed.jobKind === 'EXECUTION_LISTENER') {
-      completeListener(context, completed);
-      return;
-    }
-    const scope = state.elementInstances.get(instance.value.flowScopeKey);
-    if (scope === undefined || !isActive(scope)) return;
-    storeResult(context, value.variables);
-    requestCompletion(context);
+    if (value.type !== '' && jobs.get(key)?.value.type !== value.type) return noSuchJob(key, 'complete');
+    return findJob(processing, key, 'complete', 'update retries for');
   },
-};
+  needs: (subject, _command, granted) =>
+    isUserTask(subject) ? toChangeUserTask('COMPLETE', subject, granted) : toUpdateInstance(subject),
+  process(processing, subject, { value }) {
+    if (isUserTask(subject)) completeNativeUserTask(processing, subject, value.variables, '');
+    else completeCheckedJob(processing, subject, value);
+  },
+});
+
+function isUserTask(subject: Completed): subject is UserTaskValue {
+  return 'userTaskKey' in subject;
+}
+
+/** Completes a job that the sender is permitted to complete. */
+export function completeCheckedJob(
+  processing: Processing,
+  job: KeyedJob,
+  { variables, result }: JobValue,
+): void {
+  if (!checkState(processing, job, 'complete', REPORTABLE_STATES)) return;
+  const { key } = job;
+  if (job.value.jobKind === 'AD_HOC_SUB_PROCESS')
+    return completeAdHocJob(processing, key, { ...job.value, variables, result });
+  if (job.value.jobKind === 'TASK_LISTENER')
+    return completeTaskListenerJob(processing, key, { ...job.value, variables, result });
+  const completed = VALUE_TYPES.JOB.value.with(job.value, { variables });
+  processing.event('JOB', 'COMPLETED', key, completed);
+  processing.respond('JOB', 'COMPLETED', key, completed);
+
+  const { state } = processing;
+  const instance = state.elementInstances.get(job.value.elementInstanceKey);
+  if (instance === undefined) return;
+  const context = contextOf(processing, ELEMENTS, instance.key, instance.value);
+  if (completed.jobKind === 'EXECUTION_LISTENER') return completeListener(context, completed);
+  const scope = state.elementInstances.get(instance.value.flowScopeKey);
+  if (scope === undefined || !isActive(scope)) return;
+  storeResult(context, variables);
+  requestCompletion(context);
+}

@@ -3,18 +3,16 @@ import { NO_RETRIES_ERROR_TYPES, type Key, type ValueOf } from '@grevy/protocol'
 import { publishWork } from '../../behaviours/jobs.js';
 import { mergeLocal } from '../../behaviours/variables.js';
 import type { Processing } from '../../kernel/processing.js';
-import type { CommandHandler } from '../handler.js';
+import { guarded, toUpdateInstance } from '../../permissions/guarded.js';
 import { limitedErrorMessage } from './error-message.js';
-import { jobFor, REPORTABLE_STATES } from './job-precondition.js';
+import { checkState, findJob, REPORTABLE_STATES, type KeyedJob } from './job-precondition.js';
 
-export const failJob: CommandHandler<'JOB'> = {
-  process(processing, { key, value, timestamp }) {
-    const job = jobFor(processing, key, {
-      verb: 'fail',
-      allowedStates: REPORTABLE_STATES,
-      verbForForeignTenant: 'cancel',
-    });
-    if (job === undefined) return;
+export const failJob = guarded<'JOB', KeyedJob>({
+  find: (processing, { key }) => findJob(processing, key, 'fail', 'cancel'),
+  needs: toUpdateInstance,
+  process(processing, job, { value, timestamp }) {
+    if (!checkState(processing, job, 'fail', REPORTABLE_STATES)) return;
+    const { key } = job;
     const { retries, retryBackoff, variables } = value;
     const backsOff = retries > 0 && retryBackoff > 0;
     const failed = {
@@ -36,7 +34,7 @@ export const failJob: CommandHandler<'JOB'> = {
       publishWork(processing, key, { ...failed, variables: job.value.variables });
     }
   },
-};
+});
 
 function raiseNoRetriesIncident(processing: Processing, jobKey: Key, job: ValueOf<'JOB'>): void {
   processing.newEvent('INCIDENT', 'CREATED', {

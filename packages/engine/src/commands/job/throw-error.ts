@@ -6,19 +6,19 @@ import { ELEMENTS } from '../../elements/registry.js';
 import { contextOf } from '../../elements/transitions.js';
 import type { Processing } from '../../kernel/processing.js';
 import { handleUnexpectedError } from '../../kernel/unexpected-errors.js';
+import { guarded, toUpdateInstance } from '../../permissions/guarded.js';
 import type { ElementInstance } from '../../state/element-instance.js';
-import type { CommandHandler } from '../handler.js';
 import { limitedErrorMessage } from './error-message.js';
-import { jobFor, REPORTABLE_STATES } from './job-precondition.js';
+import { checkState, findJob, REPORTABLE_STATES, type KeyedJob } from './job-precondition.js';
 
-export const throwError: CommandHandler<'JOB'> = {
-  process(processing, { key, value }) {
-    const job = jobFor(processing, key, {
-      verb: 'throw an error for',
-      allowedStates: REPORTABLE_STATES,
-      verbForForeignTenant: 'cancel',
-    });
-    if (job === undefined) return;
+const VERB = 'throw an error for';
+
+export const throwError = guarded<'JOB', KeyedJob>({
+  find: (processing, { key }) => findJob(processing, key, VERB, 'cancel'),
+  needs: toUpdateInstance,
+  process(processing, job, { value }) {
+    if (!checkState(processing, job, VERB, REPORTABLE_STATES)) return;
+    const { key } = job;
     const { jobKind } = job.value;
     if (jobKind === 'EXECUTION_LISTENER' || jobKind === 'TASK_LISTENER') {
       const kind = jobKind === 'TASK_LISTENER' ? 'a task' : 'an execution';
@@ -64,7 +64,7 @@ export const throwError: CommandHandler<'JOB'> = {
     handleUnexpectedError(processing, error);
     return true;
   },
-};
+});
 
 /** The job of a message throw or end event: no error can be thrown for it. */
 class EventJobError extends Error {

@@ -1,30 +1,27 @@
 /** JOB UPDATE: changes the retries and the timeout of a job, both or nothing (spec 30 §11). */
 import { keyToText } from '@grevy/protocol';
-import type { CommandHandler } from '../handler.js';
-import { rejectMissing } from './job-precondition.js';
-import { checkRetries } from './update-retries.js';
-import { checkActivated, rejectMissingForTimeout } from './update-timeout.js';
+import { Rejection } from '../../kernel/rejection.js';
+import { guarded, toUpdateInstance } from '../../permissions/guarded.js';
+import type { KeyedJob } from './job-precondition.js';
+import { findJobForRetries } from './update-retries.js';
+import { checkActivated, findJobForTimeout } from './update-timeout.js';
 
-export const updateJob: CommandHandler<'JOB'> = {
-  process(processing, { key, value: { changedAttributes, retries, timeout } }) {
+export const updateJob = guarded<'JOB', KeyedJob>({
+  find(processing, { key, value: { changedAttributes, retries } }) {
+    if (changedAttributes.includes('retries')) return findJobForRetries(processing, key, retries);
+    if (changedAttributes.includes('timeout')) return findJobForTimeout(processing, key);
+    return new Rejection(
+      'INVALID_ARGUMENT',
+      `Expected to update the retries or the timeout of job with key '${keyToText(key)}', but neither was given`,
+    );
+  },
+  needs: toUpdateInstance,
+  process(processing, job, { value: { changedAttributes, retries, timeout } }) {
     const changesRetries = changedAttributes.includes('retries');
     const changesTimeout = changedAttributes.includes('timeout');
-    if (!changesRetries && !changesTimeout) {
-      processing.rejectAndRespond(
-        'INVALID_ARGUMENT',
-        `Expected to update the retries or the timeout of job with key '${keyToText(key)}', but neither was given`,
-      );
-      return;
-    }
-    if (changesRetries && !checkRetries(processing, key, retries)) return;
-    const job = processing.state.jobs.get(key);
-    if (job === undefined || !processing.isAuthorizedFor(job.value.tenantId)) {
-      if (changesRetries) rejectMissing(processing, key, 'update retries for');
-      else rejectMissingForTimeout(processing, key);
-      return;
-    }
-    if (changesTimeout && !checkActivated(processing, key, job)) return;
+    if (changesTimeout && !checkActivated(processing, job)) return;
 
+    const { key } = job;
     let updated = job.value;
     if (changesRetries) {
       updated = { ...updated, retries };
@@ -38,4 +35,4 @@ export const updateJob: CommandHandler<'JOB'> = {
     processing.event('JOB', 'UPDATED', key, updated);
     processing.respond('JOB', 'UPDATED', key, updated);
   },
-};
+});

@@ -4,12 +4,17 @@
  */
 import { EMPTY_DOCUMENT, VALUE_TYPES, noSubscriptionReason, type MessageValue } from '@grevy/protocol';
 import { endCorrelation } from '../../behaviours/awaited-correlations.js';
-import { deliverMessage, receiversOf } from '../../behaviours/message-delivery.js';
+import { deliverMessage, type Receivers, receiversOf } from '../../behaviours/message-delivery.js';
 import type { Processing } from '../../kernel/processing.js';
-import type { CommandHandler } from '../handler.js';
+import { guarded, onProcess } from '../../permissions/guarded.js';
 
-export const correlateMessageWithResult: CommandHandler<'MESSAGE_CORRELATION'> = {
-  process(processing, { value, timestamp }) {
+interface Delivery {
+  readonly message: MessageValue;
+  readonly receivers: Receivers;
+}
+
+export const correlateMessageWithResult = guarded<'MESSAGE_CORRELATION', Delivery>({
+  find(processing, { value, timestamp }) {
     const { name, correlationKey, variables, tenantId } = value;
     const message = VALUE_TYPES.MESSAGE.value.create({
       name,
@@ -19,7 +24,13 @@ export const correlateMessageWithResult: CommandHandler<'MESSAGE_CORRELATION'> =
       timeToLive: 0,
       deadline: timestamp,
     });
-    const receivers = receiversOf(processing, message);
+    return { message, receivers: receiversOf(processing, message) };
+  },
+  needs: ({ receivers: { waiting, starting } }) => [
+    ...waiting.map(({ value }) => onProcess('UPDATE_PROCESS_INSTANCE', value)),
+    ...starting.map(({ value }) => onProcess('CREATE_PROCESS_INSTANCE', value)),
+  ],
+  process(processing, { message, receivers }, { value }) {
     // A banned instance never answers.
     const answering = receivers.waiting.filter(
       (subscription) => !processing.state.bannedInstances.has(subscription.value.processInstanceKey),
@@ -36,7 +47,7 @@ export const correlateMessageWithResult: CommandHandler<'MESSAGE_CORRELATION'> =
     const [started] = deliverMessage(processing, messageKey, message, receivers);
     if (started !== undefined) endCorrelation(processing, correlation, started);
   },
-};
+});
 
 /** A start event that has not taken the message is locked by an instance with its correlation key. */
 function noReceiverReason({ state }: Processing, message: MessageValue): string {

@@ -1,22 +1,15 @@
 /**
  * PROCESS_INSTANCE_CREATION CREATE and CREATE_WITH_AWAITING_RESULT: a client starts a process (spec 10 §3.1, §3.2, §3.3).
  */
-import {
-  keyToText,
-  VALUE_TYPES,
-  type Key,
-  type RecordOf,
-  type RejectionType,
-  type ValueOf,
-} from '@grevy/protocol';
+import { keyToText, VALUE_TYPES, type Key, type ValueOf } from '@grevy/protocol';
 import { ScopeSubscriptionError } from '../../behaviours/element-activation.js';
 import { mergeLocal } from '../../behaviours/variables.js';
 import { ELEMENTS } from '../../elements/registry.js';
 import { valueForProcess } from '../../elements/transitions.js';
 import type { Processing } from '../../kernel/processing.js';
-import type { EngineState } from '../../state/engine-state.js';
+import { notFound, Rejection } from '../../kernel/rejection.js';
+import { forbidden, guarded, type NeededPermission, onProcess } from '../../permissions/guarded.js';
 import type { ProcessDefinition } from '../../state/process-definition.js';
-import type { CommandHandler } from '../handler.js';
 import { businessIdConflict, businessIdViolation } from './business-id.js';
 import { runtimeInstructionViolation } from './runtime-instruction-rules.js';
 import { startInstructionViolation } from './start-instruction-rules.js';
@@ -25,16 +18,11 @@ import { distinctTags, tagViolation } from './tags.js';
 
 type Creation = ValueOf<'PROCESS_INSTANCE_CREATION'>;
 
-class CreationRejection {
-  constructor(
-    readonly type: RejectionType,
-    readonly reason: string,
-  ) {}
-}
-
-export const createProcessInstance: CommandHandler<'PROCESS_INSTANCE_CREATION'> = {
-  process(processing, command) {
-    const created = create(processing, command);
+export const createProcessInstance = guarded<'PROCESS_INSTANCE_CREATION', ProcessDefinition>({
+  find: (processing, { value }) => findProcess(processing, value),
+  needs: toStart,
+  process(processing, definition, { value }) {
+    const created = create(processing, definition, value);
     if (created !== undefined)
       processing.respond('PROCESS_INSTANCE_CREATION', 'CREATED', created.key, created.value);
   },
@@ -45,26 +33,27 @@ export const createProcessInstance: CommandHandler<'PROCESS_INSTANCE_CREATION'> 
     processing.rejectAndRespond('INVALID_ARGUMENT', error.message);
     return true;
   },
-};
+});
 
 /** The client is answered when the process completes, not now. */
-export const createProcessInstanceWithResult: CommandHandler<'PROCESS_INSTANCE_CREATION'> = {
-  process(processing, command) {
-    const created = create(processing, command);
-    if (created !== undefined)
-      processing.awaitResult(created.value.processInstanceKey, command.value.fetchVariables);
+export const createProcessInstanceWithResult = guarded<'PROCESS_INSTANCE_CREATION', ProcessDefinition>({
+  find: (processing, { value }) => findProcess(processing, value),
+  needs: toStart,
+  process(processing, definition, { value }) {
+    const created = create(processing, definition, value);
+    if (created !== undefined) processing.awaitResult(created.value.processInstanceKey, value.fetchVariables);
   },
-};
+});
+
+function toStart({ value }: ProcessDefinition): readonly NeededPermission[] {
+  return [onProcess('CREATE_PROCESS_INSTANCE', value)];
+}
 
 function create(
   processing: Processing,
-  { value }: RecordOf<'PROCESS_INSTANCE_CREATION'>,
+  definition: ProcessDefinition,
+  value: Creation,
 ): { readonly key: Key; readonly value: Creation } | undefined {
-  const definition = findProcess(processing.state, value);
-  if (definition instanceof CreationRejection) {
-    processing.rejectAndRespond(definition.type, definition.reason);
-    return undefined;
-  }
   const { processDefinitionKey, bpmnProcessId, version } = definition.value;
   const process = processing.state.processModel(processDefinitionKey);
   if (process.noneStartEvent === undefined && value.startInstructions.length === 0) {
@@ -120,36 +109,35 @@ function create(
   return { key: processing.newEvent('PROCESS_INSTANCE_CREATION', 'CREATED', created), value: created };
 }
 
-function findProcess(state: EngineState, value: Creation): ProcessDefinition | CreationRejection {
+function findProcess(processing: Processing, value: Creation): ProcessDefinition | Rejection {
+  const { state } = processing;
   const { bpmnProcessId, version, processDefinitionKey, tenantId } = value;
   if (bpmnProcessId !== '') {
+    // A sender who may not start the process does not learn whether it is deployed.
+    if (processing.permittedProcessIds('CREATE_PROCESS_INSTANCE')?.includes(bpmnProcessId) === false)
+      return forbidden(onProcess('CREATE_PROCESS_INSTANCE', value));
     if (version >= 0) {
       return (
         state.processByVersion(bpmnProcessId, version, tenantId) ??
-        new CreationRejection(
-          'NOT_FOUND',
+        notFound(
           `Expected to find process definition with process ID '${bpmnProcessId}' and version '${version}', but none found`,
         )
       );
     }
     return (
       state.latestProcess(bpmnProcessId, tenantId) ??
-      new CreationRejection(
-        'NOT_FOUND',
-        `Expected to find process definition with process ID '${bpmnProcessId}', but none found`,
-      )
+      notFound(`Expected to find process definition with process ID '${bpmnProcessId}', but none found`)
     );
   }
   if (processDefinitionKey < 0) {
-    return new CreationRejection(
+    return new Rejection(
       'INVALID_ARGUMENT',
       'Expected at least a bpmnProcessId or a key greater than -1, but none given',
     );
   }
   const definition = state.processDefinitions.get(processDefinitionKey);
   if (definition !== undefined && definition.value.tenantId === tenantId) return definition;
-  return new CreationRejection(
-    'NOT_FOUND',
+  return notFound(
     `Expected to find process definition with key '${keyToText(processDefinitionKey)}', but none found`,
   );
 }

@@ -4,17 +4,22 @@
  *
  * The key of the command names the instance and its value does not: that command would be dropped if the instance is banned.
  */
-import type { CommandHandler } from '../handler.js';
+import { guarded } from '../../permissions/guarded.js';
 import { migrateOrReject, rejectIfTooLarge } from './migrate.js';
+import { findMigrationSubject, type MigrationSubject, toMigrate } from './migration-plan.js';
 
 /** The migration has succeeded; the whole command is taken back. */
 class DryRunSucceeded extends Error {
   override readonly name = 'DryRunSucceeded';
 }
 
-export const checkMigration: CommandHandler<'PROCESS_INSTANCE_MIGRATION'> = {
-  process(processing, { key, value }) {
-    if (migrateOrReject(processing, key, { ...value, processInstanceKey: key })) throw new DryRunSucceeded();
+export const checkMigration = guarded<'PROCESS_INSTANCE_MIGRATION', MigrationSubject>({
+  find: (processing, { key, value }) =>
+    findMigrationSubject(processing, { ...value, processInstanceKey: key }),
+  needs: toMigrate,
+  process(processing, subject, { value }) {
+    const migration = { ...value, processInstanceKey: subject.instance.key };
+    if (migrateOrReject(processing, subject, migration)) throw new DryRunSucceeded();
   },
 
   onError(processing, { key, value }, error) {
@@ -23,4 +28,4 @@ export const checkMigration: CommandHandler<'PROCESS_INSTANCE_MIGRATION'> = {
     processing.respond('PROCESS_INSTANCE_MIGRATION', 'CHECKED', key, value);
     return true;
   },
-};
+});

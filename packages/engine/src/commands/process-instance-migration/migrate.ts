@@ -2,37 +2,41 @@
  * PROCESS_INSTANCE_MIGRATION MIGRATE: a client moves a running process instance to another process definition
  * (spec 11 §11.21, spec 30 §8). Everything is checked before the first record is written.
  */
-import { keyToText, NO_KEY, type Key, type ValueOf } from '@grevy/protocol';
+import { keyToText, type Key, type ValueOf } from '@grevy/protocol';
 import { fireInclusiveJoins } from '../../behaviours/inclusive-join.js';
 import { BatchSizeExceededError } from '../../kernel/errors.js';
 import type { Processing } from '../../kernel/processing.js';
-import type { CommandHandler } from '../handler.js';
+import { Rejection } from '../../kernel/rejection.js';
+import { guarded } from '../../permissions/guarded.js';
 import { migrateElement } from './element-migration.js';
-import { planMigration } from './migration-plan.js';
+import { findMigrationSubject, type MigrationSubject, planMigration, toMigrate } from './migration-plan.js';
 
-export const migrateProcessInstance: CommandHandler<'PROCESS_INSTANCE_MIGRATION'> = {
-  process(processing, { key, value }) {
-    migrateOrReject(processing, key === NO_KEY ? value.processInstanceKey : key, value);
+export const migrateProcessInstance = guarded<'PROCESS_INSTANCE_MIGRATION', MigrationSubject>({
+  find: (processing, { value }) => findMigrationSubject(processing, value),
+  needs: toMigrate,
+  process(processing, subject, { value }) {
+    migrateOrReject(processing, subject, value);
   },
 
   onError: (processing, { value }, error) => rejectIfTooLarge(processing, value.processInstanceKey, error),
-};
+});
 
 /** Returns whether the instance was migrated. */
 export function migrateOrReject(
   processing: Processing,
-  key: Key,
+  subject: MigrationSubject,
   value: ValueOf<'PROCESS_INSTANCE_MIGRATION'>,
 ): boolean {
-  const plan = planMigration(processing, value);
-  if ('reason' in plan) {
-    processing.rejectAndRespond(plan.type, plan.reason);
+  const plan = planMigration(processing, subject, value);
+  if (plan instanceof Rejection) {
+    processing.rejectWith(plan);
     return false;
   }
   for (const element of plan.elements) migrateElement(plan.migration, element);
   // In the target process, a join may have nothing left to wait for.
   for (const { instance, tokens } of plan.elements)
     if (tokens.length > 0) fireInclusiveJoins(processing, instance.key);
+  const { key } = subject.instance;
   processing.event('PROCESS_INSTANCE_MIGRATION', 'MIGRATED', key, value);
   processing.respond('PROCESS_INSTANCE_MIGRATION', 'MIGRATED', key, value);
   return true;

@@ -1,11 +1,13 @@
 /** Checks a migration and plans its records, without writing any (spec 30 §8). */
 import { keyToText, upgradeNotFinishedMessage, type Key, type ValueOf } from '@grevy/protocol';
 import type { Processing } from '../../kernel/processing.js';
+import { notFound, Rejection } from '../../kernel/rejection.js';
+import { type NeededPermission, onProcess } from '../../permissions/guarded.js';
 import { isTerminating, type ElementInstance } from '../../state/element-instance.js';
 import { planElement, type ElementPlan } from './element-migration.js';
 import { mapInstance } from './element-rules.js';
 import { isViolation, type Migration, type Violation } from './migration.js';
-import { duplicateSources, unknownElements, type Rejection } from './migration-rules.js';
+import { duplicateSources, unknownElements } from './migration-rules.js';
 import { partThatNeedsUpgrade } from './upgrade-rules.js';
 
 export interface MigrationPlan {
@@ -14,33 +16,47 @@ export interface MigrationPlan {
   readonly elements: readonly ElementPlan[];
 }
 
-export function planMigration(
+/** What a migration acts on. */
+export interface MigrationSubject {
+  readonly instance: ElementInstance;
+  readonly targetDefinition: Migration['targetDefinition'];
+}
+
+export function findMigrationSubject(
   processing: Processing,
   value: ValueOf<'PROCESS_INSTANCE_MIGRATION'>,
-): MigrationPlan | Rejection {
-  const { processInstanceKey, targetProcessDefinitionKey, mappingInstructions, mapsEqualIds } = value;
-  const { state } = processing;
+): MigrationSubject | Rejection {
+  const { processInstanceKey, targetProcessDefinitionKey } = value;
   const instance = findProcessInstance(processing, processInstanceKey);
   if (instance === undefined) {
-    return {
-      type: 'NOT_FOUND',
-      reason: `Expected to migrate process instance but no process instance found with key '${keyToText(processInstanceKey)}'`,
-    };
+    return notFound(
+      `Expected to migrate process instance but no process instance found with key '${keyToText(processInstanceKey)}'`,
+    );
   }
   const duplicates = duplicateSources(value);
   if (duplicates !== undefined) return duplicates;
-  const targetDefinition = state.processDefinitions.get(targetProcessDefinitionKey)?.value;
-  if (targetDefinition?.tenantId !== instance.value.tenantId) {
-    return {
-      type: 'NOT_FOUND',
-      reason: `Expected to migrate process instance to process definition but no process definition found with key '${keyToText(targetProcessDefinitionKey)}'`,
-    };
-  }
+  const targetDefinition = processing.state.processDefinitions.get(targetProcessDefinitionKey)?.value;
+  if (targetDefinition?.tenantId === instance.value.tenantId) return { instance, targetDefinition };
+  return notFound(
+    `Expected to migrate process instance to process definition but no process definition found with key '${keyToText(targetProcessDefinitionKey)}'`,
+  );
+}
+
+export function toMigrate({ instance, targetDefinition }: MigrationSubject): readonly NeededPermission[] {
+  return [instance.value, targetDefinition].map((each) => onProcess('UPDATE_PROCESS_INSTANCE', each));
+}
+
+export function planMigration(
+  processing: Processing,
+  { instance, targetDefinition }: MigrationSubject,
+  { mappingInstructions, mapsEqualIds }: ValueOf<'PROCESS_INSTANCE_MIGRATION'>,
+): MigrationPlan | Rejection {
+  const { state } = processing;
   const migration: Migration = {
     processing,
-    processInstanceKey,
+    processInstanceKey: instance.key,
     source: state.processModel(instance.value.processDefinitionKey),
-    target: state.processModel(targetProcessDefinitionKey),
+    target: state.processModel(targetDefinition.processDefinitionKey),
     targetDefinition,
     targetIds: new Map(
       mappingInstructions.map(({ sourceElementId, targetElementId }) => [sourceElementId, targetElementId]),
@@ -64,13 +80,13 @@ function planInstance(migration: Migration, root: ElementInstance): MigrationPla
     ? 'it is banned.'
     : planElements(migration, root);
   if (isViolation(elements))
-    return { type: 'INVALID_STATE', reason: `Expected to migrate ${instance} but ${elements}` };
+    return new Rejection('INVALID_STATE', `Expected to migrate ${instance} but ${elements}`);
   const part = partThatNeedsUpgrade(migration, elements);
   if (part === undefined) return { migration, elements };
-  return {
-    type: 'INVALID_STATE',
-    reason: upgradeNotFinishedMessage(`The migration of ${instance}, with ${part},`),
-  };
+  return new Rejection(
+    'INVALID_STATE',
+    upgradeNotFinishedMessage(`The migration of ${instance}, with ${part},`),
+  );
 }
 
 function planElements(migration: Migration, root: ElementInstance): readonly ElementPlan[] | Violation {

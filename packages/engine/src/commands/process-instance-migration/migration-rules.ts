@@ -1,13 +1,8 @@
 /** Which migrations are legal, whatever is active in the process instance (checks 2 and 4 of spec 11 §11.21.1). */
 import type { ExecutableProcess } from '@grevy/bpmn';
-import { keyToText, type RejectionType, type ValueOf } from '@grevy/protocol';
+import { keyToText, type ValueOf } from '@grevy/protocol';
+import { Rejection } from '../../kernel/rejection.js';
 import { elementById, type Migration } from './migration.js';
-
-/** Why a migration is rejected. */
-export interface Rejection {
-  readonly type: RejectionType;
-  readonly reason: string;
-}
 
 export function duplicateSources({
   processInstanceKey,
@@ -20,12 +15,11 @@ export function duplicateSources({
     seen.add(sourceElementId);
   }
   if (duplicates.size === 0) return undefined;
-  return {
-    type: 'INVALID_ARGUMENT',
-    reason:
-      `Expected to migrate process instance '${keyToText(processInstanceKey)}' but the mapping instructions ` +
+  return new Rejection(
+    'INVALID_ARGUMENT',
+    `Expected to migrate process instance '${keyToText(processInstanceKey)}' but the mapping instructions ` +
       `contain duplicate source element ids '[${[...duplicates].join(', ')}]'.`,
-  };
+  );
 }
 
 export function unknownElements(migration: Migration): Rejection | undefined {
@@ -45,11 +39,10 @@ function unknownElement(
 ): Rejection | undefined {
   const unknown = elementIds.find((id) => elementById(process, id) === undefined);
   if (unknown === undefined) return undefined;
-  return {
-    type: 'INVALID_ARGUMENT',
-    reason:
-      `Expected to migrate process instance '${keyToText(processInstanceKey)}' but mapping instructions contain ` +
+  return new Rejection(
+    'INVALID_ARGUMENT',
+    `Expected to migrate process instance '${keyToText(processInstanceKey)}' but mapping instructions contain ` +
       `a non-existing ${side} element id '${unknown}'. ` +
       `Elements provided in mapping instructions must exist in the ${side} process definition.`,
-  };
+  );
 }

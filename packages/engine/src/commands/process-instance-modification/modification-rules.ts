@@ -10,7 +10,8 @@ import {
   hasActivatableType,
   isBehindEventBasedGateway,
 } from '../../behaviours/activatable-elements.js';
-import { isActive } from '../../state/element-instance.js';
+import { type ElementInstance, isActive } from '../../state/element-instance.js';
+import type { EngineState } from '../../state/engine-state.js';
 import {
   activationOf,
   type Modification,
@@ -110,11 +111,22 @@ const typesAreSupported: Rule = (modification) => {
   );
 };
 
-/** Instances of other processes may be terminated as well (spec 11 §11.18, quirk 6). */
+/** A modification may terminate elements of other process instances (spec 11 §11.18, quirk 6), but not of other tenants. */
+export function terminableInstance(
+  state: EngineState,
+  processInstanceKey: Key,
+  elementInstanceKey: Key,
+): ElementInstance | undefined {
+  const instance = state.elementInstances.get(elementInstanceKey);
+  return instance?.value.tenantId === state.instanceOf(processInstanceKey).value.tenantId
+    ? instance
+    : undefined;
+}
+
 const terminatedInstancesExist: Rule = ({ state, value }) => {
   const unknown = value.terminateInstructions
     .map(({ elementInstanceKey }) => elementInstanceKey)
-    .filter((key) => !state.elementInstances.has(key));
+    .filter((key) => terminableInstance(state, value.processInstanceKey, key) === undefined);
   return when(
     unknown,
     `terminate instructions with an element instance that could not be found: ${quotedKeys(unknown)}`,

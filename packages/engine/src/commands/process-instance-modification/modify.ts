@@ -5,7 +5,6 @@
 import type { ExecutableProcess, FlowNode } from '@grevy/bpmn';
 import {
   keyToText,
-  NO_KEY,
   type ActivateInstruction,
   type JsonDocument,
   type Key,
@@ -26,9 +25,10 @@ import { ELEMENTS } from '../../elements/registry.js';
 import { invariant } from '../../failure.js';
 import { BatchSizeExceededError } from '../../kernel/errors.js';
 import type { Processing } from '../../kernel/processing.js';
-import { isTerminating } from '../../state/element-instance.js';
-import type { CommandHandler } from '../handler.js';
-import { modificationViolation } from './modification-rules.js';
+import { notFound } from '../../kernel/rejection.js';
+import { guarded, onProcess } from '../../permissions/guarded.js';
+import { type ElementInstance, isTerminating } from '../../state/element-instance.js';
+import { modificationViolation, terminableInstance } from './modification-rules.js';
 import { resolveInstructions } from './resolve-instructions.js';
 import { CalledInstanceTerminationError, terminateInstances } from './terminate-instructions.js';
 
@@ -43,16 +43,28 @@ class TerminatedTargetScopeError extends Error {
   }
 }
 
-export const modifyProcessInstance: CommandHandler<'PROCESS_INSTANCE_MODIFICATION'> = {
-  process(processing, { key, value }) {
+interface ModifiedInstances {
+  readonly root: ElementContext<ExecutableProcess>;
+  /** Those that terminate instructions name by key. They may belong to other process instances of the tenant. */
+  readonly named: readonly ElementInstance[];
+}
+
+export const modifyProcessInstance = guarded<'PROCESS_INSTANCE_MODIFICATION', ModifiedInstances>({
+  find(processing, { value }) {
     const root = findProcessInstance(processing, value.processInstanceKey);
     if (root === undefined) {
-      processing.rejectAndRespond(
-        'NOT_FOUND',
+      return notFound(
         `Expected to modify process instance but no process instance found with key '${keyToText(value.processInstanceKey)}'`,
       );
-      return;
     }
+    const named = value.terminateInstructions.flatMap(
+      ({ elementInstanceKey }) => terminableInstance(processing.state, root.key, elementInstanceKey) ?? [],
+    );
+    return { root, named };
+  },
+  needs: ({ root, named }) =>
+    [root, ...named].map(({ value }) => onProcess('MODIFY_PROCESS_INSTANCE', value)),
+  process(processing, { root }, { value }) {
     const modification = { state: processing.state, process: root.process, value };
     const resolved = resolveInstructions(modification);
     const violation = modificationViolation(modification, resolved);
@@ -77,9 +89,8 @@ export const modifyProcessInstance: CommandHandler<'PROCESS_INSTANCE_MODIFICATIO
       terminateInstructions: resolved.terminations,
       ancestorScopeKeys: [...scopeKeys],
     };
-    const eventKey = key === NO_KEY ? value.processInstanceKey : key;
-    processing.event('PROCESS_INSTANCE_MODIFICATION', 'MODIFIED', eventKey, modified);
-    processing.respond('PROCESS_INSTANCE_MODIFICATION', 'MODIFIED', eventKey, modified);
+    processing.event('PROCESS_INSTANCE_MODIFICATION', 'MODIFIED', root.key, modified);
+    processing.respond('PROCESS_INSTANCE_MODIFICATION', 'MODIFIED', root.key, modified);
     for (const scopeKey of scopesLeft) fireInclusiveJoins(processing, scopeKey);
   },
 
@@ -89,7 +100,7 @@ export const modifyProcessInstance: CommandHandler<'PROCESS_INSTANCE_MODIFICATIO
     processing.rejectAndRespond('INVALID_ARGUMENT', reason);
     return true;
   },
-};
+});
 
 /** One that is being terminated is as good as gone: whatever was activated in it would never end. */
 function findProcessInstance(

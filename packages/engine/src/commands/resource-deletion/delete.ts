@@ -2,31 +2,50 @@
  * RESOURCE_DELETION DELETE: a client deletes a process definition, a decision requirements graph or, as later versions of
  * the protocol allow (spec 01 §1.4), a form or a resource (spec 30 §6.4); or another partition has distributed that (spec 14 §5).
  */
-import { keyToText, type Key, type RecordOf } from '@grevy/protocol';
+import { keyToText, type Key, type Permission, type RecordOf, type ValueOf } from '@grevy/protocol';
 import { acknowledgeDistribution, distribute, isDistributed } from '../../behaviours/command-distribution.js';
 import { awaitsDefinitions } from '../../behaviours/partitions.js';
 import type { Processing } from '../../kernel/processing.js';
+import { notFound, type Rejection } from '../../kernel/rejection.js';
+import { guarded, type NeededPermission } from '../../permissions/guarded.js';
+import type { EngineState } from '../../state/engine-state.js';
 import type { CommandHandler } from '../handler.js';
 import { deleteDecisionRequirements } from './delete-decision-requirements.js';
 import { deleteForm } from './delete-form.js';
 import { deleteLinkedResource } from './delete-linked-resource.js';
 import { deleteProcess } from './delete-process.js';
 
-export const deleteResource: CommandHandler<'RESOURCE_DELETION'> = {
-  process(processing, command) {
-    const { value } = command;
-    if (isDistributed(processing, command)) {
-      deleteDistributed(processing, command);
-      return;
-    }
-    if (!canDelete(processing, value.resourceKey, processing.authorizedTenants)) return;
+/** A deployed resource of any kind, with the permission that deletes it. */
+interface DeletableResource extends NeededPermission {
+  readonly key: Key;
+  readonly tenantId: string;
+}
+
+const deleteForClient = guarded<'RESOURCE_DELETION', DeletableResource>({
+  find(processing, { value: { resourceKey } }) {
+    const resource = findResource(processing.state, resourceKey);
+    return resource !== undefined && processing.isAuthorizedFor(resource.tenantId)
+      ? resource
+      : noSuchResource(resourceKey);
+  },
+  needs: (resource) => [resource],
+  process(processing, resource, { value }) {
+    if (!checkUnused(processing, resource)) return;
     const key = processing.newKey();
-    writeDeletion(processing, key, command);
+    writeDeletion(processing, key, value);
     distribute(processing, key, {
       valueType: 'RESOURCE_DELETION',
       intent: 'DELETE',
       commandValue: { type: 'RESOURCE_DELETION', value },
     });
+  },
+});
+
+export const deleteResource: CommandHandler<'RESOURCE_DELETION'> = {
+  ...deleteForClient,
+  process(processing, command) {
+    if (isDistributed(processing, command)) deleteDistributed(processing, command);
+    else deleteForClient.process(processing, command);
   },
 };
 
@@ -35,45 +54,52 @@ function deleteDistributed(processing: Processing, command: RecordOf<'RESOURCE_D
   const { resourceKey } = command.value;
   if (!processing.state.deletedResources.has(resourceKey)) {
     // What has not been copied to a new partition by now never will be.
-    if (!awaitsDefinitions(processing) && !canDelete(processing, resourceKey, undefined)) return;
-    writeDeletion(processing, command.key, command);
+    if (!awaitsDefinitions(processing)) {
+      const resource = findResource(processing.state, resourceKey);
+      if (resource === undefined) return processing.rejectWith(noSuchResource(resourceKey));
+      if (!checkUnused(processing, resource)) return;
+    }
+    writeDeletion(processing, command.key, command.value);
   }
   acknowledgeDistribution(processing, command);
 }
 
-/**
- * Rejects the command if the resource cannot be deleted.
- * @param tenants whose resources may be deleted; undefined for all
- */
-function canDelete(
-  processing: Processing,
-  resourceKey: Key,
-  tenants: readonly string[] | undefined,
-): boolean {
-  const { state } = processing;
-  const resource =
-    state.processDefinitions.get(resourceKey) ??
-    state.decisionRequirements.get(resourceKey) ??
-    state.forms.get(resourceKey) ??
-    state.resources.get(resourceKey);
-  if (resource === undefined || tenants?.includes(resource.value.tenantId) === false) {
-    processing.rejectAndRespond(
-      'NOT_FOUND',
-      `Expected to delete resource but no resource found with key \`${keyToText(resourceKey)}\``,
-    );
-    return false;
-  }
-  if (state.hasRunningInstances(resourceKey)) {
-    processing.rejectAndRespond(
-      'INVALID_STATE',
-      `Expected to delete resource with key \`${keyToText(resourceKey)}\` but there are still running instances`,
-    );
-    return false;
-  }
-  return true;
+function findResource(state: EngineState, key: Key): DeletableResource | undefined {
+  const found = (
+    permission: Permission,
+    resourceId: string,
+    { tenantId }: { readonly tenantId: string },
+  ) => ({
+    key,
+    tenantId,
+    permission,
+    resourceId,
+  });
+  const process = state.processDefinitions.get(key)?.value;
+  if (process !== undefined) return found('RESOURCE.DELETE_PROCESS', process.bpmnProcessId, process);
+  const graph = state.decisionRequirements.get(key)?.value;
+  if (graph !== undefined) return found('RESOURCE.DELETE_DRD', graph.decisionRequirementsId, graph);
+  const form = state.forms.get(key)?.value;
+  if (form !== undefined) return found('RESOURCE.DELETE_FORM', form.formId, form);
+  const resource = state.resources.get(key)?.value;
+  return resource && found('RESOURCE.DELETE_RESOURCE', resource.resourceId, resource);
 }
 
-function writeDeletion(processing: Processing, key: Key, { value }: RecordOf<'RESOURCE_DELETION'>): void {
+function noSuchResource(key: Key): Rejection {
+  return notFound(`Expected to delete resource but no resource found with key \`${keyToText(key)}\``);
+}
+
+/** Returns whether no instance of the resource runs, and rejects the command if one does. */
+function checkUnused(processing: Processing, { key }: DeletableResource): boolean {
+  if (!processing.state.hasRunningInstances(key)) return true;
+  processing.rejectAndRespond(
+    'INVALID_STATE',
+    `Expected to delete resource with key \`${keyToText(key)}\` but there are still running instances`,
+  );
+  return false;
+}
+
+function writeDeletion(processing: Processing, key: Key, value: ValueOf<'RESOURCE_DELETION'>): void {
   const { state } = processing;
   processing.event('RESOURCE_DELETION', 'DELETING', key, value);
   processing.respond('RESOURCE_DELETION', 'DELETING', key, value);

@@ -10,6 +10,7 @@ import {
 import { BatchSizeExceededError } from '../../kernel/errors.js';
 import type { Processing } from '../../kernel/processing.js';
 import { MAX_SPLIT_SIGNAL_SHARE } from '../../limits.js';
+import { guarded, onProcess } from '../../permissions/guarded.js';
 import type { SignalSubscription } from '../../state/signal-subscriptions.js';
 import type { CommandHandler } from '../handler.js';
 
@@ -18,12 +19,14 @@ type Signal = ValueOf<'SIGNAL'>;
 /** When the waiting elements are triggered. */
 type Triggering = 'at once' | 'in further batches';
 
+const broadcastInFurtherBatches = broadcasting('in further batches');
+
 export const broadcastSignal: CommandHandler<'SIGNAL'> = {
-  process: (processing, command) => broadcast(processing, command, 'at once'),
+  ...broadcasting('at once'),
 
   onError(processing, command, error) {
     if (!(error instanceof BatchSizeExceededError) || !canBeSplit(processing, command.value)) return false;
-    broadcast(processing, command, 'in further batches');
+    broadcastInFurtherBatches.process(processing, command);
     return true;
   },
 };
@@ -33,18 +36,49 @@ function canBeSplit({ state, environment }: Processing, signal: Signal): boolean
   return state.featureLevel.has('ENGINE_OF_8_9') && VALUE_TYPES.SIGNAL.value.measureSize(signal) <= maxBytes;
 }
 
-function broadcast(processing: Processing, command: RecordOf<'SIGNAL'>, triggering: Triggering): void {
+function broadcasting(triggering: Triggering): CommandHandler<'SIGNAL'> {
+  const forClient = guarded<'SIGNAL', readonly SignalSubscription[]>({
+    find: (processing, { value }) => subscriptionsTo(processing, value),
+    needs: (subscriptions) =>
+      subscriptions.map((each) =>
+        onProcess(isOfStartEvent(each) ? 'CREATE_PROCESS_INSTANCE' : 'UPDATE_PROCESS_INSTANCE', each.value),
+      ),
+    process: (processing, subscriptions, { value }) =>
+      broadcast(processing, value, subscriptions, triggering),
+  });
+  return {
+    ...forClient,
+    process(processing, command) {
+      if (isDistributed(processing, command)) broadcastDistributed(processing, command, triggering);
+      else forClient.process(processing, command);
+    },
+  };
+}
+
+/** A signal stays within its tenant (spec 12 §12.13). */
+function subscriptionsTo({ state }: Processing, signal: Signal): readonly SignalSubscription[] {
+  return state.signalSubscriptions.ofSignal(signal.signalName, signal.tenantId);
+}
+
+/** Only the partition that was asked first starts processes. */
+function broadcastDistributed(
+  processing: Processing,
+  command: RecordOf<'SIGNAL'>,
+  triggering: Triggering,
+): void {
   const { key, value } = command;
-  // A signal stays within its tenant (spec 12 §12.13).
-  const subscriptions = processing.state.signalSubscriptions.ofSignal(value.signalName, value.tenantId);
-  if (isDistributed(processing, command)) {
-    // Only the partition that was asked first starts processes.
-    const ofElements = subscriptions.filter((subscription) => !isOfStartEvent(subscription));
-    deliver(processing, key, value, ofElements, triggering);
-    processing.event('SIGNAL', 'BROADCASTED', key, value);
-    acknowledgeDistribution(processing, command);
-    return;
-  }
+  const ofElements = subscriptionsTo(processing, value).filter((each) => !isOfStartEvent(each));
+  deliver(processing, key, value, ofElements, triggering);
+  processing.event('SIGNAL', 'BROADCASTED', key, value);
+  acknowledgeDistribution(processing, command);
+}
+
+function broadcast(
+  processing: Processing,
+  value: Signal,
+  subscriptions: readonly SignalSubscription[],
+  triggering: Triggering,
+): void {
   const signalKey = processing.newEvent('SIGNAL', 'BROADCASTED', value);
   processing.respond('SIGNAL', 'BROADCASTED', signalKey, value);
   deliver(processing, signalKey, value, subscriptions, triggering);

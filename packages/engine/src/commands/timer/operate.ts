@@ -2,18 +2,29 @@
 import { keyToText, NO_KEY, type Key, type RecordOf } from '@grevy/protocol';
 import { moveTimer, TimerRepetitionError } from '../../behaviours/timers.js';
 import type { Processing } from '../../kernel/processing.js';
+import { notFound, type Rejection } from '../../kernel/rejection.js';
+import { guarded, type NeededPermission, onProcess } from '../../permissions/guarded.js';
 import type { EngineState } from '../../state/engine-state.js';
 import type { Timer } from '../../state/timers.js';
-import type { CommandHandler } from '../handler.js';
 import { trigger } from './trigger.js';
 
 /** Timers that the rejection of an ambiguous command names. */
 const LISTED_TIMERS = 5;
 
+/** The timers that a command matches. All of them belong to one process. */
+interface MatchingTimers {
+  readonly timers: readonly Timer[];
+  readonly bpmnProcessId: string;
+  /** How a rejection begins. */
+  readonly expected: string;
+}
+
 /** In a cycle it takes the place of the waiting occurrence, and the later ones keep their times. */
-export const fireTimer: CommandHandler<'TIMER'> = {
-  process(processing, command) {
-    const timer = namedTimer(processing, command, 'fire');
+export const fireTimer = guarded<'TIMER', MatchingTimers>({
+  find: (processing, command) => findTimers(processing, command, 'fire'),
+  needs: toOperateTimer,
+  process(processing, matching) {
+    const timer = onlyTimer(processing, matching);
     if (timer === undefined) return;
     const triggered = trigger(processing, timer, Math.max(processing.now, timer.value.dueDate));
     if (triggered !== undefined) processing.respond('TIMER', 'TRIGGERED', timer.key, triggered);
@@ -30,36 +41,61 @@ export const fireTimer: CommandHandler<'TIMER'> = {
     processing.rejectAndRespond('INVALID_STATE', error.message);
     return true;
   },
-};
+});
 
-export const rescheduleTimer: CommandHandler<'TIMER'> = {
-  process(processing, command) {
-    const timer = namedTimer(processing, command, 'reschedule');
+export const rescheduleTimer = guarded<'TIMER', MatchingTimers>({
+  find: (processing, command) => findTimers(processing, command, 'reschedule'),
+  needs: toOperateTimer,
+  process(processing, matching, command) {
+    const timer = onlyTimer(processing, matching);
     if (timer === undefined) return;
     const { key, value } = moveTimer(processing, timer, command.value.dueDate);
     processing.respond('TIMER', 'CREATED', key, value);
   },
-};
+});
 
-/** The one timer that the command names. If there is none, or more than one, the command is rejected. */
-function namedTimer(processing: Processing, command: RecordOf<'TIMER'>, verb: string): Timer | undefined {
+function findTimers(
+  processing: Processing,
+  command: RecordOf<'TIMER'>,
+  verb: string,
+): MatchingTimers | Rejection {
   const { state } = processing;
-  const [timer, ...others] = matchingTimers(state, command).filter(
-    ({ value }) =>
-      processing.isAuthorizedFor(value.tenantId) && !state.bannedInstances.has(value.processInstanceKey),
-  );
-  if (timer !== undefined && others.length === 0) return timer;
   const expected = `Expected to ${verb} ${descriptionOf(command)}, but`;
-  if (timer === undefined) {
-    processing.rejectAndRespond('NOT_FOUND', `${expected} no such timer was found`);
+  const owner =
+    command.key === NO_KEY
+      ? state.elementInstances.get(command.value.processInstanceKey)
+      : state.timers.get(command.key);
+  const process = owner && state.processDefinitions.get(owner.value.processDefinitionKey)?.value;
+  if (process === undefined || !processing.isAuthorizedFor(process.tenantId)) return noSuchTimer(expected);
+  const timers = matchingTimers(state, command).filter(
+    ({ value }) => !state.bannedInstances.has(value.processInstanceKey),
+  );
+  return { timers, bpmnProcessId: process.bpmnProcessId, expected };
+}
+
+function noSuchTimer(expected: string): Rejection {
+  return notFound(`${expected} no such timer was found`);
+}
+
+/** The timer of a start event starts an instance. */
+function toOperateTimer(matching: MatchingTimers): readonly NeededPermission[] {
+  const isOfStartEvent = matching.timers[0]?.value.processInstanceKey === NO_KEY;
+  return [onProcess(isOfStartEvent ? 'CREATE_PROCESS_INSTANCE' : 'UPDATE_PROCESS_INSTANCE', matching)];
+}
+
+/** Rejects the command unless it matches one timer. The rejection names the timers, so permissions are checked before. */
+function onlyTimer(processing: Processing, { timers, expected }: MatchingTimers): Timer | undefined {
+  if (timers.length === 1) return timers[0];
+  if (timers.length === 0) {
+    processing.rejectWith(noSuchTimer(expected));
     return undefined;
   }
-  const listed = [timer, ...others]
+  const listed = timers
     .slice(0, LISTED_TIMERS)
     .map(({ key, value }) => `'${value.targetElementId}' with key ${keyToText(key)}`);
   processing.rejectAndRespond(
     'INVALID_STATE',
-    `${expected} ${others.length + 1} timers match. Name one by its key, such as ${listed.join(', ')}`,
+    `${expected} ${timers.length} timers match. Name one by its key, such as ${listed.join(', ')}`,
   );
   return undefined;
 }

@@ -1,28 +1,38 @@
 /** USER_TASK ASSIGN and CLAIM: somebody gets the task, or, with an empty assignee, nobody has it any more (spec 31 §4). */
-import type { CommandHandler } from '../handler.js';
-import { changeAttributes, expected, userTaskFor } from './requested-changes.js';
+import type { UserTaskValue } from '@grevy/protocol';
+import { guarded } from '../../permissions/guarded.js';
+import { toChangeUserTask } from '../../permissions/user-task-permissions.js';
+import { changeAttributes, checkUnchanging, expected, findUserTask } from './requested-changes.js';
 
-export const assignUserTask: CommandHandler<'USER_TASK'> = {
-  process(processing, { key, value: { assignee, action } }) {
-    const task = userTaskFor(processing, key, 'assign');
-    if (task === undefined) return;
+export const assignUserTask = guarded<'USER_TASK', UserTaskValue>({
+  find: (processing, { key }) => findUserTask(processing, key, 'assign'),
+  needs(task, { value }, granted) {
+    // Whoever may claim a task may also give it back.
+    const isOwnReturn = value.assignee === '' && task.assignee === granted.username;
+    return toChangeUserTask(isOwnReturn ? 'CLAIM' : 'UPDATE', task, granted);
+  },
+  process(processing, task, { value: { assignee, action } }) {
+    if (!checkUnchanging(processing, task, 'assign')) return;
     const defaultAction = assignee === '' ? 'unassign' : 'assign';
     changeAttributes(processing, 'ASSIGNING', task, { ...task, assignee, action: action || defaultAction });
   },
-};
+});
 
 /** Of several claims at once the first one wins. */
-export const claimUserTask: CommandHandler<'USER_TASK'> = {
-  process(processing, { key, value: { assignee, action } }) {
-    const task = userTaskFor(processing, key, 'claim');
-    if (task === undefined) return;
+export const claimUserTask = guarded<'USER_TASK', UserTaskValue>({
+  find: (processing, { key }) => findUserTask(processing, key, 'claim'),
+  // The permission to claim allows a claim only for oneself.
+  needs: (task, { value }, granted) =>
+    toChangeUserTask(value.assignee === granted.username ? 'CLAIM' : 'UPDATE', task, granted),
+  process(processing, task, { value: { assignee, action } }) {
+    if (!checkUnchanging(processing, task, 'claim')) return;
     if (task.assignee !== '' && task.assignee !== assignee) {
       processing.rejectAndRespond(
         'INVALID_STATE',
-        `${expected('claim', key)}, but it has already been assigned`,
+        `${expected('claim', task.userTaskKey)}, but it has already been assigned`,
       );
       return;
     }
     changeAttributes(processing, 'CLAIMING', task, { ...task, assignee, action: action || 'claim' });
   },
-};
+});

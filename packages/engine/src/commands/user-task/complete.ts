@@ -1,28 +1,32 @@
 /** USER_TASK COMPLETE: somebody has done the task (spec 31 §4). It needs no assignee. */
 import { USER_TASK_JOB_TYPE } from '@grevy/bpmn';
-import { VALUE_TYPES, type RecordOf, type UserTaskValue } from '@grevy/protocol';
+import { VALUE_TYPES, type UserTaskValue } from '@grevy/protocol';
 import type { Processing } from '../../kernel/processing.js';
-import type { CommandHandler } from '../handler.js';
-import { completeJob } from '../job/complete.js';
-import { completeNativeUserTask, userTaskFor } from './requested-changes.js';
+import { type CheckedCommand, guarded } from '../../permissions/guarded.js';
+import { toChangeUserTask } from '../../permissions/user-task-permissions.js';
+import { completeCheckedJob } from '../job/complete.js';
+import type { KeyedJob } from '../job/job-precondition.js';
+import { completeNativeUserTask, findUserTask } from './requested-changes.js';
 
-export const completeUserTask: CommandHandler<'USER_TASK'> = {
-  process(processing, command) {
-    const { key, value } = command;
-    if (!processing.state.jobs.has(key))
-      return completeNativeUserTask(processing, key, value.variables, value.action);
-    const task = userTaskFor(processing, key, 'complete');
-    if (task !== undefined) completeJobOfTask(processing, command, task);
+export const completeUserTask = guarded<'USER_TASK', UserTaskValue>({
+  find: (processing, { key }) => findUserTask(processing, key, 'complete'),
+  needs: (task, _command, granted) => toChangeUserTask('COMPLETE', task, granted),
+  process(processing, task, command) {
+    const job = processing.state.jobs.get(task.userTaskKey);
+    if (job !== undefined) completeJobOfTask(processing, command, task, { ...job, key: task.userTaskKey });
+    else completeNativeUserTask(processing, task, command.value.variables, command.value.action);
   },
-};
+});
 
 /** A gateway cannot tell the two kinds of tasks apart. For a job-based one the log gets the records of a completed job. */
 function completeJobOfTask(
   processing: Processing,
-  command: RecordOf<'USER_TASK'>,
+  command: CheckedCommand<'USER_TASK'>,
   task: UserTaskValue,
+  job: KeyedJob,
 ): void {
-  const { key, authorizedTenants, operationReference, sender } = command;
+  const { authorizedTenants, operationReference, sender } = command;
+  const { key } = job;
   const value = VALUE_TYPES.JOB.value.create({
     type: USER_TASK_JOB_TYPE,
     variables: command.value.variables,
@@ -30,9 +34,7 @@ function completeJobOfTask(
   const [outcome] = processing.processNested(
     { valueType: 'JOB', intent: 'COMPLETE', key, value },
     { authorizedTenants, operationReference, sender },
-    (nested) => {
-      if (nested.valueType === 'JOB') completeJob.process(processing, nested);
-    },
+    () => completeCheckedJob(processing, job, value),
   );
   if (outcome?.recordType === 'COMMAND_REJECTION')
     processing.respondRejected(outcome.rejectionType, outcome.rejectionReason);

@@ -13,24 +13,31 @@ import { beginChange, userTaskValue } from '../../behaviours/user-task-lifecycle
 import { ELEMENTS } from '../../elements/registry.js';
 import { contextOf } from '../../elements/transitions.js';
 import type { Processing } from '../../kernel/processing.js';
+import { notFound, type Rejection } from '../../kernel/rejection.js';
 
 /**
- * The task, native or job-based, if no other change of it is under way; otherwise the command is rejected.
+ * The task, native or job-based, if it belongs to a tenant of the sender.
  * @param verb as in `Expected to <verb> user task with key …`
  */
-export function userTaskFor(processing: Processing, key: Key, verb: string): UserTaskValue | undefined {
-  const native = processing.state.userTasks.native.get(key);
-  const task = native?.value ?? jobBasedUserTask(processing, key);
-  if (task === undefined || !processing.isAuthorizedFor(task.tenantId)) {
-    processing.rejectAndRespond('NOT_FOUND', `${expected(verb, key)}, but no such user task was found`);
-    return undefined;
-  }
-  if (native === undefined || native.state === 'CREATED') return task;
+export function findUserTask(processing: Processing, key: Key, verb: string): UserTaskValue | Rejection {
+  const task = processing.state.userTasks.native.get(key)?.value ?? jobBasedUserTask(processing, key);
+  if (task !== undefined && processing.isAuthorizedFor(task.tenantId)) return task;
+  return notFound(`${expected(verb, key)}, but no such user task was found`);
+}
+
+/** Returns whether no other change of the task is under way, and rejects the command if one is. */
+export function checkUnchanging(
+  processing: Processing,
+  { userTaskKey }: UserTaskValue,
+  verb: string,
+): boolean {
+  const state = processing.state.userTasks.native.get(userTaskKey)?.state ?? 'CREATED';
+  if (state === 'CREATED') return true;
   processing.rejectAndRespond(
     'INVALID_STATE',
-    `${expected(verb, key)}, but it is in state '${native.state}'`,
+    `${expected(verb, userTaskKey)}, but it is in state '${state}'`,
   );
-  return undefined;
+  return false;
 }
 
 export function expected(verb: string, key: Key): string {
@@ -80,11 +87,10 @@ export function requestChange(
 
 export function completeNativeUserTask(
   processing: Processing,
-  key: Key,
+  task: UserTaskValue,
   variables: JsonDocument,
   action: string,
 ): void {
-  const task = userTaskFor(processing, key, 'complete');
-  if (task !== undefined)
+  if (checkUnchanging(processing, task, 'complete'))
     requestChange(processing, 'COMPLETING', { ...task, variables, action: action || 'complete' });
 }

@@ -1,18 +1,21 @@
 /** USER_TASK UPDATE: a client changes dates, candidates or the priority, or only records an action (spec 31 §4). */
+import type { UserTaskValue } from '@grevy/protocol';
 import { attributeViolation, withAttributes } from '../../behaviours/user-task-attributes.js';
-import type { CommandHandler } from '../handler.js';
-import { changeAttributes, expected, userTaskFor } from './requested-changes.js';
+import { Rejection } from '../../kernel/rejection.js';
+import { guarded } from '../../permissions/guarded.js';
+import { toChangeUserTask } from '../../permissions/user-task-permissions.js';
+import { changeAttributes, checkUnchanging, expected, findUserTask } from './requested-changes.js';
 
-export const updateUserTask: CommandHandler<'USER_TASK'> = {
-  process(processing, { key, value }) {
+export const updateUserTask = guarded<'USER_TASK', UserTaskValue>({
+  find(processing, { key, value }) {
     const violation = attributeViolation(value);
-    if (violation !== undefined) {
-      processing.rejectAndRespond('INVALID_ARGUMENT', `${expected('update', key)}, but ${violation}`);
-      return;
-    }
-    const task = userTaskFor(processing, key, 'update');
-    if (task === undefined) return;
+    if (violation === undefined) return findUserTask(processing, key, 'update');
+    return new Rejection('INVALID_ARGUMENT', `${expected('update', key)}, but ${violation}`);
+  },
+  needs: (task, _command, granted) => toChangeUserTask('UPDATE', task, granted),
+  process(processing, task, { value }) {
+    if (!checkUnchanging(processing, task, 'update')) return;
     const changed = withAttributes(task, value, value.changedAttributes);
     changeAttributes(processing, 'UPDATING', task, { ...changed, action: value.action || 'update' });
   },
-};
+});

@@ -2,27 +2,30 @@
 import { keyToText, type ValueOf } from '@grevy/protocol';
 import { mergeDocument } from '../../behaviours/variables.js';
 import type { Processing } from '../../kernel/processing.js';
+import { notFound } from '../../kernel/rejection.js';
+import { guarded, toUpdateInstance } from '../../permissions/guarded.js';
 import { isTerminating, type ElementInstance } from '../../state/element-instance.js';
 import type { EngineState } from '../../state/engine-state.js';
-import type { CommandHandler } from '../handler.js';
-import { requestChange, userTaskFor } from '../user-task/requested-changes.js';
+import { checkUnchanging, requestChange } from '../user-task/requested-changes.js';
 import type { UserTask } from '../../state/user-tasks.js';
 
-export const updateVariables: CommandHandler<'VARIABLE_DOCUMENT'> = {
-  process(processing, { value }) {
+export const updateVariables = guarded<'VARIABLE_DOCUMENT', ElementInstance>({
+  find(processing, { value: { scopeKey } }) {
     const { state } = processing;
-    const scope = state.elementInstances.get(value.scopeKey);
+    const scope = state.elementInstances.get(scopeKey);
     if (
-      scope === undefined ||
-      !takesVariables(state, scope) ||
-      !processing.isAuthorizedFor(scope.value.tenantId)
-    ) {
-      processing.rejectAndRespond(
-        'NOT_FOUND',
-        `Expected to update variables for element with key '${keyToText(value.scopeKey)}', but no such element was found`,
-      );
-      return;
-    }
+      scope !== undefined &&
+      takesVariables(state, scope) &&
+      processing.isAuthorizedFor(scope.value.tenantId)
+    )
+      return scope;
+    return notFound(
+      `Expected to update variables for element with key '${keyToText(scopeKey)}', but no such element was found`,
+    );
+  },
+  needs: toUpdateInstance,
+  process(processing, scope, { value }) {
+    const { state } = processing;
     const task = state.userTasks.ofElement(scope.key);
     // The variables that an incident asks for cannot wait for the listeners, which wait for the incident.
     if (task !== undefined && state.incidentOfElement(scope.key) === undefined) {
@@ -33,7 +36,7 @@ export const updateVariables: CommandHandler<'VARIABLE_DOCUMENT'> = {
     const key = processing.newEvent('VARIABLE_DOCUMENT', 'UPDATED', value);
     processing.respond('VARIABLE_DOCUMENT', 'UPDATED', key, value);
   },
-};
+});
 
 /** While it waits for a `canceling` listener, a terminating scope may need a variable to resolve an incident (spec 31 §5). */
 function takesVariables(state: EngineState, scope: ElementInstance): boolean {
@@ -43,11 +46,10 @@ function takesVariables(state: EngineState, scope: ElementInstance): boolean {
 /** It is an update of the task, which its listeners may deny (spec 31 §5). */
 function updateVariablesOfTask(
   processing: Processing,
-  { value: { userTaskKey } }: UserTask,
+  { value: task }: UserTask,
   document: ValueOf<'VARIABLE_DOCUMENT'>,
 ): void {
-  const task = userTaskFor(processing, userTaskKey, 'update the variables of');
-  if (task === undefined) return;
+  if (!checkUnchanging(processing, task, 'update the variables of')) return;
   processing.newEvent('VARIABLE_DOCUMENT', 'UPDATING', document);
   requestChange(processing, 'UPDATING', {
     ...task,

@@ -1,0 +1,79 @@
+/**
+ * Handlers of commands that carry their sender's permissions (spec 32 §4 and §6, ADR 149 and 179).
+ *
+ * Invariants:
+ *  1. One lookup finds the subject of a command. The permissions are compared with that subject, and `process` gets the same one.
+ *  2. If the lookup finds nothing, the command is rejected. "Not found" never means "nothing is needed".
+ *  3. A command with permissions is refused unless its handler is guarded (`kernel/engine.ts`).
+ */
+import {
+  type GrantedPermissions,
+  insufficientPermissionsReason,
+  isPermitted,
+  type Permission,
+  type PermissionOn,
+  type RecordOf,
+  type ValueType,
+} from '@grevy/protocol';
+import type { CommandHandler } from '../commands/handler.js';
+import type { Processing } from '../kernel/processing.js';
+import { Rejection } from '../kernel/rejection.js';
+
+export interface NeededPermission {
+  readonly permission: Permission;
+  readonly resourceId: string;
+}
+
+/** A command without its key, so that a handler does not look its subject up a second time. */
+export type CheckedCommand<V extends ValueType> = Omit<RecordOf<V>, 'key'>;
+
+interface Guard<V extends ValueType, Subject> extends Pick<CommandHandler<V>, 'onError'> {
+  /** Returns what the command acts on. An entity of a tenant that the sender lacks is not found. */
+  find(processing: Processing, command: RecordOf<V>): Subject | Rejection;
+  /** The sender must have all of these. */
+  needs(
+    subject: Subject,
+    command: CheckedCommand<V>,
+    granted: GrantedPermissions,
+  ): readonly NeededPermission[];
+  process(processing: Processing, subject: Subject, command: CheckedCommand<V>): void;
+}
+
+export function guarded<V extends ValueType, Subject>(guard: Guard<V, Subject>): CommandHandler<V> {
+  const check = (processing: Processing, command: RecordOf<V>): Subject | Rejection => {
+    const subject = guard.find(processing, command);
+    const granted = command.sender?.permissions;
+    if (granted === undefined || subject instanceof Rejection) return subject;
+    const missing = guard
+      .needs(subject, command, granted)
+      .find(({ permission, resourceId }) => !isPermitted(granted, permission, resourceId));
+    return missing === undefined ? subject : forbidden(missing);
+  };
+  return {
+    ...guard,
+    comparesPermissions: true,
+    process(processing, command) {
+      const subject = check(processing, command);
+      if (subject instanceof Rejection) processing.rejectWith(subject);
+      else guard.process(processing, subject, command);
+    },
+  };
+}
+
+export function forbidden({ permission, resourceId }: NeededPermission): Rejection {
+  return new Rejection('FORBIDDEN', insufficientPermissionsReason(permission, resourceId));
+}
+
+export function onProcess(
+  permission: PermissionOn<'PROCESS_DEFINITION'>,
+  { bpmnProcessId }: { readonly bpmnProcessId: string },
+): NeededPermission {
+  return { permission: `PROCESS_DEFINITION.${permission}`, resourceId: bpmnProcessId };
+}
+
+/** What most commands need: the permission to update instances of the process to which their subject belongs. */
+export function toUpdateInstance(subject: {
+  readonly value: { readonly bpmnProcessId: string };
+}): readonly NeededPermission[] {
+  return [onProcess('UPDATE_PROCESS_INSTANCE', subject.value)];
+}
