@@ -8,7 +8,6 @@ const here = dirname(fileURLToPath(import.meta.url));
 const BENCHMARKS = {
   engine: 'engine/engine-alone.mjs',
   elements: 'engine/elements.mjs',
-  'compiled-paths': 'engine/compiled-paths.mjs',
   'multi-instance': 'engine/multi-instance.mjs',
   dimensions: 'engine/dimensions.mjs',
   'server-dimensions': 'end-to-end/server-dimensions.mjs',

@@ -47,7 +47,7 @@ function continueWithoutChild(scope: ElementContext): void {
 }
 
 /** A path has ended in the scope: it completes when nothing else is active in it. */
-export function completeWhenNothingIsActive(scope: ElementContext): void {
+function completeWhenNothingIsActive(scope: ElementContext): void {
   const instance = scope.processing.state.instanceOf(scope.key);
   if (instance.childCount + instance.activeSequenceFlows === 0) {
     requestCompletion(scope);

@@ -1,31 +1,26 @@
 /** Exclusive gateway: takes the first outgoing flow whose condition is true, else the default flow (spec 10 §4.3). */
 import type { ExclusiveGateway, SequenceFlow } from '@grevy/bpmn';
-import type { Key } from '@grevy/protocol';
 import { evaluateBoolean } from '../behaviours/expressions.js';
 import { Failure, isFailure } from '../failure.js';
-import type { Processing } from '../kernel/processing.js';
-import type { ElementProcessor } from './element.js';
+import type { ElementContext, ElementProcessor } from './element.js';
 
 export const NO_FLOW_MATCHES =
   'Expected at least one condition to evaluate to true, or to have a default flow';
 
 export const exclusiveGateway: ElementProcessor<ExclusiveGateway, readonly SequenceFlow[]> = {
-  evaluate: ({ processing, element, key }) => chooseFlow(processing, element, key),
+  evaluate: chooseFlow,
   afterActivated: (_context, flows) => ({ flows }),
 };
 
 /** The one flow to take; none ends the path at a gateway without outgoing flows. */
-export function chooseFlow(
-  processing: Processing,
-  element: ExclusiveGateway,
-  scopeKey: Key,
-): readonly SequenceFlow[] | Failure {
+function chooseFlow(context: ElementContext<ExclusiveGateway>): readonly SequenceFlow[] | Failure {
+  const { element, processing, key } = context;
   const [first] = element.outgoing;
   if (first === undefined) return [];
   if (element.outgoing.length === 1 && first.condition === undefined) return element.outgoing;
   for (const flow of element.outgoing) {
     if (flow === element.defaultFlow || flow.condition === undefined) continue;
-    const fulfilled = evaluateBoolean(processing, flow.condition, scopeKey);
+    const fulfilled = evaluateBoolean(processing, flow.condition, key);
     if (isFailure(fulfilled)) return fulfilled;
     if (fulfilled) return [flow];
   }

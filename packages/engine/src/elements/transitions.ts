@@ -62,15 +62,6 @@ export function valueFor(
   };
 }
 
-/** The record value of a flow in the same scope. */
-export function valueForFlow(value: ProcessInstanceValue, flow: SequenceFlow): ProcessInstanceValue {
-  return VALUE_TYPES.PROCESS_INSTANCE.value.with(value, {
-    elementId: flow.id,
-    bpmnElementType: 'SEQUENCE_FLOW',
-    bpmnEventType: 'UNSPECIFIED',
-  });
-}
-
 /** The record value of a new process instance; `caller` is the call activity that starts it, if one does. */
 export function valueForProcess(
   definition: ValueOf<'PROCESS'>,
@@ -117,7 +108,12 @@ export function activateChild(scope: ElementContext, child: ExecutableElement): 
 /** Takes a flow: its target will be activated with a key that is reserved here. */
 export function takeSequenceFlow(context: ElementContext, flow: SequenceFlow): void {
   const { processing, value } = context;
-  processing.newEvent('PROCESS_INSTANCE', 'SEQUENCE_FLOW_TAKEN', valueForFlow(value, flow));
+  const taken = VALUE_TYPES.PROCESS_INSTANCE.value.with(value, {
+    elementId: flow.id,
+    bpmnElementType: 'SEQUENCE_FLOW',
+    bpmnEventType: 'UNSPECIFIED',
+  });
+  processing.newEvent('PROCESS_INSTANCE', 'SEQUENCE_FLOW_TAKEN', taken);
   const target = valueFor(value, flow.target, value.flowScopeKey);
   processing.followUp('PROCESS_INSTANCE', 'ACTIVATE_ELEMENT', processing.newKey(), target);
 }

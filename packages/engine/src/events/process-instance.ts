@@ -144,14 +144,6 @@ export const sequenceFlowDeleted: Applier<'PROCESS_INSTANCE'> = (
   state.elementInstances.put(flowScopeKey, changed);
 };
 
-/** All that the events of a compiled path do together: its first element consumes the tokens that have led to it. */
-export function pathEntered(state: EngineState, scope: ElementInstance, element: FlowNode): void {
-  if (element.elementType === 'START_EVENT') return;
-  const changed = copyOf(scope);
-  consumeTokens(state, changed, element);
-  state.elementInstances.put(scope.key, changed);
-}
-
 function newInstance(
   key: Key,
   value: Value,

@@ -95,11 +95,6 @@ export class Batch {
     return this.#queue.length - this.#queueHead + this.#completedCommands + 1 < this.commandLimit;
   }
 
-  /** Whether so many follow-up commands, each caused by the one before, would be the next ones that this batch processes. */
-  wouldProcessNext(count: number): boolean {
-    return this.#queue.length === this.#queueHead && this.#completedCommands + count < this.commandLimit;
-  }
-
   /**
    * @param isQueued false for a command that is processed at once
    * @throws BatchSizeExceededError when the record does not fit; then nothing was appended.

@@ -2,7 +2,7 @@
  * The one way in which command handlers and elements read state and write records.
  *
  * Invariants (spec 10 §1.1):
- *  1. State changes only by events; an event is applied the moment it is appended. Those of a compiled path are applied as one.
+ *  1. State changes only by events; an event is applied the moment it is appended.
  *  2. Keys are taken in the order in which the records that need them are appended.
  *  3. Responses and post-commit tasks are collected here and leave the engine only with a successful batch.
  */
@@ -26,7 +26,6 @@ import { CYCLE_FUNCTION } from '@grevy/bpmn';
 import type { FeelRuntime } from '@grevy/feel';
 import { applyEvent, versionsOf } from '../events/appliers.js';
 import { rememberRejection } from '../events/rejections.js';
-import { invariant } from '../failure.js';
 import type { EngineState } from '../state/engine-state.js';
 import type { Batch } from './batch.js';
 import type { EngineEnvironment } from './environment.js';
@@ -143,24 +142,6 @@ export class Processing {
   /** Appends a follow-up command; it is processed after those already waiting, in this batch while the limit allows. */
   followUp<V extends ValueType>(valueType: V, intent: CommandIntentOf<V>, key: Key, value: ValueOf<V>): void {
     this.#append('COMMAND', valueType, intent, key, value, 'NULL_VAL', '', 1);
-  }
-
-  /** Appends an event of a compiled path, which `pathEntered` has applied already. */
-  pathEvent(intent: EventIntentOf<'PROCESS_INSTANCE'>, key: Key, value: ValueOf<'PROCESS_INSTANCE'>): void {
-    const version = versionsOf('PROCESS_INSTANCE', intent).length;
-    this.#append('EVENT', 'PROCESS_INSTANCE', intent, key, value, 'NULL_VAL', '', version);
-  }
-
-  /** Ends the current command with a follow-up command, which the compiled path goes on to process itself. */
-  pathCommand(
-    intent: CommandIntentOf<'PROCESS_INSTANCE'>,
-    key: Key,
-    value: ValueOf<'PROCESS_INSTANCE'>,
-  ): void {
-    const command = this.#append('COMMAND', 'PROCESS_INSTANCE', intent, key, value, 'NULL_VAL', '', 1);
-    this.batch.commandCompleted();
-    invariant(this.batch.nextFollowUp() === command, 'Expected the command of a path to be the next one');
-    this.startCommand(command);
   }
 
   /** As `followUp`, but the command always starts a batch of its own: this one has no capacity for what it will write. */

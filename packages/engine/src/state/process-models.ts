@@ -5,12 +5,10 @@
 import type { ExecutableProcess, FlowNode } from '@grevy/bpmn';
 import type { Key, ValueOf } from '@grevy/protocol';
 import { invariant, InvariantError } from '../failure.js';
-import { compilePaths, type CompiledPaths } from './compiled-paths.js';
 import { sharedModel } from './shared-models.js';
 
 export class ProcessModels {
   readonly #byKey = new Map<Key, ExecutableProcess>();
-  readonly #paths = new WeakMap<ExecutableProcess, CompiledPaths>();
   /** Each step of an instance asks several times for the same one. */
   #recent: { readonly key: Key; readonly process: ExecutableProcess } | undefined;
 
@@ -19,7 +17,6 @@ export class ProcessModels {
   /** Takes a model that a deployment has just read, so that it is not parsed again. */
   remember(key: Key, process: ExecutableProcess): void {
     this.#byKey.set(key, process);
-    this.pathsOf(process);
     this.#recent = undefined;
   }
 
@@ -31,13 +28,6 @@ export class ProcessModels {
   get(key: Key): ExecutableProcess {
     if (this.#recent?.key !== key) this.#recent = { key, process: this.#byKey.get(key) ?? this.#read(key) };
     return this.#recent.process;
-  }
-
-  /** They are compiled at the deployment, and after a restart when they are first needed. */
-  pathsOf(process: ExecutableProcess): CompiledPaths {
-    let paths = this.#paths.get(process);
-    if (paths === undefined) this.#paths.set(process, (paths = compilePaths(process)));
-    return paths;
   }
 
   #read(key: Key): ExecutableProcess {

@@ -1,7 +1,6 @@
 /** PROCESS_INSTANCE ACTIVATE_ELEMENT: an element comes to life (spec 10 §2.3). */
 import { NO_KEY } from '@grevy/protocol';
 import { fireInclusiveJoins } from '../../behaviours/inclusive-join.js';
-import { runCompiledPath } from '../../elements/compiled-path.js';
 import { continueActivation } from '../../elements/lifecycle.js';
 import { ELEMENTS } from '../../elements/registry.js';
 import { contextOf } from '../../elements/transitions.js';
@@ -21,9 +20,8 @@ export const activateElement: CommandHandler<'PROCESS_INSTANCE'> = {
       return;
     }
     const instanceKey = key === NO_KEY ? processing.newKey() : key;
-    const context = contextOf(processing, ELEMENTS, instanceKey, value);
-    if (runCompiledPath(context)) return;
     processing.event('PROCESS_INSTANCE', 'ELEMENT_ACTIVATING', instanceKey, value);
+    const context = contextOf(processing, ELEMENTS, instanceKey, value);
     if (context.process.hasInclusiveJoin) fireInclusiveJoins(processing, value.flowScopeKey);
     continueActivation(context);
   },
