@@ -10,8 +10,8 @@ const CACHE = process.env['GREVY_TEST_NODES_CACHE'] ?? join(homedir(), '.cache',
 
 /** The oldest version that `engines` allows and conda-forge has. It cannot `require` ES modules. */
 export const OLDEST_NODE = '20.17.0';
-/** The oldest such version and the newest one of each line with long-term support. */
-export const SUPPORTED_NODES = [OLDEST_NODE, '20', '22.3.0', '22', '24.3.0', '24', '26.1.0', '26'];
+/** That version, and the newest one of each later line with long-term support. */
+export const SUPPORTED_NODES = [OLDEST_NODE, '22', '24', '26'];
 
 export interface NodeVersion {
   readonly version: string;
