@@ -30,8 +30,6 @@ if (targets.length === 0) {
   await bundleMonitor();
   const { bundleCoveragePage } = await import('./bundle-coverage-page.mjs');
   await bundleCoveragePage();
-  const { fillCodeCache } = await import('./code-cache.mjs');
-  await fillCodeCache();
   copyLicence();
   noteBuilt(sources);
 }

@@ -1,11 +1,9 @@
 // Bundles the server and the command line into packages/grevy/dist: one folder without other packages of this workspace,
 // which starts faster and is what people install. What every start loads from outside is in it as well (ADR 99).
-import { copyFileSync, mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
-import { createRequire } from 'node:module';
-import { basename, join } from 'node:path';
+import { readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { build } from 'esbuild';
-import { chunksAsScripts, FIRST_LINE, LOADER } from './chunks-as-scripts.mjs';
 import { markAsCommonJs } from './generated-files.mjs';
 import { onlyWorkspace } from './workspace-bundling.mjs';
 import { licencesOf } from './third-party-licences.mjs';
@@ -64,8 +62,9 @@ const OPENTELEMETRY = [
   'exporter-trace-otlp-proto',
 ].map((name) => `@opentelemetry/${name}`);
 
-/** As an ES module that prom-client requires, it would keep the chunks of the server from becoming scripts (ADR 176). */
-const REQUIRED_BY_METRICS = '@opentelemetry/api';
+/** Some bundled packages are CommonJS, which has `require` for the modules of Node.js. */
+const WITH_REQUIRE =
+  "import { createRequire as requireFrom } from 'node:module'; const require = requireFrom(import.meta.url);";
 
 /** The AWS packages import each other dynamically, and a chunk that is made of CommonJS has no named exports. */
 const awsAsModules = {
@@ -88,20 +87,6 @@ const withoutPushgateway = {
   },
 };
 
-async function writeBundle(outputFiles) {
-  mkdirSync(target, { recursive: true });
-  const sources = new Map();
-  for (const { path, text, contents } of outputFiles) {
-    if (path.endsWith('.js')) sources.set(`./${basename(path)}`, text);
-    else writeFileSync(path, contents);
-  }
-  const entries = ENTRIES.map((entry) => `./${basename(entry).replace(/\.ts$/, '.js')}`);
-  for (const [name, text] of await chunksAsScripts(sources, entries)) {
-    writeFileSync(join(target, name), text, { mode: text.startsWith('#!') ? 0o755 : 0o644 });
-  }
-  copyFileSync(new URL('./chunk-loader.mjs', import.meta.url), join(target, LOADER));
-}
-
 export async function bundleServer() {
   rmSync(target, { recursive: true, force: true });
   const { dependencies } = JSON.parse(readFileSync(join(packages, 'grevy/package.json'), 'utf8'));
@@ -116,16 +101,14 @@ export async function bundleServer() {
   };
   const entryPoints = ENTRIES.map((entry) => join(packages, entry));
   const chunkNames = '[name]-[hash]';
-  const { metafile, outputFiles } = await build({
+  const { metafile } = await build({
     ...options,
     entryPoints,
     chunkNames,
     outdir: target,
     splitting: true,
     format: 'esm',
-    banner: { js: FIRST_LINE },
-    write: false,
-    alias: { [REQUIRED_BY_METRICS]: createRequire(import.meta.url).resolve(REQUIRED_BY_METRICS) },
+    banner: { js: WITH_REQUIRE },
     metafile: true,
     plugins: [
       awsAsModules,
@@ -139,7 +122,6 @@ export async function bundleServer() {
       ]),
     ],
   });
-  await writeBundle(outputFiles);
   writeFileSync(join(target, 'third-party-licences.txt'), licencesOf(Object.keys(metafile.inputs)));
   const cjs = join(target, 'cjs');
   await build({

@@ -1,6 +1,8 @@
 // Says in one line what keeps a program from starting. Exists before the build, so that installing links the commands, and
 // is written for every Node that knows modules: the programs themselves need a newer one.
 import { existsSync } from 'node:fs';
+import module from 'node:module';
+import { join } from 'node:path';
 
 /** As `engines` in package.json says. */
 const OLDEST_NODE = [20, 15];
@@ -14,10 +16,18 @@ export function launch(program) {
       `Grevy needs Node.js ${OLDEST_NODE.join('.')} or newer, and this is ${process.versions.node}: see https://nodejs.org.`,
     );
   } else if (existsSync(location)) {
+    cacheCompiledCode();
     import(location.href);
   } else {
     refuse('Grevy is not built yet: run "npm ci && npm run build" in its folder.');
   }
+}
+
+/** The default directory of Node.js is a temporary one, where another user could put code first (ADR 176). */
+function cacheCompiledCode() {
+  const { XDG_CACHE_HOME, LOCALAPPDATA, HOME } = process.env;
+  const directory = XDG_CACHE_HOME || LOCALAPPDATA || (HOME && join(HOME, '.cache'));
+  if (directory && module.enableCompileCache) module.enableCompileCache(join(directory, 'grevy', 'compile-cache'));
 }
 
 function refuse(reason) {
