@@ -27,8 +27,8 @@ export const DEFAULT_LISTED_ROWS = 100;
 /** Most rows of a listing: more than the server gives in one answer would be no page for people. */
 export const MAX_LISTED_ROWS = 10_000;
 
-/** Largest answer of the API `/v2` that is read, in bytes. */
-export const MAX_REST_RESPONSE_BYTES = 256 * 1024 * 1024;
+/** The largest response of a management endpoint that is read, in bytes. */
+export const MAX_MANAGEMENT_RESPONSE_BYTES = 256 * 1024 * 1024;
 
 /** Variables that `grevy instance` shows. */
 export const MAX_SHOWN_VARIABLES = 1_000;

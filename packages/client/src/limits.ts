@@ -96,3 +96,9 @@ export const MAX_UNREAD_ANSWERS = 128;
 
 /** Models in one folder that is deployed. One deployment takes at most 4 MB, so more would not fit. */
 export const MAX_DEPLOYED_FILES = 1_000;
+
+/** A response of the REST API, in bytes. */
+export const MAX_REST_RESPONSE_BYTES = 256 * 1024 * 1024;
+
+/** A kept connection is closed before a server does that, which would lose the request that is sent just then. */
+export const REST_IDLE_CONNECTION_MS = 4_000;

@@ -1,6 +1,6 @@
 /** Requests to the management port of a server. */
 import { fetchWithin } from '@grevy/runtime/memory';
-import { MANAGEMENT_TIMEOUT_MS, MAX_REST_RESPONSE_BYTES } from '../limits.js';
+import { MANAGEMENT_TIMEOUT_MS, MAX_MANAGEMENT_RESPONSE_BYTES } from '../limits.js';
 import { CommandFailure, UsageFailure } from '../terminal/failure.js';
 
 export interface ManagementOptions {
@@ -26,7 +26,7 @@ export async function managementRequest<Result>(
   const root = rootOf(managementAddress);
   const content =
     body === undefined ? {} : { body: JSON.stringify(body), headers: { 'content-type': 'application/json' } };
-  const response = await fetchWithin(MAX_REST_RESPONSE_BYTES, root + path, {
+  const response = await fetchWithin(MAX_MANAGEMENT_RESPONSE_BYTES, root + path, {
     method,
     ...content,
     signal: AbortSignal.timeout(MANAGEMENT_TIMEOUT_MS),

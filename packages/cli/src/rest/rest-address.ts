@@ -1,6 +1,7 @@
 /** Where the API `/v2` is: as the user says, or on the machine of the gateway at the usual port. */
-import type { ClientSettings } from '@grevy/client';
+import { type ClientSettings, RestTransport } from '@grevy/client';
 import { UsageFailure } from '../terminal/failure.js';
+import type { FlagValues } from '../terminal/flag-options.js';
 import type { Flag } from '../terminal/flag.js';
 
 export const REST_ADDRESS_FLAG: Flag = {
@@ -11,19 +12,27 @@ export const REST_ADDRESS_FLAG: Flag = {
 };
 
 /**
- * The root of all paths, as in `http://127.0.0.1:8080/v2`.
- * @param given by the flag; it takes precedence over the address of the client
+ * The flag takes precedence over the address of the client.
+ * @param settings of the client of the gateway: both ports take the same credentials
  * @throws UsageFailure for what is no address
  */
-export function restRoot(given: string | undefined, { restAddress = '' }: ClientSettings): string {
-  const named = given || restAddress;
-  const address = /^https?:\/\//i.test(named) ? named : `http://${named}`;
-  if (!URL.canParse(address)) {
+export function restTransport(flags: FlagValues, settings: ClientSettings): RestTransport {
+  const restAddress = flags.optionalText('restAddress') || (settings.restAddress ?? '');
+  // The gateway may have no TLS, and then the settings of its client name no file.
+  const caCertificateFile =
+    flags.optionalText('certPath') || process.env['ZEEBE_CA_CERTIFICATE_PATH'] || undefined;
+  const tls = {
+    clientCertificateFile: undefined,
+    clientKeyFile: undefined,
+    authority: undefined,
+    ...settings.tls,
+    caCertificateFile,
+  };
+  try {
+    return new RestTransport({ ...settings, restAddress, tls });
+  } catch {
     throw new UsageFailure(
-      `--restAddress needs an address such as http://localhost:8080, but got "${named}"`,
+      `--restAddress needs an address such as http://localhost:8080, but got "${restAddress}"`,
     );
   }
-  // Published clients take it with and without the version at the end.
-  const { origin, pathname } = new URL(address);
-  return `${origin}${pathname.replace(/(\/v2)?\/*$/, '')}/v2`;
 }

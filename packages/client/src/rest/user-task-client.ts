@@ -4,7 +4,9 @@ import type { CallOptions, GatewayChannel } from '../gateway-channel.js';
 import type { UserTaskCallName } from '../instrumentation.js';
 import { int64Halves, int64Text } from '../int64.js';
 import { variablesText } from '../json-mapper.js';
-import { restCall, type RestRequest } from './rest-call.js';
+import type { Attempt } from '../transport.js';
+import { errorOfResponse, parsedObject } from './rest-errors.js';
+import { type RestRequest, RestTransport } from './rest-transport.js';
 import type * as messages from './user-task-messages.js';
 
 /** A change that has timed out may still wait for its listeners, so only queries are sent twice. */
@@ -76,7 +78,15 @@ export class UserTaskClient {
     request: RestRequest,
     options: CallOptions | undefined,
   ): Promise<Response> {
-    const send = restCall(call, request, this.settings);
+    const transport = new RestTransport(this.settings);
+    const send = async (attempt: Attempt): Promise<unknown> => {
+      const { status, body, error } = await transport.attempt(call, request, attempt);
+      if (error !== undefined) throw error;
+      if (status === 204) return undefined;
+      const json = parsedObject(body);
+      if (json === undefined) throw errorOfResponse(call, transport.root, status, body);
+      return json;
+    };
     return this.channel.call(call, send, QUERIES.has(call), options) as Promise<Response>;
   }
 }

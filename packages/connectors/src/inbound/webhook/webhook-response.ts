@@ -34,6 +34,7 @@ const ENGINE_REJECTIONS: Partial<Record<StatusName, readonly [status: number, me
   INVALID_ARGUMENT: [400, 'The engine has rejected the event as not valid.'],
   NOT_FOUND: [404, 'Nothing in the engine waits for this event.'],
   ALREADY_EXISTS: [409, 'The engine has rejected the event in its present state.'],
+  FAILED_PRECONDITION: [409, 'The engine has rejected the event in its present state.'],
   RESOURCE_EXHAUSTED: [429, 'The engine is overloaded. Try again later.'],
   UNAVAILABLE: [503, 'The engine cannot be reached. Try again later.'],
   DEADLINE_EXCEEDED: [504, 'The engine has not responded in time. It may have taken the event.'],

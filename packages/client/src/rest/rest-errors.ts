@@ -1,0 +1,36 @@
+/** Turns the problems of the REST API (RFC 9457) into the errors that calls over gRPC have. */
+import { GatewayError, type StatusName } from '../gateway-error.js';
+
+const CODES: Readonly<Record<number, StatusName>> = {
+  400: 'INVALID_ARGUMENT',
+  401: 'UNAUTHENTICATED',
+  403: 'PERMISSION_DENIED',
+  404: 'NOT_FOUND',
+  409: 'FAILED_PRECONDITION',
+  413: 'INVALID_ARGUMENT',
+  429: 'RESOURCE_EXHAUSTED',
+  500: 'INTERNAL',
+  502: 'UNAVAILABLE',
+  503: 'UNAVAILABLE',
+  504: 'DEADLINE_EXCEEDED',
+};
+
+/** These share their HTTP status with another code, so only the problem's title tells them apart. */
+const TITLED_CODES = ['ALREADY_EXISTS', 'RESOURCE_EXHAUSTED'] as const;
+
+export function errorOfResponse(call: string, origin: string, status: number, body: Buffer): GatewayError {
+  const { title, detail } = parsedObject(body) ?? {};
+  const code = TITLED_CODES.find((each) => each === title) ?? CODES[status] ?? 'UNKNOWN';
+  const foreign = `${origin} responded with status ${status}, but not as the REST API does; check restAddress`;
+  return new GatewayError(call, code, typeof detail === 'string' ? detail : foreign);
+}
+
+/** Undefined unless the body is a JSON object. */
+export function parsedObject(body: Buffer): Readonly<Record<string, unknown>> | undefined {
+  try {
+    const json: unknown = JSON.parse(body.toString());
+    return typeof json === 'object' && json !== null ? { ...json } : undefined;
+  } catch {
+    return undefined;
+  }
+}
