@@ -1,5 +1,6 @@
 // The three tiers of tests (CONTRIBUTING.md). The name of a file says to which one it belongs.
 import { defineConfig } from 'vitest/config';
+import { builtModules } from './test-setup/built-modules.js';
 import { LongestFirst } from './test-setup/longest-first.js';
 
 const TESTS = 'packages/**/test/**/*';
@@ -23,6 +24,7 @@ export default defineConfig({
     sequence: { sequencer: LongestFirst },
     projects: [
       {
+        plugins: [builtModules()],
         test: {
           ...EVERY_TIER,
           name: 'unit',
@@ -36,8 +38,14 @@ export default defineConfig({
           isolate: false,
         },
       },
-      { test: { ...EVERY_TIER, name: 'system', include: [`${TESTS}.system.test.ts`] } },
-      { test: { ...EVERY_TIER, name: 'extended', include: [`${TESTS}.extended.test.ts`] } },
+      {
+        plugins: [builtModules()],
+        test: { ...EVERY_TIER, name: 'system', include: [`${TESTS}.system.test.ts`] },
+      },
+      {
+        plugins: [builtModules()],
+        test: { ...EVERY_TIER, name: 'extended', include: [`${TESTS}.extended.test.ts`] },
+      },
     ],
   },
 });
