@@ -41,7 +41,7 @@ export const HTTP_POLLING: ListeningConnector = {
     if (intervalMs === 0) throw new ConnectorInputError('Expected httpRequestInterval to be longer than 0.');
     // A search finds nothing instead of failing if the permission is missing, so this cannot be an error.
     context.log.info(
-      'It polls for the waiting instances that the connectors may read (READ_PROCESS_INSTANCE).',
+      'It polls for the waiting instances that the connectors may read (READ_PROCESS_INSTANCE, which the role connectors has).',
     );
     const poller = new Poller(context, intervalMs);
     while (!signal.aborted) {

@@ -42,6 +42,7 @@ const DEFAULT_ROLES: Readonly<Record<DefaultRoleId, readonly [name: string, gran
         'PROCESS_DEFINITION',
         'READ_PROCESS_DEFINITION',
         'CREATE_PROCESS_INSTANCE',
+        'READ_PROCESS_INSTANCE',
         'UPDATE_PROCESS_INSTANCE',
       ),
       onAll('MESSAGE', 'CREATE'),
