@@ -67,6 +67,9 @@ export const MAX_RETRANSMISSION_TIMEOUT_MS = 4000;
 /** Period of the check for distributed commands that were not acknowledged (spec 12 §12.12.2). */
 export const DISTRIBUTION_CHECK_MS = 10_000;
 
+/** Period in which a partition with a command that needs a higher feature level looks whether the cluster has reached it. */
+export const FEATURE_LEVEL_CHECK_MS = 1_000;
+
 /** Period of the check for timed-out jobs (spec 13 §7). */
 export const JOB_TIMEOUT_CHECK_MS = 1_000;
 

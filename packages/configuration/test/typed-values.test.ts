@@ -69,3 +69,28 @@ describe('a file', () => {
     expect(() => fromYaml(text)).toThrow(message);
   });
 });
+
+describe('the highest key of another engine', () => {
+  const floorOf = (text: string) =>
+    fromYaml(`grevy.data.keysAbove: ${text}`).value(SETTINGS['grevy.data.keysAbove']);
+
+  it.each([
+    ['2251799813685249', 1],
+    // Partitions 5 and 4095, whose keys no number holds exactly.
+    ['11258999068426241', 1],
+    ['"9221120237041090563"', 3],
+  ])('%s is read exactly, and leaves a margin', (text, counter) => {
+    expect(floorOf(text)).toBe(counter + 2 ** 36);
+  });
+
+  it.each(['225179981368524', '-2251799813685249', '2.251799813685249e+15', '9223372036854775808', 'high'])(
+    '%s is no key',
+    (text) => {
+      expect(() => floorOf(text)).toThrow(/grevy\.data\.keysAbove.*expected a key with all its digits/s);
+    },
+  );
+
+  it('is refused if it would leave too few keys', () => {
+    expect(() => floorOf('2351799813685249')).toThrow('key number 100000000000001 of partition 1');
+  });
+});

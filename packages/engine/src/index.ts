@@ -10,6 +10,8 @@ export { EMPTY_ATTACHMENT, type Attachment } from './delivery/attachment.js';
 export { dueKeysOf, type DueCheck, type DueCommand, type DueCommands } from './checks/due-command.js';
 export { batchOperationSteps, failAbandonedSelection } from './checks/batch-operations.js';
 export { dueListenerConfiguration } from './checks/global-listeners.js';
+export { dueGroupNames } from './checks/group-names.js';
+export { dueLowestKey } from './checks/lowest-key.js';
 export { dueJobBackoffs } from './checks/job-backoffs.js';
 export { dueJobTimeouts } from './checks/job-timeouts.js';
 export { expiredMessages } from './checks/message-expiry.js';

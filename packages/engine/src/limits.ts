@@ -167,3 +167,10 @@ export const IDENTITY_PAGE_BYTES = 256 * 1024;
  */
 export const COPY_PAGE_KEYS = 500;
 export const COPY_PAGE_BATCH_SHARE = 1 / 4;
+
+/**
+ * After an upgrade, the names of groups are distributed, and resolved in open tasks, in pages. A page covers at most so many
+ * groups or keys, and ends when it has filled this share of a batch.
+ */
+export const GROUP_NAMES_PAGE_KEYS = 1_000;
+export const GROUP_NAMES_PAGE_BATCH_SHARE = 1 / 4;

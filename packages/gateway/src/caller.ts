@@ -18,8 +18,6 @@ export interface Profile {
   readonly displayName: string | undefined;
   readonly email: string | undefined;
   readonly groupIds: readonly string[];
-  /** The ids and the names of its groups, since a model may name a candidate group by either. */
-  readonly candidateGroups: readonly string[];
   readonly roleIds: readonly string[];
   readonly tenants: readonly Container[];
 }

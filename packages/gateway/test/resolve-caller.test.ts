@@ -44,7 +44,7 @@ it('gives a user what its mapping rules, their groups and their roles have', () 
     permissions: {
       kind: 'granted',
       username: 'mia',
-      groups: ['sales', 'hr', 'Sales team'],
+      groups: ['sales', 'hr'],
       grants: {
         MESSAGE: { READ: { resourceIds: ['of-mia', 'of-staff', 'of-sales', 'of-clerk'], properties: [] } },
       },

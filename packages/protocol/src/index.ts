@@ -116,6 +116,7 @@ export type * from './values/escalation.js';
 export type * from './values/form.js';
 export type * from './values/global-listener.js';
 export { TASK_LISTENER_EVENTS } from './values/global-listener.js';
+export type * from './values/group-names.js';
 export type * from './values/identity.js';
 export { CONTAINER_TYPES, OWNER_TYPES } from './values/identity.js';
 export type * from './values/identity-entries.js';

@@ -5,7 +5,13 @@
  */
 import type { CommandIntent, EventIntent, IntentMap } from './schema/intents.js';
 import type { AnyObjectSchema, Infer, InferInput } from './schema/description.js';
-import { SINCE_8_3, SINCE_8_9, STORED_ONLY_SINCE_8_9, type Since } from './schema/since.js';
+import {
+  SINCE_8_3,
+  SINCE_8_9,
+  STORED_ONLY_SINCE_8_9,
+  STORED_ONLY_SINCE_HARDENING,
+  type Since,
+} from './schema/since.js';
 import {
   adHocSubProcessInstruction,
   adHocSubProcessInstructionIntents,
@@ -47,6 +53,7 @@ import {
   globalListenerBatchIntents,
   globalListenerIntents,
 } from './values/global-listener.js';
+import { groupNames, groupNamesIntents } from './values/group-names.js';
 import { historyDeletion, historyDeletionIntents } from './values/history-deletion.js';
 import {
   authorization,
@@ -68,6 +75,7 @@ import {
 import { incident, incidentIntents } from './values/incident.js';
 import { job, jobIntents } from './values/job.js';
 import { jobBatch, jobBatchIntents } from './values/job-batch.js';
+import { lowestKey, lowestKeyIntents } from './values/lowest-key.js';
 import { message, messageIntents } from './values/message.js';
 import { messageBatch, messageBatchIntents } from './values/message-batch.js';
 import { messageCorrelation, messageCorrelationIntents } from './values/message-correlation.js';
@@ -606,6 +614,22 @@ export const VALUE_TYPES = {
     value: scale,
     intents: scaleIntents,
     since: STORED_ONLY_SINCE_8_9,
+    owner: 'none',
+    consumers: [],
+  },
+  GROUP_NAMES: {
+    id: 234,
+    value: groupNames,
+    intents: groupNamesIntents,
+    since: STORED_ONLY_SINCE_HARDENING,
+    owner: 'none',
+    consumers: [],
+  },
+  LOWEST_KEY: {
+    id: 235,
+    value: lowestKey,
+    intents: lowestKeyIntents,
+    since: STORED_ONLY_SINCE_HARDENING,
     owner: 'none',
     consumers: [],
   },

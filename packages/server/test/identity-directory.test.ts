@@ -70,7 +70,7 @@ it('follows the changes of another gateway, and is withdrawn while the partition
   await expect.poll(() => heard).toEqual(['b']);
 });
 
-it('survives a restart, which adds what is missing of the initial data and changes nothing else', async () => {
+it('survives a restart, which adds what is new in the initial data and changes nothing else', async () => {
   const directory = mkdtempSync(join(tmpdir(), 'grevy-identity-'));
   onTestFinished(() => rmSync(directory, { recursive: true }));
   // More than one page of a query.
@@ -85,9 +85,12 @@ it('survives a restart, which adds what is missing of the initial data and chang
   await first.close();
 
   const second = await startBroker(directory);
-  const { groups } = await gatewayOf(second, initialData).identity.current();
+  const { groups } = await gatewayOf(second, {
+    groups: [...initialData.groups, group('new')],
+  }).identity.current();
   await second.close();
-  expect([groups.length, groups[0].name, groups.at(-1).id]).toEqual([100, 'Renamed', 'g1']);
+  expect([groups.length, groups[0].name, groups.at(-1).id]).toEqual([100, 'Renamed', 'new']);
+  expect(groups.map(({ id }) => id)).not.toContain('g1');
 });
 
 it('uses the initial data during a rolling upgrade, and stores it afterwards and again in an emptied cluster', async () => {

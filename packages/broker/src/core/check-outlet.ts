@@ -6,6 +6,8 @@ import type { DeliveryBarrier } from './command-exchange.js';
 export interface CheckOutlet {
   /** Appends to the own log. */
   write(commands: readonly DueCommand[]): void;
+  /** The highest feature level that a command may need which is written now. */
+  writableFeatureLevel(): number;
   /** Sends to another partition, without a sequence number: it may get lost. */
   send(command: CommandRequest): void;
   /**

@@ -48,9 +48,14 @@ export class CommandExchange {
     this.#addPeers(currentPartitionCount(engine));
   }
 
+  /** The highest feature level that every broker can read. */
+  get writableFeatureLevel(): number {
+    return Math.max(this.engine.state.featureLevel.current, this.clusterFeatureLevel());
+  }
+
   /** Whether every broker can read a command. */
   mayWrite(command: Parameters<typeof requiredFeatureLevel>[0]): boolean {
-    const level = Math.max(this.engine.state.featureLevel.current, this.clusterFeatureLevel());
+    const level = this.writableFeatureLevel;
     return level === LATEST_FEATURE_LEVEL || requiredFeatureLevel(command) <= level;
   }
 

@@ -121,6 +121,7 @@ export class PartitionCore {
     this.#exchange = new CommandExchange(engine, position, clusterFeatureLevel);
     const outlet: CheckOutlet = {
       write: (commands) => commands.forEach((command) => this.#push(command)),
+      writableFeatureLevel: () => this.#exchange.writableFeatureLevel,
       send: (command) => this.#repeated.push({ kind: 'send-command', command }),
       barrier: () => {
         const isSettled = this.#exchange.barrier();

@@ -24,10 +24,10 @@ import { BatchOperationScheduler } from './batch-operation-scheduler.js';
 import type { CheckOutlet } from './check-outlet.js';
 import { DEFAULT_CHECKS, type CheckSettings } from './check-settings.js';
 import type { DeliveryBarrier } from './command-exchange.js';
-import { ListenerConfiguration } from './listener-configuration.js';
 import type { Moment } from './moment.js';
 import { Period } from './period.js';
 import { SubscriptionRepeater } from './subscription-repeater.js';
+import { TermCommands } from './term-commands.js';
 
 /** The checks, by the intent of the commands they write. */
 const CHECKS = {
@@ -61,7 +61,7 @@ export class ScheduledChecks {
   readonly #jobTimeouts: Period;
   readonly #messageExpiry: Period;
   readonly #state: EngineState;
-  readonly #listeners: ListenerConfiguration;
+  readonly #termCommands: TermCommands;
   readonly #repeater: SubscriptionRepeater;
   readonly #batchOperations: BatchOperationScheduler;
   /** The earliest date at which a timer or a backoff ends, and the pause before it is checked. */
@@ -75,7 +75,7 @@ export class ScheduledChecks {
   ) {
     const { state } = engine;
     this.#state = state;
-    this.#listeners = new ListenerConfiguration(engine, outlet);
+    this.#termCommands = new TermCommands(engine, outlet, at);
     this.#distributionBarrier = outlet.barrier();
     this.#distributions = new Period(DISTRIBUTION_CHECK_MS, at);
     this.#jobTimeouts = new Period(settings.jobTimeoutPeriodMs, at);
@@ -94,7 +94,7 @@ export class ScheduledChecks {
 
   /** Milliseconds until it is time to check; undefined when nothing will be due. */
   restMs(at: Moment): number | undefined {
-    if (this.#continuing.size > 0 || this.#listeners.isDue) return 0;
+    if (this.#continuing.size > 0) return 0;
     const { jobDeadlines, messages, pendingDistributions } = this.#state;
     const isDistributing = pendingDistributions.size > 0 || this.#distributionCycles.size > 0;
     const restMs = Math.min(
@@ -102,6 +102,7 @@ export class ScheduledChecks {
       restUntil(jobDeadlines.earliest, this.#jobTimeouts, at),
       restUntil(messages.deadlines.earliest, this.#messageExpiry, at),
       isDistributing ? this.#distributions.restMs(at) : Infinity,
+      this.#termCommands.restMs(at),
       this.#repeater.restMs(at),
       this.#batchOperations.restMs(at),
     );
@@ -123,7 +124,7 @@ export class ScheduledChecks {
 
   /** Writes and sends what is due, as far as it is time to check it. */
   check(at: Moment): void {
-    this.#listeners.check();
+    this.#termCommands.check(at);
     const continuing = [...this.#continuing];
     this.#continuing.clear();
     for (const name of continuing) this.#run(name, at);

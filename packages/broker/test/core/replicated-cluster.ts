@@ -1,4 +1,5 @@
 // Partitions with followers, for random clients. Time is virtual.
+import type { EngineSettings } from '@grevy/engine';
 import { LATEST_FEATURE_LEVEL, type CommandRequest } from '@grevy/protocol';
 import type { ClientCluster } from '../../../engine/test/support/client-cluster.js';
 import type { Roll } from '../../../engine/test/support/random-client.js';
@@ -29,6 +30,8 @@ export class ReplicatedCluster implements ClientCluster {
     private readonly roll: Roll,
     private readonly clusterFeatureLevel = LATEST_FEATURE_LEVEL,
     private readonly maxBatchBytes?: number,
+    /** Replicas that start later get them as they are then. */
+    public settings: Partial<EngineSettings> = {},
   ) {
     this.openPartitionsUpTo(partitionCount);
   }
@@ -43,6 +46,7 @@ export class ReplicatedCluster implements ClientCluster {
           partitionCount,
           clusterFeatureLevel,
           maxBatchBytes,
+          settings: () => this.settings,
           roll,
           now: () => ({ nowMs: START_TIME + this.#passedMs, monotonicMs: this.#passedMs }),
           send: (command) => {

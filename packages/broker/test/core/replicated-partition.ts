@@ -1,7 +1,14 @@
 // A leading core, a log, and a follower that applies the log batch by batch. The leader can be lost at any moment: some of
 // the batches that it had in flight are on the log, the others never will be, and the follower takes over.
 import { isDeepStrictEqual } from 'node:util';
-import { DEFAULT_LIMITS, Engine, EngineState, NO_JOB_STREAMS, type EngineResponse } from '@grevy/engine';
+import {
+  DEFAULT_LIMITS,
+  Engine,
+  EngineState,
+  NO_JOB_STREAMS,
+  type EngineResponse,
+  type EngineSettings,
+} from '@grevy/engine';
 import {
   BatchReader,
   decodeRecord,
@@ -33,6 +40,8 @@ export interface ReplicatedPartitionOptions {
   readonly partitionCount: number;
   readonly clusterFeatureLevel: number;
   readonly maxBatchBytes?: number;
+  /** Those of the broker that starts a replica now. */
+  settings?(): Partial<EngineSettings>;
   roll: Roll;
   now(): Moment;
   send(command: CommandRequest): void;
@@ -80,6 +89,11 @@ export class ReplicatedPartition implements ClientPartition {
       while (!reader.atEnd) records.push(decodeRecord(reader));
       return records;
     });
+  }
+
+  /** The response to the last request, also if it has come after `send` has returned. */
+  get lastAnswer(): EngineResponse | undefined {
+    return this.#answer;
   }
 
   get batchCount(): number {
@@ -247,6 +261,7 @@ export class ReplicatedPartition implements ClientPartition {
         zone: 'UTC',
         random: () => 0.5,
         systemTimeMs: () => this.options.now().nowMs,
+        ...this.options.settings?.(),
       }),
     );
   }

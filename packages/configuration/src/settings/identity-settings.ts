@@ -5,7 +5,11 @@ import { optionalText, toggle } from '../values/setting-types.js';
 export const IDENTITY_SETTINGS = {
   'camunda.security.initialization': tree({
     documentation:
-      'The lists `users`, `groups`, `roles`, `tenants`, `mapping-rules` and `authorizations`, and the members of `default-roles`. Each start creates what is missing, and changes nothing that exists.',
+      'The lists `users`, `groups`, `roles`, `tenants`, `mapping-rules` and `authorizations`, and the members of `default-roles`. A start creates the entries that are new. It changes nothing that exists, and what was deleted stays deleted.',
+  }),
+  'grevy.security.restoreInitialData': optionalText({
+    documentation:
+      'Any text, such as today’s date. The first start with each new text also creates the entries of `camunda.security.initialization` that were deleted.',
   }),
   'camunda.security.id-validation-pattern': optionalText({
     documentation:

@@ -217,6 +217,12 @@ export const PROCESSING_SETTINGS = {
     ...POSITIVE,
     documentation: 'Number of parsed decision requirements graphs that are cached.',
   }),
+  'zeebe.broker.experimental.engine.caches.candidateGroupNameResolution': toggle({
+    field: 'partitions.engine.resolvesGroupNames',
+    default: true,
+    documentation:
+      'Whether a candidate group of a new user task that is the name of exactly one group, and no ID, is replaced by the ID of that group.',
+  }),
   'zeebe.broker.experimental.engine.maxProcessDepth': integer({
     field: 'partitions.engine.limits.maxCallDepth',
     default: 1000,

@@ -1,6 +1,7 @@
 /** The types that settings can have, each as a function that makes an entry of the table. */
 import { parseDataSizeBytes } from './data-size.js';
 import { isoDuration, parseDurationMs } from './duration.js';
+import { parseKeyFloor } from './key-floor.js';
 import { oneText, ValueFailure, type RawValue } from './raw-value.js';
 import { APPLIED, type Effect, type JsonSchema, type Setting } from './setting.js';
 
@@ -160,6 +161,17 @@ export function dataSize<Field extends string = never>(
   return setting(entry, 'size', parseDataSizeBytes(entry.default), entry.default, schema, (raw) =>
     bounded(parseDataSizeBytes(oneText(raw, 'a size')), entry, String),
   );
+}
+
+/** A key of another engine; the value is the counter above which Grevy issues its own. */
+export function keyFloor<Field extends string = never>(
+  entry: Entry<Field>,
+): Setting<number | undefined, Field> {
+  const schema = { type: ['string', 'integer'] };
+  return setting<number | undefined, Field>(entry, 'key', undefined, '', schema, (raw) => {
+    const given = oneText(raw, 'a key');
+    return given === '' ? undefined : parseKeyFloor(given);
+  });
 }
 
 /** One of several words, whatever their case. With `otherwise`, any other word means that one. */

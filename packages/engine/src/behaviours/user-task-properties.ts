@@ -22,6 +22,7 @@ import {
 import type { ElementContext } from '../elements/element.js';
 import { Failure, isFailure } from '../failure.js';
 import { resolveBinding } from './bindings.js';
+import { resolveGroupNames } from './candidate-groups.js';
 import { evaluateString, evaluateTo, withWarnings, type Evaluated } from './expressions.js';
 
 export type FormReference = Pick<UserTaskValue, 'formKey' | 'externalFormReference'>;
@@ -106,10 +107,9 @@ function evaluateCandidatesAndDates(
   context: ElementContext,
   definition: UserTaskDefinition,
 ): Omit<UserTaskAttributes, 'assignee' | 'priority'> | Failure {
-  const candidateGroupsList = definition.candidateGroups
-    ? evaluateNames(context, definition.candidateGroups)
-    : [];
-  if (isFailure(candidateGroupsList)) return candidateGroupsList;
+  const groups = definition.candidateGroups ? evaluateNames(context, definition.candidateGroups) : [];
+  if (isFailure(groups)) return groups;
+  const candidateGroupsList = resolveGroupNames(context.processing, groups);
   const candidateUsersList = definition.candidateUsers
     ? evaluateNames(context, definition.candidateUsers)
     : [];

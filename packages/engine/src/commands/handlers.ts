@@ -26,6 +26,10 @@ import { configureGlobalListeners } from './global-listener/configure.js';
 import { deleteHistory } from './history-deletion/delete.js';
 import { containerHandlers, createInitialAdmin, identityHandlers } from './identity/change.js';
 import { initializeIdentities } from './identity/initialize.js';
+import { changeGroupNames } from './group-names/change.js';
+import { publishGroupNames } from './group-names/publish.js';
+import { resolveOpenTasks } from './group-names/resolve-open-tasks.js';
+import { raiseLowestKey } from './lowest-key/raise.js';
 import { resolveIncident } from './incident/resolve.js';
 import { activateJobs } from './job-batch/activate.js';
 import { cancelJob } from './job/cancel.js';
@@ -138,7 +142,9 @@ const HANDLERS: { readonly [V in WithCommands]: HandlersByIntent<V> } = {
   GROUP: containerHandlers<'GROUP'>(),
   ROLE: containerHandlers<'ROLE'>(),
   TENANT: containerHandlers<'TENANT'>(),
-  IDENTITY_SETUP: { INITIALIZE: initializeIdentities },
+  GROUP_NAMES: { CHANGE: changeGroupNames, PUBLISH: publishGroupNames, RESOLVE: resolveOpenTasks },
+  LOWEST_KEY: { RAISE: raiseLowestKey },
+  IDENTITY_SETUP: { INITIALIZE: initializeIdentities, APPLY: initializeIdentities },
   // The partition answers it without a record: see identity/query.ts.
   IDENTITY_QUERY: { QUERY: SKIPPED },
   // The partition answers QUERY without a record.

@@ -101,7 +101,9 @@ import { resourceCreated, resourceRemoved } from './resource.js';
 import { instanceInterrupted } from './runtime-instruction.js';
 import { clusterVariableDeleted, clusterVariableSet } from './cluster-variable.js';
 import { globalListenerDeleted, globalListenersConfigured, globalListenerSet } from './global-listener.js';
-import { CONTAINER_APPLIERS, IDENTITY_APPLIERS } from './identity.js';
+import { changingTaskResolved, groupNamesChanged, groupNamesCopied } from './group-names.js';
+import { CONTAINER_APPLIERS, IDENTITY_APPLIERS, initialEntriesRemembered } from './identity.js';
+import { lowestKeyRaised } from './lowest-key.js';
 import { inputCollectionEvaluated } from './multi-instance.js';
 import {
   userTaskChanged,
@@ -296,7 +298,15 @@ const APPLIERS: { readonly [V in WithEvents]: AppliersByIntent<V> } = {
   GROUP: CONTAINER_APPLIERS,
   ROLE: CONTAINER_APPLIERS,
   TENANT: CONTAINER_APPLIERS,
-  IDENTITY_SETUP: { INITIALIZED: [noChange] },
+  GROUP_NAMES: {
+    CHANGED: [groupNamesChanged],
+    CREATED: [groupNamesCopied],
+    PUBLISHED: [noChange],
+    RESOLVED: [noChange],
+    TASK_RESOLVED: [changingTaskResolved],
+  },
+  LOWEST_KEY: { RAISED: [lowestKeyRaised] },
+  IDENTITY_SETUP: { INITIALIZED: [noChange], REMEMBERED: [initialEntriesRemembered], ADDED: [noChange] },
   IDENTITY_QUERY: { QUERIED: [noChange] },
   PURGE: {
     CLEARED: [cleared],

@@ -10,6 +10,7 @@ const KEPT_TABLES: ReadonlySet<TableName> = new Set([
   'scaling',
   'clock',
   'feature-level',
+  'lowest-key',
   'inbox',
   'outbox-entries',
   'outbox-queues',

@@ -50,6 +50,8 @@ export class Engine {
     readonly environment: EngineEnvironment,
   ) {
     checkedLimits(environment.limits);
+    // The setting also holds before LOWEST_KEY RAISED, which cannot be written until every broker of the cluster is heard.
+    state.keys.setFloor(environment.lowestKeyCounter ?? 0);
   }
 
   /**

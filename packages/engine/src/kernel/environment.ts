@@ -16,6 +16,10 @@ export interface EngineSettings {
   readonly runsUserTasksAsJobs?: boolean;
   /** Whether all data may be purged although the clock is not controlled (ADR 154). */
   readonly allowsPurge?: boolean;
+  /** Whether a candidate group that is the name of a group is replaced by the ID of that group (ADR 180). Default: true. */
+  readonly resolvesGroupNames?: boolean;
+  /** Every partition issues only keys whose counter is above this one (ADR 181). */
+  readonly lowestKeyCounter?: number | undefined;
   /** The global task listeners of the configuration (spec 31 §6). */
   readonly globalListeners?: readonly InputOf<'GLOBAL_LISTENER'>[];
 }

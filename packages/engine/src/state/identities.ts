@@ -112,7 +112,8 @@ function indexBy(groupOf: (entity: IdentityEntity) => string | undefined): Group
   return new GroupIndex(({ entity }) => (entity === null ? undefined : groupOf(entity)));
 }
 
-function subjectOf({ type, value }: IdentityEntity): string | undefined {
+/** What no two mapping rules, and no two authorizations, may have in common. */
+export function subjectOf({ type, value }: IdentityEntity): string | undefined {
   if (type === 'MAPPING_RULE') return JSON.stringify([value.claimName, value.claimValue]);
   if (type !== 'AUTHORIZATION') return undefined;
   const { ownerType, ownerId, resourceType, resourceId, resourcePropertyName } = value;

@@ -5,12 +5,14 @@
  *  1. The counter is incremented before use, so the first key has counter 1.
  *  2. Keys taken by a batch that is rolled back are taken again by the next one.
  *  3. Replay raises the counter to the highest key of this partition that it may have given to a record.
+ *  4. The floor changes the counter only when a key is taken, so replicas with another floor stay equal.
  */
 import { counterOfKey, makeKey, partitionOfKey, type Key } from '@grevy/protocol';
 
 export class KeyGenerator {
   #counter = 0;
   #mark = 0;
+  #floor = 0;
 
   constructor(readonly partitionId: number) {}
 
@@ -19,13 +21,18 @@ export class KeyGenerator {
   }
 
   next(): Key {
-    this.#counter += 1;
+    this.#counter = Math.max(this.#counter, this.#floor) + 1;
     return makeKey(this.partitionId, this.#counter);
   }
 
   /** The key that `next` gives after so many others have been taken. */
   peek(skipped: number): Key {
-    return makeKey(this.partitionId, this.#counter + skipped + 1);
+    return makeKey(this.partitionId, Math.max(this.#counter, this.#floor) + skipped + 1);
+  }
+
+  /** All further keys have a counter above this one. */
+  setFloor(counter: number): void {
+    this.#floor = counter;
   }
 
   observe(key: Key): void {

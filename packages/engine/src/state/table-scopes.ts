@@ -18,6 +18,7 @@ export const TABLE_SCOPES = {
   forms: 'copied',
   resources: 'copied',
   'cluster-variables': 'copied',
+  'group-names': 'copied',
 
   // The numbers of deleted versions are not derived. Only the first partition needs them, because it takes all deployments.
   'process-versions': 'derived',
@@ -31,6 +32,7 @@ export const TABLE_SCOPES = {
   clock: 'announced',
   'feature-level': 'announced',
   'global-listeners': 'announced',
+  'lowest-key': 'announced',
   purges: 'announced',
   scaling: 'announced',
 
@@ -41,9 +43,11 @@ export const TABLE_SCOPES = {
   // Only the first partition has identity data, and only it runs start timers.
   'identity-entries': 'local',
   'identity-summary': 'local',
+  'initial-entries': 'local',
   timers: 'local',
-  // It guards against late distributions, and none from before the announcement goes to a new partition.
+  // These two guard against late distributions, and none from before the announcement goes to a new partition.
   'deleted-resources': 'local',
+  'group-names-status': 'local',
   'banned-instances': 'local',
   'batch-operation-chunks': 'local',
   'batch-operations': 'local',

@@ -71,7 +71,7 @@ export class KnownCallers {
       expiresAtMs,
       tenants: this.checks.multiTenancyEnabled ? tenants.map(({ id }) => id) : undefined,
       permissions: this.checks.authorizationsEnabled ? permissions : undefined,
-      profile: { displayName, email, groupIds, candidateGroups: permissions.groups, roleIds, tenants },
+      profile: { displayName, email, groupIds, roleIds, tenants },
       onAccessChange: (listener) => this.#watch(proven, identified, data, listener),
     };
     callers.set(proven, identified);

@@ -39,8 +39,6 @@ export function resolveCaller(data: IdentityData, principal: Principal): Resolve
   const { sender } = principal;
   const { groupIds, roleIds, memberships, authorizations } = holdingsOfCaller(data, principal);
   const tenantIds = new Set(containerIdsOf(memberships, 'TENANT'));
-  const ownGroupIds = new Set(groupIds);
-  const groupNames = data.groups.filter(({ id }) => ownGroupIds.has(id)).map(({ name }) => name);
   return {
     groupIds,
     roleIds,
@@ -49,7 +47,8 @@ export function resolveCaller(data: IdentityData, principal: Principal): Resolve
       kind: 'granted',
       grants: grantsOf(authorizations),
       username: sender.kind === 'user' ? sender.name : undefined,
-      groups: distinct([...groupIds, ...groupNames.filter((name) => name !== '')]),
+      // The names of groups can be edited, so they must never count here (ADR 180).
+      groups: distinct(groupIds),
     },
   };
 }

@@ -14,9 +14,12 @@ import {
   IDENTITY_PARTITION_ID,
   type IdentityData,
   type IdentityEntity,
+  idOfEntity,
+  type InputOf,
   NO_KEY,
   type Runtime,
   type Timer,
+  VALUE_TYPES,
 } from '@grevy/protocol';
 import { GrpcError, StatusCode } from '../grpc/status.js';
 import { IDENTITY_POLL_MS, IDENTITY_REQUEST_TIMEOUT_MS, MAX_IDENTITY_AGE_MS } from '../limits.js';
@@ -25,7 +28,7 @@ import { IdentityCopy } from './identity-copy.js';
 import { identityDataOf } from './identity-data.js';
 import type { IdentityDirectory } from './identity-directory.js';
 import type { InitialIdentityData } from './identity-settings.js';
-import { InitialData } from './initial-data.js';
+import { InitialData, labelOf } from './initial-data.js';
 
 export interface IdentityFollowerOptions {
   readonly bus: Pick<Bus, 'send'>;
@@ -51,6 +54,7 @@ export class IdentityFollower implements IdentityDirectory {
   #confirmedMs = -Infinity;
   /** Whether the partition has the initial data, or has rejected it. */
   #initialization: 'due' | 'stored' | 'rejected' = 'due';
+  #hasPostponed = false;
   #running: Promise<unknown> = Promise.resolve();
   #next: Promise<boolean> | undefined;
   #isPolling = false;
@@ -166,30 +170,64 @@ export class IdentityFollower implements IdentityDirectory {
   }
 
   /**
-   * Has what is missing of the initial data stored, once after the start and again after a purge.
+   * Gives the partition the initial data, once after the start and again after a purge.
    * @returns the entities that count although they cannot be stored yet; undefined if the copy must not be used
    */
   async #initialize(): Promise<readonly IdentityEntity[] | undefined> {
     const isDue =
       this.#initialization === 'due' || (this.#initialization === 'stored' && this.#copy.isUnwritten);
     if (this.#initialData === undefined || !isDue) return [];
-    const missing = await this.#initialData.missing((id) => this.#copy.has(id));
-    if (missing.length === 0) {
+    const entities = await this.#initialData.entities((id) => this.#copy.has(id));
+    if (entities.length === 0) return [];
+    const entries = entities.map((entity) => ({ entity, creationKey: NO_KEY }));
+    const { restoreToken } = this.#initialData;
+    if (entities.every((entity) => this.#copy.has(idOfEntity(entity)))) {
+      // The partition only has to remember the entries. Callers do not wait for that, because it may be paused.
       this.#initialization = 'stored';
+      void this.#setUp('APPLY', { entries, restoreToken }).then((outcome) => {
+        if (!this.#report(outcome)) this.#initialization = 'due';
+      });
       return [];
     }
-    const value = { entries: missing.map((entity) => ({ entity, creationKey: NO_KEY })), problems: [] };
-    const outcome = await this.#send({ valueType: 'IDENTITY_SETUP', intent: 'INITIALIZE', value });
-    // Nothing can be stored or changed before every broker is upgraded, so the settings are all there is.
-    if (isDuringUpgrade(outcome)) return missing;
-    const problems = problemsOf(outcome);
+    let outcome = await this.#setUp('APPLY', { entries, restoreToken });
+    const isUpgrading = isDuringUpgrade(outcome);
+    if (isUpgrading) {
+      // An older broker would also create the entries that were deleted. The next poll tries again.
+      if (!this.#copy.isUnwritten) return this.#postpone();
+      outcome = await this.#setUp('INITIALIZE', { entries });
+      // The oldest brokers cannot store identity data at all, so the settings are all there is.
+      if (isDuringUpgrade(outcome)) return entities;
+    }
     // A partition that is paused or out of disk space must not lock out those who are stored already.
-    if (problems === undefined) return this.#copy.isUnwritten ? undefined : [];
-    for (const problem of problems)
-      this.options.logger.warn({}, `Initial identity data was not stored: ${problem}`);
+    if (!this.#report(outcome)) return this.#copy.isUnwritten ? undefined : [];
     if (!(await this.#fetch())) return undefined;
-    this.#initialization = this.#copy.isUnwritten ? 'rejected' : 'stored';
+    if (this.#copy.isUnwritten) this.#initialization = 'rejected';
+    else this.#initialization = isUpgrading ? 'due' : 'stored';
     return [];
+  }
+
+  #postpone(): readonly IdentityEntity[] {
+    const message = 'New entries of the initial identity data are created when every broker is upgraded.';
+    if (!this.#hasPostponed) this.options.logger.info({}, message);
+    this.#hasPostponed = true;
+    return [];
+  }
+
+  #setUp(intent: 'APPLY' | 'INITIALIZE', fields: InputOf<'IDENTITY_SETUP'>): Promise<CommandOutcome> {
+    const value = VALUE_TYPES.IDENTITY_SETUP.value.create(fields);
+    return this.#send({ valueType: 'IDENTITY_SETUP', intent, value });
+  }
+
+  /** Logs what the partition has done with the initial data. Returns false if the command has to be sent again. */
+  #report(outcome: CommandOutcome): boolean {
+    const { logger } = this.options;
+    const problems = problemsOf(outcome);
+    for (const problem of problems ?? []) logger.warn({}, `Initial identity data was not stored: ${problem}`);
+    if (outcome.kind === 'accepted' && outcome.record.valueType === 'IDENTITY_SETUP') {
+      for (const entity of outcome.record.value.entries.flatMap((entry) => entry.entity ?? []))
+        logger.info({}, `Initial identity data was added to the stored data: ${labelOf(entity)}`);
+    }
+    return problems !== undefined;
   }
 
   #send<V extends 'IDENTITY_QUERY' | 'IDENTITY_SETUP'>(request: Request<V>): Promise<CommandOutcome> {

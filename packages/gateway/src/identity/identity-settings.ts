@@ -18,7 +18,7 @@ export interface RequestedAuthorization {
   readonly permissionTypes: readonly string[];
 }
 
-/** What is missing of it is created at each start. What exists is not changed. */
+/** A start creates the entries that are new. What exists is not changed, and what was deleted stays deleted. */
 export interface InitialIdentityData {
   readonly users?: readonly InitialUser[];
   readonly groups?: readonly Container[];
@@ -27,6 +27,8 @@ export interface InitialIdentityData {
   readonly mappingRules?: readonly MappingRule[];
   readonly memberships?: readonly Membership[];
   readonly authorizations?: readonly RequestedAuthorization[];
+  /** Any text. The first start with each new one also creates the entries that were deleted. */
+  readonly restoreToken?: string | undefined;
 }
 
 export interface IdentityDataSettings {

@@ -21,16 +21,24 @@ export class InitialData {
 
   constructor(private readonly data: InitialIdentityData) {}
 
-  /** The entities without those that are known to exist. Containers come before their members. */
-  async missing(exists: (id: string) => boolean): Promise<readonly IdentityEntity[]> {
+  get restoreToken(): string {
+    return this.data.restoreToken ?? '';
+  }
+
+  /** Containers come before their members. A user who is known to exist has no hash, because that is slow to compute. */
+  async entities(exists: (id: string) => boolean): Promise<readonly IdentityEntity[]> {
     const users: IdentityEntity[] = [];
     for (const user of this.data.users ?? []) {
-      if (exists(idOfEntity(userEntity(user, '')))) continue;
+      const withoutHash = userEntity(user, '');
+      if (exists(idOfEntity(withoutHash))) {
+        users.push(withoutHash);
+        continue;
+      }
       const passwordHash = this.#hashes.get(user) ?? (await hashPassword(user.password));
       this.#hashes.set(user, passwordHash);
       users.push(userEntity(user, passwordHash));
     }
-    return [...users, ...entitiesBesidesUsers(this.data).filter((entity) => !exists(idOfEntity(entity)))];
+    return [...users, ...entitiesBesidesUsers(this.data)];
   }
 }
 
@@ -51,7 +59,8 @@ export function problemsOfInitialData({
   ];
 }
 
-function labelOf(entity: IdentityEntity): string {
+/** How messages about the initial data name an entry. */
+export function labelOf(entity: IdentityEntity): string {
   const { type, value } = entity;
   if (type === 'AUTHORIZATION') return `authorization of ${value.ownerType}:${value.ownerId}`;
   return type === 'MEMBERSHIP' ? `member of ${value.containerType}:${value.containerId}` : idOfEntity(entity);

@@ -32,7 +32,7 @@ function setTyped(person: Person | undefined): void {
   typed.value = person;
 }
 
-/** `/authentication/me` has only the ids of groups, but a task may name a group by its name too. */
+/** Unlike `/authentication/me`, this also says which tasks the caller may change. */
 async function callerOf(signal: AbortSignal): Promise<Person> {
   const { user } = await get<ServerHealth>('/grevy/health', signal);
   return { username: user?.name ?? '', groups: user?.groups ?? [], canLogout: Boolean(user?.name), user };

@@ -9,6 +9,7 @@ import { clusterVariable } from './cluster-variable.js';
 import { clock } from './clock.js';
 import { deployment } from './deployment.js';
 import { globalListener } from './global-listener.js';
+import { groupNames } from './group-names.js';
 import { message } from './message.js';
 import { messageSubscription } from './message-subscription.js';
 import { purge } from './purge.js';
@@ -34,6 +35,7 @@ export const EXCHANGED_VALUES = {
   GLOBAL_LISTENER: globalListener,
   PURGE: purge,
   SCALE: scale,
+  GROUP_NAMES: groupNames,
 } as const;
 
 export type DistributedValueType = 'NULL_VAL' | keyof typeof EXCHANGED_VALUES;

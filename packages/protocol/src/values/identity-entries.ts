@@ -6,6 +6,7 @@ import { NO_KEY } from '../key.js';
 import type { Infer, VariantOf } from '../schema/description.js';
 import { command, event } from '../schema/intents.js';
 import { object } from '../schema/object.js';
+import { STORED_ONLY_SINCE_HARDENING } from '../schema/since.js';
 import { authorization, CONTAINER_TYPES, mappingRule, OWNER_TYPES, user } from './identity.js';
 
 const container = object((field) => ({
@@ -61,14 +62,27 @@ export function idOfEntity({ type, value }: IdentityEntity): string {
 }
 
 export const identitySetup = object((field) => ({
-  /** Those that do not exist are created, in this order. */
+  /** In a command, the initial data in the order of its creation. In ADDED and in the response, what was added, without hashes. */
   entries: field.listOf(identityEntry),
   /** In the event: why entries could not be created. */
   problems: field.identifiers(),
+  /** APPLY: with a token that the partition has not seen before, it also creates the entries that were deleted. */
+  restoreToken: field.string('', STORED_ONLY_SINCE_HARDENING),
+  /** REMEMBERED: the IDs of the entries that are not to be created again. */
+  rememberedIds: field.identifiers(STORED_ONLY_SINCE_HARDENING),
 }));
 export type IdentitySetupValue = Infer<typeof identitySetup>;
 
-export const identitySetupIntents = { INITIALIZE: command(0), INITIALIZED: event(1) } as const;
+export const identitySetupIntents = {
+  /** It has only the entries that the gateway misses. */
+  INITIALIZE: command(0),
+  INITIALIZED: event(1),
+  /** It has all entries, so that the partition can remember them (ADR 181). A user who exists comes without a password hash. */
+  APPLY: command(2, STORED_ONLY_SINCE_HARDENING),
+  REMEMBERED: event(3, STORED_ONLY_SINCE_HARDENING),
+  /** The settings have added one entry to existing identity data. The audit log shows it. */
+  ADDED: event(4, STORED_ONLY_SINCE_HARDENING),
+} as const;
 
 /** The query says how far a gateway's copy is; the result says how far it is with the result's entries. */
 export const identityQuery = object((field) => ({

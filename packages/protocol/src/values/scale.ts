@@ -3,12 +3,14 @@ import { NO_KEY } from '../key.js';
 import type { Infer, VariantOf } from '../schema/description.js';
 import { command, event } from '../schema/intents.js';
 import { object } from '../schema/object.js';
+import { STORED_ONLY_SINCE_HARDENING } from '../schema/since.js';
 import { clusterVariable } from './cluster-variable.js';
 import { conditionalSubscription } from './conditional-subscription.js';
 import { decisionRequirements } from './decision-requirements.js';
 import { decision } from './decision.js';
 import { form } from './form.js';
 import { globalListener } from './global-listener.js';
+import { groupNames } from './group-names.js';
 import { messageStartEventSubscription } from './message-start-event-subscription.js';
 import { process } from './process.js';
 import { resource } from './resource.js';
@@ -29,6 +31,7 @@ const COPIED_VALUES = {
   MESSAGE_START_EVENT_SUBSCRIPTION: messageStartEventSubscription,
   SIGNAL_SUBSCRIPTION: signalSubscription,
   CONDITIONAL_SUBSCRIPTION: conditionalSubscription,
+  GROUP_NAMES: groupNames,
 };
 export type CopiedValue = VariantOf<typeof COPIED_VALUES>;
 
@@ -55,6 +58,8 @@ export const scale = object((field) => ({
   clockKey: field.key(NO_KEY),
   isClockPinned: field.boolean(false),
   clockMs: field.long(0),
+  /** ANNOUNCE: the counter above which all partitions issue their keys. */
+  lowestKeyCounter: field.long(0, STORED_ONLY_SINCE_HARDENING),
 }));
 export type ScaleValue = Infer<typeof scale>;
 

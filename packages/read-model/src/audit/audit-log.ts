@@ -14,6 +14,7 @@ import {
 } from '../storage/states.js';
 import { AUDIT_RULES, type AuditRule } from './audited-commands.js';
 import { AuditedBatchItems } from './batch-items.js';
+import { subjectOfInitialEntry } from './initial-data.js';
 import { subjectOfCommand, subjectOfOutcome, subjectOfPart, type Subject } from './subjects.js';
 
 /** The entry of a command that has no result yet. */
@@ -71,6 +72,10 @@ export class AuditLog {
     const entry = this.#open.get(sourceRecordPosition);
     if (entry !== undefined) this.#continue(entry, record);
     if (recordType !== 'EVENT') return;
+    if (record.valueType === 'IDENTITY_SETUP' && record.intent === 'ADDED') {
+      const subject = subjectOfInitialEntry(this.tables, record.value);
+      if (subject !== undefined) this.#add(record, subject);
+    }
     if (record.valueType === 'BATCH_OPERATION_CREATION') this.#batchItems.remember(record.key, record.value);
     if (record.valueType === 'BATCH_OPERATION_EXECUTION') {
       const subject = this.#batchItems.subjectOf(record);

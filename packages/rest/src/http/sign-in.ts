@@ -28,7 +28,7 @@ export function signInOf(
     token,
     claims,
     userName: sender?.name,
-    groups: profile?.candidateGroups ?? textsInClaim(claims, groupsClaim),
+    groups: profile?.groupIds ?? textsInClaim(claims, groupsClaim),
     role: profile === undefined ? roleOf(claims, roles) : nearestRole(permissions),
     profile,
   };

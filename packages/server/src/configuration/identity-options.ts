@@ -92,6 +92,7 @@ function initialDataOf(configuration: Configuration, hasUsers: boolean): Initial
     })),
     memberships: [...ofDefaultRoles, ...groups.memberships, ...roles.memberships, ...tenants.memberships],
     authorizations: entries.of('authorizations').map(authorizationOf),
+    restoreToken: configuration.value(SETTINGS['grevy.security.restoreInitialData']),
   };
 }
 

@@ -28,6 +28,7 @@ export const acknowledge: CommandHandler<'COMMAND_DISTRIBUTION'> = {
       intent,
       commandValue: EMPTY_COMMAND_VALUE,
     });
+    processing.releaseResponse(key);
     if (valueType === 'CLOCK') respondToClockChange(processing, key);
     const command = distribution?.started.commandValue;
     if (command?.type === 'PURGE') continuePurge(processing, key, intent, command.value);

@@ -9,8 +9,12 @@ import {
   type IdentityValueType,
   type Key,
 } from '@grevy/protocol';
+import { currentPartitionCount } from '../../behaviours/partitions.js';
 import type { Processing } from '../../kernel/processing.js';
+import { distributeGroupNames } from '../group-names/change.js';
+import { changedGroup } from '../group-names/named-groups.js';
 import type { CommandHandler } from '../handler.js';
+import { trackDeletions } from './deleted-entries.js';
 import { violationOf } from './rules.js';
 
 const EVENTS = { CREATE: 'CREATED', UPDATE: 'UPDATED', DELETE: 'DELETED' } as const;
@@ -21,8 +25,16 @@ function changeIdentity<V extends IdentityValueType>(change: IdentityChange): Co
       const isExternal = 'isExternal' in value && value.isExternal;
       const entity = entityOfValue(value);
       const violation = violationOf(processing.state.identities, change, entity, isExternal);
-      if (violation !== undefined) processing.rejectAndRespond(violation.rejectionType, violation.reason);
-      else processing.respond(...writeChange(processing, change, entity));
+      if (violation !== undefined)
+        return processing.rejectAndRespond(violation.rejectionType, violation.reason);
+      const [valueType, intent, key, changed] = writeChange(processing, change, entity);
+      if (change === 'DELETE') trackDeletions(processing);
+      const group = changedGroup(processing.state, change, entity, key);
+      if (group !== undefined) distributeGroupNames(processing, key, 'CHANGE', [group]);
+      // The client may start an instance on any partition next, and its task has to find the group.
+      if (group !== undefined && currentPartitionCount(processing) > 1)
+        processing.respondWhenDistributed(valueType, intent, key, changed);
+      else processing.respond(valueType, intent, key, changed);
     },
   };
 }

@@ -1,21 +1,95 @@
-/** IDENTITY_SETUP INITIALIZE: creates what is missing of the initial data, and changes nothing that exists (spec 32 §3.2). */
-import { NO_KEY } from '@grevy/protocol';
+/**
+ * IDENTITY_SETUP APPLY and INITIALIZE: create the entries of the initial data that are new. They change nothing that exists, and
+ * leave out what has been deleted (spec 32 §3.2, ADR 181).
+ */
+import {
+  NO_KEY,
+  VALUE_TYPES,
+  type IdentityEntity,
+  type IdentityEntry,
+  type NamedGroup,
+} from '@grevy/protocol';
+import type { Processing } from '../../kernel/processing.js';
+import { idOfRestoreToken, initialIdOf } from '../../state/initial-entries.js';
+import { distributeGroupNames } from '../group-names/change.js';
+import { changedGroup } from '../group-names/named-groups.js';
 import type { CommandHandler } from '../handler.js';
 import { writeChange } from './change.js';
-import { violationOf } from './rules.js';
+import { hasUntrackedDeletions, rememberEntries, wasDeleted } from './deleted-entries.js';
+import { formatChange, violationOf } from './rules.js';
+
+const { value: setupValue } = VALUE_TYPES.IDENTITY_SETUP;
+
+const WAY_BACK =
+  'Remove it from camunda.security.initialization, or give grevy.security.restoreInitialData a new value to create it again';
+const DELETED = `it has been deleted, and stays deleted. ${WAY_BACK}`;
+const PERHAPS_DELETED = `it may have been deleted before the upgrade, and so is left out. ${WAY_BACK}`;
 
 export const initializeIdentities: CommandHandler<'IDENTITY_SETUP'> = {
-  process(processing, { value }) {
+  process(processing, { value: { entries, restoreToken } }) {
+    const { state } = processing;
+    const isFirstData = state.identities.summary.lastChangeKey === NO_KEY;
+    const isUncertain = hasUntrackedDeletions(state);
+    const tokenIds = restoreToken === '' ? [] : [idOfRestoreToken(restoreToken)];
+    const isRestoring = tokenIds.some((id) => !state.initialEntries.has(id));
+    const deletionOf = (entity: IdentityEntity): string | undefined => {
+      // The gateway has seen this user a moment ago.
+      if (entity.type === 'USER' && entity.value.passwordHash === '') return DELETED;
+      if (isRestoring) return undefined;
+      if (isUncertain) return PERHAPS_DELETED;
+      return wasDeleted(state, entity) ? DELETED : undefined;
+    };
+
+    const created: IdentityEntry[] = [];
+    const seenIds: string[] = [];
     const problems: string[] = [];
-    for (const { entity } of value.entries) {
-      if (entity === null) continue;
+    for (const entity of entries.flatMap((entry) => entry.entity ?? [])) {
       // Settings may name members and owners that only the issuer of tokens knows.
-      const violation = violationOf(processing.state.identities, 'CREATE', entity, true);
-      if (violation === undefined) writeChange(processing, 'CREATE', entity);
-      else if (violation.rejectionType !== 'ALREADY_EXISTS') problems.push(violation.reason);
+      const violation = violationOf(state.identities, 'CREATE', entity, true);
+      if (violation?.rejectionType !== 'ALREADY_EXISTS') {
+        const deletion = deletionOf(entity);
+        if (deletion !== undefined) {
+          problems.push(`Expected to ${formatChange('CREATE', entity)}, but ${deletion}`);
+        } else if (violation === undefined) {
+          created.push(create(processing, entity));
+        } else {
+          // The next start tries this entry again.
+          problems.push(violation.reason);
+          continue;
+        }
+      }
+      seenIds.push(initialIdOf(entity));
     }
-    const result = { entries: [], problems };
+    rememberEntries(processing, [...seenIds, ...tokenIds]);
+    distributeGroups(processing, created);
+    const added = isFirstData ? [] : created;
+    if (state.featureLevel.has('HARDENING')) {
+      for (const entry of added)
+        processing.event('IDENTITY_SETUP', 'ADDED', NO_KEY, setupValue.create({ entries: [entry] }));
+    }
+    const result = setupValue.create({ problems });
     processing.event('IDENTITY_SETUP', 'INITIALIZED', NO_KEY, result);
-    processing.respond('IDENTITY_SETUP', 'INITIALIZED', NO_KEY, result);
+    processing.respond('IDENTITY_SETUP', 'INITIALIZED', NO_KEY, { ...result, entries: added });
   },
 };
+
+/** Returns the entry as it may be shown: with its key, and without the hash of a password. */
+function create(processing: Processing, entity: IdentityEntity): IdentityEntry {
+  const [, , creationKey] = writeChange(processing, 'CREATE', entity);
+  const { type, value } = entity;
+  if (type === 'USER') return { creationKey, entity: { type, value: { ...value, passwordHash: '' } } };
+  if (type !== 'AUTHORIZATION') return { creationKey, entity };
+  return { creationKey, entity: { type, value: { ...value, authorizationKey: creationKey } } };
+}
+
+/** The response does not wait for the other partitions, because nobody could sign in while one of them is down. */
+function distributeGroups(processing: Processing, created: readonly IdentityEntry[]): void {
+  const groups = new Map<string, NamedGroup>();
+  for (const { entity, creationKey } of created) {
+    const group = entity === null ? undefined : changedGroup(processing.state, 'CREATE', entity, creationKey);
+    if (group !== undefined) groups.set(group.groupId, group);
+  }
+  const lastKey = created.at(-1)?.creationKey;
+  if (lastKey !== undefined && groups.size > 0)
+    distributeGroupNames(processing, lastKey, 'CHANGE', [...groups.values()]);
+}

@@ -71,7 +71,8 @@ function missing(type: string, id: string): readonly [RejectionType, string] {
   return ['NOT_FOUND', `the ${formatIdentity(type, id)} does not exist`];
 }
 
-function formatChange(change: IdentityChange, entity: IdentityEntity): string {
+/** It follows "Expected to". */
+export function formatChange(change: IdentityChange, entity: IdentityEntity): string {
   const { type, value } = entity;
   if (type === 'AUTHORIZATION' && change === 'CREATE')
     return `create an authorization for the ${formatIdentity(value.ownerType, value.ownerId)}`;

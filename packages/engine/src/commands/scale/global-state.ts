@@ -3,6 +3,7 @@ import {
   estimateRecordSize,
   isKey,
   NO_KEY,
+  VALUE_TYPES,
   type CopiedEntity,
   type CopiedValue,
   type Key,
@@ -32,7 +33,8 @@ export function announcedState(state: EngineState, key: Key): Partial<ScaleValue
   const entities = state.globalListeners.all
     .filter(({ source }) => source === 'API')
     .map((value): CopiedEntity => ({ key, content: { type: 'GLOBAL_LISTENER', value } }));
-  return { purgeId, purgeKey, clockKey, isClockPinned, clockMs, entities };
+  const lowestKeyCounter = state.lowestKey.counter;
+  return { purgeId, purgeKey, clockKey, isClockPinned, clockMs, lowestKeyCounter, entities };
 }
 
 /** What has a key between the two, ascending, as far as one page takes it. The `lastKey` of the last page is `endKey`. */
@@ -70,18 +72,22 @@ function definitionTables(state: EngineState): Record<TableWithScope<'copied'>, 
     forms: copied(state.forms, ({ value }) => ({ type: 'FORM', value })),
     resources: copied(state.resources, ({ value }) => ({ type: 'RESOURCE', value })),
     'cluster-variables': copied(clusterVariables.table, (value) => ({ type: 'CLUSTER_VARIABLE', value })),
+    'group-names': copied(state.groupNames.table, (group, key) => ({
+      type: 'GROUP_NAMES',
+      value: VALUE_TYPES.GROUP_NAMES.value.create({ groups: [{ ...group, key, isDeleted: false }] }),
+    })),
   };
 }
 
 function copied<Row>(
   table: { keys(): Iterable<number>; get(key: number): Row | undefined },
-  contentOf: (row: Row) => CopiedValue,
+  contentOf: (row: Row, key: Key) => CopiedValue,
 ): CopiedTable {
   return {
     keys: () => table.keys(),
     entitiesOf(key) {
       const row = table.get(key);
-      return row === undefined ? [] : [{ key, content: contentOf(row) }];
+      return row === undefined ? [] : [{ key, content: contentOf(row, key) }];
     },
   };
 }

@@ -11,6 +11,8 @@ import { purgePartition } from '../purge/purge.js';
 export const announcePartitions = distributedStep('ANNOUNCED', (processing, value) => {
   if (isReadyPartition(processing)) return;
   const { purgeId, purgeKey, clockKey: key, isClockPinned: isPinned, clockMs: valueMs } = value;
+  if (value.lowestKeyCounter > 0)
+    processing.event('LOWEST_KEY', 'RAISED', NO_KEY, { counter: value.lowestKeyCounter });
   // Read models ignore the records of a partition until it has come to the last purge.
   if (purgeId > 0) purgePartition(processing, purgeKey, purgeId);
   if (key !== NO_KEY || isPinned || valueMs !== 0) adoptClock(processing, { key, isPinned, valueMs });

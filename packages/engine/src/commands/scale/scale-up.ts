@@ -2,7 +2,7 @@
  * SCALE SCALE_UP: the first partition brings in partitions that have been opened empty (ADR 166). Each step is a distribution,
  * and begins when all receivers have acknowledged the one before:
  *  1. ANNOUNCE, to all others: from here on, whatever is distributed also goes to the new partitions.
- *  2. COPY_DEFINITIONS, page by page: the definitions and cluster variables from before the announcement.
+ *  2. COPY_DEFINITIONS, page by page: the definitions, cluster variables and names of groups from before the announcement.
  *  3. COPY_START_EVENTS, page by page: what the definitions wait for with their start events.
  *  4. FINISH: the new partitions take requests.
  *

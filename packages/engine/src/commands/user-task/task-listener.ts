@@ -2,6 +2,7 @@
  * USER_TASK COMPLETE_TASK_LISTENER and DENY_TASK_LISTENER: what a listener has decided takes effect (spec 31 §5). Both are
  * processed inside the completion of its job, so the change that they are for is still under way.
  */
+import { withAddedGroupsResolved } from '../../behaviours/candidate-groups.js';
 import { differingAttributes, withAttributes } from '../../behaviours/user-task-attributes.js';
 import { continueChange, denyChange } from '../../behaviours/user-task-lifecycle.js';
 import { ELEMENTS } from '../../elements/registry.js';
@@ -12,7 +13,8 @@ export const completeTaskListener: CommandHandler<'USER_TASK'> = {
   process(processing, { key, value }) {
     const { state } = processing;
     const pending = state.userTasks.native.getOrThrow(key).change.value;
-    const corrected = withAttributes(pending, value, value.changedAttributes);
+    const requested = withAttributes(pending, value, value.changedAttributes);
+    const corrected = withAddedGroupsResolved(processing, pending, requested);
     const changedAttributes = differingAttributes(pending, corrected);
     if (changedAttributes.length > 0)
       processing.event('USER_TASK', 'CORRECTED', key, { ...corrected, changedAttributes });

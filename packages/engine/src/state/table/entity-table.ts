@@ -148,8 +148,13 @@ export abstract class EntityTable<K extends number | string, S extends number | 
   }
 
   /** Numeric keys ascend. It reads no evicted entity back. */
-  *keys(): Generator<K> {
+  keys(): Generator<K> {
+    return this.keysFromPage(-Infinity);
+  }
+
+  protected *keysFromPage(firstNumber: number): Generator<K> {
     for (const number of sortedUnion(this.#pages.keys(), this.#storage?.numbers ?? [])) {
+      if (number < firstNumber) continue;
       const page = this.#page(number);
       for (const slot of page === undefined ? [] : sortedUnion(page.hot.keys(), page.stored)) {
         const key = this.keyAt(number, slot);

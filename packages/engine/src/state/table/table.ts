@@ -40,6 +40,11 @@ export class Table<V extends Entity> extends EntityTable<number, number, V> {
     this.#indexes = indexes;
   }
 
+  /** The keys above one, ascending. */
+  *keysAfter(lastKey: number): Generator<number> {
+    for (const key of this.keysFromPage(this.pageNumber(lastKey))) if (key > lastKey) yield key;
+  }
+
   protected override isKey(key: number | string): key is number {
     return typeof key === 'number';
   }

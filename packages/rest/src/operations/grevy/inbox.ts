@@ -28,8 +28,7 @@ export const INBOX_OPERATIONS = [
           `The value for limit is '${body.limit}' but must be from 1 to ${MAX_INBOX_ITEMS}.`,
         );
       }
-      const request = { ...body, groups: withGroupNames(body.groups, call) };
-      return readInbox(request, new Date(call.services.runtime.now()).toISOString(), await searchOf(call));
+      return readInbox(body, new Date(call.services.runtime.now()).toISOString(), await searchOf(call));
     },
   }),
   operation({
@@ -47,17 +46,6 @@ export const INBOX_OPERATIONS = [
     },
   }),
 ];
-
-/** A model may name a candidate group by its id or by its name, and clients know only the ids. */
-function withGroupNames(
-  groupIds: readonly string[],
-  { signIn, services: { gateway } }: Call,
-): readonly string[] {
-  // Reading the directory starts to follow it, which a server without stored groups need not pay for.
-  if (signIn === undefined || gateway.settings.identityData === undefined) return groupIds;
-  const groups = gateway.identity.data?.groups.filter(({ id }) => groupIds.includes(id)) ?? [];
-  return [...new Set([...groupIds, ...groups.map(({ name }) => name)])];
-}
 
 /** Whoever may read a task may read the name of its case, which comes from its instance. */
 async function searchOf(call: Call): Promise<Search> {

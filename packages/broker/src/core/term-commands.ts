@@ -1,0 +1,74 @@
+/**
+ * Writes the commands that a partition needs at most once in each term of a leader: those that give it the settings of its broker,
+ * and those that complete an upgrade. Each waits until every broker of the cluster can read it.
+ */
+import {
+  dueGroupNames,
+  dueListenerConfiguration,
+  dueLowestKey,
+  type DueCommand,
+  type Engine,
+} from '@grevy/engine';
+import { FEATURE_LEVELS } from '@grevy/protocol';
+import { FEATURE_LEVEL_CHECK_MS } from '../limits.js';
+import type { CheckOutlet } from './check-outlet.js';
+import type { Moment } from './moment.js';
+import { Period } from './period.js';
+
+interface TermCommand {
+  readonly featureLevel: number;
+  /** Undefined if the partition does not need it. */
+  readonly find: (engine: Engine) => DueCommand | undefined;
+}
+
+const TERM_COMMANDS: readonly TermCommand[] = [
+  {
+    featureLevel: FEATURE_LEVELS.HARDENING,
+    find: ({ state, environment }) => dueLowestKey(state, environment.lowestKeyCounter ?? 0),
+  },
+  {
+    featureLevel: FEATURE_LEVELS.ENGINE_OF_8_9,
+    find: ({ state, environment }) => dueListenerConfiguration(state, environment.globalListeners ?? []),
+  },
+  { featureLevel: FEATURE_LEVELS.HARDENING, find: ({ state }) => dueGroupNames(state) },
+];
+
+export class TermCommands {
+  #unsettled = TERM_COMMANDS;
+  /** Nothing tells a partition at rest that the cluster has reached a level, so it looks for itself while it has a reason to. */
+  #levelChecks: Period | undefined;
+
+  /** The commands that can be written at once come before those of any client. */
+  constructor(
+    private readonly engine: Engine,
+    private readonly outlet: CheckOutlet,
+    at: Moment,
+  ) {
+    this.check(at);
+    if (this.#waitsForLevel.some(({ find }) => find(engine) !== undefined))
+      this.#levelChecks = new Period(FEATURE_LEVEL_CHECK_MS, at);
+  }
+
+  restMs(at: Moment): number {
+    return this.#levelChecks?.restMs(at) ?? Infinity;
+  }
+
+  check(at: Moment): void {
+    if (this.#unsettled.length === 0 && this.#levelChecks === undefined) return;
+    const { engine, outlet } = this;
+    const writableLevel = outlet.writableFeatureLevel();
+    this.#unsettled = this.#unsettled.filter(({ featureLevel, find }) => {
+      if (featureLevel > writableLevel) return true;
+      const command = find(engine);
+      if (command !== undefined) outlet.write([command]);
+      // Commands that are processed below the level may still make this one necessary.
+      return command === undefined && featureLevel > engine.state.featureLevel.current;
+    });
+    if (this.#levelChecks?.isOver(at) === true && this.#waitsForLevel.length === 0)
+      this.#levelChecks = undefined;
+  }
+
+  get #waitsForLevel(): readonly TermCommand[] {
+    return this.#unsettled.filter(({ featureLevel }) => featureLevel > this.outlet.writableFeatureLevel());
+  }
+}

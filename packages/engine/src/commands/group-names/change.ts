@@ -1,0 +1,37 @@
+/** GROUP_NAMES CHANGE: partition 1 tells all partitions which groups there are, and what they are called (ADR 180). */
+import { VALUE_TYPES, type GroupNamesValue, type Key, type NamedGroup } from '@grevy/protocol';
+import { acknowledgeDistribution, distribute } from '../../behaviours/command-distribution.js';
+import type { Processing } from '../../kernel/processing.js';
+import type { CommandHandler } from '../handler.js';
+import { beginResolvingOpenTasks } from './resolve-open-tasks.js';
+
+/** @param key ascends from one change to the next */
+export function distributeGroupNames(
+  processing: Processing,
+  key: Key,
+  origin: GroupNamesValue['origin'],
+  groups: readonly NamedGroup[],
+): void {
+  const value = VALUE_TYPES.GROUP_NAMES.value.create({ groups, origin });
+  applyChange(processing, key, value);
+  distribute(processing, key, {
+    valueType: 'GROUP_NAMES',
+    intent: 'CHANGE',
+    commandValue: { type: 'GROUP_NAMES', value },
+  });
+}
+
+export const changeGroupNames: CommandHandler<'GROUP_NAMES'> = {
+  process(processing, command) {
+    // A change whose acknowledgement is late comes again, and must not undo those after it.
+    if (command.key > processing.state.groupNames.status.lastChangeKey)
+      applyChange(processing, command.key, command.value);
+    else processing.reject('ALREADY_EXISTS', 'This change of the names of groups has been applied before');
+    acknowledgeDistribution(processing, command);
+  },
+};
+
+function applyChange(processing: Processing, key: Key, value: GroupNamesValue): void {
+  processing.event('GROUP_NAMES', 'CHANGED', key, value);
+  if (value.origin === 'END_OF_UPGRADE') beginResolvingOpenTasks(processing);
+}

@@ -1,0 +1,51 @@
+/** Which entries of the table of group names follow from the identity data of partition 1 (ADR 180). */
+import {
+  qualifiedId,
+  type IdentityChange,
+  type IdentityEntity,
+  type Key,
+  type NamedGroup,
+} from '@grevy/protocol';
+import type { EngineState } from '../../state/engine-state.js';
+
+/** The entry that a change of the identity data makes, after its event has been applied; undefined if it makes none. */
+export function changedGroup(
+  state: EngineState,
+  change: IdentityChange,
+  entity: IdentityEntity,
+  key: Key,
+): NamedGroup | undefined {
+  const groupId = groupIdIn(entity);
+  if (groupId === undefined || !state.featureLevel.has('HARDENING')) return undefined;
+  const knownName = state.groupNames.nameOf(groupId);
+  // An older version has stored this group, and GROUP_NAMES PUBLISH will send it together with the others.
+  if (entity.type === 'CONTAINER' && change !== 'CREATE' && knownName === undefined) return undefined;
+  if (change === 'DELETE')
+    return entity.type === 'CONTAINER' ? { key, groupId, name: '', isDeleted: true } : undefined;
+  const group = namedGroup(state, key, groupId);
+  return group.name === knownName ? undefined : group;
+}
+
+/** The groups that were stored below the feature level, in the order of the identity data. */
+export function* unpublishedGroups(state: EngineState, lastKey: Key): Generator<NamedGroup> {
+  const seen = new Set<string>();
+  for (const [key, { entity }] of state.identities.changedAfter(lastKey)) {
+    const groupId = entity === null ? undefined : groupIdIn(entity);
+    if (groupId === undefined || seen.has(groupId) || state.groupNames.nameOf(groupId) !== undefined)
+      continue;
+    seen.add(groupId);
+    yield namedGroup(state, key, groupId);
+  }
+}
+
+/** The groups of a token's claim need not be stored. That a role, a tenant or an authorization names one shows that its ID exists. */
+function groupIdIn({ type, value }: IdentityEntity): string | undefined {
+  if (type === 'CONTAINER') return value.containerType === 'GROUP' ? value.id : undefined;
+  if (type === 'MEMBERSHIP') return value.memberType === 'GROUP' ? value.memberId : undefined;
+  return type === 'AUTHORIZATION' && value.ownerType === 'GROUP' ? value.ownerId : undefined;
+}
+
+function namedGroup({ identities }: EngineState, key: Key, groupId: string): NamedGroup {
+  const stored = identities.get(qualifiedId('GROUP', groupId));
+  return { key, groupId, name: stored?.type === 'CONTAINER' ? stored.value.name : '', isDeleted: false };
+}

@@ -1,0 +1,75 @@
+/**
+ * GROUP_NAMES RESOLVE: once after an upgrade, a partition replaces the names of groups in the open tasks that an older version
+ * has created (ADR 180). No listener runs, because the task is offered to the same people as before.
+ */
+import { isKey, NO_KEY, VALUE_TYPES, type Key, type NamedGroup } from '@grevy/protocol';
+import { resolveGroupNames } from '../../behaviours/candidate-groups.js';
+import type { Processing } from '../../kernel/processing.js';
+import { GROUP_NAMES_PAGE_BATCH_SHARE, GROUP_NAMES_PAGE_KEYS } from '../../limits.js';
+import type { UserTask } from '../../state/user-tasks.js';
+import type { CommandHandler } from '../handler.js';
+import { jobBasedUserTask } from '../user-task/requested-changes.js';
+
+const { value: groupNamesValue } = VALUE_TYPES.GROUP_NAMES;
+
+/** Exporters see it in USER_TASK UPDATED. */
+const ACTION = 'resolveGroupNames';
+
+export function beginResolvingOpenTasks(processing: Processing): void {
+  const value = groupNamesValue.create({ endKey: processing.state.keys.peek(0) });
+  processing.followUpInNextBatch('GROUP_NAMES', 'RESOLVE', NO_KEY, value);
+}
+
+export const resolveOpenTasks: CommandHandler<'GROUP_NAMES'> = {
+  process(processing, { value }) {
+    const { state, batch, environment } = processing;
+    const reservedBytes = environment.limits.maxBatchBytes * (1 - GROUP_NAMES_PAGE_BATCH_SHARE);
+    const keys = [state.userTasks.native, state.jobs]
+      .flatMap((table) => firstKeys(table.keysAfter(value.lastKey), value.endKey))
+      .sort((one, other) => one - other)
+      .slice(0, GROUP_NAMES_PAGE_KEYS);
+    let { lastKey } = value;
+    for (const key of keys) {
+      resolveTask(processing, key);
+      lastKey = key;
+      if (!batch.hasCapacityFor(reservedBytes)) break;
+    }
+    processing.event('GROUP_NAMES', 'RESOLVED', NO_KEY, { ...value, lastKey });
+    if (keys.length > 0)
+      processing.followUpInNextBatch('GROUP_NAMES', 'RESOLVE', NO_KEY, { ...value, lastKey });
+  },
+};
+
+function firstKeys(ascending: Iterable<number>, endKey: Key): readonly Key[] {
+  const keys: Key[] = [];
+  for (const key of ascending) {
+    if (key >= endKey || keys.length >= GROUP_NAMES_PAGE_KEYS) break;
+    if (isKey(key)) keys.push(key);
+  }
+  return keys;
+}
+
+function resolveTask(processing: Processing, key: Key): void {
+  const { userTasks, jobs, elementInstances } = processing.state;
+  const native = userTasks.native.get(key);
+  if (native !== undefined && native.state !== 'CREATED') return resolveChangingTask(processing, key, native);
+  // The job of an element that is gone would fail the whole page.
+  if (native === undefined && !elementInstances.has(jobs.getOrThrow(key).value.elementInstanceKey)) return;
+  const task = native?.value ?? jobBasedUserTask(processing, key);
+  if (task === undefined) return;
+  const candidateGroupsList = resolveGroupNames(processing, task.candidateGroupsList);
+  if (candidateGroupsList === task.candidateGroupsList) return;
+  const changes = { candidateGroupsList, changedAttributes: ['candidateGroupsList'], action: ACTION };
+  processing.event('USER_TASK', 'UPDATED', key, { ...task, ...changes });
+}
+
+/** USER_TASK UPDATED would drop the change that waits for listeners. The event that ends this change shows the IDs. */
+function resolveChangingTask(processing: Processing, key: Key, { value, change }: UserTask): void {
+  const texts = new Set([...value.candidateGroupsList, ...change.value.candidateGroupsList]);
+  const groups = [...texts].flatMap((name): NamedGroup[] => {
+    const [groupId = name] = resolveGroupNames(processing, [name]);
+    return groupId === name ? [] : [{ key: NO_KEY, groupId, name, isDeleted: false }];
+  });
+  if (groups.length > 0)
+    processing.event('GROUP_NAMES', 'TASK_RESOLVED', key, groupNamesValue.create({ groups }));
+}

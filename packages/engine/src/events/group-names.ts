@@ -1,0 +1,25 @@
+/** GROUP_NAMES events (ADR 180). */
+import type { NamedGroup, UserTaskValue } from '@grevy/protocol';
+import type { Applier } from './applier.js';
+
+export const groupNamesChanged: Applier<'GROUP_NAMES'> = (state, key, value) => {
+  state.groupNames.change(key, value);
+};
+
+export const groupNamesCopied: Applier<'GROUP_NAMES'> = (state, _key, { groups }) => {
+  state.groupNames.put(groups);
+};
+
+/** The task has the IDs afterwards, whether its listeners allow the change that is under way or deny it. */
+export const changingTaskResolved: Applier<'GROUP_NAMES'> = ({ userTasks }, key, { groups }) => {
+  const task = userTasks.native.getOrThrow(key);
+  const change = { ...task.change, value: withIds(task.change.value, groups) };
+  userTasks.native.put(key, { ...task, value: withIds(task.value, groups), change });
+};
+
+function withIds(task: UserTaskValue, groups: readonly NamedGroup[]): UserTaskValue {
+  const ids = task.candidateGroupsList.map(
+    (text) => groups.find(({ name }) => name === text)?.groupId ?? text,
+  );
+  return { ...task, candidateGroupsList: [...new Set(ids)] };
+}

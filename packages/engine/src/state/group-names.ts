@@ -1,0 +1,67 @@
+/** The IDs and names of all groups, with which a partition resolves the candidate groups of user tasks (ADR 180). */
+import { NO_KEY, type GroupNamesValue, type Key, type NamedGroup } from '@grevy/protocol';
+import { object, type Infer } from '@grevy/protocol/schema';
+import { entityCodec } from './entity-codec.js';
+import { GroupIndex } from './table/group-index.js';
+import type { StringTable } from './table/string-table.js';
+import type { TableSet } from './table/table-set.js';
+import type { Table } from './table/table.js';
+
+const storedGroup = object((field) => ({ groupId: field.identifier(), name: field.string('') }));
+type StoredGroup = Infer<typeof storedGroup>;
+
+const status = object((field) => ({
+  /** One partition makes all changes, so their keys ascend. */
+  lastChangeKey: field.key(NO_KEY),
+  /** Whether further pages of the groups that an older version has stored are still to come. */
+  isIncomplete: field.boolean(false),
+}));
+type Status = Infer<typeof status>;
+
+const ONLY_ROW = 'partition';
+const UNCHANGED = status.create({});
+
+export class GroupNames {
+  readonly #byId = new GroupIndex<StoredGroup, string>(({ groupId }) => groupId);
+  readonly #byName = new GroupIndex<StoredGroup, string>(({ name }) => (name === '' ? undefined : name));
+  /** By the key of the identity event from which an entry comes. */
+  readonly table: Table<StoredGroup>;
+  readonly #status: StringTable<Status>;
+
+  constructor(tables: TableSet) {
+    this.table = tables.table('group-names', entityCodec(storedGroup), [this.#byId, this.#byName]);
+    this.#status = tables.stringTable('group-names-status', entityCodec(status));
+  }
+
+  get status(): Status {
+    return this.#status.get(ONLY_ROW) ?? UNCHANGED;
+  }
+
+  /** Undefined if no group has this ID. */
+  nameOf(groupId: string): string | undefined {
+    const key = this.#byId.first(groupId);
+    return key === undefined ? undefined : this.table.getOrThrow(key).name;
+  }
+
+  /** The ID of the only group with this name. Undefined if the text is itself an ID, or if no group or several have the name. */
+  idOfName(text: string): string | undefined {
+    // While groups are missing, the text may be the ID of one of them.
+    if (this.table.size === 0 || this.status.isIncomplete || !this.#byId.isEmpty(text)) return undefined;
+    const [key, otherKey] = this.#byName.keysOf(text);
+    return key === undefined || otherKey !== undefined ? undefined : this.table.getOrThrow(key).groupId;
+  }
+
+  change(changeKey: Key, { groups, origin }: GroupNamesValue): void {
+    this.put(groups);
+    const isIncomplete = origin === 'UPGRADE' || (origin !== 'END_OF_UPGRADE' && this.status.isIncomplete);
+    this.#status.put(ONLY_ROW, { lastChangeKey: changeKey, isIncomplete });
+  }
+
+  put(groups: readonly NamedGroup[]): void {
+    for (const { key, groupId, name, isDeleted } of groups) {
+      const previousKey = this.#byId.first(groupId);
+      if (previousKey !== undefined) this.table.delete(previousKey);
+      if (!isDeleted) this.table.put(key, { groupId, name });
+    }
+  }
+}

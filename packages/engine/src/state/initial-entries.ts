@@ -1,0 +1,40 @@
+/** Which entries of the initial identity data partition 1 has had, so that it does not create a deleted one again (ADR 181). */
+import { idOfEntity, qualifiedId, type IdentityEntity } from '@grevy/protocol';
+import { object, type Infer } from '@grevy/protocol/schema';
+import { entityCodec } from './entity-codec.js';
+import { subjectOf } from './identities.js';
+import type { StringTable } from './table/string-table.js';
+import type { TableSet } from './table/table-set.js';
+
+/** The ID of a row is all that it has to say. */
+const remembered = object(() => ({}));
+
+/** This row says that any deletion from before the first row has been taken into account. */
+export const TRACKING_ID = 'TRACKING';
+
+/** The settings cannot name the key of an authorization, so its owner and its resource identify it. */
+export function initialIdOf(entity: IdentityEntity): string {
+  return entity.type === 'AUTHORIZATION'
+    ? qualifiedId(entity.type, subjectOf(entity) ?? '')
+    : idOfEntity(entity);
+}
+
+export function idOfRestoreToken(token: string): string {
+  return qualifiedId('RESTORE', token);
+}
+
+export class InitialEntries {
+  readonly #table: StringTable<Infer<typeof remembered>>;
+
+  constructor(tables: TableSet) {
+    this.#table = tables.stringTable('initial-entries', entityCodec(remembered));
+  }
+
+  has(id: string): boolean {
+    return this.#table.has(id);
+  }
+
+  remember(ids: readonly string[]): void {
+    for (const id of ids) this.#table.put(id, {});
+  }
+}
