@@ -1,5 +1,6 @@
 /** USER_TASK UPDATE: a client changes dates, candidates or the priority, or only records an action (spec 31 §4). */
 import type { UserTaskValue } from '@grevy/protocol';
+import { withAddedGroupsResolved } from '../../behaviours/candidate-groups.js';
 import { attributeViolation, withAttributes } from '../../behaviours/user-task-attributes.js';
 import { Rejection } from '../../kernel/rejection.js';
 import { guarded } from '../../permissions/guarded.js';
@@ -15,7 +16,8 @@ export const updateUserTask = guarded<'USER_TASK', UserTaskValue>({
   needs: (task, _command, granted) => toChangeUserTask('UPDATE', task, granted),
   process(processing, task, { value }) {
     if (!checkUnchanging(processing, task, 'update')) return;
-    const changed = withAttributes(task, value, value.changedAttributes);
+    const requested = withAttributes(task, value, value.changedAttributes);
+    const changed = withAddedGroupsResolved(processing, task, requested);
     changeAttributes(processing, 'UPDATING', task, { ...changed, action: value.action || 'update' });
   },
 });
