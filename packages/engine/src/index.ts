@@ -22,3 +22,4 @@ export { visibleVariables } from './state/variable-scopes.js';
 export { currentPartitionCount, isReadyPartition } from './behaviours/partitions.js';
 export { scalingProgress } from './commands/scale/scale-up.js';
 export { runningPurge } from './commands/purge/purge.js';
+export { querySignOut } from './commands/sign-out.js';

@@ -161,6 +161,9 @@ export const MAX_IDENTITY_ENTRIES = 250_000;
 /** A gateway gets the identity data in pages of about this size. */
 export const IDENTITY_PAGE_BYTES = 256 * 1024;
 
+/** Expired sign-outs that one new sign-out removes. The next one removes the rest. */
+export const MAX_EXPIRED_SIGN_OUTS_PER_COMMAND = 100;
+
 /**
  * A page of the copy to new partitions covers at most so many keys, and fills at most this share of a batch unless one
  * resource is larger. One page is in flight at a time (ADR 166).

@@ -100,6 +100,7 @@ export type * from './values/batch-operation-lifecycle-management.js';
 export type * from './values/checkpoint.js';
 export type * from './values/clock.js';
 export { PURGE_PARTITION_ID, type PurgeValue } from './values/purge.js';
+export type { SignOutValue } from './values/sign-out.js';
 export { partitionsInUse } from './bus/partitions-in-use.js';
 export { SCALE_PARTITION_ID, type CopiedEntity, type CopiedValue, type ScaleValue } from './values/scale.js';
 export type * from './values/command-distribution.js';

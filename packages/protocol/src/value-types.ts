@@ -5,7 +5,13 @@
  */
 import type { CommandIntent, EventIntent, IntentMap } from './schema/intents.js';
 import type { AnyObjectSchema, Infer, InferInput } from './schema/description.js';
-import { SINCE_8_3, SINCE_8_9, STORED_ONLY_SINCE_8_9, type Since } from './schema/since.js';
+import {
+  SINCE_8_3,
+  SINCE_8_9,
+  STORED_ONLY_SINCE_8_9,
+  STORED_ONLY_SINCE_HARDENING,
+  type Since,
+} from './schema/since.js';
 import {
   adHocSubProcessInstruction,
   adHocSubProcessInstructionIntents,
@@ -100,6 +106,7 @@ import {
 } from './values/process-message-subscription.js';
 import { resourceDeletion, resourceDeletionIntents } from './values/resource-deletion.js';
 import { purge, purgeIntents } from './values/purge.js';
+import { signOut, signOutIntents } from './values/sign-out.js';
 import { resource, resourceIntents } from './values/resource.js';
 import { runtimeInstruction, runtimeInstructionIntents } from './values/runtime-instruction.js';
 import { scale, scaleIntents } from './values/scale.js';
@@ -606,6 +613,14 @@ export const VALUE_TYPES = {
     value: scale,
     intents: scaleIntents,
     since: STORED_ONLY_SINCE_8_9,
+    owner: 'none',
+    consumers: [],
+  },
+  SIGN_OUT: {
+    id: 230,
+    value: signOut,
+    intents: signOutIntents,
+    since: STORED_ONLY_SINCE_HARDENING,
     owner: 'none',
     consumers: [],
   },

@@ -11,6 +11,7 @@
 import {
   runningPurge,
   queryIdentities,
+  querySignOut,
   scalingProgress,
   type DueCommand,
   type Engine,
@@ -30,6 +31,7 @@ import {
   type IdentityQueryValue,
   type Key,
   type ResponseRecord,
+  type SignOutValue,
   type ValueType,
 } from '@grevy/protocol';
 import { CommandLimiter } from '../flow-control/command-limiter.js';
@@ -330,6 +332,10 @@ export class PartitionCore {
     }
     if (request.valueType === 'SCALE') {
       return { valueType: 'SCALE', intent: 'QUERIED', key: NO_KEY, value: scalingProgress(this.engine) };
+    }
+    if (request.valueType === 'SIGN_OUT') {
+      const value = querySignOut(state, request.value as SignOutValue);
+      return { valueType: 'SIGN_OUT', intent: 'QUERIED', key: NO_KEY, value };
     }
     this.#leadership ??= `${this.#startedAt.nowMs}/${environment.random()}`;
     const value = queryIdentities(state, this.#leadership, request.value as IdentityQueryValue);

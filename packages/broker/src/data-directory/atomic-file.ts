@@ -3,9 +3,10 @@ import { open, rename } from 'node:fs/promises';
 import { dirname } from 'node:path';
 import { syncDirectory } from '@grevy/log';
 
-export async function writeFileAtomically(path: string, content: string): Promise<void> {
+/** @param mode the permissions of the new file; as the umask says by default */
+export async function writeFileAtomically(path: string, content: string, mode?: number): Promise<void> {
   const temporary = `${path}.tmp`;
-  const handle = await open(temporary, 'w');
+  const handle = await open(temporary, 'w', mode);
   try {
     await handle.writeFile(content);
     await handle.sync();

@@ -8,6 +8,8 @@ const EXEMPT: ReadonlySet<string> = new Set([
   'DEPLOYMENT#DISTRIBUTE',
   'DEPLOYMENT_DISTRIBUTION#COMPLETE',
   'COMMAND_DISTRIBUTION#ACKNOWLEDGE',
+  // A session must end under load too.
+  'SIGN_OUT#CREATE',
   // A test may have left a process that never rests.
   'PURGE#PURGE',
   // Partitions are added because the load is high.

@@ -71,6 +71,7 @@ import {
   copyStartEvents,
   finishScaleUp,
 } from './scale/receive-steps.js';
+import { createSignOut } from './sign-out.js';
 import { scaleUp } from './scale/scale-up.js';
 import { broadcastSignal } from './signal/broadcast.js';
 import { triggerSignalBatch } from './signal/trigger-batch.js';
@@ -149,6 +150,7 @@ const HANDLERS: { readonly [V in WithCommands]: HandlersByIntent<V> } = {
     FINISH: finishPurge,
     QUERY: SKIPPED,
   },
+  SIGN_OUT: { CREATE: createSignOut, QUERY: SKIPPED },
   SCALE: {
     SCALE_UP: scaleUp,
     ANNOUNCE: announcePartitions,

@@ -305,6 +305,11 @@ const APPLIERS: { readonly [V in WithEvents]: AppliersByIntent<V> } = {
     COMPLETED: [purgeCompleted],
     QUERIED: [noChange],
   },
+  SIGN_OUT: {
+    CREATED: [(state, key, value) => state.signOuts.add(key, value)],
+    EXPIRED: [(state, key) => state.signOuts.delete(key)],
+    QUERIED: [noChange],
+  },
   SCALE: {
     ANNOUNCED: [partitionCountsSet],
     DEFINITIONS_COPIED: [definitionsCopied],

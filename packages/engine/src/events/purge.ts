@@ -4,7 +4,10 @@ import type { EngineState } from '../state/engine-state.js';
 import type { TableName } from '../state/table-scopes.js';
 import type { Applier } from './applier.js';
 
-/** They are about the partition and its links to the others. Any other table is emptied, also one that is added later. */
+/**
+ * They are about the partition and its links to the others, or keep a cookie invalid. Any other table is emptied, also one that is
+ * added later.
+ */
 const KEPT_TABLES: ReadonlySet<TableName> = new Set([
   'purges',
   'scaling',
@@ -14,6 +17,7 @@ const KEPT_TABLES: ReadonlySet<TableName> = new Set([
   'outbox-entries',
   'outbox-queues',
   'pending-distributions',
+  'sign-outs',
 ]);
 
 /** Their distributions go on, and their clients get a response. */

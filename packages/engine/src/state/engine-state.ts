@@ -54,6 +54,7 @@ import { Purges } from './purges.js';
 import { resource } from './resource.js';
 import { runtimeInstructions } from './runtime-instructions.js';
 import { Scaling } from './scaling.js';
+import { SignOuts } from './sign-outs.js';
 import { SignalSubscriptions } from './signal-subscriptions.js';
 import { DueIndex } from './table/due-index.js';
 import { GroupIndex } from './table/group-index.js';
@@ -146,6 +147,7 @@ export class EngineState {
   readonly messageCorrelations;
   readonly clock: Clock;
   readonly purges: Purges;
+  readonly signOuts: SignOuts;
   readonly scaling: Scaling;
   readonly featureLevel: FeatureLevel;
   readonly outbox: Outbox;
@@ -205,6 +207,7 @@ export class EngineState {
       entityCodec(VALUE_TYPES.MESSAGE_CORRELATION.value),
     );
     this.clock = new Clock(tables);
+    this.signOuts = new SignOuts(tables);
     this.featureLevel = new FeatureLevel(tables);
     this.outbox = new Outbox(tables);
     this.inbox = new Inbox(tables);

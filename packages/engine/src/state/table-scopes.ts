@@ -41,6 +41,7 @@ export const TABLE_SCOPES = {
   // Only the first partition has identity data, and only it runs start timers.
   'identity-entries': 'local',
   'identity-summary': 'local',
+  'sign-outs': 'local',
   timers: 'local',
   // It guards against late distributions, and none from before the announcement goes to a new partition.
   'deleted-resources': 'local',
