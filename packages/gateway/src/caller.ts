@@ -7,8 +7,8 @@ export interface AccessLifetime {
   /** From when on its token is no longer accepted, in epoch milliseconds; undefined without a token. */
   readonly expiresAtMs?: number | undefined;
   /**
-   * Calls the listener when the caller's password, tenants or permissions have changed, and returns what cancels that.
-   * Undefined if they do not come from the identity data.
+   * Calls the listener when the caller's password, tenants or permissions have changed, its token's key is withdrawn or its
+   * session has signed out, and returns what cancels that. Undefined if none of these can happen.
    */
   readonly onAccessChange?: ((listener: (reason: GrpcError) => void) => () => void) | undefined;
 }

@@ -2,6 +2,7 @@
 import type { Bus, GatewayCalls, ResourceHistory, Runtime } from '@grevy/protocol';
 import { SYSTEM_RUNTIME } from '@grevy/runtime';
 import { authenticationOf } from './auth/authentication.js';
+import { SignOuts } from './auth/sign-outs.js';
 import type { Authenticate } from './caller.js';
 import type { GatewayServices } from './gateway-service.js';
 import { IdentityFollower } from './identity/identity-follower.js';
@@ -90,6 +91,7 @@ export function openGateway(options: GatewayCoreOptions): GatewayCore {
     runtime,
     logger,
   });
+  const signOuts = new SignOuts(options.bus, logger, runtime);
   let closing = false;
   const services: GatewayServices = {
     bus,
@@ -98,6 +100,7 @@ export function openGateway(options: GatewayCoreOptions): GatewayCore {
     resourceHistory: options.resourceHistory ?? WITHOUT_HISTORY,
     tenants,
     identity,
+    signOuts,
     settings,
     longPolling,
     jobStreams,
@@ -134,6 +137,7 @@ export function openGateway(options: GatewayCoreOptions): GatewayCore {
       await Promise.all([calls.idle(graceMs), connectionsClosed?.()]);
       commands.close();
       identity.close();
+      signOuts.close();
       await undelivered.settled();
     },
   };

@@ -7,6 +7,7 @@ import type { Authentication } from './auth/authentication.js';
 import type { AuthenticationSettings } from './auth/authentication-settings.js';
 import { bearerTokenOf, claimsOf } from './auth/claims.js';
 import { refusalOfRole, type Role } from './auth/roles.js';
+import type { SignOuts } from './auth/sign-outs.js';
 import { authorize } from './authorize.js';
 import type { Caller, Identified } from './caller.js';
 import type { CommandServices } from './command.js';
@@ -30,6 +31,7 @@ import { StreamResponses } from './rpc/stream-responses.js';
 import type { UnaryAnswer, UnaryRpc } from './rpc/unary-rpc.js';
 
 export interface GatewayServices extends CommandServices, Authentication {
+  readonly signOuts: Pick<SignOuts, 'add' | 'has' | 'onSignOut'>;
   /** Is told about the calls of callers that are known. */
   readonly observer: GatewayObserver | undefined;
   /** Whether the gateway takes no more calls. */

@@ -198,14 +198,23 @@ export const ISSUER_RETRY_MS = 1_000;
 /** Time between two fetches of the issuer's keys because of tokens that do not fit them, in ms. */
 export const ISSUER_COOLDOWN_MS = 5_000;
 
-/** Keys of an issuer are fetched anew when they are older, in ms. */
-export const ISSUER_KEYS_MAX_AGE_MS = 600_000;
+/** Keys of an issuer that are used are fetched anew in the background when they are older, in ms. */
+export const ISSUER_KEYS_REFRESH_MS = 30_000;
+
+/** A call waits for keys that are older to be fetched anew, in ms. A withdrawn key is thus refused within a minute. */
+export const ISSUER_KEYS_MAX_AGE_MS = 45_000;
+
+/** While an issuer cannot be reached, its last keys are used for so long after they were fetched, in ms. */
+export const ISSUER_OUTAGE_MS = 15 * 60_000;
 
 /** Verified tokens that are remembered, and answers of an Identity service about them. */
 export const MAX_VERIFIED_TOKENS = 10_000;
 
-/** A remembered token is verified again after this time, in ms. */
-export const VERIFIED_TOKEN_MAX_AGE_MS = 60_000;
+/** Browser sessions whose last state a gateway remembers, and sign-outs that it has yet to store. */
+export const MAX_REMEMBERED_SESSIONS = 10_000;
+
+/** How often a gateway asks whether the sessions of open calls have signed out, and retries to store sign-outs, in ms. */
+export const SIGN_OUT_POLL_MS = 2_000;
 
 /** Time for an Identity service to tell the tenants of a caller, in ms. */
 export const DEFAULT_TENANT_LOOKUP_TIMEOUT_MS = 5_000;

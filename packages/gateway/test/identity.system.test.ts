@@ -4,7 +4,7 @@ import { Metadata, status } from '@grpc/grpc-js';
 import { SignJWT, UnsecuredJWT, generateKeyPair } from 'jose';
 import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, test, vi } from 'vitest';
 import { type AuthenticationSettings, DEFAULT_IDENTITY, type IdentitySettings } from '../src/index.js';
-import { ISSUER_COOLDOWN_MS } from '../src/limits.js';
+import { ISSUER_OUTAGE_MS } from '../src/limits.js';
 import { NO_JOBS, created, jobAnswer } from './answers.js';
 import { type GatewayClient, givenGateway } from './gateway-client.js';
 import { CLIENT_ID, OidcIssuer, newKey } from './oidc-issuer.js';
@@ -18,7 +18,7 @@ beforeAll(async () => {
 afterAll(() => issuer.stop());
 const USUAL_KEY = newKey('usual');
 beforeEach(() => issuer.useKey(USUAL_KEY));
-afterEach(() => vi.useRealTimers());
+afterEach(() => void vi.restoreAllMocks());
 
 function identity(settings: Partial<IdentitySettings> = {}): AuthenticationSettings {
   return { mode: 'identity', identity: { ...DEFAULT_IDENTITY, issuerBackendUrl: issuer.url, ...settings } };
@@ -183,26 +183,25 @@ describe('keys of the issuer', () => {
     const requestsBefore = issuer.keyRequests;
 
     await issuer.useKey(newKey(keyId));
-    vi.useFakeTimers({ toFake: ['Date'], now: Date.now() + ISSUER_COOLDOWN_MS });
     await untilServed(client, await issuer.token());
 
     expect(issuer.keyRequests).toBe(requestsBefore + 1);
   });
 
-  test('that cannot be fetched make calls UNAUTHENTICATED until they can', async () => {
+  test('that cannot be fetched make calls UNAVAILABLE until they can', async () => {
     const { client } = await given();
     const key = newKey('late');
     await issuer.useKey(key);
     const token = await issuer.token();
     issuer.fail();
 
-    expect(await topologyStatus(client, token)).toBe(status.UNAUTHENTICATED);
+    expect(await topologyStatus(client, token)).toBe(status.UNAVAILABLE);
 
     await issuer.useKey(key);
     await untilServed(client, token);
   });
 
-  test('given an issuer that has been away for longer than its keys are good, the last ones go on to hold', async () => {
+  test('given an issuer that has been away for longer than its keys are good, the last ones hold for a time', async () => {
     const { client } = await given();
     const [first, second] = [
       await issuer.token({ ttlSeconds: 7_200 }),
@@ -211,7 +210,7 @@ describe('keys of the issuer', () => {
     expect(await topologyStatus(client, first)).toBe(status.OK);
 
     issuer.fail();
-    vi.useFakeTimers({ toFake: ['Date'], now: Date.now() + 3_600_000 });
+    vi.spyOn(performance, 'now').mockReturnValue(performance.now() + ISSUER_OUTAGE_MS / 2);
 
     expect(await topologyStatus(client, first)).toBe(status.OK);
     expect(await topologyStatus(client, second)).toBe(status.OK);

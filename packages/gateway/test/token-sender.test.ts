@@ -21,6 +21,9 @@ test.each([
   ],
   ['a user of Okta', { sub: 'mia@example.com', cid: 'monitor', scp: ['openid'] }, user('mia@example.com')],
   ['a client of Entra ID', { sub: '2d9', appid: 'orders' }, client('orders')],
+  ['a user of Entra ID without a name', { sub: '3e0', azp: 'cli', scp: 'orders.write' }, user('3e0')],
+  ['a client of Okta', { sub: 'orders', cid: 'orders', scp: ['orders.write'] }, client('orders')],
+  ['a client by RFC 9068 with scp', { sub: 'orders', client_id: 'orders', scp: 'write' }, client('orders')],
   ['a token that names its subject only', { sub: 'mia' }, user('mia')],
   ['a token that names nobody', { client_id: 7, sub: '' }, undefined],
 ])('%s', (_, claims, sender) => {

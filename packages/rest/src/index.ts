@@ -3,6 +3,7 @@ export { type RestApi, type RestApiOptions, startRestApi } from './rest-api.js';
 export type { BrokerReport, ExporterReport, PartitionState, ServerState } from './rest-services.js';
 export type { RestServerSettings } from './http/rest-server.js';
 export type { BrowserSignInSettings } from './sign-in/issuer-sessions.js';
+export type { ReadSecret } from './sign-in/session-secret.js';
 export * from './documents/document-entry.js';
 export { DocumentStore } from './documents/document-store.js';
 export type { DocumentLimits, DocumentStores } from './documents/document-stores.js';

@@ -66,11 +66,14 @@ export const MAX_KEYS_OF_EVENT = 2_000;
 /** Bytes of events that a client may leave unread; until it reads on, further ones become one. */
 export const MAX_UNREAD_EVENT_BYTES = 64 * 1024;
 
-/** Sessions whose renewal a gateway remembers, and sessions whose sign-out it remembers. */
+/** Sessions whose renewal a gateway remembers. */
 export const MAX_SESSIONS = 10_000;
 
 /** How long a session lasts after a sign-in with a password, in ms. */
 export const PASSWORD_SESSION_MS = 12 * 3_600_000;
+
+/** A session with tokens is no longer renewed when they have been expired for so long, in ms. */
+export const TOKEN_SESSION_IDLE_MS = 7 * 86_400_000;
 
 /** The body of a sign-in with a password, in bytes. */
 export const MAX_SIGN_IN_FORM_BYTES = 8 * 1024;

@@ -8,6 +8,7 @@ import { RestServer, type RestServerSettings } from './http/rest-server.js';
 import { OPERATIONS } from './operations/operations.js';
 import { ResponseCache } from './response-cache.js';
 import type { RestServices, ServerState } from './rest-services.js';
+import { type ReadSecret, secretInMemory } from './sign-in/session-secret.js';
 
 /** The level of the contract that the API has, for clients that choose their functions by it. */
 const API_VERSION = '8.9.0';
@@ -17,6 +18,8 @@ export interface RestApiOptions extends RestServerSettings {
   /** Undefined for a server that only takes commands. */
   readonly readModel: ReadModel | undefined;
   readonly documents: DocumentStores;
+  /** A random one by default. */
+  readonly installationSecret?: ReadSecret;
   readonly server: ServerState;
   readonly runtime: Runtime;
   readonly logger: Logger;
@@ -36,6 +39,7 @@ export async function startRestApi(options: RestApiOptions): Promise<RestApi> {
     gateway,
     readModel,
     documents: options.documents,
+    installationSecret: options.installationSecret ?? secretInMemory(),
     notifications,
     responseCache: notifications && new ResponseCache(notifications, runtime),
     runtime,

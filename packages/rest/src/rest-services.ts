@@ -6,6 +6,7 @@ import type { ReadModel } from '@grevy/read-model';
 import type { ChangeNotifications } from './change-notifications.js';
 import type { DocumentStores } from './documents/document-stores.js';
 import type { ResponseCache } from './response-cache.js';
+import type { ReadSecret } from './sign-in/session-secret.js';
 
 /** The server around the API, as far as the API shows it. */
 export interface ServerState {
@@ -61,6 +62,8 @@ export interface RestServices {
   readonly notifications: ChangeNotifications | undefined;
   readonly responseCache: ResponseCache | undefined;
   readonly documents: DocumentStores;
+  /** Seals sessions unless the settings have a secret. */
+  readonly installationSecret: ReadSecret;
   readonly runtime: Runtime;
   readonly server: ServerState;
   readonly logger: Logger;

@@ -1,6 +1,6 @@
 // The API in the process of the test: over a broker and a read model in memory, with the settings that a test needs.
 import { Broker } from '@grevy/broker';
-import { startGateway, type GatewayHandle, type GatewayOptions } from '@grevy/gateway';
+import { openGateway, startGateway, type GatewayHandle, type GatewayOptions } from '@grevy/gateway';
 import { startReadModel, type ReadModel } from '@grevy/read-model';
 import {
   DocumentStore,
@@ -21,6 +21,8 @@ export interface EmbeddedApi {
   readonly readModel: ReadModel;
   /** The gRPC gateway that it shares. */
   readonly gateway: GatewayHandle;
+  /** A gateway with the same settings and the same broker, but nothing in its memory. It stops with this one. */
+  startOtherGateway(): Promise<{ readonly restAddress: string }>;
   stop(): Promise<void>;
 }
 
@@ -96,7 +98,7 @@ export async function startEmbeddedApi({
     logger,
     ...options,
   });
-  const rest = await startRestApi({
+  const restOptions = {
     host: '127.0.0.1',
     port,
     mayUseOtherPort,
@@ -111,12 +113,21 @@ export async function startEmbeddedApi({
     server: serverStateOf(broker),
     runtime: SYSTEM_RUNTIME,
     logger,
-  });
+  };
+  const rest = await startRestApi(restOptions);
+  const others: { close(graceMs: number): Promise<void> }[] = [];
   return {
     restAddress: `127.0.0.1:${rest.address.port}`,
     readModel,
     gateway,
+    async startOtherGateway() {
+      const core = openGateway({ bus: broker.bus, logger, ...options });
+      const other = await startRestApi({ ...restOptions, port: 0, gateway: core.services });
+      others.push(other, core);
+      return { restAddress: `127.0.0.1:${other.address.port}` };
+    },
     async stop() {
+      for (const other of others) await other.close(0);
       await rest.close(0);
       await gateway.close(0);
       await broker.close();

@@ -89,6 +89,12 @@ export const MAX_ARCHIVED_OBJECT_BYTES = 4 * 1024 * 1024;
 /** Characters of the secret that seals session cookies. */
 export const MIN_SESSION_SECRET_LENGTH = 16;
 
+/** How often each process of a cluster asks the brokers for the secret of the installation, in ms. */
+export const SESSION_SECRET_SYNC_MS = 10_000;
+
+/** How long it waits for a broker that hangs, in ms. */
+export const SESSION_SECRET_TIMEOUT_MS = 2_000;
+
 /** How long `GET /v2/grevy/cluster` waits for a broker. It is needed most when one of them hangs. */
 export const BROKER_REPORT_TIMEOUT_MS = 3_000;
 

@@ -9,6 +9,14 @@ const OIDC = {
   [`${AUTHENTICATION}_METHOD`]: 'oidc',
   [`${AUTHENTICATION}_OIDC_ISSUER_URI`]: 'https://login.example.com',
 };
+const WITH_URIS = {
+  [`${AUTHENTICATION}_METHOD`]: 'oidc',
+  [`${AUTHENTICATION}_OIDC_JWKSETURI`]: 'https://login.example.com/keys',
+  [`${AUTHENTICATION}_OIDC_AUDIENCES`]: 'api',
+};
+const SAFE = { ...WITH_URIS, [`${AUTHENTICATION}_OIDC_ISSUER`]: 'https://login.example.com' };
+const ENTRA = 'https://login.microsoftonline.com/aaaabbbb-0000-cccc-1111-dddd2222eeee/v2.0';
+const RULE = 'CAMUNDA_SECURITY_INITIALIZATION_MAPPINGRULES_0';
 const LOCKED = { mode: 'basic', unprotectedApi: false, authorizationsEnabled: true };
 
 it.each([
@@ -51,10 +59,31 @@ it.each([
 
 it.each([
   [OIDC, 'tokens for any audience'],
+  [WITH_URIS, 'oidc.issuer is not set'],
+  [{ ...SAFE, [`${AUTHENTICATION}_OIDC_USERNAMECLAIM`]: 'preferred_username' }, 'to another person'],
+  [{ ...SAFE, [`${AUTHENTICATION}_OIDC_USERNAMECLAIM`]: "$['email']" }, 'to another person'],
+  [{ ...SAFE, [`${AUTHENTICATION}_OIDC_CLIENTIDCLAIM`]: 'client_id' }, 'the rights of the client'],
+  [{ ...SAFE, [`${AUTHENTICATION}_OIDC_CLIENTIDCLAIM`]: 'azp' }, 'the rights of the client'],
+  [
+    {
+      ...SAFE,
+      [`${RULE}_MAPPINGRULEID`]: 'ann',
+      [`${RULE}_CLAIMNAME`]: 'upn',
+      [`${RULE}_CLAIMVALUE`]: 'ann',
+    },
+    'The mapping rule ann compares the claim upn',
+  ],
   [
     { [`${AUTHENTICATION}_UNPROTECTEDAPI`]: 'true', CAMUNDA_SECURITY_AUTHORIZATIONS_ENABLED: 'true' },
     'has no effect',
   ],
 ])('%o gets a warning', (environment, notice) => {
   expect(loadConfiguration({ environment }).notices).toEqual([expect.stringContaining(notice)]);
+});
+
+it.each([
+  SAFE,
+  { ...SAFE, [`${AUTHENTICATION}_OIDC_ISSUER`]: ENTRA, [`${AUTHENTICATION}_OIDC_CLIENTIDCLAIM`]: 'azp' },
+])('%o gets no warning', (environment) => {
+  expect(loadConfiguration({ environment }).notices).toEqual([]);
 });

@@ -93,7 +93,7 @@ export const REST_SETTINGS = {
   }),
   'grevy.monitor.signIn.sessionSecret': optionalText({
     documentation:
-      'A string of at least 16 characters that seals session cookies; give all gateways the same one. Defaults to the cluster secret, or else the client secret.',
+      'A string of at least 16 characters that seals session cookies; give all gateways the same one. Defaults to the cluster secret, else the client secret, else a secret that the installation creates at its first start.',
   }),
   'grevy.tasklist.groupsClaim': optionalText({
     documentation:

@@ -60,7 +60,8 @@ export const SECURITY_SETTINGS = {
   }),
   'camunda.security.authentication.oidc.jwkSetUri': optionalText({
     field: 'oidc.jwkSetUri',
-    documentation: 'URL of the provider’s signing keys. Without `issuerUri`, the claim `iss` is not checked.',
+    documentation:
+      'URL of the provider’s signing keys. Set `issuer` with it, or the claim `iss` is not checked.',
   }),
   'camunda.security.authentication.oidc.authorizationUri': optionalText({
     documentation: 'URL at which browsers sign in.',
@@ -70,6 +71,11 @@ export const SECURITY_SETTINGS = {
   }),
   'camunda.security.authentication.oidc.endSessionEndpointUri': optionalText({
     documentation: 'URL at which browsers sign out.',
+  }),
+  'camunda.security.authentication.oidc.issuer': optionalText({
+    field: 'oidc.issuer',
+    documentation:
+      'What the claim `iss` of every token must be. It is never called, so it can stand beside `jwkSetUri`. Defaults to the issuer in the discovery document.',
   }),
   'camunda.security.authentication.oidc.additionalJwkSetUris': list({
     field: 'oidc.additionalJwkSetUris',
@@ -82,11 +88,13 @@ export const SECURITY_SETTINGS = {
   'camunda.security.authentication.oidc.usernameClaim': text({
     field: 'oidc.usernameClaim',
     default: 'sub',
-    documentation: 'Name or JSONPath of the claim that names a user.',
+    documentation:
+      'Name or JSONPath of the claim that names a user. Choose one that the provider never gives to another person.',
   }),
   'camunda.security.authentication.oidc.clientIdClaim': optionalText({
     field: 'oidc.clientIdClaim',
-    documentation: 'Name or JSONPath of the claim that names a client. A token that has it is a client’s.',
+    documentation:
+      'Name or JSONPath of the claim that names a client. A token that has it is a client’s, unless Entra ID or Auth0 marks it as a person’s.',
   }),
   'camunda.security.authentication.oidc.preferUsernameClaim': toggle({
     field: 'oidc.preferUsernameClaim',

@@ -27,8 +27,10 @@ export interface ApiProtection {
 
 /** A claim is a name or a JSONPath. */
 export interface OidcSettings {
-  /** Where the discovery document is. Undefined: `jwkSetUri` has the keys, and `iss` is not checked. */
+  /** Where the discovery document is. Undefined: `jwkSetUri` has the keys. */
   readonly issuerUri: string | undefined;
+  /** What the claim `iss` must be. Undefined: what the discovery document says, and without one `iss` is not checked. */
+  readonly issuer?: string | undefined;
   readonly jwkSetUri: string | undefined;
   readonly additionalJwkSetUris: readonly string[];
   /** `aud` must have one of them; without any it is not checked. */
@@ -36,7 +38,7 @@ export interface OidcSettings {
   /** The client of the web pages, which is the audience of its ID tokens. */
   readonly clientId: string | undefined;
   readonly usernameClaim: string;
-  /** A token with this claim is a client's. */
+  /** A token with this claim is a client's, unless its provider marks it as a person's. */
   readonly clientIdClaim: string | undefined;
   /** Whether a token with both claims is a user's. */
   readonly preferUsernameClaim: boolean;

@@ -21,6 +21,12 @@ export function valuesInClaim(claims: object, path: string): readonly unknown[] 
   return found.flat();
 }
 
+/** The name of the claim itself, without the objects that hold it. */
+export function lastNameOf(path: string): string {
+  const steps = isJsonPath(path) ? stepsOf(path) : path.split('.');
+  return steps?.findLast((step) => typeof step === 'string') ?? '';
+}
+
 function isJsonPath(path: string): boolean {
   return path.startsWith('$');
 }

@@ -32,30 +32,55 @@ export function textInClaim(claims: object, path: string): string | undefined {
   return typeof value === 'string' && value !== '' && others.length === 0 ? value : undefined;
 }
 
+/** Whether Entra ID has left the groups out of the token, because there are too many. */
+export function omitsGroups(claims: object): boolean {
+  const isReferenced = ['groups', 'roles'].some(
+    (name) => textInClaim(claims, `_claim_names.${name}`) !== undefined,
+  );
+  return isReferenced || valuesInClaim(claims, 'hasgroups').some((value) => String(value) === 'true');
+}
+
 /** What Keycloak calls the users that it makes for clients. */
 const USER_OF_CLIENT = /^service-account-/;
 
+/** Entra ID's tokens of version 1 have `upn`, `unique_name` and `appid`, and Okta's have `cid`. */
+const USER_CLAIMS = ['preferred_username', 'upn', 'unique_name'];
+const CLIENT_CLAIMS = ['client_id', 'azp', 'appid', 'cid'];
+
 /** Whose token it is, in the mode `identity`; undefined if no claim names anybody. */
 export function senderOf(claims: object): Sender | undefined {
-  const textOf = (...names: readonly string[]) =>
-    names.map((name) => textInClaim(claims, name)).find((text) => text !== undefined);
-  // Entra ID's tokens of version 1 have `upn`, `unique_name` and `appid`, and Okta's have `cid`.
-  const user = textOf('preferred_username', 'upn', 'unique_name');
-  const client = textOf('client_id', 'azp', 'appid', 'cid');
-  const subject = textOf('sub');
+  const user = firstText(claims, USER_CLAIMS);
   if (user !== undefined && !USER_OF_CLIENT.test(user)) return { kind: 'user', name: user };
-  const isForPerson = user === undefined && subject !== undefined && isPerson(claims, subject, client);
+  const client = firstText(claims, CLIENT_CLAIMS);
+  const isForPerson = isMarkedAsPerson(claims) || (hasOwnSubject(claims) && hasScopeOfSignIn(claims));
   if (client !== undefined && !isForPerson) return { kind: 'client', name: client };
+  const subject = textInClaim(claims, 'sub');
   return subject === undefined ? undefined : { kind: 'user', name: subject };
 }
 
-/** A person's token names the client that has asked for it too, so there has to be another sign. */
-function isPerson(claims: object, subject: string, client: string | undefined): boolean {
-  // In a token for a client itself it is the subject (RFC 9068, §2.2), with Auth0 as `<client>@clients`.
-  if (subject === client || subject.endsWith('@clients') || Object.hasOwn(claims, 'clientHost')) return false;
-  const scopes = ['scope', 'scp']
-    .flatMap((name) => textsInClaim(claims, name))
-    .flatMap((text) => text.split(' '));
-  // Auth0's users are `<provider>|<id>`, and `openid` is the scope of a sign-in.
-  return subject.includes('|') || scopes.includes('openid');
+/**
+ * A person's token also names the client that has asked for it. These signs are in people's tokens only: Entra ID's `scp`, which is
+ * one text where other providers have a list, and Auth0's subjects `<connection>|<id>`.
+ */
+export function isMarkedAsPerson(claims: object): boolean {
+  const hasDelegatedScopes = typeof Reflect.get(claims, 'scp') === 'string';
+  return (hasDelegatedScopes || textInClaim(claims, 'sub')?.includes('|') === true) && hasOwnSubject(claims);
+}
+
+/** A client is the subject of its own token (RFC 9068, §2.2), with Auth0 as `<client>@clients`, with Keycloak as a service account. */
+function hasOwnSubject(claims: object): boolean {
+  const subject = textInClaim(claims, 'sub');
+  if (subject === undefined || subject.endsWith('@clients')) return false;
+  if (CLIENT_CLAIMS.some((name) => textInClaim(claims, name) === subject)) return false;
+  return !Object.hasOwn(claims, 'clientHost') && !USER_OF_CLIENT.test(firstText(claims, USER_CLAIMS) ?? '');
+}
+
+/** Some providers also grant `openid` to clients, so it is good enough for a name in a record, but not for rights. */
+function hasScopeOfSignIn(claims: object): boolean {
+  const scopes = ['scope', 'scp'].flatMap((name) => textsInClaim(claims, name));
+  return scopes.some((text) => text.split(' ').includes('openid'));
+}
+
+function firstText(claims: object, names: readonly string[]): string | undefined {
+  return names.map((name) => textInClaim(claims, name)).find((text) => text !== undefined);
 }

@@ -1,4 +1,4 @@
-/** The errors of authentication with passwords and with stored identity data (spec 32 §2). */
+/** The errors of authentication with passwords, signing keys, sessions and stored identity data (spec 32 §2). */
 import { GrpcError, StatusCode } from '../grpc/status.js';
 
 export function credentialsMissing(): GrpcError {
@@ -30,6 +30,29 @@ export function identityUnavailable(): GrpcError {
   return new GrpcError(
     StatusCode.UNAVAILABLE,
     'The gateway cannot read users and permissions from partition 1 at present. Please try again later.',
+  );
+}
+
+/** The token may be valid, so its client should keep it and call again. */
+export function signingKeysUnavailable(): GrpcError {
+  return new GrpcError(
+    StatusCode.UNAVAILABLE,
+    'The token cannot be checked, because the gateway cannot fetch the signing keys of its issuer at present. Please try again later.',
+  );
+}
+
+export function signingKeyWithdrawn(): GrpcError {
+  return unauthenticated('The issuer has withdrawn the key that signed the bearer token of this call');
+}
+
+export function sessionEnded(): GrpcError {
+  return unauthenticated('The session of this call has signed out');
+}
+
+export function signOutsUnavailable(): GrpcError {
+  return new GrpcError(
+    StatusCode.UNAVAILABLE,
+    'The session cannot be checked, because partition 1 does not respond. Please try again later.',
   );
 }
 

@@ -11,6 +11,7 @@ import { IdentityTenants } from './identity-tenants.js';
 import { IssuerKeys } from './issuer-keys.js';
 import { tenantsOfToken } from './token-tenants.js';
 import { TokenVerifier } from './token-verifier.js';
+import { lifetimeOf } from './verified-tokens.js';
 
 /** Checks the token of every call, and finds the tenants of its caller if there are tenants. */
 export function identityAuthentication(
@@ -20,7 +21,7 @@ export function identityAuthentication(
   runtime: Runtime,
 ): Authenticate {
   const { audience, clockSkewMs } = settings;
-  const keySets = [new IssuerKeys(settings, runtime)];
+  const keySets = [new IssuerKeys(settings, logger, runtime)];
   const verifier = new TokenVerifier({ keySets, audiences: [audience], clockSkewMs }, logger, runtime);
 
   const identity =
@@ -42,12 +43,11 @@ export function identityAuthentication(
   return async (authorization) => {
     if (authorization === undefined || authorization === '') throw bearerTokenMissing();
     const token = bearerTokenOf(authorization);
-    const claims = await verifier.claimsOf(token);
-    const sender = senderOf(claims);
-    const expiresAtMs = verifier.expiryOf(claims);
-    if (!multiTenancyEnabled) return { sender, expiresAtMs };
-    const tenants = await tenantsOf(token, claims);
+    const verified = await verifier.verify(token);
+    const identified = { sender: senderOf(verified.claims), ...lifetimeOf(verified) };
+    if (!multiTenancyEnabled) return identified;
+    const tenants = await tenantsOf(token, verified.claims);
     if (tenants === undefined) throw tenantsNotProvided();
-    return { tenants, sender, expiresAtMs };
+    return { ...identified, tenants };
   };
 }

@@ -8,8 +8,8 @@ export class IssuerFetch {
 
   constructor(private readonly runtime: Runtime) {}
 
-  /** Rejects if the issuer does not answer with 200, with the error of the last attempt if that was just now. */
-  async get(url: string, options: RequestInit = {}): Promise<Response> {
+  /** Rejects if the issuer does not answer with 200 and JSON, with the error of the last attempt if that was just now. */
+  async json(url: string): Promise<unknown> {
     if (this.#failure !== undefined && this.runtime.monotonicMs() - this.#failure.atMs < ISSUER_RETRY_MS) {
       throw this.#failure.error;
     }
@@ -17,11 +17,12 @@ export class IssuerFetch {
       const response = await fetchWithin(MAX_ISSUER_RESPONSE_BYTES, url, {
         signal: AbortSignal.timeout(ISSUER_TIMEOUT_MS),
         redirect: 'error',
-        ...options,
+        headers: { accept: 'application/json, application/jwk-set+json' },
       });
       if (response.status !== 200) throw new Error(`${url} answered with status ${response.status}`);
+      const document: unknown = await response.json();
       this.#failure = undefined;
-      return response;
+      return document;
     } catch (cause) {
       const error = new Error(`Cannot read ${url}: ${reasonOf(cause)}`, { cause });
       this.#failure = { error, atMs: this.runtime.monotonicMs() };

@@ -1,14 +1,24 @@
 /**
- * The public keys of a token issuer: found by its discovery document, fetched when the first token comes, kept, and
- * fetched again when a token names a key that is not among them or its signature does not fit (key rotation).
+ * The public keys of a token issuer. They are fetched when the first token comes, and again for as long as they are used (ADR 183).
  *
- * Invariants: however many bad tokens come, the keys are fetched at most once per `ISSUER_COOLDOWN_MS`; while the issuer
- * cannot be reached, the last keys go on to hold.
+ * Invariants:
+ *  1. While the issuer responds, no key is used that it has not confirmed within `ISSUER_KEYS_MAX_AGE_MS`.
+ *  2. While it does not, the last keys are used for `ISSUER_OUTAGE_MS` after they were fetched, and then none.
+ *  3. However many bad tokens come, they cause at most one fetch per `ISSUER_COOLDOWN_MS`.
  */
-import type { Runtime } from '@grevy/protocol';
-import type { JWTVerifyGetKey, RemoteJWKSet } from 'jose';
-import { ISSUER_COOLDOWN_MS, ISSUER_KEYS_MAX_AGE_MS, ISSUER_TIMEOUT_MS } from '../limits.js';
+import type { Runtime, Timer } from '@grevy/protocol';
+import type { GrpcError } from '../grpc/status.js';
+import {
+  ISSUER_COOLDOWN_MS,
+  ISSUER_KEYS_MAX_AGE_MS,
+  ISSUER_KEYS_REFRESH_MS,
+  ISSUER_OUTAGE_MS,
+} from '../limits.js';
+import type { Logger } from '../logger.js';
+import { RefusalLog } from '../refusal-log.js';
+import { signingKeysUnavailable, signingKeyWithdrawn } from './errors.js';
 import { IssuerFetch } from './issuer-fetch.js';
+import { type SigningKey, type SigningKeys, signingKeysOf } from './signing-keys.js';
 
 /** What is undefined is taken from the discovery document below `issuerBackendUrl`. */
 export interface IssuerLocation {
@@ -20,84 +30,140 @@ export interface IssuerLocation {
 export interface Issuer {
   /** What `iss` must be; undefined if only its keys are configured. */
   readonly name: string | undefined;
-  readonly keyOf: JWTVerifyGetKey;
+  readonly keys: SigningKeys;
 }
 
-interface KnownIssuer extends Issuer {
-  readonly keys: RemoteJWKSet;
+interface Discovered {
+  readonly name: string | undefined;
+  readonly jwksUrl: string;
+}
+
+interface Watcher {
+  readonly key: SigningKey;
+  readonly listener: (reason: GrpcError) => void;
 }
 
 export class IssuerKeys {
   readonly #requests: IssuerFetch;
-  #issuer: Promise<KnownIssuer> | undefined;
+  readonly #log: RefusalLog;
+  readonly #watchers = new Set<Watcher>();
+  #checkTimer: Timer | undefined;
+  #discovered: Discovered | undefined;
+  #issuer: Issuer | undefined;
+  #pending: Promise<void> | undefined;
+  /** When the last successful fetch began, and when the last failed one ended, in monotonic time. */
+  #fetchedMs = -Infinity;
+  #failedMs = -Infinity;
+  /** When a token that fits no key has last caused a fetch. */
+  #refreshedMs = -Infinity;
 
   constructor(
-    private readonly settings: IssuerLocation,
-    runtime: Runtime,
+    private readonly location: IssuerLocation,
+    logger: Logger,
+    private readonly runtime: Runtime,
   ) {
     this.#requests = new IssuerFetch(runtime);
+    this.#log = new RefusalLog(logger, 'The signing keys of the token issuer cannot be fetched', runtime);
   }
 
-  /** Rejects while the issuer cannot be reached. */
-  async current(): Promise<Issuer> {
-    return this.#known();
+  /** Whether the last attempt to fetch the keys has failed, so that the issuer may have keys that are not known here. */
+  get isUnreachable(): boolean {
+    return this.#failedMs >= this.#fetchedMs;
+  }
+
+  /** Undefined while no key is known that may be used. */
+  async current(): Promise<Issuer | undefined> {
+    const ageMs = this.#msSince(this.#fetchedMs);
+    if (ageMs < (this.#usable === undefined ? ISSUER_COOLDOWN_MS : ISSUER_KEYS_REFRESH_MS))
+      return this.#usable;
+    const fetched = this.#fetch();
+    // During an outage, calls do not wait for every attempt to time out.
+    const isOutage = this.isUnreachable && this.#msSince(this.#failedMs) < ISSUER_KEYS_REFRESH_MS;
+    if (this.#usable === undefined || (ageMs >= ISSUER_KEYS_MAX_AGE_MS && !isOutage)) await fetched;
+    return this.#usable;
+  }
+
+  /** For a token that fits no known key, as after a rotation: fetches the keys anew, unless another such token has just done that. */
+  async refreshed(): Promise<Issuer | undefined> {
+    if (this.#msSince(this.#refreshedMs) >= ISSUER_COOLDOWN_MS) {
+      this.#refreshedMs = this.runtime.monotonicMs();
+      void this.#fetch();
+    }
+    await this.#pending;
+    return this.#usable;
   }
 
   /**
-   * Fetches the keys anew, unless that was done just now. True if there may be others than before. Needed for issuers
-   * that replace a key under the same id.
+   * Calls the listener when the key has been withdrawn, or when the issuer has been down for too long to tell.
+   * @returns what cancels that
    */
-  async refresh(): Promise<boolean> {
-    const { keys } = await this.#known();
-    if (keys.coolingDown) return false;
-    await keys.reload();
-    return true;
+  onKeyEnd(key: SigningKey, listener: Watcher['listener']): () => void {
+    const watcher = { key, listener };
+    this.#watchers.add(watcher);
+    this.#scheduleCheck();
+    return () => this.#watchers.delete(watcher);
   }
 
-  #known(): Promise<KnownIssuer> {
-    this.#issuer ??= this.#discover().catch((error: unknown) => {
-      this.#issuer = undefined;
-      throw error;
+  get #usable(): Issuer | undefined {
+    const isTrusted = this.#msSince(this.#fetchedMs) < ISSUER_OUTAGE_MS;
+    return isTrusted && this.#issuer?.keys.size !== 0 ? this.#issuer : undefined;
+  }
+
+  #msSince(monotonicMs: number): number {
+    return this.runtime.monotonicMs() - monotonicMs;
+  }
+
+  /** An open call does not show its token again, so only this timer keeps the keys current for it. */
+  #scheduleCheck(): void {
+    this.#checkTimer ??= this.runtime.after(ISSUER_COOLDOWN_MS, () => {
+      this.#checkTimer = undefined;
+      if (this.#watchers.size === 0) return;
+      this.#scheduleCheck();
+      void this.current().then((issuer) => this.#notify(issuer));
     });
-    return this.#issuer;
   }
 
-  async #discover(): Promise<KnownIssuer> {
-    const { issuerBackendUrl, issuer, jwksUrl } = this.settings;
-    if (issuerBackendUrl === undefined) return this.#knownIssuer(issuer, jwksUrl ?? '');
-    if (issuer !== undefined && jwksUrl !== undefined) return this.#knownIssuer(issuer, jwksUrl);
-    const url = `${issuerBackendUrl.replace(/\/$/, '')}/.well-known/openid-configuration`;
-    const document: unknown = await (await this.#requests.get(url)).json();
-    return this.#knownIssuer(
-      issuer ?? textOf(document, 'issuer', url),
-      jwksUrl ?? textOf(document, 'jwks_uri', url),
-    );
-  }
-
-  async #knownIssuer(name: string | undefined, jwksUrl: string): Promise<KnownIssuer> {
-    const jose = await import('jose');
-    const keys = jose.createRemoteJWKSet(new URL(jwksUrl), {
-      timeoutDuration: ISSUER_TIMEOUT_MS,
-      cooldownDuration: ISSUER_COOLDOWN_MS,
-      cacheMaxAge: ISSUER_KEYS_MAX_AGE_MS,
-      [jose.customFetch]: (url, options) => this.#requests.get(url, options),
-    });
-    return { name, keys, keyOf: orLastKnown(keys) };
-  }
-}
-
-/** Keys that are too old to be used without asking are better than none when nobody answers. */
-function orLastKnown(keys: RemoteJWKSet): JWTVerifyGetKey {
-  return async (header, token) => {
-    try {
-      return await keys(header, token);
-    } catch (error) {
-      const lastKnown = keys.jwks();
-      if (lastKnown === undefined) throw error;
-      const { createLocalJWKSet } = await import('jose');
-      return createLocalJWKSet(lastKnown)(header, token);
+  #notify(issuer: Issuer | undefined): void {
+    for (const { key, listener } of [...this.#watchers]) {
+      if (issuer === undefined && this.isUnreachable) listener(signingKeysUnavailable());
+      else if (issuer?.keys.has(key.fingerprint) !== true) listener(signingKeyWithdrawn());
     }
-  };
+  }
+
+  /** Never rejects. */
+  #fetch(): Promise<void> {
+    this.#pending ??= this.#load()
+      .catch((error: unknown) => {
+        this.#failedMs = this.runtime.monotonicMs();
+        const lastKeysValidForS = Math.max(0, ISSUER_OUTAGE_MS - this.#msSince(this.#fetchedMs)) / 1000;
+        const cause = error instanceof Error ? error.message : String(error);
+        this.#log.refused({ cause, lastKeysValidForS: Math.round(lastKeysValidForS) });
+      })
+      .finally(() => {
+        this.#pending = undefined;
+      });
+    return this.#pending;
+  }
+
+  async #load(): Promise<void> {
+    const { name, jwksUrl } = (this.#discovered ??= await this.#discover());
+    const begunMs = this.runtime.monotonicMs();
+    this.#issuer = { name, keys: await signingKeysOf(await this.#requests.json(jwksUrl), jwksUrl) };
+    this.#fetchedMs = begunMs;
+    this.#failedMs = -Infinity;
+  }
+
+  async #discover(): Promise<Discovered> {
+    const { issuerBackendUrl, issuer, jwksUrl } = this.location;
+    if (issuerBackendUrl === undefined) return { name: issuer, jwksUrl: jwksUrl ?? '' };
+    if (issuer !== undefined && jwksUrl !== undefined) return { name: issuer, jwksUrl };
+    const url = `${issuerBackendUrl.replace(/\/$/, '')}/.well-known/openid-configuration`;
+    const document = await this.#requests.json(url);
+    return {
+      name: issuer ?? textOf(document, 'issuer', url),
+      jwksUrl: jwksUrl ?? textOf(document, 'jwks_uri', url),
+    };
+  }
 }
 
 function textOf(document: unknown, name: string, url: string): string {

@@ -12,3 +12,7 @@ export function issuerNamesOf(name: string): string[] {
   const ofVersion2 = ENTRA_VERSION_2.exec(name)?.[1];
   return ofVersion2 === undefined ? [name] : [name, `https://sts.windows.net/${ofVersion2}/`];
 }
+
+export function isEntraIssuer(name: string): boolean {
+  return ENTRA_VERSION_1.test(name) || ENTRA_VERSION_2.test(name);
+}

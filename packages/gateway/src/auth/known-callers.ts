@@ -4,17 +4,16 @@
  * Invariant: a caller is resolved once for each version of the data.
  */
 import { ALL_PERMISSIONS, type IdentityData, type Runtime, type User } from '@grevy/protocol';
-import type { Identified } from '../caller.js';
+import type { AccessLifetime, Identified } from '../caller.js';
 import type { GrpcError } from '../grpc/status.js';
 import type { IdentityDirectory } from '../identity/identity-directory.js';
 import { accessExtended, accessRevoked, credentialsInvalid, identityUnavailable } from './errors.js';
 import { type Principal, resolveCaller } from './resolve-caller.js';
 
 /** A principal with what its password or its token says besides. */
-export interface Proven extends Principal {
+export interface Proven extends Principal, AccessLifetime {
   readonly displayName: string | undefined;
   readonly email: string | undefined;
-  readonly expiresAtMs?: number;
   /** Of a stored user, who is no longer proven once it changes. */
   readonly passwordHash?: string;
 }
@@ -100,11 +99,13 @@ export class KnownCallers {
       if (reason !== undefined) listener(reason);
     };
     const unsubscribe = this.directory.onChange(check);
+    const stopWatchingProof = proven.onAccessChange?.(listener);
     // The data may have changed while the request was being received.
     if (this.directory.data !== dataAtAdmission) this.runtime.defer(check);
     return () => {
       isWatching = false;
       unsubscribe();
+      stopWatchingProof?.();
     };
   }
 

@@ -1,15 +1,15 @@
 /** Authentication method `oidc`: a token names a user or a client, and the identity data says what it has (spec 32 §2). */
 import type { Runtime, Sender } from '@grevy/protocol';
-import type { JWTPayload } from 'jose';
 import type { Identified } from '../caller.js';
 import { bearerTokenMissing } from '../errors.js';
 import type { Logger } from '../logger.js';
 import type { OidcSettings } from './authentication-settings.js';
-import { bearerTokenOf, textInClaim, textsInClaim } from './claims.js';
+import { bearerTokenOf, isMarkedAsPerson, textInClaim, textsInClaim } from './claims.js';
 import { tokenNamesNobody } from './errors.js';
 import { IssuerKeys } from './issuer-keys.js';
 import type { KnownCallers, Proven } from './known-callers.js';
 import { TokenVerifier } from './token-verifier.js';
+import { lifetimeOf, type VerifiedToken } from './verified-tokens.js';
 
 /** What a sign-in with a browser needs of it. Whoever signs in is a user, even if the token names its client too. */
 export interface TokenSignIn {
@@ -19,7 +19,7 @@ export interface TokenSignIn {
 
 export class OidcAuthentication implements TokenSignIn {
   readonly #verifiers: Readonly<Record<'access' | 'id', TokenVerifier>>;
-  /** By the claims of a token, which are the same object for as long as the token is remembered. */
+  /** A verified token is the same object for as long as it is remembered. */
   readonly #proven = { user: new WeakMap<object, Proven>(), client: new WeakMap<object, Proven>() };
 
   constructor(
@@ -28,9 +28,17 @@ export class OidcAuthentication implements TokenSignIn {
     logger: Logger,
     runtime: Runtime,
   ) {
-    const { issuerUri, jwkSetUri, additionalJwkSetUris, audiences, clientId = '', clockSkewMs } = settings;
+    const {
+      issuerUri,
+      issuer,
+      jwkSetUri,
+      additionalJwkSetUris,
+      audiences,
+      clientId = '',
+      clockSkewMs,
+    } = settings;
     const keySets = [issuerUri === undefined ? jwkSetUri : undefined, ...additionalJwkSetUris].map(
-      (jwksUrl) => new IssuerKeys({ issuerBackendUrl: issuerUri, issuer: undefined, jwksUrl }, runtime),
+      (jwksUrl) => new IssuerKeys({ issuerBackendUrl: issuerUri, issuer, jwksUrl }, logger, runtime),
     );
     this.#verifiers = {
       access: new TokenVerifier({ keySets, audiences, clockSkewMs }, logger, runtime),
@@ -40,30 +48,33 @@ export class OidcAuthentication implements TokenSignIn {
 
   async authenticate(authorization: string | undefined): Promise<Identified> {
     if (authorization === undefined || authorization === '') throw bearerTokenMissing();
-    const claims = await this.#verifiers.access.claimsOf(bearerTokenOf(authorization));
+    const verified = await this.#verifiers.access.verify(bearerTokenOf(authorization));
+    // A person's token may have the client claim too, and must not get the rights of that client.
+    if (isMarkedAsPerson(verified.claims)) return this.#identify(verified, ['user']);
     const { preferUsernameClaim } = this.settings;
-    return this.#identify(claims, preferUsernameClaim ? ['user', 'client'] : ['client', 'user']);
+    return this.#identify(verified, preferUsernameClaim ? ['user', 'client'] : ['client', 'user']);
   }
 
   async identifyUser(token: string, kind: 'access' | 'id'): Promise<Identified> {
-    return this.#identify(await this.#verifiers[kind].claimsOf(token), ['user']);
+    return this.#identify(await this.#verifiers[kind].verify(token), ['user']);
   }
 
   /** @param kinds the first one whose claim the token has is taken */
-  #identify(claims: JWTPayload, kinds: readonly Sender['kind'][]): Identified | Promise<Identified> {
+  #identify(token: VerifiedToken, kinds: readonly Sender['kind'][]): Identified | Promise<Identified> {
     const claimOf = { user: this.settings.usernameClaim, client: this.settings.clientIdClaim };
     for (const kind of kinds) {
       const claim = claimOf[kind];
-      const name = claim === undefined ? undefined : textInClaim(claims, claim);
+      const name = claim === undefined ? undefined : textInClaim(token.claims, claim);
       if (name === undefined) continue;
-      const proven = this.#proven[kind].get(claims) ?? this.#provenBy(claims, { kind, name });
-      this.#proven[kind].set(claims, proven);
+      const proven = this.#proven[kind].get(token) ?? this.#provenBy(token, { kind, name });
+      this.#proven[kind].set(token, proven);
       return this.callers.whenAvailable(() => this.callers.identify(proven));
     }
     throw tokenNamesNobody(kinds.flatMap((kind) => claimOf[kind] ?? []));
   }
 
-  #provenBy(claims: JWTPayload, sender: Sender): Proven {
+  #provenBy(token: VerifiedToken, sender: Sender): Proven {
+    const { claims } = token;
     const { groupsClaim } = this.settings;
     return {
       sender,
@@ -71,7 +82,7 @@ export class OidcAuthentication implements TokenSignIn {
       groupIds: groupsClaim === undefined ? undefined : textsInClaim(claims, groupsClaim),
       displayName: textInClaim(claims, 'name'),
       email: textInClaim(claims, 'email'),
-      expiresAtMs: this.#verifiers.access.expiryOf(claims),
+      ...lifetimeOf(token),
     };
   }
 }

@@ -1,15 +1,22 @@
-/** Verifies the signature, the issuer, the audience and the times of a JWT, and remembers the good ones for a while. */
+/** Verifies the signature, the issuer, the audience and the times of a JWT, and remembers the good ones. */
 import type { Runtime } from '@grevy/protocol';
-import type { JWTPayload } from 'jose';
+import type { JWTPayload, JWTVerifyOptions } from 'jose';
 import { bearerTokenInvalid } from '../errors.js';
 import type { Logger } from '../logger.js';
 import { RefusalLog } from '../refusal-log.js';
-import type { IssuerKeys } from './issuer-keys.js';
+import { omitsGroups } from './claims.js';
+import { signingKeysUnavailable } from './errors.js';
+import type { Issuer, IssuerKeys } from './issuer-keys.js';
 import { issuerNamesOf } from './issuer-names.js';
-import { VerifiedTokens } from './verified-tokens.js';
+import type { SigningKey } from './signing-keys.js';
+import { type VerifiedToken, VerifiedTokens } from './verified-tokens.js';
 
 /** Signatures that need the issuer's private key. `none`, and secrets that the gateway would have to share, are out. */
 const ALGORITHMS = ['RS256', 'RS384', 'RS512', 'PS256', 'PS384', 'PS512', 'ES256', 'ES384', 'ES512', 'EdDSA'];
+
+const GROUPS_OVERAGE =
+  'A token lacks its groups, because the caller is in too many (groups overage), so the caller has no rights from them. ' +
+  'In Entra ID, emit only the groups that are assigned to the application, or use app roles';
 
 /** Loaded with the first token: servers without tokens start faster, and need less memory. */
 const jose = () => import('jose');
@@ -22,66 +29,83 @@ export interface TokenRules {
   readonly clockSkewMs: number;
 }
 
+/** What one key set makes of a token. Errors that no other key could change are thrown instead. */
+type Verdict =
+  { readonly claims: JWTPayload; readonly key: SigningKey } | 'no keys' | 'unknown key' | 'wrong signature';
+
 export class TokenVerifier {
   readonly #verified: VerifiedTokens;
   readonly #log: RefusalLog;
+  readonly #overageLog: RefusalLog;
 
   constructor(
     private readonly rules: TokenRules,
     logger: Logger,
     runtime: Runtime,
   ) {
-    this.#verified = new VerifiedTokens(rules.clockSkewMs, runtime);
+    this.#verified = new VerifiedTokens(runtime);
     this.#log = new RefusalLog(logger, 'A bearer token was refused', runtime);
+    this.#overageLog = new RefusalLog(logger, GROUPS_OVERAGE, runtime);
   }
 
-  /** Rejects with a `GrpcError` unless the token is valid; also while the issuer's keys cannot be had. */
-  async claimsOf(token: string): Promise<JWTPayload> {
-    const known = this.#verified.claimsOf(token);
+  /** Rejects with a `GrpcError`: UNAUTHENTICATED for an invalid token, UNAVAILABLE while the keys to tell are missing. */
+  async verify(token: string): Promise<VerifiedToken> {
+    const known = await this.#verified.get(token);
     if (known !== undefined) return known;
-    const causes = new Set<string>();
-    for (const keys of this.rules.keySets) {
+    const verified = await this.#verifyAnew(token).catch((error: unknown) => {
+      this.#log.refused({ cause: error instanceof Error ? error.message : String(error) });
+      throw bearerTokenInvalid();
+    });
+    if (verified === undefined) throw signingKeysUnavailable();
+    if (omitsGroups(verified.claims)) this.#overageLog.refused({ subject: verified.claims.sub });
+    this.#verified.add(token, verified);
+    return verified;
+  }
+
+  /** Undefined if the token may have been signed with a key that cannot be fetched. Rejects if it is invalid. */
+  async #verifyAnew(token: string): Promise<VerifiedToken | undefined> {
+    const { keySets, clockSkewMs } = this.rules;
+    let isUndecided = false;
+    for (const issuerKeys of keySets) {
+      let verdict = await this.#verdictOf(token, await issuerKeys.current());
+      // The issuer may have added a key, or replaced one without giving the new one another id.
+      if (verdict === 'unknown key' || verdict === 'wrong signature') {
+        verdict = await this.#verdictOf(token, await issuerKeys.refreshed());
+      }
+      if (typeof verdict === 'object') {
+        return { ...verdict, issuerKeys, expiresAtMs: (verdict.claims.exp ?? 0) * 1000 + clockSkewMs };
+      }
+      isUndecided ||= verdict === 'no keys' || (verdict === 'unknown key' && issuerKeys.isUnreachable);
+    }
+    if (isUndecided) return undefined;
+    throw new Error('no key of the issuer verifies the signature');
+  }
+
+  async #verdictOf(token: string, issuer: Issuer | undefined): Promise<Verdict> {
+    const { decodeProtectedHeader, errors, jwtVerify } = await jose();
+    const { kid } = decodeProtectedHeader(token);
+    if (issuer === undefined) return 'no keys';
+    const candidates = [...issuer.keys.values()].filter(({ id }) => kid === undefined || id === kid);
+    for (const key of candidates) {
       try {
-        const claims = await this.#verify(token, keys);
-        this.#verified.add(token, claims);
-        return claims;
+        return { claims: (await jwtVerify(token, key.resolve, this.#optionsFor(issuer))).payload, key };
       } catch (error) {
-        causes.add(error instanceof Error ? error.message : String(error));
+        const isOfOtherKey =
+          error instanceof errors.JWSSignatureVerificationFailed || error instanceof errors.JWKSNoMatchingKey;
+        if (!isOfOtherKey) throw error;
       }
     }
-    this.#log.refused({ cause: [...causes].join('; ') });
-    throw bearerTokenInvalid();
+    return candidates.length === 0 ? 'unknown key' : 'wrong signature';
   }
 
-  /** From when on a token is no longer accepted, in epoch milliseconds. */
-  expiryOf({ exp = 0 }: JWTPayload): number {
-    return exp * 1000 + this.rules.clockSkewMs;
-  }
-
-  async #verify(token: string, keys: IssuerKeys): Promise<JWTPayload> {
-    try {
-      return await this.#verifyWithKnownKeys(token, keys);
-    } catch (error) {
-      const { errors } = await jose();
-      // The issuer may have replaced the key without giving the new one another id.
-      if (error instanceof errors.JWSSignatureVerificationFailed && (await keys.refresh())) {
-        return this.#verifyWithKnownKeys(token, keys);
-      }
-      throw error;
-    }
-  }
-
-  async #verifyWithKnownKeys(token: string, keys: IssuerKeys): Promise<JWTPayload> {
-    const { name, keyOf } = await keys.current();
+  #optionsFor({ name }: Issuer): JWTVerifyOptions {
     const { audiences, clockSkewMs } = this.rules;
-    const { jwtVerify } = await jose();
-    const { payload } = await jwtVerify(token, keyOf, {
+    return {
       ...(name === undefined ? {} : { issuer: issuerNamesOf(name) }),
       ...(audiences.length === 0 ? {} : { audience: [...audiences] }),
       clockTolerance: clockSkewMs / 1000,
       algorithms: ALGORITHMS,
       requiredClaims: ['exp'],
-    });
-    return payload;
+    };
   }
 }

@@ -4,6 +4,7 @@ import {
   type IdentityEntry,
   type IdentityQueryValue,
   idOfEntity,
+  type Key,
   NO_KEY,
   VALUE_TYPES,
 } from '@grevy/protocol';
@@ -31,6 +32,11 @@ export class IdentityCopy {
     return [...this.#entries.values()]
       .sort((a, b) => a.creationKey - b.creationKey)
       .flatMap(({ entity }) => entity ?? []);
+  }
+
+  /** By the ids of the entities. */
+  get creationKeys(): ReadonlyMap<string, Key> {
+    return new Map([...this.#entries].map(([id, { creationKey }]) => [id, creationKey]));
   }
 
   has(id: string): boolean {

@@ -1,9 +1,14 @@
 /** A gateway's copy of the identity data. Authentication reads it for every call, so it is held in memory (spec 32 §6). */
-import type { IdentityData } from '@grevy/protocol';
+import type { IdentityData, Key } from '@grevy/protocol';
 
 export interface IdentityDirectory {
   /** Undefined while the gateway has no copy that it can trust. A call that needs it is then refused, never let in. */
   readonly data: IdentityData | undefined;
+  /**
+   * Tells an entity of `data` from an earlier one with the same id; undefined unless it is stored.
+   * @param id as `qualifiedId` gives it
+   */
+  creationKeyOf(id: string): Key | undefined;
   /** Calls the listener after `data` has been replaced. Returns what removes the listener. */
   onChange(listener: () => void): () => void;
   /**

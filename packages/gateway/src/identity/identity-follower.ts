@@ -14,6 +14,7 @@ import {
   IDENTITY_PARTITION_ID,
   type IdentityData,
   type IdentityEntity,
+  type Key,
   NO_KEY,
   type Runtime,
   type Timer,
@@ -48,6 +49,8 @@ export class IdentityFollower implements IdentityDirectory {
   readonly #initialData: InitialData | undefined;
   readonly #listeners = new Set<() => void>();
   #published: { readonly version: string; readonly data: IdentityData } | undefined;
+  /** Of the published version. */
+  #creationKeys: ReadonlyMap<string, Key> = new Map();
   #confirmedMs = -Infinity;
   /** Whether the partition has the initial data, or has rejected it. */
   #initialization: 'due' | 'stored' | 'rejected' = 'due';
@@ -65,6 +68,10 @@ export class IdentityFollower implements IdentityDirectory {
   get data(): IdentityData | undefined {
     this.#startPolling();
     return this.#trustedData;
+  }
+
+  creationKeyOf(id: string): Key | undefined {
+    return this.#creationKeys.get(id);
   }
 
   onChange(listener: () => void): () => void {
@@ -147,6 +154,7 @@ export class IdentityFollower implements IdentityDirectory {
     this.#confirmedMs = startedMs;
     const version = `${this.#copy.version}/${unstored.length}`;
     if (version !== this.#published?.version) {
+      this.#creationKeys = this.#copy.creationKeys;
       this.#published = { version, data: identityDataOf([...this.#copy.entities, ...unstored]) };
       this.#notify();
     }

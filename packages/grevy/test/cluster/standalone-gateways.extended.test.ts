@@ -1,7 +1,8 @@
 // Gateways without a broker in front of a cluster, started with a command and with Zeebe's variables.
 import { status } from '@grpc/grpc-js';
-import { afterAll, beforeAll, describe, expect, test } from 'vitest';
+import { afterAll, beforeAll, describe, expect, onTestFinished, test } from 'vitest';
 import { download, expectContent, uploaded } from '../../../rest/test/document-calls.js';
+import { Browser } from '../../../rest/test/sign-in/configured-api.js';
 import { chargeProcess } from '../clients/models/charge-process.js';
 import { startServer, type RunningServer } from '../running-server.js';
 import { GatewayCalls } from '../support/gateway-calls.js';
@@ -39,6 +40,38 @@ test.skipIf(NATS_SERVER === undefined)(
     await cluster.destroy();
   },
   60_000,
+);
+
+test.skipIf(NATS_SERVER === undefined)(
+  'given a cluster without any secret, then all its gateways serve a session, and none after its sign-out',
+  async () => {
+    const env = {
+      GREVY_CLUSTER_SECRET: undefined,
+      GREVY_READMODEL_ENABLED: 'false',
+      CAMUNDA_SECURITY_INITIALIZATION_USERS_0_USERNAME: 'demo',
+      CAMUNDA_SECURITY_INITIALIZATION_USERS_0_PASSWORD: 'demo',
+      CAMUNDA_SECURITY_INITIALIZATION_DEFAULTROLES_ADMIN_USERS_0: 'demo',
+    };
+    const cluster = await RunningCluster.start({ size: 3, partitionsCount: 1, env });
+    onTestFinished(() => cluster.destroy());
+    const [port] = await freePorts(1);
+    const gateway = await startServer(
+      ['--contact-points', cluster.contactPoints],
+      { ...CLUSTER_ENVIRONMENT, ...env, ZEEBE_GATEWAY_CLUSTER_PORT: String(port) },
+      'gateway',
+    );
+    onTestFinished(() => gateway.stop());
+    const servers = [gateway, ...cluster.running.map((nodeId) => cluster.broker(nodeId))];
+    const browser = new Browser(cluster.broker(2));
+    const everywhere = () => Promise.all(servers.map((server) => browser.copy(server).me()));
+
+    await browser.logIn('demo', 'demo');
+    expect(await everywhere()).toMatchObject(servers.map(() => ({ username: 'demo' })));
+
+    await browser.copy(gateway).fetch('/operate/sign-out', { method: 'POST' });
+    expect(await everywhere()).toEqual([401, 401, 401, 401]);
+  },
+  120_000,
 );
 
 describe.skipIf(NATS_SERVER === undefined)('two gateways in front of three brokers', () => {

@@ -1,7 +1,7 @@
 // Backups while clients work, and what is there after a restore: of one server, and of a cluster.
 import { execFile } from 'node:child_process';
 import { randomBytes } from 'node:crypto';
-import { mkdtemp, rm } from 'node:fs/promises';
+import { mkdtemp, rm, stat } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
@@ -14,6 +14,7 @@ import { shortenLog } from '../cluster/shorten-log.js';
 import { run } from '../run-program.js';
 import { download, expectContent, pathOf, upload, uploaded } from '../../../rest/test/document-calls.js';
 import { send } from '../../../rest/test/rest-calls.js';
+import { Browser } from '../../../rest/test/sign-in/configured-api.js';
 import { startServer, type RunningServer } from '../running-server.js';
 import { GatewayCalls } from '../support/gateway-calls.js';
 import { ManagementCalls } from './management-calls.js';
@@ -80,6 +81,41 @@ async function backUp(server: RunningServer, backupId: number): Promise<void> {
     .poll(async () => (await management.get(`/actuator/backups/${backupId}`)).body, { timeout: 30_000 })
     .toMatchObject({ backupId, state: 'COMPLETED', details: [{ partitionId: 1 }, { partitionId: 2 }] });
 }
+
+it('given sessions, then a restart keeps them and their sign-outs, and a backup gives nobody a valid cookie', async () => {
+  const directory = await temporaryDirectory();
+  const env = {
+    ...settings(directory),
+    CAMUNDA_SECURITY_INITIALIZATION_USERS_0_USERNAME: 'demo',
+    CAMUNDA_SECURITY_INITIALIZATION_USERS_0_PASSWORD: 'demo',
+    CAMUNDA_SECURITY_INITIALIZATION_DEFAULTROLES_ADMIN_USERS_0: 'demo',
+  };
+  const start = async (name: string) => {
+    const server = await startServer(['--data', join(directory, name)], env);
+    ending.push(() => server.stop());
+    return server;
+  };
+  const first = await start('data');
+  expect((await stat(join(directory, 'data', 'session-secret'))).mode & 0o777).toBe(0o600);
+  const [staying, leaving] = [new Browser(first), new Browser(first)];
+  for (const browser of [staying, leaving]) await browser.logIn('demo', 'demo');
+  await backUp(first, 1);
+  await leaving.copy().fetch('/operate/sign-out', { method: 'POST' });
+  await first.stop('SIGKILL');
+
+  const restarted = await start('data');
+  expect(await staying.copy(restarted).me()).toMatchObject({ username: 'demo' });
+  expect(await leaving.copy(restarted).me()).toBe(401);
+
+  const restored = await run('grevy', ['restore', '--backup-id', '1', '--data', join(directory, 'copy')], {
+    env,
+  });
+  expect(restored, restored.stderr).toMatchObject({ exitCode: 0 });
+  const forger = new Browser(await start('copy'));
+  await forger.logIn('demo', 'demo');
+  expect(await forger.me()).toMatchObject({ username: 'demo' });
+  expect([await forger.copy(restarted).me(), await leaving.copy(forger.api).me()]).toEqual([401, 401]);
+}, 120_000);
 
 it('given a backup of a server, then a restored one goes on from there, whatever has happened since', async () => {
   const directory = await temporaryDirectory();

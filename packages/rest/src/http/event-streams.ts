@@ -1,23 +1,16 @@
 /** Server-sent events (HTML standard, §9.2). A stream ends with the token, the session or the permissions that it was opened with. */
-import type { IncomingMessage, ServerResponse } from 'node:http';
+import type { ServerResponse } from 'node:http';
 import { type AccessLifetime, onAccessEnd } from '@grevy/gateway';
 import type { Runtime } from '@grevy/protocol';
 import type { EventsResponse } from '../response.js';
 import { EVENT_RECONNECT_MS } from '../limits.js';
-import { presentedSessionId } from '../sign-in/browser-sign-in.js';
 
 export class EventStreams {
-  /** With the session of the browser, if there is one. */
-  readonly #open = new Map<ServerResponse, string | undefined>();
+  readonly #open = new Set<ServerResponse>();
 
   constructor(private readonly runtime: Runtime) {}
 
-  send(
-    request: IncomingMessage,
-    response: ServerResponse,
-    answer: EventsResponse,
-    caller: AccessLifetime,
-  ): void {
+  send(response: ServerResponse, answer: EventsResponse, caller: AccessLifetime): void {
     response.writeHead(200, {
       'content-type': 'text/event-stream',
       'cache-control': 'no-store',
@@ -40,7 +33,7 @@ export class EventStreams {
       stop();
       return;
     }
-    this.#open.set(response, presentedSessionId(request.headers));
+    this.#open.add(response);
     // A browser reconnects by itself, and its session renews the token then.
     const cancelExpiry = onAccessEnd(caller, this.runtime, () => {
       write(`retry: ${EVENT_RECONNECT_MS}`);
@@ -53,12 +46,8 @@ export class EventStreams {
     });
   }
 
-  closeOfSession(session: string): void {
-    for (const [response, owner] of this.#open) if (owner === session) response.end();
-  }
-
   /** Ends all streams, which otherwise last until the clients leave. */
   close(): void {
-    for (const response of this.#open.keys()) response.end();
+    for (const response of this.#open) response.end();
   }
 }

@@ -104,8 +104,7 @@ export class RestServer {
     this.#proxies = TrustedProxies.of(services.gateway.settings.connections);
     this.#router = new Router(operations);
     this.#events = new EventStreams(services.runtime);
-    const onSignOut = (session: string): void => this.#events.closeOfSession(session);
-    this.#browserSignIn = BrowserSignIn.of(services, settings, onSignOut);
+    this.#browserSignIn = BrowserSignIn.of(services, settings);
     this.#admission = new Admission(services.gateway, settings, this.#browserSignIn);
     this.#server = this.#createServer();
     const limits = { maxBodyBytes: MAX_HELD_BODY_BYTES, heapShare: OPEN_REQUESTS_HEAP_SHARE };
@@ -206,7 +205,7 @@ export class RestServer {
       if (signingIn !== undefined) return await signingIn;
       if (this.pages?.answer(request, response, pathname, address) === true) return;
       if (pathname === DOCUMENT_LINK_PATH && (request.method === 'GET' || request.method === 'HEAD')) {
-        const file = await followLink(this.services.documents, searchParams);
+        const file = await followLink(this.services, searchParams);
         incoming.admitted();
         await sendFile(request, response, file);
         return;
@@ -247,7 +246,7 @@ export class RestServer {
       const served = await operation.serve({ pathValues, query: searchParams, body }, call);
       const answer = readableTo(request.headers['user-agent'], operation, served);
       if (!reached.isEmpty) this.#recentCommands.add(peer.address, reached);
-      if (answer instanceof EventsResponse) this.#events.send(request, response, answer, call);
+      if (answer instanceof EventsResponse) this.#events.send(response, answer, call);
       else {
         const headers = reached.isEmpty ? [] : [POSITION_HEADER, reached.toHeader()];
         await sendResponse({ request, response, headers }, operation.response.status, answer);

@@ -20,6 +20,7 @@ import { isSameSecret, linkTo } from '../documents/document-links.js';
 import { fileOf, referenceOf } from '../documents/document-responses.js';
 import type { DocumentStore } from '../documents/document-store.js';
 import { storeOf } from '../documents/document-stores.js';
+import { linkMakerOf } from '../documents/link-maker.js';
 import { optionalJsonBody } from '../http/request-body.js';
 import { MAX_DOCUMENT_ID_LENGTH, MAX_DOCUMENT_LINK_MS } from '../limits.js';
 import { operation } from '../operation.js';
@@ -113,7 +114,7 @@ export const DOCUMENT_OPERATIONS = [
       const entry = withHash(await store.get(path.documentId), query.contentHash);
       const expiresAtMs = store.clock.now() + Number(timeToLive);
       return {
-        url: call.serverUrl + linkTo(store, entry, expiresAtMs),
+        url: call.serverUrl + (await linkTo(store, entry, expiresAtMs, await linkMakerOf(call))),
         expiresAt: new Date(expiresAtMs).toISOString(),
       };
     },

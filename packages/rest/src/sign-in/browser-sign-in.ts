@@ -1,14 +1,12 @@
 /** The sessions of browsers, however they have signed in. A session is a sealed cookie, so any gateway serves it (ADR 73). */
-import type { IncomingHttpHeaders } from 'node:http';
-import { BoundedMap } from '@grevy/gateway';
+import type { GatewayServices, Identified } from '@grevy/gateway';
 import { PAGES_ROOT } from '../http/pages.js';
 import { refusalOfOrigin } from '../http/site-guard.js';
-import { MAX_SESSIONS } from '../limits.js';
 import type { RestServices } from '../rest-services.js';
 import { type BrowserSignInSettings, IssuerSessions } from './issuer-sessions.js';
 import { PasswordSessions } from './password-sessions.js';
 import { sessionIdOf } from './seal.js';
-import { sessionSecretOf, type SessionSecretSettings } from './session-secret.js';
+import type { ReadSecret, SessionSecretSettings } from './session-secret.js';
 import {
   type BrowserRequest,
   sealedSessionOf,
@@ -25,32 +23,30 @@ export interface SessionSettings extends SessionSecretSettings {
 }
 
 export class BrowserSignIn {
-  /** Ids of sessions that have signed out here. A copy of their cookie is refused. */
-  readonly #ended = new BoundedMap<string, true>(MAX_SESSIONS);
-
   private constructor(
     private readonly method: SignInMethod,
-    private readonly onSignOut: (sessionId: string) => void,
+    private readonly signOuts: GatewayServices['signOuts'],
   ) {}
 
   /** Undefined if nobody can sign in with a browser. */
   static of(
-    { gateway, logger, runtime }: RestServices,
-    settings: SessionSettings,
-    onSignOut: (sessionId: string) => void,
+    { gateway, installationSecret, logger, runtime }: RestServices,
+    { browserSignIn, sessionSecret }: SessionSettings,
   ): BrowserSignIn | undefined {
-    const { browserSignIn, sessionSecret } = settings;
-    if (gateway.passwordSignIn !== undefined) {
+    const { passwordSignIn, signOuts } = gateway;
+    const secretOr = (given: string | undefined): ReadSecret =>
+      given === undefined ? installationSecret : () => given;
+    if (passwordSignIn !== undefined) {
       return new BrowserSignIn(
-        new PasswordSessions(gateway.passwordSignIn, sessionSecret, runtime),
-        onSignOut,
+        new PasswordSessions(passwordSignIn, secretOr(sessionSecret), runtime),
+        signOuts,
       );
     }
     if (browserSignIn === undefined) return undefined;
-    const readSecret = (): string => sessionSecretOf(settings, browserSignIn.clientSecret, logger);
+    const readSecret = secretOr(sessionSecret ?? browserSignIn.clientSecret);
     return new BrowserSignIn(
       new IssuerSessions(browserSignIn, gateway, readSecret, logger, runtime),
-      onSignOut,
+      signOuts,
     );
   }
 
@@ -65,13 +61,27 @@ export class BrowserSignIn {
     const { request, response } = browserRequest.incoming;
     const sealed = sealedSessionOf(request.headers);
     if (sealed === undefined) return undefined;
-    const hasEnded = (): boolean => this.#ended.has(sessionIdOf(sealed));
-    const session = hasEnded() ? undefined : await this.method.open(sealed);
-    // The person may have signed out during a renewal, whose cookie would sign them in again.
-    if (session === undefined || hasEnded()) return undefined;
-    if (session.sealed !== sealed)
+    const id = sessionIdOf(sealed);
+    const cookie = await this.method.unseal(sealed);
+    const session = cookie === undefined || (await this.signOuts.has(id)) ? undefined : await cookie.open();
+    if (session === undefined) return undefined;
+    if (session.sealed !== sealed) {
+      // The person may have signed out during the renewal, and must not get a cookie again.
+      if (await this.signOuts.has(id)) return undefined;
       response.setHeader('set-cookie', sessionCookies(session.sealed, browserRequest));
-    return session;
+    }
+    return { ...session, identified: this.#untilSignOut(id, session.identified) };
+  }
+
+  /** Calls that stay open end with their session. */
+  #untilSignOut(sessionId: string, identified: Identified): Identified {
+    return {
+      ...identified,
+      onAccessChange: (listener) => {
+        const stops = [identified.onAccessChange?.(listener), this.signOuts.onSignOut(sessionId, listener)];
+        return () => stops.forEach((stop) => stop?.());
+      },
+    };
   }
 
   async #signOut(browserRequest: BrowserRequest): Promise<void> {
@@ -79,17 +89,11 @@ export class BrowserSignIn {
     const refusal = refusalOfOrigin(request.headers, browserRequest.address);
     if (refusal !== undefined) throw refusal;
     const sealed = sealedSessionOf(request.headers) ?? '';
-    const signOut = await this.method.end(sealed, browserRequest);
-    if (signOut !== undefined) this.#ended.set(sessionIdOf(sealed), true);
-    this.onSignOut(sessionIdOf(sealed));
+    const cookie = await this.method.unseal(sealed);
+    if (cookie !== undefined) await this.signOuts.add(sessionIdOf(sealed), cookie.forgetAtMs);
+    const location = await cookie?.endAtIssuer?.(browserRequest);
     // The page goes there itself: a redirect would only be followed by its `fetch`.
-    if (signOut?.location !== undefined) response.setHeader('location', signOut.location);
+    if (location !== undefined) response.setHeader('location', location);
     response.writeHead(204, { 'set-cookie': sessionCookies('', browserRequest) }).end();
   }
-}
-
-/** The id of the session that a browser presents; undefined if it has none. */
-export function presentedSessionId(headers: IncomingHttpHeaders): string | undefined {
-  const sealed = sealedSessionOf(headers);
-  return sealed === undefined ? undefined : sessionIdOf(sealed);
 }

@@ -7,17 +7,19 @@ import { claimsOf, type GatewayServices, type Identified, type Logger, textInCla
 import type { Runtime } from '@grevy/protocol';
 import { PAGES_ROOT } from '../http/pages.js';
 import type { PublicAddress } from '../http/public-address.js';
-import { MAX_ID_TOKEN_HINT_LENGTH, SIGN_IN_TIMEOUT_S } from '../limits.js';
+import { MAX_ID_TOKEN_HINT_LENGTH, SIGN_IN_TIMEOUT_S, TOKEN_SESSION_IDLE_MS } from '../limits.js';
+import { problemOf } from '../problem.js';
 import { cookieOf, cookieText, MAX_SPLIT_COOKIE_LENGTH } from './cookies.js';
 import { Issuer, type IssuerSettings, type Renewal, type SignInSecrets, type Tokens } from './issuer.js';
 import { newSessionId, seal, sessionIdOf, unseal } from './seal.js';
+import type { ReadSecret } from './session-secret.js';
 import {
   type BrowserRequest,
+  type GenuineCookie,
   pageOf,
   type Session,
   sessionCookies,
   type SignInMethod,
-  type SignOut,
 } from './sign-in-method.js';
 import { TokenRenewals, type TokenSession } from './token-renewals.js';
 
@@ -50,14 +52,13 @@ export class IssuerSessions implements SignInMethod {
   readonly #renewals: TokenRenewals;
   /** Where the issuer may send a browser back to. */
   readonly #returnPaths: ReadonlySet<string>;
-  #knownSecret: string | undefined;
 
   constructor(
     private readonly settings: BrowserSignInSettings,
     private readonly gateway: Pick<GatewayServices, 'authenticate' | 'tokenSignIn'>,
-    private readonly readSecret: () => string,
+    private readonly readSecret: ReadSecret,
     private readonly logger: Logger,
-    runtime: Runtime,
+    private readonly runtime: Runtime,
   ) {
     this.#issuer = new Issuer(settings, runtime);
     this.#renewals = new TokenRenewals((refreshToken) => this.#renew(refreshToken), runtime);
@@ -76,30 +77,40 @@ export class IssuerSessions implements SignInMethod {
     return isReturn ? this.#finish(request) : undefined;
   }
 
-  async open(sealed: string): Promise<Session | undefined> {
+  async unseal(sealed: string): Promise<GenuineCookie | undefined> {
     const id = sessionIdOf(sealed);
-    const presented = await unseal<TokenSession>(sealed, this.#secret);
-    const session = presented && (await this.#renewals.current(id, presented));
+    const presented = await unseal<TokenSession>(sealed, await this.readSecret());
+    if (presented === undefined) return undefined;
+    const { tokens } = this.#renewals.newest(id, presented);
+    const nowMs = this.runtime.now();
+    // Some issuers cannot revoke a refresh token. Without this limit, a sign-out would have to be remembered for ever.
+    if (nowMs >= tokens.expiresAtMs + TOKEN_SESSION_IDLE_MS) return undefined;
+    return {
+      // Twice the limit, because a copy of the cookie may have been renewed elsewhere, and then has younger tokens.
+      forgetAtMs: Math.ceil(Math.max(nowMs, tokens.expiresAtMs)) + 2 * TOKEN_SESSION_IDLE_MS,
+      open: () => this.#open(sealed, presented),
+      endAtIssuer: (request) => this.#end(id, tokens, request),
+    };
+  }
+
+  async #open(sealed: string, presented: TokenSession): Promise<Session | undefined> {
+    const id = sessionIdOf(sealed);
+    const session = await this.#renewals.current(id, presented);
     if (session === undefined) return undefined;
     return {
       identified: await this.#identify(session),
       token: session.tokens[session.proof] ?? '',
-      sealed: session.renewals === presented?.renewals ? sealed : await this.#seal(id, session),
+      sealed: session.renewals === presented.renewals ? sealed : await this.#seal(id, session),
     };
   }
 
-  async end(sealed: string, { url, address }: BrowserRequest): Promise<SignOut | undefined> {
-    const id = sessionIdOf(sealed);
-    const presented = await unseal<TokenSession>(sealed, this.#secret);
-    if (presented === undefined) return undefined;
-    const { tokens } = this.#renewals.newest(id, presented);
+  async #end(id: string, tokens: Tokens, { url, address }: BrowserRequest): Promise<string | undefined> {
     this.#renewals.forget(id);
     const warn = (error: unknown): undefined => {
       this.logger.warn({ cause: causeOf(error) }, 'The issuer could not be told of a sign-out');
     };
-    // A copy of the cookie is then of no use at other gateways either, once its access token has expired.
     if (tokens.refresh !== undefined) void this.#issuer.revoke(tokens.refresh).catch(warn);
-    if (this.settings.signsOutAtIssuer === false) return { location: undefined };
+    if (this.settings.signsOutAtIssuer === false) return undefined;
     const returnUri = this.settings.postLogoutUri?.replace(BASE_URL, () => address.baseUrl);
     const to = pageOf(url.searchParams.get('to'));
     // Without the hint the issuer asks the person to confirm; with a huge one it would refuse the URL.
@@ -107,11 +118,7 @@ export class IssuerSessions implements SignInMethod {
     const location = await this.#issuer
       .signOutUrl(hint, returnUri ?? this.#redirectUri(address), to)
       .catch(warn);
-    return { location: location?.href };
-  }
-
-  get #secret(): string {
-    return (this.#knownSecret ??= this.readSecret());
+    return location?.href;
   }
 
   async #begin(request: BrowserRequest): Promise<void> {
@@ -143,7 +150,7 @@ export class IssuerSessions implements SignInMethod {
       const cookies = [...sessionCookies(sealed, request), begunCookie(undefined, address)];
       redirect(request, address.basePath + to, cookies);
     } catch (error) {
-      this.#fail(request, to, 'refused', error);
+      this.#fail(request, to, problemOf(error).status === 503 ? 'unreachable' : 'refused', error);
     }
   }
 
@@ -172,10 +179,11 @@ export class IssuerSessions implements SignInMethod {
   /** Rejects if a browser cannot keep it. */
   async #seal(id: string, session: TokenSession): Promise<string> {
     const { tokens, proof } = session;
-    const whole = await seal(id, session, this.#secret);
+    const secret = await this.readSecret();
+    const whole = await seal(id, session, secret);
     if (whole.length <= MAX_SPLIT_COOKIE_LENGTH) return whole;
     const needed = { ...tokens, ...(proof === 'access' ? { id: undefined } : { access: '' }) };
-    const sealed = await seal(id, { ...session, tokens: needed }, this.#secret);
+    const sealed = await seal(id, { ...session, tokens: needed }, secret);
     if (sealed.length <= MAX_SPLIT_COOKIE_LENGTH) return sealed;
     throw new Error(
       `The tokens take ${sealed.length} bytes in cookies, but ${MAX_SPLIT_COOKIE_LENGTH} are the limit. ` +

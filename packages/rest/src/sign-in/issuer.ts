@@ -206,8 +206,9 @@ export class Issuer {
     const { url, name, clientId, clientSecret } = this.settings;
     const metadata = await this.#known();
     const names = [metadata.issuer, name ?? metadata.issuer].flatMap(issuerNamesOf);
-    // Without a discovery document there is no name to compare with, and only the keys vouch for the tokens.
-    const isAccepted = claimedName !== undefined && (url === undefined || names.includes(claimedName));
+    // Without a discovery document or a configured name there is nothing to compare with, and only the keys vouch for the tokens.
+    const isAccepted =
+      claimedName !== undefined && ((url ?? name) === undefined || names.includes(claimedName));
     const isPost = (authentication ?? (await this.#preferredAuthentication())) === 'client_secret_post';
     const withSecret = isPost ? client.ClientSecretPost : client.ClientSecretBasic;
     const configuration = new client.Configuration(

@@ -1,6 +1,6 @@
 /**
- * Sign-in with a password, by `POST /login`. A session is sealed with the stored hash of the user's password: every gateway has
- * that, and the session ends when the password changes or the user is deleted (ADR 73).
+ * Sign-in with a password, by `POST /login`. A session is sealed with the stored hash of the user's password, so it ends when the
+ * password changes or the user is deleted (ADR 73). Backups have the hashes, so the seal also needs the session secret (ADR 182).
  */
 import type { PasswordSignIn } from '@grevy/gateway';
 import type { Runtime, User } from '@grevy/protocol';
@@ -8,12 +8,12 @@ import { refusalOfOrigin } from '../http/site-guard.js';
 import { MAX_SIGN_IN_FORM_BYTES, PASSWORD_SESSION_MS } from '../limits.js';
 import { badRequest } from '../problem.js';
 import { keyIdOf, newSessionId, seal, unseal } from './seal.js';
+import type { ReadSecret } from './session-secret.js';
 import {
   type BrowserRequest,
-  type Session,
+  type GenuineCookie,
   sessionCookies,
   type SignInMethod,
-  type SignOut,
 } from './sign-in-method.js';
 
 const LOGIN = '/login';
@@ -23,10 +23,9 @@ interface Content {
 }
 
 export class PasswordSessions implements SignInMethod {
-  /** @param sessionSecret keeps who has a backup, and so the hashes, from making up sessions */
   constructor(
     private readonly passwords: PasswordSignIn,
-    private readonly sessionSecret: string | undefined,
+    private readonly readSecret: ReadSecret,
     private readonly runtime: Runtime,
   ) {}
 
@@ -35,19 +34,16 @@ export class PasswordSessions implements SignInMethod {
     return isLogin ? this.#signIn(request) : undefined;
   }
 
-  async open(sealed: string): Promise<Session | undefined> {
+  async unseal(sealed: string): Promise<GenuineCookie | undefined> {
     const username = await keyIdOf(sealed);
     const user = username === undefined ? undefined : await this.passwords.userNamed(username);
     // An unknown user takes the same steps as a wrong seal, so the time does not tell them apart.
-    const content = await unseal<Content>(sealed, this.#secretOf(user));
+    const content = await unseal<Content>(sealed, await this.#secretOf(user));
     if (user === undefined || content === undefined) return undefined;
     const { expiresAtMs } = content;
     if (this.runtime.now() >= expiresAtMs) return undefined;
-    return { identified: { ...this.passwords.identify(user), expiresAtMs }, sealed };
-  }
-
-  async end(sealed: string): Promise<SignOut | undefined> {
-    return (await this.open(sealed)) && { location: undefined };
+    const identified = { ...this.passwords.identify(user), expiresAtMs };
+    return { forgetAtMs: expiresAtMs, open: () => ({ identified, sealed }) };
   }
 
   async #signIn(browserRequest: BrowserRequest): Promise<void> {
@@ -64,11 +60,11 @@ export class PasswordSessions implements SignInMethod {
     }
     const user = await this.passwords.check({ username, password }, browserRequest.peer);
     const content: Content = { expiresAtMs: this.runtime.now() + PASSWORD_SESSION_MS };
-    const sealed = await seal(newSessionId(), content, this.#secretOf(user), user.username);
+    const sealed = await seal(newSessionId(), content, await this.#secretOf(user), user.username);
     response.writeHead(204, { 'set-cookie': sessionCookies(sealed, browserRequest) }).end();
   }
 
-  #secretOf(user: User | undefined): string {
-    return JSON.stringify([user?.passwordHash, this.sessionSecret]);
+  async #secretOf(user: User | undefined): Promise<string> {
+    return JSON.stringify([user?.passwordHash, await this.readSecret()]);
   }
 }

@@ -28,15 +28,17 @@ export interface Session {
 export interface SignInMethod {
   /** Undefined for a request that is none of its own. */
   answer(request: BrowserRequest): Promise<void> | undefined;
-  /** Undefined if the cookie stands for no session, or it has ended. Rejects if that cannot be told at present. */
-  open(sealed: string): Promise<Session | undefined>;
-  /** Undefined if the cookie stands for no session. */
-  end(sealed: string, request: BrowserRequest): Promise<SignOut | undefined>;
+  /** Undefined unless the cookie was sealed here and has not expired. It asks no issuer. */
+  unseal(sealed: string): Promise<GenuineCookie | undefined>;
 }
 
-export interface SignOut {
-  /** Where the browser has to go to end its session at the issuer too. */
-  readonly location: string | undefined;
+export interface GenuineCookie {
+  /** How long a sign-out has to be remembered: from then on, every cookie of the session is refused anyway. */
+  readonly forgetAtMs: number;
+  /** Undefined if the issuer has ended the session. Rejects if that cannot be told at present. */
+  open(): Promise<Session | undefined> | Session;
+  /** Ends the session at the issuer too. Resolves to where the browser has to go for that, if anywhere. */
+  endAtIssuer?(request: BrowserRequest): Promise<string | undefined>;
 }
 
 export function sealedSessionOf(headers: IncomingHttpHeaders): string | undefined {

@@ -1,10 +1,7 @@
 // Sign-in at issuers that differ from Keycloak, and the method oidc (spec 32 §2).
 import { randomBytes } from 'node:crypto';
-import { mkdtempSync, rmSync } from 'node:fs';
-import { tmpdir } from 'node:os';
-import { join } from 'node:path';
 import { describe, expect, it, onTestFinished, vi } from 'vitest';
-import { sessionSecretOf } from '../../src/sign-in/session-secret.js';
+import { TOKEN_SESSION_IDLE_MS } from '../../src/limits.js';
 import { send } from '../rest-calls.js';
 import { apiForTest, Browser } from './configured-api.js';
 import { CLIENT, startIssuer } from './mock-issuer.js';
@@ -123,17 +120,38 @@ describe('a session', () => {
     expect(await browser.me()).toBe(401);
   });
 
-  it('of a public client is sealed with a secret that the data directory keeps', () => {
-    const directory = mkdtempSync(join(tmpdir(), 'grevy-session-'));
-    onTestFinished(() => rmSync(directory, { recursive: true }));
-    const logger = { warn: vi.fn() };
-    const secretIn = (path: string) =>
-      sessionSecretOf({ sessionSecretFile: join(directory, path) }, undefined, logger);
+  it('is not renewed after a week without use', async () => {
+    const issuer = await startIssuer();
+    const browser = await signedIn(modeIdentity(issuer.url));
 
-    expect(secretIn('secret')).toBe(secretIn('secret'));
-    expect(logger.warn).not.toHaveBeenCalled();
-    expect(secretIn('missing/secret')).not.toBe(secretIn('missing/secret'));
-    expect(logger.warn).toHaveBeenCalled();
+    advance(300_000 + TOKEN_SESSION_IDLE_MS);
+
+    expect([await browser.me(), issuer.renewalRequests]).toEqual([401, 0]);
+  });
+
+  it('ends within a minute of the key that has signed its token', async () => {
+    const issuer = await startIssuer();
+    const browser = await signedIn(modeIdentity(issuer.url));
+
+    await issuer.replaceKey();
+    advance(60_000);
+
+    expect(await browser.me()).toBe(401);
+  });
+
+  it('that has signed out is refused by another gateway, which does not renew it', async () => {
+    const issuer = await startIssuer();
+    const browser = await signedIn(modeIdentity(issuer.url));
+    const thief = browser.copy(await browser.api.startOtherGateway());
+    const events = await thief.fetch('/v2/grevy/events');
+    expect(events.status).toBe(200);
+
+    await browser.fetch('/operate/sign-out', { method: 'POST' });
+
+    expect(await thief.me()).toBe(401);
+    expect(await events.text()).toContain('retry:');
+    advance(301_000);
+    expect([await thief.me(), issuer.renewalRequests]).toEqual([401, 0]);
   });
 
   it('ends at the issuer too, and a copy of its cookie is refused', async () => {
@@ -225,6 +243,48 @@ describe('the method oidc', () => {
         { containerType: 'ROLE', containerId: 'rpa', memberType: 'MAPPING_RULE', memberId: 'robots' },
       ]),
     });
+  });
+
+  it('with an issuer beside the endpoints, refuses another tenant that has the same keys', async () => {
+    const tenant = 'aaaabbbb-0000-cccc-1111-dddd2222eeee';
+    const issuer = await startIssuer({ path: `/${tenant}/v2.0` });
+    const environment = {
+      ...METHOD_OIDC,
+      [`${OIDC}_AUTHORIZATIONURI`]: `${issuer.origin}/authorize`,
+      [`${OIDC}_TOKENURI`]: `${issuer.origin}/token`,
+      [`${OIDC}_JWKSETURI`]: `${issuer.origin}/keys`,
+      [`${OIDC}_ISSUER`]: issuer.url,
+    };
+    const { api } = await signedIn(environment);
+    const statusOf = async (iss: string | undefined) => {
+      const headers = { authorization: `Bearer ${await issuer.sign({ iss })}` };
+      return (await send(api, 'GET', '/authentication/me', { headers })).status;
+    };
+    const foreign = issuer.url.replace('aaaa', 'ffff');
+
+    const names = [issuer.url, `https://sts.windows.net/${tenant}/`, foreign, undefined];
+    expect(await Promise.all(names.map(statusOf))).toEqual([200, 200, 401, 401]);
+    const elsewhere = new Browser(await apiForTest({ ...environment, [`${OIDC}_ISSUER`]: foreign }));
+    expect(await elsewhere.signIn()).toBe('/tasklist?sign-in=refused');
+  });
+
+  it('does not give a person of Entra ID or Auth0 the rights of the client that has asked for the token', async () => {
+    const issuer = await startIssuer();
+    const api = await apiForTest({
+      ...METHOD_OIDC,
+      [`${OIDC}_ISSUERURI`]: issuer.url,
+      [`${OIDC}_CLIENTIDCLAIM`]: 'azp',
+      [`${INITIAL}_DEFAULTROLES_ADMIN_CLIENTS_0`]: 'deployer',
+    });
+    const me = async (claims: object) => {
+      const headers = { authorization: `Bearer ${await issuer.sign({ azp: 'deployer', ...claims })}` };
+      return (await send(api, 'GET', '/authentication/me', { headers })).body;
+    };
+
+    expect(await me({ scp: 'orders.write' })).toMatchObject({ username: 'mia', roles: [] });
+    expect(await me({ sub: 'auth0|42' })).toMatchObject({ username: 'auth0|42', roles: [] });
+    expect(await me({ roles: ['Orders.Write'] })).toMatchObject({ roles: ['admin'] });
+    expect(await me({ sub: 'deployer@clients' })).toMatchObject({ roles: ['admin'] });
   });
 
   it('takes the person from the ID token if the access token is opaque, and no ID token from clients', async () => {

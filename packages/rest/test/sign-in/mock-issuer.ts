@@ -21,7 +21,7 @@ interface Traits {
 
 export async function startIssuer(traits: Traits = {}) {
   const { path = '', accessClaims = {}, idClaims = {}, clientAuthentication = 'post', lifeS = 300 } = traits;
-  const { publicKey, privateKey } = await generateKeyPair('ES256');
+  let { publicKey, privateKey } = await generateKeyPair('ES256');
   const server = createServer((request, response) => void serve(request, response));
   await once(server.listen(0, '127.0.0.1'), 'listening');
   onTestFinished(() => server.close().closeAllConnections());
@@ -34,6 +34,9 @@ export async function startIssuer(traits: Traits = {}) {
     refreshTokens: new Set<string>(),
     renewalRequests: 0,
     isThrottling: false,
+    async replaceKey() {
+      ({ publicKey, privateKey } = await generateKeyPair('ES256'));
+    },
     sign: (claims: object) =>
       new SignJWT({ iss: url, sub: 'mia', aud: 'zeebe-api', ...claims })
         .setProtectedHeader({ alg: 'ES256', kid: origin })

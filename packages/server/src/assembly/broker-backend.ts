@@ -29,8 +29,16 @@ import { ledPartitions, restServerState } from '../rest-server-state.js';
 import { BrokerScaling } from '../scaling/broker-scaling.js';
 import { ScalingClient } from '../scaling/scaling-client.js';
 import type { ServerOptions } from '../server-options.js';
+import { openSecretFile, secretFileOf } from '../session-secret/secret-file.js';
+import { type OwnSecret, SharedSecret } from '../session-secret/shared-secret.js';
 import { EngineBackend } from './engine-backend.js';
 import type { RunningServedBackend, ServedBackend } from './served-backend.js';
+
+interface StartedBroker {
+  readonly broker: Broker;
+  readonly documents: ServerDocuments;
+  readonly secret: OwnSecret;
+}
 
 export class BrokerBackend implements ServedBackend {
   readonly hasBroker = true;
@@ -51,6 +59,7 @@ export class BrokerBackend implements ServedBackend {
   #backups: ServerBackups | undefined;
   #documents: ServerDocuments | undefined;
   #scaling: BrokerScaling | undefined;
+  #sharedSecret: SharedSecret | undefined;
 
   constructor(
     private readonly options: ServerOptions,
@@ -61,7 +70,7 @@ export class BrokerBackend implements ServedBackend {
   }
 
   async start(): Promise<RunningServedBackend> {
-    const { broker, documents } = await this.steps.starting('broker', () => this.#startBroker());
+    const { broker, documents, secret } = await this.steps.starting('broker', () => this.#startBroker());
     this.#broker = broker;
     const { bus, metrics } = broker;
     const history = this.#history;
@@ -74,6 +83,7 @@ export class BrokerBackend implements ServedBackend {
       readModel: history?.readModel,
       state: restServerState(this.#reporting(broker), this.#cluster?.requests, this.#backups),
       documents: documents.stores,
+      installationSecret: () => this.#sharedSecret?.current() ?? secret.read(),
       scaling: new ScalingClient({ bus, requests: this.#cluster?.requests, own: this.#scaling }),
       clock: broker.adjustableClock ?? SYSTEM_RUNTIME,
       registry: metrics.registry,
@@ -85,6 +95,7 @@ export class BrokerBackend implements ServedBackend {
     await this.#scaling?.close();
     this.#backups?.scheduler.close();
     this.#documents?.close();
+    await this.#sharedSecret?.close();
     await this.#engine.close();
     await this.#refusedRecords.close();
   }
@@ -93,7 +104,7 @@ export class BrokerBackend implements ServedBackend {
     return this.#engine.history;
   }
 
-  async #startBroker(): Promise<{ readonly broker: Broker; readonly documents: ServerDocuments }> {
+  async #startBroker(): Promise<StartedBroker> {
     const { dataDirectory, gateway, logger } = this.options;
     const { host: advertisedHost, port: advertisedPort, version } = this.#identity;
     const cluster = (this.#cluster = await this.#joinCluster());
@@ -117,12 +128,16 @@ export class BrokerBackend implements ServedBackend {
     this.#backups = this.#startBackups(broker, documents.builtIn);
     const scaling = (this.#scaling = new BrokerScaling({ broker, cluster, backups: this.#backups, logger }));
     const refusedRecords = this.#refusedRecords.start(broker, cluster?.requests, logger);
+    const secret = await openSecretFile(this.#secretFile, SYSTEM_RUNTIME.now(), logger);
     if (cluster !== undefined) {
+      const { requests } = cluster;
+      this.#sharedSecret = new SharedSecret({ requests, own: secret, runtime: SYSTEM_RUNTIME, logger });
       const asked = {
         managed: broker,
         refusedRecords,
         scaling,
         documents: storage,
+        sessionSecret: () => secret.read(),
         backups: () => this.#backups,
         readModel: this.#history,
         partitions: (isFresh: boolean) => ledPartitions(broker, isFresh),
@@ -134,7 +149,7 @@ export class BrokerBackend implements ServedBackend {
     await whileWaiting(this.#history?.start() ?? Promise.resolve(), SYSTEM_RUNTIME, () =>
       logger.info({}, 'Waiting for the read models to be checked, and completed from other replicas'),
     );
-    return { broker, documents };
+    return { broker, documents, secret };
   }
 
   #startBackups(broker: Broker, documents: ObjectStorage): ServerBackups | undefined {
@@ -205,6 +220,11 @@ export class BrokerBackend implements ServedBackend {
     const started = await startSingleBrokerReadModel(context);
     if (cluster !== undefined) started.readModel.onChange((change) => cluster.requests.publish(change));
     return started;
+  }
+
+  get #secretFile(): string | undefined {
+    const { rest, dataDirectory } = this.options;
+    return rest?.sessionSecretFile ?? (dataDirectory === undefined ? undefined : secretFileOf(dataDirectory));
   }
 
   get #neededDiskBytes(): number {

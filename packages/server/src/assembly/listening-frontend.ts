@@ -67,6 +67,7 @@ export class ListeningFrontend implements Frontend<RunningServedBackend, Omit<Se
         startRestApi({
           ...rest,
           ...shared,
+          installationSecret: backend.installationSecret,
           server: { ...state, lastCompletedChangeId: () => purge.lastCompletedChangeId() },
           runtime: backend.clock,
           logger: gatewayLogger,

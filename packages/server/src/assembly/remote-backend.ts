@@ -15,6 +15,7 @@ import type { RunningGateways } from '../gateways/running-gateways.js';
 import { ScalingClient } from '../scaling/scaling-client.js';
 import { registerNatsMetrics } from '../metrics/nats-metrics.js';
 import type { ServerOptions } from '../server-options.js';
+import { SharedSecret } from '../session-secret/shared-secret.js';
 import type { RunningServedBackend, ServedBackend } from './served-backend.js';
 
 export class RemoteBackend implements ServedBackend {
@@ -32,6 +33,7 @@ export class RemoteBackend implements ServedBackend {
   #membership: GatewayMembership | undefined;
   #gateway: RunningGateways | undefined;
   #documents: ServerDocuments | undefined;
+  #sharedSecret: SharedSecret | undefined;
 
   constructor(
     private readonly options: ServerOptions,
@@ -53,6 +55,12 @@ export class RemoteBackend implements ServedBackend {
       clock: SYSTEM_RUNTIME,
       logger,
     });
+    const secret = (this.#sharedSecret = new SharedSecret({
+      requests,
+      own: undefined,
+      runtime: SYSTEM_RUNTIME,
+      logger,
+    }));
     return {
       bus,
       readModel: readModel && clusterReadModel(requests),
@@ -63,6 +71,7 @@ export class RemoteBackend implements ServedBackend {
         backups: () => listBackups(backupsOfBrokers(requests)),
       },
       documents: this.#documents.stores,
+      installationSecret: () => secret.current(),
       scaling: new ScalingClient({ bus, requests, own: undefined }),
       clock: SYSTEM_RUNTIME,
       registry: this.#registry,
@@ -74,6 +83,7 @@ export class RemoteBackend implements ServedBackend {
 
   async close(): Promise<void> {
     this.#documents?.close();
+    await this.#sharedSecret?.close();
     if (this.#membership !== undefined) await this.#reported('disconnecting from', this.#membership.close());
   }
 

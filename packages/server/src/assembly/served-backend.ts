@@ -1,7 +1,7 @@
 /** What a frontend with ports needs of its backend besides the bus: it also has management endpoints and the REST API. */
 import type { managementEndpoints } from '@grevy/operations';
 import type { Runtime } from '@grevy/protocol';
-import type { ServerState } from '@grevy/rest';
+import type { ReadSecret, ServerState } from '@grevy/rest';
 import type { Registry } from 'prom-client';
 import type { ServerDocuments } from '../documents/server-documents.js';
 import type { RunningGateways } from '../gateways/running-gateways.js';
@@ -13,6 +13,7 @@ type ManagedServer = Parameters<typeof managementEndpoints>[0];
 export interface RunningServedBackend extends RunningBackend {
   readonly state: ServerState;
   readonly documents: ServerDocuments['stores'];
+  readonly installationSecret: ReadSecret;
   readonly scaling: ScalingClient;
   /** The time as the engine has it. */
   readonly clock: Runtime;

@@ -11,6 +11,7 @@ import { SYSTEM_RUNTIME, whileWaiting } from '@grevy/runtime';
 import { DATA_FILE } from '@grevy/store';
 import { sharesLogs, type ConfiguredCluster } from '../configuration/cluster-options.js';
 import { documentsDirectory, FileStorage } from '../documents/file-storage.js';
+import { secretFileOf } from '../session-secret/secret-file.js';
 import { DOCUMENTS_ARCHIVE, restoreDocuments } from './documents-archive.js';
 import { importIntoStreams, importRecords, type PartitionSource } from './import-partition.js';
 import { type BackupSettings, openBackupStore } from './open-backup-store.js';
@@ -66,6 +67,8 @@ async function restoreAll(options: RestoreOptions): Promise<void> {
   }
   const existing: readonly string[] = await readdir(dataDirectory).catch(() => []);
   const directory = await DataDirectory.open(dataDirectory, routing?.messagePartitionCount ?? partitionCount);
+  // The backup lacks the sign-outs after it, so no session from before the restore may go on.
+  await rm(secretFileOf(dataDirectory), { force: true });
   const aside = await moveReadModelAside(dataDirectory);
   if (aside !== undefined) report(`The read model that was in the data directory is now in ${aside}.`);
   try {

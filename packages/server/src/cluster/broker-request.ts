@@ -46,6 +46,8 @@ export type BrokerRequest =
   | ReadModelCopyRequest
   /** For a broker of partition 1, which holds the built-in storage of documents. */
   | { readonly kind: 'documents'; readonly request: StorageRequest }
+  /** The secret of the installation as the broker has it: see `session-secret/shared-secret.ts`. */
+  | { readonly kind: 'session-secret' }
   /** How the partitions are that the broker leads. */
   | { readonly kind: 'partitions'; readonly isFresh?: boolean }
   /** How the broker and all its replicas are: see `broker-report.ts`. */

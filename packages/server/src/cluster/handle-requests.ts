@@ -20,6 +20,7 @@ export interface RequestedBroker {
   readonly documents: ObjectStorage;
   readonly refusedRecords: BrokerRefusedRecords;
   readonly scaling: BrokerScaling;
+  sessionSecret(): string;
   /** Those that it leads. */
   partitions(isFresh: boolean): Promise<readonly PartitionState[]>;
   report(): Promise<BrokerReport>;
@@ -53,6 +54,8 @@ async function answerTo(request: BrokerRequest, broker: RequestedBroker): Promis
       }
       case 'documents':
         return { kind: 'answer', answer: await answerStorageRequest(broker.documents, request.request) };
+      case 'session-secret':
+        return { kind: 'answer', answer: broker.sessionSecret() };
       case 'partitions':
         return { kind: 'answer', answer: await broker.partitions(request.isFresh === true) };
       case 'report':

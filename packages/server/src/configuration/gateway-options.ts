@@ -10,6 +10,7 @@ import {
 import {
   DEFAULT_SETTINGS,
   NO_AUTHENTICATION,
+  warningsOfOidc,
   type AuthenticationSettings,
   type GatewaySettings,
   type TlsKeys,
@@ -63,9 +64,9 @@ export function authenticationNotices(configuration: Configuration): readonly st
       ? ['camunda.security.authorizations.enabled has no effect, because the API is unprotected.']
       : [];
   }
-  return settings.mode === 'oidc' && settings.oidc.audiences.length === 0
-    ? ['camunda.security.authentication.oidc.audiences is not set, so tokens for any audience are accepted.']
-    : [];
+  if (settings.mode !== 'oidc') return [];
+  const { initialData } = identityDataSettings(configuration, settings);
+  return [...warningsOfOidc(settings.oidc, initialData?.mappingRules ?? [])];
 }
 
 function clusterName(configuration: Configuration): string {

@@ -50,7 +50,7 @@ export function loadConfiguration(sources: ServerSources): LoadedConfiguration {
   const { configuration, notices } = readConfiguration(sources);
   const data = chooseDataDirectory(configuration);
   const server = withTracing(
-    { ...serverOptions(configuration, data.path, sources.isContainer), dataDirectory: data.path },
+    { ...serverOptions(configuration, sources.isContainer), dataDirectory: data.path },
     sources.environment ?? {},
   );
   const standaloneGateway = standaloneGatewayOptions(configuration);
@@ -108,7 +108,6 @@ function zoneNotices(zone: string | undefined): readonly string[] {
 
 function serverOptions(
   configuration: Configuration,
-  dataDirectory: string | undefined,
   isContainer = false,
 ): Omit<ServerOptions, 'logger' | 'dataDirectory'> {
   const brokerHost = configuration.value(SETTINGS['zeebe.broker.network.host']);
@@ -140,7 +139,7 @@ function serverOptions(
     broker: brokerOptions(configuration),
     cluster: clusterOptions(configuration),
     gateway: gatewayOptions(configuration),
-    rest: restOptions(configuration, dataDirectory, isContainer),
+    rest: restOptions(configuration, isContainer),
     readModel: readModelOptions(configuration),
     documents: documentOptions(configuration),
     backups: backupOptions(configuration),

@@ -12,7 +12,7 @@ import { restHost } from './listen-hosts.js';
 import { publicAddressOptions } from './public-address-options.js';
 import { restTls } from './rest-tls.js';
 import { roleSettings } from './role-settings.js';
-import { browserSignIn, sessionSecrets } from './sign-in-options.js';
+import { browserSignIn, sessionSecret } from './sign-in-options.js';
 
 /**
  * Undefined when it is not served.
@@ -20,7 +20,6 @@ import { browserSignIn, sessionSecrets } from './sign-in-options.js';
  */
 export function restOptions(
   configuration: Configuration,
-  dataDirectory: string | undefined,
   isContainer = false,
 ): RestServerSettings | undefined {
   if (!configuration.value(SETTINGS['grevy.rest.enabled'])) return undefined;
@@ -35,7 +34,7 @@ export function restOptions(
     tls: restTls(configuration),
     pagesDirectory: hasMonitor(configuration) ? monitorDirectory() : undefined,
     browserSignIn: hasMonitor(configuration) ? browserSignIn(configuration) : undefined,
-    ...sessionSecrets(configuration, dataDirectory),
+    sessionSecret: sessionSecret(configuration),
     hasTenantsApi: configuration.value(SETTINGS['camunda.security.multiTenancy.apiEnabled']),
     hasMcp: configuration.value(SETTINGS['camunda.mcp.enabled']),
     formOrigins: formOrigins(configuration),

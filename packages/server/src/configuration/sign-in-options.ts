@@ -1,7 +1,6 @@
 /** How people sign in with a browser at an issuer of tokens, and what seals their sessions. */
-import { join } from 'node:path';
 import { authenticationModeOf, ConfigurationError, SETTINGS, type Configuration } from '@grevy/configuration';
-import type { BrowserSignInSettings, RestServerSettings } from '@grevy/rest';
+import type { BrowserSignInSettings } from '@grevy/rest';
 import { MIN_SESSION_SECRET_LENGTH } from '../limits.js';
 import { clusterSecretOf } from './cluster-options.js';
 
@@ -19,23 +18,20 @@ export function browserSignIn(configuration: Configuration): BrowserSignInSettin
   return mode === 'oidc' ? signInOfOidc(configuration) : undefined;
 }
 
-/** @throws ConfigurationError for a secret that is too short */
-export function sessionSecrets(
-  configuration: Configuration,
-  dataDirectory: string | undefined,
-): Pick<RestServerSettings, 'sessionSecret' | 'sessionSecretFile'> {
+/**
+ * Undefined if the secret of the installation is to be used.
+ * @throws ConfigurationError for a secret that is too short
+ */
+export function sessionSecret(configuration: Configuration): string | undefined {
   const given = configuration.value(SETTINGS[`${SIGN_IN}.sessionSecret`]);
   if (given !== undefined && given.length < MIN_SESSION_SECRET_LENGTH) {
     throw new ConfigurationError([
       `${SIGN_IN}.sessionSecret must have at least ${MIN_SESSION_SECRET_LENGTH} characters.`,
     ]);
   }
-  const hasNoDirectory =
-    dataDirectory === undefined || configuration.value(SETTINGS['zeebe.standalone.gateway']);
-  return {
-    sessionSecret: given ?? clusterSecretOf(configuration),
-    sessionSecretFile: hasNoDirectory ? undefined : join(dataDirectory, 'session-secret'),
-  };
+  // A single broker does not check the cluster secret, so it may be too short to seal anything.
+  const secret = given ?? clusterSecretOf(configuration) ?? '';
+  return secret.length < MIN_SESSION_SECRET_LENGTH ? undefined : secret;
 }
 
 function signInOfIdentity(configuration: Configuration): BrowserSignInSettings | undefined {
@@ -65,7 +61,7 @@ function signInOfOidc(configuration: Configuration): BrowserSignInSettings | und
   return {
     url,
     endpoints: url === undefined ? endpointsOf(configuration) : undefined,
-    name: undefined,
+    name: configuration.value(SETTINGS[`${OIDC}.issuer`]),
     audience: undefined,
     clientId,
     clientSecret: configuration.value(SETTINGS[`${OIDC}.clientSecret`]),

@@ -1,0 +1,32 @@
+/** The keys of a JSON Web Key Set (RFC 7517), one by one, so that a token can be tied to the key that has signed it. */
+import type { JWK, JWTVerifyGetKey } from 'jose';
+
+export interface SigningKey {
+  /** Equal for two keys only if they verify the same tokens. */
+  readonly fingerprint: string;
+  readonly id: string | undefined;
+  /** Gives `jose` the key, or rejects if the key does not fit the token's header. */
+  readonly resolve: JWTVerifyGetKey;
+}
+
+/** By their fingerprints. */
+export type SigningKeys = ReadonlyMap<string, SigningKey>;
+
+/** Rejects unless the document is a key set. */
+export async function signingKeysOf(document: unknown, url: string): Promise<SigningKeys> {
+  const keys: unknown = typeof document === 'object' && document !== null && Reflect.get(document, 'keys');
+  if (!Array.isArray(keys) || !keys.every(isJwk)) throw new Error(`${url} has no JSON Web Key Set`);
+  const { createLocalJWKSet } = await import('jose');
+  return new Map(
+    keys.map((jwk) => {
+      const { kid, kty, alg, use, key_ops, n, e, crv, x, y } = jwk;
+      const fingerprint = JSON.stringify([kid, kty, alg, use, key_ops, n, e, crv, x, y]);
+      return [fingerprint, { fingerprint, id: kid, resolve: createLocalJWKSet({ keys: [jwk] }) }];
+    }),
+  );
+}
+
+/** The members of a key are checked by `jose` when the key is used. */
+function isJwk(value: unknown): value is JWK {
+  return typeof value === 'object' && value !== null;
+}

@@ -1,0 +1,92 @@
+/**
+ * Who has made a link to a document, and with which rights. The link carries this, and works only while the identity data gives its
+ * maker the same rights (ADR 182).
+ */
+import { type GatewayServices, holdingsOfCaller, isApiProtected, resolveCaller } from '@grevy/gateway';
+import {
+  type IdentityData,
+  isPermitted,
+  type Key,
+  NO_KEY,
+  type Permission,
+  qualifiedId,
+  type Sender,
+} from '@grevy/protocol';
+import type { Call } from '../call.js';
+
+/** One is needed to make a link, and the link passes on the other. */
+const PERMISSIONS_OF_LINKS: readonly Permission[] = ['DOCUMENT.CREATE', 'DOCUMENT.READ'];
+
+export interface LinkMaker {
+  readonly sender: Pick<Sender, 'kind' | 'name'>;
+  /** Tells a stored user from a later one of the same name; undefined for a maker with a token. */
+  readonly creationKey?: Key;
+  /** Of a token, the claims that mapping rules have matched and the groups that have given rights. */
+  readonly claims?: object;
+  readonly groupIds?: readonly string[] | undefined;
+  readonly permissions: readonly Permission[];
+  /** A document has no tenant, so it may have come from any of these. */
+  readonly tenantIds: readonly string[];
+}
+
+/** Undefined unless the caller has its rights from the identity data. */
+export async function linkMakerOf({ access, signIn, services }: Call): Promise<LinkMaker | undefined> {
+  const { identity, settings } = services.gateway;
+  const { authentication } = settings;
+  if (access.sender === undefined || signIn?.profile === undefined || !isApiProtected(authentication)) {
+    return undefined;
+  }
+  const data = await identity.current();
+  const sender = { kind: access.sender.kind, name: access.sender.name };
+  const { permissions, tenants } = access;
+  const maker = {
+    sender,
+    permissions: PERMISSIONS_OF_LINKS.filter(
+      (each) => permissions.kind !== 'all' && isPermitted(permissions, each),
+    ),
+    tenantIds: tenants.kind === 'listed' ? tenants.tenantIds : [],
+  };
+  if (authentication.mode !== 'oidc') {
+    return { ...maker, creationKey: identity.creationKeyOf(qualifiedId('USER', sender.name)) ?? NO_KEY };
+  }
+  const groupIds = authentication.oidc.groupsClaim === undefined ? undefined : signIn.profile.groupIds;
+  return { ...maker, ...effectiveClaims(data, { sender, claims: signIn.claims, groupIds }) };
+}
+
+/** Rejects with a `GrpcError` (UNAVAILABLE) while the identity data cannot be read. */
+export async function hasKeptRights(maker: LinkMaker, { identity }: GatewayServices): Promise<boolean> {
+  const data = await identity.current();
+  const { sender, creationKey } = maker;
+  if (creationKey !== undefined) {
+    const exists = data.users.some(({ username }) => username === sender.name);
+    if (!exists || creationKey !== (identity.creationKeyOf(qualifiedId('USER', sender.name)) ?? NO_KEY))
+      return false;
+  }
+  const { permissions, tenants } = resolveCaller(data, maker);
+  const tenantIds = new Set(tenants.map(({ id }) => id));
+  return (
+    maker.permissions.every((each) => isPermitted(permissions, each)) &&
+    maker.tenantIds.every((id) => tenantIds.has(id))
+  );
+}
+
+/** A token may have hundreds of groups. The link stays short, because it keeps only what has given its maker something. */
+function effectiveClaims(
+  data: IdentityData,
+  principal: Pick<LinkMaker, 'sender' | 'claims' | 'groupIds'>,
+): Pick<LinkMaker, 'claims' | 'groupIds'> {
+  const { memberships, authorizations } = holdingsOfCaller(data, principal);
+  const owners = new Set([
+    ...memberships.map(({ memberType, memberId }) => qualifiedId(memberType, memberId)),
+    ...authorizations.map(({ ownerType, ownerId }) => qualifiedId(ownerType, ownerId)),
+  ]);
+  const claims = new Map<string, string[]>();
+  for (const { mappingRuleId, claimName, claimValue } of data.mappingRules) {
+    if (!owners.has(qualifiedId('MAPPING_RULE', mappingRuleId))) continue;
+    claims.set(claimName, [...(claims.get(claimName) ?? []), claimValue]);
+  }
+  return {
+    claims: Object.fromEntries(claims),
+    groupIds: principal.groupIds?.filter((id) => owners.has(qualifiedId('GROUP', id))),
+  };
+}

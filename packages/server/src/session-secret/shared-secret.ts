@@ -1,0 +1,98 @@
+/**
+ * The one secret with which all gateways of a cluster seal sessions, unless a secret is configured (ADR 182). Each broker creates a
+ * secret at its first start. Every process asks all brokers for theirs and takes the oldest, so a new broker signs nobody out.
+ */
+import { randomBytes } from 'node:crypto';
+import type { BrokerRequests } from '@grevy/cluster';
+import type { Logger } from '@grevy/gateway';
+import type { Runtime, Timer } from '@grevy/protocol';
+import { callBroker } from '../cluster/call-broker.js';
+import { isDoneInTime } from '../cluster/is-done-in-time.js';
+import { SESSION_SECRET_SYNC_MS, SESSION_SECRET_TIMEOUT_MS } from '../limits.js';
+
+/** The secret that a broker keeps, and tells the others. */
+export interface OwnSecret {
+  read(): string;
+  /** Never rejects. */
+  replace(secret: string): Promise<void>;
+}
+
+export interface SharedSecretOptions {
+  readonly requests: BrokerRequests;
+  /** Undefined in a standalone gateway, which stores nothing. */
+  readonly own: OwnSecret | undefined;
+  readonly runtime: Runtime;
+  readonly logger: Logger;
+}
+
+export class SharedSecret {
+  #oldest: string | undefined;
+  /** For a standalone gateway to which no broker has told a secret. */
+  #fallback: string | undefined;
+  /** Until all brokers have told their secrets once, there may be an older one, so every use asks again. */
+  #hasHeardAll = false;
+  #pending: Promise<void> | undefined;
+  #timer: Timer | undefined;
+  #isClosed = false;
+
+  constructor(private readonly options: SharedSecretOptions) {
+    this.#oldest = options.own?.read();
+    void this.#poll();
+  }
+
+  async current(): Promise<string> {
+    if (!this.#hasHeardAll) await this.#synchronize();
+    return this.#oldest ?? (this.#fallback ??= this.#newFallback());
+  }
+
+  async close(): Promise<void> {
+    this.#isClosed = true;
+    this.#timer?.cancel();
+    await this.#pending;
+  }
+
+  async #poll(): Promise<void> {
+    await this.#synchronize();
+    if (!this.#isClosed)
+      this.#timer = this.options.runtime.after(SESSION_SECRET_SYNC_MS, () => void this.#poll());
+  }
+
+  #synchronize(): Promise<void> {
+    this.#pending ??= this.#adoptOldest().finally(() => {
+      this.#pending = undefined;
+    });
+    return this.#pending;
+  }
+
+  async #adoptOldest(): Promise<void> {
+    const { requests, own } = this.options;
+    const others = requests.brokerIds?.filter((nodeId) => nodeId !== requests.nodeId);
+    const told = await this.#secretsOf(others ?? []);
+    this.#hasHeardAll ||= told.length === others?.length;
+    const [oldest = this.#oldest] = own === undefined ? told.sort() : [own.read(), ...told].sort();
+    if (oldest === undefined || oldest === this.#oldest || this.#isClosed) return;
+    this.#oldest = oldest;
+    await own?.replace(oldest);
+  }
+
+  /** Without the brokers that are down, hang, or run a version that has no secret. */
+  async #secretsOf(nodeIds: readonly number[]): Promise<string[]> {
+    const { requests, runtime } = this.options;
+    const told: string[] = [];
+    const ask = async (nodeId: number): Promise<void> => {
+      const secret = await callBroker(requests, nodeId, { kind: 'session-secret' }).catch(() => undefined);
+      if (typeof secret === 'string') told.push(secret);
+    };
+    await isDoneInTime(Promise.all(nodeIds.map(ask)), runtime, SESSION_SECRET_TIMEOUT_MS);
+    return [...told];
+  }
+
+  #newFallback(): string {
+    this.options.logger.warn(
+      {},
+      'No broker has told this gateway the secret of the installation, so other gateways refuse its sessions until one does. ' +
+        'Upgrade the brokers, or give all gateways the same grevy.monitor.signIn.sessionSecret.',
+    );
+    return randomBytes(32).toString('base64url');
+  }
+}
