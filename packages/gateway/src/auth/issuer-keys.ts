@@ -6,7 +6,7 @@
  *  2. While it does not, the last keys are used for `ISSUER_OUTAGE_MS` after they were fetched, and then none.
  *  3. However many bad tokens come, they cause at most one fetch per `ISSUER_COOLDOWN_MS`.
  */
-import type { Runtime, Timer } from '@grevy/protocol';
+import type { Runtime } from '@grevy/protocol';
 import type { GrpcError } from '../grpc/status.js';
 import {
   ISSUER_COOLDOWN_MS,
@@ -47,7 +47,7 @@ export class IssuerKeys {
   readonly #requests: IssuerFetch;
   readonly #log: RefusalLog;
   readonly #watchers = new Set<Watcher>();
-  #checkTimer: Timer | undefined;
+  #isCheckScheduled = false;
   #discovered: Discovered | undefined;
   #issuer: Issuer | undefined;
   #pending: Promise<void> | undefined;
@@ -115,8 +115,10 @@ export class IssuerKeys {
 
   /** An open call does not show its token again, so only this timer keeps the keys current for it. */
   #scheduleCheck(): void {
-    this.#checkTimer ??= this.runtime.after(ISSUER_COOLDOWN_MS, () => {
-      this.#checkTimer = undefined;
+    if (this.#isCheckScheduled) return;
+    this.#isCheckScheduled = true;
+    this.runtime.after(ISSUER_COOLDOWN_MS, () => {
+      this.#isCheckScheduled = false;
       if (this.#watchers.size === 0) return;
       this.#scheduleCheck();
       void this.current().then((issuer) => this.#notify(issuer));

@@ -1,7 +1,7 @@
 // Backups while clients work, and what is there after a restore: of one server, and of a cluster.
 import { execFile } from 'node:child_process';
 import { randomBytes } from 'node:crypto';
-import { mkdtemp, rm, stat } from 'node:fs/promises';
+import { cp, mkdtemp, rm, stat } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
@@ -107,6 +107,8 @@ it('given sessions, then a restart keeps them and their sign-outs, and a backup 
   expect(await staying.copy(restarted).me()).toMatchObject({ username: 'demo' });
   expect(await leaving.copy(restarted).me()).toBe(401);
 
+  // An operator may have emptied the data directory except for the secret.
+  await cp(join(directory, 'data', 'session-secret'), join(directory, 'copy', 'session-secret'));
   const restored = await run('grevy', ['restore', '--backup-id', '1', '--data', join(directory, 'copy')], {
     env,
   });
