@@ -39,12 +39,3 @@ it('ends a long poll without jobs', async () => {
   const reply = await send(server.plain, 'POST', '/jobs/activation', { headers: withTokenFor(50), body });
   expect(reply).toMatchObject({ status: 200, body: { jobs: [] } });
 });
-
-it('ends the event stream of a browser that signs out', async () => {
-  const headers = { ...withTokenFor(3_600_000), cookie: 'grevy-session=of-ada' };
-  const stream = await fetch(`http://${server.plain.restAddress}/v2/grevy/events`, { headers });
-
-  await fetch(`http://${server.plain.restAddress}/operate/sign-out`, { method: 'POST', headers });
-
-  expect(await stream.text()).toContain('event: change');
-});

@@ -116,6 +116,16 @@ describe('a server with initial users and no other setting', () => {
     expect((await send(api, 'GET', '/topology', { headers: basic('wendy', 'w') })).status).toBe(401);
   });
 
+  it('ends the event stream of a browser that signs out', async () => {
+    const browser = new Browser(api);
+    await browser.logIn('demo', PASSWORD);
+    const stream = await browser.fetch('/v2/grevy/events');
+
+    await browser.fetch('/operate/sign-out', { method: 'POST' });
+
+    expect(await stream.text()).toContain('event: change');
+  });
+
   it('gives a browser a session until it signs out, but none to the page of another site', async () => {
     const browser = new Browser(api);
     expect((await browser.logIn('demo', PASSWORD, { origin: 'https://other.example' })).status).toBe(403);
