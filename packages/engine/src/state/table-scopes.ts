@@ -44,6 +44,7 @@ export const TABLE_SCOPES = {
   'identity-entries': 'local',
   'identity-summary': 'local',
   'initial-entries': 'local',
+  'sign-outs': 'local',
   timers: 'local',
   // These two guard against late distributions, and none from before the announcement goes to a new partition.
   'deleted-resources': 'local',
