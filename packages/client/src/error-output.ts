@@ -1,17 +1,19 @@
 /** Where errors go that reach no caller, when the application takes none of them: the error output. */
 import type { Runtime } from '@grevy/protocol';
+import { SimilarLines } from '@grevy/runtime/log-rate';
 import { GatewayError } from './gateway-error.js';
 import { REPEATED_ERROR_INTERVAL_MS } from './limits.js';
 
 /**
  * Prints errors, one after the other. What goes on failing without a job, such as the polls of a gateway that is away, is
- * printed again after a minute at the earliest.
+ * printed again after a minute at the earliest. An error that many jobs have is printed for the first few and then counted.
  * @param context who has them
  */
 export function errorOutput(
   runtime: Runtime,
   context?: string,
 ): (error: unknown, job?: { readonly key: string }) => void {
+  const lines = new SimilarLines(runtime);
   let last = '';
   let lastMs = -Infinity;
   return (error, job) => {
@@ -27,6 +29,7 @@ export function errorOutput(
     const place = [context, job === undefined ? undefined : `job ${job.key}`].filter(
       (part) => part !== undefined,
     );
-    console.error([`@grevy/client`, ...place, isOfHandler ? (error.stack ?? message) : message].join(': '));
+    const line = [`@grevy/client`, ...place, isOfHandler ? (error.stack ?? message) : message].join(': ');
+    lines.offer(message, (note) => console.error(line + note));
   };
 }

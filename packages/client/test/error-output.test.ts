@@ -1,5 +1,7 @@
 // What an application that gives no `onError` reads on its error output.
+import { VirtualRuntime } from '@grevy/runtime';
 import { afterEach, beforeEach, expect, it, vi, type MockInstance } from 'vitest';
+import { errorOutput } from '../src/error-output.js';
 import { GrevyClient, JobWorker } from '../src/index.js';
 import { RawGateway, answerOk } from './grpc/raw-gateway.js';
 import { gatewayWithoutStreams, job } from './job-gateway.js';
@@ -31,6 +33,18 @@ it('errors of handlers are printed, each with its job and its place in the code'
     );
     expect(line).toContain(`job ${index + 1}:`);
   }
+});
+
+it('an error that many jobs have is printed for ten of them, and then counted', () => {
+  const runtime = new VirtualRuntime();
+  const print = errorOutput(runtime);
+  for (let key = 1; key <= 50; key += 1) print(`Job ${key} was not found`, { key: String(key) });
+  print('another error', { key: '51' });
+  runtime.advance(60_000);
+  expect(lines().slice(10)).toEqual([
+    '@grevy/client: job 51: another error',
+    '@grevy/client: job 50: Job 50 was not found (similar lines left out: 39)',
+  ]);
 });
 
 it('polls that go on failing are printed once', async () => {

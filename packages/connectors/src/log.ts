@@ -1,4 +1,6 @@
 /** Where connectors write what operators should know. A logger of pino and `console` both fit. */
+import { SimilarLines } from '@grevy/runtime/log-rate';
+import { SYSTEM_RUNTIME } from '@grevy/runtime/system-runtime';
 
 export interface Log {
   debug(message: string): void;
@@ -14,5 +16,17 @@ export function rewritingLog(log: Log, rewrite: (message: string) => string): Lo
     info: (message) => log.info(rewrite(message)),
     warn: (message) => log.warn(rewrite(message)),
     error: (message) => log.error(rewrite(message)),
+  };
+}
+
+/** A service that is down fails every job alike, so similar warnings and errors are counted after the first few. */
+export function rateLimited(log: Log, stopped: AbortSignal): Log {
+  const lines = new SimilarLines(SYSTEM_RUNTIME);
+  stopped.addEventListener('abort', () => lines.flush());
+  return {
+    debug: (message) => log.debug(message),
+    info: (message) => log.info(message),
+    warn: (message) => lines.offer(message, (note) => log.warn(message + note)),
+    error: (message) => lines.offer(message, (note) => log.error(message + note)),
   };
 }

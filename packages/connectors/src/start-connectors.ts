@@ -15,7 +15,7 @@ import {
 import type { InboundOptions, ListenerStatus } from './inbound/inbound-options.js';
 import { InboundRuntime } from './inbound/inbound-runtime.js';
 import { STOP_TIMEOUT_MS } from './limits.js';
-import type { Log } from './log.js';
+import { type Log, rateLimited } from './log.js';
 import { AddressGuard, type AddressOptions } from './network/address-guard.js';
 import { GuardedNetwork } from './network/guarded-network.js';
 import { type Endpoint, endpointOf } from './network/host-pattern.js';
@@ -117,7 +117,7 @@ function connectorsOf({ connectors = [], inboundConnectors = [], types }: Connec
 
 /** @param own gets the ports that the client calls; the address policy also sees what is added to it later */
 function servicesOf(options: ConnectorsOptions, own: Endpoint[], stopped: AbortSignal): ConnectorServices {
-  const { log = console } = options;
+  const log = rateLimited(options.log ?? console, stopped);
   const client = new GrevyClient({ onError: (error) => log.warn(messageOf(error)), ...options.client });
   const rest = new RestGateway(client.settings);
   const grpc = endpointOf(new URL(`http://${client.settings.address}`));

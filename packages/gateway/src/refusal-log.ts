@@ -1,11 +1,11 @@
 /** Tells now and then that something was refused: not each time, or a flood of bad input would fill the log. */
 import type { Runtime } from '@grevy/protocol';
+import { LogWindow } from '@grevy/runtime/log-rate';
 import { REFUSAL_LOG_INTERVAL_MS } from './limits.js';
 import type { Logger } from './logger.js';
 
 export class RefusalLog {
-  #lastMs = -Infinity;
-  #unlogged = 0;
+  readonly #window = new LogWindow(1, REFUSAL_LOG_INTERVAL_MS);
 
   constructor(
     private readonly logger: Logger,
@@ -14,13 +14,7 @@ export class RefusalLog {
   ) {}
 
   refused(fields: object): void {
-    const nowMs = this.runtime.monotonicMs();
-    if (nowMs - this.#lastMs < REFUSAL_LOG_INTERVAL_MS) {
-      this.#unlogged += 1;
-      return;
-    }
-    this.logger.warn({ ...fields, othersSinceLastLine: this.#unlogged }, this.message);
-    this.#lastMs = nowMs;
-    this.#unlogged = 0;
+    if (!this.#window.admits(this.runtime.monotonicMs())) return;
+    this.logger.warn({ ...fields, othersSinceLastLine: this.#window.takeOmitted() }, this.message);
   }
 }

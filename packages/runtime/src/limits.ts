@@ -23,3 +23,13 @@ export const MAX_DISCARDED_BODY_BYTES = 64 * 1024 * 1024;
 
 /** How long the token service of AWS may stay silent when a role is assumed. */
 export const AWS_CREDENTIALS_TIMEOUT_MS = 5_000;
+
+/** Warnings or errors of one kind that are logged in each period; further ones are counted. */
+export const SIMILAR_LINES_PER_PERIOD = 10;
+export const LOG_PERIOD_MS = 60_000;
+
+/** Kinds of log lines that are told apart in a period; further ones share one limit. */
+export const MAX_KINDS_OF_LINES = 500;
+
+/** Characters at the beginning of a log line that decide its kind. */
+export const MAX_LINE_KIND_LENGTH = 1_000;

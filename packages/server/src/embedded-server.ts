@@ -8,11 +8,13 @@ import { assemble } from './assembly/assemble.js';
 import { EngineBackend } from './assembly/engine-backend.js';
 import { inProcessFrontend } from './assembly/in-process-frontend.js';
 import type { EmbeddedOptions, EmbeddedServer } from './embedded-options.js';
+import { withRateLimitedLogs } from './logging/rate-limited-logs.js';
 
 /** @throws when the data directory is locked, damaged or of a newer format */
 export function startEmbedded(options: EmbeddedOptions): Promise<EmbeddedServer> {
-  const { gateway, logger = ERROR_OUTPUT } = options;
-  return assemble(new EngineBackend({ ...options, logger }), inProcessFrontend(gateway, logger));
+  return withRateLimitedLogs({ logger: options.logger ?? ERROR_OUTPUT }, ({ logger }) =>
+    assemble(new EngineBackend({ ...options, logger }), inProcessFrontend(options.gateway, logger)),
+  );
 }
 
 const ignore = (): void => undefined;

@@ -4,12 +4,16 @@
 import { assemble } from './assembly/assemble.js';
 import { BrokerBackend } from './assembly/broker-backend.js';
 import { ListeningFrontend } from './assembly/listening-frontend.js';
+import { withRateLimitedLogs } from './logging/rate-limited-logs.js';
 import { StepTimes } from './metrics/step-times.js';
 import type { Server, ServerOptions } from './server-options.js';
 
 /** See `startServer`. */
-export function startListening(options: ServerOptions): Promise<Server> {
-  const steps = new StepTimes(options.logger);
-  const backend = new BrokerBackend(options, steps);
-  return assemble(backend, new ListeningFrontend(options, backend, steps));
+export function startListening(given: ServerOptions): Promise<Server> {
+  return withRateLimitedLogs(given, (loggers) => {
+    const options = { ...given, ...loggers };
+    const steps = new StepTimes(options.logger);
+    const backend = new BrokerBackend(options, steps);
+    return assemble(backend, new ListeningFrontend(options, backend, steps));
+  });
 }

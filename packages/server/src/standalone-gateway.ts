@@ -3,6 +3,7 @@ import { assemble } from './assembly/assemble.js';
 import { ListeningFrontend } from './assembly/listening-frontend.js';
 import { RemoteBackend } from './assembly/remote-backend.js';
 import type { StandaloneGatewaySettings } from './configuration/cluster-options.js';
+import { withRateLimitedLogs } from './logging/rate-limited-logs.js';
 import { StepTimes } from './metrics/step-times.js';
 import type { Server, ServerOptions } from './server-options.js';
 
@@ -12,9 +13,12 @@ import type { Server, ServerOptions } from './server-options.js';
  * @throws when a port is taken
  */
 export function startStandaloneGateway(
-  options: ServerOptions,
+  given: ServerOptions,
   cluster: StandaloneGatewaySettings,
 ): Promise<Omit<Server, 'readModel'>> {
-  const backend = new RemoteBackend(options, cluster);
-  return assemble(backend, new ListeningFrontend(options, backend, new StepTimes(options.logger)));
+  return withRateLimitedLogs(given, (loggers) => {
+    const options = { ...given, ...loggers };
+    const backend = new RemoteBackend(options, cluster);
+    return assemble(backend, new ListeningFrontend(options, backend, new StepTimes(options.logger)));
+  });
 }

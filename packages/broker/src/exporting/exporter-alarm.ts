@@ -1,15 +1,22 @@
 /** Says loudly when an exporter is blocked, has stopped or lags far behind, and when it is over. */
 import type { ExporterStatus, ExportingStatus } from '@grevy/operations';
+import type { Runtime } from '@grevy/protocol';
 import type { BrokerLogger } from '../broker-logger.js';
 import type { ExporterDirector } from './exporter-director.js';
 import { lagLevel } from './lag-policy.js';
+import { PositionStoreAlarm } from './position-store-alarm.js';
 
 /** Failed attempts at one record after which an exporter counts as blocked and not just as hindered. */
 const ATTEMPTS_BEFORE_ALARM = 3;
 
-export function watchExporters(director: ExporterDirector, partitionId: number, logger: BrokerLogger): void {
+export function watchExporters(
+  director: ExporterDirector,
+  partitionId: number,
+  logger: BrokerLogger,
+  runtime: Runtime,
+): void {
   const alarms = new Map<string, ExporterAlarm>();
-  let isStoreFailing = false;
+  const storeAlarm = new PositionStoreAlarm(partitionId, logger, runtime);
   director.onStatusChange(({ exporters, storeFailure }: ExportingStatus) => {
     for (const exporter of exporters) {
       const fields = { partitionId, exporter: exporter.id };
@@ -17,14 +24,7 @@ export function watchExporters(director: ExporterDirector, partitionId: number, 
       alarms.set(exporter.id, alarm);
       alarm.report(exporter);
     }
-    if (isStoreFailing === (storeFailure !== undefined)) return;
-    isStoreFailing = !isStoreFailing;
-    if (isStoreFailing) {
-      logger.error(
-        { partitionId, storeFailure },
-        'The positions of the exporters cannot be stored; until they can be, the log keeps everything and grows',
-      );
-    } else logger.info({ partitionId }, 'The positions of the exporters are stored again');
+    storeAlarm.report(storeFailure);
   });
 }
 

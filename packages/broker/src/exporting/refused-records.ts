@@ -64,13 +64,15 @@ async function appendLines(path: string, lines: string): Promise<boolean> {
   }
 }
 
+export const REFUSED_RECORD_PREFIX = 'Refused record: ';
+
 /** For a partition without a directory. */
 export function refusedRecordsLog(logger: ExporterLogger): RefusedRecords {
   return {
     place: 'the log',
     add(entries, now) {
       for (const { record, reason } of entries)
-        logger.error(`Refused record: ${refusedLine(record, reason, now)}`);
+        logger.error(REFUSED_RECORD_PREFIX + refusedLine(record, reason, now));
       return Promise.resolve();
     },
   };

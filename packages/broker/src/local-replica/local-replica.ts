@@ -61,7 +61,7 @@ class LocalReplica implements Replica {
     const { log, checkpoints, exporting: exporters } = this;
     const { settings, context, runtime, metrics, processing } = this.environment;
     const { partitionId } = settings;
-    watchExporters(exporters, partitionId, context.logger);
+    watchExporters(exporters, partitionId, context.logger, runtime);
     const options = partitionOptions(settings, { log, checkpoints, exporters, metrics, context, runtime });
     const partition = await Partition.open({
       ...options,

@@ -265,7 +265,7 @@ export class ReplicaExporting {
       logger,
       runtime,
     });
-    watchExporters(director, partitionId, logger);
+    watchExporters(director, partitionId, logger, runtime);
     return director;
   }
 

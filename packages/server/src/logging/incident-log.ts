@@ -2,12 +2,11 @@
 import type { BrokerLogger } from '@grevy/broker';
 import type { NewIncident, NewIncidents } from '@grevy/read-model';
 import { incidentInPlainWords } from '@grevy/protocol/plain-words';
+import { LogWindow } from '@grevy/runtime/log-rate';
 import { INCIDENT_LINES_PER_PERIOD, INCIDENT_LOG_PERIOD_MS } from '../limits.js';
 
 export class IncidentLog {
-  #periodBeganMs = -Infinity;
-  #lines = 0;
-  #unnamed = 0;
+  readonly #window = new LogWindow(INCIDENT_LINES_PER_PERIOD, INCIDENT_LOG_PERIOD_MS);
 
   constructor(
     private readonly logger: BrokerLogger,
@@ -19,23 +18,18 @@ export class IncidentLog {
     // After a loss of the read model old ones are read again.
     const recent = named.filter(({ createdMs }) => createdMs > nowMs - INCIDENT_LOG_PERIOD_MS);
     if (recent.length === 0) return;
-    if (nowMs - this.#periodBeganMs >= INCIDENT_LOG_PERIOD_MS) this.#beginPeriod(nowMs);
-    const shown = recent.slice(0, INCIDENT_LINES_PER_PERIOD - this.#lines);
-    for (const incident of shown) this.#write(incident);
-    this.#lines += shown.length;
-    this.#unnamed += count - (named.length - recent.length) - shown.length;
+    for (const incident of recent) {
+      if (!this.#window.admits(nowMs)) continue;
+      this.#reportOmitted();
+      this.#write(incident);
+    }
+    this.#window.omit(count - named.length);
   }
 
-  #beginPeriod(nowMs: number): void {
-    if (this.#unnamed > 0) {
-      this.logger.warn(
-        { incidents: this.#unnamed },
-        'Further incidents were raised and are not logged individually',
-      );
-    }
-    this.#periodBeganMs = nowMs;
-    this.#lines = 0;
-    this.#unnamed = 0;
+  #reportOmitted(): void {
+    const incidents = this.#window.takeOmitted();
+    if (incidents > 0)
+      this.logger.warn({ incidents }, 'Further incidents were raised and are not logged individually');
   }
 
   #write(incident: NewIncident): void {

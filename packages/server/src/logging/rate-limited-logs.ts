@@ -1,0 +1,56 @@
+/**
+ * Limits the rate of all warnings and errors of a server in one place, whichever part or thread writes them (ADR 184). A part
+ * can therefore log a failure for each job, record, request or retry.
+ */
+import { type BrokerLogger, REFUSED_RECORD_PREFIX } from '@grevy/broker';
+import type { Logger } from '@grevy/gateway';
+import { SYSTEM_RUNTIME } from '@grevy/runtime';
+import { SimilarLines } from '@grevy/runtime/log-rate';
+
+type FullLogger = Logger & BrokerLogger;
+
+interface Loggers {
+  readonly logger: FullLogger;
+  readonly gatewayLogger?: Logger;
+}
+
+/** Fields that make two lines with the same message different. */
+const TELLING_FIELDS = ['actor', 'cause', 'error', 'exporter'];
+
+/** Starts a server with limited loggers. Its stop reports the lines that are still uncounted. */
+export async function withRateLimitedLogs<Handle extends { stop(): Promise<void> }>(
+  { logger, gatewayLogger = logger }: Loggers,
+  start: (loggers: Required<Loggers>) => Promise<Handle>,
+): Promise<Handle> {
+  const lines = new SimilarLines(SYSTEM_RUNTIME);
+  const limited = { logger: rateLimited(logger, lines), gatewayLogger: rateLimited(gatewayLogger, lines) };
+  const handle = await start(limited).catch((error: unknown) => {
+    lines.flush();
+    throw error;
+  });
+  let stopped: Promise<void> | undefined;
+  return { ...handle, stop: () => (stopped ??= handle.stop().finally(() => lines.flush())) };
+}
+
+export function rateLimited(logger: Logger, lines: SimilarLines): FullLogger {
+  const limit = (level: 'warn' | 'error') => (fields: object, message: string) => {
+    // Without a data directory, the log is the only place that keeps a refused record.
+    if (message.includes(REFUSED_RECORD_PREFIX)) return logger[level](fields, message);
+    const telling = TELLING_FIELDS.map((name) => textOf(Reflect.get(fields, name)));
+    lines.offer([level, message, ...telling].join(' '), (note) => logger[level](fields, message + note));
+  };
+  return {
+    trace: (fields, message) => logger.trace(fields, message),
+    debug: (fields, message) => logger.debug(fields, message),
+    info: (fields, message) => logger.info(fields, message),
+    warn: limit('warn'),
+    error: limit('error'),
+    isLevelEnabled: (level) => logger.isLevelEnabled?.(level) ?? true,
+  };
+}
+
+/** An error from another process is a plain object. */
+function textOf(field: unknown): string {
+  const text = typeof field === 'object' && field !== null && 'message' in field ? field.message : field;
+  return typeof text === 'string' ? text : '';
+}
