@@ -3,6 +3,7 @@
  * translate into it. Each command is one file of `commands/`, imported as `@grevy/gateway/commands/<name>`.
  */
 import type { Bus, RequiredPermission, ResourceHistory, Runtime } from '@grevy/protocol';
+import type { AuditReporter } from './audit/audit-reporter.js';
 import type { Role } from './auth/roles.js';
 import type { Caller } from './caller.js';
 import type { IdentityDirectory } from './identity/identity-directory.js';
@@ -19,6 +20,7 @@ export interface CommandServices {
   readonly bus: Bus;
   readonly partitions: Partitions;
   readonly commands: CommandSender;
+  readonly audit: AuditReporter;
   readonly longPolling: LongPolling;
   readonly jobStreams: ClientJobStreams;
   readonly resourceHistory: ResourceHistory;

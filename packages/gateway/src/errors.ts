@@ -21,6 +21,21 @@ export class RejectionError extends GrpcError {
   }
 }
 
+/** The caller lacks a tenant, and is told that the tenant does not exist. */
+export class ForeignTenantError extends RejectionError {
+  constructor(intent: string, reason: string) {
+    super(intent, 'NOT_FOUND', reason);
+  }
+}
+
+/** Whether the caller lacks a permission, a role or a tenant. */
+export function isRefusal(error: unknown): error is GrpcError {
+  return (
+    error instanceof ForeignTenantError ||
+    (error instanceof GrpcError && error.code === StatusCode.PERMISSION_DENIED)
+  );
+}
+
 /** No log holds the command, because some broker could not read it. */
 export class UpgradeNotFinishedError extends GrpcError {
   constructor(message: string) {

@@ -1,6 +1,7 @@
 /** A gateway without connections: what every call works with, whatever carries it. */
 import type { Bus, GatewayCalls, ResourceHistory, Runtime } from '@grevy/protocol';
 import { SYSTEM_RUNTIME } from '@grevy/runtime';
+import { AuditReporter } from './audit/audit-reporter.js';
 import { authenticationOf } from './auth/authentication.js';
 import type { Authenticate } from './caller.js';
 import type { GatewayServices } from './gateway-service.js';
@@ -82,6 +83,7 @@ export function openGateway(options: GatewayCoreOptions): GatewayCore {
   const longPolling = new LongPolling(bus, partitions, undelivered, settings, logger, runtime);
   const jobStreams = new ClientJobStreams(bus, runtime, observer, traceContextAdder(settings.tracing));
   const commands = new CommandSender(bus, partitions, tenants, settings.requestTimeoutMs, runtime, observer);
+  const audit = new AuditReporter({ commands, partitions, runtime, logger, observer });
   const identity = new IdentityFollower({
     // Its polls are no commands of clients, so the metrics do not count them.
     bus: options.bus,
@@ -95,6 +97,7 @@ export function openGateway(options: GatewayCoreOptions): GatewayCore {
     bus,
     partitions,
     commands,
+    audit,
     resourceHistory: options.resourceHistory ?? WITHOUT_HISTORY,
     tenants,
     identity,
@@ -132,6 +135,7 @@ export function openGateway(options: GatewayCoreOptions): GatewayCore {
       longPolling.close();
       jobStreams.close();
       await Promise.all([calls.idle(graceMs), connectionsClosed?.()]);
+      await audit.close();
       commands.close();
       identity.close();
       await undelivered.settled();

@@ -3,6 +3,8 @@
  * authentication, roles, decoding, the answer while the gateway closes, and errors that nobody foresaw.
  */
 import { type Access, warningTrailers } from '@grevy/protocol';
+import { auditIfRefused, handleStreaming, handleUnary } from './audit/audited-rpcs.js';
+import { changeOfRpc } from './audit/rpc-changes.js';
 import type { Authentication } from './auth/authentication.js';
 import type { AuthenticationSettings } from './auth/authentication-settings.js';
 import { bearerTokenOf, claimsOf } from './auth/claims.js';
@@ -36,7 +38,7 @@ export interface GatewayServices extends CommandServices, Authentication {
   readonly closing: boolean;
 }
 
-type RequiredRights = Pick<UnaryRpc<keyof UnaryCalls>, 'needs' | 'permission'>;
+type GuardedRpc = Pick<UnaryRpc<keyof UnaryCalls>, 'needs' | 'permission'> & { readonly name: keyof Calls };
 
 /** All calls. */
 export function gatewayMethods(services: GatewayServices): readonly GuardedMethod[] {
@@ -57,7 +59,7 @@ function unaryMethod<N extends keyof UnaryCalls>(rpc: UnaryRpc<N>, services: Gat
   // Only this function sees the bytes, so a call that waits for its response does not keep them.
   const start = async (bytes: Uint8Array, caller: Caller): Promise<UnaryAnswer<N>> => {
     if (services.closing) throw shuttingDown();
-    return rpc.handle(decoded(rpc.name, bytes, codec), caller, services);
+    return handleUnary(rpc, decoded(rpc.name, bytes, codec), caller, services);
   };
   const finish = async (
     begunMs: number,
@@ -98,7 +100,7 @@ function serverStreamingMethod<N extends keyof ServerStreamingCalls>(
     try {
       if (services.closing) throw shuttingDown();
       const request = decoded(rpc.name, bytes, codec);
-      rpc.handle(request, new StreamResponses(stream, encodeResponse), caller, services);
+      handleStreaming<N>(rpc, request, new StreamResponses(stream, encodeResponse), caller, services);
     } catch (error) {
       stream.fail(grpcErrorOf(error, rpc.name, services.logger));
     }
@@ -111,7 +113,7 @@ function serverStreamingMethod<N extends keyof ServerStreamingCalls>(
 }
 
 function guardedMethod(
-  rpc: RequiredRights & { readonly name: string },
+  rpc: GuardedRpc,
   path: string,
   services: GatewayServices,
   handlerFor: (caller: Caller) => MethodHandler,
@@ -135,16 +137,22 @@ function guardedMethod(
  * there is something to wait for.
  */
 export function callerOf(
-  { needs, permission }: RequiredRights,
+  { name, needs, permission }: GuardedRpc,
   call: ServerCall,
   services: GatewayServices,
 ): Caller | Promise<Caller> {
   if (services.closing) throw shuttingDown();
   const authorization = call.header('authorization');
-  const admit = (identified: Identified): Caller => {
-    checkRole(needs, authorization, services.settings.authentication);
+  const admit = (identified: Identified): Caller | Promise<never> => {
     const access = services.tenants.accessOf(identified);
-    authorize(access, permission);
+    try {
+      checkRole(needs, authorization, services.settings.authentication);
+      authorize(access, permission);
+    } catch (error) {
+      return auditIfRefused(error, changeOfRpc(name, undefined), { access }, services).then(() => {
+        throw error;
+      });
+    }
     return new CallerOf(call, access, identified.expiresAtMs, identified.onAccessChange);
   };
   const identified = services.authenticate(authorization, call.peer);

@@ -3,6 +3,7 @@
  * gRPC are; messages stay objects.
  */
 import type { GatewayCalls, LocalCall, LocalStream } from '@grevy/protocol';
+import { handleStreaming, handleUnary } from './audit/audited-rpcs.js';
 import type { Caller } from './caller.js';
 import { callerOf, grpcErrorOf, type GatewayServices } from './gateway-service.js';
 import { GATEWAY_SERVICE } from './grpc/contract.js';
@@ -64,7 +65,7 @@ export class InProcessCalls implements GatewayCalls {
     request: UnaryCalls[N]['request'],
     caller: Caller,
   ): Promise<UnaryCalls[N]['response']> {
-    return UNARY_RPCS[name].handle(request, caller, this.services);
+    return handleUnary<N>(UNARY_RPCS[name], request, caller, this.services);
   }
 
   async #serve<N extends keyof ServerStreamingCalls>(
@@ -81,7 +82,7 @@ export class InProcessCalls implements GatewayCalls {
         responses,
         (response) => response,
       );
-      STREAMING_RPCS[name].handle(request, answers, caller, this.services);
+      handleStreaming<N>(STREAMING_RPCS[name], request, answers, caller, this.services);
     } catch (error) {
       responses.fail(grpcErrorOf(error, name, this.services.logger));
     }

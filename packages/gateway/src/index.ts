@@ -1,4 +1,6 @@
 /** `@grevy/gateway`: the gRPC service in front of the brokers. */
+export type { Actor, AuditReporter } from './audit/audit-reporter.js';
+export type { AuditedChange } from './audit/audited-change.js';
 export {
   type AuthenticationSettings,
   DEFAULT_IDENTITY,
@@ -34,7 +36,7 @@ export { type GivenKey, givenKey } from './given-key.js';
 export type { AcceptedConnections, Http2TransportOptions } from './grpc/accepting.js';
 export { startHttp2Transport } from './grpc/lazy-http2-transport.js';
 export type { MethodHandler, ResponseStream } from './grpc/transport.js';
-export { RejectionError } from './errors.js';
+export { isRefusal, RejectionError } from './errors.js';
 export { GrpcError, StatusCode, statusName } from './grpc/status.js';
 export type { PollClient } from './jobs/poll.js';
 export type { SeenWorker } from './jobs/seen-workers.js';

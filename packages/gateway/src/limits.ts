@@ -183,6 +183,23 @@ export const MAX_CONCURRENT_INFLATIONS = 4;
 /** Time between two log lines about refused connections or calls of one kind, in ms. */
 export const REFUSAL_LOG_INTERVAL_MS = 10_000;
 
+/** The period in which a gateway writes at most the following numbers of refused changes to the audit log. */
+export const REFUSAL_PERIOD_MS = 60_000;
+/** Of one caller for the same operation on the same entity, so that a client that keeps retrying does not hide its other attempts. */
+export const REFUSALS_OF_ONE_CHANGE = 30;
+export const REFUSALS_PER_CALLER = 150;
+/** Beyond it, only the first refusal of each caller is written. */
+export const REFUSALS_IN_TOTAL = 1_000;
+/** Callers that are told apart in a period; further ones are counted together. */
+export const MAX_REFUSED_CALLERS = 1_000;
+/** How long after a refusal was left out its count is written. */
+export const OMITTED_REFUSALS_DELAY_MS = 10_000;
+/** Characters of an id, and of the reason for a refusal, in an audit entry; longer ones are cut. */
+export const MAX_AUDITED_ID_LENGTH = 256;
+export const MAX_AUDITED_REASON_LENGTH = 512;
+/** How long a response waits for its audit entry to be on the log. */
+export const AUDIT_WAIT_MS = 2_000;
+
 /** How far the clocks of a token issuer and the gateway may be said to differ, in ms. */
 export const MAX_CLOCK_SKEW_MS = 300_000;
 

@@ -27,6 +27,8 @@ export interface GatewayObserver {
   ): void;
   /** A command was sent to nobody. `partitionId` is 0 when none was chosen yet. */
   commandNotSent(partitionId: number, requestType: string, reason: UnsentReason): void;
+  /** A change was refused for lack of a permission, a role or a tenant. `isAudited` is false beyond the rate limit. */
+  changeRefused(isAudited: boolean): void;
   /** A job was pushed to the gateway; `taken` tells whether a client took it. */
   jobPushed(taken: boolean): void;
   /** A client has joined or left a job stream, which has so many now. */

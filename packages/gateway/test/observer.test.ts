@@ -26,6 +26,10 @@ class Notes implements GatewayObserver {
     this.seen.push(`command ${partitionId} ${requestType} ${code ?? 'answered'}`);
   };
 
+  changeRefused(isAudited: boolean): void {
+    this.seen.push(`refused ${isAudited}`);
+  }
+
   commandNotSent: GatewayObserver['commandNotSent'] = (partitionId, requestType, reason) => {
     this.seen.push(`unsent ${partitionId} ${requestType} ${reason}`);
   };

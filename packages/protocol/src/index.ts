@@ -93,6 +93,17 @@ export {
 } from './values/command-distribution.js';
 export { moveInstruction } from './values/process-instance-modification.js';
 export type * from './values/ad-hoc-sub-process-instruction.js';
+export {
+  AUDITED_ENTITIES,
+  AUDITED_IDENTITIES,
+  AUDITED_OPERATIONS,
+  type AuditedEntity,
+  type AuditedOperation,
+  type AuditEntryValue,
+  isAuditedIdentity,
+  tenantForAudit,
+} from './values/audit-entry.js';
+export * from './audited-kinds.js';
 export type * from './values/batch-operation-chunk.js';
 export type * from './values/batch-operation-creation.js';
 export type * from './values/batch-operation-execution.js';

@@ -5,11 +5,18 @@
  */
 import type { CommandIntent, EventIntent, IntentMap } from './schema/intents.js';
 import type { AnyObjectSchema, Infer, InferInput } from './schema/description.js';
-import { SINCE_8_3, SINCE_8_9, STORED_ONLY_SINCE_8_9, type Since } from './schema/since.js';
+import {
+  SINCE_8_3,
+  SINCE_8_9,
+  STORED_ONLY_SINCE_8_9,
+  STORED_ONLY_SINCE_HARDENING,
+  type Since,
+} from './schema/since.js';
 import {
   adHocSubProcessInstruction,
   adHocSubProcessInstructionIntents,
 } from './values/ad-hoc-sub-process-instruction.js';
+import { auditEntry, auditEntryIntents } from './values/audit-entry.js';
 import { batchOperationChunk, batchOperationChunkIntents } from './values/batch-operation-chunk.js';
 import { batchOperationCreation, batchOperationCreationIntents } from './values/batch-operation-creation.js';
 import {
@@ -606,6 +613,14 @@ export const VALUE_TYPES = {
     value: scale,
     intents: scaleIntents,
     since: STORED_ONLY_SINCE_8_9,
+    owner: 'none',
+    consumers: [],
+  },
+  AUDIT_ENTRY: {
+    id: 232,
+    value: auditEntry,
+    intents: auditEntryIntents,
+    since: STORED_ONLY_SINCE_HARDENING,
     owner: 'none',
     consumers: [],
   },

@@ -41,6 +41,10 @@ export const MAX_CACHED_DEFINITIONS = 200;
 /** Batch operations whose type and sender stay in memory for the audit log; more than one write can hold. */
 export const MAX_CACHED_BATCH_OPERATIONS = MAX_UNWRITTEN_ROWS;
 
+/** Audit entries of commands that have found nothing, for each actor, partition and period; further ones are counted. */
+export const NOT_FOUND_ENTRIES_PER_ACTOR = 150;
+export const NOT_FOUND_PERIOD_MS = 60_000;
+
 /** Milliseconds that a writer waits for another one, of another partition. */
 export const LOCK_TIMEOUT_MS = 10_000;
 

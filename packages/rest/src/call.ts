@@ -19,7 +19,7 @@ import type { RestResponse } from './response.js';
 import { FOLLOW_UP_TIMEOUT_MS, POSITION_TIMEOUT_MS } from './limits.js';
 import { notShownInTime, Positions } from './positions.js';
 import { type Problem, unavailable } from './problem.js';
-import type { RestServices } from './rest-services.js';
+import type { PartitionState, RestServices } from './rest-services.js';
 
 /** How the caller has proved who it is. */
 export interface SignIn {
@@ -172,6 +172,22 @@ export class Call implements Caller {
     }
     if (!(await now.shownBy(readModel, POSITION_TIMEOUT_MS))) throw notShownInTime(now);
     return readModel;
+  }
+
+  /** Waits a moment for the read model to show what any client has done up to now. A leader that is down or hangs is skipped. */
+  async catchUp(): Promise<void> {
+    const readModel = await this.readModel();
+    const { server, runtime } = this.services;
+    const partitions = await new Promise<readonly PartitionState[]>((resolve, reject) => {
+      const timer = runtime.after(FOLLOW_UP_TIMEOUT_MS, () => resolve([]));
+      void server
+        .partitions(true)
+        .then(resolve, reject)
+        .finally(() => timer.cancel());
+    });
+    const now = new Positions();
+    for (const { partitionId, position } of partitions) now.reach(partitionId, position);
+    await now.shownBy(readModel, FOLLOW_UP_TIMEOUT_MS);
   }
 
   #partitionIdsOf(processInstanceKey: string | undefined): readonly number[] {

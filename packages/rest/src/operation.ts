@@ -3,8 +3,14 @@
  * permissions and the OpenAPI description come from here.
  */
 import { type Fields, key, knownNames, Place, type ReadFields, type Schema, text } from '@grevy/api';
-import type { Role } from '@grevy/gateway';
+import type { Actor, AuditReporter, Role } from '@grevy/gateway';
 import { jsonString, type RequiredPermission } from '@grevy/protocol';
+import {
+  auditDocuments,
+  auditIfRefused,
+  changesDocuments,
+  isRefusedChange,
+} from './audit/audited-operations.js';
 import type { RestResponse, ResponseSpec } from './response.js';
 import type { Call } from './call.js';
 import type { BodyReader, RequestBody } from './http/request-body.js';
@@ -74,6 +80,15 @@ export interface Operation {
   readonly response: ResponseSpec;
   /** Whether several callers may get the same response. */
   readonly isShared: boolean;
+  /** Whether the audit log records its refusals. */
+  readonly isChange: boolean;
+  /** For a request that is refused before `serve`, which audits its own refusals. Never rejects. */
+  auditRefusal(
+    error: unknown,
+    pathValues: readonly string[],
+    actor: Actor,
+    audit: AuditReporter,
+  ): Promise<void>;
   /** @throws Problem, GrpcError or QueryError */
   serve(request: RawRequest, call: Call): Promise<RestResponse>;
 }
@@ -93,36 +108,59 @@ export function operation<P extends string, B = undefined, Q extends Fields = Re
     writes
       ? definition.handle(request, call)
       : readOrRefuse(permission, call, (reader) => definition.handle(request, reader));
+  const needs = definition.needs ?? (writes ? 'operator' : 'viewer');
+  // A link to a document stores nothing, but needs more than a viewer's role. A dry run needs the rights of a change.
+  const route = { method, path, isChange: (writes || needs !== 'viewer') && !path.endsWith('dry-run') };
+
+  const read = async (request: RawRequest): Promise<OperationRequest<P, Q, B>> => {
+    const place = new Place('', [], clientOptions);
+    checkQueryNames(request.query, queryParameters, place);
+    // The schemas above read exactly these types.
+    const parts: OperationRequest<P, Q, B> = {
+      path: readTexts(pathSchemas, (_name, index) => request.pathValues[index], place) as PathParameters<P>,
+      query: readTexts(querySchemas, (name) => request.query.get(name) ?? undefined, place) as ReadFields<Q>,
+      body: (await body.read(request.body, place)) as B,
+    };
+    if (place.validationErrors.length > 0) throw problemOfValidationErrors(place.validationErrors);
+    return parts;
+  };
+  const pathOf = (pathValues: readonly string[]) =>
+    Object.fromEntries(names.map((name, index) => [name, pathValues[index] ?? '']));
+
   return {
-    method,
-    path,
+    ...route,
     summary,
     writes,
-    needs: definition.needs ?? (writes ? 'operator' : 'viewer'),
+    needs,
     permission,
     pathParameters,
     queryParameters,
     body,
     response,
     isShared: definition.isShared === true,
+    auditRefusal: (error, pathValues, actor, audit) =>
+      auditIfRefused(route, { path: pathOf(pathValues) }, error, actor, audit),
     async serve(request, call) {
-      if (resourceId === undefined) checkPermission({ permission, writes }, call);
-      const place = new Place('', [], clientOptions);
-      checkQueryNames(request.query, queryParameters, place);
-      // The schemas above read exactly these types.
-      const read: OperationRequest<P, Q, B> = {
-        path: readTexts(pathSchemas, (_name, index) => request.pathValues[index], place) as PathParameters<P>,
-        query: readTexts(
-          querySchemas,
-          (name) => request.query.get(name) ?? undefined,
-          place,
-        ) as ReadFields<Q>,
-        body: (await body.read(request.body, place)) as B,
-      };
-      if (place.validationErrors.length > 0) throw problemOfValidationErrors(place.validationErrors);
-      if (resourceId !== undefined) checkPermission({ permission, writes }, call, resourceId(read));
-      if (definition.isShared !== true) return await handle(read, call);
-      return await call.shared([method, path, read], async () => handle(read, call));
+      const { audit } = call.services.gateway;
+      let reading: Promise<OperationRequest<P, Q, B>> | undefined;
+      try {
+        if (resourceId === undefined) checkPermission({ permission, writes }, call);
+        const parts = await (reading = read(request));
+        if (resourceId !== undefined) checkPermission({ permission, writes }, call, resourceId(parts));
+        if (definition.isShared === true)
+          return await call.shared([method, path, parts], async () => handle(parts, call));
+        const result = await handle(parts, call);
+        if (changesDocuments(route))
+          await auditDocuments(route, { ...parts, path: pathOf(request.pathValues) }, result, call, audit);
+        return result;
+      } catch (error) {
+        if (!isRefusedChange(route, error)) throw error;
+        // The id of a new entity is in the body. An upload is not received for a caller who may not make it.
+        if (body.contentType === 'application/json') reading ??= read(request);
+        const parts = await reading?.catch(() => undefined);
+        await auditIfRefused(route, { ...parts, path: pathOf(request.pathValues) }, error, call, audit);
+        throw error;
+      }
     },
   };
 }

@@ -1,6 +1,7 @@
 // The audit log has an entry for each change by a client, and finds it by what it is about.
 import { expect, it } from 'vitest';
 import { modelToXml } from '../../engine/test/support/model-language.js';
+import { NOT_FOUND_ENTRIES_PER_ACTOR } from '../../read-model/src/limits.js';
 import { orderScene } from './order-scene.js';
 import { deployed, send } from './rest-calls.js';
 
@@ -89,4 +90,19 @@ it('has each deployed and deleted resource once, and evaluated decisions', async
   expect(
     await entries({ decisionDefinitionId: 'price', decisionEvaluationKey: body.decisionEvaluationKey }),
   ).toEqual(['DECISION EVALUATE SUCCESS']);
+});
+
+it('counts the commands of one actor that keep finding nothing', async () => {
+  const { post, search } = await auditScene();
+  const attempts = 2 * NOT_FOUND_ENTRIES_PER_ACTOR + 20;
+  const cancel = () => post('/process-instances/2251799813699999/cancellation');
+  for (let sent = 0; sent < attempts; sent += 10) await Promise.all(Array.from({ length: 10 }, cancel));
+
+  const { page } = await search('audit-logs', { result: 'FAIL' });
+  const { items } = await search('audit-logs', {
+    entityDescription: { $like: 'Further changes of unknown*' },
+  });
+  const counts = items.map(({ entityDescription }) => Number(/\d+$/.exec(entityDescription)));
+  expect(page.totalItems).toBeLessThan(attempts);
+  expect(counts.reduce((sum, count) => sum + count, page.totalItems - items.length)).toBe(attempts);
 });

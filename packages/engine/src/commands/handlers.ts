@@ -23,6 +23,7 @@ import { createDeployment } from './deployment/create.js';
 import type { AnyCommandHandler, CommandHandler } from './handler.js';
 import { changeGlobalListener } from './global-listener/change.js';
 import { configureGlobalListeners } from './global-listener/configure.js';
+import { recordAuditEntry } from './audit-entry/record.js';
 import { deleteHistory } from './history-deletion/delete.js';
 import { containerHandlers, createInitialAdmin, identityHandlers } from './identity/change.js';
 import { initializeIdentities } from './identity/initialize.js';
@@ -131,6 +132,7 @@ const HANDLERS: { readonly [V in WithCommands]: HandlersByIntent<V> } = {
     DELETE: changeGlobalListener('DELETE'),
   },
   GLOBAL_LISTENER_BATCH: { CONFIGURE: configureGlobalListeners },
+  AUDIT_ENTRY: { RECORD: recordAuditEntry },
   HISTORY_DELETION: { DELETE: deleteHistory },
   USER: { ...identityHandlers<'USER'>(), CREATE_INITIAL_ADMIN: createInitialAdmin },
   MAPPING_RULE: identityHandlers<'MAPPING_RULE'>(),

@@ -182,6 +182,7 @@ const APPLIERS: { readonly [V in WithEvents]: AppliersByIntent<V> } = {
     CANCELED: [batchOperationEnded],
     FAILED: [batchOperationEnded],
   },
+  AUDIT_ENTRY: { RECORDED: [noChange] },
   HISTORY_DELETION: { DELETED: [historyDeleted] },
   COMPENSATION_SUBSCRIPTION: {
     CREATED: [compensationSubscriptionSet],

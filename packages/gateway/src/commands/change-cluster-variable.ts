@@ -14,7 +14,7 @@ import {
 } from '@grevy/protocol';
 import type { Caller } from '../caller.js';
 import type { UnaryCommand } from '../command.js';
-import { invalidArgument, permissionDenied, rejected } from '../errors.js';
+import { ForeignTenantError, invalidArgument, permissionDenied } from '../errors.js';
 import type { IdentityDirectory } from '../identity/identity-directory.js';
 import { MAX_CLUSTER_VARIABLE_NAME_LENGTH } from '../limits.js';
 import { FIRST_PARTITION } from '../routing/round-robin.js';
@@ -42,7 +42,7 @@ export const changeClusterVariable: UnaryCommand<ChangeClusterVariable, ValueOf<
     // The tenant of another caller must look like one that does not exist.
     if (tenantId !== undefined && !(await isTenantOf(caller.access, tenantId, identity))) {
       const reason = `Expected to change the cluster variable '${name}' of a tenant, but no such tenant was found`;
-      throw rejected({ intent, rejectionType: 'NOT_FOUND', reason });
+      throw new ForeignTenantError(intent, reason);
     }
     // Every tenant reads a global variable, so being the administrator of one of them is not enough.
     if (tenantId === undefined && !hasAccessToTenant(caller.access, DEFAULT_TENANT_ID)) {

@@ -2,18 +2,26 @@
  * Writes the audit log of a partition. A command of a client opens an entry, and the records that follow from it give the
  * entry its result; those of a user task may follow from the jobs of its listeners. The key of an entry is made of the position of its record.
  */
-import { makeKey, MAX_KEY_COUNTER, type AnyRecord, type ValueType } from '@grevy/protocol';
-import { senderOf } from '../projection/authors.js';
-import type { Tables } from '../projection/tables.js';
-import type { AuditRow } from '../storage/rows.js';
 import {
   AUDITED_ENTITIES,
   AUDITED_OPERATIONS,
-  AuditResult,
   type AuditedOperation,
-} from '../storage/states.js';
+  formatAuditDescription,
+  tenantForAudit,
+  makeKey,
+  MAX_KEY_COUNTER,
+  type AnyRecord,
+  type ValueType,
+} from '@grevy/protocol';
+import { senderOf } from '../projection/authors.js';
+import { namesForeignTenant } from '../projection/command-place.js';
+import type { Tables } from '../projection/tables.js';
+import type { AuditRow } from '../storage/rows.js';
+import { AuditResult } from '../storage/states.js';
 import { AUDIT_RULES, type AuditRule } from './audited-commands.js';
 import { AuditedBatchItems } from './batch-items.js';
+import { NotFoundLimit } from './not-found-limit.js';
+import { subjectOfReport } from './reported-subjects.js';
 import { subjectOfCommand, subjectOfOutcome, subjectOfPart, type Subject } from './subjects.js';
 
 /** The entry of a command that has no result yet. */
@@ -23,6 +31,8 @@ interface OpenEntry {
   position: number;
   /** The entries that take its place, one for each thing that the command has changed. */
   readonly parts: AuditRow[];
+  /** Undefined after a restart between the command and its result. */
+  readonly command?: AnyRecord;
 }
 
 const USER_TASK = AUDITED_ENTITIES.indexOf('USER_TASK');
@@ -40,13 +50,17 @@ export class AuditLog {
   readonly #open = new Map<number, OpenEntry>();
   /** Those that wait for task listeners, by the key of the user task. */
   readonly #waiting = new Map<number, OpenEntry>();
+  /** Commands of workers without a result, by their positions. */
+  readonly #routine = new Map<number, AnyRecord>();
   readonly #batchItems: AuditedBatchItems;
+  readonly #notFoundLimit: NotFoundLimit;
 
   constructor(
     private readonly tables: Tables,
     private readonly partitionId: number,
   ) {
     this.#batchItems = new AuditedBatchItems(tables);
+    this.#notFoundLimit = new NotFoundLimit(tables);
     const firstKey = makeKey(partitionId, 0);
     const open = tables.database
       .prepare(
@@ -67,6 +81,7 @@ export class AuditLog {
     const { recordType, sourceRecordPosition } = record;
     // What follows from another command has its position as source.
     if (recordType === 'COMMAND' && sourceRecordPosition <= 0) return this.#begin(record);
+    if (this.#routine.size > 0) this.#endRoutine(record);
     if (record.valueType === 'USER_TASK' && recordType !== 'COMMAND_REJECTION') this.#resume(record);
     const entry = this.#open.get(sourceRecordPosition);
     if (entry !== undefined) this.#continue(entry, record);
@@ -79,6 +94,26 @@ export class AuditLog {
   }
 
   #begin(command: AnyRecord): void {
+    if (command.valueType === 'AUDIT_ENTRY') {
+      this.#add(command, subjectOfReport(this.tables, command));
+    } else if (ruleOf(command.valueType)?.isRoutine?.(command) === true) {
+      this.#routine.set(command.position, command);
+    } else {
+      this.#openEntry(command);
+    }
+  }
+
+  /** Commands are processed in the order of the log, so those before the source of this record get no result any more. */
+  #endRoutine(record: AnyRecord): void {
+    for (const [position, command] of this.#routine) {
+      if (position > record.sourceRecordPosition) return;
+      this.#routine.delete(position);
+      const isNotFound = position === record.sourceRecordPosition && record.rejectionType === 'NOT_FOUND';
+      if (isNotFound && namesForeignTenant(this.tables, command)) this.#openEntry(command);
+    }
+  }
+
+  #openEntry(command: AnyRecord): void {
     const rule = ruleOf(command.valueType);
     const operation = rule?.operations[command.intent];
     if (rule === undefined || operation === undefined || rule.isAudited?.(command) === false) return;
@@ -89,7 +124,7 @@ export class AuditLog {
       awaitedType: rule.awaitsOwnEvent === true ? command.valueType : null,
       ...subjectOfCommand(this.tables, command),
     });
-    this.#open.set(command.position, { row, position: command.position, parts: [] });
+    this.#open.set(command.position, { row, position: command.position, parts: [], command });
   }
 
   /** The change of a task goes on in the batch of another command, such as the completion of a listener's job. */
@@ -139,20 +174,28 @@ export class AuditLog {
     this.#open.delete(entry.position);
     if (row.userTask !== null && this.#waiting.get(row.userTask) === entry)
       this.#waiting.delete(row.userTask);
-    // Of the rejected commands for user tasks, only those are kept that have met the task in another state (spec 31 §10).
-    if (
-      row.entityType === USER_TASK &&
-      record.recordType === 'COMMAND_REJECTION' &&
-      record.rejectionType !== 'INVALID_STATE'
-    )
-      return auditLog.remove(row.key);
-    const outcome: Subject =
-      record.recordType === 'COMMAND_REJECTION'
-        ? { result: AuditResult.FAIL, description: record.rejectionReason }
-        : { result: AuditResult.SUCCESS, ...subjectOfOutcome(record) };
-    if (parts.length === 0) return auditLog.put(Object.assign(row, outcome, { awaitedType: null }));
+    const isRejected = record.recordType === 'COMMAND_REJECTION';
+    if (isRejected && !this.#keepsRejection(entry, record)) return auditLog.remove(row.key);
+    const outcome: Subject = isRejected
+      ? subjectOfRejection(entry, record)
+      : { result: AuditResult.SUCCESS, ...subjectOfOutcome(record) };
+    if (parts.length === 0) {
+      auditLog.put(Object.assign(row, outcome, { awaitedType: null }));
+      if (record.rejectionType === 'NOT_FOUND') this.#notFoundLimit.apply(row);
+      return;
+    }
     auditLog.remove(row.key);
     for (const part of parts) auditLog.put(Object.assign(part, { deployment: outcome.deployment ?? null }));
+  }
+
+  #keepsRejection({ row, command }: OpenEntry, { rejectionType }: AnyRecord): boolean {
+    // The gateway reports every refusal, also that of a partition, within one rate limit (ADR 184).
+    if (rejectionType === 'FORBIDDEN') return false;
+    if (row.entityType !== USER_TASK) return true;
+    // A command that meets its task in another state is kept (spec 31 §10), and so is an attempt on another tenant's task.
+    return (
+      rejectionType === 'INVALID_STATE' || (command !== undefined && namesForeignTenant(this.tables, command))
+    );
   }
 
   #add({ position, timestamp }: AnyRecord, subject: Subject): AuditRow {
@@ -186,10 +229,19 @@ export class AuditLog {
   }
 }
 
+function subjectOfRejection({ row, command }: OpenEntry, { valueType, rejectionReason }: AnyRecord): Subject {
+  return {
+    result: AuditResult.FAIL,
+    description: formatAuditDescription({ kind: ruleOf(valueType)?.kind, detail: rejectionReason }),
+    tenantId: row.tenantId ?? (command === undefined ? null : tenantForAudit(command.authorizedTenants)),
+  };
+}
+
 /** An `AuditRule` of whichever value type. */
-interface AnyRule extends Pick<AuditRule<ValueType>, 'entityType' | 'awaitsOwnEvent'> {
+interface AnyRule extends Pick<AuditRule<ValueType>, 'entityType' | 'kind' | 'awaitsOwnEvent'> {
   readonly operations: Readonly<Record<string, AuditedOperation | undefined>>;
   readonly isAudited?: (command: AnyRecord) => boolean;
+  readonly isRoutine?: (command: AnyRecord) => boolean;
 }
 
 function ruleOf(valueType: ValueType): AnyRule | undefined {

@@ -1,13 +1,25 @@
 /** Which commands of clients become entries of the audit log (spec 20 §7.22, ADR 127). Every value type has to say so. */
-import { NO_KEY, partitionOfKey, type CommandIntentOf, type RecordOf, type ValueType } from '@grevy/protocol';
-import type { AuditedEntity, AuditedOperation } from '../storage/states.js';
+import {
+  type AuditedEntity,
+  type AuditedKind,
+  type AuditedOperation,
+  NO_KEY,
+  partitionOfKey,
+  type CommandIntentOf,
+  type RecordOf,
+  type ValueType,
+} from '@grevy/protocol';
 
 export interface AuditRule<V extends ValueType> {
   /** The operation of each command that is audited. */
   readonly operations: { readonly [Intent in CommandIntentOf<V>]?: AuditedOperation };
   readonly entityType: AuditedEntity;
+  /** What the entity is, if the published entity types have none for it. */
+  readonly kind?: AuditedKind;
   /** Whether the command is audited; all are by default. Other partitions get a copy of some commands, which is not. */
   readonly isAudited?: (command: RecordOf<V>) => boolean;
+  /** Whether workers send the command all the time. It is then audited only if it names an entity of a foreign tenant. */
+  readonly isRoutine?: (command: RecordOf<V>) => boolean;
   /**
    * The entry is complete only with the event of the command's value type, which says what was made. Other entries are
    * complete with the first record that follows from their command.
@@ -17,14 +29,16 @@ export interface AuditRule<V extends ValueType> {
 
 /** No client sends its commands. */
 const INTERNAL = 'internal';
-/** Workers and applications send its commands all the time, or the published entity types have none for it. */
+/** Its command is a complete entry. */
+const REPORTED = 'reported';
+/** Only its refusals are audited, which the gateway reports. */
 const NOT_AUDITED = 'not audited';
 
-const IDENTITY_CHANGES = { CREATE: 'CREATE', UPDATE: 'UPDATE', DELETE: 'DELETE' } as const;
-const CONTAINER_CHANGES = { ...IDENTITY_CHANGES, ADD_ENTITY: 'ASSIGN', REMOVE_ENTITY: 'UNASSIGN' } as const;
+const CHANGES = { CREATE: 'CREATE', UPDATE: 'UPDATE', DELETE: 'DELETE' } as const;
+const CONTAINER_CHANGES = { ...CHANGES, ADD_ENTITY: 'ASSIGN', REMOVE_ENTITY: 'UNASSIGN' } as const;
 
 export const AUDIT_RULES: {
-  readonly [V in ValueType]: AuditRule<V> | typeof INTERNAL | typeof NOT_AUDITED;
+  readonly [V in ValueType]: AuditRule<V> | typeof INTERNAL | typeof REPORTED | typeof NOT_AUDITED;
 } = {
   DEPLOYMENT: {
     entityType: 'RESOURCE',
@@ -57,8 +71,11 @@ export const AUDIT_RULES: {
       UPDATE_RETRIES: 'UPDATE',
       UPDATE_TIMEOUT: 'UPDATE',
       COMPLETE: 'COMPLETE',
+      FAIL: 'UPDATE',
+      THROW_ERROR: 'UPDATE',
     },
-    isAudited: ({ intent, sender }) => intent !== 'COMPLETE' || sender?.kind === 'user',
+    isRoutine: ({ intent, sender }) =>
+      intent === 'COMPLETE' ? sender?.kind !== 'user' : intent === 'FAIL' || intent === 'THROW_ERROR',
   },
   USER_TASK: {
     entityType: 'USER_TASK',
@@ -76,18 +93,30 @@ export const AUDIT_RULES: {
     operations: { SUSPEND: 'SUSPEND', RESUME: 'RESUME', CANCEL: 'CANCEL' },
     isAudited: ({ key }) => key !== NO_KEY,
   },
-  USER: { entityType: 'USER', operations: { ...IDENTITY_CHANGES, CREATE_INITIAL_ADMIN: 'CREATE' } },
-  MAPPING_RULE: { entityType: 'MAPPING_RULE', operations: IDENTITY_CHANGES },
-  AUTHORIZATION: { entityType: 'AUTHORIZATION', operations: IDENTITY_CHANGES },
+  USER: { entityType: 'USER', operations: { ...CHANGES, CREATE_INITIAL_ADMIN: 'CREATE' } },
+  MAPPING_RULE: { entityType: 'MAPPING_RULE', operations: CHANGES },
+  AUTHORIZATION: { entityType: 'AUTHORIZATION', operations: CHANGES },
   GROUP: { entityType: 'GROUP', operations: CONTAINER_CHANGES },
   ROLE: { entityType: 'ROLE', operations: CONTAINER_CHANGES },
   TENANT: { entityType: 'TENANT', operations: CONTAINER_CHANGES },
+  CLUSTER_VARIABLE: {
+    entityType: 'VARIABLE',
+    kind: 'Cluster variable',
+    operations: CHANGES,
+    isAudited: ({ key }) => key === NO_KEY,
+  },
+  GLOBAL_LISTENER: {
+    entityType: 'RESOURCE',
+    kind: 'Global task listener',
+    operations: CHANGES,
+    isAudited: ({ key }) => key === NO_KEY,
+  },
+
+  AUDIT_ENTRY: REPORTED,
 
   AD_HOC_SUB_PROCESS_INSTRUCTION: NOT_AUDITED,
   CLOCK: NOT_AUDITED,
-  CLUSTER_VARIABLE: NOT_AUDITED,
   CONDITIONAL_EVALUATION: NOT_AUDITED,
-  GLOBAL_LISTENER: NOT_AUDITED,
   JOB_BATCH: NOT_AUDITED,
   MESSAGE: NOT_AUDITED,
   MESSAGE_CORRELATION: NOT_AUDITED,

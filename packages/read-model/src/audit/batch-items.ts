@@ -1,5 +1,9 @@
 /** The entries of the audit log for the items of batch operations, in the name of whoever created the operation. */
 import {
+  AUDITED_ENTITIES,
+  AUDITED_OPERATIONS,
+  type AuditedEntity,
+  type AuditedOperation,
   keyToText,
   type BatchOperationCreationValue,
   type BatchOperationType,
@@ -10,13 +14,7 @@ import { MAX_CACHED_BATCH_OPERATIONS } from '../limits.js';
 import { senderOf } from '../projection/authors.js';
 import { tenantOfInstance } from '../projection/command-place.js';
 import type { Tables } from '../projection/tables.js';
-import {
-  AUDITED_ENTITIES,
-  AUDITED_OPERATIONS,
-  AuditResult,
-  type AuditedEntity,
-  type AuditedOperation,
-} from '../storage/states.js';
+import { AuditResult } from '../storage/states.js';
 import { withinInstance, type Subject } from './subjects.js';
 
 type Operation = Pick<

@@ -1,10 +1,18 @@
 /** What an entry of the audit log is about: the columns that searches find it by. */
-import type { AnyRecord, Key } from '@grevy/protocol';
+import {
+  AUDITED_ENTITIES,
+  AUDITED_OPERATIONS,
+  type AnyRecord,
+  type AuditedKind,
+  DEFAULT_TENANT_ID,
+  formatAuditDescription,
+  type Key,
+} from '@grevy/protocol';
 import { placeOf, tenantOfSender } from '../projection/command-place.js';
 import { keyOrNull, type Tables } from '../projection/tables.js';
 import type { AuditRow } from '../storage/rows.js';
-import { AUDITED_ENTITIES, AUDITED_OPERATIONS, AuditResult } from '../storage/states.js';
-import { subjectOfIdentity } from './identity-subjects.js';
+import { AuditResult } from '../storage/states.js';
+import { storedEntityKey, subjectOfIdentity } from './identity-subjects.js';
 
 export type Subject = Partial<AuditRow>;
 
@@ -56,6 +64,10 @@ export function subjectOfCommand(tables: Tables, command: AnyRecord): Subject {
         ...withinInstance(tables, instance, key),
       };
     }
+    case 'CLUSTER_VARIABLE':
+      return named('Cluster variable', value.name, value.tenantId || DEFAULT_TENANT_ID);
+    case 'GLOBAL_LISTENER':
+      return named('Global task listener', value.id, DEFAULT_TENANT_ID);
     case 'USER':
     case 'GROUP':
     case 'ROLE':
@@ -69,6 +81,14 @@ export function subjectOfCommand(tables: Tables, command: AnyRecord): Subject {
       return { tenantId, entityKey, ...withinInstance(tables, instance, entityKey) };
     }
   }
+}
+
+function named(kind: AuditedKind, name: string, tenantId: string): Subject {
+  return {
+    tenantId,
+    entityKey: storedEntityKey(name),
+    description: formatAuditDescription({ kind, detail: name }),
+  };
 }
 
 /** @param entityKey the instance itself, or one of its element instances, jobs, user tasks or incidents */

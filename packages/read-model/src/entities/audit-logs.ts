@@ -1,18 +1,35 @@
 /** Entries of the audit log, as they can be searched. */
-import { keyToText, type Key } from '@grevy/protocol';
-import { storedEntityKey } from '../audit/identity-subjects.js';
-import { maskByInstance } from '../masking/entity-masking.js';
-import { date, enumeration, key, referOptionally, text, type Field, type Source } from '../search/field.js';
 import {
-  ACTOR_KINDS,
   AUDITED_ENTITIES,
   AUDITED_IDENTITIES,
   AUDITED_OPERATIONS,
-  AuditResult,
   type AuditedEntity,
-} from '../storage/states.js';
+  type GrantedPermissions,
+  keyToText,
+  type Key,
+  type Permission,
+  permittedIds,
+} from '@grevy/protocol';
+import { storedEntityKey } from '../audit/identity-subjects.js';
+import { maskByInstance } from '../masking/entity-masking.js';
+import { within } from '../search/condition.js';
+import {
+  type Condition,
+  date,
+  enumeration,
+  key,
+  referOptionally,
+  text,
+  type Field,
+  type Source,
+} from '../search/field.js';
+import { READ_INSTANCES } from '../search/permissions.js';
+import { ALWAYS, isAmong, join, NEVER } from '../search/sql-conditions.js';
+import type { Database } from '../storage/sqlite.js';
+import { ACTOR_KINDS, AuditResult } from '../storage/states.js';
 import { entityOf } from './entity-of.js';
-import { PROCESS_ID, ROOT_OF_INSTANCE } from './sources.js';
+import { ofDefinition, PROCESS_ID, ROOT_OF_INSTANCE } from './sources.js';
+import { namesCaller } from './user-tasks.js';
 
 const ACTOR_TYPE = `CASE WHEN name = '' THEN 'ANONYMOUS' WHEN kind = ${ACTOR_KINDS.indexOf('USER')} THEN 'USER' ELSE 'CLIENT' END`;
 
@@ -38,7 +55,7 @@ export const AUDIT_LOGS = entityOf('audit-logs', {
   table: 'auditLog',
   tenantId: 'tenantId',
   only: 'result IS NOT NULL',
-  permission: { name: 'AUDIT_LOG.READ', resourceId: CATEGORY },
+  permission: { name: 'AUDIT_LOG.READ', resourceId: CATEGORY, otherwise: ofReadableProcesses },
   keyField: 'auditLogKey',
   isReplicated: false,
   hasExactTotal: true,
@@ -85,3 +102,26 @@ export const AUDIT_LOGS = entityOf('audit-logs', {
     agentElementId: null,
   },
 });
+
+/** The entries of the processes whose instances the caller may read, and those of the user tasks that it may read (spec 32 §4). */
+function ofReadableProcesses(permissions: GrantedPermissions, database: Database): Condition {
+  const ofProcessesWith = (permission: Permission): Condition => {
+    const ids = permittedIds(permissions, permission);
+    if (ids === undefined) return ALWAYS;
+    if (ids.length === 0) return NEVER;
+    return within(database, ofDefinition('definition', PROCESS_ID), (id) => isAmong(id, ids));
+  };
+  const ofTasks = join([ofProcessesWith('PROCESS_DEFINITION.READ_USER_TASK'), ofOwnTasks(permissions)], 'OR');
+  const isOfTask = { sql: isAbout('USER_TASK'), parameters: [] };
+  const readable = join([ofProcessesWith(READ_INSTANCES), join([isOfTask, ofTasks], 'AND')], 'OR');
+  return join([{ sql: 'definition IS NOT NULL', parameters: [] }, readable], 'AND');
+}
+
+function ofOwnTasks(permissions: GrantedPermissions): Condition {
+  const { sql, parameters } = namesCaller(permissions);
+  if (sql === ALWAYS.sql || sql === NEVER.sql) return { sql, parameters };
+  return {
+    sql: `EXISTS (SELECT 1 FROM userTasks WHERE userTasks.key = auditLog.userTask AND ${sql})`,
+    parameters,
+  };
+}

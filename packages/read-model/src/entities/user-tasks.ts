@@ -79,7 +79,7 @@ export const USER_TASKS = entityOf('user-tasks', {
 });
 
 /** The tasks that name the caller in a property for which they may read tasks (spec 32 §4). */
-function namesCaller(permissions: GrantedPermissions): Condition {
+export function namesCaller(permissions: GrantedPermissions): Condition {
   if (isPermitted(permissions, 'USER_TASK.READ')) return ALWAYS;
   const usernames = permissions.username === undefined ? [] : [permissions.username];
   const conditions = scopeOfPermission(permissions, 'USER_TASK.READ').properties.map((property) => {

@@ -1,5 +1,5 @@
 /** Whose history a command belongs to. */
-import type { AnyRecord, Key } from '@grevy/protocol';
+import type { AnyRecord } from '@grevy/protocol';
 import type { Tables } from './tables.js';
 
 export interface CommandPlace {
@@ -40,6 +40,12 @@ export function placeOf(tables: Tables, command: AnyRecord): CommandPlace {
   return authorizedTenants.includes(owner) ? { instance, tenantId: owner, isKnown: true } : unknown;
 }
 
+/** Whether a command names a part of a process instance whose tenant is not one of its sender's. */
+export function namesForeignTenant(tables: Tables, command: AnyRecord): boolean {
+  const owner = tenantOfInstance(tables, instanceOf(tables, command));
+  return owner !== null && !command.authorizedTenants.includes(owner);
+}
+
 /** Null for a sender with several tenants. */
 export function tenantOfSender({ authorizedTenants }: AnyRecord): string | null {
   return authorizedTenants.length === 1 ? (authorizedTenants[0] ?? null) : null;
@@ -53,9 +59,13 @@ export function tenantOfInstance(tables: Tables, instance: number | null): strin
 
 /** The process instance that a record names, directly or by one of its parts. */
 export function instanceOf(tables: Tables, { key, value }: AnyRecord): number | null {
-  const { incidents, jobs, userTasks, processInstances, elementInstances } = tables;
   if ('processInstanceKey' in value && value.processInstanceKey > 0) return value.processInstanceKey;
-  const named: Key = 'scopeKey' in value ? value.scopeKey : key;
+  return instanceOfKey(tables, 'scopeKey' in value ? value.scopeKey : key);
+}
+
+/** The process instance with this key, or the one that has a part with it. */
+export function instanceOfKey(tables: Tables, named: number): number | null {
+  const { incidents, jobs, userTasks, processInstances, elementInstances } = tables;
   if (named <= 0) return null;
   if (processInstances.find(named) !== undefined) return named;
   const part =

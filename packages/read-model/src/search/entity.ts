@@ -13,7 +13,7 @@ export interface RowPermission {
   /** Where a row has the id that the permission is granted for; undefined if it can only be granted for all rows. */
   readonly resourceId: Source | undefined;
   /** Rows that the caller may read without that permission. */
-  readonly otherwise?: (permissions: GrantedPermissions) => Condition;
+  readonly otherwise?: (permissions: GrantedPermissions, database: Database) => Condition;
 }
 
 export interface Entity {

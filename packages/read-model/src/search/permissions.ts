@@ -30,7 +30,7 @@ export function permissionCondition(
     resourceId === undefined || ids.length === 0
       ? NEVER
       : within(database, resourceId, (id) => isAmong(id, ids), table);
-  return join([byId, otherwise?.(permissions) ?? NEVER], 'OR');
+  return join([byId, otherwise?.(permissions, database) ?? NEVER], 'OR');
 }
 
 /**

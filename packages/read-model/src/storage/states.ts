@@ -66,44 +66,4 @@ export const Measure = { STARTED: -1, HAD_INCIDENT: -2, CANCELED: -3, COMPLETED_
 /** Kinds of `usageCounts`. */
 export const Usage = { PROCESS_INSTANCES: 0, DECISION_INSTANCES: 1 } as const;
 
-/** The entities of the audit log's category ADMIN. Their order is stored too. */
-export const AUDITED_IDENTITIES = [
-  'AUTHORIZATION',
-  'GROUP',
-  'MAPPING_RULE',
-  'ROLE',
-  'TENANT',
-  'USER',
-] as const;
-
-/** What an entry of the audit log is about, and what was done to it. */
-export const AUDITED_ENTITIES = [
-  'BATCH',
-  'DECISION',
-  'INCIDENT',
-  'JOB',
-  'PROCESS_INSTANCE',
-  'RESOURCE',
-  'USER_TASK',
-  'VARIABLE',
-  ...AUDITED_IDENTITIES,
-] as const;
-export type AuditedEntity = (typeof AUDITED_ENTITIES)[number];
-export const AUDITED_OPERATIONS = [
-  'ASSIGN',
-  'CANCEL',
-  'COMPLETE',
-  'CREATE',
-  'DELETE',
-  'EVALUATE',
-  'MIGRATE',
-  'MODIFY',
-  'RESOLVE',
-  'RESUME',
-  'SUSPEND',
-  'UNASSIGN',
-  'UPDATE',
-] as const;
-export type AuditedOperation = (typeof AUDITED_OPERATIONS)[number];
-
 export const AuditResult = { FAIL: 0, SUCCESS: 1 } as const;

@@ -17,6 +17,7 @@ import {
   type TlsSettings,
   TrustedProxies,
 } from '@grevy/gateway';
+import type { Access } from '@grevy/protocol';
 import { type IncomingRequest, listen, serveRequests } from '@grevy/runtime';
 import { EventsResponse } from '../response.js';
 import { Call, type SignIn } from '../call.js';
@@ -213,18 +214,17 @@ export class RestServer {
       }
       this.#checkReachable(browserRequest);
       const { identified, signIn } = await this.#admission.admit(browserRequest);
-      if (signIn !== undefined) checkRole(signIn, this.settings.roles, 'viewer');
-      const { operation, pathValues } = this.#operationOf(browserRequest);
+      const access = this.services.gateway.tenants.accessOf(identified, this.settings.maskedVariables);
       const checkRoleOfCaller = (needed: Role): void => {
         if (signIn !== undefined) checkRole(signIn, this.settings.roles, needed);
       };
-      checkRoleOfCaller(operation.needs);
+      const { operation, pathValues } = await this.#permittedRoute(browserRequest, access, checkRoleOfCaller);
       incoming.admitted();
       const body = new ReceivedBody(incoming, this.services.gateway.settings.maxMessageSizeBytes);
       const reached = new Positions();
       const heard = this.services.notifications?.heardBy(request.headers[EVENT_HEADER]);
       const call = new Call(this.services, {
-        access: this.services.gateway.tenants.accessOf(identified, this.settings.maskedVariables),
+        access,
         checkRole: checkRoleOfCaller,
         expiresAtMs: identified.expiresAtMs,
         onAccessChange: identified.onAccessChange,
@@ -259,6 +259,26 @@ export class RestServer {
       if (problem.status === 500) this.services.logger.error({ error, path: pathname }, 'A request failed');
       sendProblem(response, problem, pathname);
     }
+  }
+
+  /** @throws Problem if there is no such operation, or if the role of the caller is not enough for it */
+  async #permittedRoute(request: BrowserRequest, access: Access, checkRoleOfCaller: (needed: Role) => void) {
+    let route;
+    try {
+      route = this.#operationOf(request);
+    } catch (error) {
+      // A caller without any role does not learn which operations exist.
+      checkRoleOfCaller('viewer');
+      throw error;
+    }
+    try {
+      checkRoleOfCaller('viewer');
+      checkRoleOfCaller(route.operation.needs);
+    } catch (error) {
+      await route.operation.auditRefusal(error, route.pathValues, { access }, this.services.gateway.audit);
+      throw error;
+    }
+    return route;
   }
 
   #warnOfUntrustedProxy(peer: string): void {

@@ -1,6 +1,6 @@
 /** Executes an operation of the REST API for a tool, with the checks that a request over HTTP gets. */
 import { knownNames } from '@grevy/api';
-import { documentFromEntries } from '@grevy/protocol';
+import { documentFromEntries, jsonString } from '@grevy/protocol';
 import type { Call } from '../call.js';
 import { bodyOfText } from '../http/request-body.js';
 import type { Method, Operation } from '../operation.js';
@@ -25,8 +25,14 @@ export async function callOperation(
   call: Call,
 ): Promise<RestResponse> {
   if (operation.writes && call.services.isReadOnly) throw readOnlyServer();
-  call.checkRole(operation.needs);
   const { pathParameters, queryParameters } = operation;
+  try {
+    call.checkRole(operation.needs);
+  } catch (error) {
+    const named = Object.keys(pathParameters).map((name) => scalarOf(given.get(name) ?? jsonString('')));
+    await operation.auditRefusal(error, named, call, call.services.gateway.audit);
+    throw error;
+  }
   const parameters = { ...pathParameters, ...queryParameters };
   const pathValues = Object.keys(pathParameters).map((name) => {
     const json = given.get(name);

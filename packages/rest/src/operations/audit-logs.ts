@@ -17,8 +17,11 @@ export const AUDIT_LOG_OPERATIONS = [
     permission: perResource('AUDIT_LOG.READ'),
     body: optionalJsonBody(auditLogResource.searchRequest),
     response: ok(pageOf(auditLogResource.searchResult)),
-    handle: ({ body }, call) =>
-      found('audit-logs', { ...body, sort: body.sort.length === 0 ? NEWEST_FIRST : body.sort }, call),
+    handle: async ({ body }, call) => {
+      // A refusal returns no position, and whoever looks for its entry is rarely the client that was refused.
+      await call.catchUp();
+      return found('audit-logs', { ...body, sort: body.sort.length === 0 ? NEWEST_FIRST : body.sort }, call);
+    },
   }),
   get('/audit-logs/{auditLogKey}', 'An entry of the audit log', 'audit-logs'),
 ];

@@ -131,6 +131,7 @@ export const USER_TASK_OPERATIONS = [
     handle: async ({ path: { userTaskKey }, body }, call) => {
       if (!isPermitted(call.access.permissions, 'PROCESS_DEFINITION.READ_USER_TASK'))
         await entity('user-tasks', userTaskKey, call);
+      await call.catchUp();
       const filters = [is('userTaskKey', userTaskKey), is('entityType', 'USER_TASK'), body.filter];
       return found('audit-logs', { ...body, filter: { kind: 'all', filters } }, call.withAllPermissions());
     },

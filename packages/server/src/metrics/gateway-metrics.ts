@@ -35,6 +35,7 @@ export class GatewayMetrics implements GatewayObserver {
   readonly #sent: TalliedCounter;
   readonly #commands: TalliedCounter;
   readonly #failed: TalliedCounter;
+  readonly #refusals: TalliedCounter;
   readonly #pushes: TalliedCounter;
   readonly #streamClients: Histogram;
   readonly #commandLatency: TalliedHistogram;
@@ -71,6 +72,13 @@ export class GatewayMetrics implements GatewayObserver {
       labelNames: ['partition', 'requestType', 'error'],
       registers,
     });
+    this.#refusals = new TalliedCounter({
+      name: 'grevy_refused_changes_total',
+      help: 'Number of changes refused for lack of a permission, a role or a tenant, by whether each got an audit entry',
+      labelNames: ['audit'],
+      registers,
+    });
+    for (const audit of ['recorded', 'omitted']) this.#refusals.inc([audit], 0);
     this.#pushes = new TalliedCounter({
       name: 'zeebe_gateway_job_stream_push_total',
       help: 'Number of jobs pushed to the gateway, by whether a client took them',
@@ -130,6 +138,10 @@ export class GatewayMetrics implements GatewayObserver {
     const partition = String(partitionId);
     this.#commands.inc([partition, requestType]);
     this.#failed.inc([partition, requestType, reason]);
+  }
+
+  changeRefused(isAudited: boolean): void {
+    this.#refusals.inc([isAudited ? 'recorded' : 'omitted']);
   }
 
   jobPushed(taken: boolean): void {

@@ -1,0 +1,106 @@
+/**
+ * Reports to the audit log what leaves no command of its own there: refused changes and changes of documents (ADR 184).
+ * An entry that no partition takes, as during a rolling upgrade, becomes a line in the server's log.
+ */
+import {
+  type AuditEntryValue,
+  FULL_ACCESS,
+  keyFromText,
+  NO_KEY,
+  omittedEntriesDescription,
+  partitionOfKey,
+  type Runtime,
+  VALUE_TYPES,
+} from '@grevy/protocol';
+import type { Caller } from '../caller.js';
+import { AUDIT_WAIT_MS } from '../limits.js';
+import type { Logger } from '../logger.js';
+import type { GatewayObserver } from '../observer.js';
+import type { CommandSender } from '../routing/command-sender.js';
+import type { Partitions } from '../routing/partitions.js';
+import { FIRST_PARTITION } from '../routing/round-robin.js';
+import { type AuditedChange, entryOf } from './audited-change.js';
+import { type OmittedRefusals, RefusalBudget } from './refusal-budget.js';
+
+/** An entry is written even if its caller has disconnected, so `gone` is left out. */
+export type Actor = Pick<Caller, 'access' | 'answered'>;
+
+export interface AuditReporterOptions {
+  readonly commands: CommandSender;
+  readonly partitions: Partitions;
+  readonly runtime: Runtime;
+  readonly logger: Logger;
+  readonly observer: GatewayObserver | undefined;
+}
+
+/** Its promises never reject. They resolve when the entry is on the log, or after `AUDIT_WAIT_MS`. */
+export class AuditReporter {
+  readonly #budget: RefusalBudget;
+
+  constructor(private readonly options: AuditReporterOptions) {
+    this.#budget = new RefusalBudget(options.runtime, (omitted) => void this.#reportOmitted(omitted));
+  }
+
+  changed(change: AuditedChange, actor: Actor): Promise<void> {
+    return this.#report(entryOf(change, actor.access, undefined), actor);
+  }
+
+  async refused(change: AuditedChange, reason: string, actor: Actor): Promise<void> {
+    const entry = entryOf(change, actor.access, reason);
+    const isAdmitted = this.#budget.admits(actor.access.sender, entry);
+    this.options.observer?.changeRefused(isAdmitted);
+    if (isAdmitted) await this.#report(entry, actor);
+  }
+
+  close(): Promise<void> {
+    return this.#reportOmitted(this.#budget.takeOmitted());
+  }
+
+  async #reportOmitted(omitted: readonly OmittedRefusals[]): Promise<void> {
+    const reports = omitted.map(({ sender, count }) => {
+      const entry = VALUE_TYPES.AUDIT_ENTRY.value.create({
+        entityType: 'USER',
+        operationType: 'UNKNOWN',
+        entityKey: sender?.name ?? '',
+        description: omittedEntriesDescription(count, 'refused changes'),
+        isRefused: true,
+      });
+      return this.#report(entry, { access: { ...FULL_ACCESS, sender } });
+    });
+    await Promise.all(reports);
+  }
+
+  #report(entry: AuditEntryValue, actor: Actor): Promise<void> {
+    return new Promise((resolve) => {
+      const timer = this.options.runtime.after(AUDIT_WAIT_MS, resolve);
+      void this.#write(entry, actor).then(() => {
+        timer.cancel();
+        resolve();
+      });
+    });
+  }
+
+  async #write(value: AuditEntryValue, actor: Actor): Promise<void> {
+    const { access } = actor;
+    const caller: Caller = { access, gone: false, answered: (...place) => actor.answered?.(...place) };
+    const command = { valueType: 'AUDIT_ENTRY', intent: 'RECORD', key: NO_KEY, value } as const;
+    try {
+      await this.options.commands.sendTo(this.#partitionOf(value), command, caller);
+    } catch (error) {
+      const cause = error instanceof Error ? error.message : String(error);
+      this.options.logger.warn(
+        { actor: access.sender?.name, ...value, cause },
+        value.isRefused
+          ? 'A refused change could not be written to the audit log'
+          : 'A change could not be written to the audit log',
+      );
+    }
+  }
+
+  /** Only the partition of a key knows its process instance, with which the entry is read and expires. */
+  #partitionOf({ entityKey }: AuditEntryValue): number {
+    const key = keyFromText(entityKey);
+    const owner = key === undefined ? FIRST_PARTITION : partitionOfKey(key);
+    return this.options.partitions.current()?.ids.includes(owner) === true ? owner : FIRST_PARTITION;
+  }
+}

@@ -1,0 +1,62 @@
+/** What a request wants to change, as far as the audit log names it (ADR 184). It has ids and names, but never a value. */
+import {
+  type Access,
+  type AuditedEntity,
+  type AuditedKind,
+  type AuditedOperation,
+  type AuditEntryValue,
+  DEFAULT_TENANT_ID,
+  formatAuditDescription,
+  isAuditedIdentity,
+  type OwnerType,
+  tenantForAudit,
+} from '@grevy/protocol';
+import { MAX_AUDITED_ID_LENGTH, MAX_AUDITED_REASON_LENGTH } from '../limits.js';
+
+export interface AuditedChange {
+  readonly entityType: AuditedEntity;
+  readonly operationType: AuditedOperation;
+  readonly kind?: AuditedKind | undefined;
+  readonly entityKey?: string | undefined;
+  readonly related?: { readonly type: OwnerType; readonly id: string } | undefined;
+  /** The tenant that the request names, which need not be one of the caller's. */
+  readonly tenantId?: string | undefined;
+}
+
+/** These concern every tenant unless they name one. */
+const GLOBAL_KINDS: readonly (AuditedKind | undefined)[] = [
+  'Clock',
+  'Cluster variable',
+  'Global task listener',
+];
+
+/** @param refusal why the change was refused; undefined if it was made */
+export function entryOf(change: AuditedChange, access: Access, refusal: string | undefined): AuditEntryValue {
+  const { entityType, operationType, kind, related } = change;
+  const entityKey = shortened(change.entityKey ?? '', MAX_AUDITED_ID_LENGTH);
+  const detail = refusal === undefined ? entityKey : shortened(refusal, MAX_AUDITED_REASON_LENGTH);
+  return {
+    entityType,
+    operationType,
+    entityKey,
+    relatedEntityKey: shortened(related?.id ?? '', MAX_AUDITED_ID_LENGTH),
+    relatedEntityType: related?.type ?? '',
+    tenantId: tenantOf(change, access),
+    description: formatAuditDescription({ kind, detail }),
+    isRefused: refusal !== undefined,
+  };
+}
+
+/** An attempt on a foreign tenant stays with a tenant of the caller, because the foreign one must not learn the caller's name. */
+function tenantOf({ entityType, kind, tenantId }: AuditedChange, { tenants }: Access): string {
+  if (tenants.kind === 'all' || isAuditedIdentity(entityType)) return DEFAULT_TENANT_ID;
+  if (tenantId === undefined && GLOBAL_KINDS.includes(kind)) return DEFAULT_TENANT_ID;
+  const { tenantIds } = tenants;
+  return tenantId !== undefined && tenantIds.includes(tenantId) ? tenantId : tenantForAudit(tenantIds);
+}
+
+/** Control characters could forge lines wherever the entry is printed, and half a surrogate pair cannot be stored. */
+function shortened(text: string, maxLength: number): string {
+  const kept = text.length > maxLength ? `${text.slice(0, maxLength - 1)}…` : text;
+  return kept.replace(/[\p{Cc}\p{Cs}]/gu, '\uFFFD');
+}

@@ -1,0 +1,67 @@
+/** Runs the handlers of gRPC calls, over the network or in the same process, and audits the changes that they refuse. */
+import type { Access } from '@grevy/protocol';
+import type { Caller } from '../caller.js';
+import type { CommandServices } from '../command.js';
+import { isRefusal } from '../errors.js';
+import type { ServerStreamingCalls, UnaryCalls } from '../grpc/messages.js';
+import type { Deliveries, ServerStreamingRpc } from '../rpc/server-streaming-rpc.js';
+import type { UnaryAnswer, UnaryRpc } from '../rpc/unary-rpc.js';
+import type { Actor } from './audit-reporter.js';
+import type { AuditedChange } from './audited-change.js';
+import { changeOfRpc } from './rpc-changes.js';
+
+export function handleUnary<N extends keyof UnaryCalls>(
+  rpc: UnaryRpc<N>,
+  request: UnaryCalls[N]['request'],
+  caller: Caller,
+  services: CommandServices,
+): Promise<UnaryAnswer<N>> {
+  const answer = rpc.handle(request, caller, services);
+  return isUnrestricted(caller.access)
+    ? answer
+    : audited(answer, changeOfRpc(rpc.name, request), caller, services);
+}
+
+/** @throws as the handler does before its stream has begun */
+export function handleStreaming<N extends keyof ServerStreamingCalls>(
+  rpc: ServerStreamingRpc<N, Deliveries<ServerStreamingCalls[N]['response']>>,
+  request: ServerStreamingCalls[N]['request'],
+  responses: Deliveries<ServerStreamingCalls[N]['response']>,
+  caller: Caller,
+  services: CommandServices,
+): void {
+  try {
+    rpc.handle(request, responses, caller, services);
+  } catch (error) {
+    void auditIfRefused(error, changeOfRpc(rpc.name, request), caller, services);
+    throw error;
+  }
+}
+
+/** Never rejects. */
+export async function auditIfRefused(
+  error: unknown,
+  change: AuditedChange | undefined,
+  actor: Actor,
+  { audit }: Pick<CommandServices, 'audit'>,
+): Promise<void> {
+  if (change !== undefined && isRefusal(error)) await audit.refused(change, error.message, actor);
+}
+
+/** A function of its own, so that a call which waits for its answer does not keep its request in memory. */
+function audited<Answer>(
+  answer: Promise<Answer>,
+  change: AuditedChange | undefined,
+  caller: Caller,
+  services: CommandServices,
+): Promise<Answer> {
+  return answer.catch(async (error: unknown) => {
+    await auditIfRefused(error, change, caller, services);
+    throw error;
+  });
+}
+
+/** No handler refuses such a caller, whose calls therefore need not pay for the audit. */
+function isUnrestricted({ permissions, tenants }: Access): boolean {
+  return permissions.kind === 'all' && tenants.kind === 'all';
+}

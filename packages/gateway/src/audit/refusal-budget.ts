@@ -1,0 +1,91 @@
+/**
+ * Decides which refused changes get an entry of their own (ADR 184), and counts the others.
+ *
+ * Invariant: a caller's first refusal in a period is admitted whatever other callers have used up, for up to
+ * `MAX_REFUSED_CALLERS` callers.
+ */
+import type { AuditEntryValue, Runtime, Sender, Timer } from '@grevy/protocol';
+import {
+  MAX_REFUSED_CALLERS,
+  OMITTED_REFUSALS_DELAY_MS,
+  REFUSAL_PERIOD_MS,
+  REFUSALS_IN_TOTAL,
+  REFUSALS_OF_ONE_CHANGE,
+  REFUSALS_PER_CALLER,
+} from '../limits.js';
+
+interface Spent {
+  count: number;
+  readonly byChange: Map<string, number>;
+}
+
+export interface OmittedRefusals {
+  /** Undefined for anonymous callers, and for those beyond `MAX_REFUSED_CALLERS`. */
+  readonly sender: Sender | undefined;
+  count: number;
+}
+
+export class RefusalBudget {
+  #periodBeganMs = -Infinity;
+  #total = 0;
+  readonly #spent = new Map<string, Spent>();
+  readonly #omitted = new Map<string, OmittedRefusals>();
+  #timer: Timer | undefined;
+
+  constructor(
+    private readonly runtime: Runtime,
+    private readonly onOmitted: (omitted: readonly OmittedRefusals[]) => void,
+  ) {}
+
+  admits(sender: Sender | undefined, entry: AuditEntryValue): boolean {
+    const isAdmitted = this.#spend(nameOf(sender), entry);
+    if (!isAdmitted) this.#omit(sender);
+    return isAdmitted;
+  }
+
+  /** Returns the counts that have not been reported yet. */
+  takeOmitted(): readonly OmittedRefusals[] {
+    this.#timer?.cancel();
+    this.#timer = undefined;
+    const omitted = [...this.#omitted.values()];
+    this.#omitted.clear();
+    return omitted;
+  }
+
+  #spend(
+    caller: string,
+    { entityType, operationType, entityKey, relatedEntityKey }: AuditEntryValue,
+  ): boolean {
+    const nowMs = this.runtime.monotonicMs();
+    if (nowMs - this.#periodBeganMs >= REFUSAL_PERIOD_MS) {
+      this.#periodBeganMs = nowMs;
+      this.#total = 0;
+      this.#spent.clear();
+    }
+    const known = this.#spent.get(caller);
+    if (known === undefined ? this.#spent.size >= MAX_REFUSED_CALLERS : this.#total >= REFUSALS_IN_TOTAL)
+      return false;
+    const spent = known ?? { count: 0, byChange: new Map<string, number>() };
+    const change = JSON.stringify([entityType, operationType, entityKey, relatedEntityKey]);
+    const repeats = spent.byChange.get(change) ?? 0;
+    if (spent.count >= REFUSALS_PER_CALLER || repeats >= REFUSALS_OF_ONE_CHANGE) return false;
+    spent.byChange.set(change, repeats + 1);
+    spent.count += 1;
+    this.#spent.set(caller, spent);
+    this.#total += 1;
+    return true;
+  }
+
+  #omit(caller: Sender | undefined): void {
+    const hasRoom = this.#omitted.has(nameOf(caller)) || this.#omitted.size < MAX_REFUSED_CALLERS;
+    const sender = hasRoom ? caller : undefined;
+    const omitted = this.#omitted.get(nameOf(sender)) ?? { sender, count: 0 };
+    omitted.count += 1;
+    this.#omitted.set(nameOf(sender), omitted);
+    this.#timer ??= this.runtime.after(OMITTED_REFUSALS_DELAY_MS, () => this.onOmitted(this.takeOmitted()));
+  }
+}
+
+function nameOf(sender: Sender | undefined): string {
+  return sender === undefined ? '' : `${sender.kind} ${sender.name}`;
+}

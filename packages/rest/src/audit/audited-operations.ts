@@ -1,0 +1,49 @@
+/** Reports to the audit log what an operation has refused, and what it has done to documents, which no command records (ADR 184). */
+import { type Actor, type AuditReporter, isRefusal } from '@grevy/gateway';
+import { Problem } from '../problem.js';
+import { MultiStatusResponse, type RestResponse } from '../response.js';
+import { changeOfRoute, type NamedInRequest, type Route, textIn } from './route-changes.js';
+
+export interface AuditedRoute extends Route {
+  /** Whether the audit log records it. */
+  readonly isChange: boolean;
+}
+
+export function isRefusedChange({ isChange }: AuditedRoute, error: unknown): error is Error {
+  return isChange && (isRefusal(error) || (error instanceof Problem && error.status === 403));
+}
+
+/** Never rejects. */
+export async function auditIfRefused(
+  route: AuditedRoute,
+  request: NamedInRequest,
+  error: unknown,
+  actor: Actor,
+  audit: AuditReporter,
+): Promise<void> {
+  if (isRefusedChange(route, error)) await audit.refused(changeOfRoute(route, request), error.message, actor);
+}
+
+export function changesDocuments({ isChange, path }: AuditedRoute): boolean {
+  return isChange && path.startsWith('/documents');
+}
+
+/** Each document gets an entry with its id, but without its name, its hash or the address of a link. */
+export async function auditDocuments(
+  route: Route,
+  request: NamedInRequest,
+  response: RestResponse,
+  actor: Actor,
+  audit: AuditReporter,
+): Promise<void> {
+  const change = changeOfRoute(route, request);
+  const result = response instanceof MultiStatusResponse ? response.value : response;
+  const isBatch = typeof result === 'object' && 'createdDocuments' in result;
+  const documents: readonly unknown[] =
+    isBatch && Array.isArray(result.createdDocuments) ? result.createdDocuments : [result];
+  await Promise.all(
+    documents.map((document) =>
+      audit.changed({ ...change, entityKey: textIn(document, 'documentId') ?? change.entityKey }, actor),
+    ),
+  );
+}

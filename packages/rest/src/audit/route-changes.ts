@@ -1,0 +1,143 @@
+/**
+ * What an operation changes, for the audit log (ADR 184). It follows from the route, so a new operation is audited without a
+ * declaration. A route that these tables do not know gets the operation type UNKNOWN, for which a test fails.
+ */
+import type { AuditedChange } from '@grevy/gateway';
+import { type AuditedOperation, OWNER_TYPES, type OwnerType } from '@grevy/protocol';
+
+export interface Route {
+  readonly method: string;
+  readonly path: string;
+}
+
+/** The parts of a request that were read before it was refused. */
+export interface NamedInRequest {
+  readonly path: Readonly<Record<string, string>>;
+  readonly query?: unknown;
+  readonly body?: unknown;
+}
+
+type Subject = Pick<AuditedChange, 'entityType' | 'kind'>;
+
+interface Collection extends Subject {
+  /** The properties that name the entity if the path does not. Nothing else of a request is ever copied. */
+  readonly idNames?: readonly string[];
+}
+
+/** By the first segment of the path. */
+const COLLECTIONS: Readonly<Record<string, Collection>> = {
+  authorizations: { entityType: 'AUTHORIZATION' },
+  'batch-operations': { entityType: 'BATCH' },
+  clock: { entityType: 'RESOURCE', kind: 'Clock' },
+  'cluster-variables': { entityType: 'VARIABLE', kind: 'Cluster variable', idNames: ['name'] },
+  conditionals: { entityType: 'PROCESS_INSTANCE', kind: 'Conditional start' },
+  'decision-definitions': {
+    entityType: 'DECISION',
+    idNames: ['decisionDefinitionId', 'decisionDefinitionKey'],
+  },
+  'decision-instances': { entityType: 'DECISION' },
+  deployments: { entityType: 'RESOURCE' },
+  documents: { entityType: 'RESOURCE', kind: 'Document', idNames: ['documentId'] },
+  'element-instances': { entityType: 'VARIABLE' },
+  'global-task-listeners': { entityType: 'RESOURCE', kind: 'Global task listener', idNames: ['id'] },
+  groups: { entityType: 'GROUP', idNames: ['groupId'] },
+  incidents: { entityType: 'INCIDENT' },
+  jobs: { entityType: 'JOB', idNames: ['type'] },
+  'mapping-rules': { entityType: 'MAPPING_RULE', idNames: ['mappingRuleId'] },
+  messages: { entityType: 'RESOURCE', kind: 'Message', idNames: ['name'] },
+  'process-instances': {
+    entityType: 'PROCESS_INSTANCE',
+    idNames: ['processDefinitionId', 'processDefinitionKey'],
+  },
+  resources: { entityType: 'RESOURCE' },
+  roles: { entityType: 'ROLE', idNames: ['roleId'] },
+  setup: { entityType: 'USER', idNames: ['username'] },
+  signals: { entityType: 'RESOURCE', kind: 'Signal', idNames: ['signalName'] },
+  tenants: { entityType: 'TENANT', idNames: ['tenantId'] },
+  timers: { entityType: 'PROCESS_INSTANCE' },
+  'user-tasks': { entityType: 'USER_TASK' },
+  users: { entityType: 'USER', idNames: ['username'] },
+};
+
+type Action = Partial<Subject> & { readonly operationType?: AuditedOperation };
+
+/** By the last two segments of the path or by the last one. Without an operation type, the method decides. */
+const ACTIONS: Readonly<Record<string, Action>> = {
+  'jobs/activation': { operationType: 'UPDATE', kind: 'Job activation' },
+  'conditionals/evaluation': { operationType: 'CREATE' },
+  activation: { entityType: 'PROCESS_INSTANCE', operationType: 'MODIFY', kind: 'Ad-hoc activation' },
+  assignee: { operationType: 'UNASSIGN' },
+  assignment: { operationType: 'ASSIGN' },
+  cancellation: { operationType: 'CANCEL' },
+  completion: { operationType: 'COMPLETE' },
+  deletion: { operationType: 'DELETE' },
+  error: { operationType: 'UPDATE', kind: 'Job error' },
+  evaluation: { operationType: 'EVALUATE' },
+  failure: { operationType: 'UPDATE', kind: 'Job failure' },
+  firing: { operationType: 'MODIFY', kind: 'Timer' },
+  'incident-resolution': { operationType: 'RESOLVE' },
+  links: { kind: 'Document link' },
+  migration: { operationType: 'MIGRATE' },
+  modification: { operationType: 'MODIFY' },
+  rescheduling: { operationType: 'MODIFY', kind: 'Timer' },
+  reset: { operationType: 'UPDATE' },
+  resolution: { operationType: 'RESOLVE' },
+  resumption: { operationType: 'RESUME' },
+  suspension: { operationType: 'SUSPEND' },
+};
+
+const BY_METHOD: Readonly<Record<string, AuditedOperation>> = {
+  POST: 'CREATE',
+  PUT: 'UPDATE',
+  PATCH: 'UPDATE',
+  DELETE: 'DELETE',
+};
+
+/** By the path parameter that names the member of a group, a role or a tenant. */
+const MEMBER_TYPES: Readonly<Record<string, OwnerType>> = {
+  username: 'USER',
+  clientId: 'CLIENT',
+  groupId: 'GROUP',
+  mappingRuleId: 'MAPPING_RULE',
+  roleId: 'ROLE',
+};
+
+export function changeOfRoute({ method, path }: Route, request: NamedInRequest): AuditedChange {
+  const segments = path.split('/').filter((segment) => segment !== '' && segment !== 'grevy');
+  const collection = COLLECTIONS[segments[0] ?? ''];
+  if (collection === undefined) return { entityType: 'RESOURCE', operationType: 'UNKNOWN', entityKey: path };
+  const { idNames = [], ...subject } = collection;
+  const textOf = (name: string) => textIn(request.body, name) ?? textIn(request.query, name);
+  const [entity, member] = Object.entries(request.path).filter(
+    ([name]) => name !== 'tenantId' || subject.entityType === 'TENANT',
+  );
+  const action = ACTIONS[segments.slice(-2).join('/')] ?? ACTIONS[segments.at(-1) ?? ''];
+  const change: AuditedChange = {
+    ...subject,
+    operationType: BY_METHOD[method] ?? 'UNKNOWN',
+    ...action,
+    entityKey: entity?.[1] ?? idNames.map(textOf).find((id) => id !== undefined),
+    tenantId: request.path['tenantId'] ?? textOf('tenantId'),
+    related: relatedIn(request.body),
+  };
+  const memberType = member && MEMBER_TYPES[member[0]];
+  if (member !== undefined && memberType !== undefined) {
+    const operationType = method === 'DELETE' ? 'UNASSIGN' : 'ASSIGN';
+    return { ...change, operationType, related: { type: memberType, id: member[1] } };
+  }
+  const isOnManyInstances = segments[0]?.endsWith('-instances') === true && segments.length === 2;
+  return isOnManyInstances ? { ...change, entityType: 'BATCH', operationType: 'CREATE' } : change;
+}
+
+/** The owner of an authorization, or the assignee of a task. */
+function relatedIn(body: unknown): AuditedChange['related'] {
+  const id = textIn(body, 'ownerId') ?? textIn(body, 'assignee');
+  const type = OWNER_TYPES.find((each) => each === textIn(body, 'ownerType')) ?? 'USER';
+  return id === undefined ? undefined : { type, id };
+}
+
+export function textIn(object: unknown, name: string): string | undefined {
+  const value: unknown =
+    typeof object === 'object' && object !== null ? Reflect.get(object, name) : undefined;
+  return typeof value === 'string' && value !== '' ? value : undefined;
+}
