@@ -156,3 +156,14 @@ describe('grevy messages', () => {
     expect((await grevy('messages', '--key', IBAN)).stdout).toBe('');
   });
 });
+
+describe('grevy audit', () => {
+  it('names changes in plain words, and filters them', async () => {
+    await post('/cluster-variables/global', { name: 'rate', value: 'hunter2' });
+    await send(server, 'DELETE', '/roles/admin');
+    await printed('audit').toMatch(/Create cluster variable rate +<default> +done/);
+    await printed('audit', '--failed').toMatch(/Delete role admin +<default> +failed/);
+    await printed('audit', '--failed').not.toContain('cluster variable');
+    await printed('audit', '--instance', keys.a).toContain(`Create process instance ${keys.a}`);
+  });
+});

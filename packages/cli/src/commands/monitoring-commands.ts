@@ -5,6 +5,7 @@ import type { RestClient } from '../rest/rest-client.js';
 import { FlagValues } from '../terminal/flag-options.js';
 import { addServerFlags } from '../terminal/help-layout.js';
 import type { OutputOptions } from '../terminal/output.js';
+import type { AuditOptions } from './audit.js';
 import type { InstanceOptions } from './instance.js';
 import type { IncidentsOptions } from './incidents.js';
 import type { InstancesOptions } from './instances.js';
@@ -80,6 +81,15 @@ export function addMonitoringCommands(program: Command): void {
       const command = await import('./messages.js');
       await onRest(self, (rest) => command.messages(name, rest, options));
     });
+  const audit = listing(program, 'audit', 'Show who has changed what, or has tried to')
+    .option('--actor <name>', 'only the entries of this user or client')
+    .option('--failed', 'only changes that were refused or have failed')
+    .option('--process <id>', 'only those of this process')
+    .option('--instance <key>', 'only those of this process instance')
+    .action(async (options: AuditOptions, self: Command) => {
+      const command = await import('./audit.js');
+      await onRest(self, (rest) => command.audit(rest, options));
+    });
   const tasks = taskCommands(program);
   const resolve = changing(program, 'resolve', 'Resolve incidents')
     .description(
@@ -139,6 +149,7 @@ export function addMonitoringCommands(program: Command): void {
     incidents,
     jobs,
     messages,
+    audit,
     ...tasks,
     resolve,
     retry,

@@ -1,0 +1,63 @@
+/** An entry of the audit log in plain words, for the monitor and the command line. */
+import { type AuditedKind, parseAuditDescription } from '@grevy/protocol/audited-kinds';
+import type { AuditLog } from './resources/audit-logs.js';
+
+export interface AuditWords {
+  /** Such as `Add user eve to role admin`. */
+  readonly change: string;
+  /** Why it has failed, or what else the entry says; empty if there is nothing. */
+  readonly detail: string;
+}
+
+/** For the kinds whose operation type says too little. */
+const ACTIONS: Readonly<Partial<Record<AuditedKind, string>>> = {
+  'Ad-hoc activation': 'Activate elements of',
+  'Conditional start': 'Evaluate conditional start events',
+  'Document link': 'Create link to document',
+  'Job activation': 'Activate jobs',
+  'Job error': 'Throw error from job',
+  'Job failure': 'Fail job',
+  Message: 'Send message',
+  Signal: 'Broadcast signal',
+  Timer: 'Change timer',
+};
+
+export function auditWordsOf(entry: AuditLog): AuditWords {
+  const { entityType, operationType, entityKey, entityDescription } = entry;
+  // The description of a changed process variable is its name, which may be the same as a kind.
+  const hasKind = entry.result === 'FAIL' || entry.processInstanceKey === null;
+  const description = entityDescription ?? '';
+  const { kind, detail } = hasKind
+    ? parseAuditDescription(description)
+    : { kind: undefined, detail: description };
+  const change =
+    operationType === 'UNKNOWN'
+      ? ['Further changes']
+      : (memberChangeOf(entry) ?? [
+          (kind && ACTIONS[kind]) ?? `${capitalized(operationType)} ${nounOf(kind ?? entityType)}`,
+          entityKey,
+          entry.relatedEntityKey && `for ${relatedOf(entry)}`,
+        ]);
+  return { change: change.filter(Boolean).join(' '), detail: detail === entityKey ? '' : detail };
+}
+
+function memberChangeOf(entry: AuditLog): readonly string[] | undefined {
+  const { category, operationType, entityType, entityKey } = entry;
+  if (category !== 'ADMIN') return undefined;
+  if (operationType === 'ASSIGN') return ['Add', relatedOf(entry), 'to', nounOf(entityType), entityKey];
+  if (operationType === 'UNASSIGN')
+    return ['Remove', relatedOf(entry), 'from', nounOf(entityType), entityKey];
+  return undefined;
+}
+
+function relatedOf({ relatedEntityType, relatedEntityKey }: AuditLog): string {
+  return `${nounOf(relatedEntityType ?? 'USER')} ${relatedEntityKey ?? ''}`;
+}
+
+function nounOf(type: string): string {
+  return type === 'BATCH' ? 'batch operation' : type.toLowerCase().replaceAll('_', ' ');
+}
+
+function capitalized(word: string): string {
+  return word.charAt(0) + word.slice(1).toLowerCase();
+}
