@@ -6,3 +6,6 @@ export interface BrokerLogger {
   warn(fields: object, message: string): void;
   error(fields: object, message: string): void;
 }
+
+/** Begins a line that is the only copy of a record which an exporter's target has refused. No rate limit may drop it. */
+export const REFUSED_RECORD_PREFIX = 'Refused record: ';

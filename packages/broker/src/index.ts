@@ -10,7 +10,6 @@ export {
   type PositionStore,
 } from './exporting/position-store.js';
 export type { OpenRecordSource } from './exporting/record-source.js';
-export { REFUSED_RECORD_PREFIX } from './exporting/refused-records.js';
 export { RefusedBacklog, type RefusedClaim, type RefusedLines } from './exporting/refused-backlog.js';
 export { followedRecords } from './exporting/followed-records.js';
 export { ExporterLoadError } from './exporting/load-exporter.js';

@@ -68,6 +68,7 @@ describe('tenants that Identity tells', () => {
       details:
         "Expected to handle gRPC request CreateProcessInstance with tenant identifier 'tenant-c', but tenant is not authorized to perform this request",
     });
+    expect(bus.auditEntries).toMatchObject([{ value: { tenantId: 'tenant-a', isRefused: true } }]);
     expect(bus.commands.map(({ authorizedTenants }) => authorizedTenants)).toEqual([
       ['tenant-a', 'tenant-b'],
     ]);

@@ -46,6 +46,8 @@ export function topologyOf(
 
 export class ScriptedBus implements Bus {
   readonly commands: AnyCommand[] = [];
+  /** What the gateway reports by itself. These are no commands of clients, so the script does not see them. */
+  readonly auditEntries: AnyCommand[] = [];
   readonly jobStreams = new Set<OpenJobStream>();
   private readonly topologyListeners = new Set<() => void>();
   private readonly jobListeners = new Set<(jobType: string, partitionId: number) => void>();
@@ -72,6 +74,11 @@ export class ScriptedBus implements Bus {
 
   async send<V extends ValueType>(request: CommandRequest<V>, timeoutMs: number): Promise<CommandOutcome> {
     const command = request as AnyCommand;
+    if (command.valueType === 'AUDIT_ENTRY') {
+      this.auditEntries.push(command);
+      const { valueType, key, value } = command;
+      return { kind: 'accepted', record: { valueType, intent: 'RECORDED', key, value } };
+    }
     this.commands.push(command);
     return this.script(command, timeoutMs);
   }

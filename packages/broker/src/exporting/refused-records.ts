@@ -9,6 +9,7 @@ import { dirname, join } from 'node:path';
 import { type ExportedRecord, type ExporterLogger, repairUnfinishedLine } from '@grevy/exporter-api';
 import { createDirectory, syncDirectory } from '@grevy/log';
 import { REFUSED_LINE_START, refusedLine } from './refused-line.js';
+import { REFUSED_RECORD_PREFIX } from '../broker-logger.js';
 
 export interface RefusedEntry {
   readonly record: ExportedRecord;
@@ -63,8 +64,6 @@ async function appendLines(path: string, lines: string): Promise<boolean> {
     await file.close();
   }
 }
-
-export const REFUSED_RECORD_PREFIX = 'Refused record: ';
 
 /** For a partition without a directory. */
 export function refusedRecordsLog(logger: ExporterLogger): RefusedRecords {

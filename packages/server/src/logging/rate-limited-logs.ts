@@ -2,7 +2,7 @@
  * Limits the rate of all warnings and errors of a server in one place, whichever part or thread writes them (ADR 184). A part
  * can therefore log a failure for each job, record, request or retry.
  */
-import { type BrokerLogger, REFUSED_RECORD_PREFIX } from '@grevy/broker';
+import { type BrokerLogger, REFUSED_RECORD_PREFIX } from '@grevy/broker/broker-logger';
 import type { Logger } from '@grevy/gateway';
 import { SYSTEM_RUNTIME } from '@grevy/runtime';
 import { SimilarLines } from '@grevy/runtime/log-rate';

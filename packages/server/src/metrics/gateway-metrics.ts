@@ -73,8 +73,8 @@ export class GatewayMetrics implements GatewayObserver {
       registers,
     });
     this.#refusals = new TalliedCounter({
-      name: 'grevy_refused_changes_total',
-      help: 'Number of changes refused for lack of a permission, a role or a tenant, by whether each got an audit entry',
+      name: 'grevy_denied_changes_total',
+      help: 'Number of changes denied for lack of a permission, a role or a tenant, by whether each got an audit entry',
       labelNames: ['audit'],
       registers,
     });
