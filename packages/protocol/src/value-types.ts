@@ -16,6 +16,7 @@ import {
   adHocSubProcessInstruction,
   adHocSubProcessInstructionIntents,
 } from './values/ad-hoc-sub-process-instruction.js';
+import { auditEntry, auditEntryIntents } from './values/audit-entry.js';
 import { batchOperationChunk, batchOperationChunkIntents } from './values/batch-operation-chunk.js';
 import { batchOperationCreation, batchOperationCreationIntents } from './values/batch-operation-creation.js';
 import {
@@ -622,6 +623,14 @@ export const VALUE_TYPES = {
     id: 230,
     value: signOut,
     intents: signOutIntents,
+    since: STORED_ONLY_SINCE_HARDENING,
+    owner: 'none',
+    consumers: [],
+  },
+  AUDIT_ENTRY: {
+    id: 232,
+    value: auditEntry,
+    intents: auditEntryIntents,
     since: STORED_ONLY_SINCE_HARDENING,
     owner: 'none',
     consumers: [],

@@ -9,6 +9,7 @@ import { dirname, join } from 'node:path';
 import { type ExportedRecord, type ExporterLogger, repairUnfinishedLine } from '@grevy/exporter-api';
 import { createDirectory, syncDirectory } from '@grevy/log';
 import { REFUSED_LINE_START, refusedLine } from './refused-line.js';
+import { REFUSED_RECORD_PREFIX } from '../broker-logger.js';
 
 export interface RefusedEntry {
   readonly record: ExportedRecord;
@@ -70,7 +71,7 @@ export function refusedRecordsLog(logger: ExporterLogger): RefusedRecords {
     place: 'the log',
     add(entries, now) {
       for (const { record, reason } of entries)
-        logger.error(`Refused record: ${refusedLine(record, reason, now)}`);
+        logger.error(REFUSED_RECORD_PREFIX + refusedLine(record, reason, now));
       return Promise.resolve();
     },
   };
