@@ -106,6 +106,9 @@ export const MAX_TRIED_ROWS = 5_000;
 /** Rows after which a page is looked for by the variables that its instances have, if very many have them. */
 export const FEW_TRIED_ROWS = 500;
 
+/** Rows after which a count by such a variable also tries to begin with the other conditions of its filter. */
+export const MAX_ROWS_COUNTED_BY_VARIABLE = 30_000;
+
 /** Instances with such a variable that are looked at for a page. */
 export const MAX_LISTED_OWNERS = 20_000;
 

@@ -21,6 +21,8 @@ interface SearchedTexts {
   /** Identifies the rows that a condition must skip. */
   readonly keyField: string;
   readonly within: EntityMasking['textsWithin'];
+  /** Whether the texts are variables of which only the process instance's own counts, if it has one. */
+  readonly prefersOwnVariable?: boolean;
 }
 
 /** Conditions on these fields are met by any item of a list. */
@@ -48,7 +50,7 @@ export async function maskedFilter(kind: EntityKind, filter: Filter, masking: Ma
         kind: 'variables',
         filter: condition('name', { operator: '$eq', value: name }),
       } as const;
-      const texts = { keyField: 'processInstanceKey', within };
+      const texts = { keyField: 'processInstanceKey', within, prefersOwnVariable: filter.isLocal !== true };
       return withoutHiddenMatches(kind, filter, { field: 'value', comparison }, texts, masking);
     }
     case 'value': {
@@ -108,7 +110,7 @@ export function checkQuery(kind: EntityKind, { filter, sort }: Query, masked: Ma
 /** One page is enough: a guess that more rows match is too vague to say anything about one of them. */
 async function keysMatchedByHiddenText(
   kind: EntityKind,
-  { keyField, within }: SearchedTexts,
+  { keyField, within, prefersOwnVariable = false }: SearchedTexts,
   field: string,
   comparison: Comparison,
   masking: Masking,
@@ -126,6 +128,10 @@ async function keysMatchedByHiddenText(
     textsOf(row).some((text) => holds(text, comparison));
   const keys = new Set(shown.map((row) => String(row[keyField])));
   for (const row of shown.filter(stillMatches)) keys.delete(String(row[keyField]));
+  // A local copy that visibly matches must not reveal that the variable of the process instance matches by hidden text.
+  const isHiddenOwn = (row: Row, index: number) =>
+    row['scopeKey'] === row[keyField] && !stillMatches(row, index);
+  if (prefersOwnVariable) for (const row of shown.filter(isHiddenOwn)) keys.add(String(row[keyField]));
   return [...keys];
 }
 

@@ -6,10 +6,11 @@ import { QueryError, type Comparison, type Filter, type Json } from '../query.js
 import { IS_PASSED, IS_READ, isReadFrom, LongSearch, readingAtMost } from '../storage/long-search.js';
 import type { Database, SqlValue } from '../storage/sqlite.js';
 import { indexedVariables, labelsWithValue, variablesWithValue } from './business-value.js';
-import type { Condition, Entity, RelatedField, VariablesOf } from './entity.js';
+import { currentOwners, hasCurrentVariable } from './current-variables.js';
+import type { Condition, Entity, RelatedField } from './entity.js';
 import { text, valueOf, type Field, type Reference, type Source } from './field.js';
 import { globOf, like } from './pattern.js';
-import { ALWAYS, isAmong, join, NEVER, not } from './sql-conditions.js';
+import { ALWAYS, isAmong, join, NEVER, not, TRIED } from './sql-conditions.js';
 import { isInIndexOfValues, valueCondition } from './variable-value.js';
 
 /** Rows of another table that stand in the condition one by one; of more, the other table is asked. */
@@ -41,8 +42,6 @@ export function conditionOf(
       return allOf(database, entity, [filter], areLookedUp);
   }
 }
-
-const TRIED = 'EXISTS (SELECT 1 AS tried FROM';
 
 /** Whether each row is tried by what it has to do with. */
 export function triesRows({ sql }: Condition): boolean {
@@ -342,11 +341,13 @@ export function areFew(database: Database, table: string, { sql, parameters }: C
 
 type VariableFilter = Extract<Filter, { kind: 'variable' }>;
 
+const SCOPE = 'coalesce(scope, instance)';
+
 function asksForAbsence({ comparison }: VariableFilter): boolean {
   return comparison.operator === '$exists' && !comparison.value;
 }
 
-/** The variables of that name and value, behind `FROM variables WHERE`; undefined if there can be none. */
+/** The variables of that name and value in any scope, behind `FROM variables WHERE`; undefined if there can be none. */
 export function variablesLike(database: Database, filter: VariableFilter): Condition | undefined {
   if (asksForAbsence(filter)) return undefined;
   const { name, comparison } = filter;
@@ -367,18 +368,26 @@ function variableCondition(
   if (variablesOf === undefined) throw new QueryError('There is no filter by variables here.');
   if (asksForAbsence(filter)) {
     const comparison = { operator: '$exists', value: true } as const;
-    return not(variableCondition(database, entity, { ...filter, comparison }, areLookedUp));
+    // Every candidate has to be read in any case, so a list of very many owners would save nothing.
+    return not(variableCondition(database, entity, { ...filter, comparison }, false));
   }
   const variables = variablesLike(database, filter);
   if (variables === undefined) return NEVER;
+  const isLookedUp = areLookedUp || areFew(database, 'variables', variables);
   const { sql, parameters } = variables;
-  const owner = ownerOf(variablesOf);
   const candidate = `${entity.table}.${variablesOf.column}`;
-  if (areLookedUp || areFew(database, 'variables', variables)) {
-    const owners = `SELECT ${owner} FROM variables WHERE ${IS_READ} AND ${sql}`;
-    return { sql: `${candidate} IN (${owners})`, parameters };
+  if (variablesOf.in === 'instance') {
+    if (!isLookedUp) return hasCurrentVariable(variables);
+    const owners = currentOwners({ sql: `${IS_READ} AND ${sql}`, parameters });
+    return { sql: `${candidate} IN (${owners.sql})`, parameters };
   }
-  const ofCandidate = `instance = ${entity.table}.${variablesOf.instance} AND ${owner} = ${candidate}`;
+  if (isLookedUp) {
+    return {
+      sql: `${candidate} IN (SELECT ${SCOPE} FROM variables WHERE ${IS_READ} AND ${sql})`,
+      parameters,
+    };
+  }
+  const ofCandidate = `instance = ${entity.table}.${variablesOf.instance} AND ${SCOPE} = ${candidate}`;
   return {
     sql: `${TRIED} variables INDEXED BY variablesByInstance WHERE ${isReadFrom('variables')} AND ${ofCandidate} AND ${sql})`,
     parameters,
@@ -396,28 +405,29 @@ function businessValueCondition(
   const isPossible = ({ sql }: Condition) => sql !== NEVER.sql;
   const { businessId, tags } = labelsWithValue(filter);
   const variables = variablesWithValue(database, filter).filter(isPossible);
-  const listed = variables.map((each) => (areLookedUp ? undefined : fewOwners(database, each)));
+  const listed = variables.map((each) => (areLookedUp ? undefined : fewVariables(database, each)));
   const unlisted = variables.filter((_, index) => listed[index] === undefined);
   const isRare = () =>
     (!isPossible(businessId) || areFew(database, table, businessId)) &&
     unlisted.every((each) => areFew(database, 'variables', each));
   if (!areLookedUp && !isRare()) return triedValue(database, filter);
-  const owners = [
-    { from: `key FROM ${table} WHERE ${IS_READ}`, ...businessId },
-    { from: `key FROM ${table} INDEXED BY taggedInstances WHERE ${IS_PASSED}`, ...tags },
-    {
-      from: 'value FROM json_each(?) WHERE 1',
-      sql: '1',
-      parameters: [JSON.stringify(listed.flatMap((keys) => keys ?? []))],
-    },
-    ...unlisted.map((each) => ({
-      from: `instance FROM ${indexedVariables(each)} WHERE ${IS_READ}`,
-      ...each,
-    })),
+  const labeled = [
+    { from: `${table} WHERE ${IS_READ}`, ...businessId },
+    { from: `${table} INDEXED BY taggedInstances WHERE ${IS_PASSED}`, ...tags },
   ].filter(isPossible);
-  const selects = owners.map(({ from, sql }) => `SELECT ${from} AND ${sql}`);
+  const listedKeys = JSON.stringify(listed.flatMap((keys) => keys ?? []));
+  const owners = [
+    ...labeled.map(({ from, sql, parameters }) => ({
+      sql: `SELECT key FROM ${from} AND ${sql}`,
+      parameters,
+    })),
+    currentOwners({ sql: 'key IN (SELECT value FROM json_each(?))', parameters: [listedKeys] }),
+    ...unlisted.map((each) =>
+      currentOwners({ ...each, sql: `${IS_READ} AND ${each.sql}` }, indexedVariables(each)),
+    ),
+  ];
   return {
-    sql: `${table}.key IN (${selects.join(' UNION ALL ')})`,
+    sql: `${table}.key IN (${owners.map(({ sql }) => sql).join(' UNION ALL ')})`,
     parameters: owners.flatMap(({ parameters }) => parameters),
   };
 }
@@ -425,25 +435,16 @@ function businessValueCondition(
 /** Tries each process instance for a business value. */
 export function triedValue(database: Database, filter: ValueFilter): Condition {
   const { businessId, tags } = labelsWithValue(filter);
-  const { sql, parameters } = join(variablesWithValue(database, filter), 'OR');
-  const tried = `${TRIED} variables INDEXED BY variablesByInstance
-    WHERE ${isReadFrom('variables')} AND instance = processInstances.key AND ${sql})`;
-  return join([businessId, tags, { sql: tried, parameters }], 'OR');
+  return join([businessId, tags, hasCurrentVariable(join(variablesWithValue(database, filter), 'OR'))], 'OR');
 }
 
-/** The instances with such a variable, if the index alone finds them and they are few: one pass is quicker than trying rows. */
-function fewOwners(database: Database, variable: Condition): readonly number[] | undefined {
+/** The keys of such variables, if the index alone finds them and they are few: one pass is quicker than trying rows. */
+function fewVariables(database: Database, variable: Condition): readonly number[] | undefined {
   if (!isInIndexOfValues(variable)) return undefined;
-  const owners = database
-    .prepare(
-      `SELECT instance FROM ${indexedVariables(variable)} WHERE ${IS_PASSED} AND ${variable.sql} LIMIT ?`,
-    )
+  const found = database
+    .prepare(`SELECT key FROM ${indexedVariables(variable)} WHERE ${IS_PASSED} AND ${variable.sql} LIMIT ?`)
     .all(...variable.parameters, MAX_TRIED_ROWS + 1);
-  return owners.length > MAX_TRIED_ROWS ? undefined : owners.map(({ instance }) => Number(instance));
-}
-
-function ownerOf(variablesOf: VariablesOf): string {
-  return variablesOf.in === 'instance' ? 'instance' : 'coalesce(scope, instance)';
+  return found.length > MAX_TRIED_ROWS ? undefined : found.map(({ key }) => Number(key));
 }
 
 /** A key from a special filter, as a number that can stand in SQL. */

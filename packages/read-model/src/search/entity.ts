@@ -71,6 +71,7 @@ export type LookUp = (
 export interface VariablesOf {
   /** Column with the key of the process instance or element instance that has them. */
   readonly column: string;
+  /** `instance`: the current variables of a row of `processInstances` (`current-variables.ts`). `scope`: those of one scope. */
   readonly in: 'instance' | 'scope';
   /** Column with the key of the process instance. */
   readonly instance: string;

@@ -7,13 +7,14 @@ import type { Database, SqlRow, SqlValue } from '../storage/sqlite.js';
 import { areFew, variablesLike } from './condition.js';
 import { ALWAYS, join } from './sql-conditions.js';
 import { INDEXED_VALUE, isInIndexOfValues } from './variable-value.js';
+import { hasCurrentVariable } from './current-variables.js';
 import { behind, type Criterion } from './cursor.js';
 import type { Condition, Entity } from './entity.js';
 import type { KeyPage } from './keys.js';
 import { matchingCondition } from './matching.js';
 
 export interface FrequentVariable {
-  /** Of the table `variables`. */
+  /** Of the table `variables`. It leads to candidates: a variable that meets it may be an outdated copy. */
   readonly variable: Condition;
   /** What else the instances must be like. */
   readonly others: Condition;
@@ -26,7 +27,7 @@ export function frequentVariable(
   filter: Filter,
   access: Access,
 ): FrequentVariable | undefined {
-  if (entity.variablesOf?.column !== 'key') return undefined;
+  if (entity.variablesOf?.in !== 'instance') return undefined;
   const parts = filter.kind === 'all' ? filter.filters : [filter];
   for (const part of parts) {
     const variable = part.kind === 'variable' ? variablesLike(database, part) : undefined;
@@ -57,7 +58,7 @@ export function keysByVariable(
   const list: InstanceList = {
     database,
     variable: frequent.variable,
-    matching: join([frequent.others, isBehind], 'AND'),
+    matching: join([frequent.others, isBehind, hasCurrentVariable(frequent.variable)], 'AND'),
     isDescending: first.isDescending,
   };
   const wanted = from + limit;

@@ -1,8 +1,8 @@
 /** Finds the page of a search: first the keys, by indexes as far as possible, then the rows of these keys. */
 import type { Access } from '@grevy/protocol';
-import { FEW_TRIED_ROWS, MAX_QUICKLY_READ_ROWS, MAX_TRIED_ROWS, MIN_GROUPED_ROWS } from '../limits.js';
+import { FEW_TRIED_ROWS, MAX_QUICKLY_READ_ROWS, MIN_GROUPED_ROWS } from '../limits.js';
 import { QueryError, type Query, type Row } from '../query.js';
-import { isBeyondLimit, LongSearch, readingAtMost } from '../storage/long-search.js';
+import { soonerOf, withinRows } from '../storage/long-search.js';
 import type { Database, SqlRow } from '../storage/sqlite.js';
 import { triesRows } from './condition.js';
 import { cursorText, cursorValues, type Criterion } from './cursor.js';
@@ -40,6 +40,7 @@ export function search(database: Database, entity: Entity, query: Query, access:
   };
   const keysByFrequent = () =>
     frequent === undefined ? undefined : keysByVariable(database, frequent, order, { start, ...page });
+  // Nobody knows where in the order the matching rows are.
   const found = triesRows(matching)
     ? (soonest(keysInOrder, keysByFrequent) ?? soonerOf(keysInOrder, keysLookedUp))
     : keysInOrder();
@@ -80,30 +81,7 @@ function soonest(
   keysInOrder: () => SqlRow[],
   keysByFrequent: () => SqlRow[] | undefined,
 ): SqlRow[] | undefined {
-  return within(FEW_TRIED_ROWS, keysInOrder) ?? within(MAX_QUICKLY_READ_ROWS, keysByFrequent);
-}
-
-/** Undefined for work that has to read more rows. */
-function within<Result>(rows: number, work: () => Result): Result | undefined {
-  try {
-    return readingAtMost(rows, work);
-  } catch (error) {
-    if (!(error instanceof LongSearch) || isBeyondLimit()) throw error;
-    return undefined;
-  }
-}
-
-/**
- * Nobody knows where in the order the matching rows are. So both ways are tried in turn, each time with more rows, until one
- * leads to the end: that takes little longer than the better one.
- */
-function soonerOf(keysInOrder: () => SqlRow[], keysLookedUp: () => SqlRow[]): SqlRow[] {
-  let [way, other] = [keysInOrder, keysLookedUp];
-  for (let rows = MAX_TRIED_ROWS; ; rows *= 4) {
-    const found = within(rows, way);
-    if (found !== undefined) return found;
-    [way, other] = [other, way];
-  }
+  return withinRows(FEW_TRIED_ROWS, keysInOrder) ?? withinRows(MAX_QUICKLY_READ_ROWS, keysByFrequent);
 }
 
 /** The whole row with this key of the API. */

@@ -10,6 +10,7 @@ import { IS_PASSED, IS_READ } from '../storage/long-search.js';
 import type { Database } from '../storage/sqlite.js';
 import { indexedVariables, labelsWithValue, variablesWithValue } from './business-value.js';
 import { triedValue } from './condition.js';
+import { currentOwners } from './current-variables.js';
 import type { Condition, Entity } from './entity.js';
 import { matchingCondition } from './matching.js';
 import { withProcessWords } from './process-words.js';
@@ -38,39 +39,38 @@ export function soleValue(
   }
   if (sole.kind !== 'field' || sole.field !== 'tags' || sole.comparison.operator !== '$eq') return undefined;
   const isTagged = hasTag(sole.comparison.value);
-  return listed(database, entity, access, [{ from: TAGGED, where: isTagged }], () => isTagged);
+  return listed(database, entity, access, labeled(TAGGED, isTagged), () => isTagged);
 }
 
 function partsOf(filter: Filter): readonly Filter[] {
   return filter.kind === 'all' ? filter.filters.flatMap(partsOf) : [filter];
 }
 
-/** One of the places where matching instances are found. */
-interface Owners {
-  /** The column with the key of the instance, and its index. */
-  readonly from: string;
-  readonly where: Condition;
+const TAGGED = 'processInstances INDEXED BY taggedInstances';
+
+/** Selects the keys of the instances that one of their indexes finds; nothing if no instance can match. */
+function labeled(from: string, { sql, parameters }: Condition): readonly Condition[] {
+  if (sql === NEVER.sql) return [];
+  return [{ sql: `SELECT key AS instance FROM ${from} WHERE ${IS_PASSED} AND ${sql}`, parameters }];
 }
 
-const TAGGED = 'key FROM processInstances INDEXED BY taggedInstances';
-
-function ownersOfValue(database: Database, filter: ValueFilter): readonly Owners[] {
+/** One query for each of the places where matching instances are found. */
+function ownersOfValue(database: Database, filter: ValueFilter): readonly Condition[] {
   const { businessId, tags } = labelsWithValue(filter);
   return [
-    { from: 'key FROM processInstances INDEXED BY instancesByBusinessId', where: businessId },
-    { from: TAGGED, where: tags },
-    ...variablesWithValue(database, filter).map((where) => ({
-      from: `instance FROM ${indexedVariables(where)}`,
-      where,
-    })),
-  ].filter(({ where }) => where.sql !== NEVER.sql);
+    ...labeled('processInstances INDEXED BY instancesByBusinessId', businessId),
+    ...labeled(TAGGED, tags),
+    ...variablesWithValue(database, filter)
+      .filter(({ sql }) => sql !== NEVER.sql)
+      .map((each) => currentOwners({ ...each, sql: `${IS_PASSED} AND ${each.sql}` }, indexedVariables(each))),
+  ];
 }
 
 function listed(
   database: Database,
   entity: Entity,
   access: Access,
-  owners: readonly Owners[],
+  owners: readonly Condition[],
   tried: () => Condition,
 ): SoleValue {
   const visible = matchingCondition(database, entity, { kind: 'all', filters: [] }, access);
@@ -80,12 +80,12 @@ function listed(
     const isListed = { sql: 'processInstances.key IN (SELECT value FROM json_each(?))', parameters: [list] };
     return join([visible, isListed], 'AND');
   };
-  for (const { from, where } of owners) {
-    const select = `SELECT DISTINCT ${from} WHERE ${IS_PASSED} AND ${where.sql} LIMIT ${MAX_COUNTED_ROWS + 1}`;
+  for (const { sql, parameters } of owners) {
+    const select = `SELECT DISTINCT instance FROM (${sql}) LIMIT ${MAX_COUNTED_ROWS + 1}`;
     // One text is read many times faster than ten thousand rows.
     const found = database
       .prepare(`WITH owners (key) AS (${select}) SELECT json_group_array(key) AS keys FROM owners`)
-      .get(...where.parameters);
+      .get(...parameters);
     for (const key of JSON.parse(String(found?.['keys'])) as readonly number[]) keys.add(key);
     if (keys.size <= MAX_COUNTED_ROWS) continue;
     const atLeast = visible.sql === IS_READ ? keys.size : countOfInstances(database, hasListedKey());

@@ -6,6 +6,9 @@ import type { Condition } from './field.js';
 export const ALWAYS: Condition = { sql: '1', parameters: [] };
 export const NEVER: Condition = { sql: '0', parameters: [] };
 
+/** How a condition begins that tries each row by its related rows, instead of looking those up first. */
+export const TRIED = 'EXISTS (SELECT 1 AS tried FROM';
+
 export function join(conditions: readonly Condition[], word: 'AND' | 'OR'): Condition {
   const decisive = word === 'AND' ? NEVER : ALWAYS;
   if (conditions.some(({ sql }) => sql === decisive.sql)) return decisive;

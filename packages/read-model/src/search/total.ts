@@ -1,11 +1,12 @@
 /** How many rows a search finds: by counters where they know it, else by counting up to a limit. */
 import type { Access } from '@grevy/protocol';
-import { MAX_COUNTED_ROWS } from '../limits.js';
+import { MAX_COUNTED_ROWS, MAX_ROWS_COUNTED_BY_VARIABLE } from '../limits.js';
 import { WITHOUT_VALUES } from '../masking/entity-masking.js';
 import type { Filter, Page, Query } from '../query.js';
-import { IS_PASSED, IS_READ } from '../storage/long-search.js';
+import { IS_PASSED, IS_READ, soonerOf, withinRows } from '../storage/long-search.js';
 import type { Database } from '../storage/sqlite.js';
 import { isInIndexOfValues } from './variable-value.js';
+import { currentOwners } from './current-variables.js';
 import type { Condition, Entity } from './entity.js';
 import type { Field } from './field.js';
 import { frequentVariable, type FrequentVariable } from './frequent-variable.js';
@@ -27,16 +28,36 @@ export function totalOf(
 ): Total {
   const counted = countedTotal(database, entity, filter, access);
   if (counted !== undefined) return { totalItems: counted, hasMoreTotalItems: false };
-  if (entity.hasExactTotal === true) {
-    return { totalItems: countOf(database, rowsOf(entity, matching, frequent)), hasMoreTotalItems: false };
-  }
-  const owners = frequent === undefined ? undefined : ownersOf(frequent);
-  const most = owners === undefined ? 0 : countBeyond(database, owners, maxTotal);
-  const total = most > maxTotal ? most : countBeyond(database, rowsOf(entity, matching, frequent), maxTotal);
+  const rows = {
+    sql: `SELECT key FROM ${entity.table} WHERE ${matching.sql}`,
+    parameters: matching.parameters,
+  };
+  if (entity.hasExactTotal === true) return { totalItems: countOf(database, rows), hasMoreTotalItems: false };
+  const total =
+    frequent === undefined
+      ? countBeyond(database, rows, maxTotal)
+      : countWithVariable(database, rows, frequent, maxTotal);
   return {
     totalItems: Math.min(total, maxTotal),
     hasMoreTotalItems: total > maxTotal,
   };
+}
+
+/** Counts the `rows` of a search by a frequent variable, and stops one row after the limit. */
+function countWithVariable(
+  database: Database,
+  rows: Condition,
+  frequent: FrequentVariable,
+  limit: number,
+): number {
+  const owners = ownersOf(frequent);
+  const most = owners === undefined ? 0 : countBeyond(database, owners, limit);
+  if (most > limit) return most;
+  const byVariable = () => countBeyond(database, rowsByVariable(frequent), limit);
+  if (frequent.others.sql === IS_READ) return byVariable();
+  // The other conditions may leave far fewer instances than have the variable, as `state = ACTIVE` does in a long history.
+  const byInstance = () => countBeyond(database, rows, limit);
+  return withinRows(MAX_ROWS_COUNTED_BY_VARIABLE, byVariable) ?? soonerOf(byInstance, byVariable);
 }
 
 /** The total of a search that is known to find so many rows, if that is more than it counts. */
@@ -54,15 +75,14 @@ export function countAll(database: Database, entity: Entity, filter: Filter, acc
 }
 
 /**
- * The instances with the variable as the index of values has them, if nothing else is asked for: none has to be read. For a
- * moment it has some whose own rows are still to be written, so this is for large numbers.
+ * The instances with the variable, if nothing else is asked for: their own rows do not have to be read. For a moment the
+ * variables name some instances whose rows are still to be written, so this is for large numbers.
  */
 function ownersOf({ variable, others }: FrequentVariable): Condition | undefined {
   if (others.sql !== IS_READ || !isInIndexOfValues(variable)) return undefined;
-  return {
-    sql: `SELECT DISTINCT instance FROM variables INDEXED BY variablesByValue WHERE ${IS_PASSED} AND ${variable.sql}`,
-    parameters: variable.parameters,
-  };
+  const passed = { ...variable, sql: `${IS_PASSED} AND ${variable.sql}` };
+  const { sql, parameters } = currentOwners(passed, 'variables INDEXED BY variablesByValue');
+  return { sql: `SELECT DISTINCT instance FROM (${sql})`, parameters };
 }
 
 /** Stops one row after the limit. */
@@ -74,16 +94,13 @@ function countOf(database: Database, { sql, parameters }: Condition): number {
   return Number(database.prepare(`SELECT count(*) AS n FROM (${sql})`).get(...parameters)?.['n']);
 }
 
-/** Beginning with a variable's value, if there is one in the filter that many have: most of the other rows lack it. */
-function rowsOf({ table }: Entity, matching: Condition, frequent: FrequentVariable | undefined): Condition {
-  if (frequent === undefined) {
-    return { sql: `SELECT key FROM ${table} WHERE ${matching.sql}`, parameters: matching.parameters };
-  }
-  const { variable, others } = frequent;
+/** The same rows as the whole query finds, beginning with the variable's value. */
+function rowsByVariable({ variable, others }: FrequentVariable): Condition {
+  const owners = currentOwners(variable);
   return {
-    sql: `SELECT DISTINCT ${table}.key FROM (SELECT instance AS owner FROM variables WHERE ${variable.sql}) v
-          CROSS JOIN ${table} ON ${table}.key = v.owner WHERE ${others.sql}`,
-    parameters: [...variable.parameters, ...others.parameters],
+    sql: `SELECT DISTINCT processInstances.key FROM (${owners.sql}) v
+          CROSS JOIN processInstances ON processInstances.key = v.instance WHERE ${others.sql}`,
+    parameters: [...owners.parameters, ...others.parameters],
   };
 }
 

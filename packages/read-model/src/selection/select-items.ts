@@ -144,7 +144,7 @@ async function* pagesOf<Kind extends EntityKind>(
   for (let page: PageRequest = { kind: 'offset', from: 0, limit }; ;) {
     const { items, endCursor }: Page<RowOf<Kind>> = await readModel.search(
       kind,
-      { filter, sort: [], page },
+      { filter, sort: [], page, maxTotal: 0 },
       access,
     );
     if (items.length > 0) yield items;

@@ -2,7 +2,7 @@
  * Breaks off searches that read very many rows, so that nobody has to wait behind them. SQLite itself goes on until it has
  * the result; but it calls this thread back from conditions that have `IS_READ`.
  */
-import { MAX_QUICKLY_READ_ROWS } from '../limits.js';
+import { MAX_QUICKLY_READ_ROWS, MAX_TRIED_ROWS } from '../limits.js';
 import type { Database } from './sqlite.js';
 
 /** The search is to be made where others do not wait. */
@@ -65,7 +65,30 @@ export function readingAtMost<Result>(rows: number, work: () => Result): Result 
   }
 }
 
+/** Undefined for work that has to read more rows. */
+export function withinRows<Result>(rows: number, work: () => Result): Result | undefined {
+  try {
+    return readingAtMost(rows, work);
+  } catch (error) {
+    if (!(error instanceof LongSearch) || isBeyondLimit()) throw error;
+    return undefined;
+  }
+}
+
+/**
+ * Tries two ways to the same result in turn, each time with more rows, until one leads to the end: that takes little longer than
+ * the better one.
+ */
+export function soonerOf<Result>(first: () => Result, second: () => Result): Result {
+  let [way, other] = [first, second];
+  for (let rows = MAX_TRIED_ROWS; ; rows *= 4) {
+    const found = withinRows(rows, way);
+    if (found !== undefined) return found;
+    [way, other] = [other, way];
+  }
+}
+
 /** Whether the work at hand has read all that it may. */
-export function isBeyondLimit(): boolean {
+function isBeyondLimit(): boolean {
   return current.rows > current.maxRows;
 }

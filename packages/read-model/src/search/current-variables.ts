@@ -1,0 +1,59 @@
+/**
+ * The variables that a filter for process instances goes by: those that an instance has now, or had at its end (ADR 189). The
+ * table `variables` also keeps the local variables of elements that have ended, and these often are outdated copies.
+ */
+import { isReadFrom } from '../storage/long-search.js';
+import { ACTIVE, COMMAND_RESULTS, TERMINATED } from '../storage/states.js';
+import type { Condition } from './field.js';
+import { NEVER, TRIED } from './sql-conditions.js';
+
+/** The position of the command that has canceled the process instance `ended` or its root; null if there was none. */
+const CANCEL_POSITION = `(
+  SELECT min(position) FROM commands INDEXED BY commandsByInstance
+  WHERE instance = coalesce(ended.root, ended.key) AND intent = 'CANCEL' AND result = ${COMMAND_RESULTS.indexOf('DONE')}
+  AND position < ended.until)`;
+
+const LAST_START_POSITION = `(
+  SELECT since FROM elementInstances newest
+  WHERE newest.instance = ended.key AND newest.scope IS NULL ORDER BY newest.key DESC LIMIT 1)`;
+
+/**
+ * Whether the element instance `holder` was terminated together with its process instance: after the command that canceled the
+ * instance or, where the model terminated the instance, at the same time. The process must not have gone on in between.
+ */
+const ENDED_WITH_INSTANCE = `holder.state = ${TERMINATED} AND NOT holder.isOutcomeUnknown AND EXISTS (
+  SELECT 1 FROM processInstances ended WHERE ended.key = holder.instance AND ended.state = ${TERMINATED}
+  AND coalesce(holder.until > ${CANCEL_POSITION}, holder.endedMs = ended.endedMs) AND holder.until > ${LAST_START_POSITION})`;
+
+const IS_IN_CURRENT_SCOPE = `(variables.scope IS NULL OR EXISTS (
+  SELECT 1 FROM elementInstances holder
+  WHERE ${isReadFrom('holder')} AND holder.key = variables.scope
+  AND (holder.state = ${ACTIVE} OR (${ENDED_WITH_INSTANCE}))))`;
+
+const HAS_OWN_VARIABLE = `EXISTS (
+  SELECT 1 FROM variables own INDEXED BY variablesByInstance
+  WHERE ${isReadFrom('own')} AND own.instance = found.instance AND own.name = found.localName AND own.scope IS NULL)`;
+
+/**
+ * Selects the column `instance`: the process instances that have such a variable, some of them more than once. A local variable
+ * counts while its element is active, unless the process instance itself has a variable of that name.
+ * @param variable a condition on the rows of `variables`
+ * @param from that table, with an index if a certain one has to be used
+ */
+export function currentOwners(variable: Condition, from = 'variables'): Condition {
+  // Without DISTINCT, each item of a large multi-instance activity would look through all variables of the instance.
+  const found = `SELECT DISTINCT instance, iif(scope IS NULL, NULL, name) AS localName FROM ${from}
+    WHERE ${variable.sql} AND ${IS_IN_CURRENT_SCOPE}`;
+  return {
+    sql: `SELECT instance FROM (${found}) found WHERE localName IS NULL OR NOT ${HAS_OWN_VARIABLE}`,
+    parameters: variable.parameters,
+  };
+}
+
+/** The same as a condition that tries one row of `processInstances`. */
+export function hasCurrentVariable({ sql, parameters }: Condition): Condition {
+  if (sql === NEVER.sql) return NEVER;
+  const ofInstance = `${isReadFrom('variables')} AND instance = processInstances.key AND ${sql}`;
+  const owners = currentOwners({ sql: ofInstance, parameters }, 'variables INDEXED BY variablesByInstance');
+  return { sql: `${TRIED} (${owners.sql}))`, parameters };
+}
