@@ -51,6 +51,7 @@ const outcomes = await Promise.allSettled([
   withNpm(),
   drivers.pythonDriver(),
   drivers.pythonRestDriver(),
+  drivers.pythonRest10Driver(),
   withMicromamba(),
 ]);
 for (const { status, reason } of outcomes) {

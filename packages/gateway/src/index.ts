@@ -36,7 +36,7 @@ export { startHttp2Transport } from './grpc/lazy-http2-transport.js';
 export type { MethodHandler, ResponseStream } from './grpc/transport.js';
 export { RejectionError } from './errors.js';
 export { GrpcError, StatusCode, statusName } from './grpc/status.js';
-export type { PollClient } from './jobs/poll.js';
+export type { PollClient, PolledJob } from './jobs/poll.js';
 export type { SeenWorker } from './jobs/seen-workers.js';
 export * from './limits.js';
 export { SILENT, type Logger } from './logger.js';

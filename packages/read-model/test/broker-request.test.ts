@@ -2,7 +2,7 @@
 import { type Access, FULL_ACCESS, listedTenants } from '@grevy/protocol';
 import { expect, it } from 'vitest';
 import type { ReadModel } from '../src/read-model.js';
-import { toBrokerRequest } from '../src/requests/broker-request.js';
+import { resultOfBrokerResponse, toBrokerRequest } from '../src/requests/broker-request.js';
 import { executeRequest } from '../src/requests/execute-request.js';
 
 const QUERY = {
@@ -40,4 +40,40 @@ it.each([
     expect(JSON.parse(JSON.stringify(toBrokerRequest(request)))).toStrictEqual(json);
     expect(await executeRequest(readModel, json)).toMatchObject({ tenants });
   }
+});
+
+const NARROWED = {
+  kind: 'narrowed',
+  request: { kind: 'find', entity: 'jobs', key: '7', access: FULL_ACCESS },
+} as const;
+
+it('adds the fields that the rows of an older broker lack, and keeps those of a newer one', () => {
+  const items = [
+    { processInstanceKey: null },
+    { processInstanceKey: '7' },
+    { processInstanceKey: '8', businessId: 'B-8', processDefinitionVersion: 2 },
+  ];
+  const search = { kind: 'search', entity: 'message-subscriptions', query: QUERY } as const;
+  const unknown = {
+    businessId: null,
+    processDefinitionName: null,
+    processDefinitionVersion: null,
+    toolProperties: {},
+  };
+  expect(resultOfBrokerResponse(search, { items, totalItems: 3 })).toMatchObject({
+    totalItems: 3,
+    items: [
+      { ...unknown, messageSubscriptionType: 'START_EVENT' },
+      { ...unknown, messageSubscriptionType: 'PROCESS_EVENT' },
+      items[2],
+    ],
+  });
+  const find = { kind: 'find', entity: 'process-instances', key: '7' } as const;
+  expect(resultOfBrokerResponse(find, { state: 'ACTIVE' })).toEqual({ state: 'ACTIVE', suspendedDate: null });
+  expect(resultOfBrokerResponse(NARROWED, { result: {} })).toMatchObject({ businessId: null, priority: 0 });
+});
+
+it('makes no row of one that a broker has not found', () => {
+  expect(resultOfBrokerResponse(NARROWED.request, undefined)).toBeUndefined();
+  expect(resultOfBrokerResponse(NARROWED, {})).toBeUndefined();
 });

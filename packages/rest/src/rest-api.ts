@@ -42,6 +42,7 @@ export async function startRestApi(options: RestApiOptions): Promise<RestApi> {
     server,
     logger,
     isReadOnly,
+    hasPages: options.pagesDirectory !== undefined,
     apiVersion: API_VERSION,
   };
   const http = await RestServer.start(services, options, OPERATIONS);

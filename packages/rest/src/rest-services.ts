@@ -65,6 +65,8 @@ export interface RestServices {
   readonly server: ServerState;
   readonly logger: Logger;
   readonly isReadOnly: boolean;
+  /** Whether the monitor, the task list and the admin page are served. */
+  readonly hasPages: boolean;
   /** The level of the API that `GET /topology` reports; clients offer functions by it. */
   readonly apiVersion: string;
 }

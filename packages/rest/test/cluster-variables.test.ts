@@ -29,7 +29,14 @@ beforeAll(async () => {
 afterAll(() => server.stop());
 
 it('creates, reads, updates and deletes a variable', async () => {
-  const shown = { name: 'a.b', scope: 'GLOBAL', tenantId: null, value: '{"x":[1,"ü"]}' };
+  const shown = {
+    name: 'a.b',
+    scope: 'GLOBAL',
+    tenantId: null,
+    value: '{"x":[1,"ü"]}',
+    kind: 'JSON',
+    metadata: {},
+  };
   expect(await ask('a', 'POST', '/global', { name: 'a.b', value: { x: [1, 'ü'] } })).toMatchObject({
     status: 200,
     body: shown,

@@ -1,6 +1,6 @@
 /** Cluster variables. A request has any JSON as value, and a response has its JSON text. */
 import { choiceComparisons, textComparisons } from '../schema/comparisons.js';
-import { object } from '../schema/composites.js';
+import { mapOf, object } from '../schema/composites.js';
 import { anyJson, choice, flag, text } from '../schema/scalars.js';
 import { named, nullable, type Read } from '../schema/schema.js';
 import { resource } from './resource.js';
@@ -19,6 +19,8 @@ export const clusterVariableResource = resource(
     scope: { result: choice(...SCOPES), filter: choiceComparisons(...SCOPES), sort: true },
     tenantId: { result: nullable(text), filter: textComparisons, sort: true },
     isTruncated: { result: flag, only: 'search', filter: flag },
+    kind: { result: choice('JSON') },
+    metadata: { result: mapOf(text) },
   },
 );
 

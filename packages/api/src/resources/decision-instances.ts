@@ -73,6 +73,7 @@ export const decisionInstanceResource = resource(
     decisionRequirementsKey: { filter: keyComparisons },
     result: { result: text },
     rootProcessInstanceKey: { result: nullable(key) },
+    businessId: { result: nullable(text) },
     evaluatedInputs: { result: listOf(evaluatedDecisionInputItem), only: 'get' },
     matchedRules: { result: listOf(matchedDecisionRuleItem), only: 'get' },
   },

@@ -44,6 +44,8 @@ export const jobResource = resource(
     customHeaders: { result: mapOf(text) },
     failedAttempts: { result: integer },
     rootProcessInstanceKey: { result: nullable(key) },
+    businessId: { result: nullable(text) },
+    priority: { result: integer },
   },
 );
 

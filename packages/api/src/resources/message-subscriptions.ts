@@ -5,7 +5,8 @@ import {
   keyComparisons,
   textComparisons,
 } from '../schema/comparisons.js';
-import { choice, date, key, text } from '../schema/scalars.js';
+import { mapOf } from '../schema/composites.js';
+import { choice, date, integer, key, text } from '../schema/scalars.js';
 import { nullable, type Read } from '../schema/schema.js';
 import { MESSAGE_SUBSCRIPTION_STATES } from '../types/enumerations.js';
 import { resource } from './resource.js';
@@ -29,6 +30,13 @@ export const messageSubscriptionResource = resource(
     correlationKey: { result: nullable(text), filter: textComparisons, sort: true },
     tenantId: { result: text, filter: textComparisons, sort: true },
     rootProcessInstanceKey: { result: nullable(key) },
+    businessId: { result: nullable(text) },
+    messageSubscriptionType: { result: choice('START_EVENT', 'PROCESS_EVENT') },
+    processDefinitionName: { result: nullable(text) },
+    processDefinitionVersion: { result: nullable(integer) },
+    toolName: { result: nullable(text) },
+    toolProperties: { result: mapOf(text) },
+    inboundConnectorType: { result: nullable(text) },
   },
 );
 

@@ -63,6 +63,7 @@ export const processInstanceResource = resource(
     processDefinitionVersionTag: { result: nullable(text), filter: textComparisons, sort: true },
     processDefinitionKey: { result: key, filter: keyComparisons, sort: true },
     rootProcessInstanceKey: { result: nullable(key) },
+    suspendedDate: { result: nullable(date) },
   },
 );
 

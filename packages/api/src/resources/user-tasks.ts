@@ -42,6 +42,7 @@ export const userTaskResource = resource(
     customHeaders: { result: mapOf(text) },
     processName: { result: nullable(text) },
     rootProcessInstanceKey: { result: nullable(key) },
+    businessId: { result: nullable(text) },
     formKey: { result: nullable(key) },
   },
 );

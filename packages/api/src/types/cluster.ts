@@ -10,6 +10,7 @@ export const partition = named(
     partitionId: integer,
     role: choice('leader', 'follower', 'inactive'),
     health: choice('healthy', 'unhealthy', 'dead'),
+    state: choice('active', 'joining', 'leaving'),
   }),
 );
 
@@ -17,6 +18,7 @@ export const brokerInfo = named(
   'BrokerInfo',
   object({
     nodeId: integer,
+    brokerId: text,
     host: text,
     port: integer,
     partitions: listOf(partition),
@@ -69,6 +71,7 @@ export const expressionEvaluationResult = named(
     expression: text,
     result: anyJson,
     warnings: listOf(expressionEvaluationWarningItem),
+    referencedSecrets: listOf(document),
   }),
 );
 
@@ -86,6 +89,10 @@ export const systemConfigurationResponse = named(
   'SystemConfigurationResponse',
   object({
     jobMetrics: jobMetricsConfigurationResponse,
+    authentication: object({ canLogout: flag, isLoginDelegated: flag }),
+    cloud: object({ stage: nullable(text) }),
+    components: object({ active: listOf(choice('operate', 'tasklist', 'admin')) }),
+    deployment: object({ isMultiTenancyEnabled: flag, maxRequestSize: int64 }),
   }),
 );
 

@@ -29,6 +29,10 @@ export const activatedJobResult = named(
     userTask: nullable(userTaskProperties),
     tags: listOf(text),
     rootProcessInstanceKey: nullable(key),
+    businessId: nullable(text),
+    priority: integer,
+    physicalTenantId: text,
+    jobLeaseToken: nullable(text),
   }),
 );
 

@@ -168,6 +168,7 @@ function isShownAlike(one: NodeHeartbeat, other: NodeHeartbeat): boolean {
       partition.partitionId === now?.partitionId &&
       partition.role === now.role &&
       partition.epoch === now.epoch &&
+      partition.change === now.change &&
       partition.isUnhealthy === now.isUnhealthy
     );
   });
@@ -203,6 +204,7 @@ function topologyOf(
         leader: leaders.get(partition.partitionId)?.nodeId === nodeId,
         epoch: partition.epoch,
         health: healthOf(partition),
+        ...(partition.change && { change: partition.change }),
       })),
   }));
   return { ...shape, ...(layout && { brokerIds: layout.brokerIds, routing: layout.routing }), brokers };

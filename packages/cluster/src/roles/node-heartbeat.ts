@@ -31,6 +31,8 @@ export interface PartitionHeartbeat extends Pauses {
   readonly isBlocked?: true;
   /** Whether it could lead at once: it follows the end of the log, and its read model has no gap. */
   readonly isCaughtUp?: boolean;
+  /** Only while a change of the cluster adds this replica or removes it. Older versions never send it. */
+  readonly change?: 'JOINING' | 'LEAVING';
 }
 
 export interface NodeHeartbeat extends AnnouncedCluster {

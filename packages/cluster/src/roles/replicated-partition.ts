@@ -393,6 +393,7 @@ export class ReplicatedPartition {
       epoch: this.#epoch,
       entry: this.#writer?.confirmed?.entry ?? this.#entry,
       isCaughtUp: this.#isCaughtUp,
+      ...(replicas.ownState === 'ACTIVE' ? {} : { change: replicas.ownState }),
       ...pausable?.pauses(),
       ...(successor === undefined ? {} : { successor }),
       ...(leadershipTransfer?.epoch === this.#epoch ? { finalEntry: leadershipTransfer.entry } : {}),

@@ -56,3 +56,14 @@ test('a gateway forgets the configuration of a cluster once all brokers of a res
 
   expect(view.topology).toEqual({ ...FOUNDED.shape, brokers: expect.any(Array) });
 });
+
+test('the topology shows a replica as joining until its broker says that it has joined', () => {
+  const { view, hear } = listening();
+  const replica = { partitionId: 1, role: 'follower', epoch: 1, entry: 0 };
+
+  hear(0, { ...FOUNDED, partitions: [{ ...replica, change: 'JOINING' }] });
+  expect(view.topology.brokers[0].partitions[0].change).toBe('JOINING');
+
+  hear(0, { ...FOUNDED, partitions: [replica] });
+  expect(view.topology.brokers[0].partitions[0].change).toBeUndefined();
+});

@@ -48,6 +48,8 @@ export function publishWork(processing: Processing, jobKey: Key, job: ValueOf<'J
     truncated: false,
     tenantIds: [],
     variables: [],
+    fetchesBusinessIds: false,
+    businessIds: [],
   });
   const variables = variablesOfJob(processing.state, job, stream.fetchVariables);
   processing.afterCommit({

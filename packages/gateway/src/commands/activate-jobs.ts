@@ -15,6 +15,8 @@ export interface ActivateJobs extends TenantSelection {
   readonly timeoutMs: number;
   readonly maxJobs: number;
   readonly fetchVariables: readonly string[];
+  /** Whether the jobs are to come with the business ids of their process instances. */
+  readonly fetchesBusinessIds?: boolean;
   /** How long to wait for jobs: 0 stands for the default, a negative time for not at all. */
   readonly requestTimeoutMs: number;
   /** Receives the jobs, and the end of the request. */
@@ -33,6 +35,7 @@ export const activateJobs: GatewayCommand<ActivateJobs, () => void> = {
         timeoutMs: saturatedDurationMs(request.timeoutMs),
         maxJobs: request.maxJobs,
         fetchVariables: request.fetchVariables,
+        fetchesBusinessIds: request.fetchesBusinessIds,
         tenantIds: tenants.listOfRequest('ActivateJobs', request, caller.access),
         authorizedTenants: tenants.authorizedFor(caller.access),
         restriction: jobRestrictionOf(caller.access),

@@ -4,14 +4,21 @@
  *
  * Invariant: a job that an engine has activated is sent to the client, or yielded.
  */
-import { type Bus, type CommandRequest, NO_KEY, VALUE_TYPES, type ValueOf } from '@grevy/protocol';
+import {
+  type Bus,
+  type CommandOutcome,
+  type CommandRequest,
+  NO_KEY,
+  VALUE_TYPES,
+  type ValueOf,
+} from '@grevy/protocol';
 import { CLIENT_GONE, rejected } from '../errors.js';
 import type { GrpcError } from '../grpc/status.js';
 import type { Logger } from '../logger.js';
 import { type PartitionTable, eligiblePartitionsFrom } from '../routing/partitions.js';
 import type { GatewaySettings } from '../settings.js';
 import type { UndeliveredJobs } from './undelivered-jobs.js';
-import type { Poll } from './poll.js';
+import type { Poll, PolledJob, PollRequest } from './poll.js';
 import { fitIntoMessage } from './response-size.js';
 import type { StartPartitions } from './start-partitions.js';
 import { type AddTraceContext, traceContextAdder } from './trace-context.js';
@@ -51,10 +58,19 @@ export class ActivationRounds {
       let truncated = true;
       while (truncated && remaining > 0) {
         if (poll.client.gone) return { kind: 'client-gone' };
-        const outcome = await this.bus.send(
-          activation(poll, partitionId, remaining),
-          this.settings.requestTimeoutMs,
-        );
+        let outcome = await this.#activate(poll.request, partitionId, remaining);
+        // Until every broker is upgraded, the worker gets its jobs without business ids.
+        if (
+          poll.request.fetchesBusinessIds === true &&
+          outcome.kind === 'failed' &&
+          outcome.code === 'UPGRADE_NOT_FINISHED'
+        ) {
+          outcome = await this.#activate(
+            { ...poll.request, fetchesBusinessIds: false },
+            partitionId,
+            remaining,
+          );
+        }
         truncated = false;
         if (outcome.kind === 'rejected') return { kind: 'failed', error: rejected(outcome) };
         if (outcome.kind === 'failed') {
@@ -78,14 +94,21 @@ export class ActivationRounds {
     return { kind: 'delivered', satisfied: remaining < 1, drained: remaining > 0 && allResponded };
   }
 
+  #activate(request: PollRequest, partitionId: number, maxJobs: number): Promise<CommandOutcome> {
+    return this.bus.send(activation(request, partitionId, maxJobs), this.settings.requestTimeoutMs);
+  }
+
   /** Sends the jobs of one batch as one message; yields what does not reach the client. */
   #deliver(
     { client }: Poll,
-    { jobKeys, jobs }: ValueOf<'JOB_BATCH'>,
+    { jobKeys, jobs, businessIds }: ValueOf<'JOB_BATCH'>,
   ): 'sent' | 'nothing-fits' | 'client-gone' {
-    const items = jobKeys.flatMap((key, index) => {
+    const items = jobKeys.flatMap((key, index): readonly PolledJob[] => {
       const job = jobs[index];
-      return job === undefined ? [] : [this.#addTraceContext({ key, job })];
+      if (job === undefined) return [];
+      const traced = this.#addTraceContext({ key, job });
+      const businessId = businessIds.at(index) ?? '';
+      return [businessId === '' ? traced : { ...traced, businessId }];
     });
     if (client.gone) {
       this.undelivered.yieldJobs(items, CLIENT_GONE);
@@ -109,7 +132,7 @@ export class ActivationRounds {
   }
 }
 
-function activation({ request }: Poll, partitionId: number, maxJobs: number): CommandRequest<'JOB_BATCH'> {
+function activation(request: PollRequest, partitionId: number, maxJobs: number): CommandRequest<'JOB_BATCH'> {
   return {
     partitionId,
     valueType: 'JOB_BATCH',
@@ -121,6 +144,7 @@ function activation({ request }: Poll, partitionId: number, maxJobs: number): Co
       timeout: request.timeoutMs,
       maxJobsToActivate: maxJobs,
       variables: request.fetchVariables,
+      fetchesBusinessIds: request.fetchesBusinessIds ?? false,
       tenantIds: request.tenantIds,
       jobKeys: [],
       jobs: [],

@@ -1,7 +1,6 @@
 /** A poll that counts as open until it ends. A class, because thousands of them wait: closures would take four times the memory. */
-import type { PushedJob } from '@grevy/protocol';
 import type { GrpcError } from '../grpc/status.js';
-import type { Poll, PollClient, PollRequest } from './poll.js';
+import type { Poll, PollClient, PolledJob, PollRequest } from './poll.js';
 
 export class CountedPoll implements Poll, PollClient {
   #ended = false;
@@ -23,7 +22,7 @@ export class CountedPoll implements Poll, PollClient {
     return this.poll.client.gone;
   }
 
-  send(jobs: readonly PushedJob[]): void {
+  send(jobs: readonly PolledJob[]): void {
     this.poll.client.send(jobs);
   }
 

@@ -16,6 +16,8 @@ export interface PollRequest {
   readonly timeoutMs: number;
   readonly maxJobs: number;
   readonly fetchVariables: readonly string[];
+  /** Whether the jobs are to come with the business ids of their process instances. */
+  readonly fetchesBusinessIds?: boolean | undefined;
   readonly tenantIds: readonly string[];
   readonly authorizedTenants: readonly string[];
   /** Only of a caller who may not get the jobs of all processes. */
@@ -24,12 +26,17 @@ export interface PollRequest {
   readonly waitMs: number;
 }
 
+export interface PolledJob extends PushedJob {
+  /** Undefined if the process instance has none, if the poll has not asked for it, or during a rolling upgrade. */
+  readonly businessId?: string;
+}
+
 /** The client's end of the request. */
 export interface PollClient {
   /** Whether the client has gone away. */
   readonly gone: boolean;
   /** Throws if the response cannot be sent. */
-  send(jobs: readonly PushedJob[]): void;
+  send(jobs: readonly PolledJob[]): void;
   complete(): void;
   fail(error: GrpcError): void;
 }

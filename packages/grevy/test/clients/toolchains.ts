@@ -144,6 +144,11 @@ export function pythonRestDriver(): Promise<Program | undefined> {
   return pythonProgram('camunda-orchestration-sdk', 'python-rest');
 }
 
+/** The same for its version 10, which is made for Camunda 8.10. */
+export function pythonRest10Driver(): Promise<Program | undefined> {
+  return pythonProgram('camunda-orchestration-sdk 10', 'python-rest-10');
+}
+
 function pythonProgram(client: string, name: string): Promise<Program | undefined> {
   const source = join(DRIVERS, name);
   return available(client, ['python3'], async () => {

@@ -13,6 +13,8 @@ export interface PartitionTopology {
   readonly epoch?: number;
   /** DEAD after an error that only a restart may cure. */
   readonly health: 'HEALTHY' | 'UNHEALTHY' | 'DEAD';
+  /** Only while a change of the cluster adds this replica or removes it. */
+  readonly change?: 'JOINING' | 'LEAVING';
 }
 
 export interface BrokerTopology {

@@ -2,7 +2,7 @@
 import type { Infer } from '../schema/description.js';
 import { command, event } from '../schema/intents.js';
 import { object } from '../schema/object.js';
-import { STORED_ONLY } from '../schema/since.js';
+import { STORED_ONLY, STORED_ONLY_SINCE_HARDENING } from '../schema/since.js';
 import { job } from './job.js';
 
 export const jobBatch = object((field) => ({
@@ -21,6 +21,10 @@ export const jobBatch = object((field) => ({
   tenantIds: field.identifiers(),
   /** Names of the variables to fetch; empty for all. */
   variables: field.identifiers(STORED_ONLY),
+  /** Whether to fill `businessIds`. An older standalone gateway could not read a response that has them. */
+  fetchesBusinessIds: field.boolean(false, STORED_ONLY_SINCE_HARDENING),
+  /** Of the jobs' process instances, in the order of `jobs`, with an empty text for none. The list is empty if none has one. */
+  businessIds: field.identifiers(STORED_ONLY_SINCE_HARDENING),
 }));
 export type JobBatchValue = Infer<typeof jobBatch>;
 

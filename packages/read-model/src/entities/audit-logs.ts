@@ -83,5 +83,7 @@ export const AUDIT_LOGS = entityOf('audit-logs', {
   },
   constants: {
     agentElementId: null,
+    inboundChannelType: null,
+    inboundChannelToolName: null,
   },
 });

@@ -42,5 +42,5 @@ export const CLUSTER_VARIABLES = entityOf('cluster-variables', {
     },
   },
   whole: { value: text('clusterVariables.value') },
-  constants: {},
+  constants: { kind: 'JSON', metadata: {} },
 });

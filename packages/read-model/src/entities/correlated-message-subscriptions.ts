@@ -2,7 +2,14 @@
 import { maskByInstance } from '../masking/entity-masking.js';
 import { date, integer, key, text } from '../search/field.js';
 import { entityOf } from './entity-of.js';
-import { ofDefinition, PROCESS_ID, ROOT_OF_INSTANCE, scopeKey, TENANT_ID } from './sources.js';
+import {
+  BUSINESS_ID_OF_INSTANCE,
+  ofDefinition,
+  PROCESS_ID,
+  ROOT_OF_INSTANCE,
+  scopeKey,
+  TENANT_ID,
+} from './sources.js';
 import { READ_INSTANCES } from '../search/permissions.js';
 
 export const CORRELATED_MESSAGE_SUBSCRIPTIONS = entityOf('correlated-message-subscriptions', {
@@ -27,6 +34,7 @@ export const CORRELATED_MESSAGE_SUBSCRIPTIONS = entityOf('correlated-message-sub
     elementInstanceKey: scopeKey('elementInstance'),
     processInstanceKey: key('instance'),
     rootProcessInstanceKey: ROOT_OF_INSTANCE,
+    businessId: BUSINESS_ID_OF_INSTANCE,
     processDefinitionKey: key('definition'),
     processDefinitionId: text(ofDefinition('definition', PROCESS_ID)),
     tenantId: text(ofDefinition('definition', TENANT_ID)),

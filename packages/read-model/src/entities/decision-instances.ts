@@ -5,7 +5,7 @@ import { maskedDecisions } from '../masking/masked-decisions.js';
 import { date, enumeration, integer, json, key, text, type Field } from '../search/field.js';
 import { DECISION_STATES } from '../storage/states.js';
 import { entityOf } from './entity-of.js';
-import { ROOT_OF_INSTANCE, scopeKey } from './sources.js';
+import { BUSINESS_ID_OF_INSTANCE, ROOT_OF_INSTANCE, scopeKey } from './sources.js';
 
 /** Key of the evaluation and, behind a dash, the number of the decision in it. */
 const INSTANCE_KEY: Field = {
@@ -53,6 +53,7 @@ export const DECISION_INSTANCES = entityOf('decision-instances', {
     elementInstanceKey: scopeKey('elementInstance'),
     processInstanceKey: key('instance'),
     rootProcessInstanceKey: ROOT_OF_INSTANCE,
+    businessId: BUSINESS_ID_OF_INSTANCE,
     processDefinitionKey: key('definition'),
     tenantId: text('tenantId'),
   },

@@ -4,7 +4,13 @@ import { JOB_KINDS, JOB_LISTENER_EVENT_TYPES } from '@grevy/protocol';
 import { boolean, date, enumeration, integer, json, key, text } from '../search/field.js';
 import { JOB_STATES } from '../storage/states.js';
 import { entityOf } from './entity-of.js';
-import { PLACE, PROCESS_OF_ELEMENT, scopeKey, TENANT_OF_ELEMENT } from './sources.js';
+import {
+  BUSINESS_ID_OF_INSTANCE,
+  PLACE,
+  PROCESS_OF_ELEMENT,
+  scopeKey,
+  TENANT_OF_ELEMENT,
+} from './sources.js';
 import { READ_INSTANCES } from '../search/permissions.js';
 
 /** A job in one of these has not ended. */
@@ -29,6 +35,7 @@ export const JOBS = entityOf('jobs', {
   },
   fields: {
     ...PLACE,
+    businessId: BUSINESS_ID_OF_INSTANCE,
     jobKey: { ...key('key'), isRequired: true },
     type: text({ column: 'type', table: 'names', key: 'id', of: 'name' }),
     kind: enumeration('kind', JOB_KINDS),
@@ -56,5 +63,6 @@ export const JOBS = entityOf('jobs', {
   constants: {
     deniedReason: null,
     isDenied: null,
+    priority: 0,
   },
 });

@@ -1,9 +1,16 @@
 /** What waits for messages, as it can be searched. */
 import { maskByInstance } from '../masking/entity-masking.js';
-import { boolean, date, enumeration, key, text } from '../search/field.js';
+import { boolean, date, enumeration, integer, key, newer, text } from '../search/field.js';
 import { SUBSCRIPTION_STATES } from '../storage/states.js';
 import { entityOf } from './entity-of.js';
-import { ofDefinition, PROCESS_ID, ROOT_OF_INSTANCE, scopeKey, TENANT_ID } from './sources.js';
+import {
+  BUSINESS_ID_OF_INSTANCE,
+  ofDefinition,
+  PROCESS_ID,
+  ROOT_OF_INSTANCE,
+  scopeKey,
+  TENANT_ID,
+} from './sources.js';
 import { READ_INSTANCES } from '../search/permissions.js';
 
 export const MESSAGE_SUBSCRIPTIONS = entityOf('message-subscriptions', {
@@ -20,6 +27,10 @@ export const MESSAGE_SUBSCRIPTIONS = entityOf('message-subscriptions', {
   fields: {
     messageSubscriptionKey: { ...key('key'), isRequired: true },
     messageSubscriptionState: enumeration('state', SUBSCRIPTION_STATES),
+    messageSubscriptionType: {
+      ...enumeration('(instance IS NULL)', ['PROCESS_EVENT', 'START_EVENT']),
+      whenMissing: (row) => (row['processInstanceKey'] === null ? 'START_EVENT' : 'PROCESS_EVENT'),
+    },
     lastUpdatedDate: { ...date('updatedMs'), isRequired: true },
     messageName: text('messageName'),
     correlationKey: text('correlationKey'),
@@ -27,11 +38,14 @@ export const MESSAGE_SUBSCRIPTIONS = entityOf('message-subscriptions', {
     elementInstanceKey: scopeKey('elementInstance'),
     processInstanceKey: key('instance'),
     rootProcessInstanceKey: ROOT_OF_INSTANCE,
+    businessId: BUSINESS_ID_OF_INSTANCE,
     processDefinitionKey: key('definition'),
     processDefinitionId: text(ofDefinition('definition', PROCESS_ID)),
+    processDefinitionName: newer(text(ofDefinition('definition', 'name'))),
+    processDefinitionVersion: newer(integer(ofDefinition('definition', 'version'))),
     tenantId: text(ofDefinition('definition', TENANT_ID)),
   },
   /** The state tells of the last event only: an event that hears many messages stays open when it is correlated. */
   hidden: { isOpen: boolean('isOpen = 1') },
-  constants: {},
+  constants: { toolName: null, toolProperties: {}, inboundConnectorType: null },
 });

@@ -70,7 +70,7 @@ export const PROCESS_INSTANCES = entityOf('process-instances', {
     businessId: { ...text('businessId'), isIndexedWherePresent: true },
   },
   groupedBy: ['process', 'definition', 'state'],
-  constants: {},
+  constants: { suspendedDate: null },
   special: { tags: hasTag },
   related: {
     elementId: {

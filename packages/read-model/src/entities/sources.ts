@@ -1,7 +1,7 @@
 /** Where rows of several kinds have the same things. */
 import type { Json } from '../query.js';
 import { hasTag } from '../search/tags.js';
-import { key, refer, text, type Condition, type Field, type Source } from '../search/field.js';
+import { key, newer, refer, text, type Condition, type Field, type Source } from '../search/field.js';
 
 /** Of the definition that a column names. */
 export function ofDefinition(column: string, source: Source): Source {
@@ -53,6 +53,9 @@ function rootKey(source: Source): Field {
     equals: (root) => ({ sql: '(root = ? OR root IS NULL AND key = ?)', parameters: [root, root] }),
   };
 }
+
+/** An instance cannot change its business id, so this is also the one that it had when the row was created. */
+export const BUSINESS_ID_OF_INSTANCE = newer(text(ofInstance('businessId')));
 
 /** For rows with the column `instance`. */
 export function instanceHasTag(tag: Json): Condition {

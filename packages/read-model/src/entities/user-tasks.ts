@@ -8,6 +8,7 @@ import { NO_DATE_MS } from '../storage/column-values.js';
 import { hasEnded, USER_TASK_STATES } from '../storage/states.js';
 import { entityOf } from './entity-of.js';
 import {
+  BUSINESS_ID_OF_INSTANCE,
   instanceHasTag,
   ofDefinition,
   ofElement,
@@ -63,6 +64,7 @@ export const USER_TASKS = entityOf('user-tasks', {
     elementInstanceKey: { ...scopeKey('elementInstance'), isRequired: true },
     processInstanceKey: { ...key('instance'), isRequired: true },
     rootProcessInstanceKey: ROOT_OF_INSTANCE,
+    businessId: BUSINESS_ID_OF_INSTANCE,
     processDefinitionKey: key(ofElement('definition')),
     processDefinitionId: text(PROCESS_OF_ELEMENT),
     processDefinitionVersion: integer(ofElement(ofDefinition('definition', 'version'))),

@@ -13,7 +13,7 @@ import {
 } from '@grevy/protocol';
 import type { WithTenantIds } from '../public-read-model.js';
 import type { Queries } from '../queries/queries.js';
-import type { EntityKind, Query } from '../query.js';
+import type { EntityKind, Json, Page, Query, Row } from '../query.js';
 import type { PositionRequest, Request } from './request.js';
 import { ENTITIES } from '../entities/entities.js';
 import { ReadModelUnavailableError } from '../storage/open-database.js';
@@ -60,11 +60,30 @@ export function toBrokerRequest(request: Request | PositionRequest): BrokerReadM
 }
 
 /** @throws {ReadModelUnavailableError} if a released broker has ignored the request */
-export function resultOfBrokerResponse({ kind }: BrokerReadModelRequest, response: unknown): unknown {
-  if (kind !== 'narrowed') return response;
+export function resultOfBrokerResponse(request: BrokerReadModelRequest, response: unknown): unknown {
+  if (request.kind !== 'narrowed') return withAllFields(request, response);
   if (response === undefined || response === null)
     throw new ReadModelUnavailableError(upgradeNotFinishedMessage('Permissions for single resources'));
-  return (response as NarrowedResponse).result;
+  return withAllFields(request.request, (response as NarrowedResponse).result);
+}
+
+/** The rows of an older broker lack the fields that were added since, and clients throw if one of them is missing. */
+function withAllFields(request: BrokerReadModelRequest | DataRequest, result: unknown): unknown {
+  if ((request.kind !== 'search' && request.kind !== 'find') || result === undefined || result === null)
+    return result;
+  const { constants, fields } = ENTITIES[request.entity];
+  const defaults = Object.entries(fields).flatMap(([name, { whenMissing }]) =>
+    whenMissing ? [{ name, whenMissing }] : [],
+  );
+  const completed = (row: Row): Row => {
+    const whole: Record<string, Json> = { ...constants, ...row };
+    for (const { name, whenMissing } of defaults) whole[name] ??= whenMissing(row);
+    return whole;
+  };
+  // A search gives a page, and a request by key gives a row.
+  if (request.kind === 'find') return completed(result as Row);
+  const page = result as Page;
+  return { ...page, items: page.items.map(completed) };
 }
 
 function readsEverything({ permissions }: Access): boolean {

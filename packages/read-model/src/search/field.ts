@@ -2,7 +2,7 @@
  * Fields of the API's rows, and where the tables have them. One description serves the row, its filters and its sorting.
  */
 import { keyFromText, keyToText, type Key } from '@grevy/protocol';
-import { QueryError, type Comparison, type Json } from '../query.js';
+import { QueryError, type Comparison, type Json, type Row } from '../query.js';
 import type { SqlValue } from '../storage/sqlite.js';
 
 /** An expression over the columns of the table, or one over another table that a column refers to. */
@@ -44,6 +44,8 @@ export interface Field {
   readonly ascending?: string;
   /** What the row shows, if that is something else than what filters and sorting use. */
   readonly shown?: Source;
+  /** The value for a row that lacks the field, because an older broker has sent the row. */
+  readonly whenMissing?: (row: Row) => Json;
   /** The value of the API as the tables have it; undefined if no row can have it. */
   toSql(value: string | number | boolean, name: string): SqlValue | undefined;
   toJson(value: SqlValue): Json;
@@ -131,6 +133,11 @@ export function json(source: Source, absent: Json): Field {
     ...text(source),
     toJson: (value) => (value === null ? absent : (JSON.parse(String(value)) as Json)),
   };
+}
+
+/** A field that older brokers do not send. It is null in their rows. */
+export function newer(field: Field): Field {
+  return { ...field, whenMissing: () => null };
 }
 
 /** Epoch milliseconds as the API writes dates. */

@@ -36,7 +36,7 @@ export async function evaluateExpression(
   const result = toJson(evaluation.value);
   if (!result.ok) throw invalidArgument(`The result cannot be written as JSON: ${result.failure}`);
   const warnings = evaluation.warnings.map(({ message }) => ({ message }));
-  return { expression, result: new JsonPart(result.json), warnings };
+  return { expression, result: new JsonPart(result.json), warnings, referencedSecrets: [] };
 }
 
 export function feelRuntimeOf(runtime: Runtime): FeelRuntime {

@@ -1,6 +1,6 @@
 /** Gives jobs to a worker. Those that it does not get, because it has gone away, are given back at once. */
 import type { jobActivationRequest, Read } from '@grevy/api';
-import type { PollClient } from '@grevy/gateway';
+import type { PollClient, PolledJob } from '@grevy/gateway';
 import { activateJobs as activate } from '@grevy/gateway/commands/activate-jobs';
 import { failJob } from '@grevy/gateway/commands/fail-job';
 import {
@@ -9,7 +9,6 @@ import {
   narrowedToTenant,
   NO_KEY,
   type JsonDocument,
-  type PushedJob,
   userTaskOfHeaders,
 } from '@grevy/protocol';
 import { DeliveredResponse } from '../response.js';
@@ -23,7 +22,7 @@ export async function activateJobs(
   call: Call,
 ): Promise<DeliveredResponse> {
   checkRequest(request);
-  const jobs: PushedJob[] = [];
+  const jobs: PolledJob[] = [];
   await new Promise<void>((resolve, reject) => {
     const stop = call.send(activate, {
       jobType: request.type,
@@ -31,6 +30,7 @@ export async function activateJobs(
       timeoutMs: Number(request.timeout),
       maxJobs: request.maxJobsToActivate,
       fetchVariables: request.fetchVariable ?? [],
+      fetchesBusinessIds: true,
       requestTimeoutMs: Number(request.requestTimeout ?? 0n),
       tenantFilter: request.tenantFilter ?? 'PROVIDED',
       tenantIds: request.tenantIds ?? [],
@@ -45,7 +45,7 @@ export async function activateJobs(
 class CollectingClient implements PollClient {
   constructor(
     private readonly call: Call,
-    private readonly jobs: PushedJob[],
+    private readonly jobs: PolledJob[],
     readonly complete: () => void,
     private readonly reject: (error: Error) => void,
   ) {}
@@ -54,7 +54,7 @@ class CollectingClient implements PollClient {
     return this.call.gone;
   }
 
-  send(activated: readonly PushedJob[]): void {
+  send(activated: readonly PolledJob[]): void {
     for (const job of activated) this.jobs.push(job);
   }
 
@@ -76,7 +76,7 @@ function checkRequest({ type, timeout, maxJobsToActivate }: Read<typeof jobActiv
 }
 
 /** The two documents come last, so that `JSON.stringify` can write all other fields in one call. */
-function jobOf({ key, job }: PushedJob): JsonPart {
+function jobOf({ key, job, businessId }: PolledJob): JsonPart {
   const fields = JSON.stringify({
     type: job.type,
     processDefinitionId: job.bpmnProcessId,
@@ -95,6 +95,10 @@ function jobOf({ key, job }: PushedJob): JsonPart {
     userTask: job.jobKind === 'TASK_LISTENER' ? userTaskOf(job.customHeaders) : null,
     tags: job.tags,
     rootProcessInstanceKey: null,
+    businessId: businessId ?? null,
+    priority: 0,
+    physicalTenantId: 'default',
+    jobLeaseToken: null,
   });
   return new JsonPart(
     `${fields.slice(0, -1)},"customHeaders":${job.customHeaders},"variables":${job.variables}}`,
@@ -118,7 +122,7 @@ function userTaskOf(headers: JsonDocument): object {
 }
 
 /** With the retries that they had; if that fails as well, they are free again when their time is up. */
-function yieldJobs(jobs: readonly PushedJob[], call: Call): void {
+function yieldJobs(jobs: readonly PolledJob[], call: Call): void {
   const { gateway } = call.services;
   for (const { key, job } of jobs) {
     const errorMessage = 'Failed to send activated jobs to client';

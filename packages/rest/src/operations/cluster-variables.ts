@@ -104,7 +104,7 @@ function tenantIn(parameters: unknown): string | undefined {
 
 async function change(request: ChangeClusterVariable, call: Call): Promise<WholeClusterVariable> {
   const { name, value, scope } = await call.send(changeClusterVariable, request);
-  return { name, value, scope, tenantId: request.tenantId ?? null };
+  return { name, value, scope, tenantId: request.tenantId ?? null, kind: 'JSON', metadata: {} };
 }
 
 async function find(tenantId: string | undefined, name: string, call: Call): Promise<WholeClusterVariable> {
@@ -116,5 +116,6 @@ async function find(tenantId: string | undefined, name: string, call: Call): Pro
   );
   if (found === undefined)
     throw notFound(`Expected to find a cluster variable with name '${name}', but there is none`);
-  return { name, value: found.value, scope: found.scope, tenantId: found.tenantId };
+  const { value, scope, kind, metadata } = found;
+  return { name, value, scope, tenantId: found.tenantId, kind, metadata };
 }

@@ -47,10 +47,12 @@ export const CLUSTER_OPERATIONS = [
       return {
         brokers: (cluster?.brokers ?? []).map((broker) => ({
           ...broker,
+          brokerId: String(broker.nodeId),
           partitions: broker.partitions.map((partition) => ({
             partitionId: partition.partitionId,
             role: roleOf(partition),
             health: partition.health.toLowerCase(),
+            state: partition.change?.toLowerCase() ?? 'active',
           })),
         })),
         clusterId: services.gateway.settings.clusterId,
@@ -122,11 +124,11 @@ export const CLUSTER_OPERATIONS = [
   operation({
     method: 'GET',
     path: '/system/configuration',
-    summary: 'Which metrics the server keeps',
+    summary: 'How the server is set up',
     writes: false,
     permission: 'none',
     response: ok(systemConfigurationResponse),
-    handle: () => ({
+    handle: (_request, { services: { gateway, hasPages } }) => ({
       jobMetrics: {
         enabled: false,
         exportInterval: 'PT0S',
@@ -134,6 +136,16 @@ export const CLUSTER_OPERATIONS = [
         maxJobTypeLength: 0,
         maxTenantIdLength: 0,
         maxUniqueKeys: 0,
+      },
+      authentication: {
+        canLogout: gateway.settings.authentication.mode !== 'none',
+        isLoginDelegated: ['oidc', 'identity'].includes(gateway.settings.authentication.mode),
+      },
+      cloud: { stage: null },
+      components: { active: hasPages ? ['operate', 'tasklist', 'admin'] : [] },
+      deployment: {
+        isMultiTenancyEnabled: gateway.settings.multiTenancyEnabled,
+        maxRequestSize: gateway.settings.maxMessageSizeBytes,
       },
     }),
   }),

@@ -23,6 +23,7 @@ export const activateJobs: CommandHandler<'JOB_BATCH'> = {
       ...value,
       jobKeys: collected.keys,
       jobs: collected.jobs,
+      businessIds: collected.businessIds.some((each) => each !== '') ? collected.businessIds : [],
       truncated: collected.tooLarge !== undefined,
     };
     processing.event('JOB_BATCH', 'ACTIVATED', key, activated);
@@ -47,6 +48,8 @@ interface LargeJob {
 interface CollectedJobs {
   readonly keys: readonly Key[];
   readonly jobs: readonly ValueOf<'JOB'>[];
+  /** Empty unless the request asks for them. */
+  readonly businessIds: readonly string[];
   /** The job at which collecting stopped because the batch would have become too large. */
   readonly tooLarge: LargeJob | undefined;
 }
@@ -56,12 +59,13 @@ function collectJobs(processing: Processing, request: JobBatch, requestedAt: num
   const { state, batch, environment } = processing;
   const keys: Key[] = [];
   const jobs: ValueOf<'JOB'>[] = [];
+  const businessIds: string[] = [];
   const tenantIds = request.tenantIds.length === 0 ? [DEFAULT_TENANT_ID] : request.tenantIds;
   const processIds = processing.permittedProcessIds('UPDATE_PROCESS_INSTANCE');
-  if (processIds?.length === 0) return { keys, jobs, tooLarge: undefined };
+  if (processIds?.length === 0) return { keys, jobs, businessIds, tooLarge: undefined };
   const size = new JobBatchSize(request, batch.freeBytes, environment.limits.maxBatchBytes);
   for (const key of state.activatableJobs(request.type, tenantIds)) {
-    if (jobs.length >= request.maxJobsToActivate) return { keys, jobs, tooLarge: undefined };
+    if (jobs.length >= request.maxJobsToActivate) return { keys, jobs, businessIds, tooLarge: undefined };
     const job = isKey(key) ? state.jobs.get(key) : undefined;
     if (job === undefined || !isKey(key)) continue;
     if (processIds?.includes(job.value.bpmnProcessId) === false) continue;
@@ -71,11 +75,13 @@ function collectJobs(processing: Processing, request: JobBatch, requestedAt: num
       worker: request.worker,
       variables: variablesOfJob(state, job.value, request.variables),
     };
-    if (!size.take(value)) return { keys, jobs, tooLarge: { key, job: value } };
+    const businessId = request.fetchesBusinessIds ? state.businessIdOf(value.processInstanceKey) : undefined;
+    if (!size.take(value, businessId)) return { keys, jobs, businessIds, tooLarge: { key, job: value } };
     keys.push(key);
     jobs.push(value);
+    if (businessId !== undefined) businessIds.push(businessId);
   }
-  return { keys, jobs, tooLarge: undefined };
+  return { keys, jobs, businessIds, tooLarge: undefined };
 }
 
 function raiseTooLargeIncident(processing: Processing, { key, job }: LargeJob): void {

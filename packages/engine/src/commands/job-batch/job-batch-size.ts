@@ -24,8 +24,10 @@ export class JobBatchSize {
   }
 
   /** Takes a job if both have capacity for it; after the first that does not fit there are no further ones. */
-  take(job: Job): boolean {
-    return this.#record.take(job) && this.#answer.take(job);
+  take(job: Job, businessId?: string): boolean {
+    // In the record, a business id takes as much space as one more tag would.
+    const stored = businessId === undefined ? job : { ...job, tags: [...job.tags, businessId] };
+    return this.#record.take(stored) && this.#answer.take(job);
   }
 }
 

@@ -1,0 +1,111 @@
+"""A driver for version 10 of the Python client of the API /v2 (see driver-process.ts). Argument: the address of the API.
+
+A call is the name of a method of the client, with `args`, `data` and `options`. Responses are the client's own models, turned
+into JSON.
+"""
+
+import asyncio
+import inspect
+import io
+import json
+import re
+import sys
+from contextlib import suppress
+from datetime import datetime
+from pathlib import Path
+
+import attrs
+import camunda_orchestration_sdk
+from camunda_orchestration_sdk import CamundaAsyncClient, CamundaClient, WorkerConfig, models
+from camunda_orchestration_sdk.errors import MissingRequiredFieldError
+from camunda_orchestration_sdk.types import File
+
+CONFIGURATION = {"CAMUNDA_REST_ADDRESS": sys.argv[1], "CAMUNDA_AUTH_STRATEGY": "NONE"}
+client = CamundaClient(configuration=CONFIGURATION)
+
+
+def request_of(method, data):
+    """The first of the method's request models that can hold the data."""
+    names = re.findall(r"\w+", inspect.signature(method).parameters["data"].annotation)
+    *others, last = [getattr(models, name) for name in names if hasattr(models, name)]
+    for model in others:
+        with suppress(MissingRequiredFieldError):
+            return model.from_dict(data)
+    return last.from_dict(data)
+
+
+def check_parsed(value):
+    """Where a property may be null, the client keeps an object that it cannot parse as a plain dictionary."""
+    if isinstance(value, list):
+        for item in value:
+            check_parsed(item)
+    elif attrs.has(type(value)) and not isinstance(value, File):
+        for field in attrs.fields(type(value)):
+            each = getattr(value, field.name)
+            if isinstance(each, dict) and field.init and "Any" not in str(field.type):
+                raise ValueError(f"{type(value).__name__}.{field.name} was not parsed: {each}")
+            check_parsed(each)
+
+
+def call(name, args=(), data=None, options=None):
+    method = getattr(client, name)
+    parameters = inspect.signature(method).parameters
+    keywords = {
+        each: datetime.fromisoformat(value) if "datetime" in parameters[each].annotation else value
+        for each, value in (options or {}).items()
+    }
+    body = {} if data is None else {"data": UPLOADS[name](**data) if name in UPLOADS else request_of(method, data)}
+    result = method(*args, **body, **keywords)
+    check_parsed(result)
+    return result.payload.read().decode() if isinstance(result, File) else result
+
+
+def files_of(files):
+    return [File(payload=io.BytesIO(text.encode()), file_name=name) for name, text in files.items()]
+
+
+UPLOADS = {
+    "create_deployment": lambda files: models.CreateDeploymentData(resources=files_of(files)),
+    "create_document": lambda files: models.CreateDocumentData(file=files_of(files)[0]),
+    "create_documents": lambda files: models.CreateDocumentsData(files=files_of(files)),
+}
+
+
+async def work(jobType, processDefinitionId, businessIds):
+    """Runs the client's worker until an instance for each business id has completed, and returns their results."""
+    worker_client = CamundaAsyncClient(configuration=CONFIGURATION)
+
+    async def handle(job):
+        return {"seen": [job.business_id, job.priority, job.physical_tenant_id]}
+
+    def create(business_id):
+        body = {"processDefinitionId": processDefinitionId, "awaitCompletion": True, "requestTimeout": 60_000}
+        data = models.ProcessCreationById.from_dict(body | ({"businessId": business_id} if business_id else {}))
+        return worker_client.create_process_instance(data=data)
+
+    worker_client.create_job_worker(WorkerConfig(job_type=jobType, job_timeout_milliseconds=60_000), handle)
+    workers = asyncio.create_task(worker_client.run_workers())
+    instances = asyncio.gather(*map(create, businessIds))
+    await asyncio.wait([workers, instances], return_when=asyncio.FIRST_COMPLETED)
+    workers.cancel()
+    await workers
+    return instances.result()
+
+
+def routes():
+    """The method and the path of each operation that the client knows, by its name."""
+    sources = Path(camunda_orchestration_sdk.__file__).parent.glob("api/*/*.py")
+    found = {path.stem: re.search(r'"method": "(\w+)",\s*"url": "([^"]+)"', path.read_text("utf-8")) for path in sources}
+    return {name: f"{route[1].upper()} {route[2]}" for name, route in found.items() if route}
+
+
+OWN_CALLS = {"work": lambda **request: asyncio.run(work(**request)), "routes": routes}
+
+for line in sys.stdin.buffer:
+    request = json.loads(line)
+    name, arguments = request["call"], request["request"]
+    try:
+        outcome = {"response": {"result": OWN_CALLS[name](**arguments) if name in OWN_CALLS else call(name, **arguments)}}
+    except Exception as error:
+        outcome = {"error": {"code": type(error).__name__, "message": f"{name}: {error} {getattr(error, 'content', '')}"}}
+    print(json.dumps({"id": request["id"], **outcome}, default=lambda model: model.to_dict()), flush=True)
