@@ -6,7 +6,7 @@ import { QueryError, type Comparison, type Filter, type Json } from '../query.js
 import { IS_PASSED, IS_READ, isReadFrom, LongSearch, readingAtMost } from '../storage/long-search.js';
 import type { Database, SqlValue } from '../storage/sqlite.js';
 import { indexedVariables, labelsWithValue, variablesWithValue } from './business-value.js';
-import { currentOwners, hasCurrentVariable } from './current-variables.js';
+import { currentOwners, hasCurrentVariable, isListedOwner } from './current-variables.js';
 import type { Condition, Entity, RelatedField } from './entity.js';
 import { text, valueOf, type Field, type Reference, type Source } from './field.js';
 import { globOf, like } from './pattern.js';
@@ -373,15 +373,16 @@ function variableCondition(
   }
   const variables = variablesLike(database, filter);
   if (variables === undefined) return NEVER;
-  const isLookedUp = areLookedUp || areFew(database, 'variables', variables);
+  const isRare = !areLookedUp && areFew(database, 'variables', variables);
   const { sql, parameters } = variables;
   const candidate = `${entity.table}.${variablesOf.column}`;
   if (variablesOf.in === 'instance') {
-    if (!isLookedUp) return hasCurrentVariable(variables);
+    if (!areLookedUp && !isRare) return hasCurrentVariable(variables);
     const owners = currentOwners({ sql: `${IS_READ} AND ${sql}`, parameters });
+    if (isRare) return isListedOwner(database, owners);
     return { sql: `${candidate} IN (${owners.sql})`, parameters };
   }
-  if (isLookedUp) {
+  if (areLookedUp || isRare) {
     return {
       sql: `${candidate} IN (SELECT ${SCOPE} FROM variables WHERE ${IS_READ} AND ${sql})`,
       parameters,

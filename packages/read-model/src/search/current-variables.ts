@@ -4,6 +4,7 @@
  */
 import { isReadFrom } from '../storage/long-search.js';
 import { ACTIVE, COMMAND_RESULTS, TERMINATED } from '../storage/states.js';
+import type { Database } from '../storage/sqlite.js';
 import type { Condition } from './field.js';
 import { NEVER, TRIED } from './sql-conditions.js';
 
@@ -50,7 +51,23 @@ export function currentOwners(variable: Condition, from = 'variables'): Conditio
   };
 }
 
-/** The same as a condition that tries one row of `processInstances`. */
+/**
+ * Runs such a query at once, and gives a condition with the keys that it has found. A filter with hundreds of conditions would be
+ * many times slower as one statement with all of their queries.
+ */
+export function isListedOwner(database: Database, { sql, parameters }: Condition): Condition {
+  const keys = database
+    .prepare(sql)
+    .all(...parameters)
+    .map(({ instance }) => Number(instance));
+  if (keys.length === 0) return NEVER;
+  return {
+    sql: 'processInstances.key IN (SELECT value FROM json_each(?))',
+    parameters: [JSON.stringify(keys)],
+  };
+}
+
+/** The rule of `currentOwners` as a condition that tries one row of `processInstances`. */
 export function hasCurrentVariable({ sql, parameters }: Condition): Condition {
   if (sql === NEVER.sql) return NEVER;
   const ofInstance = `${isReadFrom('variables')} AND instance = processInstances.key AND ${sql}`;
