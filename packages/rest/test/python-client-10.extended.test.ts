@@ -17,7 +17,7 @@ const FILES = {
       task: serviceTask type=work
       f1: start -> task`),
   'order.bpmn': modelToXml(`
-    process order name=Order
+    process order
       start: startEvent formId=details
       rate: businessRuleTask decision=discount result=discount
       review: userTask native=true formId=details dueDate=2030-01-02T03:04:05Z
@@ -38,7 +38,7 @@ const FILES = {
       f6: start -> closed
       f7: start -> large
       f8: start -> extras
-      f9: start -> call`),
+      f9: start -> call`).replace('id="order"', '$& name="Order"'),
   'events.bpmn': modelToXml(`
     process events
       ordered: startEvent onMessage=ordered
@@ -79,7 +79,7 @@ describe.skipIf(program === undefined)('version 10 of the Python client', () => 
   const start = async (processDefinitionId: string, more = {}) =>
     (await call('create_process_instance', { processDefinitionId, ...more })).processInstanceKey;
   const activate = async (type: string) =>
-    (await call('activate_jobs', { type, timeout: 60_000, maxJobsToActivate: 1 })).jobs[0];
+    (await call('activate_jobs', { type, worker: 'python', timeout: 60_000, maxJobsToActivate: 1 })).jobs[0];
   const ofOrder = (filter = {}) => ({ filter: { processInstanceKey: order, ...filter } });
 
   beforeAll(async () => {
@@ -127,7 +127,7 @@ describe.skipIf(program === undefined)('version 10 of the Python client', () => 
     const { resourceKey } = deployed('resource');
     await call('get_resource', resourceKey);
     expect(await call('get_resource_content', resourceKey)).toMatchObject({ id: 'robot' });
-    await call('delete_resource', resourceKey);
+    await call('delete_resource', resourceKey, {});
   });
 
   it('reads an instance and its parts', async () => {
@@ -214,7 +214,7 @@ describe.skipIf(program === undefined)('version 10 of the Python client', () => 
     const found = await items('search_decision_instances');
     expect(new Set(found.map(({ businessId }) => businessId))).toEqual(new Set(['B-1', null]));
     for (const each of found) await call('get_decision_instance', each.decisionEvaluationInstanceKey);
-    await call('delete_decision_instance', decisionEvaluationKey);
+    await call('delete_decision_instance', decisionEvaluationKey, {});
     await call('delete_decision_instances_batch_operation', { filter: { decisionDefinitionId: 'discount' } });
     expect(await call('evaluate_expression', { expression: '=1 + 1' })).toMatchObject({ result: 2 });
   });
@@ -246,12 +246,12 @@ describe.skipIf(program === undefined)('version 10 of the Python client', () => 
     await items('search_batch_operation_items');
     // These have no body when they succeed, and the operation has ended.
     for (const name of ['suspend_batch_operation', 'resume_batch_operation', 'cancel_batch_operation']) {
-      await expect(call(name, batchOperationKey)).rejects.toMatchObject({ code: 'NotFoundError' });
+      await expect(call(name, batchOperationKey)).rejects.toThrow('but it is COMPLETED');
       called.add(name);
     }
     await call('delete_process_instances_batch_operation', { filter });
-    await call('cancel_process_instance', order);
-    await call('delete_process_instance', order);
+    await call('cancel_process_instance', order, {});
+    await call('delete_process_instance', order, {});
   });
 
   it('manages cluster variables, global listeners, documents and the clock', async () => {

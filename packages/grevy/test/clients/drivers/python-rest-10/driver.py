@@ -54,7 +54,7 @@ def call(name, args=(), data=None, options=None):
         each: datetime.fromisoformat(value) if "datetime" in parameters[each].annotation else value
         for each, value in (options or {}).items()
     }
-    body = {} if data is None else {"data": UPLOADS[name](**data) if name in UPLOADS else request_of(method, data)}
+    body = {} if data is None else {"data": REQUESTS[name](**data) if name in REQUESTS else request_of(method, data)}
     result = method(*args, **body, **keywords)
     check_parsed(result)
     return result.payload.read().decode() if isinstance(result, File) else result
@@ -64,10 +64,12 @@ def files_of(files):
     return [File(payload=io.BytesIO(text.encode()), file_name=name) for name, text in files.items()]
 
 
-UPLOADS = {
+# Requests that `from_dict` cannot make.
+REQUESTS = {
     "create_deployment": lambda files: models.CreateDeploymentData(resources=files_of(files)),
     "create_document": lambda files: models.CreateDocumentData(file=files_of(files)[0]),
     "create_documents": lambda files: models.CreateDocumentsData(files=files_of(files)),
+    "evaluate_expression": models.ExpressionEvaluationRequest,
 }
 
 
