@@ -100,6 +100,8 @@ export const AUDIT_LOGS = entityOf('audit-logs', {
   },
   constants: {
     agentElementId: null,
+    inboundChannelType: null,
+    inboundChannelToolName: null,
   },
 });
 
