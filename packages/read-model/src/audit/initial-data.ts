@@ -1,8 +1,8 @@
 /** The entry of the audit log for something that the settings have added to existing identity data (ADR 181). */
-import { recordOfEntity, type IdentitySetupValue } from '@grevy/protocol';
+import { AUDITED_ENTITIES, AUDITED_OPERATIONS, recordOfEntity, type IdentitySetupValue } from '@grevy/protocol';
 import { senderOf } from '../projection/authors.js';
 import type { Tables } from '../projection/tables.js';
-import { AUDITED_ENTITIES, AUDITED_OPERATIONS, AuditResult } from '../storage/states.js';
+import { AuditResult } from '../storage/states.js';
 import { subjectOfIdentity } from './identity-subjects.js';
 import type { Subject } from './subjects.js';
 
