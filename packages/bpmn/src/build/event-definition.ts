@@ -12,6 +12,7 @@ import {
 import { referencedActivity } from '../document/compensation.js';
 import { conditionOf, variableEventsOf } from '../document/conditional-events.js';
 import { featureOf8_9, MESSAGE_PUBLICATION } from '../document/semantics.js';
+import { numeric } from '../expression/expression-compiler.js';
 import type {
   CatchEventDefinition,
   MessageDefinition,
@@ -119,11 +120,12 @@ export class EventDefinitions {
     const { document, expressions } = this;
     const extension = extensionOf(element, 'publishMessage');
     if (extension === undefined || !document.semantics.enables(MESSAGE_PUBLICATION)) return undefined;
+    const timeToLive = expressions.optional(extension, 'timeToLive');
     return {
       name: expressions.attribute(document.reference(referring, 'messageRef', 'message'), 'name'),
       correlationKey: expressions.attribute(extension, 'correlationKey'),
       messageId: expressions.optional(extension, 'messageId'),
-      timeToLive: expressions.optional(extension, 'timeToLive'),
+      timeToLive: timeToLive && numeric(timeToLive),
     };
   }
 

@@ -2,7 +2,7 @@
 import type { XmlElement } from '@grevy/xml';
 import { extensionOf, isZeebe } from '../document/bpmn-document.js';
 import type { Semantics } from '../document/semantics.js';
-import { isFeel, staticExpression, staticString } from '../expression/expression-compiler.js';
+import { isFeel, numeric, staticExpression } from '../expression/expression-compiler.js';
 import { feelListOf, staticListItems } from '../expression/static-list.js';
 import type { Expression } from '../model/expression.js';
 import {
@@ -22,7 +22,7 @@ export function jobDefinition(element: XmlElement, expressions: ModelExpressions
   const definition = extensionOf(element, 'taskDefinition');
   return {
     type: expressions.attribute(definition, 'type'),
-    retries: expressions.attribute(definition, 'retries', DEFAULT_RETRIES),
+    retries: numeric(expressions.attribute(definition, 'retries', DEFAULT_RETRIES)),
     headers: taskHeaders(element),
     userTask: undefined,
     linkedResources: [],
@@ -37,7 +37,7 @@ export function listenerJobDefinition(
 ): JobDefinition {
   return {
     type: expressions.attribute(listener, 'type'),
-    retries: expressions.optional(listener, 'retries') ?? staticExpression(DEFAULT_RETRIES),
+    retries: numeric(expressions.attribute(listener, 'retries', DEFAULT_RETRIES)),
     headers: taskHeaders(element),
     userTask: undefined,
     linkedResources: [],
@@ -50,8 +50,8 @@ export function userTaskJobDefinition(
   semantics: Semantics,
 ): JobDefinition {
   return {
-    type: staticString(USER_TASK_JOB_TYPE),
-    retries: staticExpression(USER_TASK_RETRIES),
+    type: staticExpression(USER_TASK_JOB_TYPE),
+    retries: numeric(staticExpression(USER_TASK_RETRIES)),
     headers: taskHeaders(element),
     userTask: userTaskDefinition(element, expressions, semantics),
     linkedResources: [],
@@ -76,18 +76,13 @@ export function userTaskDefinition(
   const assignment = extensionOf(element, 'assignmentDefinition');
   const schedule = extensionOf(element, 'taskSchedule');
   return {
-    assignee: textExpression(assignment?.attribute('assignee'), expressions),
+    assignee: expressions.optional(assignment, 'assignee'),
     candidateGroups: listExpression(assignment?.attribute('candidateGroups'), expressions),
     candidateUsers: listExpression(assignment?.attribute('candidateUsers'), expressions),
-    dueDate: textExpression(schedule?.attribute('dueDate'), expressions),
-    followUpDate: textExpression(schedule?.attribute('followUpDate'), expressions),
+    dueDate: expressions.optional(schedule, 'dueDate'),
+    followUpDate: expressions.optional(schedule, 'followUpDate'),
     form: userTaskForm(extensionOf(element, 'formDefinition'), expressions, semantics),
   };
-}
-
-function textExpression(text: string | undefined, expressions: ModelExpressions): Expression | undefined {
-  if (!text) return undefined;
-  return isFeel(text) ? expressions.read(text) : staticString(text);
 }
 
 function listExpression(text: string | undefined, expressions: ModelExpressions): Expression | undefined {
@@ -107,6 +102,6 @@ function userTaskForm(
   const formId = expressions.optional(form, 'formId');
   if (formId !== undefined && formId.text.trim() !== '')
     return { kind: 'formId', formId, binding: bindingOf(form, semantics) };
-  const reference = textExpression(form?.attribute('externalReference'), expressions);
+  const reference = expressions.optional(form, 'externalReference');
   return reference && { kind: 'externalReference', reference };
 }

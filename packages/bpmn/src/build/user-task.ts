@@ -3,6 +3,7 @@ import type { XmlElement } from '@grevy/xml';
 import { extensionOf } from '../document/bpmn-document.js';
 import type { Semantics } from '../document/semantics.js';
 import { eventOfTaskListener, taskListenersOf } from '../document/user-task.js';
+import { numeric } from '../expression/expression-compiler.js';
 import type { NativeUserTaskDefinition, TaskListenerEvent } from '../model/user-task.js';
 import { listenerJobDefinition, taskHeaders, userTaskDefinition } from './job-definition.js';
 import type { ModelExpressions } from './model-expressions.js';
@@ -19,7 +20,7 @@ export function nativeUserTaskDefinition(
   const priority = extensionOf(task, 'priorityDefinition')?.attribute('priority')?.trim();
   return {
     ...userTaskDefinition(task, expressions, semantics),
-    priority: priority ? expressions.read(priority) : undefined,
+    priority: priority ? numeric(expressions.read(priority)) : undefined,
     headers: taskHeaders(task),
     listeners: {
       creating: jobsFor('creating'),

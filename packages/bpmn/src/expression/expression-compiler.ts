@@ -2,7 +2,7 @@
  * Reads the texts of a model that may be static or FEEL (spec 14 §9, spec 10 §5.5). Every text is compiled
  * once per file: rules look at it first, then the executable model is built with it.
  */
-import { compile, parseNumber, type FeelExpression, type FeelValue } from '@grevy/feel';
+import { compile, parseNumber, type FeelExpression } from '@grevy/feel';
 import { BPMN_LIMITS } from '../limits.js';
 import type { CompiledExpression, Expression, StaticExpression } from '../model/expression.js';
 
@@ -42,16 +42,14 @@ function compiledExpression(text: string, compiled: FeelExpression): CompiledExp
   return { kind: 'feel', text, compiled };
 }
 
-/** A static text with the type of spec 10 §5.5. */
+/** Static text is a string, exactly as it is written: the error code `007` is not the number 7. */
 export function staticExpression(text: string): StaticExpression {
-  return { kind: 'static', text, value: staticValue(text) };
-}
-
-/** A static text that is a string even if it looks like a number. */
-export function staticString(text: string): StaticExpression {
   return { kind: 'static', text, value: text };
 }
 
-function staticValue(text: string): FeelValue {
-  return text.length > BPMN_LIMITS.maxStaticNumberLength ? text : (parseNumber(text) ?? text);
+/** For the few attributes that take a number, such as retries: there, static text that looks like a number is one. */
+export function numeric(expression: Expression): Expression {
+  if (expression.kind === 'feel' || expression.text.length > BPMN_LIMITS.maxStaticNumberLength)
+    return expression;
+  return { ...expression, value: parseNumber(expression.text) ?? expression.text };
 }

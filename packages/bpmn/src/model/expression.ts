@@ -8,7 +8,7 @@ export interface StaticExpression {
   readonly kind: 'static';
   /** As in the model. */
   readonly text: string;
-  /** A number if the text is one, which then fails where a string is expected, as in the reference; else the text. */
+  /** The text. Only in an attribute that takes a number (retries, priority, time to live) can it be a number. */
   readonly value: FeelValue;
 }
 

@@ -38,14 +38,12 @@ export function evaluateMessage(context: ElementContext, publication: MessagePub
   return sizeFailure(context, message) ?? message;
 }
 
-/** Static text stays as it is written, also where it looks like a number: `007`. */
 function identifierOf(
   { processing, key }: ElementContext,
   expression: Expression | undefined,
   what: 'correlation key' | 'message id',
 ): string | Failure {
-  if (expression?.kind !== 'feel') return expression?.text ?? '';
-  return evaluateIdentifier(processing, expression, key, what);
+  return expression === undefined ? '' : evaluateIdentifier(processing, expression, key, what);
 }
 
 function timeToLiveOf(

@@ -7,7 +7,7 @@ import {
   withWarnings,
   type DeploymentEvaluation,
 } from '../../expression/evaluation-failure.js';
-import type { ExpressionCompiler } from '../../expression/expression-compiler.js';
+import { numeric, type ExpressionCompiler } from '../../expression/expression-compiler.js';
 import { timerOf } from '../../timer/timer.js';
 import type { Rule } from '../rule.js';
 
@@ -43,7 +43,8 @@ function timerProblem(
   if (!result.ok) return startsProcess ? result.message : undefined;
   if (result.expression.kind === 'feel' && !startsProcess) return undefined;
   if (readsUnknownVariables(result.expression, deployment)) return undefined;
-  const evaluation = evaluateConstant(result.expression, deployment);
+  // Digits are no timer either way, and Zeebe's rejection calls them a number.
+  const evaluation = evaluateConstant(numeric(result.expression), deployment);
   if (!evaluation.ok) return withWarnings(evaluation.failure, evaluation.warnings);
   const timer = timerOf(kind, evaluation.value, result.expression.text, deployment.runtime.zone);
   return timer.ok ? undefined : withWarnings(timer.message, evaluation.warnings);

@@ -1,5 +1,6 @@
 /** Writes the process definitions of a BPMN resource: PROCESS CREATED for each new version (spec 14 §2.2, §3). */
 import { SEMANTICS_LEVELS, type ExecutableProcess } from '@grevy/bpmn';
+import { parseNumber } from '@grevy/feel';
 import { DEFAULT_TENANT_ID, type ProcessMetadata } from '@grevy/protocol';
 import { UpgradeNotFinishedError } from '../../kernel/errors.js';
 import type { Processing } from '../../kernel/processing.js';
@@ -14,6 +15,7 @@ export function createProcess(
 ): ProcessMetadata {
   checkSemanticsLevel(processing, resource);
   checkSignalsOfTenant(processing, process, tenantId);
+  checkNamesOfStartEvents(processing, process);
   const versions = processing.state.processVersions.get(tenantScoped(tenantId, process.id));
   const processDefinitionKey = processing.newKey();
   const metadata = {
@@ -48,6 +50,20 @@ function checkSignalsOfTenant({ state }: Processing, process: ExecutableProcess,
   if (tenantId === DEFAULT_TENANT_ID || state.featureLevel.has('ENGINE_OF_8_9')) return;
   if (process.elements.some(({ eventType }) => eventType === 'SIGNAL')) {
     throw new UpgradeNotFinishedError(`The process '${process.id}', which has signal events in a tenant,`);
+  }
+}
+
+/** @throws UpgradeNotFinishedError if a broker would take a name for a number, and fail to subscribe its partition */
+function checkNamesOfStartEvents({ state }: Processing, process: ExecutableProcess): void {
+  if (state.featureLevel.has('HARDENING')) return;
+  for (const { event } of process.startEvents) {
+    const name =
+      event.type === 'MESSAGE' ? event.message.name : event.type === 'SIGNAL' ? event.name : undefined;
+    if (name?.kind === 'static' && parseNumber(name.text) !== undefined) {
+      throw new UpgradeNotFinishedError(
+        `The process '${process.id}', which is started by the name '${name.text}',`,
+      );
+    }
   }
 }
 
