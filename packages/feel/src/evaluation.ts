@@ -9,6 +9,12 @@ export interface Budget {
   steps: number;
   /** Function invocations that are open. A host function that evaluates again with this budget adds to them. */
   callDepth?: number;
+  /**
+   * Further steps for each operation that may take a hundred times as long as a loop iteration: a call of a built-in function,
+   * whose strings then cost a step per character, or arithmetic on anything but small integers. For a caller who needs a
+   * tight bound on time. Default: none.
+   */
+  readonly surcharge?: number;
 }
 
 /** What an expression needs besides variables; the package itself has no clock and no randomness. */
@@ -42,6 +48,12 @@ export class EvaluationState {
   /** Takes the steps that the handling of a text of this length costs; none for short ones. */
   spendOnText(length: number): void {
     if (length >= CHARACTERS_PER_STEP) this.spend(Math.floor(length / CHARACTERS_PER_STEP));
+  }
+
+  /** Takes the surcharge of the budget, if it has one, for an operation on so many characters. */
+  spendSurcharge(characters = 0): void {
+    const { surcharge } = this.#budget;
+    if (surcharge !== undefined) this.spend(surcharge + characters);
   }
 
   /** Fails the expression as a whole, whatever becomes of the value. The first assertion counts. */

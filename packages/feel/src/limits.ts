@@ -33,6 +33,9 @@ export const MAX_LITERAL_DIGITS = 1_000;
 /** Characters of strings and messages whose handling takes one step of the budget. */
 export const CHARACTERS_PER_STEP = 64;
 
+/** Elementary steps of a regular expression that take one step of the budget. */
+export const REGEX_STEPS_PER_STEP = 32;
+
 /** Warnings that are kept per evaluation; further ones are dropped. */
 export const MAX_WARNINGS = 10_000;
 

@@ -23,7 +23,13 @@ export function builtin(
     name,
     parameters,
     invoke: (args, state) => {
-      for (const argument of args) if (typeof argument === 'string') state.spendOnText(argument.length);
+      let characters = 0;
+      for (const argument of args) {
+        if (typeof argument !== 'string') continue;
+        state.spendOnText(argument.length);
+        characters += argument.length;
+      }
+      state.spendSurcharge(characters);
       const result = invoke(args, state);
       return result === undefined ? illegalArguments(args) : result;
     },

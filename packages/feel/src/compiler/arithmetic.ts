@@ -14,12 +14,21 @@ import { isNumber } from '../values/value.js';
 import type { Compile, Evaluator } from './evaluator.js';
 
 const OPERATIONS: Readonly<Record<ArithmeticOperator, Operation>> = {
-  '+': addValues,
-  '-': subtractValues,
-  '*': multiplyValues,
-  '/': divideValues,
-  '**': raiseValues,
+  '+': surcharged(addValues),
+  '-': surcharged(subtractValues),
+  '*': surcharged(multiplyValues),
+  '/': surcharged(divideValues),
+  '**': surcharged(raiseValues),
 };
+
+function surcharged(operation: Operation): Operation {
+  return (left, right, state) => {
+    const result = operation(left, right, state);
+    if (typeof left !== 'number' || typeof right !== 'number' || typeof result !== 'number')
+      state.spendSurcharge();
+    return result;
+  };
+}
 
 export function compileArithmetic(node: ArithmeticNode, compile: Compile): Evaluator {
   const first = compile(node.first);
@@ -39,6 +48,7 @@ export function compileArithmetic(node: ArithmeticNode, compile: Compile): Evalu
 }
 
 function compileBinary(operator: ArithmeticOperator, left: Evaluator, right: Evaluator): Evaluator {
+  const operation = OPERATIONS[operator];
   if (operator === '+') {
     return (scope) => {
       const leftValue = left(scope);
@@ -47,10 +57,9 @@ function compileBinary(operator: ArithmeticOperator, left: Evaluator, right: Eva
         const sum = leftValue + rightValue;
         if (Number.isSafeInteger(sum)) return sum;
       }
-      return addValues(leftValue, rightValue, scope.state);
+      return operation(leftValue, rightValue, scope.state);
     };
   }
-  const operation = OPERATIONS[operator];
   return (scope) => {
     const leftValue = left(scope);
     return operation(leftValue, right(scope), scope.state);

@@ -36,15 +36,19 @@ export class Pattern {
   /**
    * All matches from left to right. An empty match is followed by a search one UTF-16 unit further on.
    *
-   * @param spend told after each search how many steps it took, for a budget of the caller's own.
+   * @param spend told after each search, also a failed one, how many steps it took, for a budget of the caller's own.
    * @throws RegexBudgetError when all searches together exceed the budget.
    */
   *matchesIn(text: string, spend?: SpendSteps): Generator<Groups, void> {
     const matcher = new Matcher(this.program, this.text, text);
     for (let from = 0; from <= text.length;) {
       const stepsBefore = matcher.steps;
-      const groups = matcher.find(from);
-      spend?.(matcher.steps - stepsBefore);
+      let groups: Groups | undefined;
+      try {
+        groups = matcher.find(from);
+      } finally {
+        spend?.(matcher.steps - stepsBefore);
+      }
       if (groups === undefined) return;
       yield groups;
       const [start = 0, end = 0] = groups;
