@@ -26,6 +26,7 @@ export {
   type ReadBpmnOptions,
   type ReadBpmnResult,
 } from './read-bpmn.js';
+export type { ReadMeter } from './read-meter.js';
 export { CYCLE_FUNCTION } from './timer/cycle-function.js';
 export { dateTimeText, parseDateTime } from './timer/date-time.js';
 export type { Amount, Interval } from './timer/interval.js';

@@ -3,6 +3,8 @@
 export const BPMN_LIMITS = {
   /** Longest FEEL text that the mappings of one element may add up to: nested output targets double it per level. */
   maxMappingLength: 1_000_000,
+  /** Most names in the target of a mapping, such as the three of `a.b.c`. */
+  maxTargetDepth: 100,
   /** Largest number of years in a timer's period, and of the equivalent in its other parts. */
   maxTimerYears: 50_000,
   /** How far a cron timer looks ahead for its next execution. */
@@ -13,9 +15,16 @@ export const BPMN_LIMITS = {
   maxStaticNumberLength: 1_000,
   /** Longest path of the straight-through loop check, in elements. */
   maxPathLength: 5_000,
+  /** The lookups of a `ReadMeter` that the same check counts for each element that it visits. */
+  lookupsPerVisit: 50,
+  /** The evaluation steps of a `ReadMeter` that a built-in function or a calculation with decimals takes. */
+  evaluationSurcharge: 100,
+  /** Characters of a cron expression for which each day that is searched counts as one evaluation step. */
+  cronCharactersPerStep: 16,
 } as const;
 
 export const BPMN_LIMIT_MESSAGES = {
   mappingLength: `The variable mappings of an element are longer than ${BPMN_LIMITS.maxMappingLength} characters in all.`,
+  targetDepth: `Expected a target of at most ${BPMN_LIMITS.maxTargetDepth} nested names, but it has more.`,
   cronLength: `Cron expression is longer than ${BPMN_LIMITS.maxCronLength} characters`,
 } as const;

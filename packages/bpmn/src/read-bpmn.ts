@@ -1,12 +1,14 @@
 /** From a deployed file to executable processes (spec 10 §7.1, steps 1 to 3). */
-import { readXml, type XmlDocument } from '@grevy/xml';
+import { descendantsOf, readXml, type XmlDocument } from '@grevy/xml';
 import { BuildFailure } from './build/build-failure.js';
 import { buildProcess, checkIds } from './build/process.js';
-import { BpmnDocument, idOf, UnresolvedFlow } from './document/bpmn-document.js';
+import { BpmnDocument, idOf, isBpmn, UnresolvedFlow } from './document/bpmn-document.js';
+import { FLOW_NODES } from './document/element-kinds.js';
 import { LATEST_SEMANTICS_LEVEL, Semantics } from './document/semantics.js';
 import type { DeploymentEvaluation } from './expression/evaluation-failure.js';
 import { ExpressionCompiler } from './expression/expression-compiler.js';
 import type { ExecutableProcess } from './model/elements.js';
+import type { ReadMeter } from './read-meter.js';
 import { bpmnSchema } from './schema/bpmn-schema.js';
 import { DESIGN_RULES } from './validation/design/design-rules.js';
 import { problemOf, reportViolations, type ModelRejection } from './validation/report.js';
@@ -38,25 +40,27 @@ type Rejected = ModelRejection & { readonly ok: false };
 
 const DESIGN = new RuleSet(DESIGN_RULES);
 
-/** Reads a file that is being deployed: every rule is applied. */
+/** Reads a file that is being deployed: every rule is applied. @throws what the meter of the options throws */
 export function readBpmn(resource: BpmnResource, options: ReadBpmnOptions): ReadBpmnResult {
-  const xml = readDefinitions(resource);
+  const { meter } = options;
+  const xml = readDefinitions(resource, meter);
   if (!xml.ok) return xml;
   return guard(resource, () => {
     const semantics = new Semantics(LATEST_SEMANTICS_LEVEL, options.runsUserTasksAsJobs);
     const document = new BpmnDocument(xml.document, semantics);
-    const compiler = new ExpressionCompiler();
+    meter?.elements(countElements(document));
+    const compiler = new ExpressionCompiler(meter);
     const runtime = new RuleSet(runtimeRules(compiler, options));
     const violations = [DESIGN.check(document), runtime.check(document)];
     if (violations.some((found) => found.length > 0)) {
-      const problems = violations.flat().map(problemOf);
-      return { ok: false, block: reportViolations(resource.name, violations), problems };
+      const block = reportViolations(resource.name, violations, meter);
+      return { ok: false, block, problems: violations.flat().map(problemOf) };
     }
     return build(document, compiler);
   });
 }
 
-/** Reads a file that has been deployed before, at the level that is stored with it, without applying the rules again. */
+/** Reads a file that has been deployed before, at the level that is stored with it, without the rules and without a budget. */
 export function readDeployedBpmn(
   resource: BpmnResource,
   semanticsLevel = LATEST_SEMANTICS_LEVEL,
@@ -70,8 +74,8 @@ export function readDeployedBpmn(
 
 type XmlResult = { readonly ok: true; readonly document: XmlDocument } | Rejected;
 
-function readDefinitions({ name, bytes }: BpmnResource): XmlResult {
-  const xml = readXml(bytes, bpmnSchema());
+function readDefinitions({ name, bytes }: BpmnResource, meter?: ReadMeter): XmlResult {
+  const xml = readXml(bytes, bpmnSchema(), meter);
   if (xml.ok) return xml;
   const { severity, line, message } = xml.problem;
   const kind = severity === 'fatal' ? 'Fatal Error' : 'Error';
@@ -80,6 +84,12 @@ function readDefinitions({ name, bytes }: BpmnResource): XmlResult {
     block: `'${name}': ${kind}: URI=null Line=${line}: ${message}`,
     problems: [{ message, line }],
   };
+}
+
+function countElements({ executableProcesses }: BpmnDocument): number {
+  return executableProcesses
+    .flatMap((process) => [...descendantsOf(process)])
+    .filter((element) => FLOW_NODES.has(element.localName) || isBpmn(element, 'sequenceFlow')).length;
 }
 
 function build(document: BpmnDocument, compiler: ExpressionCompiler): ReadBpmnResult {

@@ -12,5 +12,6 @@ export type {
 export { LIMIT_FAILURES, MAX_EVALUATED_DECISIONS, MAX_REQUIREMENT_DEPTH } from './limits.js';
 export type { Decision as DmnDecision } from './model/decision.js';
 export type { DmnModel } from './model/dmn-model.js';
+export type { DmnReadMeter } from './reader/read-meter.js';
 export { readDmn, type DmnReadFailure, type DmnReadResult, type ReadDmnOptions } from './reader/read-dmn.js';
 export type { DmnProblem } from './reader/model-reader.js';

@@ -25,6 +25,32 @@ export const DEFAULT_LIMITS: EngineLimits = {
   maxBatchBytes: 4 * 1024 * 1024,
 };
 
+/**
+ * What reading one file may cost, and all files of a deployment together (ADR 185). Beyond it the deployment is rejected.
+ * Definitions that are deployed already are read without a budget.
+ */
+export const READ_BUDGET = {
+  files: 2_000,
+  /** XML elements and attributes. */
+  xmlNodes: 250_000,
+  /** Flow nodes, sequence flows and decisions. */
+  elements: 20_000,
+  /** Words and symbols of distinct FEEL texts. */
+  feelTokens: 300_000,
+  /** Of the expressions and timers of start events. */
+  evaluationSteps: 500_000,
+  /** Parts of a file that rules look at, counted each time. */
+  lookups: 10_000_000,
+  /** Of the text of the rejection. */
+  errorCharacters: 2_000_000,
+};
+
+/** The default message size. Where a larger one lets more bytes in, `READ_BUDGET` grows in proportion to them. */
+export const BYTES_PER_READ_BUDGET = 4 * 1024 * 1024;
+
+/** Characters of a FEEL text that count as one more token, so that long words and blanks are not free. */
+export const CHARACTERS_PER_FEEL_TOKEN = 16;
+
 /** Error messages of failed jobs and thrown errors are cut to this many characters (spec 13 §3.2). */
 export const MAX_ERROR_MESSAGE_CHARACTERS = 10_000;
 

@@ -6,8 +6,9 @@ export function* descendantsOf(element: XmlElement): Generator<XmlElement> {
   const pending = [element];
   for (let next = pending.pop(); next !== undefined; next = pending.pop()) {
     yield next;
-    for (let i = next.children.length - 1; i >= 0; i--) {
-      const child = next.children[i];
+    const { children } = next;
+    for (let i = children.length - 1; i >= 0; i--) {
+      const child = children[i];
       if (child !== undefined) pending.push(child);
     }
   }

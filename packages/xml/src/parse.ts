@@ -3,7 +3,7 @@
  *
  * Invariants:
  *  1. Nothing outside the document is read: a DOCTYPE is refused, so there are no entities to resolve.
- *  2. Never an exception: whatever the bytes are, the result is a document or a fatal error.
+ *  2. Never an exception: whatever the bytes are, the result is a document or a fatal error. Only a meter may throw.
  */
 import { SaxesParser, type SaxesAttributeNS } from 'saxes';
 import { unsupportedVersion } from './broken-declaration.js';
@@ -11,6 +11,7 @@ import { decode, type Decoded } from './decode.js';
 import type { XmlAttribute, XmlDocument } from './document.js';
 import { describeViolation, type Fatal } from './fatal.js';
 import { XML_LIMIT_MESSAGES, XML_LIMITS } from './limits.js';
+import type { XmlMeter } from './meter.js';
 import { nameProblem } from './names.js';
 import { TreeElement } from './tree.js';
 
@@ -30,6 +31,12 @@ class NotWellFormed extends Error {
   }
 }
 
+/**
+ * saxes adds a property to the parser for each handler. From the seventh on, V8 turns an instance of the class itself into a
+ * hash table, which parses several times slower. An instance of a subclass has room for all of them.
+ */
+class Parser extends SaxesParser<{ xmlns: true; position: true }> {}
+
 /** The tree while it grows. */
 interface Tree {
   root: TreeElement | undefined;
@@ -44,13 +51,13 @@ const SUPPORTED_VERSIONS: ReadonlySet<string> = new Set(['1.0', '1.1']);
  * Parses a document. The error has the line (from 1) and the wording of Xerces, the parser of the reference
  * (BPMN rejections quote it).
  */
-export function parseXml(bytes: Uint8Array): XmlParseResult {
+export function parseXml(bytes: Uint8Array, meter?: XmlMeter): XmlParseResult {
   if (bytes.length > XML_LIMITS.maxDocumentBytes) {
     return { ok: false, fatal: { line: 1, message: XML_LIMIT_MESSAGES.documentBytes }, rest: undefined };
   }
   const tree: Tree = { root: undefined };
   try {
-    return { ok: true, document: { root: parseText(decode(bytes), tree) } };
+    return { ok: true, document: { root: parseText(decode(bytes), tree, meter) } };
   } catch (error) {
     if (!(error instanceof NotWellFormed)) throw error;
     return { ok: false, fatal: error.fatal, rest: tree.root && { root: tree.root } };
@@ -58,9 +65,9 @@ export function parseXml(bytes: Uint8Array): XmlParseResult {
 }
 
 /** What can be decoded is parsed first: it may be wrong before the place that cannot. */
-function parseText(decoded: Decoded, tree: Tree): TreeElement {
+function parseText(decoded: Decoded, tree: Tree, meter: XmlMeter | undefined): TreeElement {
   const source = decoded.ok ? decoded.text : decoded.readable;
-  const parser = new SaxesParser({ xmlns: true, position: true });
+  const parser = new Parser({ xmlns: true, position: true });
   let open: TreeElement | undefined;
   let lastClosed: TreeElement | undefined;
   let depth = 0;
@@ -112,8 +119,11 @@ function parseText(decoded: Decoded, tree: Tree): TreeElement {
       throw new NotWellFormed({ line: parser.line, message: XML_LIMIT_MESSAGES.depth });
     }
     const attributes = Object.values(tag.attributes).map(toAttribute);
+    meter?.xmlNodes(1 + attributes.length);
+    // The namespace of a name is searched through all open elements.
+    meter?.lookups(depth * (1 + attributes.length));
     const name = { name: tag.name, prefix: tag.prefix, localName: tag.local, namespace: tag.uri };
-    open = new TreeElement(name, attributes, open, parser.line);
+    open = new TreeElement(name, attributes, open, parser.line, meter);
     tree.root ??= open;
   });
   parser.on('closetag', () => {

@@ -1,5 +1,7 @@
 /** Builds the tree while the parser reads. The only place that changes an element. */
 import { XML_NAMESPACE, XMLNS_NAMESPACE, type XmlAttribute, type XmlElement } from './document.js';
+import { XML_LIMITS } from './limits.js';
+import type { XmlMeter } from './meter.js';
 
 export interface TagName {
   readonly name: string;
@@ -13,18 +15,21 @@ export class TreeElement implements XmlElement {
   readonly prefix: string;
   readonly localName: string;
   readonly namespace: string;
-  readonly children: TreeElement[] = [];
   endLine: number;
   isClosed = false;
+  readonly #attributes: readonly XmlAttribute[];
+  readonly #children: TreeElement[] = [];
+  readonly #meter: XmlMeter | undefined;
   #characters = '';
   /** Namespaces that are declared here, by prefix. */
   readonly #declared: ReadonlyMap<string, string> | undefined;
 
   constructor(
     tag: TagName,
-    readonly attributes: readonly XmlAttribute[],
+    attributes: readonly XmlAttribute[],
     readonly parent: TreeElement | undefined,
     readonly line: number,
+    meter?: XmlMeter,
   ) {
     this.name = tag.name;
     this.prefix = tag.prefix;
@@ -32,7 +37,19 @@ export class TreeElement implements XmlElement {
     this.namespace = tag.namespace;
     this.endLine = line;
     this.#declared = declaredNamespaces(attributes);
-    parent?.children.push(this);
+    this.#attributes = attributes;
+    this.#meter = meter;
+    if (parent !== undefined) parent.#children.push(this);
+  }
+
+  get attributes(): readonly XmlAttribute[] {
+    this.#meter?.lookups(1 + this.#attributes.length);
+    return this.#attributes;
+  }
+
+  get children(): readonly TreeElement[] {
+    this.#meter?.lookups(1 + this.#children.length);
+    return this.#children;
   }
 
   close(line: number): void {
@@ -52,14 +69,19 @@ export class TreeElement implements XmlElement {
   attribute(localName: string, namespace = ''): string | undefined {
     for (const attribute of this.attributes) {
       if (attribute.localName === localName && attribute.namespace === namespace) {
-        return attribute.value === '' ? undefined : attribute.value;
+        return attribute.value === '' ? undefined : this.#metered(attribute.value);
       }
     }
     return undefined;
   }
 
   text(): string {
-    return this.#characters;
+    return this.#metered(this.#characters);
+  }
+
+  #metered(text: string): string {
+    this.#meter?.lookups(Math.floor(text.length / XML_LIMITS.charactersPerLookup));
+    return text;
   }
 
   lookupNamespace(prefix: string): string | undefined {

@@ -29,16 +29,16 @@ export function jobDefinition(element: XmlElement, expressions: ModelExpressions
   };
 }
 
-/** The job of a listener has the headers of the element that it belongs to. */
+/** @param headers those of the element that the listener belongs to, which all its listeners share */
 export function listenerJobDefinition(
   listener: XmlElement,
-  element: XmlElement,
+  headers: readonly TaskHeader[],
   expressions: ModelExpressions,
 ): JobDefinition {
   return {
     type: expressions.attribute(listener, 'type'),
     retries: numeric(expressions.attribute(listener, 'retries', DEFAULT_RETRIES)),
-    headers: taskHeaders(element),
+    headers,
     userTask: undefined,
     linkedResources: [],
   };

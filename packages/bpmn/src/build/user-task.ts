@@ -13,15 +13,16 @@ export function nativeUserTaskDefinition(
   expressions: ModelExpressions,
   semantics: Semantics,
 ): NativeUserTaskDefinition {
+  const headers = taskHeaders(task);
   const jobsFor = (event: TaskListenerEvent) =>
     taskListenersOf(task)
       .filter((listener) => eventOfTaskListener(listener) === event)
-      .map((listener) => listenerJobDefinition(listener, task, expressions));
+      .map((listener) => listenerJobDefinition(listener, headers, expressions));
   const priority = extensionOf(task, 'priorityDefinition')?.attribute('priority')?.trim();
   return {
     ...userTaskDefinition(task, expressions, semantics),
     priority: priority ? numeric(expressions.read(priority)) : undefined,
-    headers: taskHeaders(task),
+    headers,
     listeners: {
       creating: jobsFor('creating'),
       assigning: jobsFor('assigning'),

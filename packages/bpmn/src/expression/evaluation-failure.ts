@@ -1,13 +1,8 @@
 /** How evaluations at deployment are reported (spec 10 §5.6). */
-import {
-  CAMUNDA_VARIABLE,
-  type Evaluation,
-  type FeelRuntime,
-  type FeelValue,
-  type Lookup,
-  type Warning,
-} from '@grevy/feel';
+import { CAMUNDA_VARIABLE, type Evaluation, type FeelRuntime, type Lookup, type Warning } from '@grevy/feel';
+import { BPMN_LIMITS } from '../limits.js';
 import type { Expression } from '../model/expression.js';
+import type { ReadMeter } from '../read-meter.js';
 
 /** What the expressions see that are evaluated at deployment. */
 export interface DeploymentEvaluation {
@@ -15,6 +10,8 @@ export interface DeploymentEvaluation {
   readonly runtime: FeelRuntime;
   /** The cluster variables. Without a server they are not known, and expressions that read them are not judged. */
   readonly variables?: Lookup;
+  /** Without one, only each single expression has a budget. */
+  readonly meter?: ReadMeter | undefined;
 }
 
 export function readsUnknownVariables(expression: Expression, { variables }: DeploymentEvaluation): boolean {
@@ -28,11 +25,17 @@ export function readsUnknownVariables(expression: Expression, { variables }: Dep
 /** Evaluates outside of any process instance. */
 export function evaluateConstant(
   expression: Expression,
-  { runtime, variables = () => undefined }: DeploymentEvaluation,
+  { runtime, variables = () => undefined, meter }: DeploymentEvaluation,
 ): Evaluation {
-  if (expression.kind === 'feel') return expression.compiled.evaluate(variables, runtime);
-  const value: FeelValue = expression.value;
-  return { ok: true, value, warnings: [] };
+  if (expression.kind === 'static') return { ok: true, value: expression.value, warnings: [] };
+  if (meter === undefined) return expression.compiled.evaluate(variables, runtime);
+  // An expression without a loop still takes time, and many start events may share it.
+  meter.evaluationSteps(expression.text.length);
+  const allowed = meter.evaluationStepsLeft;
+  const budget = { steps: allowed, surcharge: BPMN_LIMITS.evaluationSurcharge };
+  const evaluation = expression.compiled.evaluate(variables, { ...runtime, budget });
+  meter.evaluationSteps(allowed - budget.steps);
+  return evaluation;
 }
 
 export function withWarnings(message: string, warnings: readonly Warning[]): string {

@@ -5,12 +5,15 @@
 import { compile, parseNumber, type FeelExpression } from '@grevy/feel';
 import { BPMN_LIMITS } from '../limits.js';
 import type { CompiledExpression, Expression, StaticExpression } from '../model/expression.js';
+import type { ReadMeter } from '../read-meter.js';
 
 export type ExpressionResult =
   { readonly ok: true; readonly expression: Expression } | { readonly ok: false; readonly message: string };
 
 export class ExpressionCompiler {
   readonly #compiled = new Map<string, ReturnType<typeof compile>>();
+
+  constructor(private readonly meter?: ReadMeter) {}
 
   /** Text that is `=` and at least one more character is FEEL, everything else is static. */
   read(text: string): ExpressionResult {
@@ -28,6 +31,7 @@ export class ExpressionCompiler {
   #compile(text: string): ReturnType<typeof compile> {
     const known = this.#compiled.get(text);
     if (known !== undefined) return known;
+    this.meter?.feelText(text);
     const result = compile(text);
     this.#compiled.set(text, result);
     return result;

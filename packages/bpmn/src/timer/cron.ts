@@ -109,6 +109,16 @@ export function nextExecution(cron: Cron, afterMs: number, zone: ZoneOrOffset): 
   return executions.length === 0 ? undefined : Math.min(...executions);
 }
 
+/** How many days `nextExecution` has to try, for all schedules together. */
+export function daysSearched(cron: Cron, afterMs: number, zone: ZoneOrOffset): number {
+  return cron.reduce((days, schedule) => {
+    const next = nextOf(schedule, afterMs, zone);
+    return (
+      days + (next === undefined ? BPMN_LIMITS.maxCronYears * 366 : Math.ceil((next - afterMs) / MS_PER_DAY))
+    );
+  }, 0);
+}
+
 function nextOf(schedule: CronSchedule, afterMs: number, zone: ZoneOrOffset): number | undefined {
   // The reference counts "every second" from the instant itself, its milliseconds included.
   if (Object.values(schedule).every((field) => field.isAny)) return afterMs + 1000;
@@ -139,8 +149,7 @@ function nextFrom(
   const lastDay = first + BPMN_LIMITS.maxCronYears * 366 * MS_PER_DAY;
   for (let day = startOfDay(first); day <= lastDay; day += MS_PER_DAY) {
     if (!matchesDay(schedule, day)) continue;
-    for (const time of timesOf(schedule)) {
-      if (day + time < first) continue;
+    for (const time of timesOf(schedule, first - day)) {
       const instant = instantOf(day + time);
       if (instant > afterMs) return instant;
     }
@@ -148,12 +157,16 @@ function nextFrom(
   return undefined;
 }
 
-/** The matching times of a day in milliseconds, ascending. */
-function* timesOf(schedule: CronSchedule): Generator<number> {
+/** The matching times of a day in milliseconds, ascending from `earliestMs`. */
+function* timesOf(schedule: CronSchedule, earliestMs: number): Generator<number> {
   const [hours, minutes, seconds] = [schedule.hour, schedule.minute, schedule.second].map(sorted);
   for (const hour of hours ?? []) {
     for (const minute of minutes ?? []) {
-      for (const second of seconds ?? []) yield ((hour * 60 + minute) * 60 + second) * 1000;
+      const minuteMs = (hour * 60 + minute) * 60_000;
+      if (minuteMs + 60_000 <= earliestMs) continue;
+      for (const second of seconds ?? []) {
+        if (minuteMs + second * 1000 >= earliestMs) yield minuteMs + second * 1000;
+      }
     }
   }
 }

@@ -2,6 +2,7 @@
 import type { XmlElement } from '@grevy/xml';
 import { idOf } from '../document/bpmn-document.js';
 import { BPMN_NAMESPACE } from '../document/namespaces.js';
+import type { ReadMeter } from '../read-meter.js';
 
 export interface Violation {
   readonly element: XmlElement;
@@ -31,13 +32,18 @@ export function problemOf({ element, message }: Violation): ModelProblem {
 }
 
 /** The block of a resource: first what one set of rules found, then the next; headings are not shared by sets. */
-export function reportViolations(resource: string, sets: readonly (readonly Violation[])[]): string {
+export function reportViolations(
+  resource: string,
+  sets: readonly (readonly Violation[])[],
+  meter: ReadMeter | undefined,
+): string {
   let block = `'${resource}': `;
   for (const violations of sets) {
     let previous: XmlElement | undefined;
     for (const { element, message } of violations) {
-      if (element !== previous) block += `- Element: ${identifierOf(element)}\n`;
-      block += `    - ERROR: ${message}\n`;
+      const heading = element === previous ? '' : `- Element: ${identifierOf(element)}\n`;
+      meter?.errorCharacters(heading.length + message.length);
+      block += `${heading}    - ERROR: ${message}\n`;
       previous = element;
     }
   }

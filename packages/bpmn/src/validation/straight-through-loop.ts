@@ -7,6 +7,7 @@ import type {
   ProcessElement,
   StartEvent,
 } from '../model/elements.js';
+import type { ReadMeter } from '../read-meter.js';
 import { reportProcess, type ModelProblem, type ModelRejection } from './report.js';
 
 const PASS_THROUGH: ReadonlySet<string> = new Set([
@@ -28,13 +29,15 @@ const STARTS: ReadonlySet<string> = new Set(['TASK', 'MANUAL_TASK', 'CALL_ACTIVI
 export function checkStraightThroughLoops(
   resourceName: string,
   processes: readonly ExecutableProcess[],
+  meter?: ReadMeter,
 ): ModelRejection | undefined {
   const byId = new Map(processes.map((process) => [process.id, process]));
   let report = '';
   const problems: ModelProblem[] = [];
   for (const process of processes) {
-    const finding = new LoopSearch(byId).search(process);
+    const finding = new LoopSearch(byId, meter).search(process);
     if (finding === undefined) continue;
+    meter?.errorCharacters(finding.message.length);
     const problem = { message: finding.message, elementId: finding.elementId };
     if (finding.kind === 'noStartEvent') return { block: `'${resourceName}': null`, problems: [problem] };
     problems.push(problem);
@@ -53,7 +56,10 @@ class LoopSearch {
   readonly #path: FlowNode[] = [];
   readonly #onPath = new Set<FlowNode>();
 
-  constructor(private readonly processes: ReadonlyMap<string, ExecutableProcess>) {}
+  constructor(
+    private readonly processes: ReadonlyMap<string, ExecutableProcess>,
+    private readonly meter: ReadMeter | undefined,
+  ) {}
 
   search(process: ExecutableProcess): Finding | undefined {
     for (const start of startsOf(process)) {
@@ -64,6 +70,8 @@ class LoopSearch {
   }
 
   #visit(node: FlowNode): Finding | undefined {
+    // Each process that calls another one walks through it again.
+    this.meter?.lookups(BPMN_LIMITS.lookupsPerVisit);
     if (!PASS_THROUGH.has(node.elementType) || this.#cleared.has(node)) return undefined;
     // The body of a multi-instance activity has the id of its inner activity and is not named on its own.
     if (node.elementType === 'MULTI_INSTANCE_BODY') return this.#visit(node.innerActivity);

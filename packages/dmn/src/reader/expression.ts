@@ -5,6 +5,7 @@
 import { compile, compileUnaryTests, type FeelExpression, type FeelUnaryTests } from '@grevy/feel';
 import type { XmlElement } from '@grevy/xml';
 import { attribute, child, trimmedText } from './element-access.js';
+import type { DmnReadMeter } from './read-meter.js';
 
 /** The names of FEEL. Zeebe 8.3 takes the model namespace of DMN 1.5 for one, so deployed files may have it. */
 const FEEL_LANGUAGES: ReadonlySet<string> = new Set([
@@ -25,7 +26,10 @@ export class ExpressionReader {
   readonly #expressions = new Map<string, FeelExpression | undefined>();
   readonly #unaryTestsByText = new Map<string, FeelUnaryTests | undefined>();
 
-  constructor(private readonly fail: (text: string, element: XmlElement) => undefined) {}
+  constructor(
+    private readonly fail: (text: string, element: XmlElement) => undefined,
+    private readonly meter: DmnReadMeter | undefined,
+  ) {}
 
   expression(element: XmlElement): FeelExpression | undefined {
     const textElement = child(element, 'text');
@@ -35,6 +39,7 @@ export class ExpressionReader {
     if (!this.#isFeel(element)) return undefined;
     const text = trimmedText(textElement);
     if (this.#expressions.has(text)) return this.#expressions.get(text);
+    this.meter?.feelText(text);
     const result = compile(text);
     const expression = result.ok
       ? result.expression
@@ -49,6 +54,7 @@ export class ExpressionReader {
     const text = textElement === undefined ? '' : trimmedText(textElement);
     if (text === '' || text === ANY_VALUE) return 'any';
     if (this.#unaryTestsByText.has(text)) return this.#unaryTestsByText.get(text);
+    this.meter?.feelText(text);
     const result = compileUnaryTests(text);
     const tests = result.ok
       ? result.expression

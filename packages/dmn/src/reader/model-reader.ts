@@ -13,6 +13,7 @@ import { attribute, child, children } from './element-access.js';
 import { ExpressionReader } from './expression.js';
 import { readFormalParameters } from './formal-parameters.js';
 import { readNestedExpression } from './nested-expression.js';
+import type { DmnReadMeter } from './read-meter.js';
 import type { Reading } from './reading.js';
 import type { Requirements } from './requirements.js';
 import { readVersionTag } from './version-tag.js';
@@ -29,13 +30,18 @@ export interface DmnProblem {
 
 export class ModelReader implements Reading {
   readonly problems: DmnProblem[] = [];
-  readonly #expressions = new ExpressionReader((text, element) => this.fail(text, element));
+  readonly #expressions: ExpressionReader;
   /** The decision that is being read. */
   #decision: XmlElement | undefined;
   /** By name: of several models with one name, the one that is required first is all of them. */
   readonly #models = new Map<string, BusinessKnowledgeModel | undefined>();
 
-  constructor(private readonly requirements: Requirements) {}
+  constructor(
+    private readonly requirements: Requirements,
+    meter: DmnReadMeter | undefined,
+  ) {
+    this.#expressions = new ExpressionReader((text, element) => this.fail(text, element), meter);
+  }
 
   fail(message: string, element = this.#decision): undefined {
     this.problems.push({

@@ -4,6 +4,7 @@ import { DmnModel } from '../model/dmn-model.js';
 import { dmnSchema } from '../schema/dmn-schema.js';
 import { attribute } from './element-access.js';
 import { ModelReader, type DmnProblem } from './model-reader.js';
+import type { DmnReadMeter } from './read-meter.js';
 import { Requirements } from './requirements.js';
 import { MissingElement, UnexpectedModel } from './unexpected-model.js';
 
@@ -25,6 +26,8 @@ export interface DmnReadFailure {
 export interface ReadDmnOptions {
   /** Is called with each reason of a failure and its place. */
   readonly onProblem?: (problem: DmnProblem) => void;
+  /** Is told the work as it is done. */
+  readonly meter?: DmnReadMeter | undefined;
 }
 
 type Read =
@@ -37,16 +40,16 @@ const UNPARSABLE = 'Failed to parse DMN: org.camunda.bpm.model.dmn.DmnModelExcep
  * Reads a DMN file of version 1.1 to 1.5. It must be valid against the schema of its version, and all its
  * expressions must be FEEL that can be parsed: one that cannot makes the whole file invalid.
  */
-export function readDmn(bytes: Uint8Array, { onProblem }: ReadDmnOptions = {}): DmnReadResult {
-  const read = readFile(bytes);
+export function readDmn(bytes: Uint8Array, { onProblem, meter }: ReadDmnOptions = {}): DmnReadResult {
+  const read = readFile(bytes, meter);
   if (read.ok) return read;
   const { problems = [{ message: read.failure }], ...failure } = read;
   for (const problem of problems) onProblem?.(problem);
   return failure;
 }
 
-function readFile(bytes: Uint8Array): Read {
-  const parsed = parseXml(bytes);
+function readFile(bytes: Uint8Array, meter: DmnReadMeter | undefined): Read {
+  const parsed = parseXml(bytes, meter);
   if (!parsed.ok) return unparsable(parsed.fatal.line, parsed.fatal.message);
   const { root } = parsed.document;
   const schema = dmnSchema(root.namespace);
@@ -60,7 +63,7 @@ function readFile(bytes: Uint8Array): Read {
     return { ok: false, kind: 'UNEXPECTED', failure };
   }
   try {
-    return readDefinitions(root);
+    return readDefinitions(root, meter);
   } catch (error) {
     if (error instanceof MissingElement || error instanceof UnexpectedModel) {
       return { ok: false, kind: 'UNEXPECTED', failure: error.message };
@@ -69,10 +72,10 @@ function readFile(bytes: Uint8Array): Read {
   }
 }
 
-function readDefinitions(definitions: XmlElement): Read {
+function readDefinitions(definitions: XmlElement, meter: DmnReadMeter | undefined): Read {
   const resolved = Requirements.of(definitions);
   if (!resolved.ok) return { ok: false, kind: 'INVALID', failure: resolved.failure };
-  const reader = new ModelReader(resolved.requirements);
+  const reader = new ModelReader(resolved.requirements, meter);
   const decisions = reader.decisions(definitions);
   if (decisions === undefined) {
     const { problems } = reader;

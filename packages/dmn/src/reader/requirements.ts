@@ -75,7 +75,7 @@ function elementsById(root: XmlElement): ReadonlyMap<string, XmlElement> {
   for (let element = open.pop(); element !== undefined; element = open.pop()) {
     const id = element.attribute('id');
     if (id !== undefined) byId.set(id, element);
-    open.push(...element.children);
+    for (const each of element.children) open.push(each);
   }
   return byId;
 }

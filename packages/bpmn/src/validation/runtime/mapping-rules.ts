@@ -1,5 +1,6 @@
 /** Sources and targets of variable mappings. */
 import type { ExpressionCompiler } from '../../expression/expression-compiler.js';
+import { BPMN_LIMIT_MESSAGES, BPMN_LIMITS } from '../../limits.js';
 import type { Rule } from '../rule.js';
 import { checkExpression } from './expression-rules.js';
 
@@ -34,6 +35,7 @@ export function outputRule(compiler: ExpressionCompiler): Rule {
 
 function checkTarget(target: string | undefined): readonly string[] {
   if (!target) return ['Expected path expression but not found.'];
+  if (target.split('.').length > BPMN_LIMITS.maxTargetDepth) return [BPMN_LIMIT_MESSAGES.targetDepth];
   if (!PATH.test(target)) {
     return [
       `Expected path expression '${target}' but doesn't match the pattern '${PATH.source.slice(1, -1)}'.`,

@@ -8,7 +8,10 @@ import {
   type DeploymentEvaluation,
 } from '../../expression/evaluation-failure.js';
 import { numeric, type ExpressionCompiler } from '../../expression/expression-compiler.js';
+import { BPMN_LIMITS } from '../../limits.js';
+import { daysSearched, type Cron } from '../../timer/cron.js';
 import { timerOf } from '../../timer/timer.js';
+import { zoneOf } from '../../timer/zoned-time.js';
 import type { Rule } from '../rule.js';
 
 const KINDS = [
@@ -47,5 +50,17 @@ function timerProblem(
   const evaluation = evaluateConstant(numeric(result.expression), deployment);
   if (!evaluation.ok) return withWarnings(evaluation.failure, evaluation.warnings);
   const timer = timerOf(kind, evaluation.value, result.expression.text, deployment.runtime.zone);
-  return timer.ok ? undefined : withWarnings(timer.message, evaluation.warnings);
+  if (!timer.ok) return withWarnings(timer.message, evaluation.warnings);
+  if (startsProcess && timer.value.kind === 'cron' && typeof evaluation.value === 'string') {
+    meterFirstExecution(timer.value.cron, evaluation.value, deployment);
+  }
+  return undefined;
+}
+
+/** The deployment will search for the first execution day by day, for a hundred years if there is none. */
+function meterFirstExecution(cron: Cron, text: string, { meter, runtime }: DeploymentEvaluation): void {
+  if (meter === undefined) return;
+  meter.evaluationSteps(text.length);
+  const stepsPerDay = Math.ceil(text.length / BPMN_LIMITS.cronCharactersPerStep);
+  meter.evaluationSteps(stepsPerDay * daysSearched(cron, runtime.nowMs, zoneOf(runtime.zone)));
 }

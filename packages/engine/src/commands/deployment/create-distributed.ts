@@ -7,7 +7,6 @@ import { md5 } from '@noble/hashes/legacy.js';
 import { NO_BYTES, type ProcessMetadata, type RecordOf, type ValueOf } from '@grevy/protocol';
 import { acknowledgeDistribution } from '../../behaviours/command-distribution.js';
 import type { Processing } from '../../kernel/processing.js';
-import { isSameChecksum } from './deployed-resource.js';
 import { newDefinitionKeys, replaceStartEventSubscriptions } from './start-events.js';
 
 type File = Pick<ProcessMetadata, 'resourceName' | 'checksum'>;
@@ -15,15 +14,16 @@ type File = Pick<ProcessMetadata, 'resourceName' | 'checksum'>;
 export function createDistributedDeployment(processing: Processing, command: RecordOf<'DEPLOYMENT'>): void {
   const { key, value } = command;
   const { deletedResources } = processing.state;
+  const resourceOf = resourceFinder(value);
   for (const { duplicate, ...metadata } of value.processesMetadata) {
     if (duplicate || deletedResources.has(metadata.processDefinitionKey)) continue;
-    const resource = resourceOf(value, metadata);
+    const resource = resourceOf(metadata);
     processing.event('PROCESS', 'CREATED', metadata.processDefinitionKey, { ...metadata, resource });
   }
   for (const { duplicate, ...metadata } of value.decisionRequirementsMetadata) {
     const { decisionRequirementsKey } = metadata;
     if (duplicate || deletedResources.has(decisionRequirementsKey)) continue;
-    const resource = resourceOf(value, metadata);
+    const resource = resourceOf(metadata);
     processing.event('DECISION_REQUIREMENTS', 'CREATED', decisionRequirementsKey, { ...metadata, resource });
   }
   for (const decision of value.decisionsMetadata) {
@@ -32,12 +32,12 @@ export function createDistributedDeployment(processing: Processing, command: Rec
   }
   for (const { duplicate, ...metadata } of value.formMetadata) {
     if (duplicate || deletedResources.has(metadata.formKey)) continue;
-    const resource = resourceOf(value, metadata);
+    const resource = resourceOf(metadata);
     processing.event('FORM', 'CREATED', metadata.formKey, { ...metadata, resource });
   }
   for (const { duplicate, ...metadata } of value.resourceMetadata) {
     if (duplicate || deletedResources.has(metadata.resourceKey)) continue;
-    const resource = resourceOf(value, metadata);
+    const resource = resourceOf(metadata);
     processing.event('RESOURCE', 'CREATED', metadata.resourceKey, { ...metadata, resource });
   }
   processing.event('DEPLOYMENT', 'CREATED', key, { ...value, resources: [] });
@@ -49,9 +49,18 @@ export function createDistributedDeployment(processing: Processing, command: Rec
 }
 
 /** Several files may have the same name; then the checksum tells them apart. */
-function resourceOf({ resources }: ValueOf<'DEPLOYMENT'>, { resourceName, checksum }: File): Uint8Array {
-  const named = resources.filter((resource) => resource.resourceName === resourceName);
-  const found =
-    named.length === 1 ? named[0] : named.find(({ resource }) => isSameChecksum(md5(resource), checksum));
-  return found?.resource ?? NO_BYTES;
+function resourceFinder({ resources }: ValueOf<'DEPLOYMENT'>): (file: File) => Uint8Array {
+  const byName = new Map<string, Uint8Array | 'several'>();
+  for (const { resourceName, resource } of resources) {
+    byName.set(resourceName, byName.has(resourceName) ? 'several' : resource);
+  }
+  const byChecksum = new Map<string, Uint8Array>();
+  for (const { resourceName, resource } of resources.toReversed()) {
+    if (byName.get(resourceName) === 'several')
+      byChecksum.set(`${md5(resource).join()} ${resourceName}`, resource);
+  }
+  return ({ resourceName, checksum }) => {
+    const named = byName.get(resourceName);
+    return (named === 'several' ? byChecksum.get(`${checksum.join()} ${resourceName}`) : named) ?? NO_BYTES;
+  };
 }

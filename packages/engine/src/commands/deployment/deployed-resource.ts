@@ -4,6 +4,7 @@ import type {
   ModelProblem,
   ModelRejection,
   ReadBpmnOptions,
+  ReadMeter,
   Semantics,
 } from '@grevy/bpmn';
 import type { DmnModel } from '@grevy/dmn';
@@ -64,10 +65,18 @@ export class RejectedResource implements ModelRejection {
   ) {}
 }
 
+/** A resource that was not read to its end, because it or its deployment is too much work (ADR 185). */
+export class ResourceOverBudget extends RejectedResource {
+  constructor(resourceName: string, message: string) {
+    super(`'${resourceName}': ${message}`, [{ message }]);
+  }
+}
+
 /** What the readers of single resources need besides the file. */
 export interface ReadContext {
   /** For the expressions of start events. */
   readonly evaluation: ReadBpmnOptions;
+  readonly meter: ReadMeter;
   /** The resources of this deployment that were accepted before. */
   readonly earlier: readonly DeployedResource[];
   /** Whether processes that would run in circles without ever waiting are accepted (spec 10 §7.6). */

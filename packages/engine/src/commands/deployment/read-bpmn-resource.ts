@@ -9,17 +9,21 @@ import {
 
 export function readBpmnResource(file: ResourceFile, context: ReadContext): BpmnResource | RejectedResource {
   const name = file.resourceName;
-  const read = readBpmn({ name, bytes: file.resource }, context.evaluation);
+  const { evaluation, meter } = context;
+  const read = readBpmn({ name, bytes: file.resource }, { ...evaluation, meter });
   if (!read.ok) return new RejectedResource(read.block, read.problems);
   const { processes, allProcessIds, semantics } = read;
+  const ids = new Set(allProcessIds);
   for (const earlier of context.earlier) {
     if (earlier.kind !== 'bpmn') continue;
-    const duplicate = earlier.processes.find((process) => allProcessIds.includes(process.id));
+    const duplicate = earlier.processes.find((process) => ids.has(process.id));
     if (duplicate === undefined) continue;
     const message = `Duplicated process id in resources '${earlier.resourceName}' and '${name}'`;
     return new RejectedResource(message, [{ message, elementId: duplicate.id }]);
   }
-  const loops = context.allowsStraightThroughLoops ? undefined : checkStraightThroughLoops(name, processes);
+  const loops = context.allowsStraightThroughLoops
+    ? undefined
+    : checkStraightThroughLoops(name, processes, meter);
   if (loops !== undefined) return new RejectedResource(loops.block, loops.problems);
   return { kind: 'bpmn', ...file, processes, allProcessIds, semantics };
 }

@@ -9,24 +9,30 @@ import {
 
 export function readDmnResource(file: ResourceFile, context: ReadContext): DmnResource | RejectedResource {
   const problems: DmnProblem[] = [];
-  const read = readDmn(file.resource, { onProblem: (problem) => problems.push(problem) });
+  const { meter } = context;
+  const read = readDmn(file.resource, { onProblem: (problem) => problems.push(problem), meter });
   if (!read.ok) {
     const named = read.kind === 'UNEXPECTED' ? `'${file.resourceName}': ${read.failure}` : read.failure;
     return new RejectedResource(named, problems);
   }
+  meter.elements(read.model.decisions.length);
   const resource: DmnResource = { kind: 'dmn', ...file, model: read.model };
   return findDuplicateId(resource, context) ?? resource;
 }
 
 /** Ids must be unique in a deployment; within one file the schema takes care of it. */
-function findDuplicateId({ resourceName, model }: DmnResource, { earlier }: ReadContext) {
+function findDuplicateId({ resourceName, model }: DmnResource, { earlier, meter }: ReadContext) {
   const graphs = earlier.filter((resource) => resource.kind === 'dmn');
   const sameGraph = graphs.find((graph) => graph.model.id === model.id);
   if (sameGraph !== undefined) {
     return duplicateId('decision requirements', model.id, sameGraph.resourceName, resourceName);
   }
-  for (const { id } of model.decisions) {
-    const owner = graphs.find((graph) => graph.model.decisions.some((decision) => decision.id === id));
+  const owners = new Map<string, DmnResource | undefined>(model.decisions.map(({ id }) => [id, undefined]));
+  for (const graph of graphs) {
+    meter.lookups(graph.model.decisions.length);
+    for (const { id } of graph.model.decisions) if (owners.has(id)) owners.set(id, graph);
+  }
+  for (const [id, owner] of owners) {
     if (owner !== undefined) return duplicateId('decision', id, owner.resourceName, resourceName);
   }
   return undefined;

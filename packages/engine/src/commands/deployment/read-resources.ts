@@ -5,12 +5,14 @@ import type { ValueOf } from '@grevy/protocol';
 import type { EngineEnvironment } from '../../kernel/environment.js';
 import {
   RejectedResource,
+  ResourceOverBudget,
   type DeployedResource,
   type ReadContext,
   type ResourceFile,
 } from './deployed-resource.js';
 import { missingBindingTargets } from './deployment-bindings.js';
 import { readBpmnResource } from './read-bpmn-resource.js';
+import { BudgetExceededError, ReadBudget, type ReadLimits } from './read-budget.js';
 import { readDmnResource } from './read-dmn-resource.js';
 import { readJsonResource } from './read-json-resource.js';
 
@@ -40,10 +42,15 @@ export function readResources(
     allowsStraightThroughLoops,
   });
   const accepted = files.flatMap(({ resource }) => resource ?? []);
+  const reason = rejectionReasonOf(files);
+  return reason === undefined ? { ok: true, resources: accepted } : { ok: false, reason, accepted };
+}
+
+/** Undefined if no file is rejected. */
+export function rejectionReasonOf(files: readonly ReadFile[]): string | undefined {
   const blocks = files.flatMap(({ rejection }) => rejection?.block ?? []);
-  if (blocks.length === 0) return { ok: true, resources: accepted };
   const introduction = 'Expected to deploy new resources, but encountered the following errors:';
-  return { ok: false, reason: [introduction, ...blocks].join('\n'), accepted };
+  return blocks.length === 0 ? undefined : [introduction, ...blocks].join('\n');
 }
 
 /** What became of one file. One that is bound to something missing has been read, and is rejected all the same. */
@@ -52,17 +59,34 @@ export interface ReadFile {
   readonly rejection?: RejectedResource | undefined;
 }
 
-/** In the order of the files. This needs no state, so it also serves those who have no engine (ADR 136). */
+export interface ReadOptions extends Omit<ReadContext, 'earlier' | 'meter'> {
+  /** Instead of `READ_BUDGET`. */
+  readonly limits?: ReadLimits | undefined;
+}
+
+/**
+ * In the order of the files; if there are too many, the result ends with the first one that is too many. This needs no state,
+ * so it also serves those who have no engine (ADR 136).
+ */
 export function readEachResource(
   files: ValueOf<'DEPLOYMENT'>['resources'],
-  options: Omit<ReadContext, 'earlier'>,
+  { limits, ...options }: ReadOptions,
 ): readonly ReadFile[] {
   const earlier: DeployedResource[] = [];
-  const results = files.map(({ resourceName, resource }): ReadFile => {
-    const read = readResource({ resourceName, resource, checksum: md5(resource) }, { ...options, earlier });
-    if (read instanceof RejectedResource) return { rejection: read };
-    earlier.push(read);
-    return { resource: read };
+  const totalBytes = files.reduce((sum, { resource }) => sum + resource.length, 0);
+  const meter = new ReadBudget(totalBytes, limits);
+  const context = { ...options, earlier, meter };
+  const results = files.slice(0, meter.maxFiles + 1).map(({ resourceName, resource }): ReadFile => {
+    try {
+      meter.beginFile(resource.length);
+      const read = readResource({ resourceName, resource, checksum: md5(resource) }, context);
+      if (read instanceof RejectedResource) return { rejection: read };
+      earlier.push(read);
+      return { resource: read };
+    } catch (error) {
+      if (!(error instanceof BudgetExceededError)) throw error;
+      return { rejection: new ResourceOverBudget(resourceName, error.message) };
+    }
   });
   // The target of a binding may be in a file that could not be read.
   if (earlier.length < files.length) return results;
