@@ -39,7 +39,7 @@ const ALLOWED_IMPORTS = {
   ],
   api: ['protocol'],
   'read-model': ['protocol', 'runtime', 'xml', 'exporter-api', 'api'],
-  rest: ['protocol', 'runtime', 'feel', 'gateway', 'api', 'read-model'],
+  rest: ['protocol', 'runtime', 'gateway', 'api', 'read-model'],
   /** Of `api` the types, `@grevy/api/search` and `@grevy/api/identity`, of `testing` the types of what `grevy coverage` has found. Besides them `plain-words`, `connector-types` and `resource-name` of `@grevy/protocol`. */
   monitor: ['feel', 'api', 'testing'],
   'exporters/jsonl': ['protocol', 'exporter-api'],

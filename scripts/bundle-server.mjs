@@ -22,6 +22,7 @@ const ENTRIES = [
   'server/dist/cluster/replica-thread-main.js',
   'server/dist/gateways/gateway-process-main.js',
   'broker/dist/exporting/exporter-thread-main.js',
+  'gateway/dist/reader/reader-thread-main.js',
   'store/dist/checkpoint-worker.js',
   'store/dist/verify-checkpoint.js',
   'read-model/dist/exporter/read-model-exporter.js',

@@ -9,6 +9,7 @@ import type { IdentityDirectory } from './identity/identity-directory.js';
 import type { ClientJobStreams } from './jobs/client-job-streams.js';
 import type { LongPolling } from './jobs/long-polling.js';
 import type { Logger } from './logger.js';
+import type { Reader } from './reader/reader.js';
 import type { CommandSender } from './routing/command-sender.js';
 import type { Partitions } from './routing/partitions.js';
 import type { GatewaySettings } from './settings.js';
@@ -22,6 +23,7 @@ export interface CommandServices {
   readonly longPolling: LongPolling;
   readonly jobStreams: ClientJobStreams;
   readonly resourceHistory: ResourceHistory;
+  readonly reader: Reader;
   readonly tenants: Tenants;
   readonly identity: IdentityDirectory;
   readonly settings: GatewaySettings;

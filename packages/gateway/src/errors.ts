@@ -292,6 +292,20 @@ export function streamRegistrationFailed(cause: string): GrpcError {
   );
 }
 
+export function readerQueueFull(): GrpcError {
+  return new GrpcError(
+    StatusCode.RESOURCE_EXHAUSTED,
+    'Too many models or expressions are waiting to be read by this gateway. Please try again later.',
+  );
+}
+
+/** Not RESOURCE_EXHAUSTED, because clients would send the same request again. */
+export function readerTaskTooExpensive(limit: string): GrpcError {
+  return invalidArgument(
+    `Expected to read the models or evaluate the expression within ${limit}, but that was not enough. Send smaller files or simpler expressions, or try again if the server is overloaded.`,
+  );
+}
+
 export function shuttingDown(): GrpcError {
   return new GrpcError(
     StatusCode.UNAVAILABLE,

@@ -13,6 +13,7 @@ import { UndeliveredJobs } from './jobs/undelivered-jobs.js';
 import { type Logger, SILENT } from './logger.js';
 import { observedBus } from './observed-bus.js';
 import type { GatewayObserver } from './observer.js';
+import { Reader } from './reader/reader.js';
 import { CommandSender } from './routing/command-sender.js';
 import { Partitions } from './routing/partitions.js';
 import { DEFAULT_SETTINGS, type GatewaySettings, checkSettings } from './settings.js';
@@ -32,6 +33,8 @@ export interface GatewayCoreOptions {
   readonly observer?: GatewayObserver;
   /** Time, timers and randomness; the platform's by default. */
   readonly runtime?: Runtime;
+  /** Whether models and expressions are read on other threads (ADR 185). Servers do that; tests and simulations do not. */
+  readonly readsOnThreads?: boolean;
 }
 
 export interface GatewayLoad {
@@ -90,12 +93,18 @@ export function openGateway(options: GatewayCoreOptions): GatewayCore {
     runtime,
     logger,
   });
+  const reader = new Reader({
+    runtime,
+    requestTimeoutMs: settings.requestTimeoutMs,
+    usesThreads: options.readsOnThreads === true,
+  });
   let closing = false;
   const services: GatewayServices = {
     bus,
     partitions,
     commands,
     resourceHistory: options.resourceHistory ?? WITHOUT_HISTORY,
+    reader,
     tenants,
     identity,
     settings,
@@ -134,7 +143,7 @@ export function openGateway(options: GatewayCoreOptions): GatewayCore {
       await Promise.all([calls.idle(graceMs), connectionsClosed?.()]);
       commands.close();
       identity.close();
-      await undelivered.settled();
+      await Promise.all([undelivered.settled(), reader.close()]);
     },
   };
 }

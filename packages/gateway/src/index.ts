@@ -27,6 +27,7 @@ export {
 } from './connections/connection-spreader.js';
 export { hasProxyHeader, TrustedProxies } from './connections/trusted-proxies.js';
 export { type GatewayHandle, type GatewayOptions, startGateway } from './gateway.js';
+export type { ClusterVariableTexts } from './reader/evaluate-expression.js';
 export { type GatewayCore, type GatewayCoreOptions, type GatewayLoad, openGateway } from './gateway-core.js';
 export { RemoteBus } from './remote-bus.js';
 export type { GatewayServices } from './gateway-service.js';

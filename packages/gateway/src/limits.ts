@@ -30,6 +30,33 @@ export const MAX_MODEL_WARNINGS = 1_000;
 /** Errors whose line and label the rejection of a deployment names; the others are counted. */
 export const MAX_REJECTION_PLACES = 100;
 
+/** Bytes of a deployment that the gateway tries to read on its own thread, before it uses a reader thread (ADR 185). */
+export const MAX_INLINE_DEPLOYMENT_BYTES = 64 * 1024;
+
+/** The budget of that attempt: a few milliseconds, and no evaluation. */
+export const INLINE_READ_BUDGET = {
+  files: 20,
+  xmlNodes: 3_000,
+  elements: 300,
+  feelTokens: 3_000,
+  evaluationSteps: 0,
+  lookups: 100_000,
+  errorCharacters: 20_000,
+} as const;
+
+export const READER_THREAD_LIMITS = {
+  /** Tasks that wait for one reader thread. Further requests get RESOURCE_EXHAUSTED. */
+  maxWaiting: 1_000,
+  /** Those of one user or client, so that nobody can fill the queue alone. */
+  maxWaitingPerCaller: 250,
+  /** A task that runs longer is stopped, unless the request timeout is longer still. The budgets end a task much earlier. */
+  timeoutMs: 10_000,
+  /** After so long without a task the thread ends, and frees its memory. */
+  idleMs: 30_000,
+  /** A task that needs more heap is stopped. */
+  heapMb: 1_024,
+};
+
 /** Characters of a file name, an element id or a description within a warning. */
 export const MAX_WARNING_PART_LENGTH = 500;
 

@@ -240,6 +240,17 @@ describe('an order with an incident, a user task and a message', () => {
 });
 
 describe('checkModels', () => {
+  it('needs the permission to deploy, and is listed only for those who have it', async () => {
+    const files = [{ name: 'order.bpmn', content: modelToXml(ORDER) }];
+    const nobody = await connect(server, caller('nobody', {}));
+    const deployer = await connect(server, caller('deployer', { 'RESOURCE.CREATE': ['*'] }));
+    const namesFor = async ({ client }) => (await client.listTools()).tools.map(({ name }) => name);
+
+    expect(await nobody.error('checkModels', { files })).toMatch(/^FORBIDDEN: /);
+    expect(await deployer.json('checkModels', { files })).toMatchObject({ ok: true });
+    expect(await namesFor(deployer)).toEqual([...(await namesFor(nobody)), 'checkModels']);
+  });
+
   it('reports errors with their line, and the workers that a model needs', async () => {
     const content = modelToXml(ORDER).replace(/encoding="[^"]*"/, 'encoding="UTF-16"');
     const broken = modelToXml(ORDER.replace('process order', 'process broken').replace('=order', '=order +'));

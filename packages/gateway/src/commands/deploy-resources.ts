@@ -9,7 +9,7 @@ import {
 } from '@grevy/protocol';
 import type { UnaryCommand } from '../command.js';
 import { RejectionError } from '../errors.js';
-import { type ModelFile, modelWarnings } from '../model-warnings/model-warnings.js';
+import type { ModelFile } from '../model-warnings/model-warnings.js';
 import { FIRST_PARTITION } from '../routing/round-robin.js';
 
 export interface DeployResources {
@@ -26,10 +26,13 @@ export interface Deployed extends DeploymentWarnings {
 export const deployResources: UnaryCommand<DeployResources, Deployed> = {
   needs: 'admin',
   permission: 'RESOURCE.CREATE',
-  execute: async (request, caller, { commands, tenants, logger }) => {
+  execute: async (request, caller, { commands, tenants, reader, logger }) => {
     const rpc = request.tenantId === undefined ? 'DeployProcess' : 'DeployResource';
     const tenantId = tenants.ofRequest(rpc, request.tenantId ?? DEFAULT_TENANT_ID, caller.access);
-    const resources = request.files.map(({ name, content }) => ({ resourceName: name, resource: content }));
+    const { files } = request;
+    const screening = await reader.screen(files, caller);
+    if (screening.isOverBudget) throw new RejectionError('CREATE', 'INVALID_ARGUMENT', screening.reason);
+    const resources = files.map(({ name, content }) => ({ resourceName: name, resource: content }));
     const { key, value: deployment } = await commands
       .sendTo(
         FIRST_PARTITION,
@@ -43,11 +46,12 @@ export const deployResources: UnaryCommand<DeployResources, Deployed> = {
       )
       .catch(async (error: unknown) => {
         if (!(error instanceof RejectionError) || error.rejectionType !== 'INVALID_ARGUMENT') throw error;
-        // Loaded on demand: it brings the engine's readers, which a standalone gateway needs for nothing else.
-        const { withPlaces } = await import('../model-warnings/rejection-places.js');
-        throw new RejectionError('CREATE', error.rejectionType, withPlaces(error.reason, request.files));
+        const { reason } = error;
+        // The places are a convenience, so a busy reader must not hide the rejection.
+        const withPlaces = await reader.run('placeErrors', { reason, files }, caller).catch(() => reason);
+        throw new RejectionError('CREATE', error.rejectionType, withPlaces);
       });
-    const warnings = modelWarnings(request.files);
+    const { warnings } = screening;
     for (const { resourceName, message } of warnings) {
       // Most clients do not show trailers. In quotes, because a line break in a name would look like a line of the log.
       logger.warn({ resourceName }, `Deployed with a warning: ${JSON.stringify(message)}`);

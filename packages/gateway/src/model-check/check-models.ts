@@ -35,8 +35,8 @@ function distinct(findings: readonly Finding[]): Finding[] {
 }
 
 function* findingsOf(model: ReadModel, targets: ReferenceTargets): Generator<Finding> {
-  const parsed = parseXml(model.content);
-  const document = parsed.ok ? parsed.document : undefined;
+  const parsed = model.isOverBudget ? undefined : parseXml(model.content);
+  const document = parsed?.ok === true ? parsed.document : undefined;
   const places = new ModelPlaces(document);
   for (const problem of model.problems) {
     const kind = isAboutFeatureOf8_10(problem.message) ? 'unsupported-8.10' : 'rejected';

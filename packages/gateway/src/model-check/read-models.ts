@@ -1,6 +1,11 @@
 /** Reads files as one deployment of them all would, and keeps what can be learnt of those that it rejects. */
 import type { ModelProblem } from '@grevy/bpmn';
-import { readEachResource, type DeployedResource, type ReadFile } from '@grevy/engine/deployment';
+import {
+  readEachResource,
+  ResourceOverBudget,
+  type DeployedResource,
+  type ReadFile,
+} from '@grevy/engine/deployment';
 import type { FeelRuntime } from '@grevy/feel';
 
 export interface LocalFile {
@@ -16,6 +21,8 @@ export interface ReadModel extends LocalFile {
   readonly resource: DeployedResource | undefined;
   /** Without those of bindings: a deployment looks at these only when all files can be read, a check always. */
   readonly problems: readonly ModelProblem[];
+  /** Then nothing else may be done with its content. */
+  readonly isOverBudget: boolean;
 }
 
 export function readModels(files: readonly LocalFile[], runtime: FeelRuntime): readonly ReadModel[] {
@@ -26,9 +33,12 @@ export function readModels(files: readonly LocalFile[], runtime: FeelRuntime): r
     );
   const results = read(files);
   return files.map((file, index) => {
-    const { resource, rejection } = results[index] ?? {};
-    if (resource !== undefined) return { ...file, resource, problems: [] };
+    // Of too many files, the last result says so.
+    const { resource, rejection } = results[index] ?? results.at(-1) ?? {};
+    if (resource !== undefined) return { ...file, resource, problems: [], isOverBudget: false };
+    const isOverBudget = rejection instanceof ResourceOverBudget;
     // A file that only shares an id with another one can be read alone.
-    return { ...file, resource: read([file])[0]?.resource, problems: rejection?.problems ?? [] };
+    const alone = isOverBudget ? undefined : read([file])[0]?.resource;
+    return { ...file, resource: alone, problems: rejection?.problems ?? [], isOverBudget };
   });
 }

@@ -18,7 +18,8 @@ export class ReferenceTargets {
   readonly #rejected = new Set<string>();
 
   constructor(models: readonly ReadModel[]) {
-    for (const { resource, content } of models) {
+    for (const { resource, content, isOverBudget } of models) {
+      if (isOverBudget) continue;
       if (resource === undefined) {
         for (const name of namesInRejected(content)) this.#rejected.add(name);
         continue;

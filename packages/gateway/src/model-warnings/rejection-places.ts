@@ -3,7 +3,7 @@
  * as it is, and the places follow it (ADR 136).
  */
 import type { ModelProblem } from '@grevy/bpmn';
-import { readEachResource } from '@grevy/engine/deployment';
+import { readEachResource, ResourceOverBudget } from '@grevy/engine/deployment';
 import { problemInPlainWords } from '@grevy/protocol/plain-words';
 import { parseXml } from '@grevy/xml';
 import { MAX_REJECTION_PLACES } from '../limits.js';
@@ -34,7 +34,7 @@ function* placeLines(reason: string, files: readonly ModelFile[]): Generator<str
   const namedIds = new Set(reason.match(/(?<=- Element: )\S+/g));
   for (const [index, { name, content }] of files.entries()) {
     const rejection = results[index]?.rejection;
-    if (rejection === undefined) continue;
+    if (rejection === undefined || rejection instanceof ResourceOverBudget) continue;
     const isConfirmed = reason.includes(rejection.block);
     const parsed = parseXml(content);
     const places = new ModelPlaces(parsed.ok ? parsed.document : undefined);

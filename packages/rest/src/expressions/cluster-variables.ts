@@ -1,6 +1,6 @@
 /** Cluster variables with their whole values, from the read model. A masked one has the placeholder as its value. */
 import { type ClusterVariable, MAX_PAGE_ITEMS } from '@grevy/api';
-import { camundaContext, type ClusterVariableSource, type FeelContext } from '@grevy/feel';
+import type { ClusterVariableTexts } from '@grevy/gateway';
 import { type Access, narrowedToTenant } from '@grevy/protocol';
 import { clusterVariableId, type Query, type ReadModel } from '@grevy/read-model';
 
@@ -21,12 +21,12 @@ export function withWholeValues(
   return Promise.all(rows.map(whole));
 }
 
-/** What `camunda` is in an expression that is evaluated for a tenant. */
-export async function camundaOfTenant(
+/** What `camunda.vars` has in an expression that is evaluated for a tenant. */
+export async function clusterVariablesOfTenant(
   tenantId: string,
   readModel: ReadModel,
   callerAccess: Access,
-): Promise<FeelContext> {
+): Promise<ClusterVariableTexts> {
   const access = narrowedToTenant(callerAccess, tenantId);
   const values = { GLOBAL: new Map<string, string>(), TENANT: new Map<string, string>() };
   let page: Query['page'] = { kind: 'offset', from: 0, limit: MAX_PAGE_ITEMS };
@@ -38,9 +38,5 @@ export async function camundaOfTenant(
     if (items.length < MAX_PAGE_ITEMS || endCursor === null) break;
     page = { kind: 'after', cursor: endCursor, limit: MAX_PAGE_ITEMS };
   }
-  return camundaContext({ global: sourceOf(values.GLOBAL), tenant: sourceOf(values.TENANT) });
-}
-
-function sourceOf(values: ReadonlyMap<string, string>): ClusterVariableSource {
-  return { get: (name) => values.get(name), names: () => values.keys() };
+  return values;
 }

@@ -76,7 +76,7 @@ function protocolHeaders(headers: IncomingHttpHeaders): Headers {
 }
 
 function serverFor(body: Uint8Array, call: Call): McpServer {
-  const { apiVersion, isReadOnly } = call.services;
+  const { apiVersion } = call.services;
   const mcp = new McpServer(
     { name: 'grevy', title: 'Grevy', version: apiVersion },
     { instructions: INSTRUCTIONS },
@@ -85,7 +85,7 @@ function serverFor(body: Uint8Array, call: Call): McpServer {
   const { server } = mcp;
   server.registerCapabilities({ tools: {} });
   server.setRequestHandler('tools/list', () => ({
-    tools: TOOLS.filter(({ writes }) => !(writes && isReadOnly)).map(({ listing }) => listing),
+    tools: TOOLS.filter((tool) => tool.isListedFor(call)).map(({ listing }) => listing),
   }));
   server.setRequestHandler('tools/call', ({ params: { name } }) => {
     const tool = TOOLS.find(({ listing }) => listing.name === name);

@@ -2,6 +2,8 @@
 import type { Tool as ToolListing } from '@modelcontextprotocol/server';
 import type { Call } from '../call.js';
 import type { Operation } from '../operation.js';
+import { checkPermission } from '../permissions.js';
+import { problemOf } from '../problem.js';
 import type { RestResponse } from '../response.js';
 import { callOperation } from './call-operation.js';
 import { inputSchemaOf } from './input-schema.js';
@@ -19,16 +21,20 @@ interface Definition {
   readonly run?: RunTool;
   /** What a model can do about a result that is too large. */
   readonly ifTooLarge?: string;
+  /** Whether it is listed only for callers who have the role and the permission of its operation. */
+  readonly isRestricted?: true;
 }
 
 export interface Tool {
   readonly listing: ToolListing;
   readonly writes: boolean;
   readonly ifTooLarge: string;
+  isListedFor(call: Call): boolean;
   run(given: ToolArguments, call: Call): Promise<RestResponse>;
 }
 
-export function tool({ name, description, operation, run = callOperation, ifTooLarge }: Definition): Tool {
+export function tool(definition: Definition): Tool {
+  const { name, description, operation, run = callOperation, ifTooLarge, isRestricted } = definition;
   const { writes } = operation;
   return {
     listing: {
@@ -39,6 +45,19 @@ export function tool({ name, description, operation, run = callOperation, ifTooL
     },
     writes,
     ifTooLarge: ifTooLarge ?? `The user can get it with ${operation.method} /v2${operation.path}.`,
+    isListedFor: (call) =>
+      !(writes && call.services.isReadOnly) && (isRestricted !== true || isAllowed(operation, call)),
     run: (given, call) => run(operation, given, call),
   };
+}
+
+function isAllowed(operation: Operation, call: Call): boolean {
+  try {
+    call.checkRole(operation.needs);
+    checkPermission(operation, call);
+    return true;
+  } catch (error) {
+    if (problemOf(error).status === 403) return false;
+    throw error;
+  }
 }

@@ -2,10 +2,11 @@
 import { expressionEvaluationRequest, expressionEvaluationResult } from '@grevy/api';
 import { DEFAULT_TENANT_ID } from '@grevy/protocol';
 import { ok } from '../response.js';
-import { camundaOfTenant } from '../expressions/cluster-variables.js';
-import { evaluateExpression } from '../expressions/evaluation.js';
+import { clusterVariablesOfTenant } from '../expressions/cluster-variables.js';
 import { jsonBody } from '../http/request-body.js';
+import { JsonPart } from '../json-value.js';
 import { operation } from '../operation.js';
+import { invalidArgument } from '../problem.js';
 
 export const EXPRESSION_OPERATIONS = [
   operation({
@@ -16,14 +17,28 @@ export const EXPRESSION_OPERATIONS = [
     permission: 'EXPRESSION.EVALUATE',
     body: jsonBody(expressionEvaluationRequest),
     response: ok(expressionEvaluationResult),
-    handle: ({ body: { expression, variables = '{}', tenantId = '' } }, call) => {
-      const { gateway, runtime } = call.services;
+    handle: async ({ body: { expression, variables = '{}', tenantId = '' } }, call) => {
+      const { gateway } = call.services;
       if (tenantId !== '' && tenantId !== DEFAULT_TENANT_ID) {
         gateway.tenants.ofRequest('EvaluateExpression', tenantId, call.access);
       }
-      return evaluateExpression(expression, variables, runtime, async () =>
-        camundaOfTenant(tenantId || DEFAULT_TENANT_ID, await call.currentReadModel(), call.access),
-      );
+      let outcome = await gateway.reader.run('evaluateExpression', { expression, variables }, call);
+      while (outcome.kind === 'needsClusterVariables') {
+        const readModel = await call.currentReadModel();
+        const clusterVariables = await clusterVariablesOfTenant(
+          tenantId || DEFAULT_TENANT_ID,
+          readModel,
+          call.access,
+        );
+        outcome = await gateway.reader.run(
+          'evaluateExpression',
+          { expression, variables, clusterVariables },
+          call,
+        );
+      }
+      if (outcome.kind === 'failure') throw invalidArgument(outcome.message);
+      const warnings = outcome.warnings.map((message) => ({ message }));
+      return { expression, result: new JsonPart(outcome.json), warnings };
     },
   }),
 ];

@@ -14,7 +14,7 @@ export function inProcessFrontend(
   return {
     serve({ bus, readModel, state }) {
       const resourceHistory = gatewayResourceHistory(readModel, bus, () => state.partitions(true));
-      gateway = openGateway({ bus, logger, resourceHistory, ...settings });
+      gateway = openGateway({ bus, logger, resourceHistory, readsOnThreads: true, ...settings });
       return Promise.resolve({ calls: gateway.calls, readModel: readModel && publicReadModel(readModel) });
     },
     async stopServing() {

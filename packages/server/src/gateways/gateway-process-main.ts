@@ -70,6 +70,7 @@ class GatewayProcessMain {
         bus: this.#bus,
         resourceHistory: this.#resourceHistory,
         isPartOfServer: true,
+        readsOnThreads: true,
         accepted: (take) => {
           this.#take = take;
         },

@@ -32,6 +32,7 @@ export async function startGatewayProcesses(
     settings,
     accepted: ownConnections.accepted,
     isPartOfServer: true,
+    readsOnThreads: true,
   });
   const running = new Set<GatewayProcess>();
   let isServing = false;

@@ -9,6 +9,6 @@ import type { GatewaysOptions, RunningGateways } from './running-gateways.js';
 export async function startGateways(options: GatewaysOptions, processes: number): Promise<RunningGateways> {
   if (processes > 1)
     return (await import('./gateway-processes.js')).startGatewayProcesses(options, processes);
-  const gateway = await startGateway({ ...options, isPartOfServer: true });
+  const gateway = await startGateway({ ...options, isPartOfServer: true, readsOnThreads: true });
   return { ...gateway, metrics: () => Promise.resolve([]), logLevelsChanged: () => undefined };
 }

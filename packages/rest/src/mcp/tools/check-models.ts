@@ -1,10 +1,9 @@
-/** The tool `checkModels`: what `grevy check` reports. It reads nothing of the cluster, so it needs no permission. */
+/** The tool `checkModels`: what `grevy check` reports. It costs as much as a deployment, so it needs the same rights. */
 import { document, listOf, object, text } from '@grevy/api';
-import { checkModels } from '@grevy/gateway/model-check/check-models';
+import { deployResources } from '@grevy/gateway/commands/deploy-resources';
 import type { LocalFile } from '@grevy/gateway/model-check/read-models';
-import { checkReport } from '@grevy/gateway/model-check/report';
-import { feelRuntimeOf } from '../../expressions/evaluation.js';
 import { jsonBody } from '../../http/request-body.js';
+import { JsonPart } from '../../json-value.js';
 import { MAX_CHECKED_FILES } from '../../limits.js';
 import { operation } from '../../operation.js';
 import { invalidArgument } from '../../problem.js';
@@ -18,15 +17,15 @@ export const CHECK_MODELS_OPERATION = operation({
   path: '/grevy/models/check',
   summary: 'Check models without deploying them',
   writes: false,
-  permission: 'none',
+  needs: deployResources.needs,
+  permission: deployResources.permission,
   body: jsonBody(
     object({ files: listOf(object({ name: text, content: text }, 'refused'), MAX_CHECKED_FILES) }, 'refused'),
   ),
   response: ok(document),
-  handle: ({ body: { files } }, call) => {
+  handle: async ({ body: { files } }, call) => {
     if (files.length === 0) throw invalidArgument('Expected at least one file.');
-    const report = checkReport(checkModels(files.map(fileOf), feelRuntimeOf(call.services.runtime)));
-    return { ok: report.summary.errors === 0, ...report };
+    return new JsonPart(await call.services.gateway.reader.run('checkModels', files.map(fileOf), call));
   },
 });
 

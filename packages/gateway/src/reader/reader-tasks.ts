@@ -1,0 +1,45 @@
+/** Everything that a gateway reads or evaluates for a caller. Inputs and results are plain data, so they can cross threads. */
+import type { FeelRuntime } from '@grevy/feel';
+import { checkModels } from '../model-check/check-models.js';
+import type { LocalFile } from '../model-check/read-models.js';
+import { checkReport } from '../model-check/report.js';
+import type { ModelFile } from '../model-warnings/model-warnings.js';
+import { withPlaces } from '../model-warnings/rejection-places.js';
+import { evaluateExpression, type ExpressionOutcome, type ExpressionRequest } from './evaluate-expression.js';
+import { screenDeployment, type Screening } from './screen-deployment.js';
+
+interface Signatures {
+  screenDeployment: { input: readonly ModelFile[]; result: Screening };
+  placeErrors: { input: { readonly reason: string; readonly files: readonly ModelFile[] }; result: string };
+  /** The result is JSON: a text is copied between threads much faster than thousands of objects. */
+  checkModels: { input: readonly LocalFile[]; result: string };
+  evaluateExpression: { input: ExpressionRequest; result: ExpressionOutcome };
+}
+
+export type TaskName = keyof Signatures;
+export type InputOf<Name extends TaskName> = Signatures[Name]['input'];
+export type ResultOf<Name extends TaskName> = Signatures[Name]['result'];
+
+export interface ReaderTask<Name extends TaskName = TaskName> {
+  readonly name: Name;
+  readonly input: InputOf<Name>;
+  readonly clock: Pick<FeelRuntime, 'nowMs' | 'zone'>;
+}
+
+const TASKS: { readonly [Name in TaskName]: (input: InputOf<Name>, runtime: FeelRuntime) => ResultOf<Name> } =
+  {
+    screenDeployment,
+    placeErrors: ({ reason, files }) => withPlaces(reason, files),
+    checkModels: (files, runtime) => {
+      const report = checkReport(checkModels(files, runtime));
+      return JSON.stringify({ ok: report.summary.errors === 0, ...report });
+    },
+    evaluateExpression,
+  };
+
+export function runTask<Name extends TaskName>(
+  { name, input, clock }: ReaderTask<Name>,
+  random: () => number,
+): ResultOf<Name> {
+  return TASKS[name](input, { ...clock, random });
+}
