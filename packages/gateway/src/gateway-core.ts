@@ -13,6 +13,7 @@ import { UndeliveredJobs } from './jobs/undelivered-jobs.js';
 import { type Logger, SILENT } from './logger.js';
 import { observedBus } from './observed-bus.js';
 import type { GatewayObserver } from './observer.js';
+import type { CreateReaderThread } from './reader/reader-thread.js';
 import { Reader } from './reader/reader.js';
 import { CommandSender } from './routing/command-sender.js';
 import { Partitions } from './routing/partitions.js';
@@ -33,8 +34,8 @@ export interface GatewayCoreOptions {
   readonly observer?: GatewayObserver;
   /** Time, timers and randomness; the platform's by default. */
   readonly runtime?: Runtime;
-  /** Whether models and expressions are read on other threads (ADR 185). Servers do that; tests and simulations do not. */
-  readonly readsOnThreads?: boolean;
+  /** From `@grevy/gateway/reader-thread`. Without it, models and expressions are read on the event loop (ADR 185). */
+  readonly createReaderThread?: CreateReaderThread;
 }
 
 export interface GatewayLoad {
@@ -96,7 +97,7 @@ export function openGateway(options: GatewayCoreOptions): GatewayCore {
   const reader = new Reader({
     runtime,
     requestTimeoutMs: settings.requestTimeoutMs,
-    usesThreads: options.readsOnThreads === true,
+    createThread: options.createReaderThread,
   });
   let closing = false;
   const services: GatewayServices = {

@@ -6,7 +6,7 @@ import { NESTED_LOOPS, tasks, timers } from '../../engine/test/support/costly-fi
 import { deployResources } from '../dist/commands/deploy-resources.js';
 import { StatusCode } from '../dist/grpc/status.js';
 import { READER_THREAD_LIMITS } from '../dist/limits.js';
-import { ReaderThread } from '../dist/reader/reader-thread.js';
+import { createReaderThread } from '../dist/reader/reader-thread.js';
 import { Reader } from '../dist/reader/reader.js';
 
 const callerNamed = (name, gone = false) => ({
@@ -17,7 +17,11 @@ const ANNA = callerNamed('anna');
 const sent = ({ resourceName, resource }) => ({ path: resourceName, name: resourceName, content: resource });
 
 describe('a deployment', () => {
-  const reader = new Reader({ runtime: SYSTEM_RUNTIME, requestTimeoutMs: 60_000, usesThreads: true });
+  const reader = new Reader({
+    runtime: SYSTEM_RUNTIME,
+    requestTimeoutMs: 60_000,
+    createThread: createReaderThread,
+  });
   afterAll(() => reader.close());
 
   it.each([
@@ -56,7 +60,10 @@ describe('a deployment', () => {
 
 describe('a reader thread', () => {
   function started(limits) {
-    const thread = new ReaderThread({ ...READER_THREAD_LIMITS, timeoutMs: 60_000, ...limits });
+    const thread = createReaderThread(
+      { ...READER_THREAD_LIMITS, timeoutMs: 60_000, ...limits },
+      SYSTEM_RUNTIME,
+    );
     onTestFinished(() => thread.close());
     const evaluate = (expression, caller = ANNA) =>
       thread

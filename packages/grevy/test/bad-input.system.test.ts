@@ -1,6 +1,7 @@
 // Bad input of every kind: the client gets the error of the reference, the server goes on, and nothing is half done.
 import { status } from '@grpc/grpc-js';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
+import { NESTED_LOOPS, timers } from '../../engine/test/support/costly-files.js';
 import { GatewayCalls } from './support/gateway-calls.js';
 import { ServerProcess } from './support/server-process.js';
 
@@ -37,6 +38,13 @@ const BAD_CALLS: readonly BadCall[] = [
     request: deploy('no xml'),
     code: status.INVALID_ARGUMENT,
     text: /Content is not allowed in prolog/,
+  },
+  {
+    what: 'a model that exceeds its budget',
+    method: 'DeployResource',
+    request: deploy(Buffer.from(timers(300, NESTED_LOOPS).resource)),
+    code: status.INVALID_ARGUMENT,
+    text: /'broken\.bpmn': The file exceeds its budget of 500000 steps/,
   },
   {
     what: 'an empty file',

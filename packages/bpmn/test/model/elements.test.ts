@@ -238,14 +238,15 @@ describe('a file', () => {
     ]);
   });
 
-  it('has static expressions with the type of their text', () => {
+  it('has static expressions that are strings, and retries with the type of their text', () => {
     const types = ['abc', '123', '1.50', '+5', '.5', '1e3', '1E400', '=', ' =x', '0x1'].map((text) => {
       const process = processOf(
-        processFile(extended('serviceTask', `<zeebe:taskDefinition type="${text}"/>`)),
+        processFile(extended('serviceTask', `<zeebe:taskDefinition type="${text}" retries="${text}"/>`)),
       );
       const task = nodeOf(process, 'e', 'SERVICE_TASK');
-      return task.implementation === 'job' && task.job.type.kind === 'static'
-        ? typeof task.job.type.value
+      expect(task).toMatchObject({ job: { type: { kind: 'static', value: text } } });
+      return task.implementation === 'job' && task.job.retries.kind === 'static'
+        ? typeof task.job.retries.value
         : 'feel';
     });
     expect(types.map((type) => (type === 'string' ? 'STRING' : 'NUMBER'))).toEqual([

@@ -1,5 +1,6 @@
 /** A worker thread that runs reader tasks one at a time. It starts with its first task, and ends when it is idle (ADR 185). */
 import { Worker } from 'node:worker_threads';
+import type { Runtime, Timer } from '@grevy/protocol';
 import type { Caller } from '../caller.js';
 import { deadlineExceeded, readerQueueFull, readerTaskTooExpensive, shuttingDown } from '../errors.js';
 import type { READER_THREAD_LIMITS } from '../limits.js';
@@ -13,15 +14,25 @@ interface PendingTask {
   readonly reject: (error: Error) => void;
 }
 
+export type CreateReaderThread = typeof createReaderThread;
+
+/** Servers give this to their gateway. The test engine does not import it, because its bundle has no entry for the thread. */
+export function createReaderThread(limits: typeof READER_THREAD_LIMITS, runtime: Runtime): ReaderThread {
+  return new ReaderThread(limits, runtime);
+}
+
 export class ReaderThread {
   readonly #waiting = new FairQueue<PendingTask>();
   #running: PendingTask | undefined;
   #worker: Worker | undefined;
   /** The timeout of the running task, or else the end of the idle thread. */
-  #timer: NodeJS.Timeout | undefined;
+  #timer: Timer | undefined;
   #isClosed = false;
 
-  constructor(private readonly limits: typeof READER_THREAD_LIMITS) {}
+  constructor(
+    private readonly limits: typeof READER_THREAD_LIMITS,
+    private readonly runtime: Runtime,
+  ) {}
 
   /** Rejects with a `GrpcError` if the queue is full, or if the task takes too much time or memory. */
   run<Name extends TaskName>(task: ReaderTask<Name>, caller: Caller): Promise<ResultOf<Name>> {
@@ -45,7 +56,7 @@ export class ReaderThread {
 
   async close(): Promise<void> {
     this.#isClosed = true;
-    clearTimeout(this.#timer);
+    this.#timer?.cancel();
     for (let pending = this.#running; pending !== undefined; pending = this.#waiting.take()) {
       pending.reject(shuttingDown());
     }
@@ -54,17 +65,19 @@ export class ReaderThread {
   }
 
   #runNext(): void {
-    clearTimeout(this.#timer);
+    this.#timer?.cancel();
     const { timeoutMs, idleMs } = this.limits;
     this.#running = this.#takeAwaitedTask();
     if (this.#running === undefined) {
-      this.#timer = setTimeout(() => void this.#stopWorker(), idleMs).unref();
+      this.#worker?.unref();
+      this.#timer = this.runtime.after(idleMs, () => void this.#stopWorker());
       return;
     }
-    // This timer also keeps the process alive while somebody waits for a result.
-    this.#timer = setTimeout(() => this.#fail(readerTaskTooExpensive(`${timeoutMs} ms`)), timeoutMs);
+    this.#timer = this.runtime.after(timeoutMs, () => this.#fail(readerTaskTooExpensive(`${timeoutMs} ms`)));
     try {
       this.#worker ??= this.#startWorker();
+      // The process stays alive while somebody waits for a result.
+      this.#worker.ref();
       this.#worker.postMessage(this.#running.task);
     } catch (error) {
       this.#fail(new Error('The thread that reads models could not be started.', { cause: error }));
@@ -93,7 +106,6 @@ export class ReaderThread {
       if (worker !== this.#worker) return;
       this.#fail(error.code === 'ERR_WORKER_OUT_OF_MEMORY' ? readerTaskTooExpensive(`${heapMb} MB`) : error);
     });
-    worker.unref();
     return worker;
   }
 

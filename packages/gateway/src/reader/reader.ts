@@ -4,13 +4,13 @@ import type { Caller } from '../caller.js';
 import { INLINE_READ_BUDGET, MAX_INLINE_DEPLOYMENT_BYTES, READER_THREAD_LIMITS } from '../limits.js';
 import { modelWarnings, type ModelFile } from '../model-warnings/model-warnings.js';
 import type { InputOf, ReaderTask, ResultOf, TaskName } from './reader-tasks.js';
-import { ReaderThread } from './reader-thread.js';
+import type { CreateReaderThread, ReaderThread } from './reader-thread.js';
 import type { Screening } from './screen-deployment.js';
 
 export interface ReaderOptions {
   readonly runtime: Runtime;
   readonly requestTimeoutMs: number;
-  readonly usesThreads: boolean;
+  readonly createThread: CreateReaderThread | undefined;
 }
 
 /** The tasks are imported on demand: they bring the engine's readers, which a standalone gateway needs for nothing else. */
@@ -20,19 +20,19 @@ export class Reader {
   readonly #threads: Readonly<Record<TaskName, ReaderThread>> | undefined;
   #zone: string | undefined;
 
-  constructor({ runtime, requestTimeoutMs, usesThreads }: ReaderOptions) {
+  constructor({ runtime, requestTimeoutMs, createThread }: ReaderOptions) {
     this.#runtime = runtime;
-    if (!usesThreads) return;
+    if (createThread === undefined) return;
     const limits = {
       ...READER_THREAD_LIMITS,
       timeoutMs: Math.max(READER_THREAD_LIMITS.timeoutMs, requestTimeoutMs),
     };
-    const deployments = new ReaderThread(limits);
+    const deployments = createThread(limits, runtime);
     this.#threads = {
       screenDeployment: deployments,
       placeErrors: deployments,
-      checkModels: new ReaderThread(limits),
-      evaluateExpression: new ReaderThread(limits),
+      checkModels: createThread(limits, runtime),
+      evaluateExpression: createThread(limits, runtime),
     };
   }
 

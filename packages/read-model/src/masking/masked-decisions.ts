@@ -23,13 +23,16 @@ const EVERY_PART: Exposure = { hasInput: () => true, hasResult: true, hasFailure
 export async function maskedDecisions(rows: readonly Row[], masking: Masking): Promise<readonly Row[]> {
   const { unmasked, names } = masking;
   const exposures = new Map<string, Exposure>();
+  const files = new Map<string, MaskedFile>();
   const masked: Row[] = [];
   for (const row of rows) {
     const key = String(row['decisionDefinitionKey']);
     let exposure = exposures.get(key);
     if (exposure === undefined) {
-      const file = await unmasked.decisionFile(key);
-      exposure = exposureOf(String(row['decisionDefinitionId']), decisionExpressions(file), names);
+      const xml = await unmasked.decisionFile(key);
+      const file = files.get(xml) ?? maskedFileOf(xml, names);
+      files.set(xml, file);
+      exposure = exposureOf(String(row['decisionDefinitionId']), file, names);
       exposures.set(key, exposure);
     }
     masked.push(maskedDecision(row, exposure, names));
@@ -37,20 +40,49 @@ export async function maskedDecisions(rows: readonly Row[], masking: Masking): P
   return masked;
 }
 
-function exposureOf(id: string, decisions: readonly DecisionExpressions[], masked: MaskedNames): Exposure {
+/** What is masked in one DMN file. */
+interface MaskedFile {
+  readonly decisions: readonly DecisionExpressions[];
+  readonly hiddenResults: ReadonlySet<DecisionExpressions>;
+  /** By which expressions refer to those results. */
+  readonly hiddenNames: ReadonlySet<string>;
+}
+
+function namesIn(expression: string): readonly string[] {
+  return [...expression.matchAll(FEEL_TOKEN)].flatMap(([, quoted, plain]) => quoted ?? plain ?? []);
+}
+
+/** A decision may pass on the result of another one, in any order of the file. Each name is followed once. */
+function maskedFileOf(xml: string, masked: MaskedNames): MaskedFile {
+  const decisions = decisionExpressions(xml);
   const hiddenResults = new Set<DecisionExpressions>();
-  const usesMasked = (expression: string): boolean => {
-    const used = [...expression.matchAll(FEEL_TOKEN)].flatMap(([, quoted, plain]) => quoted ?? plain ?? []);
-    const isOfHiddenResult = (name: string) => [...hiddenResults].some(({ names }) => names.includes(name));
-    return used.some((name) => masked.has(name) || isOfHiddenResult(name));
-  };
-  const hasHiddenResult = ({ names, outputNames, results }: DecisionExpressions): boolean =>
-    [...names, ...outputNames].some((name) => masked.has(name)) || results.some(usesMasked);
-  // A decision may pass on the result of another one, in any order of the file.
-  for (let known = -1; known < hiddenResults.size;) {
-    known = hiddenResults.size;
-    for (const decision of decisions.filter(hasHiddenResult)) hiddenResults.add(decision);
+  const usersOfName = new Map<string, Set<DecisionExpressions>>();
+  for (const decision of decisions) {
+    const used = decision.results.flatMap(namesIn);
+    if ([...decision.names, ...decision.outputNames, ...used].some((name) => masked.has(name))) {
+      hiddenResults.add(decision);
+    }
+    for (const name of used) usersOfName.set(name, (usersOfName.get(name) ?? new Set()).add(decision));
   }
+  const hiddenNames = new Set<string>();
+  // A set also visits what is added while it is iterated.
+  for (const { names } of hiddenResults) {
+    for (const name of names) {
+      if (hiddenNames.has(name)) continue;
+      hiddenNames.add(name);
+      for (const user of usersOfName.get(name) ?? []) hiddenResults.add(user);
+    }
+  }
+  return { decisions, hiddenResults, hiddenNames };
+}
+
+function exposureOf(
+  id: string,
+  { decisions, hiddenResults, hiddenNames }: MaskedFile,
+  masked: MaskedNames,
+): Exposure {
+  const usesMasked = (expression: string): boolean =>
+    namesIn(expression).some((name) => masked.has(name) || hiddenNames.has(name));
   const decision = decisions.find((each) => each.id === id);
   if (decision === undefined) return EVERY_PART;
   const hasResult = hiddenResults.has(decision);

@@ -1,5 +1,6 @@
 /** A gateway that listens nowhere, for clients and workers in the same process. */
 import { openGateway, type Logger } from '@grevy/gateway';
+import { createReaderThread } from '@grevy/gateway/reader-thread';
 import { publicReadModel } from '@grevy/read-model';
 import type { EmbeddedOptions, EmbeddedServer } from '../embedded-options.js';
 import { STOP_GRACE_MS } from '../limits.js';
@@ -14,7 +15,7 @@ export function inProcessFrontend(
   return {
     serve({ bus, readModel, state }) {
       const resourceHistory = gatewayResourceHistory(readModel, bus, () => state.partitions(true));
-      gateway = openGateway({ bus, logger, resourceHistory, readsOnThreads: true, ...settings });
+      gateway = openGateway({ bus, logger, resourceHistory, createReaderThread, ...settings });
       return Promise.resolve({ calls: gateway.calls, readModel: readModel && publicReadModel(readModel) });
     },
     async stopServing() {

@@ -4,6 +4,7 @@
  */
 import { Socket } from 'node:net';
 import { RemoteBus, startGateway, type GatewayHandle, type Logger } from '@grevy/gateway';
+import { createReaderThread } from '@grevy/gateway/reader-thread';
 import { FULL_ACCESS } from '@grevy/protocol';
 import { SYSTEM_RUNTIME } from '@grevy/runtime';
 import { collectDefaultMetrics, Registry } from 'prom-client';
@@ -70,7 +71,7 @@ class GatewayProcessMain {
         bus: this.#bus,
         resourceHistory: this.#resourceHistory,
         isPartOfServer: true,
-        readsOnThreads: true,
+        createReaderThread,
         accepted: (take) => {
           this.#take = take;
         },

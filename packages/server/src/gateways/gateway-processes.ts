@@ -10,6 +10,7 @@ import {
   spreadConnections,
   startGateway,
 } from '@grevy/gateway';
+import { createReaderThread } from '@grevy/gateway/reader-thread';
 import { SYSTEM_RUNTIME } from '@grevy/runtime';
 import { GATEWAY_RESTART_MS } from '../limits.js';
 import { LOG_LEVELS, type LogLevel } from './gateway-messages.js';
@@ -32,7 +33,7 @@ export async function startGatewayProcesses(
     settings,
     accepted: ownConnections.accepted,
     isPartOfServer: true,
-    readsOnThreads: true,
+    createReaderThread,
   });
   const running = new Set<GatewayProcess>();
   let isServing = false;

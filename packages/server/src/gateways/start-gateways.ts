@@ -1,5 +1,6 @@
 /** Starts the gateway of a server: in its own thread, or as several processes on one port. */
 import { startGateway } from '@grevy/gateway';
+import { createReaderThread } from '@grevy/gateway/reader-thread';
 import type { GatewaysOptions, RunningGateways } from './running-gateways.js';
 
 /**
@@ -9,6 +10,6 @@ import type { GatewaysOptions, RunningGateways } from './running-gateways.js';
 export async function startGateways(options: GatewaysOptions, processes: number): Promise<RunningGateways> {
   if (processes > 1)
     return (await import('./gateway-processes.js')).startGatewayProcesses(options, processes);
-  const gateway = await startGateway({ ...options, isPartOfServer: true, readsOnThreads: true });
+  const gateway = await startGateway({ ...options, isPartOfServer: true, createReaderThread });
   return { ...gateway, metrics: () => Promise.resolve([]), logLevelsChanged: () => undefined };
 }
