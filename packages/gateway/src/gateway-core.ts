@@ -15,6 +15,8 @@ import { UndeliveredJobs } from './jobs/undelivered-jobs.js';
 import { type Logger, SILENT } from './logger.js';
 import { observedBus } from './observed-bus.js';
 import type { GatewayObserver } from './observer.js';
+import type { CreateReaderThread } from './reader/reader-thread.js';
+import { Reader } from './reader/reader.js';
 import { CommandSender } from './routing/command-sender.js';
 import { Partitions } from './routing/partitions.js';
 import { DEFAULT_SETTINGS, type GatewaySettings, checkSettings } from './settings.js';
@@ -34,6 +36,8 @@ export interface GatewayCoreOptions {
   readonly observer?: GatewayObserver;
   /** Time, timers and randomness; the platform's by default. */
   readonly runtime?: Runtime;
+  /** From `@grevy/gateway/reader-thread`. Without it, models and expressions are read on the event loop (ADR 185). */
+  readonly createReaderThread?: CreateReaderThread;
 }
 
 export interface GatewayLoad {
@@ -94,6 +98,11 @@ export function openGateway(options: GatewayCoreOptions): GatewayCore {
     logger,
   });
   const signOuts = new SignOuts(options.bus, logger, runtime);
+  const reader = new Reader({
+    runtime,
+    requestTimeoutMs: settings.requestTimeoutMs,
+    createThread: options.createReaderThread,
+  });
   let closing = false;
   const services: GatewayServices = {
     bus,
@@ -101,6 +110,7 @@ export function openGateway(options: GatewayCoreOptions): GatewayCore {
     commands,
     audit,
     resourceHistory: options.resourceHistory ?? WITHOUT_HISTORY,
+    reader,
     tenants,
     identity,
     signOuts,
@@ -142,7 +152,7 @@ export function openGateway(options: GatewayCoreOptions): GatewayCore {
       commands.close();
       identity.close();
       signOuts.close();
-      await undelivered.settled();
+      await Promise.all([undelivered.settled(), reader.close()]);
     },
   };
 }
