@@ -1,5 +1,6 @@
 /** `@grevy/read-model`: the record stream as tables that answer queries. */
-export type { Change, Progress } from './progress.js';
+export type { Change, HistoryGap, Progress } from './progress.js';
+export { type MissingHistory, missingHistoryOf } from './missing-history.js';
 export * from './query.js';
 export * from './read-model.js';
 export {
@@ -9,7 +10,10 @@ export {
   type StartedReadModel,
 } from './start-read-model.js';
 export { gapsOf, type Gaps } from './restoring/gaps.js';
-export { replaceReadModel } from './storage/damage.js';
+export { mergeDamagedFile, type SalvageOptions } from './restoring/older-file/merge-damaged-file.js';
+export { mergeOlderFile } from './restoring/older-file/merge-older-file.js';
+export type { MergeResult } from './restoring/older-file/merge-rows.js';
+export { fileToSalvage, replaceReadModel } from './storage/damage.js';
 export { copyPartition, keepOnlyPartition } from './storage/partition-copy.js';
 export { READ_MODEL_VERSION } from './storage/schema.js';
 export { type LogEnds, resourceHistoryOf } from './selection/resource-history.js';

@@ -2,8 +2,9 @@
 import type { Runtime } from '@grevy/protocol';
 import type { Progress } from './progress.js';
 import { Projection } from './projection/projection.js';
-import { isDamage, isMarkedDamaged, markDamaged, moveAside } from './storage/damage.js';
+import { isDamage, isMarkedDamaged, markDamaged, moveAside, planSalvage } from './storage/damage.js';
 import { makeShrinkable } from './storage/free-space.js';
+import { adoptGapsOfOlderReleases } from './storage/history-gaps.js';
 import { forgetIdentity, identityOf } from './storage/identity.js';
 import { openDatabase } from './storage/open-database.js';
 
@@ -25,6 +26,7 @@ export interface PreparedFile {
 /** @throws {ReadModelError} when the file belongs to a newer version, or cannot be read */
 export async function prepareFile(file: string, options: FileOptions): Promise<PreparedFile> {
   const damagedFile = isMarkedDamaged(file) ? moveAside(file, options.runtime.now()) : undefined;
+  if (damagedFile !== undefined) planSalvage(file, damagedFile);
   try {
     return { ...(await inspect(file, options)), damagedFile, shrinkFailure: shrinkFailureOf(file) };
   } catch (error) {
@@ -37,6 +39,7 @@ export async function prepareFile(file: string, options: FileOptions): Promise<P
 async function inspect(file: string, { partitionIds = [1], exportedPosition, runtime }: FileOptions) {
   const database = openDatabase(file);
   try {
+    adoptGapsOfOlderReleases(database);
     // A projection reads from every table, as the exporters will.
     const progress = partitionIds.map((partitionId) => new Projection(database, partitionId).progress);
     const exporterId = () => `read-model-${identityOf(database, runtime)}`;

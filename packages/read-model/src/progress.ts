@@ -9,6 +9,19 @@ export interface Progress {
   readonly recordTimeMs: number;
   /** Epoch milliseconds since which history is complete; undefined if it always was. */
   readonly completeSinceMs: number | undefined;
+  /** What history lacks and retention would still keep, the oldest first. Brokers of older releases do not say it. */
+  readonly gaps?: readonly HistoryGap[];
+}
+
+/** The records after `fromPosition` and up to `untilPosition`, of which history has none or only some. */
+export interface HistoryGap {
+  readonly fromPosition: number;
+  /** Epoch milliseconds; 0 if the gap reaches back to the beginning. */
+  readonly fromMs: number;
+  readonly untilPosition: number;
+  readonly untilMs: number;
+  /** An operator has accepted the loss. */
+  readonly isAccepted: boolean;
 }
 
 export type { Change } from '@grevy/api';

@@ -48,6 +48,8 @@ export interface StartedReadModel extends Gaps {
   };
   /** How far it was in a partition when it was last written. */
   progressOf(partitionId: number): Progress;
+  /** Reads the progress from the file, after somebody else than the exporter has written it. */
+  refreshProgress(): Promise<void>;
   /** Whether anybody has found the file to be damaged. */
   isDamaged(): boolean;
   /** Why it cannot be written or read at present; undefined while it works. */
@@ -83,9 +85,10 @@ export async function startReadModel(options: ReadModelOptions): Promise<Started
   const prepared = await prepareFile(file, options);
   const { exporterId, damagedFile, shrinkFailure } = prepared;
   const args: ReadModelExporterArguments = { file, retention, followsWallClock };
-  const readModel = new RemoteReadModel(file, runtime);
+  const readModel = new RemoteReadModel(file, runtime, retention);
   for (const progress of prepared.progress) readModel.reach(progress);
   const copying = new Set<QueryThread>();
+  const gaps = gapsOf(file, runtime);
   return {
     readModel,
     file,
@@ -99,7 +102,15 @@ export async function startReadModel(options: ReadModelOptions): Promise<Started
       isProjection: true,
       lag: { maxRecords: MAX_RECORDS_BEHIND, then: 'give-up-exporter' },
     },
-    ...gapsOf(file, runtime),
+    ...gaps,
+    async acceptLoss(partitionId) {
+      const progress = await gaps.acceptLoss(partitionId);
+      readModel.reach(progress);
+      return progress;
+    },
+    async refreshProgress() {
+      for (const progress of await readModel.progress()) readModel.reach(progress);
+    },
     progressOf: (partitionId) => readModel.progressOf(partitionId),
     isDamaged: () => isMarkedDamaged(file),
     failure: () => readModel.failure,

@@ -12,9 +12,11 @@ import { processArbitrary } from '../../engine/test/support/random-block.js';
 import { RandomClient, type Roll } from '../../engine/test/support/random-client.js';
 import { TestCluster } from '../../engine/test/support/test-cluster.js';
 import { Projection } from '../src/projection/projection.js';
+import { mergeOlderFile } from '../src/restoring/older-file/merge-older-file.js';
 import { restore } from '../src/restoring/restore.js';
-import { openDatabase } from '../src/storage/open-database.js';
+import { openDatabase, withDatabase } from '../src/storage/open-database.js';
 import type { Database } from '../src/storage/sqlite.js';
+import { shownHistory } from './support/shown-history.js';
 import { truthOf } from './support/engine-truth.js';
 import { storedTruth, wrongCounters } from './support/stored-truth.js';
 
@@ -118,6 +120,49 @@ describe('after random work', { timeout: 60_000 + RUNS * 2_000 }, () => {
       // then it says what the engine says
       expectTruth(partition);
       expect(projection.lacks(records.length + 1)).toBe(false);
+    }, beginAnew);
+  });
+
+  it('a backup fills a gap as far as it reaches, and leaves what is running as the engine has it', async () => {
+    await withRandomWork(async (cluster, roll) => {
+      // Each check makes four files.
+      if (roll(6) > 0) return;
+      const partition = cluster.partition(1);
+      const { records, state } = partition;
+      const fileWith = (count: number) => {
+        const made = newFile();
+        withDatabase(made, (each) => {
+          const filled = new Projection(each, 1);
+          for (const record of records.slice(0, count)) filled.apply(record);
+          filled.write();
+        });
+        return made;
+      };
+      // A log and a backup are cut between the batches of two commands.
+      const cuts = records.flatMap(({ sourceRecordPosition }, index) =>
+        sourceRecordPosition < 0 && index > 0 ? [index] : [],
+      );
+      const [lostUntil = 1, backedUp = 1] = [cuts[roll(cuts.length || 1)], cuts[roll(cuts.length || 1)]];
+      // given a read model that was lost, and filled from the engine's state and the rest of the log
+      beginAnew();
+      const running = runningState(state as never, records.length);
+      await restore(projection, { records: batches(records.slice(lostUntil)), running }, NOW_MS);
+      // when a backup is merged into it, twice
+      const merge = () =>
+        mergeOlderFile(file, fileWith(backedUp), { partitionIds: [1], deletions: [], nowMs: NOW_MS });
+      merge();
+      const merged = shownHistory(database);
+      expect(merge().addedInstances).toBe(0);
+      // then what is running is still right, and only the records between the backup and the log are missing
+      expect(shownHistory(database)).toEqual(merged);
+      expectTruth(partition);
+      const { gaps } = new Projection(database, 1).progress;
+      if (backedUp < lostUntil)
+        expect(gaps).toMatchObject([{ fromPosition: backedUp, untilPosition: lostUntil }]);
+      else {
+        expect(gaps).toEqual([]);
+        expect(merged).toEqual(withDatabase(fileWith(records.length), shownHistory));
+      }
     }, beginAnew);
   });
 });

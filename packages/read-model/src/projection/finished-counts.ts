@@ -19,10 +19,10 @@ export class FinishedCounts {
   }
 
   /** @param hour number of the hour since 1970 */
-  add(process: number, hour: number): void {
+  add(process: number, hour: number, count = 1): void {
     const hours = this.#added.get(process) ?? new Map<number, number>();
     this.#added.set(process, hours);
-    hours.set(hour, (hours.get(hour) ?? 0) + 1);
+    hours.set(hour, (hours.get(hour) ?? 0) + count);
   }
 
   write(): void {

@@ -5,6 +5,10 @@ import { endItem } from './batch-operation.js';
 import type { ProjectedEvent } from './projected-event.js';
 import type { Tables } from './tables.js';
 
+/** Takes the key of the evaluation and the number of the decision in it; 0 stands for all. */
+export const DELETE_DECISION_INSTANCES =
+  'DELETE FROM decisionInstances WHERE evaluation = ?1 AND ?2 IN (0, number)';
+
 export function applyHistoryDeletion(
   tables: Tables,
   { value, timestamp }: ProjectedEvent<'HISTORY_DELETION'>,
@@ -29,11 +33,7 @@ export function deleteHistory(
     tables.changes.touch(resourceKey, tables.processInstances.find(resourceKey)?.definition);
     return removeInstance(tables, resourceKey);
   }
-  tables.statements.add(
-    'DELETE FROM decisionInstances WHERE evaluation = ?1 AND ?2 IN (0, number)',
-    resourceKey,
-    decisionNumber,
-  );
+  tables.statements.add(DELETE_DECISION_INSTANCES, resourceKey, decisionNumber);
   return true;
 }
 

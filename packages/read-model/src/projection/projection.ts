@@ -10,6 +10,7 @@ import { consumerFilter, type AnyRecord, type RecordFor } from '@grevy/protocol'
 import { AuditLog } from '../audit/audit-log.js';
 import { MAX_CACHED_ROWS } from '../limits.js';
 import type { Change, Progress } from '../progress.js';
+import { addGap, readGaps } from '../storage/history-gaps.js';
 import type { Database } from '../storage/sqlite.js';
 import { inTransaction, inTransactionOfSmallStatements } from '../storage/transaction.js';
 import { Authors } from './authors.js';
@@ -112,6 +113,7 @@ export class Projection {
       position: this.#writtenPosition,
       recordTimeMs: this.#recordTimeMs,
       completeSinceMs: this.#completeSinceMs ?? undefined,
+      gaps: this.#completeSinceMs === null ? [] : readGaps(this.database, this.partitionId),
     };
   }
 
@@ -124,9 +126,19 @@ export class Projection {
     return this.#isRestoring || firstPosition > this.#position + 1;
   }
 
-  /** From now on records follow a gap: history is complete since then only, and what runs must be restored. */
-  beginRestoring(sinceMs: number): void {
-    if (!this.#isRestoring) this.#completeSinceMs = sinceMs;
+  /**
+   * From now on records follow a gap: history is complete since then only, and what runs must be restored.
+   * @param next the oldest record that the log still has
+   * @param purgePosition of the command of the last purge; nothing is missing from before it
+   */
+  beginRestoring(next: Pick<AnyRecord, 'position' | 'timestamp'>, purgePosition = 0): void {
+    const fromPosition = Math.max(this.#position, purgePosition);
+    if (next.position > fromPosition + 1) {
+      const from = { fromPosition, fromMs: fromPosition === this.#position ? this.#recordTimeMs : 0 };
+      const until = { untilPosition: next.position - 1, untilMs: next.timestamp };
+      addGap(this.database, this.partitionId, { ...from, ...until, isAccepted: false });
+      this.#completeSinceMs = next.timestamp;
+    }
     this.#isRestoring = true;
   }
 
@@ -165,6 +177,8 @@ export class Projection {
    */
   purge(purge: Purge): void {
     if (purge.changeId <= this.#purgeId) return;
+    // The purge removes what a gap has lost, too.
+    this.#completeSinceMs = null;
     inTransaction(this.database, () => {
       removePurgedRows(this.database, purge);
       this.#storeProgress(purge.changeId, 0);

@@ -1,9 +1,11 @@
 /** Finds and fills the gaps of a read model's file, on any thread. */
 import type { Runtime } from '@grevy/protocol';
 import { writtenChannel, type Written } from '../exporter/written.js';
+import { MAX_UNWRITTEN_ROWS } from '../limits.js';
 import type { Progress } from '../progress.js';
 import { Projection } from '../projection/projection.js';
 import { isDamage, markDamaged } from '../storage/damage.js';
+import { acceptGaps } from '../storage/history-gaps.js';
 import { openDatabase } from '../storage/open-database.js';
 import { restore, type Past } from './restore.js';
 
@@ -13,6 +15,10 @@ export interface Gaps {
   lacks(partitionId: number, firstPosition: number): Promise<boolean>;
   /** Fills the gap, before the partition's exporter opens. */
   restore(partitionId: number, past: Past): Promise<void>;
+  /** Projects records as the exporter would, which must not be open. They have to continue what the file has. */
+  catchUp(partitionId: number, records: Past['records']): Promise<void>;
+  /** Notes that an operator has accepted the loss of what the partition's history lacks now. */
+  acceptLoss(partitionId: number): Promise<Progress>;
 }
 
 /** @param file one that `startReadModel` has opened */
@@ -27,7 +33,25 @@ export function gapsOf(file: string, runtime: Runtime): Gaps {
         await restore(projection, past, runtime.now());
         publish(file, projection.progress);
       }),
+    catchUp: (partitionId, records) =>
+      withProjection(file, partitionId, async (projection) => {
+        for await (const batch of records) {
+          for (const record of batch) projection.apply(record);
+          if (projection.unwritten >= MAX_UNWRITTEN_ROWS) projection.write();
+        }
+        projection.write();
+      }),
+    acceptLoss: (partitionId) =>
+      withProjection(file, partitionId, (projection) => {
+        acceptGaps(projection.tables.database, partitionId);
+        return projection.progress;
+      }),
   };
+}
+
+/** Tells the process what the file says now, after somebody else than an exporter has changed it. */
+export function publishProgress(file: string, partitionId: number): Promise<void> {
+  return withProjection(file, partitionId, (projection) => publish(file, projection.progress));
 }
 
 function publish(file: string, progress: Progress): void {

@@ -29,14 +29,15 @@ export async function restore(
   for await (const batch of records) {
     for (const record of batch) {
       if (record.position > running.position) break;
-      if (isPurged(record, running)) continue;
-      if (!isBegun) projection.beginRestoring(record.timestamp);
+      if (!isBegun) projection.beginRestoring(record, running.purge?.commandPosition);
       isBegun = true;
+      if (isPurged(record, running)) continue;
       projection.apply(record);
       if (projection.unwritten >= MAX_UNWRITTEN_ROWS) projection.write();
     }
   }
-  if (!isBegun) projection.beginRestoring(nowMs);
+  const next = { position: running.position + 1, timestamp: nowMs };
+  if (!isBegun) projection.beginRestoring(next, running.purge?.commandPosition);
   restoreRunning(projection, running, nowMs);
   restoreClusterVariables(projection, running, nowMs);
   replaceGlobalListeners(

@@ -2,6 +2,7 @@
 import { makeKey, MAX_KEY_COUNTER } from '@grevy/protocol';
 import { INSTANCES_PER_CLEANUP, ROWS_PER_CLEANUP } from '../limits.js';
 import type { Projection } from '../projection/projection.js';
+import { primaryKeyOf } from '../storage/primary-key.js';
 import type { Database } from '../storage/sqlite.js';
 import { TABLE_RULES } from '../storage/table-rules.js';
 import { removeInstance } from './remove-instances.js';
@@ -64,7 +65,7 @@ function removeExpiredRows(database: Database, { afterEndMs }: Retention, nowMs:
   let hasMore = false;
   for (const [table, { expired, retentionMs = afterEndMs }] of Object.entries(TABLE_RULES)) {
     if (expired === undefined || retentionMs === null) continue;
-    const key = primaryKeyOf(database, table);
+    const key = primaryKeyOf(database, table).join(', ');
     const { changes } = database
       .prepare(
         `DELETE FROM ${table} WHERE (${key}) IN (SELECT ${key} FROM ${table} WHERE ${expired} LIMIT ?2)`,
@@ -73,11 +74,4 @@ function removeExpiredRows(database: Database, { afterEndMs }: Retention, nowMs:
     hasMore ||= Number(changes) === ROWS_PER_CLEANUP;
   }
   return hasMore;
-}
-
-function primaryKeyOf(database: Database, table: string): string {
-  const columns = database
-    .prepare('SELECT name FROM pragma_table_info(?) WHERE pk > 0 ORDER BY pk')
-    .all(table);
-  return columns.map(({ name }) => String(name)).join(', ') || 'rowid';
 }

@@ -4,7 +4,8 @@ import { TABLE_RULES } from '../storage/table-rules.js';
 import { countElement, countInstance, type CountedElement } from '../projection/life.js';
 import type { Tables } from '../projection/tables.js';
 
-const DELETIONS = Object.entries(TABLE_RULES).flatMap(([table, { ofInstance }]) =>
+/** Statements that take the key of the instance. */
+export const INSTANCE_DELETIONS = Object.entries(TABLE_RULES).flatMap(([table, { ofInstance }]) =>
   ofInstance === undefined ? [] : [`DELETE FROM ${table} WHERE ${ofInstance}`],
 );
 
@@ -27,7 +28,7 @@ export function removeInstance(tables: Tables, key: number): boolean {
     tables.elementInstances.forget(element.key);
   }
   tables.takenFlows.forget(key);
-  for (const deletion of DELETIONS) statements.add(deletion, key);
+  for (const deletion of INSTANCE_DELETIONS) statements.add(deletion, key);
   tables.processInstances.remove(key);
   return true;
 }

@@ -1,8 +1,9 @@
 /**
- * A file that SQLite cannot read is moved aside and kept: perhaps somebody can save history from it. The server goes on
- * with a new one.
+ * A file that SQLite cannot read is moved aside and kept. The server goes on with a new one, into which the readable history is
+ * saved (`restoring/older-file/merge-damaged-file.ts`).
  */
-import { existsSync, renameSync, rmSync, writeFileSync } from 'node:fs';
+import { existsSync, readFileSync, renameSync, rmSync, writeFileSync } from 'node:fs';
+import { basename, dirname, join } from 'node:path';
 
 /** Whether an error says that the file is no database, or not a whole one. */
 export function isDamage(error: unknown): boolean {
@@ -37,8 +38,33 @@ export function replaceReadModel(
   { keepsReplaced, nowMs }: { readonly keepsReplaced: boolean; readonly nowMs: number },
 ): void {
   if (keepsReplaced || isMarkedDamaged(file)) moveAside(file, nowMs);
-  else for (const part of ['', '-wal', '-shm']) rmSync(file + part, { force: true });
+  else removeDatabase(file);
   renameSync(copy, file);
+  endSalvage(file);
+}
+
+/** Removes a file that nobody has open, with its write-ahead log. */
+export function removeDatabase(file: string): void {
+  for (const part of ['', '-wal', '-shm']) rmSync(file + part, { force: true });
+}
+
+/** Remembers that the history of a damaged file has yet to be saved, also over a crash. */
+export function planSalvage(file: string, damagedFile: string): void {
+  writeFileSync(salvageNoteOf(file), basename(damagedFile));
+}
+
+/** The damaged file that `planSalvage` has named; undefined if there is none. */
+export function fileToSalvage(file: string): string | undefined {
+  const note = salvageNoteOf(file);
+  return existsSync(note) ? join(dirname(file), readFileSync(note, 'utf8')) : undefined;
+}
+
+export function endSalvage(file: string): void {
+  rmSync(salvageNoteOf(file), { force: true });
+}
+
+function salvageNoteOf(file: string): string {
+  return `${file}.to-salvage`;
 }
 
 function markOf(file: string): string {

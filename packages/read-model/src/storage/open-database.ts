@@ -7,6 +7,7 @@ import { addValueFunctions } from '../search/value-spellings.js';
 import { durationBucket } from './duration-buckets.js';
 import { keepingStatements } from './kept-statements.js';
 import { countReadRows } from './long-search.js';
+import { SCHEMA_ADDITIONS } from './schema-additions.js';
 import { SCHEMA_STEPS } from './schema.js';
 import { connect, type Database } from './sqlite.js';
 import { inTransaction } from './transaction.js';
@@ -42,10 +43,21 @@ export function openDatabase(file: string, steps: readonly string[] = SCHEMA_STE
           'start the newer version again, or move the file away to begin a new one.',
       );
     }
+    if (version >= SCHEMA_STEPS.length) database.exec(SCHEMA_ADDITIONS);
     return database;
   } catch (error) {
     database.close();
     throw readable(file, error);
+  }
+}
+
+/** Opens the file as `openDatabase` does, for the time of one piece of work. */
+export function withDatabase<Result>(file: string, work: (database: Database) => Result): Result {
+  const database = openDatabase(file);
+  try {
+    return work(database);
+  } finally {
+    database.close();
   }
 }
 
@@ -75,7 +87,7 @@ function migrate(database: Database, steps: readonly string[]): void {
   });
 }
 
-function versionOf(database: Database): number {
+export function versionOf(database: Database): number {
   return Number(database.prepare('PRAGMA user_version').get()?.['user_version']);
 }
 

@@ -1,6 +1,7 @@
 /**
  * The tables, by version. A read model of an older version gets the steps that it lacks: it holds history that is nowhere
- * else, so it is never built anew. Steps of released versions do not change.
+ * else, so it is never built anew. Steps of released versions do not change, and version 8 is the last one: a broker that is
+ * rolled back could not open a later one. What is new goes into `schema-additions.ts` (ADR 186).
  *
  * In all tables:
  *  - keys have the in-memory form of the protocol package, which SQLite stores in 6 bytes;

@@ -24,7 +24,7 @@ const partitionOf = (keyColumn: string): string => `${keyColumn} / ${KEYS_PER_PA
 const FIRST_PARTITION = '1';
 
 const PART_OF_INSTANCE: TableRule = { partition: partitionOf('instance'), ofInstance: 'instance = ?1' };
-const DEPLOYED: TableRule = { partition: null, kept: 'Deployed resources do not expire.' };
+export const DEPLOYED: TableRule = { partition: null, kept: 'Deployed resources do not expire.' };
 const DICTIONARY: TableRule = { partition: null, kept: 'It has one row for each distinct name.' };
 const COUNTER: TableRule = {
   partition: null,
@@ -143,5 +143,6 @@ export const TABLE_RULES: Readonly<Record<string, TableRule>> = {
   names: DICTIONARY,
   actors: DICTIONARY,
   jobActivations: { partition: null, kept: 'It has one row for each job type.' },
+  historyGaps: { partition: 'partition', kept: 'It has one row for each loss of history.' },
   partitions: { partition: 'id', kept: 'It has one row for each partition.' },
 };

@@ -8,6 +8,8 @@ import type { Change, Progress } from '../progress.js';
 import { type ReadModel } from '../read-model.js';
 import type { Request } from '../requests/request.js';
 import { RequestingReadModel } from '../requests/requesting-read-model.js';
+import { withoutExpiredGaps } from '../retention/expired-gaps.js';
+import type { Retention } from '../retention/remove-expired.js';
 import { isDamage, markDamaged } from '../storage/damage.js';
 import { LongSearch } from '../storage/long-search.js';
 import { ReadModelUnavailableError } from '../storage/open-database.js';
@@ -36,6 +38,7 @@ export class RemoteReadModel extends RequestingReadModel implements ReadModel {
   constructor(
     private readonly file: string,
     private readonly runtime: Runtime,
+    private readonly retention: Retention,
   ) {
     super();
     this.#longSearches = new OccasionalThread(file);
@@ -81,16 +84,17 @@ export class RemoteReadModel extends RequestingReadModel implements ReadModel {
     });
   }
 
+  override async progress(): Promise<readonly Progress[]> {
+    const all = await super.progress();
+    return all.map((progress) => withoutExpiredGaps(progress, this.retention, this.runtime.now()));
+  }
+
   /** The newest progress that it has heard of. */
   progressOf(partitionId: number): Progress {
-    return (
-      this.#progress.get(partitionId) ?? {
-        partitionId,
-        position: 0,
-        recordTimeMs: 0,
-        completeSinceMs: undefined,
-      }
-    );
+    const progress = this.#progress.get(partitionId);
+    return progress === undefined
+      ? { partitionId, position: 0, recordTimeMs: 0, completeSinceMs: undefined, gaps: [] }
+      : withoutExpiredGaps(progress, this.retention, this.runtime.now());
   }
 
   /** Takes note of progress, unless it is out of date. */

@@ -6,6 +6,7 @@ import type { Request } from '../requests/request.js';
 import { find, search } from '../search/search.js';
 import { countAll } from '../search/total.js';
 import { copyInto } from '../storage/copy.js';
+import { readGaps } from '../storage/history-gaps.js';
 import { quickly } from '../storage/long-search.js';
 import { openForReading } from '../storage/open-database.js';
 import type { Database } from '../storage/sqlite.js';
@@ -74,6 +75,7 @@ export class RequestHandler {
             position: Number(row['position']),
             recordTimeMs: Number(row['recordTimeMs']),
             completeSinceMs: row['completeSinceMs'] === null ? undefined : Number(row['completeSinceMs']),
+            gaps: readGaps(this.#database, Number(row['id'])),
           }));
     }
   }

@@ -1,0 +1,46 @@
+/** Saves what is readable of a damaged file into the file that has replaced it. */
+import type { HistoryDeletionValue } from '@grevy/protocol';
+import { latestPurgeId } from '../../projection/purge.js';
+import { endSalvage, removeDatabase } from '../../storage/damage.js';
+import { readGaps } from '../../storage/history-gaps.js';
+import { withDatabase } from '../../storage/open-database.js';
+import { publishProgress } from '../gaps.js';
+import { mergeOlderFile, type MergeOptions } from './merge-older-file.js';
+import type { MergeResult } from './merge-rows.js';
+import { salvage, type Salvaged } from './salvage.js';
+
+export interface SalvageOptions extends Omit<MergeOptions, 'deletions'> {
+  /** Brings the new file at least as far as the damaged one was. @returns what was deleted on purpose */
+  readonly catchUp: (positions: Salvaged['positions']) => Promise<readonly HistoryDeletionValue[]>;
+}
+
+export interface SalvageResult extends MergeResult, Pick<Salvaged, 'damagedTables'> {}
+
+/**
+ * It is tried once, unless the process ends meanwhile. The gaps of the new file must have been filled from the engine's state.
+ * @returns undefined if the new file has no gap
+ * @throws when nothing could be saved
+ */
+export async function mergeDamagedFile(
+  file: string,
+  damagedFile: string,
+  options: SalvageOptions,
+): Promise<SalvageResult | undefined> {
+  const salvaged = `${file}.salvaged`;
+  try {
+    const { hasGap, purgeId } = withDatabase(file, (database) => ({
+      hasGap: options.partitionIds.some((id) => readGaps(database, id).length > 0),
+      purgeId: latestPurgeId(database),
+    }));
+    if (!hasGap) return undefined;
+    removeDatabase(salvaged);
+    const { damagedTables, positions } = salvage(damagedFile, salvaged, purgeId);
+    const deletions = await options.catchUp(positions);
+    const result = mergeOlderFile(file, salvaged, { ...options, deletions });
+    for (const partitionId of options.partitionIds) await publishProgress(file, partitionId);
+    return { ...result, damagedTables };
+  } finally {
+    removeDatabase(salvaged);
+    endSalvage(file);
+  }
+}

@@ -1,0 +1,110 @@
+/**
+ * Fills the gaps of a read model from an older file of the same partitions: that of a backup, or what was saved from a damaged
+ * one (ADR 187).
+ *
+ * Invariants:
+ *  1. The current file alone says what is running. Whatever else is open in the older file has ended in a gap.
+ *  2. The current file changes in one transaction, and merging the same file again changes nothing.
+ */
+import type { HistoryDeletionValue } from '@grevy/protocol';
+import type { HistoryGap, Progress } from '../../progress.js';
+import { Projection } from '../../projection/projection.js';
+import { adoptGapsOfOlderReleases, readGaps, replaceGaps } from '../../storage/history-gaps.js';
+import { ReadModelError, withDatabase } from '../../storage/open-database.js';
+import { keepOnlyPartition } from '../../storage/partition-copy.js';
+import type { Database } from '../../storage/sqlite.js';
+import { inTransaction } from '../../storage/transaction.js';
+import { mergeCounters } from './merge-counters.js';
+import { mergeRows, type MergeResult } from './merge-rows.js';
+import { trimOlderFile } from './trim-older-file.js';
+
+export interface MergeOptions {
+  /** The partitions of the current file. */
+  readonly partitionIds: readonly number[];
+  /** What was deleted on purpose, as far as the engine remembers it. */
+  readonly deletions: readonly HistoryDeletionValue[];
+  readonly nowMs: number;
+}
+
+/**
+ * Nobody may write either file meanwhile.
+ * @param olderFile a copy, which is of no use afterwards
+ * @throws {ReadModelError} when the files do not belong together; the current one is then unchanged
+ */
+export function mergeOlderFile(file: string, olderFile: string, options: MergeOptions): MergeResult {
+  const { partitionIds, deletions, nowMs } = options;
+  const [onlyId, ...otherIds] = partitionIds;
+  const hasOthers = (older: Database) => partitionIdsOf(older).some((id) => id !== onlyId);
+  if (onlyId !== undefined && otherIds.length === 0 && withDatabase(olderFile, hasOthers)) {
+    keepOnlyPartition(olderFile, onlyId);
+  }
+  withDatabase(file, adoptGapsOfOlderReleases);
+  const olderProgress = withDatabase(olderFile, (older) => {
+    adoptGapsOfOlderReleases(older);
+    older.prepare('ATTACH ? AS newer').run(file);
+    checkSameOrigin(older);
+    inTransaction(older, () => trimOlderFile(older, deletions, nowMs));
+    return partitionIdsOf(older).map((id) => new Projection(older, id).progress);
+  });
+  return withDatabase(file, (database) => {
+    database.prepare('ATTACH ? AS older').run(olderFile);
+    return inTransaction(database, () => {
+      const result = mergeRows(database);
+      mergeCounters(database, nowMs);
+      for (const progress of olderProgress) {
+        const { partitionId } = progress;
+        replaceGaps(database, partitionId, remainingGaps(readGaps(database, partitionId), progress));
+      }
+      return result;
+    });
+  });
+}
+
+function partitionIdsOf(database: Database): readonly number[] {
+  return database
+    .prepare('SELECT id FROM main.partitions')
+    .all()
+    .map(({ id }) => Number(id));
+}
+
+/** Keys and positions are unique only within one installation, and only until its engine is restored from a backup. */
+function checkSameOrigin(older: Database): void {
+  const finds = (query: string) => older.prepare(query).get() !== undefined;
+  const partitions = 'SELECT 1 FROM main.partitions o LEFT JOIN newer.partitions n USING (id)';
+  if (finds(`${partitions} WHERE o.purgeId < n.purgeId`)) {
+    throw new ReadModelError('The history is from before a purge, which has deleted all of it on purpose.');
+  }
+  if (finds(`${partitions} WHERE o.position > coalesce(n.position, 0)`)) {
+    throw new ReadModelError(
+      'The history goes further than the data of this broker. It is from another installation, or the broker is behind: let it run until it has caught up.',
+    );
+  }
+  const isForeign =
+    finds(`SELECT 1 FROM main.processInstances o JOIN newer.processInstances n USING (key)
+      WHERE o.startedMs > 0 AND n.startedMs > 0 AND o.startedMs <> n.startedMs`) ||
+    finds(`SELECT 1 FROM main.definitions o JOIN newer.definitions n USING (key)
+      JOIN main.processes op ON op.id = o.process JOIN newer.processes np ON np.id = n.process
+      WHERE (op.processId, op.tenantId, o.version) <> (np.processId, np.tenantId, n.version)`);
+  if (isForeign) {
+    throw new ReadModelError(
+      'The history uses the same keys for other instances or definitions. It is from another installation, or from a time that a restore of the engine has undone.',
+    );
+  }
+}
+
+/** The parts of the gaps that the older file lacks too: its own gaps, and everything after its last record. */
+function remainingGaps(gaps: readonly HistoryGap[], older: Progress): readonly HistoryGap[] {
+  const afterEnd = {
+    fromPosition: older.position,
+    fromMs: older.recordTimeMs,
+    untilPosition: Infinity,
+    untilMs: Infinity,
+  };
+  return gaps.flatMap((gap) =>
+    [...(older.gaps ?? []), afterEnd].flatMap((lacking) => {
+      const { fromPosition, fromMs } = lacking.fromPosition > gap.fromPosition ? lacking : gap;
+      const { untilPosition, untilMs } = lacking.untilPosition < gap.untilPosition ? lacking : gap;
+      return fromPosition < untilPosition ? [{ ...gap, fromPosition, fromMs, untilPosition, untilMs }] : [];
+    }),
+  );
+}

@@ -1,0 +1,82 @@
+/** Reads a table of a damaged file in the order of its primary key, and continues behind each page that cannot be read. */
+import { SALVAGED_ROWS_PER_READ } from '../../limits.js';
+import type { Database, SqlRow, SqlValue } from '../../storage/sqlite.js';
+
+type Cursor = readonly SqlValue[];
+
+/** The rows from a cursor on; undefined if a page on the way is damaged. */
+type Read = (cursor: Cursor, limit: number) => readonly SqlRow[] | undefined;
+
+/** Lower than every key and position, also than the negated positions of rejected messages. */
+const LOWEST = -(2 ** 52);
+
+/**
+ * @param primaryKey its columns; a damaged page is skipped by those that hold integers
+ * @returns whether every row could be read
+ */
+export function forReadableRows(
+  damaged: Database,
+  table: string,
+  primaryKey: readonly string[],
+  take: (rows: readonly SqlRow[]) => void,
+): boolean {
+  const key = primaryKey.join(', ');
+  const query = `SELECT * FROM ${table} WHERE (${key}) > (${primaryKey.map(() => '?').join(', ')}) ORDER BY ${key} LIMIT ?`;
+  const read: Read = (cursor, limit) => {
+    try {
+      return damaged.prepare(query).all(...cursor, limit);
+    } catch {
+      return undefined;
+    }
+  };
+  let isWhole = true;
+  let limit = SALVAGED_ROWS_PER_READ;
+  for (let cursor: Cursor | undefined = primaryKey.map(() => LOWEST); cursor !== undefined;) {
+    const rows = read(cursor, limit);
+    const last = rows?.at(-1);
+    const next: Cursor | undefined = last && primaryKey.map((column) => last[column] ?? null);
+    // Damage may also put keys out of order, which must not make the cursor go round in circles.
+    if (rows !== undefined && (next === undefined || isBehind(next, cursor))) {
+      take(rows);
+      cursor = next;
+      limit = Math.min(2 * limit, SALVAGED_ROWS_PER_READ);
+    } else if (limit > 1) {
+      limit = Math.ceil(limit / 2);
+    } else {
+      isWhole = false;
+      cursor = behindDamage(cursor, read);
+    }
+  }
+  return isWhole;
+}
+
+function isBehind(next: Cursor, cursor: Cursor): boolean {
+  const column = next.findIndex((value, index) => value !== cursor[index]);
+  const [value, before] = [next[column], cursor[column]];
+  if (typeof value === 'number') return typeof before === 'number' && value > before;
+  return typeof value === 'string' && (typeof before !== 'string' || value > before);
+}
+
+/** The nearest cursor from which reading works again, found with doubling steps and then by bisection. */
+function behindDamage(cursor: Cursor, read: Read): Cursor | undefined {
+  for (let column = cursor.length - 1; column >= 0; column -= 1) {
+    const start = cursor[column];
+    if (typeof start !== 'number') continue;
+    const at = (value: number) =>
+      cursor.map((each, index) => (index < column ? each : index === column ? value : LOWEST));
+    let failing = start;
+    let working = start + 1;
+    while (read(at(working), 1) === undefined && working < Number.MAX_SAFE_INTEGER) {
+      failing = working;
+      working = Math.min(start + 2 * (working - start), Number.MAX_SAFE_INTEGER);
+    }
+    if (read(at(working), 1) === undefined || working <= start) continue;
+    while (working - failing > 1) {
+      const middle = failing + Math.floor((working - failing) / 2);
+      if (read(at(middle), 1) === undefined) failing = middle;
+      else working = middle;
+    }
+    return at(working);
+  }
+  return undefined;
+}

@@ -1,0 +1,144 @@
+/** Saves the readable history of a damaged file into a sound one, which `mergeOlderFile` can take. The damaged file is not changed. */
+import { closeSync, copyFileSync, existsSync, openSync, readFileSync, writeSync } from 'node:fs';
+import { KEYS_PER_PARTITION } from '../../storage/column-values.js';
+import { removeDatabase } from '../../storage/damage.js';
+import { replaceGaps } from '../../storage/history-gaps.js';
+import { openDatabase, versionOf, withDatabase } from '../../storage/open-database.js';
+import { primaryKeyOf } from '../../storage/primary-key.js';
+import { SCHEMA_STEPS } from '../../storage/schema.js';
+import { connect, type Database, type SqlRow } from '../../storage/sqlite.js';
+import { inTransaction } from '../../storage/transaction.js';
+import { HISTORY_TABLES, NUMBERED_TABLES, SUM_TABLES } from './merged-tables.js';
+import { forReadableRows } from './readable-rows.js';
+
+export interface Salvaged {
+  /** The tables of which rows are lost. */
+  readonly damagedTables: readonly string[];
+  /** The position of the last record that the file had, by partition id. */
+  readonly positions: ReadonlyMap<number, number>;
+}
+
+/** Offsets in the header of a SQLite file (https://www.sqlite.org/fileformat.html#the_database_header). */
+const PAGE_SIZE_OFFSET = 16;
+const PAGE_COUNT_OFFSET = 28;
+
+const SAVED_TABLES = ['partitions', 'historyGaps', ...Object.keys(NUMBERED_TABLES), ...HISTORY_TABLES];
+
+/**
+ * @param target must not exist
+ * @param purgeId the change id of the last purge, in case the file no longer says it
+ * @throws {Error} of SQLite when not even the list of tables can be read
+ */
+export function salvage(damagedFile: string, target: string, purgeId: number): Salvaged {
+  const copy = `${target}.damaged-copy`;
+  try {
+    const damagedTables = copyReadableTables(openCopy(damagedFile, copy), target);
+    return withDatabase(target, (database) => {
+      if (damagedTables.includes('partitions')) estimatePartitions(database, purgeId);
+      const positions = new Map<number, number>();
+      for (const { id, position, recordTimeMs } of database.prepare('SELECT * FROM partitions').all()) {
+        positions.set(Number(id), Number(position));
+        if (damagedTables.length === 0) continue;
+        // Nobody knows which period the lost rows were from.
+        const until = { untilPosition: Number(position), untilMs: Number(recordTimeMs) };
+        replaceGaps(database, Number(id), [{ fromPosition: 0, fromMs: 0, ...until, isAccepted: false }]);
+      }
+      return { damagedTables, positions };
+    });
+  } finally {
+    removeDatabase(copy);
+  }
+}
+
+function openCopy(damagedFile: string, copy: string): Database {
+  const open = (firstPage: Uint8Array): Database => {
+    removeDatabase(copy);
+    for (const part of ['', '-wal']) {
+      if (existsSync(damagedFile + part)) copyFileSync(damagedFile + part, copy + part);
+    }
+    const descriptor = openSync(copy, 'r+');
+    writeSync(descriptor, firstPage, 0, firstPage.length, 0);
+    // Without a page count SQLite goes by the size of the file, and so reads one that was cut short.
+    writeSync(descriptor, new Uint8Array(4), 0, 4, PAGE_COUNT_OFFSET);
+    closeSync(descriptor);
+    const database = connect(copy, false);
+    try {
+      database.prepare('SELECT count(*) FROM sqlite_master').get();
+      return database;
+    } catch (error) {
+      database.close();
+      throw error;
+    }
+  };
+  try {
+    return open(new Uint8Array());
+  } catch {
+    return open(firstPageOfNewFile(copy));
+  }
+}
+
+/** The first page has the header and points to the list of tables. In a file that this version has created, it is always the same. */
+function firstPageOfNewFile(file: string): Uint8Array {
+  removeDatabase(file);
+  withDatabase(file, (database) => database.exec('PRAGMA wal_checkpoint(TRUNCATE)'));
+  const bytes = readFileSync(file);
+  return bytes.subarray(0, bytes.readUInt16BE(PAGE_SIZE_OFFSET));
+}
+
+/** Closes the damaged file. @returns the tables of which rows are lost */
+function copyReadableTables(damaged: Database, target: string): readonly string[] {
+  try {
+    // The file may be of an older version, whose rows are migrated when the target is opened again.
+    const database = openDatabase(target, SCHEMA_STEPS.slice(0, versionOf(damaged) || undefined));
+    try {
+      const has = (table: string) =>
+        damaged.prepare('SELECT 1 FROM sqlite_master WHERE name = ?').get(table) !== undefined;
+      return inTransaction(database, () => {
+        // The sums can be counted again, so no history is lost with them.
+        for (const table of SUM_TABLES.filter(has)) copyTable(damaged, database, table);
+        return SAVED_TABLES.filter((table) => has(table) && !copyTable(damaged, database, table));
+      });
+    } finally {
+      database.close();
+    }
+  } finally {
+    damaged.close();
+  }
+}
+
+/** @returns whether no row is lost */
+function copyTable(damaged: Database, database: Database, table: string): boolean {
+  const insert = (rows: readonly SqlRow[]): void => {
+    const columns = Object.keys(rows[0] ?? {});
+    if (columns.length === 0) return;
+    const statement = database.prepare(
+      `INSERT OR IGNORE INTO ${table} (${columns.join(', ')}) VALUES (${columns.map(() => '?').join(', ')})`,
+    );
+    for (const row of rows) statement.run(...Object.values(row));
+  };
+  if (forReadableRows(damaged, table, primaryKeyOf(database, table), insert)) return true;
+  const numbered = NUMBERED_TABLES[table];
+  if (numbered === undefined) return false;
+  // One page of a dictionary would cost all rows that refer to it. Its unique index has the numbers once more.
+  const uniqueKey = numbered.uniqueKey.join(', ');
+  try {
+    insert(damaged.prepare(`SELECT ${numbered.id}, ${uniqueKey} FROM ${table} ORDER BY ${uniqueKey}`).all());
+    return table !== 'batchOperations';
+  } catch {
+    return false;
+  }
+}
+
+/** The rows of instances say how far each partition had come at least. */
+function estimatePartitions(database: Database, purgeId: number): void {
+  const positions = ['processInstances', 'elementInstances', 'incidents']
+    .map((table) => `SELECT key, coalesce(until, since) AS position FROM ${table}`)
+    .join(' UNION ALL ');
+  database
+    .prepare(
+      `INSERT OR IGNORE INTO partitions (id, position, recordTimeMs, isRestoring, purgeId)
+       SELECT key / ${KEYS_PER_PARTITION}, max(position), 0, 0, ?
+       FROM (${positions} UNION ALL SELECT key, since FROM variables) GROUP BY 1`,
+    )
+    .run(purgeId);
+}

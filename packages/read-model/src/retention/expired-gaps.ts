@@ -1,0 +1,15 @@
+/** A gap in the history stops mattering when retention would have removed everything that it lacks. */
+import type { Progress } from '../progress.js';
+import type { Retention } from './remove-expired.js';
+
+export function withoutExpiredGaps(
+  progress: Progress,
+  { afterEndMs, ofProcess }: Retention,
+  wallClockMs: number,
+): Progress {
+  if (progress.gaps === undefined) return progress;
+  const longestMs = Math.max(...[afterEndMs, ...Object.values(ofProcess)].map((ms) => ms ?? Infinity));
+  // A controlled clock may be ahead, and retention follows it.
+  const nowMs = Math.max(wallClockMs, progress.recordTimeMs);
+  return { ...progress, gaps: progress.gaps.filter(({ untilMs }) => untilMs + longestMs > nowMs) };
+}

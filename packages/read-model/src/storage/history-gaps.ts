@@ -1,0 +1,64 @@
+/**
+ * The table of the periods that a partition's history lacks (ADR 187). It is part of the file, so every copy says what it lacks.
+ *
+ * Invariant: `partitions.completeSinceMs` is the end of one of the partition's gaps, and null if there is none. Older releases
+ * know only that column.
+ */
+import type { HistoryGap } from '../progress.js';
+import { KEYS_PER_PARTITION } from './column-values.js';
+import type { Database } from './sqlite.js';
+
+const PURGE_ID = 'coalesce((SELECT purgeId FROM partitions WHERE id = ?1), 0)';
+
+/** The oldest first. */
+export function readGaps(database: Database, partitionId: number): readonly HistoryGap[] {
+  return database
+    .prepare(`SELECT * FROM historyGaps WHERE partition = ?1 AND purgeId = ${PURGE_ID} ORDER BY fromPosition`)
+    .all(partitionId)
+    .map((row) => ({
+      fromPosition: Number(row['fromPosition']),
+      fromMs: Number(row['fromMs']),
+      untilPosition: Number(row['untilPosition']),
+      untilMs: Number(row['untilMs']),
+      isAccepted: row['isAccepted'] === 1,
+    }));
+}
+
+/** Replaces a gap that begins at the same position. The caller keeps `completeSinceMs` up to date. */
+export function addGap(database: Database, partitionId: number, gap: HistoryGap): void {
+  const { fromPosition, fromMs, untilPosition, untilMs, isAccepted } = gap;
+  database
+    .prepare(`INSERT OR REPLACE INTO historyGaps VALUES (?1, ?2, ?3, ?4, ?5, ${PURGE_ID}, ?6)`)
+    .run(partitionId, fromPosition, fromMs, untilPosition, untilMs, isAccepted ? 1 : 0);
+}
+
+/** No projection of the partition may be open, because it would write its own `completeSinceMs` again. */
+export function replaceGaps(database: Database, partitionId: number, gaps: readonly HistoryGap[]): void {
+  database.prepare('DELETE FROM historyGaps WHERE partition = ?').run(partitionId);
+  for (const gap of gaps) addGap(database, partitionId, gap);
+  database
+    .prepare('UPDATE partitions SET completeSinceMs = ? WHERE id = ?')
+    .run(gaps.at(-1)?.untilMs ?? null, partitionId);
+}
+
+export function acceptGaps(database: Database, partitionId: number): void {
+  database.prepare('UPDATE historyGaps SET isAccepted = 1 WHERE partition = ?').run(partitionId);
+}
+
+/**
+ * An older release notes only when a gap has ended. Such a gap is taken to reach from the beginning to the first instance that
+ * has started since.
+ */
+export function adoptGapsOfOlderReleases(database: Database): void {
+  const unknown = database.prepare(
+    `SELECT id, completeSinceMs, coalesce((
+       SELECT min(since) - 1 FROM processInstances
+       WHERE key / ${KEYS_PER_PARTITION} = p.id AND startedMs >= completeSinceMs AND since > 0), position) AS untilPosition
+     FROM partitions p WHERE completeSinceMs IS NOT NULL
+       AND NOT EXISTS (SELECT 1 FROM historyGaps WHERE partition = p.id AND untilMs = completeSinceMs)`,
+  );
+  for (const { id, completeSinceMs, untilPosition } of unknown.all()) {
+    const until = { untilPosition: Number(untilPosition), untilMs: Number(completeSinceMs) };
+    replaceGaps(database, Number(id), [{ fromPosition: 0, fromMs: 0, ...until, isAccepted: false }]);
+  }
+}

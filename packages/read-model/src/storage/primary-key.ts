@@ -1,0 +1,10 @@
+/** The columns of a table's primary key, in their order. */
+import type { Database } from './sqlite.js';
+
+export function primaryKeyOf(database: Database, table: string): readonly string[] {
+  const columns = database
+    .prepare('SELECT name FROM pragma_table_info(?) WHERE pk > 0 ORDER BY pk')
+    .all(table)
+    .map(({ name }) => String(name));
+  return columns.length > 0 ? columns : ['rowid'];
+}

@@ -1,0 +1,52 @@
+// A broker that is rolled back to 6cc835fd opens the read model that a later version has written, and writes it again (ADR 186).
+import { createHash } from 'node:crypto';
+import { expect, it } from 'vitest';
+import { openDatabase } from '../src/storage/open-database.js';
+import { SCHEMA_ADDITIONS } from '../src/storage/schema-additions.js';
+import { SCHEMA_STEPS } from '../src/storage/schema.js';
+import { connect, type Database } from '../src/storage/sqlite.js';
+
+const ADVICE =
+  'A rolled-back broker could not use this file. Add a table or an index in schema-additions.ts instead (ADR 186).';
+
+/** The SHA-256 of `SCHEMA_STEPS` in 6cc835fd. It never changes. */
+const RELEASED_STEPS = '8df1f8fb696942a771589e5da69ccc9950d297fc33c8a189c0bb00fb26c84a7b';
+
+/** The steps call functions of the server. An addition may use no other ones, because the release does not have them. */
+function released(): Database {
+  const database = connect(':memory:', false);
+  for (const name of ['causeOf', 'causeIdOf', 'durationBucket']) database.function(name, (value) => value);
+  for (const step of SCHEMA_STEPS) database.exec(step);
+  return database;
+}
+
+const objectsOf = (database: Database) =>
+  database.prepare('SELECT type, name, tbl_name, sql FROM sqlite_master').all();
+
+it('has the version, the tables and the indexes of the release', () => {
+  expect(createHash('sha256').update(JSON.stringify(SCHEMA_STEPS)).digest('hex'), ADVICE).toBe(
+    RELEASED_STEPS,
+  );
+  const database = openDatabase(':memory:');
+  expect(database.prepare('PRAGMA user_version').get(), ADVICE).toEqual({ user_version: 8 });
+  expect(objectsOf(database), ADVICE).toEqual(expect.arrayContaining(objectsOf(released())));
+});
+
+it('adds nothing that can make a write of the release fail', () => {
+  const releasedNames = new Set(objectsOf(released()).map(({ name }) => name));
+  const added = objectsOf(openDatabase(':memory:')).filter(({ name }) => !releasedNames.has(name));
+  const constraints = added.filter(
+    ({ type, tbl_name: table, sql }) =>
+      /\bREFERENCES\b/i.test(String(sql)) ||
+      (releasedNames.has(table) && (type === 'trigger' || /^CREATE UNIQUE/i.test(String(sql)))),
+  );
+  expect(added.map(({ name }) => name)).toContain('historyGaps');
+  expect(constraints, ADVICE).toEqual([]);
+});
+
+it('can add all of it to a file of the release at every start', () => {
+  const database = released();
+  database.exec(SCHEMA_ADDITIONS);
+  database.exec(SCHEMA_ADDITIONS);
+  expect(objectsOf(database), ADVICE).toEqual(objectsOf(openDatabase(':memory:')));
+});
