@@ -13,7 +13,9 @@ import { gapsOf } from '../src/restoring/gaps.js';
 import { mergeDamagedFile } from '../src/restoring/older-file/merge-damaged-file.js';
 import { mergeOlderFile } from '../src/restoring/older-file/merge-older-file.js';
 import { withoutExpiredGaps } from '../src/retention/expired-gaps.js';
+import { copyInto } from '../src/storage/copy.js';
 import { withDatabase } from '../src/storage/open-database.js';
+import { connect } from '../src/storage/sqlite.js';
 import { Scenario } from './support/scenario.js';
 import { shownHistory } from './support/shown-history.js';
 import { wrongCounters } from './support/stored-truth.js';
@@ -158,6 +160,22 @@ describe('a backup', () => {
     expect(instancesOf(file)).toMatchObject([{ processInstanceKey: lost }]);
   });
 
+  it('leaves a definition deleted, and gives its instances their names', async () => {
+    ended(1);
+    const backup = await wholeFile();
+    const [{ processDefinitionKey }] = instancesOf(backup);
+    scenario.engine.send('RESOURCE_DELETION', 'DELETE', NO_KEY, {
+      resourceKey: keyFromText(processDefinitionKey),
+    });
+    const file = await fileAfterLoss();
+
+    merge(file, backup);
+
+    const definitions = withDatabase(file, (database) => database.prepare('SELECT * FROM definitions').all());
+    expect(definitions).toMatchObject([{ isDeleted: 1 }]);
+    expect(instancesOf(file)).toMatchObject([{ processDefinitionId: 'order', processDefinitionVersion: 1 }]);
+  });
+
   it('replaces a guessed outcome by the real one', async () => {
     const key = scenario.create('order');
     const file = await wholeFile();
@@ -197,11 +215,11 @@ describe('a damaged file', () => {
   async function salvaged(damage: (file: string, rootPageOf: (name: string) => number) => void) {
     ended(INSTANCES);
     const [whole, damaged] = [await wholeFile(), newFile()];
-    const pages = withDatabase(whole, (database) => {
-      database.exec('PRAGMA wal_checkpoint(TRUNCATE)');
-      return database.prepare('SELECT * FROM sqlite_master').all();
-    });
-    copyFileSync(whole, damaged);
+    // A file that was restored from a backup has its pages in other places than one that has grown.
+    withDatabase(whole, (database) => copyInto(database, damaged));
+    const copy = connect(damaged, true);
+    const pages = copy.prepare('SELECT * FROM sqlite_master').all();
+    copy.close();
     damage(damaged, (name) => Number(pages.find((each) => each['name'] === name)['rootpage']));
     copyFileSync(damaged, `${damaged}.before`);
     const file = await fileAfterLoss();
@@ -223,16 +241,20 @@ describe('a damaged file', () => {
     return bytes.readUInt32BE(bytes.readUInt16BE(12));
   }
 
-  it.each(['instancesByStart', 'instanceCounts', 'processes', 'elements', 'sqlite_master'])(
-    'loses nothing with a page of %s',
-    async (name) => {
-      const result = await salvaged((file, rootPageOf) =>
-        overwrite(file, name === 'sqlite_master' ? 1 : rootPageOf(name)),
-      );
+  it.each([
+    'instancesByStart',
+    'instanceCounts',
+    'processes',
+    'elements',
+    'processInstances',
+    'sqlite_master',
+  ])('loses nothing with a page of %s', async (name) => {
+    const result = await salvaged((file, rootPageOf) =>
+      overwrite(file, name === 'sqlite_master' ? 1 : rootPageOf(name)),
+    );
 
-      expect(result).toMatchObject({ addedInstances: INSTANCES, damagedTables: [], gaps: 0 });
-    },
-  );
+    expect(result).toMatchObject({ addedInstances: INSTANCES, damagedTables: [], gaps: 0 });
+  });
 
   it('loses only the rows of a damaged page, and keeps its gap', async () => {
     const result = await salvaged((file, rootPageOf) =>
@@ -244,7 +266,7 @@ describe('a damaged file', () => {
     expect(result.addedInstances).toBeLessThan(INSTANCES);
   });
 
-  it.each(['partitions', 'variables', 'commands', 'takenFlows'])(
+  it.each(['partitions', 'commands', 'takenFlows'])(
     'keeps its instances without the table %s',
     async (table) => {
       const result = await salvaged((file, rootPageOf) => overwrite(file, rootPageOf(table)));

@@ -1,6 +1,7 @@
 // What searches show of the process instances in a read model, whatever numbers its dictionaries have given to names.
 import { FULL_ACCESS } from '@grevy/protocol';
 import { ENTITIES } from '../../src/entities/entities.js';
+import { HISTORY_TABLES } from '../../src/restoring/older-file/merged-tables.js';
 import type { Database } from '../../src/storage/sqlite.js';
 import { EVERYTHING } from './scenario.js';
 import { search } from './search.js';
@@ -21,5 +22,9 @@ export function shownHistory(database: Database) {
   const flows = database
     .prepare('SELECT instance, elementId, taken FROM takenFlows JOIN elements ON id = element ORDER BY 1, 2')
     .all();
-  return { ...Object.fromEntries(rows), flows };
+  const sizes = HISTORY_TABLES.map((table) => [
+    table,
+    database.prepare(`SELECT count(*) AS n FROM ${table}`).get()?.['n'],
+  ]);
+  return { ...Object.fromEntries(rows), flows, sizes: Object.fromEntries(sizes) };
 }

@@ -99,12 +99,16 @@ function remainingGaps(gaps: readonly HistoryGap[], older: Progress): readonly H
     fromMs: older.recordTimeMs,
     untilPosition: Infinity,
     untilMs: Infinity,
+    isAccepted: false,
   };
   return gaps.flatMap((gap) =>
     [...(older.gaps ?? []), afterEnd].flatMap((lacking) => {
       const { fromPosition, fromMs } = lacking.fromPosition > gap.fromPosition ? lacking : gap;
       const { untilPosition, untilMs } = lacking.untilPosition < gap.untilPosition ? lacking : gap;
-      return fromPosition < untilPosition ? [{ ...gap, fromPosition, fromMs, untilPosition, untilMs }] : [];
+      const isAccepted = gap.isAccepted || lacking.isAccepted;
+      return fromPosition < untilPosition
+        ? [{ fromPosition, fromMs, untilPosition, untilMs, isAccepted }]
+        : [];
     }),
   );
 }

@@ -8,6 +8,7 @@ import { primaryKeyOf } from '../../storage/primary-key.js';
 import { SCHEMA_STEPS } from '../../storage/schema.js';
 import { connect, type Database, type SqlRow } from '../../storage/sqlite.js';
 import { inTransaction } from '../../storage/transaction.js';
+import { HEADER_BYTES, rebuildInteriorPages } from './interior-pages.js';
 import { HISTORY_TABLES, NUMBERED_TABLES, SUM_TABLES } from './merged-tables.js';
 import { forReadableRows } from './readable-rows.js';
 
@@ -18,8 +19,7 @@ export interface Salvaged {
   readonly positions: ReadonlyMap<number, number>;
 }
 
-/** Offsets in the header of a SQLite file (https://www.sqlite.org/fileformat.html#the_database_header). */
-const PAGE_SIZE_OFFSET = 16;
+/** In the header of a SQLite file. */
 const PAGE_COUNT_OFFSET = 28;
 
 const SAVED_TABLES = ['partitions', 'historyGaps', ...Object.keys(NUMBERED_TABLES), ...HISTORY_TABLES];
@@ -51,15 +51,16 @@ export function salvage(damagedFile: string, target: string, purgeId: number): S
 }
 
 function openCopy(damagedFile: string, copy: string): Database {
-  const open = (firstPage: Uint8Array): Database => {
+  const open = (header: Uint8Array): Database => {
     removeDatabase(copy);
     for (const part of ['', '-wal']) {
       if (existsSync(damagedFile + part)) copyFileSync(damagedFile + part, copy + part);
     }
     const descriptor = openSync(copy, 'r+');
-    writeSync(descriptor, firstPage, 0, firstPage.length, 0);
+    writeSync(descriptor, header, 0, header.length, 0);
     // Without a page count SQLite goes by the size of the file, and so reads one that was cut short.
     writeSync(descriptor, new Uint8Array(4), 0, 4, PAGE_COUNT_OFFSET);
+    rebuildInteriorPages(descriptor);
     closeSync(descriptor);
     const database = connect(copy, false);
     try {
@@ -73,16 +74,15 @@ function openCopy(damagedFile: string, copy: string): Database {
   try {
     return open(new Uint8Array());
   } catch {
-    return open(firstPageOfNewFile(copy));
+    return open(headerOfNewFile(copy));
   }
 }
 
-/** The first page has the header and points to the list of tables. In a file that this version has created, it is always the same. */
-function firstPageOfNewFile(file: string): Uint8Array {
+/** Nothing that reading needs from the header differs between two read models of one version. */
+function headerOfNewFile(file: string): Uint8Array {
   removeDatabase(file);
   withDatabase(file, (database) => database.exec('PRAGMA wal_checkpoint(TRUNCATE)'));
-  const bytes = readFileSync(file);
-  return bytes.subarray(0, bytes.readUInt16BE(PAGE_SIZE_OFFSET));
+  return readFileSync(file).subarray(0, HEADER_BYTES);
 }
 
 /** Closes the damaged file. @returns the tables of which rows are lost */
