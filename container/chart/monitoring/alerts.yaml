@@ -92,6 +92,12 @@ groups:
         labels: { severity: warning }
         annotations:
           summary: 'The read model of partition {{ $labels.partition }} is behind on {{ $labels.instance }}.'
+      - alert: GrevyHistoryIncomplete
+        expr: grevy_history_incomplete == 1
+        for: 5m
+        labels: { severity: critical }
+        annotations:
+          summary: 'The history of partition {{ $labels.partition }} on {{ $labels.instance }} is incomplete from {{ $labels.from }} until {{ $labels.until }}. Run "grevy history restore" or "grevy history accept-loss".'
   - name: grevy-cluster
     rules:
       - alert: GrevyPartitionWithoutLeader

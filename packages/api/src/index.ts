@@ -11,6 +11,7 @@ export * from './grevy/incidents.js';
 export * from './grevy/instance-history.js';
 export * from './grevy/jobs.js';
 export * from './grevy/live.js';
+export type { MissingHistory } from './grevy/missing-history.js';
 export * from './grevy/messages.js';
 export * from './grevy/migration.js';
 export * from './grevy/modification.js';

@@ -9,6 +9,7 @@ export {
 export { banHere } from './endpoints/banning.js';
 export { CLUSTER_CHANGES_IDS, type ManagedScaling } from './endpoints/cluster.js';
 export type { GatewayState } from './endpoints/actuator-health.js';
+export type { HistoryControl, HistoryReport } from './endpoints/history.js';
 export { LOGGER_LEVELS, type LoggerLevel, type Loggers } from './endpoints/loggers.js';
 export type {
   RefusedRecordsControl,

@@ -7,6 +7,7 @@ import { banning } from './endpoints/banning.js';
 import { clock } from './endpoints/clock.js';
 import { clusterChanges, type ManagedScaling } from './endpoints/cluster.js';
 import { exporting } from './endpoints/exporting.js';
+import { history, type HistoryControl } from './endpoints/history.js';
 import { jobStreams } from './endpoints/job-streams.js';
 import { loggers, type Loggers } from './endpoints/loggers.js';
 import { partitions } from './endpoints/partitions.js';
@@ -23,6 +24,8 @@ export interface ManagedServer extends ObservedBroker {
   gatewayState(): GatewayState;
   /** Undefined, or absent, when there is no store for them. */
   backups?(): Backups | undefined;
+  /** That of all brokers; undefined until the server has started. */
+  history?(): HistoryControl | undefined;
   /** Those of all brokers; undefined until the server has started. */
   refusedRecords?(): RefusedRecordsControl | undefined;
   /** Undefined until the server has started. */
@@ -68,6 +71,7 @@ export function managementEndpoints(server: ManagedServer): ManagementEndpoints 
     purge(() => server.purge?.()),
     rebalance(broker),
     backups(() => server.backups?.()),
+    history(() => server.history?.()),
   ];
   return {
     endpoints: endpoints.filter(({ id }) => id === undefined || server.isEnabled(id)),

@@ -1,5 +1,6 @@
 /** `@grevy/server`: an embeddable server. Its settings are `@grevy/server/configuration`. */
 import type { restoreBackup as RestoreBackup } from './backup/restore.js';
+import type { restoreHistory as RestoreHistory } from './backup/restore-history.js';
 import type { acceptLoss as AcceptLoss } from './cluster/accept-loss.js';
 import type { startStandaloneGateway as StartStandaloneGateway } from './standalone-gateway.js';
 
@@ -8,6 +9,7 @@ export { COMPATIBLE_VERSION } from './compatible-version.js';
 export { openToOthers } from './open-to-others.js';
 export type { EmbeddedOptions, EmbeddedServer } from './embedded-options.js';
 export type { RestoreOptions } from './backup/restore.js';
+export type { RestoredHistory } from './backup/restore-history.js';
 export type { Server, ServerOptions } from './server-options.js';
 export { startServer } from './start-server.js';
 
@@ -22,3 +24,7 @@ export const acceptLoss: typeof AcceptLoss = async (options) =>
 /** See `backup/restore.ts`. */
 export const restoreBackup: typeof RestoreBackup = async (options) =>
   (await import('./backup/restore.js')).restoreBackup(options);
+
+/** See `backup/restore-history.ts`. */
+export const restoreHistory: typeof RestoreHistory = async (options) =>
+  (await import('./backup/restore-history.js')).restoreHistory(options);

@@ -130,6 +130,26 @@ test.each([
   expect(world.manifests.map(({ backupId }) => backupId)).toEqual(kept);
 });
 
+const WHOLE = { readModel: 'all-partitions', missingHistory: [] };
+const OF_OLDER_RELEASE = { readModel: 'all-partitions' };
+const LACKING = { ...WHOLE, missingHistory: [{ partitionId: 1, from: null, until: '2026-03-01T00:00:00Z' }] };
+
+test.each([
+  ['the last backup with complete history', [WHOLE, WHOLE, LACKING, LACKING], [2, 4]],
+  ['that one although a later one has no read model', [WHOLE, {}, LACKING], [1, 3]],
+  ['all that may be the last one', [OF_OLDER_RELEASE, OF_OLDER_RELEASE, LACKING, LACKING], [1, 2, 4]],
+  ['only the newest once history is complete again', [WHOLE, LACKING, WHOLE], [3]],
+  ['only the newest of a server without a read model', [WHOLE, {}, {}], [3]],
+])('retention keeps %s', async (_, histories, kept) => {
+  const world = cluster({ retention: { windowMs: HOUR, cleanupSchedule: { intervalMs: HOUR } } });
+  histories.forEach((history, index) =>
+    world.put(index + 1, MIDNIGHT - 9 * HOUR, { isScheduled: true, ...history }),
+  );
+  world.start(0);
+  await world.passUntil(11);
+  expect(world.manifests.map(({ backupId }) => backupId)).toEqual(kept);
+});
+
 const PREFIX = 'CAMUNDA_DATA_PRIMARYSTORAGE_BACKUP';
 const STORE = { [`${PREFIX}_STORE`]: 'FILESYSTEM', [`${PREFIX}_FILESYSTEM_BASEPATH`]: 'backups' };
 const load = (environment) => loadConfiguration({ environment, files: [], flags: {} }).server.backups;

@@ -2,7 +2,8 @@
 import { listOf, object } from '../schema/composites.js';
 import type { Result } from '../schema/result.js';
 import { choice, date, flag, int64, integer, text } from '../schema/scalars.js';
-import { nullable } from '../schema/schema.js';
+import { nullable, optional } from '../schema/schema.js';
+import { missingHistory } from './missing-history.js';
 
 const clusterBroker = object({
   nodeId: integer,
@@ -54,6 +55,8 @@ const backup = object({
   state: choice('DOES_NOT_EXIST', 'IN_PROGRESS', 'COMPLETED', 'FAILED', 'INCOMPLETE'),
   startDate: nullable(date),
   failureReason: nullable(text),
+  /** Only if the backup's history is incomplete. */
+  missingHistory: optional(listOf(missingHistory)),
 });
 
 export const backupList = object({

@@ -3,6 +3,7 @@ import { listOf, object } from '../schema/composites.js';
 import { type Result, typedAs } from '../schema/result.js';
 import { choice, date, document, flag, int64, integer, text } from '../schema/scalars.js';
 import { nullable, optional } from '../schema/schema.js';
+import { missingHistory } from './missing-history.js';
 
 const partitionStatus = object({
   partitionId: integer,
@@ -25,6 +26,8 @@ export const serverHealth = object({
   /** Those that have a leader. */
   partitions: listOf(partitionStatus),
   partitionsCount: integer,
+  /** Only while history is missing that retention would still keep, and nobody has accepted the loss. */
+  missingHistory: optional(listOf(missingHistory)),
   disk: nullable(object({ freeBytes: int64, neededBytes: int64 })),
   isReadOnly: flag,
   /** Null where nobody needs to sign in. `groups` has ids and names, since a task may name a group by either. */

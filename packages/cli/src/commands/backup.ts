@@ -7,6 +7,7 @@ import { lineWidth, printResult, type OutputOptions } from '../terminal/output.j
 import { ProgressLine } from '../terminal/progress-line.js';
 import { formatDate } from '../terminal/format-date.js';
 import { tableText, type Column } from '../terminal/table.js';
+import { formatMissingPeriod, formatMissingPeriods, type MissingPeriod } from './format-missing-history.js';
 
 export interface BackupOptions extends ManagementOptions, OutputOptions {}
 
@@ -19,6 +20,7 @@ interface Backup {
   readonly backupId: number;
   readonly state: string;
   readonly failureReason?: string;
+  readonly missingHistory?: readonly MissingPeriod[];
   readonly details: readonly { readonly createdAt?: string }[];
 }
 
@@ -31,7 +33,7 @@ const COLUMNS: readonly Column<Backup>[] = [
     title: 'CREATED',
     cell: ({ details }) => formatDate(details.flatMap(({ createdAt }) => createdAt ?? []).sort()[0] ?? null),
   },
-  { title: 'REASON', cell: ({ failureReason = '' }) => failureReason, canBeCut: true },
+  { title: 'REASON', cell: (backup) => backup.failureReason ?? historyNote(backup), canBeCut: true },
 ];
 
 /**
@@ -51,7 +53,13 @@ export async function createBackup(id: string | undefined, options: CreateBackup
   if (backup.state !== 'COMPLETED') {
     throw new CommandFailure(`Backup ${backupId} has failed: ${backup.failureReason ?? backup.state}`);
   }
-  printResult(options, `Backup ${backupId} is complete.`, backup);
+  const { missingHistory } = backup;
+  const text =
+    missingHistory === undefined
+      ? `Backup ${backupId} is complete.`
+      : `Backup ${backupId} is taken, but its history is incomplete:\n${formatMissingPeriods(missingHistory)}\n` +
+        'Keep an earlier backup, and restore the history from it with "grevy history restore".';
+  printResult(options, text, backup);
 }
 
 export async function listBackups(options: BackupOptions): Promise<void> {
@@ -67,6 +75,12 @@ export async function deleteBackup(id: string, options: BackupOptions): Promise<
   await managementRequest(options, 'GET', `${BACKUPS}/${backupId}`);
   await managementRequest(options, 'DELETE', `${BACKUPS}/${backupId}`);
   printResult(options, `Backup ${backupId} is deleted.`, { backupId, deleted: true });
+}
+
+function historyNote({ missingHistory }: Backup): string {
+  return missingHistory === undefined
+    ? ''
+    : `Incomplete history: ${missingHistory.map(formatMissingPeriod).join(', ')}`;
 }
 
 async function finishedBackup(backupId: number, options: BackupOptions): Promise<Backup> {

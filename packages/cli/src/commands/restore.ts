@@ -1,5 +1,5 @@
 /** `grevy restore`: a backup becomes a data directory. */
-import { restoreBackup } from '@grevy/server';
+import { restoreBackup, type RestoreOptions } from '@grevy/server';
 import { UsageFailure } from '../terminal/failure.js';
 import { failCommand, settingsOfServer, type StoppedServerOptions } from './stopped-server.js';
 
@@ -9,19 +9,12 @@ export interface RestoreCommandOptions extends StoppedServerOptions {
 
 /** @throws CommandFailure when the backup is not whole, or the data directory is not empty */
 export async function restore({ backupId, ...server }: RestoreCommandOptions): Promise<void> {
-  if (!/^[1-9]\d{0,15}$/.test(backupId)) throw new UsageFailure(`--backup-id is a number, not '${backupId}'`);
-  const { dataDirectory, backups, partitionCount = 1, cluster, gateway } = settingsOfServer(server);
-  if (backups === undefined) {
-    throw new UsageFailure(
-      'No backup store is configured: set zeebe.broker.data.backup.store and its directory.',
-    );
-  }
-  if (dataDirectory === undefined)
-    throw new UsageFailure('A backup cannot be restored into an ephemeral server.');
+  const id = backupIdOf(backupId);
+  const { dataDirectory, backups, partitionCount = 1, cluster, gateway } = restoreSettings(server);
   const report = (text: string): void => console.log(text);
   const clusterId = gateway?.settings?.clusterId;
   const options = {
-    backupId: Number(backupId),
+    backupId: id,
     backups,
     dataDirectory,
     partitionCount,
@@ -31,4 +24,25 @@ export async function restore({ backupId, ...server }: RestoreCommandOptions): P
   };
   await restoreBackup(options).catch(failCommand);
   report(`Backup ${backupId} is restored in ${dataDirectory}.`);
+}
+
+/** @throws UsageFailure when it is no number */
+export function backupIdOf(option: string): number {
+  if (/^[1-9]\d{0,15}$/.test(option)) return Number(option);
+  throw new UsageFailure(`--backup-id is a number, not '${option}'`);
+}
+
+/** @throws UsageFailure when the settings have no backup store or no data directory */
+export function restoreSettings(
+  server: StoppedServerOptions,
+): ReturnType<typeof settingsOfServer> & Pick<RestoreOptions, 'dataDirectory' | 'backups'> {
+  const { dataDirectory, backups, ...settings } = settingsOfServer(server);
+  if (backups === undefined) {
+    throw new UsageFailure(
+      'No backup store is configured: set zeebe.broker.data.backup.store and its directory.',
+    );
+  }
+  if (dataDirectory === undefined)
+    throw new UsageFailure('A backup cannot be restored into an ephemeral server.');
+  return { ...settings, dataDirectory, backups };
 }

@@ -9,6 +9,7 @@ import { addBackupCommands } from './backup-commands.js';
 import { addClusterCommands } from './cluster-commands.js';
 import type { ConfigOptions } from './config.js';
 import type { ConnectorsCommandOptions } from './connectors.js';
+import { addHistoryCommands } from './history-commands.js';
 import { addRefusedCommands } from './refused-commands.js';
 import type { RestoreCommandOptions } from './restore.js';
 import type { StartOptions } from './start-flags.js';
@@ -91,6 +92,9 @@ export function addServerCommands(program: Command): void {
       const { restore } = await import('./restore.js');
       await restore(options);
     });
+  addHistoryCommands(program)
+    .option(...DATA)
+    .option(...CONFIG);
   program
     .command('log')
     .summary('Repair the log of a cluster')

@@ -55,6 +55,14 @@ async function backUp(server: RunningServer, backupId: number) {
   await expect.poll(backup, SLOW).toMatchObject({ state: 'COMPLETED' });
 }
 
+/** Those that report missing history, or the status of a request that has failed. */
+async function brokersWithGap({ managementAddress }: RunningServer) {
+  const { status, body } = await new ManagementCalls(managementAddress).get('/actuator/history');
+  return status === 200
+    ? [...new Set(body.missingHistory.map(({ brokerId }) => brokerId))].sort()
+    : { status };
+}
+
 const readModelOf = (nodeId: number) => join(cluster.directory, String(nodeId), 'read-model');
 
 /** Stops a broker, puts older read models in the place of its own, and starts it. */
@@ -175,6 +183,26 @@ describe.skipIf(NATS_SERVER === undefined)(
 
       await expect.poll(() => count(broker, { isOutcomeUnknown: true }), SLOW).toBe(4);
       expect(await count(broker, { state: 'COMPLETED' })).toBe(0);
+      expect(await count(broker, { state: 'ACTIVE' })).toBe(4);
+      await expect.poll(() => broker.output(), SLOW).toMatch(/is incomplete between .*grevy history restore/);
+      await expect.poll(() => brokersWithGap(broker), SLOW).toEqual(nodeIds);
+      expect((await send(broker, 'GET', '/grevy/health')).body.missingHistory).toHaveLength(
+        PARTITIONS.length,
+      );
+    });
+
+    it('is restored from a backup on one broker, from which the others fetch it', async () => {
+      await cluster.stopBroker(1);
+
+      const restored = await cluster.run(1, ['history', 'restore']);
+      const broker = await cluster.startBroker(1);
+
+      expect(restored).toMatchObject({
+        exitCode: 0,
+        stdout: expect.stringContaining('No history is missing'),
+      });
+      await expect.poll(() => brokersWithGap(broker), SLOW).toEqual([]);
+      await expect.poll(() => cancelled(broker), SLOW).toBe(ENDED + 4);
       expect(await count(broker, { state: 'ACTIVE' })).toBe(4);
     });
   },

@@ -65,4 +65,5 @@ test('new partitions take instances and serve an open job stream, and their mess
     await post('/messages/publication', { name: 'paid', correlationKey, timeToLive: 60_000 });
   await expect.poll(() => found('process-instances', { state: 'COMPLETED' }), WAIT).toHaveLength(3);
   expect(await found('process-definitions')).toHaveLength(1);
+  expect((await send(server, 'GET', '/grevy/health')).body).not.toHaveProperty('missingHistory');
 }, 180_000);

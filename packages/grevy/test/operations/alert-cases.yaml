@@ -45,6 +45,8 @@ tests:
         values: 2x19 3x40
       - series: grevy_read_model_lag_seconds{job="grevy", instance="a", partition="1"}
         values: 1x19 30x40
+      - series: grevy_history_incomplete{job="grevy", instance="a", partition="1", from="the beginning", until="2026-03-01T12:00:00.000Z"}
+        values: _x20 1x40
       - series: grevy_partition_has_leader{job="grevy", instance="a", partition="1"}
         values: 0x60
       - series: grevy_partition_has_leader{job="grevy", instance="b", partition="1"}
@@ -165,6 +167,21 @@ tests:
         exp_alerts:
           - exp_labels: { severity: warning, job: grevy, instance: a, partition: '1' }
             exp_annotations: { summary: The read model of partition 1 is behind on a. }
+      - { alertname: GrevyHistoryIncomplete, eval_time: 19m }
+      - alertname: GrevyHistoryIncomplete
+        eval_time: 45m
+        exp_alerts:
+          - exp_labels:
+              {
+                severity: critical,
+                job: grevy,
+                instance: a,
+                partition: '1',
+                from: the beginning,
+                until: '2026-03-01T12:00:00.000Z',
+              }
+            exp_annotations:
+              summary: The history of partition 1 on a is incomplete from the beginning until 2026-03-01T12:00:00.000Z. Run "grevy history restore" or "grevy history accept-loss".
       - { alertname: GrevyPartitionWithoutLeader, eval_time: 19m }
       - alertname: GrevyPartitionWithoutLeader
         eval_time: 45m

@@ -2,6 +2,7 @@
 import type { Backup, BackupList } from '@grevy/api';
 import { counted } from '../format/numbers.js';
 import { agoText } from '../format/times.js';
+import { missingHistoryText } from '../frame/missing-history.js';
 import { Time } from '../parts/time.js';
 import { get } from '../server/request.js';
 import { usePolledQuery } from '../server/use-polled-query.js';
@@ -40,16 +41,26 @@ export function Backups() {
             </tr>
           </thead>
           <tbody>
-            {items.slice(0, SHOWN_BACKUPS).map(({ backupId, state, failureReason, startDate }) => (
-              <tr key={backupId}>
-                <td class="num">{backupId}</td>
-                <td class={state === 'COMPLETED' || state === 'IN_PROGRESS' ? '' : 'red wraps'}>
-                  {STATES[state]}
-                  {failureReason !== null && `: ${failureReason}`}
-                </td>
-                <td class="r">{startDate !== null && <Time date={startDate} />}</td>
-              </tr>
-            ))}
+            {items
+              .slice(0, SHOWN_BACKUPS)
+              .map(({ backupId, state, failureReason, missingHistory = [], startDate }) => (
+                <tr key={backupId}>
+                  <td class="num">{backupId}</td>
+                  <td
+                    class={
+                      (state === 'COMPLETED' || state === 'IN_PROGRESS') && missingHistory.length === 0
+                        ? ''
+                        : 'red wraps'
+                    }
+                  >
+                    {STATES[state]}
+                    {failureReason !== null && `: ${failureReason}`}
+                    {missingHistory.length > 0 &&
+                      `, with incomplete history: ${missingHistory.map(missingHistoryText).join(', ')}`}
+                  </td>
+                  <td class="r">{startDate !== null && <Time date={startDate} />}</td>
+                </tr>
+              ))}
           </tbody>
         </table>
       )}

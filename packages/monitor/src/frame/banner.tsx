@@ -1,8 +1,9 @@
-/** What limits the whole page: no connection, an old state, a partition that is down. */
+/** What limits the whole page: no connection, an old state, a partition that is down, history that is missing. */
 import { State, type StateName } from '../parts/icon.js';
 import { openDialog } from '../parts/stage.js';
 import { durationText, timeText } from '../format/times.js';
 import { type Health, HealthDialog } from './health.js';
+import { missingHistoryText } from './missing-history.js';
 
 export function Banner({ health }: { health: Health }) {
   const notification = notificationOf(health);
@@ -28,6 +29,7 @@ function notificationOf({
   lostSince,
   behindMs,
   word,
+  response,
 }: Health): readonly [StateName, string, string] | undefined {
   if (state === 'lost') {
     const since = timeText((lostSince ?? new Date()).toISOString());
@@ -46,5 +48,12 @@ function notificationOf({
     ];
   }
   if (state === 'bad') return ['incident', `${word}.`, 'Its instances are blocked. Nothing is lost.'];
-  return undefined;
+  const [first, ...others] = response?.missingHistory ?? [];
+  if (first === undefined) return undefined;
+  const periods = missingHistoryText(first) + (others.length === 0 ? '' : `, and ${others.length} more`);
+  return [
+    'idle',
+    `${word}: ${periods}.`,
+    'An administrator can restore it from a backup, or accept the loss.',
+  ];
 }

@@ -9,13 +9,14 @@ import { onConnection } from '../server/changes.js';
 import { get, Rejection } from '../server/request.js';
 import { gigabytes, numberText } from '../format/numbers.js';
 import { durationText, timeZoneText } from '../format/times.js';
+import { MissingHistoryDetails } from './missing-history.js';
 
 const POLL_INTERVAL_MS = 5_000;
 /** A break that is over before is not worth a word. */
 const LOST_AFTER_MS = 3_000;
 const BEHIND_FROM_MS = 10_000;
 
-export type HealthState = 'ok' | 'warn' | 'bad' | 'lost';
+export type HealthState = 'ok' | 'incomplete' | 'warn' | 'bad' | 'lost';
 
 export interface Health {
   readonly state: HealthState;
@@ -91,11 +92,15 @@ function healthOf(
   if (behindMs >= BEHIND_FROM_MS) {
     return { ...shared, state: 'warn', word: `${durationText(behindMs)} behind`, canWrite };
   }
+  if (response?.missingHistory !== undefined) {
+    return { ...shared, state: 'incomplete', word: 'History is incomplete', canWrite };
+  }
   return { ...shared, state: 'ok', word: 'Healthy', canWrite };
 }
 
 const SIGNS: Readonly<Record<HealthState, IconName>> = {
   ok: 'active',
+  incomplete: 'idle',
   warn: 'idle',
   bad: 'incident',
   lost: 'wait',
@@ -172,6 +177,7 @@ export function HealthDialog({ health }: { health: Health }) {
           </a>
         </dd>
       </dl>
+      {response?.missingHistory !== undefined && <MissingHistoryDetails periods={response.missingHistory} />}
       {state === 'bad' && (
         <>
           <h3 class="next">What to do</h3>

@@ -7,6 +7,7 @@ import {
   type Endpoint,
   type ManagementResponse,
 } from '../endpoint.js';
+import type { MissingPeriod } from './history.js';
 
 export type BackupState = 'DOES_NOT_EXIST' | 'IN_PROGRESS' | 'COMPLETED' | 'FAILED' | 'INCOMPLETE';
 
@@ -26,6 +27,8 @@ export interface BackupInfo {
   readonly backupId: number;
   readonly state: BackupState;
   readonly failureReason?: string;
+  /** Only if its history is incomplete. The state stays `COMPLETED`, because clients reject a state that they do not know. */
+  readonly missingHistory?: readonly MissingPeriod[];
   readonly details: readonly PartitionBackupInfo[];
 }
 

@@ -18,9 +18,11 @@ import { builtInExporter } from '../exporters/built-in-exporters.js';
 import { ServerRefusedRecords } from '../exporters/server-refused-records.js';
 import { registerBackupMetrics } from '../metrics/backup-metrics.js';
 import { registerClusterMetrics } from '../metrics/cluster-metrics.js';
+import { registerMissingHistoryMetrics } from '../metrics/missing-history-metrics.js';
 import { registerReadModelMetrics } from '../metrics/read-model-metrics.js';
 import type { StepTimes } from '../metrics/step-times.js';
 import { fillReplicaReadModel } from '../read-model/fill-gap.js';
+import { historyOfCluster, historyOfSingleBroker } from '../read-model/history-of-brokers.js';
 import { startReplicaReadModels } from '../read-model/replica-read-models.js';
 import type { ServerReadModel } from '../read-model/server-read-model.js';
 import { startSingleBrokerReadModel } from '../read-model/single-broker-read-model.js';
@@ -39,6 +41,9 @@ export class BrokerBackend implements ServedBackend {
     cluster: () => this.#cluster && operatedCluster(this.#cluster.requests),
     backups: () => this.#backups,
     readModelFailure: () => this.#history?.failure(),
+    history: () =>
+      this.#broker &&
+      (this.#cluster ? historyOfCluster(this.#cluster.requests) : historyOfSingleBroker(this.#history)),
     ownRefusedRecords: () => this.#refusedRecords.own?.list(),
     refusedRecords: () => this.#refusedRecords.control,
   };
@@ -68,7 +73,10 @@ export class BrokerBackend implements ServedBackend {
     this.steps.register(metrics.registry);
     registerClusterMetrics(broker, this.#cluster);
     if (this.#backups !== undefined) registerBackupMetrics(metrics.registry, this.#backups.scheduler);
-    if (history !== undefined) registerReadModelMetrics(broker, history, () => SYSTEM_RUNTIME.now());
+    if (history !== undefined) {
+      registerReadModelMetrics(broker, history, () => SYSTEM_RUNTIME.now());
+      registerMissingHistoryMetrics(broker, history);
+    }
     return {
       bus,
       readModel: history?.readModel,

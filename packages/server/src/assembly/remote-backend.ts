@@ -12,6 +12,7 @@ import type { StandaloneGatewaySettings } from '../configuration/cluster-options
 import { ServerDocuments } from '../documents/server-documents.js';
 import { brokersOfCluster, CoordinatedRefusedRecords } from '../exporters/coordinated-refused-records.js';
 import type { RunningGateways } from '../gateways/running-gateways.js';
+import { historyOfCluster } from '../read-model/history-of-brokers.js';
 import { ScalingClient } from '../scaling/scaling-client.js';
 import { registerNatsMetrics } from '../metrics/nats-metrics.js';
 import type { ServerOptions } from '../server-options.js';
@@ -24,6 +25,7 @@ export class RemoteBackend implements ServedBackend {
       this.#membership && withoutPartitions(this.#membership, this.#gateway, () => this.#metrics()),
     cluster: () => this.#membership && operatedCluster(this.#membership.requests),
     backups: () => this.#membership && backupsOfBrokers(this.#membership.requests),
+    history: () => this.#membership && historyOfCluster(this.#membership.requests),
     refusedRecords: () =>
       this.#membership && new CoordinatedRefusedRecords(brokersOfCluster(this.#membership.requests)),
   };

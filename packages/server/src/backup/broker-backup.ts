@@ -16,7 +16,7 @@ import { mkdir, readdir, rm } from 'node:fs/promises';
 import { join } from 'node:path';
 import { type Broker, type BrokerLogger, type BackupStore, encodeLog } from '@grevy/broker';
 import type { PartitionOperation } from '@grevy/operations';
-import { READ_MODEL_FILE } from '@grevy/read-model';
+import { missingHistoryOf, READ_MODEL_FILE, type Progress } from '@grevy/read-model';
 import type { ObjectStorage } from '@grevy/rest';
 import { SYSTEM_RUNTIME } from '@grevy/runtime';
 import { isAddingPartitions } from '@grevy/scaling';
@@ -32,7 +32,7 @@ export interface BrokerBackupOptions {
   readonly store: BackupStore;
   readonly broker: Pick<Broker, 'partitions' | 'configuration'>;
   /** Undefined when the server keeps none. */
-  readonly readModel: Pick<ServerReadModel, 'isOneFile' | 'copyInto'> | undefined;
+  readonly readModel: Pick<ServerReadModel, 'isOneFile' | 'copyInto' | 'progress'> | undefined;
   /** The built-in storage of documents. */
   readonly documents: ObjectStorage;
   readonly brokerId: number;
@@ -46,6 +46,8 @@ export interface BrokerBackupOptions {
 interface PartitionBackup {
   readonly partition: Partition;
   manifest: Manifest;
+  /** Of its read model, when that had been copied. */
+  progress?: Progress | undefined;
 }
 
 export class BrokerBackup {
@@ -179,6 +181,12 @@ export class BrokerBackup {
         readModel: readModel.isOneFile ? 'all-partitions' : 'this-partition',
       };
     }
+    const progress = await readModel.progress();
+    for (const part of this.#parts) {
+      const { partitionId } = part.partition;
+      const untouched = { partitionId, position: 0, recordTimeMs: 0, completeSinceMs: undefined };
+      part.progress = progress.find((each) => each.partitionId === partitionId) ?? untouched;
+    }
   }
 
   async #copy(): Promise<void> {
@@ -228,7 +236,8 @@ export class BrokerBackup {
     await store.write(nameOf(manifest, 'log'), this.#untilCancelled(encodeLog(batches())));
     // Without records, the checkpoint has everything.
     firstPosition ??= (manifest.checkpointPosition ?? 0) + 1;
-    await this.#note(part, { state: 'COMPLETED', snapshotFiles, firstPosition });
+    const history = part.progress && { missingHistory: missingInBackup(part.progress, firstPosition) };
+    await this.#note(part, { state: 'COMPLETED', snapshotFiles, firstPosition, ...history });
   }
 
   async *#untilCancelled(bytes: AsyncIterable<Uint8Array>): AsyncGenerator<Uint8Array> {
@@ -290,6 +299,16 @@ export class BrokerBackup {
   async #each(work: (part: PartitionBackup) => Promise<void>): Promise<void> {
     await Promise.all(this.#parts.map(work));
   }
+}
+
+/** A read model whose exporter was given up also lacks what the log has dropped since. */
+function missingInBackup(progress: Progress, firstPosition: number) {
+  const { position: fromPosition, recordTimeMs: fromMs, gaps = [] } = progress;
+  if (firstPosition <= fromPosition + 1) return missingHistoryOf([progress]);
+  const until = { untilPosition: firstPosition - 1, untilMs: SYSTEM_RUNTIME.now() };
+  return missingHistoryOf([
+    { ...progress, gaps: [...gaps, { fromPosition, fromMs, ...until, isAccepted: false }] },
+  ]);
 }
 
 function nowText(): string {

@@ -14,7 +14,13 @@ export async function listBackups(backups: Backups | undefined): ReturnType<Serv
   }
 }
 
-function summaryOf({ backupId, state, failureReason, details }: BackupInfo) {
+function summaryOf({ backupId, state, failureReason, missingHistory, details }: BackupInfo) {
   const [startDate] = details.flatMap(({ createdAt }) => createdAt ?? []).sort();
-  return { backupId, state, startDate: startDate ?? null, failureReason: failureReason ?? null };
+  return {
+    backupId,
+    state,
+    startDate: startDate ?? null,
+    failureReason: failureReason ?? null,
+    missingHistory,
+  };
 }

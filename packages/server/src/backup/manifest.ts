@@ -2,7 +2,7 @@
 import type { BackupStore, BrokerLogger } from '@grevy/broker';
 import type { BackupInfo, BackupState, PartitionBackupInfo } from '@grevy/operations';
 import type { Routing } from '@grevy/protocol';
-import { READ_MODEL_FILE } from '@grevy/read-model';
+import { READ_MODEL_FILE, type MissingHistory } from '@grevy/read-model';
 import { DATA_FILE } from '@grevy/store';
 import { ByteAccumulator } from '@grevy/runtime/memory';
 import { CONCURRENT_MANIFEST_READS, MAX_MANIFEST_BYTES } from '../limits.js';
@@ -20,6 +20,8 @@ export interface Manifest extends PartitionBackupInfo {
   readonly snapshotFiles: readonly string[];
   /** What the read model in it has. A single broker stores one for all partitions, with the first. */
   readonly readModel?: 'this-partition' | 'all-partitions';
+  /** What the backup lacks of this partition's history. Older releases and servers without a read model do not say it. */
+  readonly missingHistory?: readonly MissingHistory[];
   /** The documents of the built-in store are kept with the first partition, if there are any. */
   readonly hasDocuments?: true;
   /** The schedule has taken the backup. Only the manifests of the broker that has started it say so. */
@@ -137,12 +139,13 @@ function placeholderFor(name: string, partitionsCount: number, error: unknown): 
 
 function isManifest(content: unknown): content is Manifest {
   if (typeof content !== 'object' || content === null) return false;
-  const { partitionId, backupId, brokerId, partitionsCount, routing, state, snapshotFiles } =
+  const { partitionId, backupId, brokerId, partitionsCount, routing, state, snapshotFiles, missingHistory } =
     content as Partial<Record<keyof Manifest, unknown>>;
   return (
     [partitionId, backupId, brokerId, partitionsCount].every((number) => Number.isSafeInteger(number)) &&
     (routing === undefined || isRoutingOver(Number(partitionsCount), routing)) &&
     typeof state === 'string' &&
+    (missingHistory === undefined || Array.isArray(missingHistory)) &&
     Array.isArray(snapshotFiles) &&
     // A path could lead out of the backup, and out of the data directory at a restore.
     snapshotFiles.every((file) => typeof file === 'string' && /^\w[\w.-]*$/.test(file))
@@ -197,7 +200,16 @@ function infoOf(backupId: number, manifests: readonly Manifest[]): BackupInfo {
         `Backup on partition ${each.partitionId} failed due to ${each.failureReason ?? 'Unknown reason'}. `,
     )
     .join('');
-  return { backupId, state: stateOf(details), ...(failureReason === '' ? {} : { failureReason }), details };
+  const missingHistory = details.flatMap(
+    ({ partitionId }) => manifestOf(manifests, partitionId)?.missingHistory ?? [],
+  );
+  return {
+    backupId,
+    state: stateOf(details),
+    ...(failureReason === '' ? {} : { failureReason }),
+    ...(missingHistory.length === 0 ? {} : { missingHistory }),
+    details,
+  };
 }
 
 /** After a failure another broker may have made it whole. */

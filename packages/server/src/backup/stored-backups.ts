@@ -33,3 +33,15 @@ export function storedBackups(
     )
     .sort((one, other) => other.backupId - one.backupId);
 }
+
+/** Whether it is completed and has a read model. */
+export function hasHistory({ state, manifests }: StoredBackup): boolean {
+  return state === 'COMPLETED' && manifests.some(({ readModel }) => readModel !== undefined);
+}
+
+/** Whether it has history, and no manifest says that any is missing. */
+export function hasCompleteHistory(backup: StoredBackup): boolean {
+  return (
+    hasHistory(backup) && backup.manifests.every(({ missingHistory = [] }) => missingHistory.length === 0)
+  );
+}

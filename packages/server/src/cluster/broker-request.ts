@@ -44,6 +44,8 @@ export type BrokerRequest =
       readonly isFromReplica?: true;
     }
   | ReadModelCopyRequest
+  /** What the broker's read models lack: see `history-of-brokers.ts`. */
+  | { readonly kind: 'missing-history'; readonly acceptsLoss: boolean }
   /** For a broker of partition 1, which holds the built-in storage of documents. */
   | { readonly kind: 'documents'; readonly request: StorageRequest }
   /** How the partitions are that the broker leads. */

@@ -8,13 +8,14 @@ import { answerOfBackups } from '../backup/backups-of-brokers.js';
 import type { ServerBackups } from '../backup/backups-of-server.js';
 import { answerStorageRequest } from '../documents/storage-requests.js';
 import type { BrokerRefusedRecords } from '../exporters/broker-refused-records.js';
+import { missingHistoryHere, type OwnHistory } from '../read-model/history-of-brokers.js';
 import type { ServerReadModel } from '../read-model/server-read-model.js';
 import type { BrokerScaling } from '../scaling/broker-scaling.js';
 
 export interface RequestedBroker {
   readonly managed: ManagedBroker;
   /** Undefined when it keeps none. */
-  readonly readModel: Pick<ServerReadModel, 'ownReadModel' | 'copies'> | undefined;
+  readonly readModel: (Pick<ServerReadModel, 'ownReadModel' | 'copies'> & OwnHistory) | undefined;
   /** Undefined when it has no store for them. */
   backups(): ServerBackups | undefined;
   readonly documents: ObjectStorage;
@@ -51,6 +52,8 @@ async function answerTo(request: BrokerRequest, broker: RequestedBroker): Promis
         if (copies === undefined) return { kind: 'unavailable', message: 'keeps no history' };
         return { kind: 'answer', answer: await copies.piece(request) };
       }
+      case 'missing-history':
+        return { kind: 'answer', answer: await missingHistoryHere(broker.readModel, request.acceptsLoss) };
       case 'documents':
         return { kind: 'answer', answer: await answerStorageRequest(broker.documents, request.request) };
       case 'partitions':

@@ -1,32 +1,36 @@
 /**
  * Restores what the read model has missed: its file was lost, or it was switched off while the log went on. What the log
- * still has becomes history; what ran at the newest checkpoint comes from the engine's state.
+ * still has becomes history; what ran at the newest checkpoint comes from the engine's state. Then the readable history of a
+ * damaged file is added.
  */
 import { join } from 'node:path';
-import { EngineState } from '@grevy/engine';
 import type { BrokerLogger, PartitionDirectories } from '@grevy/broker';
 import type { FillReadModel, KnownPast } from '@grevy/cluster';
-import { decodeRecords, LocalLogReader, LogError } from '@grevy/log';
-import { gapsOf, READ_MODEL_FILE, type Gaps } from '@grevy/read-model';
+import type { HistoryDeletionValue } from '@grevy/protocol';
+import {
+  fileToSalvage,
+  gapsOf,
+  mergeDamagedFile,
+  READ_MODEL_FILE,
+  type Gaps,
+  type SalvageOptions,
+  type StartedReadModel,
+} from '@grevy/read-model';
 import { SYSTEM_RUNTIME } from '@grevy/runtime';
-import { CheckpointStore } from '@grevy/store';
+import { catchUp, engineStateOf, firstPositionOf, withLocalPast } from './known-past.js';
 import { runningState } from './running-state.js';
 import { readModelDirectory } from './start-read-model.js';
 
+/** The partitions of a file whose logs are on this disk, by their ids. */
+export type LocalPartitions = ReadonlyMap<number, PartitionDirectories>;
+
 /** @returns false if the log does not go back to the checkpoint, so that a gap remains */
-async function fillGap(
-  readModel: Gaps,
-  { partitionId, firstPosition, checkpoints, records }: KnownPast,
-): Promise<boolean> {
-  const { position } = checkpoints;
-  if (position + 1 < firstPosition) return false;
-  const state = new EngineState(partitionId);
-  for (const table of checkpoints.tables) {
-    for (const [key, bytes] of checkpoints.scan(table)) state.tables.load(table, key, bytes);
-  }
-  await readModel.restore(partitionId, {
-    records: records(position),
-    running: runningState(state, position),
+async function fillGap(readModel: Gaps, past: KnownPast): Promise<boolean> {
+  const { position } = past.checkpoints;
+  if (position + 1 < past.firstPosition) return false;
+  await readModel.restore(past.partitionId, {
+    records: past.records(position),
+    running: runningState(engineStateOf(past), position),
   });
   return true;
 }
@@ -39,17 +43,21 @@ export function fillReplicaReadModel(
   if (dataDirectory === undefined) return undefined;
   return async (past) => {
     const { partitionId, firstPosition } = past;
-    const gaps = gapsOf(
-      join(readModelDirectory(dataDirectory, partitionId), READ_MODEL_FILE),
-      SYSTEM_RUNTIME,
-    );
+    const file = join(readModelDirectory(dataDirectory, partitionId), READ_MODEL_FILE);
+    const gaps = gapsOf(file, SYSTEM_RUNTIME);
     try {
-      if (!(await gaps.lacks(partitionId, firstPosition))) return true;
-      logger.warn(
-        { partitionId },
-        `The read model of this broker has missed records of partition ${partitionId}`,
-      );
-      return await fillGap(gaps, past);
+      if (await gaps.lacks(partitionId, firstPosition)) {
+        logger.warn(
+          { partitionId },
+          `The read model of this broker has missed records of partition ${partitionId}`,
+        );
+        if (!(await fillGap(gaps, past))) return false;
+      }
+      await salvage(file, logger, {
+        partitionIds: [partitionId],
+        catchUp: (positions) => catchUp(gaps, past, positions.get(partitionId) ?? 0),
+      });
+      return true;
     } catch (error) {
       // The replica runs without it until `ReplicaReadModel` has repaired it.
       logger.error(
@@ -61,44 +69,62 @@ export function fillReplicaReadModel(
   };
 }
 
-/** For a partition whose log is on this disk. One that does not go back to its checkpoint is refused when it opens. */
-export async function fillGapOfLocalLog(
-  readModel: Gaps,
-  partitionId: number,
-  directories: PartitionDirectories,
+/** None of the partitions may be open. One whose log does not go back to its checkpoint is refused when it opens. */
+export async function fillGapsFromLocalLogs(
+  readModel: StartedReadModel,
+  partitions: LocalPartitions,
+  logger: BrokerLogger,
 ): Promise<void> {
-  const firstPosition = await firstPositionOf(directories.log);
-  if (firstPosition === undefined || !(await readModel.lacks(partitionId, firstPosition))) return;
-  const checkpoints = CheckpointStore.open(directories.state);
-  try {
-    const records = (position: number) => recordsUpTo(directories.log, position);
-    await fillGap(readModel, { partitionId, firstPosition, checkpoints, records });
-  } finally {
-    await checkpoints.close();
+  let hasChanged = false;
+  for (const [partitionId, directories] of partitions) {
+    const firstPosition = await firstPositionOf(directories);
+    if (firstPosition === undefined || !(await readModel.lacks(partitionId, firstPosition))) continue;
+    await withLocalPast(partitionId, directories, (past) => fillGap(readModel, past));
+    hasChanged = true;
   }
+  const isSalvaged = await salvage(readModel.file, logger, {
+    partitionIds: [...partitions.keys()],
+    catchUp: (positions) => catchUpFromLocalLogs(readModel, partitions, (id) => positions.get(id) ?? 0),
+  });
+  if (hasChanged || isSalvaged) await readModel.refreshProgress();
 }
 
-/** Undefined for a log without records, or one that the partition will refuse. */
-async function firstPositionOf(directory: string): Promise<number | undefined> {
-  let cursor: LocalLogReader | undefined;
+/** As `catchUp`, for each of the partitions. */
+export async function catchUpFromLocalLogs(
+  readModel: Gaps,
+  partitions: LocalPartitions,
+  positionOf: (partitionId: number) => number,
+): Promise<readonly HistoryDeletionValue[]> {
+  const deletions: (readonly HistoryDeletionValue[])[] = [];
+  for (const [id, directories] of partitions) {
+    deletions.push(await withLocalPast(id, directories, (past) => catchUp(readModel, past, positionOf(id))));
+  }
+  return deletions.flat();
+}
+
+/** A failure does not stop the start: the gap is reported like any other. @returns whether there was a damaged file */
+async function salvage(
+  file: string,
+  logger: BrokerLogger,
+  options: Omit<SalvageOptions, 'nowMs'>,
+): Promise<boolean> {
+  const damagedFile = fileToSalvage(file);
+  if (damagedFile === undefined) return false;
   try {
-    cursor = await LocalLogReader.open({ directory }, 'start');
-    return (await cursor.next(Infinity))?.firstPosition;
+    const result = await mergeDamagedFile(file, damagedFile, { ...options, nowMs: SYSTEM_RUNTIME.now() });
+    if (result === undefined) return true;
+    const { addedInstances, damagedTables } = result;
+    const loss =
+      damagedTables.length === 0 ? 'No row is lost' : `Rows are lost in ${damagedTables.join(', ')}`;
+    logger.warn(
+      { file: damagedFile, addedInstances, damagedTables },
+      `The readable history of the damaged read model was saved into the new one: ${addedInstances} process instances besides those that the log still has. ${loss}`,
+    );
   } catch (error) {
-    if (error instanceof LogError) return undefined;
-    throw error;
-  } finally {
-    await cursor?.close();
+    logger.error(
+      { error, file: damagedFile },
+      `No history could be saved from the damaged read model, which is kept as ${damagedFile}: ${String(error)}`,
+    );
   }
-}
-
-async function* recordsUpTo(directory: string, position: number) {
-  const cursor = await LocalLogReader.open({ directory }, 'start');
-  try {
-    for (let batch = await cursor.next(position); batch !== undefined; batch = await cursor.next(position)) {
-      yield decodeRecords(batch.payload);
-    }
-  } finally {
-    await cursor.close();
-  }
+  return true;
 }

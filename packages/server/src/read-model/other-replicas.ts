@@ -9,11 +9,17 @@ import { callBroker } from '../cluster/call-broker.js';
 import type { ReadModelPiece } from '../cluster/read-model-copies.js';
 import { OTHER_BROKERS_PAUSE_MS, READ_MODEL_PIECE_RETRY_MS } from '../limits.js';
 
-/** A read model that can be fetched. */
-export interface Offer {
-  readonly nodeId: number;
+/** How much history a read model has. */
+export interface Completeness {
   /** Epoch milliseconds since which its history has no gap; 0 if it never had one. */
   readonly completeSinceMs: number;
+  /** The records in its gaps; undefined if its broker is of an older release, which does not count them. */
+  readonly missingRecords?: number | undefined;
+}
+
+/** A read model that can be fetched. */
+export interface Offer extends Completeness {
+  readonly nodeId: number;
 }
 
 export interface Offers {
@@ -23,6 +29,21 @@ export interface Offers {
   readonly haveAllAnswered: boolean;
   /** False as well if one is repairing its read model, so that it may have a better one later. */
   readonly isFinal: boolean;
+}
+
+export function completenessOf({ completeSinceMs = 0, gaps }: Progress): Completeness {
+  const missingRecords = gaps?.reduce((sum, gap) => sum + gap.untilPosition - gap.fromPosition, 0);
+  return { completeSinceMs, missingRecords };
+}
+
+/**
+ * Negative if the first is more complete. A backup narrows a gap without moving its end, so the missing records count first.
+ * A gap of unknown size counts as the larger one: it must not replace history that was restored.
+ */
+export function compareCompleteness(one: Completeness, other: Completeness): number {
+  const missing = ({ completeSinceMs, missingRecords = Number.MAX_SAFE_INTEGER }: Completeness) =>
+    completeSinceMs === 0 ? 0 : missingRecords;
+  return missing(one) - missing(other) || one.completeSinceMs - other.completeSinceMs;
 }
 
 export class OtherReplicas {
@@ -38,7 +59,7 @@ export class OtherReplicas {
   async offers(): Promise<Offers> {
     const answers = await Promise.all(this.nodeIds().map((nodeId) => this.#offerOf(nodeId)));
     const offers = answers.filter((answer) => typeof answer === 'object');
-    offers.sort((one, other) => one.completeSinceMs - other.completeSinceMs);
+    offers.sort(compareCompleteness);
     const haveAllAnswered = !answers.includes('unreachable');
     return { offers, haveAllAnswered, isFinal: haveAllAnswered && !answers.includes('unusable') };
   }
@@ -96,7 +117,7 @@ export class OtherReplicas {
         isFromReplica: true,
       })) as readonly Progress[];
       if (progress === undefined || progress.position === 0) return 'none';
-      return { nodeId, completeSinceMs: progress.completeSinceMs ?? 0 };
+      return { nodeId, ...completenessOf(progress) };
     } catch (error) {
       return isUnreachable(error) ? 'unreachable' : 'unusable';
     }

@@ -10,8 +10,10 @@
 import type { BrokerLogger, ExporterSpec, PartitionPort } from '@grevy/broker';
 import type { Runtime, Timer } from '@grevy/protocol';
 import {
+  missingHistoryOf,
   ReadModelUnavailableError,
   replaceReadModel,
+  type MissingHistory,
   type Progress,
   type ReadModel,
   type StartedReadModel,
@@ -24,7 +26,8 @@ import {
   READ_MODEL_CHECK_PERIOD_MS,
   READ_MODEL_RETRY_MS,
 } from '../limits.js';
-import type { Offer, OtherReplicas } from './other-replicas.js';
+import { formatMissingHistory, MISSING_HISTORY_ADVICE } from './missing-history-text.js';
+import { compareCompleteness, completenessOf, type Offer, type OtherReplicas } from './other-replicas.js';
 import { writeFailure } from './write-failure.js';
 
 export interface ReplicaReadModelOptions {
@@ -84,6 +87,11 @@ export class ReplicaReadModel {
     return this.#started.failure() ?? (this.#isExporterStopped ? `${name} is not being written.` : undefined);
   }
 
+  /** What it lacks, once the other replicas have been asked for it. */
+  get missingHistory(): readonly MissingHistory[] {
+    return this.#mayBeIncomplete || this.#needsCopy ? [] : missingHistoryOf([this.progress]);
+  }
+
   get isJoining(): boolean {
     return this.options.isJoining();
   }
@@ -133,6 +141,12 @@ export class ReplicaReadModel {
     await this.#started.copyInto(target);
   }
 
+  async acceptLoss(): Promise<void> {
+    // A repair may be about to replace the file.
+    await this.#repairing;
+    await this.#started.acceptLoss(this.options.partitionId);
+  }
+
   /** A repair operates the partition, so it has to end before that closes. */
   async stopRepairs(): Promise<void> {
     this.#closed.abort();
@@ -154,7 +168,8 @@ export class ReplicaReadModel {
   }
 
   get #mayBeIncomplete(): boolean {
-    return this.#isNew || this.#completeSinceMs !== this.#acceptedSinceMs;
+    // A purge ends a gap.
+    return this.#isNew || (this.#completeSinceMs > 0 && this.#completeSinceMs !== this.#acceptedSinceMs);
   }
 
   get #isBroken(): boolean {
@@ -217,10 +232,11 @@ export class ReplicaReadModel {
   /** @throws when that has to be tried again */
   async #copyMostComplete(): Promise<void> {
     const { offers, isFinal } = await this.options.others.offers();
-    const bestSinceMs = offers[0]?.completeSinceMs;
+    const [first] = offers;
+    const bestSinceMs = first?.completeSinceMs;
     if (bestSinceMs !== 0 && !isFinal)
       throw new Error('A replica that may have the complete history does not offer it.');
-    const best = offers.filter(({ completeSinceMs }) => completeSinceMs === bestSinceMs);
+    const best = offers.filter((offer) => first !== undefined && compareCompleteness(offer, first) === 0);
     if (best.length > 0 || this.#isBroken) {
       const fetched = await this.#replace(best);
       if (best.length > 0 && fetched === undefined) throw new Error('No copy has arrived.');
@@ -242,11 +258,11 @@ export class ReplicaReadModel {
 
   #accept(): void {
     const { logger, partitionId } = this.options;
-    if (this.#completeSinceMs > this.#acceptedSinceMs) {
-      const since = new Date(this.#completeSinceMs).toISOString();
+    const isNews = this.#completeSinceMs !== this.#acceptedSinceMs;
+    for (const missing of isNews ? missingHistoryOf([this.progress]) : []) {
       logger.warn(
-        { partitionId },
-        `No replica that is reachable has the complete history of partition ${partitionId}. It is complete since ${since}, and instances that ended in the gap have an unknown outcome`,
+        { ...missing },
+        `No replica that is reachable has the complete history of partition ${partitionId}. ${formatMissingHistory(missing)} ${MISSING_HISTORY_ADVICE}`,
       );
     }
     this.#isNew = false;
@@ -268,9 +284,10 @@ export class ReplicaReadModel {
     }
   }
 
-  #isBetter({ completeSinceMs }: Offer): boolean {
+  #isBetter(offer: Offer): boolean {
     if (this.#started.isDamaged()) return true;
-    return this.#isNew ? completeSinceMs <= this.#completeSinceMs : completeSinceMs < this.#completeSinceMs;
+    const order = compareCompleteness(offer, completenessOf(this.progress));
+    return this.#isNew ? order <= 0 : order < 0;
   }
 
   /**

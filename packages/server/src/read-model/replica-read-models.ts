@@ -82,6 +82,10 @@ export function startReplicaReadModels(
     ownReadModel: (partitionId) => replicaOf(partitionId).forQueries(),
     isCaughtUp: (partitionId) => replicas.get(partitionId)?.isCaughtUp === true,
     progress: () => Promise.resolve(all().map((replica) => replica.progress)),
+    missingHistory: () => all().flatMap((replica) => replica.missingHistory),
+    async acceptLoss(partitionIds) {
+      for (const partitionId of partitionIds) await replicaOf(partitionId).acceptLoss();
+    },
     failure: () =>
       all()
         // The cluster does not count on a replica that is still joining.

@@ -1,6 +1,6 @@
 /** The read model of a server: that of a single broker, or those of the replicas on a broker of a cluster. */
 import type { PartitionCompanion } from '@grevy/broker';
-import type { Progress, ReadModel } from '@grevy/read-model';
+import type { MissingHistory, Progress, ReadModel } from '@grevy/read-model';
 import type { ReadModelCopies } from '../cluster/read-model-copies.js';
 
 export interface ServerReadModel extends PartitionCompanion {
@@ -21,6 +21,10 @@ export interface ServerReadModel extends PartitionCompanion {
   isCaughtUp?(partitionId: number): boolean;
   /** How far those of this broker are. */
   progress(): Promise<readonly Progress[]>;
+  /** What they lack, unless the loss is accepted or another replica is being asked for it. */
+  missingHistory(): readonly MissingHistory[];
+  /** Stops reporting what these partitions lack now. */
+  acceptLoss(partitionIds: readonly number[]): Promise<void>;
   /** Why one of them cannot be written or read at present; undefined while all work. */
   failure(): string | undefined;
   /** Copies the file that has a partition; the target must not exist. */

@@ -2,10 +2,11 @@
  * The read model of a broker whose logs are on its own disk. One file has all partitions, unless the broker was restored from
  * the backup of a cluster: then each partition keeps the file that it had there, and their results are merged.
  */
-import type { PartitionPort } from '@grevy/broker';
+import type { PartitionDirectories, PartitionPort } from '@grevy/broker';
 import {
   type Change,
   MergedReadModel,
+  missingHistoryOf,
   READ_MODEL_FILE,
   ReadModelUnavailableError,
   type ReadModel,
@@ -15,7 +16,8 @@ import { SYSTEM_RUNTIME } from '@grevy/runtime';
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { IncidentLog } from '../logging/incident-log.js';
-import { fillGapOfLocalLog } from './fill-gap.js';
+import { fillGapsFromLocalLogs, type LocalPartitions } from './fill-gap.js';
+import { formatMissingHistory, MISSING_HISTORY_ADVICE } from './missing-history-text.js';
 import type { ServerReadModel } from './server-read-model.js';
 import { readModelDirectory, startReadModelFile, type ReadModelContext } from './start-read-model.js';
 import { writeFailure } from './write-failure.js';
@@ -23,33 +25,41 @@ import { writeFailure } from './write-failure.js';
 /** By partition id; the key of the file that has all partitions is undefined. */
 type Files = ReadonlyMap<number | undefined, StartedReadModel>;
 
-/** Each partition restores what it has missed before it opens. New incidents are logged. */
+/** Each file restores what it has missed before its partitions open. Missing history and new incidents are logged. */
 export async function startSingleBrokerReadModel(context: ReadModelContext): Promise<ServerReadModel> {
   const isOneFile = !hasFileForEachPartition(context);
   const files = new Map<number | undefined, StartedReadModel>();
   const partitions: PartitionPort[] = [];
   const listeners = new Set<(change: Change) => void>();
   const incidents = new IncidentLog(context.logger, () => SYSTEM_RUNTIME.now());
-  const startFile = async (partitionId?: number): Promise<void> => {
+  const startFile = async (ofFile: ReadModelContext['partitions'], partitionId?: number): Promise<void> => {
     const started = await startReadModelFile(context, partitionId);
+    await fillGapsFromLocalLogs(started, onDisk(ofFile), context.logger).catch(async (error: unknown) => {
+      await started.close();
+      throw error;
+    });
     started.onIncidents((notification) => incidents.report(notification));
     started.watchWriting(() => writeFailure(partitions, started.exporter.id));
     if (!isOneFile) started.readModel.onChange((change) => listeners.forEach((listener) => listener(change)));
     files.set(partitionId, started);
   };
-  if (isOneFile) await startFile();
+  if (isOneFile) await startFile(context.partitions);
   const all = () => [...files.values()];
   const readModel = files.get(undefined)?.readModel ?? merged(files, listeners);
+  const missingOf = (partitionId: number) =>
+    missingHistoryOf([fileOf(files, partitionId).progressOf(partitionId)]);
   // Its partitions never leave it.
   const nothing = () => Promise.resolve();
   return {
     readModel,
     isOneFile,
     async beforeOpen(partitionId, directories) {
-      if (!isOneFile && !files.has(partitionId)) await startFile(partitionId);
-      const file = fileOf(files, partitionId);
-      if (directories !== undefined) await fillGapOfLocalLog(file, partitionId, directories);
-      return [file.exporter];
+      if (!isOneFile && !files.has(partitionId))
+        await startFile(new Map([[partitionId, directories]]), partitionId);
+      for (const missing of missingOf(partitionId)) {
+        context.logger.warn({ ...missing }, `${formatMissingHistory(missing)} ${MISSING_HISTORY_ADVICE}`);
+      }
+      return [fileOf(files, partitionId).exporter];
     },
     afterOpen(partition) {
       partitions.push(partition);
@@ -60,6 +70,10 @@ export async function startSingleBrokerReadModel(context: ReadModelContext): Pro
     start: nothing,
     ownReadModel: () => Promise.resolve(readModel),
     progress: () => readModel.progress(),
+    missingHistory: () => partitions.flatMap(({ partitionId }) => missingOf(partitionId)),
+    async acceptLoss(partitionIds) {
+      for (const partitionId of partitionIds) await fileOf(files, partitionId).acceptLoss(partitionId);
+    },
     failure: () =>
       all()
         .map((each) => each.failure())
@@ -71,11 +85,15 @@ export async function startSingleBrokerReadModel(context: ReadModelContext): Pro
   };
 }
 
-function hasFileForEachPartition({ dataDirectory, partitions }: ReadModelContext): boolean {
+export function hasFileForEachPartition({ dataDirectory, partitions }: ReadModelContext): boolean {
   if (dataDirectory === undefined) return false;
   const hasFile = (partitionId?: number) =>
     existsSync(join(readModelDirectory(dataDirectory, partitionId), READ_MODEL_FILE));
   return !hasFile() && [...partitions.keys()].some(hasFile);
+}
+
+function onDisk(partitions: ReadonlyMap<number, PartitionDirectories | undefined>): LocalPartitions {
+  return new Map([...partitions].flatMap(([id, directories]) => (directories ? [[id, directories]] : [])));
 }
 
 function fileOf(files: Files, partitionId: number): StartedReadModel {

@@ -62,7 +62,10 @@ export async function startReadModelFile(
     runtime: SYSTEM_RUNTIME,
   });
   if (started.damagedFile !== undefined) {
-    logger.error({ file: started.damagedFile }, 'The read model was damaged and has been moved aside');
+    logger.error(
+      { file: started.damagedFile },
+      `The read model was damaged and has been moved aside to ${started.damagedFile}`,
+    );
   }
   if (started.shrinkFailure !== undefined) {
     logger.warn(

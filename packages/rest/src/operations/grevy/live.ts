@@ -1,7 +1,7 @@
 /** What a page that stays open needs: news, the state of the server, and a sign-in that browsers send by themselves. */
 import { serverHealth, type SignedInUser, text } from '@grevy/api';
 import { ANY_RESOURCE, isInScope, type Permissions, scopeOf } from '@grevy/protocol';
-import { seesEveryProcess } from '@grevy/read-model';
+import { missingHistoryOf, seesEveryProcess } from '@grevy/read-model';
 import { CookieResponse, EventsResponse, NO_CONTENT, ok } from '../../response.js';
 import { operation } from '../../operation.js';
 import { badRequest } from '../../problem.js';
@@ -53,7 +53,16 @@ export const LIVE_OPERATIONS = [
         mayUpdate: updatePermissionsOf(access.permissions),
       };
       const partitionsCount = services.gateway.bus.topology()?.partitionsCount ?? partitions.length;
-      return { partitions, partitionsCount, disk: server.disk() ?? null, isReadOnly, user: user ?? null };
+      const missing = missingHistoryOf(progress);
+      const missingHistory = missing.length === 0 ? undefined : missing;
+      return {
+        partitions,
+        partitionsCount,
+        missingHistory,
+        disk: server.disk() ?? null,
+        isReadOnly,
+        user: user ?? null,
+      };
     },
   }),
   operation({

@@ -1,0 +1,27 @@
+/** The periods that the history lacks, and what to do about them. */
+import type { MissingHistory } from '@grevy/api';
+import { fullTime } from '../format/times.js';
+
+export function missingHistoryText({ partitionId, from, until }: MissingHistory): string {
+  const period =
+    from === null ? `before ${fullTime(until)}` : `between ${fullTime(from)} and ${fullTime(until)}`;
+  return `partition ${partitionId} ${period}`;
+}
+
+export function MissingHistoryDetails({ periods }: { periods: readonly MissingHistory[] }) {
+  return (
+    <>
+      <h3 class="next">The history is incomplete</h3>
+      <p>Searches and statistics lack some of what has happened in these periods:</p>
+      <ul>
+        {periods.map(missingHistoryText).map((text) => (
+          <li key={text}>{text}</li>
+        ))}
+      </ul>
+      <p>
+        An administrator can add it from a backup with <code>grevy history restore</code>, or end this notice
+        with <code>grevy history accept-loss</code>. Running instances are not affected.
+      </p>
+    </>
+  );
+}

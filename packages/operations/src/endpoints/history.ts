@@ -1,0 +1,43 @@
+/** `/actuator/history`: lists the periods that the history lacks, and accepts their loss, on all brokers. */
+import { json, NOT_FOUND, NOT_STARTED, type Endpoint } from '../endpoint.js';
+
+/** A period of which a partition lacks some or all history. */
+export interface MissingPeriod {
+  readonly partitionId: number;
+  /** ISO 8601; null if the period reaches back to the beginning. */
+  readonly from: string | null;
+  readonly until: string;
+}
+
+export interface HistoryReport {
+  /** After `acceptLoss`, the periods whose loss it has accepted. */
+  readonly missingHistory: readonly (MissingPeriod & { readonly brokerId: number })[];
+  /** What could not be done, such as asking a broker that is down. The rest has been done. */
+  readonly problems: readonly string[];
+}
+
+export interface HistoryControl {
+  list(): Promise<HistoryReport>;
+  acceptLoss(): Promise<HistoryReport>;
+}
+
+const ACTIONS: ReadonlyMap<string, keyof HistoryControl> = new Map([
+  ['GET ', 'list'],
+  ['POST accept-loss', 'acceptLoss'],
+] as const);
+
+export function history(control: () => HistoryControl | undefined): Endpoint {
+  return {
+    id: 'history',
+    path: '/actuator/history',
+    methods: ['GET', 'POST'],
+    async answer({ method, below }) {
+      const action = ACTIONS.get(`${method} ${below.join('/')}`);
+      if (action === undefined) return NOT_FOUND;
+      const report = await control()?.[action]();
+      if (report === undefined) return NOT_STARTED;
+      const { problems } = report;
+      return problems.length === 0 ? json(report) : json({ message: problems.join(' '), ...report }, 503);
+    },
+  };
+}

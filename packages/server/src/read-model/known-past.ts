@@ -1,0 +1,93 @@
+/** What a broker's checkpoint and log still say about the past of a partition. */
+import type { PartitionDirectories } from '@grevy/broker';
+import type { KnownPast } from '@grevy/cluster';
+import { EngineState } from '@grevy/engine';
+import { decodeRecords, LocalLogReader, LogError } from '@grevy/log';
+import type { AnyRecord, HistoryDeletionValue } from '@grevy/protocol';
+import type { Gaps } from '@grevy/read-model';
+import { CheckpointStore, DATA_FILE } from '@grevy/store';
+import { existsSync } from 'node:fs';
+import { join } from 'node:path';
+
+export function engineStateOf({
+  partitionId,
+  checkpoints,
+}: Pick<KnownPast, 'partitionId' | 'checkpoints'>): EngineState {
+  const state = new EngineState(partitionId);
+  for (const table of checkpoints.tables) {
+    for (const [key, bytes] of checkpoints.scan(table)) state.tables.load(table, key, bytes);
+  }
+  return state;
+}
+
+/**
+ * Brings a read model without an open exporter at least up to a position.
+ * @returns the deletions of history up to there, as far as the checkpoint and the log have them
+ */
+export async function catchUp(
+  readModel: Gaps,
+  past: KnownPast,
+  position: number,
+): Promise<readonly HistoryDeletionValue[]> {
+  const deletions = [...engineStateOf(past).historyDeletions.all()];
+  async function* records(): AsyncGenerator<readonly AnyRecord[]> {
+    for await (const batch of past.records(position)) {
+      for (const { recordType, valueType, value } of batch) {
+        if (recordType === 'EVENT' && valueType === 'HISTORY_DELETION') deletions.push(value);
+      }
+      yield batch;
+    }
+  }
+  await readModel.catchUp(past.partitionId, records());
+  return deletions;
+}
+
+/** For a partition whose log is on this disk, and which is not open. */
+export async function withLocalPast<Result>(
+  partitionId: number,
+  directories: PartitionDirectories,
+  work: (past: KnownPast) => Promise<Result>,
+): Promise<Result> {
+  const firstPosition = (await firstPositionOf(directories)) ?? 1;
+  const checkpoints = CheckpointStore.open(directories.state);
+  try {
+    const records = (position: number) => recordsUpTo(directories.log, position);
+    return await work({ partitionId, firstPosition, checkpoints, records });
+  } finally {
+    await checkpoints.close();
+  }
+}
+
+/** Where the log begins; undefined for a new partition, and for a log that the partition will refuse. */
+export async function firstPositionOf(directories: PartitionDirectories): Promise<number | undefined> {
+  let cursor: LocalLogReader | undefined;
+  try {
+    cursor = await LocalLogReader.open({ directory: directories.log }, 'start');
+    return (await cursor.next(Infinity))?.firstPosition ?? (await positionAfterCheckpoint(directories.state));
+  } catch (error) {
+    if (error instanceof LogError) return undefined;
+    throw error;
+  } finally {
+    await cursor?.close();
+  }
+}
+
+/** A log without records begins there. */
+async function positionAfterCheckpoint(directory: string): Promise<number | undefined> {
+  if (!existsSync(join(directory, DATA_FILE))) return undefined;
+  const checkpoints = CheckpointStore.open(directory);
+  const { position } = checkpoints;
+  await checkpoints.close();
+  return position + 1;
+}
+
+async function* recordsUpTo(directory: string, position: number) {
+  const cursor = await LocalLogReader.open({ directory }, 'start');
+  try {
+    for (let batch = await cursor.next(position); batch !== undefined; batch = await cursor.next(position)) {
+      yield decodeRecords(batch.payload);
+    }
+  } finally {
+    await cursor.close();
+  }
+}
