@@ -230,15 +230,15 @@ describe('a damaged file', () => {
     return { ...result, gaps: progressOf(file).gaps.length };
   }
 
-  function overwrite(file: string, page: number): void {
+  function overwrite(file: string, page: number, offset = 0): void {
     const bytes = readFileSync(file);
-    writeFileSync(file, bytes.fill('x', (page - 1) * PAGE_BYTES, page * PAGE_BYTES));
+    writeFileSync(file, bytes.fill('x', (page - 1) * PAGE_BYTES + offset, page * PAGE_BYTES));
   }
 
   /** The first cell of an interior page begins with the number of its leftmost child. */
   function firstChildOf(file: string, page: number): number {
     const bytes = readFileSync(file).subarray((page - 1) * PAGE_BYTES);
-    return bytes.readUInt32BE(bytes.readUInt16BE(12));
+    return bytes.readUInt32BE(bytes.readUInt16BE(page === 1 ? 112 : 12));
   }
 
   it.each([
@@ -256,15 +256,24 @@ describe('a damaged file', () => {
     expect(result).toMatchObject({ addedInstances: INSTANCES, damagedTables: [], gaps: 0 });
   });
 
-  it('loses only the rows of a damaged page, and keeps its gap', async () => {
-    const result = await salvaged((file, rootPageOf) =>
-      overwrite(file, firstChildOf(file, rootPageOf('processInstances'))),
-    );
+  it('loses nothing with a page of its table definitions', async () => {
+    const result = await salvaged((file) => overwrite(file, firstChildOf(file, 1)));
 
-    expect(result).toMatchObject({ damagedTables: ['processInstances'], gaps: 1 });
-    expect(result.addedInstances).toBeGreaterThan(INSTANCES - 120);
-    expect(result.addedInstances).toBeLessThan(INSTANCES);
+    expect(result).toMatchObject({ addedInstances: INSTANCES, damagedTables: [], gaps: 0 });
   });
+
+  it.each([0, PAGE_BYTES / 2])(
+    'loses only the rows of a page that is damaged from byte %i, and keeps its gap',
+    async (offset) => {
+      const result = await salvaged((file, rootPageOf) =>
+        overwrite(file, firstChildOf(file, rootPageOf('processInstances')), offset),
+      );
+
+      expect(result).toMatchObject({ damagedTables: ['processInstances'], gaps: 1 });
+      expect(result.addedInstances).toBeGreaterThan(INSTANCES - 120);
+      expect(result.addedInstances).toBeLessThan(INSTANCES);
+    },
+  );
 
   it.each(['partitions', 'commands', 'takenFlows'])(
     'keeps its instances without the table %s',

@@ -1,5 +1,6 @@
 /** Reads a table of a damaged file in the order of its primary key, and continues behind each page that cannot be read. */
 import { SALVAGED_ROWS_PER_READ } from '../../limits.js';
+import { primaryKeyOf } from '../../storage/primary-key.js';
 import type { Database, SqlRow, SqlValue } from '../../storage/sqlite.js';
 
 type Cursor = readonly SqlValue[];
@@ -11,20 +12,22 @@ type Read = (cursor: Cursor, limit: number) => readonly SqlRow[] | undefined;
 const LOWEST = -(2 ** 52);
 
 /**
- * @param primaryKey its columns; a damaged page is skipped by those that hold integers
+ * A damaged page is skipped by those columns of the primary key that hold integers.
  * @returns whether every row could be read
  */
 export function forReadableRows(
   damaged: Database,
   table: string,
-  primaryKey: readonly string[],
   take: (rows: readonly SqlRow[]) => void,
 ): boolean {
+  const primaryKey = primaryKeyOf(damaged, table);
+  const isSound = rowCheck(damaged, table);
   const key = primaryKey.join(', ');
   const query = `SELECT * FROM ${table} WHERE (${key}) > (${primaryKey.map(() => '?').join(', ')}) ORDER BY ${key} LIMIT ?`;
   const read: Read = (cursor, limit) => {
     try {
-      return damaged.prepare(query).all(...cursor, limit);
+      const rows = damaged.prepare(query).all(...cursor, limit);
+      return rows.every(isSound) ? rows : undefined;
     } catch {
       return undefined;
     }
@@ -40,14 +43,26 @@ export function forReadableRows(
       take(rows);
       cursor = next;
       limit = Math.min(2 * limit, SALVAGED_ROWS_PER_READ);
-    } else if (limit > 1) {
-      limit = Math.ceil(limit / 2);
-    } else {
-      isWhole = false;
-      cursor = behindDamage(cursor, read);
+      continue;
     }
+    // A smaller read may succeed only because its search in a garbled page skips rows.
+    isWhole = false;
+    if (limit > 1) limit = Math.ceil(limit / 2);
+    else cursor = behindDamage(cursor, read);
   }
   return isWhole;
+}
+
+/** Pages have no checksums. SQLite reads garbled bytes as a row, but its values rarely have the types of their columns. */
+function rowCheck(database: Database, table: string): (row: SqlRow) => boolean {
+  const columns = database.prepare('SELECT name, type, "notnull" FROM pragma_table_info(?)').all(table);
+  return (row) =>
+    columns.every(({ name, type, notnull }) => {
+      const value = row[String(name)];
+      if (value === null) return notnull === 0;
+      if (type === 'INTEGER') return typeof value === 'number';
+      return type !== 'TEXT' || typeof value === 'string';
+    });
 }
 
 function isBehind(next: Cursor, cursor: Cursor): boolean {

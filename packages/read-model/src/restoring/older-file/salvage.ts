@@ -1,16 +1,16 @@
 /** Saves the readable history of a damaged file into a sound one, which `mergeOlderFile` can take. The damaged file is not changed. */
-import { closeSync, copyFileSync, existsSync, openSync, readFileSync, writeSync } from 'node:fs';
+import { copyFileSync, existsSync, readFileSync } from 'node:fs';
 import { KEYS_PER_PARTITION } from '../../storage/column-values.js';
+import { copyInto } from '../../storage/copy.js';
 import { removeDatabase } from '../../storage/damage.js';
 import { replaceGaps } from '../../storage/history-gaps.js';
 import { openDatabase, versionOf, withDatabase } from '../../storage/open-database.js';
-import { primaryKeyOf } from '../../storage/primary-key.js';
 import { SCHEMA_STEPS } from '../../storage/schema.js';
 import { connect, type Database, type SqlRow } from '../../storage/sqlite.js';
 import { inTransaction } from '../../storage/transaction.js';
-import { HEADER_BYTES, rebuildInteriorPages } from './interior-pages.js';
 import { HISTORY_TABLES, NUMBERED_TABLES, SUM_TABLES } from './merged-tables.js';
 import { forReadableRows } from './readable-rows.js';
+import { repairPages } from './repair-pages.js';
 
 export interface Salvaged {
   /** The tables of which rows are lost. */
@@ -18,9 +18,6 @@ export interface Salvaged {
   /** The position of the last record that the file had, by partition id. */
   readonly positions: ReadonlyMap<number, number>;
 }
-
-/** In the header of a SQLite file. */
-const PAGE_COUNT_OFFSET = 28;
 
 const SAVED_TABLES = ['partitions', 'historyGaps', ...Object.keys(NUMBERED_TABLES), ...HISTORY_TABLES];
 
@@ -51,17 +48,12 @@ export function salvage(damagedFile: string, target: string, purgeId: number): S
 }
 
 function openCopy(damagedFile: string, copy: string): Database {
-  const open = (header: Uint8Array): Database => {
+  const open = (newFiles: readonly Buffer[]): Database => {
     removeDatabase(copy);
     for (const part of ['', '-wal']) {
       if (existsSync(damagedFile + part)) copyFileSync(damagedFile + part, copy + part);
     }
-    const descriptor = openSync(copy, 'r+');
-    writeSync(descriptor, header, 0, header.length, 0);
-    // Without a page count SQLite goes by the size of the file, and so reads one that was cut short.
-    writeSync(descriptor, new Uint8Array(4), 0, 4, PAGE_COUNT_OFFSET);
-    rebuildInteriorPages(descriptor);
-    closeSync(descriptor);
+    repairPages(copy, newFiles);
     const database = connect(copy, false);
     try {
       database.prepare('SELECT count(*) FROM sqlite_master').get();
@@ -72,17 +64,24 @@ function openCopy(damagedFile: string, copy: string): Database {
     }
   };
   try {
-    return open(new Uint8Array());
+    return open([]);
   } catch {
-    return open(headerOfNewFile(copy));
+    return open(newFilesAt(copy));
   }
 }
 
-/** Nothing that reading needs from the header differs between two read models of one version. */
-function headerOfNewFile(file: string): Uint8Array {
-  removeDatabase(file);
-  withDatabase(file, (database) => database.exec('PRAGMA wal_checkpoint(TRUNCATE)'));
-  return readFileSync(file).subarray(0, HEADER_BYTES);
+/** The bytes of an empty read model, and of a copy of it, which has its tables in other pages. */
+function newFilesAt(file: string): readonly Buffer[] {
+  const copy = `${file}.copy`;
+  const files = [file, copy];
+  files.forEach(removeDatabase);
+  withDatabase(file, (database) => {
+    database.exec('PRAGMA wal_checkpoint(TRUNCATE)');
+    copyInto(database, copy);
+  });
+  const contents = files.map((each) => readFileSync(each));
+  files.forEach(removeDatabase);
+  return contents;
 }
 
 /** Closes the damaged file. @returns the tables of which rows are lost */
@@ -116,7 +115,7 @@ function copyTable(damaged: Database, database: Database, table: string): boolea
     );
     for (const row of rows) statement.run(...Object.values(row));
   };
-  if (forReadableRows(damaged, table, primaryKeyOf(database, table), insert)) return true;
+  if (forReadableRows(damaged, table, insert)) return true;
   const numbered = NUMBERED_TABLES[table];
   if (numbered === undefined) return false;
   // One page of a dictionary would cost all rows that refer to it. Its unique index has the numbers once more.

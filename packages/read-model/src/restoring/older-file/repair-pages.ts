@@ -1,12 +1,12 @@
 /**
- * Rebuilds the damaged interior pages of a SQLite file's tables. Such a page has no rows, but all rows below it can be reached only
- * through it. Our files use incremental vacuum, so a pointer map names the parent of every page, from which its children follow.
- * The format is that of https://www.sqlite.org/fileformat.html.
+ * Repairs the pages of a damaged read model that have no rows, but through which rows are reached: the header, the definitions of
+ * the tables, and interior pages. The format is that of https://www.sqlite.org/fileformat.html.
  */
-import { fstatSync, readSync, writeSync } from 'node:fs';
+import { closeSync, fstatSync, openSync, readSync, writeSync } from 'node:fs';
 
-export const HEADER_BYTES = 100;
+const HEADER_BYTES = 100;
 const PAGE_SIZE_OFFSET = 16;
+const PAGE_COUNT_OFFSET = 28;
 const MIN_PAGE_BYTES = 512;
 
 const FIRST_POINTER_MAP = 2;
@@ -27,39 +27,86 @@ const MAX_DEPTH = 20;
 
 type ReadPage = (page: number) => Buffer;
 
-/** @param descriptor of a copy that nobody has open. A page stays as it is unless all its children are sound. */
-export function rebuildInteriorPages(descriptor: number): void {
-  const read = (offset: number, length: number) => {
-    const bytes = Buffer.alloc(length);
-    readSync(descriptor, bytes, 0, length, offset);
-    return bytes;
-  };
-  const pageBytes = read(0, HEADER_BYTES).readUInt16BE(PAGE_SIZE_OFFSET);
-  if (pageBytes < MIN_PAGE_BYTES) return;
-  const readPage: ReadPage = (page) => read((page - 1) * pageBytes, pageBytes);
-  const pageCount = Math.floor(fstatSync(descriptor).size / pageBytes);
-  for (const [parent, children] of childrenByParent(readPage, pageCount, pageBytes)) {
-    const bytes = readPage(parent);
+interface Pages {
+  readonly count: number;
+  readonly bytesEach: number;
+  readonly read: ReadPage;
+  write(page: number, bytes: Buffer): void;
+}
+
+/**
+ * @param file a copy that nobody has open
+ * @param newFiles empty read models, which have the header and the definitions if those of the file cannot be read
+ */
+export function repairPages(file: string, newFiles: readonly Buffer[]): void {
+  const descriptor = openSync(file, 'r+');
+  try {
+    const read = (offset: number, length: number) => {
+      const bytes = Buffer.alloc(length);
+      readSync(descriptor, bytes, 0, length, offset);
+      return bytes;
+    };
+    const header = Buffer.from(newFiles[0]?.subarray(0, HEADER_BYTES) ?? read(0, HEADER_BYTES));
+    // Without a page count SQLite goes by the size of the file, and so reads one that was cut short.
+    header.writeUInt32BE(0, PAGE_COUNT_OFFSET);
+    writeSync(descriptor, header, 0, HEADER_BYTES, 0);
+    const bytesEach = header.readUInt16BE(PAGE_SIZE_OFFSET);
+    if (bytesEach < MIN_PAGE_BYTES) return;
+    const pages: Pages = {
+      count: Math.floor(fstatSync(descriptor).size / bytesEach),
+      bytesEach,
+      read: (page) => read((page - 1) * bytesEach, bytesEach),
+      write: (page, bytes) => writeSync(descriptor, bytes, 0, bytesEach, (page - 1) * bytesEach),
+    };
+    rebuildInteriorPages(pages);
+    for (const newFile of newFiles) replaceDefinitions(pages, newFile);
+  } finally {
+    closeSync(descriptor);
+  }
+}
+
+/** The definitions name the root page of each table, so a page of them is taken only from a file whose other ones are the same. */
+function replaceDefinitions(pages: Pages, newFile: Buffer): void {
+  const { bytesEach } = pages;
+  const sound = listedChildren(newFile, HEADER_BYTES).map((page) =>
+    newFile.subarray((page - 1) * bytesEach, page * bytesEach),
+  );
+  const own = orUndefined(() => listedChildren(pages.read(1), HEADER_BYTES)) ?? [];
+  if (own.length !== sound.length) return;
+  const [differing, ...others] = own.flatMap((page, index) => {
+    const bytes = sound[index];
+    return bytes === undefined || pages.read(page).equals(bytes) ? [] : [{ page, bytes }];
+  });
+  if (differing !== undefined && others.length === 0) pages.write(differing.page, differing.bytes);
+}
+
+/**
+ * Incremental vacuum keeps a pointer map with the parent of every page, from which the children of a page follow. A page stays as
+ * it is unless all its children are sound pages of a table with rowids.
+ */
+function rebuildInteriorPages(pages: Pages): void {
+  for (const [parent, children] of childrenByParent(pages)) {
+    const bytes = pages.read(parent);
     const start = parent === 1 ? HEADER_BYTES : 0;
     const listed = new Set(orUndefined(() => listedChildren(bytes, start)));
     if (children.every((child) => listed.has(child))) continue;
-    // The pages of an index are left alone too: they are no pages of a table.
-    const rebuilt = orUndefined(() => withChildren(bytes, start, children, readPage));
-    if (rebuilt !== undefined) writeSync(descriptor, rebuilt, 0, pageBytes, (parent - 1) * pageBytes);
+    const rebuilt = orUndefined(() => withChildren(bytes, start, children, pages.read));
+    if (rebuilt !== undefined) pages.write(parent, rebuilt);
   }
 }
 
 /** Empty if a page of the pointer map is damaged, because a parent would then lose children unnoticed. */
-function childrenByParent(readPage: ReadPage, pageCount: number, pageBytes: number): Map<number, number[]> {
+function childrenByParent({ read, count, bytesEach }: Pages): Map<number, number[]> {
   const children = new Map<number, number[]>();
-  const entries = Math.floor(pageBytes / POINTER_BYTES);
-  for (let map = FIRST_POINTER_MAP; map < pageCount; map += entries + 1) {
-    const bytes = readPage(map);
-    for (let index = 0; index < entries && map + index < pageCount; index += 1) {
+  const entries = Math.floor(bytesEach / POINTER_BYTES);
+  for (let map = FIRST_POINTER_MAP; map < count; map += entries + 1) {
+    const bytes = read(map);
+    for (let index = 0; index < entries && map + index < count; index += 1) {
       const type = bytes.readUInt8(index * POINTER_BYTES);
       if (type > CHILD_PAGE || (type === 0 && index === 0)) return new Map();
       if (type !== CHILD_PAGE) continue;
       const parent = bytes.readUInt32BE(index * POINTER_BYTES + 1);
+      if (parent < 1 || parent > count) continue;
       const siblings = children.get(parent) ?? [];
       siblings.push(map + 1 + index);
       children.set(parent, siblings);
