@@ -34,7 +34,8 @@ async function withGo() {
 async function withNpm() {
   for (const version of NODE_VERSIONS) await nodeProgram(version);
   await drivers.c8ctl();
-  await drivers.releasedServer();
+  await drivers.releasedServer('194e4764');
+  await drivers.releasedServer('6cc835fd');
 }
 
 // The tests of installs need npm beside Node. Version 18 is the one that the server refuses.

@@ -15,7 +15,18 @@ const BUILD_TIMEOUT_MS = 600_000;
 const CACHE = process.env['GREVY_TEST_CLIENTS_CACHE'] ?? join(homedir(), '.cache', 'grevy-test-clients');
 const DRIVERS = fileURLToPath(new URL('./drivers/', import.meta.url));
 const REPOSITORY = fileURLToPath(new URL('../../../../', import.meta.url));
-const RELEASED_COMMIT = '194e4764';
+const BUNDLE_SERVER = "await (await import('./scripts/bundle-server.mjs')).bundleServer()";
+
+/** The released commits, and the commands that build each in a directory with its source. */
+const RELEASE_BUILDS = {
+  '194e4764': [['npm', 'ci', '--no-audit', '--no-fund']],
+  // Only the server, and without checking its types: the whole build takes several times as long.
+  '6cc835fd': [
+    ['npm', 'ci', '--no-audit', '--no-fund', '--ignore-scripts'],
+    [process.execPath, 'node_modules/tsc-native/bin/tsc', '-b', '--noCheck', 'packages/grevy'],
+    [process.execPath, '--input-type=module', '-e', BUNDLE_SERVER],
+  ],
+} as const;
 
 /** The driver of the Go client, which go.mod names. */
 export function goDriver(): Promise<Program | undefined> {
@@ -80,19 +91,21 @@ export async function c8ctl(): Promise<Program | undefined> {
   });
 }
 
-/** `main.js` of the last release, built from the history of this repository; undefined in a clone without that history. */
-export async function releasedServer(): Promise<string | undefined> {
-  const hasHistory = await execute('git', ['cat-file', '-e', RELEASED_COMMIT], REPOSITORY).then(
+/** `main.js` of a release, built from the history of this repository; undefined in a clone without that history. */
+export async function releasedServer(
+  commit: keyof typeof RELEASE_BUILDS = '194e4764',
+): Promise<string | undefined> {
+  const hasHistory = await execute('git', ['cat-file', '-e', commit], REPOSITORY).then(
     () => true,
     () => false,
   );
   if (!hasHistory) return undefined;
   await mkdir(CACHE, { recursive: true });
-  const built = await cached(`grevy-${RELEASED_COMMIT}`, undefined, async (directory) => {
+  const built = await cached(`grevy-${commit}`, undefined, async (directory) => {
     const archive = join(directory, 'source.tar');
-    await execute('git', ['archive', '--output', archive, RELEASED_COMMIT], REPOSITORY);
+    await execute('git', ['archive', '--output', archive, commit], REPOSITORY);
     await execute('tar', ['-xf', archive], directory);
-    await execute('npm', ['ci', '--no-audit', '--no-fund'], directory);
+    for (const [command, ...args] of RELEASE_BUILDS[commit]) await execute(command, args, directory);
   });
   return join(built, 'packages', 'grevy', 'dist', 'main.js');
 }
