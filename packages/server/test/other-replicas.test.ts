@@ -4,7 +4,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { ClusterError } from '@grevy/cluster/errors';
 import { expect, onTestFinished, test } from 'vitest';
-import { OtherReplicas } from '../src/read-model/other-replicas.js';
+import { compareCompleteness, completenessOf, OtherReplicas } from '../src/read-model/other-replicas.js';
 
 const CONTENT = 'abc';
 
@@ -30,4 +30,14 @@ test('a copy continues where it was when its source is unreachable for a moment'
 
 test('a copy fails when its source stays unreachable', async () => {
   await expect(fetchDespite(Infinity)).rejects.toThrow('Broker 1 does not respond');
+});
+
+test('prefers a read model whose gap a backup has narrowed to one whose gap has ended earlier', () => {
+  const withGap = (fromPosition, untilPosition) =>
+    completenessOf({ completeSinceMs: untilPosition, gaps: [{ fromPosition, untilPosition }] });
+  const whole = completenessOf({ completeSinceMs: undefined });
+  const ofOlderRelease = completenessOf({ completeSinceMs: 50 });
+  const order = [whole, withGap(90, 120), withGap(0, 100), withGap(0, 120), ofOlderRelease];
+
+  expect(order.toReversed().sort(compareCompleteness)).toEqual(order);
 });

@@ -15,12 +15,13 @@ const BUILD_TIMEOUT_MS = 600_000;
 const CACHE = process.env['GREVY_TEST_CLIENTS_CACHE'] ?? join(homedir(), '.cache', 'grevy-test-clients');
 const DRIVERS = fileURLToPath(new URL('./drivers/', import.meta.url));
 const REPOSITORY = fileURLToPath(new URL('../../../../', import.meta.url));
-const BUNDLE_SERVER = "await (await import('./scripts/bundle-server.mjs')).bundleServer()";
+const BUNDLE_SERVER = `await (await import('./scripts/bundle-server.mjs')).bundleServer();
+  await (await import('./scripts/bundle-monitor.mjs')).bundleMonitor();`;
 
 /** The released commits, and the commands that build each in a directory with its source. */
 const RELEASE_BUILDS = {
   '194e4764': [['npm', 'ci', '--no-audit', '--no-fund']],
-  // Only the server, and without checking its types: the whole build takes several times as long.
+  // Only the server with its pages, and without checking types: the whole build takes several times as long.
   '6cc835fd': [
     ['npm', 'ci', '--no-audit', '--no-fund', '--ignore-scripts'],
     [process.execPath, 'node_modules/tsc-native/bin/tsc', '-b', '--noCheck', 'packages/grevy'],

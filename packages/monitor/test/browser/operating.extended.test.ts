@@ -235,4 +235,29 @@ describe.skipIf(CHROMIUM === undefined)('an operator of the monitor', { timeout:
     await page.getByRole('region', { name: 'Exporters' }).getByText('Paused').first().waitFor();
     await expectUsable();
   });
+
+  it('reads which history is missing, what to do about it, and which backup lacks it', async () => {
+    const missingHistory = [{ partitionId: 2, from: null, until: '2026-03-01T12:00:00.000Z' }];
+    const change = (path: string, changed: (body) => object) =>
+      page.route(`**/v2/grevy/${path}`, async (route) => {
+        await route.fulfill({ json: changed(await (await route.fetch()).json()) });
+      });
+    await new ManagementCalls(server.managementAddress).post('/actuator/exporting/resume');
+    await change('health', (health) => ({ ...health, missingHistory }));
+    await change('backups', () => ({
+      hasStore: true,
+      items: [{ backupId: 8, state: 'COMPLETED', startDate: null, failureReason: null, missingHistory }],
+    }));
+    await visit('/cluster');
+    await page.reload();
+
+    await page.getByText(/^History is incomplete: partition 2 before .*2026/).waitFor();
+    await page
+      .getByRole('row', { name: /^8 Completed, with incomplete history: partition 2 before/ })
+      .waitFor();
+    await expectUsable();
+    await button('Details').click();
+    await page.getByRole('dialog').getByText('grevy history restore').waitFor();
+    await page.unrouteAll({ behavior: 'ignoreErrors' });
+  });
 });
