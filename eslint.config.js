@@ -25,7 +25,7 @@ const ALLOWED_IMPORTS = {
   gateway: ['protocol', 'runtime', 'http2', 'xml', 'feel', 'bpmn', 'engine'],
   http2: ['runtime'],
   client: ['protocol', 'runtime', 'http2'],
-  configuration: [],
+  configuration: ['runtime'],
   cluster: [
     'protocol',
     'runtime',

@@ -14,7 +14,6 @@ export { SETTINGS } from './settings/settings.js';
 export type { Environment } from './sources/environment-variables.js';
 export type { Flags } from './sources/flags.js';
 export { originText } from './sources/given-setting.js';
-export { decodeText } from './text-file.js';
 export { checkEmbeddedEnvironment } from './unsupported/embedded-environment.js';
 export { parseDurationMs } from './values/duration.js';
 export type { Setting } from './values/setting.js';

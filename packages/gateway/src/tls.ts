@@ -2,6 +2,7 @@
 import { X509Certificate, createPrivateKey } from 'node:crypto';
 import { readFileSync } from 'node:fs';
 import { createSecureContext, type SecureContextOptions } from 'node:tls';
+import { pemOf } from '@grevy/runtime/text-file';
 
 export interface TlsSettings {
   readonly enabled: boolean;
@@ -69,7 +70,7 @@ function named(path: string | undefined, what: What): string {
 
 function contentOf(path: string, what: What): Buffer {
   try {
-    return readFileSync(path);
+    return pemOf(readFileSync(path));
   } catch (cause) {
     if (cause instanceof Error && 'code' in cause && cause.code !== 'ENOENT') {
       throw new Error(`Expected to read a ${what} from '${path}', but ${cause.message}`, { cause });

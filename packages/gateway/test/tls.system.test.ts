@@ -178,6 +178,21 @@ describe.skipIf(!hasOpenssl)('with TLS', () => {
     });
   });
 
+  test('keys may be saved in UTF-16, with a byte order mark and CRLF', () => {
+    const [certificateChainPath, privateKeyPath] = ['server.pem', 'server.key'].map((name) => {
+      writeFileSync(
+        file(`wide-${name}`),
+        `\uFEFF${pem(name).toString().replaceAll('\n', '\r\n')}`,
+        'utf16le',
+      );
+      return file(`wide-${name}`);
+    });
+
+    const keys = readTlsKeys(settings({ certificateChainPath, privateKeyPath }));
+
+    expect(String(keys?.privateKey).replaceAll('\r', '')).toBe(pem('server.key').toString());
+  });
+
   test('without TLS no file is read', () => {
     expect(readTlsKeys({ ...NO_TLS, certificateChainPath: 'missing' })).toBeUndefined();
   });

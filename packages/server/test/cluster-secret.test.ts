@@ -32,3 +32,19 @@ test('given a file that is not there, or a secret besides, then the message says
     'Set either',
   );
 });
+
+test.each(['utf8', 'utf16le'] as const)(
+  'given a key for nats-server in %s with a byte order mark, then the message says how to save it',
+  (encoding) => {
+    writeFileSync(file, '\uFEFF-----BEGIN PRIVATE KEY-----\r\n', encoding);
+
+    expect(() =>
+      secretWith({
+        GREVY_CLUSTER_SECRET: SECRET,
+        ZEEBE_BROKER_NETWORK_SECURITY_ENABLED: 'true',
+        ZEEBE_BROKER_NETWORK_SECURITY_CERTIFICATECHAINPATH: file,
+        ZEEBE_BROKER_NETWORK_SECURITY_PRIVATEKEYPATH: file,
+      }),
+    ).toThrow('Save it as UTF-8 without a byte order mark');
+  },
+);

@@ -2,7 +2,7 @@
 import { open } from 'node:fs/promises';
 import { basename, extname } from 'node:path';
 import { findModelFiles } from '@grevy/client';
-import { encodingOf } from '@grevy/configuration/text-file';
+import { encodingOf } from '@grevy/runtime/text-file';
 import {
   RefusedStep,
   replay as replayInstance,

@@ -5,6 +5,7 @@ import { readAll } from '@grevy/runtime/memory';
 import { readFileSync } from 'node:fs';
 import { request as plainRequest, type IncomingMessage, type RequestOptions } from 'node:http';
 import { request as encryptedRequest } from 'node:https';
+import { pemOf } from '@grevy/runtime/text-file';
 import { MAX_REST_RESPONSE_BYTES } from '../limits.js';
 import { credentialsAdvice } from '../terminal/credentials-advice.js';
 import { CommandFailure } from '../terminal/failure.js';
@@ -91,7 +92,7 @@ export class RestClient {
   #certificates(): { readonly ca?: Buffer; readonly servername?: string } {
     const authority = this.settings.tls?.authority;
     return {
-      ...(this.caCertificateFile === undefined ? {} : { ca: readFileSync(this.caCertificateFile) }),
+      ...(this.caCertificateFile === undefined ? {} : { ca: pemOf(readFileSync(this.caCertificateFile)) }),
       ...(authority === undefined ? {} : { servername: authority }),
     };
   }

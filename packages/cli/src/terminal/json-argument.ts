@@ -1,5 +1,5 @@
 /** Arguments that hold a JSON object: the text itself, `@FILE`, or `-` for standard input. */
-import { decodeText, UndecodableText } from '@grevy/configuration/text-file';
+import { decodeText, UndecodableText } from '@grevy/runtime/text-file';
 import { canonicalJson, parseDocument, type JsonDocument } from '@grevy/protocol';
 import { readAll } from '@grevy/runtime/memory';
 import { open, type FileHandle } from 'node:fs/promises';

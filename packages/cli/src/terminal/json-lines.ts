@@ -1,5 +1,5 @@
 /** JSON Lines: one JSON text per line, separated by line feeds alone (a JSON string may hold U+2028). */
-import { decodeText, encodingOf, UndecodableText, type TextEncoding } from '@grevy/configuration/text-file';
+import { decodeText, encodingOf, UndecodableText, type TextEncoding } from '@grevy/runtime/text-file';
 import { ByteAccumulator } from '@grevy/runtime/memory';
 import { MAX_JSON_LINE_BYTES } from '../limits.js';
 import { UsageFailure } from './failure.js';

@@ -1,5 +1,5 @@
 /** What people get wrong in JSON that they type or paste: the place as they see it, and the cause where it is a usual one. */
-import { invisibleCharacter } from '@grevy/configuration/text-file';
+import { invisibleCharacter } from '@grevy/configuration/invisible-character';
 
 /** What stands before the place, blanks left out; what stands there; and what is wrong then. */
 const CAUSES: readonly (readonly [before: RegExp, there: RegExp, cause: string])[] = [

@@ -2,7 +2,7 @@
  * A program that handles jobs: gets the variables on standard input and answers with variables on standard output
  * (spec 02 §1.6). Never run by a shell.
  */
-import { decodeText, UndecodableText } from '@grevy/configuration/text-file';
+import { decodeText, UndecodableText } from '@grevy/runtime/text-file';
 import { ByteAccumulator } from '@grevy/runtime/memory';
 import { spawn } from 'node:child_process';
 import { MAX_HANDLER_OUTPUT_BYTES } from '../limits.js';

@@ -1,5 +1,5 @@
 /** The flag `--variables`: a JSON object, and for some commands a file that holds one. */
-import { decodeText, UndecodableText } from '@grevy/configuration/text-file';
+import { decodeText, UndecodableText } from '@grevy/runtime/text-file';
 import { readFile } from 'node:fs/promises';
 import type { FlagValues } from '../terminal/flag-options.js';
 import type { Flag } from '../terminal/flag.js';

@@ -7,6 +7,7 @@
 import { readFileSync } from 'node:fs';
 import { connect, isIP, type LookupFunction, type Socket } from 'node:net';
 import { connect as connectTls, type ConnectionOptions } from 'node:tls';
+import { pemOf } from '@grevy/runtime/text-file';
 import type { TlsSettings } from '../client-settings.js';
 import { DEFAULT_PORT, hostOf } from '../gateway-address.js';
 import { ADDRESS_TIMEOUT_MS, CONNECT_TIMEOUT_MS, HANDSHAKE_TIMEOUT_MS } from '../limits.js';
@@ -135,7 +136,7 @@ export function tlsOptions(tls: TlsSettings): ConnectionOptions {
 function readPem(what: string, file: string | undefined): Buffer | undefined {
   if (file === undefined) return undefined;
   try {
-    return readFileSync(file);
+    return pemOf(readFileSync(file));
   } catch (cause) {
     const isMissing = cause instanceof Error && 'code' in cause && cause.code === 'ENOENT';
     throw new Error(

@@ -7,6 +7,7 @@ import {
   type NatsConnection,
   type NodeConnectionOptions,
 } from '@nats-io/transport-node';
+import { pemOf } from '@grevy/runtime/text-file';
 import { ClusterError } from '../cluster-error.js';
 import type { ExistingNats, MemberSettings, NatsLogin } from '../cluster-settings.js';
 import { isObject, JetStreamError, requestJetStream } from '../jetstream/jetstream-api.js';
@@ -117,7 +118,7 @@ async function currentContent(path: string): Promise<() => Uint8Array> {
   let content = await fileOf(path);
   return () => {
     try {
-      content = readFileSync(path);
+      content = pemOf(readFileSync(path));
     } catch {
       // The file is being replaced.
     }
@@ -126,7 +127,7 @@ async function currentContent(path: string): Promise<() => Uint8Array> {
 }
 
 function fileOf(path: string): Promise<Buffer> {
-  return readFile(path).catch((error: unknown) => {
+  return readFile(path).then(pemOf, (error: unknown) => {
     throw refusal(`A file for the connection to NATS cannot be read: ${String(error)}`);
   });
 }

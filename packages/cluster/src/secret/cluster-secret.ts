@@ -1,6 +1,6 @@
 /** Starts a rotation when a process is given a new cluster secret: by a setting at its start, or in the file of the secret. */
 import { readFile } from 'node:fs/promises';
-import { decodeText } from '@grevy/configuration';
+import { decodeText } from '@grevy/runtime/text-file';
 import type { Runtime } from '@grevy/protocol';
 import type { MemberSettings } from '../cluster-settings.js';
 import { MIN_SECRET_LENGTH, SECRET_FILE_PERIOD_MS } from '../limits.js';

@@ -1,8 +1,8 @@
 /** The text of a file with settings. */
 import { readFileSync, statSync } from 'node:fs';
+import { decodeText } from '@grevy/runtime/text-file';
 import { ConfigurationError } from '../configuration-error.js';
 import { MAX_FILE_BYTES } from '../limits.js';
-import { decodeText } from '../text-file.js';
 
 /** @throws ConfigurationError when it is too large or cannot be read */
 export function readSettingsFile(file: string): string {

@@ -4,6 +4,7 @@ import { Agent, type IncomingMessage, request as plainRequest } from 'node:http'
 import { Agent as TlsAgent, request as tlsRequest } from 'node:https';
 import { buffer } from 'node:stream/consumers';
 import { type ClientSettings, GatewayError, type JsonObject, type StatusName } from '@grevy/client';
+import { pemOf } from '@grevy/runtime/text-file';
 import { messageOf } from '../errors.js';
 import { isJsonObject, jsonText, parseJson } from '../json.js';
 import { SEARCH_PAGE_ITEMS } from '../limits.js';
@@ -55,7 +56,7 @@ export class RestGateway {
     }
     this.url = new URL(address.replace(/(\/v2)?\/*$/, '/'));
     const read = (file: string | undefined): Buffer | undefined =>
-      file === undefined ? undefined : readFileSync(file);
+      file === undefined ? undefined : pemOf(readFileSync(file));
     // The agent closes an idle connection before a server does, which would lose the request that is sent just then.
     const pooling = { keepAlive: true, timeout: 4_000 };
     this.#agent =

@@ -8,6 +8,8 @@
  */
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { decodeText, UndecodableText } from '@grevy/runtime/text-file';
+import { ConnectorInputError } from '../errors.js';
 import { type HostPattern, parseHostPattern } from '../network/host-pattern.js';
 
 export interface SecretOptions {
@@ -33,7 +35,10 @@ export class SecretStore {
     );
   }
 
-  /** A file is read each time, so that a rotated secret needs no restart. */
+  /**
+   * A file is read each time, so that a rotated secret needs no restart.
+   * @throws ConnectorInputError if the file is not text
+   */
   valueOf(name: string, tenantId: string): string | undefined {
     if (/^_|__/.test(name)) return undefined;
     const { environment = process.env, secretsDirectory } = this.options;
@@ -42,9 +47,10 @@ export class SecretStore {
     const path = tenantId === DEFAULT_TENANT ? [name] : [tenantId, name];
     if (!path.every((part) => /^\w[\w.-]*$/.test(part))) return undefined;
     try {
-      // Editors and `echo` end a file with a line break, and some begin it with a byte order mark.
-      return readFileSync(join(secretsDirectory, ...path), 'utf8').replace(/^\uFEFF|\r?\n$/g, '');
+      return secretOf(readFileSync(join(secretsDirectory, ...path)));
     } catch (error) {
+      if (error instanceof UndecodableText)
+        throw new ConnectorInputError(`The file of the secret '${name}' cannot be read: ${error.message}.`);
       if (error instanceof Error && 'code' in error && NO_SUCH_FILE.has(error.code)) return undefined;
       throw error;
     }
@@ -54,6 +60,13 @@ export class SecretStore {
   hostsOf(name: string): readonly HostPattern[] | undefined {
     return this.#hosts.get(name);
   }
+}
+
+/** Editors and `echo` end a file with a line break. @throws UndecodableText */
+function secretOf(file: Uint8Array): string {
+  const text = decodeText(file);
+  if (text.includes('\0')) throw new UndecodableText('it has a NUL character. Save it as UTF-8');
+  return text.replace(/[\r\n]+$/, '');
 }
 
 export function variableOf(name: string, tenantId: string): string {

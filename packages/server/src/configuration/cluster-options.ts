@@ -1,13 +1,8 @@
 /** The settings of a broker that is one of several (spec 15 §3, §8). */
-import { readFileSync } from 'node:fs';
+import { existsSync, readFileSync } from 'node:fs';
 import type { ClusterSettings, MemberSettings } from '@grevy/cluster';
-import {
-  ConfigurationError,
-  decodeText,
-  sectionsOf,
-  SETTINGS,
-  type Configuration,
-} from '@grevy/configuration';
+import { ConfigurationError, sectionsOf, SETTINGS, type Configuration } from '@grevy/configuration';
+import { decodeText, encodingOf } from '@grevy/runtime/text-file';
 import { existingNatsOptions } from './existing-nats-options.js';
 import { clusterHost } from './listen-hosts.js';
 
@@ -128,6 +123,17 @@ function tls(configuration: Configuration, prefix: TlsPrefix): Pick<ClusterSetti
   if (certificateChainPath === undefined || privateKeyPath === undefined) {
     throw new ConfigurationError([`${prefix}: TLS needs certificateChainPath and privateKeyPath.`]);
   }
+  for (const path of [certificateChainPath, privateKeyPath]) refuseWideOrMarked(prefix, path);
   const checksHostNames = configuration.value(SETTINGS['grevy.cluster.tlsHostNames']);
   return { tls: { certificateChainPath, privateKeyPath, checksHostNames } };
+}
+
+/** `nats-server` reads these files itself, and would only say that it finds no PEM data. */
+function refuseWideOrMarked(prefix: TlsPrefix, path: string): void {
+  if (!existsSync(path)) return;
+  const bytes = readFileSync(path);
+  if (encodingOf(bytes) === 'utf-8' && !bytes.toString().startsWith('\uFEFF-----')) return;
+  throw new ConfigurationError([
+    `${prefix}: '${path}' is in UTF-16 or has a byte order mark, which nats-server cannot read. Save it as UTF-8 without a byte order mark.`,
+  ]);
 }

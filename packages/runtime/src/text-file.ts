@@ -3,8 +3,6 @@
  * Anything else is refused: taken for UTF-8, the `ö` of a Windows code page would silently become another character.
  */
 
-export { invisibleCharacter } from './invisible-character.js';
-
 export type TextEncoding = 'utf-8' | 'utf-16le' | 'utf-16be';
 
 /** Bytes that are no text in their encoding. The message says where, and what to do. */
@@ -23,6 +21,14 @@ export function encodingOf([first, second]: Uint8Array): TextEncoding {
 /** The text without its byte order mark. @throws UndecodableText */
 export function decodeText(bytes: Uint8Array, encoding = encodingOf(bytes)): string {
   return decoded(bytes, encoding) ?? refuse(bytes, encoding);
+}
+
+/**
+ * A file of keys or certificates as UTF-8 without a byte order mark. Nothing is refused, because only the ASCII between the
+ * lines BEGIN and END counts, and tools write comments around it in any encoding.
+ */
+export function pemOf(bytes: Uint8Array): Buffer {
+  return Buffer.from(new TextDecoder(encodingOf(bytes)).decode(bytes));
 }
 
 function decoded(bytes: Uint8Array, encoding: TextEncoding, isWhole = true): string | undefined {
