@@ -35,6 +35,9 @@ export const CLIENT_INPUTS = {
   additionalProperties: input.optional(input.context, {}),
 };
 
+/** `withKafka` adds the password that `sasl.jaas.config` may have. */
+export const CLIENT_CREDENTIALS = ['authentication.password', 'additionalProperties.sasl.password'];
+
 export interface ClientSettings extends ClientSecurity {
   readonly servers: readonly Endpoint[];
   readonly clientId: string;

@@ -16,7 +16,7 @@ import {
   parseJson,
 } from '@grevy/connectors';
 import type { Admin, Consumer, EachMessagePayload, Kafka, KafkaMessage } from 'kafkajs';
-import { CLIENT_INPUTS, clientSettingsOf, propertyOf } from './client-settings.js';
+import { CLIENT_CREDENTIALS, CLIENT_INPUTS, clientSettingsOf, propertyOf } from './client-settings.js';
 import { RETRY, whenAborted, withKafka } from './guarded-client.js';
 import { KAFKA_FETCH_WAIT_MS, KAFKA_HEARTBEAT_MS } from './limits.js';
 import { offsetResetInput, offsetsInput, StartOffsets, type Subscription } from './start-offsets.js';
@@ -31,6 +31,7 @@ const INPUTS = {
 export const KAFKA_CONSUMER: InboundConnector<typeof INPUTS> = {
   type: 'io.camunda:connector-kafka-inbound:1',
   inputs: INPUTS,
+  credentials: CLIENT_CREDENTIALS,
   async listen(inputs, context) {
     const settings = clientSettingsOf(inputs, ['group.id', 'auto.offset.reset']);
     const subscription = subscriptionOf(inputs, context);

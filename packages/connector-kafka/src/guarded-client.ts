@@ -20,9 +20,10 @@ export const RETRY = { retries: KAFKA_RETRIES, initialRetryTime: KAFKA_FIRST_RET
  */
 export async function withKafka<T>(
   { servers, ignored, ...settings }: ClientSettings,
-  { network, log, signal }: Pick<ConnectorContext, 'network' | 'log' | 'signal'>,
+  { network, log, mask, signal }: Pick<ConnectorContext, 'network' | 'log' | 'mask' | 'signal'>,
   work: (kafka: Kafka, stopped: AbortSignal) => Promise<T>,
 ): Promise<T> {
+  if (settings.sasl !== undefined && 'password' in settings.sasl) mask.add(settings.sasl.password);
   if (ignored.length > 0) log.warn(`Without effect in 'additionalProperties': ${ignored.join(', ')}`);
   signal.throwIfAborted();
   const stop = new AbortController();

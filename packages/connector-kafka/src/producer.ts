@@ -8,7 +8,7 @@ import {
   plainText,
 } from '@grevy/connectors';
 import { type Message, Partitioners, type Producer } from 'kafkajs';
-import { CLIENT_INPUTS, clientSettingsOf } from './client-settings.js';
+import { CLIENT_CREDENTIALS, CLIENT_INPUTS, clientSettingsOf } from './client-settings.js';
 import { RETRY, whenAborted, withKafka } from './guarded-client.js';
 
 const INPUTS = {
@@ -20,6 +20,7 @@ const INPUTS = {
 export const KAFKA_PRODUCER: Connector<typeof INPUTS> = {
   type: 'io.camunda:connector-kafka:1',
   inputs: INPUTS,
+  credentials: CLIENT_CREDENTIALS,
   execute(inputs, context) {
     const { key, value } = inputs.message;
     // A variable that is misspelt gives null, which would delete the key from a compacted topic.

@@ -19,7 +19,7 @@ export interface ConnectorContext {
   /** The only way out that the address policy guards. It ends its calls when `signal` is aborted. */
   readonly network: Network;
   readonly documents: Documents;
-  /** Knows the secrets of the inputs. Add what is derived from them, such as a fetched token. */
+  /** Knows the secrets of the inputs. Add the credentials that you derive from them, such as a fetched token. */
   readonly mask: SecretMask;
   /** Its lines are masked. */
   readonly log: Log;
@@ -30,6 +30,11 @@ export interface Connector<F extends InputFields = InputFields> {
   readonly type: string;
   /** By the first part of the targets of the element's input mappings. */
   readonly inputs: F;
+  /**
+   * The inputs that are sent as credentials, such as `authentication.password`; `*` stands for any one name. They are masked
+   * in results. Other secrets are masked there only if a name such as `token` or `Authorization` shows what they are.
+   */
+  readonly credentials?: readonly string[];
   /** Inputs that are read from the job's variables also if the element does not map them. */
   readonly unmappedInputs?: readonly string[];
   /** Inputs in which secrets are not replaced, such as `graphql.query`. */

@@ -35,7 +35,7 @@ export interface InboundContext {
   /** The only way out that the address policy guards. It ends its calls when `signal` is aborted. */
   readonly network: Network;
   readonly documents: Documents;
-  /** Knows the secrets of the inputs. They are masked in the variables that an event gives. */
+  /** Knows the secrets of the inputs. Add the credentials that you derive from them, such as a fetched token. */
   readonly mask: SecretMask;
   /** Its lines are masked, and name the element. */
   readonly log: Log;
@@ -54,6 +54,11 @@ export interface InboundConnector<F extends InputFields = InputFields> {
   readonly type: string;
   /** By the first part of the names of the element's properties. Those that begin with `=` are evaluated as FEEL. */
   readonly inputs: F;
+  /**
+   * The inputs that are sent as credentials, such as `authentication.password`; `*` stands for any one name. They are masked
+   * in events. Other secrets are masked there only if a name such as `token` or `Authorization` shows what they are.
+   */
+  readonly credentials?: readonly string[];
   /**
    * Listens until `context.signal` is aborted, and resolves when it has closed what it opened. If it throws, the listener
    * is down with that message, and is started again after a growing pause.

@@ -26,6 +26,10 @@ export const MAX_REDIRECTS = 10;
 
 /** A shorter secret is masked only where it is a whole string, because it occurs in most texts by chance. */
 export const MIN_MASKED_PART_CHARACTERS = 4;
+/** A shorter credential is masked in results only as a whole word, because longer words may contain it by chance. */
+export const MIN_UNIQUE_CHARACTERS = 11;
+/** Of a listener that keeps fetching tokens, the credentials that were used last are masked. */
+export const MAX_MASKED_CREDENTIALS = 100;
 /** Secrets whose search patterns are kept. */
 export const MAX_CACHED_SECRET_PATTERNS = 256;
 /** Compiled expressions that are kept. */

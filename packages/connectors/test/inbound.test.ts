@@ -15,7 +15,7 @@ import {
 } from './inbound-models.js';
 
 const KEY = 'k3y"with\\quote';
-const environment: Record<string, string> = { SECRET_KEY: KEY };
+const environment: Record<string, string> = { SECRET_USER: 'admin', SECRET_KEY: KEY };
 const feeds: { inputs: unknown; context: unknown }[] = [];
 const feed = defineInboundConnector({
   type: 'acme:feed',
@@ -308,6 +308,22 @@ describe('the authentication of a webhook', () => {
       call('basic', {}, { Authorization: `Basic ${Buffer.from(pair).toString('base64')}` });
     expect(Object.keys((await as('ada:pä:ss')).json.request.headers)).not.toContain('authorization');
     expect((await as('ada:other')).status).toBe(401);
+  });
+
+  it('leaves the secret user name in an event, masks the password, and logs that', async () => {
+    await deployEcho('names', {
+      'inbound.auth.type': 'BASIC',
+      'inbound.auth.username': '{{secrets.USER}}',
+      'inbound.auth.password': '{{secrets.KEY}}',
+    });
+    const headers = { Authorization: `Basic ${Buffer.from(`admin:${KEY}`).toString('base64')}` };
+    const body = { admin: 'admin', sport: 'badminton' };
+    const warning = expect.stringMatching(/'names'.*A credential was found in an event/);
+
+    expect((await call('names', body, headers)).json.request.body).toEqual(body);
+    expect(harness.logLines).not.toContainEqual(warning);
+    expect((await call('names', { echo: KEY }, headers)).json.request.body).toEqual({ echo: '***' });
+    expect(harness.logLines).toContainEqual(warning);
   });
 
   it('finds an API key, keeps it out of the variables, and replaces no placeholder of the caller', async () => {

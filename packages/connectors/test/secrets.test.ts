@@ -5,7 +5,7 @@ import { join } from 'node:path';
 import fc from 'fast-check';
 import { expect, it, onTestFinished } from 'vitest';
 import { replaceSecrets } from '../src/secrets/replace-secrets.js';
-import { SecretMask } from '../src/secrets/secret-mask.js';
+import { ErrorMask } from '../src/secrets/secret-mask.js';
 import { DEFAULT_TENANT, SecretStore } from '../src/secrets/secret-store.js';
 import { UsedSecrets } from '../src/secrets/used-secrets.js';
 
@@ -16,10 +16,12 @@ const store = new SecretStore({
   secretHosts: { A: ['*.erp.test:443'] },
 });
 
+const usedSecrets = () => new UsedSecrets(store, DEFAULT_TENANT, () => undefined);
+
 /** @param value what the engine has made of the mapping to `x` */
 function replaced(mappings: Record<string, string>, value: unknown) {
   const inputs = Object.entries(mappings).map(([target, source]) => ({ target, source }));
-  return replaceSecrets({ inputs }, 'x', value, new UsedSecrets(store, DEFAULT_TENANT));
+  return replaceSecrets({ inputs }, 'x', value, usedSecrets());
 }
 
 it.each([
@@ -57,7 +59,7 @@ it.each([
 });
 
 it('lets a bound secret go only to its hosts', () => {
-  const secrets = new UsedSecrets(store, DEFAULT_TENANT);
+  const secrets = usedSecrets();
   secrets.checkDestination({ host: 'other.test', port: 443 });
   secrets.replaceIn(A);
 
@@ -90,6 +92,22 @@ it('gives each tenant only its own secrets', () => {
   ]);
 });
 
+it('reads the file of a secret as editors and shells save it, and refuses one that is not text', () => {
+  const secretsDirectory = mkdtempSync(join(tmpdir(), 'grevy-secrets-'));
+  onTestFinished(() => rmSync(secretsDirectory, { recursive: true }));
+  const read = (content: Buffer) => {
+    writeFileSync(join(secretsDirectory, 'F'), content);
+    return new SecretStore({ secretsDirectory, environment: {} }).valueOf('F', DEFAULT_TENANT);
+  };
+
+  for (const text of ['pä ss', 'pä ss\n', '\uFEFFpä ss\r\n', 'pä ss\r\n\r\n']) {
+    const files = [Buffer.from(text), Buffer.from(text, 'utf16le'), Buffer.from(text, 'utf16le').swap16()];
+    expect(files.map(read)).toEqual(['pä ss', 'pä ss', 'pä ss']);
+  }
+  expect(() => read(Buffer.from('pä ss', 'latin1'))).toThrow(/secret 'F' cannot be read.*Save it as UTF-8/);
+  expect(() => read(Buffer.from([0xff, 0xfe, 0, 0, 0x61, 0, 0, 0]))).toThrow('NUL character');
+});
+
 it('masks a secret in every encoding, wherever it stands', () => {
   const encodings = [
     (text: string) => text,
@@ -105,7 +123,7 @@ it('masks a secret in every encoding, wherever it stands', () => {
     .map((text) => `s${text}t`);
   fc.assert(
     fc.property(secrets, fc.string({ maxLength: 3 }), (secret, before) => {
-      const mask = new SecretMask();
+      const mask = new ErrorMask();
       mask.add(secret);
       for (const encode of encodings) expect(mask.text(encode(`${before}${secret}!`))).toContain('***');
     }),
@@ -115,7 +133,7 @@ it('masks a secret in every encoding, wherever it stands', () => {
 
 it('masks long secrets, keys and numbers, and a short secret only as a whole', () => {
   const long = Array.from({ length: 1000 }, (_, index) => index).join('-');
-  const mask = new SecretMask();
+  const mask = new ErrorMask();
   for (const secret of [long, '123456', 'on']) mask.add(secret);
 
   expect(mask.value({ 123456: [123456, 'on', 'only', `<${long}>`] })).toEqual({

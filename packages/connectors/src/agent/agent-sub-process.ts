@@ -8,7 +8,7 @@ import { readAgentData } from './agent-inputs.js';
 import { answerFields, defaultOutput } from './agent-response.js';
 import { missingResults, nextStep, withResults } from './agent-step.js';
 import { loadMemory, type Memory, newMemory, saveMemory } from './memory.js';
-import { readProvider } from './providers/providers.js';
+import { PROVIDER_CREDENTIALS, readProvider } from './providers/providers.js';
 import { readToolResults } from './tool-results.js';
 import { toolboxOf } from './toolbox.js';
 
@@ -21,6 +21,7 @@ export const AGENT_SUB_PROCESS = defineConnector({
     toolCallResults: input.json,
   },
   unmappedInputs: ['agentContext', 'toolCallResults'],
+  credentials: PROVIDER_CREDENTIALS,
   async execute({ provider, data, agentContext, toolCallResults }, context) {
     const agent = { provider, data, context };
     const toolbox = toolboxOf(context.element.model, context.element.id);

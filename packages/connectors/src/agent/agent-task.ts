@@ -5,7 +5,7 @@ import { readAgentData } from './agent-inputs.js';
 import { answerFields, defaultOutput } from './agent-response.js';
 import { missingResults, nextStep } from './agent-step.js';
 import { loadMemory, saveMemory } from './memory.js';
-import { readProvider } from './providers/providers.js';
+import { PROVIDER_CREDENTIALS, readProvider } from './providers/providers.js';
 import { readToolResults } from './tool-results.js';
 import { EMPTY_TOOLBOX, toolboxOf } from './toolbox.js';
 
@@ -14,6 +14,7 @@ const RESULTS_INPUT = 'data.tools.toolCallResults';
 export const AGENT_TASK = defineConnector({
   type: 'io.camunda.agenticai:aiagent:1',
   inputs: { provider: readProvider, data: readAgentData },
+  credentials: PROVIDER_CREDENTIALS,
   async execute({ provider, data }, context) {
     const agent = { provider, data, context };
     const { containerElementId, toolCallResults } = data.tools;

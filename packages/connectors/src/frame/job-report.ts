@@ -5,7 +5,7 @@ import { ConnectorError, ConnectorInputError, messageOf } from '../errors.js';
 import { input } from '../input.js';
 import { isJsonObject, jsonText, parseJson } from '../json.js';
 import { MAX_ERROR_MESSAGE_CHARACTERS, MAX_RESULT_BYTES } from '../limits.js';
-import type { SecretMask } from '../secrets/secret-mask.js';
+import type { UsedSecrets } from '../secrets/used-secrets.js';
 import { durationMs, evaluateExpression } from './expressions.js';
 import { namesOf, outputOf, settingOf, type Settings } from './output.js';
 
@@ -43,13 +43,13 @@ const readDecision = input.variants('errorType', {
   ignoreError: { variables },
 });
 
-/** Everything is masked before an expression sees it, so no expression can carry a secret out in another form. */
+/** Results and errors are masked before an expression sees them, so no expression can carry a credential out in another form. */
 export class JobReporter {
   constructor(
     private readonly headers: Settings,
     private readonly retries: number,
     private readonly retryBackoffMs: number,
-    private readonly mask: SecretMask,
+    private readonly secrets: Pick<UsedSecrets, 'mask' | 'resultMask'>,
   ) {}
 
   /** @param outcome what the connector has returned */
@@ -96,7 +96,7 @@ export class JobReporter {
   }
 
   #masked(value: unknown): JsonValue {
-    return this.mask.value(parseJson(jsonText(value)));
+    return this.secrets.resultMask.value(parseJson(jsonText(value)));
   }
 
   #maskedActivations({ activateElements, ...flags }: AdHocResult): AdHocResult {
@@ -110,15 +110,15 @@ export class JobReporter {
   #errorOf(failure: ConnectorError): ErrorVariable {
     return {
       type: failure instanceof ConnectorInputError ? BAD_INPUT : FAILED_CALL,
-      message: this.mask.text(failure.message).slice(0, MAX_ERROR_MESSAGE_CHARACTERS),
-      ...(failure.code !== undefined && { code: this.mask.text(failure.code) }),
+      message: this.secrets.mask.text(failure.message).slice(0, MAX_ERROR_MESSAGE_CHARACTERS),
+      ...(failure.code !== undefined && { code: this.secrets.mask.text(failure.code) }),
       ...(failure.variables !== undefined && { variables: this.#maskedDetails(failure.variables) }),
     };
   }
 
   #maskedDetails(details: JsonObject): JsonValue {
     try {
-      return this.#masked(details);
+      return this.secrets.mask.value(parseJson(jsonText(details)));
     } catch {
       // The failure matters more than details that are circular or nested too deeply.
       return null;
@@ -132,6 +132,7 @@ export class JobReporter {
     try {
       return decisionOf(
         evaluateExpression('errorExpression', expression, { ...names, job: { retries: this.retries } }),
+        this.secrets.mask,
       );
     } catch (error) {
       return this.ofInvalidModel(error);
@@ -157,7 +158,7 @@ function failed(error: ErrorVariable, retries: number, retryBackoffMs: number): 
     : { ...report, variables: { error: { ...error, variables: null } } };
 }
 
-function decisionOf(result: JsonValue): JobReport | undefined {
+function decisionOf(result: JsonValue, mask: UsedSecrets['mask']): JobReport | undefined {
   if (result === null || (isJsonObject(result) && Object.keys(result).length === 0)) return undefined;
   if (!isJsonObject(result) || result.errorType === undefined) {
     throw new ConnectorInputError(
@@ -166,7 +167,8 @@ function decisionOf(result: JsonValue): JobReport | undefined {
   }
   const decision = readDecision(result, 'errorExpression');
   if (decision.errorType === 'ignoreError') return { kind: 'completed', variables: decision.variables };
-  const message = decision.errorMessage.slice(0, MAX_ERROR_MESSAGE_CHARACTERS);
+  // The message may quote a response, which has the secrets that are no credentials.
+  const message = mask.text(decision.errorMessage).slice(0, MAX_ERROR_MESSAGE_CHARACTERS);
   if (decision.errorType === 'bpmnError') {
     const { errorCode } = decision;
     if (errorCode === undefined) return undefined;

@@ -9,6 +9,7 @@ import { DEFAULT_JOB_TIMEOUT_MS } from '../limits.js';
 import { type Log, rewritingLog } from '../log.js';
 import type { GuardedNetwork } from '../network/guarded-network.js';
 import { replaceSecrets } from '../secrets/replace-secrets.js';
+import { maskingWarning } from '../secrets/secret-mask.js';
 import type { SecretStore } from '../secrets/secret-store.js';
 import { UsedSecrets } from '../secrets/used-secrets.js';
 import { callDocumentFunctions, FUNCTION_KEY } from './document-functions.js';
@@ -39,13 +40,18 @@ export async function runJob(
   services: JobServices,
 ): Promise<JobReport> {
   const { job, headers, element } = given;
-  const secrets = new UsedSecrets(services.secrets, job.tenantId);
+  const log: Log = rewritingLog(
+    services.log,
+    (line) => `Job ${job.key} of '${element.id}': ${mask.text(line)}`,
+  );
+  const secrets = new UsedSecrets(services.secrets, job.tenantId, maskingWarning(log, 'the result'));
+  secrets.credentials.declare(connector.credentials);
   const { mask } = secrets;
   let reporter: JobReporter;
   try {
-    reporter = new JobReporter(headers, job.retries, checkHeaders(headers), mask);
+    reporter = new JobReporter(headers, job.retries, checkHeaders(headers), secrets);
   } catch (error) {
-    return new JobReporter(headers, job.retries, 0, mask).ofInvalidModel(error);
+    return new JobReporter(headers, job.retries, 0, secrets).ofInvalidModel(error);
   }
   let outcome: unknown;
   try {
@@ -55,11 +61,7 @@ export async function runJob(
       async (signal) => {
         const network = services.network.scoped({ signal, secrets });
         const owner = { processDefinitionId: job.bpmnProcessId, processInstanceKey: job.processInstanceKey };
-        const documents = services.documents({ network, mask, owner });
-        const log = rewritingLog(
-          services.log,
-          (message) => `Job ${job.key} of '${element.id}': ${mask.text(message)}`,
-        );
+        const documents = services.documents({ network, mask: secrets.resultMask, owner });
         const context: ConnectorContext = { job, headers, element, signal, network, documents, mask, log };
         return connector.execute(await readInputs(connector, given, secrets, documents), context);
       },
@@ -97,6 +99,7 @@ async function readInputs(
     let value: JsonValue = null;
     if (isMapped || connector.unmappedInputs?.includes(name) === true) value = variables[name] ?? null;
     if (isMapped) value = replaceSecrets(element, name, value, secrets, connector.inputsWithoutSecrets);
+    secrets.credentials.inInput(name, value);
     if (isMapped && hasFunctions) value = await callDocumentFunctions(value, name, documents);
     try {
       inputs[name] = read(value, name);

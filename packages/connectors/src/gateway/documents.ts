@@ -6,7 +6,7 @@ import { input } from '../input.js';
 import { isJsonObject, jsonText, parseJson } from '../json.js';
 import { multipartBody } from '../network/multipart.js';
 import type { Network } from '../network/network.js';
-import type { SecretMask } from '../secrets/secret-mask.js';
+import type { CredentialMask } from '../secrets/credential-mask.js';
 import type { RestGateway } from './rest-gateway.js';
 
 export interface DocumentContent {
@@ -27,7 +27,7 @@ export interface NewDocument {
 export interface Documents {
   /** @throws ConnectorInputError if the value is no reference to a document */
   read(reference: JsonValue): Promise<DocumentContent>;
-  /** Secrets are masked if the content is text. @returns the reference */
+  /** Credentials are masked if the content is text. @returns the reference */
   create(document: NewDocument): Promise<JsonObject>;
   /** A URL from which anybody can download the document. */
   link(reference: JsonValue, timeToLiveMs: number): Promise<string>;
@@ -36,7 +36,7 @@ export interface Documents {
 export interface DocumentScope {
   /** For external documents. */
   readonly network: Network;
-  readonly mask: SecretMask;
+  readonly mask: CredentialMask;
   /** The instance that new documents belong to. */
   readonly owner?: { readonly processDefinitionId: string; readonly processInstanceKey: string };
 }

@@ -124,7 +124,7 @@ export class Correlator {
 
   #variablesOf(element: InboundElement, event: JsonValue): JsonValue {
     const resultExpression = this.#propertiesOf(element).expression('resultExpression');
-    const variables = this.secrets.mask.value(
+    const variables = this.secrets.resultMask.value(
       outputOf({ ...element.properties, resultExpression }, event) ?? {},
     );
     const bytes = Buffer.byteLength(jsonText(variables));

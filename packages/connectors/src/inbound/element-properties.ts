@@ -83,7 +83,9 @@ export class ElementProperties {
   #valueOf(name: string, variables: JsonObject): JsonValue {
     const text = settingOf(this.settings, name);
     if (text === undefined) return null;
-    return text.startsWith('=') ? this.evaluate(name, variables) : this.secrets.replaceIn(text);
+    const value = text.startsWith('=') ? this.evaluate(name, variables) : this.secrets.replaceIn(text);
+    this.secrets.credentials.inInput(name, value);
+    return value;
   }
 }
 

@@ -6,7 +6,7 @@ import type { RestGateway } from '../gateway/rest-gateway.js';
 import { ACTIVATION_CONDITION_NOT_MET } from '../inbound-connector.js';
 import { parseJson } from '../json.js';
 import { DEFAULT_POLLING_INTERVAL_MS, MAX_CONCURRENT_POLLS } from '../limits.js';
-import { callRest, REST_INPUTS } from '../outbound/rest.js';
+import { callRest, REST_CREDENTIALS, REST_INPUTS } from '../outbound/rest.js';
 import { UsedSecrets } from '../secrets/used-secrets.js';
 import { Correlator } from './correlation.js';
 import { ElementProperties } from './element-properties.js';
@@ -30,6 +30,7 @@ interface WaitingInstance {
 
 export const HTTP_POLLING: ListeningConnector = {
   inputs: {},
+  credentials: REST_CREDENTIALS,
   async listen(_inputs, context) {
     const { properties, services, signal } = context;
     if (context.elements().some(({ kind }) => kind !== 'catch')) {
@@ -106,9 +107,10 @@ class Poller {
 
   async #poll(instance: WaitingInstance): Promise<void> {
     const { element, subscription } = instance;
-    const { services, signal, tenantId, log } = this.context;
+    const { services, signal, tenantId, log, onMasked } = this.context;
     // Each request has a mask of its own, which would otherwise collect every token that was ever fetched.
-    const secrets = new UsedSecrets(services.secrets, tenantId);
+    const secrets = new UsedSecrets(services.secrets, tenantId, onMasked);
+    secrets.credentials.declare(REST_CREDENTIALS);
     const { mask } = secrets;
     const network = services.network.scoped({ signal, secrets });
     try {
@@ -117,7 +119,7 @@ class Poller {
       const response = await callRest(inputs, {
         network,
         mask,
-        documents: services.documents({ network, mask }),
+        documents: services.documents({ network, mask: secrets.resultMask }),
       });
       // The subscription is open, and a buffered response would be stale when the instance next waits here.
       await new Correlator(services.rest, secrets).correlate([element], response, {

@@ -30,6 +30,8 @@ export interface ListenerContext extends InboundContext {
   /** The elements that share the listener. They change with deployments while it runs. */
   elements(): ElementGroup;
   readonly properties: ElementProperties;
+  /** Logs that a credential was masked in an event. */
+  readonly onMasked: () => void;
   /** Aborted when the listener ends for good. It is the same in every attempt, whereas `signal` ends with each. */
   readonly retired: AbortSignal;
 }
@@ -37,6 +39,7 @@ export interface ListenerContext extends InboundContext {
 /** Every `InboundConnector` is one. */
 export interface ListeningConnector {
   readonly inputs: InputFields;
+  readonly credentials?: readonly string[];
   /** Runs before the elements are checked, for what a listener holds even while it is down. */
   readonly reserve?: (context: ListenerContext) => Promise<void>;
   readonly listen: (inputs: InputValues<InputFields>, context: ListenerContext) => Promise<void>;

@@ -4,6 +4,7 @@ import { setTimeout as pause } from 'node:timers/promises';
 import { ConnectorInputError, messageOf } from '../errors.js';
 import { FIRST_LISTENER_RETRY_MS, MAX_LISTENER_RETRY_MS } from '../limits.js';
 import { type Log, rewritingLog } from '../log.js';
+import { maskingWarning } from '../secrets/secret-mask.js';
 import { DEFAULT_TENANT } from '../secrets/secret-store.js';
 import { UsedSecrets } from '../secrets/used-secrets.js';
 import type { LazyInboundConnector } from './built-in-inbound-connectors.js';
@@ -34,10 +35,10 @@ export class Listener {
     this.#group = group;
     const { tenantId } = group[0].definition;
     const tenant = tenantId === DEFAULT_TENANT ? '' : `, tenant '${tenantId}'`;
-    this.#secrets = new UsedSecrets(services.secrets, tenantId);
     this.#log = rewritingLog(services.log, (line) =>
       this.#secrets.mask.text(`Inbound ${describeElement(this.#group[0])}${tenant}: ${line}`),
     );
+    this.#secrets = new UsedSecrets(services.secrets, tenantId, maskingWarning(this.#log, 'an event'));
     this.ended = this.#run(connector);
   }
 
@@ -88,6 +89,7 @@ export class Listener {
   async #attempt(lazy: LazyInboundConnector, restarting: AbortSignal): Promise<void> {
     const connector = await lazy.load();
     if (restarting.aborted) return;
+    this.#secrets.credentials.declare(connector.credentials);
     const attempt = new AbortController();
     restarting.addEventListener('abort', () => attempt.abort());
     const context = this.#contextOf(attempt.signal);
@@ -122,8 +124,9 @@ export class Listener {
       signal,
       retired: this.#retiring.signal,
       network,
-      documents: services.documents({ network, mask: secrets.mask }),
+      documents: services.documents({ network, mask: secrets.resultMask }),
       mask: secrets.mask,
+      onMasked: secrets.onMasked,
       log: this.#log,
       services,
       properties: new ElementProperties(first.properties, secrets),

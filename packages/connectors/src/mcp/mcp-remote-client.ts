@@ -14,7 +14,7 @@ import { input } from '../input.js';
 import { isJsonObject, jsonText, parseJson, plainText } from '../json.js';
 import { MAX_MCP_TOOL_PAGES, MCP_SESSION_END_TIMEOUT_MS } from '../limits.js';
 import type { Network } from '../network/network.js';
-import { authenticate } from '../outbound/rest-authentication.js';
+import { authenticate, credentialsBelow } from '../outbound/rest-authentication.js';
 import { RestRequest } from '../outbound/rest-request.js';
 import { type McpInputs, type McpOperation, readMcpInputs } from './mcp-inputs.js';
 
@@ -25,6 +25,7 @@ const INVALID_PARAMS: number = ProtocolErrorCode.InvalidParams;
 export const MCP_REMOTE_CLIENT = defineConnector({
   type: 'io.camunda.agenticai:mcpremoteclient:1',
   inputs: { data: readMcpInputs },
+  credentials: credentialsBelow('data.transport.*.authentication'),
   async execute({ data }, context) {
     const { operation } = data;
     if (operation.method === 'tools/list')

@@ -13,8 +13,11 @@ import type { Network } from './network.js';
 export interface NetworkScope {
   /** Ends the requests, and the connections that are still being opened. */
   readonly signal?: AbortSignal;
-  /** Throws for an endpoint that must not get the secrets which are in use. */
-  readonly secrets?: { checkDestination(endpoint: Endpoint): void };
+  readonly secrets?: {
+    /** Throws for an endpoint that must not get the secrets which are in use. */
+    checkDestination(endpoint: Endpoint): void;
+    readonly credentials: { inRequest(url: URL, headers: Iterable<readonly [string, string]>): void };
+  };
 }
 
 const REDIRECTS: ReadonlySet<number> = new Set([301, 302, 303, 307, 308]);
@@ -32,6 +35,7 @@ export class GuardedNetwork {
       fetch: async (target, init = {}) => {
         const url = httpUrl(target);
         scope.secrets?.checkDestination(endpointOf(url));
+        scope.secrets?.credentials.inRequest(url, new Headers(init.headers));
         const signals = [scope.signal, init.signal].flatMap((signal) => signal ?? []);
         return (await this.#client()).fetch(url, init, signals);
       },
@@ -76,6 +80,7 @@ export class GuardedNetwork {
 
   async #request(first: HttpRequest, { signal, secrets }: NetworkScope): Promise<HttpResponse> {
     checkHeaders(first);
+    secrets?.credentials.inRequest(httpUrl(first.url), Object.entries(first.headers ?? {}));
     const client = await this.#client();
     for (let request = first, redirects = 0; ; redirects++) {
       const url = httpUrl(request.url);

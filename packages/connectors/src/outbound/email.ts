@@ -64,6 +64,7 @@ export const EMAIL_CONNECTOR = defineConnector({
       smtpAction: messageInput,
     }),
   },
+  credentials: ['authentication.password'],
   async execute({ authentication, data: { smtpConfig, smtpAction } }, context) {
     const { smtpHost, smtpPort, smtpCryptographicProtocol: encryption } = smtpConfig;
     const server = {
@@ -72,7 +73,6 @@ export const EMAIL_CONNECTOR = defineConnector({
       encryption,
       auth: authentication,
     };
-    if (authentication !== undefined) context.mask.add(authentication.pass);
     const message = await composeMessage(smtpAction, context.documents);
     const { messageId, accepted, rejected } = await send(message, server, context).catch((error: unknown) => {
       throw failureOf(error, server);

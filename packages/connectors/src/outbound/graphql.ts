@@ -2,7 +2,7 @@
 import { defineConnector } from '../connector.js';
 import { input } from '../input.js';
 import { jsonText } from '../json.js';
-import { callRest, REST_INPUTS } from './rest.js';
+import { callRest, REST_CREDENTIALS, REST_INPUTS } from './rest.js';
 
 const { url, headers, authentication, connectionTimeoutInSeconds, readTimeoutInSeconds, storeResponse } =
   REST_INPUTS;
@@ -22,6 +22,7 @@ export const GRAPHQL_CONNECTOR = defineConnector({
       storeResponse,
     }),
   },
+  credentials: REST_CREDENTIALS,
   inputsWithoutSecrets: ['graphql.query'],
   execute({ authentication, graphql: { query, variables, ...request } }, context) {
     const isGet = request.method === 'GET';

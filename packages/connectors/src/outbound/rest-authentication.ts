@@ -8,7 +8,6 @@ import { isJsonObject, jsonText } from '../json.js';
 import { MAX_CACHED_TOKENS, TOKEN_EXPIRY_MARGIN_MS } from '../limits.js';
 import type { HttpRequest } from '../network/http-message.js';
 import { RecentCache } from '../recent-cache.js';
-import type { SecretMask } from '../secrets/secret-mask.js';
 import type { RestRequest } from './rest-request.js';
 import { bodyOf, statusError } from './rest-response.js';
 
@@ -47,6 +46,11 @@ interface Token {
 
 export const readAuthentication: Input<Authentication> = input.optional(readVariant, { type: 'noAuth' });
 
+/** @param path of an input that `readAuthentication` reads */
+export function credentialsBelow(path: string): readonly string[] {
+  return ['password', 'token', 'value', 'clientSecret'].map((name) => `${path}.${name}`);
+}
+
 /** By a hash of all that was sent to get the token, so that only who knows the client's secret is given it. */
 const TOKENS = new RecentCache<string, { token?: Promise<Token> }>(MAX_CACHED_TOKENS);
 
@@ -61,14 +65,11 @@ export async function authenticate(
     case 'noAuth': {
       const { username, password } = request.url;
       if (username === '' || request.header('Authorization') !== undefined) return undefined;
-      request.setHeader('Authorization', basic(unescape(username), unescape(password), context.mask));
+      request.setHeader('Authorization', basic(unescape(username), unescape(password)));
       return undefined;
     }
     case 'basic':
-      request.setHeader(
-        'Authorization',
-        basic(authentication.username, authentication.password, context.mask),
-      );
+      request.setHeader('Authorization', basic(authentication.username, authentication.password));
       return undefined;
     case 'bearer':
       request.setHeader('Authorization', `Bearer ${authentication.token}`);
@@ -88,11 +89,8 @@ export async function authenticate(
   }
 }
 
-function basic(username: string, password: string, mask: SecretMask): string {
-  const pair = `${username}:${password}`;
-  // The encoding mixes the first and last bits of a secret with those of its neighbours.
-  if (mask.text(username) !== username || mask.text(password) !== password) mask.add(pair);
-  return `Basic ${Buffer.from(pair).toString('base64')}`;
+function basic(username: string, password: string): string {
+  return `Basic ${Buffer.from(`${username}:${password}`).toString('base64')}`;
 }
 
 /** Jobs that arrive together wait for one request. If that fails, it may be for a reason of its own job. */
@@ -105,11 +103,7 @@ async function cachedToken(key: string, fetch: () => Promise<Token>): Promise<To
   return renewed ?? (entry.token = fetch());
 }
 
-async function fetchToken(
-  client: OAuthClient,
-  timeouts: Timeouts,
-  { network, mask }: Context,
-): Promise<Token> {
+async function fetchToken(client: OAuthClient, timeouts: Timeouts, { network }: Context): Promise<Token> {
   const { clientId, clientSecret, scopes, audience } = client;
   const isInBody = client.clientAuthentication === 'credentialsBody';
   const form = new URLSearchParams({
@@ -125,7 +119,7 @@ async function fetchToken(
     headers: {
       'Content-Type': 'application/x-www-form-urlencoded',
       Accept: 'application/json',
-      ...(!isInBody && { Authorization: basic(clientId, clientSecret, mask) }),
+      ...(!isInBody && { Authorization: basic(clientId, clientSecret) }),
     },
     body: form.toString(),
     ...timeouts,

@@ -4,7 +4,7 @@ import { type ConnectorContext, defineConnector } from '../connector.js';
 import { type Input, input, type InputValues, invalidInput } from '../input.js';
 import { plainText } from '../json.js';
 import { DEFAULT_CONNECT_TIMEOUT_MS, DEFAULT_READ_TIMEOUT_MS } from '../limits.js';
-import { authenticate, readAuthentication } from './rest-authentication.js';
+import { authenticate, credentialsBelow, readAuthentication } from './rest-authentication.js';
 import { encodeBody } from './rest-body.js';
 import { RestRequest } from './rest-request.js';
 import { restResponseOf, statusError } from './rest-response.js';
@@ -32,6 +32,8 @@ export const REST_INPUTS = {
   storeResponse: flag,
 };
 
+export const REST_CREDENTIALS = credentialsBelow('authentication');
+
 export type RestInputs = InputValues<typeof REST_INPUTS>;
 
 export type RestContext = Pick<ConnectorContext, 'network' | 'documents' | 'mask'>;
@@ -39,6 +41,7 @@ export type RestContext = Pick<ConnectorContext, 'network' | 'documents' | 'mask
 export const REST_CONNECTOR = defineConnector({
   type: 'io.camunda:http-json:1',
   inputs: REST_INPUTS,
+  credentials: REST_CREDENTIALS,
   execute: callRest,
 });
 

@@ -34,8 +34,8 @@ export const SENDGRID_CONNECTOR = defineConnector({
     ),
     attachments: attachmentsInput,
   },
-  async execute({ apiKey, apiUrl, from, to, template, content, attachments }, { network, documents, mask }) {
-    mask.add(apiKey);
+  credentials: ['apiKey'],
+  async execute({ apiKey, apiUrl, from, to, template, content, attachments }, { network, documents }) {
     const message =
       template === undefined
         ? content && { subject: content.subject, content: [{ type: content.type, value: content.value }] }

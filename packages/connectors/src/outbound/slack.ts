@@ -131,8 +131,8 @@ export const SLACK_CONNECTOR = defineConnector({
     ),
     data: input.json,
   },
-  execute({ token, apiUrl, method, data }, { network, documents, mask }) {
-    mask.add(token);
+  credentials: ['token'],
+  execute({ token, apiUrl, method, data }, { network, documents }) {
     return METHODS[method](data, new SlackApi(network, apiUrl, token), documents);
   },
 });

@@ -2,20 +2,36 @@
 import { ConnectorInputError } from '../errors.js';
 import { ADDRESS_NOT_ALLOWED } from '../network/address-guard.js';
 import { type Endpoint, formatEndpoint, matchesHost } from '../network/host-pattern.js';
-import { SecretMask } from './secret-mask.js';
+import { CredentialFinder } from './credential-finder.js';
+import { CredentialMask } from './credential-mask.js';
+import { ErrorMask, type SecretMask } from './secret-mask.js';
 import { type SecretStore, variableOf } from './secret-store.js';
 
 /** `{{secrets.NAME}}`, and the old form without braces (spec 34 §2.4). */
 export const PLACEHOLDER = /\{\{\s*secrets\.([^\s{}]+)\s*\}\}|(?<![\w./-])secrets\.(\w+(?:[./-]\w+)*)/g;
 
 export class UsedSecrets {
-  readonly mask = new SecretMask();
+  /** For errors and log lines. */
+  readonly mask: SecretMask;
+  /** For results, events and documents. */
+  readonly resultMask: CredentialMask;
+  readonly credentials: CredentialFinder;
   readonly #names = new Set<string>();
+  readonly #values = new Set<string>();
+  readonly #maskedInErrors = new Set<string>();
 
+  /** @param onMasked is called when a credential was masked in a result */
   constructor(
     private readonly store: SecretStore,
     private readonly tenantId: string,
-  ) {}
+    readonly onMasked: () => void,
+  ) {
+    this.resultMask = new CredentialMask(onMasked);
+    this.mask = new ErrorMask(this.resultMask, this.#maskedInErrors);
+    this.credentials = new CredentialFinder(this.resultMask, this.#values, (value) =>
+      this.#maskInErrors(value),
+    );
+  }
 
   /**
    * Replaces in one pass, so a value that looks like a placeholder stays as it is.
@@ -37,7 +53,9 @@ export class UsedSecrets {
           );
         }
         this.#names.add(name);
-        this.mask.add(value);
+        if (value.trim() !== '') this.#values.add(value);
+        this.#maskInErrors(value);
+        this.credentials.inSecret(name, value);
         return value;
       },
     );
@@ -52,5 +70,9 @@ export class UsedSecrets {
         { code: ADDRESS_NOT_ALLOWED },
       );
     }
+  }
+
+  #maskInErrors(value: string): void {
+    if (value.trim() !== '') this.#maskedInErrors.add(value);
   }
 }

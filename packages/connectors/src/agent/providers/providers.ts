@@ -11,6 +11,8 @@ const PROVIDERS = new Map([
   ['anthropic', readAnthropic],
 ]);
 
+export const PROVIDER_CREDENTIALS = ['provider.*.authentication.apiKey'];
+
 export const readProvider: Input<LanguageModel> = (value, path) => {
   const { type } = input.object({ type: input.text })(value, path);
   const read = PROVIDERS.get(type);

@@ -1,7 +1,7 @@
 /** The event that a request becomes, without the credentials that have authenticated it (spec 34 §5 and §8). */
 import type { JsonObject, JsonValue } from '@grevy/client';
-import type { Documents } from '../../gateway/documents.js';
 import { isJsonList, isJsonObject } from '../../json.js';
+import type { ListenerContext } from '../listener-context.js';
 import type { Guard } from './guard.js';
 import { requestValueOf, type WebhookRequest } from './webhook-request.js';
 
@@ -9,13 +9,17 @@ import { requestValueOf, type WebhookRequest } from './webhook-request.js';
 export async function eventOf(
   request: WebhookRequest,
   guards: readonly Guard[],
-  store: Documents,
+  { documents: store, onMasked }: Pick<ListenerContext, 'documents' | 'onMasked'>,
 ): Promise<JsonObject> {
   const { body, headers, params } = await requestValueOf(request);
   const { kind, documents: parts = [] } = await request.content();
   const proofs = guards.flatMap((guard) => guard.headers ?? []);
   const credentials = guards.flatMap((guard) => guard.credential ?? []);
-  const isCredential = (value: unknown): boolean => credentials.some((credential) => credential === value);
+  const isCredential = (value: unknown): boolean => {
+    const isFound = credentials.some((credential) => credential === value);
+    if (isFound) onMasked();
+    return isFound;
+  };
   // A header may have more around it, as in `Bearer KEY` or `a=1; key=KEY`.
   const isHarmless = ([, value]: readonly [string, string]): boolean =>
     !credentials.some((credential) => asWords(value).includes(asWords(credential)));

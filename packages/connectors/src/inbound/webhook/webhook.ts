@@ -22,17 +22,20 @@ const RESPONSE_BODY = 'inbound.responseBodyExpression';
 
 const readMethod = input.optional(input.choice('ANY', 'GET', 'POST', 'PUT', 'DELETE'), 'ANY');
 
-export const WEBHOOK = webhookConnector(async (context) =>
-  [hmacGuardOf(context.properties), await authorizationGuardOf(context)].flatMap((guard) => guard ?? []),
+export const WEBHOOK = webhookConnector(
+  ['inbound.hmacSecret', 'inbound.auth.password', 'inbound.auth.apiKey'],
+  async (context) =>
+    [hmacGuardOf(context.properties), await authorizationGuardOf(context)].flatMap((guard) => guard ?? []),
 );
 
-export const SLACK_WEBHOOK = webhookConnector(({ properties }) =>
+export const SLACK_WEBHOOK = webhookConnector(['inbound.slackSigningSecret'], ({ properties }) =>
   Promise.resolve([slackGuardOf(properties)]),
 );
 
-function webhookConnector(guardsOf: GuardsOf): ListeningConnector {
+function webhookConnector(credentials: readonly string[], guardsOf: GuardsOf): ListeningConnector {
   return {
     inputs: {},
+    credentials,
     async reserve(context) {
       (await context.services.webhookServer()).routes.claim(context);
     },
@@ -104,7 +107,7 @@ async function respond(
     throw new Error(messageOf(error));
   });
   for (const guard of guards) await guard.check(request);
-  const event = await eventOf(request, guards, context.documents);
+  const event = await eventOf(request, guards, context);
   const correlation = correlationValueOf(await context.correlate(event));
   try {
     return responseTo({ ...event, correlation }, context);

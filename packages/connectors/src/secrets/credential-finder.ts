@@ -1,0 +1,110 @@
+/** Finds out which values a job or a listener uses as credentials: from its inputs, and from the requests that it sends (ADR 188). */
+import { unescape } from 'node:querystring';
+import type { JsonValue } from '@grevy/client';
+import { isJsonList, isJsonObject } from '../json.js';
+import { type CredentialMask, isOrdinary } from './credential-mask.js';
+import { isCredentialName, isSettingName, isUserName, labelBefore } from './credential-names.js';
+
+/** Whatever a connector puts into such a header is a credential, also a token that it has fetched itself. */
+const AUTHORIZATION = /(authorization|token|api-?key)$/i;
+const WORD_CHARACTER = /[\p{L}\d_-]/u;
+/** Long, without blanks, and with both letters and digits. */
+const GENERATED = /^(?=.*\d)(?=.*[a-z])[\w+/=.~-]{16,}$/i;
+
+export class CredentialFinder {
+  /** Undefined for a connector that does not declare its credentials. */
+  #declared: readonly (readonly string[])[] | undefined;
+  /** Credentials that stand in the model or in a variable. They can be read there anyway, so results keep them. */
+  readonly #readable = new Set<string>();
+
+  /**
+   * @param secrets the values of all secrets in use, as they are added
+   * @param maskInErrors is called for the declared credentials
+   */
+  constructor(
+    private readonly mask: CredentialMask,
+    private readonly secrets: ReadonlySet<string>,
+    private readonly maskInErrors: (credential: string) => void,
+  ) {}
+
+  /** @param paths the `credentials` of the connector */
+  declare(paths: readonly string[] | undefined): void {
+    this.#declared = paths?.map((path) => path.split('.'));
+  }
+
+  /** A token may be a part of a URL's path, where only the name of its secret tells what it is. */
+  inSecret(name: string, value: string): void {
+    if (isCredentialName(name) && !isOrdinary(value) && !/^https?:/i.test(value)) this.mask.add(value);
+  }
+
+  /** @param path the input's name, with dots */
+  inInput(path: string, value: JsonValue): void {
+    if (isJsonList(value)) for (const item of value) this.inInput(path, item);
+    else if (isJsonObject(value))
+      for (const [key, item] of Object.entries(value)) this.inInput(`${path}.${key}`, item);
+    else if (value !== null && typeof value !== 'boolean') this.#inField(path.split('.'), String(value));
+  }
+
+  inRequest(url: URL, headers: Iterable<readonly [string, string]>): void {
+    if (url.password !== '') this.#addLogin(unescape(url.username), unescape(url.password));
+    for (const [name, value] of url.searchParams) {
+      if (!isCredentialName(name)) continue;
+      this.#inText(value, true);
+      // A whole URL may be a secret, with the key in its query.
+      if ([...this.secrets].some((secret) => secret.includes(`${name}=${value}`))) this.mask.add(value);
+    }
+    for (const [name, value] of headers) {
+      if (!isCredentialName(name)) continue;
+      this.#inText(value, true);
+      if (AUTHORIZATION.test(name) && !this.#readable.has(value)) this.#inAuthorization(value.trim());
+    }
+  }
+
+  #inField(steps: readonly string[], text: string): void {
+    const name = steps.at(-1) ?? '';
+    const isDeclared =
+      this.#declared?.some((path) => path.every((step, at) => step === '*' || step === steps[at])) === true;
+    // Inside other data, `key` is usually that of a record or a message.
+    const isCredential = isDeclared || (isCredentialName(name) && (name !== 'key' || steps.length === 1));
+    if (isDeclared) this.maskInErrors(text);
+    if (isUserName(name)) this.mask.addUserName(text);
+    if (isCredential && ![...this.secrets].some((secret) => text.includes(secret))) this.#readable.add(text);
+    this.#inText(text, isCredential);
+    if (
+      this.#declared === undefined &&
+      this.secrets.has(text) &&
+      GENERATED.test(text) &&
+      !isSettingName(name)
+    )
+      this.mask.add(text);
+  }
+
+  /** Only secrets are looked for, because a name alone is weak evidence: a `token` from a variable may be business data. */
+  #inText(text: string, isCredentialField: boolean): void {
+    if (this.secrets.has(text) && isCredentialField) return this.mask.add(text);
+    for (const secret of this.secrets) {
+      for (let at = text.indexOf(secret); at >= 0; at = text.indexOf(secret, at + 1)) {
+        if (WORD_CHARACTER.test((text[at - 1] ?? '') + (text[at + secret.length] ?? ''))) continue;
+        const label = labelBefore(text, at) ?? '';
+        if (isCredentialField ? !isUserName(label) : isCredentialName(label) && label !== 'key')
+          this.mask.add(secret);
+      }
+    }
+  }
+
+  #inAuthorization(header: string): void {
+    const [, scheme = '', token = header] = /^(\w+) +(.+)$/.exec(header) ?? [];
+    const login = /^basic$/i.test(scheme) ? Buffer.from(token, 'base64').toString() : '';
+    const [, username, password] = /^([^:]*):(.+)$/s.exec(login) ?? [];
+    if (username !== undefined && password !== undefined) this.#addLogin(username, password);
+    else if (!this.#readable.has(token)) this.mask.add(token);
+  }
+
+  #addLogin(username: string, password: string): void {
+    if (this.#readable.has(password) && !this.secrets.has(username)) return;
+    this.mask.addUserName(username);
+    if (!this.#readable.has(password)) this.mask.add(password);
+    // Base64 mixes the first and last bits of the password with those of its neighbours.
+    this.mask.add(`${username}:${password}`);
+  }
+}

@@ -1,0 +1,42 @@
+/** Tells from the name of a field, a header, a parameter or a secret whether its value is a credential (ADR 188). */
+
+/** Only the last word counts: `accessToken` is a credential, and `tokenUrl` is not. */
+const CREDENTIAL =
+  /(pass(word|wd|phrase|code)|secret|token|apikey|credentials?|authorization|authentication|signature|cookie|session ?id| (pass|pwd?|pin|auth|bearer|jwt|sig|session|pat|key))$/;
+/** These keys identify business data, and these tokens a page of it. */
+const IDENTIFIER =
+  / (business|cache|correlation|idempotency|issue|message|object|partition|primary|project|public|routing|sort|space) ?key$| (continuation|next|page|sync) ?token$/;
+const USER_NAME = / (user|user ?name|login)$/;
+const SETTING = / (url|uri|endpoint|host|address|region|id|name|user|username|login)$/;
+
+/** The name that a text gives to what follows it, as in `password=`, `"password": "`, `<password>` and `Bearer `. */
+const LABEL = /(?:([\w.-]+)\\?["']?\s*(?:[=:>]|%3D)\s*\\?["']?|\b(bearer)(?: |\+|%20))$/i;
+const LABEL_CHARACTERS = 64;
+
+export function isCredentialName(name: string): boolean {
+  const words = wordsOf(name);
+  return CREDENTIAL.test(words) && !IDENTIFIER.test(words);
+}
+
+export function isUserName(name: string): boolean {
+  return USER_NAME.test(wordsOf(name));
+}
+
+/** Whether the name is that of something which is known to be no credential. */
+export function isSettingName(name: string): boolean {
+  return SETTING.test(wordsOf(name));
+}
+
+export function labelBefore(text: string, offset: number): string | undefined {
+  const [, name, scheme] = LABEL.exec(text.slice(Math.max(0, offset - LABEL_CHARACTERS), offset)) ?? [];
+  return name ?? scheme;
+}
+
+/** `X-Api-Key`, `xApiKey` and `X_API_KEY_2` all become ` x api key`. */
+function wordsOf(name: string): string {
+  const spaced = name.slice(-LABEL_CHARACTERS).replace(/([a-z])([A-Z])/g, '$1 $2');
+  return ` ${spaced
+    .toLowerCase()
+    .replace(/[^a-z]+/g, ' ')
+    .trim()}`;
+}
