@@ -7,6 +7,7 @@ import { Dialog } from '../parts/dialog.js';
 import { Icon, type IconName } from '../parts/icon.js';
 import { onConnection } from '../server/changes.js';
 import { get, Rejection } from '../server/request.js';
+import { noteSignedIn } from '../sign-in/personal-storage.js';
 import { gigabytes, numberText } from '../format/numbers.js';
 import { durationText, timeZoneText } from '../format/times.js';
 
@@ -49,6 +50,7 @@ export function useHealth(): Health {
       if (document.visibilityState !== 'visible') return;
       get<ServerHealth>('/grevy/health').then(
         (health) => {
+          if (health.user?.name) noteSignedIn(health.user.name);
           connected();
           setQueryState(health);
           setRejection(undefined);

@@ -1,13 +1,10 @@
 /** Lists of instances that somebody has named. The address holds the whole view, so the browser keeps only that. */
 import { useState } from 'preact/hooks';
-import { BASE_PATH } from '../base-path.js';
 import { TextField } from '../dialogs/variables-field.js';
 import { Dialog } from '../parts/dialog.js';
 import { Icon } from '../parts/icon.js';
 import { closeDialog } from '../parts/stage.js';
-import { readStored, store } from '../tasklist/storage.js';
-
-const STORAGE_KEY = `grevy.monitor.views${BASE_PATH}`;
+import { readStored, store, VIEWS_KEY } from '../sign-in/personal-storage.js';
 
 export interface SavedView {
   readonly name: string;
@@ -15,7 +12,7 @@ export interface SavedView {
 }
 
 export function savedViews(): readonly SavedView[] {
-  return readStored<readonly SavedView[]>(STORAGE_KEY) ?? [];
+  return readStored<readonly SavedView[]>(VIEWS_KEY) ?? [];
 }
 
 export function SavedViews() {
@@ -24,7 +21,7 @@ export function SavedViews() {
   const [problem, setProblem] = useState<string>();
   const without = (removed: string) => savedViews().filter((view) => view.name !== removed);
   const keep = (changed: readonly SavedView[]) => {
-    setProblem(store(STORAGE_KEY, changed) ? undefined : 'The browser has no space left to store it.');
+    setProblem(store(VIEWS_KEY, changed) ? undefined : 'The browser has no space left to store it.');
     setViews(savedViews());
     setName('');
   };
@@ -33,7 +30,7 @@ export function SavedViews() {
   return (
     <Dialog
       title="Saved views"
-      subtitle="They stay in this browser. To share a view, send its address."
+      subtitle="They stay in this browser until you sign out. To share a view, send its address."
       foot={
         <button type="button" class="primary" disabled={name.trim() === ''} onClick={save}>
           {views.some((view) => view.name === name.trim()) ? 'Replace' : 'Save'}

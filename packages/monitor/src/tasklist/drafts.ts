@@ -1,11 +1,8 @@
 /** What people have entered and not submitted. It is kept in their browser, for each person and form (ADR 139). */
 import { useMemo, useState } from 'preact/hooks';
-import { BASE_PATH } from '../base-path.js';
 import type { Draft } from '../forms/form-viewer.js';
-import { readStored, store } from './storage.js';
+import { DRAFT_PREFIX, draftKeys, readStored, store } from '../sign-in/personal-storage.js';
 
-/** Servers under different paths of one host share the browser's storage, and their tasks have the same keys. */
-const PREFIX = `grevy-draft${BASE_PATH}:`;
 const KEPT_MS = 30 * 24 * 3_600_000;
 
 interface StoredDraft extends Draft {
@@ -26,7 +23,7 @@ export interface DraftState {
 
 /** @param formId tells the form from all others, also from those of a server that had this address before */
 export function useDraft(username: string, formId: string): DraftState {
-  const key = PREFIX + JSON.stringify([username, formId]);
+  const key = `${DRAFT_PREFIX}${JSON.stringify([username, formId])}` as const;
   const [generation, setGeneration] = useState(0);
   const [status, setStatus] = useState<DraftState['status']>('untouched');
   const restored = useMemo(() => readStored<StoredDraft>(key), [key, generation]);
@@ -47,7 +44,7 @@ export function useDraft(username: string, formId: string): DraftState {
 
 /** Drafts of tasks that others have completed would otherwise fill the storage. */
 export function removeOldDrafts(): void {
-  for (const key of Object.keys(localStorage).filter((each) => each.startsWith(PREFIX))) {
+  for (const key of draftKeys()) {
     if ((readStored<StoredDraft>(key)?.savedMs ?? 0) < Date.now() - KEPT_MS) store(key, undefined);
   }
 }

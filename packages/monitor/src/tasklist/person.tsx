@@ -6,13 +6,19 @@ import { SharedValue, useSharedValue } from '../parts/shared-value.js';
 import { closeDialog } from '../parts/stage.js';
 import { get } from '../server/request.js';
 import { never, useQuery } from '../server/use-query.js';
+import {
+  noteSignedIn,
+  PERSON_KEY,
+  readStored,
+  removePersonalData,
+  store,
+} from '../sign-in/personal-storage.js';
 import { Gate } from '../sign-in/sign-in.js';
 import { signOut } from '../sign-in/sign-out.js';
 import { texts } from '../texts/texts.js';
 import { TASKLIST } from './address.js';
 import { Field } from '../parts/field.js';
 import { CATALOGUES, chooseLanguage } from './language.js';
-import { readStored, store } from './storage.js';
 
 export interface Person {
   readonly username: string;
@@ -23,18 +29,18 @@ export interface Person {
   readonly user?: ServerHealth['user'];
 }
 
-const KEY = 'grevy-person';
-
-const typed = new SharedValue(readStored<Person>(KEY));
+const typed = new SharedValue(readStored<Person>(PERSON_KEY));
 
 function setTyped(person: Person | undefined): void {
-  store(KEY, person);
+  if (person === undefined) removePersonalData();
+  else store(PERSON_KEY, person);
   typed.value = person;
 }
 
 /** `/authentication/me` has only the ids of groups, but a task may name a group by its name too. */
 async function callerOf(signal: AbortSignal): Promise<Person> {
   const { user } = await get<ServerHealth>('/grevy/health', signal);
+  if (user?.name) noteSignedIn(user.name);
   return { username: user?.name ?? '', groups: user?.groups ?? [], canLogout: Boolean(user?.name), user };
 }
 

@@ -1,10 +1,12 @@
 /// <reference lib="dom" />
 // People sign in with a browser at a real issuer, and may do what their role says: the server checks it, not the page.
+import { readdirSync, readFileSync } from 'node:fs';
 import { afterAll, beforeAll, describe, expect, it, onTestFinished } from 'vitest';
 import { startServer, type RunningServer } from '../../../grevy/test/running-server.js';
 import { seriousFindings } from './accessibility.js';
 import { CHROMIUM, MonitorBrowser, NARROW } from './browser.js';
 import { CLIENT_ID, CLIENT_SECRET, confirmSignOut, PeoplesIssuer, signIn } from './people.js';
+import { modelFile } from './shop.js';
 
 let issuer: PeoplesIssuer;
 let server: RunningServer;
@@ -164,6 +166,59 @@ describe.skipIf(CHROMIUM === undefined)('the monitor of a server with sign-in', 
     await page.getByRole('button', { name: 'Sign out' }).click();
     await page.getByLabel('Password').waitFor();
     await page.context().close();
+  });
+
+  it('keeps drafts and views when a session expires, but not after a sign-out or for another person', async () => {
+    const initial = 'CAMUNDA_SECURITY_INITIALIZATION';
+    const settings = ['ines', 'ben'].flatMap((name, index) => [
+      [`${initial}_USERS_${index}_USERNAME`, name],
+      [`${initial}_USERS_${index}_PASSWORD`, 'secret'],
+      [`${initial}_DEFAULTROLES_ADMIN_USERS_${index}`, name],
+    ]);
+    const other = await startServer(['--ephemeral'], Object.fromEntries(settings));
+    onTestFinished(() => other.stop());
+    const root = `http://${other.restAddress}`;
+    const first = await browser.open('');
+    const context = await first.context().browser().newContext();
+    onTestFinished(() => context.close());
+    await first.context().close();
+    const [page, tab] = [await context.newPage(), await context.newPage()];
+    const signInAs = async (name: string, path: string) => {
+      await context.clearCookies();
+      await page.goto(root + path);
+      await page.getByLabel('Username').fill(name);
+      await page.getByLabel('Password').fill('secret');
+      await page.getByRole('button', { name: 'Sign in' }).click();
+      await page.getByRole('button', { name: `Signed in as ${name}` }).waitFor();
+    };
+    const stored = () => page.evaluate(() => Object.keys({ ...localStorage, ...sessionStorage }));
+    const body = new FormData();
+    for (const name of readdirSync(modelFile('expenses')))
+      body.append('resources', new File([readFileSync(modelFile(`expenses/${name}`))], name));
+    const headers = { authorization: `Basic ${btoa('ines:secret')}` };
+    expect((await fetch(`${root}/v2/deployments`, { method: 'POST', headers, body })).status).toBe(200);
+    await signInAs('ines', '/tasklist');
+    await page.getByRole('link', { name: 'Start a process' }).click();
+    await page.getByRole('link', { name: 'Expense claim' }).click();
+    await page.getByLabel('Purpose').fill('Surgery');
+    const form = new URL(page.url()).pathname;
+    await page.evaluate(() => localStorage.setItem('grevy.monitor.views', '[{"name":"Mine","address":"/"}]'));
+
+    await signInAs('ines', form);
+    expect(await page.getByLabel('Purpose').inputValue()).toBe('Surgery');
+    expect(await stored()).toContain('grevy.monitor.views');
+
+    await signInAs('ben', '/operate');
+    expect(await stored()).toEqual([]);
+
+    await tab.goto(root + form);
+    await tab.getByLabel('Purpose').fill('Holiday');
+    await expect.poll(stored).not.toEqual([]);
+    await page.getByRole('button', { name: 'Signed in as ben' }).click();
+    await page.getByRole('button', { name: 'Sign out' }).click();
+    await page.getByLabel('Password').waitFor();
+    await tab.getByLabel('Password').waitFor();
+    expect(await stored()).toEqual([]);
   });
 
   it('says what to do when a sign-in took too long, and sends nobody to another site', async () => {
