@@ -1,6 +1,6 @@
 // Bundles the monitor, the task list and the admin page, with everything that they need: a browser that shows them asks no other host.
 import { cpSync, mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
-import { basename, join, relative } from 'node:path';
+import { basename, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { build } from 'esbuild';
 import { unicodeIds } from './unicode-ids.mjs';
@@ -19,27 +19,36 @@ const PAGES = {
   'admin.html': ['admin/main.tsx', 'style/admin.css'],
 };
 
+const FORM_JS = join(root, 'node_modules/@bpmn-io/form-js-viewer');
+
 /**
- * form-js and its templates each import a FEEL of their own, and templates have no hook for another one. Both get theirs
- * wrapped by `forms/form-feel.ts`.
+ * form-js and its templates each import a FEEL of their own, and templates have no hook for another one. Both get
+ * `forms/form-feel.ts` instead. form-js needs the two parsers only for `getSchemaVariables`, which the pages do not call.
  */
 const FORM_FEEL = {
   name: 'form-feel',
   setup(bundler) {
-    bundler.onResolve({ filter: /^@bpmn-io\/feelin$/ }, ({ importer, namespace, resolveDir }) =>
-      namespace === 'file' && /form-js-viewer|feelers/.test(importer)
-        ? { namespace: 'form-feel', path: relative(root, resolveDir) }
+    bundler.onResolve({ filter: /^@bpmn-io\/feelin$/ }, ({ importer }) =>
+      /form-js-viewer|feelers/.test(importer) ? { namespace: 'form-feel', path: 'feelin' } : undefined,
+    );
+    bundler.onLoad({ filter: /./, namespace: 'form-feel' }, () => ({
+      resolveDir: source,
+      contents: `
+        export { evaluate, unaryTest } from './forms/form-feel.ts';
+        export let parseExpression, parseUnaryTests;`,
+    }));
+  },
+};
+
+/** Hooks work only with the Preact that draws their component, and form-js has another version than the pages. */
+const FORM_PREACT = {
+  name: 'form-preact',
+  setup(bundler) {
+    bundler.onResolve({ filter: /^preact(\/|$)/ }, ({ path, kind, resolveDir }) =>
+      resolveDir === join(source, 'forms/fields')
+        ? bundler.resolve(path, { kind, resolveDir: FORM_JS })
         : undefined,
     );
-    bundler.onLoad({ filter: /./, namespace: 'form-feel' }, ({ path }) => ({
-      resolveDir: join(root, path),
-      contents: `
-        import * as feelin from '@bpmn-io/feelin';
-        import { withEngineFeel } from ${JSON.stringify(join(source, 'forms/form-feel.ts'))};
-        export * from '@bpmn-io/feelin';
-        export const evaluate = withEngineFeel(feelin.evaluate);
-        export const unaryTest = withEngineFeel(feelin.unaryTest);`,
-    }));
   },
 };
 
@@ -64,7 +73,7 @@ export async function bundleMonitor() {
     charset: 'utf8',
     // The licences of all that is in the bundle stand in a file of their own.
     legalComments: 'none',
-    plugins: [FORM_FEEL, unicodeIds],
+    plugins: [FORM_FEEL, FORM_PREACT, unicodeIds],
     metafile: true,
     logLevel: 'warning',
   });

@@ -1,6 +1,7 @@
 // What a form submits, merged into the variables that it was opened with.
 import { describe, expect, it } from 'vitest';
-import { changedVariables, formInputOf, losesDigits } from '../src/forms/form-data.js';
+import { changedVariables, formInputOf } from '../src/forms/form-data.js';
+import { losesDigits } from '../src/forms/form-values.js';
 import { escapeMarkdown } from '../src/forms/markdown.js';
 import { withMaskedFields } from '../src/forms/masked-fields.js';
 import { jsonOf, parseExactly } from '../src/server/json-text.js';

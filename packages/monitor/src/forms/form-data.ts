@@ -2,11 +2,18 @@
  * From variables to the data of a form, and back. form-js submits only what its fields hold, rounds long numbers and empties
  * file pickers. So what it submits is merged into the original variables, and whatever nobody has changed stays as it was.
  */
-import { JsonText, jsonOf } from '../server/json-text.js';
-import { bindingsOf, type Component, type Data, isData, listOf, valueAt, withValueAt } from './schema.js';
-
-/** Each row of a list carries its original index, so that it is recognized after rows were removed. */
-const ROW = '__row';
+import { JsonText, jsonOf, parseExactly } from '../server/json-text.js';
+import { formValueOf, ROW, variableJsonOf, withLongNumbersAsText } from './form-values.js';
+import {
+  allComponents,
+  bindingsOf,
+  type Component,
+  type Data,
+  isData,
+  listOf,
+  valueAt,
+  withValueAt,
+} from './schema.js';
 
 export interface FormInput {
   readonly data: Data;
@@ -24,28 +31,22 @@ export function formInputOf(schema: Component, variables: Data): FormInput {
         const rows = value.map((row, index) => withValueAt(prepared(component, row), [ROW], index));
         return withValueAt(result, path, rows);
       }
-      if (component.type !== 'filepicker' || value === undefined) return result;
-      const attached = [value].flat().filter(isData);
+      if (value === undefined || component.type === 'number' || component.type === 'expression')
+        return result;
+      if (component.type !== 'filepicker') return withValueAt(result, path, withLongNumbersAsText(value));
+      const attached = [withLongNumbersAsText(value)].flat().filter(isData);
       if (attached.length === 0) return withValueAt(result, path, null);
       const key = `files::attached-${documents.size}`;
       documents.set(key, attached);
       return withValueAt(result, path, key);
     }, data);
-  const data = prepared(schema, JSON.parse(JSON.stringify(variables, formNumber)));
+  const optionNames = new Set(allComponents(schema).map(({ valuesKey }) => valuesKey));
+  const entries = Object.entries(variables).map(([name, exact]) => {
+    const value = formValueOf(exact);
+    return [name, optionNames.has(name) ? withLongNumbersAsText(value) : value];
+  });
+  const data = prepared(schema, Object.fromEntries(entries));
   return { data: isData(data) ? data : {}, documents };
-}
-
-/** Long whole numbers identify something and have to be shown exactly. With fractions, forms calculate. */
-function formNumber(_name: string, value: unknown): unknown {
-  if (!(value instanceof JsonText)) return value;
-  return /^-?\d+$/.test(value.text) && losesDigits(value.text) ? value.text : Number(value.text);
-}
-
-/** Whether a number in decimal notation has more digits than JavaScript keeps. */
-export function losesDigits(text: string): boolean {
-  const [, whole = '', fraction = ''] = /^-?0*(\d*)\.?(\d*?)0*$/.exec(text) ?? [];
-  if (fraction === '') return !Number.isSafeInteger(Number(whole));
-  return (whole + fraction).replace(/^0+/, '').length > 15;
 }
 
 /** The same variables, or the same row of a list, at each stage. */
@@ -114,6 +115,5 @@ function variableValue({ type, serializeToString }: Component, value: unknown): 
     const [, sign = '', whole = '', fraction = ''] = /^(-?)0*(\d*)\.?(\d*)$/.exec(value) ?? [];
     return new JsonText(`${sign}${whole || '0'}${fraction === '' ? '' : '.'}${fraction}`);
   }
-  // An expression may have copied rows.
-  return JSON.parse(JSON.stringify(value, (name, part: unknown) => (name === ROW ? undefined : part)));
+  return parseExactly(variableJsonOf(value));
 }

@@ -1,58 +1,82 @@
 /**
- * The FEEL of form-js calculates in binary and lacks some of Camunda's functions. Where either shows, the engine's FEEL
- * evaluates the expression instead. `scripts/bundle-monitor.mjs` puts this between form-js and its FEEL (ADR 139).
+ * The FEEL of forms, which is the engine's. `scripts/bundle-monitor.mjs` gives form-js and its templates this module in place
+ * of their own FEEL, so `evaluate` and `unaryTest` have the signatures of that library (ADR 188).
  */
-import { compile, fromJson, toJson } from '@grevy/feel';
+import {
+  compile,
+  compileUnaryTests,
+  type Evaluation,
+  type FeelRuntime,
+  type FeelValue,
+  fromJson,
+  type Lookup,
+  toJson,
+} from '@grevy/feel';
+import { parseExactly } from '../server/json-text.js';
+import { formValueOf, variableJsonOf } from './form-values.js';
 import type { Data } from './schema.js';
 
 interface Result {
+  /** Null if the evaluation fails, as it does for many expressions while fields are still empty. */
   readonly value: unknown;
-  readonly warnings: readonly { readonly type: string }[];
 }
 
-type Evaluate = (expression: string, context?: Data, dialect?: string) => Result;
+const ZONE = Intl.DateTimeFormat().resolvedOptions().timeZone;
 
-/** As in 1042.1000000000001. */
-const LONG_FRACTION = /\d\.\d{8}/;
-const NUMBERS = /-?\d+(\.\d+)?(e[+-]?\d+)?/gi;
+// Every expression of a form is evaluated again at each keystroke.
+const compiledExpression = memoized(compile);
+const compiledTests = memoized(compileUnaryTests);
 
-/** @throws what `evaluate` throws, if the engine cannot evaluate the expression either */
-export function withEngineFeel(evaluate: Evaluate): Evaluate {
-  return (expression, context = {}, dialect) => {
-    let result: Result;
-    try {
-      result = evaluate(expression, context, dialect);
-    } catch (error) {
-      // The name of a function that it does not know may be a syntax error to it.
-      const json = engineJson(expression, context);
-      if (json === undefined) throw error;
-      return resultOf(json);
-    }
-    const lacksFunction = result.warnings.some(({ type }) => type === 'NO_FUNCTION_FOUND');
-    const binary = JSON.stringify(result.value) ?? 'null';
-    if (!lacksFunction && !LONG_FRACTION.test(binary)) return result;
-    const json = engineJson(expression, context);
-    return json !== undefined && (lacksFunction || isRounderThan(json, binary)) ? resultOf(json) : result;
-  };
+/** @throws Error for a syntax error */
+export function evaluate(expression: string, context: Data = {}): Result {
+  // The Modeler leaves `=` in a property that was switched to FEEL and not filled in.
+  if (expression.trim() === '') return { value: null };
+  const compiled = compiledExpression(expression);
+  if (!compiled.ok) throw new Error(compiled.failure.message);
+  return resultOf(compiled.expression.evaluate(lookupIn(context), runtime()));
 }
 
-/** Whether the two differ in their numbers only, and those of the first have fewer digits. */
-function isRounderThan(decimal: string, binary: string): boolean {
-  return decimal.length < binary.length && decimal.replace(NUMBERS, '0') === binary.replace(NUMBERS, '0');
+/**
+ * For "hide if" and "read-only". form-js defines these as unary tests of null, so a condition that is null holds, and forms
+ * rely on that: `amount <= 100` hides a field until an amount is entered.
+ * @throws Error for a syntax error
+ */
+export function unaryTest(expression: string, context: Data = {}): Result {
+  if (expression.trim() === '') return { value: false };
+  const tests = compiledTests(expression);
+  if (compiledExpression(expression).ok || !tests.ok) {
+    const { value } = evaluate(expression, context);
+    if (typeof value === 'boolean' || !tests.ok) return { value: value === true };
+  }
+  return resultOf(tests.expression.evaluate(lookupIn(context), runtime(), null));
 }
 
-function resultOf(json: string): Result {
-  return { value: JSON.parse(json), warnings: [] };
+/** The variables that an expression reads. */
+export function namesIn(expression: string): readonly string[] {
+  const compiled = compiledExpression(expression);
+  return compiled.ok ? compiled.expression.freeNames : [];
 }
 
-/** Undefined if the engine rejects the expression. */
-function engineJson(expression: string, context: Data): string | undefined {
-  const compiled = compile(expression);
-  if (!compiled.ok) return undefined;
-  const evaluation = compiled.expression.evaluate(
-    (name) => (Object.hasOwn(context, name) ? fromJson(JSON.stringify(context[name] ?? null)) : undefined),
-    { nowMs: Date.now(), zone: Intl.DateTimeFormat().resolvedOptions().timeZone, random: Math.random },
+function lookupIn(context: Data): Lookup {
+  return memoized((name): FeelValue | undefined =>
+    Object.hasOwn(context, name) ? fromJson(variableJsonOf(context[name])) : undefined,
   );
+}
+
+function runtime(): FeelRuntime {
+  return { nowMs: Date.now(), zone: ZONE, random: Math.random };
+}
+
+function resultOf(evaluation: Evaluation): Result {
   const written = evaluation.ok ? toJson(evaluation.value) : undefined;
-  return written?.ok === true ? written.json : undefined;
+  return { value: written?.ok === true ? formValueOf(parseExactly(written.json)) : null };
+}
+
+function memoized<Value>(compute: (text: string) => Value): (text: string) => Value {
+  const known = new Map<string, Value>();
+  return (text) => {
+    const value = known.get(text) ?? compute(text);
+    known.set(text, value);
+    return value;
+  };
 }

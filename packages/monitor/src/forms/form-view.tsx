@@ -5,7 +5,7 @@ import { BASE_PATH } from '../base-path.js';
 import { texts } from '../texts/texts.js';
 import type { Draft, FormContent, FormListeners, FormViewer } from './form-viewer.js';
 
-interface FormViewProps extends Partial<FormListeners> {
+interface FormViewProps extends Partial<Pick<FormListeners, 'onEdit' | 'onSubmit'>> {
   readonly content: FormContent;
   /** Holds the form while it is open. */
   readonly viewer: RefObject<FormViewer | null>;
@@ -20,6 +20,7 @@ export function FormView({ content, viewer, draft, isReadOnly = false, onEdit, o
   latest.current = { onEdit, onSubmit };
   const [isOpen, setOpen] = useState(false);
   const [problem, setProblem] = useState<string>();
+  const [syntaxError, setSyntaxError] = useState<string>();
   const blockedHosts = useBlockedHosts();
 
   useEffect(() => {
@@ -32,6 +33,7 @@ export function FormView({ content, viewer, draft, isReadOnly = false, onEdit, o
       await opened.open(draft, {
         onEdit: (edited) => latest.current.onEdit?.(edited),
         onSubmit: () => latest.current.onSubmit?.(),
+        onInvalidExpression: (message) => setSyntaxError((first) => first ?? message),
       });
       viewer.current = opened;
       setOpen(true);
@@ -53,6 +55,7 @@ export function FormView({ content, viewer, draft, isReadOnly = false, onEdit, o
         </p>
       )}
       {blockedHosts.length > 0 && <p class="form-blocked">{texts.form.blocked(blockedHosts.join(', '))}</p>}
+      {syntaxError !== undefined && <p class="form-blocked">{texts.form.invalidExpression(syntaxError)}</p>}
       <div ref={box} />
     </div>
   );

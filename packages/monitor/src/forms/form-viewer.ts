@@ -1,13 +1,14 @@
-/** A form on the page. This is the only file that imports form-js, and it is loaded when a form opens (ADR 139). */
+/** A form on the page. It is loaded, and form-js with it, when a form opens (ADR 139). */
 import { HIDDEN } from '@grevy/api/search';
-import { FeelersTemplating, Form, getSchemaVariables, Numberfield } from '@bpmn-io/form-js-viewer';
+import { Form } from '@bpmn-io/form-js-viewer';
 import { parseExactly } from '../server/json-text.js';
 import { texts } from '../texts/texts.js';
-import { addressOf, isUploaded, placeholderOf, referenceOf } from './documents.js';
-import { changedEntries, changedVariables, formInputOf, losesDigits } from './form-data.js';
-import { escapeMarkdown } from './markdown.js';
+import { isUploaded, placeholderOf, referenceOf } from './documents.js';
+import { changedEntries, changedVariables, formInputOf } from './form-data.js';
+import { namesIn } from './form-feel.js';
+import { replaceFields, servicesOf } from './form-services.js';
 import { withMaskedFields } from './masked-fields.js';
-import { allComponents, type Component, type Data } from './schema.js';
+import type { Component, Data } from './schema.js';
 
 export interface FormContent {
   /** JSON text. */
@@ -27,6 +28,8 @@ export interface FormListeners {
   readonly onEdit: (draft: Draft) => void;
   /** The form's own button, or Enter. */
   readonly onSubmit: () => void;
+  /** An expression of the form has a syntax error. */
+  readonly onInvalidExpression: (message: string) => void;
 }
 
 interface FileRegistry {
@@ -38,13 +41,6 @@ interface FileRegistry {
 const AFTER_FORM_JS = 1;
 /** Computed fields settle within a few frames, unless they never do, as one with the present time. */
 const MAX_SETTLING_FRAMES = 10;
-
-// Number fields round what they are given and what is typed. They look this function up each time.
-const { sanitizeValue } = Numberfield.config;
-Numberfield.config.sanitizeValue = (field: Parameters<typeof sanitizeValue>[0]): unknown => {
-  const value: unknown = field.value;
-  return typeof value === 'string' && losesDigits(value) ? value : sanitizeValue(field);
-};
 
 export class FormViewer {
   readonly #form: Form;
@@ -71,25 +67,25 @@ export class FormViewer {
       JSON.parse(schema.trimStart()) as Component,
       this.#maskedNames,
       texts.form.masked,
-      (component) => getSchemaVariables({ components: [component] }),
+      ({ expression = '' }) => namesIn(expression.slice(1)),
     );
-    const services = {
-      translate: ['value', translate],
-      templating: ['value', templatingOf(this.#schema)],
-      documentEndpointBuilder: ['value', { buildUrl: addressOf }],
-    };
     const options = {
       container,
       // Otherwise the last 300 ms of typing are missing from drafts and submissions.
       debounce: false,
-      additionalModules: [services],
+      additionalModules: [servicesOf(this.#schema)],
       properties: { ariaLabel: texts.form.label, textLinkTarget: '_blank' },
     };
     this.#form = new Form(options);
+    replaceFields(this.#form);
   }
 
   /** @throws Error for a schema that form-js cannot show */
-  async open(draft: Draft | undefined, { onEdit, onSubmit }: FormListeners): Promise<void> {
+  async open(
+    draft: Draft | undefined,
+    { onEdit, onSubmit, onInvalidExpression }: FormListeners,
+  ): Promise<void> {
+    this.#form.on('error', ({ error }: { error: Error }) => onInvalidExpression(error.message));
     const { data, documents } = formInputOf(this.#schema, this.#original);
     const files = this.#files;
     this.#form.on('form.clear', AFTER_FORM_JS, () => {
@@ -171,7 +167,7 @@ export class FormViewer {
     });
   }
 
-  /** Date fields report their text when they lose the focus, and computed fields follow after the next paint. */
+  /** Selects and tag lists report their text when they lose the focus, and computed fields follow after the next paint. */
   async #settle(): Promise<void> {
     const focused = document.activeElement;
     if (focused instanceof HTMLElement && this.container.contains(focused)) focused.blur();
@@ -181,26 +177,6 @@ export class FormViewer {
       if (this.#form._getState().data === data) return;
     }
   }
-}
-
-/** Values that a text inserts with `{{…}}` stay text. A text that is one expression is Markdown as a whole. */
-function templatingOf(schema: Component): FeelersTemplating {
-  const markdownTexts = new Set(
-    allComponents(schema).flatMap(({ type, text = '' }) =>
-      type === 'text' && !text.startsWith('=') ? [text] : [],
-    ),
-  );
-  const sanitizer = (value: unknown) => (typeof value === 'string' ? escapeMarkdown(value) : value);
-  const templating = new FeelersTemplating();
-  const evaluate = templating.evaluate.bind(templating);
-  templating.evaluate = (template, context, options) =>
-    evaluate(template, context, markdownTexts.has(template) ? { ...options, sanitizer } : options);
-  return templating;
-}
-
-function translate(template: string, values: Data = {}): string {
-  const text = texts.form.messages[template] ?? template;
-  return text.replace(/\{(\w+)\}/g, (placeholder, name: string) => String(values[name] ?? placeholder));
 }
 
 function nextFrame(): Promise<void> {

@@ -13,6 +13,10 @@ export interface Component {
   readonly disabled?: boolean;
   readonly description?: string;
   readonly text?: string;
+  /** Of an expression field, with its `=`. */
+  readonly expression?: string;
+  /** The variable that has the options. */
+  readonly valuesKey?: string;
   readonly validate?: object;
 }
 

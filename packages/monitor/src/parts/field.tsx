@@ -13,7 +13,8 @@ const ATTRIBUTES = {
   // Keeps the browser from filling in the password of whoever is signed in.
   'new-password': { type: 'password', autocomplete: 'new-password' },
   'datetime-local': { type: 'datetime-local' },
-  number: { type: 'number' },
+  // An input of the type `number` drops the keystrokes that it does not like.
+  number: { inputmode: 'numeric' },
 } as const;
 
 export function Field({ label, value, onChange, kind = 'text', hint }: FieldProps) {

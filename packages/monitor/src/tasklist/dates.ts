@@ -1,5 +1,5 @@
 /** Dates as people say them, in their language and time zone. */
-import { texts } from '../texts/texts.js';
+import { localeOfPage } from '../texts/texts.js';
 
 const DAY_MS = 24 * 3_600_000;
 const MORNING_HOUR = 8;
@@ -12,7 +12,7 @@ let formats:
   | undefined;
 
 function formatsOfLanguage() {
-  const locale = navigator.languages.find((tag) => tag.split('-')[0] === texts.language) ?? texts.language;
+  const locale = localeOfPage();
   return (formats ??= {
     days: new Intl.RelativeTimeFormat(locale, { numeric: 'auto' }),
     time: new Intl.DateTimeFormat(locale, { timeStyle: 'short' }),

@@ -109,12 +109,13 @@ function Plan(props: ActionProps) {
   const [due, setDue] = useState(dueBefore);
   const [priority, setPriority] = useState(priorityBefore);
   const hasNewPriority = priority !== priorityBefore && priority !== '';
+  const isWrongPriority = hasNewPriority && !/^(100|\d\d?)$/.test(priority.trim());
   const change: Change = (task) =>
     update(task, {
       ...(due !== dueBefore && { dueDate: due === '' ? '' : new Date(due).toISOString() }),
       ...(hasNewPriority && { priority: Number(priority) }),
     });
-  const isReady = hasNewPriority ? /^(100|\d\d?)$/.test(priority) : due !== dueBefore;
+  const isReady = hasNewPriority ? !isWrongPriority : due !== dueBefore;
   return (
     <ChangeDialog
       {...props}
@@ -125,7 +126,13 @@ function Plan(props: ActionProps) {
     >
       {only === undefined && <p class="soft">{texts.actions.emptyKeeps}</p>}
       <Field label={texts.actions.dueDate} kind="datetime-local" value={due} onChange={setDue} />
-      <Field label={texts.actions.priority} kind="number" value={priority} onChange={setPriority} />
+      <Field
+        label={texts.actions.priority}
+        kind="number"
+        value={priority}
+        onChange={setPriority}
+        hint={isWrongPriority ? texts.actions.wrongPriority : undefined}
+      />
     </ChangeDialog>
   );
 }
@@ -150,11 +157,15 @@ function ChangeDialog({
   const [note, setNote] = useState('');
   const user = useContext(CurrentUser);
   const [first] = tasks;
-  const send = () =>
-    changeEach(tasks, async (task) => {
+  const send = async () => {
+    // The browser gives an incomplete date as an empty one, which would remove the task's date.
+    if (document.querySelector('.field input[type=datetime-local]:invalid') !== null)
+      throw new Error(texts.actions.incompleteDate);
+    return changeEach(tasks, async (task) => {
       await change(task);
       if (note.trim() !== '') await addNote(task, username, note.trim());
     });
+  };
   return (
     <Dialog
       title={title}

@@ -52,6 +52,28 @@ export const ENGLISH = {
     invalid: 'Check the marked fields.',
     notOpen: 'The form has not opened, so nothing was sent.',
     notUploaded: (name: string, reason: string) => `${name} was not uploaded. ${reason}`,
+    invalidExpression: (reason: string) =>
+      `An expression of this form is not valid, so the form may not work as intended: ${reason}`,
+    entry: {
+      notANumber: (example: string) => `Enter a number such as ${example}, without a currency or a unit.`,
+      ambiguousNumber: (whole: string, fraction: string) =>
+        `This number can be read in two ways. Enter ${whole} or ${fraction}.`,
+      tooManyDigits: 'This number has too many digits to be stored exactly.',
+      dateParts: { day: 'dd', month: 'mm', year: 'yyyy' },
+      calendar: 'Open the calendar',
+      notADate: (pattern: string) => `Enter a valid date as ${pattern}.`,
+      ambiguousDate: (pattern: string) => `This date can be read in two ways. Enter it as ${pattern}.`,
+      pastDate: 'The date must not be in the past.',
+      notATime: (example: string) => `Enter a time such as ${example}.`,
+      ambiguousTime: (morning: string, evening: string) =>
+        `This time can be read in two ways. Enter ${morning} or ${evening}.`,
+      offInterval: (before: string, after: string) => `The nearest valid times are ${before} and ${after}.`,
+      skippedTime: 'This time does not exist on that day, because the clocks go forward.',
+      dateAndTime: 'Enter both a date and a time.',
+      notChosen: (text: string) => `You entered “${text}”, but did not choose an option from the list.`,
+      noTyping: 'You cannot type into this field. Choose an option from the list.',
+      discard: 'Discard the typed text',
+    },
     /** By the English text of form-js. */
     messages: ownMessagesOfForms,
   },
@@ -138,6 +160,8 @@ export const ENGLISH = {
     inAWeek: 'In a week',
     dueDate: 'Due date',
     priority: 'Priority (0 to 100)',
+    wrongPriority: 'Enter a whole number from 0 to 100.',
+    incompleteDate: 'The date or its time is incomplete or does not exist.',
     emptyKeeps: 'Empty fields stay as they are.',
     tasks,
     changed: (count: number) => `${tasks(count)} changed.`,

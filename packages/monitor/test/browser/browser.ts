@@ -54,10 +54,16 @@ export class MonitorBrowser {
   }
 
   /** Each page has its own storage, as if it were on another computer. */
-  async openAddress(path: string, viewport = WIDE, colorScheme: 'light' | 'dark' = 'light'): Promise<Page> {
+  async openAddress(
+    path: string,
+    viewport = WIDE,
+    colorScheme: 'light' | 'dark' = 'light',
+    locale = 'en-US',
+  ): Promise<Page> {
     const page = await this.browser.newPage({
       viewport,
       colorScheme,
+      locale,
       hasTouch: viewport.width < 500,
       ignoreHTTPSErrors: true,
     });

@@ -239,6 +239,130 @@ describe.skipIf(CHROMIUM === undefined)('the task list', { timeout: 240_000 }, (
     await mara.getByText('Completed: guarded').waitFor();
   });
 
+  it.each([
+    {
+      ...{ locale: 'en-US', complete: 'Complete', invalid: 'Check the marked fields.' },
+      ...{ amount: '1,234.56', ambiguous: '1,234', date: '12/31/2026', noDate: '02/31/2026' },
+    },
+    {
+      ...{ locale: 'de-DE', complete: 'Abschließen', invalid: 'Prüfen Sie die markierten Felder.' },
+      ...{ amount: '1.234,56', ambiguous: '1.234', date: '31.12.2026', noDate: '31.02.2026' },
+    },
+  ])('submits what is typed or pasted in $locale as it is meant, or says why not', async (person) => {
+    const number = (key, label, more = {}) => ({ type: 'number', key, label, ...more });
+    const values = ['Berlin', 'Bonn'].map((city) => ({ label: city, value: city }));
+    await office.deployTask('entries', {
+      components: [
+        number('amount', 'Amount', { decimalDigits: 2, appearance: { suffixAdorner: '€' } }),
+        number('exact', 'Exact', { serializeToString: true }),
+        number('a', 'Rate', { increment: '0.1' }),
+        {
+          ...{
+            type: 'dynamiclist',
+            path: 'rows',
+            isRepeating: true,
+            allowAddRemove: true,
+            defaultRepetitions: 2,
+          },
+          components: [number('weight', 'Weight')],
+        },
+        { type: 'datetime', subtype: 'date', key: 'day', dateLabel: 'Day' },
+        { type: 'datetime', subtype: 'time', key: 'at', timeLabel: 'At', timeInterval: 15, use24h: true },
+        { type: 'datetime', subtype: 'datetime', key: 'kept', dateLabel: 'Kept', timeInterval: 15 },
+        { ...text('code', 'Code'), validate: { maxLength: 3 } },
+        { type: 'select', key: 'city', label: 'City', searchable: true, values },
+        { type: 'select', key: 'site', label: 'Site', values },
+        { type: 'taglist', key: 'stops', label: 'Stops', values },
+        { type: 'expression', key: 'tenths', expression: '=floor((a + 0.7) * 10)', computeOn: 'change' },
+        { type: 'expression', key: 'next', expression: '=id + 1', computeOn: 'change' },
+        { type: 'text', text: 'Tenths: {{floor((a + 0.7) * 10)}}', conditional: { hide: '=a + 0.2 != 0.3' } },
+      ],
+    });
+    const key = await office.start('entries', { kept: '2026-03-01T10:07:33Z' });
+    await office.setVariables(key, '{"id":9007199254740993}');
+    const page = await browser.openAddress(
+      '/tasklist',
+      { width: 1280, height: 1500 },
+      'light',
+      person.locale,
+    );
+    await page.context().grantPermissions(['clipboard-write']);
+    await page.getByRole('textbox').first().fill('mara');
+    await page.keyboard.press('Enter');
+    await office.openTask(page, key);
+    const field = (label) => page.locator('.form').getByLabel(label, { exact: true });
+    const type = async (input, typed) => {
+      await input.selectText();
+      await input.pressSequentially(typed);
+    };
+    const paste = async (input, pasted) => {
+      await page.evaluate((copied) => navigator.clipboard.writeText(copied), pasted);
+      await input.selectText();
+      await input.press('ControlOrMeta+V');
+    };
+    const marked = () => page.locator('.fjs-has-errors').count();
+
+    await type(field('Amount'), '0.125');
+    await paste(field('Exact'), '12\r\n345\r\n');
+    await type(field('Weight').first(), 'ten');
+    await type(field('Weight').last(), person.ambiguous);
+    await type(field('Day'), person.noDate);
+    await type(field('At'), '10:07');
+    await paste(field('Code'), 'ABCD');
+    await field('Site').pressSequentially('Bonn');
+    await type(field('City'), 'Berln');
+    await paste(field('Stops'), 'Bonn, Ulm');
+    await page.keyboard.press('Tab');
+    await button(page, person.complete).click();
+    await page.getByText(person.invalid).waitFor();
+    await expect.poll(marked).toBe(10);
+    if (process.env['GREVY_SCREENSHOTS'])
+      await page.screenshot({ path: `${process.env['GREVY_SCREENSHOTS']}/entries-${person.locale}.png` });
+
+    // The entries are part of the draft, and move with their row.
+    await page.reload();
+    await page.locator('.fjs-repeat-row-remove').first().click();
+    await expect.poll(() => field('Weight').count()).toBe(1);
+    expect(await field('Weight').inputValue()).toBe(person.ambiguous);
+    expect(await field('Day').inputValue()).toBe(person.noDate);
+
+    await type(field('Amount'), person.amount);
+    await paste(field('Exact'), '−1’234.12345678901234567890');
+    await field('Rate').press('ArrowUp');
+    await page.getByText('Tenths: 8').waitFor();
+    await paste(field('Weight'), `${person.amount}\n`);
+    await paste(field('Day'), person.date);
+    await type(field('At'), '10.15');
+    await type(field('Code'), 'ABC');
+    await type(field('City'), 'berl');
+    await page.locator('.fjs-dropdownlist-item', { hasText: 'Berlin' }).click();
+    for (const left of [2, 1]) {
+      await expect.poll(() => page.locator('.form-discard').count()).toBe(left);
+      await page.locator('.form-discard').first().click();
+    }
+    await expect.poll(marked).toBe(0);
+    const sent = page.waitForRequest('**/completion');
+    await button(page, person.complete).click();
+    const body = (await sent).postData();
+    expect(body).toContain('"next":9007199254740994');
+    expect(JSON.parse(body).variables).toEqual({
+      ...{ amount: 1234.56, exact: '-1234.12345678901234567890', a: 0.1, rows: [{ weight: 1234.56 }] },
+      ...{ day: '2026-12-31', at: '10:15', code: 'ABC', city: 'Berlin', site: null, stops: [] },
+      ...{ tenths: 8, next: expect.any(Number) },
+    });
+    await page.context().close();
+  });
+
+  it('does not take an incomplete due date for none', async () => {
+    await office.deployTask('due', { extensions: '<zeebe:taskSchedule dueDate="2030-01-01T00:00:00Z" />' });
+    await office.openTask(mara, await office.start('due', {}));
+    await button(mara, 'Due date and priority').click();
+    await mara.getByLabel('Due date', { exact: true }).press('Backspace');
+    await button(mara, 'Save').click();
+    await mara.getByText('The date or its time is incomplete').waitFor();
+    await mara.keyboard.press('Escape');
+  });
+
   it('hands over and snoozes job-based tasks with a note, by keyboard and in German', async () => {
     const name =
       'Rückfragen zur Grundstücksverkehrsgenehmigungszuständigkeitsübertragungsverordnung beantworten';

@@ -1,0 +1,62 @@
+/** The select and the tag list of form-js. On their own, they forget a typed text when the person leaves without choosing. */
+import { Select, Taglist } from '@bpmn-io/form-js-viewer';
+import type { ComponentChild } from 'preact';
+import { useRef } from 'preact/hooks';
+import { texts } from '../../texts/texts.js';
+import { invalidEntry, isInvalidEntry } from '../form-values.js';
+import { errorsOf, type FieldProps } from './field.js';
+
+type OptionProps = FieldProps<{ readonly searchable?: boolean }>;
+
+interface OptionField {
+  (props: OptionProps): ComponentChild;
+  readonly config: { sanitizeValue(field: { value: unknown }): unknown };
+}
+
+export const SelectField = reportingTypedText(Select);
+export const TagListField = reportingTypedText(Taglist);
+
+function reportingTypedText(Options: OptionField): OptionField {
+  function Field(props: OptionProps) {
+    const { field, value, onChange } = props;
+    const isTagList = field.type === 'taglist';
+    const chosen = isInvalidEntry(value) ? value.chosen : value;
+    /** Whether the input has a text of the person's, and not the label of the chosen option. */
+    const isTyped = useRef(false);
+    const reject = (text: string, problem: string) =>
+      onChange({ value: { ...invalidEntry([text], problem), chosen } });
+    const onInput = () => {
+      if (!isTagList && field.searchable !== true) return reject('', texts.form.entry.noTyping);
+      isTyped.current = true;
+      if (isInvalidEntry(value)) onChange({ value: chosen });
+    };
+    const onLeave = ({ target }: FocusEvent) => {
+      if (!isTyped.current || !(target instanceof HTMLInputElement)) return;
+      isTyped.current = false;
+      const text = target.value.trim();
+      if (text !== '') reject(text, texts.form.entry.notChosen(text));
+      else if (!isTagList) onChange({ value: null });
+    };
+    const onChoose: OptionProps['onChange'] = (update) => {
+      // Removing a tag leaves the typed text where it is.
+      if (!isTagList) isTyped.current = false;
+      onChange(update);
+    };
+    return (
+      <div class="form-options" onInput={onInput} onBlurCapture={onLeave}>
+        <Options {...props} value={chosen} errors={errorsOf(props)} onChange={onChoose} />
+        {isInvalidEntry(value) && !props.readonly && (
+          <button type="button" class="form-discard" onClick={() => onChange({ value: chosen })}>
+            {texts.form.entry.discard}
+          </button>
+        )}
+      </div>
+    );
+  }
+  Field.config = {
+    ...Options.config,
+    sanitizeValue: (field: { value: unknown }) =>
+      isInvalidEntry(field.value) ? field.value : Options.config.sanitizeValue(field),
+  };
+  return Field;
+}
