@@ -278,15 +278,6 @@ describe('a viewer, where a variable is masked,', { timeout: 120_000 }, () => {
       );
     expect(showing(await sorted(server.masked), [SECRET])).toEqual([]);
   });
-
-  it('may use no route and no gRPC call that changes something or hands out jobs', async () => {
-    const visits = await walk(server.masked, VIEWER, WRITES, ofOwner.known);
-    expect(summary(visits.filter((each) => each.status !== 403))).toEqual([]);
-    const allowed = (await callAll(server.gatewayAddress, () => VIEWER, ofOwner.known)).filter(
-      ({ code }) => code !== status.PERMISSION_DENIED,
-    );
-    expect(allowed.map(({ name }) => name)).toEqual(['Topology']);
-  });
 });
 
 describe('another tenant', { timeout: 120_000 }, () => {
@@ -375,5 +366,28 @@ describe('another tenant', { timeout: 120_000 }, () => {
     expect(
       showing(afterwards, [`${OWNER.marker}-admin`, `${OWNER.marker}-worker`, `${OWNER.marker} `]),
     ).toEqual([]);
+  });
+});
+
+// It comes last, because attempts on what concerns all tenants add entries to the audit log of the default tenant.
+describe('a viewer who tries to change something', { timeout: 120_000 }, () => {
+  it('may use no route and no gRPC call that changes something or hands out jobs', async () => {
+    const visits = await walk(server.masked, VIEWER, WRITES, ofOwner.known);
+    expect(summary(visits.filter((each) => each.status !== 403))).toEqual([]);
+    const allowed = (await callAll(server.gatewayAddress, () => VIEWER, ofOwner.known)).filter(
+      ({ code }) => code !== status.PERMISSION_DENIED,
+    );
+    expect(allowed.map(({ name }) => name)).toEqual(['Topology']);
+
+    const audited = async (headers: Headers) => {
+      const body = { filter: { actorId: 'reader' }, page: { limit: 1000 } };
+      return (await send(server.plain, 'POST', '/audit-logs/search', { headers, body })).body.items;
+    };
+    const isOfAllTenants = ({ category, entityDescription }) =>
+      category === 'ADMIN' || /^(Clock|Cluster variable|Global task listener):/.test(entityDescription);
+    const ofDefaultTenant = await audited(OTHER.headers);
+    expect(ofDefaultTenant).not.toEqual([]);
+    expect(ofDefaultTenant.filter((entry) => !isOfAllTenants(entry))).toEqual([]);
+    expect(await audited(OWNER.headers)).not.toEqual([]);
   });
 });
