@@ -66,9 +66,7 @@ async function stopped(id: string) {
 describe('the published client', () => {
   it('sees the cluster', async () => {
     const { brokers, gatewayVersion } = await client.getTopology();
-    expect(brokers[0]?.partitions).toEqual([
-      { partitionId: 1, role: 'leader', health: 'healthy', state: 'active' },
-    ]);
+    expect(brokers[0]?.partitions).toEqual([{ partitionId: 1, role: 'leader', health: 'healthy' }]);
     expect(gatewayVersion).toMatch(/^8\.9\./);
     expect(await client.getLicense()).toMatchObject({ validLicense: true });
     expect(await client.getAuthentication()).toMatchObject({ username: 'anonymous' });
