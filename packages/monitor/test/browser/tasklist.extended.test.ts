@@ -331,6 +331,17 @@ describe.skipIf(CHROMIUM === undefined)('the task list', { timeout: 240_000 }, (
     await field('Rate').press('ArrowUp');
     await page.getByText('Tenths: 8').waitFor();
     await paste(field('Weight'), `${person.amount}\n`);
+    // The browser's calendar is not a part of the page, so its choice is made at its input.
+    await page.locator('.form-calendar button').first().click();
+    await page
+      .locator('.form-calendar input')
+      .first()
+      .evaluate((picker) => {
+        picker.value = '2026-12-31';
+        picker.dispatchEvent(new Event('input', { bubbles: true }));
+      });
+    await expect.poll(() => field('Day').inputValue()).toBe(person.date);
+    await page.keyboard.press('Escape');
     await paste(field('Day'), person.date);
     await type(field('At'), '10.15');
     await type(field('Code'), 'ABC');
