@@ -38,9 +38,9 @@ export class RestClient {
     const response = await this.transport.send({ method, path, body }).catch((error: unknown) => {
       throw error instanceof GatewayError ? this.#noResponse(error) : error;
     });
-    const serverMs = Date.parse(response.headers.date ?? '');
+    const serverMs = Date.parse(response.date ?? '');
     if (!Number.isNaN(serverMs)) this.clockAheadMs = serverMs - Date.now();
-    const text = response.body.toString();
+    const text = new TextDecoder().decode(response.body);
     const answer = parsed(text);
     if (response.error === undefined && (answer !== undefined || text === '')) return answer as Answer;
     throw this.#refusal(response.status, answer);

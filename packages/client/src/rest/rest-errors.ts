@@ -18,7 +18,12 @@ const CODES: Readonly<Record<number, StatusName>> = {
 /** These share their HTTP status with another code, so only the problem's title tells them apart. */
 const TITLED_CODES = ['ALREADY_EXISTS', 'RESOURCE_EXHAUSTED'] as const;
 
-export function errorOfResponse(call: string, origin: string, status: number, body: Buffer): GatewayError {
+export function errorOfResponse(
+  call: string,
+  origin: string,
+  status: number,
+  body: Uint8Array,
+): GatewayError {
   const { title, detail } = parsedObject(body) ?? {};
   const code = TITLED_CODES.find((each) => each === title) ?? CODES[status] ?? 'UNKNOWN';
   const foreign = `${origin} responded with status ${status}, but not as the REST API does; check restAddress`;
@@ -26,9 +31,9 @@ export function errorOfResponse(call: string, origin: string, status: number, bo
 }
 
 /** Undefined unless the body is a JSON object. */
-export function parsedObject(body: Buffer): Readonly<Record<string, unknown>> | undefined {
+export function parsedObject(body: Uint8Array): Readonly<Record<string, unknown>> | undefined {
   try {
-    const json: unknown = JSON.parse(body.toString());
+    const json: unknown = JSON.parse(new TextDecoder().decode(body));
     return typeof json === 'object' && json !== null ? { ...json } : undefined;
   } catch {
     return undefined;

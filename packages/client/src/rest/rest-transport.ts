@@ -1,5 +1,5 @@
 /** Carries requests to the REST API `/v2`, for the client, the connectors and the command line (ADR 141). */
-import { Agent, type IncomingHttpHeaders, request as plainRequest } from 'node:http';
+import { Agent, request as plainRequest } from 'node:http';
 import { Agent as TlsAgent, request as tlsRequest } from 'node:https';
 import { readAll } from '@grevy/runtime/memory';
 import type { ClientSettings } from '../client-settings.js';
@@ -22,8 +22,10 @@ export interface RestRequest {
 
 export interface RestResponse {
   readonly status: number;
-  readonly headers: IncomingHttpHeaders;
-  readonly body: Buffer;
+  readonly contentType: string | undefined;
+  /** The header `Date`, which shows the server's clock. */
+  readonly date: string | undefined;
+  readonly body: Uint8Array;
   /** What a call over gRPC would have thrown; undefined if the request has succeeded. */
   readonly error: GatewayError | undefined;
 }
@@ -116,7 +118,8 @@ export class RestTransport {
         readAll(response, MAX_REST_RESPONSE_BYTES, tooLong).then((content) => {
           const error =
             status >= 200 && status < 300 ? undefined : errorOfResponse(call, url.origin, status, content);
-          resolve({ status, headers: response.headers, body: content, error });
+          const { 'content-type': type, date } = response.headers;
+          resolve({ status, contentType: type, date, body: content, error });
         }, fail);
       });
       request.end(body);

@@ -39,9 +39,9 @@ export class RestGateway {
   }
 
   async send(request: RestRequest): Promise<RestContent> {
-    const { headers, body, error } = await this.#transport.send(request);
+    const { contentType, body, error } = await this.#transport.send(request);
     if (error !== undefined) throw error;
-    return { contentType: headers['content-type'], body };
+    return { contentType, body: Buffer.from(body.buffer, body.byteOffset, body.byteLength) };
   }
 
   close(): void {
