@@ -23,13 +23,6 @@ export interface AuditedChange {
   readonly tenantId?: string | undefined;
 }
 
-/** These concern every tenant unless they name one. */
-const GLOBAL_KINDS: readonly (AuditedKind | undefined)[] = [
-  'Clock',
-  'Cluster variable',
-  'Global task listener',
-];
-
 /** @param refusal why the change was refused; undefined if it was made */
 export function entryOf(change: AuditedChange, access: Access, refusal: string | undefined): AuditEntryValue {
   const { entityType, operationType, kind, related } = change;
@@ -47,10 +40,12 @@ export function entryOf(change: AuditedChange, access: Access, refusal: string |
   };
 }
 
-/** An attempt on a foreign tenant stays with a tenant of the caller, because the foreign one must not learn the caller's name. */
-function tenantOf({ entityType, kind, tenantId }: AuditedChange, { tenants }: Access): string {
+/**
+ * Identity data is audited in the default tenant. Any other attempt stays with a tenant of the caller, because a foreign one
+ * must not learn the caller's name.
+ */
+function tenantOf({ entityType, tenantId }: AuditedChange, { tenants }: Access): string {
   if (tenants.kind === 'all' || isAuditedIdentity(entityType)) return DEFAULT_TENANT_ID;
-  if (tenantId === undefined && GLOBAL_KINDS.includes(kind)) return DEFAULT_TENANT_ID;
   const { tenantIds } = tenants;
   return tenantId !== undefined && tenantIds.includes(tenantId) ? tenantId : tenantForAudit(tenantIds);
 }

@@ -369,7 +369,7 @@ describe('another tenant', { timeout: 120_000 }, () => {
   });
 });
 
-// It comes last, because attempts on what concerns all tenants add entries to the audit log of the default tenant.
+// It comes last, because attempts on identity data add entries to the audit log of the default tenant.
 describe('a viewer who tries to change something', { timeout: 120_000 }, () => {
   it('may use no route and no gRPC call that changes something or hands out jobs', async () => {
     const visits = await walk(server.masked, VIEWER, WRITES, ofOwner.known);
@@ -383,11 +383,9 @@ describe('a viewer who tries to change something', { timeout: 120_000 }, () => {
       const body = { filter: { actorId: 'reader' }, page: { limit: 1000 } };
       return (await send(server.plain, 'POST', '/audit-logs/search', { headers, body })).body.items;
     };
-    const isOfAllTenants = ({ category, entityDescription }) =>
-      category === 'ADMIN' || /^(Clock|Cluster variable|Global task listener):/.test(entityDescription);
     const ofDefaultTenant = await audited(OTHER.headers);
     expect(ofDefaultTenant).not.toEqual([]);
-    expect(ofDefaultTenant.filter((entry) => !isOfAllTenants(entry))).toEqual([]);
+    expect(ofDefaultTenant.filter(({ category }) => category !== 'ADMIN')).toEqual([]);
     expect(await audited(OWNER.headers)).not.toEqual([]);
   });
 });
