@@ -29,6 +29,8 @@ export class OidcIssuer {
   keyRequests = 0;
   /** Requests for tokens so far. */
   tokenRequests = 0;
+  /** Requests for tokens that it has refused because of the client's credentials. */
+  refusedClients = 0;
   /** Life of tokens whose request does not say it. */
   ttlSeconds = 300;
 
@@ -36,6 +38,9 @@ export class OidcIssuer {
     this.server = createServer((request, response) => {
       if (request.url === '/jwks') this.keyRequests += 1;
       if (request.url === '/token') this.tokenRequests += 1;
+      response.on('finish', () => {
+        if (request.url === '/token' && response.statusCode === 401) this.refusedClients += 1;
+      });
       if (this.provider === undefined) response.writeHead(503).end();
       else void this.provider.callback()(request, response);
     });

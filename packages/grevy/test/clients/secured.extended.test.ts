@@ -162,7 +162,10 @@ describe.skipIf(!hasOpenssl)('with TLS and tokens', () => {
     it.skipIf(open === undefined)('does not get in by a wrong secret', { timeout: 90_000 }, async () => {
       const client = await open?.(access('guessed'));
       if (client === undefined) return;
+      const { refusedClients } = issuer;
       await expect(client.call('Topology', {})).rejects.toThrow();
+      // Each client words the error differently, and one that could not start or connect would throw too.
+      expect(issuer.refusedClients).toBeGreaterThan(refusedClients);
       await client.close();
     });
   });

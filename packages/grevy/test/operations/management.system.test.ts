@@ -159,10 +159,19 @@ describe('/actuator/partitions', () => {
       1: { streamProcessorPhase: 'PAUSED' },
       2: { streamProcessorPhase: 'PAUSED' },
     });
+    const committed = async () => {
+      const of = (partition: string) =>
+        management.metric('zeebe_log_appender_last_committed_position', { partition });
+      return Number(await of('1')) + Number(await of('2'));
+    };
+    const before = await committed();
     let isAnswered = false;
     const created = create().then(() => (isAnswered = true));
+    // A command is committed together with its results, so a partition that processed it would have answered by then.
+    await expect.poll(committed, { timeout: 20_000 }).toBeGreaterThan(before);
     await new Promise((resolve) => setTimeout(resolve, 500));
     expect(isAnswered).toBe(false);
+    expect(await committed()).toBe(before + 1);
     await management.post('/actuator/partitions/resumeProcessing');
     await created;
   });
@@ -180,6 +189,9 @@ describe('/actuator/exporting', () => {
     });
     const key = await create();
     const file = records.replace('{partition}', partitionOf(key));
+    // The read model follows the same log, so its answer shows that exporters could have had the records too.
+    const search = () => fetch(`http://${server.restAddress}/v2/process-instances/${key}`);
+    await expect.poll(async () => (await search()).status, { timeout: 20_000 }).toBe(200);
     await new Promise((resolve) => setTimeout(resolve, 1_000));
     expect(await readFile(file, 'utf8')).not.toContain(`"processInstanceKey":${key}`);
     expect((await management.post('/actuator/exporting/resume')).status).toBe(204);
