@@ -1,5 +1,6 @@
 /** Where errors go that reach no caller, when the application takes none of them: the error output. */
 import type { Runtime } from '@grevy/protocol';
+import { messageOf } from '@grevy/protocol/message-of';
 import { SimilarLines } from '@grevy/runtime/log-rate';
 import { GatewayError } from './gateway-error.js';
 import { REPEATED_ERROR_INTERVAL_MS } from './limits.js';
@@ -17,7 +18,7 @@ export function errorOutput(
   let last = '';
   let lastMs = -Infinity;
   return (error, job) => {
-    const message = error instanceof Error ? error.message : String(error);
+    const message = messageOf(error);
     const nowMs = runtime.monotonicMs();
     if (job === undefined) {
       if (message === last && nowMs - lastMs < REPEATED_ERROR_INTERVAL_MS) return;

@@ -1,6 +1,7 @@
 /** The models that paths name: a file as it is named, and of a folder all processes, decisions, forms and RPA scripts below it. */
 import { readdir, readFile, stat } from 'node:fs/promises';
 import { join } from 'node:path';
+import { messageOf } from '@grevy/protocol/message-of';
 import { resourceNameOf } from '@grevy/protocol/resource-name';
 import { MAX_DEPLOYED_FILES } from './limits.js';
 
@@ -24,7 +25,7 @@ export async function readModelFiles(...paths: readonly string[]): Promise<Model
   const files: ModelFile[] = [];
   for (const path of await findModelFiles(...paths)) {
     const content = await readFile(path).catch((cause: unknown) => {
-      throw new Error(`${path} cannot be read: ${cause instanceof Error ? cause.message : ''}`, { cause });
+      throw new Error(`${path} cannot be read: ${messageOf(cause)}`, { cause });
     });
     files.push({ name: resourceNameOf(path), content });
   }

@@ -1,6 +1,7 @@
 /** Messages between the processes of a cluster. They may get lost, and arrive at most once. */
 import type { NatsConnection } from '@nats-io/transport-node';
 import { errors } from '@nats-io/transport-node';
+import { messageOf } from '@grevy/protocol/message-of';
 import { subscribeLasting } from './nats/lasting-subscription.js';
 
 /** Status of what the server answers in place of a subscriber. */
@@ -76,9 +77,7 @@ export function natsChannel(connection: NatsConnection, prefix: string): Cluster
         const { data } = await connection.request(prefix + subject, bytes, { timeout: timeoutMs });
         return { kind: 'answer', bytes: data };
       } catch (error) {
-        return isNobody(error)
-          ? { kind: 'nobody' }
-          : { kind: 'unknown', why: error instanceof Error ? error.message : String(error) };
+        return isNobody(error) ? { kind: 'nobody' } : { kind: 'unknown', why: messageOf(error) };
       }
     },
     subscribe: (subject, listener) => {

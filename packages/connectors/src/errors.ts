@@ -51,9 +51,3 @@ export class ConnectorInputError extends ConnectorError {
 export function errorOf(thrown: unknown): Error {
   return thrown instanceof Error ? thrown : new Error(String(thrown));
 }
-
-export function messageOf(error: unknown): string {
-  // A connection that was tried at several addresses fails with all their errors and no message of its own.
-  if (error instanceof AggregateError && error.message === '') return error.errors.map(messageOf).join('; ');
-  return error instanceof Error ? error.message : String(error);
-}

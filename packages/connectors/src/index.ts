@@ -7,7 +7,8 @@ export {
   type ConnectorContext,
   defineConnector,
 } from './connector.js';
-export { ConnectorError, type ConnectorErrorOptions, ConnectorInputError, messageOf } from './errors.js';
+export { ConnectorError, type ConnectorErrorOptions, ConnectorInputError } from './errors.js';
+export { messageOf } from '@grevy/protocol/message-of';
 export type { DeployedElement, DeployedModel, InputMapping } from './gateway/deployed-model.js';
 export type { DocumentContent, Documents, NewDocument } from './gateway/documents.js';
 export {

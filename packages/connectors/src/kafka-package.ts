@@ -1,6 +1,7 @@
 /** Loads the Kafka connectors, which are installed beside Grevy by those who need them. */
+import { messageOf } from '@grevy/protocol/message-of';
 import type { Connector } from './connector.js';
-import { ConnectorInputError, messageOf } from './errors.js';
+import { ConnectorInputError } from './errors.js';
 import type { InboundConnector } from './inbound-connector.js';
 
 export interface KafkaPackage {

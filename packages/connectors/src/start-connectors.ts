@@ -1,9 +1,9 @@
 /** Starts the connectors against a gateway. They are a client like any other (ADR 157). */
 import { setMaxListeners } from 'node:events';
 import { type ClientOptions, GrevyClient } from '@grevy/client';
+import { messageOf } from '@grevy/protocol/message-of';
 import { BUILT_IN_CONNECTORS, type LazyConnector } from './built-in-connectors.js';
 import type { Connector } from './connector.js';
-import { messageOf } from './errors.js';
 import { openConnectorWorker, type WorkerOptions } from './frame/connector-worker.js';
 import { Definitions } from './gateway/definitions.js';
 import { GatewayDocuments } from './gateway/documents.js';

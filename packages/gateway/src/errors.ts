@@ -4,6 +4,7 @@
  */
 import { rejectionMessage } from '@grevy/protocol';
 import type { CommandOutcome } from '@grevy/protocol';
+import { isoDuration } from '@grevy/protocol/iso-duration';
 import { GrpcError, StatusCode, type StatusDetail } from './grpc/status.js';
 import { MAX_OPEN_JOB_STREAMS, MAX_OPEN_POLLS, MAX_WAITING_COMMANDS } from './limits.js';
 
@@ -341,17 +342,6 @@ export function unexpected(message: string): GrpcError {
     StatusCode.INTERNAL,
     `Unexpected error occurred during the request processing: ${message}`,
   );
-}
-
-/** A duration in the ISO-8601 form of the messages: `PT15S`, `PT0.5S`, `PT1H30M`. */
-export function isoDuration(durationMs: number): string {
-  const totalSeconds = Math.floor(durationMs / 1000);
-  const hours = Math.floor(totalSeconds / 3600);
-  const minutes = Math.floor(totalSeconds / 60) % 60;
-  const seconds = (totalSeconds % 60) + (durationMs % 1000) / 1000;
-  const secondsText = String(Math.round(seconds * 1000) / 1000);
-  const text = `${hours > 0 ? `${hours}H` : ''}${minutes > 0 ? `${minutes}M` : ''}${seconds > 0 ? `${secondsText}S` : ''}`;
-  return `PT${text === '' ? '0S' : text}`;
 }
 
 /** The request has fields that would have no effect. */

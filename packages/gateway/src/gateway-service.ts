@@ -3,6 +3,7 @@
  * authentication, roles, decoding, the answer while the gateway closes, and errors that nobody foresaw.
  */
 import { type Access, warningTrailers } from '@grevy/protocol';
+import { messageOf } from '@grevy/protocol/message-of';
 import { auditIfRefused, handleStreaming, handleUnary } from './audit/audited-rpcs.js';
 import { changeOfRpc } from './audit/rpc-changes.js';
 import type { Authentication } from './auth/authentication.js';
@@ -194,7 +195,7 @@ function decoded<N extends keyof Calls>(rpc: N, bytes: Uint8Array, codec: CallCo
     request = codec.decodeRequest(bytes);
     dropped = codec.droppedFields(bytes);
   } catch (error) {
-    throw malformedRequest(rpc, error instanceof Error ? error.message : String(error));
+    throw malformedRequest(rpc, messageOf(error));
   }
   if (dropped.length > 0) throw unsupportedFields(rpc, dropped);
   return request;
@@ -208,5 +209,5 @@ export function grpcErrorOf(error: unknown, rpc: string, logger: Logger): GrpcEr
     return error;
   }
   logger.error({ rpc, error }, 'A call failed unexpectedly');
-  return unexpected(error instanceof Error ? error.message : String(error));
+  return unexpected(messageOf(error));
 }

@@ -1,5 +1,6 @@
 /** Follows the files of TLS: renewed certificates serve new connections without a restart. */
 import type { Runtime } from '@grevy/protocol';
+import { messageOf } from '@grevy/protocol/message-of';
 import { TLS_RELOAD_INTERVAL_MS } from './limits.js';
 import type { Logger } from './logger.js';
 import { type TlsKeys, type TlsSettings, readTlsKeys } from './tls.js';
@@ -26,7 +27,7 @@ export function followTlsFiles(
       current = read;
       logger.info({ file: files.certificateChainPath }, 'The certificate was replaced');
     } catch (error) {
-      const cause = error instanceof Error ? error.message : String(error);
+      const cause = messageOf(error);
       logger.warn({ cause }, 'The files of TLS have changed but cannot be used; the keys before stay');
     }
   };

@@ -2,6 +2,7 @@
 import { X509Certificate, createPrivateKey } from 'node:crypto';
 import { readFileSync } from 'node:fs';
 import { createSecureContext, type SecureContextOptions } from 'node:tls';
+import { messageOf } from '@grevy/protocol/message-of';
 import { pemOf } from '@grevy/runtime/text-file';
 
 export interface TlsSettings {
@@ -88,7 +89,7 @@ function parsed<T>(path: string, what: What, parse: () => T): T {
   try {
     return parse();
   } catch (cause) {
-    const reason = cause instanceof Error ? cause.message : String(cause);
+    const reason = messageOf(cause);
     throw new Error(`Expected to find a PEM ${what} in '${path}', but it cannot be read: ${reason}`, {
       cause,
     });

@@ -5,7 +5,6 @@ import type { Metadata } from '@grpc/grpc-js';
 import { status } from '@grpc/grpc-js';
 import protobuf from 'protobufjs';
 import { describe, expect, test } from 'vitest';
-import { isoDuration } from '../src/errors.js';
 import { failure, rejection } from './answers.js';
 import { givenGateway } from './gateway-client.js';
 import { topologyOf } from './scripted-bus.js';
@@ -391,14 +390,4 @@ describe('creating with no partition left', () => {
       { code: status.UNAVAILABLE, message: 'no remote address found' },
     ]);
   });
-});
-
-test.each([
-  [15_000, 'PT15S'],
-  [500, 'PT0.5S'],
-  [60_000, 'PT1M'],
-  [3_661_001, 'PT1H1M1.001S'],
-  [0, 'PT0S'],
-])('%i ms is written %s', (durationMs, text) => {
-  expect(isoDuration(durationMs)).toBe(text);
 });

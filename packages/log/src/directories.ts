@@ -1,6 +1,7 @@
 /** Directories that are still there after a power failure. */
 import { mkdir, open, stat } from 'node:fs/promises';
 import { dirname, resolve } from 'node:path';
+import { messageOf } from '@grevy/protocol/message-of';
 import { systemErrorCode } from './log-error.js';
 
 /** What file systems answer that cannot sync a directory (network and FUSE ones): their servers keep names by themselves. */
@@ -53,7 +54,7 @@ async function exists(path: string): Promise<boolean> {
 }
 
 function creationError(path: string, cause: unknown): Error {
-  const reason = cause instanceof Error ? cause.message : String(cause);
+  const reason = messageOf(cause);
   const error = new Error(`The directory cannot be created, mkdir '${path}': ${reason}`, { cause });
   return Object.assign(error, { code: systemErrorCode(cause) });
 }

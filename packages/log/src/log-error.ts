@@ -1,4 +1,5 @@
 /** What can go wrong with a log. A caller decides by `code`; the message says what happened and what to do. */
+import { messageOf } from '@grevy/protocol/message-of';
 
 export type LogErrorCode =
   /** Another leader has taken over: step down and drop what was not confirmed. */
@@ -62,7 +63,7 @@ export class CorruptLogError extends LogError {
 /** Turns an error of the file system into the error of the port. */
 export function ioError(action: string, cause: unknown): LogError {
   if (cause instanceof LogError) return cause;
-  const text = cause instanceof Error ? cause.message : String(cause);
+  const text = messageOf(cause);
   return isDiskFull(cause)
     ? new LogError(
         'DISK_FULL',

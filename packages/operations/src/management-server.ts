@@ -2,6 +2,7 @@
  * The management HTTP server (spec 01 §8.7, spec 15 §11): finds the endpoint of a request and sends what it answers.
  */
 import { createServer, type Server, type ServerResponse } from 'node:http';
+import { messageOf } from '@grevy/protocol/message-of';
 import { BodyRejection, type IncomingRequest, listen, serveRequests } from '@grevy/runtime';
 import {
   MAX_CONNECTIONS,
@@ -40,7 +41,7 @@ export class ManagementServer {
       const { request, response } = incoming;
       await answer(options, incoming)
         .catch((error: unknown) => {
-          const message = error instanceof Error ? error.message : String(error);
+          const message = messageOf(error);
           return json({ message }, error instanceof BodyError ? error.status : 500);
         })
         .then((answered) => send(response, request.method, answered))

@@ -1,5 +1,5 @@
 /** Health that forgives: a check counts as up until it has been down for long. It is sampled in the background. */
-import { isoDuration } from './iso-duration.js';
+import { isoDuration } from '@grevy/protocol/iso-duration';
 import type { ComponentHealth, HealthCheck, HealthState } from './health-component.js';
 
 export class SampledHealth {

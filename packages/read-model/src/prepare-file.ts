@@ -1,5 +1,6 @@
 /** Opens the file of a read model once, before anybody reads or writes it: it then has an identity and this version's tables. */
 import type { Runtime } from '@grevy/protocol';
+import { messageOf } from '@grevy/protocol/message-of';
 import type { Progress } from './progress.js';
 import { Projection } from './projection/projection.js';
 import { isDamage, isMarkedDamaged, markDamaged, moveAside, planSalvage } from './storage/damage.js';
@@ -60,6 +61,6 @@ function shrinkFailureOf(file: string): string | undefined {
     makeShrinkable(file);
     return undefined;
   } catch (error) {
-    return error instanceof Error ? error.message : String(error);
+    return messageOf(error);
   }
 }

@@ -1,6 +1,7 @@
 /** Errors as RFC 9457 has them. Clients decide by status and title whether they try again. */
 import type { ValidationError } from '@grevy/api';
 import { GrpcError, StatusCode, TooManyAttemptsError } from '@grevy/gateway';
+import { messageOf } from '@grevy/protocol/message-of';
 import { QueryError, ReadModelUnavailableError } from '@grevy/read-model';
 import { StorageError } from './documents/object-storage.js';
 
@@ -55,7 +56,7 @@ export function problemOf(error: unknown): Problem {
     });
   }
   if (!(error instanceof GrpcError)) {
-    const message = error instanceof Error ? error.message : String(error);
+    const message = messageOf(error);
     return new Problem(
       500,
       'INTERNAL',

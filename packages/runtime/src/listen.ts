@@ -1,5 +1,6 @@
 /** Binds a server to an address. `0.0.0.0` means every address of the machine, those of IPv6 too, as in the reference. */
 import type { Server } from 'node:net';
+import { messageOf } from '@grevy/protocol/message-of';
 
 export interface ListenAddress {
   readonly host: string;
@@ -19,7 +20,7 @@ export async function listen(server: Server, { host, port }: ListenAddress): Pro
     });
   } catch (error) {
     const authority = `${host.includes(':') ? `[${host}]` : host}:${port}`;
-    const cause = error instanceof Error ? error.message : String(error);
+    const cause = messageOf(error);
     throw new Error(`Cannot listen on ${authority}: ${cause}`, { cause: error });
   }
 }

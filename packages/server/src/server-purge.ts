@@ -2,6 +2,7 @@
 import type { GatewayServices } from '@grevy/gateway';
 import type { ManagedPurge, PurgeOutcome } from '@grevy/operations';
 import type { ClusterTopology } from '@grevy/protocol';
+import { messageOf } from '@grevy/protocol/message-of';
 import type { ReadModel } from '@grevy/read-model';
 import { removeAllDocuments, type DocumentStores, type PartitionState } from '@grevy/rest';
 import { isRefusal, refusal } from '@grevy/scaling';
@@ -70,7 +71,7 @@ export class ServerPurge implements ManagedPurge {
         this.#historyRemoved(),
       ]);
     } catch (error) {
-      const cause = error instanceof Error ? error.message : String(error);
+      const cause = messageOf(error);
       return refusal(
         'unavailable',
         `The partitions are purged, but the rest is not. Repeat the purge. ${cause}`,

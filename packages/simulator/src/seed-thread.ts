@@ -1,5 +1,6 @@
 /** A thread that runs seeds: it is sent their numbers and answers each with its `SeedOutcome`. */
 import { parentPort, workerData } from 'node:worker_threads';
+import { messageOf } from '@grevy/protocol/message-of';
 import { simulateCluster } from './cluster-simulation.js';
 import { simulateLog } from './log-simulation.js';
 import { simulateScaling } from './scaling/scaling-simulation.js';
@@ -22,7 +23,7 @@ async function outcomeOf(seed: number): Promise<SeedOutcome> {
     const counts = await SIMULATIONS[workerData as SimulationName](seed);
     return { seed, counts: counts as Record<string, number> };
   } catch (error) {
-    return { seed, problem: error instanceof Error ? error.message : String(error) };
+    return { seed, problem: messageOf(error) };
   }
 }
 

@@ -8,6 +8,7 @@
 
 import { ABORT } from 'lmdb';
 import { parentPort, receiveMessageOnPort, workerData, type MessagePort } from 'node:worker_threads';
+import { messageOf } from '@grevy/protocol/message-of';
 import { readHeader } from './checkpoint-header.js';
 import { openEnvironment, type Environment } from './environment.js';
 import { WriteTransaction } from './write-transaction.js';
@@ -59,7 +60,7 @@ class CheckpointWorker {
         return ABORT;
       });
     } catch (error) {
-      reply = { type: 'failed', detail: error instanceof Error ? error.message : String(error) };
+      reply = { type: 'failed', detail: messageOf(error) };
     }
     return reply;
   }

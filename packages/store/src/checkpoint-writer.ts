@@ -6,6 +6,7 @@
  *  2. Until the commit has resolved, the checkpoint before it is the one that counts.
  */
 
+import { messageOf } from '@grevy/protocol/message-of';
 import { packChanges, type EntityChange } from './change-batch.js';
 import { CheckpointWriteError } from './checkpoint-error.js';
 import type { NextCheckpoint } from './checkpoints.js';
@@ -118,7 +119,7 @@ export class CheckpointWriter implements NextCheckpoint, WriterListener {
     try {
       this.#ended(isCommitted);
     } catch (error) {
-      const detail = error instanceof Error ? error.message : String(error);
+      const detail = messageOf(error);
       this.#failure ??= new CheckpointWriteError(`The new checkpoint cannot be used: ${detail}`, {
         cause: error,
       });

@@ -1,5 +1,6 @@
 /** Tells the damage that LMDB notices from all other errors. */
 
+import { messageOf } from '@grevy/protocol/message-of';
 import { CheckpointCorruptionError, CheckpointError, type EntityKey } from './checkpoint-error.js';
 
 const DAMAGE = /MDB_(INVALID|CORRUPTED|PAGE_NOTFOUND|VERSION_MISMATCH|BAD_TXN|CURSOR_FULL)/;
@@ -18,7 +19,7 @@ export function guarded<T>(directory: string, access: () => T, table?: string, k
     return access();
   } catch (error) {
     if (error instanceof CheckpointError || error instanceof RangeError) throw error;
-    const detail = error instanceof Error ? error.message : String(error);
+    const detail = messageOf(error);
     if (DAMAGE.test(detail))
       throw new CheckpointCorruptionError(directory, detail, table, key, { cause: error });
     throw new CheckpointError(`The checkpoint in ${directory} cannot be read: ${detail}`, { cause: error });

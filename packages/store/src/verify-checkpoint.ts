@@ -4,6 +4,7 @@
  * It reads in one synchronous run, and so in one transaction: another process may write checkpoints meanwhile.
  */
 
+import { messageOf } from '@grevy/protocol/message-of';
 import { CheckpointCorruptionError } from './checkpoint-error.js';
 import { readHeader } from './checkpoint-header.js';
 import { guarded } from './corruption.js';
@@ -20,6 +21,6 @@ try {
   });
   process.exitCode = 0;
 } catch (error) {
-  console.error(error instanceof Error ? error.message : String(error));
+  console.error(messageOf(error));
   process.exitCode = error instanceof CheckpointCorruptionError ? 1 : 2;
 }

@@ -10,6 +10,7 @@
  */
 import { bytesOfEntry, commandOfEntry, type EngineState } from '@grevy/engine';
 import { DEFAULT_TENANT_ID, type CommandRequest, type DeliveryAcknowledgement } from '@grevy/protocol';
+import { backoffMs } from '@grevy/protocol/backoff';
 import {
   DELIVERY_WINDOW_BYTES,
   DELIVERY_WINDOW_COMMANDS,
@@ -34,7 +35,8 @@ export class OutboxSender {
   #bytesInFlight = 0;
   /** The oldest and the newest. The oldest stays until it is met, so that a steady load cannot keep it out of reach. */
   #awaited: AwaitedResponses[] = [];
-  #timeoutMs = RETRANSMISSION_TIMEOUT_MS;
+  /** How often in a row the timeout has passed without an acknowledgement. */
+  #timeouts = 0;
   /** It counts only while commands are in flight. */
   #timeout: Period | undefined;
 
@@ -71,9 +73,13 @@ export class OutboxSender {
     if (this.#inFlight > 0 && this.#timeout?.restMs(at) === 0) {
       this.#sentIndex = this.#acknowledgedIndex;
       this.#bytesInFlight = 0;
-      this.#timeoutMs = Math.min(this.#timeoutMs * 2, MAX_RETRANSMISSION_TIMEOUT_MS);
+      this.#timeouts += 1;
     }
-    if (this.#inFlight === 0 && this.#canSend) this.#timeout = new Period(this.#timeoutMs, at);
+    if (this.#inFlight === 0 && this.#canSend)
+      this.#timeout = new Period(
+        backoffMs(this.#timeouts, RETRANSMISSION_TIMEOUT_MS, MAX_RETRANSMISSION_TIMEOUT_MS),
+        at,
+      );
     while (this.#canSend) send(this.#next());
   }
 
@@ -86,8 +92,8 @@ export class OutboxSender {
     }
     if (this.#acknowledgedIndex === before) return;
     this.#sentIndex = Math.max(this.#sentIndex, this.#acknowledgedIndex);
-    this.#timeoutMs = RETRANSMISSION_TIMEOUT_MS;
-    this.#timeout = new Period(this.#timeoutMs, at);
+    this.#timeouts = 0;
+    this.#timeout = new Period(RETRANSMISSION_TIMEOUT_MS, at);
     this.#awaited = [...this.#awaited.slice(0, 1), { index: this.#acknowledgedIndex, responseSequence }];
   }
 

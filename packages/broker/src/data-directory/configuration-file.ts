@@ -2,6 +2,7 @@
 import { readFile, rm } from 'node:fs/promises';
 import { join } from 'node:path';
 import { systemErrorCode } from '@grevy/log';
+import { messageOf } from '@grevy/protocol/message-of';
 import {
   decodeConfiguration,
   encodeConfiguration,
@@ -25,7 +26,7 @@ export class ConfigurationFile implements ConfigurationStore {
       return decodeConfiguration(await readFile(path, 'utf8'));
     } catch (error) {
       if (systemErrorCode(error) === 'ENOENT') return undefined;
-      const reason = error instanceof Error ? error.message : String(error);
+      const reason = messageOf(error);
       throw new DataDirectoryError('CORRUPT', `The cluster configuration ${path} cannot be read: ${reason}.`);
     }
   }

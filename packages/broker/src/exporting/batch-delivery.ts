@@ -12,6 +12,7 @@ import type {
   RecordBatch,
 } from '@grevy/exporter-api';
 import type { Runtime, Timer } from '@grevy/protocol';
+import { messageOf } from '@grevy/protocol/message-of';
 import { JSON_LENGTH_OF_EXPORT_BATCH, MAX_METADATA_BYTES, RECORDS_PER_EXPORT_BATCH } from '../limits.js';
 import type { Delivery } from './delivery.js';
 import type { ExporterProgress } from './exporter-progress.js';
@@ -161,8 +162,4 @@ export class BatchDelivery implements Delivery {
     this.#due = undefined;
     this.#isDue = this.#hasWaited = false;
   }
-}
-
-function messageOf(error: unknown): string {
-  return error instanceof Error ? error.message : String(error);
 }

@@ -9,6 +9,7 @@ import type { ExportedRecord, ExporterLogger, RecordFilter, RecordView } from '@
 import { LogError } from '@grevy/log';
 import type { BlockedExport, ExporterStatus } from '@grevy/operations';
 import type { AnyRecord, Runtime } from '@grevy/protocol';
+import { messageOf } from '@grevy/protocol/message-of';
 import { RECORDS_PER_EXPORTING_TURN, SPARSE_SHARE } from '../limits.js';
 import type { Delivery } from './delivery.js';
 import type { ExporterProgress } from './exporter-progress.js';
@@ -183,7 +184,7 @@ export class ExporterLoop {
 
   /** Stops this exporter until the partition is opened again. */
   fail(error: unknown): void {
-    this.#failure ??= error instanceof Error ? error.message : String(error);
+    this.#failure ??= messageOf(error);
     this.#end();
   }
 
@@ -257,7 +258,7 @@ export class ExporterLoop {
       if (position !== undefined) this.#lists?.moved(stored, position);
       return position;
     } catch (cause) {
-      const reason = cause instanceof Error ? cause.message : String(cause);
+      const reason = messageOf(cause);
       throw new Error(`Cannot open exporter [${this.id}]: ${reason}`, { cause });
     }
   }
@@ -284,7 +285,7 @@ export class ExporterLoop {
         if (attempts > 1) this.changeBlocked(undefined);
         return position;
       } catch (error) {
-        const message = error instanceof Error ? error.message : String(error);
+        const message = messageOf(error);
         logger.warn(message);
         this.changeBlocked({ position: this.progress.effective.position + 1, attempts, message });
       }

@@ -2,6 +2,7 @@
 import { pathToFileURL } from 'node:url';
 import { parentPort, workerData } from 'node:worker_threads';
 import type { ExportingStatus } from '@grevy/operations';
+import { messageOf } from '@grevy/protocol/message-of';
 import { SYSTEM_RUNTIME } from '@grevy/runtime';
 import {
   COMMITTED_NOTICE_PERIOD_MS,
@@ -39,7 +40,7 @@ class ExportingOfPartition {
       this.send({ kind: 'opened' });
       void this.#sendAgainAndAgain(metrics);
     } catch (error) {
-      this.send({ kind: 'openFailed', message: error instanceof Error ? error.message : String(error) });
+      this.send({ kind: 'openFailed', message: messageOf(error) });
     }
   }
 
@@ -73,7 +74,7 @@ class ExportingOfPartition {
       await this.#exporting?.retryRefused(exporterId, lines);
       this.send({ kind: 'retried', id, failure: undefined });
     } catch (error) {
-      this.send({ kind: 'retried', id, failure: error instanceof Error ? error.message : String(error) });
+      this.send({ kind: 'retried', id, failure: messageOf(error) });
     }
   }
 

@@ -6,6 +6,7 @@
  *  2. Whatever becomes of the thread, every `open` and every `close` ends.
  */
 import type { ResourceLimits, Worker } from 'node:worker_threads';
+import { messageOf } from '@grevy/protocol/message-of';
 import { SYSTEM_RUNTIME } from '@grevy/runtime';
 import type {
   ExporterThreadData,
@@ -72,7 +73,7 @@ class RunningThread {
       this.#listeners.get(partitionId)?.receive(message);
     });
     this.#worker.on('error', (error) => {
-      this.#died(`The exporting thread failed: ${error instanceof Error ? error.message : String(error)}`);
+      this.#died(`The exporting thread failed: ${messageOf(error)}`);
     });
     this.#worker.once('exit', (code) => this.#died(`The exporting thread ended with code ${code}.`));
   }

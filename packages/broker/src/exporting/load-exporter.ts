@@ -8,6 +8,7 @@ import {
   type Exporter,
 } from '@grevy/exporter-api';
 import { RECORD_FORMATS } from '@grevy/protocol';
+import { messageOf } from '@grevy/protocol/message-of';
 import type { ExporterSpec } from './exporter-spec.js';
 import { ObservedConfiguration } from './unknown-arguments.js';
 
@@ -31,7 +32,7 @@ export async function loadExporter(spec: ExporterSpec): Promise<LoadedExporter> 
   const url = isAbsolute(modulePath) ? pathToFileURL(modulePath).href : modulePath;
   const module: unknown = await import(url).catch((cause: unknown) => {
     throw new ExporterLoadError(
-      `Cannot load exporter [${id}]: ${modulePath} is not readable: ${text(cause)}`,
+      `Cannot load exporter [${id}]: ${modulePath} is not readable: ${messageOf(cause)}`,
       {
         cause,
       },
@@ -70,7 +71,9 @@ export async function configureExporter(
   try {
     await exporter.configure({ ...context, configuration });
   } catch (cause) {
-    throw new ExporterLoadError(`Cannot load exporter [${id}]: failed validation: ${text(cause)}`, { cause });
+    throw new ExporterLoadError(`Cannot load exporter [${id}]: failed validation: ${messageOf(cause)}`, {
+      cause,
+    });
   }
   for (const warning of configuration.warnings()) context.logger.warn(warning);
   return new RecordView(exporter, configuration);
@@ -83,7 +86,7 @@ function instance(id: string, factory: NewableFunction | CallableFunction): unkn
       ? Reflect.construct(factory, [])
       : Reflect.apply(factory, undefined, []);
   } catch (cause) {
-    throw new ExporterLoadError(`Cannot instantiate exporter [${id}]: ${text(cause)}`, { cause });
+    throw new ExporterLoadError(`Cannot instantiate exporter [${id}]: ${messageOf(cause)}`, { cause });
   }
 }
 
@@ -101,8 +104,4 @@ function has(value: object, callbacks: readonly string[], which: 'some' | 'every
 
 function isObject(value: unknown): value is object {
   return typeof value === 'object' && value !== null;
-}
-
-function text(error: unknown): string {
-  return error instanceof Error ? error.message : String(error);
 }

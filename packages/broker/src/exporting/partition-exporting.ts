@@ -10,6 +10,7 @@ import type { BatchLimits, ExporterLogger, RecordFilter } from '@grevy/exporter-
 import { ACCEPT_ALL } from '@grevy/exporter-api';
 import type { ExporterPhase, ExportingStatus } from '@grevy/operations';
 import type { Runtime } from '@grevy/protocol';
+import { messageOf } from '@grevy/protocol/message-of';
 import { BatchDelivery, DEFAULT_BATCH_LIMITS } from './batch-delivery.js';
 import type { Delivery } from './delivery.js';
 import { exporterLogger } from './exporter-logger.js';
@@ -265,7 +266,7 @@ export class PartitionExporting {
               loop.reportBlocked(reason);
             },
             onTaskFailure: (error) => {
-              const message = error instanceof Error ? error.message : String(error);
+              const message = messageOf(error);
               loop.fail(`A scheduled task of the exporter failed: ${message}`);
             },
           });

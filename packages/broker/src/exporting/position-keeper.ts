@@ -8,6 +8,7 @@
  */
 import { exporterLogger, type ExporterLog } from './exporter-logger.js';
 import type { Runtime, Timer } from '@grevy/protocol';
+import { messageOf } from '@grevy/protocol/message-of';
 import type { ExporterLoop } from './exporter-loop.js';
 import type { PositionStore, StoredPosition, StoredPositions } from './position-store.js';
 
@@ -111,7 +112,7 @@ export class PositionKeeper {
         }
         this.#failure = undefined;
       } catch (error) {
-        this.#failure = error instanceof Error ? error.message : String(error);
+        this.#failure = messageOf(error);
       }
       onAttempt();
     });

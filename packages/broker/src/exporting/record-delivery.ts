@@ -11,6 +11,7 @@ import type {
   ScheduledTask,
 } from '@grevy/exporter-api';
 import type { AnyRecord, Runtime, Timer } from '@grevy/protocol';
+import { messageOf } from '@grevy/protocol/message-of';
 import { MAX_METADATA_BYTES } from '../limits.js';
 import type { Delivery } from './delivery.js';
 import type { ExporterProgress } from './exporter-progress.js';
@@ -88,7 +89,7 @@ export class RecordDelivery implements Delivery {
     try {
       await this.#executor.run(() => exporter.close());
     } catch (error) {
-      logger.error(`Error on close: ${error instanceof Error ? error.message : String(error)}`);
+      logger.error(`Error on close: ${messageOf(error)}`);
     }
   }
 

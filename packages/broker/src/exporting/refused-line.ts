@@ -1,6 +1,7 @@
 /** One line of a file of refused records: `{"refusedAt":…,"reason":"…","record":{…}}`. */
 import type { ExportedRecord } from '@grevy/exporter-api';
 import { documentEntries, recordFromJson, type AnyRecord, type JsonDocument } from '@grevy/protocol';
+import { messageOf } from '@grevy/protocol/message-of';
 
 export const REFUSED_LINE_START = '{"refusedAt":';
 
@@ -14,7 +15,7 @@ export function recordOfRefusedLine(line: string): AnyRecord {
     const members = new Map(documentEntries(withoutTornStart(line) as JsonDocument));
     return recordFromJson(members.get('record') ?? '');
   } catch (cause) {
-    const reason = cause instanceof Error ? cause.message : String(cause);
+    const reason = messageOf(cause);
     throw new Error(`A line of the file of refused records cannot be read: ${reason}`, { cause });
   }
 }

@@ -7,6 +7,7 @@
 import { RecordRefusedError, type ExportedRecord, type ExporterLogger } from '@grevy/exporter-api';
 import type { BlockedExport } from '@grevy/operations';
 import { keyToText, type Runtime, type Timer } from '@grevy/protocol';
+import { messageOf } from '@grevy/protocol/message-of';
 import type { ExportingTiming } from './exporting-timing.js';
 import type { RefusalPolicy } from './refusal-policy.js';
 import type { RefusedEntry, RefusedRecords } from './refused-records.js';
@@ -161,8 +162,4 @@ export class RetryingExport {
     this.#isBlocked = blocked !== undefined;
     this.#options.onBlocked(blocked);
   }
-}
-
-function messageOf(error: unknown): string {
-  return error instanceof Error ? error.message : String(error);
 }

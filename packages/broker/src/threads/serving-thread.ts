@@ -1,6 +1,7 @@
 /** What a thread of partitions does: it opens them, offers them on the bus to the broker, and answers its requests. */
 import { resourceLimits, type MessagePort } from 'node:worker_threads';
 import { BusServer } from '@grevy/protocol';
+import { messageOf } from '@grevy/protocol/message-of';
 import { SYSTEM_RUNTIME } from '@grevy/runtime';
 import type { BrokerLogger } from '../broker-logger.js';
 import { ExporterThread } from '../exporting/exporter-thread.js';
@@ -64,7 +65,7 @@ export class ServingThread {
       this.#hosts.set(partitionId, host);
       this.#post({ kind: 'answer', id, opened: { status: host.status, epoch: host.epoch } });
     } catch (error) {
-      this.#post({ kind: 'answer', id, error: error instanceof Error ? error.message : String(error) });
+      this.#post({ kind: 'answer', id, error: messageOf(error) });
     } finally {
       this.#opening.delete(partitionId);
     }

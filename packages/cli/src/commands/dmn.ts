@@ -9,6 +9,7 @@ import {
   type EvaluatedDecision,
 } from '@grevy/dmn';
 import { FeelContext, fromJson, type FeelRuntime } from '@grevy/feel';
+import { messageOf } from '@grevy/protocol/message-of';
 import { inPlainWords } from '@grevy/protocol/plain-words';
 import { readFile } from 'node:fs/promises';
 import { CommandFailure, UsageFailure } from '../terminal/failure.js';
@@ -59,7 +60,7 @@ async function answerRequests(runtime: FeelRuntime): Promise<void> {
 
 async function readModel(file: string): Promise<DmnModel> {
   const bytes = await readFile(file).catch((error: unknown) => {
-    throw new CommandFailure(`${file} cannot be read: ${error instanceof Error ? error.message : ''}`);
+    throw new CommandFailure(`${file} cannot be read: ${messageOf(error)}`);
   });
   const read = readDmn(bytes);
   if (read.ok) return read.model;

@@ -2,6 +2,7 @@
 import { open } from 'node:fs/promises';
 import { basename, extname } from 'node:path';
 import { findModelFiles } from '@grevy/client';
+import { messageOf } from '@grevy/protocol/message-of';
 import { encodingOf } from '@grevy/runtime/text-file';
 import {
   RefusedStep,
@@ -73,7 +74,7 @@ function ownName(name: string, key: string): string {
 
 async function textOf(path: string): Promise<string> {
   const file = await open(path).catch((error: unknown) => {
-    throw new CommandFailure(`${path} cannot be read: ${error instanceof Error ? error.message : ''}`);
+    throw new CommandFailure(`${path} cannot be read: ${messageOf(error)}`);
   });
   try {
     const { size } = await file.stat();

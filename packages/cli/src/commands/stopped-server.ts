@@ -1,5 +1,6 @@
 /** What the commands have in common that work on the data of a server which does not run. */
 import { ConfigurationError } from '@grevy/configuration';
+import { messageOf } from '@grevy/protocol/message-of';
 import { configurationSources, loadConfiguration } from '@grevy/server/configuration';
 import { CommandFailure, UsageFailure } from '../terminal/failure.js';
 
@@ -20,5 +21,5 @@ export function settingsOfServer({ data, config }: StoppedServerOptions) {
 }
 
 export function failCommand(error: unknown): never {
-  throw new CommandFailure(error instanceof Error ? error.message : String(error), { cause: error });
+  throw new CommandFailure(messageOf(error), { cause: error });
 }

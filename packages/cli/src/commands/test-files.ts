@@ -2,6 +2,7 @@
 import { readFile, writeFile } from 'node:fs/promises';
 import { createRequire } from 'node:module';
 import { resolve } from 'node:path';
+import { messageOf } from '@grevy/protocol/message-of';
 import type { ScenarioResource } from '@grevy/testing/simulation';
 import { CommandFailure } from '../terminal/failure.js';
 import { formatLines } from '../terminal/format-text.js';
@@ -10,7 +11,7 @@ export async function readResources(paths: readonly string[]): Promise<readonly 
   return Promise.all(
     paths.map(async (name) => {
       const content = await readFile(name).catch((error: unknown) => {
-        throw new CommandFailure(`${name} cannot be read: ${error instanceof Error ? error.message : ''}`);
+        throw new CommandFailure(`${name} cannot be read: ${messageOf(error)}`);
       });
       return { name, content };
     }),

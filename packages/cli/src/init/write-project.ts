@@ -2,6 +2,7 @@
 import { existsSync } from 'node:fs';
 import { mkdir, readdir, readFile, writeFile } from 'node:fs/promises';
 import { basename, dirname, join, resolve } from 'node:path';
+import { messageOf } from '@grevy/protocol/message-of';
 import { ORDER_PROCESS } from '../example/order-process.js';
 import { CommandFailure } from '../terminal/failure.js';
 import { prettyJson } from '../terminal/output.js';
@@ -63,7 +64,7 @@ async function readManifest(folder: string): Promise<Manifest> {
     if (typeof manifest === 'object' && manifest !== null && !Array.isArray(manifest)) return manifest;
     throw new Error('it is not a JSON object');
   } catch (cause) {
-    throw new CommandFailure(`${file} cannot be read: ${cause instanceof Error ? cause.message : ''}`, {
+    throw new CommandFailure(`${file} cannot be read: ${messageOf(cause)}`, {
       cause,
     });
   }

@@ -2,6 +2,7 @@
 import { credentialsAdvice } from './credentials-advice.js';
 import { SearchError } from '@grevy/api/search';
 import type { GatewayError } from '@grevy/client';
+import { messageOf } from '@grevy/protocol/message-of';
 import { inPlainWords } from '@grevy/protocol/plain-words';
 import { certificateProblem, lacksEncryption } from './connection-problem.js';
 
@@ -39,7 +40,7 @@ export function reportOf(error: unknown): FailureReport {
   if (isGatewayError(error)) {
     return { message: gatewayText(error), exitCode: ExitCode.FAILURE, code: error.code };
   }
-  return { message: error instanceof Error ? error.message : String(error), exitCode: ExitCode.FAILURE };
+  return { message: messageOf(error), exitCode: ExitCode.FAILURE };
 }
 
 /** By name, since commands that need no gateway do not load the client. */

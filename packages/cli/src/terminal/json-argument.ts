@@ -1,6 +1,7 @@
 /** Arguments that hold a JSON object: the text itself, `@FILE`, or `-` for standard input. */
 import { decodeText, UndecodableText } from '@grevy/runtime/text-file';
 import { canonicalJson, parseDocument, type JsonDocument } from '@grevy/protocol';
+import { messageOf } from '@grevy/protocol/message-of';
 import { readAll } from '@grevy/runtime/memory';
 import { open, type FileHandle } from 'node:fs/promises';
 import { MAX_ARGUMENT_BYTES } from '../limits.js';
@@ -69,9 +70,7 @@ export async function textOfArgument(argument: string, option: string): Promise<
     return await readText(file.createReadStream({ autoClose: false }), option);
   } catch (error) {
     if (error instanceof UsageFailure) throw error;
-    throw new UsageFailure(
-      `${option} names the file ${path}, which cannot be read: ${error instanceof Error ? error.message : String(error)}`,
-    );
+    throw new UsageFailure(`${option} names the file ${path}, which cannot be read: ${messageOf(error)}`);
   } finally {
     await file?.close();
   }

@@ -7,6 +7,7 @@
 import { readFileSync } from 'node:fs';
 import { connect, isIP, type LookupFunction, type Socket } from 'node:net';
 import { connect as connectTls, type ConnectionOptions } from 'node:tls';
+import { messageOf } from '@grevy/protocol/message-of';
 import { pemOf } from '@grevy/runtime/text-file';
 import type { TlsSettings } from '../client-settings.js';
 import { DEFAULT_PORT, hostOf } from '../gateway-address.js';
@@ -142,7 +143,7 @@ function readPem(what: string, file: string | undefined): Buffer | undefined {
     throw new Error(
       isMissing
         ? `expected to find ${what} but no such file at '${file}': file not found`
-        : `expected to read ${what} at '${file}': ${cause instanceof Error ? cause.message : String(cause)}`,
+        : `expected to read ${what} at '${file}': ${messageOf(cause)}`,
       { cause },
     );
   }

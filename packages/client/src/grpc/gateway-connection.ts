@@ -3,6 +3,7 @@
  *
  * Attempts follow each other after pauses that grow. Calls that come meanwhile wait for the next one, and fail with it.
  */
+import { messageOf } from '@grevy/protocol/message-of';
 import {
   MAX_RECONNECT_DELAY_MS,
   MIN_RECONNECT_DELAY_MS,
@@ -69,7 +70,7 @@ export class GatewayConnection {
       const jitter = 1 + RECONNECT_JITTER * (2 * Math.random() - 1);
       this.#pauseMs = Math.min(grownMs, MAX_RECONNECT_DELAY_MS) * jitter;
       if (performance.now() - silentSinceMs >= NO_ANSWER_NOTICE_MS) {
-        this.#giveNotice(error instanceof Error ? error.message : String(error));
+        this.#giveNotice(messageOf(error));
       }
       throw error;
     } finally {

@@ -6,6 +6,7 @@
  *  2. A request that the gateway has refused unseen (REFUSED_STREAM, or a connection that it is leaving) is sent again
  *     over a new connection; every other request is sent once.
  */
+import { messageOf } from '@grevy/protocol/message-of';
 import { GatewayError } from '../gateway-error.js';
 import { MAX_REFUSALS, MAX_TIMER_MS } from '../limits.js';
 import type { Attempt } from '../transport.js';
@@ -164,7 +165,7 @@ export class GrpcCall implements ResponseReceiver {
   }
 
   readonly #unconnected = (cause: unknown): void => {
-    const reason = cause instanceof Error ? cause.message : String(cause);
+    const reason = messageOf(cause);
     const isSaid = /^(Name resolution failed|Failed to parse)/.test(reason);
     const description = isSaid ? reason : `No connection established. Last error: ${reason}`;
     this.#end(new GatewayError(this.request.name, 'UNAVAILABLE', description, [], true, { cause }));
@@ -188,7 +189,7 @@ export class GrpcCall implements ResponseReceiver {
   #broken(error: unknown): void {
     this.#stream?.cancel();
     const code = error instanceof MessageTooLargeError ? 'RESOURCE_EXHAUSTED' : 'INTERNAL';
-    const description = error instanceof Error ? error.message : String(error);
+    const description = messageOf(error);
     this.#end(new GatewayError(this.request.name, code, description));
   }
 

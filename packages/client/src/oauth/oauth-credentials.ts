@@ -4,6 +4,7 @@
  *
  * Invariant: at most one token request is under way.
  */
+import { messageOf } from '@grevy/protocol/message-of';
 import { fetchWithin } from '@grevy/runtime/memory';
 import type { CredentialsProvider } from '../credentials-provider.js';
 import type { GatewayError } from '../gateway-error.js';
@@ -108,7 +109,7 @@ export class OAuthCredentials implements CredentialsProvider {
     try {
       await this.#cache?.write(this.settings.audience, token);
     } catch (cause) {
-      const reason = cause instanceof Error ? cause.message : String(cause);
+      const reason = messageOf(cause);
       this.settings.onError(
         new Error(`Access tokens cannot be cached for the next run: ${reason}`, { cause }),
       );

@@ -1,5 +1,6 @@
 /** The stream of a partition's log on NATS JetStream: one message for each entry, its sequence is the entry's number. */
 import type { EntryStream, PublishOutcome, StreamEntry } from '@grevy/log';
+import { messageOf } from '@grevy/protocol/message-of';
 import { headers, type NatsConnection } from '@nats-io/transport-node';
 import { subscribeLasting } from '../nats/lasting-subscription.js';
 import { jetStreamLimit } from '../nats/nats-limits.js';
@@ -118,5 +119,5 @@ function outcomeOf(error: unknown): PublishOutcome {
     const last = Number(/(\d+)\s*$/.exec(error.message)?.[1]);
     if (Number.isSafeInteger(last)) return { kind: 'mismatch', last };
   }
-  return { kind: 'unknown', why: error instanceof Error ? error.message : String(error) };
+  return { kind: 'unknown', why: messageOf(error) };
 }

@@ -1,5 +1,6 @@
 /** Goes on asking JetStream while a majority is missing, and says now and then what it waits for. */
 import type { Runtime } from '@grevy/protocol';
+import { messageOf } from '@grevy/protocol/message-of';
 import { ClusterError } from '../cluster-error.js';
 import { WAITING_LINE_MS } from '../limits.js';
 
@@ -31,7 +32,7 @@ export async function untilAnswered<T>(
       if (error instanceof ClusterError) throw error;
       if (runtime.monotonicMs() - lastLineMs >= WAITING_LINE_MS) {
         lastLineMs = runtime.monotonicMs();
-        onWaiting(`Waiting for ${what}: ${error instanceof Error ? error.message : String(error)}.`);
+        onWaiting(`Waiting for ${what}: ${messageOf(error)}.`);
       }
     }
     await new Promise<void>((resolve) => runtime.after(RETRY_MS, resolve));

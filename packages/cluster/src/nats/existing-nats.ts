@@ -7,6 +7,7 @@ import {
   type NatsConnection,
   type NodeConnectionOptions,
 } from '@nats-io/transport-node';
+import { messageOf } from '@grevy/protocol/message-of';
 import { pemOf } from '@grevy/runtime/text-file';
 import { ClusterError } from '../cluster-error.js';
 import type { ExistingNats, MemberSettings, NatsLogin } from '../cluster-settings.js';
@@ -90,7 +91,7 @@ async function limitError(options: NodeConnectionOptions): Promise<Error | undef
     await (await openConnection({ ...options, reconnect: false })).close();
     return undefined;
   } catch (error) {
-    const message = error instanceof Error ? error.message : String(error);
+    const message = messageOf(error);
     // Such a server closes the socket right after its greeting, and the client may never read the reason.
     if (/EPIPE|ECONNRESET/.test(message)) {
       return new Error(

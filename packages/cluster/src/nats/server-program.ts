@@ -1,6 +1,7 @@
 /** Finds the `nats-server` program. */
 import { execFile } from 'node:child_process';
 import { promisify } from 'node:util';
+import { messageOf } from '@grevy/protocol/message-of';
 import { ClusterError } from '../cluster-error.js';
 
 /** Older ones can lose acknowledged records. */
@@ -33,7 +34,7 @@ export async function findServerProgram(path: string | undefined): Promise<strin
     'NO_SERVER',
     path === undefined
       ? 'A cluster needs nats-server 2.15 or newer, and none was found. Install it, or set GREVY_NATS_SERVER to its path.'
-      : `The nats-server at ${path} does not start: ${cause instanceof Error ? cause.message : String(cause)}`,
+      : `The nats-server at ${path} does not start: ${messageOf(cause)}`,
     { cause },
   );
 }

@@ -1,5 +1,6 @@
 /** The text of a file with settings. */
 import { readFileSync, statSync } from 'node:fs';
+import { messageOf } from '@grevy/protocol/message-of';
 import { decodeText } from '@grevy/runtime/text-file';
 import { ConfigurationError } from '../configuration-error.js';
 import { MAX_FILE_BYTES } from '../limits.js';
@@ -13,7 +14,7 @@ export function readSettingsFile(file: string): string {
     return decodeText(readFileSync(file));
   } catch (error) {
     if (error instanceof ConfigurationError) throw error;
-    const reason = error instanceof Error ? error.message : String(error);
+    const reason = messageOf(error);
     throw new ConfigurationError([`The configuration file ${file} cannot be read: ${reason}`]);
   }
 }

@@ -3,6 +3,7 @@
  * several documents, merged maps (`<<`).
  */
 import type { Document, LineCounter, Node, Pair, YAMLMap } from 'yaml';
+import { messageOf } from '@grevy/protocol/message-of';
 import { ConfigurationError } from '../configuration-error.js';
 import { invisibleCharacter } from '../invisible-character.js';
 import { MAX_FILE_DEPTH, MAX_YAML_ALIASES } from '../limits.js';
@@ -142,7 +143,7 @@ class YamlSettings {
         this.#unfilled ??= error.message;
         return written;
       }
-      throw this.#error(node, error instanceof Error ? error.message : String(error));
+      throw this.#error(node, messageOf(error));
     }
   }
 

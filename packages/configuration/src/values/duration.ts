@@ -37,19 +37,3 @@ export function parseDurationMs(text: string): number {
   }
   throw new ValueFailure(`expected a duration such as 200ms, 15s, 5m, 1h or PT1M30S, but got "${text}"`);
 }
-
-/** ISO 8601 with hours as the largest unit: `PT30S`, `PT1H5M`, `PT0.2S`. */
-export function isoDuration(durationMs: number): string {
-  if (durationMs === 0) return 'PT0S';
-  const sign = durationMs < 0 ? '-' : '';
-  const absoluteMs = Math.abs(durationMs);
-  const hours = Math.floor(absoluteMs / 3_600_000);
-  const minutes = Math.floor(absoluteMs / 60_000) % 60;
-  const seconds = (absoluteMs % 60_000) / 1_000;
-  return (
-    'PT' +
-    (hours > 0 ? `${sign}${hours}H` : '') +
-    (minutes > 0 ? `${sign}${minutes}M` : '') +
-    (seconds > 0 ? `${sign}${seconds}S` : '')
-  );
-}

@@ -1,6 +1,7 @@
 /** The types that settings can have, each as a function that makes an entry of the table. */
+import { isoDuration } from '@grevy/protocol/iso-duration';
 import { parseDataSizeBytes } from './data-size.js';
-import { isoDuration, parseDurationMs } from './duration.js';
+import { parseDurationMs } from './duration.js';
 import { parseKeyFloor } from './key-floor.js';
 import { oneText, ValueFailure, type RawValue } from './raw-value.js';
 import { APPLIED, type Effect, type JsonSchema, type Setting } from './setting.js';

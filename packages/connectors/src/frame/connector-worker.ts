@@ -7,9 +7,9 @@ import {
   type JobWorker,
   type StatusName,
 } from '@grevy/client';
+import { messageOf } from '@grevy/protocol/message-of';
 import type { LazyConnector } from '../built-in-connectors.js';
 import type { Connector } from '../connector.js';
-import { messageOf } from '../errors.js';
 import type { DeployedElement } from '../gateway/deployed-model.js';
 import { jsonText } from '../json.js';
 import { DEFAULT_CONCURRENT_JOBS, DEFAULT_LEASE_MS, UNREADABLE_MODEL_BACKOFF_MS } from '../limits.js';

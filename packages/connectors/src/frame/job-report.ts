@@ -1,7 +1,8 @@
 /** What the engine is told about a job: the outcome of its call after the error expression (spec 34 §2.2, §2.3). */
 import type { AdHocResult, JsonObject, JsonValue } from '@grevy/client';
+import { messageOf } from '@grevy/protocol/message-of';
 import { Completion } from '../connector.js';
-import { ConnectorError, ConnectorInputError, messageOf } from '../errors.js';
+import { ConnectorError, ConnectorInputError } from '../errors.js';
 import { input } from '../input.js';
 import { isJsonObject, jsonText, parseJson } from '../json.js';
 import { MAX_ERROR_MESSAGE_CHARACTERS, MAX_RESULT_BYTES } from '../limits.js';

@@ -1,8 +1,9 @@
 /** The steps of every outbound connector: from a job and its element to the report for the engine (spec 34 §2.2). */
 import { setMaxListeners } from 'node:events';
 import type { ActivatedJob, JsonObject, JsonValue } from '@grevy/client';
+import { messageOf } from '@grevy/protocol/message-of';
 import type { Connector, ConnectorContext } from '../connector.js';
-import { ConnectorError, ConnectorInputError, messageOf } from '../errors.js';
+import { ConnectorError, ConnectorInputError } from '../errors.js';
 import type { DeployedElement } from '../gateway/deployed-model.js';
 import type { Documents, DocumentScope } from '../gateway/documents.js';
 import { DEFAULT_JOB_TIMEOUT_MS } from '../limits.js';

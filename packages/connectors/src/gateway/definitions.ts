@@ -1,6 +1,7 @@
 /** The models of process definitions. A definition never changes, so its model is read once. */
 import { setTimeout as pause } from 'node:timers/promises';
 import { GatewayError } from '@grevy/client';
+import { backoffMs } from '@grevy/protocol/backoff';
 import { DEFINITION_ATTEMPTS, FIRST_DEFINITION_RETRY_MS, MAX_CACHED_DEFINITIONS } from '../limits.js';
 import { RecentCache } from '../recent-cache.js';
 import { DeployedModel } from './deployed-model.js';
@@ -37,7 +38,7 @@ export class Definitions {
       } catch (error) {
         const isUnknownYet = error instanceof GatewayError && error.code === 'NOT_FOUND';
         if (!isUnknownYet || attempt === DEFINITION_ATTEMPTS || this.stopped.aborted) throw error;
-        await pause(FIRST_DEFINITION_RETRY_MS * 2 ** (attempt - 1));
+        await pause(backoffMs(attempt - 1, FIRST_DEFINITION_RETRY_MS));
       }
     }
   }

@@ -1,7 +1,8 @@
 /** HTTP polling: each instance that waits at the element repeats a request, whose responses are events (spec 34 §4.4). */
 import { setTimeout as pause } from 'node:timers/promises';
 import type { JsonObject } from '@grevy/client';
-import { ConnectorInputError, messageOf } from '../errors.js';
+import { messageOf } from '@grevy/protocol/message-of';
+import { ConnectorInputError } from '../errors.js';
 import type { RestGateway } from '../gateway/rest-gateway.js';
 import { ACTIVATION_CONDITION_NOT_MET } from '../inbound-connector.js';
 import { parseJson } from '../json.js';

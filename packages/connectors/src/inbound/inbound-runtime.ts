@@ -1,6 +1,6 @@
 /** Keeps one listener for each group of active inbound elements. It stores nothing: all follows from what is deployed (ADR 160). */
 import { setTimeout as pause } from 'node:timers/promises';
-import { messageOf } from '../errors.js';
+import { messageOf } from '@grevy/protocol/message-of';
 import { DEFAULT_DISCOVERY_INTERVAL_MS } from '../limits.js';
 import type { Endpoint } from '../network/host-pattern.js';
 import type { ConnectorServices } from '../services.js';

@@ -1,7 +1,9 @@
 /** Keeps one inbound connector listening for a group of elements, and knows why it is down. */
 import { setMaxListeners } from 'node:events';
 import { setTimeout as pause } from 'node:timers/promises';
-import { ConnectorInputError, messageOf } from '../errors.js';
+import { backoffMs } from '@grevy/protocol/backoff';
+import { messageOf } from '@grevy/protocol/message-of';
+import { ConnectorInputError } from '../errors.js';
 import { FIRST_LISTENER_RETRY_MS, MAX_LISTENER_RETRY_MS } from '../limits.js';
 import { type Log, rewritingLog } from '../log.js';
 import { maskingWarning } from '../secrets/secret-mask.js';
@@ -71,7 +73,7 @@ export class Listener {
   }
 
   async #run(lazy: LazyInboundConnector): Promise<void> {
-    for (let pauseMs = FIRST_LISTENER_RETRY_MS; !this.#retiring.signal.aborted;) {
+    for (let retries = 0; !this.#retiring.signal.aborted;) {
       const { signal } = (this.#restarting = new AbortController());
       const startedAt = performance.now();
       const problem = await this.#attempt(lazy, signal).then(
@@ -80,9 +82,9 @@ export class Listener {
       );
       if (signal.aborted) continue;
       this.#report(problem);
-      if (performance.now() - startedAt > MAX_LISTENER_RETRY_MS) pauseMs = FIRST_LISTENER_RETRY_MS;
+      if (performance.now() - startedAt > MAX_LISTENER_RETRY_MS) retries = 0;
+      const pauseMs = backoffMs(retries++, FIRST_LISTENER_RETRY_MS, MAX_LISTENER_RETRY_MS);
       await pause(pauseMs, undefined, { signal }).catch(() => undefined);
-      pauseMs = Math.min(2 * pauseMs, MAX_LISTENER_RETRY_MS);
     }
   }
 

@@ -1,5 +1,6 @@
 /** Lists and calls the tools of a remote MCP server with the official SDK, in one session for each job (spec 34 §6.5). */
 import { CLIENT_VERSION, type JsonObject, type JsonValue } from '@grevy/client';
+import { messageOf } from '@grevy/protocol/message-of';
 import {
   Client,
   ProtocolError,
@@ -8,7 +9,7 @@ import {
   StreamableHTTPClientTransport,
 } from '@modelcontextprotocol/client';
 import { type ConnectorContext, defineConnector } from '../connector.js';
-import { ConnectorError, ConnectorInputError, messageOf } from '../errors.js';
+import { ConnectorError, ConnectorInputError } from '../errors.js';
 import type { Documents } from '../gateway/documents.js';
 import { input } from '../input.js';
 import { isJsonObject, jsonText, parseJson, plainText } from '../json.js';

@@ -2,7 +2,8 @@
 import { promisify } from 'node:util';
 import { brotliDecompress, gunzip, inflate } from 'node:zlib';
 import { Agent, buildConnector, type Dispatcher, fetch, type RequestInit as UndiciInit } from 'undici';
-import { errorOf, messageOf } from '../errors.js';
+import { messageOf } from '@grevy/protocol/message-of';
+import { errorOf } from '../errors.js';
 import {
   DEFAULT_CONNECT_TIMEOUT_MS,
   DEFAULT_READ_TIMEOUT_MS,

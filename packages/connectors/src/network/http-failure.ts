@@ -1,5 +1,6 @@
 /** The errors of requests that got no usable response, with the codes that models test for (spec 34 §3.3). */
-import { ConnectorError, ConnectorInputError, messageOf } from '../errors.js';
+import { messageOf } from '@grevy/protocol/message-of';
+import { ConnectorError, ConnectorInputError } from '../errors.js';
 
 /** Models know every timeout and every connection that is refused or broken under this code. */
 export function unreachable(url: URL, reason: string, cause?: unknown): ConnectorError {

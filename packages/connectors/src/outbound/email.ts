@@ -5,8 +5,9 @@ import {
   type SMTPSentMessageInfo,
   type SMTPTransportOptions,
 } from 'nodemailer';
+import { messageOf } from '@grevy/protocol/message-of';
 import { type ConnectorContext, defineConnector } from '../connector.js';
-import { ConnectorError, ConnectorInputError, messageOf } from '../errors.js';
+import { ConnectorError, ConnectorInputError } from '../errors.js';
 import { type Input, input, invalidInput } from '../input.js';
 import { SMTP_TIMEOUT_MS } from '../limits.js';
 import { type Endpoint, formatEndpoint } from '../network/host-pattern.js';

@@ -1,7 +1,8 @@
 /** What expressions see of an HTTP response (spec 34 §3.3). */
 import { STATUS_CODES } from 'node:http';
 import type { JsonObject, JsonValue } from '@grevy/client';
-import { ConnectorError, ConnectorInputError, messageOf } from '../errors.js';
+import { messageOf } from '@grevy/protocol/message-of';
+import { ConnectorError, ConnectorInputError } from '../errors.js';
 import type { Documents } from '../gateway/documents.js';
 import { parseJson } from '../json.js';
 import type { HttpResponse } from '../network/http-message.js';

@@ -1,7 +1,8 @@
 /** The Slack connector: posts messages, creates channels, invites, reacts and pins (spec 34 §7). */
 import type { JsonObject, JsonValue } from '@grevy/client';
+import { messageOf } from '@grevy/protocol/message-of';
 import { defineConnector } from '../connector.js';
-import { ConnectorError, messageOf } from '../errors.js';
+import { ConnectorError } from '../errors.js';
 import type { Documents } from '../gateway/documents.js';
 import { type Input, input, invalidInput } from '../input.js';
 import { isJsonList, isJsonObject } from '../json.js';

@@ -10,6 +10,7 @@ import {
   recordToJson,
   type AnyRecord,
 } from '@grevy/protocol';
+import { messageOf } from '@grevy/protocol/message-of';
 import { MAX_KEPT_CHARACTERS, MAX_QUOTED_COMMAND_CHARACTERS } from '../limits.js';
 import { BatchSizeExceededError } from './errors.js';
 import type { Processing } from './processing.js';
@@ -55,10 +56,6 @@ export function rejectLastResort(processing: Processing): void {
     `Expected to process command, but caught an exception. ` +
       `Check broker logs (partition ${processing.environment.partitionId}) for details.`,
   );
-}
-
-function messageOf(error: unknown): string {
-  return error instanceof Error ? error.message : String(error);
 }
 
 function dump(command: AnyRecord): string {

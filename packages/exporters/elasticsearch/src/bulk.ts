@@ -1,5 +1,6 @@
 /** Sends records as documents in requests for many (spec 04 §B5, §B6). */
 import { HttpStatusError, type RefusedRecord } from '@grevy/exporter-api';
+import { messageOf } from '@grevy/protocol/message-of';
 import { isDocumentFault, type ItemError } from './document-faults.js';
 import type { Documents } from './documents.js';
 import type { SearchClient } from './search-client.js';
@@ -93,8 +94,4 @@ function refusedRecords(documents: Documents, answer: unknown): readonly Refused
   );
   const advice = [...others.keys()].map((type) => ADVICE[type] ?? '').join('');
   throw new Error(`Failed to flush bulk request: [${groups.join(', ')}]${advice}`);
-}
-
-function messageOf(error: unknown): string {
-  return error instanceof Error ? error.message : String(error);
 }

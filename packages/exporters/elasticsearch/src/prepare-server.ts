@@ -1,4 +1,5 @@
 /** What the server must know before the first record: templates, and when old indices are deleted (spec 04 §B4, §B8). */
+import { messageOf } from '@grevy/protocol/message-of';
 import type { RetentionPolicy } from './retention-policy.js';
 import { putAcknowledged, type ServerPreparation } from './server-preparation.js';
 import { componentTemplate, indexTemplate } from './templates.js';
@@ -11,7 +12,7 @@ export async function prepareServer(preparation: ServerPreparation, policy: Rete
   if (retention.enabled) return policy.attach(preparation);
   // A server without such policies has none to take away.
   await policy.detach(preparation).catch((error: unknown) => {
-    preparation.logger.debug(error instanceof Error ? error.message : String(error));
+    preparation.logger.debug(messageOf(error));
   });
 }
 

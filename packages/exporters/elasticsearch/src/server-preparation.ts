@@ -1,5 +1,6 @@
 /** What the requests before the first record have in common. */
 import type { ExporterLogger } from '@grevy/exporter-api';
+import { messageOf } from '@grevy/protocol/message-of';
 import type { IndexNames } from './index-names.js';
 import type { SearchClient } from './search-client.js';
 import type { SearchConfiguration } from './search-configuration.js';
@@ -28,7 +29,7 @@ export async function putAcknowledged(
 
 export function failedTo(task: string): (cause: unknown) => never {
   return (cause) => {
-    throw new Error(`Failed to ${task}: ${cause instanceof Error ? cause.message : String(cause)}`, {
+    throw new Error(`Failed to ${task}: ${messageOf(cause)}`, {
       cause,
     });
   };

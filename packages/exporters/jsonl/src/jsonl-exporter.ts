@@ -6,6 +6,7 @@
  */
 import type { ExportedRecord, Exporter, ExporterContext, ExporterController } from '@grevy/exporter-api';
 import { JsonBytes, utf8Bytes } from '@grevy/protocol';
+import { messageOf } from '@grevy/protocol/message-of';
 import { readJsonlConfiguration, type JsonlConfiguration } from './jsonl-configuration.js';
 import { MAX_GATHERED_BYTES } from './limits.js';
 import { RotatedFile } from './rotated-file.js';
@@ -77,7 +78,7 @@ export class JsonlExporter implements Exporter {
         this.#running?.controller.reportBlocked?.(undefined);
       } catch (error) {
         // The lines stay gathered; the next flush or a failing export tries again.
-        const reason = `Error on writing records: ${error instanceof Error ? error.message : String(error)}`;
+        const reason = `Error on writing records: ${messageOf(error)}`;
         this.#reportFailure(reason);
         this.#running?.controller.reportBlocked?.(reason);
       }

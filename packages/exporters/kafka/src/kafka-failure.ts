@@ -1,4 +1,5 @@
 /** What a failure of the client means for the person who has configured the exporter. */
+import { messageOf } from '@grevy/protocol/message-of';
 
 /** What can be done, by the type of Kafka's error or the name of the client's. */
 const ADVICE: Readonly<Record<string, string>> = {
@@ -19,7 +20,7 @@ export function failureKind(error: unknown): string {
 
 /** Names the servers, the topics and what can be done. */
 export function describedFailure(error: unknown, servers: string, topics: Iterable<string>): Error {
-  const reason = error instanceof Error ? error.message : String(error);
+  const reason = messageOf(error);
   const advice = ADVICE[failureKind(error)];
   return new Error(
     `Kafka at ${servers} did not accept records for the topics ${[...topics].join(', ')}: ${reason}` +

@@ -12,6 +12,7 @@ import {
   type Runtime,
   VALUE_TYPES,
 } from '@grevy/protocol';
+import { messageOf } from '@grevy/protocol/message-of';
 import type { Caller } from '../caller.js';
 import { AUDIT_WAIT_MS } from '../limits.js';
 import type { Logger } from '../logger.js';
@@ -87,7 +88,7 @@ export class AuditReporter {
     try {
       await this.options.commands.sendTo(this.#partitionOf(value), command, caller);
     } catch (error) {
-      const cause = error instanceof Error ? error.message : String(error);
+      const cause = messageOf(error);
       this.options.logger.warn(
         { actor: access.sender?.name, ...value, cause },
         value.isRefused

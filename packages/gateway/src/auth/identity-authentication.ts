@@ -1,5 +1,6 @@
 /** Authentication mode `identity`: every call carries a JWT of the configured issuer (spec 01 §7.3). */
 import type { Runtime } from '@grevy/protocol';
+import { messageOf } from '@grevy/protocol/message-of';
 import type { JWTPayload } from 'jose';
 import type { Authenticate } from '../caller.js';
 import { bearerTokenMissing, tenantsNotProvided } from '../errors.js';
@@ -35,7 +36,7 @@ export function identityAuthentication(
     try {
       return await identity.ofBearer(token);
     } catch (error) {
-      lookupLog.refused({ cause: error instanceof Error ? error.message : String(error) });
+      lookupLog.refused({ cause: messageOf(error) });
       return undefined;
     }
   };

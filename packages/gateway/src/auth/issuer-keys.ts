@@ -7,6 +7,7 @@
  *  3. However many bad tokens come, they cause at most one fetch per `ISSUER_COOLDOWN_MS`.
  */
 import type { Runtime } from '@grevy/protocol';
+import { messageOf } from '@grevy/protocol/message-of';
 import type { GrpcError } from '../grpc/status.js';
 import {
   ISSUER_COOLDOWN_MS,
@@ -138,7 +139,7 @@ export class IssuerKeys {
       .catch((error: unknown) => {
         this.#failedMs = this.runtime.monotonicMs();
         const lastKeysValidForS = Math.max(0, ISSUER_OUTAGE_MS - this.#msSince(this.#fetchedMs)) / 1000;
-        const cause = error instanceof Error ? error.message : String(error);
+        const cause = messageOf(error);
         this.#log.refused({ cause, lastKeysValidForS: Math.round(lastKeysValidForS) });
       })
       .finally(() => {

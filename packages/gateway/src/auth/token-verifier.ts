@@ -1,5 +1,6 @@
 /** Verifies the signature, the issuer, the audience and the times of a JWT, and remembers the good ones. */
 import type { Runtime } from '@grevy/protocol';
+import { messageOf } from '@grevy/protocol/message-of';
 import type { JWTPayload, JWTVerifyOptions } from 'jose';
 import { bearerTokenInvalid } from '../errors.js';
 import type { Logger } from '../logger.js';
@@ -53,7 +54,7 @@ export class TokenVerifier {
     const known = await this.#verified.get(token);
     if (known !== undefined) return known;
     const verified = await this.#verifyAnew(token).catch((error: unknown) => {
-      this.#log.refused({ cause: error instanceof Error ? error.message : String(error) });
+      this.#log.refused({ cause: messageOf(error) });
       throw bearerTokenInvalid();
     });
     if (verified === undefined) throw signingKeysUnavailable();

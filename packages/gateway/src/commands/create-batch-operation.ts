@@ -13,6 +13,7 @@ import {
   VALUE_TYPES,
   type ValueType,
 } from '@grevy/protocol';
+import { messageOf } from '@grevy/protocol/message-of';
 import type { Caller } from '../caller.js';
 import type { Referenced, UnaryCommand } from '../command.js';
 import { GrpcError, StatusCode } from '../grpc/status.js';
@@ -132,7 +133,7 @@ class LoggedSelection {
 
   /** Tells the reason at once. If that fails too, the partition ends the operation after its timeout. */
   abandon(error: unknown): void {
-    const reason = error instanceof Error ? error.message : String(error);
+    const reason = messageOf(error);
     const command = this.#lifecycleCommand(
       'FAIL',
       `The selection failed, and no item was changed: ${reason}`,

@@ -1,5 +1,6 @@
 /** Deletes a process definition or a decision requirements graph, and its history if the caller asks for that. */
 import { keyToText, perResource, VALUE_TYPES, withAllPermissions } from '@grevy/protocol';
+import { messageOf } from '@grevy/protocol/message-of';
 import type { Caller } from '../caller.js';
 import type { CommandServices, Referenced, UnaryCommand } from '../command.js';
 import { type GivenKey, givenKeyText } from '../given-key.js';
@@ -97,6 +98,6 @@ function sendDeletion(
 }
 
 function historyUnavailable(error: unknown): never {
-  const reason = error instanceof Error ? error.message : String(error);
+  const reason = messageOf(error);
   throw new GrpcError(StatusCode.UNAVAILABLE, `The history of the resource cannot be deleted. ${reason}`);
 }

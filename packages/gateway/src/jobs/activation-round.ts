@@ -12,6 +12,7 @@ import {
   VALUE_TYPES,
   type ValueOf,
 } from '@grevy/protocol';
+import { messageOf } from '@grevy/protocol/message-of';
 import { CLIENT_GONE, rejected } from '../errors.js';
 import type { GrpcError } from '../grpc/status.js';
 import type { Logger } from '../logger.js';
@@ -125,7 +126,7 @@ export class ActivationRounds {
       client.send(fitting);
       return 'sent';
     } catch (error) {
-      const cause = error instanceof Error ? error.message : String(error);
+      const cause = messageOf(error);
       this.undelivered.yieldJobs(fitting, `${CLIENT_GONE}, failed with: ${cause}`);
       return 'client-gone';
     }

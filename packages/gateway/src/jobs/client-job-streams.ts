@@ -5,6 +5,7 @@
  * is gone before it has read the job. A client that reads too slowly takes none.
  */
 import type { Bus, JobStreamHandle, JobStreamSpec, PushedJob, Runtime } from '@grevy/protocol';
+import { messageOf } from '@grevy/protocol/message-of';
 import { BoundedMap } from '../bounded-map.js';
 import { shuttingDown, streamRegistrationFailed, tooManyJobStreams } from '../errors.js';
 import type { GivenKey } from '../given-key.js';
@@ -72,7 +73,7 @@ export class ClientJobStreams {
       clients.push(new StreamedClient(client, this.runtime, unreported));
       this.observer?.jobStreamChanged(clients.length);
     } catch (error) {
-      client.fail(streamRegistrationFailed(error instanceof Error ? error.message : String(error)));
+      client.fail(streamRegistrationFailed(messageOf(error)));
       return nothingToDo;
     }
     this.#open += 1;

@@ -4,6 +4,7 @@
  * Invariant: what an open request holds (queue entry, timer) is freed at once when it ends, in whatever way.
  */
 import type { Bus, Runtime } from '@grevy/protocol';
+import { messageOf } from '@grevy/protocol/message-of';
 import { clientGone, shuttingDown, tooManyPolls, unexpected } from '../errors.js';
 import { MAX_OPEN_POLLS } from '../limits.js';
 import type { Logger } from '../logger.js';
@@ -138,7 +139,7 @@ export class LongPolling {
       return await this.#rounds.run(poll, table);
     } catch (error) {
       this.logger.error({ error, jobType: poll.request.jobType }, 'A round of job activation failed');
-      return { kind: 'failed', error: unexpected(error instanceof Error ? error.message : String(error)) };
+      return { kind: 'failed', error: unexpected(messageOf(error)) };
     }
   }
 

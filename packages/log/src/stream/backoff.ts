@@ -1,9 +1,10 @@
 /** Exponential backoff for requests to a stream. It also tracks how long the stream has reported something as missing. */
 import type { Runtime } from '@grevy/protocol';
+import { backoffMs } from '@grevy/protocol/backoff';
 import { MAX_RETRY_MS, MIN_RETRY_MS } from '../limits.js';
 
 export class Backoff {
-  #pauseMs = MIN_RETRY_MS;
+  #retries = 0;
   #missingSince: number | undefined;
 
   constructor(private readonly runtime: Runtime) {}
@@ -20,8 +21,7 @@ export class Backoff {
   }
 
   async pause(): Promise<void> {
-    await pause(this.runtime, this.#pauseMs);
-    this.#pauseMs = Math.min(this.#pauseMs * 2, MAX_RETRY_MS);
+    await pause(this.runtime, backoffMs(this.#retries++, MIN_RETRY_MS, MAX_RETRY_MS));
   }
 }
 

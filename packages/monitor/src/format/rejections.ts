@@ -1,10 +1,11 @@
 /** Why an action was not done, in words that say what to do. */
+import { messageOf } from '@grevy/protocol/message-of';
 import { inPlainWords } from '@grevy/protocol/plain-words';
 import { Rejection } from '../server/request.js';
 import { alreadyDoneText } from './already-done.js';
 
 export function formatRejection(error: unknown): string {
-  if (!(error instanceof Rejection)) return error instanceof Error ? error.message : String(error);
+  if (!(error instanceof Rejection)) return messageOf(error);
   if (error.status === 503 || error.status === 429) return 'The server is busy. Try again in a moment.';
   if (error.status === 403) return `You are not allowed to do this. ${error.message}`;
   return alreadyDoneText(error.message) ?? inPlainWords(error.message);

@@ -1,6 +1,7 @@
 /** A deployed form, for the task list and the monitor. Once it is open, nothing that the server reports resets it. */
 import type { RefObject } from 'preact';
 import { useEffect, useRef, useState } from 'preact/hooks';
+import { messageOf } from '@grevy/protocol/message-of';
 import { BASE_PATH } from '../base-path.js';
 import { texts } from '../texts/texts.js';
 import type { Draft, FormContent, FormListeners, FormViewer } from './form-viewer.js';
@@ -38,7 +39,7 @@ export function FormView({ content, viewer, draft, isReadOnly = false, onEdit, o
       viewer.current = opened;
       setOpen(true);
     };
-    open().catch((error: unknown) => setProblem(error instanceof Error ? error.message : String(error)));
+    open().catch((error: unknown) => setProblem(messageOf(error)));
     return () => {
       isGone = true;
       if (viewer.current === opened) viewer.current = null;

@@ -1,4 +1,5 @@
 /** Why something was not done, without keys and without the engine's words. */
+import { messageOf } from '@grevy/protocol/message-of';
 import { Rejection, Unreachable } from '../server/request.js';
 import { texts } from '../texts/texts.js';
 
@@ -7,7 +8,7 @@ const DENIED = /was denied by Task Listener(?:\. Reason to deny: '(.*)')?/s;
 export function formatProblem(error: unknown): string {
   const { problems } = texts;
   if (error instanceof Unreachable) return problems.unreachable;
-  if (!(error instanceof Rejection)) return error instanceof Error ? error.message : String(error);
+  if (!(error instanceof Rejection)) return messageOf(error);
   const denial = DENIED.exec(error.message);
   if (denial !== null) return problems.denied(denial[1] ?? '');
   if (error.status === 409 && error.message.includes('already been assigned')) return problems.taken;

@@ -1,4 +1,5 @@
 /** `/actuator/backups` (spec 15 §13.3). */
+import { messageOf } from '@grevy/protocol/message-of';
 import {
   json,
   memberOf,
@@ -68,7 +69,7 @@ export function backups(control: () => Backups | undefined): Endpoint {
       try {
         return await answerTo(method, store, method === 'POST' ? memberOf(body, 'backupId') : below[0]);
       } catch (error) {
-        const message = error instanceof Error ? error.message : String(error);
+        const message = messageOf(error);
         return problem(error instanceof BackupRefusal ? error.status : 500, message);
       }
     },

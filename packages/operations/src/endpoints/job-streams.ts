@@ -1,7 +1,7 @@
 /** `/actuator/jobstreams`: the open job streams, as the broker (`remote`) and as the gateway (`client`) sees them. */
 import type { JobStreamSpec } from '@grevy/protocol';
+import { isoDuration } from '@grevy/protocol/iso-duration';
 import type { ManagedBroker } from '../managed-broker.js';
-import { isoDuration } from '../iso-duration.js';
 import { json, NOT_FOUND, NOT_STARTED, type Endpoint } from '../endpoint.js';
 
 const TYPES = ['remote', 'client'] as const;

@@ -11,6 +11,7 @@ import type {
   ScheduledTask,
 } from '@grevy/exporter-api';
 import type { AnyRecord } from '@grevy/protocol';
+import { messageOf } from '@grevy/protocol/message-of';
 import { SYSTEM_RUNTIME } from '@grevy/runtime';
 import type { BroadcastChannel } from 'node:worker_threads';
 import {
@@ -211,7 +212,7 @@ class OpenReadModel {
   }
 
   #validationError(error: unknown): string {
-    const message = error instanceof Error ? error.message : String(error);
+    const message = messageOf(error);
     const advice = isDamage(error)
       ? 'The file is damaged. A replica fetches a new one from another broker; a single broker replaces it at its next start.'
       : 'Searches are unavailable until it succeeds; it is retried every second.';

@@ -1,5 +1,6 @@
 /** Opens the file of the read model, and brings it to the version of this software. */
 import { causeOf } from '@grevy/protocol/error-messages';
+import { messageOf } from '@grevy/protocol/message-of';
 import { LOCK_TIMEOUT_MS, MAX_LOG_PAGES, PAGE_CACHE_KIB } from '../limits.js';
 import { causeIdOf } from '../projection/cause.js';
 import { addValueMatching } from '../search/value-match.js';
@@ -93,6 +94,6 @@ export function versionOf(database: Database): number {
 
 function readable(file: string, error: unknown): Error {
   if (error instanceof ReadModelError) return error;
-  const message = error instanceof Error ? error.message : String(error);
+  const message = messageOf(error);
   return new ReadModelError(`Cannot open the read model ${file}: ${message}`, { cause: error });
 }

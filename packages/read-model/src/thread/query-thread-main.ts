@@ -1,5 +1,6 @@
 /** Entry of the thread that answers queries: SQLite answers at once or not at all, so nobody else may wait for it. */
 import { parentPort, workerData } from 'node:worker_threads';
+import { messageOf } from '@grevy/protocol/message-of';
 import { QueryError } from '../query.js';
 import { LongSearch } from '../storage/long-search.js';
 import { exceedsStatementLimit, isStorageFailure } from '../storage/storage-failure.js';
@@ -21,7 +22,7 @@ port.on('message', ({ id, request }: ToThread) => {
 });
 
 function failureOf(error: unknown): Pick<Extract<FromThread, { ok: false }>, 'error' | 'message'> {
-  const message = error instanceof Error ? error.message : String(error);
+  const message = messageOf(error);
   if (error instanceof LongSearch) return { error: 'LongSearch', message };
   if (error instanceof QueryError) return { error: 'QueryError', message };
   if (exceedsStatementLimit(error)) {

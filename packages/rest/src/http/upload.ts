@@ -1,5 +1,6 @@
 /** `multipart/form-data`, read by a library; the bytes were received and counted before. */
 import { Busboy } from '@fastify/busboy';
+import { messageOf } from '@grevy/protocol/message-of';
 import { ByteAccumulator, compacted } from '@grevy/runtime/memory';
 import { MAX_UPLOAD_PARTS, UPLOAD_SLICE_BYTES } from '../limits.js';
 import { badRequest } from '../problem.js';
@@ -22,7 +23,7 @@ export function readUpload(contentType: string, bytes: Uint8Array): Promise<Uplo
     let isRefused = false;
     const refuse = (error: unknown): void => {
       isRefused = true;
-      const cause = error instanceof Error ? error.message : String(error);
+      const cause = messageOf(error);
       reject(badRequest(`The upload cannot be read: ${cause}`));
     };
     try {

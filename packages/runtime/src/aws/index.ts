@@ -1,4 +1,5 @@
 /** Credentials for AWS from wherever its own tools find them (ADR 155). */
+import { messageOf } from '@grevy/protocol/message-of';
 import { AWS_CREDENTIALS_TIMEOUT_MS } from '../limits.js';
 
 export interface AwsCredentials {
@@ -36,7 +37,7 @@ export function defaultAwsCredentials(region: string): AwsCredentialProvider {
       } catch (cause) {
         chain = undefined;
         throw new AwsCredentialsError(
-          `No AWS credentials were found: ${cause instanceof Error ? cause.message : String(cause)}. ` +
+          `No AWS credentials were found: ${messageOf(cause)}. ` +
             'Set AWS_ACCESS_KEY_ID and AWS_SECRET_ACCESS_KEY, or give the pod, task or instance a role.',
           { cause },
         );

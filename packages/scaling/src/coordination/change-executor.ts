@@ -1,5 +1,6 @@
 /** Executes the pending change on the leader of partition 1, and keeps the streams where the configuration says (ADR 165). */
 import type { Runtime, Timer } from '@grevy/protocol';
+import { messageOf } from '@grevy/protocol/message-of';
 import type { ChangeStep } from '../configuration/change-step.js';
 import type { ClusterConfiguration, PendingChange } from '../configuration/cluster-configuration.js';
 import { nextVersion, withChangeEnded } from '../configuration/edits.js';
@@ -77,7 +78,7 @@ export class ChangeExecutor {
     try {
       hasStored = await this.#attempt();
     } catch (error) {
-      this.#waitingFor = `a retry after an error: ${error instanceof Error ? error.message : String(error)}`;
+      this.#waitingFor = `a retry after an error: ${messageOf(error)}`;
     }
     this.#isRunning = false;
     this.#schedule(hasStored ? 0 : STEP_POLL_MS);

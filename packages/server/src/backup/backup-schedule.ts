@@ -1,5 +1,6 @@
 /** When backups are due and when they expire (ADR 168). Everything follows from the backups in the store. */
 import { firstOccurrence, timerOf } from '@grevy/bpmn';
+import { backoffMs } from '@grevy/protocol/backoff';
 import { BACKUP_RETRY_MS, MAX_BACKUP_RETRY_MS } from '../limits.js';
 import { hasCompleteHistory, hasHistory, type StoredBackup } from './stored-backups.js';
 
@@ -47,7 +48,7 @@ export function dueTime(schedule: Schedule, backups: readonly StoredBackup[], si
 
 /** After failures in a row, the pause doubles. It never skips a time of the schedule. */
 export function retryTime(schedule: Schedule, lastFailureMs: number, failures: number): number {
-  const pauseMs = Math.min(BACKUP_RETRY_MS * 2 ** (failures - 1), MAX_BACKUP_RETRY_MS);
+  const pauseMs = backoffMs(failures - 1, BACKUP_RETRY_MS, MAX_BACKUP_RETRY_MS);
   return Math.min(lastFailureMs + pauseMs, nextTime(schedule, lastFailureMs));
 }
 

@@ -2,6 +2,7 @@
 import type { BackupStore, BrokerLogger } from '@grevy/broker';
 import type { BackupInfo, BackupState, PartitionBackupInfo } from '@grevy/operations';
 import type { Routing } from '@grevy/protocol';
+import { messageOf } from '@grevy/protocol/message-of';
 import { READ_MODEL_FILE, type MissingHistory } from '@grevy/read-model';
 import { DATA_FILE } from '@grevy/store';
 import { ByteAccumulator } from '@grevy/runtime/memory';
@@ -125,7 +126,7 @@ function placeholderFor(name: string, partitionsCount: number, error: unknown): 
   const isDeleted =
     error instanceof Error && 'code' in error && ['ENOENT', 'NoSuchKey'].includes(String(error.code));
   if (isDeleted || partitionId > partitionsCount || nameOf(ids, MANIFEST) !== name) return undefined;
-  const failureReason = `its manifest ${name}, which cannot be read: ${error instanceof Error ? error.message : String(error)}`;
+  const failureReason = `its manifest ${name}, which cannot be read: ${messageOf(error)}`;
   // The backup may have fewer partitions than the server has today.
   return {
     ...ids,

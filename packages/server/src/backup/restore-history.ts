@@ -9,6 +9,7 @@ import {
 } from '@grevy/broker';
 import { decodeRecords } from '@grevy/log';
 import type { HistoryDeletionValue } from '@grevy/protocol';
+import { messageOf } from '@grevy/protocol/message-of';
 import {
   gapsOf,
   mergeOlderFile,
@@ -194,7 +195,7 @@ async function mergeBackup(
     const options = { partitionIds: [...partitions.keys()], deletions, nowMs: SYSTEM_RUNTIME.now() };
     return mergeOlderFile(readModel.file, olderFile, options);
   } catch (error) {
-    const reason = error instanceof Error ? error.message : String(error);
+    const reason = messageOf(error);
     throw new Error(`Backup ${source.backupId} cannot restore the history of partition ${ids}. ${reason}`, {
       cause: error,
     });

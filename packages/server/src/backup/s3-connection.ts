@@ -7,6 +7,7 @@ import {
 } from 'node:http';
 import { request as openHttps } from 'node:https';
 import type { Runtime } from '@grevy/protocol';
+import { backoffMs } from '@grevy/protocol/backoff';
 import { type AwsCredentialProvider, AwsCredentialsError, defaultAwsCredentials } from '@grevy/runtime/aws';
 import { readAll } from '@grevy/runtime/memory';
 import { AwsV4Signer } from 'aws4fetch';
@@ -127,7 +128,7 @@ export class S3Connection {
   }
 
   #backOff(retries: number, atLeastMs = 0): Promise<void> {
-    const delayMs = Math.min(Math.max(S3_FIRST_BACKOFF_MS * 2 ** retries, atLeastMs), S3_MAX_BACKOFF_MS);
+    const delayMs = Math.min(Math.max(backoffMs(retries, S3_FIRST_BACKOFF_MS), atLeastMs), S3_MAX_BACKOFF_MS);
     return new Promise((resolve) => this.runtime.after(delayMs, resolve));
   }
 

@@ -1,6 +1,7 @@
 /** A broker answers what the gateways of its cluster ask. */
 import type { BrokerRequests } from '@grevy/cluster';
 import { banHere, type ManagedBroker } from '@grevy/operations';
+import { messageOf } from '@grevy/protocol/message-of';
 import { executeRequest, QueryError, ReadModelUnavailableError } from '@grevy/read-model';
 import type { BrokerReport, ObjectStorage, PartitionState } from '@grevy/rest';
 import { UNSUPPORTED_REQUEST, type BrokerResponse, type BrokerRequest } from './broker-request.js';
@@ -82,7 +83,7 @@ async function answerTo(request: BrokerRequest, broker: RequestedBroker): Promis
         return { kind: 'failure', message: UNSUPPORTED_REQUEST };
     }
   } catch (error) {
-    const message = error instanceof Error ? error.message : String(error);
+    const message = messageOf(error);
     // The gateway then asks another replica.
     if (error instanceof ReadModelUnavailableError)
       return { kind: 'unavailable', message: `cannot answer. ${message}` };

@@ -2,6 +2,7 @@
 import type { BrokerRequests } from '@grevy/cluster';
 import type { ManagedCluster } from '@grevy/operations';
 import { partitionOfKey } from '@grevy/protocol';
+import { messageOf } from '@grevy/protocol/message-of';
 import { callBroker } from './call-broker.js';
 
 export function operatedCluster(requests: BrokerRequests): ManagedCluster {
@@ -28,8 +29,4 @@ export function operatedCluster(requests: BrokerRequests): ManagedCluster {
       await callBroker(requests, nodeId, { kind: 'ban', processInstanceKey });
     },
   };
-}
-
-function textOf(error: unknown): string {
-  return error instanceof Error ? error.message : String(error);
 }

@@ -1,5 +1,6 @@
 /** When backups are taken and deleted. */
 import { ConfigurationError, parseDurationMs, SETTINGS, type Configuration } from '@grevy/configuration';
+import { messageOf } from '@grevy/protocol/message-of';
 import { SYSTEM_RUNTIME, systemZone } from '@grevy/runtime';
 import { nextTime, type Schedule } from '../backup/backup-schedule.js';
 import type { BackupTiming } from '../backup/open-backup-store.js';
@@ -41,7 +42,7 @@ function scheduleOf(path: string, given: string): Schedule | undefined {
     return { intervalMs };
   } catch (error) {
     throw new ConfigurationError([
-      `${path}: expected none, a duration such as PT6H, or a cron expression with six fields such as "0 30 2 * * *", but got "${text}" (${error instanceof Error ? error.message : String(error)})`,
+      `${path}: expected none, a duration such as PT6H, or a cron expression with six fields such as "0 30 2 * * *", but got "${text}" (${messageOf(error)})`,
     ]);
   }
 }

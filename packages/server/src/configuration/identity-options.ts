@@ -17,6 +17,7 @@ import {
   OWNER_TYPES,
   type OwnerType,
 } from '@grevy/protocol';
+import { messageOf } from '@grevy/protocol/message-of';
 import { type Entry, type Field, INITIALIZATION, initializationEntries } from './initialization-entries.js';
 
 const ID_PATTERN = 'camunda.security.id-validation-pattern';
@@ -51,9 +52,7 @@ function idPatternOf(configuration: Configuration): string | undefined {
     compileIdPattern(pattern);
     return pattern;
   } catch (error) {
-    throw new ConfigurationError([
-      `${ID_PATTERN}: ${error instanceof Error ? error.message : String(error)}`,
-    ]);
+    throw new ConfigurationError([`${ID_PATTERN}: ${messageOf(error)}`]);
   }
 }
 

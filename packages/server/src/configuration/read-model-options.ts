@@ -1,5 +1,6 @@
 /** Whether the server remembers what happens, and for how long. */
 import { ConfigurationError, SETTINGS, type Configuration } from '@grevy/configuration';
+import { messageOf } from '@grevy/protocol/message-of';
 import type { Retention } from '@grevy/read-model';
 
 export interface ReadModelSettings {
@@ -28,7 +29,7 @@ function retentionOf(processId: string, raw: string | readonly string[]): number
   try {
     return SETTINGS['grevy.readModel.retention'].parse(raw) ?? null;
   } catch (error) {
-    const reason = error instanceof Error ? error.message : String(error);
+    const reason = messageOf(error);
     throw new ConfigurationError([`grevy.readModel.retentionOfProcess.${processId}: ${reason}.`]);
   }
 }

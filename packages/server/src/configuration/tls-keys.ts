@@ -1,12 +1,13 @@
 /** Reads the files of TLS before anything starts. */
 import { ConfigurationError } from '@grevy/configuration';
 import { readTlsKeys, type TlsKeys, type TlsSettings } from '@grevy/gateway';
+import { messageOf } from '@grevy/protocol/message-of';
 
 /** @throws ConfigurationError when the files are missing or are not what they should be */
 export function tlsKeys(files: TlsSettings): TlsKeys | undefined {
   try {
     return readTlsKeys(files);
   } catch (error) {
-    throw new ConfigurationError([error instanceof Error ? error.message : String(error)]);
+    throw new ConfigurationError([messageOf(error)]);
   }
 }

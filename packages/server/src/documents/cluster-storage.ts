@@ -1,6 +1,7 @@
 /** The built-in storage as any gateway of a cluster reaches it: through the brokers of partition 1, which hold it. */
 import type { BrokerRequests } from '@grevy/cluster';
 import type { Runtime } from '@grevy/protocol';
+import { messageOf } from '@grevy/protocol/message-of';
 import { type ObjectFolder, type ObjectStorage, StorageError } from '@grevy/rest';
 import { callBroker } from '../cluster/call-broker.js';
 import { DOCUMENT_FAILOVER_TIMEOUT_MS, DOCUMENT_RETRY_DELAY_MS } from '../limits.js';
@@ -47,7 +48,7 @@ export class ClusterStorage implements ObjectStorage {
           if (response.full === undefined) return response;
           full = response.full;
         } catch (error) {
-          reason = error instanceof Error ? error.message : String(error);
+          reason = messageOf(error);
         }
       }
       if (full !== undefined) throw new StorageError('full', full);

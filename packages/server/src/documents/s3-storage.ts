@@ -1,5 +1,6 @@
 /** Documents in a bucket of Amazon S3, or of another server that speaks its protocol. */
 import type { Runtime } from '@grevy/protocol';
+import { messageOf } from '@grevy/protocol/message-of';
 import { OBJECT_NAME, type ObjectFolder, type ObjectStorage, StorageError } from '@grevy/rest';
 import { readAll } from '@grevy/runtime/memory';
 import { S3BackupStore, type S3Settings } from '../backup/s3-backup-store.js';
@@ -40,6 +41,6 @@ export class S3Storage implements ObjectStorage {
 }
 
 function unavailable(error: unknown): never {
-  const reason = error instanceof Error ? error.message : String(error);
+  const reason = messageOf(error);
   throw new StorageError('unavailable', `The document store is unavailable. ${reason}`, { cause: error });
 }

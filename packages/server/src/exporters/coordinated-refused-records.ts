@@ -1,6 +1,7 @@
 /** Lists, retries and discards the refused records of all brokers, from whichever broker or gateway an operator asks. */
 import type { BrokerRequests } from '@grevy/cluster';
 import type { RefusedRecordsControl, RefusedRecordsFile, RefusedRecordsReport } from '@grevy/operations';
+import { messageOf } from '@grevy/protocol/message-of';
 import { callBroker } from '../cluster/call-broker.js';
 import { type FileId, type SendStep, sendStep } from './refused-records-steps.js';
 
@@ -94,6 +95,6 @@ function recordsIn(files: readonly RefusedRecordsFile[]): number {
 }
 
 function sentenceOf(error: unknown): string {
-  const message = error instanceof Error ? error.message : String(error);
+  const message = messageOf(error);
   return message.endsWith('.') ? message : `${message}.`;
 }

@@ -6,6 +6,7 @@ import { Socket } from 'node:net';
 import { RemoteBus, startGateway, type GatewayHandle, type Logger } from '@grevy/gateway';
 import { createReaderThread } from '@grevy/gateway/reader-thread';
 import { FULL_ACCESS } from '@grevy/protocol';
+import { messageOf } from '@grevy/protocol/message-of';
 import { SYSTEM_RUNTIME } from '@grevy/runtime';
 import { collectDefaultMetrics, Registry } from 'prom-client';
 import { WORKERS_PERIOD_MS } from '../limits.js';
@@ -82,7 +83,7 @@ class GatewayProcessMain {
       this.#tellWorkersAgainAndAgain(this.#gateway);
       tell({ kind: 'serving' });
     } catch (error) {
-      tell({ kind: 'start-failed', message: error instanceof Error ? error.message : String(error) });
+      tell({ kind: 'start-failed', message: messageOf(error) });
     }
   }
 

@@ -1,5 +1,6 @@
 /** The process of a gateway has no read model, so it asks the server what a resource has left in the history. */
 import type { ResourceHistory } from '@grevy/protocol';
+import { messageOf } from '@grevy/protocol/message-of';
 import type { HistoryRequest, HistoryResponse } from './gateway-messages.js';
 
 type Arguments<Method extends keyof ResourceHistory> = Parameters<ResourceHistory[Method]>;
@@ -48,6 +49,6 @@ export async function respondTo(
   try {
     return { kind: 'history', id, result: await Reflect.apply(history[method], history, parameters) };
   } catch (error) {
-    return { kind: 'history', id, errorMessage: error instanceof Error ? error.message : String(error) };
+    return { kind: 'history', id, errorMessage: messageOf(error) };
   }
 }

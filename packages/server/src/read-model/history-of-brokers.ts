@@ -1,6 +1,7 @@
 /** The missing history of all brokers, for the management endpoint of a broker or of a standalone gateway. */
 import type { BrokerRequests } from '@grevy/cluster';
 import type { HistoryControl, HistoryReport } from '@grevy/operations';
+import { messageOf } from '@grevy/protocol/message-of';
 import type { MissingHistory } from '@grevy/read-model';
 import { callBroker } from '../cluster/call-broker.js';
 import type { ServerReadModel } from './server-read-model.js';
@@ -35,7 +36,7 @@ export function historyOfCluster(requests: BrokerRequests): HistoryControl {
           const answer = await callBroker(requests, brokerId, { kind: 'missing-history', acceptsLoss });
           return (answer as readonly MissingHistory[]).map((each) => ({ brokerId, ...each }));
         } catch (error) {
-          const reason = error instanceof Error ? error.message : String(error);
+          const reason = messageOf(error);
           problems.push(`Broker ${brokerId} has not taken part; repeat the request later (${reason}).`);
           return [];
         }

@@ -2,6 +2,7 @@
 import type { BrokerRequests } from '@grevy/cluster';
 import type { ManagedScaling } from '@grevy/operations';
 import type { Bus } from '@grevy/protocol';
+import { messageOf } from '@grevy/protocol/message-of';
 import { SYSTEM_RUNTIME } from '@grevy/runtime';
 import { isRefusal, refusal, type ChangeRequest, type Refusal } from '@grevy/scaling';
 import { UNSUPPORTED_REQUEST } from '../cluster/broker-request.js';
@@ -91,7 +92,7 @@ export class ScalingClient implements ManagedScaling {
 }
 
 function refusalOf(error: unknown, { operation }: ScalingRequest): Refusal {
-  const message = error instanceof Error ? error.message : String(error);
+  const message = messageOf(error);
   const advice =
     operation === 'status'
       ? 'Repeat the request.'

@@ -6,6 +6,7 @@
  * streams end where the configuration says; every instance and job that was confirmed ends once; every partition takes new
  * instances; and the replicas of each partition come to the same state.
  */
+import { messageOf } from '@grevy/protocol/message-of';
 import { drive, VirtualRuntime } from '@grevy/runtime';
 import {
   isChanging,
@@ -52,7 +53,7 @@ export interface ScalingSimulationResult {
 export async function simulateScaling(seed: number): Promise<ScalingSimulationResult> {
   const scenario = scenarioOf(seed);
   return new SimulatedChange(seed, scenario).run().catch((error: unknown) => {
-    throw new Error(`${scenario.name}: ${error instanceof Error ? error.message : String(error)}`, {
+    throw new Error(`${scenario.name}: ${messageOf(error)}`, {
       cause: error,
     });
   });

@@ -1,6 +1,7 @@
 /** What the agent needs of a provider, and the HTTP exchange that all providers have in common. */
 import type { JsonObject, JsonValue } from '@grevy/client';
-import { ConnectorError, ConnectorInputError, messageOf } from '../../errors.js';
+import { messageOf } from '@grevy/protocol/message-of';
+import { ConnectorError, ConnectorInputError } from '../../errors.js';
 import { type Input, input } from '../../input.js';
 import { isJsonObject, jsonText, parseJson, plainText } from '../../json.js';
 import { DEFAULT_MODEL_CALL_TIMEOUT_MS } from '../../limits.js';

@@ -1,7 +1,8 @@
 /** Checks the bearer token of a request with the keys that its issuer publishes (spec 34 §5). */
 import type { JsonObject } from '@grevy/client';
+import { messageOf } from '@grevy/protocol/message-of';
 import type * as Jose from 'jose';
-import { ConnectorInputError, messageOf } from '../../errors.js';
+import { ConnectorInputError } from '../../errors.js';
 import { input } from '../../input.js';
 import { isJsonList } from '../../json.js';
 import { MAX_KEY_SET_BYTES } from '../../limits.js';

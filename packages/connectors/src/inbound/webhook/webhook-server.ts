@@ -1,7 +1,7 @@
 /** The HTTP server of webhooks. It has a port of its own, which can be public while the API is not (spec 34 §8). */
 import { once } from 'node:events';
 import { createServer, type IncomingMessage, type ServerResponse } from 'node:http';
-import { messageOf } from '../../errors.js';
+import { messageOf } from '@grevy/protocol/message-of';
 import {
   MAX_WEBHOOK_BODY_BYTES,
   MAX_WEBHOOK_BUFFERED_BYTES,

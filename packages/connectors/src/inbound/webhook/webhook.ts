@@ -1,7 +1,8 @@
 /** The webhook connectors: the steps from a request to its response (spec 34 §5). */
 import { once } from 'node:events';
 import { GatewayError, type JsonObject, type JsonValue } from '@grevy/client';
-import { ConnectorInputError, messageOf } from '../../errors.js';
+import { messageOf } from '@grevy/protocol/message-of';
+import { ConnectorInputError } from '../../errors.js';
 import { ACTIVATION_CONDITION_NOT_MET, type Correlation } from '../../inbound-connector.js';
 import { input } from '../../input.js';
 import type { ListenerContext, ListeningConnector } from '../listener-context.js';

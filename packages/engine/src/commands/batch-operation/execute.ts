@@ -11,6 +11,7 @@ import {
   type BatchOperationItem,
   type EventIntentOf,
 } from '@grevy/protocol';
+import { messageOf } from '@grevy/protocol/message-of';
 import { BatchSizeExceededError } from '../../kernel/errors.js';
 import type { CommandOrigin, Processing } from '../../kernel/processing.js';
 import { MAX_ERROR_MESSAGE_CHARACTERS } from '../../limits.js';
@@ -88,7 +89,7 @@ function reasonOf(
   item: BatchOperationItem,
 ): string {
   if (error instanceof BatchSizeExceededError) return `The change is too large: ${error.message}`;
-  const message = error instanceof Error ? error.message : String(error);
+  const message = messageOf(error);
   const last = commandsOfItem(processing.state, operation, item).at(-1);
   if (last === undefined) return message;
   const written = processing.processNested(last.command, originOf(operation), (record) => {

@@ -1,5 +1,6 @@
 /** The state of the cluster for those who cannot reach the management port, such as a browser. */
 import { backupList, clusterStatus } from '@grevy/api';
+import { messageOf } from '@grevy/protocol/message-of';
 import { clusterStatusOf } from '../../cluster-status.js';
 import { operation } from '../../operation.js';
 import { unavailable } from '../../problem.js';
@@ -27,7 +28,7 @@ export const CLUSTER_STATUS_OPERATIONS = [
     response: ok(backupList),
     handle: async (_request, { services }) => {
       const items = await services.server.backups().catch((error: unknown) => {
-        const reason = error instanceof Error ? error.message : String(error);
+        const reason = messageOf(error);
         throw unavailable(`The backups cannot be listed. ${reason}`);
       });
       return { hasStore: items !== undefined, items: items ?? [] };
