@@ -1,9 +1,12 @@
 // A single broker loses its history: it says so, and an operator restores it from a backup or accepts the loss (ADR 187).
-import { mkdtemp, open, readdir, rm } from 'node:fs/promises';
+import { mkdtemp, readdir, readFile, rm, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { run } from '../../../cli/test/run-in-process.js';
+import { copyInto } from '../../../read-model/src/storage/copy.js';
+import { removeDatabase } from '../../../read-model/src/storage/damage.js';
+import { withDatabase } from '../../../read-model/src/storage/open-database.js';
 import { deployed, send } from '../../../rest/test/rest-calls.js';
 import { chargeProcess } from '../clients/models/charge-process.js';
 import { ManagementCalls } from '../operations/management-calls.js';
@@ -93,10 +96,11 @@ describe('a single broker with two partitions', { timeout: 180_000 }, () => {
     await compactLogs();
 
     await restart(async () => {
-      const file = await open(join(data, 'read-model', 'read-model.db'), 'r+');
-      await file.write(Buffer.alloc(100, 'x'), 0, 100, 0);
-      await file.close();
-      await rm(join(data, 'read-model', 'read-model.db-shm'), { force: true });
+      const [file, copy] = [join(data, 'read-model', 'read-model.db'), join(directory, 'copy.db')];
+      // A write-ahead log that the stop has left would hide the damage. The copy has none.
+      withDatabase(file, (database) => copyInto(database, copy));
+      removeDatabase(file);
+      await writeFile(file, (await readFile(copy)).fill('x', 0, 4_096));
     });
 
     await expectCancelled();
