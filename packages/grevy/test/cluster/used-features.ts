@@ -34,6 +34,9 @@ export async function useFeatures(server: RunningServer, name: string): Promise<
   expect(
     (await fetch(`http://${server.restAddress}/v2/documents`, { method: 'POST', body: document })).status,
   ).toBe(201);
+  // A gateway asks for the business ids of jobs, which an older partition cannot store.
+  const poll = { type: 'unused', timeout: 1_000, maxJobsToActivate: 1, requestTimeout: -1 };
+  await call('POST', '/jobs/activation', poll);
 
   const model = modelToXml(`process ${name}
     start: startEvent
