@@ -113,6 +113,16 @@ describe('access tokens', () => {
     expect((await stat(file)).mode & 0o777).toBe(0o600);
   });
 
+  it.each([{ clientId: 'somebody else' }, { scope: 'other' }])(
+    'are not used by a client with %o',
+    async (other) => {
+      await topologyOf(newClient());
+      accepted = 'Bearer token-2';
+      await topologyOf(newClient(other));
+      expect(seen).toEqual(['Bearer token-1', 'Bearer token-2']);
+    },
+  );
+
   it('are renewed once when the gateway refuses them', async () => {
     await topologyOf(newClient());
     accepted = 'Bearer token-2';

@@ -32,7 +32,8 @@ export class OAuthCredentials implements CredentialsProvider {
   #isCacheRead = false;
 
   constructor(private readonly settings: OAuthSettings) {
-    if (settings.cacheFile !== undefined) this.#cache = new TokenCache(settings.cacheFile);
+    const { cacheFile, authorizationUrl, clientId, scope } = settings;
+    if (cacheFile !== undefined) this.#cache = new TokenCache(cacheFile, [authorizationUrl, clientId, scope]);
   }
 
   /** @throws Error if no token can be had */

@@ -2,7 +2,7 @@
  * The file that keeps access tokens between runs (spec 02 §1.7): YAML, one entry per audience, shared with
  * other tools of the same protocol, whose entries and fields are left as they are.
  */
-import { randomUUID } from 'node:crypto';
+import { createHash, randomUUID } from 'node:crypto';
 import { mkdir, readFile, rename, rm, stat, writeFile } from 'node:fs/promises';
 import { homedir } from 'node:os';
 import { dirname, isAbsolute, join } from 'node:path';
@@ -27,7 +27,15 @@ export interface AccessToken {
 }
 
 export class TokenCache {
-  constructor(private readonly file: string) {}
+  readonly #owner: string;
+
+  /** @param grant who asks which server for what; a token of one grant is never used for another */
+  constructor(
+    private readonly file: string,
+    grant: readonly (string | undefined)[],
+  ) {
+    this.#owner = createHash('sha256').update(JSON.stringify(grant)).digest('base64url');
+  }
 
   /**
    * The token of an audience; undefined if there is none that can be read.
@@ -35,6 +43,8 @@ export class TokenCache {
    */
   async read(audience: string): Promise<AccessToken | undefined> {
     const credentials = member(member(member(await this.#entries(), audience), 'auth'), 'credentials');
+    // Other tools do not record the owner.
+    if ((member(credentials, 'grevyowner') ?? this.#owner) !== this.#owner) return undefined;
     const accessToken = member(credentials, 'accesstoken');
     const tokenType = member(credentials, 'tokentype');
     const expiry = member(credentials, 'expiry');
@@ -58,6 +68,7 @@ export class TokenCache {
           tokentype: token.tokenType,
           refreshtoken: '',
           expiry: new Date(token.expiryMs).toISOString(),
+          grevyowner: this.#owner,
         },
       },
     });
