@@ -8,15 +8,8 @@
 import type { BrokerLogger } from '@grevy/broker';
 import type { Runtime, Timer } from '@grevy/protocol';
 import { BACKUP_CHECK_PERIOD_MS, BACKUP_LIST_MAX_AGE_MS } from '../limits.js';
-import {
-  type BackupRetention,
-  dueTime,
-  expiredBackups,
-  firstTime,
-  nextTime,
-  retryTime,
-  type Schedule,
-} from './backup-schedule.js';
+import { type BackupRetention, expiredBackups } from './backup-retention.js';
+import { dueTime, firstTime, nextTime, retryTime, type Schedule } from './backup-schedule.js';
 import type { StoredBackup } from './stored-backups.js';
 
 export interface BackupSchedulerOptions {

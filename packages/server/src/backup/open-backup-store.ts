@@ -1,7 +1,8 @@
 /** The store that the settings name. */
 import { type BackupStore, FileBackupStore } from '@grevy/broker';
 import { SYSTEM_RUNTIME } from '@grevy/runtime';
-import type { BackupRetention, Schedule } from './backup-schedule.js';
+import type { BackupRetention } from './backup-retention.js';
+import type { Schedule } from './backup-schedule.js';
 import { S3BackupStore, type S3Settings } from './s3-backup-store.js';
 
 export interface BackupTiming {
