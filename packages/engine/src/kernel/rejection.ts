@@ -2,13 +2,19 @@
 import type { RejectionType } from '@grevy/protocol';
 
 export class Rejection {
-  /** Keeps the compiler from taking an object of the same shape for a rejection, which `instanceof` would miss. */
-  declare private readonly brand: never;
+  /** A private member keeps the compiler from taking an object of the same shape for a rejection, which `instanceof` would miss. */
+  readonly #reason: string;
 
   constructor(
     readonly type: RejectionType,
-    readonly reason: string,
-  ) {}
+    reason: string,
+  ) {
+    this.#reason = reason;
+  }
+
+  get reason(): string {
+    return this.#reason;
+  }
 }
 
 export function notFound(reason: string): Rejection {

@@ -52,7 +52,7 @@ it('the token endpoint of a client', async () => {
 });
 
 it('the issuer and the Identity service of a gateway', async () => {
-  await expect(new IssuerFetch(SYSTEM_RUNTIME).get(url)).rejects.toThrow(TOO_LARGE);
+  await expect(new IssuerFetch(SYSTEM_RUNTIME).json(url)).rejects.toThrow(TOO_LARGE);
   await expect(new IdentityTenants(url, 20_000, SYSTEM_RUNTIME).ofBearer('t')).rejects.toThrow(TOO_LARGE);
 });
 

@@ -14,7 +14,7 @@ export function operatedCluster(requests: BrokerRequests): ManagedCluster {
         brokerIds.map((nodeId) => callBroker(requests, nodeId, { kind: 'exporting', operation })),
       );
       const failures = outcomes.flatMap((outcome) =>
-        outcome.status === 'rejected' ? [textOf(outcome.reason)] : [],
+        outcome.status === 'rejected' ? [messageOf(outcome.reason)] : [],
       );
       if (failures.length === 0) return;
       throw new Error(
