@@ -23,6 +23,10 @@ export function openSignalSubscription(
   { processing, key, value }: ElementContext,
   awaited: AwaitedSignal,
 ): void {
+  // An element has one subscription for each name. Without this event, the read model and exporters would keep the replaced one.
+  const replaced = processing.state.signalSubscriptions.find(key, awaited.signalName);
+  if (replaced !== undefined)
+    processing.event('SIGNAL_SUBSCRIPTION', 'DELETED', replaced.key, replaced.value);
   processing.newEvent('SIGNAL_SUBSCRIPTION', 'CREATED', {
     processDefinitionKey: value.processDefinitionKey,
     bpmnProcessId: value.bpmnProcessId,
