@@ -15,6 +15,8 @@ const isCi = !['', 'false', '0'].includes(process.env.CI ?? '');
 
 /** Tests with real servers wait for timeouts and elections, which leaves room for a third file on two cores. */
 const WORKERS = { unit: 2, system: 3, extended: 3 };
+/** More failed files than this have a common cause, and are not repeated. */
+const MAX_REPEATED_FILES = 5;
 const hasOwnWorkers = selected.some((argument) => argument.startsWith('--maxWorkers'));
 
 /** Whatever fails besides a test counts as one failed test, so that the last line never looks better than the run was. */
@@ -40,20 +42,31 @@ async function lint() {
     problems.push('The linter or the formatter has complaints (npm run lint).');
 }
 
-async function test(tier) {
-  const report = join(root, '.cache', `test-report-${tier}.json`);
+async function runVitest(tier, reportName, args) {
+  const report = join(root, '.cache', `test-report-${reportName}.json`);
   mkdirSync(join(root, '.cache'), { recursive: true });
   rmSync(report, { force: true });
   const hasPassed = await succeeds(process.execPath, [
     'node_modules/vitest/vitest.mjs',
     'run',
     ...['--project', tier, '--passWithNoTests'],
-    ...(hasOwnWorkers ? [] : [`--maxWorkers=${WORKERS[tier]}`]),
     ...['--reporter=default', '--reporter=json', `--outputFile.json=${report}`],
-    ...selected,
+    ...args,
   ]);
-  const results = readReport(report, root);
-  files.push(...results);
+  return { hasPassed, results: readReport(report, root) };
+}
+
+/** Tells a fault from a test that depends on other files or on a quiet machine. The run stays red in both cases. */
+async function repeatAlone({ tier, path }) {
+  console.log(`\n== ${path} once more, alone`);
+  const { hasPassed, results } = await runVitest(tier, 'repeated', [path]);
+  return `Repeated: ${path} ${hasPassed && results.length > 0 ? 'passed' : 'failed'} alone.`;
+}
+
+async function test(tier) {
+  const workers = hasOwnWorkers ? [] : [`--maxWorkers=${WORKERS[tier]}`];
+  const { hasPassed, results } = await runVitest(tier, tier, [...workers, ...selected]);
+  files.push(...results.map((file) => ({ ...file, tier })));
   const hasFailedTest = ({ tests }) => tests.some(({ status }) => status === 'failed');
   const broken = results.filter((file) => file.hasFailed && !hasFailedTest(file));
   problems.push(...broken.map(({ path }) => `${path} failed outside of its tests.`));
@@ -77,12 +90,19 @@ if (isCi && selected.length === 0) {
   problems.push(...unexpectedSkips(files, allowed).map((name) => `CI allows no skip of ${name}`));
 }
 
+const failedFiles = files.filter(({ hasFailed }) => hasFailed);
+const repetitions = [];
+if (files.length > 1 && failedFiles.length <= MAX_REPEATED_FILES) {
+  for (const file of failedFiles) repetitions.push(await repeatAlone(file));
+}
+
 console.log('\n== summary');
 console.log(['Slowest files:', ...slowestFiles(files), '', ...times].join('\n'));
 for (const { path, tests } of files) {
   for (const { status, name } of tests) if (status === 'failed') console.log(`Failed: ${path} > ${name}`);
 }
 for (const problem of problems) console.log(`Failed: ${problem}`);
+for (const repetition of repetitions) console.log(repetition);
 const { line, failed } = tallyLine(files, problems.length);
 console.log(`\n${line}`);
 process.exitCode = failed === 0 ? 0 : 1;
