@@ -27,7 +27,8 @@ export function launch(program) {
 function cacheCompiledCode() {
   const { XDG_CACHE_HOME, LOCALAPPDATA, HOME } = process.env;
   const directory = XDG_CACHE_HOME || LOCALAPPDATA || (HOME && join(HOME, '.cache'));
-  if (directory && module.enableCompileCache) module.enableCompileCache(join(directory, 'grevy', 'compile-cache'));
+  if (directory && module.enableCompileCache)
+    module.enableCompileCache(join(directory, 'grevy', 'compile-cache'));
 }
 
 function refuse(reason) {

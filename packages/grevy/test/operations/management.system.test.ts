@@ -183,16 +183,21 @@ describe('/actuator/partitions', () => {
 
 describe('/actuator/exporting', () => {
   it('given a pause, then nothing is exported until it is resumed, and nothing is missing then', async () => {
+    // An export without a pause shows that the exporter works, and how long this machine needs for one.
+    const startMs = performance.now();
+    const earlier = await create();
+    await recordOf(
+      records.replace('{partition}', partitionOf(earlier)),
+      ({ value }) => value['processInstanceKey'] === earlier,
+    );
+    const exportMs = performance.now() - startMs;
     expect((await management.post('/actuator/exporting/pause')).status).toBe(204);
     expect((await management.get('/actuator/partitions')).body).toMatchObject({
       1: { exporterPhase: 'PAUSED' },
     });
     const key = await create();
     const file = records.replace('{partition}', partitionOf(key));
-    // The read model follows the same log, so its answer shows that exporters could have had the records too.
-    const search = () => fetch(`http://${server.restAddress}/v2/process-instances/${key}`);
-    await expect.poll(async () => (await search()).status, { timeout: 20_000 }).toBe(200);
-    await new Promise((resolve) => setTimeout(resolve, 1_000));
+    await new Promise((resolve) => setTimeout(resolve, Math.max(1_000, 3 * exportMs)));
     expect(await readFile(file, 'utf8')).not.toContain(`"processInstanceKey":${key}`);
     expect((await management.post('/actuator/exporting/resume')).status).toBe(204);
     await recordOf(file, ({ value }) => value['processInstanceKey'] === key);

@@ -1,5 +1,10 @@
 /** The entry of the audit log for something that the settings have added to existing identity data (ADR 181). */
-import { AUDITED_ENTITIES, AUDITED_OPERATIONS, recordOfEntity, type IdentitySetupValue } from '@grevy/protocol';
+import {
+  AUDITED_ENTITIES,
+  AUDITED_OPERATIONS,
+  recordOfEntity,
+  type IdentitySetupValue,
+} from '@grevy/protocol';
 import { senderOf } from '../projection/authors.js';
 import type { Tables } from '../projection/tables.js';
 import { AuditResult } from '../storage/states.js';
