@@ -37,7 +37,7 @@ export const MAX_GATEWAY_PROCESSES = 64;
  * The distance between the highest key of another engine and Grevy's lowest one. It covers the other partitions of that engine,
  * and the keys that it goes on to issue: 10,000 a second on one partition for 79 days, or 100 a second for 21 years.
  */
-export const KEY_FLOOR_MARGIN = 2 ** 36;
+export const LOWEST_KEY_MARGIN = 2 ** 36;
 
 /** The counter of that highest key. Grevy keeps about three quarters of its 2^45 keys for each partition. */
 export const MAX_FOREIGN_KEY_COUNTER = 2 ** 43;

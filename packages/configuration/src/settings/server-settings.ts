@@ -2,7 +2,7 @@
  * The process itself: management endpoints, logs, clock, and what Grevy has beyond the reference (spec 15 §10, §11).
  */
 import { MAX_PORT } from '../limits.js';
-import { choice, integer, keyFloor, list, optionalText, text, toggle } from '../values/setting-types.js';
+import { choice, integer, lowestKey, list, optionalText, text, toggle } from '../values/setting-types.js';
 import { tree } from '../values/setting-tree.js';
 import { NO_BROKER_TRAFFIC, START_SCRIPT } from './effects.js';
 
@@ -124,7 +124,7 @@ export const SERVER_SETTINGS = {
     documentation:
       'Whether `/actuator/cluster/purge` may delete all data although the clock is not controlled. The management port has no authentication.',
   }),
-  'grevy.data.keysAbove': keyFloor({
+  'grevy.data.keysAbove': lowestKey({
     field: 'partitions.engine.lowestKeyCounter',
     documentation:
       'Sets the lowest key. Give it the highest key of another engine, from any of its partitions. Every partition then continues 2^36 keys above the counter of that key, so the two engines issue different keys. It cannot be undone.',

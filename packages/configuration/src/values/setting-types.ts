@@ -2,7 +2,7 @@
 import { isoDuration } from '@grevy/protocol/iso-duration';
 import { parseDataSizeBytes } from './data-size.js';
 import { parseDurationMs } from './duration.js';
-import { parseKeyFloor } from './key-floor.js';
+import { parseLowestKey } from './lowest-key.js';
 import { oneText, ValueFailure, type RawValue } from './raw-value.js';
 import { APPLIED, type Effect, type JsonSchema, type Setting } from './setting.js';
 
@@ -165,13 +165,13 @@ export function dataSize<Field extends string = never>(
 }
 
 /** A key of another engine; the value is the counter above which Grevy issues its own. */
-export function keyFloor<Field extends string = never>(
+export function lowestKey<Field extends string = never>(
   entry: Entry<Field>,
 ): Setting<number | undefined, Field> {
   const schema = { type: ['string', 'integer'] };
   return setting<number | undefined, Field>(entry, 'key', undefined, '', schema, (raw) => {
     const given = oneText(raw, 'a key');
-    return given === '' ? undefined : parseKeyFloor(given);
+    return given === '' ? undefined : parseLowestKey(given);
   });
 }
 

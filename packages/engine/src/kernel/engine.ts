@@ -50,7 +50,7 @@ export class Engine {
   ) {
     checkedLimits(environment.limits);
     // The setting also holds before LOWEST_KEY RAISED, which cannot be written until every broker of the cluster is heard.
-    state.keys.setFloor(environment.lowestKeyCounter ?? 0);
+    state.keys.setLowestCounter(environment.lowestKeyCounter ?? 0);
   }
 
   /**

@@ -12,7 +12,7 @@ import { counterOfKey, makeKey, partitionOfKey, type Key } from '@grevy/protocol
 export class KeyGenerator {
   #counter = 0;
   #mark = 0;
-  #floor = 0;
+  #lowestCounter = 0;
 
   constructor(readonly partitionId: number) {}
 
@@ -21,18 +21,18 @@ export class KeyGenerator {
   }
 
   next(): Key {
-    this.#counter = Math.max(this.#counter, this.#floor) + 1;
+    this.#counter = Math.max(this.#counter, this.#lowestCounter) + 1;
     return makeKey(this.partitionId, this.#counter);
   }
 
   /** The key that `next` gives after so many others have been taken. */
   peek(skipped: number): Key {
-    return makeKey(this.partitionId, Math.max(this.#counter, this.#floor) + skipped + 1);
+    return makeKey(this.partitionId, Math.max(this.#counter, this.#lowestCounter) + skipped + 1);
   }
 
   /** All further keys have a counter above this one. */
-  setFloor(counter: number): void {
-    this.#floor = counter;
+  setLowestCounter(counter: number): void {
+    this.#lowestCounter = counter;
   }
 
   observe(key: Key): void {

@@ -1,5 +1,5 @@
 /** Reads the highest key of another engine, and works out the counter above which Grevy's keys cannot clash with it (ADR 181). */
-import { KEY_FLOOR_MARGIN, MAX_FOREIGN_KEY_COUNTER } from '../limits.js';
+import { LOWEST_KEY_MARGIN, MAX_FOREIGN_KEY_COUNTER } from '../limits.js';
 import { ValueFailure } from './raw-value.js';
 
 /** The lower 51 bits of a key count, and the bits above them name the partition. */
@@ -7,7 +7,7 @@ const KEYS_OF_PARTITION = 2n ** 51n;
 const KEY_LIMIT = 2n ** 63n;
 
 /** @throws ValueFailure */
-export function parseKeyFloor(text: string): number {
+export function parseLowestKey(text: string): number {
   // From partition 4 on, a key is too large to be an exact number.
   const key = /^\d{16,19}$/.test(text) ? BigInt(text) : 0n;
   if (key < KEYS_OF_PARTITION || key >= KEY_LIMIT) {
@@ -21,5 +21,5 @@ export function parseKeyFloor(text: string): number {
       `"${text}" would be key number ${counter} of partition ${key / KEYS_OF_PARTITION}, and at most ${MAX_FOREIGN_KEY_COUNTER} is allowed (MAX_FOREIGN_KEY_COUNTER). Check it for a typing error`,
     );
   }
-  return counter + KEY_FLOOR_MARGIN;
+  return counter + LOWEST_KEY_MARGIN;
 }
