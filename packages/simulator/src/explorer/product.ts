@@ -1,0 +1,70 @@
+/** The whole product as the explorer uses it: through its APIs, with its faults, and with the facts that oracles compare. */
+import type { EngineState } from '@grevy/engine';
+import type { AnyRecord } from '@grevy/protocol';
+
+/** JSON as a client reads it. Keys are strings. */
+export type Json = null | boolean | number | string | readonly Json[] | { readonly [name: string]: Json };
+
+/** The user who may do everything in every tenant. The explorer never changes this user's rights. */
+export const ADMINISTRATOR = 'administrator';
+
+export interface Installation {
+  /** A single broker, or a cluster in which each partition has three replicas. */
+  readonly brokers: 1 | 3;
+  readonly partitions: number;
+  /** Whether callers sign in, and need authorizations. */
+  readonly hasAuthorizations: boolean;
+  readonly hasTenants: boolean;
+}
+
+export interface RestRequest {
+  readonly api: 'rest';
+  /** The row of the table of operations, such as `POST /jobs/{jobKey}/completion`. */
+  readonly operation: string;
+  /** The values of the parameters in the path. */
+  readonly path?: Readonly<Record<string, string>>;
+  readonly query?: Readonly<Record<string, string>>;
+  readonly body?: Json;
+  /** The parts of a multipart body. A part with a file name is a file. */
+  readonly parts?: readonly { readonly name: string; readonly fileName?: string; readonly text: string }[];
+}
+
+export interface GrpcRequest {
+  readonly api: 'grpc';
+  /** The name of the RPC, such as `CompleteJob`. */
+  readonly operation: string;
+  /** The request message. 64-bit numbers are strings, and bytes are their text. */
+  readonly body: Json;
+}
+
+export type Request = RestRequest | GrpcRequest;
+
+export interface Response {
+  /** The HTTP status, or the name of the gRPC status. */
+  readonly status: number | string;
+  readonly isSuccess: boolean;
+  /** The parsed body or message, the text of another body, or the error. A streaming RPC gives a list of messages. */
+  readonly body: Json;
+}
+
+export type Disturbance =
+  | { readonly kind: 'restart'; readonly isKilled: boolean }
+  | { readonly kind: 'failover'; readonly partitionId: number }
+  | { readonly kind: 'add-partition' };
+
+/** Every method that returns a promise ends at a resting point: no command is under way, and the read model has every record. */
+export interface Product {
+  readonly installation: Installation;
+  /** Including the partitions that were added. */
+  readonly partitionIds: readonly number[];
+  /** The committed records of all partitions, each partition in its order. The list only grows. */
+  readonly records: readonly AnyRecord[];
+  readonly nowMs: number;
+  /** @param caller a username; ignored without authorizations */
+  call(caller: string, request: Request): Promise<Response>;
+  advance(durationMs: number): Promise<void>;
+  disturb(disturbance: Disturbance): Promise<void>;
+  /** The state of the partition's leader, for reading only. */
+  stateOf(partitionId: number): EngineState;
+  close(): Promise<void>;
+}

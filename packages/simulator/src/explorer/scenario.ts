@@ -1,0 +1,34 @@
+/** A scenario is plain data, so that it can be run again, shrunk, and printed as a test. */
+import type { Disturbance, Installation, Request } from './product.js';
+
+/** A file to deploy. A process is written in the model language (`../model-language.ts`). */
+export interface ScenarioFile {
+  readonly name: string;
+  readonly text: string;
+}
+
+export type Action =
+  /**
+   * Keys change when a scenario is shrunk, so a request names them by placeholders. `$7.job.0` is the key of the first job
+   * among the records of step 7. A step with a placeholder that stands for nothing is left out.
+   */
+  | { readonly kind: 'call'; readonly caller: string; readonly request: Request }
+  | {
+      readonly kind: 'deploy';
+      readonly caller: string;
+      readonly api: Request['api'];
+      readonly tenantId?: string;
+      readonly files: readonly ScenarioFile[];
+    }
+  | { readonly kind: 'advance'; readonly durationMs: number }
+  | Disturbance;
+
+/** The ID of a step stays the same when other steps are removed. */
+export type Step = Action & { readonly id: number };
+
+export interface Scenario {
+  /** Seeds the product's own randomness and that of the oracles. */
+  readonly seed: number;
+  readonly installation: Installation;
+  readonly steps: readonly Step[];
+}
