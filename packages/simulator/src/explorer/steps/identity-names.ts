@@ -1,0 +1,24 @@
+/** The users, groups, roles and tenants of every scenario. There are few of them, so that models and authorizations often name the same. */
+import { DEFAULT_TENANT_ID } from '@grevy/protocol';
+import type { Installation } from '../product.js';
+
+/** The callers besides the administrator. Models use them as assignees and candidate users. */
+export const USERNAMES = ['ann', 'bob', 'cy', 'dee'] as const;
+
+/** The name of the second group is the ID of the first, which must not give its members the tasks of the first. */
+export const GROUPS = [
+  { groupId: 'sales', name: 'Sales' },
+  { groupId: 'support', name: 'sales' },
+] as const;
+
+/** What models use as candidate groups: IDs, a name, and a group that does not exist. */
+export const CANDIDATE_GROUPS = ['sales', 'support', 'Sales', 'board'] as const;
+
+export const ROLE_IDS = ['clerk', 'auditor'] as const;
+
+/** The tenants that are created in the opening of a scenario with multi-tenancy. */
+export const STORED_TENANT_IDS = ['acme'] as const;
+
+export function tenantIdsOf({ hasTenants }: Installation): readonly string[] {
+  return hasTenants ? [DEFAULT_TENANT_ID, ...STORED_TENANT_IDS] : [DEFAULT_TENANT_ID];
+}
