@@ -1,10 +1,12 @@
-// Three house rules are enforced here besides the usual ones:
+// Four house rules are enforced here besides the usual ones:
 //  - the pure packages, and the partition's core, know no clock, randomness, timers, process, node:* or async code;
 //  - the other packages of a server have time and randomness from a `Runtime` only;
-//  - packages import in one direction only (docs/ARCHITECTURE.md).
+//  - packages import in one direction only (docs/ARCHITECTURE.md);
+//  - so do their tests (scripts/check/test-imports.mjs).
 // Each rule looks at one file alone, so results can be cached. The rules that need types are in .oxlintrc.json.
 import eslint from '@eslint/js';
 import tseslint from 'typescript-eslint';
+import { testImports } from './scripts/check/test-imports.mjs';
 
 /** What each package may import of the workspace. An import that is not listed fails the lint. */
 const ALLOWED_IMPORTS = {
@@ -381,6 +383,7 @@ export default tseslint.config(
     },
   },
   house,
+  testImports,
   ...direction,
   coreDirection,
   commandsWithoutTransport,

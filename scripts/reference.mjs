@@ -2,7 +2,7 @@
 import { spawnSync } from 'node:child_process';
 import { fileURLToPath } from 'node:url';
 
-const { status } = spawnSync('npx', ['vitest', 'run', 'packages/grevy/test/reference.test.ts'], {
+const { status } = spawnSync('npx', ['vitest', 'run', 'scripts/check/reference.test.ts'], {
   cwd: fileURLToPath(new URL('..', import.meta.url)),
   stdio: 'inherit',
   env: { ...process.env, UPDATE_REFERENCE: '1' },

@@ -1,5 +1,5 @@
 // Fills a server with untidy data, to look at the monitor and the command line as operators see them.
-import { fillWithUntidyData } from './untidy-data/fill.mjs';
+import { fillWithUntidyData } from '@grevy/test-support/untidy-data/fill.mjs';
 
 const USAGE = `Usage: node scripts/untidy-data.mjs URL [ORDERS]
 

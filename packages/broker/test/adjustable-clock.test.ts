@@ -5,7 +5,7 @@ import { join } from 'node:path';
 import { DEFAULT_TENANT_ID, NO_KEY, VALUE_TYPES } from '@grevy/protocol';
 import { expect, onTestFinished, test } from 'vitest';
 import { Broker } from '../src/broker.js';
-import { correlationKeyOn } from './support/running-broker.js';
+import { correlationKeyOn } from '@grevy/test-support/broker/running-broker';
 
 const quiet = () => undefined;
 

@@ -3,11 +3,12 @@ import { mkdirSync, mkdtempSync, readFileSync, renameSync, rmSync, writeFileSync
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, it, onTestFinished } from 'vitest';
-import { startProgram } from '../../grevy/test/run-program.js';
-import { startServer, type RunningServer } from '../../grevy/test/running-server.js';
-import { run } from './run-in-process.js';
+import { startProgram } from '@grevy/test-support/processes/run-program';
+import { startServer, type RunningServer } from '@grevy/test-support/server/running-server';
+import { run } from '@grevy/test-support/processes/run-in-process';
+import { ORDER_FILE } from '@grevy/test-support/models/order-file';
 
-const ORDER = readFileSync(new URL('../../grevy/test/models/order.bpmn', import.meta.url), 'utf8');
+const ORDER = readFileSync(ORDER_FILE, 'utf8');
 const folder = mkdtempSync(join(tmpdir(), 'grevy-commands-'));
 
 const start = (...flags: string[]) =>

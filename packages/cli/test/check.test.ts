@@ -2,7 +2,7 @@ import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join, sep } from 'node:path';
 import { afterAll, describe, expect, it } from 'vitest';
-import { run } from './run-in-process.js';
+import { run } from '@grevy/test-support/processes/run-in-process';
 
 const ROOT = mkdtempSync(join(tmpdir(), 'grevy-check-'));
 afterAll(() => rmSync(ROOT, { recursive: true }));

@@ -1,7 +1,7 @@
 // `grevy cluster` and `/actuator/cluster` on a single broker, which can get more partitions.
 import { startServer } from '@grevy/server';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-import { run } from './run-in-process.js';
+import { run } from '@grevy/test-support/processes/run-in-process';
 
 const quiet = () => undefined;
 const logger = { debug: quiet, info: quiet, warn: quiet, error: quiet };

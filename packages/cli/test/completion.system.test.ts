@@ -2,8 +2,8 @@
 import { execFile } from 'node:child_process';
 import { promisify } from 'node:util';
 import { describe, expect, it } from 'vitest';
-import { ENTRIES } from '../../grevy/test/run-program.js';
-import { run } from './run-in-process.js';
+import { ENTRIES } from '@grevy/test-support/processes/run-program';
+import { run } from '@grevy/test-support/processes/run-in-process';
 
 describe('completion', () => {
   it.each([

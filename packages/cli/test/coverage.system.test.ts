@@ -5,11 +5,10 @@ import { join } from 'node:path';
 import { fileURLToPath, pathToFileURL } from 'node:url';
 import { chromium } from 'playwright-core';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-import { CHROMIUM, expectMarkIsVisible } from '../../monitor/test/browser/browser.js';
-import { run } from '../../grevy/test/run-program.js';
+import { CHROMIUM, expectMarkIsVisible } from '@grevy/test-support/browser/browser';
+import { run } from '@grevy/test-support/processes/run-program';
 
 const PACKAGE = new URL('../../testing/dist/index.js', import.meta.url).href;
-const ORDER = fileURLToPath(new URL('../../grevy/test/models/order.bpmn', import.meta.url));
 const SCRIPT = '</script><img src="x" onerror="document.title=1">';
 
 let folder: string;
@@ -21,8 +20,9 @@ beforeAll(async () => {
     program,
     `import { readFile } from 'node:fs/promises';
 import { TestEngine } from ${JSON.stringify(PACKAGE)};
+import { ORDER_FILE } from '@grevy/test-support/models/order-file';
 const engine = await TestEngine.start();
-const content = await readFile(${JSON.stringify(ORDER)});
+const content = await readFile(${JSON.stringify(ORDER_FILE)});
 await engine.deploy({ name: ${JSON.stringify(`${SCRIPT}.bpmn`)}, content });
 await engine.start('order');
 await engine.close();

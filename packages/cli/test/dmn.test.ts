@@ -1,7 +1,7 @@
 import { readFileSync, readdirSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
 import { describe, expect, it } from 'vitest';
-import { run } from './run-in-process.js';
+import { run } from '@grevy/test-support/processes/run-in-process';
 
 const FACTS = new URL('../../dmn/test/facts/', import.meta.url);
 const TABLE = fileURLToPath(new URL('any-two-outputs.dmn', FACTS));

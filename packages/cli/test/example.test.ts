@@ -3,8 +3,8 @@ import { mkdtemp, readdir, readFile, rm, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, it, onTestFinished, vi } from 'vitest';
-import { startEmbeddedApi } from '../../rest/test/embedded-api.js';
-import { deployed } from '../../rest/test/rest-calls.js';
+import { startEmbeddedApi } from '@grevy/test-support/server/embedded-api';
+import { deployed } from '@grevy/test-support/rest/rest-calls';
 import { example } from '../src/commands/example.js';
 
 it('writes a process and forms that deploy, and keeps files that exist', async () => {

@@ -1,7 +1,7 @@
 import { readFileSync, readdirSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
 import { completionsOf } from '../src/feel/feel-prompt.js';
-import { run } from './run-in-process.js';
+import { run } from '@grevy/test-support/processes/run-in-process';
 
 const FACTS = new URL('../../feel/test/facts/', import.meta.url);
 const CLOCK_OF_THE_FACTS = '2024-02-29T14:14:15.678+01:00[Europe/Berlin]';

@@ -1,9 +1,9 @@
 // `grevy instances` by business values and `grevy messages`, against the whole product with three partitions.
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-import { modelToXml } from '../../engine/test/support/model-language.js';
-import { startEmbeddedApi, type EmbeddedApi } from '../../rest/test/embedded-api.js';
-import { deployed, send } from '../../rest/test/rest-calls.js';
-import { run } from './run-in-process.js';
+import { modelToXml } from '@grevy/test-support/models/model-language';
+import { startEmbeddedApi, type EmbeddedApi } from '@grevy/test-support/server/embedded-api';
+import { deployed, send } from '@grevy/test-support/rest/rest-calls';
+import { run } from '@grevy/test-support/processes/run-in-process';
 
 const MODEL = `
 process order

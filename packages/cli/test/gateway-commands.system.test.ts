@@ -2,11 +2,10 @@ import { mkdtempSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-import { run as runProgram, type Finished, type RunOptions } from '../../grevy/test/run-program.js';
-import { startServer, type RunningServer } from '../../grevy/test/running-server.js';
-import { run } from './run-in-process.js';
-
-const ORDER = new URL('../../grevy/test/models/order.bpmn', import.meta.url).pathname;
+import { run as runProgram, type Finished, type RunOptions } from '@grevy/test-support/processes/run-program';
+import { startServer, type RunningServer } from '@grevy/test-support/server/running-server';
+import { run } from '@grevy/test-support/processes/run-in-process';
+import { ORDER_FILE } from '@grevy/test-support/models/order-file';
 
 let server: RunningServer;
 let deployed: Finished;
@@ -15,7 +14,7 @@ const grevy = (args: readonly string[], options: RunOptions = {}): Promise<Finis
 
 beforeAll(async () => {
   server = await startServer(['--ephemeral']);
-  deployed = await grevy(['deploy', ORDER]);
+  deployed = await grevy(['deploy', ORDER_FILE]);
 });
 afterAll(() => server.stop());
 

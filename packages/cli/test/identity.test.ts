@@ -1,7 +1,7 @@
 // `grevy user`, `group`, `role`, `tenant`, `mapping-rule` and `authorization` against a server that checks permissions.
 import { afterAll, beforeAll, expect, it } from 'vitest';
-import { apiForTest, startConfiguredApi } from '../../rest/test/sign-in/configured-api.js';
-import { run } from './run-in-process.js';
+import { apiForTest, startConfiguredApi } from '@grevy/test-support/server/configured-api';
+import { run } from '@grevy/test-support/processes/run-in-process';
 
 const PASSWORD = ' pä ss ';
 let server;

@@ -1,8 +1,8 @@
 // `grevy incidents` on errors with ids and stack traces in them.
 import { afterAll, beforeAll, expect, it, vi } from 'vitest';
-import { fillWithUntidyData } from '../../../scripts/untidy-data/fill.mjs';
-import { startEmbeddedApi, type EmbeddedApi } from '../../rest/test/embedded-api.js';
-import { run } from './run-in-process.js';
+import { fillWithUntidyData } from '@grevy/test-support/untidy-data/fill.mjs';
+import { startEmbeddedApi, type EmbeddedApi } from '@grevy/test-support/server/embedded-api';
+import { run } from '@grevy/test-support/processes/run-in-process';
 
 let api: EmbeddedApi;
 

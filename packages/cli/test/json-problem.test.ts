@@ -1,4 +1,4 @@
-// The words for what is wrong with JSON, as zbctl's original has them; zbctl-parity.extended.test.ts compares more of them with it.
+// The words for what is wrong with JSON, as zbctl's original has them; e2e/clients/zbctl-parity.test.ts compares more of them with it.
 import { describe, expect, it } from 'vitest';
 import { jsonProblem } from '../src/zbctl/json-problem.js';
 

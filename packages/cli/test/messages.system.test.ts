@@ -3,10 +3,9 @@ import { mkdir, mkdtemp, readFile, rm, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-import { run } from './run-in-process.js';
+import { run } from '@grevy/test-support/processes/run-in-process';
 import { Scene } from './scene.js';
-
-const ORDER = new URL('../../grevy/test/models/order.bpmn', import.meta.url);
+import { ORDER_FILE } from '@grevy/test-support/models/order-file';
 
 let scene: Scene;
 let folder: string;
@@ -43,7 +42,7 @@ describe('grevy', () => {
 describe('grevy deploy', () => {
   it('takes the models of a folder and of those in it', async () => {
     await mkdir(join(folder, 'all', 'forms'), { recursive: true });
-    await writeFile(join(folder, 'all', 'order.BPMN'), await readFile(ORDER));
+    await writeFile(join(folder, 'all', 'order.BPMN'), await readFile(ORDER_FILE));
     await writeFile(join(folder, 'all', 'notes.txt'), 'no model');
     await writeFile(join(folder, 'all', 'forms', 'a.form'), '{"id": "contact", "components": []}');
     const { stdout, stderr } = await scene.grevy('deploy', join(folder, 'all'));
@@ -52,7 +51,7 @@ describe('grevy deploy', () => {
   });
 
   it('names what a model for a newer engine has that means nothing here, in the log of the server as well', async () => {
-    const model = (await readFile(ORDER, 'utf8')).replace(
+    const model = (await readFile(ORDER_FILE, 'utf8')).replace(
       '<bpmn:extensionElements>',
       '<bpmn:extensionElements><zeebe:userTask />',
     );
@@ -77,7 +76,7 @@ describe('grevy deploy', () => {
     const file = join(folder, 'many.bpmn');
     await writeFile(
       file,
-      (await readFile(ORDER, 'utf8')).replace('<bpmn:extensionElements>', `$&${unknown}`),
+      (await readFile(ORDER_FILE, 'utf8')).replace('<bpmn:extensionElements>', `$&${unknown}`),
     );
     expect((await scene.grevy('deploy', file)).stderr.match(/^note: .*zeebe:unknown\d+/gm)).toHaveLength(100);
   });

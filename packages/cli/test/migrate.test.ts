@@ -1,9 +1,9 @@
 // `grevy migrate` against the whole product with three partitions, and what the read model shows afterwards.
 import { afterAll, beforeAll, expect, it, vi } from 'vitest';
-import { modelToXml } from '../../engine/test/support/model-language.js';
-import { startEmbeddedApi, type EmbeddedApi } from '../../rest/test/embedded-api.js';
-import { deployed, send } from '../../rest/test/rest-calls.js';
-import { run } from './run-in-process.js';
+import { modelToXml } from '@grevy/test-support/models/model-language';
+import { startEmbeddedApi, type EmbeddedApi } from '@grevy/test-support/server/embedded-api';
+import { deployed, send } from '@grevy/test-support/rest/rest-calls';
+import { run } from '@grevy/test-support/processes/run-in-process';
 
 /** A token waits at the join while the other one is at `charge` or `ask`. */
 const model = (id: string) => `

@@ -5,17 +5,17 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { stripVTControlCharacters } from 'node:util';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-import { ENTRIES, run, startProgram } from '../../grevy/test/run-program.js';
-import { startServer, type RunningServer } from '../../grevy/test/running-server.js';
+import { ENTRIES, run, startProgram } from '@grevy/test-support/processes/run-program';
+import { startServer, type RunningServer } from '@grevy/test-support/server/running-server';
+import { ORDER_FILE } from '@grevy/test-support/models/order-file';
 
-const ORDER = new URL('../../grevy/test/models/order.bpmn', import.meta.url).pathname;
 let server: RunningServer;
 const folder = mkdtempSync(join(tmpdir(), 'grevy-progress-'));
 const OTHER = join(folder, 'other.bpmn');
 beforeAll(async () => {
   server = await startServer(['--ephemeral']);
-  writeFileSync(OTHER, readFileSync(ORDER, 'utf8').replace('id="order"', 'id="other"'));
-  await run('grevy', ['deploy', ORDER, '--address', server.address]);
+  writeFileSync(OTHER, readFileSync(ORDER_FILE, 'utf8').replace('id="order"', 'id="other"'));
+  await run('grevy', ['deploy', ORDER_FILE, '--address', server.address]);
 });
 afterAll(async () => {
   await server.stop();
@@ -39,7 +39,7 @@ const CLEARED = '\r\u001B[2K';
 
 describe.skipIf(!existsSync('/usr/bin/script'))('on a terminal', () => {
   it('a deployment shows its files, and leaves only its result', async () => {
-    const shown = await onTerminal('deploy', ORDER, OTHER);
+    const shown = await onTerminal('deploy', ORDER_FILE, OTHER);
     expect(shown).toContain(`${CLEARED}Reading 1 of 2: `);
     expect(shown).toContain(`${CLEARED}Deploying 2 files (0 s)`);
     expect(shown.slice(shown.lastIndexOf(CLEARED) + CLEARED.length)).toMatch(
@@ -63,14 +63,14 @@ describe.skipIf(!existsSync('/usr/bin/script'))('on a terminal', () => {
   });
 
   it('there is none with --json', async () => {
-    const shown = await onTerminal('deploy', ORDER, '--json');
+    const shown = await onTerminal('deploy', ORDER_FILE, '--json');
     expect(shown).not.toContain(CLEARED);
     expect(JSON.parse(shown)).toMatchObject({ deployments: [{ process: { bpmnProcessId: 'order' } }] });
   });
 });
 
 it('without a terminal there is no progress', async () => {
-  const { stderr, stdout } = await run('grevy', ['deploy', ORDER, '--address', server.address]);
+  const { stderr, stdout } = await run('grevy', ['deploy', ORDER_FILE, '--address', server.address]);
   expect(stderr).toBe('');
   expect(stdout).toMatch(/^process order, /);
 });

@@ -2,11 +2,10 @@
 import { GrevyClient } from '@grevy/client';
 import { readFile } from 'node:fs/promises';
 import { expect } from 'vitest';
-import type { Finished, RunOptions } from '../../grevy/test/run-program.js';
-import { startServer, type RunningServer } from '../../grevy/test/running-server.js';
-import { run } from './run-in-process.js';
-
-const ORDER = new URL('../../grevy/test/models/order.bpmn', import.meta.url);
+import type { Finished, RunOptions } from '@grevy/test-support/processes/run-program';
+import { startServer, type RunningServer } from '@grevy/test-support/server/running-server';
+import { run } from '@grevy/test-support/processes/run-in-process';
+import { ORDER_FILE } from '@grevy/test-support/models/order-file';
 
 export class Scene {
   private constructor(
@@ -17,7 +16,7 @@ export class Scene {
   static async start(): Promise<Scene> {
     const server = await startServer(['--ephemeral']);
     const client = new GrevyClient({ address: server.address });
-    await client.deployResource({ resources: [{ name: 'order.bpmn', content: await readFile(ORDER) }] });
+    await client.deployResource({ resources: [{ name: 'order.bpmn', content: await readFile(ORDER_FILE) }] });
     return new Scene(server, client);
   }
 

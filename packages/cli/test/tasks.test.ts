@@ -3,10 +3,10 @@ import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, beforeAll, expect, it } from 'vitest';
-import { modelToXml } from '../../engine/test/support/model-language.js';
-import { startEmbeddedApi } from '../../rest/test/embedded-api.js';
-import { deployed, send } from '../../rest/test/rest-calls.js';
-import { run } from './run-in-process.js';
+import { modelToXml } from '@grevy/test-support/models/model-language';
+import { startEmbeddedApi } from '@grevy/test-support/server/embedded-api';
+import { deployed, send } from '@grevy/test-support/rest/rest-calls';
+import { run } from '@grevy/test-support/processes/run-in-process';
 
 const model = (attributes: string) =>
   modelToXml(`process p

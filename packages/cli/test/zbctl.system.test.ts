@@ -2,11 +2,10 @@ import { mkdtemp, writeFile, chmod } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-import { run as runProgram, startProgram, type Finished } from '../../grevy/test/run-program.js';
-import { startServer, type RunningServer } from '../../grevy/test/running-server.js';
-import { run } from './run-in-process.js';
-
-const ORDER = new URL('../../grevy/test/models/order.bpmn', import.meta.url).pathname;
+import { run as runProgram, startProgram, type Finished } from '@grevy/test-support/processes/run-program';
+import { startServer, type RunningServer } from '@grevy/test-support/server/running-server';
+import { run } from '@grevy/test-support/processes/run-in-process';
+import { ORDER_FILE } from '@grevy/test-support/models/order-file';
 
 let server: RunningServer;
 const zbctl = (...args: readonly string[]): Promise<Finished> =>
@@ -35,19 +34,19 @@ const activate = async (): Promise<readonly Job[]> => {
 
 beforeAll(async () => {
   server = await startServer(['--ephemeral']);
-  await zbctl('deploy', 'resource', ORDER);
+  await zbctl('deploy', 'resource', ORDER_FILE);
 });
 afterAll(() => server.stop());
 
 describe('zbctl', () => {
   it('deploys, and names a resource after its path or as told', async () => {
-    expect(await json('deploy', 'resource', ORDER)).toMatchObject({
-      deployments: [{ process: { bpmnProcessId: 'order', version: 1, resourceName: ORDER } }],
+    expect(await json('deploy', 'resource', ORDER_FILE)).toMatchObject({
+      deployments: [{ process: { bpmnProcessId: 'order', version: 1, resourceName: ORDER_FILE } }],
     });
-    expect(await json('deploy', 'resource', ORDER, '--resourceNames', 'other.bpmn')).toMatchObject({
+    expect(await json('deploy', 'resource', ORDER_FILE, '--resourceNames', 'other.bpmn')).toMatchObject({
       deployments: [{ process: { resourceName: 'other.bpmn' } }],
     });
-    expect(await json('deploy', ORDER, '--resourceNames=third.bpmn')).toMatchObject({
+    expect(await json('deploy', ORDER_FILE, '--resourceNames=third.bpmn')).toMatchObject({
       processes: [{ resourceName: 'third.bpmn' }],
     });
   });

@@ -4,6 +4,7 @@ import type { AddressInfo } from 'node:net';
 import { afterEach, beforeEach, expect, it } from 'vitest';
 import { GrevyClient } from '../src/index.js';
 import { HTTP2_ENVIRONMENT } from './http2-environment.js';
+import { until } from '@grevy/test-support/waiting/until';
 
 let gateway: Http2Server;
 let agents: unknown[];
@@ -40,10 +41,6 @@ function refuse(): void {
     const headers = { ':status': 200, 'content-type': 'application/grpc', 'grpc-status': '12' };
     stream.respond(headers, { endStream: true });
   }
-}
-
-async function until(isTrue: () => boolean): Promise<void> {
-  while (!isTrue()) await new Promise((resolve) => setTimeout(resolve, 5));
 }
 
 it('carries calls in the order in which they were made, streams and others alike', async () => {

@@ -5,6 +5,7 @@ import { errorOutput } from '../src/error-output.js';
 import { GrevyClient, JobWorker } from '../src/index.js';
 import { RawGateway, answerOk } from './grpc/raw-gateway.js';
 import { gatewayWithoutStreams, job } from './job-gateway.js';
+import { until } from '@grevy/test-support/waiting/until';
 
 let printed: MockInstance<typeof console.error>;
 
@@ -14,10 +15,6 @@ beforeEach(() => {
 afterEach(() => vi.restoreAllMocks());
 
 const lines = (): string[] => printed.mock.calls.map(([line]) => String(line));
-
-async function until(isTrue: () => boolean): Promise<void> {
-  while (!isTrue()) await new Promise((resolve) => setTimeout(resolve, 5));
-}
 
 it('errors of handlers are printed, each with its job and its place in the code', async () => {
   const jobs = [job('1'), job('2')];

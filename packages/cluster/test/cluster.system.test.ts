@@ -6,10 +6,10 @@ import { readFile, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { connect } from '@nats-io/transport-node';
 import { afterEach, beforeEach, describe, expect, test } from 'vitest';
-import { bytesOf, leadAtEnd } from '../../log/test/conformance/partition-log.js';
+import { bytesOf, leadAtEnd } from '@grevy/test-support/log/partition-log';
 import type { Cluster } from '../src/open-cluster.js';
-import { NATS_SERVER } from './nats-program.js';
-import { TestCluster } from './test-cluster.js';
+import { NATS_SERVER } from '@grevy/test-support/nats/nats-program';
+import { TestCluster } from '@grevy/test-support/nats/test-cluster';
 
 const POSITION = { position: 7, epoch: 2, batchNumber: 5, entry: 12, hash: randomBytes(16) };
 

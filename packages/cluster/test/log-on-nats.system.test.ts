@@ -1,8 +1,8 @@
 /** The log on a real `nats-server`, which must do what every log does. */
 import { describe } from 'vitest';
-import { describePartitionLog, type PartitionLogFixture } from '../../log/test/conformance/partition-log.js';
-import { NATS_SERVER } from './nats-program.js';
-import { TestCluster } from './test-cluster.js';
+import { describePartitionLog, type PartitionLogFixture } from '@grevy/test-support/log/partition-log';
+import { NATS_SERVER } from '@grevy/test-support/nats/nats-program';
+import { TestCluster } from '@grevy/test-support/nats/test-cluster';
 
 describe.skipIf(NATS_SERVER === undefined)('one broker', () => {
   describePartitionLog('the log on NATS JetStream', async (): Promise<PartitionLogFixture> => {

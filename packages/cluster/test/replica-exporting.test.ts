@@ -5,8 +5,8 @@ import { mkdtemp, readFile, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeEach, expect, test } from 'vitest';
-import { RECORDING_EXPORTER, timerRecord } from '../../broker/test/exporting/exporting-partition.js';
-import { ManualClock } from '../../broker/test/support/manual-clock.js';
+import { RECORDING_EXPORTER, timerRecord } from '@grevy/test-support/broker/exporting-partition';
+import { ManualClock } from '@grevy/test-support/broker/manual-clock';
 import {
   BUSY_FOLLOWER_RECORDS,
   FOLLOWER_EXPORT_DELAY_MS,

@@ -1,6 +1,6 @@
 // Models with AI agents, as the Modeler's templates write them, and a language model on loopback that follows a script.
-import { escapeXml, type Task, taskExtensions } from './connector-harness.js';
-import { startTarget } from './loopback-target.js';
+import { escapeXml, type Task, taskExtensions } from '@grevy/test-support/connectors/connector-harness';
+import { startTarget } from '@grevy/test-support/network/loopback-target';
 
 const COLLECTION =
   'outputCollection="toolCallResults" outputElement="={id: toolCall._meta.id, name: toolCall._meta.name, content: toolCallResult}"';

@@ -12,7 +12,13 @@ import {
   startLanguageModel,
   WEATHER,
 } from './agent-models.js';
-import { type Harness, processXml, startHarness, startTarget, taskExtensions } from './connector-harness.js';
+import {
+  type Harness,
+  processXml,
+  startHarness,
+  startTarget,
+  taskExtensions,
+} from '@grevy/test-support/connectors/connector-harness';
 
 const KEY = 'sk-7f3a9c1e5b';
 const OTHER_SECRET = 'bank-4d2e8a6c';

@@ -1,12 +1,12 @@
 // Results are business data: only what was sent as a credential is masked in them. Errors and logs lose every secret.
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-import { KAFKA_CONSUMER, KAFKA_PRODUCER } from '../../connector-kafka/src/index.js';
+import { KAFKA_CONSUMER, KAFKA_PRODUCER } from '@grevy/test-support/connectors/kafka-connectors';
 import { BUILT_IN_CONNECTORS } from '../src/built-in-connectors.js';
 import { BUILT_IN_INBOUND_CONNECTORS } from '../src/inbound/built-in-inbound-connectors.js';
 import { defineConnector, input } from '../src/index.js';
 import { REST_CONNECTOR } from '../src/outbound/rest.js';
 import { testConnector } from '../src/testing/index.js';
-import { startTarget } from './loopback-target.js';
+import { startTarget } from '@grevy/test-support/network/loopback-target';
 
 const A = '{{secrets.A}}';
 const B = '{{secrets.B}}';

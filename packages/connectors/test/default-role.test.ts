@@ -1,12 +1,12 @@
 // On a protected server, the role `connectors` is all that the inbound connectors need.
 import { GrevyClient } from '@grevy/client';
 import { afterAll, beforeAll, expect, it, onTestFinished, vi } from 'vitest';
-import { send } from '../../rest/test/rest-calls.js';
-import { basic, startConfiguredApi } from '../../rest/test/sign-in/configured-api.js';
+import { send } from '@grevy/test-support/rest/rest-calls';
+import { basic, startConfiguredApi } from '@grevy/test-support/server/configured-api';
 import { startConnectors } from '../src/index.js';
-import { processXml } from './connector-models.js';
+import { processXml } from '@grevy/test-support/connectors/connector-models';
 import { catchEvent, message, webhook } from './inbound-models.js';
-import { loopbackResolver, startTarget } from './loopback-target.js';
+import { loopbackResolver, startTarget } from '@grevy/test-support/network/loopback-target';
 
 const INITIAL = 'CAMUNDA_SECURITY_INITIALIZATION';
 

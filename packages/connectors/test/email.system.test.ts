@@ -7,10 +7,14 @@ import { text } from 'node:stream/consumers';
 import tls from 'node:tls';
 import { SMTPServer } from 'smtp-server';
 import { afterAll, beforeAll, describe, expect, it, vi } from 'vitest';
-import { hasOpenssl, makeCertificate } from '../../grevy/test/support/certificates.js';
+import { hasOpenssl, makeCertificate } from '@grevy/test-support/network/certificates';
 import { EMAIL_CONNECTOR } from '../src/outbound/email.js';
 import { MemoryDocuments, testConnector, type TestJob } from '../src/testing/index.js';
-import { type Harness, loopbackResolver, startHarness } from './connector-harness.js';
+import {
+  type Harness,
+  loopbackResolver,
+  startHarness,
+} from '@grevy/test-support/connectors/connector-harness';
 
 const PASSWORD = 'c0rrect horse';
 const mails: { to: string[]; user: unknown; isSecure: boolean; data: string }[] = [];

@@ -1,10 +1,15 @@
 // Connectors as clients of a gateway: with OAuth, for several tenants, with documents, and across a restart.
 import { GrevyClient } from '@grevy/client';
 import { afterAll, beforeAll, describe, expect, it, onTestFinished, vi } from 'vitest';
-import { freePorts } from '../../cluster/test/free-port.js';
-import { startEmbeddedApi } from '../../rest/test/embedded-api.js';
+import { freePorts } from '@grevy/test-support/network/free-port';
+import { startEmbeddedApi } from '@grevy/test-support/server/embedded-api';
 import { defineConnector, input, startConnectors } from '../src/index.js';
-import { loopbackResolver, processXml, startTarget, taskExtensions } from './connector-harness.js';
+import {
+  loopbackResolver,
+  processXml,
+  startTarget,
+  taskExtensions,
+} from '@grevy/test-support/connectors/connector-harness';
 
 const echo = defineConnector({
   type: 'echo',

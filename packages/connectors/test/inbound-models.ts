@@ -1,5 +1,5 @@
 // Inbound elements as the Modeler's templates write them: every setting is a `zeebe:property`.
-import { escapeXml } from './connector-harness.js';
+import { escapeXml } from '@grevy/test-support/connectors/connector-harness';
 
 export type Properties = Record<string, string>;
 

@@ -4,7 +4,12 @@ import { exportJWK, generateKeyPair, SignJWT } from 'jose';
 import { afterAll, beforeAll, describe, expect, it, vi } from 'vitest';
 import { defineInboundConnector, input, startConnectors } from '../src/index.js';
 import { MAX_WEBHOOK_BODY_BYTES, MAX_WEBHOOK_PARTS } from '../src/limits.js';
-import { type Harness, processXml, startHarness, startTarget } from './connector-harness.js';
+import {
+  type Harness,
+  processXml,
+  startHarness,
+  startTarget,
+} from '@grevy/test-support/connectors/connector-harness';
 import {
   boundaryEvent,
   catchEvent,

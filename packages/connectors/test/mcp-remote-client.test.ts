@@ -9,7 +9,7 @@ import {
   startLanguageModel,
   WEATHER,
 } from './agent-models.js';
-import { type Harness, startHarness, taskExtensions } from './connector-harness.js';
+import { type Harness, startHarness, taskExtensions } from '@grevy/test-support/connectors/connector-harness';
 import { startMcpServer } from './mcp-server.js';
 
 const TOKEN = 'token-4d2e8a6c';

@@ -1,6 +1,6 @@
 // An MCP server with sessions, as of the protocol's revision 2025-06-18. It has Streamable HTTP at /http and the older transport at /sse.
 import type { ServerResponse } from 'node:http';
-import { startTarget } from './loopback-target.js';
+import { startTarget } from '@grevy/test-support/network/loopback-target';
 
 const numbers = { type: 'object', properties: { a: { type: 'number' }, b: { type: 'number' } } };
 

@@ -7,7 +7,7 @@ import { MAX_RESPONSE_BYTES, MAX_RESULT_BYTES } from '../src/limits.js';
 import { GRAPHQL_CONNECTOR } from '../src/outbound/graphql.js';
 import { REST_CONNECTOR } from '../src/outbound/rest.js';
 import { MemoryDocuments, testConnector, type TestJob } from '../src/testing/index.js';
-import { loopbackResolver, startTarget } from './loopback-target.js';
+import { loopbackResolver, startTarget } from '@grevy/test-support/network/loopback-target';
 
 let target: Awaited<ReturnType<typeof startTarget>>;
 let other: typeof target;

@@ -3,7 +3,12 @@ import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { SENDGRID_CONNECTOR } from '../src/outbound/sendgrid.js';
 import { SLACK_CONNECTOR } from '../src/outbound/slack.js';
 import { MemoryDocuments, testConnector } from '../src/testing/index.js';
-import { type Harness, loopbackResolver, startHarness, startTarget } from './connector-harness.js';
+import {
+  type Harness,
+  loopbackResolver,
+  startHarness,
+  startTarget,
+} from '@grevy/test-support/connectors/connector-harness';
 
 const TOKEN = 'token-of-the-test';
 const TS = '1503435956.000240';

@@ -1,7 +1,12 @@
 // What every outbound connector does with the jobs of a real engine.
 import { afterAll, beforeAll, expect, it, onTestFinished, vi } from 'vitest';
 import { Completion, ConnectorError, defineConnector, input, startConnectors } from '../src/index.js';
-import { type Harness, startHarness, startTarget, taskExtensions } from './connector-harness.js';
+import {
+  type Harness,
+  startHarness,
+  startTarget,
+  taskExtensions,
+} from '@grevy/test-support/connectors/connector-harness';
 
 let harness: Harness;
 let target: Awaited<ReturnType<typeof startTarget>>;

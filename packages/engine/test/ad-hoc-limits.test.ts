@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest';
 import { MAX_AD_HOC_ACTIVATIONS, MAX_AD_HOC_OUTPUT_ITEMS } from '../src/limits.js';
-import { activateIn, decide } from './support/ad-hoc-steps.js';
-import { EngineDriver } from './support/engine-driver.js';
-import { modelToXml } from './support/model-language.js';
+import { activateIn, decide } from '@grevy/test-support/transcripts/ad-hoc-steps';
+import { EngineDriver } from '@grevy/test-support/engine/engine-driver';
+import { modelToXml } from '@grevy/test-support/models/model-language';
 
 function started(attributes: string, variables = {}, limits = {}): EngineDriver {
   const model = `

@@ -2,8 +2,8 @@
 import { NO_KEY, type JsonDocument, type Key } from '@grevy/protocol';
 import { describe, expect, it } from 'vitest';
 import type { OpenJobStream, PostCommitTask } from '../src/index.js';
-import { EngineDriver } from './support/engine-driver.js';
-import { modelToXml } from './support/model-language.js';
+import { EngineDriver } from '@grevy/test-support/engine/engine-driver';
+import { modelToXml } from '@grevy/test-support/models/model-language';
 
 const MODEL = `
 process p

@@ -1,8 +1,8 @@
 // Process instances whose creator waits for their result (spec 10 §3.2).
 import { NO_KEY, type JsonDocument, type Key } from '@grevy/protocol';
 import { describe, expect, it } from 'vitest';
-import { EngineDriver } from './support/engine-driver.js';
-import { modelToXml } from './support/model-language.js';
+import { EngineDriver } from '@grevy/test-support/engine/engine-driver';
+import { modelToXml } from '@grevy/test-support/models/model-language';
 
 const MODEL = `
 process p

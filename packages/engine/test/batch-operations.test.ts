@@ -2,7 +2,7 @@
 import { makeKey, NO_KEY, partitionOfKey, VALUE_TYPES } from '@grevy/protocol';
 import { expect, test } from 'vitest';
 import { batchOperationSteps, failAbandonedSelection } from '../src/index.js';
-import { batchOperationScene as scene, LIFECYCLE } from './support/batch-operation-scene.js';
+import { batchOperationScene as scene, LIFECYCLE } from '@grevy/test-support/engine/batch-operation-scene';
 
 test.each([1, 3])(
   'with %i partitions, each executes its own items once, also across restarts',

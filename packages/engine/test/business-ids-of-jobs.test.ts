@@ -1,8 +1,8 @@
 // Standalone gateways are upgraded last, and an older one cannot read a job batch that has business ids.
 import { FEATURE_LEVELS, NO_KEY, requiredFeatureLevel } from '@grevy/protocol';
 import { expect, it } from 'vitest';
-import { EngineDriver } from './support/engine-driver.js';
-import { modelToXml } from './support/model-language.js';
+import { EngineDriver } from '@grevy/test-support/engine/engine-driver';
+import { modelToXml } from '@grevy/test-support/models/model-language';
 
 function activated(businessIds: readonly string[], fetchesBusinessIds: boolean) {
   const engine = new EngineDriver();

@@ -1,8 +1,8 @@
 import { NO_KEY } from '@grevy/protocol';
 import { expect, test } from 'vitest';
-import { EngineDriver } from './support/engine-driver.js';
-import { modelToXml } from './support/model-language.js';
-import { replayedState } from './support/replay.js';
+import { EngineDriver } from '@grevy/test-support/engine/engine-driver';
+import { modelToXml } from '@grevy/test-support/models/model-language';
+import { replayedState } from '@grevy/test-support/engine/replay';
 
 const ROUNDS = 1_000;
 

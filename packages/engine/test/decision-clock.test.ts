@@ -1,7 +1,7 @@
 // Decisions read the system's clock, expressions of processes the engine's (spec 14 §7.2).
 import { NO_KEY } from '@grevy/protocol';
 import { expect, it } from 'vitest';
-import { EngineDriver } from './support/engine-driver.js';
+import { EngineDriver } from '@grevy/test-support/engine/engine-driver';
 
 const MODEL = `<definitions xmlns="https://www.omg.org/spec/DMN/20191111/MODEL/" id="g" name="G" namespace="n">
   <decision id="d" name="D"><literalExpression><text>today()</text></literalExpression></decision>

@@ -3,8 +3,8 @@ import { makeKey, NO_KEY, VALUE_TYPES, type AnyRecord, type ValueOf } from '@gre
 import { describe, expect, it } from 'vitest';
 import { Engine, EngineState } from '../src/index.js';
 import { DecisionModels } from '../src/state/decision-models.js';
-import { EngineDriver } from './support/engine-driver.js';
-import { modelToXml } from './support/model-language.js';
+import { EngineDriver } from '@grevy/test-support/engine/engine-driver';
+import { modelToXml } from '@grevy/test-support/models/model-language';
 
 const NAMESPACE = 'https://www.omg.org/spec/DMN/20191111/MODEL/';
 const DMN = `<definitions xmlns="${NAMESPACE}" id="graph" name="Graph" namespace="http://grevy.test">

@@ -1,8 +1,8 @@
 // The deployment key that versions record, and what becomes of versions of older releases (spec 30 §6.3).
 import { FEATURE_LEVELS, NO_KEY } from '@grevy/protocol';
 import { expect, it } from 'vitest';
-import { EngineDriver } from './support/engine-driver.js';
-import { modelToXml } from './support/model-language.js';
+import { EngineDriver } from '@grevy/test-support/engine/engine-driver';
+import { modelToXml } from '@grevy/test-support/models/model-language';
 
 const file = (resourceName, text) => ({ resourceName, resource: new TextEncoder().encode(text) });
 const dmn = (extensions) =>

@@ -1,10 +1,10 @@
 // What holds only where two features meet. Each feature's own rules are in its transcripts.
 import { NO_KEY } from '@grevy/protocol';
 import { describe, expect, test } from 'vitest';
-import { EngineDriver } from './support/engine-driver.js';
-import { modelToXml } from './support/model-language.js';
-import { modify } from './support/modify-step.js';
-import { replayedState } from './support/replay.js';
+import { EngineDriver } from '@grevy/test-support/engine/engine-driver';
+import { modelToXml } from '@grevy/test-support/models/model-language';
+import { modify } from '@grevy/test-support/transcripts/modify-step';
+import { replayedState } from '@grevy/test-support/engine/replay';
 
 /** Deploys the model and creates an instance of its process `p`. */
 function start(model: string, variables = {}) {

@@ -1,8 +1,8 @@
 // What would fill a transcript: the message of a failed job or a thrown error is cut (spec 13 §3.2, §3.3).
 import type { Key } from '@grevy/protocol';
 import { expect, it } from 'vitest';
-import { EngineDriver } from './support/engine-driver.js';
-import { modelToXml } from './support/model-language.js';
+import { EngineDriver } from '@grevy/test-support/engine/engine-driver';
+import { modelToXml } from '@grevy/test-support/models/model-language';
 
 const MODEL = 'process p\nstart: startEvent\na: serviceTask type=a\nf: start -> a';
 

@@ -1,10 +1,10 @@
 // A signal for which more elements wait than one batch can trigger.
 import { FEATURE_LEVELS, NO_KEY, recordInFormat } from '@grevy/protocol';
 import { expect, test } from 'vitest';
-import { EngineDriver } from './support/engine-driver.js';
-import { modelToXml } from './support/model-language.js';
-import { replayedState } from './support/replay.js';
-import { TestCluster } from './support/test-cluster.js';
+import { EngineDriver } from '@grevy/test-support/engine/engine-driver';
+import { modelToXml } from '@grevy/test-support/models/model-language';
+import { replayedState } from '@grevy/test-support/engine/replay';
+import { TestCluster } from '@grevy/test-support/engine/test-cluster';
 
 const WAITING = 110;
 const limits = { maxBatchBytes: 30_000 };

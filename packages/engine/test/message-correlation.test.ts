@@ -1,8 +1,8 @@
 // A correlation ends once, with its true outcome, whatever happens while its message is on the way (spec 30 §11).
 import { NO_KEY, subscriptionPartition } from '@grevy/protocol';
 import { expect, test } from 'vitest';
-import { modelToXml } from './support/model-language.js';
-import { TestCluster } from './support/test-cluster.js';
+import { modelToXml } from '@grevy/test-support/models/model-language';
+import { TestCluster } from '@grevy/test-support/engine/test-cluster';
 
 /** Two processes wait on partition 1 for a message of partition 2, which is held on its way to them. */
 function correlating() {

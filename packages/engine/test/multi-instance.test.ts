@@ -3,8 +3,8 @@ import type { Key } from '@grevy/protocol';
 import { describe, expect, it } from 'vitest';
 import { MAX_CHILDREN_PER_BATCH_COMMAND, MIN_REMEMBERED_ITEMS } from '../src/limits.js';
 import type { EngineLimits } from '../src/index.js';
-import { EngineDriver } from './support/engine-driver.js';
-import { modelToXml } from './support/model-language.js';
+import { EngineDriver } from '@grevy/test-support/engine/engine-driver';
+import { modelToXml } from '@grevy/test-support/models/model-language';
 
 function start(
   activity: string,

@@ -2,8 +2,8 @@
 import type { Key } from '@grevy/protocol';
 import { describe, expect, it, vi } from 'vitest';
 import { MAX_TERMINATED_CALL_DEPTH } from '../src/limits.js';
-import { EngineDriver } from './support/engine-driver.js';
-import { modelToXml } from './support/model-language.js';
+import { EngineDriver } from '@grevy/test-support/engine/engine-driver';
+import { modelToXml } from '@grevy/test-support/models/model-language';
 
 const MODEL = `
 process p

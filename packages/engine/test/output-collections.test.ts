@@ -1,7 +1,7 @@
 // Long output collections are logged item by item (ADR 171).
 import { FEATURE_LEVELS, isListUpdate, listWindowEnd, UpdatedLists } from '@grevy/protocol';
 import { expect, it } from 'vitest';
-import { completeItems, startLongLoop } from './support/long-loop.js';
+import { completeItems, startLongLoop } from '@grevy/test-support/engine/long-loop';
 
 const ITEMS = 120;
 

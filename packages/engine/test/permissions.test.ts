@@ -1,7 +1,7 @@
 // A command that carries permissions passes only a handler that compares them (ADR 179).
 import { NO_KEY } from '@grevy/protocol';
 import { expect, test } from 'vitest';
-import { EngineDriver } from './support/engine-driver.js';
+import { EngineDriver } from '@grevy/test-support/engine/engine-driver';
 
 test('a restricted sender is refused by a handler without a guard', () => {
   const driver = new EngineDriver();

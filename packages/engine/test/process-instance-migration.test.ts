@@ -2,10 +2,10 @@
 // to try again; in either case the log tells the whole state, and nothing is left behind in the end.
 import { FEATURE_LEVELS, NO_KEY, type Key } from '@grevy/protocol';
 import { describe, expect, it } from 'vitest';
-import { EngineDriver } from './support/engine-driver.js';
-import { modelToXml } from './support/model-language.js';
+import { EngineDriver } from '@grevy/test-support/engine/engine-driver';
+import { modelToXml } from '@grevy/test-support/models/model-language';
 import { strangersIn } from './support/one-definition.js';
-import { replayedState } from './support/replay.js';
+import { replayedState } from '@grevy/test-support/engine/replay';
 
 const OLD = `
 process old

@@ -1,9 +1,9 @@
 // A purge deletes the state of all partitions, and nothing from before it reaches what comes after (ADR 154).
 import { NO_KEY } from '@grevy/protocol';
 import { expect, it } from 'vitest';
-import { EngineDriver } from './support/engine-driver.js';
-import { modelToXml } from './support/model-language.js';
-import { TestCluster } from './support/test-cluster.js';
+import { EngineDriver } from '@grevy/test-support/engine/engine-driver';
+import { modelToXml } from '@grevy/test-support/models/model-language';
+import { TestCluster } from '@grevy/test-support/engine/test-cluster';
 
 const ORDER = `process order
   start: startEvent

@@ -5,11 +5,11 @@ import { isDeepStrictEqual } from 'node:util';
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { HostileClient } from './support/hostile-client.js';
-import { leftovers, violationsOf } from './support/nothing-twice.js';
-import { processArbitrary } from './support/random-block.js';
-import { RandomClient, type Roll } from './support/random-client.js';
-import { replayedState } from './support/replay.js';
-import { TestCluster } from './support/test-cluster.js';
+import { leftovers, violationsOf } from '@grevy/test-support/engine/nothing-twice';
+import { processArbitrary } from '@grevy/test-support/models/random-block';
+import { RandomClient, type Roll } from '@grevy/test-support/engine/random-client';
+import { replayedState } from '@grevy/test-support/engine/replay';
+import { TestCluster } from '@grevy/test-support/engine/test-cluster';
 
 const RUNS = Number(process.env['GREVY_RANDOM_RUNS'] ?? 30);
 const STEPS = 60;

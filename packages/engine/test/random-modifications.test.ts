@@ -3,10 +3,10 @@
 import fc from 'fast-check';
 import { NO_KEY, type Key } from '@grevy/protocol';
 import { describe, expect, it } from 'vitest';
-import { EngineDriver } from './support/engine-driver.js';
-import { blockArbitrary, type Block } from './support/random-block.js';
-import { resourcesOf } from './support/random-process.js';
-import { replayedState } from './support/replay.js';
+import { EngineDriver } from '@grevy/test-support/engine/engine-driver';
+import { blockArbitrary, type Block } from '@grevy/test-support/models/random-block';
+import { resourcesOf } from '@grevy/test-support/models/random-process';
+import { replayedState } from '@grevy/test-support/engine/replay';
 
 const RUNS = Number(process.env['GREVY_RANDOM_RUNS'] ?? 100);
 const STEPS = 12;

@@ -4,12 +4,12 @@
 import { isDeepStrictEqual } from 'node:util';
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { leftovers, messagesCorrelatedTwice, violationsOf } from './support/nothing-twice.js';
-import { processArbitrary } from './support/random-block.js';
+import { leftovers, messagesCorrelatedTwice, violationsOf } from '@grevy/test-support/engine/nothing-twice';
+import { processArbitrary } from '@grevy/test-support/models/random-block';
 import type { EngineState } from '../src/index.js';
-import { RandomClient, type Roll } from './support/random-client.js';
-import { replayedState } from './support/replay.js';
-import { TestCluster, type NetworkFaults } from './support/test-cluster.js';
+import { RandomClient, type Roll } from '@grevy/test-support/engine/random-client';
+import { replayedState } from '@grevy/test-support/engine/replay';
+import { TestCluster, type NetworkFaults } from '@grevy/test-support/engine/test-cluster';
 
 const RUNS = Number(process.env['GREVY_RANDOM_RUNS'] ?? 35);
 /** A failure is shown with its seed at once; looking for a smaller one takes minutes. */

@@ -11,8 +11,8 @@ import {
   START,
   tasks,
   timers,
-} from './support/costly-files.js';
-import { EngineDriver } from './support/engine-driver.js';
+} from '@grevy/test-support/models/costly-files';
+import { EngineDriver } from '@grevy/test-support/engine/engine-driver';
 
 const extended = (extensions) => `<extensionElements>${extensions}</extensionElements>`;
 const mapped = (mapping, id = 't') =>

@@ -1,8 +1,8 @@
 // Sizes are those of the reference: bytes of MessagePack, not characters of JSON (spec 10 §1.2.2).
 import { NO_KEY, type JsonDocument } from '@grevy/protocol';
 import { describe, expect, it } from 'vitest';
-import { EngineDriver } from './support/engine-driver.js';
-import { modelToXml } from './support/model-language.js';
+import { EngineDriver } from '@grevy/test-support/engine/engine-driver';
+import { modelToXml } from '@grevy/test-support/models/model-language';
 
 const MODEL = `
 process p

@@ -1,9 +1,9 @@
 // What transcripts cannot show about deletion: banned instances, and commands that come again late (spec 14 §4, §5).
 import { NO_KEY, type AnyRecord, type Key } from '@grevy/protocol';
 import { expect, it } from 'vitest';
-import { EngineDriver } from './support/engine-driver.js';
-import { modelToXml } from './support/model-language.js';
-import { TestCluster } from './support/test-cluster.js';
+import { EngineDriver } from '@grevy/test-support/engine/engine-driver';
+import { modelToXml } from '@grevy/test-support/models/model-language';
+import { TestCluster } from '@grevy/test-support/engine/test-cluster';
 
 const MODEL = 'process p\nstart: startEvent\na: serviceTask type=a\nf: start -> a';
 

@@ -2,7 +2,7 @@
 import { NO_KEY } from '@grevy/protocol';
 import { expect, it } from 'vitest';
 import { querySignOut } from '../src/index.js';
-import { EngineDriver } from './support/engine-driver.js';
+import { EngineDriver } from '@grevy/test-support/engine/engine-driver';
 
 const signOut = (engine, sessionId, expiresAt) =>
   engine.send('SIGN_OUT', 'CREATE', NO_KEY, { sessionId, expiresAt });

@@ -1,8 +1,8 @@
 // Static text in a model is a string as it is written, also where it looks like a number (spec 10 §5.5).
 import { FEATURE_LEVELS } from '@grevy/protocol';
 import { describe, expect, it } from 'vitest';
-import { EngineDriver } from './support/engine-driver.js';
-import { modelToXml } from './support/model-language.js';
+import { EngineDriver } from '@grevy/test-support/engine/engine-driver';
+import { modelToXml } from '@grevy/test-support/models/model-language';
 
 const file = (resourceName, text) => ({ resourceName, resource: new TextEncoder().encode(text) });
 const model = (text) => file('p.bpmn', modelToXml(text));

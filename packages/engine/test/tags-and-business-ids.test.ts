@@ -1,9 +1,9 @@
 // Which tags and business ids a new instance may have, and when a business id is taken (spec 30 §7.1, §7.2).
 import { NO_KEY } from '@grevy/protocol';
 import { describe, expect, it } from 'vitest';
-import { EngineDriver } from './support/engine-driver.js';
-import { modelToXml } from './support/model-language.js';
-import { resourceNamed } from './support/resource-steps.js';
+import { EngineDriver } from '@grevy/test-support/engine/engine-driver';
+import { modelToXml } from '@grevy/test-support/models/model-language';
+import { resourceNamed } from '@grevy/test-support/transcripts/resource-steps';
 
 const task = (id) =>
   `process ${id}\nstart-${id}: startEvent\ntask-${id}: serviceTask type=work\nf-${id}: start-${id} -> task-${id}\n`;

@@ -1,8 +1,8 @@
 // What still happens in a scope that terminates, while its children wait for their turn to.
 import { NO_KEY, type JsonDocument, type Key } from '@grevy/protocol';
 import { expect, it } from 'vitest';
-import { EngineDriver } from './support/engine-driver.js';
-import { modelToXml } from './support/model-language.js';
+import { EngineDriver } from '@grevy/test-support/engine/engine-driver';
+import { modelToXml } from '@grevy/test-support/models/model-language';
 
 const MODEL = `
 process p

@@ -3,7 +3,7 @@ import { readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { dirname, join, relative } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { describe, expect, it } from 'vitest';
-import { formatTranscript, parseTranscript, runTranscript } from './support/transcript.js';
+import { formatTranscript, parseTranscript, runTranscript } from '@grevy/test-support/transcripts/transcript';
 
 const root = join(dirname(fileURLToPath(import.meta.url)), 'transcripts');
 const files = readdirSync(root, { recursive: true, encoding: 'utf8' })

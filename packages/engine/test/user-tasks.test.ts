@@ -1,8 +1,8 @@
 // What transcripts cannot show about user tasks: restarts, tenants, sizes, and the setting that runs them as jobs (spec 31 §4, §5, §9).
 import { listenerResult, type Key } from '@grevy/protocol';
 import { expect, it } from 'vitest';
-import { EngineDriver } from './support/engine-driver.js';
-import { modelToXml } from './support/model-language.js';
+import { EngineDriver } from '@grevy/test-support/engine/engine-driver';
+import { modelToXml } from '@grevy/test-support/models/model-language';
 
 const model = (attributes = '') => [
   {

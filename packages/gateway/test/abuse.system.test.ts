@@ -12,9 +12,10 @@ import { makeKey } from '@grevy/protocol';
 import { describe, expect, test } from 'vitest';
 import { type ConnectionSettings, DEFAULT_CONNECTION_SETTINGS } from '../src/index.js';
 import { NO_JOBS, batch, created } from './answers.js';
-import { GatewayClient, frame, givenGateway, requestBytes, until } from './gateway-client.js';
-import { ScriptedBus } from './scripted-bus.js';
-import { SilentLine } from './silent-line.js';
+import { GatewayClient, frame, givenGateway, requestBytes } from '@grevy/test-support/gateway/gateway-client';
+import { until } from '@grevy/test-support/waiting/until';
+import { ScriptedBus } from '@grevy/test-support/gateway/scripted-bus';
+import { SilentLine } from '@grevy/test-support/network/silent-line';
 
 const CREATE = requestBytes('CreateProcessInstance', { bpmnProcessId: 'order', version: -1 });
 const POLL = { type: 'idle', timeout: 1000, maxJobsToActivate: 1, requestTimeout: '600000' };

@@ -3,8 +3,9 @@ import { makeKey } from '@grevy/protocol';
 import { status } from '@grpc/grpc-js';
 import { describe, expect, test } from 'vitest';
 import { NO_JOBS, batch, document, failure, jobAnswer, rejection } from './answers.js';
-import { type Message, givenGateway, until } from './gateway-client.js';
-import { topologyOf } from './scripted-bus.js';
+import { type Message, givenGateway } from '@grevy/test-support/gateway/gateway-client';
+import { until } from '@grevy/test-support/waiting/until';
+import { topologyOf } from '@grevy/test-support/gateway/scripted-bus';
 
 /** A request that does not wait for jobs. */
 const ONCE = { type: 'work', worker: 'w', timeout: '60000', maxJobsToActivate: 5, requestTimeout: '-1' };

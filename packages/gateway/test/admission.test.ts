@@ -5,7 +5,7 @@ import { status } from '@grpc/grpc-js';
 import { afterEach, describe, expect, onTestFinished, test, vi } from 'vitest';
 import { type Authenticate, DEFAULT_CONNECTION_SETTINGS, GrpcError, StatusCode } from '../src/index.js';
 import { created } from './answers.js';
-import { frame, givenGateway, requestBytes } from './gateway-client.js';
+import { frame, givenGateway, requestBytes } from '@grevy/test-support/gateway/gateway-client';
 
 const MEGABYTE = 1024 * 1024;
 const CREATE = '/gateway_protocol.Gateway/CreateProcessInstance';

@@ -6,7 +6,7 @@ import { CommandSender } from '../src/routing/command-sender.js';
 import { Partitions } from '../src/routing/partitions.js';
 import { Tenants } from '../src/tenants.js';
 import { created, failure } from './answers.js';
-import { ScriptedBus } from './scripted-bus.js';
+import { ScriptedBus } from '@grevy/test-support/gateway/scripted-bus';
 
 const BUSY = failure('RESOURCE_EXHAUSTED', 'busy');
 const CREATE = {

@@ -2,7 +2,8 @@
 import { status } from '@grpc/grpc-js';
 import { expect, test } from 'vitest';
 import { NO_JOBS } from './answers.js';
-import { GatewayClient, givenGateway, until } from './gateway-client.js';
+import { GatewayClient, givenGateway } from '@grevy/test-support/gateway/gateway-client';
+import { until } from '@grevy/test-support/waiting/until';
 
 const POLL = { type: 'work', timeout: 1000, maxJobsToActivate: 1, requestTimeout: '600000' };
 const STREAM = { type: 'work', timeout: 1000 };

@@ -3,7 +3,7 @@ import { FULL_ACCESS, makeKey, upgradeNotFinished } from '@grevy/protocol';
 import { expect, onTestFinished, test } from 'vitest';
 import { completeJob } from '../src/commands/complete-job.js';
 import { openGateway } from '../src/gateway-core.js';
-import { ScriptedBus } from './scripted-bus.js';
+import { ScriptedBus } from '@grevy/test-support/gateway/scripted-bus';
 
 test.each([
   ['*', 'done'],

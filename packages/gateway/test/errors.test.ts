@@ -6,8 +6,8 @@ import { status } from '@grpc/grpc-js';
 import protobuf from 'protobufjs';
 import { describe, expect, test } from 'vitest';
 import { failure, rejection } from './answers.js';
-import { givenGateway } from './gateway-client.js';
-import { topologyOf } from './scripted-bus.js';
+import { givenGateway } from '@grevy/test-support/gateway/gateway-client';
+import { topologyOf } from '@grevy/test-support/gateway/scripted-bus';
 
 const { root } = protobuf.parse(
   `syntax = "proto3";

@@ -3,9 +3,9 @@ import { Metadata, status } from '@grpc/grpc-js';
 import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, test } from 'vitest';
 import { DEFAULT_IDENTITY, type IdentitySettings } from '../src/index.js';
 import { created } from './answers.js';
-import { type GatewayClient, givenGateway } from './gateway-client.js';
+import { type GatewayClient, givenGateway } from '@grevy/test-support/gateway/gateway-client';
 import { IdentityService, answers, answersTenants } from './identity-service.js';
-import { CLIENT_ID, OidcIssuer } from './oidc-issuer.js';
+import { CLIENT_ID, OidcIssuer } from '@grevy/test-support/mocks/oidc-issuer';
 
 const NOT_PROVIDED = 'Expected Identity to provide authorized tenants, see cause for details';
 

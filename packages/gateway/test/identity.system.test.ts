@@ -6,8 +6,8 @@ import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, test, vi 
 import { type AuthenticationSettings, DEFAULT_IDENTITY, type IdentitySettings } from '../src/index.js';
 import { ISSUER_OUTAGE_MS } from '../src/limits.js';
 import { NO_JOBS, created, jobAnswer } from './answers.js';
-import { type GatewayClient, givenGateway } from './gateway-client.js';
-import { CLIENT_ID, OidcIssuer, newKey } from './oidc-issuer.js';
+import { type GatewayClient, givenGateway } from '@grevy/test-support/gateway/gateway-client';
+import { CLIENT_ID, OidcIssuer, newKey } from '@grevy/test-support/mocks/oidc-issuer';
 
 const INVALID = 'Failed to parse bearer token, see cause for details';
 

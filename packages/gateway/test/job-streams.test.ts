@@ -4,8 +4,9 @@ import { VirtualRuntime } from '@grevy/runtime';
 import { status } from '@grpc/grpc-js';
 import { describe, expect, test } from 'vitest';
 import { document } from './answers.js';
-import { GatewayClient, givenGateway, until } from './gateway-client.js';
-import { SilentLine } from './silent-line.js';
+import { GatewayClient, givenGateway } from '@grevy/test-support/gateway/gateway-client';
+import { until } from '@grevy/test-support/waiting/until';
+import { SilentLine } from '@grevy/test-support/network/silent-line';
 
 const STREAM = { type: 'work', worker: 'w', timeout: '60000', fetchVariable: ['a'] };
 

@@ -11,7 +11,7 @@ import { StartPartitions } from '../src/jobs/start-partitions.js';
 import { SILENT } from '../src/logger.js';
 import { Partitions } from '../src/routing/partitions.js';
 import { NO_JOBS } from './answers.js';
-import { ScriptedBus, topologyOf } from './scripted-bus.js';
+import { ScriptedBus, topologyOf } from '@grevy/test-support/gateway/scripted-bus';
 
 const request = {
   jobType: 'work',

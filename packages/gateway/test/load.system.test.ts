@@ -2,7 +2,8 @@
 import { makeKey } from '@grevy/protocol';
 import { expect, test } from 'vitest';
 import { NO_JOBS, batch } from './answers.js';
-import { GatewayClient, givenGateway, until } from './gateway-client.js';
+import { GatewayClient, givenGateway } from '@grevy/test-support/gateway/gateway-client';
+import { until } from '@grevy/test-support/waiting/until';
 
 const CONNECTIONS = 200;
 const POLLS_PER_CONNECTION = 50;

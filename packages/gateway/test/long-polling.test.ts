@@ -4,8 +4,9 @@ import { type CommandOutcome, makeKey } from '@grevy/protocol';
 import { status } from '@grpc/grpc-js';
 import { describe, expect, test } from 'vitest';
 import { NO_JOBS, batch, failure, jobAnswer } from './answers.js';
-import { frame, givenGateway, requestBytes, until } from './gateway-client.js';
-import { type ScriptedBus, topologyOf } from './scripted-bus.js';
+import { frame, givenGateway, requestBytes } from '@grevy/test-support/gateway/gateway-client';
+import { until } from '@grevy/test-support/waiting/until';
+import { type ScriptedBus, topologyOf } from '@grevy/test-support/gateway/scripted-bus';
 
 const WAIT = { type: 'work', worker: 'w', timeout: '60000', maxJobsToActivate: 1, requestTimeout: '600000' };
 const SETTINGS = { enabled: true, timeoutMs: 10_000, probeTimeoutMs: 600_000, minEmptyResponses: 3 };

@@ -4,8 +4,9 @@ import { makeKey, VALUE_TYPES } from '@grevy/protocol';
 import { expect, test } from 'vitest';
 import { type GatewayObserver, GrpcError, StatusCode } from '../src/index.js';
 import { NO_JOBS, created, failure } from './answers.js';
-import { givenGateway, until } from './gateway-client.js';
-import { topologyOf } from './scripted-bus.js';
+import { givenGateway } from '@grevy/test-support/gateway/gateway-client';
+import { until } from '@grevy/test-support/waiting/until';
+import { topologyOf } from '@grevy/test-support/gateway/scripted-bus';
 
 class Notes implements GatewayObserver {
   readonly seen: string[] = [];

@@ -2,7 +2,7 @@
 import { FULL_ACCESS } from '@grevy/protocol';
 import { SYSTEM_RUNTIME } from '@grevy/runtime';
 import { afterAll, describe, expect, it, onTestFinished, vi } from 'vitest';
-import { NESTED_LOOPS, tasks, timers } from '../../engine/test/support/costly-files.js';
+import { NESTED_LOOPS, tasks, timers } from '@grevy/test-support/models/costly-files';
 import { deployResources } from '../dist/commands/deploy-resources.js';
 import { StatusCode } from '../dist/grpc/status.js';
 import { READER_THREAD_LIMITS } from '../dist/limits.js';

@@ -3,7 +3,7 @@ import { Metadata, status } from '@grpc/grpc-js';
 import { describe, expect, test } from 'vitest';
 import { MAX_TIMER_MS } from '../src/limits.js';
 import { encodingError, headerListBytes, refusalOf, timeoutMsOf } from '../src/grpc/request-headers.js';
-import { givenGateway } from './gateway-client.js';
+import { givenGateway } from '@grevy/test-support/gateway/gateway-client';
 
 describe('of all requests', () => {
   test.each([

@@ -3,8 +3,9 @@ import { VALUE_TYPES, makeKey } from '@grevy/protocol';
 import { status } from '@grpc/grpc-js';
 import { describe, expect, test } from 'vitest';
 import { created, failure, jobAnswer, rejection } from './answers.js';
-import { givenGateway, until } from './gateway-client.js';
-import { topologyOf } from './scripted-bus.js';
+import { givenGateway } from '@grevy/test-support/gateway/gateway-client';
+import { until } from '@grevy/test-support/waiting/until';
+import { topologyOf } from '@grevy/test-support/gateway/scripted-bus';
 
 const CREATE = { bpmnProcessId: 'order', version: -1 };
 const COMPLETE = { jobKey: '2251799813685250' };

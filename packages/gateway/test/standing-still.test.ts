@@ -3,7 +3,8 @@ import { VALUE_TYPES, makeKey } from '@grevy/protocol';
 import { VirtualRuntime } from '@grevy/runtime';
 import { expect, test } from 'vitest';
 import { jobAnswer } from './answers.js';
-import { givenGateway, until } from './gateway-client.js';
+import { givenGateway } from '@grevy/test-support/gateway/gateway-client';
+import { until } from '@grevy/test-support/waiting/until';
 
 test('a client that stands still for an hour keeps its connection, its calls and its streams', async () => {
   const runtime = new VirtualRuntime();

@@ -4,7 +4,7 @@ import { Metadata, status } from '@grpc/grpc-js';
 import { describe, expect, test } from 'vitest';
 import { GrpcError, StatusCode } from '../src/index.js';
 import { NO_JOBS, created, jobAnswer } from './answers.js';
-import { givenGateway } from './gateway-client.js';
+import { givenGateway } from '@grevy/test-support/gateway/gateway-client';
 
 const CREATE = { bpmnProcessId: 'order', version: -1 };
 

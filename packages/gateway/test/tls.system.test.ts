@@ -11,7 +11,8 @@ import { DEFAULT_CONNECTION_SETTINGS } from '../src/connection-settings.js';
 import { NO_TLS, type TlsKeys, type TlsSettings, readTlsKeys } from '../src/index.js';
 import { SILENT } from '../src/logger.js';
 import { followTlsFiles } from '../src/tls-reload.js';
-import { givenGateway, until } from './gateway-client.js';
+import { givenGateway } from '@grevy/test-support/gateway/gateway-client';
+import { until } from '@grevy/test-support/waiting/until';
 
 const hasOpenssl = spawnSync('openssl', ['version']).status === 0;
 if (!hasOpenssl) console.log('Tests of TLS are skipped: there is no openssl to make certificates with');

@@ -5,7 +5,7 @@ import { Metadata, status } from '@grpc/grpc-js';
 import { SignJWT, exportJWK, generateKeyPair, type CryptoKey, type JWK } from 'jose';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { DEFAULT_IDENTITY } from '../src/index.js';
-import { givenGateway } from './gateway-client.js';
+import { givenGateway } from '@grevy/test-support/gateway/gateway-client';
 
 const ISSUER = 'https://issuer.example.com';
 

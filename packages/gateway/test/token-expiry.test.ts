@@ -3,8 +3,8 @@ import { status } from '@grpc/grpc-js';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { DEFAULT_IDENTITY } from '../src/index.js';
 import { batch } from './answers.js';
-import { givenGateway } from './gateway-client.js';
-import { OidcIssuer } from './oidc-issuer.js';
+import { givenGateway } from '@grevy/test-support/gateway/gateway-client';
+import { OidcIssuer } from '@grevy/test-support/mocks/oidc-issuer';
 
 let issuer: OidcIssuer;
 beforeAll(async () => void (issuer = await OidcIssuer.start()));

@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
-import { givenGateway } from './gateway-client.js';
-import { topologyOf } from './scripted-bus.js';
+import { givenGateway } from '@grevy/test-support/gateway/gateway-client';
+import { topologyOf } from '@grevy/test-support/gateway/scripted-bus';
 
 describe('Topology', () => {
   test('tells the cluster: roles, health, versions', async () => {

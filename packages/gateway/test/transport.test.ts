@@ -8,8 +8,9 @@ import { Metadata, status } from '@grpc/grpc-js';
 import { describe, expect, test } from 'vitest';
 import { startGateway } from '../src/index.js';
 import { NO_JOBS, created, jobAnswer } from './answers.js';
-import { GatewayClient, frame, givenGateway, requestBytes, until } from './gateway-client.js';
-import { ScriptedBus } from './scripted-bus.js';
+import { GatewayClient, frame, givenGateway, requestBytes } from '@grevy/test-support/gateway/gateway-client';
+import { until } from '@grevy/test-support/waiting/until';
+import { ScriptedBus } from '@grevy/test-support/gateway/scripted-bus';
 
 const COMPLETE = '/gateway_protocol.Gateway/CompleteJob';
 const TOPOLOGY = '/gateway_protocol.Gateway/Topology';

@@ -3,8 +3,8 @@ import { type CommandOutcome, JSON_NULL, NO_KEY, VALUE_TYPES, makeKey } from '@g
 import { status } from '@grpc/grpc-js';
 import { describe, expect, test } from 'vitest';
 import { PROCESS_KEY, created, document, jobAnswer } from './answers.js';
-import { givenGateway } from './gateway-client.js';
-import { topologyOf } from './scripted-bus.js';
+import { givenGateway } from '@grevy/test-support/gateway/gateway-client';
+import { topologyOf } from '@grevy/test-support/gateway/scripted-bus';
 
 /** Key of partition 200: beyond 2^53 on the wire. */
 const JOB_KEY = makeKey(200, 7);

@@ -3,7 +3,7 @@ import { FULL_ACCESS, makeKey, upgradeNotFinished } from '@grevy/protocol';
 import { expect, onTestFinished, test } from 'vitest';
 import { updateJob } from '../src/commands/update-job.js';
 import { openGateway } from '../src/gateway-core.js';
-import { ScriptedBus } from './scripted-bus.js';
+import { ScriptedBus } from '@grevy/test-support/gateway/scripted-bus';
 
 test.each([
   [{ retries: 2 }, 'done', ['UPDATE', 'UPDATE_RETRIES']],

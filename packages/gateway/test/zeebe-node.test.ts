@@ -3,7 +3,8 @@ import { NO_KEY, VALUE_TYPES, makeKey } from '@grevy/protocol';
 import { expect, test } from 'vitest';
 import { ZBClient } from 'zeebe-node';
 import { NO_JOBS, batch, created, document, jobAnswer } from './answers.js';
-import { givenGateway, until } from './gateway-client.js';
+import { givenGateway } from '@grevy/test-support/gateway/gateway-client';
+import { until } from '@grevy/test-support/waiting/until';
 
 test('zeebe-node 8.3: topology, deploy, create, activate, complete by a worker', async () => {
   const { address, bus } = await givenGateway();

@@ -4,8 +4,8 @@ import { Broker, threadChannel } from '@grevy/broker';
 import { RemoteBus, startGateway } from '@grevy/gateway';
 import { SYSTEM_RUNTIME } from '@grevy/runtime';
 import { afterEach, expect, it } from 'vitest';
-import { chargeProcess } from './clients/models/charge-process.js';
-import { GatewayCalls } from './support/gateway-calls.js';
+import { chargeProcess } from '@grevy/test-support/models/charge-process';
+import { GatewayCalls } from '@grevy/test-support/gateway/gateway-calls';
 
 const quiet = () => undefined;
 const ending: (() => unknown)[] = [];

@@ -4,8 +4,8 @@ import { startGateway, type GatewayHandle } from '@grevy/gateway';
 import { status } from '@grpc/grpc-js';
 import { pino } from 'pino';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-import { ORDER_PROCESS } from './clients/models/order-process.js';
-import { GatewayCalls } from './support/gateway-calls.js';
+import { ORDER_PROCESS } from '@grevy/test-support/models/order-process';
+import { GatewayCalls } from '@grevy/test-support/gateway/gateway-calls';
 
 const TOTAL = { variables: '{"total":500}' };
 const JOBS = { type: 'ship', timeout: 60_000, maxJobsToActivate: 10, requestTimeout: -1 };

@@ -4,7 +4,7 @@ import { connect, createServer, type AddressInfo, type Server, type Socket } fro
 import fc from 'fast-check';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import { ClientConnection, type StreamEnd } from '../src/index.js';
-import { frame } from './raw-frames.js';
+import { frame } from '@grevy/test-support/network/raw-frames';
 
 const SETTINGS = frame(4, 0, 0);
 const HEADERS = { ':method': 'POST', ':scheme': 'http', ':path': '/', ':authority': 'test' };

@@ -7,7 +7,7 @@ import { HeaderDecoder } from '../src/hpack/header-decoder.js';
 import { HeaderEncoder } from '../src/hpack/header-encoder.js';
 import { ServerConnection } from '../src/index.js';
 import { MemorySocket } from './memory-socket.js';
-import { frame, PREFACE } from './raw-frames.js';
+import { frame, PREFACE } from '@grevy/test-support/network/raw-frames';
 
 const RUNS = Number(process.env['GREVY_RANDOM_RUNS'] ?? 1_000);
 const REQUEST = { ':method': 'POST', ':scheme': 'http', ':path': '/a', ':authority': 'test', te: 'trailers' };

@@ -7,7 +7,7 @@ import { HeaderDecoder } from '../src/hpack/header-decoder.js';
 import { HeaderEncoder } from '../src/hpack/header-encoder.js';
 import { ServerConnection, type ServerConnectionOptions, type ServerStream } from '../src/index.js';
 import { HEADER_BLOCK_TIMEOUT_MS } from '../src/limits.js';
-import { frame, PREFACE } from './raw-frames.js';
+import { frame, PREFACE } from '@grevy/test-support/network/raw-frames';
 
 const REQUEST = { ':method': 'POST', ':scheme': 'http', ':path': '/a', ':authority': 'test' };
 const SETTINGS = frame(4, 0, 0);

@@ -10,7 +10,7 @@ import { HeaderEncoder } from '../src/hpack/header-encoder.js';
 import { ServerConnection } from '../src/index.js';
 import { DEFAULT_WINDOW_BYTES } from '../src/limits.js';
 import { MemorySocket } from './memory-socket.js';
-import { frame, PREFACE } from './raw-frames.js';
+import { frame, PREFACE } from '@grevy/test-support/network/raw-frames';
 
 /** A conversation has as many frames as ten cases of `fuzz.test.ts`. */
 const RUNS = Number(process.env['GREVY_RANDOM_RUNS'] ?? 1_000) / 10;

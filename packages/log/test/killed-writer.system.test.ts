@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { startChild } from './child.js';
+import { startChild } from '@grevy/test-support/processes/child-program';
 import { temporaryLog } from './temporary-log.js';
 
 const WRITER = new URL('children/log-writer.mjs', import.meta.url);

@@ -2,12 +2,12 @@ import { mkdtemp, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { drive, VirtualRuntime } from '@grevy/runtime';
-import { SimulatedStream, type StreamFaults } from '../../simulator/src/simulated-stream.js';
+import { SimulatedStream, type StreamFaults } from '@grevy/test-support/log/simulated-stream';
 import type { PartitionLog } from '../src/partition-log.js';
 import { SegmentLog } from '../src/segment-log.js';
 import { StreamLog } from '../src/stream/stream-log.js';
 import { VolatileLog } from '../src/volatile-log.js';
-import { describePartitionLog, type PartitionLogFixture } from './conformance/partition-log.js';
+import { describePartitionLog, type PartitionLogFixture } from '@grevy/test-support/log/partition-log';
 
 const onlyOne = (log: PartitionLog) => Promise.resolve(log);
 

@@ -1,6 +1,6 @@
 // Messages of one cause have one cause whatever varies in them, and different causes stay apart.
 import { describe, expect, it } from 'vitest';
-import * as workerErrors from '../../../scripts/untidy-data/errors.mjs';
+import * as workerErrors from '@grevy/test-support/untidy-data/errors.mjs';
 import { causeOf, linesOf, summaryOf } from '../src/error-messages.js';
 
 describe('the cause of a message', () => {

@@ -6,8 +6,8 @@ import { Projection } from '../src/projection/projection.js';
 import { SCHEMA_STEPS } from '../src/storage/schema.js';
 import { ENTITIES } from '../src/entities/entities.js';
 import { openDatabase } from '../src/storage/open-database.js';
-import { compared, EVERYTHING, field, Scenario } from './support/scenario.js';
-import { search } from './support/search.js';
+import { compared, EVERYTHING, field, Scenario } from '@grevy/test-support/read-model/scenario';
+import { search } from '@grevy/test-support/read-model/search';
 
 const MODEL = 'process order\n  start: startEvent\n  charge: serviceTask type=charge\n  f1: start -> charge';
 

@@ -4,8 +4,8 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { FULL_ACCESS, keyToText } from '@grevy/protocol';
 import { expect, it, onTestFinished } from 'vitest';
-import { batchOperationScene } from '../../engine/test/support/batch-operation-scene.js';
-import { runningState } from '../../server/src/read-model/running-state.js';
+import { batchOperationScene } from '@grevy/test-support/engine/batch-operation-scene';
+import { runningState } from '@grevy/test-support/read-model/running-state';
 import { ENTITIES } from '../src/entities/entities.js';
 import { Projection } from '../src/projection/projection.js';
 import { executeRequest } from '../src/requests/execute-request.js';
@@ -13,8 +13,8 @@ import { restore } from '../src/restoring/restore.js';
 import { openDatabase } from '../src/storage/open-database.js';
 import { keepOnlyPartition } from '../src/storage/partition-copy.js';
 import { SCHEMA_STEPS } from '../src/storage/schema.js';
-import { EVERYTHING } from './support/scenario.js';
-import { search } from './support/search.js';
+import { EVERYTHING } from '@grevy/test-support/read-model/scenario';
+import { search } from '@grevy/test-support/read-model/search';
 import { wrongCounters } from './support/stored-truth.js';
 
 function project(database, { records, state }) {

@@ -4,8 +4,8 @@ import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { ENTITIES } from '../src/entities/entities.js';
 import { readingAtMost } from '../src/storage/long-search.js';
 import { openDatabase } from '../src/storage/open-database.js';
-import { field } from './support/scenario.js';
-import { search } from './support/search.js';
+import { field } from '@grevy/test-support/read-model/scenario';
+import { search } from '@grevy/test-support/read-model/search';
 
 const INSTANCES = 24_000;
 const NUMBERS = Array.from({ length: INSTANCES }, (_, n) => n);

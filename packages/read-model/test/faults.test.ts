@@ -7,13 +7,13 @@ import { SYSTEM_RUNTIME } from '../../runtime/src/index.js';
 import { ENTITIES } from '../src/entities/entities.js';
 import { accessTo } from '../src/public-read-model.js';
 import { commandLog } from '../src/queries/command-log.js';
-import { search } from './support/search.js';
+import { search } from '@grevy/test-support/read-model/search';
 import { Projection } from '../src/projection/projection.js';
 import { SCHEMA_STEPS } from '../src/storage/schema.js';
 import { openDatabase } from '../src/storage/open-database.js';
 import { isDamage, markDamaged, moveAside } from '../src/storage/damage.js';
 import { identityOf } from '../src/storage/identity.js';
-import { EVERYTHING, Scenario } from './support/scenario.js';
+import { EVERYTHING, Scenario } from '@grevy/test-support/read-model/scenario';
 import { wrongCounters } from './support/stored-truth.js';
 
 let directory: string;

@@ -5,7 +5,7 @@ import { join } from 'node:path';
 import { keyFromText } from '@grevy/protocol';
 import { SYSTEM_RUNTIME } from '@grevy/runtime';
 import { afterEach, beforeEach, expect, it } from 'vitest';
-import { runningState } from '../../server/src/read-model/running-state.js';
+import { runningState } from '@grevy/test-support/read-model/running-state';
 import { prepareFile } from '../src/prepare-file.js';
 import { Projection } from '../src/projection/projection.js';
 import { restore } from '../src/restoring/restore.js';
@@ -13,7 +13,7 @@ import { releaseFreePages } from '../src/storage/free-space.js';
 import { openDatabase } from '../src/storage/open-database.js';
 import { SCHEMA_STEPS } from '../src/storage/schema.js';
 import { connect } from '../src/storage/sqlite.js';
-import { field, Scenario } from './support/scenario.js';
+import { field, Scenario } from '@grevy/test-support/read-model/scenario';
 import { wrongCounters } from './support/stored-truth.js';
 
 const runtime = SYSTEM_RUNTIME;

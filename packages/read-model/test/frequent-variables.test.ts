@@ -10,8 +10,8 @@ import { LongSearch, readingAtMost } from '../src/storage/long-search.js';
 import { openDatabase } from '../src/storage/open-database.js';
 import { SCHEMA_STEPS } from '../src/storage/schema.js';
 import type { Database } from '../src/storage/sqlite.js';
-import { field, Scenario } from './support/scenario.js';
-import { search } from './support/search.js';
+import { field, Scenario } from '@grevy/test-support/read-model/scenario';
+import { search } from '@grevy/test-support/read-model/search';
 
 const INSTANCES = 60_000;
 /** The oldest ones have the variable. */

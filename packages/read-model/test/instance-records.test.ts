@@ -1,7 +1,7 @@
 // What the read model keeps of an instance makes the same test as the records that a server exports.
 import { type AnyRecord, FULL_ACCESS, recordToJson } from '@grevy/protocol';
 import { beforeEach, describe, expect, it, onTestFinished } from 'vitest';
-import { modelToXml } from '../../engine/test/support/model-language.js';
+import { modelToXml } from '@grevy/test-support/models/model-language';
 import { TestEngine } from '../../testing/src/index.js';
 import { replay } from '../../testing/src/replay/index.js';
 import { Projection } from '../src/projection/projection.js';

@@ -1,7 +1,7 @@
 import { NO_KEY } from '@grevy/protocol';
 import { expect, it } from 'vitest';
 import { MAX_CACHED_VALUE_LENGTH } from '../src/limits.js';
-import { Scenario } from './support/scenario.js';
+import { Scenario } from '@grevy/test-support/read-model/scenario';
 
 const MODEL = `
 process order

@@ -5,7 +5,7 @@ import { join } from 'node:path';
 import { keyFromText, NO_KEY } from '@grevy/protocol';
 import { SYSTEM_RUNTIME } from '@grevy/runtime';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
-import { runningState } from '../../server/src/read-model/running-state.js';
+import { runningState } from '@grevy/test-support/read-model/running-state';
 import { missingHistoryOf } from '../src/missing-history.js';
 import { prepareFile } from '../src/prepare-file.js';
 import { Projection } from '../src/projection/projection.js';
@@ -16,7 +16,7 @@ import { withoutExpiredGaps } from '../src/retention/expired-gaps.js';
 import { copyInto } from '../src/storage/copy.js';
 import { withDatabase } from '../src/storage/open-database.js';
 import { connect } from '../src/storage/sqlite.js';
-import { Scenario } from './support/scenario.js';
+import { Scenario } from '@grevy/test-support/read-model/scenario';
 import { shownHistory } from './support/shown-history.js';
 import { wrongCounters } from './support/stored-truth.js';
 

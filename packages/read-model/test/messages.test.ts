@@ -4,7 +4,7 @@ import { expect, it } from 'vitest';
 import { MESSAGE_OVERVIEW } from '../src/messages/message-overview.js';
 import { NEAR_MISS_CANDIDATES } from '../src/messages/near-miss-candidates.js';
 import { removeExpired } from '../src/retention/remove-expired.js';
-import { Scenario } from './support/scenario.js';
+import { Scenario } from '@grevy/test-support/read-model/scenario';
 
 const QUERY = { limit: 10, nowMs: 0 };
 

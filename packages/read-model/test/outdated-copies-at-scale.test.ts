@@ -7,8 +7,8 @@ import { countAll } from '../src/search/total.js';
 import { readingAtMost } from '../src/storage/long-search.js';
 import { openDatabase } from '../src/storage/open-database.js';
 import type { Database } from '../src/storage/sqlite.js';
-import { field } from './support/scenario.js';
-import { search } from './support/search.js';
+import { field } from '@grevy/test-support/read-model/scenario';
+import { search } from '@grevy/test-support/read-model/search';
 
 const INSTANCES = 12_000;
 const ITEMS = 12_000;

@@ -1,6 +1,6 @@
 // The read model follows an output collection that the log has item by item (ADR 171).
 import { expect, it, onTestFinished } from 'vitest';
-import { completeItems, startLongLoop } from '../../engine/test/support/long-loop.js';
+import { completeItems, startLongLoop } from '@grevy/test-support/engine/long-loop';
 import { MAX_INLINE_VALUE_LENGTH } from '../src/limits.js';
 import { Projection } from '../src/projection/projection.js';
 import { WHOLE_VALUE } from '../src/search/variable-value.js';

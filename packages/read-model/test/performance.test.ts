@@ -8,7 +8,7 @@ import { removeExpired } from '../src/retention/remove-expired.js';
 import { HOUR_MS } from '../src/storage/column-values.js';
 import { openDatabase } from '../src/storage/open-database.js';
 import { SCHEMA_STEPS } from '../src/storage/schema.js';
-import { Scenario } from './support/scenario.js';
+import { Scenario } from '@grevy/test-support/read-model/scenario';
 import { wrongCounters } from './support/stored-truth.js';
 
 const MINUTE_MS = 60_000;

@@ -1,9 +1,9 @@
 // A purge empties the read model, in whichever order the partitions of a file come to it (ADR 154).
 import { NO_KEY } from '@grevy/protocol';
 import { expect, it } from 'vitest';
-import { modelToXml } from '../../engine/test/support/model-language.js';
-import { TestCluster } from '../../engine/test/support/test-cluster.js';
-import { runningState } from '../../server/src/read-model/running-state.js';
+import { modelToXml } from '@grevy/test-support/models/model-language';
+import { TestCluster } from '@grevy/test-support/engine/test-cluster';
+import { runningState } from '@grevy/test-support/read-model/running-state';
 import { Projection } from '../src/projection/projection.js';
 import { restore } from '../src/restoring/restore.js';
 import { openDatabase } from '../src/storage/open-database.js';

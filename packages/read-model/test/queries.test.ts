@@ -2,7 +2,7 @@
 import { beforeAll, describe, expect, it } from 'vitest';
 import { accessTo } from '../src/public-read-model.js';
 import type { Filter } from '../src/query.js';
-import { compared, EVERYTHING, field, Scenario } from './support/scenario.js';
+import { compared, EVERYTHING, field, Scenario } from '@grevy/test-support/read-model/scenario';
 
 const ORDER = `
 process order

@@ -3,11 +3,11 @@
 import { type AnyRecord, FULL_ACCESS, type Key, keyToText, NO_KEY } from '@grevy/protocol';
 import fc from 'fast-check';
 import { expect, it } from 'vitest';
-import type { EngineDriver } from '../../engine/test/support/engine-driver.js';
-import { processArbitrary } from '../../engine/test/support/random-block.js';
-import { RandomClient, type Roll } from '../../engine/test/support/random-client.js';
-import { RandomMigrations } from '../../engine/test/support/random-versions.js';
-import { TestCluster } from '../../engine/test/support/test-cluster.js';
+import type { EngineDriver } from '@grevy/test-support/engine/engine-driver';
+import { processArbitrary } from '@grevy/test-support/models/random-block';
+import { RandomClient, type Roll } from '@grevy/test-support/engine/random-client';
+import { RandomMigrations } from '@grevy/test-support/models/random-versions';
+import { TestCluster } from '@grevy/test-support/engine/test-cluster';
 import { PROCESS_INSTANCES } from '../src/entities/process-instances.js';
 import { Projection } from '../src/projection/projection.js';
 import type { Comparison, Filter } from '../src/query.js';
@@ -18,7 +18,7 @@ import { join, NEVER } from '../src/search/sql-conditions.js';
 import { countAll } from '../src/search/total.js';
 import { openDatabase } from '../src/storage/open-database.js';
 import type { Database } from '../src/storage/sqlite.js';
-import { search } from './support/search.js';
+import { search } from '@grevy/test-support/read-model/search';
 
 const RUNS = Number(process.env['GREVY_RANDOM_RUNS'] ?? 12);
 const STEPS = 40;

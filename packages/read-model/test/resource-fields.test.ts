@@ -4,7 +4,7 @@ import { FULL_ACCESS } from '@grevy/protocol';
 import { afterAll, expect, it } from 'vitest';
 import { ENTITIES } from '../src/entities/entities.js';
 import { openDatabase } from '../src/storage/open-database.js';
-import { search } from './support/search.js';
+import { search } from '@grevy/test-support/read-model/search';
 
 const database = openDatabase(':memory:');
 afterAll(() => database.close());

@@ -6,7 +6,7 @@ import { removeExpired, type Retention } from '../src/retention/remove-expired.j
 import { Cleanup } from '../src/retention/cleanup.js';
 import { openDatabase } from '../src/storage/open-database.js';
 import { TABLE_RULES } from '../src/storage/table-rules.js';
-import { Scenario } from './support/scenario.js';
+import { Scenario } from '@grevy/test-support/read-model/scenario';
 import { wrongCounters } from './support/stored-truth.js';
 
 const DAY_MS = 86_400_000;

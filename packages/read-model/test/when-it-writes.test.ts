@@ -9,7 +9,7 @@ import { SYSTEM_RUNTIME } from '@grevy/runtime';
 import ReadModelExporter from '../src/exporter/read-model-exporter.js';
 import { awaitedChannel } from '../src/exporter/written.js';
 import { FEW_ROWS, IDLE_WRITE_PAUSES, MAX_WRITE_PAUSES, WRITE_PAUSE_MS } from '../src/limits.js';
-import { Scenario } from './support/scenario.js';
+import { Scenario } from '@grevy/test-support/read-model/scenario';
 
 const MODEL = `
 process order

@@ -5,13 +5,13 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { beforeEach, describe, expect, it, onTestFinished } from 'vitest';
 import type { DueCommand } from '../../engine/src/index.js';
-import { START_TIME } from '../../engine/test/support/engine-driver.js';
+import { START_TIME } from '@grevy/test-support/engine/engine-driver';
 import { Projection } from '../src/projection/projection.js';
 import { runQuery } from '../src/queries/run-query.js';
 import { removeExpired } from '../src/retention/remove-expired.js';
 import { openDatabase } from '../src/storage/open-database.js';
 import { SCHEMA_STEPS } from '../src/storage/schema.js';
-import { field, Scenario } from './support/scenario.js';
+import { field, Scenario } from '@grevy/test-support/read-model/scenario';
 
 const MODEL = `
 process order

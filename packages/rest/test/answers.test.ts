@@ -1,10 +1,10 @@
 // What clients conclude from a response must be so: nothing found, nothing more to come, nothing done.
 import { FULL_ACCESS } from '@grevy/protocol';
 import { afterAll, beforeAll, describe, expect, it, onTestFinished } from 'vitest';
-import { chargeProcess } from '../../grevy/test/clients/models/charge-process.js';
-import { hearsMessages } from '../../grevy/test/clients/models/event-processes.js';
-import { startEmbeddedApi, type EmbeddedApi } from './embedded-api.js';
-import { deployed, send } from './rest-calls.js';
+import { chargeProcess } from '@grevy/test-support/models/charge-process';
+import { hearsMessages } from '@grevy/test-support/models/event-processes';
+import { startEmbeddedApi, type EmbeddedApi } from '@grevy/test-support/server/embedded-api';
+import { deployed, send } from '@grevy/test-support/rest/rest-calls';
 
 let server: EmbeddedApi;
 let hearing: { readonly processInstanceKey: string; readonly processDefinitionKey: string };

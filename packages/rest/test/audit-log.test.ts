@@ -1,9 +1,9 @@
 // The audit log has an entry for each change by a client, and finds it by what it is about.
 import { expect, it } from 'vitest';
-import { modelToXml } from '../../engine/test/support/model-language.js';
+import { modelToXml } from '@grevy/test-support/models/model-language';
 import { NOT_FOUND_ENTRIES_PER_ACTOR } from '../../read-model/src/limits.js';
 import { orderScene } from './order-scene.js';
-import { deployed, send } from './rest-calls.js';
+import { deployed, send } from '@grevy/test-support/rest/rest-calls';
 
 const DECISION = `<definitions xmlns="https://www.omg.org/spec/DMN/20191111/MODEL/" id="prices" name="Prices" namespace="n">
   <decision id="price" name="Price"><variable name="price"/><literalExpression><text>5</text></literalExpression></decision>

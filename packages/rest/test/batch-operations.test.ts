@@ -5,11 +5,11 @@ import { givenKey } from '@grevy/gateway';
 import { setVariables } from '@grevy/gateway/commands/set-variables';
 import { FULL_ACCESS } from '@grevy/protocol';
 import { expect, it, onTestFinished, vi } from 'vitest';
-import { discountDecision } from '../../grevy/test/clients/models/discount-decision.js';
+import { discountDecision } from '@grevy/test-support/models/discount-decision';
 import { backgroundCaller } from '../src/background-caller.js';
 import { Positions } from '../src/positions.js';
 import { orderScene } from './order-scene.js';
-import { deployed } from './rest-calls.js';
+import { deployed } from '@grevy/test-support/rest/rest-calls';
 
 const CANCEL = '/process-instances/cancellation';
 const ORDERS = { processDefinitionId: 'order' };

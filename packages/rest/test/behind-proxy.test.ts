@@ -2,8 +2,8 @@
 import { DEFAULT_CONNECTION_SETTINGS } from '@grevy/gateway';
 import { describe, expect, it, onTestFinished } from 'vitest';
 import { isFromThisMachine } from '../src/http/peer.js';
-import { startEmbeddedApi } from './embedded-api.js';
-import { send } from './rest-calls.js';
+import { startEmbeddedApi } from '@grevy/test-support/server/embedded-api';
+import { send } from '@grevy/test-support/rest/rest-calls';
 
 const SIGNAL = { signalName: 'ping' };
 

@@ -3,7 +3,7 @@ import { once } from 'node:events';
 import { request } from 'node:http';
 import { GrpcError, StatusCode } from '@grevy/gateway';
 import { afterAll, beforeAll, expect, it, onTestFinished } from 'vitest';
-import { type EmbeddedApi, startEmbeddedApi } from './embedded-api.js';
+import { type EmbeddedApi, startEmbeddedApi } from '@grevy/test-support/server/embedded-api';
 
 const TOKEN = `Bearer e30.${Buffer.from('{"sub":"ada"}').toString('base64url')}.c2ln`;
 let api: EmbeddedApi;

@@ -3,9 +3,9 @@ import { createServer } from 'node:http';
 import { once } from 'node:events';
 import { GrevyClient } from '@grevy/client';
 import { afterAll, beforeAll, describe, expect, it, onTestFinished, vi } from 'vitest';
-import { reviewProcess } from '../../grevy/test/clients/models/review-process.js';
-import { startEmbeddedApi } from './embedded-api.js';
-import { deployed, send } from './rest-calls.js';
+import { reviewProcess } from '@grevy/test-support/models/review-process';
+import { startEmbeddedApi } from '@grevy/test-support/server/embedded-api';
+import { deployed, send } from '@grevy/test-support/rest/rest-calls';
 
 let api, client;
 

@@ -1,7 +1,7 @@
 // Cluster variables through the API: their calls, their search, and what expressions see of them.
 import { afterAll, beforeAll, expect, it } from 'vitest';
-import { startEmbeddedApi, type EmbeddedApi } from './embedded-api.js';
-import { send } from './rest-calls.js';
+import { startEmbeddedApi, type EmbeddedApi } from '@grevy/test-support/server/embedded-api';
+import { send } from '@grevy/test-support/rest/rest-calls';
 
 let server: EmbeddedApi;
 

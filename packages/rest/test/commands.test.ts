@@ -1,7 +1,7 @@
 // Commands that only REST offers are single commands on the log: they need no read model, and are done whole or not at all.
 import { describe, expect, it } from 'vitest';
 import { orderScene } from './order-scene.js';
-import { send } from './rest-calls.js';
+import { send } from '@grevy/test-support/rest/rest-calls';
 
 const WAITING = `process waiting
   start: startEvent

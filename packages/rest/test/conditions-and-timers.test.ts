@@ -1,8 +1,8 @@
 import { afterAll, beforeAll, expect, it, vi } from 'vitest';
-import { run } from '../../cli/test/run-in-process.js';
-import { modelToXml } from '../../engine/test/support/model-language.js';
-import { startEmbeddedApi, type EmbeddedApi } from './embedded-api.js';
-import { deployed, send } from './rest-calls.js';
+import { run } from '@grevy/test-support/processes/run-in-process';
+import { modelToXml } from '@grevy/test-support/models/model-language';
+import { startEmbeddedApi, type EmbeddedApi } from '@grevy/test-support/server/embedded-api';
+import { deployed, send } from '@grevy/test-support/rest/rest-calls';
 
 const MODEL = `
 process alarm

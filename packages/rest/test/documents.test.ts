@@ -3,9 +3,9 @@ import { createHash, randomBytes } from 'node:crypto';
 import { request } from 'node:http';
 import { DocumentStore, MemoryStorage, removeAbandonedUploads, removeExpiredDocuments } from '@grevy/rest';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-import { download, expectContent, pathOf, upload, uploaded } from './document-calls.js';
-import { type EmbeddedApi, startEmbeddedApi } from './embedded-api.js';
-import { send } from './rest-calls.js';
+import { download, expectContent, pathOf, upload, uploaded } from '@grevy/test-support/rest/document-calls';
+import { type EmbeddedApi, startEmbeddedApi } from '@grevy/test-support/server/embedded-api';
+import { send } from '@grevy/test-support/rest/rest-calls';
 
 const RUNNING = new AbortController().signal;
 const clock = { nowMs: Date.parse('2030-01-01T00:00:00Z'), now: () => clock.nowMs };

@@ -1,7 +1,7 @@
 import { expect, it, onTestFinished } from 'vitest';
-import { modelToXml } from '../../engine/test/support/model-language.js';
-import { startEmbeddedApi } from './embedded-api.js';
-import { deployed, send } from './rest-calls.js';
+import { modelToXml } from '@grevy/test-support/models/model-language';
+import { startEmbeddedApi } from '@grevy/test-support/server/embedded-api';
+import { deployed, send } from '@grevy/test-support/rest/rest-calls';
 
 const MODEL = `
 process order listeners=start:audit

@@ -3,8 +3,8 @@ import { verifyPassword } from '../../gateway/src/identity/passwords.js';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { Router } from '../src/http/router.js';
 import { OPERATIONS } from '../src/operations/operations.js';
-import { startEmbeddedApi, type EmbeddedApi } from './embedded-api.js';
-import { send } from './rest-calls.js';
+import { startEmbeddedApi, type EmbeddedApi } from '@grevy/test-support/server/embedded-api';
+import { send } from '@grevy/test-support/rest/rest-calls';
 
 let server: EmbeddedApi;
 const router = new Router(OPERATIONS);

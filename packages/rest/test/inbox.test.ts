@@ -1,7 +1,7 @@
 // The inbox of a task list: its views, its order, the case of each task, and its search line.
 import { afterAll, beforeAll, expect, it, vi } from 'vitest';
-import { startEmbeddedApi } from './embedded-api.js';
-import { deployed, send } from './rest-calls.js';
+import { startEmbeddedApi } from '@grevy/test-support/server/embedded-api';
+import { deployed, send } from '@grevy/test-support/rest/rest-calls';
 
 const MODEL = `<definitions xmlns="http://www.omg.org/spec/BPMN/20100524/MODEL" xmlns:zeebe="http://camunda.org/schema/zeebe/1.0" id="d" targetNamespace="d">
   <process id="claim" name="Expense claim" isExecutable="true">

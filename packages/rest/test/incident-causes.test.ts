@@ -1,7 +1,7 @@
 // A cause selects exactly its incidents, and no masked value shows through it or through a caller.
 import { afterAll, beforeAll, expect, it, vi } from 'vitest';
-import { startEmbeddedApi, type EmbeddedApi } from './embedded-api.js';
-import { send } from './rest-calls.js';
+import { startEmbeddedApi, type EmbeddedApi } from '@grevy/test-support/server/embedded-api';
+import { send } from '@grevy/test-support/rest/rest-calls';
 
 const task = (id: string) => `<sequenceFlow id="to-${id}" sourceRef="start" targetRef="${id}" />
   <serviceTask id="${id}"><extensionElements><zeebe:taskDefinition type="${id}" /></extensionElements></serviceTask>`;

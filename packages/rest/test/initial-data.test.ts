@@ -3,8 +3,8 @@ import { openGateway } from '@grevy/gateway';
 import { upgradeNotFinished } from '@grevy/protocol';
 import { SYSTEM_RUNTIME } from '@grevy/runtime';
 import { afterEach, beforeEach, expect, it } from 'vitest';
-import { startEmbeddedApi, type EmbeddedApi } from './embedded-api.js';
-import { send } from './rest-calls.js';
+import { startEmbeddedApi, type EmbeddedApi } from '@grevy/test-support/server/embedded-api';
+import { send } from '@grevy/test-support/rest/rest-calls';
 
 const named = (id: string) => ({ id, name: id, description: '' });
 const member = (containerType: string, containerId: string, memberId: string) => ({

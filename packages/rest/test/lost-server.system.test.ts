@@ -4,9 +4,9 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { GrevyClient } from '@grevy/client';
 import { expect, it, onTestFinished } from 'vitest';
-import { deployWork, startWork } from '../../grevy/test/client/work-process.js';
-import { startServer, type RunningServer } from '../../grevy/test/running-server.js';
-import { send } from './rest-calls.js';
+import { deployWork, startWork } from '@grevy/test-support/clients/work-process';
+import { startServer, type RunningServer } from '@grevy/test-support/server/running-server';
+import { send } from '@grevy/test-support/rest/rest-calls';
 
 const INSTANCES = 400;
 

@@ -1,7 +1,7 @@
 // Variables whose names are masked: nobody reads their values, and nobody finds them out by searching.
 import { afterAll, beforeAll, expect, it } from 'vitest';
-import { startServer, type RunningServer } from '../../grevy/test/running-server.js';
-import { deployed, send } from './rest-calls.js';
+import { startServer, type RunningServer } from '@grevy/test-support/server/running-server';
+import { deployed, send } from '@grevy/test-support/rest/rest-calls';
 
 const MASKED = '"(hidden)"';
 const PROCESS = `<definitions xmlns="http://www.omg.org/spec/BPMN/20100524/MODEL"

@@ -2,11 +2,11 @@
 import { Client, StreamableHTTPClientTransport } from '@modelcontextprotocol/client';
 import { request } from 'node:http';
 import { afterAll, beforeAll, describe, expect, it, onTestFinished } from 'vitest';
-import { modelToXml } from '../../engine/test/support/model-language.js';
+import { modelToXml } from '@grevy/test-support/models/model-language';
 import { MAX_TOOL_RESULT_LENGTH } from '../src/limits.js';
 import { ADMIN, caller, startAuthorizedApi } from './access/authorized-api.js';
-import { startEmbeddedApi } from './embedded-api.js';
-import { deployed, send } from './rest-calls.js';
+import { startEmbeddedApi } from '@grevy/test-support/server/embedded-api';
+import { deployed, send } from '@grevy/test-support/rest/rest-calls';
 
 const IBAN = 'DE02120300000000202051';
 const WRITING_TOOLS = ['resolveIncident', 'createProcessInstance', 'assignUserTask'];

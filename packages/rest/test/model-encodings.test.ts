@@ -1,7 +1,7 @@
 import { expect, it, onTestFinished } from 'vitest';
-import { taskProcess } from '../../grevy/test/clients/models/task-process.js';
-import { startEmbeddedApi } from './embedded-api.js';
-import { send } from './rest-calls.js';
+import { taskProcess } from '@grevy/test-support/models/task-process';
+import { startEmbeddedApi } from '@grevy/test-support/server/embedded-api';
+import { send } from '@grevy/test-support/rest/rest-calls';
 
 it('returns a model that was deployed in ISO-8859-1 as UTF-8 that says so', async () => {
   const server = await startEmbeddedApi({ partitionCount: 1 });

@@ -2,8 +2,8 @@
 import { createCamundaClient } from '@camunda8/orchestration-cluster-api';
 import { GrevyClient, inProcess } from '@grevy/client';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-import { startEmbeddedApi, type EmbeddedApi } from './embedded-api.js';
-import { deployed } from './rest-calls.js';
+import { startEmbeddedApi, type EmbeddedApi } from '@grevy/test-support/server/embedded-api';
+import { deployed } from '@grevy/test-support/rest/rest-calls';
 
 function model(extensions: string): string {
   return `<definitions xmlns="http://www.omg.org/spec/BPMN/20100524/MODEL" xmlns:zeebe="http://camunda.org/schema/zeebe/1.0" targetNamespace="t">

@@ -1,8 +1,8 @@
 // What a monitor asks beyond the contract, over one instance that needs help.
 import { afterAll, beforeAll, describe, expect, it, onTestFinished } from 'vitest';
-import { chargeProcess } from '../../grevy/test/clients/models/charge-process.js';
-import { startEmbeddedApi, type EmbeddedApi } from './embedded-api.js';
-import { deployed, send } from './rest-calls.js';
+import { chargeProcess } from '@grevy/test-support/models/charge-process';
+import { startEmbeddedApi, type EmbeddedApi } from '@grevy/test-support/server/embedded-api';
+import { deployed, send } from '@grevy/test-support/rest/rest-calls';
 
 let server: EmbeddedApi;
 let processInstanceKey: string;

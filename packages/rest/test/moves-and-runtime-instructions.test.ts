@@ -1,8 +1,8 @@
 // The engine resolves element ids, so these requests need no read model and see what has only just happened.
 import { afterAll, beforeAll, expect, it } from 'vitest';
-import { modelToXml } from '../../engine/test/support/model-language.js';
-import { startEmbeddedApi, type EmbeddedApi } from './embedded-api.js';
-import { deployed, send } from './rest-calls.js';
+import { modelToXml } from '@grevy/test-support/models/model-language';
+import { startEmbeddedApi, type EmbeddedApi } from '@grevy/test-support/server/embedded-api';
+import { deployed, send } from '@grevy/test-support/rest/rest-calls';
 
 const MODEL = `
 process parcels

@@ -1,11 +1,11 @@
 // The published JavaScript client of the API, which checks every response against the contract.
 import { createCamundaClient, isSdkError } from '@camunda8/orchestration-cluster-api';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-import { modelToXml } from '../../engine/test/support/model-language.js';
-import { chargeProcess } from '../../grevy/test/clients/models/charge-process.js';
-import { discountDecision } from '../../grevy/test/clients/models/discount-decision.js';
-import { waitsForMessage, waitsForSignal } from '../../grevy/test/clients/models/event-processes.js';
-import { startServer, type RunningServer } from '../../grevy/test/running-server.js';
+import { modelToXml } from '@grevy/test-support/models/model-language';
+import { chargeProcess } from '@grevy/test-support/models/charge-process';
+import { discountDecision } from '@grevy/test-support/models/discount-decision';
+import { waitsForMessage, waitsForSignal } from '@grevy/test-support/models/event-processes';
+import { startServer, type RunningServer } from '@grevy/test-support/server/running-server';
 
 type Client = ReturnType<typeof createCamundaClient>;
 type DefinitionId = Parameters<Client['createProcessInstance']>[0] extends infer Input

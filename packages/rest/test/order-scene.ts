@@ -1,8 +1,8 @@
 // An embedded API with a few processes, and the requests that tests of searches and batch operations share.
 import { expect, onTestFinished } from 'vitest';
-import { modelToXml } from '../../engine/test/support/model-language.js';
-import { startEmbeddedApi } from './embedded-api.js';
-import { deployed, send } from './rest-calls.js';
+import { modelToXml } from '@grevy/test-support/models/model-language';
+import { startEmbeddedApi } from '@grevy/test-support/server/embedded-api';
+import { deployed, send } from '@grevy/test-support/rest/rest-calls';
 
 type Fields = Record<string, string>;
 

@@ -1,8 +1,8 @@
-// Responses have the properties that clients of 8.10 require (spec 20 §9). `python-client-10.extended.test.ts` has such a client.
+// Responses have the properties that clients of 8.10 require (spec 20 §9). `e2e/clients/python-client-10.test.ts` has such a client.
 import { upgradeNotFinished } from '@grevy/protocol';
 import { expect, it, vi } from 'vitest';
 import { orderScene } from './order-scene.js';
-import { send } from './rest-calls.js';
+import { send } from '@grevy/test-support/rest/rest-calls';
 
 const ACTIVATION = { type: 'pay', timeout: 60_000, maxJobsToActivate: 10 };
 

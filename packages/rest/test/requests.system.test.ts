@@ -1,10 +1,10 @@
 // What the API does with requests that are wrong, odd, too large, or not wanted.
 import { createServer } from 'node:net';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-import { chargeProcess } from '../../grevy/test/clients/models/charge-process.js';
-import { startServer, type RunningServer } from '../../grevy/test/running-server.js';
-import { startEmbeddedApi } from './embedded-api.js';
-import { deployed, send } from './rest-calls.js';
+import { chargeProcess } from '@grevy/test-support/models/charge-process';
+import { startServer, type RunningServer } from '@grevy/test-support/server/running-server';
+import { startEmbeddedApi } from '@grevy/test-support/server/embedded-api';
+import { deployed, send } from '@grevy/test-support/rest/rest-calls';
 
 let server: RunningServer;
 

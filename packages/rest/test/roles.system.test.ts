@@ -1,10 +1,10 @@
 // A role allows the same over gRPC and over `/v2`: whoever is refused at one port does not slip in at the other.
 import { Metadata, status } from '@grpc/grpc-js';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-import { GatewayClient } from '../../gateway/test/gateway-client.js';
-import { OidcIssuer } from '../../gateway/test/oidc-issuer.js';
-import { startServer, type RunningServer } from '../../grevy/test/running-server.js';
-import { send } from './rest-calls.js';
+import { GatewayClient } from '@grevy/test-support/gateway/gateway-client';
+import { OidcIssuer } from '@grevy/test-support/mocks/oidc-issuer';
+import { startServer, type RunningServer } from '@grevy/test-support/server/running-server';
+import { send } from '@grevy/test-support/rest/rest-calls';
 
 /** Calls of the gateway, and what does the same in `/v2`. */
 const SAME = [

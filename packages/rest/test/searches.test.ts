@@ -1,8 +1,8 @@
 // Searches compare values, answer large requests, and count what has happened.
 import { expect, it } from 'vitest';
-import { hearsMessages } from '../../grevy/test/clients/models/event-processes.js';
+import { hearsMessages } from '@grevy/test-support/models/event-processes';
 import { orderScene, type Found } from './order-scene.js';
-import { send } from './rest-calls.js';
+import { send } from '@grevy/test-support/rest/rest-calls';
 
 const LONG = `${'x'.repeat(9_000)}NEEDLE`;
 const VALUES = `{"count":5.0,"whole":7,"price":19.90,"revenue":12345678.5,"id":9007199254740993,"note":"Thanks 👍",

@@ -1,8 +1,8 @@
 // Pages that name the last event they have heard may share answers: with whom, and when not.
 import { afterAll, beforeAll, expect, it } from 'vitest';
-import { chargeProcess } from '../../grevy/test/clients/models/charge-process.js';
-import { startEmbeddedApi, type EmbeddedApi } from './embedded-api.js';
-import { deployed, send, type Reply } from './rest-calls.js';
+import { chargeProcess } from '@grevy/test-support/models/charge-process';
+import { startEmbeddedApi, type EmbeddedApi } from '@grevy/test-support/server/embedded-api';
+import { deployed, send, type Reply } from '@grevy/test-support/rest/rest-calls';
 
 const OWNER = { authorization: 'tenant-a' };
 const OTHER = { authorization: 'tenant-b' };

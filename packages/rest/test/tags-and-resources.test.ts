@@ -2,10 +2,10 @@
 import { GrevyClient, inProcess } from '@grevy/client';
 import { partitionOfKey, keyFromText, subscriptionPartition } from '@grevy/protocol';
 import { afterAll, beforeAll, expect, it } from 'vitest';
-import { modelToXml } from '../../engine/test/support/model-language.js';
+import { modelToXml } from '@grevy/test-support/models/model-language';
 import { replay } from '../../testing/src/replay/replay.js';
-import { startEmbeddedApi } from './embedded-api.js';
-import { deployed, send } from './rest-calls.js';
+import { startEmbeddedApi } from '@grevy/test-support/server/embedded-api';
+import { deployed, send } from '@grevy/test-support/rest/rest-calls';
 
 const ORDER = modelToXml(`process order versionTag=v1
   start: startEvent

@@ -1,8 +1,8 @@
 // What Camunda Modeler does to test one task of a diagram: it starts right there, and ends the instance behind it.
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-import { taskProcess } from '../../grevy/test/clients/models/task-process.js';
-import { startEmbeddedApi, type EmbeddedApi } from './embedded-api.js';
-import { deployed, send } from './rest-calls.js';
+import { taskProcess } from '@grevy/test-support/models/task-process';
+import { startEmbeddedApi, type EmbeddedApi } from '@grevy/test-support/server/embedded-api';
+import { deployed, send } from '@grevy/test-support/rest/rest-calls';
 
 let server: EmbeddedApi;
 

@@ -1,9 +1,9 @@
 // Two tenants at one API: what belongs to the other looks as if it did not exist, whichever read asks for it.
 import { keyToText, NO_KEY, VALUE_TYPES } from '@grevy/protocol';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-import { chargeProcess } from '../../grevy/test/clients/models/charge-process.js';
-import { startEmbeddedApi, type EmbeddedApi } from './embedded-api.js';
-import { deployed, send, type Reply } from './rest-calls.js';
+import { chargeProcess } from '@grevy/test-support/models/charge-process';
+import { startEmbeddedApi, type EmbeddedApi } from '@grevy/test-support/server/embedded-api';
+import { deployed, send, type Reply } from '@grevy/test-support/rest/rest-calls';
 
 const OWNER = { authorization: 'tenant-a' };
 const OTHER = { authorization: 'tenant-b,<default>' };

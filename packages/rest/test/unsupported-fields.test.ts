@@ -1,8 +1,8 @@
 // Whatever a request has that would have no effect is rejected by name. Empty values pass, as generated clients send them.
 import { afterAll, beforeAll, describe, expect, it, vi } from 'vitest';
-import { taskProcess } from '../../grevy/test/clients/models/task-process.js';
-import { startEmbeddedApi, type EmbeddedApi } from './embedded-api.js';
-import { deployed, send } from './rest-calls.js';
+import { taskProcess } from '@grevy/test-support/models/task-process';
+import { startEmbeddedApi, type EmbeddedApi } from '@grevy/test-support/server/embedded-api';
+import { deployed, send } from '@grevy/test-support/rest/rest-calls';
 
 const KEY = '2251799813699999';
 const START = { processDefinitionId: 'order' };

@@ -1,9 +1,9 @@
 // User tasks as clients see them over REST, with the workers of their listeners on REST and gRPC (spec 31 §4, §5).
 import { GrevyClient, inProcess } from '@grevy/client';
 import { afterAll, beforeAll, expect, it, vi } from 'vitest';
-import { modelToXml } from '../../engine/test/support/model-language.js';
-import { startEmbeddedApi } from './embedded-api.js';
-import { deployed, send } from './rest-calls.js';
+import { modelToXml } from '@grevy/test-support/models/model-language';
+import { startEmbeddedApi } from '@grevy/test-support/server/embedded-api';
+import { deployed, send } from '@grevy/test-support/rest/rest-calls';
 
 const FORM = '{"components":[],"id":"inline"}';
 const MODELS = modelToXml(`process plain

@@ -1,7 +1,7 @@
 // A filter by variable goes by the values that an instance has now, or had at its end (ADR 189).
 import { describe, expect, it } from 'vitest';
 import { orderScene } from './order-scene.js';
-import { send } from './rest-calls.js';
+import { send } from '@grevy/test-support/rest/rest-calls';
 
 const CANCEL = '/process-instances/cancellation';
 const variable = (name: string, value: unknown) => ({ variables: [{ name, value }] });

@@ -11,7 +11,7 @@ import { loadConfiguration } from '../src/configuration/load-configuration.js';
 import { brokerStorage } from '../src/documents/broker-storage.js';
 import { FileStorage } from '../src/documents/file-storage.js';
 import { ServerDocuments } from '../src/documents/server-documents.js';
-import { expectObjectStorage } from './object-storage-contract.js';
+import { expectObjectStorage } from '@grevy/test-support/mocks/object-storage-contract';
 
 const directory = mkdtempSync(join(tmpdir(), 'grevy-documents-'));
 afterAll(() => rmSync(directory, { recursive: true, force: true }));

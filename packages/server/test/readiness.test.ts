@@ -5,7 +5,7 @@ import { pino } from 'pino';
 import { afterEach, expect, it, onTestFinished, vi } from 'vitest';
 import { startListening } from '../src/server.js';
 import { startGateways } from '../src/gateways/start-gateways.js';
-import { isServingOverGrpc } from './grpc-health.js';
+import { isServingOverGrpc } from '@grevy/test-support/gateway/grpc-health';
 
 vi.mock('@grevy/rest', { spy: true });
 vi.mock('../src/gateways/start-gateways.js', { spy: true });

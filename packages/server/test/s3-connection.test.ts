@@ -5,7 +5,7 @@ import { text } from 'node:stream/consumers';
 import { expect, it } from 'vitest';
 import { equalParts } from '../src/backup/equal-parts.js';
 import { S3_PART_BYTES } from '../src/limits.js';
-import { s3Error, storeAt } from './mock-s3.js';
+import { s3Error, storeAt } from '@grevy/test-support/mocks/mock-s3';
 
 const QUICK = { silenceTimeoutMs: 500 };
 const twoParts = () => Readable.from([Buffer.alloc(S3_PART_BYTES + 1)]);

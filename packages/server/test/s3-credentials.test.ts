@@ -1,10 +1,10 @@
-// Where the credentials for S3 come from. Every source is a mock on loopback (see test-setup/no-aws-account.ts).
+// Where the credentials for S3 come from. Every source is a mock on loopback (see packages/test-support/setup/no-aws-account.ts).
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, expect, it, onTestFinished, vi } from 'vitest';
 import { loadConfiguration } from '../src/configuration/index.js';
-import { mockServer, s3Error, storeAt } from './mock-s3.js';
+import { mockServer, s3Error, storeAt } from '@grevy/test-support/mocks/mock-s3';
 
 const NO_KEYS = { accessKey: undefined, secretKey: undefined };
 const EXPIRATION = '2999-01-01T00:00:00Z';

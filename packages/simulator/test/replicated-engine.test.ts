@@ -14,7 +14,7 @@ import {
   type ValueType,
 } from '@grevy/protocol';
 import { expect, test } from 'vitest';
-import { MODEL } from '../../broker/test/support/partition-fixture.js';
+import { MODEL } from '@grevy/test-support/broker/partition-fixture';
 import type { SimulatedProcess } from '../src/simulated-process.js';
 import { Replicas, type Replica } from './replicas.js';
 

@@ -1,4 +1,4 @@
-/** Whole clusters under the seeds that have found a fault. `whole-cluster.extended.test.ts` runs more. */
+/** Whole clusters under the seeds that have found a fault. `e2e/simulation/whole-cluster.test.ts` runs more. */
 import { expect, test } from 'vitest';
 import { simulateCluster } from '../src/cluster-simulation.js';
 

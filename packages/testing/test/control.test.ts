@@ -2,7 +2,7 @@ import { GrevyClient } from '@grevy/client';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import { startControlServer, type ControlServer } from '../src/control/index.js';
 import { TestControlClient } from './support/control-client.js';
-import { modelToXml } from '../../engine/test/support/model-language.js';
+import { modelToXml } from '@grevy/test-support/models/model-language';
 
 const OK = 0;
 const CANCELLED = 1;

@@ -4,8 +4,9 @@ import { dirname, join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { expect, it, onTestFinished } from 'vitest';
 import { TestEngine } from '../src/index.js';
+import { ORDER_FILE } from '@grevy/test-support/models/order-file';
 
-const ORDER = await readFile(new URL('../../grevy/test/models/order.bpmn', import.meta.url), 'utf8');
+const ORDER = await readFile(ORDER_FILE, 'utf8');
 
 async function folderWith(files: Record<string, string>): Promise<string> {
   const folder = await mkdtemp(join(tmpdir(), 'grevy-models-'));

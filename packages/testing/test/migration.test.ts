@@ -1,6 +1,6 @@
 // The test engine migrates an instance with the engine's mapping of equal ids.
 import { expect, it, onTestFinished } from 'vitest';
-import { modelToXml } from '../../engine/test/support/model-language.js';
+import { modelToXml } from '@grevy/test-support/models/model-language';
 import { TestEngine } from '../src/index.js';
 
 const ORDER = `

@@ -3,7 +3,7 @@ import { describe, expect, it } from 'vitest';
 import { TestEngine } from '../src/index.js';
 import { replay, type ReplayedInstance } from '../src/replay/index.js';
 import '../src/vitest.js';
-import { modelToXml } from '../../engine/test/support/model-language.js';
+import { modelToXml } from '@grevy/test-support/models/model-language';
 import { model } from './support/model.js';
 import { declineTrip, TRIP } from './support/trip.js';
 

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { modelToXml } from '../../engine/test/support/model-language.js';
+import { modelToXml } from '@grevy/test-support/models/model-language';
 import { simulate } from '../src/simulation/index.js';
 import { TRIP } from './support/trip.js';
 

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { modelToXml } from '../../engine/test/support/model-language.js';
+import { modelToXml } from '@grevy/test-support/models/model-language';
 import { repeatPath, simulate, type ScenarioResource } from '../src/simulation/index.js';
 
 function files(text: string): readonly ScenarioResource[] {

@@ -3,15 +3,15 @@ import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { expect, it } from 'vitest';
-import { START_TIME } from '../../engine/test/support/engine-driver.js';
+import { START_TIME } from '@grevy/test-support/engine/engine-driver';
 import {
   limitsOf,
   parseTranscript,
   partitionCountOf,
   type Transcript,
   type TranscriptStep,
-} from '../../engine/test/support/transcript.js';
-import { recordLine } from '../../engine/test/support/transcript-lines.js';
+} from '@grevy/test-support/transcripts/transcript';
+import { recordLine } from '@grevy/test-support/transcripts/transcript-lines';
 import { TestEngine } from '../src/index.js';
 import { isWritten, play } from './support/transcript-steps.js';
 

@@ -1,6 +1,6 @@
 // User tasks in the test engine.
 import { describe, expect, it } from 'vitest';
-import { modelToXml } from '../../engine/test/support/model-language.js';
+import { modelToXml } from '@grevy/test-support/models/model-language';
 import { assertThat, TestEngine } from '../src/index.js';
 
 async function givenEngine(attributes: string, options = {}) {

@@ -4,7 +4,7 @@ import { FEATURE_LEVELS, NO_KEY, subscriptionPartition } from '@grevy/protocol';
 import { seededRandom } from '@grevy/runtime';
 import { expect, it } from 'vitest';
 import { TABLE_SCOPES } from '../../../engine/src/state/table-scopes.js';
-import { modelToXml } from '../../../engine/test/support/model-language.js';
+import { modelToXml } from '@grevy/test-support/models/model-language';
 import { ReplicatedCluster } from './replicated-cluster.js';
 
 const RUNS = Number(process.env['GREVY_RANDOM_RUNS'] ?? 2);

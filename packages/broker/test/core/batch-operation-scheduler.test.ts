@@ -1,6 +1,6 @@
 // When a leader writes the steps of batch operations, and when it gives up on a selection.
 import { expect, it } from 'vitest';
-import { batchOperationScene } from '../../../engine/test/support/batch-operation-scene.js';
+import { batchOperationScene } from '@grevy/test-support/engine/batch-operation-scene';
 import { BatchOperationScheduler } from '../../src/core/batch-operation-scheduler.js';
 import {
   BATCH_OPERATION_ITEMS_PER_STEP,

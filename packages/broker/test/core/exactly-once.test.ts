@@ -2,7 +2,7 @@
 import { EMPTY_DOCUMENT, FEATURE_LEVELS, NO_KEY, subscriptionPartition } from '@grevy/protocol';
 import { seededRandom } from '@grevy/runtime';
 import { describe, expect, it } from 'vitest';
-import { modelToXml } from '../../../engine/test/support/model-language.js';
+import { modelToXml } from '@grevy/test-support/models/model-language';
 import { DELIVERY_WINDOW_BYTES } from '../../src/limits.js';
 import { ReplicatedCluster } from './replicated-cluster.js';
 

@@ -2,13 +2,9 @@
 // leaders are lost again and again, all end. GREVY_RANDOM_RUNS sets how many are tried.
 import fc from 'fast-check';
 import { expect, it } from 'vitest';
-import {
-  leftovers,
-  messagesCorrelatedTwice,
-  violationsOf,
-} from '../../../engine/test/support/nothing-twice.js';
-import { processArbitrary } from '../../../engine/test/support/random-block.js';
-import { RandomClient, type Roll } from '../../../engine/test/support/random-client.js';
+import { leftovers, messagesCorrelatedTwice, violationsOf } from '@grevy/test-support/engine/nothing-twice';
+import { processArbitrary } from '@grevy/test-support/models/random-block';
+import { RandomClient, type Roll } from '@grevy/test-support/engine/random-client';
 import { ReplicatedCluster } from './replicated-cluster.js';
 
 const RUNS = Number(process.env['GREVY_RANDOM_RUNS'] ?? 20);

@@ -9,7 +9,7 @@ import {
 } from '@grevy/protocol';
 import { seededRandom } from '@grevy/runtime';
 import { expect, it, onTestFinished } from 'vitest';
-import { modelToXml } from '../../../engine/test/support/model-language.js';
+import { modelToXml } from '@grevy/test-support/models/model-language';
 import { ReplicatedCluster } from './replicated-cluster.js';
 
 const MODELS = modelToXml(`process native

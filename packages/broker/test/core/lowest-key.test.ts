@@ -2,7 +2,7 @@
 import { counterOfKey, FEATURE_LEVELS, LATEST_FEATURE_LEVEL, NO_KEY } from '@grevy/protocol';
 import { seededRandom } from '@grevy/runtime';
 import { expect, it, onTestFinished } from 'vitest';
-import { modelToXml } from '../../../engine/test/support/model-language.js';
+import { modelToXml } from '@grevy/test-support/models/model-language';
 import { ReplicatedCluster } from './replicated-cluster.js';
 
 const FLOOR = 2 ** 36 + 5;

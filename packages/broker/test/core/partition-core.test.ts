@@ -15,7 +15,7 @@ import { expect, it } from 'vitest';
 import type { CoreSettings, PartitionCore } from '../../src/core/partition-core.js';
 import { Replay } from '../../src/core/replay.js';
 import type { TurnResult } from '../../src/core/turn.js';
-import { MODEL } from '../support/partition-fixture.js';
+import { MODEL } from '@grevy/test-support/broker/partition-fixture';
 
 const AT = { nowMs: 1_700_000_000_000, monotonicMs: 0 };
 const common = { partitionId: 1, key: NO_KEY, authorizedTenants: [DEFAULT_TENANT_ID] };

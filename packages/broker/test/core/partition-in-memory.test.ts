@@ -3,7 +3,7 @@ import { Replay } from '@grevy/broker';
 import { DEFAULT_LIMITS, Engine, EngineState, NO_JOB_STREAMS } from '@grevy/engine';
 import { DEFAULT_TENANT_ID, EMPTY_DOCUMENT, NO_KEY, VALUE_TYPES } from '@grevy/protocol';
 import { expect, it } from 'vitest';
-import { MODEL } from '../support/partition-fixture.js';
+import { MODEL } from '@grevy/test-support/broker/partition-fixture';
 
 const AT = { nowMs: 1_700_000_000_000, monotonicMs: 0 };
 

@@ -1,8 +1,8 @@
 // Partitions with followers, for random clients. Time is virtual.
 import type { EngineSettings } from '@grevy/engine';
 import { LATEST_FEATURE_LEVEL, type CommandRequest } from '@grevy/protocol';
-import type { ClientCluster } from '../../../engine/test/support/client-cluster.js';
-import type { Roll } from '../../../engine/test/support/random-client.js';
+import type { ClientCluster } from '@grevy/test-support/engine/client-cluster';
+import type { Roll } from '@grevy/test-support/engine/random-client';
 import { ReplicatedPartition } from './replicated-partition.js';
 
 const START_TIME = 1_714_564_800_000;

@@ -23,8 +23,8 @@ import {
   type Key,
   type ValueType,
 } from '@grevy/protocol';
-import type { ClientPartition } from '../../../engine/test/support/client-cluster.js';
-import type { Roll } from '../../../engine/test/support/random-client.js';
+import type { ClientPartition } from '@grevy/test-support/engine/client-cluster';
+import type { Roll } from '@grevy/test-support/engine/random-client';
 import type { Moment } from '../../src/core/moment.js';
 import type { PartitionCore } from '../../src/core/partition-core.js';
 import { Replay } from '../../src/core/replay.js';

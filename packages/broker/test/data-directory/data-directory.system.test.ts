@@ -3,7 +3,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeEach, expect, test } from 'vitest';
 import { DataDirectory } from '../../src/data-directory/data-directory.js';
-import { startChild } from '../../../log/test/child.js';
+import { startChild } from '@grevy/test-support/processes/child-program';
 
 const HOLDER = new URL('directory-holder.mjs', import.meta.url);
 

@@ -11,7 +11,7 @@ import {
   RECORDING_EXPORTER,
   storedAt,
   until,
-} from './exporting-partition.js';
+} from '@grevy/test-support/broker/exporting-partition';
 import { MemoryLog } from './memory-log.js';
 
 const SILENT = {

@@ -8,7 +8,7 @@ import { fileURLToPath } from 'node:url';
 import { ExporterDirector } from '@grevy/broker';
 import { LocalLog } from '@grevy/log';
 import { expect, test } from 'vitest';
-import { storedAt, until } from './exporting-partition.js';
+import { storedAt, until } from '@grevy/test-support/broker/exporting-partition';
 
 const WRITER = fileURLToPath(new URL('children/exporting-writer.mjs', import.meta.url));
 

@@ -10,7 +10,7 @@ import {
   RECORDING_EXPORTER,
   storedAt,
   until,
-} from './exporting-partition.js';
+} from '@grevy/test-support/broker/exporting-partition';
 
 const exportName = 'ProjectingExporter';
 

@@ -14,7 +14,7 @@ import {
 import { MemoryPositionStore } from '../../src/exporting/position-store.js';
 import type { RefusalPolicy } from '../../src/exporting/refusal-policy.js';
 import type { RefusedEntry } from '../../src/exporting/refused-records.js';
-import { appendRecords } from './exporting-partition.js';
+import { appendRecords } from '@grevy/test-support/broker/exporting-partition';
 import { MemoryLog } from './memory-log.js';
 
 export interface SimulatedExporter {

@@ -2,7 +2,7 @@
 import { encodeRecords } from '@grevy/log';
 import { FEATURE_LEVELS } from '@grevy/protocol';
 import { expect, it } from 'vitest';
-import { completeItems, startLongLoop } from '../../../engine/test/support/long-loop.js';
+import { completeItems, startLongLoop } from '@grevy/test-support/engine/long-loop';
 import { SimulatedExporting } from './simulated-exporting.js';
 
 const ITEMS = 110;

@@ -5,7 +5,7 @@ import { join } from 'node:path';
 import type { Broker } from '@grevy/broker';
 import { newPartition } from '@grevy/scaling';
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
-import { loggerTo, startBroker } from '../support/running-broker.js';
+import { loggerTo, startBroker } from '@grevy/test-support/broker/running-broker';
 
 let dataDirectory: string;
 let broker: Broker;

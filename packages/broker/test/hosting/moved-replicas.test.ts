@@ -6,7 +6,7 @@ import { join } from 'node:path';
 import { ConfigurationFile, type Broker } from '@grevy/broker';
 import { initialConfiguration, type ClusterConfiguration } from '@grevy/scaling';
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
-import { loggerTo, startBroker } from '../support/running-broker.js';
+import { loggerTo, startBroker } from '@grevy/test-support/broker/running-broker';
 
 const WAIT = { timeout: 30_000, interval: 5 };
 /** Broker 0 has partition 1, and broker 1 has partition 2. */

@@ -1,7 +1,7 @@
 // A ban outlives the partition's process.
 import { MemoryCheckpoints } from '@grevy/store';
 import { expect, it } from 'vitest';
-import { PartitionFixture } from '../support/partition-fixture.js';
+import { PartitionFixture } from '@grevy/test-support/broker/partition-fixture';
 
 it.each([
   ['the log', () => ({})],

@@ -6,8 +6,8 @@ import { LogError } from '@grevy/log';
 import { CheckpointStore } from '@grevy/store';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import { CHECKPOINT_PERIOD_MS } from '../../src/limits.js';
-import { ManualClock, settled } from '../support/manual-clock.js';
-import { HeldLog, PartitionFixture } from '../support/partition-fixture.js';
+import { ManualClock, settled } from '@grevy/test-support/broker/manual-clock';
+import { HeldLog, PartitionFixture } from '@grevy/test-support/broker/partition-fixture';
 
 let directory: string;
 let checkpoints: CheckpointStore;

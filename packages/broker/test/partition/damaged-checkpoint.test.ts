@@ -5,8 +5,8 @@ import { join } from 'node:path';
 import { NO_KEY, type Key } from '@grevy/protocol';
 import { CheckpointCorruptionError, CheckpointStore } from '@grevy/store';
 import { afterEach, beforeEach, expect, it } from 'vitest';
-import { settled } from '../support/manual-clock.js';
-import { PartitionFixture } from '../support/partition-fixture.js';
+import { settled } from '@grevy/test-support/broker/manual-clock';
+import { PartitionFixture } from '@grevy/test-support/broker/partition-fixture';
 
 const LOCK_MS = 60_000;
 

@@ -3,8 +3,8 @@ import { NO_KEY, VALUE_TYPES, EMPTY_DOCUMENT, DEFAULT_TENANT_ID, type CommandOut
 import { SYSTEM_RUNTIME } from '@grevy/runtime';
 import { expect, it, onTestFinished } from 'vitest';
 import { openLocalPartition } from '../../src/local-replica/local-replica.js';
-import { MODEL } from '../support/partition-fixture.js';
-import { loggerTo } from '../support/running-broker.js';
+import { MODEL } from '@grevy/test-support/broker/partition-fixture';
+import { loggerTo } from '@grevy/test-support/broker/running-broker';
 
 it('given an exception while a job is created, then the log names the command and the exception', async () => {
   const lines: string[] = [];

@@ -6,9 +6,9 @@ import { join } from 'node:path';
 import type { Broker } from '@grevy/broker';
 import { NO_KEY } from '@grevy/protocol';
 import { expect, it, onTestFinished } from 'vitest';
-import { RECORDING_EXPORTER } from '../exporting/exporting-partition.js';
-import { MODEL } from '../support/partition-fixture.js';
-import { sendTo, startBroker } from '../support/running-broker.js';
+import { RECORDING_EXPORTER } from '@grevy/test-support/broker/exporting-partition';
+import { MODEL } from '@grevy/test-support/broker/partition-fixture';
+import { sendTo, startBroker } from '@grevy/test-support/broker/running-broker';
 
 async function temporaryDirectory(): Promise<string> {
   const directory = await mkdtemp(join(tmpdir(), 'grevy-failed-'));

@@ -2,7 +2,7 @@
 import { MemoryCheckpoints } from '@grevy/store';
 import { describe, expect, it } from 'vitest';
 import type { PartitionFollower } from '../../src/partition/partition-follower.js';
-import { PartitionFixture } from '../support/partition-fixture.js';
+import { PartitionFixture } from '@grevy/test-support/broker/partition-fixture';
 
 /** Applies everything that the log has now. @returns how many batches that were */
 async function catchUp(follower: PartitionFollower, { log }: PartitionFixture): Promise<number> {

@@ -7,9 +7,9 @@ import { EMPTY_DOCUMENT, NO_KEY } from '@grevy/protocol';
 import { MemoryCheckpoints } from '@grevy/store';
 import { expect, it, onTestFinished } from 'vitest';
 import { MEMORY_BYTES_PER_CHECKPOINT } from '../../src/limits.js';
-import { RECORDING_EXPORTER } from '../exporting/exporting-partition.js';
-import { PartitionFixture } from '../support/partition-fixture.js';
-import { sendTo, startBroker } from '../support/running-broker.js';
+import { RECORDING_EXPORTER } from '@grevy/test-support/broker/exporting-partition';
+import { PartitionFixture } from '@grevy/test-support/broker/partition-fixture';
+import { sendTo, startBroker } from '@grevy/test-support/broker/running-broker';
 
 /** A message that expires at once. */
 function messageOf(bytes: number) {

@@ -1,7 +1,7 @@
 import { NO_KEY } from '@grevy/protocol';
 import { describe, expect, it } from 'vitest';
-import { HeldLog, PartitionFixture } from '../support/partition-fixture.js';
-import { settled } from '../support/manual-clock.js';
+import { HeldLog, PartitionFixture } from '@grevy/test-support/broker/partition-fixture';
+import { settled } from '@grevy/test-support/broker/manual-clock';
 
 describe('the commit pipeline of a partition', () => {
   it('given an append in flight, then nothing is answered before the log has confirmed it', async () => {

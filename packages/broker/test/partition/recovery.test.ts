@@ -8,8 +8,8 @@ import { BatchWriter, encodeRecord, LATEST_FEATURE_LEVEL, NO_KEY } from '@grevy/
 import { CheckpointStore } from '@grevy/store';
 import fc from 'fast-check';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
-import { settled } from '../support/manual-clock.js';
-import { HeldLog, PartitionFixture } from '../support/partition-fixture.js';
+import { settled } from '@grevy/test-support/broker/manual-clock';
+import { HeldLog, PartitionFixture } from '@grevy/test-support/broker/partition-fixture';
 
 let directory: string;
 beforeEach(() => {

@@ -10,8 +10,8 @@ import {
 import { describe, expect, it } from 'vitest';
 import { COMMANDS_PER_CHECK, MAX_DUE_DATE_WAIT_MS } from '../../src/limits.js';
 import { DEFAULT_CHECKS } from '../../src/core/check-settings.js';
-import { settled } from '../support/manual-clock.js';
-import { PartitionFixture, type FixtureOptions } from '../support/partition-fixture.js';
+import { settled } from '@grevy/test-support/broker/manual-clock';
+import { PartitionFixture, type FixtureOptions } from '@grevy/test-support/broker/partition-fixture';
 
 const MODEL = `<?xml version="1.0" encoding="UTF-8"?>
 <bpmn:definitions xmlns:bpmn="http://www.omg.org/spec/BPMN/20100524/MODEL"

@@ -4,8 +4,8 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { CheckpointStore } from '@grevy/store';
 import { afterEach, beforeEach, expect, it } from 'vitest';
-import { settled } from '../support/manual-clock.js';
-import { PartitionFixture } from '../support/partition-fixture.js';
+import { settled } from '@grevy/test-support/broker/manual-clock';
+import { PartitionFixture } from '@grevy/test-support/broker/partition-fixture';
 
 const state = { budgetBytes: 100_000 };
 const NOTE = 'x'.repeat(30_000);

@@ -3,7 +3,7 @@ import { mkdtemp, readdir, rm, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, it, onTestFinished } from 'vitest';
-import { loggerTo, publishOn, startBroker } from '../support/running-broker.js';
+import { loggerTo, publishOn, startBroker } from '@grevy/test-support/broker/running-broker';
 
 it.each([
   { maxThreads: 1, threads: 1 },

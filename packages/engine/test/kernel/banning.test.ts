@@ -1,9 +1,9 @@
 // An operator bans a process instance (spec 15 §11).
 import { NO_KEY, type Key } from '@grevy/protocol';
 import { describe, expect, it } from 'vitest';
-import { EngineDriver } from '../support/engine-driver.js';
-import { modelToXml } from '../support/model-language.js';
-import { recordLine } from '../support/transcript-lines.js';
+import { EngineDriver } from '@grevy/test-support/engine/engine-driver';
+import { modelToXml } from '@grevy/test-support/models/model-language';
+import { recordLine } from '@grevy/test-support/transcripts/transcript-lines';
 
 const MODEL = `
 process p

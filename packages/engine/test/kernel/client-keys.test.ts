@@ -1,8 +1,8 @@
 // Keys that clients make up: they name nothing, and must not become the keys that the partition counts on from.
 import { makeKey, type AnyRecord } from '@grevy/protocol';
 import { expect, it } from 'vitest';
-import { EngineDriver } from '../support/engine-driver.js';
-import { modelToXml } from '../support/model-language.js';
+import { EngineDriver } from '@grevy/test-support/engine/engine-driver';
+import { modelToXml } from '@grevy/test-support/models/model-language';
 
 const MODEL = 'process p\nstart: startEvent\na: serviceTask type=a\nf: start -> a';
 

@@ -1,9 +1,9 @@
 // Errors that no handler expects: batches that are too large, and bugs (spec 10 §1.2.2, §1.5).
 import { NO_KEY } from '@grevy/protocol';
 import { describe, expect, it } from 'vitest';
-import { EngineDriver } from '../support/engine-driver.js';
-import { modelToXml } from '../support/model-language.js';
-import { recordLine } from '../support/transcript-lines.js';
+import { EngineDriver } from '@grevy/test-support/engine/engine-driver';
+import { modelToXml } from '@grevy/test-support/models/model-language';
+import { recordLine } from '@grevy/test-support/transcripts/transcript-lines';
 
 const ONE_TASK = `
 process p

@@ -12,10 +12,10 @@ import {
   type ValueType,
 } from '@grevy/protocol';
 import type { DueCommand } from '../../src/index.js';
-import type { EngineDriver } from './engine-driver.js';
-import type { Roll } from './random-client.js';
-import { MESSAGE_NAMES, SIGNAL_NAMES } from './random-process.js';
-import type { TestCluster } from './test-cluster.js';
+import type { EngineDriver } from '@grevy/test-support/engine/engine-driver';
+import type { Roll } from '@grevy/test-support/engine/random-client';
+import { MESSAGE_NAMES, SIGNAL_NAMES } from '@grevy/test-support/models/random-process';
+import type { TestCluster } from '@grevy/test-support/engine/test-cluster';
 
 /** What the expressions of the processes read, and what they do not expect to read. */
 const DOCUMENTS = [

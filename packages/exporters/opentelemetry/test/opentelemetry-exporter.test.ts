@@ -2,7 +2,7 @@ import { exampleRecord, PlayedExporter } from '@grevy/exporter-api/testing';
 import { makeKey, NO_CATCH_EVENT_FOUND, NO_KEY } from '@grevy/protocol';
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
 import { OpenTelemetryExporter } from '../src/index.js';
-import { startOtlpReceiver } from './otlp-receiver.js';
+import { startOtlpReceiver } from '@grevy/test-support/mocks/otlp-receiver';
 
 let receiver;
 beforeEach(async () => {

@@ -1,6 +1,6 @@
 /**
  * The page of `grevy coverage`: every model with what the tests have passed in it. One file without a server: script, style and
- * data are inside (scripts/bundle-coverage-page.mjs, cli/src/coverage/coverage-page.ts).
+ * data are inside (scripts/build/bundle-coverage-page.mjs, cli/src/coverage/coverage-page.ts).
  */
 import type { CoveredFile } from '@grevy/testing/coverage';
 import { render } from 'preact';

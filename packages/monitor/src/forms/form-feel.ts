@@ -1,5 +1,5 @@
 /**
- * The FEEL of forms, which is the engine's. `scripts/bundle-monitor.mjs` gives form-js and its templates this module in place
+ * The FEEL of forms, which is the engine's. `scripts/build/bundle-monitor.mjs` gives form-js and its templates this module in place
  * of their own FEEL, so `evaluate` and `unaryTest` have the signatures of that library (ADR 188).
  */
 import {

@@ -1,10 +1,10 @@
 // Every button that moves an instance, on both widths: what it says, and what comes of it.
 import type { Page } from 'playwright-core';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-import { modelToXml } from '../../../engine/test/support/model-language.js';
-import { startServer, type RunningServer } from '../../../grevy/test/running-server.js';
-import { CHROMIUM, drawn, MonitorBrowser, NARROW, WIDE } from './browser.js';
-import { CARD_ERROR, Shop } from './shop.js';
+import { modelToXml } from '@grevy/test-support/models/model-language';
+import { startServer, type RunningServer } from '@grevy/test-support/server/running-server';
+import { CHROMIUM, drawn, MonitorBrowser, NARROW, WIDE } from '@grevy/test-support/browser/browser';
+import { CARD_ERROR, Shop } from '@grevy/test-support/browser/shop';
 
 const AD_HOC = `
 process research

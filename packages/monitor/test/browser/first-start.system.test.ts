@@ -1,7 +1,7 @@
 // From an empty server to the first finished instance, with clicks alone and without any worker.
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
-import { startServer, type RunningServer } from '../../../grevy/test/running-server.js';
-import { CHROMIUM, drawn, MonitorBrowser, NARROW, WIDE } from './browser.js';
+import { startServer, type RunningServer } from '@grevy/test-support/server/running-server';
+import { CHROMIUM, drawn, MonitorBrowser, NARROW, WIDE } from '@grevy/test-support/browser/browser';
 
 let server: RunningServer;
 let browser: MonitorBrowser;

@@ -2,9 +2,9 @@
 // The monitor without a mouse: the search line, lists, an instance and its past, dialogs.
 import type { Page } from 'playwright-core';
 import { afterAll, beforeAll, beforeEach, describe, expect, it } from 'vitest';
-import { startServer, type RunningServer } from '../../../grevy/test/running-server.js';
-import { CHROMIUM, MonitorBrowser } from './browser.js';
-import { CARD_ERROR, Shop } from './shop.js';
+import { startServer, type RunningServer } from '@grevy/test-support/server/running-server';
+import { CHROMIUM, MonitorBrowser } from '@grevy/test-support/browser/browser';
+import { CARD_ERROR, Shop } from '@grevy/test-support/browser/shop';
 
 let server: RunningServer;
 let browser: MonitorBrowser;

@@ -6,10 +6,10 @@ import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { promisify } from 'node:util';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-import { ENTRIES } from '../../../grevy/test/run-program.js';
-import { startServer, type RunningServer } from '../../../grevy/test/running-server.js';
-import { CHROMIUM, MonitorBrowser } from './browser.js';
-import { Shop } from './shop.js';
+import { ENTRIES } from '@grevy/test-support/processes/run-program';
+import { startServer, type RunningServer } from '@grevy/test-support/server/running-server';
+import { CHROMIUM, MonitorBrowser } from '@grevy/test-support/browser/browser';
+import { Shop } from '@grevy/test-support/browser/shop';
 
 const MODULES = fileURLToPath(new URL('../../../../node_modules', import.meta.url));
 

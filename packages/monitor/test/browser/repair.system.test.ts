@@ -1,8 +1,15 @@
 // Something is wrong: from the start page to the repaired instance, without a key that is typed by hand.
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-import { startServer, type RunningServer } from '../../../grevy/test/running-server.js';
-import { CHROMIUM, drawn, expectMarkIsVisible, MonitorBrowser, NARROW, WIDE } from './browser.js';
-import { CARD_ERROR, Shop } from './shop.js';
+import { startServer, type RunningServer } from '@grevy/test-support/server/running-server';
+import {
+  CHROMIUM,
+  drawn,
+  expectMarkIsVisible,
+  MonitorBrowser,
+  NARROW,
+  WIDE,
+} from '@grevy/test-support/browser/browser';
+import { CARD_ERROR, Shop } from '@grevy/test-support/browser/shop';
 
 let server: RunningServer;
 let shop: Shop;

@@ -2,11 +2,17 @@
 // People sign in with a browser at a real issuer, and may do what their role says: the server checks it, not the page.
 import { readdirSync, readFileSync } from 'node:fs';
 import { afterAll, beforeAll, describe, expect, it, onTestFinished } from 'vitest';
-import { startServer, type RunningServer } from '../../../grevy/test/running-server.js';
-import { seriousFindings } from './accessibility.js';
-import { CHROMIUM, MonitorBrowser, NARROW } from './browser.js';
-import { CLIENT_ID, CLIENT_SECRET, confirmSignOut, PeoplesIssuer, signIn } from './people.js';
-import { modelFile } from './shop.js';
+import { startServer, type RunningServer } from '@grevy/test-support/server/running-server';
+import { seriousFindings } from '@grevy/test-support/browser/accessibility';
+import { CHROMIUM, MonitorBrowser, NARROW } from '@grevy/test-support/browser/browser';
+import {
+  CLIENT_ID,
+  CLIENT_SECRET,
+  confirmSignOut,
+  PeoplesIssuer,
+  signIn,
+} from '@grevy/test-support/browser/people';
+import { modelFile } from '@grevy/test-support/browser/shop';
 
 let issuer: PeoplesIssuer;
 let server: RunningServer;

@@ -3,8 +3,8 @@ import { FULL_ACCESS } from '@grevy/protocol';
 import { ENTITIES } from '../../src/entities/entities.js';
 import { HISTORY_TABLES } from '../../src/restoring/older-file/merged-tables.js';
 import type { Database } from '../../src/storage/sqlite.js';
-import { EVERYTHING } from './scenario.js';
-import { search } from './search.js';
+import { EVERYTHING } from '@grevy/test-support/read-model/scenario';
+import { search } from '@grevy/test-support/read-model/search';
 
 const KINDS = [
   'process-definitions',

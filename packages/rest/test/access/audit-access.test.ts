@@ -1,10 +1,10 @@
 // Who reads which entries of the audit log, and what it records of refused changes, cluster variables, listeners and documents.
 import { MAX_AUDITED_ID_LENGTH, REFUSALS_OF_ONE_CHANGE } from '@grevy/gateway';
 import { afterAll, beforeAll, describe, expect, it, vi } from 'vitest';
-import { GatewayCalls } from '../../../grevy/test/support/gateway-calls.js';
+import { GatewayCalls } from '@grevy/test-support/gateway/gateway-calls';
 import { changeOfRoute } from '../../src/audit/route-changes.js';
 import { OPERATIONS } from '../../src/operations/operations.js';
-import { deployed, send } from '../rest-calls.js';
+import { deployed, send } from '@grevy/test-support/rest/rest-calls';
 import { ADMIN, caller, startAuthorizedApi } from './authorized-api.js';
 import { callAll } from './grpc-calls.js';
 import { requestsFor } from './route-requests.js';

@@ -1,7 +1,7 @@
 // A server with authorizations, whose callers bring their permissions in an unsigned token.
 import { bearerTokenOf, claimsOf, GrpcError, StatusCode } from '@grevy/gateway';
 import { RESOURCE_PERMISSIONS, USER_TASK_PROPERTIES, withScopes } from '@grevy/protocol';
-import { startEmbeddedApi } from '../embedded-api.js';
+import { startEmbeddedApi } from '@grevy/test-support/server/embedded-api';
 
 export const EVERY_PERMISSION = Object.entries(RESOURCE_PERMISSIONS).flatMap(([type, permissions]) =>
   permissions.map((permission) => `${type}.${permission}`),

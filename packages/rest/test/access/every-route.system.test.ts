@@ -4,7 +4,7 @@ import { status } from '@grpc/grpc-js';
 import { afterAll, beforeAll, describe, expect, it, vi } from 'vitest';
 import type { Operation } from '../../src/operation.js';
 import { OPERATIONS } from '../../src/operations/operations.js';
-import { send } from '../rest-calls.js';
+import { send } from '@grevy/test-support/rest/rest-calls';
 import {
   plainRequestFor,
   requestsFor,

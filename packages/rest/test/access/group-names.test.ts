@@ -1,10 +1,10 @@
 // Only the IDs of their groups give people access to tasks, whatever the groups are called (ADR 180).
 import { afterAll, beforeAll, expect, it } from 'vitest';
-import { modelToXml } from '../../../engine/test/support/model-language.js';
-import { loadConfiguration } from '../../../server/src/configuration/load-configuration.js';
-import { startEmbeddedApi, type EmbeddedApi } from '../embedded-api.js';
-import { deployed, send } from '../rest-calls.js';
-import { basic } from '../sign-in/configured-api.js';
+import { modelToXml } from '@grevy/test-support/models/model-language';
+import { gatewaySettingsOf } from '@grevy/test-support/server/configured-api';
+import { startEmbeddedApi, type EmbeddedApi } from '@grevy/test-support/server/embedded-api';
+import { deployed, send } from '@grevy/test-support/rest/rest-calls';
+import { basic } from '@grevy/test-support/server/configured-api';
 
 const INITIAL = 'CAMUNDA_SECURITY_INITIALIZATION';
 const [ADMIN, LEAD] = [basic('ann', 'ann'), basic('lead', 'lead')];
@@ -26,7 +26,7 @@ beforeAll(async () => {
     [`${INITIAL}_USERS_0_PASSWORD`]: 'ann',
     [`${INITIAL}_DEFAULTROLES_ADMIN_USERS_0`]: 'ann',
   };
-  const { settings } = loadConfiguration({ environment }).server.gateway;
+  const settings = gatewaySettingsOf(environment);
   api = await startEmbeddedApi({ partitionCount: 3, settings, rest: { hasSignIn: true } });
   await manage('POST', '/users', { username: 'lead', password: 'lead' });
   await manage('PUT', '/roles/task-worker/users/lead');

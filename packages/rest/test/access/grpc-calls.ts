@@ -1,7 +1,7 @@
 // Makes every gRPC call, so that a new one needs no new test.
 import { RPC_NAMES } from '@grevy/gateway';
 import { status } from '@grpc/grpc-js';
-import { GatewayCalls } from '../../../grevy/test/support/gateway-calls.js';
+import { GatewayCalls } from '@grevy/test-support/gateway/gateway-calls';
 import { NEUTRAL } from './route-requests.js';
 import { quickProcess, type Known } from './tenant-scene.js';
 

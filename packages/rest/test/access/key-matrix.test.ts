@@ -4,7 +4,7 @@ import { RPC_NAMES } from '@grevy/gateway';
 import { status } from '@grpc/grpc-js';
 import { afterAll, beforeAll, describe, expect, it, vi } from 'vitest';
 import { OPERATIONS } from '../../src/operations/operations.js';
-import { send } from '../rest-calls.js';
+import { send } from '@grevy/test-support/rest/rest-calls';
 import { caller, EVERY_PERMISSION, onAll, startAuthorizedApi } from './authorized-api.js';
 import { callAll } from './grpc-calls.js';
 import { requestsFor, type RouteRequest } from './route-requests.js';

@@ -4,7 +4,7 @@ import { afterAll, beforeAll, describe, expect, it, vi } from 'vitest';
 import { STREAMING_RPCS, UNARY_RPCS } from '../../../gateway/src/rpc/rpc-tables.js';
 import type { Operation } from '../../src/operation.js';
 import { OPERATIONS } from '../../src/operations/operations.js';
-import { send } from '../rest-calls.js';
+import { send } from '@grevy/test-support/rest/rest-calls';
 import { ADMIN, caller, EVERY_PERMISSION, onAll, startAuthorizedApi } from './authorized-api.js';
 import { callAll } from './grpc-calls.js';
 import { requestsFor } from './route-requests.js';

@@ -1,7 +1,7 @@
 // What a caller may do who has permissions on some processes or tasks, and not on others (spec 32 §4).
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-import { GatewayCalls } from '../../../grevy/test/support/gateway-calls.js';
-import { send } from '../rest-calls.js';
+import { GatewayCalls } from '@grevy/test-support/gateway/gateway-calls';
+import { send } from '@grevy/test-support/rest/rest-calls';
 import { ADMIN, caller, EVERY_PERMISSION, onAll, startAuthorizedApi } from './authorized-api.js';
 import { upload } from './tenant-scene.js';
 

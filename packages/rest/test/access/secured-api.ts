@@ -5,7 +5,7 @@ import { MergedReadModel, startReadModel, type ReadModel } from '@grevy/read-mod
 import { startRestApi } from '@grevy/rest';
 import { SYSTEM_RUNTIME } from '@grevy/runtime';
 import { pino } from 'pino';
-import { documentsInMemory, serverStateOf } from '../embedded-api.js';
+import { documentsInMemory, serverStateOf } from '@grevy/test-support/server/embedded-api';
 
 /** Nobody calls it: the tests neither sign in with a browser nor verify tokens. */
 const ISSUER = { url: 'http://127.0.0.1', name: undefined, audience: 'zeebe-api' };

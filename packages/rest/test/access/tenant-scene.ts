@@ -1,6 +1,6 @@
 // What one tenant has: something of every kind that the API shows, with a marker in all that is its own.
 import { expect, vi } from 'vitest';
-import { send } from '../rest-calls.js';
+import { send } from '@grevy/test-support/rest/rest-calls';
 
 export interface Tenant {
   readonly tenantId: string;

@@ -1,6 +1,6 @@
 // A response that stays open ends with the token that has asked for it.
 import { afterAll, beforeAll, expect, it } from 'vitest';
-import { send } from '../rest-calls.js';
+import { send } from '@grevy/test-support/rest/rest-calls';
 import { signedIn, startSecuredApi } from './secured-api.js';
 
 let server: Awaited<ReturnType<typeof startSecuredApi>>;

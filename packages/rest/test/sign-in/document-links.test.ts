@@ -1,9 +1,9 @@
 // A link to a document ends with the rights of its maker (ADR 182).
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-import { pathOf } from '../document-calls.js';
-import type { EmbeddedApi } from '../embedded-api.js';
-import { send } from '../rest-calls.js';
-import { apiForTest, basic, startConfiguredApi } from './configured-api.js';
+import { pathOf } from '@grevy/test-support/rest/document-calls';
+import type { EmbeddedApi } from '@grevy/test-support/server/embedded-api';
+import { send } from '@grevy/test-support/rest/rest-calls';
+import { apiForTest, basic, startConfiguredApi } from '@grevy/test-support/server/configured-api';
 import { startIssuer } from './mock-issuer.js';
 
 const INITIAL = 'CAMUNDA_SECURITY_INITIALIZATION';

@@ -2,8 +2,8 @@
 import { randomBytes } from 'node:crypto';
 import { describe, expect, it, onTestFinished, vi } from 'vitest';
 import { TOKEN_SESSION_IDLE_MS } from '../../src/limits.js';
-import { send } from '../rest-calls.js';
-import { apiForTest, Browser } from './configured-api.js';
+import { send } from '@grevy/test-support/rest/rest-calls';
+import { apiForTest, Browser } from '@grevy/test-support/server/configured-api';
 import { CLIENT, startIssuer } from './mock-issuer.js';
 
 const IDENTITY = 'ZEEBE_GATEWAY_SECURITY_AUTHENTICATION';

@@ -1,10 +1,10 @@
 // The method basic over REST, gRPC and a browser's session, and the unprotected API (spec 32 §2).
 import { GrevyClient } from '@grevy/client';
 import { afterAll, beforeAll, describe, expect, it, onTestFinished } from 'vitest';
-import { run } from '../../../cli/test/run-in-process.js';
-import type { EmbeddedApi } from '../embedded-api.js';
-import { deployed, send } from '../rest-calls.js';
-import { apiForTest, basic, Browser, startConfiguredApi } from './configured-api.js';
+import { run } from '@grevy/test-support/processes/run-in-process';
+import type { EmbeddedApi } from '@grevy/test-support/server/embedded-api';
+import { deployed, send } from '@grevy/test-support/rest/rest-calls';
+import { apiForTest, basic, Browser, startConfiguredApi } from '@grevy/test-support/server/configured-api';
 
 const INITIAL = 'CAMUNDA_SECURITY_INITIALIZATION';
 const PASSWORD = 'pä:ss wörd';

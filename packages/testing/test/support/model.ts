@@ -1,5 +1,5 @@
 // A model in the text form of the golden transcripts, as a resource to deploy.
-import { modelToXml } from '../../../engine/test/support/model-language.js';
+import { modelToXml } from '@grevy/test-support/models/model-language';
 import type { TestResource } from '../../src/index.js';
 
 export function model(text: string): TestResource {

@@ -1,5 +1,5 @@
 // The steps of golden transcripts as calls of a client and of the test engine. What they mean stands in
-// engine/test/support/transcript.ts.
+// test-support/transcripts/transcript.ts.
 import {
   DEFAULT_TENANT_ID,
   keyFromText,
@@ -9,15 +9,15 @@ import {
   type AnyRecord,
   type Key,
 } from '@grevy/protocol';
-import { instructionOf } from '../../../engine/test/support/ad-hoc-steps.js';
-import type { CommandTarget } from '../../../engine/test/support/engine-driver.js';
-import { broadcast, send } from '../../../engine/test/support/event-steps.js';
-import { activate, create, createWithResult, startAt } from '../../../engine/test/support/instance-steps.js';
-import { keyNamed } from '../../../engine/test/support/key-names.js';
-import { evaluate } from '../../../engine/test/support/resource-steps.js';
-import { modelToXml } from '../../../engine/test/support/model-language.js';
-import { instructionsOf } from '../../../engine/test/support/modify-step.js';
-import { partitionCountOf, type Transcript } from '../../../engine/test/support/transcript.js';
+import { instructionOf } from '@grevy/test-support/transcripts/ad-hoc-steps';
+import type { CommandTarget } from '@grevy/test-support/engine/engine-driver';
+import { broadcast, send } from '@grevy/test-support/transcripts/event-steps';
+import { activate, create, createWithResult, startAt } from '@grevy/test-support/transcripts/instance-steps';
+import { keyNamed } from '@grevy/test-support/transcripts/key-names';
+import { evaluate } from '@grevy/test-support/transcripts/resource-steps';
+import { modelToXml } from '@grevy/test-support/models/model-language';
+import { instructionsOf } from '@grevy/test-support/transcripts/modify-step';
+import { partitionCountOf, type Transcript } from '@grevy/test-support/transcripts/transcript';
 import type { TestEngine } from '../../src/index.js';
 
 /** What a step does, and whether it is the call of a client, whose own command the gateway has completed. */

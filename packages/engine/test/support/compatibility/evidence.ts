@@ -3,10 +3,10 @@ import { readdirSync, readFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { readBpmn, type ExecutableProcess, type FlowNode } from '@grevy/bpmn';
-import { START_TIME } from '../engine-driver.js';
-import { modelToXml } from '../model-language.js';
-import type { TranscriptBlock } from '../resource-steps.js';
-import { parseTranscript, type Transcript } from '../transcript.js';
+import { START_TIME } from '@grevy/test-support/engine/engine-driver';
+import { modelToXml } from '@grevy/test-support/models/model-language';
+import type { TranscriptBlock } from '@grevy/test-support/transcripts/resource-steps';
+import { parseTranscript, type Transcript } from '@grevy/test-support/transcripts/transcript';
 
 const ROOT = join(dirname(fileURLToPath(import.meta.url)), '../../transcripts');
 

@@ -1,6 +1,6 @@
 /**
  * What Grevy's own fields have in common. form-js draws them with its own version of Preact, which
- * `scripts/bundle-monitor.mjs` gives to the files of this folder. So they cannot use the components of the monitor.
+ * `scripts/build/bundle-monitor.mjs` gives to the files of this folder. So they cannot use the components of the monitor.
  */
 import { Description, Errors } from '@bpmn-io/form-js-viewer';
 import type { ComponentChildren } from 'preact';

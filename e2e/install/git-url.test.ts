@@ -1,0 +1,44 @@
+// `npm install` with the address of a repository builds the last commit, and gives the same as the archive.
+import { execFile } from 'node:child_process';
+import { readdir } from 'node:fs/promises';
+import { join } from 'node:path';
+import { promisify } from 'node:util';
+import { afterAll, beforeAll, describe, expect, it } from 'vitest';
+import { applicationIn, applicationWith, type Application } from '@grevy/test-support/install/application';
+import { ROOT } from '@grevy/test-support/install/archives';
+import { expectFirstInstance } from './first-instance.js';
+import { compile, FROM_GREVY, typedProgram, useTogether, WORKING_TOGETHER } from './library-checks.js';
+
+describe('grevy installed from a git URL', { timeout: 120_000 }, () => {
+  let application: Application;
+  beforeAll(async () => {
+    const { stdout: commit } = await promisify(execFile)('git', ['rev-parse', 'HEAD'], { cwd: ROOT });
+    application = await applicationWith([`git+file://${ROOT}#${commit.trim()}`]);
+  }, 900_000);
+  afterAll(() => application.remove());
+
+  it('runs the server', async () => {
+    await expectFirstInstance(application);
+  });
+
+  it('has all libraries, with their types', async () => {
+    expect(await useTogether(application, FROM_GREVY)).toEqual(WORKING_TOGETHER);
+    expect(await compile(application, typedProgram(FROM_GREVY), 'node16')).toBe('');
+  });
+
+  it('writes a project that has the same Grevy', async () => {
+    await application.run(undefined, 'grevy', 'init', 'shop');
+    const project = applicationIn(join(application.directory, 'shop'));
+
+    await project.install('--omit=dev');
+
+    expect(await readdir(join(project.directory, 'node_modules'))).toContain('grevy');
+    expect(await useTogether(project, FROM_GREVY)).toEqual(WORKING_TOGETHER);
+  });
+
+  it('has the licence, the notice and the manual', async () => {
+    expect(await readdir(join(application.directory, 'node_modules/grevy'))).toEqual(
+      expect.arrayContaining(['LICENSE', 'NOTICE', 'README.md', 'docs']),
+    );
+  });
+});

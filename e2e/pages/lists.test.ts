@@ -1,0 +1,188 @@
+/// <reference lib="dom" />
+// Lists and what can be done to many at once, on both widths; links of other tools; files that are dropped; a server that goes.
+import { readFile } from 'node:fs/promises';
+import type { Page } from 'playwright-core';
+import { afterAll, beforeAll, describe, expect, it } from 'vitest';
+import { startServer, type RunningServer } from '@grevy/test-support/server/running-server';
+import { CHROMIUM, drawn, MonitorBrowser, NARROW, skipUndo, WIDE } from '@grevy/test-support/browser/browser';
+import { CARD_ERROR, modelFile, Shop } from '@grevy/test-support/browser/shop';
+
+let server: RunningServer;
+let shop: Shop;
+let browser: MonitorBrowser;
+
+describe.skipIf(CHROMIUM === undefined)('lists of the monitor', () => {
+  beforeAll(async () => {
+    server = await startServer(['--ephemeral']);
+    shop = new Shop(server);
+    await shop.deploy('shipping.bpmn', 'order.bpmn');
+    browser = await MonitorBrowser.start(server.restAddress);
+  });
+  afterAll(async () => {
+    await browser.close();
+    await server.stop();
+  });
+
+  describe.each([
+    ['wide', WIDE],
+    ['narrow', NARROW],
+  ])('on a %s screen', (_name, viewport) => {
+    it('retries all incidents of a cause, and shows how far it is', async () => {
+      for (const orderId of ['B-1', 'B-2', 'B-3']) await shop.start('order', { orderId, total: 10 });
+      await shop.complete('check-stock', {}, 3);
+      await shop.fail('charge-card', CARD_ERROR, 3);
+      const page = await browser.open('', viewport);
+      await page.getByRole('button', { name: 'Retry 3…' }).click();
+      const dialog = page.getByRole('dialog', { name: 'Retry 3 incidents' });
+      await dialog.getByText('Same as command and API call').click();
+      await dialog.getByText(/^grevy resolve definition:\d+ cause:[\da-f]{8}$/).waitFor();
+      await dialog.getByRole('button', { name: 'Retry 3' }).click();
+      // One action waits for the five seconds to pass.
+      if (viewport === NARROW) await skipUndo(page);
+      await page.getByRole('link', { name: 'Show progress' }).click();
+      await page.getByRole('heading', { name: 'Finished' }).waitFor();
+      await page.getByText('Retry 3 incidents').first().waitFor();
+      await page.getByText('Retry incident 3 times').first().waitFor();
+      await closed(page);
+    });
+
+    it('finds instances by a click on the diagram, or by terms, and says what it does not understand', async () => {
+      const page = await browser.open('/processes?process=order', viewport);
+      const line = page.getByRole('textbox', { name: 'Filter instances' });
+      await drawn(page);
+      await page.locator('.djs-shape[data-element-id=remind] .djs-hit').click();
+      await page.getByText('No instance matches this filter.').waitFor();
+      await page.getByRole('button', { name: 'Remove the filter' }).click();
+      await line.fill('state:running');
+      await line.press('Enter');
+      await page.getByRole('alert').getByText('There is no state "running"').waitFor();
+      await line.fill('state:active var.orderId="B-2"');
+      await line.press('Enter');
+      await page.getByText('1 instance', { exact: true }).waitFor();
+      // The variable by which people know an order has a column.
+      await page.getByText('B-2', { exact: true }).waitFor();
+      await closed(page);
+    });
+
+    it('cancels the instances that are selected', async () => {
+      const page = await browser.open('/processes?process=order', viewport);
+      await page.getByText('3 instances').waitFor();
+      for (const tick of await page.getByRole('checkbox', { name: /^Select \d+$/ }).all()) await tick.check();
+      await page.getByText('3 selected').waitFor();
+      await page.getByRole('button', { name: 'Cancel…' }).click();
+      const dialog = page.getByRole('dialog', { name: 'Cancel 3 instances' });
+      await dialog.getByText('Same as command and API call').click();
+      await dialog.getByText(/^grevy cancel key:\d+,\d+,\d+$/).waitFor();
+      await dialog.getByRole('button', { name: 'Cancel 3 instances' }).click();
+      await skipUndo(page);
+      await page.getByText('No instance runs.').waitFor();
+      await closed(page);
+    });
+
+    it('starts an instance with the values of the last one', async () => {
+      const page = await browser.open('/processes?process=order', viewport);
+      await page.getByRole('button', { name: 'Start instance…' }).click();
+      const dialog = page.getByRole('dialog', { name: 'Start Order' });
+      await dialog.getByText('The values of the last instance.').waitFor();
+      await dialog.getByLabel('orderId').fill('B-4');
+      await dialog.getByText('Not JSON. Strings need quotes: "B-4"').waitFor();
+      await dialog.getByLabel('orderId').fill('"B-4"');
+      await dialog.getByRole('button', { name: 'Start instance' }).click();
+      await page.getByRole('link', { name: 'Open it' }).click();
+      await page.getByText('"B-4"').waitFor();
+      await page.getByRole('button', { name: 'Cancel…' }).click();
+      await page.getByRole('button', { name: 'Cancel instance' }).click();
+      await skipUndo(page);
+      await page.getByText('Cancelled.', { exact: true }).waitFor();
+      await closed(page);
+    });
+
+    it('colours the diagram by time or number, counts its flows, and zooms', async () => {
+      const page = await browser.open('/processes?process=order', viewport);
+      await drawn(page);
+      await page.getByRole('radio', { name: 'Heat map' }).click();
+      await page.locator('.diagram .heat-5').first().waitFor({ state: 'attached' });
+      await page.getByLabel('Colour by').selectOption('number of tokens');
+      await page.locator('.legend li.heat-1', { hasText: /^≤ \d+$/ }).waitFor();
+      await page.getByRole('radio', { name: 'Flows' }).click();
+      await page.locator('.diagram .flow-5').first().waitFor({ state: 'attached' });
+      const scale = () => page.locator('.diagram .viewport').getAttribute('transform');
+      const before = await scale();
+      await page.getByRole('button', { name: 'Larger' }).click();
+      await expect.poll(scale).not.toBe(before);
+      await page.getByRole('button', { name: 'Smaller' }).click();
+      await page.getByRole('button', { name: 'Whole diagram' }).click();
+      await expect.poll(scale).toBe(before);
+      await closed(page);
+    });
+  });
+
+  it('opens the addresses that other tools have', async () => {
+    const page = await browser.open('/processes?process=order&version=1&active=true&incidents=true');
+    await page.getByRole('heading', { name: 'Order' }).waitFor();
+    expect(await page.getByRole('textbox', { name: 'Filter instances' }).inputValue()).toBe('state:active');
+    await page.goto(`http://${server.restAddress}/operate/decisions?name=unknown&version=1`);
+    await page.getByText('There is no evaluation to show.').waitFor();
+    await page.goto(`http://${server.restAddress}/`);
+    await expect.poll(() => new URL(page.url()).pathname).toBe('/operate');
+    await closed(page);
+  });
+
+  it('deploys a file that is dropped, and refuses others with a reason', async () => {
+    const page = await browser.open('');
+    const xml = (await readFile(modelFile('waits.bpmn'))).toString();
+    await dropped(page, 'notes.txt', 'hello');
+    await page.getByText('‘notes.txt’ is not a BPMN, DMN, form or RPA file.').waitFor();
+    await dropped(page, 'broken.bpmn', '<definitions>');
+    await page.getByText(/broken\.bpmn/).waitFor();
+    await dropped(page, 'waits.bpmn', xml);
+    await page.getByRole('heading', { name: 'Waits' }).waitFor();
+    const pinned = xml.replace(/(<zeebe:\w+) /, '$1 pinned="true" ');
+    await dropped(page, 'pinned.bpmn', pinned);
+    const warnings = page.getByRole('dialog', { name: 'Deployed with 1 warning' });
+    await warnings.getByText(/^pinned\.bpmn, line \d+, element '.+': pinned of zeebe:/).waitFor();
+    browser.takeProblems();
+    await page.close();
+  });
+
+  it('keeps the theme, and tells how the server is', async () => {
+    const page = await browser.open('');
+    const theme = () => page.evaluate(() => document.documentElement.dataset['theme']);
+    await page.getByRole('button', { name: 'Light or dark' }).click();
+    expect(await theme()).toBe('dark');
+    await page.reload();
+    expect(await theme()).toBe('dark');
+    await page.getByRole('button', { name: 'Server: Healthy' }).click();
+    await page.getByRole('dialog', { name: 'Server' }).getByText('The partition is healthy.').waitFor();
+    await closed(page);
+  });
+
+  it('says when the server is gone, keeps what it knows, and sends nothing', async () => {
+    const key = await shop.start('order', { orderId: 'B-9' });
+    const page = await browser.open(`/processes/${key}`);
+    // Whether a worker still counts as there depends on how long the tests before this one took.
+    const known = page.getByText(/(asks?|polls) for ‘check-stock’/).first();
+    await known.waitFor();
+    await server.stop();
+    await page.getByText(/^No connection to the server since/).waitFor();
+    expect(await page.getByRole('button', { name: 'Complete job…' }).isDisabled()).toBe(true);
+    await known.waitFor();
+    await page.close();
+  });
+});
+
+async function closed(page: Page): Promise<void> {
+  expect(browser.takeProblems()).toEqual([]);
+  await page.close();
+}
+
+function dropped(page: Page, name: string, text: string): Promise<void> {
+  return page.evaluate(
+    ([name, text]) => {
+      const dataTransfer = new DataTransfer();
+      dataTransfer.items.add(new File([text], name));
+      document.body.dispatchEvent(new DragEvent('drop', { dataTransfer, bubbles: true, cancelable: true }));
+    },
+    [name, text] as const,
+  );
+}

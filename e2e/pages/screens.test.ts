@@ -1,0 +1,108 @@
+/// <reference lib="dom" />
+// Every screen, wide and narrow, light and dark: nothing fails, nothing is cut off, nothing shuts anybody out.
+import { afterAll, beforeAll, describe, expect, it } from 'vitest';
+import { startServer, type RunningServer } from '@grevy/test-support/server/running-server';
+import { seriousFindings } from '@grevy/test-support/browser/accessibility';
+import {
+  CHROMIUM,
+  drawn,
+  expectMarkIsVisible,
+  MonitorBrowser,
+  NARROW,
+  WIDE,
+  widerThanScreen,
+} from '@grevy/test-support/browser/browser';
+import { Shop } from '@grevy/test-support/browser/shop';
+
+let server: RunningServer;
+let browser: MonitorBrowser;
+let keys: { readonly order: string; readonly invoice: string };
+let evaluation: string;
+
+interface Screen {
+  readonly name: string;
+  path(): string;
+  /** What is there when it is complete. */
+  readonly shows: string;
+  readonly hasDiagram: boolean;
+}
+
+const SCREENS: readonly Screen[] = [
+  { name: 'start page', path: () => '', shows: '3 incidents', hasDiagram: false },
+  { name: 'process', path: () => '/processes?process=order', shows: '3 running', hasDiagram: true },
+  {
+    name: 'heat map',
+    path: () => '/processes?process=order&view=heat',
+    shows: 'Colour by',
+    hasDiagram: true,
+  },
+  { name: 'flows', path: () => '/processes?process=order&view=flows', shows: 'Flows', hasDiagram: true },
+  { name: 'instances', path: () => '/processes', shows: '4 instances', hasDiagram: false },
+  { name: 'instance', path: () => `/processes/${keys.order}`, shows: 'Waits for 4 things', hasDiagram: true },
+  {
+    name: 'fix and retry',
+    path: () => `/processes/${keys.order}?do=fix`,
+    shows: 'Variables of Order',
+    hasDiagram: false,
+  },
+  { name: 'decisions', path: () => '/decisions', shows: 'Approval level', hasDiagram: false },
+  {
+    name: 'decision',
+    path: () => `/decisions/${evaluation}`,
+    shows: 'because rule 4 matched',
+    hasDiagram: true,
+  },
+  { name: 'operations', path: () => '/operations', shows: 'Audit log', hasDiagram: false },
+  { name: 'unknown instance', path: () => '/processes/17', shows: 'There is no instance', hasDiagram: false },
+];
+
+describe.skipIf(CHROMIUM === undefined)('the monitor', () => {
+  beforeAll(async () => {
+    server = await startServer(['--ephemeral']);
+    const shop = new Shop(server);
+    keys = await shop.open();
+    const found = await shop.post<{ items: readonly { decisionEvaluationInstanceKey: string }[] }>(
+      '/decision-instances/search',
+      { filter: { decisionDefinitionId: 'approval-level' } },
+    );
+    evaluation = found.items[0]?.decisionEvaluationInstanceKey ?? '';
+    browser = await MonitorBrowser.start(server.restAddress);
+  });
+  afterAll(async () => {
+    await browser.close();
+    await server.stop();
+  });
+
+  it('leads from a business rule task to what it has decided', async () => {
+    const page = await browser.open(`/processes/${keys.invoice}?element=choose`);
+    await page.getByRole('link', { name: 'Show the decision' }).click();
+    await page.getByText('because rule 4 matched').waitFor();
+    await page.close();
+  });
+
+  it('has a row in the history for branches that wait for others', async () => {
+    const page = await browser.open(`/processes/${keys.order}`);
+    await page.locator('.lane.l-wait').getByText('All ready').waitFor();
+    await page.close();
+  });
+
+  describe.each([
+    ['wide and light', WIDE, 'light'],
+    ['narrow and dark', NARROW, 'dark'],
+  ] as const)('%s', (_size, viewport, theme) => {
+    it.each(SCREENS)('shows the $name', async ({ path, shows, hasDiagram, name }) => {
+      const page = await browser.open(path(), viewport, theme);
+      await page.getByText(shows).filter({ visible: true }).first().waitFor();
+      if (hasDiagram) {
+        await drawn(page);
+        await expectMarkIsVisible(page);
+      }
+      expect(await widerThanScreen(page)).toEqual([]);
+      expect(await seriousFindings(page)).toEqual([]);
+      // A page that is open may ask again.
+      await page.close();
+      const problems = browser.takeProblems();
+      expect(name === 'unknown instance' ? [] : problems).toEqual([]);
+    });
+  });
+});

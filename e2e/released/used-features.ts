@@ -1,0 +1,65 @@
+// Uses the features that write records and state, so that a broker of a release meets whatever a newer leader stores for them.
+// A feature that stores something new belongs here.
+import { expect } from 'vitest';
+import { modelToXml } from '@grevy/test-support/models/model-language';
+import { deployed, send } from '@grevy/test-support/rest/rest-calls';
+import type { RunningServer } from '@grevy/test-support/server/running-server';
+
+const EVENTUALLY = { timeout: 60_000, interval: 250 };
+const INSTANCES = 3;
+
+/** @param name tells what this call creates from what others have. @returns how many instances it has ended */
+export async function useFeatures(server: RunningServer, name: string): Promise<number> {
+  /** A partition may be without a leader for a moment, or not have a deployment yet. */
+  const call = async (method: string, path: string, body?: object) => {
+    let reply;
+    const outcome = async () => {
+      reply = await send(server, method, path, { body });
+      return reply.status < 300 || `${method} ${path}: ${JSON.stringify(reply.body)}`;
+    };
+    await expect.poll(outcome, EVENTUALLY).toBe(true);
+    return reply.body;
+  };
+  const [user, group, role] = ['user', 'group', 'role'].map((kind) => `${name}-${kind}`);
+  await call('POST', '/users', { username: user, password: 'a password of the tests', name: user });
+  await call('POST', '/groups', { groupId: group, name: `Name of ${group}` });
+  await call('POST', '/roles', { roleId: role, name: role });
+  await call('PUT', `/groups/${group}/users/${user}`);
+  await call('PUT', `/roles/${role}/groups/${group}`);
+  expect((await send(server, 'POST', '/groups', { body: { groupId: group, name: group } })).status).toBe(409);
+  await call('POST', '/cluster-variables/global', { name: name.replace('-', '_'), value: 1 });
+  await call('POST', '/global-task-listeners', { id: name, type: 'unused', eventTypes: ['updating'] });
+  const document = new FormData();
+  document.append('file', new Blob([name]), 'note.txt');
+  expect(
+    (await fetch(`http://${server.restAddress}/v2/documents`, { method: 'POST', body: document })).status,
+  ).toBe(201);
+  // A gateway asks for the business ids of jobs, which an older partition cannot store.
+  const poll = { type: 'unused', timeout: 1_000, maxJobsToActivate: 1, requestTimeout: -1 };
+  await call('POST', '/jobs/activation', poll);
+
+  const model = modelToXml(`process ${name}
+    start: startEvent
+    approve: userTask native=true candidateGroups="Name of ${group}"
+    f1: start -> approve`);
+  await expect.poll(async () => (await deployed(server, model)).status, EVENTUALLY).toBe(200);
+  // One more than is ended, so that checkpoints have an open task.
+  for (let count = 0; count <= INSTANCES; count += 1) {
+    await call('POST', '/process-instances', { processDefinitionId: name, variables: { count } });
+  }
+  const openTasks = async () =>
+    (await call('POST', '/user-tasks/search', { filter: { processDefinitionId: name, state: 'CREATED' } }))
+      .items;
+  await expect.poll(openTasks, EVENTUALLY).toHaveLength(INSTANCES + 1);
+  const [cancelled, ...completed] = (await openTasks()).slice(0, INSTANCES);
+  await call('POST', `/process-instances/${cancelled.processInstanceKey}/cancellation`);
+  for (const { userTaskKey } of completed) {
+    await call('POST', `/user-tasks/${userTaskKey}/assignment`, { assignee: user });
+    await call('POST', `/user-tasks/${userTaskKey}/completion`, { variables: { isApproved: true } });
+  }
+
+  await call('PUT', `/groups/${group}`, { name: `New name of ${group}`, description: '' });
+  await call('DELETE', `/users/${user}`);
+  await call('DELETE', `/global-task-listeners/${name}`);
+  return INSTANCES;
+}

@@ -1,2 +1,0 @@
-// The explorer prints its findings in the model language, so the simulator owns it.
-export * from '../../../simulator/src/model-language.js';

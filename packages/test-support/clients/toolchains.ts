@@ -1,0 +1,271 @@
+// Builds the drivers with the tools that are installed, into a cache outside of the repository. Without a tool there is no
+// driver: the reason is printed and the suite is skipped. A driver that cannot be built fails its tests.
+import { execFile } from 'node:child_process';
+import { createHash } from 'node:crypto';
+import { copyFile, mkdir, readdir, readFile, rm, stat } from 'node:fs/promises';
+import { homedir } from 'node:os';
+import { join } from 'node:path';
+import { fileURLToPath } from 'node:url';
+import { promisify } from 'node:util';
+import { canInstallNode, NEWEST_NODE, nodeProgram } from '../processes/node-programs.js';
+import type { Program } from './driver-process.js';
+
+const run = promisify(execFile);
+const BUILD_TIMEOUT_MS = 600_000;
+const CACHE = process.env['GREVY_TEST_CLIENTS_CACHE'] ?? join(homedir(), '.cache', 'grevy-test-clients');
+const DRIVERS = fileURLToPath(new URL('./drivers/', import.meta.url));
+const REPOSITORY = fileURLToPath(new URL('../../../', import.meta.url));
+const BUNDLE_SERVER = `await (await import('./scripts/bundle-server.mjs')).bundleServer();
+  await (await import('./scripts/bundle-monitor.mjs')).bundleMonitor();`;
+
+/** The released commits, and the commands that build each in a directory with its source. */
+const RELEASE_BUILDS = {
+  '194e4764': [['npm', 'ci', '--no-audit', '--no-fund']],
+  // Only the server with its pages, and without checking types: the whole build takes several times as long.
+  '6cc835fd': [
+    ['npm', 'ci', '--no-audit', '--no-fund', '--ignore-scripts'],
+    [process.execPath, 'node_modules/tsc-native/bin/tsc', '-b', '--noCheck', 'packages/grevy'],
+    [process.execPath, '--input-type=module', '-e', BUNDLE_SERVER],
+  ],
+} as const;
+
+/** The driver of the Go client, which go.mod names. */
+export function goDriver(): Promise<Program | undefined> {
+  const source = join(DRIVERS, 'go');
+  return available('the Go client', ['go'], async () => {
+    const built = await cached('go-driver', source, (directory) =>
+      execute('go', ['build', '-o', join(directory, 'driver'), '.'], source),
+    );
+    return { command: join(built, 'driver'), args: [] };
+  });
+}
+
+/** The command line tool zbctl, built from its module. */
+export function zbctl(version: string): Promise<Program | undefined> {
+  return available('zbctl', ['go'], async () => {
+    const built = await cached(`zbctl-${version}`, undefined, (directory) =>
+      execute('go', ['install', `github.com/camunda/zeebe/clients/go/v8/cmd/zbctl@v${version}`], CACHE, {
+        GOBIN: directory,
+      }),
+    );
+    return { command: join(built, 'zbctl'), args: [] };
+  });
+}
+
+/** The driver of the Java client of that version. @param newer whether it has the calls that came after 8.3 */
+export function javaDriver(version: string, newer: boolean): Promise<Program | undefined> {
+  const source = join(DRIVERS, 'java');
+  const settings = [`-Dclient.version=${version}`];
+  if (!newer) settings.push('-Dexcluded.calls=**/NewerCalls.java');
+  return available(`the Java client ${version}`, ['java', 'mvn'], () =>
+    mavenProgram(`java-${version}`, source, settings, 'io.grevy.clients.Driver'),
+  );
+}
+
+/** The driver of the Java client of the API `/v2`, whose version pom.xml names. */
+export function javaRestDriver(): Promise<Program | undefined> {
+  const source = join(DRIVERS, 'java-rest');
+  return available('the Java client over REST', ['java', 'mvn'], () =>
+    mavenProgram('java-rest', source, [], 'io.grevy.clients.RestDriver'),
+  );
+}
+
+/**
+ * c8ctl, whose version package.json names, with a version of Node that it takes. It depends on a prerelease of Camunda's SDK,
+ * which mirrors of the registry may lack; then it is skipped.
+ */
+export async function c8ctl(): Promise<Program | undefined> {
+  if (!canInstallNode) return undefined;
+  const source = join(DRIVERS, 'c8ctl');
+  return available('c8ctl', ['npm'], async () => {
+    const node = await nodeProgram(NEWEST_NODE[24]);
+    const built = await cached('c8ctl', source, async (directory) => {
+      await copyFile(join(source, 'package.json'), join(directory, 'package.json'));
+      await execute('npm', ['install', '--no-audit', '--no-fund', '--ignore-scripts'], directory);
+    });
+    const main = join(built, 'node_modules', '@camunda8', 'cli', 'dist', 'index.js');
+    return { command: node, args: [main] };
+  }).catch((error: unknown) => {
+    if (!String(error).includes('ETARGET')) throw error;
+    console.log('Skipped c8ctl: the registry lacks a package that it depends on');
+    return undefined;
+  });
+}
+
+/** `main.js` of a release, built from the history of this repository; undefined in a clone without that history. */
+export async function releasedServer(
+  commit: keyof typeof RELEASE_BUILDS = '194e4764',
+): Promise<string | undefined> {
+  const hasHistory = await execute('git', ['cat-file', '-e', commit], REPOSITORY).then(
+    () => true,
+    () => false,
+  );
+  if (!hasHistory) return undefined;
+  await mkdir(CACHE, { recursive: true });
+  const built = await cached(`grevy-${commit}`, undefined, async (directory) => {
+    const archive = join(directory, 'source.tar');
+    await execute('git', ['archive', '--output', archive, commit], REPOSITORY);
+    await execute('tar', ['-xf', archive], directory);
+    for (const [command, ...args] of RELEASE_BUILDS[commit]) await execute(command, args, directory);
+  });
+  return join(built, 'packages', 'grevy', 'dist', 'main.js');
+}
+
+async function mavenProgram(
+  name: string,
+  source: string,
+  settings: readonly string[],
+  mainClass: string,
+): Promise<Program> {
+  const built = await cached(name, source, async (directory) => {
+    const goals = ['compile', 'dependency:build-classpath', `-Dmdep.outputFile=${directory}/classpath`];
+    const build = (mode: readonly string[]): Promise<void> =>
+      execute('mvn', ['-B', '-q', ...mode, ...settings, `-Ddriver.directory=${directory}`, ...goals], source);
+    // Offline first: a network that is slow or missing does not matter once everything is there.
+    await build(['-o']).catch(() => build([]));
+  });
+  const dependencies = (await readFile(join(built, 'classpath'), 'utf8')).trim();
+  const classpath = `${join(built, 'classes')}:${dependencies}`;
+  const quickStart = ['-XX:TieredStopAtLevel=1', '-XX:+UseSerialGC', '-Xshare:auto', '-Xmx256m'];
+  return { command: 'java', args: [...quickStart, '-cp', classpath, mainClass] };
+}
+
+/** Tests written with zeebe-process-test, which pom.xml names. */
+export function javaProcessTests(): Promise<Program | undefined> {
+  const source = fileURLToPath(new URL('./drivers/zeebe-process-test/', import.meta.url));
+  return available('zeebe-process-test', ['java', 'mvn'], () =>
+    mavenProgram('process-tests', source, [], 'io.grevy.testing.ShippingTests'),
+  );
+}
+
+/** A program that uses Camunda Process Test or the Spring starter, which pom.xml names. */
+export function camundaProcessTests(
+  mainClass: 'ProcessTests' | 'DefaultAddresses',
+): Promise<Program | undefined> {
+  const source = fileURLToPath(new URL('./drivers/camunda-process-test/', import.meta.url));
+  return available('Camunda Process Test', ['java', 'mvn'], () =>
+    mavenProgram('camunda-process-test', source, [], `io.grevy.testing.${mainClass}`),
+  );
+}
+
+/** The driver of pyzeebe, whose version requirements.txt names, in an environment of its own. */
+export function pythonDriver(): Promise<Program | undefined> {
+  return pythonProgram('pyzeebe', 'python');
+}
+
+/** The same for the Python client of the API `/v2`. */
+export function pythonRestDriver(): Promise<Program | undefined> {
+  return pythonProgram('camunda-orchestration-sdk', 'python-rest');
+}
+
+/** The same for its version 10, which is made for Camunda 8.10. */
+export function pythonRest10Driver(): Promise<Program | undefined> {
+  return pythonProgram('camunda-orchestration-sdk 10', 'python-rest-10');
+}
+
+function pythonProgram(client: string, name: string): Promise<Program | undefined> {
+  const source = join(DRIVERS, name);
+  return available(client, ['python3'], async () => {
+    const built = await cached(name, join(source, 'requirements.txt'), async (directory) => {
+      await execute('python3', ['-m', 'venv', directory], CACHE);
+      const pip = ['-m', 'pip', 'install', '-q', '--disable-pip-version-check'];
+      await execute(
+        join(directory, 'bin', 'python'),
+        [...pip, '-r', join(source, 'requirements.txt')],
+        CACHE,
+      );
+    });
+    return { command: join(built, 'bin', 'python'), args: [join(source, 'driver.py')] };
+  });
+}
+
+async function available(
+  client: string,
+  tools: readonly string[],
+  build: () => Promise<Program>,
+): Promise<Program | undefined> {
+  for (const tool of tools) {
+    if (await isInstalled(tool)) continue;
+    console.log(`Skipped ${client}: '${tool}' is not installed`);
+    return undefined;
+  }
+  await mkdir(CACHE, { recursive: true });
+  return build();
+}
+
+async function isInstalled(tool: string): Promise<boolean> {
+  const directories = (process.env['PATH'] ?? '').split(':');
+  const found = await Promise.allSettled(directories.map((directory) => stat(join(directory, tool))));
+  return found.some(({ status }) => status === 'fulfilled');
+}
+
+/** The directory that the build has filled, now or earlier; another one when the sources change. */
+async function cached(
+  name: string,
+  source: string | undefined,
+  build: (directory: string) => Promise<void>,
+): Promise<string> {
+  const suffix = source === undefined ? '' : `-${await fingerprint(source)}`;
+  const directory = join(CACHE, `${name}${suffix}`);
+  const done = join(directory, '.complete');
+  if (await exists(done)) return directory;
+  const isFirst = await mkdir(directory).then(
+    () => true,
+    () => false,
+  );
+  // Another run builds it now, or was killed while it did.
+  if (!isFirst && (await appears(done))) return directory;
+  try {
+    await rm(directory, { recursive: true, force: true });
+    await mkdir(directory, { recursive: true });
+    await build(directory);
+    await mkdir(done);
+    return directory;
+  } catch (error) {
+    await rm(directory, { recursive: true, force: true });
+    throw error;
+  }
+}
+
+/** Whether the path comes to be within the time that a build may take. */
+async function appears(path: string): Promise<boolean> {
+  for (let waitedMs = 0; waitedMs < BUILD_TIMEOUT_MS; waitedMs += 500) {
+    if (await exists(path)) return true;
+    await new Promise((resolve) => setTimeout(resolve, 500));
+  }
+  return false;
+}
+
+async function fingerprint(source: string): Promise<string> {
+  const hash = createHash('sha256');
+  const files = (await stat(source)).isFile()
+    ? [source]
+    : (await readdir(source, { recursive: true, withFileTypes: true }))
+        .filter((entry) => entry.isFile())
+        .map((entry) => join(entry.parentPath, entry.name))
+        .sort();
+  for (const file of files) hash.update(await readFile(file));
+  return hash.digest('hex').slice(0, 12);
+}
+
+function exists(path: string): Promise<boolean> {
+  return stat(path).then(
+    () => true,
+    () => false,
+  );
+}
+
+async function execute(
+  command: string,
+  args: readonly string[],
+  cwd: string,
+  environment: Readonly<Record<string, string>> = {},
+): Promise<void> {
+  try {
+    await run(command, args, { cwd, env: { ...process.env, ...environment }, timeout: BUILD_TIMEOUT_MS });
+  } catch (error) {
+    // Maven reports the compiler's errors on its standard output, which the error's message leaves out.
+    const { message, stdout } = error as Error & { stdout: string };
+    throw new Error(`${message}\n${stdout}`, { cause: error });
+  }
+}

@@ -1,0 +1,57 @@
+// Runs a command in the process of the test, which is many times faster than starting a program. It borrows the standard
+// streams and the environment of the process, so commands take turns.
+import { mkdtempSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { Readable, Writable } from 'node:stream';
+import { runGrevy, runZbctl } from '@grevy/cli';
+import { vi } from 'vitest';
+import type { Finished, Program, RunOptions } from './run-program.js';
+
+const PROGRAMS = { grevy: runGrevy, zbctl: runZbctl };
+const OUR_VARIABLES = /^(ZEEBE|CAMUNDA|GREVY)_/;
+const HOME = mkdtempSync(join(tmpdir(), 'grevy-home-'));
+
+let previous: Promise<unknown> = Promise.resolve();
+
+export function run(
+  program: Program,
+  args: readonly string[],
+  options: Omit<RunOptions, 'stopped'> = {},
+): Promise<Finished> {
+  const finished = previous.then(() => runAlone(program, args, options));
+  previous = finished.catch(() => undefined);
+  return finished;
+}
+
+async function runAlone(
+  program: Program,
+  args: readonly string[],
+  { input = '', env }: RunOptions,
+): Promise<Finished> {
+  const printed = { stdout: '', stderr: '' };
+  const capture = (name: keyof typeof printed) =>
+    new Writable({
+      write(bytes: Buffer, _encoding, done) {
+        printed[name] += bytes.toString();
+        done();
+      },
+    });
+  const streams = {
+    stdin: Readable.from([Buffer.from(input)]),
+    stdout: capture('stdout'),
+    stderr: capture('stderr'),
+  };
+  const mocks = (['stdin', 'stdout', 'stderr'] as const).map((name) =>
+    vi.spyOn(process, name, 'get').mockReturnValue(streams[name] as never),
+  );
+  for (const name of Object.keys(process.env)) if (OUR_VARIABLES.test(name)) vi.stubEnv(name, undefined);
+  for (const [name, value] of Object.entries({ HOME, ...env })) vi.stubEnv(name, value);
+  try {
+    const exitCode = await PROGRAMS[program](args);
+    return { exitCode, ...printed };
+  } finally {
+    vi.unstubAllEnvs();
+    for (const mock of mocks) mock.mockRestore();
+  }
+}

@@ -1,0 +1,81 @@
+// The pages that users read, and the examples in them. docs/contributing/manual.md describes the conventions.
+import { filesBelow, readText } from './repository.js';
+
+export const MANUAL_PAGES = ['concepts', 'guides', 'reference'].flatMap((folder) =>
+  filesBelow(`docs/${folder}`, /\.md$/),
+);
+export const PACKAGE_READMES = ['packages/client/README.md', 'packages/testing/README.md'];
+export const USER_PAGES = ['README.md', 'docs/README.md', ...MANUAL_PAGES, ...PACKAGE_READMES];
+
+export type Example =
+  | { readonly kind: 'file'; readonly name: string; readonly text: string }
+  | { readonly kind: 'program'; readonly text: string; readonly output: string }
+  | {
+      readonly kind: 'command';
+      readonly text: string;
+      /** Undefined if the page does not show it. */
+      readonly output: string | undefined;
+      readonly exitCode: number;
+    }
+  | { readonly kind: 'background'; readonly commands: readonly string[] };
+
+/** Blocks that only illustrate, and commands that need a network, a clone or Docker. */
+const NOT_RUN = [
+  'nginx',
+  'haproxy',
+  'mermaid',
+  'json',
+  'yaml',
+  'properties',
+  'sh install',
+  'sh in-clone',
+  'sh needs-docker',
+];
+const FILE_NAME = /^(?:\/\/|#|<!--) ([\w./-]+\.\w+)(?:, continued| -->)?\n/;
+
+/** @throws if a code block is of an unknown kind, so that none is skipped by accident */
+export function examplesOf(page: string): readonly Example[] {
+  return [...readText(page).matchAll(/^```(.*)\n([^]*?)^```$/gm)].flatMap(
+    ([, language = '', text = '']): Example[] => {
+      const name = FILE_NAME.exec(text)?.[1];
+      if (name !== undefined) return [{ kind: 'file', name, text }];
+      switch (language) {
+        case 'ts':
+          return [{ kind: 'program', text, output: commentedOutput(text) }];
+        case 'sh':
+          return commandsOf(text).map((line) => ({
+            kind: 'command',
+            text: line,
+            output: undefined,
+            exitCode: 0,
+          }));
+        case 'sh background':
+          return [{ kind: 'background', commands: commandsOf(text) }];
+        case 'console':
+          return sessionOf(text, 0);
+        case 'console fails':
+          return sessionOf(text, 1);
+        default:
+          if (NOT_RUN.includes(language)) return [];
+          throw new Error(`${page} has a '${language}' block, which no test runs`);
+      }
+    },
+  );
+}
+
+function commentedOutput(program: string): string {
+  return [...program.matchAll(/console\.log\(.*\); \/\/ (.*)$/gm)].map(([, line]) => line).join('\n');
+}
+
+function commandsOf(script: string): readonly string[] {
+  return script.trimEnd().split(/(?<!\\)\n/);
+}
+
+/** A command continues for as long as a single quote is open; the lines after it are its output. */
+function sessionOf(session: string, exitCode: number): Example[] {
+  const steps = session.split(/^\$ /m).slice(1);
+  return steps.map((step) => {
+    const [, text = '', output = ''] = /^((?:[^'\n]|'[^']*')*)\n([^]*)$/.exec(step) ?? [];
+    return { kind: 'command', text, output: output.trimEnd(), exitCode };
+  });
+}

@@ -1,0 +1,50 @@
+// The queries of the alert rules and the dashboard, and what they need of a scrape.
+import { readFileSync } from 'node:fs';
+import { fileURLToPath } from 'node:url';
+import { parse } from 'yaml';
+
+const FOLDER = new URL('../../../container/chart/monitoring/', import.meta.url);
+
+export const ALERTS_FILE = fileURLToPath(new URL('alerts.yaml', FOLDER));
+export const ALERTS = parse(readFileSync(ALERTS_FILE, 'utf8')).groups.flatMap(({ rules }) => rules);
+export const DASHBOARD = JSON.parse(readFileSync(new URL('dashboard.json', FOLDER), 'utf8'));
+export const PANEL_QUERIES = DASHBOARD.panels.flatMap(({ targets = [] }) => targets);
+
+/** Prometheus adds them. */
+const OF_PROMETHEUS = ['up', 'namespace', 'job', 'instance'];
+const KEYWORDS = ['and', 'or', 'unless', 'bool', 'offset', 'sum', 'avg', 'min', 'max', 'count'];
+const LABEL_LIST = /\b(?:by|on|without|ignoring|group_left|group_right) \(([^)]*)\)/g;
+
+const captures = (text: string, pattern: RegExp) => [...text.matchAll(pattern)].map(([, found]) => found);
+
+/** The metrics and labels that a query, its legend or its summary names and that these scrapes lack. */
+export function missingIn(scrapes: string): readonly string[] {
+  const labelsOf = new Map<string, string[]>();
+  for (const [, name, labels = ''] of scrapes.matchAll(/^(\w+)(?:\{(.*)\})? /gm)) {
+    labelsOf.set(name, [...(labelsOf.get(name) ?? []), ...captures(labels, /(\w+)="/g)]);
+  }
+  const queries = [
+    ...ALERTS.map(({ expr, annotations }) => [expr, captures(annotations.summary, /\$labels\.(\w+)/g)]),
+    ...PANEL_QUERIES.map(({ expr, legendFormat = '' }) => [expr, captures(legendFormat, /\{\{(\w+)\}\}/g)]),
+    ...DASHBOARD.templating.list.filter(({ type }) => type === 'query').map(({ query }) => [query, []]),
+  ];
+  const missing = queries.flatMap(([query, shown]) => {
+    const bare = query.replace(LABEL_LIST, '').replace(/\{[^}]*\}|\[[^\]]*\]/g, '');
+    const metrics = captures(bare, /\b([a-z]\w*)\b(?!\()/g).filter(
+      (word) => !KEYWORDS.includes(word) && !OF_PROMETHEUS.includes(word),
+    );
+    const grouped = captures(query, LABEL_LIST).flatMap((list) => captures(list, /(\w+)/g));
+    const labels = [...shown, ...grouped, ...captures(query, /(\w+)(?:=~?|!=|!~)"/g)].filter(
+      (label) => !OF_PROMETHEUS.includes(label),
+    );
+    if (metrics.length === 0) return [`a metric in ${query}`];
+    return metrics.flatMap((metric) =>
+      labelsOf.has(metric)
+        ? labels
+            .filter((label) => !labelsOf.get(metric).includes(label))
+            .map((label) => `${metric}{${label}}`)
+        : [metric],
+    );
+  });
+  return [...new Set(missing)];
+}

@@ -1,0 +1,99 @@
+/** A real Kafka of one node for tests, from its Maven artifacts. */
+import { execFile, spawn } from 'node:child_process';
+import { once } from 'node:events';
+import { existsSync } from 'node:fs';
+import { mkdtemp, rename, rm, writeFile } from 'node:fs/promises';
+import { connect } from 'node:net';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { setTimeout as sleep } from 'node:timers/promises';
+import { promisify } from 'node:util';
+import { copyMavenArtifacts } from './maven-artifacts.js';
+import { freePorts } from '../network/free-port.js';
+import { freezeProcess } from '../processes/frozen-process.js';
+
+const VERSION = '3.9.1';
+const CLUSTER_ID = 'MkU3OEVBNTcwNTJENDM2Qg';
+
+export interface KafkaServer {
+  readonly address: string;
+  /** A frozen server keeps its connections, and answers nothing. */
+  freeze(): Promise<void>;
+  resume(): void;
+  stop(): Promise<void>;
+}
+
+/** A folder with the server's archives, which the first call downloads. */
+export async function installKafka(): Promise<string> {
+  const libraries = join(tmpdir(), `grevy-test-kafka-${VERSION}`);
+  if (existsSync(libraries)) return libraries;
+  const unfinished = await mkdtemp(`${libraries}-`);
+  await copyMavenArtifacts(unfinished, [
+    ['org.apache.kafka', 'kafka_2.13', VERSION],
+    ['org.slf4j', 'slf4j-nop', '1.7.36'],
+  ]);
+  await rename(unfinished, libraries).catch(() => rm(unfinished, { recursive: true }));
+  return libraries;
+}
+
+/** @returns the reason when there can be none here */
+export async function startKafka(): Promise<KafkaServer | string> {
+  let libraries: string;
+  try {
+    libraries = await installKafka();
+  } catch (error) {
+    return `Kafka needs java and mvn, and Maven's repository: ${error instanceof Error ? error.message : String(error)}`;
+  }
+  const directory = await mkdtemp(join(tmpdir(), 'grevy-kafka-'));
+  const [port = 0, controllerPort = 0] = await freePorts(2);
+  const address = `127.0.0.1:${port}`;
+  const properties = join(directory, 'server.properties');
+  await writeFile(
+    properties,
+    `process.roles=broker,controller
+node.id=1
+controller.quorum.voters=1@127.0.0.1:${controllerPort}
+listeners=PLAINTEXT://${address},CONTROLLER://127.0.0.1:${controllerPort}
+advertised.listeners=PLAINTEXT://${address}
+controller.listener.names=CONTROLLER
+listener.security.protocol.map=PLAINTEXT:PLAINTEXT,CONTROLLER:PLAINTEXT
+log.dirs=${join(directory, 'data')}
+num.partitions=3
+offsets.topic.replication.factor=1
+group.initial.rebalance.delay.ms=0
+offsets.topic.num.partitions=1
+transaction.state.log.replication.factor=1
+transaction.state.log.min.isr=1
+`,
+  );
+  const java = ['-Xmx512m', '-XX:+UseSerialGC', '-XX:TieredStopAtLevel=1', '-cp', join(libraries, '*')];
+  const format = ['kafka.tools.StorageTool', 'format', '-t', CLUSTER_ID, '-c', properties];
+  await promisify(execFile)('java', [...java, ...format]);
+  const server = spawn('java', [...java, 'kafka.Kafka', properties], { stdio: 'ignore' });
+  while (!(await isOpen(port))) {
+    if (server.exitCode !== null) throw new Error('Kafka has not started.');
+    await sleep(200);
+  }
+  return {
+    address,
+    freeze: () => freezeProcess(server),
+    resume: () => void server.kill('SIGCONT'),
+    async stop() {
+      server.kill('SIGKILL');
+      await once(server, 'exit');
+      await rm(directory, { recursive: true });
+    },
+  };
+}
+
+async function isOpen(port: number): Promise<boolean> {
+  const socket = connect(port, '127.0.0.1');
+  try {
+    await once(socket, 'connect');
+    return true;
+  } catch {
+    return false;
+  } finally {
+    socket.destroy();
+  }
+}

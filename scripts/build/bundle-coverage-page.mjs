@@ -1,0 +1,45 @@
+// Bundles the page of `grevy coverage` into one HTML file beside the command, which only adds the data. It works without a
+// network and without a server.
+import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { dirname, join } from 'node:path';
+import { fileURLToPath } from 'node:url';
+import { build } from 'esbuild';
+import { unicodeIds } from './unicode-ids.mjs';
+
+const root = fileURLToPath(new URL('../../', import.meta.url));
+const source = join(root, 'packages/monitor/src/coverage');
+/** Beside the module that reads it, which is in a package or in the bundle. */
+const TARGETS = ['packages/cli/dist/coverage/coverage.html', 'packages/grevy/dist/coverage.html'];
+
+export async function bundleCoveragePage() {
+  const { outputFiles } = await build({
+    entryPoints: [join(source, 'main.tsx'), join(source, 'coverage.css')],
+    outdir: join(root, 'packages/monitor/dist/coverage'),
+    absWorkingDir: root,
+    bundle: true,
+    write: false,
+    format: 'iife',
+    target: 'es2022',
+    jsx: 'automatic',
+    jsxImportSource: 'preact',
+    plugins: [unicodeIds],
+    minify: true,
+    charset: 'utf8',
+    // Pages are passed on: licences stay with the code.
+    legalComments: 'inline',
+    loader: { '.woff': 'empty', '.woff2': 'empty', '.ttf': 'empty', '.eot': 'empty', '.svg': 'empty' },
+    logLevel: 'warning',
+  });
+  const text = (ending) => outputFiles.find(({ path }) => path.endsWith(ending)).text;
+  const page = readFileSync(join(source, 'coverage.html'), 'utf8')
+    .replace('<style></style>', () => `<style>${text('.css')}</style>`)
+    // Inside a script only its end tag has a meaning for HTML.
+    .replace(
+      '<script></script>',
+      () => `<script>${text('.js').replaceAll('</script', '<\\/script')}</script>`,
+    );
+  for (const target of TARGETS) {
+    mkdirSync(join(root, dirname(target)), { recursive: true });
+    writeFileSync(join(root, target), page);
+  }
+}

@@ -1,0 +1,51 @@
+// What a process loads that is a gateway without a broker, as the built packages import it.
+import { readFileSync } from 'node:fs';
+import { basename, dirname, resolve } from 'node:path';
+import { fileURLToPath } from 'node:url';
+import { expect, it } from 'vitest';
+
+const PACKAGES = fileURLToPath(new URL('../../packages/', import.meta.url));
+const STARTS = ['cli/dist/commands/start.js', 'server/dist/standalone-gateway.js'];
+
+interface Entry {
+  readonly default: string;
+}
+interface Manifest {
+  /** Some packages are there for `require` as well. */
+  readonly exports: Readonly<Record<string, Entry | { readonly import: Entry }>>;
+}
+
+/** The file behind an import of one of our packages; undefined for those of others. */
+function fileOf(name: string, importer: string): string | undefined {
+  if (name.startsWith('.')) return resolve(dirname(importer), name);
+  const [, directory, rest = ''] = /^@grevy\/([^/]+)(\/.*)?$/.exec(name) ?? [];
+  if (directory === undefined) return undefined;
+  const manifest = JSON.parse(readFileSync(`${PACKAGES}${directory}/package.json`, 'utf8')) as Manifest;
+  const entry = manifest.exports[`.${rest}`] ?? manifest.exports[`.${dirname(rest)}/*`];
+  if (entry === undefined) throw new Error(`${name} is not exported.`);
+  const file = ('import' in entry ? entry.import : entry).default;
+  return resolve(PACKAGES, directory, file.replace('*', basename(rest)));
+}
+
+/** Adds a file, all that it imports when it is loaded, and the packages of others among that. */
+function load(file: string, loaded: Set<string>): void {
+  if (loaded.has(file)) return;
+  loaded.add(file);
+  const imports = readFileSync(file, 'utf8').matchAll(
+    /^(?:import|export)\s(?:[^;'"]*?\sfrom\s)?['"]([^'"]+)['"]/gm,
+  );
+  for (const [, name = ''] of imports) {
+    const imported = fileOf(name, file);
+    if (imported === undefined) loaded.add(name);
+    else load(imported, loaded);
+  }
+}
+
+it('has neither the engine nor LMDB', () => {
+  const loaded = new Set<string>();
+  for (const start of STARTS) load(resolve(PACKAGES, start), loaded);
+
+  const heavy = [...loaded].filter((name) => /\/(engine|store)\/dist\/|^lmdb/.test(name));
+  expect(heavy).toEqual([]);
+  expect([...loaded].filter((name) => name.includes('/gateway/dist/')).length).toBeGreaterThan(50);
+});
