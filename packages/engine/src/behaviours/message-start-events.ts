@@ -44,17 +44,17 @@ export function messageLockOf({ processing, key }: ElementContext): MessageStart
   return processing.state.messageStartEventSubscriptions.locks.get(key);
 }
 
-/** An instance has ended and its lock is free: the oldest buffered message for the latest version starts the next one. */
+/** An instance has ended or left its process, and its lock is free: the oldest buffered message for the latest version starts the next one. */
 export function startByBufferedMessage(
   { processing, value }: ElementContext,
   released: MessageStartLock,
 ): void {
   const { state, now } = processing;
   const { bpmnProcessId, correlationKey } = released;
-  const latest = state.latestProcess(bpmnProcessId, value.tenantId);
-  if (latest === undefined) return;
-  const [oldest] = state.messageStartEventSubscriptions
-    .ofDefinition(latest.value.processDefinitionKey)
+  // Several instances hold one key if they were migrated to the process while it had no message start event.
+  if (!canStartByMessage(processing, bpmnProcessId, correlationKey)) return;
+  const [oldest] = state
+    .messageStartsOf(bpmnProcessId, value.tenantId)
     .flatMap((subscription) => {
       const { tenantId, messageName } = subscription.value;
       const message = state.messages.firstFor({ tenantId, messageName, correlationKey }, bpmnProcessId, now);

@@ -53,6 +53,7 @@ import {
   messageStartEventSubscriptionDeleted,
 } from './message-start-event-subscription.js';
 import {
+  messageReceiptsMigrated,
   messageSubscriptionCorrelated,
   messageSubscriptionCorrelating,
   messageSubscriptionCreated,
@@ -63,7 +64,7 @@ import {
 import { messageExpired, messagePublished } from './message.js';
 import { triggered, triggering } from './process-event.js';
 import { processInstanceCreated } from './process-instance-creation.js';
-import { referencesMigrated } from './process-instance-migration.js';
+import { referencesMigrated, startLockMigrated } from './process-instance-migration.js';
 import { processInstanceModified } from './process-instance-modification.js';
 import {
   elementActivated,
@@ -216,6 +217,7 @@ const APPLIERS: { readonly [V in WithEvents]: AppliersByIntent<V> } = {
     MIGRATED: [noChange],
     CHECKED: [noChange],
     REFERENCES_MIGRATED: [referencesMigrated],
+    START_LOCK_MIGRATED: [startLockMigrated],
   },
   PROCESS_INSTANCE_MODIFICATION: { MODIFIED: [processInstanceModified] },
   RUNTIME_INSTRUCTION: { INTERRUPTED: [instanceInterrupted] },
@@ -228,6 +230,7 @@ const APPLIERS: { readonly [V in WithEvents]: AppliersByIntent<V> } = {
     REJECTED: [messageSubscriptionRejected],
     DELETED: [messageSubscriptionDeleted],
     MIGRATED: [messageSubscriptionMigrated],
+    RECEIPTS_MIGRATED: [messageReceiptsMigrated],
   },
   PROCESS_MESSAGE_SUBSCRIPTION: {
     CREATING: [processMessageSubscriptionCreating],

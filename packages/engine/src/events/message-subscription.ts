@@ -35,6 +35,11 @@ export const messageSubscriptionMigrated: Applier<'MESSAGE_SUBSCRIPTION'> = (sta
   if (subscription !== undefined) state.messageSubscriptions.table.put(key, { ...subscription, value });
 };
 
+export const messageReceiptsMigrated: Applier<'MESSAGE_SUBSCRIPTION'> = (state, key, value) => {
+  const { bpmnProcessId } = state.messageSubscriptions.table.getOrThrow(key).value;
+  state.messages.copyMarks(value, bpmnProcessId, value.bpmnProcessId);
+};
+
 function end(
   { messageSubscriptions }: EngineState,
   key: Key,

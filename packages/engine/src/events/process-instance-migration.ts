@@ -34,3 +34,16 @@ export const referencesMigrated: Applier<'PROCESS_INSTANCE_MIGRATION'> = (state,
     });
   }
 };
+
+/** The start messages that the instance may have received are not to reach it, or start its new process, once more. */
+export const startLockMigrated: Applier<'PROCESS_INSTANCE_MIGRATION'> = (state, key) => {
+  const { bpmnProcessId, tenantId } = state.instanceOf(key).value;
+  const { locks } = state.messageStartEventSubscriptions;
+  const lock = locks.getOrThrow(key);
+  locks.put(key, { ...lock, bpmnProcessId });
+  const starts = [lock.bpmnProcessId, bpmnProcessId].flatMap((id) => state.messageStartsOf(id, tenantId));
+  for (const { value } of starts) {
+    const address = { tenantId, messageName: value.messageName, correlationKey: lock.correlationKey };
+    state.messages.copyMarks(address, lock.bpmnProcessId, bpmnProcessId);
+  }
+};

@@ -38,7 +38,10 @@ import { bytesOfInputCollection, inputCollection } from './input-collection.js';
 import { activatableGroup, job, type Job } from './job.js';
 import { KeyGenerator } from './key-generator.js';
 import { LowestKey } from './lowest-key.js';
-import { MessageStartEventSubscriptions } from './message-start-event-subscriptions.js';
+import {
+  MessageStartEventSubscriptions,
+  type MessageStartEventSubscription,
+} from './message-start-event-subscriptions.js';
 import { MessageSubscriptions } from './message-subscriptions.js';
 import { Messages } from './messages.js';
 import { numberedVersions } from './numbered-versions.js';
@@ -362,6 +365,12 @@ export class EngineState {
   latestProcess(bpmnProcessId: string, tenantId: string): ProcessDefinition | undefined {
     const versions = this.processVersions.get(tenantScoped(tenantId, bpmnProcessId));
     return versions === undefined ? undefined : this.processDefinitions.get(versions.latestKey);
+  }
+
+  /** The message start events of a process, which are those of its latest version. */
+  messageStartsOf(bpmnProcessId: string, tenantId: string): readonly MessageStartEventSubscription[] {
+    const key = this.latestProcess(bpmnProcessId, tenantId)?.value.processDefinitionKey;
+    return key === undefined ? [] : this.messageStartEventSubscriptions.ofDefinition(key);
   }
 
   processByVersion(bpmnProcessId: string, version: number, tenantId: string): ProcessDefinition | undefined {

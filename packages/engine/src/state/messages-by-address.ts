@@ -49,6 +49,12 @@ export class MessagesByAddress extends GroupHeadsIndex<BufferedMessage> {
     return aliveKey;
   }
 
+  /** The messages with the same address that the same processes have got. */
+  keysBeside(message: BufferedMessage): readonly number[] {
+    const { group, subgroup } = placeOf(message, 0);
+    return [...this.keysOf(group, subgroup, 0)];
+  }
+
   /** A message may come to a place, or back to it, among those that were passed. */
   override added(key: number, message: BufferedMessage): void {
     super.added(key, message);

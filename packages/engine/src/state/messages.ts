@@ -68,6 +68,21 @@ export class Messages {
     this.table.put(messageKey, { ...message, correlatedProcessIds });
   }
 
+  /** The messages of an address that a process has got. */
+  markedFor(address: MessageAddress, bpmnProcessId: string): readonly Key[] {
+    const keys = this.#byAddress.headsOf(addressText(address)).flatMap((head) => {
+      const message = this.table.get(head);
+      const isMarked = message?.correlatedProcessIds.includes(bpmnProcessId) === true;
+      return isMarked ? this.#byAddress.keysBeside(message) : [];
+    });
+    return keys.filter(isKey);
+  }
+
+  /** The messages of an address that one process has got count as got by another process too. */
+  copyMarks(address: MessageAddress, fromProcessId: string, toProcessId: string): void {
+    for (const key of this.markedFor(address, fromProcessId)) this.mark(key, toProcessId);
+  }
+
   /** The process has rejected the message, so it may get it again. */
   unmark(messageKey: Key, bpmnProcessId: string): void {
     const message = this.table.get(messageKey);

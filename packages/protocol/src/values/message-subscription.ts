@@ -5,6 +5,7 @@ import { NO_KEY } from '../key.js';
 import type { Infer } from '../schema/description.js';
 import { banningCommand, event } from '../schema/intents.js';
 import { object } from '../schema/object.js';
+import { STORED_ONLY_SINCE_HARDENING } from '../schema/since.js';
 
 export const messageSubscription = object((field) => ({
   processInstanceKey: field.key(),
@@ -35,4 +36,6 @@ export const messageSubscriptionIntents = {
   /** Of later versions (spec 03 §12). */
   MIGRATE: banningCommand(9),
   MIGRATED: event(10),
+  /** Our own: the buffered messages that the subscription's process has received count as received by this one (ADR 196). */
+  RECEIPTS_MIGRATED: event(100, STORED_ONLY_SINCE_HARDENING),
 } as const;

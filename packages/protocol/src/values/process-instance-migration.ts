@@ -3,7 +3,7 @@ import { NO_KEY } from '../key.js';
 import type { Infer } from '../schema/description.js';
 import { banningCommand, command, event } from '../schema/intents.js';
 import { object } from '../schema/object.js';
-import { SINCE_8_9, STORED_ONLY_SINCE_8_9 } from '../schema/since.js';
+import { SINCE_8_9, STORED_ONLY_SINCE_8_9, STORED_ONLY_SINCE_HARDENING } from '../schema/since.js';
 
 /** The element of the new definition that takes the place of one of the old definition. */
 export const mappingInstruction = object((field) => ({
@@ -29,4 +29,6 @@ export const processInstanceMigrationIntents = {
   CHECKED: event(101, STORED_ONLY_SINCE_8_9),
   /** Our own: the ids of other elements that the element instance with the key of the event holds have changed. */
   REFERENCES_MIGRATED: event(102, STORED_ONLY_SINCE_8_9),
+  /** Our own: the process instance holds the correlation key of its start message in the target process now (ADR 196). */
+  START_LOCK_MIGRATED: event(103, STORED_ONLY_SINCE_HARDENING),
 } as const;

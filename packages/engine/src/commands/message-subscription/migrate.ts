@@ -2,8 +2,9 @@
  * MESSAGE_SUBSCRIPTION MIGRATE: the element waits in another process definition now (spec 11 §11.21.2). It comes from the
  * own partition or is distributed, so it may come twice, and the subscription may be gone: its message has come.
  */
-import { keyToText } from '@grevy/protocol';
+import { keyToText, type MessageSubscriptionValue } from '@grevy/protocol';
 import { acknowledgeDistribution, isDistributed } from '../../behaviours/command-distribution.js';
+import type { EngineState } from '../../state/engine-state.js';
 import type { CommandHandler } from '../handler.js';
 
 export const migrateMessageSubscription: CommandHandler<'MESSAGE_SUBSCRIPTION'> = {
@@ -18,9 +19,21 @@ export const migrateMessageSubscription: CommandHandler<'MESSAGE_SUBSCRIPTION'> 
       );
     } else {
       const migrated = { ...subscription.value, bpmnProcessId, interrupting };
+      if (hasReceiptsToMigrate(processing.state, subscription.value, bpmnProcessId))
+        processing.event('MESSAGE_SUBSCRIPTION', 'RECEIPTS_MIGRATED', subscription.key, migrated);
       processing.event('MESSAGE_SUBSCRIPTION', 'MIGRATED', subscription.key, migrated);
     }
     // Not to be sent again for ever, also when there is nothing left to migrate.
     if (isDistributed(processing, command)) acknowledgeDistribution(processing, command);
   },
 };
+
+/** A process gets each message once, so the instance would get the buffered ones again in another process (spec 30 §8.5). */
+function hasReceiptsToMigrate(
+  state: EngineState,
+  subscription: MessageSubscriptionValue,
+  targetProcessId: string,
+): boolean {
+  if (subscription.bpmnProcessId === targetProcessId || !state.featureLevel.has('HARDENING')) return false;
+  return state.messages.markedFor(subscription, subscription.bpmnProcessId).length > 0;
+}

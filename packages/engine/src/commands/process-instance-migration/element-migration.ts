@@ -3,6 +3,7 @@ import { NO_JSON, type MappingInstruction, type ValueOf } from '@grevy/protocol'
 import type { ElementContext } from '../../elements/element.js';
 import { ELEMENTS } from '../../elements/registry.js';
 import type { TakenSequenceFlow } from '../../state/element-instance.js';
+import type { MessageStartLock } from '../../state/message-start-event-subscriptions.js';
 import { compareStoredText } from '../../state/storage-order.js';
 import { mapCatchEvents } from './catch-event-mapping.js';
 import { planCompensations, type CompensationChange } from './compensation-plan.js';
@@ -10,12 +11,14 @@ import { CONCURRENT_COMMAND, hasCommandInFlight } from './concurrent-commands.js
 import { planInputCollection } from './input-collection-plan.js';
 import {
   definitionFields,
+  eventValue,
   isViolation,
   type MappedInstance,
   type Migration,
   type Violation,
 } from './migration.js';
 import { planReferences } from './reference-plan.js';
+import { migrateStartLock, planStartLock } from './start-lock-plan.js';
 import { migrateSubscriptions, planSubscriptions, type SubscriptionPlan } from './subscription-plan.js';
 import { migrateTokens, planTokens } from './token-plan.js';
 import { migrateUserTask, planUserTask, type UserTaskPlan } from './user-task-plan.js';
@@ -28,6 +31,7 @@ export interface ElementPlan extends MappedInstance {
   readonly subscriptions: SubscriptionPlan;
   readonly tokens: readonly TakenSequenceFlow[];
   readonly compensations: readonly CompensationChange[];
+  readonly startLock: MessageStartLock | undefined;
   readonly userTask: UserTaskPlan | undefined;
 }
 
@@ -43,12 +47,24 @@ export function planElement(migration: Migration, mapped: MappedInstance): Eleme
   if (isViolation(tokens)) return tokens;
   const compensations = planCompensations(migration, mapped.instance.key);
   if (isViolation(compensations)) return compensations;
+  const startLock = planStartLock(migration, mapped);
+  if (isViolation(startLock)) return startLock;
   const context = contextInTarget(migration, mapped);
   const subscriptions = planSubscriptions(migration, mapped.instance, context, catchEvents);
   if (isViolation(subscriptions)) return subscriptions;
   const userTask = planUserTask(mapped, context);
   if (isViolation(userTask)) return userTask;
-  return { ...mapped, context, references, inputCollection, subscriptions, tokens, compensations, userTask };
+  return {
+    ...mapped,
+    context,
+    references,
+    inputCollection,
+    subscriptions,
+    tokens,
+    compensations,
+    startLock,
+    userTask,
+  };
 }
 
 export function migrateElement(migration: Migration, plan: ElementPlan): void {
@@ -67,6 +83,7 @@ export function migrateElement(migration: Migration, plan: ElementPlan): void {
   migrateTokens(context, plan.instance, plan.tokens);
   for (const { intent, key, value } of plan.compensations)
     processing.event('COMPENSATION_SUBSCRIPTION', intent, key, value);
+  if (plan.startLock !== undefined) migrateStartLock(context, plan.startLock);
 }
 
 function contextInTarget(
@@ -84,16 +101,11 @@ function contextInTarget(
   return { processing, process: target, element, key, value: migrated, elements: ELEMENTS };
 }
 
-function migrateReferences(
-  { processing, processInstanceKey }: Migration,
-  { context, references }: ElementPlan,
-): void {
+function migrateReferences({ processing }: Migration, { context, references }: ElementPlan): void {
   if (references.length === 0) return;
   processing.event('PROCESS_INSTANCE_MIGRATION', 'REFERENCES_MIGRATED', context.key, {
-    processInstanceKey,
-    targetProcessDefinitionKey: context.value.processDefinitionKey,
+    ...eventValue(context),
     mappingInstructions: references,
-    mapsEqualIds: false,
   });
 }
 

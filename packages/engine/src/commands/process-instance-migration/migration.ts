@@ -1,7 +1,7 @@
 /** A migration of a process instance while its command is processed: which element takes the place of which. */
 import type { ExecutableProcess, FlowNode, SequenceFlow } from '@grevy/bpmn';
-import type { Key, ValueOf } from '@grevy/protocol';
-import type { ExecutableElement } from '../../elements/element.js';
+import { VALUE_TYPES, type Key, type ValueOf } from '@grevy/protocol';
+import type { ElementContext, ExecutableElement } from '../../elements/element.js';
 import type { Processing } from '../../kernel/processing.js';
 import type { ElementInstance } from '../../state/element-instance.js';
 
@@ -63,6 +63,15 @@ export function elementById(
 export function definitionFields({ targetDefinition }: Migration) {
   const { bpmnProcessId, processDefinitionKey } = targetDefinition;
   return { bpmnProcessId, processDefinitionKey };
+}
+
+/** The value of the PROCESS_INSTANCE_MIGRATION events that change a part of a migrated element instance. */
+export function eventValue({ value }: ElementContext): ValueOf<'PROCESS_INSTANCE_MIGRATION'> {
+  const { processInstanceKey, processDefinitionKey: targetProcessDefinitionKey } = value;
+  return VALUE_TYPES.PROCESS_INSTANCE_MIGRATION.value.create({
+    processInstanceKey,
+    targetProcessDefinitionKey,
+  });
 }
 
 /** Whether tokens can still move in the scope. */

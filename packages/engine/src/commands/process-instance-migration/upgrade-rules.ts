@@ -1,7 +1,8 @@
 /** During a rolling upgrade only what the brokers of earlier releases can replay is migrated (spec 11 §11.21.1, ADR 107). */
 import type { ExecutableProcess } from '@grevy/bpmn';
 import type { ExecutableElement } from '../../elements/element.js';
-import type { MappedInstance, Migration } from './migration.js';
+import type { ElementPlan } from './element-migration.js';
+import type { Migration } from './migration.js';
 
 const EARLIER_TYPES: ReadonlySet<string> = new Set([
   'PROCESS',
@@ -14,8 +15,11 @@ const EARLIER_TYPES: ReadonlySet<string> = new Set([
 /** What has to wait for the end of the upgrade; undefined if nothing does. */
 export function partThatNeedsUpgrade(
   migration: Migration,
-  elements: readonly MappedInstance[],
+  elements: readonly ElementPlan[],
 ): string | undefined {
+  const movesStartLock = elements.some(({ startLock }) => startLock !== undefined);
+  if (movesStartLock && !migration.processing.state.featureLevel.has('HARDENING'))
+    return 'the correlation key of its start message';
   if (migration.isUpgraded) return undefined;
   if ([migration.source, migration.target].some(hasEventSubProcess)) return 'event sub-processes';
   for (const { instance, source, target } of elements) {

@@ -1,0 +1,33 @@
+/** An instance that a message has started takes the lock of its correlation key along to another process (spec 30 §8.5). */
+import { canStartByMessage, startByBufferedMessage } from '../../behaviours/message-start-events.js';
+import type { ElementContext } from '../../elements/element.js';
+import type { MessageStartLock } from '../../state/message-start-event-subscriptions.js';
+import { eventValue, type MappedInstance, type Migration, type Violation } from './migration.js';
+
+/** The lock as it is before the migration; undefined if there is none to move. */
+export function planStartLock(
+  { processing, source, target }: Migration,
+  { instance }: MappedInstance,
+): MessageStartLock | Violation | undefined {
+  const { state } = processing;
+  const lock = state.messageStartEventSubscriptions.locks.get(instance.key);
+  if (lock === undefined || source.id === target.id || lock.bpmnProcessId === target.id) return undefined;
+  const isStartedByMessages = state.messageStartsOf(target.id, instance.value.tenantId).length > 0;
+  if (!isStartedByMessages || canStartByMessage(processing, target.id, lock.correlationKey)) return lock;
+  return (
+    `it was started by a message with the correlation key '${lock.correlationKey}', and an active instance of the ` +
+    `process '${target.id}' holds the same key. A process has one instance for each key of its start messages. ` +
+    `Please retry the migration when that instance has ended.`
+  );
+}
+
+/** For the process that it leaves, the instance has ended: a buffered message starts the next one. */
+export function migrateStartLock(context: ElementContext, lock: MessageStartLock): void {
+  context.processing.event(
+    'PROCESS_INSTANCE_MIGRATION',
+    'START_LOCK_MIGRATED',
+    context.key,
+    eventValue(context),
+  );
+  startByBufferedMessage(context, lock);
+}

@@ -1,0 +1,122 @@
+// A migration to another process takes along what messages know by the id of the process (spec 30 §8.5).
+import { FEATURE_LEVELS, NO_KEY } from '@grevy/protocol';
+import { describe, expect, it } from 'vitest';
+import { EngineDriver } from '@grevy/test-support/engine/engine-driver';
+import { MigrationScene } from './support/migration-scene.js';
+import { modelToXml } from '@grevy/test-support/models/model-language';
+
+const BUFFERED = 'ttl=60000';
+const startedBy = (id: string, message?: string) => `
+process ${id}
+  opened: startEvent ${message === undefined ? '' : `onMessage=${message}`}
+  work: serviceTask type=work
+  f1: opened -> work`;
+
+describe.each([1, 3])('on %i partitions', (partitionCount) => {
+  function claimAndDispute() {
+    const scene = new MigrationScene(partitionCount);
+    scene.deploy(startedBy('claim', 'claim'), startedBy('dispute', 'dispute'));
+    scene.publish('claim', 'k', BUFFERED);
+    return { scene, key: scene.active('claim')[0] };
+  }
+
+  it('a migrated instance holds its key in the new process until it ends', () => {
+    const { scene, key } = claimAndDispute();
+
+    scene.migrate(key, 'dispute');
+    scene.publish('dispute', 'k', BUFFERED);
+    expect(scene.active('dispute')).toEqual([key]);
+
+    scene.completeJob('work');
+    expect(scene.active('dispute')).toHaveLength(1);
+    expect(scene.active('dispute')).not.toContain(key);
+  });
+
+  it('the key is free in the old process', () => {
+    const { scene, key } = claimAndDispute();
+
+    scene.migrate(key, 'dispute');
+    expect(scene.active('claim')).toEqual([]);
+
+    scene.publish('claim', 'k');
+    expect(scene.active('claim')).toHaveLength(1);
+  });
+
+  it('a buffered message starts the old process, but not in a dry run', () => {
+    const { scene, key } = claimAndDispute();
+    scene.publish('claim', 'k', BUFFERED);
+
+    scene.migrate(key, 'dispute', {}, 'CHECK');
+    expect(scene.active('claim')).toEqual([key]);
+
+    scene.migrate(key, 'dispute');
+    expect(scene.active('dispute')).toEqual([key]);
+    expect(scene.active('claim')).toHaveLength(1);
+  });
+
+  it('the migration is rejected while the key is taken in the target', () => {
+    const { scene, key } = claimAndDispute();
+    scene.publish('dispute', 'k');
+
+    expect(scene.migrate(key, 'dispute').reason).toMatch(
+      /correlation key 'k', and an active instance of the process 'dispute' holds the same key/,
+    );
+  });
+
+  it('instances share a key in a process without a message start event, and the last one frees it', () => {
+    const { scene, key } = claimAndDispute();
+    scene.publish('dispute', 'k');
+    scene.deploy(startedBy('archive'));
+
+    for (const each of [key, ...scene.active('dispute')]) scene.migrate(each, 'archive');
+    scene.deploy(startedBy('archive', 'archive'));
+    scene.publish('archive', 'k', BUFFERED);
+    const [, second] = scene.active('archive');
+    scene.completeJob('work');
+
+    expect(scene.active('archive')).toEqual([second]);
+  });
+
+  it('the message that has started the instance does not start its new process again', () => {
+    const { scene, key } = claimAndDispute();
+    scene.deploy(startedBy('renamed', 'claim'));
+
+    scene.migrate(key, 'renamed');
+    scene.completeJob('work');
+
+    expect(scene.active('renamed')).toEqual([]);
+  });
+
+  it('an event does not get a buffered message for the second time', () => {
+    const model = (id: string) => `${startedBy(id)}
+      note: boundaryEvent attachedTo=work onMessage=note correlationKey="=key" cancelActivity=false
+      file: serviceTask type=file
+      f2: note -> file`;
+    const scene = new MigrationScene(partitionCount);
+    scene.deploy(model('claim'), model('dispute'));
+    const key = scene.create('claim', { key: 'k' });
+    scene.publish('note', 'k', BUFFERED);
+
+    scene.migrate(key, 'dispute');
+    scene.publish('note', 'k', BUFFERED);
+
+    expect(scene.active('file')).toHaveLength(2);
+  });
+});
+
+it('an instance with a start lock stays in its process until the upgrade is finished', () => {
+  const driver = new EngineDriver({ featureLevel: FEATURE_LEVELS.ENGINE_OF_8_9 });
+  for (const id of ['claim', 'dispute'])
+    driver.deploy([{ resourceName: id + '.bpmn', resource: Buffer.from(modelToXml(startedBy(id, id))) }]);
+  driver.send('MESSAGE', 'PUBLISH', NO_KEY, { name: 'claim', correlationKey: 'k', timeToLive: 0 });
+  const [[key]] = driver.state.messageStartEventSubscriptions.locks.entries();
+  const { processDefinitionKey } = driver.state.latestProcess('dispute', '<default>').value;
+
+  const { reason } = driver.send('PROCESS_INSTANCE_MIGRATION', 'MIGRATE', key, {
+    processInstanceKey: key,
+    targetProcessDefinitionKey: processDefinitionKey,
+    mapsEqualIds: true,
+  });
+
+  expect(reason).toMatch(/the correlation key of its start message.*Finish the upgrade/);
+});
