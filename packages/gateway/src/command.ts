@@ -7,6 +7,7 @@ import type { AuditReporter } from './audit/audit-reporter.js';
 import type { Role } from './auth/roles.js';
 import type { Caller } from './caller.js';
 import type { IdentityDirectory } from './identity/identity-directory.js';
+import type { PasswordHashing } from './identity/passwords.js';
 import type { ClientJobStreams } from './jobs/client-job-streams.js';
 import type { LongPolling } from './jobs/long-polling.js';
 import type { Logger } from './logger.js';
@@ -28,6 +29,7 @@ export interface CommandServices {
   readonly reader: Reader;
   readonly tenants: Tenants;
   readonly identity: IdentityDirectory;
+  readonly passwords: PasswordHashing;
   readonly settings: GatewaySettings;
   readonly runtime: Runtime;
   readonly logger: Logger;

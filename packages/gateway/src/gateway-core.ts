@@ -7,6 +7,7 @@ import { SignOuts } from './auth/sign-outs.js';
 import type { Authenticate } from './caller.js';
 import type { GatewayServices } from './gateway-service.js';
 import { IdentityFollower } from './identity/identity-follower.js';
+import { type PasswordHashing, SCRYPT } from './identity/passwords.js';
 import { InProcessCalls } from './in-process-calls.js';
 import { ClientJobStreams } from './jobs/client-job-streams.js';
 import { LongPolling } from './jobs/long-polling.js';
@@ -36,6 +37,8 @@ export interface GatewayCoreOptions {
   readonly observer?: GatewayObserver;
   /** Time, timers and randomness; the platform's by default. */
   readonly runtime?: Runtime;
+  /** scrypt by default. */
+  readonly passwords?: PasswordHashing;
   /** From `@grevy/gateway/reader-thread`. Without it, models and expressions are read on the event loop (ADR 185). */
   readonly createReaderThread?: CreateReaderThread;
 }
@@ -74,7 +77,7 @@ const WITHOUT_HISTORY: ResourceHistory = {
 
 /** @throws RangeError for settings that cannot work */
 export function openGateway(options: GatewayCoreOptions): GatewayCore {
-  const { observer, runtime = SYSTEM_RUNTIME } = options;
+  const { observer, runtime = SYSTEM_RUNTIME, passwords = SCRYPT } = options;
   const bus = observer === undefined ? options.bus : observedBus(options.bus, observer, runtime);
   const settings = { ...DEFAULT_SETTINGS, ...options.settings };
   checkSettings(settings);
@@ -93,6 +96,7 @@ export function openGateway(options: GatewayCoreOptions): GatewayCore {
     // Its polls are no commands of clients, so the metrics do not count them.
     bus: options.bus,
     initialData: settings.identityData?.initialData,
+    passwords,
     timeoutMs: settings.requestTimeoutMs,
     runtime,
     logger,
@@ -113,12 +117,13 @@ export function openGateway(options: GatewayCoreOptions): GatewayCore {
     reader,
     tenants,
     identity,
+    passwords,
     signOuts,
     settings,
     longPolling,
     jobStreams,
     ...(options.authenticate === undefined
-      ? authenticationOf(settings, identity, logger, runtime)
+      ? authenticationOf(settings, identity, logger, runtime, passwords)
       : { authenticate: options.authenticate }),
     logger,
     observer,

@@ -38,6 +38,9 @@ export {
 export type { PositionRequest, Request as ReadModelRequest } from './requests/request.js';
 export { variableValuesBySearching } from './requests/variable-values-by-searching.js';
 export { RequestingReadModel } from './requests/requesting-read-model.js';
+export { decodeResult } from './thread/decode-result.js';
+export { RequestHandler } from './thread/request-handler.js';
+export { keepingStatements } from './storage/kept-statements.js';
 export { cursorText, cursorValues } from './search/cursor.js';
 export { compared, holds } from './search/comparison.js';
 export { openDatabase, ReadModelError, ReadModelUnavailableError } from './storage/open-database.js';

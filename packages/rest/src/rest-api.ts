@@ -33,9 +33,19 @@ export interface RestApi {
 
 /** @throws Error when the address cannot be bound */
 export async function startRestApi(options: RestApiOptions): Promise<RestApi> {
+  const http = await RestServer.start(servicesOf(options), options, OPERATIONS);
+  return { address: http.address, close: (graceMs) => http.close(graceMs) };
+}
+
+/** The same API without a port, for connections in memory. */
+export function openRestApi(options: RestApiOptions): Promise<Pick<RestServer, 'accept' | 'close'>> {
+  return RestServer.open(servicesOf(options), options, OPERATIONS);
+}
+
+function servicesOf(options: RestApiOptions): RestServices {
   const { gateway, readModel, server, runtime, logger, isReadOnly } = options;
   const notifications = readModel === undefined ? undefined : new ChangeNotifications(readModel, runtime);
-  const services: RestServices = {
+  return {
     gateway,
     readModel,
     documents: options.documents,
@@ -48,12 +58,5 @@ export async function startRestApi(options: RestApiOptions): Promise<RestApi> {
     isReadOnly,
     hasPages: options.pagesDirectory !== undefined,
     apiVersion: API_VERSION,
-  };
-  const http = await RestServer.start(services, options, OPERATIONS);
-  return {
-    address: http.address,
-    async close(graceMs) {
-      await http.close(graceMs);
-    },
   };
 }

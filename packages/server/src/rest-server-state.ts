@@ -2,6 +2,7 @@
 import type { Broker } from '@grevy/broker';
 import type { BrokerRequests } from '@grevy/cluster';
 import type { Backups } from '@grevy/operations';
+import type { Runtime } from '@grevy/protocol';
 import type { PartitionState, ServerState } from '@grevy/rest';
 import { SYSTEM_RUNTIME } from '@grevy/runtime';
 import { listBackups } from './backup/list-backups.js';
@@ -13,13 +14,14 @@ export function restServerState(
   own: ReportingBroker,
   cluster: BrokerRequests | undefined,
   backups: Backups | undefined,
+  runtime: Runtime = SYSTEM_RUNTIME,
 ): ServerState {
   return {
     partitions: (isFresh = false) =>
       cluster === undefined ? ledPartitions(own.broker, isFresh) : partitionsOfCluster(cluster, isFresh),
     disk: () => diskOf(own),
     brokers: async () =>
-      cluster === undefined ? [await brokerReport(own)] : reportsOfBrokers(cluster, SYSTEM_RUNTIME),
+      cluster === undefined ? [await brokerReport(own)] : reportsOfBrokers(cluster, runtime),
     backups: () => listBackups(backups),
   };
 }

@@ -14,6 +14,7 @@ import type { PartitionContext } from './partition-context.js';
 import type { PartitionPort } from './partition-port.js';
 import type { PartitionSettings } from './partition-settings.js';
 import { statusOfLeader } from './partition-status.js';
+import type { Partition } from './partition.js';
 import { ProcessingControl } from './processing-control.js';
 import type { OpenReplica, Replica, ReplicaEnvironment } from './replica.js';
 import type { Respond } from './waiting-requests.js';
@@ -57,6 +58,11 @@ export class PartitionHost implements PartitionPort {
       () => processing.leader?.loopStatus ?? IDLE_LOOP,
     );
     metrics.observeCheckpoint(() => replica.checkpointBytes);
+  }
+
+  /** Undefined while this replica follows. */
+  get leader(): Partition | undefined {
+    return this.#processing.leader;
   }
 
   get epoch(): number | undefined {

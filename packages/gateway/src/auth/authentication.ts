@@ -2,6 +2,7 @@
 import type { Runtime } from '@grevy/protocol';
 import { type Authenticate, type Identified, NOBODY, noAuthentication } from '../caller.js';
 import type { IdentityDirectory } from '../identity/identity-directory.js';
+import type { PasswordHashing } from '../identity/passwords.js';
 import { OPTIONAL_AUTHENTICATION_TIMEOUT_MS } from '../limits.js';
 import type { Logger } from '../logger.js';
 import type { GatewaySettings } from '../settings.js';
@@ -23,6 +24,7 @@ export function authenticationOf(
   directory: IdentityDirectory,
   logger: Logger,
   runtime: Runtime,
+  passwords?: PasswordHashing,
 ): Authentication {
   if (settings.mode === 'none') return { authenticate: noAuthentication };
   if (settings.mode === 'identity') {
@@ -33,7 +35,7 @@ export function authenticationOf(
   const callers = new KnownCallers(directory, { authorizationsEnabled, multiTenancyEnabled }, runtime);
   const method =
     settings.mode === 'basic'
-      ? new BasicAuthentication(callers, logger, runtime)
+      ? new BasicAuthentication(callers, logger, runtime, passwords)
       : new OidcAuthentication(settings.oidc, callers, logger, runtime);
   const required: Authenticate = (authorization, peer) => method.authenticate(authorization, peer);
   return {

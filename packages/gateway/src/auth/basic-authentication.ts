@@ -1,6 +1,7 @@
 /** Authentication method `basic`: the caller is a stored user who knows the password (RFC 7617, spec 32 §2). */
 import type { Runtime, User } from '@grevy/protocol';
 import type { Identified, Peer } from '../caller.js';
+import type { PasswordHashing } from '../identity/passwords.js';
 import type { Logger } from '../logger.js';
 import { RefusalLog } from '../refusal-log.js';
 import { credentialsInvalid, credentialsMissing } from './errors.js';
@@ -28,8 +29,9 @@ export class BasicAuthentication implements PasswordSignIn {
     private readonly callers: KnownCallers,
     logger: Logger,
     runtime: Runtime,
+    hashing?: PasswordHashing,
   ) {
-    this.#passwords = new PasswordChecks(runtime);
+    this.#passwords = new PasswordChecks(runtime, hashing);
     this.#log = new RefusalLog(logger, 'A username or a password was wrong', runtime);
   }
 

@@ -9,7 +9,7 @@ import { createHmac, randomBytes } from 'node:crypto';
 import type { Runtime } from '@grevy/protocol';
 import { BoundedMap } from '../bounded-map.js';
 import type { Peer } from '../caller.js';
-import { verifyPassword } from '../identity/passwords.js';
+import { type PasswordHashing, SCRYPT } from '../identity/passwords.js';
 import { GUESSES_OF_ADDRESS, GUESSES_OF_USER, MAX_REMEMBERED_LOGINS } from '../limits.js';
 import { AttemptLimit } from './attempt-limit.js';
 
@@ -29,7 +29,10 @@ export class PasswordChecks {
   readonly #guessesOfUser: AttemptLimit;
   readonly #guessesOfAddress: AttemptLimit;
 
-  constructor(runtime: Runtime) {
+  constructor(
+    runtime: Runtime,
+    private readonly passwords: PasswordHashing = SCRYPT,
+  ) {
     this.#guessesOfUser = new AttemptLimit(GUESSES_OF_USER, runtime);
     this.#guessesOfAddress = new AttemptLimit(GUESSES_OF_ADDRESS, runtime);
   }
@@ -64,7 +67,8 @@ export class PasswordChecks {
       this.#guessesOfUser.count(userAtAddress);
       this.#guessesOfAddress.check(address);
       this.#guessesOfAddress.count(address);
-      pending = verifyPassword(credentials.password, passwordHash, address)
+      pending = this.passwords
+        .verify(credentials.password, passwordHash, address)
         .then((isRight) => {
           (isRight ? this.#right : this.#wrong).set(digest, true);
           if (isRight) {

@@ -38,7 +38,6 @@ import {
 } from '../identity/identity-values.js';
 import { userEntity } from '../identity/initial-data.js';
 import { areUsersStored, isConfinedToOwnTenants, requireStoredUsers } from '../identity/management-rules.js';
-import { hashPassword } from '../identity/passwords.js';
 import type { RecordCommand } from '../routing/command-sender.js';
 
 /** A deletion has only the id. */
@@ -57,7 +56,7 @@ export const changeUser: UnaryCommand<Change<InitialUser, 'username'>, Omit<User
     requireStoredUsers(services.settings.authentication);
     const hasPassword = intent === 'CREATE' || password.trim() !== '';
     check(intent, userEntity(user, ''), caller, services, hasPassword ? violationsOfPassword(password) : []);
-    const entity = userEntity(user, hasPassword ? await hashPassword(password) : '');
+    const entity = userEntity(user, hasPassword ? await services.passwords.hash(password) : '');
     const stored = await send(intent, entity, caller, services);
     const { name, email } = 'username' in stored ? stored : { name: '', email: '' };
     return { username: user.username, name, email };
@@ -85,7 +84,7 @@ export const createInitialAdmin: UnaryCommand<InitialUser & { readonly isFromThi
     )
       throw permissionDenied(`Expected to create the first administrator, but the role 'admin' has a member`);
     validate('CREATE', userEntity(user, ''), services, violationsOfPassword(password));
-    const entity = userEntity(user, await hashPassword(password));
+    const entity = userEntity(user, await services.passwords.hash(password));
     await send('CREATE_INITIAL_ADMIN', entity, caller, services).catch((error: unknown) => {
       const isTooLate = error instanceof RejectionError && error.rejectionType === 'INVALID_STATE';
       throw isTooLate ? permissionDenied(error.reason) : error;

@@ -30,10 +30,12 @@ import { identityDataOf } from './identity-data.js';
 import type { IdentityDirectory } from './identity-directory.js';
 import type { InitialIdentityData } from './identity-settings.js';
 import { InitialData, labelOf } from './initial-data.js';
+import type { PasswordHashing } from './passwords.js';
 
 export interface IdentityFollowerOptions {
   readonly bus: Pick<Bus, 'send'>;
   readonly initialData: InitialIdentityData | undefined;
+  readonly passwords?: PasswordHashing;
   /** How long `current` and `refresh` keep trying. */
   readonly timeoutMs: number;
   readonly runtime: Runtime;
@@ -65,7 +67,7 @@ export class IdentityFollower implements IdentityDirectory {
   #isClosed = false;
 
   constructor(private readonly options: IdentityFollowerOptions) {
-    this.#initialData = options.initialData && new InitialData(options.initialData);
+    this.#initialData = options.initialData && new InitialData(options.initialData, options.passwords);
     if (this.#initialData !== undefined) this.#startPolling();
   }
 

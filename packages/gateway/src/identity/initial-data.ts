@@ -13,13 +13,16 @@ import {
   violationsOfNewId,
   violationsOfPassword,
 } from './identity-values.js';
-import { hashPassword } from './passwords.js';
+import { type PasswordHashing, SCRYPT } from './passwords.js';
 
 export class InitialData {
   /** A command that has to be sent again does not cost the hashes again. */
   readonly #hashes = new Map<InitialUser, string>();
 
-  constructor(private readonly data: InitialIdentityData) {}
+  constructor(
+    private readonly data: InitialIdentityData,
+    private readonly passwords: PasswordHashing = SCRYPT,
+  ) {}
 
   get restoreToken(): string {
     return this.data.restoreToken ?? '';
@@ -34,7 +37,7 @@ export class InitialData {
         users.push(withoutHash);
         continue;
       }
-      const passwordHash = this.#hashes.get(user) ?? (await hashPassword(user.password));
+      const passwordHash = this.#hashes.get(user) ?? (await this.passwords.hash(user.password));
       this.#hashes.set(user, passwordHash);
       users.push(userEntity(user, passwordHash));
     }

@@ -37,6 +37,14 @@ export async function verifyPassword(
   return expected !== undefined && timingSafeEqual(digest, Buffer.from(expected, 'base64'));
 }
 
+/** How a gateway stores and checks passwords. A simulation has no thread pool, and brings its own. */
+export interface PasswordHashing {
+  readonly hash: typeof hashPassword;
+  readonly verify: typeof verifyPassword;
+}
+
+export const SCRYPT: PasswordHashing = { hash: hashPassword, verify: verifyPassword };
+
 function unpadded(bytes: Buffer): string {
   return bytes.toString('base64').replace(/=+$/, '');
 }

@@ -16,7 +16,10 @@ import type { ThreadRequest } from './messages.js';
 export class RequestHandler {
   #connection: Database | undefined;
 
-  constructor(private readonly file: string) {}
+  constructor(
+    private readonly file: string,
+    private readonly open: (file: string) => Database = openForReading,
+  ) {}
 
   /** @throws {QueryError} for a request that makes no sense, {LongSearch} for one that others would wait for */
   to(request: ThreadRequest): unknown {
@@ -34,7 +37,7 @@ export class RequestHandler {
   }
 
   get #database(): Database {
-    return (this.#connection ??= openForReading(this.file));
+    return (this.#connection ??= this.open(this.file));
   }
 
   #execute(request: ThreadRequest): unknown {

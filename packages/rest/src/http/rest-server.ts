@@ -7,6 +7,7 @@
 import { createServer, type Server } from 'node:http';
 import { createServer as createTlsServer, type Server as TlsServer } from 'node:https';
 import type { AddressInfo } from 'node:net';
+import type { Duplex } from 'node:stream';
 import {
   contextOf,
   followTlsFiles,
@@ -120,12 +121,25 @@ export class RestServer {
     settings: RestServerSettings,
     operations: readonly Operation[],
   ): Promise<RestServer> {
+    const server = await RestServer.open(services, settings, operations);
+    await server.#listen();
+    return server;
+  }
+
+  /** A server without a port, which gets its connections through `accept`. */
+  static async open(
+    services: RestServices,
+    settings: RestServerSettings,
+    operations: readonly Operation[],
+  ): Promise<RestServer> {
     const { pagesDirectory, formOrigins = [] } = settings;
     const pages = pagesDirectory === undefined ? undefined : await Pages.read(pagesDirectory, formOrigins);
     const serverAddress = settings.serverAddress ?? settings.browserSignIn?.serverAddress;
-    const server = new RestServer(services, { ...settings, serverAddress }, operations, pages);
-    await server.#listen();
-    return server;
+    return new RestServer(services, { ...settings, serverAddress }, operations, pages);
+  }
+
+  accept(connection: Duplex): void {
+    this.#server.emit('connection', connection);
   }
 
   get address(): { readonly host: string; readonly port: number } {

@@ -20,8 +20,8 @@ export interface RequestedBroker {
   /** Undefined when it has no store for them. */
   backups(): ServerBackups | undefined;
   readonly documents: ObjectStorage;
-  readonly refusedRecords: BrokerRefusedRecords;
-  readonly scaling: BrokerScaling;
+  readonly refusedRecords: Pick<BrokerRefusedRecords, 'carryOut'>;
+  readonly scaling: Pick<BrokerScaling, 'respond'>;
   sessionSecret(): string;
   /** Those that it leads. */
   partitions(isFresh: boolean): Promise<readonly PartitionState[]>;
