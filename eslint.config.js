@@ -68,7 +68,10 @@ const ALLOWED_IMPORTS = {
     'gateway',
     'client',
     'cluster',
+    'api',
     'read-model',
+    'rest',
+    'server',
   ],
   server: [
     'protocol',

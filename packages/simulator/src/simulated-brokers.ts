@@ -1,5 +1,5 @@
 /** The brokers of a cluster with their engines, each in a process that may be lost; what they share outlives them. */
-import { Broker, type PartitionLinks } from '@grevy/broker';
+import { Broker, type BrokerOptions, type PartitionLinks } from '@grevy/broker';
 import { clusteredBroker, type JoinedCluster, type PartitionMetadata } from '@grevy/cluster';
 import { StreamLog } from '@grevy/log';
 import type { Runtime } from '@grevy/protocol';
@@ -23,6 +23,8 @@ export interface ClusterSize {
   readonly partitions: number;
   /** With what the cluster begins if it is to change. By default every broker has every partition. */
   readonly first?: ClusterDimensions;
+  /** Replaces the settings of the simulation. */
+  readonly settings?: Partial<Pick<BrokerOptions, 'version' | 'partitions'>>;
 }
 
 export interface StartedBroker {
@@ -69,7 +71,7 @@ export class SimulatedBrokers {
 
   /** @param onError is told what a broker itself calls an error */
   constructor(
-    size: ClusterSize,
+    private readonly size: ClusterSize,
     private readonly runtime: Runtime,
     private readonly network: SimulatedNetwork,
     private readonly onError: (error: unknown) => void,
@@ -168,7 +170,9 @@ export class SimulatedBrokers {
       if (!process.isKilled) this.onError(new Error(message, { cause: fields }));
     };
     const logger = { debug: quiet, info: quiet, warn: quiet, error };
-    const joining = { version: VERSION, host: 'simulated', port: 26501, logger, runtime: process };
+    const { version = VERSION, partitions = nodeId === 0 ? LITTLE_MEMORY : PARTITION_SETTINGS } =
+      this.size.settings ?? {};
+    const joining = { version, host: 'simulated', port: 26501, logger, runtime: process };
     const store = this.configuration.connect(nodeId, process);
     const cluster = clusteredBroker({
       member: `broker${this.#starts}`,
@@ -188,13 +192,13 @@ export class SimulatedBrokers {
     Broker.start({
       dataDirectory: undefined,
       threads: false,
-      version: VERSION,
+      version,
       advertisedHost: joining.host,
       advertisedPort: joining.port,
       exporters: [],
       logger,
       runtime: process,
-      partitions: nodeId === 0 ? LITTLE_MEMORY : PARTITION_SETTINGS,
+      partitions,
       cluster,
       links: repeating(cluster.links, process),
     }).then(

@@ -37,3 +37,9 @@ export interface Oracle {
 
 /** @param random is the oracle's own sequence, so that its choices do not change the scenario */
 export type CreateOracle = (product: Product, random: () => number) => Oracle;
+
+/** The first line of a message without its numbers and quoted names, as a part of a rule. */
+export function withoutValues(message: string): string {
+  const [line = ''] = message.split('\n');
+  return line.replaceAll(/'[^']*'|"[^"]*"|\d+/g, '…').slice(0, 160);
+}

@@ -1,5 +1,6 @@
 /** The whole product as the explorer uses it: through its APIs, with its faults, and with the facts that oracles compare. */
-import type { EngineState } from '@grevy/engine';
+import type { ReplayedBatch } from '@grevy/broker';
+import type { EngineEnvironment, EngineState } from '@grevy/engine';
 import type { AnyRecord } from '@grevy/protocol';
 
 /** JSON as a client reads it. Keys are strings. */
@@ -52,7 +53,22 @@ export type Disturbance =
   | { readonly kind: 'failover'; readonly partitionId: number }
   | { readonly kind: 'add-partition' };
 
-/** Every method that returns a promise ends at a resting point: no command is under way, and the read model has every record. */
+/** A model loops without waiting for anything. That is no fault of the product, and the scenario cannot go on. */
+export class EndlessScenario extends Error {
+  constructor() {
+    super('The scenario writes records without end.');
+  }
+}
+
+export interface LoggedError {
+  readonly message: string;
+  readonly detail: string;
+}
+
+/**
+ * Every method that returns a promise ends at a resting point: no command is under way, nothing is due, and the read model has
+ * every record. The wall clock moves only in `advance`, so no timer fires between two calls.
+ */
 export interface Product {
   readonly installation: Installation;
   /** Including the partitions that were added. */
@@ -60,11 +76,19 @@ export interface Product {
   /** The committed records of all partitions, each partition in its order. The list only grows. */
   readonly records: readonly AnyRecord[];
   readonly nowMs: number;
-  /** @param caller a username; ignored without authorizations */
+  /** What brokers, gateways and the read model have logged as errors. The list only grows. */
+  readonly loggedErrors: readonly LoggedError[];
+  /**
+   * A stream that does not end by itself is cancelled at the resting point.
+   * @param caller a username, which is also the password; ignored without authorizations
+   */
   call(caller: string, request: Request): Promise<Response>;
   advance(durationMs: number): Promise<void>;
   disturb(disturbance: Disturbance): Promise<void>;
   /** The state of the partition's leader, for reading only. */
   stateOf(partitionId: number): EngineState;
+  environmentOf(partitionId: number): EngineEnvironment;
+  /** The whole log of a partition, including what has been compacted. */
+  batchesOf(partitionId: number): readonly ReplayedBatch[];
   close(): Promise<void>;
 }

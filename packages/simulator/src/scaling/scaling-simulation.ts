@@ -12,22 +12,22 @@ import {
   isChanging,
   isRefusal,
   partitionOf,
-  partitionScaling,
   type BrokerJson,
   type ChangeRequest,
   type ChangeResponse,
   type ChangeStep,
 } from '@grevy/scaling';
-import { clusterResponse, Coordinator, COORDINATING_PARTITION_ID } from '@grevy/scaling/changes';
+import { clusterResponse, type Coordinator, COORDINATING_PARTITION_ID } from '@grevy/scaling/changes';
 import { BatchOperationEvents } from '../batch-operation-events.js';
 import { ConfirmedEvents } from '../confirmed-events.js';
 import { DeliveredCommands } from '../delivered-commands.js';
-import { SimulatedBrokers, type StartedBroker } from '../simulated-brokers.js';
+import { SimulatedBrokers } from '../simulated-brokers.js';
 import { SimulatedNetwork } from '../simulated-channel.js';
 import { SimulatedClients } from '../simulated-clients.js';
 import { SimulatedProcess } from '../simulated-process.js';
 import { brokenInvariant } from './configuration-invariants.js';
 import { crashOf, scenarioOf, type Crash, type Scenario } from './scenarios.js';
+import { simulatedCoordinator } from './simulated-coordinator.js';
 import { SimulatedPlacement } from './simulated-placement.js';
 
 const START_MS = 1_700_000_000_000;
@@ -88,7 +88,7 @@ class SimulatedChange {
     const partitions = request.partitionCount ?? dimensions.partitionsCount;
     const size = { brokers: started, partitions, first: dimensions };
     this.#brokers = new SimulatedBrokers(size, runtime, network, this.#fail, (broker) =>
-      this.#coordinate(broker),
+      this.#coordinators.set(broker.nodeId, simulatedCoordinator(broker, this.#brokers, this.#placement)),
     );
     this.#placement = new SimulatedPlacement(this.#brokers, runtime, this.#fail);
     this.#clients = new SimulatedClients('gateway', runtime, network);
@@ -139,25 +139,6 @@ class SimulatedChange {
     await ordering;
     await this.#until(() => this.#clients.lossIn(this.#events) ?? this.#brokers.difference());
     return plan.plannedChanges.length;
-  }
-
-  #coordinate({ nodeId, broker, cluster, store, process }: StartedBroker): void {
-    const quiet = () => undefined;
-    const coordinator = new Coordinator({
-      store,
-      actions: {
-        ...this.#placement.connect(process),
-        observe: () => cluster.observe?.() ?? [],
-        partitions: partitionScaling({ bus: broker.bus }),
-        rebalance: () => broker.rebalance(),
-      },
-      isSingleBroker: false,
-      isLeader: () => this.#brokers.leads(nodeId, COORDINATING_PARTITION_ID),
-      findConflict: () => Promise.resolve(undefined),
-      runtime: process,
-      logger: { info: quiet, warn: quiet },
-    });
-    this.#coordinators.set(nodeId, coordinator);
   }
 
   get #coordinatorId(): number | undefined {

@@ -1,0 +1,179 @@
+/** Runs a scenario against the product while the oracles watch: a new one that is drawn step by step, or a given one. */
+import { messageOf } from '@grevy/protocol/message-of';
+import { seededRandom } from '@grevy/runtime';
+import { deploymentRequest } from './deployment-request.js';
+import { Keys } from './keys.js';
+import { MAX_STEPS, STEPS_PER_INSPECTION } from './limits.js';
+import { type CreateOracle, type Oracle, Violation, withoutValues } from './oracle.js';
+import { ORACLES } from './oracles/oracles.js';
+import { EndlessScenario, type Installation, type Product, type Request } from './product.js';
+import { startProduct } from './product/start-product.js';
+import type { Action, Scenario, Step } from './scenario.js';
+import { drawSteps } from './steps/draw-steps.js';
+
+export interface Finding {
+  readonly rule: string;
+  readonly message: string;
+}
+
+export interface Exploration {
+  /** With the steps up to the finding. */
+  readonly scenario: Scenario;
+  /** Undefined if every rule was kept. */
+  readonly finding: Finding | undefined;
+  /** Whether the scenario ended early, because a model loops. */
+  readonly isAbandoned: boolean;
+  /** For each operation that was called, whether it succeeded at least once. */
+  readonly operations: Readonly<Record<string, boolean>>;
+  readonly recordCount: number;
+}
+
+type Steps = (product: Product, keys: Keys) => Iterable<Step>;
+
+/** The wall clock moves this far before each step, so that the records of two steps have different times. */
+const STEP_MS = 7;
+
+/** The same seed gives the same scenario, as long as the code is the same. */
+export function explore(seed: number, oracles = ORACLES): Promise<Exploration> {
+  const random = sequenceOf(seed, 'steps');
+  return run(seed, drawInstallation(random), oracles, function* (product, keys) {
+    const source = drawSteps(product, keys, random);
+    for (let id = 1; id <= MAX_STEPS; id++) {
+      const action = source.next();
+      if (action === undefined) return;
+      yield { id, ...action };
+    }
+  });
+}
+
+export function repeatScenario(
+  { seed, installation, steps }: Scenario,
+  oracles = ORACLES,
+): Promise<Exploration> {
+  return run(seed, installation, oracles, () => steps);
+}
+
+/** For tests. @throws Error if the scenario breaks a rule, or cannot be run to its end */
+export async function runScenario(scenario: Scenario, oracles = ORACLES): Promise<void> {
+  const { finding, isAbandoned } = await repeatScenario(scenario, oracles);
+  if (finding !== undefined) throw new Error(finding.message);
+  if (isAbandoned) throw new EndlessScenario();
+}
+
+function drawInstallation(random: () => number): Installation {
+  return {
+    brokers: random() < 0.2 ? 3 : 1,
+    partitions: 1 + Math.floor(random() * 3),
+    hasAuthorizations: random() < 0.6,
+    hasTenants: random() < 0.4,
+  };
+}
+
+/** Each purpose has its own random numbers, so that a new oracle changes neither the steps nor the other oracles. */
+function sequenceOf(seed: number, purpose: string): () => number {
+  const mixed = [...purpose].reduce(
+    (hash, letter) => Math.imul(hash ^ letter.charCodeAt(0), 0x01000193),
+    seed,
+  );
+  return seededRandom(seededRandom(mixed)() * 2 ** 32);
+}
+
+async function run(
+  seed: number,
+  installation: Installation,
+  oracles: readonly CreateOracle[],
+  stepsOf: Steps,
+): Promise<Exploration> {
+  const steps: Step[] = [];
+  let running: RunningScenario | undefined;
+  let finding: Finding | undefined;
+  let isAbandoned = false;
+  try {
+    running = new RunningScenario(await startProduct(installation, seed), oracles, seed);
+    for (const step of stepsOf(running.product, running.keys)) {
+      steps.push(step);
+      await running.take(step);
+    }
+    await running.conclude();
+  } catch (error) {
+    isAbandoned = error instanceof EndlessScenario;
+    if (!isAbandoned) finding = findingOf(error, running?.product);
+  } finally {
+    await running?.product.close();
+  }
+  const { operations = {}, product } = running ?? {};
+  const recordCount = product?.records.length ?? 0;
+  return { scenario: { seed, installation, steps }, finding, isAbandoned, operations, recordCount };
+}
+
+/** An exception of the explorer itself is a finding too, so that it is shrunk and cannot pass unnoticed. */
+function findingOf(error: unknown, product: Product | undefined): Finding {
+  const logged = product?.loggedErrors.at(-1)?.detail;
+  const suffix =
+    logged === undefined || messageOf(error).includes(logged) ? '' : `\nLast logged error: ${logged}`;
+  if (error instanceof Violation) return { rule: error.rule, message: error.message + suffix };
+  const rule = `nothing is thrown, but: ${withoutValues(messageOf(error))}`;
+  return { rule, message: `${rule}\n${error instanceof Error ? error.stack : ''}${suffix}` };
+}
+
+class RunningScenario {
+  readonly keys = new Keys();
+  readonly operations: Record<string, boolean> = {};
+  readonly #oracles: readonly Oracle[];
+  #lastInspectionId = 0;
+
+  constructor(
+    readonly product: Product,
+    oracles: readonly CreateOracle[],
+    seed: number,
+  ) {
+    this.#oracles = oracles.map((create) => create(product, sequenceOf(seed, create.name)));
+  }
+
+  async take(step: Step): Promise<void> {
+    const { product } = this;
+    const action = this.keys.resolve<Action>(step);
+    if (action === undefined) return;
+    const firstRecord = product.records.length;
+    await product.advance(STEP_MS);
+    await this.#act(action);
+    this.keys.note(step.id, product.records.slice(firstRecord));
+    // By the IDs, so that the inspections stay where they are when other steps are removed.
+    const inspectionId = Math.floor(step.id / STEPS_PER_INSPECTION);
+    if (inspectionId > this.#lastInspectionId) await this.#inspect();
+    this.#lastInspectionId = inspectionId;
+  }
+
+  async conclude(): Promise<void> {
+    await this.#inspect();
+    const recordCount = this.product.records.length;
+    for (const oracle of this.#oracles) await oracle.conclude?.();
+    if (this.product.records.length > recordCount) await this.#inspect();
+  }
+
+  #act(action: Action): Promise<void> {
+    switch (action.kind) {
+      case 'call':
+        return this.#call(action.caller, action.request);
+      case 'deploy':
+        return this.#call(action.caller, deploymentRequest(action));
+      case 'advance':
+        return this.product.advance(action.durationMs);
+      default:
+        return this.product.disturb(action);
+    }
+  }
+
+  async #call(caller: string, request: Request): Promise<void> {
+    const { product } = this;
+    const firstRecord = product.records.length;
+    const response = await product.call(caller, request);
+    this.operations[request.operation] ||= response.isSuccess;
+    const exchange = { caller, request, response, records: product.records.slice(firstRecord) };
+    for (const oracle of this.#oracles) await oracle.afterCall?.(exchange);
+  }
+
+  async #inspect(): Promise<void> {
+    for (const oracle of this.#oracles) await oracle.inspect?.();
+  }
+}

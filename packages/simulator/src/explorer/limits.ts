@@ -1,0 +1,21 @@
+/** What bounds a scenario and the search for a smaller one. Durations are in virtual time. */
+
+/** Longer than every timeout of the gateway, so a request that is still open then gets no response at all. */
+export const RESPONSE_TIMEOUT_MS = 180_000;
+
+/** The time in which the product has to come to rest, also after a restart or a failover. */
+export const REST_TIMEOUT_MS = 120_000;
+
+/** A scenario that writes more has an endless loop in a model, and is abandoned. */
+export const MAX_RECORDS = 15_000;
+
+export const MAX_ADDED_PARTITIONS = 2;
+
+/** The most steps that are drawn, whatever their source offers. */
+export const MAX_STEPS = 400;
+
+/** Oracles inspect the product after about this many steps. */
+export const STEPS_PER_INSPECTION = 40;
+
+/** How many smaller scenarios are tried for one failure. */
+export const MAX_SHRINKING_RUNS = 300;

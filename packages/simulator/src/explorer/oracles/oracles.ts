@@ -1,0 +1,10 @@
+/** The oracles that watch every scenario, in the order in which they are asked. */
+import type { CreateOracle } from '../oracle.js';
+import { errorsOracle } from './errors.js';
+import { replayOracle } from './replay.js';
+
+export const ORACLES: readonly CreateOracle[] = [
+  // The first, because an internal error explains what the others would report.
+  errorsOracle,
+  replayOracle,
+];

@@ -1,0 +1,44 @@
+/** Applying the events of a log from its beginning gives the state that the leader has reached by processing commands. */
+import { Replay } from '@grevy/broker';
+import { Engine, EngineState } from '@grevy/engine';
+import { type Oracle, Violation } from '../oracle.js';
+import type { Product } from '../product.js';
+
+export function replayOracle(product: Product): Oracle {
+  const replays = new Map<number, Replay>();
+  return {
+    inspect() {
+      for (const partitionId of product.partitionIds) {
+        const replay =
+          replays.get(partitionId) ??
+          new Replay(new Engine(new EngineState(partitionId), product.environmentOf(partitionId)));
+        replays.set(partitionId, replay);
+        for (const batch of product.batchesOf(partitionId)) {
+          if (batch.firstPosition > replay.position) replay.apply(batch);
+        }
+        compare(product.stateOf(partitionId), replay.engine.state);
+      }
+    },
+  };
+}
+
+function compare(leader: EngineState, replayed: EngineState): void {
+  const replayedTables = replayed.tables.dump();
+  for (const [table, entities] of leader.tables.dump()) {
+    const others = replayedTables.get(table);
+    for (const key of new Set([...entities.keys(), ...(others?.keys() ?? [])])) {
+      const [own, other] = [entities.get(key), others?.get(key)];
+      if (own !== undefined && other !== undefined && Buffer.compare(own, other) === 0) continue;
+      const problem =
+        own === undefined
+          ? 'only the replay has it'
+          : other === undefined
+            ? 'only the leader has it'
+            : 'it differs';
+      throw new Violation(
+        `replay gives the same table ${table}`,
+        `key ${key} of partition ${leader.partitionId}: ${problem}`,
+      );
+    }
+  }
+}

@@ -1,0 +1,37 @@
+/** Everything that the partitions have committed. It is read as it is written, because the logs are compacted. */
+import type { ReplayedBatch } from '@grevy/broker';
+import { decodeRecords, LOG_START, type PartitionLog } from '@grevy/log';
+import type { AnyRecord } from '@grevy/protocol';
+
+export class CommittedLogs {
+  /** Of all partitions, each in its order. */
+  readonly records: AnyRecord[] = [];
+  readonly #batches = new Map<number, ReplayedBatch[]>();
+  readonly #positions = new Map<number, number>();
+
+  constructor(private readonly onRecord: (record: AnyRecord) => void) {}
+
+  batchesOf(partitionId: number): readonly ReplayedBatch[] {
+    return this.#batches.get(partitionId) ?? [];
+  }
+
+  /** Of the last record that has been read. */
+  positionOf(partitionId: number): number {
+    return this.#positions.get(partitionId) ?? 0;
+  }
+
+  async follow(log: PartitionLog): Promise<void> {
+    const batches: ReplayedBatch[] = [];
+    this.#batches.set(log.partitionId, batches);
+    for await (const batch of log.follow(LOG_START, new AbortController().signal)) {
+      // A leader's initial entry has no records.
+      if (batch.payload.length === 0) continue;
+      batches.push(batch);
+      this.#positions.set(log.partitionId, batch.lastPosition);
+      for (const record of decodeRecords(batch.payload)) {
+        this.records.push(record);
+        this.onRecord(record);
+      }
+    }
+  }
+}

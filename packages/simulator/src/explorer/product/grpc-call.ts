@@ -1,0 +1,118 @@
+/** Sends a request to the gateway's gRPC methods as protobuf bytes, so that a field that is left out is absent as on the wire. */
+import { GrpcError, type GuardedMethod, type ResponseStream, statusName } from '@grevy/gateway';
+import { GATEWAY_CONTRACT } from '@grevy/protocol/gateway-messages/contract';
+import protobuf from 'protobufjs';
+import type { GrpcRequest, Json, Response } from '../product.js';
+import { CLIENT_ADDRESS, type OpenCall } from './open-call.js';
+
+const SERVICE = protobuf.Root.fromJSON(GATEWAY_CONTRACT)
+  .resolveAll()
+  .lookupService('gateway_protocol.Gateway');
+/** Only the client ends this call. */
+const ENDLESS_RPC = 'StreamActivatedJobs';
+
+export function sendGrpc(
+  methods: readonly GuardedMethod[],
+  { operation, body }: GrpcRequest,
+  authorization: string | undefined,
+): OpenCall {
+  const contract = SERVICE.methods[operation];
+  const method = methods.find(({ path }) => path.endsWith(`/${operation}`));
+  if (contract === undefined || method === undefined) throw new Error(`There is no RPC ${operation}.`);
+  const requestType = SERVICE.lookupType(contract.requestType);
+  const bytes = requestType.encode(requestType.fromObject(messageOf(requestType, body))).finish();
+  const call = new MemoryCall(SERVICE.lookupType(contract.responseType), authorization);
+  const serve = async (): Promise<Response | undefined> => {
+    const handler = await method.admit(call);
+    if (handler.kind === 'unary') return success(call.decode(await handler.handle(bytes, call)));
+    handler.handle(bytes, call);
+    return operation === ENDLESS_RPC ? undefined : call.ended;
+  };
+  return { ended: serve().catch(failure), cancel: () => call.cancel() };
+}
+
+/** The library would read a string as Base64 where bytes are expected. */
+function messageOf(type: protobuf.Type, body: Json): Record<string, unknown> {
+  const converted = (field: protobuf.Field | undefined, value: Json): unknown => {
+    if (value === null || field === undefined || field.map) return value;
+    if (Array.isArray(value)) return value.map((item: Json) => converted(field, item));
+    if (field.type === 'bytes') return Buffer.from(String(value));
+    return field.resolvedType instanceof protobuf.Type ? messageOf(field.resolvedType, value) : value;
+  };
+  return Object.fromEntries(
+    Object.entries(body ?? {}).map(([name, value]) => [name, converted(type.fields[name], value as Json)]),
+  );
+}
+
+class MemoryCall implements ResponseStream {
+  readonly peer = { address: CLIENT_ADDRESS, connection: {} };
+  readonly unreadBytes = 0;
+  readonly ended: Promise<Response>;
+  cancelled = false;
+  readonly #messages: Json[] = [];
+  readonly #cancelListeners: (() => void)[] = [];
+  #outcome: Response | undefined;
+  #resolve: (response: Response) => void = () => undefined;
+
+  constructor(
+    private readonly responseType: protobuf.Type,
+    private readonly authorization: string | undefined,
+  ) {
+    this.ended = new Promise((resolve) => (this.#resolve = resolve));
+  }
+
+  decode(bytes: Uint8Array): Json {
+    const { responseType } = this;
+    return responseType.toObject(responseType.decode(bytes), {
+      longs: String,
+      enums: String,
+      defaults: true,
+    });
+  }
+
+  header(name: string): string | undefined {
+    return name === 'authorization' ? this.authorization : undefined;
+  }
+
+  addTrailers(): void {
+    // Trailers carry the warnings of a deployment, which no oracle judges.
+  }
+
+  onCancelled(listener: () => void): void {
+    if (this.cancelled) listener();
+    else this.#cancelListeners.push(listener);
+  }
+
+  send(message: Uint8Array): void {
+    if (this.#outcome === undefined) this.#messages.push(this.decode(message));
+  }
+
+  deliver(message: Uint8Array): Promise<boolean> {
+    this.send(message);
+    return Promise.resolve(!this.cancelled);
+  }
+
+  end(): void {
+    this.#resolve((this.#outcome ??= success(this.#messages)));
+  }
+
+  fail(error: GrpcError): void {
+    this.#resolve((this.#outcome ??= failure(error)));
+  }
+
+  cancel(): Response {
+    const outcome = (this.#outcome ??= success(this.#messages));
+    this.cancelled = true;
+    for (const listener of this.#cancelListeners.splice(0)) listener();
+    return outcome;
+  }
+}
+
+function success(body: Json): Response {
+  return { status: 'OK', isSuccess: true, body };
+}
+
+function failure(error: unknown): Response {
+  if (!(error instanceof GrpcError)) throw error;
+  return { status: statusName(error.code), isSuccess: false, body: { message: error.message } };
+}

@@ -1,0 +1,107 @@
+/** One file of the read model, in memory and in this thread. The projection and the queries are those of a server. */
+import type { AnyRecord, Runtime } from '@grevy/protocol';
+import {
+  type Change,
+  decodeResult,
+  keepingStatements,
+  openDatabase,
+  Projection,
+  type ReadModel,
+  type ReadModelRequest,
+  RequestHandler,
+  RequestingReadModel,
+} from '@grevy/read-model';
+
+const IN_MEMORY = ':memory:';
+const WRITE_PAUSE_MS = 50;
+
+export class MemoryReadModel extends RequestingReadModel implements ReadModel {
+  readonly #database = openDatabase(IN_MEMORY);
+  readonly #handler = new RequestHandler(IN_MEMORY, () => keepingStatements(this.#database));
+  readonly #projections = new Map<number, Projection>();
+  readonly #listeners = new Set<(change: Change) => void>();
+  /** Each is called after a record was applied. */
+  readonly #waiting = new Set<() => void>();
+  #isWritePlanned = false;
+
+  /** @param onError is told when the projection fails */
+  constructor(
+    private readonly runtime: Runtime,
+    private readonly onError: (error: unknown) => void,
+  ) {
+    super();
+  }
+
+  apply(record: AnyRecord): void {
+    this.#attempt(() => this.#projectionOf(record.partitionId).apply(record));
+    // A server writes whole batches of the log, so readers are served after the last record of this one.
+    if (this.#waiting.size > 0) this.runtime.defer(() => [...this.#waiting].forEach((check) => check()));
+    if (this.#isWritePlanned) return;
+    this.#isWritePlanned = true;
+    this.runtime.after(WRITE_PAUSE_MS, () => {
+      this.#isWritePlanned = false;
+      this.write();
+    });
+  }
+
+  write(): void {
+    for (const projection of this.#projections.values()) {
+      if (projection.position === projection.writtenPosition) continue;
+      this.#attempt(() => {
+        const change = projection.write();
+        for (const listener of this.#listeners) listener(change);
+      });
+    }
+  }
+
+  /** As after a restart, the projections know only what the file has. */
+  reopen(): void {
+    this.write();
+    this.#projections.clear();
+  }
+
+  reached(partitionId: number, position: number, timeoutMs: number): Promise<boolean> {
+    return new Promise((resolve) => {
+      const settle = (isReached: boolean) => {
+        timer.cancel();
+        this.#waiting.delete(check);
+        resolve(isReached);
+      };
+      const check = () => {
+        if (this.#projectionOf(partitionId).position < position) return;
+        this.write();
+        settle(true);
+      };
+      const timer = this.runtime.after(timeoutMs, () => settle(false));
+      this.#waiting.add(check);
+      check();
+    });
+  }
+
+  onChange(listener: (change: Change) => void): () => void {
+    this.#listeners.add(listener);
+    return () => this.#listeners.delete(listener);
+  }
+
+  async close(): Promise<void> {
+    this.#database.close();
+  }
+
+  protected async request(request: ReadModelRequest): Promise<unknown> {
+    return decodeResult(request, this.#handler.to({ kind: 'long', request }));
+  }
+
+  #projectionOf(partitionId: number): Projection {
+    const projection = this.#projections.get(partitionId) ?? new Projection(this.#database, partitionId);
+    this.#projections.set(partitionId, projection);
+    return projection;
+  }
+
+  #attempt(work: () => void): void {
+    try {
+      work();
+    } catch (error) {
+      this.onError(error);
+    }
+  }
+}

@@ -1,0 +1,35 @@
+/** The settings of an installation, given as an operator gives them and read by the server's own configuration. */
+import { loadConfiguration, type LoadedConfiguration } from '@grevy/server/configuration';
+import { ADMINISTRATOR, type Installation } from '../product.js';
+
+export type ProductSettings = LoadedConfiguration['server'];
+
+const loaded = new Map<string, ProductSettings>();
+
+export function productSettings(installation: Installation): ProductSettings {
+  const environment = environmentOf(installation);
+  const name = JSON.stringify(environment);
+  const settings = loaded.get(name) ?? loadConfiguration({ environment }).server;
+  loaded.set(name, settings);
+  return settings;
+}
+
+function environmentOf({ hasAuthorizations, hasTenants }: Installation): Record<string, string> {
+  return {
+    GREVY_DATA_EPHEMERAL: 'true',
+    GREVY_MONITOR_ENABLED: 'false',
+    // A resting point waits for these checks.
+    ZEEBE_BROKER_EXPERIMENTAL_ENGINE_MESSAGES_TTLCHECKERINTERVAL: '100ms',
+    ZEEBE_BROKER_EXPERIMENTAL_ENGINE_JOBS_TIMEOUTCHECKERPOLLINGINTERVAL: '100ms',
+    // Tenants are only checked for callers who sign in.
+    ...((hasAuthorizations || hasTenants) && {
+      CAMUNDA_SECURITY_AUTHENTICATION_METHOD: 'basic',
+      CAMUNDA_SECURITY_AUTHENTICATION_UNPROTECTEDAPI: 'false',
+      CAMUNDA_SECURITY_AUTHORIZATIONS_ENABLED: String(hasAuthorizations),
+      CAMUNDA_SECURITY_MULTITENANCY_CHECKSENABLED: String(hasTenants),
+      CAMUNDA_SECURITY_INITIALIZATION_USERS_0_USERNAME: ADMINISTRATOR,
+      CAMUNDA_SECURITY_INITIALIZATION_USERS_0_PASSWORD: ADMINISTRATOR,
+      CAMUNDA_SECURITY_INITIALIZATION_DEFAULTROLES_ADMIN_USERS_0: ADMINISTRATOR,
+    }),
+  };
+}

@@ -1,0 +1,75 @@
+/**
+ * The time of an explored product. The monotonic clock runs while the explorer waits, but the wall clock moves only when it is
+ * set forward. So an hour passes without the cost of its heartbeats, and no timer of a process fires while an oracle reads.
+ */
+import type { Runtime, Timer } from '@grevy/protocol';
+import { SYSTEM_RUNTIME, VirtualRuntime } from '@grevy/runtime';
+
+const START_MS = Date.UTC(2026, 0, 5, 9);
+/** Before a longer pause is skipped, the event loop gets a turn, in which the streams of `node:http` come to an end. */
+const SHORT_PAUSE_MS = 5;
+
+export class ProductTime implements Runtime {
+  readonly random: () => number;
+  readonly #virtual: VirtualRuntime;
+  #wallClockMs = START_MS;
+
+  /** @param checkLimits is called between callbacks, and throws to end the wait */
+  constructor(
+    seed: number,
+    private readonly checkLimits: () => void,
+  ) {
+    this.#virtual = new VirtualRuntime({ seed });
+    this.random = this.#virtual.random;
+  }
+
+  now(): number {
+    return this.#wallClockMs;
+  }
+
+  monotonicMs(): number {
+    return this.#virtual.monotonicMs();
+  }
+
+  after(delayMs: number, callback: () => void): Timer {
+    return this.#virtual.after(delayMs, callback);
+  }
+
+  defer(callback: () => void): void {
+    this.#virtual.defer(callback);
+  }
+
+  setForward(durationMs: number): void {
+    this.#wallClockMs += Math.ceil(durationMs);
+  }
+
+  /** Runs callbacks until the condition is met. @returns false if it is not met within the time */
+  async runUntil(isMet: () => boolean, timeoutMs: number): Promise<boolean> {
+    const deadlineMs = this.monotonicMs() + timeoutMs;
+    for (;;) {
+      await new Promise((resolve) => process.nextTick(resolve));
+      this.checkLimits();
+      if (isMet()) return true;
+      if ((this.#virtual.nextInMs ?? Infinity) > SHORT_PAUSE_MS) {
+        await new Promise<void>((resolve) => SYSTEM_RUNTIME.defer(resolve));
+        if (isMet()) return true;
+      }
+      if (!this.#virtual.runNext(deadlineMs - this.monotonicMs())) return false;
+    }
+  }
+
+  async runFor(durationMs: number): Promise<void> {
+    let isOver = false;
+    this.after(durationMs, () => (isOver = true));
+    await this.runUntil(() => isOver, Infinity);
+  }
+
+  /** Runs callbacks until the promise has settled. @param timedOut makes the error for one that does not settle in time */
+  async await<T>(promise: Promise<T>, timeoutMs: number, timedOut: () => Error): Promise<T> {
+    let isSettled = false;
+    const settle = () => (isSettled = true);
+    promise.then(settle, settle);
+    if (await this.runUntil(() => isSettled, timeoutMs)) return promise;
+    throw timedOut();
+  }
+}

@@ -1,0 +1,44 @@
+/** Whether a partition has anything left to do at the present time of the wall clock. */
+import type { Partition } from '@grevy/broker';
+import {
+  dueJobBackoffs,
+  dueJobTimeouts,
+  dueTimers,
+  expiredMessages,
+  pendingSubscriptions,
+} from '@grevy/engine';
+
+const DUE_CHECKS = Object.entries({
+  'a timer': dueTimers,
+  'the timeout of a job': dueJobTimeouts,
+  'the end of a backoff': dueJobBackoffs,
+  'the expiry of a message': expiredMessages,
+});
+
+export interface PartitionView {
+  readonly leader: Partition | undefined;
+  /** Of the last record that the explorer has read from the log. */
+  readonly readPosition: number;
+  readonly partitionIds: readonly number[];
+  /** Of the last command from this partition that another one has on its log. */
+  readonly lastSequenceAt: (receiver: number) => number | undefined;
+  readonly nowMs: number;
+}
+
+/** @returns undefined for a partition at rest */
+export function pendingWork(view: PartitionView): string | undefined {
+  const { leader, readPosition, partitionIds, lastSequenceAt, nowMs } = view;
+  if (leader === undefined) return 'there is no leader';
+  if (leader.waitingCommands > 0 || leader.loopStatus.incomingCommands > 0) return 'commands are waiting';
+  if (leader.loopStatus.appendedPosition !== readPosition || leader.confirmedPosition !== readPosition)
+    return 'records are not committed';
+  const { state } = leader.engine;
+  const isDelivered = (receiver: number) =>
+    state.outbox.queueOf(receiver).lastSequence === lastSequenceAt(receiver);
+  if (!partitionIds.every(isDelivered)) return 'a command is on its way to another partition';
+  if (state.pendingDistributions.size > 0) return 'a distribution is pending';
+  if (pendingSubscriptions(state).next().done !== true) return 'a message subscription is pending';
+  if (state.batchOperations.hasAny('execute')) return 'a batch operation is running';
+  const due = DUE_CHECKS.find(([, check]) => check(state, nowMs, 1, () => false).commands.length > 0);
+  return due && `${due[0]} is due`;
+}
