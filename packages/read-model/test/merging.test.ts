@@ -2,7 +2,7 @@
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { FULL_ACCESS, keyFromText, keyToText, NO_KEY, partitionOfKey } from '@grevy/protocol';
+import { FULL_ACCESS, type Key, keyFromText, keyToText, NO_KEY, partitionOfKey } from '@grevy/protocol';
 import fc from 'fast-check';
 import { afterAll, expect, it } from 'vitest';
 import { batchOperationScene } from '@grevy/test-support/engine/batch-operation-scene';
@@ -78,12 +78,17 @@ function readModelOf(
 function both(cluster: TestCluster): { readonly whole: ReadModel; readonly merged: ReadModel } {
   // Every other run divides the file of a single broker, as the restore of its backup into a cluster does.
   const isDivided = (runs += 1) % 2 === 0;
-  const shards = PARTITIONS.map((id): Shard => ({
-    partitionIds: [id],
-    readModel: isDivided ? readModelOf(cluster, PARTITIONS, id) : readModelOf(cluster, [id]),
-  }));
+  const ofEach = PARTITIONS.map((id) =>
+    isDivided ? readModelOf(cluster, PARTITIONS, id) : readModelOf(cluster, [id]),
+  );
+  return { whole: readModelOf(cluster, PARTITIONS), merged: mergedOf(ofEach) };
+}
+
+/** @param readModels one for each partition, in their order */
+function mergedOf(readModels: readonly StoredReadModel[]): ReadModel {
+  const shards = readModels.map((readModel, index): Shard => ({ partitionIds: [index + 1], readModel }));
   const source = { shards: () => shards, onChange: () => () => undefined, close: () => Promise.resolve() };
-  return { whole: readModelOf(cluster, PARTITIONS), merged: new MergedReadModel(source) };
+  return new MergedReadModel(source);
 }
 
 async function afterRandomWork(check: (models: ReturnType<typeof both>, roll: Roll) => Promise<void>) {
@@ -253,6 +258,32 @@ it('queries about a definition are answered for all partitions, those about an i
     }
   });
 }, 120_000);
+
+it('statistics leave out a deleted definition that a partition without instances of it still has', async () => {
+  const { cluster, coordinator, instances, events } = batchOperationScene(3, 1);
+  const cancel = (key: Key) =>
+    cluster.partition(partitionOfKey(key)).send('PROCESS_INSTANCE', 'CANCEL', key, {});
+  const expectRunning = async (counts: readonly number[]) => {
+    const ofEach = PARTITIONS.map((id) => readModelOf(cluster, [id]));
+    for (const model of [readModelOf(cluster, PARTITIONS), mergedOf(ofEach)]) {
+      for (const by of ['process', 'version'] as const) {
+        const query = { by, processDefinitionId: undefined, sort: [], from: 0, limit: 9 };
+        const { items } = await model.ask('definition-statistics', query, FULL_ACCESS);
+        expect(items.map((item) => item['activeInstancesWithoutIncidentCount'])).toEqual(counts);
+      }
+    }
+  };
+  const [first, ...others] = instances;
+  cancel(first);
+  const resourceKey = events('PROCESS')[0].value.processDefinitionKey;
+  coordinator.send('RESOURCE_DELETION', 'DELETE', resourceKey, { resourceKey });
+  cluster.deliver();
+  await expectRunning([2]);
+
+  others.forEach(cancel);
+
+  await expectRunning([]);
+});
 
 it('a batch operation is shown as cancelled only when every partition has stopped', async () => {
   const { cluster, instances, start, step, control } = batchOperationScene(3, 2);

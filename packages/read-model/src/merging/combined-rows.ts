@@ -76,7 +76,7 @@ export function pageOfCombined(
 
 /** @param keys the fields that tell the rows apart */
 export function mergedStatistics(
-  pages: readonly Page[],
+  pages: readonly Pick<Page, 'items'>[],
   keys: readonly string[],
   {
     sort,

@@ -1,7 +1,7 @@
 /** Running instances with and without incidents, by process or by version of a process. */
 import type { Access } from '@grevy/protocol';
-import { added, EVERY_ROW, mergedStatistics } from '../merging/combined-rows.js';
-import { hasNoValues, type QueryDefinition } from './query-definition.js';
+import { added, combined, EVERY_ROW, mergedStatistics } from '../merging/combined-rows.js';
+import { hasNoValues, type QueryDefinition, type QueryShards } from './query-definition.js';
 import { pageOf } from './result-rows.js';
 import { ofProcess } from '../entities/sources.js';
 import { key } from '../search/field.js';
@@ -62,21 +62,59 @@ const EXISTING = '(isDeleted = 0 OR fine.n > 0 OR troubled.n > 0)';
 export const DEFINITION_STATISTICS: QueryDefinition<DefinitionStatisticsQuery, DefinitionStatistics> = {
   permission: READ_INSTANCES,
   run: definitionStatistics,
-  merge: async (query, shards) => {
-    const pages = await shards.askAll({ ...query, ...EVERY_ROW });
-    const counts = added<Row>('activeInstancesWithoutIncidentCount', 'activeInstancesWithIncidentCount');
-    const key = query.by === 'process' ? 'processDefinitionId' : 'processDefinitionKey';
-    return mergedStatistics(pages, [key, 'tenantId'], query, (one, other) => ({
-      ...counts(one, other),
-      ...(query.by === 'process'
-        ? {
-            hasMultipleVersions: one['hasMultipleVersions'] === true || other['hasMultipleVersions'] === true,
-          }
-        : {}),
-    }));
-  },
+  merge: mergeStatistics,
   mask: hasNoValues,
 };
+
+const addCounts = added<Row>('activeInstancesWithoutIncidentCount', 'activeInstancesWithIncidentCount');
+
+/**
+ * A partition keeps a deleted definition until its instances there have ended and the deletion is sent again. The shards therefore
+ * disagree on which versions exist, and the shard of the deployments decides.
+ */
+async function mergeStatistics(
+  query: DefinitionStatisticsQuery,
+  shards: QueryShards<DefinitionStatisticsQuery, DefinitionStatistics>,
+): Promise<DefinitionStatistics> {
+  const ofVersions = { ...query, ...EVERY_ROW, by: 'version' } as const;
+  const [deployed, pages] = await Promise.all([shards.askDefinitions(ofVersions), shards.askAll(ofVersions)]);
+  const deployedKeys = new Set(deployed.items.map(keyOfVersion));
+  const versions = combined(
+    pages.map(({ items }) => items),
+    keyOfVersion,
+    addCounts,
+  ).filter((version) => deployedKeys.has(keyOfVersion(version)) || hasInstances(version));
+  if (query.by === 'version')
+    return mergedStatistics([{ items: versions }], ['processDefinitionKey'], query, addCounts);
+  const latestFirst = versions.toSorted(
+    (one, other) => Number(other['processDefinitionVersion']) - Number(one['processDefinitionVersion']),
+  );
+  return mergedStatistics(
+    [{ items: latestFirst.map(processOf) }],
+    ['processDefinitionId', 'tenantId'],
+    query,
+    (latest, older) => ({ ...addCounts(latest, older), hasMultipleVersions: true }),
+  );
+}
+
+function keyOfVersion({ processDefinitionKey }: Row): string {
+  return JSON.stringify(processDefinitionKey);
+}
+
+function hasInstances(version: Row): boolean {
+  return (
+    version['activeInstancesWithoutIncidentCount'] !== 0 || version['activeInstancesWithIncidentCount'] !== 0
+  );
+}
+
+function processOf(version: Row): Row {
+  const shared = Object.entries(version).filter(([field]) => field in BY_PROCESS);
+  return {
+    ...Object.fromEntries(shared),
+    latestProcessDefinitionName: version['processDefinitionName'] ?? null,
+    hasMultipleVersions: false,
+  };
+}
 
 export function definitionStatistics(
   database: Database,
