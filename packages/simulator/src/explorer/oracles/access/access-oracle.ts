@@ -1,0 +1,139 @@
+/** The oracle of access: docs/reference/permissions.md says who may do what, and nobody else changes or sees anything. */
+import { type Exchange, type Oracle, Violation } from '../../oracle.js';
+import { ADMINISTRATOR, type Product, type Request } from '../../product.js';
+import { CHANGE_RULES, WITHOUT_COMMAND } from './change-rules.js';
+import { Directory } from './directory.js';
+import { checkItemsShown, checkTenantsShown } from './disclosure.js';
+import { checkEffects, commandsOfCaller } from './effects.js';
+import { Entities } from './entities.js';
+import { fieldsOf, isDenial, isUnauthenticated, keysIn, listOf, textOf } from './exchange.js';
+import { checkLooksUnknown } from './hidden-keys.js';
+import { checkNarrowed, NARROWED_SEARCHES } from './narrowed-searches.js';
+import { READ_RULES } from './read-rules.js';
+import type { Verdict } from './request-rule.js';
+import { isDefaultRole, type Rights } from './rights.js';
+import { checkSummary } from './summaries.js';
+
+const SEARCHES_PER_INSPECTION = 6;
+
+export function accessOracle(product: Product, random: () => number): Oracle {
+  return product.installation.hasAuthorizations ? new AccessOracle(product, random) : {};
+}
+
+class AccessOracle implements Oracle {
+  readonly #product: Product;
+  readonly #random: () => number;
+  readonly #directory: Directory;
+  readonly #entities = new Entities();
+  readonly #callers = new Set<string>();
+  #appliedCount = 0;
+
+  constructor(product: Product, random: () => number) {
+    this.#product = product;
+    this.#random = random;
+    this.#directory = new Directory(product.installation.hasTenants);
+  }
+
+  async afterCall(exchange: Exchange): Promise<void> {
+    const { caller, request, response, records } = exchange;
+    if (caller !== ADMINISTRATOR) this.#callers.add(caller);
+    const [first] = records;
+    this.#applyUpTo(
+      first === undefined ? undefined : this.#product.records.indexOf(first, this.#appliedCount),
+    );
+    const rights = this.#directory.rightsOf(caller);
+    const rule = READ_RULES[request.operation] ?? CHANGE_RULES[request.operation];
+    if (rule === undefined) throw new Violation(`access: ${request.operation} has a rule`, 'It has none.');
+    const verdict = rule({ rights, entities: this.#entities, fields: fieldsOf(request) });
+    checkEffects(exchange, rights, this.#entities);
+    this.#applyUpTo(undefined);
+    if (isUnauthenticated(response)) return;
+    checkTenantsShown(exchange, rights, this.#entities);
+    if (verdict === true && isDenial(response)) checkDenial(exchange, rights);
+    if (request.operation in READ_RULES) await this.#checkRead(exchange, rights, verdict);
+    else if (response.isSuccess) return checkChange(exchange, verdict);
+    await this.#checkForeignKeys(exchange, rights);
+  }
+
+  async inspect(): Promise<void> {
+    this.#applyUpTo(undefined);
+    const callers = [...this.#callers];
+    for (let count = 0; count < SEARCHES_PER_INSPECTION; count++) {
+      const caller = callers[Math.floor(this.#random() * callers.length)];
+      const operation = NARROWED_SEARCHES[Math.floor(this.#random() * NARROWED_SEARCHES.length)];
+      if (caller === undefined || operation === undefined) return;
+      await this.#checkNarrowed({ api: 'rest', operation }, this.#directory.rightsOf(caller));
+    }
+  }
+
+  async #checkRead(exchange: Exchange, rights: Rights, verdict: Verdict): Promise<void> {
+    const { request, response } = exchange;
+    if (!response.isSuccess) return;
+    checkItemsShown(exchange, rights, this.#entities);
+    if (NARROWED_SEARCHES.includes(request.operation)) await this.#checkNarrowed(request, rights);
+    const administrator = this.#directory.rightsOf(ADMINISTRATOR);
+    if (rights.username !== ADMINISTRATOR && administrator.hasTenantsOf(rights))
+      await checkSummary(this.#product, exchange, rights, administrator, this.#entities);
+    if (verdict !== false) return;
+    // A statistic of something that the caller may not read is empty, and need not be denied.
+    const keys = request.api === 'rest' ? keysIn(request.path ?? null) : [];
+    if (keys.length === 0) throw unpermitted(exchange);
+    await checkLooksUnknown(this.#product, exchange, keys, 'without the permission');
+  }
+
+  async #checkNarrowed(request: Request, rights: Rights): Promise<void> {
+    if (request.api !== 'rest' || rights.username === ADMINISTRATOR) return;
+    // A tenant that a scenario has created later may lack the administrator.
+    if (this.#directory.rightsOf(ADMINISTRATOR).hasTenantsOf(rights))
+      await checkNarrowed(this.#product, request, rights, this.#entities);
+  }
+
+  async #checkForeignKeys(exchange: Exchange, rights: Rights): Promise<void> {
+    const foreignKeys = keysIn(exchange.request).filter((key) => {
+      const tenantIds = this.#entities.tenantsOfBatch(key) ?? [this.#entities.get(key)?.tenantId];
+      return tenantIds.some((tenantId) => tenantId !== undefined && !rights.hasTenant(tenantId));
+    });
+    if (foreignKeys.length > 0)
+      await checkLooksUnknown(this.#product, exchange, foreignKeys, 'of another tenant');
+  }
+
+  #applyUpTo(end: number | undefined): void {
+    const records = this.#product.records.slice(this.#appliedCount, end);
+    this.#appliedCount += records.length;
+    for (const record of records) {
+      if (record.recordType !== 'EVENT') continue;
+      this.#directory.apply(record);
+      this.#entities.apply(record);
+    }
+  }
+}
+
+function checkChange(exchange: Exchange, verdict: Verdict): void {
+  const { operation } = exchange.request;
+  if (verdict === false) throw unpermitted(exchange);
+  if (commandsOfCaller(exchange).length === 0 && !(operation in WITHOUT_COMMAND))
+    throw new Violation(`access: no command of ${operation} names its caller`, exchange.caller);
+}
+
+/** A caller who has the permission is denied only for a tenant that it lacks, or for what nobody may change. */
+function checkDenial({ request, response }: Exchange, rights: Rights): void {
+  const fields = fieldsOf(request);
+  const message = JSON.stringify(response.body);
+  const tenantIds = [textOf(fields['tenantId']), ...listOf(fields['tenantIds']).map(textOf), '<default>'];
+  if (/tenant/i.test(message) && tenantIds.some((id) => id !== '' && !rights.hasTenant(id))) return;
+  const isBuiltIn =
+    fields['tenantId'] === '<default>' ||
+    isDefaultRole(textOf(fields['roleId'])) ||
+    /^\d{1,9}$/.test(textOf(fields['authorizationKey']));
+  if (isBuiltIn && /^(POST|PUT|DELETE) \/(tenants|roles|authorizations)/.test(request.operation)) return;
+  if (message.includes('zeebe.clock.controlled')) return;
+  throw new Violation(
+    `access: ${request.operation} is denied despite the permission`,
+    `${rights.username}: ${message}`,
+  );
+}
+
+function unpermitted({ caller, request, response }: Exchange): Violation {
+  const detail = `${caller} gets ${response.status} ${JSON.stringify(response.body)}`;
+  return new Violation(`access: ${request.operation} succeeds without the permission`, detail);
+}

@@ -1,0 +1,241 @@
+/** The rule of each operation that changes something. An RPC stands beside its REST twin. */
+import { DELETION_PERMISSIONS } from './effect-rules.js';
+import { textOf } from './exchange.js';
+import {
+  all,
+  any,
+  anywhere,
+  CONTAINERS,
+  each,
+  everybody,
+  firstOf,
+  IN_INSTANCE,
+  migratesToTarget,
+  needs,
+  onDefinition,
+  onInstance,
+  onKey,
+  onProcess,
+  onResource,
+  onTask,
+  type RequestContext,
+  type Rule,
+  type Rules,
+  selects,
+  sufficient,
+  type Verdict,
+} from './request-rule.js';
+
+const UPDATE = 'UPDATE_PROCESS_INSTANCE';
+const CREATE = 'CREATE_PROCESS_INSTANCE';
+const EVALUATE = 'CREATE_DECISION_INSTANCE';
+const INSTANCE = '/process-instances/{processInstanceKey}';
+
+const MEMBER_ID_FIELDS = {
+  users: 'username',
+  clients: 'clientId',
+  'mapping-rules': 'mappingRuleId',
+  groups: 'groupId',
+  roles: 'roleId',
+} as const;
+
+const updatesJob = onKey('jobKey', ['job'], onProcess(UPDATE));
+const createsAnywhere = needs('PROCESS_DEFINITION', CREATE);
+
+/** These may succeed without writing a command. Every other change has one that names its caller. */
+export const WITHOUT_COMMAND: Rules = {
+  ...each(everybody, 'POST /grevy/sign-in', 'POST /grevy/sign-out'),
+  ...each(everybody, 'ActivateJobs', 'StreamActivatedJobs', 'POST /jobs/activation'),
+  ...each(
+    any(needs('DOCUMENT', 'CREATE'), anywhere('USER_TASK', 'COMPLETE')),
+    'POST /documents',
+    'POST /documents/batch',
+  ),
+  'POST /documents/{documentId}/links': needs('DOCUMENT', 'CREATE'),
+  'DELETE /documents/{documentId}': needs('DOCUMENT', 'DELETE'),
+};
+
+export const CHANGE_RULES: Rules = {
+  ...WITHOUT_COMMAND,
+  // The role `admin` has a user from the start.
+  'POST /setup/user': () => false,
+  ...each(needs('SYSTEM', 'UPDATE'), 'PUT /clock', 'POST /clock/reset'),
+
+  ...each(needs('RESOURCE', 'CREATE'), 'DeployProcess', 'DeployResource', 'POST /deployments'),
+  ...each(deletesResource, 'DeleteResource', 'POST /resources/{resourceKey}/deletion'),
+
+  ...each(
+    firstOf(
+      onDefinition(CREATE),
+      sufficient(needs('PROCESS_DEFINITION', CREATE, 'processDefinitionId')),
+      sufficient(needs('PROCESS_DEFINITION', CREATE, 'bpmnProcessId')),
+    ),
+    'CreateProcessInstance',
+    'CreateProcessInstanceWithResult',
+    'POST /process-instances',
+  ),
+  ...each(onInstance('CANCEL_PROCESS_INSTANCE'), 'CancelProcessInstance', `POST ${INSTANCE}/cancellation`),
+  ...each(
+    modifies,
+    'ModifyProcessInstance',
+    `POST ${INSTANCE}/modification`,
+    `POST /grevy${INSTANCE}/modification`,
+  ),
+  ...each(
+    all(onInstance(UPDATE), migratesToTarget),
+    'MigrateProcessInstance',
+    `POST ${INSTANCE}/migration`,
+    `POST /grevy${INSTANCE}/migration`,
+  ),
+  [`POST ${INSTANCE}/deletion`]: onInstance('DELETE_PROCESS_INSTANCE'),
+  [`POST ${INSTANCE}/incident-resolution`]: all(batch('RESOLVE_INCIDENT'), sufficient(onInstance(UPDATE))),
+  ...each(
+    onInstance(UPDATE),
+    `POST /grevy${INSTANCE}/timers/firing`,
+    `POST /grevy${INSTANCE}/timers/rescheduling`,
+  ),
+  ...each(
+    firstOf(
+      onKey('timerKey', ['start event'], onProcess(CREATE)),
+      onKey('timerKey', ['part of instance'], onProcess(UPDATE)),
+    ),
+    'POST /grevy/timers/{timerKey}/firing',
+    'POST /grevy/timers/{timerKey}/rescheduling',
+  ),
+  ...each(
+    onKey('elementInstanceKey', IN_INSTANCE, onProcess(UPDATE)),
+    'SetVariables',
+    'PUT /element-instances/{elementInstanceKey}/variables',
+  ),
+  'POST /element-instances/ad-hoc-activities/{adHocSubProcessInstanceKey}/activation': onKey(
+    'adHocSubProcessInstanceKey',
+    IN_INSTANCE,
+    onProcess(UPDATE),
+  ),
+  ...each(
+    onKey('incidentKey', IN_INSTANCE, onProcess(UPDATE)),
+    'ResolveIncident',
+    'POST /incidents/{incidentKey}/resolution',
+  ),
+
+  ...each(firstOf(updatesJob, completesTaskAsJob), 'CompleteJob', 'POST /jobs/{jobKey}/completion'),
+  ...each(updatesJob, 'FailJob', 'POST /jobs/{jobKey}/failure', 'ThrowError', 'POST /jobs/{jobKey}/error'),
+  ...each(updatesJob, 'UpdateJobRetries', 'UpdateJobTimeout', 'PATCH /jobs/{jobKey}'),
+
+  ...each(assigns, 'POST /user-tasks/{userTaskKey}/assignment', 'DELETE /user-tasks/{userTaskKey}/assignee'),
+  'PATCH /user-tasks/{userTaskKey}': onTask('UPDATE'),
+  'POST /user-tasks/{userTaskKey}/completion': onTask('COMPLETE'),
+
+  ...each(needs('MESSAGE', 'CREATE', 'name'), 'PublishMessage', 'POST /messages/publication'),
+  ...each(
+    sufficient(all(createsAnywhere, needs('PROCESS_DEFINITION', UPDATE))),
+    'BroadcastSignal',
+    'POST /signals/broadcast',
+    'POST /messages/correlation',
+  ),
+  ...each(sufficient(createsAnywhere), 'EvaluateConditional', 'POST /conditionals/evaluation'),
+
+  ...each(
+    firstOf(
+      onKey('decisionDefinitionKey', ['decision'], onResource('DECISION_DEFINITION', EVALUATE)),
+      onKey('decisionKey', ['decision'], onResource('DECISION_DEFINITION', EVALUATE)),
+      sufficient(needs('DECISION_DEFINITION', EVALUATE, 'decisionDefinitionId')),
+      sufficient(needs('DECISION_DEFINITION', EVALUATE, 'decisionId')),
+    ),
+    'EvaluateDecision',
+    'POST /decision-definitions/evaluation',
+  ),
+  'POST /decision-instances/{decisionEvaluationKey}/deletion': sufficient(
+    onKey('decisionEvaluationKey', ['evaluation'], ({ decisionIds }, rights) =>
+      decisionIds?.every((id) => rights.has('DECISION_DEFINITION', 'DELETE_DECISION_INSTANCE', id)),
+    ),
+  ),
+
+  'POST /process-instances/cancellation': all(batch('CANCEL_PROCESS_INSTANCE'), selects),
+  'POST /process-instances/incident-resolution': all(batch('RESOLVE_INCIDENT'), selects),
+  'POST /process-instances/modification': all(batch('MODIFY_PROCESS_INSTANCE'), selects),
+  'POST /process-instances/deletion': all(batch('DELETE_PROCESS_INSTANCE'), selects),
+  ...each(
+    all(batch('MIGRATE_PROCESS_INSTANCE'), selects, migratesToTarget),
+    'POST /process-instances/migration',
+    'POST /grevy/process-instances/migration',
+  ),
+  'POST /decision-instances/deletion': batch('DELETE_DECISION_INSTANCE'),
+  ...each(
+    needs('BATCH', 'UPDATE'),
+    ...['cancellation', 'suspension', 'resumption'].map(
+      (name) => `POST /batch-operations/{batchOperationKey}/${name}`,
+    ),
+  ),
+
+  ...management('/cluster-variables/global', 'CLUSTER_VARIABLE', 'name'),
+  ...management('/cluster-variables/tenants/{tenantId}', 'CLUSTER_VARIABLE', 'name'),
+  'POST /global-task-listeners': needs('GLOBAL_LISTENER', 'CREATE_TASK_LISTENER'),
+  'PUT /global-task-listeners/{id}': needs('GLOBAL_LISTENER', 'UPDATE_TASK_LISTENER'),
+  'DELETE /global-task-listeners/{id}': needs('GLOBAL_LISTENER', 'DELETE_TASK_LISTENER'),
+  ...management('/users', 'USER', 'username'),
+  ...management('/mapping-rules', 'MAPPING_RULE', 'mappingRuleId'),
+  ...management('/authorizations', 'AUTHORIZATION', 'authorizationKey'),
+  ...Object.fromEntries(CONTAINERS.flatMap((container) => Object.entries(containerRules(container)))),
+};
+
+function management(path: string, resourceType: string, idField: string): Rules {
+  return {
+    [`POST ${path}`]: needs(resourceType, 'CREATE', idField),
+    [`PUT ${path}/{${idField}}`]: needs(resourceType, 'UPDATE', idField),
+    [`DELETE ${path}/{${idField}}`]: needs(resourceType, 'DELETE', idField),
+  };
+}
+
+/** Changing the members needs `UPDATE` of the container. */
+function containerRules([plural, resourceType, idField, members]: (typeof CONTAINERS)[number]): Rules {
+  const paths = members.map((member) => `/${plural}/{${idField}}/${member}/{${MEMBER_ID_FIELDS[member]}}`);
+  return {
+    ...management(`/${plural}`, resourceType, idField),
+    ...each(
+      needs(resourceType, 'UPDATE', idField),
+      ...paths.flatMap((path) => [`PUT ${path}`, `DELETE ${path}`]),
+    ),
+  };
+}
+
+function batch(kind: string): Rule {
+  return ({ rights }) => rights.mayCreateBatch(kind);
+}
+
+function completesTaskAsJob(context: RequestContext): Verdict {
+  return onTask('COMPLETE')({ ...context, fields: { userTaskKey: context.fields['jobKey'] } });
+}
+
+/** An assignment that may override needs `UPDATE`, also for oneself. */
+function assigns(context: RequestContext): Verdict {
+  const assignee = textOf(context.fields['assignee']);
+  if (assignee !== '' && context.fields['allowOverride'] !== false) return onTask('UPDATE')(context);
+  return onKey('userTaskKey', ['native task', 'job'], ({ resourceId, people, isChanging }, rights) =>
+    people === undefined || isChanging === true ? undefined : rights.mayAssign(resourceId, people, assignee),
+  )(context);
+}
+
+/** An instruction may name an element of another process, which needs the permission too. */
+function modifies(context: RequestContext): Verdict {
+  const permission = 'MODIFY_PROCESS_INSTANCE';
+  const verdict = onInstance(permission)(context);
+  const isNamed = /elementInstanceKey/i.test(JSON.stringify(context.fields));
+  return verdict === true && isNamed && !context.rights.onProcess(permission, '*') ? undefined : verdict;
+}
+
+function deletesResource(context: RequestContext): Verdict {
+  return onKey(
+    'resourceKey',
+    ['process', 'decision requirements', 'form', 'resource'],
+    ({ kind, resourceId }, rights) => {
+      const mayDelete = rights.has('RESOURCE', DELETION_PERMISSIONS[kind] ?? '', resourceId);
+      if (context.fields['deleteHistory'] !== true || kind === 'form' || kind === 'resource')
+        return mayDelete;
+      return (
+        mayDelete &&
+        rights.mayCreateBatch(kind === 'process' ? 'DELETE_PROCESS_DEFINITION' : 'DELETE_DECISION_DEFINITION')
+      );
+    },
+  )(context);
+}

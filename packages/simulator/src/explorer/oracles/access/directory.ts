@@ -1,0 +1,99 @@
+/** The memberships and authorizations, rebuilt from the events of the log (spec 32 §3). */
+import type { AnyRecord, AuthorizationValue } from '@grevy/protocol';
+import { type Grant, grantsOfDefaultRole, isDefaultRole, Rights } from './rights.js';
+
+/** A type and an ID, such as `GROUP:sales`. */
+type Owner = `${string}:${string}`;
+
+interface Membership {
+  readonly container: Owner;
+  readonly member: Owner;
+}
+
+export class Directory {
+  readonly #hasTenants: boolean;
+  readonly #authorizations = new Map<number, AuthorizationValue>();
+  #memberships: readonly Membership[] = [];
+
+  constructor(hasTenants: boolean) {
+    this.#hasTenants = hasTenants;
+  }
+
+  apply(event: AnyRecord): void {
+    switch (event.valueType) {
+      case 'AUTHORIZATION':
+        if (event.intent === 'DELETED') this.#authorizations.delete(event.value.authorizationKey);
+        else this.#authorizations.set(event.value.authorizationKey, event.value);
+        return;
+      case 'USER':
+        if (event.intent === 'DELETED') this.#delete(`USER:${event.value.username}`);
+        return;
+      case 'GROUP':
+        return this.#change(`GROUP:${event.value.groupId}`, event.intent, event.value);
+      case 'ROLE':
+        return this.#change(`ROLE:${event.value.roleId}`, event.intent, event.value);
+      case 'TENANT':
+        return this.#change(`TENANT:${event.value.tenantId}`, event.intent, event.value);
+      default:
+    }
+  }
+
+  /** A user has the tenants and authorizations of itself, of its groups, and of the roles of both. */
+  rightsOf(username: string): Rights {
+    const owners = new Set<Owner>([`USER:${username}`]);
+    // The iteration of a set includes the items that are added meanwhile.
+    for (const owner of owners) {
+      for (const { container, member } of this.#memberships) if (member === owner) owners.add(container);
+    }
+    const idsOf = (type: string): readonly string[] =>
+      [...owners]
+        .filter((owner) => owner.startsWith(`${type}:`))
+        .map((owner) => owner.slice(type.length + 1));
+    const defaultRoleIds = idsOf('ROLE').filter(isDefaultRole);
+    const stored = [...this.#authorizations.values()].filter((each) => owners.has(ownerOf(each)));
+    return new Rights({
+      username,
+      groupIds: idsOf('GROUP'),
+      tenantIds: this.#hasTenants
+        ? [...idsOf('TENANT'), ...(defaultRoleIds.length > 0 ? ['<default>'] : [])]
+        : undefined,
+      grants: [...defaultRoleIds.flatMap(grantsOfDefaultRole), ...stored.map(grantOf)],
+    });
+  }
+
+  #change(
+    container: Owner,
+    intent: string,
+    { entityType, entityId }: { readonly entityType: string; readonly entityId: string },
+  ): void {
+    const member: Owner = `${entityType}:${entityId}`;
+    if (intent === 'DELETED') this.#delete(container);
+    else if (intent === 'ENTITY_ADDED') this.#memberships = [...this.#memberships, { container, member }];
+    else if (intent === 'ENTITY_REMOVED')
+      this.#memberships = this.#memberships.filter(
+        (each) => each.container !== container || each.member !== member,
+      );
+  }
+
+  /** The memberships and authorizations of a deleted entity go with it, without events of their own. */
+  #delete(owner: Owner): void {
+    this.#memberships = this.#memberships.filter(
+      ({ container, member }) => container !== owner && member !== owner,
+    );
+    for (const [key, each] of this.#authorizations)
+      if (ownerOf(each) === owner) this.#authorizations.delete(key);
+  }
+}
+
+function ownerOf({ ownerType, ownerId }: AuthorizationValue): Owner {
+  return `${ownerType}:${ownerId}`;
+}
+
+function grantOf(authorization: AuthorizationValue): Grant {
+  const { resourceType, permissionTypes, resourceId, resourcePropertyName } = authorization;
+  return {
+    allows: (type, permission) => type === resourceType && permissionTypes.includes(permission),
+    resourceId,
+    property: resourcePropertyName,
+  };
+}

@@ -1,0 +1,49 @@
+/** Judges what a response shows: nothing of another tenant, and only items that the caller may read. */
+import { type Exchange, Violation } from '../../oracle.js';
+import type { Entities } from './entities.js';
+import { type JsonObject, keysIn, objectsIn, textOf } from './exchange.js';
+import { mayRead } from './readable-items.js';
+import type { Rights } from './rights.js';
+
+/** With authorizations, reading a tenant or its members needs a permission and no membership. */
+const ABOUT_IDENTITIES = / \/(tenants|authentication|grevy\/identity)/;
+/** Whoever may read a task reads its variables and its entries in the audit log; the rule of the operation has judged that. */
+const THROUGH_TASK = /\{userTaskKey\}\/.*search$/;
+
+export function checkTenantsShown({ request, response }: Exchange, rights: Rights, entities: Entities): void {
+  const named = JSON.stringify(request);
+  const objects = objectsIn(response.body);
+  // The audit log repeats the key that a rejected request has named, in the tenant of its caller.
+  const repeated = objects.filter(({ result }) => result === 'FAIL').flatMap(keysOfAttempt);
+  const foreignKey = keysIn(response.body).find((key) => {
+    const entity = entities.get(key);
+    return (
+      entity !== undefined &&
+      !rights.hasTenant(entity.tenantId) &&
+      !named.includes(key) &&
+      !repeated.includes(key)
+    );
+  });
+  const foreignTenant = ABOUT_IDENTITIES.test(request.operation)
+    ? undefined
+    : objects.map(({ tenantId }) => textOf(tenantId)).find((id) => id !== '' && !rights.hasTenant(id));
+  const foreign = foreignKey ?? foreignTenant;
+  if (foreign !== undefined) {
+    const detail = `${rights.username} is shown ${foreign} in ${JSON.stringify(response.body)}`;
+    throw new Violation(`access: ${request.operation} shows another tenant`, detail);
+  }
+}
+
+/** For reads. The response to a change describes that change, which the effects have judged. */
+export function checkItemsShown({ request, response }: Exchange, rights: Rights, entities: Entities): void {
+  if (THROUGH_TASK.test(request.operation)) return;
+  const hidden = objectsIn(response.body).find((item) => mayRead(item, rights, entities) === false);
+  if (hidden !== undefined) {
+    const detail = `${rights.username} is shown ${JSON.stringify(hidden)}`;
+    throw new Violation(`access: ${request.operation} shows an item without the permission`, detail);
+  }
+}
+
+function keysOfAttempt({ entityKey = null, entityDescription = null }: JsonObject): readonly string[] {
+  return keysIn([entityKey, entityDescription]);
+}

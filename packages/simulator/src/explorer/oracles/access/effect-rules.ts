@@ -1,0 +1,248 @@
+/** Which permission each change needs, by the event that stands for the change. The API through which it was requested does not matter. */
+import type { AnyRecord, EventIntentOf, Key, RecordOf, ValueType } from '@grevy/protocol';
+import type { Entities, Entity } from './entities.js';
+import type { Rights, TaskPermission } from './rights.js';
+
+/** The rights and the entities are those of the moment before the call. */
+export interface EffectContext {
+  readonly rights: Rights;
+  readonly entities: Entities;
+  /** All events of the call, on all partitions. */
+  readonly events: readonly AnyRecord[];
+}
+
+type Rule<V extends ValueType> = (event: RecordOf<V>, context: EffectContext) => boolean;
+type Rules<V extends ValueType> = Readonly<Partial<Record<EventIntentOf<V>, Rule<V>>>>;
+
+const UPDATE = 'UPDATE_PROCESS_INSTANCE';
+const CREATE = 'CREATE_PROCESS_INSTANCE';
+
+export const DELETION_PERMISSIONS: Readonly<Partial<Record<Entity['kind'], string>>> = {
+  process: 'DELETE_PROCESS',
+  'decision requirements': 'DELETE_DRD',
+  form: 'DELETE_FORM',
+  resource: 'DELETE_RESOURCE',
+};
+
+const updatesItsProcess = ({ key }: { readonly key: Key }, context: EffectContext) =>
+  onProcessOf(key, UPDATE, context);
+const updatesScope: Rule<'VARIABLE_DOCUMENT'> = ({ value }, context) =>
+  onProcessOf(value.scopeKey, UPDATE, context);
+const evaluates: Rule<'DECISION_EVALUATION'> = ({ value }, { rights }) =>
+  rights.has('DECISION_DEFINITION', 'CREATE_DECISION_INSTANCE', value.decisionId);
+const movesTimer: Rule<'TIMER'> = ({ key }, context) =>
+  onProcessOf(key, context.entities.get(key)?.kind === 'start event' ? CREATE : UPDATE, context);
+const assigns: Rule<'USER_TASK'> = ({ key, value }, { rights, entities }) => {
+  const task = entities.get(key);
+  return task?.people !== undefined && rights.mayAssign(task.resourceId, task.people, value.assignee);
+};
+const cancels: Rule<'PROCESS_INSTANCE'> = ({ key }, context) =>
+  onProcessOf(key, 'CANCEL_PROCESS_INSTANCE', context);
+const controlsBatch: Rule<'BATCH_OPERATION_LIFECYCLE_MANAGEMENT'> = ({ value }, { rights, entities }) =>
+  rights.has('BATCH', 'UPDATE') &&
+  entities.tenantsOfBatch(value.batchOperationKey)?.every((id) => rights.hasTenant(id)) === true;
+
+export const EFFECT_RULES: { readonly [V in ValueType]?: Rules<V> } = {
+  JOB: {
+    // A job-based user task is a job for workers, and a task for people.
+    COMPLETED: (event, context) => updatesItsProcess(event, context) || onTask('COMPLETE')(event, context),
+    FAILED: updatesItsProcess,
+    ERROR_THROWN: updatesItsProcess,
+    RETRIES_UPDATED: updatesItsProcess,
+    TIMEOUT_UPDATED: updatesItsProcess,
+    UPDATED: updatesItsProcess,
+  },
+  JOB_BATCH: {
+    ACTIVATED: ({ value }, { rights }) =>
+      value.jobs.every(
+        (job) => rights.hasTenant(job.tenantId) && rights.onProcess(UPDATE, job.bpmnProcessId),
+      ),
+  },
+  USER_TASK: {
+    COMPLETING: onTask('COMPLETE'),
+    ASSIGNING: assigns,
+    CLAIMING: assigns,
+    ASSIGNED: assigns,
+    UPDATING: onTask('UPDATE'),
+    UPDATED: onTask('UPDATE'),
+  },
+  PROCESS_INSTANCE_CREATION: {
+    CREATED: ({ value }, { rights }) => rights.onProcess(CREATE, value.bpmnProcessId),
+  },
+  PROCESS_INSTANCE: { ELEMENT_TERMINATING: cancels, ELEMENT_TERMINATED: cancels },
+  PROCESS_INSTANCE_MODIFICATION: {
+    MODIFIED: ({ value }, context) =>
+      [value.processInstanceKey, ...value.terminateInstructions.map((each) => each.elementInstanceKey)]
+        .filter((key) => context.entities.get(key) !== undefined)
+        .every((key) => onProcessOf(key, 'MODIFY_PROCESS_INSTANCE', context)),
+  },
+  PROCESS_INSTANCE_MIGRATION: {
+    MIGRATED: ({ value }, context) =>
+      onProcessOf(value.processInstanceKey, UPDATE, context) &&
+      onProcessOf(value.targetProcessDefinitionKey, UPDATE, context),
+  },
+  VARIABLE_DOCUMENT: { UPDATING: updatesScope, UPDATED: updatesScope },
+  INCIDENT: { RESOLVED: updatesItsProcess },
+  AD_HOC_SUB_PROCESS_INSTRUCTION: {
+    ACTIVATED: ({ value }, context) => onProcessOf(value.adHocSubProcessInstanceKey, UPDATE, context),
+  },
+  TIMER: { TRIGGERED: movesTimer, CANCELED: movesTimer },
+  MESSAGE: { PUBLISHED: ({ value }, { rights }) => rights.has('MESSAGE', 'CREATE', value.name) },
+  MESSAGE_CORRELATION: {
+    CORRELATING: ({ key }, { rights, events }) =>
+      events.every((each) => {
+        if (each.valueType === 'MESSAGE_SUBSCRIPTION' && each.value.messageKey === key)
+          return each.intent !== 'CORRELATING' || rights.onProcess(UPDATE, each.value.bpmnProcessId);
+        if (each.valueType === 'MESSAGE_START_EVENT_SUBSCRIPTION' && each.value.messageKey === key)
+          return rights.onProcess(CREATE, each.value.bpmnProcessId);
+        return true;
+      }),
+  },
+  SIGNAL: {
+    BROADCASTED: (signal, context) =>
+      triggersOf(signal, context).every(({ value: { scopeKey, processDefinitionKey } }) =>
+        onProcessOf(processDefinitionKey, scopeKey === processDefinitionKey ? CREATE : UPDATE, context),
+      ),
+  },
+  CONDITIONAL_EVALUATION: {
+    EVALUATED: ({ value }, context) =>
+      value.startedProcessInstances.every((each) => onProcessOf(each.processDefinitionKey, CREATE, context)),
+  },
+  DECISION_EVALUATION: { EVALUATED: evaluates, FAILED: evaluates },
+  DEPLOYMENT: { CREATED: (_event, { rights }) => rights.has('RESOURCE', 'CREATE') },
+  RESOURCE_DELETION: {
+    DELETING: ({ value }, { rights, entities }) => {
+      const resource = entities.get(value.resourceKey);
+      if (resource === undefined) return false;
+      return rights.has('RESOURCE', DELETION_PERMISSIONS[resource.kind] ?? '', resource.resourceId);
+    },
+  },
+  HISTORY_DELETION: {
+    DELETED: ({ value }, context) => deletesHistory(value.resourceKey, value.decisionNumber, context),
+  },
+  BATCH_OPERATION_CREATION: { CREATED: createsBatch },
+  BATCH_OPERATION_LIFECYCLE_MANAGEMENT: {
+    CANCELED: controlsBatch,
+    SUSPENDED: controlsBatch,
+    RESUMED: controlsBatch,
+  },
+  CLUSTER_VARIABLE: management(
+    (permission) =>
+      ({ value }, { rights }) =>
+        rights.has('CLUSTER_VARIABLE', permission, value.name) &&
+        rights.hasTenant(value.scope === 'GLOBAL' ? '<default>' : value.tenantId),
+  ),
+  GLOBAL_LISTENER: management(
+    (permission) =>
+      (_event, { rights }) =>
+        rights.has('GLOBAL_LISTENER', `${permission}_TASK_LISTENER`),
+  ),
+  CLOCK: {
+    PINNED: (_event, { rights }) => rights.has('SYSTEM', 'UPDATE'),
+    RESETTED: (_event, { rights }) => rights.has('SYSTEM', 'UPDATE'),
+  },
+  USER: management(onIdentity<'USER'>(({ username }) => username)),
+  MAPPING_RULE: management(onIdentity<'MAPPING_RULE'>(({ mappingRuleId }) => mappingRuleId)),
+  AUTHORIZATION: management(onIdentity<'AUTHORIZATION'>(() => '*')),
+  GROUP: container(onIdentity<'GROUP'>(({ groupId }) => groupId)),
+  ROLE: container(onIdentity<'ROLE'>(({ roleId }) => roleId)),
+  TENANT: container(onIdentity<'TENANT'>(({ tenantId }) => tenantId)),
+};
+
+/** An entity that the log has not shown is permitted to nobody. */
+function onProcessOf(key: Key, permission: string, { rights, entities }: EffectContext): boolean {
+  const entity = entities.get(key);
+  return (
+    entity !== undefined &&
+    rights.hasTenant(entity.tenantId) &&
+    rights.onProcess(permission, entity.resourceId)
+  );
+}
+
+function onTask(
+  permission: TaskPermission,
+): (event: { readonly key: Key }, context: EffectContext) => boolean {
+  return ({ key }, { rights, entities }) => {
+    const task = entities.get(key);
+    return task?.people !== undefined && rights.onTask(permission, task.resourceId, task.people);
+  };
+}
+
+/** The catch events that the signal has triggered on any partition. A signal that a process then throws needs no permission. */
+function triggersOf(
+  signal: RecordOf<'SIGNAL'>,
+  { entities, events }: EffectContext,
+): readonly RecordOf<'PROCESS_EVENT'>[] {
+  const isBroadcast = (each: AnyRecord) => each.valueType === 'SIGNAL' && each.intent === 'BROADCASTED';
+  return events
+    .filter((each) => isBroadcast(each) && each.key === signal.key)
+    .flatMap(({ partitionId, sourceRecordPosition }) => {
+      const batch = events.filter(
+        (each) => each.partitionId === partitionId && each.sourceRecordPosition === sourceRecordPosition,
+      );
+      const end = batch.findIndex((each) => isBroadcast(each) && each.key !== signal.key);
+      return end < 0 ? batch : batch.slice(0, end);
+    })
+    .filter((each) => each.valueType === 'PROCESS_EVENT')
+    .filter(
+      ({ intent, value }) =>
+        intent === 'TRIGGERING' &&
+        entities.catchesSignal(value.processDefinitionKey, value.targetElementId, signal.value.signalName),
+    );
+}
+
+/** @param decisionNumber which decision of an evaluation is deleted, from 1; 0 for all of them */
+function deletesHistory(key: Key, decisionNumber: number, context: EffectContext): boolean {
+  const { rights, entities } = context;
+  const entity = entities.get(key);
+  if (entity?.decisionIds === undefined) return onProcessOf(key, 'DELETE_PROCESS_INSTANCE', context);
+  return (
+    rights.hasTenant(entity.tenantId) &&
+    entity.decisionIds
+      .filter((_id, index) => decisionNumber === 0 || decisionNumber === index + 1)
+      .every((id) => rights.has('DECISION_DEFINITION', 'DELETE_DECISION_INSTANCE', id))
+  );
+}
+
+/** The items are judged when they are selected, because a permission that is revoked later does not stop the operation. */
+function createsBatch({ value }: RecordOf<'BATCH_OPERATION_CREATION'>, context: EffectContext): boolean {
+  const { batchOperationType: type, targetProcessDefinitionKey: target } = value;
+  const permission = { RESOLVE_INCIDENT: UPDATE, MIGRATE_PROCESS_INSTANCE: UPDATE }[type as string] ?? type;
+  const items = context.events
+    .filter((each) => each.valueType === 'BATCH_OPERATION_CHUNK')
+    .filter((chunk) => chunk.value.batchOperationKey === value.batchOperationKey)
+    .flatMap((chunk) => chunk.value.items);
+  // The history of a deleted resource is deleted by an operation of the same type, which has a permission of its own.
+  const kinds = type.startsWith('DELETE') ? [type, type.replace('INSTANCE', 'DEFINITION')] : [type];
+  return (
+    kinds.some((kind) => context.rights.mayCreateBatch(kind)) &&
+    (context.entities.get(target)?.kind !== 'process' ||
+      items.length === 0 ||
+      onProcessOf(target, UPDATE, context)) &&
+    items.every(({ itemKey, decisionNumber }) =>
+      type.startsWith('DELETE')
+        ? deletesHistory(itemKey, decisionNumber, context)
+        : onProcessOf(itemKey, permission, context),
+    )
+  );
+}
+
+function onIdentity<V extends ValueType>(
+  idOf: (value: RecordOf<V>['value']) => string,
+): (permission: string) => Rule<V> {
+  return (permission) =>
+    ({ valueType, value }, { rights }) =>
+      rights.has(valueType, permission, idOf(value));
+}
+
+function management<V extends ValueType>(
+  ruleFor: (permission: string) => Rule<V>,
+): Readonly<Record<'CREATED' | 'UPDATED' | 'DELETED', Rule<V>>> {
+  return { CREATED: ruleFor('CREATE'), UPDATED: ruleFor('UPDATE'), DELETED: ruleFor('DELETE') };
+}
+
+function container<V extends ValueType>(
+  ruleFor: (permission: string) => Rule<V>,
+): Readonly<Record<'CREATED' | 'UPDATED' | 'DELETED' | 'ENTITY_ADDED' | 'ENTITY_REMOVED', Rule<V>>> {
+  return { ...management(ruleFor), ENTITY_ADDED: ruleFor('UPDATE'), ENTITY_REMOVED: ruleFor('UPDATE') };
+}

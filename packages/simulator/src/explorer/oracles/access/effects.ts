@@ -1,0 +1,100 @@
+/** Judges what a call has changed: the caller may cause each of its effects, and a call that is denied has none. */
+import type { AnyRecord, ValueType } from '@grevy/protocol';
+import { type Exchange, Violation } from '../../oracle.js';
+import { EFFECT_RULES, type EffectContext } from './effect-rules.js';
+import type { Entities } from './entities.js';
+import { isDenial } from './exchange.js';
+import type { Rights } from './rights.js';
+
+/** The commands of a caller whose events need no rule of their own, with the reason. */
+const EXCUSED_COMMANDS: Readonly<Partial<Record<ValueType, string>>> = {
+  AUDIT_ENTRY: 'The gateway records a denied change, or the change of a document.',
+  BATCH_OPERATION_CHUNK: 'The items are judged with the creation of their operation.',
+  SIGN_OUT: 'Everybody may end their own session.',
+};
+
+/** These events stand for their command although others with a rule come before them. */
+const LATE_EVENTS = [
+  'PROCESS_INSTANCE_MODIFICATION MODIFIED',
+  'PROCESS_INSTANCE_MIGRATION MIGRATED',
+  'MESSAGE_CORRELATION CORRELATING',
+];
+
+/** The steps with which the gateway completes the creation of a batch operation. */
+const CONTINUING_COMMANDS = [
+  'BATCH_OPERATION_LIFECYCLE_MANAGEMENT START',
+  'BATCH_OPERATION_LIFECYCLE_MANAGEMENT FAIL',
+];
+
+/** The `tenantId` of these is the ID of an entity, or is judged by their own rule. */
+const ACROSS_TENANTS: readonly ValueType[] = ['TENANT', 'CLUSTER_VARIABLE'];
+
+export function checkEffects(exchange: Exchange, rights: Rights, entities: Entities): void {
+  const { request, response, records } = exchange;
+  const events = records.filter(({ recordType }) => recordType === 'EVENT');
+  for (const command of commandsOfCaller(exchange)) {
+    if (command.valueType in EXCUSED_COMMANDS || CONTINUING_COMMANDS.includes(kindOf(command))) continue;
+    const caused = events.filter(
+      (each) => each.partitionId === command.partitionId && each.sourceRecordPosition === command.position,
+    );
+    if (caused.length === 0) continue;
+    if (isDenial(response))
+      throw new Violation(`access: a denied ${request.operation} has changed something`, listOf(caused));
+    checkTenants(caused, rights, request.operation);
+    const event = eventThatStandsFor(caused);
+    if (event === undefined)
+      throw new Violation(`access: no rule for the effects of ${kindOf(command)}`, listOf(caused));
+    if (ruleOf(event)?.(event, { rights, entities, events }) !== true) {
+      const detail = `${rights.username} has caused it through ${request.operation}: ${JSON.stringify(event.value)}`;
+      throw new Violation(`access: ${kindOf(event)} without the permission`, detail);
+    }
+  }
+}
+
+/**
+ * Commands that the engine writes, such as those of a batch operation's items, have a source. An activation need not name its
+ * worker, but no other worker is waiting during a call.
+ */
+export function commandsOfCaller({ caller, records }: Exchange): readonly AnyRecord[] {
+  return records.filter(
+    ({ recordType, valueType, sender, sourceRecordPosition }) =>
+      recordType === 'COMMAND' &&
+      sourceRecordPosition < 0 &&
+      (sender?.name === caller || valueType === 'JOB_BATCH'),
+  );
+}
+
+/** What follows from that event, such as the next task or a called process, needs no permission. */
+function eventThatStandsFor(caused: readonly AnyRecord[]): AnyRecord | undefined {
+  return (
+    caused.find((each) => LATE_EVENTS.includes(kindOf(each))) ??
+    caused.find((each) => ruleOf(each) !== undefined)
+  );
+}
+
+function checkTenants(caused: readonly AnyRecord[], rights: Rights, operation: string): void {
+  const foreign = caused.filter(
+    ({ valueType, value }) =>
+      !ACROSS_TENANTS.includes(valueType) && 'tenantId' in value && !rights.hasTenant(value.tenantId),
+  );
+  if (foreign.length > 0)
+    throw new Violation(
+      `access: ${operation} has changed another tenant`,
+      `${rights.username}: ${listOf(foreign)}`,
+    );
+}
+
+type AnyRule = (event: AnyRecord, context: EffectContext) => boolean;
+
+function ruleOf({ valueType, intent }: AnyRecord): AnyRule | undefined {
+  const rules = EFFECT_RULES[valueType] as Readonly<Record<string, AnyRule | undefined>> | undefined;
+  return rules?.[intent];
+}
+
+function kindOf({ valueType, intent }: AnyRecord): string {
+  return `${valueType} ${intent}`;
+}
+
+function listOf(records: readonly AnyRecord[]): string {
+  return records.map(kindOf).join(', ');
+}

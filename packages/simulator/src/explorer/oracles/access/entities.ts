@@ -1,0 +1,181 @@
+/** To which tenant, process, decision or task each key belongs, rebuilt from the events of the log. */
+import { type AnyRecord, type Key, keyToText, type RecordOf } from '@grevy/protocol';
+import type { TaskPeople } from './rights.js';
+
+export type EntityKind =
+  | 'instance'
+  /** An element instance, a variable, an incident, a timer or a subscription. */
+  | 'part of instance'
+  | 'job'
+  | 'native task'
+  | 'process'
+  /** The timer or the subscription of a start event. */
+  | 'start event'
+  | 'decision requirements'
+  | 'decision'
+  | 'evaluation'
+  | 'form'
+  | 'resource'
+  | 'message'
+  | 'deployment';
+
+export interface Entity {
+  readonly kind: EntityKind;
+  readonly tenantId: string;
+  /** The ID that an authorization names. For an instance and everything in it, this is the ID of its present process. */
+  readonly resourceId: string;
+  /** Of a user task of either kind. */
+  readonly people?: TaskPeople;
+  /** A change of the task waits for listeners, so its people are not settled. */
+  readonly isChanging?: boolean;
+  /** Of an evaluation: the decisions that it has evaluated, in their order. */
+  readonly decisionIds?: readonly string[];
+}
+
+type StoredEntity = Entity & { readonly instanceKey?: Key };
+
+const USER_TASK_JOB_TYPE = 'io.camunda.zeebe:userTask';
+const SETTLING_INTENTS = ['CREATED', 'ASSIGNED', 'UPDATED', 'COMPLETED', 'CANCELED'];
+
+export class Entities {
+  readonly #entities = new Map<string, StoredEntity>();
+  readonly #processIdsOfInstances = new Map<Key, string>();
+  readonly #signalCatches = new Set<string>();
+  readonly #tenantsOfBatches = new Map<string, readonly string[]>();
+
+  get(key: Key | string): Entity | undefined {
+    const entity = this.#entities.get(textOf(key));
+    if (entity?.instanceKey === undefined) return entity;
+    return {
+      ...entity,
+      resourceId: this.#processIdsOfInstances.get(entity.instanceKey) ?? entity.resourceId,
+    };
+  }
+
+  /** The deleted and the ended ones are included. */
+  ofKind(kind: EntityKind): readonly Entity[] {
+    return [...this.#entities].flatMap(([key, entity]) =>
+      entity.kind === kind ? (this.get(key) ?? []) : [],
+    );
+  }
+
+  /** The tenants that the creator of a batch operation had. */
+  tenantsOfBatch(key: Key | string): readonly string[] | undefined {
+    return this.#tenantsOfBatches.get(textOf(key));
+  }
+
+  catchesSignal(processDefinitionKey: Key, elementId: string, signalName: string): boolean {
+    return this.#signalCatches.has(`${processDefinitionKey} ${elementId} ${signalName}`);
+  }
+
+  apply(event: AnyRecord): void {
+    const { key } = event;
+    switch (event.valueType) {
+      case 'PROCESS_INSTANCE': {
+        const { processInstanceKey, bpmnProcessId } = event.value;
+        const isInstance = key === processInstanceKey;
+        if (isInstance) this.#processIdsOfInstances.set(key, bpmnProcessId);
+        return this.#addToInstance(key, isInstance ? 'instance' : 'part of instance', event.value);
+      }
+      case 'VARIABLE':
+      case 'INCIDENT':
+      case 'PROCESS_MESSAGE_SUBSCRIPTION':
+        return this.#addToInstance(key, 'part of instance', event.value);
+      case 'TIMER':
+      case 'MESSAGE_START_EVENT_SUBSCRIPTION':
+        return event.intent === 'CREATED' ? this.#addEvent(key, event.value) : undefined;
+      case 'SIGNAL_SUBSCRIPTION': {
+        const { processDefinitionKey, catchEventId, signalName } = event.value;
+        this.#signalCatches.add(`${processDefinitionKey} ${catchEventId} ${signalName}`);
+        return;
+      }
+      case 'JOB':
+        return event.intent === 'CREATED' ? this.#addJob(event) : undefined;
+      case 'USER_TASK':
+        return this.#changeTask(event);
+      case 'PROCESS':
+        return this.#add(key, 'process', event.value, event.value.bpmnProcessId);
+      case 'DECISION_REQUIREMENTS':
+        return this.#add(key, 'decision requirements', event.value, event.value.decisionRequirementsId);
+      case 'DECISION':
+        return this.#add(key, 'decision', event.value, event.value.decisionId);
+      case 'DECISION_EVALUATION':
+        return this.#add(key, 'evaluation', event.value, event.value.decisionId, {
+          decisionIds: event.value.evaluatedDecisions.map(({ decisionId }) => decisionId),
+        });
+      case 'FORM':
+        return this.#add(key, 'form', event.value, event.value.formId);
+      case 'RESOURCE':
+        return this.#add(key, 'resource', event.value, event.value.resourceId);
+      case 'MESSAGE':
+        return event.intent === 'PUBLISHED'
+          ? this.#add(key, 'message', event.value, event.value.name)
+          : undefined;
+      case 'DEPLOYMENT':
+        return event.intent === 'CREATED' ? this.#add(key, 'deployment', event.value, '') : undefined;
+      case 'BATCH_OPERATION_CREATION':
+        this.#tenantsOfBatches.set(keyToText(event.value.batchOperationKey), event.value.tenantIds);
+        return;
+      default:
+    }
+  }
+
+  #addEvent(key: Key, value: OfInstance & { readonly processDefinitionKey: Key }): void {
+    if (value.processInstanceKey >= 0) this.#addToInstance(key, 'part of instance', value);
+    else this.#add(key, 'start event', value, this.get(value.processDefinitionKey)?.resourceId ?? '');
+  }
+
+  #addJob({ key, value }: RecordOf<'JOB'>): void {
+    if (value.type !== USER_TASK_JOB_TYPE) return this.#addToInstance(key, 'job', value);
+    const headers = JSON.parse(value.customHeaders) as Readonly<Record<string, string | undefined>>;
+    const list = (name: string) =>
+      JSON.parse(headers[`io.camunda.zeebe:${name}`] ?? '[]') as readonly string[];
+    const people = {
+      assignee: headers['io.camunda.zeebe:assignee'] ?? '',
+      candidateUsers: list('candidateUsers'),
+      candidateGroups: list('candidateGroups'),
+    };
+    this.#addToInstance(key, 'job', value, { people });
+  }
+
+  #changeTask({ key, intent, value }: RecordOf<'USER_TASK'>): void {
+    const known = this.get(key);
+    const people =
+      known?.people === undefined || SETTLING_INTENTS.includes(intent)
+        ? {
+            assignee: value.assignee,
+            candidateUsers: value.candidateUsersList,
+            candidateGroups: value.candidateGroupsList,
+          }
+        : known.people;
+    const isChanging = intent === 'MIGRATED' ? known?.isChanging === true : /ING$|CORRECTED/.test(intent);
+    this.#addToInstance(key, known?.kind ?? 'native task', value, { people, isChanging });
+  }
+
+  #addToInstance(key: Key, kind: EntityKind, value: OfInstance, details: Partial<Entity> = {}): void {
+    this.#add(key, kind, value, value.bpmnProcessId ?? '', {
+      ...details,
+      instanceKey: value.processInstanceKey,
+    });
+  }
+
+  #add(
+    key: Key,
+    kind: EntityKind,
+    { tenantId }: { readonly tenantId: string },
+    resourceId: string,
+    details: Partial<StoredEntity> = {},
+  ): void {
+    if (key >= 0) this.#entities.set(keyToText(key), { kind, tenantId, resourceId, ...details });
+  }
+}
+
+interface OfInstance {
+  readonly processInstanceKey: Key;
+  readonly tenantId: string;
+  readonly bpmnProcessId?: string;
+}
+
+function textOf(key: Key | string): string {
+  return typeof key === 'string' ? key : keyToText(key);
+}

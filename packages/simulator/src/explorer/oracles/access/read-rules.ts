@@ -1,0 +1,225 @@
+/** The rule of each operation that only reads. */
+import { textOf } from './exchange.js';
+import { NARROWED_SEARCHES } from './narrowed-searches.js';
+import { SUMMARIES } from './summaries.js';
+import {
+  all,
+  any,
+  anywhere,
+  CONTAINERS,
+  each,
+  everybody,
+  IN_INSTANCE,
+  migratesToTarget,
+  needs,
+  onDefinition,
+  onInstance,
+  onKey,
+  onProcess,
+  onResource,
+  onTask,
+  type RequestContext,
+  type Rule,
+  type Rules,
+  selects,
+  sufficient,
+  type Verdict,
+} from './request-rule.js';
+
+const READ = 'READ_PROCESS_INSTANCE';
+const READ_DEFINITION = 'READ_PROCESS_DEFINITION';
+const INSTANCE = '/process-instances/{processInstanceKey}';
+const DEFINITION = '/process-definitions/{processDefinitionKey}';
+
+/** A search is never denied. Its result has only what the caller may read. */
+const narrowed = everybody;
+
+export const READ_RULES: Rules = {
+  ...each(
+    everybody,
+    'Topology',
+    ...below(
+      'GET ',
+      '/topology',
+      '/status',
+      '/license',
+      '/authentication/me',
+      '/system/configuration',
+      '/openapi.json',
+    ),
+  ),
+  ...each(
+    everybody,
+    ...below('GET /grevy', '/health', '/events', '/identity/security'),
+    'POST /grevy/answers',
+  ),
+  ...each(needs('SYSTEM', 'READ'), 'GET /grevy/cluster', 'GET /grevy/backups'),
+  'GET /system/usage-metrics': needs('SYSTEM', 'READ_USAGE_METRIC'),
+  ...each(
+    needs('SYSTEM', 'READ_JOB_METRIC'),
+    'GET /jobs/statistics/global',
+    ...below('POST /jobs/statistics', '/by-types', '/by-workers', '/time-series'),
+  ),
+  'POST /expression/evaluation': needs('EXPRESSION', 'EVALUATE'),
+
+  ...each(narrowed, ...NARROWED_SEARCHES, ...Object.keys(SUMMARIES)),
+  ...each(
+    narrowed,
+    ...below('POST /grevy', '/process-instances/search', '/inbox/search', '/messages/search'),
+    'GET /grevy/waiting-reasons',
+  ),
+  ...each(
+    selects,
+    ...below(
+      'POST /grevy/process-instances',
+      '/cancellation/count',
+      '/incident-resolution/count',
+      '/modification/count',
+      '/deletion/count',
+    ),
+  ),
+  'POST /grevy/process-instances/migration-dry-run': all(selects, migratesToTarget),
+
+  ...each(
+    onKey('resourceKey', ['resource'], onResource('RESOURCE', 'READ')),
+    ...below('GET /resources/{resourceKey}', '', '/content'),
+  ),
+  ...each(
+    onDefinition(READ_DEFINITION),
+    ...below(`GET ${DEFINITION}`, '', '/xml', '/form'),
+    `GET /grevy${DEFINITION}/start-timers`,
+  ),
+  ...each(
+    onDefinition(READ),
+    `POST ${DEFINITION}/statistics/element-instances`,
+    ...below(
+      `GET /grevy${DEFINITION}`,
+      '/element-durations',
+      '/sequence-flows',
+      '/performance',
+      '/paths',
+      '/slowest-instances',
+      '/heat-map',
+    ),
+  ),
+  ...each(
+    onInstance(READ),
+    ...below(
+      `GET ${INSTANCE}`,
+      '',
+      '/call-hierarchy',
+      '/sequence-flows',
+      '/statistics/element-instances',
+      '/statistics/wait-states',
+    ),
+    ...below(`GET /grevy${INSTANCE}`, '/waiting-reasons', '/steps', '/history', '/moment'),
+    `POST ${INSTANCE}/incidents/search`,
+  ),
+  [`GET /grevy${INSTANCE}/records`]: readsRecords(),
+  ...each(
+    readsPart('elementInstanceKey'),
+    'GET /element-instances/{elementInstanceKey}',
+    'POST /element-instances/{elementInstanceKey}/incidents/search',
+  ),
+  ...each(
+    readsPart('variableKey'),
+    'GET /variables/{variableKey}',
+    'GET /grevy/variables/{variableKey}/changes',
+  ),
+  'GET /incidents/{incidentKey}': readsPart('incidentKey'),
+  'GET /grevy/scopes/{scopeKey}/history': readsPart('scopeKey'),
+  'GET /grevy/jobs/{jobKey}/failures': readsPart('jobKey'),
+  'GET /grevy/entities/{entityKey}': onKey('entityKey', ['instance'], onProcess(READ)),
+
+  ...each(
+    onTask('READ'),
+    ...below('GET /user-tasks/{userTaskKey}', '', '/form'),
+    'GET /grevy/inbox/{userTaskKey}',
+    'POST /user-tasks/{userTaskKey}/audit-logs/search',
+  ),
+  ...each(
+    any(onTask('READ'), onKey('userTaskKey', ['native task', 'job'], onProcess(READ))),
+    ...below('POST /user-tasks/{userTaskKey}', '/variables/search', '/effective-variables/search'),
+  ),
+
+  ...each(
+    onKey(
+      'decisionDefinitionKey',
+      ['decision'],
+      onResource('DECISION_DEFINITION', 'READ_DECISION_DEFINITION'),
+    ),
+    ...below('GET /decision-definitions/{decisionDefinitionKey}', '', '/xml'),
+  ),
+  ...each(
+    onKey(
+      'decisionRequirementsKey',
+      ['decision requirements'],
+      onResource('DECISION_REQUIREMENTS_DEFINITION', 'READ'),
+    ),
+    ...below('GET /decision-requirements/{decisionRequirementsKey}', '', '/xml'),
+  ),
+  'GET /decision-instances/{decisionEvaluationInstanceKey}': readsEvaluatedDecision,
+
+  'GET /batch-operations/{batchOperationKey}': needs('BATCH', 'READ'),
+  'GET /audit-logs/{auditLogKey}': sufficient(needs('AUDIT_LOG', 'READ')),
+  'GET /documents/{documentId}': any(needs('DOCUMENT', 'READ'), anywhere('USER_TASK', 'READ')),
+  ...each(
+    needs('CLUSTER_VARIABLE', 'READ', 'name'),
+    ...below('GET /cluster-variables', '/global/{name}', '/tenants/{tenantId}/{name}'),
+  ),
+  'GET /global-task-listeners/{id}': needs('GLOBAL_LISTENER', 'READ_TASK_LISTENER'),
+
+  'GET /users/{username}': needs('USER', 'READ', 'username'),
+  'GET /mapping-rules/{mappingRuleId}': needs('MAPPING_RULE', 'READ', 'mappingRuleId'),
+  ...each(
+    needs('AUTHORIZATION', 'READ'),
+    'GET /authorizations/{authorizationKey}',
+    'GET /grevy/identity/access',
+  ),
+  ...Object.fromEntries(CONTAINERS.flatMap((container) => Object.entries(containerRules(container)))),
+  'POST /groups/{groupId}/roles/search': narrowed,
+};
+
+function below(prefix: string, ...paths: readonly string[]): readonly string[] {
+  return paths.map((path) => prefix + path);
+}
+
+/** The roles and mapping rules of a container are returned whole, so those searches are narrowed like any other. */
+function containerRules([plural, resourceType, idField, members]: (typeof CONTAINERS)[number]): Rules {
+  const path = `/${plural}/{${idField}}`;
+  const readsContainer = needs(resourceType, 'READ', idField);
+  const searches = members.map(
+    (member) =>
+      [
+        `POST ${path}/${member}/search`,
+        member === 'roles' || member === 'mapping-rules' ? narrowed : readsContainer,
+      ] as const,
+  );
+  return { [`GET ${path}`]: readsContainer, ...Object.fromEntries(searches) };
+}
+
+function readsPart(field: string): Rule {
+  return onKey(field, IN_INSTANCE, onProcess(READ));
+}
+
+/** The records include those of called instances, and the definitions that they use. */
+function readsRecords(): Rule {
+  const readsEverything = all(
+    needs('PROCESS_DEFINITION', READ),
+    needs('PROCESS_DEFINITION', READ_DEFINITION),
+    needs('DECISION_REQUIREMENTS_DEFINITION', 'READ'),
+    needs('RESOURCE', 'READ'),
+  );
+  return all(onInstance(READ), onInstance(READ_DEFINITION), sufficient(readsEverything));
+}
+
+/** The key of an evaluated decision is that of its evaluation, a hyphen and its number. */
+function readsEvaluatedDecision(context: RequestContext): Verdict {
+  const [key = '', number] = textOf(context.fields['decisionEvaluationInstanceKey']).split('-');
+  return onKey('key', ['evaluation'], ({ decisionIds }, rights) => {
+    const decisionId = decisionIds?.[Number(number) - 1];
+    return decisionId === undefined
+      ? undefined
+      : rights.has('DECISION_DEFINITION', 'READ_DECISION_INSTANCE', decisionId);
+  })({ ...context, fields: { key } });
+}

@@ -1,0 +1,92 @@
+/** Whether a caller may read an item of a response. An item is known by its fields, so a new operation needs no rule of its own. */
+import type { Entities } from './entities.js';
+import { type JsonObject, listOf, textOf } from './exchange.js';
+import type { Rights, TaskPeople } from './rights.js';
+
+type ItemRule = (item: JsonObject, rights: Rights, entities: Entities) => boolean;
+
+const READ = 'READ_PROCESS_INSTANCE';
+
+/**
+ * The first of these fields that an item has says what it is. Its other keys are references: an instance names its parent,
+ * and a task its instance, whether or not the caller may read those.
+ */
+const ITEM_RULES: readonly (readonly [field: string, ItemRule])[] = [
+  ['auditLogKey', readsAuditEntry],
+  ['batchOperationKey', readsBatch],
+  ['authorizationKey', (_item, rights) => rights.has('AUTHORIZATION', 'READ')],
+  ['userTaskKey', readsTask],
+  ['decisionEvaluationKey', byId('DECISION_DEFINITION', 'READ_DECISION_INSTANCE', 'decisionDefinitionId')],
+  ['decisionDefinitionKey', byId('DECISION_DEFINITION', 'READ_DECISION_DEFINITION', 'decisionDefinitionId')],
+  ['decisionRequirementsKey', byId('DECISION_REQUIREMENTS_DEFINITION', 'READ', 'decisionRequirementsId')],
+  ['publishDate', byId('MESSAGE', 'READ', 'messageName')],
+  ...[
+    'variableKey',
+    'incidentKey',
+    'messageSubscriptionKey',
+    'jobKey',
+    'elementInstanceKey',
+    'processInstanceKey',
+  ].map((field) => [field, readsPartOfInstance(field)] as const),
+  ['resourceName', readsDefinition],
+  ['processDefinitionId', byId('PROCESS_DEFINITION', READ, 'processDefinitionId')],
+  ['isTruncated', byId('CLUSTER_VARIABLE', 'READ', 'name')],
+  ['afterNonGlobal', (_item, rights) => rights.has('GLOBAL_LISTENER', 'READ_TASK_LISTENER')],
+];
+
+/** Undefined if the object is no item that needs a permission, such as a page or a count. */
+export function mayRead(item: JsonObject, rights: Rights, entities: Entities): boolean | undefined {
+  const rule = ITEM_RULES.find(([field]) => item[field] !== undefined && item[field] !== null)?.[1];
+  if (rule === undefined) return undefined;
+  const tenantId = textOf(item['tenantId']);
+  return (tenantId === '' || rights.hasTenant(tenantId)) && rule(item, rights, entities);
+}
+
+function byId(resourceType: string, permission: string, field: string): ItemRule {
+  return (item, rights) => rights.has(resourceType, permission, textOf(item[field]));
+}
+
+/** Everything in an instance goes with it when it is migrated to another process. */
+function readsPartOfInstance(field: string): ItemRule {
+  return (item, rights, entities) => {
+    const entity = entities.get(textOf(item['processInstanceKey'])) ?? entities.get(textOf(item[field]));
+    if (entity === undefined) return rights.onProcess(READ, textOf(item['processDefinitionId']));
+    return rights.hasTenant(entity.tenantId) && rights.onProcess(READ, entity.resourceId);
+  };
+}
+
+function readsDefinition(item: JsonObject, rights: Rights): boolean {
+  if (item['resourceId'] !== undefined) return rights.has('RESOURCE', 'READ', textOf(item['resourceId']));
+  return rights.onProcess('READ_PROCESS_DEFINITION', textOf(item['processDefinitionId']));
+}
+
+function readsBatch(item: JsonObject, rights: Rights, entities: Entities): boolean {
+  const tenantIds = entities.tenantsOfBatch(textOf(item['batchOperationKey'])) ?? [];
+  return rights.has('BATCH', 'READ') && tenantIds.every((tenantId) => rights.hasTenant(tenantId));
+}
+
+/** The job of a listener and the wait state of an instance name a task too, and are read as parts of their instance. */
+function readsTask(item: JsonObject, rights: Rights, entities: Entities): boolean {
+  if (item['processDefinitionVersion'] === undefined)
+    return readsPartOfInstance('userTaskKey')(item, rights, entities);
+  return rights.onTask('READ', textOf(item['processDefinitionId']), peopleOf(item));
+}
+
+function peopleOf({ assignee, candidateUsers, candidateGroups }: JsonObject): TaskPeople {
+  return {
+    assignee: textOf(assignee),
+    candidateUsers: listOf(candidateUsers).map(textOf),
+    candidateGroups: listOf(candidateGroups).map(textOf),
+  };
+}
+
+function readsAuditEntry(entry: JsonObject, rights: Rights, entities: Entities): boolean {
+  if (rights.has('AUDIT_LOG', 'READ', textOf(entry['category']))) return true;
+  const processId = textOf(entry['processDefinitionId']);
+  if (processId === '') return false;
+  if (rights.onProcess(READ, processId)) return true;
+  const people = entities.get(textOf(entry['userTaskKey']))?.people;
+  return (
+    entry['category'] === 'USER_TASKS' && people !== undefined && rights.onTask('READ', processId, people)
+  );
+}

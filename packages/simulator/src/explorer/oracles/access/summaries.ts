@@ -1,0 +1,58 @@
+/**
+ * A summary adds up instances of several processes, so its items do not tell what they were made of. Its two ends are certain:
+ * it is empty for a caller who has the permission on no process, and it is the administrator's for one who has it on all.
+ */
+import { type Exchange, Violation } from '../../oracle.js';
+import { ADMINISTRATOR, type Product } from '../../product.js';
+import type { Entities } from './entities.js';
+import { listOf, objectOf } from './exchange.js';
+import type { Rights } from './rights.js';
+
+const READ = 'READ_PROCESS_INSTANCE';
+
+/** With the permission that an instance needs to be included. */
+export const SUMMARIES: Readonly<Record<string, string>> = {
+  'POST /process-definitions/statistics/process-instances-by-version': READ,
+  'POST /incidents/statistics/process-instances-by-error': READ,
+  'POST /incidents/statistics/process-instances-by-definition': READ,
+  'POST /jobs/statistics/errors': READ,
+  'GET /grevy/process-definitions/finished-instances': READ,
+  'GET /grevy/incidents/groups': READ,
+  'GET /grevy/incidents/trend': READ,
+  'GET /grevy/job-types': READ,
+  'GET /grevy/commands': READ,
+  'POST /grevy/process-instances/cancellation/count': 'CANCEL_PROCESS_INSTANCE',
+  'POST /grevy/process-instances/incident-resolution/count': 'UPDATE_PROCESS_INSTANCE',
+  'POST /grevy/process-instances/modification/count': 'MODIFY_PROCESS_INSTANCE',
+  'POST /grevy/process-instances/deletion/count': 'DELETE_PROCESS_INSTANCE',
+};
+
+export async function checkSummary(
+  product: Product,
+  { request, response }: Exchange,
+  rights: Rights,
+  administrator: Rights,
+  entities: Entities,
+): Promise<void> {
+  const permission = SUMMARIES[request.operation];
+  if (permission === undefined) return;
+  const shown = JSON.stringify(response.body);
+  if (rights.onProcess(permission, '*')) {
+    if (!rights.onProcess(READ, '*') || !rights.hasTenantsOf(administrator)) return;
+    const whole = JSON.stringify((await product.call(ADMINISTRATOR, request)).body);
+    if (shown === whole) return;
+    const detail = `${rights.username} gets ${shown} instead of ${whole}`;
+    throw new Violation(`access: ${request.operation} leaves out what the caller may read`, detail);
+  }
+  const isPermitted = entities
+    .ofKind('process')
+    .some(
+      ({ tenantId, resourceId }) => rights.hasTenant(tenantId) && rights.onProcess(permission, resourceId),
+    );
+  const { items, count = 0 } = objectOf(response.body);
+  if (isPermitted || (listOf(items).length === 0 && Number(count) === 0)) return;
+  throw new Violation(
+    `access: ${request.operation} counts without the permission`,
+    `${rights.username} gets ${shown}`,
+  );
+}
