@@ -1,9 +1,6 @@
-/** Runs many seeds in some threads at once. Each thread keeps its compiled code from one seed to the next. */
-import { Worker } from 'node:worker_threads';
-import type { SeedOutcome, SimulationName } from './seed-thread.js';
-
-/** Most objects of a simulation live for a moment: with more room for new ones, fewer are moved. */
-const YOUNG_GENERATION_MB = 256;
+/** Runs many seeds in some threads at once. */
+import type { SeedOutcome, SeedTask, SimulationName } from './seed-thread.js';
+import { TaskThread } from './task-thread.js';
 
 export interface SeedRun {
   readonly simulation: SimulationName;
@@ -18,24 +15,9 @@ export interface SeedRun {
 export async function runSeeds({ simulation, first, count, threads, onOutcome }: SeedRun): Promise<void> {
   let next = first;
   const runThread = async (): Promise<void> => {
-    const thread = new Worker(new URL('./seed-thread.js', import.meta.url), {
-      workerData: simulation,
-      resourceLimits: { maxYoungGenerationSizeMb: YOUNG_GENERATION_MB },
-    });
-    await new Promise<void>((resolve, reject) => {
-      const giveNext = () => {
-        if (next < first + count) thread.postMessage(next++);
-        else resolve();
-      };
-      thread.on('message', (outcome: SeedOutcome) => {
-        onOutcome(outcome);
-        giveNext();
-      });
-      thread.on('error', reject);
-      thread.on('exit', (code) => reject(new Error(`A thread has ended with ${code}.`)));
-      giveNext();
-    });
-    await thread.terminate();
+    const thread = new TaskThread<SeedTask, SeedOutcome>(new URL('./seed-thread.js', import.meta.url));
+    while (next < first + count) onOutcome(await thread.run({ simulation, seed: next++ }));
+    await thread.close();
   };
   await Promise.all(Array.from({ length: Math.min(threads, count) }, runThread));
 }

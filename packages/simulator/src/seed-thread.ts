@@ -1,11 +1,16 @@
-/** A thread that runs seeds: it is sent their numbers and answers each with its `SeedOutcome`. */
-import { parentPort, workerData } from 'node:worker_threads';
+/** A thread that runs seeds: it answers each `SeedTask` with a `SeedOutcome`. */
+import { parentPort } from 'node:worker_threads';
 import { messageOf } from '@grevy/protocol/message-of';
 import { simulateCluster } from './cluster-simulation.js';
 import { simulateLog } from './log-simulation.js';
 import { simulateScaling } from './scaling/scaling-simulation.js';
 
 export type SimulationName = 'cluster' | 'log' | 'scaling';
+
+export interface SeedTask {
+  readonly simulation: SimulationName;
+  readonly seed: number;
+}
 
 /** Either what happened, by its name, or why the seed has failed. */
 export type SeedOutcome = { readonly seed: number } & (
@@ -18,15 +23,15 @@ const SIMULATIONS: Record<SimulationName, (seed: number) => Promise<object>> = {
   scaling: simulateScaling,
 };
 
-async function outcomeOf(seed: number): Promise<SeedOutcome> {
+async function outcomeOf({ simulation, seed }: SeedTask): Promise<SeedOutcome> {
   try {
-    const counts = await SIMULATIONS[workerData as SimulationName](seed);
+    const counts = await SIMULATIONS[simulation](seed);
     return { seed, counts: counts as Record<string, number> };
   } catch (error) {
     return { seed, problem: messageOf(error) };
   }
 }
 
-parentPort?.on('message', (seed: number) => {
-  void outcomeOf(seed).then((outcome) => parentPort?.postMessage(outcome));
+parentPort?.on('message', (task: SeedTask) => {
+  void outcomeOf(task).then((outcome) => parentPort?.postMessage(outcome));
 });

@@ -8,7 +8,7 @@ import { type CreateOracle, type Oracle, Violation, withoutValues } from './orac
 import { ORACLES } from './oracles/oracles.js';
 import { EndlessScenario, type Installation, type Product, type Request } from './product.js';
 import { startProduct } from './product/start-product.js';
-import type { Action, Scenario, Step } from './scenario.js';
+import type { Action, Inspection, Scenario, Step } from './scenario.js';
 import { drawSteps } from './steps/draw-steps.js';
 
 export interface Finding {
@@ -17,7 +17,7 @@ export interface Finding {
 }
 
 export interface Exploration {
-  /** With the steps up to the finding. */
+  /** With the steps that were taken, up to the finding. */
   readonly scenario: Scenario;
   /** Undefined if every rule was kept. */
   readonly finding: Finding | undefined;
@@ -25,6 +25,8 @@ export interface Exploration {
   readonly isAbandoned: boolean;
   /** For each operation that was called, whether it succeeded at least once. */
   readonly operations: Readonly<Record<string, boolean>>;
+  /** The IDs of the steps in which at least one event was written. */
+  readonly effectiveSteps: readonly number[];
   readonly recordCount: number;
 }
 
@@ -32,6 +34,7 @@ type Steps = (product: Product, keys: Keys) => Iterable<Step>;
 
 /** The wall clock moves this far before each step, so that the records of two steps have different times. */
 const STEP_MS = 7;
+const INSPECTION: Inspection = { kind: 'inspect' };
 
 /** The same seed gives the same scenario, as long as the code is the same. */
 export function explore(seed: number, oracles = ORACLES): Promise<Exploration> {
@@ -39,7 +42,7 @@ export function explore(seed: number, oracles = ORACLES): Promise<Exploration> {
   return run(seed, drawInstallation(random), oracles, function* (product, keys) {
     const source = drawSteps(product, keys, random);
     for (let id = 1; id <= MAX_STEPS; id++) {
-      const action = source.next();
+      const action = id % STEPS_PER_INSPECTION === 0 ? INSPECTION : source.next();
       if (action === undefined) return;
       yield { id, ...action };
     }
@@ -58,6 +61,16 @@ export async function runScenario(scenario: Scenario, oracles = ORACLES): Promis
   const { finding, isAbandoned } = await repeatScenario(scenario, oracles);
   if (finding !== undefined) throw new Error(finding.message);
   if (isAbandoned) throw new EndlessScenario();
+}
+
+/** For a seed or a scenario that has crashed its thread or does not end. The steps that a seed has drawn are lost. */
+export function crashedExploration(task: number | Scenario, error: unknown): Exploration {
+  const scenario =
+    typeof task === 'number'
+      ? { seed: task, installation: drawInstallation(sequenceOf(task, 'steps')), steps: [] }
+      : task;
+  const finding = findingOf(error, undefined);
+  return { scenario, finding, isAbandoned: false, operations: {}, effectiveSteps: [], recordCount: 0 };
 }
 
 function drawInstallation(random: () => number): Installation {
@@ -84,16 +97,12 @@ async function run(
   oracles: readonly CreateOracle[],
   stepsOf: Steps,
 ): Promise<Exploration> {
-  const steps: Step[] = [];
   let running: RunningScenario | undefined;
   let finding: Finding | undefined;
   let isAbandoned = false;
   try {
     running = new RunningScenario(await startProduct(installation, seed), oracles, seed);
-    for (const step of stepsOf(running.product, running.keys)) {
-      steps.push(step);
-      await running.take(step);
-    }
+    for (const step of stepsOf(running.product, running.keys)) await running.take(step);
     await running.conclude();
   } catch (error) {
     isAbandoned = error instanceof EndlessScenario;
@@ -101,9 +110,16 @@ async function run(
   } finally {
     await running?.product.close();
   }
-  const { operations = {}, product } = running ?? {};
+  const { steps = [], effectiveSteps = [], operations = {}, product } = running ?? {};
   const recordCount = product?.records.length ?? 0;
-  return { scenario: { seed, installation, steps }, finding, isAbandoned, operations, recordCount };
+  return {
+    scenario: { seed, installation, steps },
+    finding,
+    isAbandoned,
+    operations,
+    effectiveSteps,
+    recordCount,
+  };
 }
 
 /** An exception of the explorer itself is a finding too, so that it is shrunk and cannot pass unnoticed. */
@@ -118,37 +134,55 @@ function findingOf(error: unknown, product: Product | undefined): Finding {
 
 class RunningScenario {
   readonly keys = new Keys();
+  readonly steps: Step[] = [];
+  readonly effectiveSteps: number[] = [];
   readonly operations: Record<string, boolean> = {};
   readonly #oracles: readonly Oracle[];
-  #lastInspectionId = 0;
+  /** The random numbers of each oracle begin anew in each step. */
+  readonly #sequences = new Map<CreateOracle, () => number>();
+  #phase = 'start';
 
   constructor(
     readonly product: Product,
     oracles: readonly CreateOracle[],
-    seed: number,
+    private readonly seed: number,
   ) {
-    this.#oracles = oracles.map((create) => create(product, sequenceOf(seed, create.name)));
+    this.#oracles = oracles.map((create) => create(product, () => this.#randomOf(create)));
   }
 
   async take(step: Step): Promise<void> {
     const { product } = this;
-    const action = this.keys.resolve<Action>(step);
+    const action = this.keys.resolve(step);
     if (action === undefined) return;
+    this.steps.push(step);
+    this.#enter(`step ${step.id}`);
+    if (action.kind === 'inspect') return this.#inspect();
     const firstRecord = product.records.length;
     await product.advance(STEP_MS);
     await this.#act(action);
-    this.keys.note(step.id, product.records.slice(firstRecord));
-    // By the IDs, so that the inspections stay where they are when other steps are removed.
-    const inspectionId = Math.floor(step.id / STEPS_PER_INSPECTION);
-    if (inspectionId > this.#lastInspectionId) await this.#inspect();
-    this.#lastInspectionId = inspectionId;
+    const records = product.records.slice(firstRecord);
+    this.keys.note(step.id, records);
+    if (records.some(({ recordType }) => recordType === 'EVENT')) this.effectiveSteps.push(step.id);
   }
 
   async conclude(): Promise<void> {
+    this.#enter('last inspection');
     await this.#inspect();
     const recordCount = this.product.records.length;
+    this.#enter('conclusion');
     for (const oracle of this.#oracles) await oracle.conclude?.();
     if (this.product.records.length > recordCount) await this.#inspect();
+  }
+
+  #enter(phase: string): void {
+    this.#phase = phase;
+    this.#sequences.clear();
+  }
+
+  #randomOf(oracle: CreateOracle): number {
+    const random = this.#sequences.get(oracle) ?? sequenceOf(this.seed, `${oracle.name} ${this.#phase}`);
+    this.#sequences.set(oracle, random);
+    return random();
   }
 
   #act(action: Action): Promise<void> {

@@ -14,8 +14,11 @@ export const MAX_ADDED_PARTITIONS = 2;
 /** The most steps that are drawn, whatever their source offers. */
 export const MAX_STEPS = 400;
 
-/** Oracles inspect the product after about this many steps. */
+/** One of this many steps of a drawn scenario is an inspection. */
 export const STEPS_PER_INSPECTION = 40;
 
 /** How many smaller scenarios are tried for one failure. */
-export const MAX_SHRINKING_RUNS = 300;
+export const MAX_SHRINKING_RUNS = 500;
+
+/** In real time. A thread that needs longer for one scenario is in an endless loop. */
+export const SCENARIO_TIMEOUT_MS = 300_000;

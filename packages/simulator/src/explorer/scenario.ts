@@ -23,8 +23,13 @@ export type Action =
   | { readonly kind: 'advance'; readonly durationMs: number }
   | Disturbance;
 
-/** The ID of a step stays the same when other steps are removed. */
-export type Step = Action & { readonly id: number };
+/** The oracles inspect the product. They also do so after the last step. */
+export interface Inspection {
+  readonly kind: 'inspect';
+}
+
+/** The ID of a step stays the same when other steps are removed, and so do the random choices of the oracles in that step. */
+export type Step = (Action | Inspection) & { readonly id: number };
 
 export interface Scenario {
   /** Seeds the product's own randomness and that of the oracles. */

@@ -1,0 +1,11 @@
+/** A thread that is sent a seed to explore or a scenario to repeat, and answers with the `Exploration`. */
+import { parentPort } from 'node:worker_threads';
+import { explore, repeatScenario } from '../exploration.js';
+import type { Scenario } from '../scenario.js';
+
+export type ExploringTask = number | Scenario;
+
+parentPort?.on('message', (task: ExploringTask) => {
+  const exploration = typeof task === 'number' ? explore(task) : repeatScenario(task);
+  void exploration.then((result) => parentPort?.postMessage(result));
+});
