@@ -84,7 +84,7 @@ export function limitsOf({ steps }: Transcript): Partial<EngineLimits> {
   return matches.length === 0 ? {} : { [matches[1] ?? '']: Number(matches[2]) };
 }
 
-class TranscriptPlayer {
+export class TranscriptPlayer {
   readonly cluster: TestCluster;
 
   constructor(

@@ -2,7 +2,7 @@
  * Which applier an event has, by value type, intent and record version (spec 03 §11).
  *
  * Invariants:
- *  1. An event is written with the newest version its intent has.
+ *  1. An event is written with the newest version its intent has, unless its handler names one that older followers know.
  *  2. An applier of a version is never changed once released: old logs must give the same state for ever.
  *  3. An event of a version that is not listed cannot be replayed; it fails loudly.
  */
@@ -107,6 +107,7 @@ import { CONTAINER_APPLIERS, IDENTITY_APPLIERS, initialEntriesRemembered } from 
 import { lowestKeyRaised } from './lowest-key.js';
 import { inputCollectionEvaluated } from './multi-instance.js';
 import {
+  changingTaskMigrated,
   userTaskChanged,
   userTaskChangeDenied,
   userTaskChanging,
@@ -288,7 +289,7 @@ const APPLIERS: { readonly [V in WithEvents]: AppliersByIntent<V> } = {
     CANCELING: [userTaskChanging('CANCELING')],
     CANCELED: [userTaskRemoved],
     CORRECTED: [userTaskCorrected],
-    MIGRATED: [userTaskChanged],
+    MIGRATED: [userTaskChanged, changingTaskMigrated],
   },
   GLOBAL_LISTENER: {
     CREATED: [globalListenerSet],

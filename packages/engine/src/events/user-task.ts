@@ -7,7 +7,7 @@ import {
   type UserTaskValue,
 } from '@grevy/protocol';
 import type { EngineState } from '../state/engine-state.js';
-import { NO_CHANGE, type ChangingState, type UserTaskChange } from '../state/user-tasks.js';
+import { NO_CHANGE, type ChangingState, type UserTask, type UserTaskChange } from '../state/user-tasks.js';
 import type { Applier } from './applier.js';
 
 /** CREATING, ASSIGNING, CLAIMING, UPDATING, COMPLETING and CANCELING. The last one drops a change that is under way. */
@@ -22,11 +22,44 @@ export function userTaskChanging(taskState: ChangingState): Applier<'USER_TASK'>
   };
 }
 
-/** CREATED, ASSIGNED, UPDATED and MIGRATED. */
+/** CREATED, ASSIGNED, UPDATED, and version 1 of MIGRATED. */
 export const userTaskChanged: Applier<'USER_TASK'> = ({ jobs, userTasks }, key, value) => {
   if (jobs.has(key)) userTasks.jobAttributes.put(key, userTaskAttributes.create(value));
   else userTasks.native.put(key, { state: 'CREATED', value: withoutChange(value), change: NO_CHANGE });
 };
+
+/** Version 2 of MIGRATED: the change that waits for a listener goes on in the target process. */
+export const changingTaskMigrated: Applier<'USER_TASK'> = (state, key, value) => {
+  const task = state.userTasks.native.getOrThrow(key);
+  const { action, changedAttributes, variables } = task.change.value;
+  const change = {
+    ...task.change,
+    value: {
+      ...value,
+      ...userTaskAttributes.create(task.change.value),
+      action,
+      changedAttributes,
+      variables,
+    },
+    startedListeners: startedListenersIn(state, task, value),
+  };
+  state.userTasks.native.put(key, { ...task, value: withoutChange(value), change });
+};
+
+/** The model's listeners run between the global ones, of which none may be skipped or repeated if the target has another number. */
+function startedListenersIn(state: EngineState, task: UserTask, migrated: UserTaskValue): number {
+  const { globalListeners, startedListeners } = task.change;
+  const countBeforeLastGlobals = ({ processDefinitionKey, elementId }: UserTaskValue) => {
+    const element = state.processModel(processDefinitionKey).elementsById.get(elementId);
+    const event = task.state.toLowerCase() as TaskListenerEvent;
+    const inModel = element !== undefined && 'task' in element ? element.task.listeners[event] : [];
+    return globalListeners.filter(({ afterNonGlobal }) => !afterNonGlobal).length + inModel.length;
+  };
+  const startedLastGlobals = startedListeners - countBeforeLastGlobals(task.value);
+  return startedLastGlobals > 0
+    ? countBeforeLastGlobals(migrated) + startedLastGlobals
+    : Math.min(startedListeners, countBeforeLastGlobals(migrated));
+}
 
 export const userTaskCorrected: Applier<'USER_TASK'> = (state, key, value) => {
   amendChange(state, key, () => ({ value }));

@@ -127,10 +127,28 @@ export class Processing {
     return this.state.keys.next();
   }
 
-  /** Appends an event and applies it to the state. */
-  event<V extends ValueType>(valueType: V, intent: EventIntentOf<V>, key: Key, value: ValueOf<V>): void {
+  /**
+   * Appends an event and applies it to the state.
+   * @param version the newest by default; a handler names it where the newest needs a feature level (ADR 194)
+   */
+  event<V extends ValueType>(
+    valueType: V,
+    intent: EventIntentOf<V>,
+    key: Key,
+    value: ValueOf<V>,
+    version?: number,
+  ): void {
     const versions = versionsOf(valueType, intent);
-    const record = this.#append('EVENT', valueType, intent, key, value, 'NULL_VAL', '', versions.length);
+    const record = this.#append(
+      'EVENT',
+      valueType,
+      intent,
+      key,
+      value,
+      'NULL_VAL',
+      '',
+      version ?? versions.length,
+    );
     applyEvent(this.state, record, versions);
   }
 

@@ -43,6 +43,7 @@ const BEGINS_TASK_CHANGE: ReadonlySet<string> = new Set(['ASSIGNING', 'CLAIMING'
 const CONTINUES_TASK_CHANGE: ReadonlySet<string> = new Set([
   'COMPLETE_TASK_LISTENER',
   'DENY_TASK_LISTENER',
+  'MIGRATED',
   'CORRECTED',
 ]);
 

@@ -38,11 +38,13 @@ export function applyUserTask(
   tables: Tables,
   { key, intent, value, timestamp }: ProjectedEvent<'USER_TASK'>,
 ): void {
-  const state = (STATES as Partial<Record<string, UserTaskState>>)[intent];
-  if (state === undefined) return;
-  tables.changes.touch(value.processInstanceKey, value.processDefinitionKey);
   const { userTasks } = tables;
   const known = userTasks.find(key);
+  // A task that waits for a listener keeps its state when it is migrated.
+  const keptState = intent === 'MIGRATED' && known !== undefined ? USER_TASK_STATES[known.state] : undefined;
+  const state = keptState ?? (STATES as Partial<Record<string, UserTaskState>>)[intent];
+  if (state === undefined) return;
+  tables.changes.touch(value.processInstanceKey, value.processDefinitionKey);
   const columns = { state: USER_TASK_STATES.indexOf(state), endedMs: hasEnded(state) ? timestamp : null };
   if (known !== undefined && intent !== 'MIGRATED') {
     userTasks.change(known, state.endsWith('ING') ? columns : { ...columns, ...attributeColumns(value) });

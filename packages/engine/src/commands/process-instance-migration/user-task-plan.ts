@@ -39,10 +39,10 @@ export function planUserTask(
       `A native user task must be mapped to a native user task.`
     );
   }
-  if (native.state !== 'CREATED') {
+  if (native.state !== 'CREATED' && !processing.state.featureLevel.has('HARDENING')) {
     return (
       `the user task of the active element with id '${source.id}' is in state '${native.state}'. ` +
-      `Please retry the migration when its task listeners are done.`
+      `Please retry the migration when its task listeners are done, or when all brokers have been upgraded.`
     );
   }
   return { task: native.value, replacesJob: false };
@@ -53,11 +53,14 @@ export function migrateUserTask(context: ElementContext, { task, replacesJob }: 
   const { processing } = context;
   if (!replacesJob) {
     const { userTaskKey, creationTimestamp } = task;
+    // Version 2 keeps the change that waits for a listener. Older followers know only version 1.
+    const version = processing.state.userTasks.native.getOrThrow(userTaskKey).state === 'CREATED' ? 1 : 2;
     processing.event(
       'USER_TASK',
       'MIGRATED',
       userTaskKey,
       userTaskValue(context, userTaskKey, task, creationTimestamp),
+      version,
     );
     return;
   }
