@@ -1,9 +1,6 @@
 /**
  * Terminates an element instance and everything inside of it in one step, as process instance modification does
  * (spec 11 §11.16.2): events only, no commands, and nobody outside is told.
- *
- * Only the `canceling` listeners of a user task take longer (spec 31 §3). That task and the scopes around it stay
- * ELEMENT_TERMINATING, and end like those of any other termination.
  */
 import type { ElementContext } from '../elements/element.js';
 import { contextOfInstance, writeTerminated } from '../elements/transitions.js';
@@ -12,21 +9,46 @@ import { releaseThrowEvent } from './compensation-handlers.js';
 import { unsubscribeFromEvents } from './event-subscriptions.js';
 import { resolveElementIncident } from './incidents.js';
 import { cancelJobOf } from './jobs.js';
-import { cancelUserTask } from './user-task-lifecycle.js';
+import { cancelUserTask, cancelUserTaskWithoutListeners } from './user-task-lifecycle.js';
 
-export function terminateDirectly(context: ElementContext): void {
+export interface DirectTermination {
+  /**
+   * If true, a user task with `canceling` listeners and the scopes around it stay ELEMENT_TERMINATING, and end like those of any
+   * other termination (spec 31 §3). If false, no listener is called, and the job or incident of a running one is closed.
+   */
+  readonly callsListeners: boolean;
+  /** Asked after each inner element. If it returns true, the other elements are left for a later call. */
+  readonly pausesAfterElement?: () => boolean;
+}
+
+export function terminateDirectly(context: ElementContext, termination: DirectTermination): void {
+  const { processing, key } = context;
+  if (terminateContents(context, termination)) writeTerminated(context);
+  const compensated = processing.state.compensationSubscriptions.ofHandler(key);
+  if (compensated !== undefined) releaseThrowEvent(processing, compensated, 'DELETED');
+}
+
+/**
+ * Writes everything before the ELEMENT_TERMINATED of the element itself, which may be terminating already.
+ * @returns whether nothing is left in the element, so that it can end
+ */
+export function terminateContents(context: ElementContext, termination: DirectTermination): boolean {
   const { processing, key, value } = context;
   if (canTerminate(processing.state.instanceOf(key))) {
     processing.event('PROCESS_INSTANCE', 'ELEMENT_TERMINATING', key, value);
   }
-  if (processing.state.userTasks.ofElement(key)?.state === 'CANCELING') return;
+  if (termination.callsListeners && processing.state.userTasks.ofElement(key)?.state === 'CANCELING')
+    return false;
   cancelJobOf(context);
   resolveElementIncident(processing, key);
   unsubscribeFromEvents(context);
-  for (const inner of innerInstances(context)) terminateDirectly(contextOfInstance(context, inner));
-  if (cancelUserTask(context) && !hasInnerInstance(context)) writeTerminated(context);
-  const compensated = processing.state.compensationSubscriptions.ofHandler(key);
-  if (compensated !== undefined) releaseThrowEvent(processing, compensated, 'DELETED');
+  for (const inner of innerInstances(context)) {
+    terminateDirectly(contextOfInstance(context, inner), termination);
+    if (termination.pausesAfterElement?.() === true) break;
+  }
+  if (!termination.callsListeners) cancelUserTaskWithoutListeners(context);
+  else if (!cancelUserTask(context)) return false;
+  return !hasInnerInstance(context);
 }
 
 function hasInnerInstance({ processing: { state }, key }: ElementContext): boolean {

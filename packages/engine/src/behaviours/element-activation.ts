@@ -7,7 +7,7 @@ import { NO_KEY, type JsonDocument, type Key } from '@grevy/protocol';
 import type { ElementContext, ProcessInstanceValue } from '../elements/element.js';
 import { contextOfInstance, valueFor, writeActivated } from '../elements/transitions.js';
 import type { EngineState } from '../state/engine-state.js';
-import { isActive, type ElementInstance } from '../state/element-instance.js';
+import { isActive, isTerminating, type ElementInstance } from '../state/element-instance.js';
 import { flowScopesOf } from './activatable-elements.js';
 import { isAdHocSubProcess } from './ad-hoc-instructions.js';
 import { createAdHocVariables } from './ad-hoc-variables.js';
@@ -134,8 +134,11 @@ function chooseInstance(
   return instances[0];
 }
 
+/** A terminating scope takes no token. */
 function instancesOf(state: EngineState, parentKey: Key, { id }: FlowScope): readonly ElementInstance[] {
-  return [...state.childrenOf(parentKey)].filter(({ value }) => value.elementId === id);
+  return [...state.childrenOf(parentKey)].filter(
+    (child) => child.value.elementId === id && !isTerminating(child),
+  );
 }
 
 /** An element gets an inner instance of its own, unless it is in a sub-process that already runs in one (spec 30 §4.7). */

@@ -149,8 +149,11 @@ export function activateEvent(
   requestCompletion(activated);
 }
 
-/** PROCESS_EVENT TRIGGERED: an element of its own takes the trigger over. */
-function writeTriggered(scope: ElementContext, trigger: Pick<EventTrigger, 'key' | 'targetElementId'>): void {
+/** PROCESS_EVENT TRIGGERED: the trigger leaves the scope, for an element of its own or because a modification replaces it. */
+export function writeTriggered(
+  scope: ElementContext,
+  trigger: Pick<EventTrigger, 'key' | 'targetElementId'>,
+): void {
   const { processing, key, value } = scope;
   processing.event('PROCESS_EVENT', 'TRIGGERED', trigger.key, {
     scopeKey: key,

@@ -73,8 +73,22 @@ export function cancelUserTask(context: ElementContext): boolean {
   const { processing } = context;
   const task = processing.state.userTasks.ofElement(context.key);
   if (task === undefined) return true;
+  writeCanceling(processing, task);
+  return proceed(context);
+}
+
+/** As `cancelUserTask`, but the task ends at once, also if it waits for a `canceling` listener (spec 31 §5.1). */
+export function cancelUserTaskWithoutListeners(context: ElementContext): void {
+  const { processing, key } = context;
+  const task = processing.state.userTasks.ofElement(key);
+  if (task === undefined) return;
+  if (task.state !== 'CANCELING') writeCanceling(processing, task);
+  FINAL_STEPS.CANCELING(context, withChangedAttributes(taskOf(processing.state, key)));
+}
+
+function writeCanceling(processing: Processing, task: UserTask): void {
   rejectRequest(processing, task, 'did not take effect, because the task was canceled');
-  return beginChange(context, 'CANCELING', task.value);
+  processing.event('USER_TASK', 'CANCELING', task.value.userTaskKey, task.value);
 }
 
 /**
@@ -115,17 +129,21 @@ export function denyChange(processing: Processing, task: UserTask, deniedReason:
 }
 
 function proceed(context: ElementContext): boolean {
-  const stored = taskOf(context.processing.state, context.key);
-  const { state, change } = stored;
+  const task = withChangedAttributes(taskOf(context.processing.state, context.key));
+  const { state } = task;
   invariant(state !== 'CREATED', 'Expected a change of the user task to be under way');
-  const changedAttributes = [
-    ...differingAttributes(stored.value, change.value),
-    ...(setsVariables(stored) ? ['variables'] : []),
-  ];
-  const task = { ...stored, change: { ...change, value: { ...change.value, changedAttributes } } };
   if (startNextTaskListener(context, state, task)) return false;
   FINAL_STEPS[state](context, task);
   return true;
+}
+
+function withChangedAttributes(task: UserTask): UserTask {
+  const { value, change } = task;
+  const changedAttributes = [
+    ...differingAttributes(value, change.value),
+    ...(setsVariables(task) ? ['variables'] : []),
+  ];
+  return { ...task, change: { ...change, value: { ...change.value, changedAttributes } } };
 }
 
 const FINAL_STEPS: Readonly<Record<ChangingState, (context: ElementContext, task: UserTask) => void>> = {

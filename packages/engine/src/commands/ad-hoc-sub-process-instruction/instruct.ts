@@ -83,7 +83,7 @@ function activate(context: Context, instruction: Instruction): void {
   const { processing, key } = context;
   if (instruction.cancelRemainingInstances) {
     for (const child of processing.state.childrenOf(key))
-      terminateDirectly(contextOfInstance(context, child));
+      terminateDirectly(contextOfInstance(context, child), { callsListeners: true });
   }
   activateElements(context, instruction.activateElements);
   processing.event('AD_HOC_SUB_PROCESS_INSTRUCTION', 'ACTIVATED', key, instruction);

@@ -29,6 +29,7 @@ import { notFound } from '../../kernel/rejection.js';
 import { guarded, onProcess } from '../../permissions/guarded.js';
 import { type ElementInstance, isTerminating } from '../../state/element-instance.js';
 import { modificationViolation, terminableInstance } from './modification-rules.js';
+import { dropReplacedInterruptions } from './replaced-interruptions.js';
 import { resolveInstructions } from './resolve-instructions.js';
 import { CalledInstanceTerminationError, terminateInstances } from './terminate-instructions.js';
 
@@ -78,6 +79,7 @@ export const modifyProcessInstance = guarded<'PROCESS_INSTANCE_MODIFICATION', Mo
       .map(({ activation }) => activate(root, activation));
     const activateInstructions = [...activated, ...moved];
     const scopeKeys = new Set(activateInstructions.flatMap(({ ancestorScopeKeys }) => ancestorScopeKeys));
+    dropReplacedInterruptions(root, scopeKeys, activateInstructions);
     const scopesLeft = terminateInstances(processing, resolved.terminations, scopeKeys);
     const lost = moved.find(({ ancestorScopeKeys }) =>
       ancestorScopeKeys.some((scopeKey) => !processing.state.elementInstances.has(scopeKey)),

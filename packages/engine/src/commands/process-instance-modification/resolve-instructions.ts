@@ -73,7 +73,6 @@ function activeInstancesOfNamedElements({
   ];
   const found = new Map(ids.filter((id) => id !== '').map((id): [string, ElementInstance[]] => [id, []]));
   const visit = (instance: ElementInstance, isInnerInstance: boolean): void => {
-    if (isTerminating(instance)) return;
     if (!isInnerInstance) found.get(instance.value.elementId)?.push(instance);
     const isBody = instance.value.bpmnElementType === 'MULTI_INSTANCE_BODY';
     for (const child of state.childrenOf(instance.key)) visit(child, isBody);
@@ -99,7 +98,7 @@ function outermostBodyLeft(
   )?.key;
 }
 
-/** The scope instances around the source whose elements do not enclose the target, from the inside outwards. */
+/** The scope instances around the source that are terminating or whose elements do not enclose the target, from the inside outwards. */
 function scopesLeft(
   { state, process }: Modification,
   move: MoveInstruction,
@@ -109,7 +108,10 @@ function scopesLeft(
   const enclosing: readonly unknown[] = target === undefined ? [] : flowScopesOf(target);
   const left: ElementInstance[] = [];
   let scope = state.elementInstances.get(source.value.flowScopeKey);
-  while (scope !== undefined && !enclosing.includes(state.modelElement(scope.value))) {
+  const isLeft = (each: ElementInstance) =>
+    each.value.bpmnElementType !== 'PROCESS' &&
+    (isTerminating(each) || !enclosing.includes(state.modelElement(each.value)));
+  while (scope !== undefined && isLeft(scope)) {
     left.push(scope);
     scope = state.elementInstances.get(scope.value.flowScopeKey);
   }
