@@ -24,6 +24,7 @@ export function triggerEventSubProcess(scope: ElementContext, start: StartEvent)
         processInstanceKey,
         batchElementInstanceKey: scope.key,
         index: NO_KEY,
+        isForced: false,
       });
       return;
     }

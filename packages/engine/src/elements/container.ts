@@ -37,7 +37,7 @@ export function scopeHooks<E extends ExecutableElement>(
   };
 }
 
-/** A modification has terminated a child, which has taken until now because of task listeners (spec 31 §3). */
+/** A child was terminated directly, but has waited for its task listeners until now (spec 31 §3). */
 function continueWithoutChild(scope: ElementContext): void {
   const { processing, key, value } = scope;
   if (isInterruptedByInstruction(processing.state, value.processInstanceKey)) return;
@@ -62,6 +62,7 @@ export function requestTerminationOfChildren(scope: ElementContext): boolean {
     processInstanceKey: scope.value.processInstanceKey,
     batchElementInstanceKey: scope.key,
     index: NO_KEY,
+    isForced: false,
   });
   return true;
 }

@@ -95,6 +95,7 @@ function activateAll({ processing, key, value }: ElementContext<MultiInstanceBod
     processInstanceKey: value.processInstanceKey,
     batchElementInstanceKey: key,
     index: count,
+    isForced: false,
   });
 }
 

@@ -46,9 +46,6 @@ export type UserTask = Infer<typeof userTask>;
 
 export class UserTasks {
   readonly #byElement = new GroupIndex<UserTask, number>(({ value }) => value.elementInstanceKey);
-  readonly #cancelingByInstance = new GroupIndex<UserTask, number>(({ state, value }) =>
-    state === 'CANCELING' ? value.processInstanceKey : undefined,
-  );
   readonly native: Table<UserTask>;
   /** Of job-based tasks that have been assigned or updated, by the key of the job, whose headers stay as they are. */
   readonly jobAttributes: Table<UserTaskAttributes>;
@@ -57,7 +54,7 @@ export class UserTasks {
     this.native = tables.table(
       'user-tasks',
       entityCodec(userTask, (task) => task.change.value.variables.length),
-      [this.#byElement, this.#cancelingByInstance],
+      [this.#byElement],
     );
     this.jobAttributes = tables.table('user-task-job-attributes', entityCodec(userTaskAttributes));
   }
@@ -66,9 +63,5 @@ export class UserTasks {
   ofElement(elementInstanceKey: Key): UserTask | undefined {
     const key = this.native.size === 0 ? undefined : this.#byElement.first(elementInstanceKey);
     return key === undefined ? undefined : this.native.get(key);
-  }
-
-  isCancelingIn(processInstanceKey: Key): boolean {
-    return this.#cancelingByInstance.first(processInstanceKey) !== undefined;
   }
 }

@@ -9,7 +9,6 @@ import {
   type Key,
 } from '@grevy/protocol';
 import type { DueCommand } from '../../checks/due-command.js';
-import { isTerminating } from '../../state/element-instance.js';
 import type { EngineState } from '../../state/engine-state.js';
 import type { AnyCommandHandler } from '../handler.js';
 import { deleteHistory } from '../history-deletion/delete.js';
@@ -31,13 +30,14 @@ export function commandsOfItem(
   item: BatchOperationItem,
 ): readonly ItemCommand[] {
   const { itemKey } = item;
+  const isRunning = state.elementInstances.has(itemKey);
   switch (operation.batchOperationType) {
     case 'CANCEL_PROCESS_INSTANCE':
-      return isRunning(state, itemKey) ? [cancellation(itemKey)] : [];
+      return isRunning ? [cancellation(itemKey)] : [];
     case 'MIGRATE_PROCESS_INSTANCE':
-      return isRunning(state, itemKey) ? [migration(itemKey, operation)] : [];
+      return isRunning ? [migration(itemKey, operation)] : [];
     case 'MODIFY_PROCESS_INSTANCE':
-      return isRunning(state, itemKey) ? [modification(itemKey, operation)] : [];
+      return isRunning ? [modification(itemKey, operation)] : [];
     case 'RESOLVE_INCIDENT':
       return incidentResolution(state, itemKey);
     case 'DELETE_PROCESS_INSTANCE':
@@ -45,11 +45,6 @@ export function commandsOfItem(
     case 'DELETE_DECISION_INSTANCE':
       return [deletion('DECISION_INSTANCE', item, operation)];
   }
-}
-
-function isRunning(state: EngineState, processInstanceKey: Key): boolean {
-  const instance = state.elementInstances.get(processInstanceKey);
-  return instance !== undefined && !isTerminating(instance);
 }
 
 function cancellation(key: Key): ItemCommand {

@@ -1,9 +1,13 @@
 /** PROCESS_INSTANCE_BATCH TERMINATE: terminates the children of a scope (spec 10 §3.5.1). */
 import { terminateChildren } from '../../behaviours/child-termination.js';
 import type { CommandHandler } from '../handler.js';
+import { forceTermination } from '../process-instance/forced-termination.js';
 
 export const terminateBatch: CommandHandler<'PROCESS_INSTANCE_BATCH'> = {
   process(processing, { value }) {
-    terminateChildren(processing, value);
+    if (!value.isForced) return terminateChildren(processing, value);
+    // The listeners, or another cancellation, may have ended the instance in the meantime.
+    const instance = processing.state.elementInstances.get(value.processInstanceKey);
+    if (instance !== undefined) forceTermination(processing, instance);
   },
 };

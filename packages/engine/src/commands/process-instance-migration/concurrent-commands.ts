@@ -15,8 +15,14 @@ export const CONCURRENT_COMMAND: Violation =
 export function hasCommandInFlight(migration: Migration, mapped: MappedInstance): boolean {
   const { state } = migration.processing;
   const { instance } = mapped;
-  if (isTerminating(instance) || isInterruptedByInstruction(state, instance.key)) return true;
+  if (isTerminating(instance)) return !waitsForCancelingListeners(state, instance);
+  if (isInterruptedByInstruction(state, instance.key)) return true;
   if (!isActive(instance)) return false;
+  // An interruption or a completion condition has terminated the children, and goes on after their listeners.
+  const endsChildren =
+    instance.interruptingElementId !== '' || instance.value.bpmnElementType === 'MULTI_INSTANCE_BODY';
+  if (endsChildren && waitsForCancelingListeners(state, instance))
+    return state.ownEventTrigger(instance.key) !== undefined;
   return (
     state.ownEventTrigger(instance.key) !== undefined ||
     isBeingInterrupted(state, instance) ||
@@ -26,7 +32,15 @@ export function hasCommandInFlight(migration: Migration, mapped: MappedInstance)
   );
 }
 
-/** An interrupted scope rests only while the event sub-process that has interrupted it runs. */
+/** Whether the element's task is being canceled, or all that is in the element is terminating. Children are checked in their turn. */
+export function waitsForCancelingListeners(state: EngineState, instance: ElementInstance): boolean {
+  if (state.userTasks.ofElement(instance.key)?.state === 'CANCELING') return true;
+  const called = state.elementInstances.get(instance.calledChildInstanceKey);
+  const inner = called === undefined ? [...state.childrenOf(instance.key)] : [called];
+  return inner.length > 0 && inner.every(isTerminating);
+}
+
+/** Otherwise an interrupted scope rests only while the event sub-process that has interrupted it runs. */
 function isBeingInterrupted(state: EngineState, { key, interruptingElementId }: ElementInstance): boolean {
   if (interruptingElementId === '') return false;
   const [child, second] = state.childrenOf(key);

@@ -3,7 +3,7 @@ import { keyToText, upgradeNotFinishedMessage, type Key, type ValueOf } from '@g
 import type { Processing } from '../../kernel/processing.js';
 import { notFound, Rejection } from '../../kernel/rejection.js';
 import { type NeededPermission, onProcess } from '../../permissions/guarded.js';
-import { isTerminating, type ElementInstance } from '../../state/element-instance.js';
+import type { ElementInstance } from '../../state/element-instance.js';
 import { planElement, type ElementPlan } from './element-migration.js';
 import { mapInstance } from './element-rules.js';
 import { isViolation, type Migration, type Violation } from './migration.js';
@@ -67,10 +67,9 @@ export function planMigration(
   return unknownElements(migration) ?? planInstance(migration, instance);
 }
 
-/** One that is being terminated is as good as gone. */
 function findProcessInstance(processing: Processing, key: Key): ElementInstance | undefined {
   const instance = processing.state.elementInstances.get(key);
-  if (instance?.value.bpmnElementType !== 'PROCESS' || isTerminating(instance)) return undefined;
+  if (instance?.value.bpmnElementType !== 'PROCESS') return undefined;
   return processing.isAuthorizedFor(instance.value.tenantId) ? instance : undefined;
 }
 

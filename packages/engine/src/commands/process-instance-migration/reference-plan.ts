@@ -4,8 +4,9 @@
  */
 import type { EventSubProcess } from '@grevy/bpmn';
 import type { MappingInstruction } from '@grevy/protocol';
+import { isActive, isTerminating } from '../../state/element-instance.js';
 import type { CatchEventMapping } from './catch-event-mapping.js';
-import { CONCURRENT_COMMAND } from './concurrent-commands.js';
+import { CONCURRENT_COMMAND, waitsForCancelingListeners } from './concurrent-commands.js';
 import {
   isOpenScope,
   isViolation,
@@ -39,6 +40,7 @@ export function planReferences(
     ...followers.map((id) => rename(id, targetIdOf(migration, id) ?? id)),
     ...[...eventIds].map((id) => triggeredEvent(migration, mapped, catchEvents, id)),
     startEventOfProcess(migration, mapped),
+    lostInterruption(migration, mapped),
   ]) {
     if (isViolation(planned)) return planned;
     if (planned !== undefined && planned.sourceElementId !== planned.targetElementId) renames.push(planned);
@@ -59,9 +61,10 @@ function triggeredEvent(
   const { instance, source } = mapped;
   const eventSubProcess = eventSubProcessesOf(source).find(({ startEvent }) => startEvent.id === eventId);
   if (eventSubProcess !== undefined) return startOfEventSubProcess(migration, mapped, eventSubProcess);
-  // Only an incident lets a gateway rest with its event.
-  if (source.elementType !== 'EVENT_BASED_GATEWAY' || instance.state !== 'ELEMENT_COMPLETING')
-    return CONCURRENT_COMMAND;
+  // An incident lets a gateway rest with its event, and a `canceling` listener an activity with its boundary event.
+  const isRestingGateway =
+    source.elementType === 'EVENT_BASED_GATEWAY' && instance.state === 'ELEMENT_COMPLETING';
+  if (!isRestingGateway && !isTerminating(instance)) return CONCURRENT_COMMAND;
   const successor = catchEvents.get(eventId);
   return successor === undefined ? notMapped(eventId) : rename(eventId, successor.id);
 }
@@ -87,6 +90,21 @@ function startOfEventSubProcess(
     if (events.length > activating.length) return CONCURRENT_COMMAND;
   }
   return rename(startEvent.id, successor?.startEvent.id ?? '');
+}
+
+/** After its `canceling` listeners, an interrupted scope goes on with the element that has interrupted it. */
+function lostInterruption(migration: Migration, { instance, target }: MappedInstance): Violation | undefined {
+  const { interruptingElementId: id } = instance;
+  if (id === '' || !isActive(instance) || !waitsForCancelingListeners(migration.processing.state, instance))
+    return undefined;
+  const isEndEvent = migration.source.elementsById.get(id)?.elementType === 'END_EVENT';
+  const successorId = targetIdOf(migration, id);
+  const hasSuccessor = isEndEvent
+    ? migration.target.elementsById.get(successorId ?? id)?.elementType === 'END_EVENT'
+    : eventSubProcessesOf(target).some((each) => each.id === successorId && each.startEvent.interrupting);
+  return hasSuccessor
+    ? undefined
+    : `the element with id '${id}' has interrupted its scope, and is not mapped to an element that does the same.`;
 }
 
 function eventSubProcessesOf(element: MappedInstance['source']): readonly EventSubProcess[] {

@@ -73,6 +73,14 @@ export const modifyProcessInstance = guarded<'PROCESS_INSTANCE_MODIFICATION', Mo
       processing.rejectAndRespond('INVALID_ARGUMENT', violation);
       return;
     }
+    if (value.activateInstructions.length + resolved.moves.length > 0 && isEnding(root)) {
+      processing.rejectAndRespond(
+        'INVALID_STATE',
+        `Expected to modify instance of process '${root.process.id}' but it is being terminated, so no element can be ` +
+          `activated in it. To end it without waiting for task listeners, cancel it again or terminate its elements.`,
+      );
+      return;
+    }
     const activated = value.activateInstructions.map((instruction) => activate(root, instruction));
     const moved = resolved.moves
       .filter(({ isMerged }) => !isMerged)
@@ -104,19 +112,18 @@ export const modifyProcessInstance = guarded<'PROCESS_INSTANCE_MODIFICATION', Mo
   },
 });
 
-/** One that is being terminated is as good as gone: whatever was activated in it would never end. */
+/** Whatever was activated in such a process instance would never end. */
+function isEnding({ processing: { state }, key }: ElementContext): boolean {
+  return isTerminating(state.instanceOf(key)) || isInterruptedByInstruction(state, key);
+}
+
 function findProcessInstance(
   processing: Processing,
   processInstanceKey: Key,
 ): ElementContext<ExecutableProcess> | undefined {
   const { state } = processing;
   const instance = state.elementInstances.get(processInstanceKey);
-  if (
-    instance?.value.bpmnElementType !== 'PROCESS' ||
-    isTerminating(instance) ||
-    isInterruptedByInstruction(state, processInstanceKey) ||
-    !processing.isAuthorizedFor(instance.value.tenantId)
-  ) {
+  if (instance?.value.bpmnElementType !== 'PROCESS' || !processing.isAuthorizedFor(instance.value.tenantId)) {
     return undefined;
   }
   const { key, value } = instance;

@@ -1,24 +1,27 @@
-/** PROCESS_INSTANCE CANCEL: a client ends a process instance (spec 10 §3.5). */
+/** PROCESS_INSTANCE CANCEL: a client ends a process instance (spec 10 §3.5). A second cancellation waits for no listener. */
 import { keyToText } from '@grevy/protocol';
 import { notFound } from '../../kernel/rejection.js';
 import { guarded, onProcess } from '../../permissions/guarded.js';
-import { canTerminate, type ElementInstance } from '../../state/element-instance.js';
+import { isTerminating, type ElementInstance } from '../../state/element-instance.js';
+import { forceTermination } from './forced-termination.js';
 
 export const cancel = guarded<'PROCESS_INSTANCE', ElementInstance>({
   find(processing, { key }) {
     const instance = processing.state.elementInstances.get(key);
     const isFound =
-      instance?.value.bpmnElementType === 'PROCESS' &&
-      canTerminate(instance) &&
-      processing.isAuthorizedFor(instance.value.tenantId);
+      instance?.value.bpmnElementType === 'PROCESS' && processing.isAuthorizedFor(instance.value.tenantId);
     if (isFound) return instance;
     return notFound(
       `Expected to cancel a process instance with key '${keyToText(key)}', but no such process was found`,
     );
   },
   needs: ({ value }) => [onProcess('CANCEL_PROCESS_INSTANCE', value)],
-  process(processing, { key, value }) {
-    if (value.parentProcessInstanceKey > 0) {
+  process(processing, instance) {
+    const { key, value } = instance;
+    if (isTerminating(instance)) {
+      // This may be a called instance, too: its call activity has asked for the termination, and goes on afterwards.
+      forceTermination(processing, instance);
+    } else if (value.parentProcessInstanceKey > 0) {
       const root = keyToText(processing.state.rootOf(value.parentProcessInstanceKey));
       processing.rejectAndRespond(
         'INVALID_STATE',
@@ -26,8 +29,9 @@ export const cancel = guarded<'PROCESS_INSTANCE', ElementInstance>({
           `Cancel the root process instance '${root}' instead.`,
       );
       return;
+    } else {
+      processing.followUp('PROCESS_INSTANCE', 'TERMINATE_ELEMENT', key, value);
     }
-    processing.followUp('PROCESS_INSTANCE', 'TERMINATE_ELEMENT', key, value);
     processing.respond('PROCESS_INSTANCE', 'ELEMENT_TERMINATING', key, value);
   },
 });

@@ -6,10 +6,11 @@ import { contextOf } from '../../elements/transitions.js';
 import type { CommandHandler } from '../handler.js';
 
 export const continueTerminatingElement: CommandHandler<'PROCESS_INSTANCE'> = {
-  process(processing, { key, value }) {
-    // A modification may have ended it in the meantime.
-    if (processing.state.elementInstances.has(key))
-      terminateOrActivateBoundaryEvent(contextOf(processing, ELEMENTS, key, value));
+  process(processing, { key }) {
+    // A modification may have ended the element in the meantime, or a migration changed its value.
+    const instance = processing.state.elementInstances.get(key);
+    if (instance !== undefined)
+      terminateOrActivateBoundaryEvent(contextOf(processing, ELEMENTS, key, instance.value));
     else
       processing.reject(
         'INVALID_STATE',

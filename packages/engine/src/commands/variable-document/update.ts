@@ -4,21 +4,15 @@ import { mergeDocument } from '../../behaviours/variables.js';
 import type { Processing } from '../../kernel/processing.js';
 import { notFound } from '../../kernel/rejection.js';
 import { guarded, toUpdateInstance } from '../../permissions/guarded.js';
-import { isTerminating, type ElementInstance } from '../../state/element-instance.js';
-import type { EngineState } from '../../state/engine-state.js';
+import type { ElementInstance } from '../../state/element-instance.js';
 import { checkUnchanging, requestChange } from '../user-task/requested-changes.js';
 import type { UserTask } from '../../state/user-tasks.js';
 
 export const updateVariables = guarded<'VARIABLE_DOCUMENT', ElementInstance>({
   find(processing, { value: { scopeKey } }) {
-    const { state } = processing;
-    const scope = state.elementInstances.get(scopeKey);
-    if (
-      scope !== undefined &&
-      takesVariables(state, scope) &&
-      processing.isAuthorizedFor(scope.value.tenantId)
-    )
-      return scope;
+    // A terminating scope counts: the incident of a `canceling` listener may need a variable in it (spec 31 §5).
+    const scope = processing.state.elementInstances.get(scopeKey);
+    if (scope !== undefined && processing.isAuthorizedFor(scope.value.tenantId)) return scope;
     return notFound(
       `Expected to update variables for element with key '${keyToText(scopeKey)}', but no such element was found`,
     );
@@ -37,11 +31,6 @@ export const updateVariables = guarded<'VARIABLE_DOCUMENT', ElementInstance>({
     processing.respond('VARIABLE_DOCUMENT', 'UPDATED', key, value);
   },
 });
-
-/** While it waits for a `canceling` listener, a terminating scope may need a variable to resolve an incident (spec 31 §5). */
-function takesVariables(state: EngineState, scope: ElementInstance): boolean {
-  return !isTerminating(scope) || state.userTasks.isCancelingIn(scope.value.processInstanceKey);
-}
 
 /** It is an update of the task, which its listeners may deny (spec 31 §5). */
 function updateVariablesOfTask(

@@ -1,0 +1,35 @@
+/** Ends a process instance that is already terminating, without waiting for `canceling` listeners (spec 31 §5.1, ADR 194). */
+import { NO_KEY } from '@grevy/protocol';
+import { terminateContents } from '../../behaviours/direct-termination.js';
+import { continueTermination } from '../../elements/lifecycle.js';
+import { ELEMENTS } from '../../elements/registry.js';
+import { contextOf } from '../../elements/transitions.js';
+import type { Processing } from '../../kernel/processing.js';
+import { MAX_CHILDREN_PER_BATCH_COMMAND } from '../../limits.js';
+import type { ElementInstance } from '../../state/element-instance.js';
+
+/**
+ * A batch command goes on with the elements that do not fit into this batch. During a rolling upgrade that command cannot be
+ * written, and each further cancellation ends the next part.
+ */
+export function forceTermination(processing: Processing, { key, value }: ElementInstance): void {
+  const { state, batch, environment } = processing;
+  const process = contextOf(processing, ELEMENTS, key, value);
+  let terminated = 0;
+  const pausesAfterElement = () => {
+    terminated += 1;
+    // The size of the next element's records is not known, so half of the batch is left for them.
+    const isFull = !batch.hasCapacityFor(environment.limits.maxBatchBytes / 2);
+    return isFull || terminated >= MAX_CHILDREN_PER_BATCH_COMMAND;
+  };
+  if (terminateContents(process, { callsListeners: false, pausesAfterElement })) {
+    continueTermination(process);
+  } else if (state.featureLevel.has('HARDENING')) {
+    processing.followUpInNextBatch('PROCESS_INSTANCE_BATCH', 'TERMINATE', processing.newKey(), {
+      processInstanceKey: key,
+      batchElementInstanceKey: key,
+      index: NO_KEY,
+      isForced: true,
+    });
+  }
+}
