@@ -86,7 +86,7 @@ const BODY = BPMN_ELEMENT_TYPES.indexOf('MULTI_INSTANCE_BODY');
 
 /**
  * Counters by element and state, for each element that has any. They count the inner instances of a multi-instance element,
- * so a body that has an incident of its own is added.
+ * so a body that has an incident of its own is added. A migrated instance has run an element id in several versions.
  * @param bodies a condition on the element instances that the counters are about
  */
 function summed(counters: string, bodies: string): string {
@@ -96,7 +96,8 @@ function summed(counters: string, bodies: string): string {
   return `
     SELECT elementId, sum(n * (state = ${ACTIVE})) AS active, sum(n * (state = ${COMPLETED})) AS completed,
       sum(n * (state = ${TERMINATED})) AS canceled, sum(n * (state = ${WITH_INCIDENT})) AS incidents
-    FROM elements e JOIN (${counters} UNION ALL ${stuckBodies}) c ON c.element = e.id GROUP BY e.id HAVING sum(n) > 0`;
+    FROM elements e JOIN (${counters} UNION ALL ${stuckBodies}) c ON c.element = e.id
+    GROUP BY elementId HAVING sum(n) > 0 ORDER BY min(e.id)`;
 }
 
 /**
