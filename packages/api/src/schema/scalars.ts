@@ -1,5 +1,6 @@
 /** Texts, numbers, dates, keys: the values that contain no others. */
 import type { JsonDocument, JsonText } from '@grevy/protocol';
+import { isOnCalendar } from '../calendar.js';
 import type { Schema, Shape } from './schema.js';
 
 const NUMBER = /^-?\d/;
@@ -49,7 +50,7 @@ export const flag: Schema<boolean> = scalar({ type: 'boolean' }, (value) =>
 
 /** In UTC with milliseconds. */
 export const date: Schema<string> = scalar({ type: 'string', format: 'date-time' }, (value) => {
-  const epochMs = DATE.test(value) ? Date.parse(value.toUpperCase()) : NaN;
+  const epochMs = DATE.test(value) && isOnCalendar(value) ? Date.parse(value.toUpperCase()) : NaN;
   return Number.isNaN(epochMs) ? undefined : new Date(epochMs).toISOString();
 });
 

@@ -1,4 +1,5 @@
 /** What the values of search terms ask of a field, in the form that `/v2` has for it (docs/reference/rest.md). */
+import { isOnCalendar } from '../calendar.js';
 import { SearchError } from './search-error.js';
 
 type Condition = string | number | Readonly<Record<string, unknown>>;
@@ -73,7 +74,12 @@ export function dateCondition(value: string, term: string): Condition {
   const [, operator = '', text = ''] = /^([<>]=?)?(.*)$/s.exec(value) ?? [];
   const [, day, time] = DATE.exec(text) ?? [];
   const start = new Date(`${day ?? ''}T${time ?? '00:00'}`);
-  if (day === undefined || Number.isNaN(start.getTime()) || (operator === '' && time !== undefined)) {
+  if (
+    day === undefined ||
+    !isOnCalendar(text) ||
+    Number.isNaN(start.getTime()) ||
+    (operator === '' && time !== undefined)
+  ) {
     throw new SearchError(
       `The search term ${term}: needs a day such as 2026-12-24, or a moment such as >2026-12-24T18:00, but got "${value}"`,
     );

@@ -1,4 +1,5 @@
 /** What answers have in common. */
+import { isOnCalendar } from '@grevy/api';
 import { type Access, type Key, keyFromText, keyToText } from '@grevy/protocol';
 import { PROCESS_DEFINITIONS } from '../entities/process-definitions.js';
 import { PROCESS_INSTANCES } from '../entities/process-instances.js';
@@ -23,16 +24,17 @@ export function dateOf(value: unknown): string | null {
   return typeof value === 'number' ? dateText(value) : null;
 }
 
-/** Numbers of the first and the last hour of a time. */
+/** @throws {QueryError} unless the text is a date that exists */
+export function epochMsOf(date: string): number {
+  const epochMs = isOnCalendar(date) ? Date.parse(date) : NaN;
+  if (Number.isNaN(epochMs))
+    throw new QueryError(`Expected a date such as 2026-12-18T22:24:44.123Z, but got '${date}'.`);
+  return epochMs;
+}
+
+/** The numbers of the first and the last hour of a period. */
 export function hoursOf(from: string, to: string): readonly [number, number] {
-  const hours = [from, to].map((text) => Math.floor(Date.parse(text) / HOUR_MS));
-  const [first = NaN, last = NaN] = hours;
-  if (Number.isNaN(first) || Number.isNaN(last)) {
-    throw new QueryError(
-      `Expected two dates such as 2026-12-18T22:24:44.123Z, but got '${from}' and '${to}'.`,
-    );
-  }
-  return [first, last];
+  return [Math.floor(epochMsOf(from) / HOUR_MS), Math.floor(epochMsOf(to) / HOUR_MS)];
 }
 
 /** Whether there is such a process instance, and the caller may see it. */

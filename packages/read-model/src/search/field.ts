@@ -1,6 +1,7 @@
 /**
  * Fields of the API's rows, and where the tables have them. One description serves the row, its filters and its sorting.
  */
+import { isOnCalendar } from '@grevy/api';
 import { keyFromText, keyToText, type Key } from '@grevy/protocol';
 import { QueryError, type Comparison, type Json, type Row } from '../query.js';
 import type { SqlValue } from '../storage/sqlite.js';
@@ -95,7 +96,8 @@ export function date(source: Source): Field {
     source,
     toSql(value, name) {
       const ms = Date.parse(String(value));
-      if (Number.isNaN(ms)) throw mismatch(name, 'a date such as 2026-12-18T22:24:44.123Z', value);
+      if (Number.isNaN(ms) || !isOnCalendar(String(value)))
+        throw mismatch(name, 'a date such as 2026-12-18T22:24:44.123Z', value);
       return ms;
     },
     toJson: (value) => (value === null ? null : dateText(Number(value))),
@@ -112,6 +114,11 @@ export function boolean(condition: Source): Field {
     },
     toJson: (value) => value === 1,
   };
+}
+
+/** A condition that is null for the rows to which it does not apply. These match neither true nor false. */
+export function optionalBoolean(condition: Source): Field {
+  return { ...boolean(condition), toJson: (value) => (value === null ? null : value === 1) };
 }
 
 /** @param names what the numbers of the column stand for */

@@ -1,0 +1,10 @@
+/** Tells real dates from impossible ones, which `Date.parse` moves on: it reads 30 February as a day in March. */
+
+/** Whether the day that an ISO 8601 text begins with exists, and its hour is below 24. */
+export function isOnCalendar(text: string): boolean {
+  const [, day, hour = '00'] = /^(\d{4}-\d\d-\d\d)(?:[Tt ](\d\d))?/.exec(text) ?? [];
+  // Only a year beyond 9999 or before 0 has a sign, as `toISOString` writes it.
+  if (day === undefined) return /^[+-]\d{6}-/.test(text);
+  const epochMs = Date.parse(`${day}T${hour}:00Z`);
+  return !Number.isNaN(epochMs) && new Date(epochMs).toISOString().startsWith(day);
+}
