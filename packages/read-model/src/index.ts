@@ -89,6 +89,6 @@ export type * from './queries/variable-values.js';
 export type * from './queries/waiting-reasons.js';
 export { describeProcess } from './projection/model-description.js';
 export { clusterVariableId } from './entities/cluster-variables.js';
-export { permissionToRead } from './entities/entities.js';
+export { constantFields, permissionToRead } from './entities/entities.js';
 export { seesEveryProcess } from './search/permissions.js';
 export { maskedDocument } from './masking/masked-document.js';

@@ -227,7 +227,7 @@ describe('the read model says', () => {
       { processDefinitionId: 'order', activeInstancesWithErrorCount: 1 },
     ]);
     expect(scenario.ask('usage', times)).toEqual([
-      { tenantId: '<default>', processInstances: 2, decisionInstances: 0 },
+      { tenantId: '<default>', processInstances: 2, decisionInstances: 0, assignees: [expect.any(String)] },
     ]);
   });
 

@@ -50,6 +50,7 @@ export function publishWork(processing: Processing, jobKey: Key, job: ValueOf<'J
     variables: [],
     fetchesBusinessIds: false,
     businessIds: [],
+    rootProcessInstanceKeys: [],
   });
   const variables = variablesOfJob(processing.state, job, stream.fetchVariables);
   processing.afterCommit({

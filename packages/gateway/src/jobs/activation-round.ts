@@ -102,14 +102,16 @@ export class ActivationRounds {
   /** Sends the jobs of one batch as one message; yields what does not reach the client. */
   #deliver(
     { client }: Poll,
-    { jobKeys, jobs, businessIds }: ValueOf<'JOB_BATCH'>,
+    { jobKeys, jobs, fetchesBusinessIds, businessIds, rootProcessInstanceKeys }: ValueOf<'JOB_BATCH'>,
   ): 'sent' | 'nothing-fits' | 'client-gone' {
     const items = jobKeys.flatMap((key, index): readonly PolledJob[] => {
       const job = jobs[index];
       if (job === undefined) return [];
       const traced = this.#addTraceContext({ key, job });
+      if (!fetchesBusinessIds) return [traced];
       const businessId = businessIds.at(index) ?? '';
-      return [businessId === '' ? traced : { ...traced, businessId }];
+      const rootProcessInstanceKey = rootProcessInstanceKeys.at(index) ?? job.processInstanceKey;
+      return [{ ...traced, rootProcessInstanceKey, ...(businessId === '' ? {} : { businessId }) }];
     });
     if (client.gone) {
       this.undelivered.yieldJobs(items, CLIENT_GONE);

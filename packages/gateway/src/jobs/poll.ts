@@ -1,5 +1,5 @@
 /** One ActivateJobs request while it is open. */
-import type { PushedJob, Sender } from '@grevy/protocol';
+import type { Key, PushedJob, Sender } from '@grevy/protocol';
 import type { GrpcError } from '../grpc/status.js';
 
 export interface JobRestriction {
@@ -29,6 +29,8 @@ export interface PollRequest {
 export interface PolledJob extends PushedJob {
   /** Undefined if the process instance has none, if the poll has not asked for it, or during a rolling upgrade. */
   readonly businessId?: string;
+  /** Undefined if the poll has not asked for business ids, or during a rolling upgrade. */
+  readonly rootProcessInstanceKey?: Key;
 }
 
 /** The client's end of the request. */

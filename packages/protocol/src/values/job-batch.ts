@@ -21,10 +21,12 @@ export const jobBatch = object((field) => ({
   tenantIds: field.identifiers(),
   /** Names of the variables to fetch; empty for all. */
   variables: field.identifiers(STORED_ONLY),
-  /** Whether to fill `businessIds`. An older standalone gateway could not read a response that has them. */
+  /** Whether to fill `businessIds` and `rootProcessInstanceKeys`. An older standalone gateway could not read a response that has them. */
   fetchesBusinessIds: field.boolean(false, STORED_ONLY_SINCE_HARDENING),
   /** Of the jobs' process instances, in the order of `jobs`, with an empty text for none. The list is empty if none has one. */
   businessIds: field.identifiers(STORED_ONLY_SINCE_HARDENING),
+  /** In the order of `jobs`. The list is empty if no job belongs to a called instance. */
+  rootProcessInstanceKeys: field.keys(STORED_ONLY_SINCE_HARDENING),
 }));
 export type JobBatchValue = Infer<typeof jobBatch>;
 

@@ -74,8 +74,11 @@ export const AUDIT_RULES: {
       FAIL: 'UPDATE',
       THROW_ERROR: 'UPDATE',
     },
-    isRoutine: ({ intent, sender }) =>
-      intent === 'COMPLETE' ? sender?.kind !== 'user' : intent === 'FAIL' || intent === 'THROW_ERROR',
+    // The decision of an agent, which is the result of an ad-hoc sub-process's job, is audited like the work of a person.
+    isRoutine: ({ intent, sender, value }) =>
+      intent === 'COMPLETE'
+        ? sender?.kind !== 'user' && value.result.type !== 'AD_HOC_SUB_PROCESS'
+        : intent === 'FAIL' || intent === 'THROW_ERROR',
   },
   USER_TASK: {
     entityType: 'USER_TASK',

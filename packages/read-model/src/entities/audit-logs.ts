@@ -5,6 +5,7 @@ import {
   AUDITED_OPERATIONS,
   type AuditedEntity,
   type GrantedPermissions,
+  JOB_KINDS,
   keyToText,
   type Key,
   type Permission,
@@ -51,6 +52,11 @@ const IS_EVALUATION = `${isAbout('DECISION')} AND operationType <> ${AUDITED_OPE
 const BATCH_TYPE = `coalesce(batchType, CASE WHEN batch IS NOT NULL THEN (
   SELECT created.batchType FROM auditLog created WHERE created.batch = auditLog.batch AND created.batchType IS NOT NULL) END)`;
 
+/** An agent is the worker of an ad-hoc sub-process. It acts by completing the job of that sub-process. */
+const AGENT_ELEMENT_ID = `(CASE WHEN ${isAbout('JOB')} AND operationType = ${AUDITED_OPERATIONS.indexOf('COMPLETE')} THEN (
+  SELECT e.elementId FROM jobs j JOIN elements e ON e.id = j.element
+  WHERE j.key = auditLog.entityKey AND j.instance = auditLog.instance AND j.kind = ${JOB_KINDS.indexOf('AD_HOC_SUB_PROCESS')}) END)`;
+
 export const AUDIT_LOGS = entityOf('audit-logs', {
   table: 'auditLog',
   tenantId: 'tenantId',
@@ -74,6 +80,7 @@ export const AUDIT_LOGS = entityOf('audit-logs', {
     entityDescription: text('description'),
     actorId: text(ofActor("nullif(name, '')")),
     actorType: text(ofActor(ACTOR_TYPE)),
+    agentElementId: text(AGENT_ELEMENT_ID),
     tenantId: text('tenantId'),
     processDefinitionKey: key('definition'),
     processDefinitionId: text(referOptionally('definition', 'definitions', 'key', PROCESS_ID)),
@@ -99,7 +106,6 @@ export const AUDIT_LOGS = entityOf('audit-logs', {
     relatedEntityType: text("iif(assignee IS NULL, NULL, coalesce(assigneeType, 'USER'))"),
   },
   constants: {
-    agentElementId: null,
     inboundChannelType: null,
     inboundChannelToolName: null,
   },

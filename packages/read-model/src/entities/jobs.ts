@@ -1,7 +1,7 @@
 /** Jobs, as they can be searched. */
 import { maskByInstance } from '../masking/entity-masking.js';
 import { JOB_KINDS, JOB_LISTENER_EVENT_TYPES } from '@grevy/protocol';
-import { boolean, date, enumeration, integer, json, key, text } from '../search/field.js';
+import { boolean, date, enumeration, integer, json, key, optionalBoolean, text } from '../search/field.js';
 import { JOB_STATES } from '../storage/states.js';
 import { entityOf } from './entity-of.js';
 import {
@@ -22,6 +22,10 @@ const OPEN_STATES: ReadonlySet<string | undefined> = new Set([
   'MIGRATED',
 ]);
 
+/** Null unless the job is a completed one of a task listener. */
+const ofListenerResult = (column: string): string =>
+  `(SELECT ${column} FROM listenerResults WHERE job = jobs.key)`;
+
 export const JOBS = entityOf('jobs', {
   table: 'jobs',
   tenantId: TENANT_OF_ELEMENT,
@@ -30,8 +34,8 @@ export const JOBS = entityOf('jobs', {
   isReplicated: false,
   masking: {
     maskRows: maskByInstance,
-    searchedTexts: ['errorMessage', 'errorCode'],
-    unsortable: ['errorMessage'],
+    searchedTexts: ['errorMessage', 'errorCode', 'deniedReason'],
+    unsortable: ['errorMessage', 'deniedReason'],
   },
   fields: {
     ...PLACE,
@@ -51,6 +55,8 @@ export const JOBS = entityOf('jobs', {
       `(phase < 4 AND state = ${JOB_STATES.indexOf('FAILED')} AND retries > 0)`,
     ),
     failedAttempts: integer('(SELECT count(*) FROM jobFailures WHERE job = jobs.key)'),
+    isDenied: optionalBoolean(ofListenerResult('isDenied')),
+    deniedReason: text(ofListenerResult('deniedReason')),
     errorCode: text('errorCode'),
     errorMessage: text('errorMessage'),
     customHeaders: json('headers', {}),
@@ -61,8 +67,6 @@ export const JOBS = entityOf('jobs', {
   },
   groupedBy: ['element'],
   constants: {
-    deniedReason: null,
-    isDenied: null,
     priority: 0,
   },
 });

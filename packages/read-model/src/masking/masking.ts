@@ -14,6 +14,7 @@ const TEXT_FIELDS: ReadonlySet<string> = new Set([
     'text',
     'evaluationFailure',
     'rejectionReason',
+    'deniedReason',
     'entityDescription',
   ],
   ...['correlationKey', 'messageName', 'signalName'],

@@ -26,6 +26,9 @@ export function applyJob(tables: Tables, event: ProjectedEvent<'JOB'>): void {
       noteFailure(tables, event);
       break;
     case 'COMPLETED':
+      change(intent, JobPhase.ENDED);
+      if (value.jobKind === 'TASK_LISTENER') noteListenerResult(tables, event);
+      break;
     case 'CANCELED':
       change(intent, JobPhase.ENDED);
       break;
@@ -70,6 +73,15 @@ function noteFailure(tables: Tables, { key, value, position, timestamp }: Projec
     value.retries,
     value.worker,
     value.errorMessage.slice(0, MAX_FAILURE_MESSAGE_LENGTH),
+  );
+}
+
+function noteListenerResult(tables: Tables, { key, value: { result } }: ProjectedEvent<'JOB'>): void {
+  tables.statements.add(
+    'INSERT OR REPLACE INTO listenerResults (job, isDenied, deniedReason) VALUES (?, ?, ?)',
+    key,
+    Number(result.denied),
+    result.denied ? textOrNull(result.deniedReason) : null,
   );
 }
 

@@ -24,9 +24,11 @@ const DEPLOYED_TABLES = {
   resources: 'key',
 } as const;
 
-/** The change id of the latest purge that any partition of the file has come to. */
+/** SQL for the change id of the latest purge that any partition of the file has come to; 0 if there was none. */
+export const LATEST_PURGE_ID = '(SELECT coalesce(max(purgeId), 0) FROM partitions)';
+
 export function latestPurgeId(database: Database): number {
-  return Number(database.prepare('SELECT max(purgeId) AS id FROM partitions').get()?.['id'] ?? 0);
+  return database.prepare<{ id: number }>(`SELECT ${LATEST_PURGE_ID} AS id`).get()?.id ?? 0;
 }
 
 /** Inside a transaction, which also stores the change id for the partition. */

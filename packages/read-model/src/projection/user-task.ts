@@ -11,6 +11,7 @@ import type { JobRow, UserTaskRow } from '../storage/rows.js';
 import { hasEnded, JOB_STATES, USER_TASK_STATES, type UserTaskState } from '../storage/states.js';
 import type { ProjectedEvent } from './projected-event.js';
 import { keyOrNull, type Tables } from './tables.js';
+import { noteAssignment } from './usage-assignees.js';
 
 /** As `@grevy/bpmn` has it, whose readers would take 16 MB of the thread that answers. */
 export const USER_TASK_JOB_TYPE = 'io.camunda.zeebe:userTask';
@@ -45,6 +46,8 @@ export function applyUserTask(
   const state = keptState ?? (STATES as Partial<Record<string, UserTaskState>>)[intent];
   if (state === undefined) return;
   tables.changes.touch(value.processInstanceKey, value.processDefinitionKey);
+  if (intent === 'ASSIGNED' && value.assignee !== '')
+    noteAssignment(tables, value.tenantId, value.assignee, timestamp);
   const columns = { state: USER_TASK_STATES.indexOf(state), endedMs: hasEnded(state) ? timestamp : null };
   if (known !== undefined && intent !== 'MIGRATED') {
     userTasks.change(known, state.endsWith('ING') ? columns : { ...columns, ...attributeColumns(value) });
@@ -68,7 +71,10 @@ export function followJob(tables: Tables, job: JobRow, value: JobValue): void {
   const { key, instance, elementInstance, element, createdMs, endedMs } = job;
   const endedAs = JOB_STATES[job.state] === 'COMPLETED' ? 'COMPLETED' : 'CANCELED';
   const state = USER_TASK_STATES.indexOf(endedMs === null ? 'CREATED' : endedAs);
-  const known = tables.userTasks.find(key) ?? taskColumns(userTaskOfHeaders(value.customHeaders));
+  const stored = tables.userTasks.find(key);
+  const known = stored ?? taskColumns(userTaskOfHeaders(value.customHeaders));
+  if (stored === undefined && known.assignee !== null)
+    noteAssignment(tables, value.tenantId, known.assignee, createdMs);
   tables.userTasks.put({ ...known, key, instance, elementInstance, element, createdMs, state, endedMs });
 }
 

@@ -1,13 +1,15 @@
-/** How many process instances were started and decisions evaluated in a time. */
+/** How many process instances were started, decisions evaluated and people assigned to user tasks in a period. */
 import { type Access, hasAccessToTenant, isPermitted } from '@grevy/protocol';
 import { added, combined, compareTexts } from '../merging/combined-rows.js';
 import { Usage } from '../storage/states.js';
 import { hasNoValues, type QueryDefinition } from './query-definition.js';
-import { hoursOf } from './result-rows.js';
+import { epochMsOf } from './result-rows.js';
+import { LATEST_PURGE_ID } from '../projection/purge.js';
+import { HOUR_MS } from '../storage/column-values.js';
 import type { Database } from '../storage/sqlite.js';
 
 export interface UsageQuery {
-  /** ISO 8601. */
+  /** ISO 8601. The period includes `from` and excludes `to`. */
   readonly from: string;
   readonly to: string;
 }
@@ -17,33 +19,62 @@ export interface TenantUsage {
   readonly tenantId: string;
   readonly processInstances: number;
   readonly decisionInstances: number;
+  /** A hash for each assignee, so that the results of several brokers can be united. An older broker sends none. */
+  readonly assignees?: readonly string[];
 }
 
 export const USAGE: QueryDefinition<UsageQuery, readonly TenantUsage[]> = {
   permission: 'of-each-kind',
   run: usage,
   merge: async (query, shards) => {
-    const join = added<TenantUsage>('processInstances', 'decisionInstances');
+    const counts = added<TenantUsage>('processInstances', 'decisionInstances');
+    const join = (one: TenantUsage, other: TenantUsage): TenantUsage => ({
+      ...counts(one, other),
+      assignees: [...new Set([...(one.assignees ?? []), ...(other.assignees ?? [])])].sort(),
+    });
     const tenants = combined(await shards.askAll(query), ({ tenantId }) => tenantId, join);
-    return [...tenants].sort((one, other) => compareTexts(one.tenantId, other.tenantId));
+    return tenants.filter(hasUsage).sort((one, other) => compareTexts(one.tenantId, other.tenantId));
   },
   mask: hasNoValues,
 };
 
-/** Hours are counted as a whole. */
+/**
+ * The counters have whole hours, and outlive the rows that they count. The rows of the first and the last hour that lie outside of the
+ * period are subtracted, so the result is exact unless such rows have been removed. The counters of a single broker that has joined
+ * a cluster stay with its first partition, so another shard may have a negative share.
+ */
+const COUNTS = `
+  SELECT tenantId, kind, n FROM usageCounts WHERE hour >= ?1 / ${HOUR_MS} AND hour < ?4 / ${HOUR_MS}
+  UNION ALL SELECT tenantId, ${Usage.PROCESS_INSTANCES}, -1 FROM processInstances CROSS JOIN processes ON id = process
+    WHERE since > 0 AND ${isOutsideOfPeriod('startedMs')}
+  UNION ALL SELECT tenantId, ${Usage.DECISION_INSTANCES}, -1 FROM decisionInstances WHERE ${isOutsideOfPeriod('evaluatedMs')}`;
+
+const ASSIGNEES = `
+  SELECT tenantId, assigneeHash FROM usageAssignees
+  WHERE hour >= ?1 / ${HOUR_MS} AND hour < ?4 / ${HOUR_MS} AND lastMs >= ?2 AND firstMs < ?3 AND purgeId = ${LATEST_PURGE_ID}`;
+
+const TENANTS = `
+  SELECT tenantId, total(n * (kind = ${Usage.PROCESS_INSTANCES})) AS processInstances,
+    total(n * (kind = ${Usage.DECISION_INSTANCES})) AS decisionInstances,
+    json_group_array(DISTINCT assigneeHash) FILTER (WHERE assigneeHash IS NOT NULL) AS assignees
+  FROM (SELECT *, NULL AS assigneeHash FROM (${COUNTS}) UNION ALL SELECT tenantId, NULL, 0, assigneeHash FROM (${ASSIGNEES}))
+  GROUP BY tenantId ORDER BY tenantId`;
+
+/** `?1` and `?4` are the full hours around the period, which lasts from `?2` to `?3`. */
+function isOutsideOfPeriod(column: string): string {
+  return `(${column} >= ?1 AND ${column} < ?2 OR ${column} >= ?3 AND ${column} < ?4)`;
+}
+
 export function usage(database: Database, { from, to }: UsageQuery, access: Access): readonly TenantUsage[] {
-  if (!isPermitted(access.permissions, 'SYSTEM.READ_USAGE_METRIC')) return [];
-  const counted = (kind: number) => `coalesce(sum(n * (kind = ${kind})), 0)`;
+  const [fromMs, toMs] = [epochMsOf(from), epochMsOf(to)];
+  if (!isPermitted(access.permissions, 'SYSTEM.READ_USAGE_METRIC') || fromMs >= toMs) return [];
   return database
-    .prepare(
-      `SELECT tenantId, ${counted(Usage.PROCESS_INSTANCES)} AS instances, ${counted(Usage.DECISION_INSTANCES)} AS decisions
-       FROM usageCounts WHERE hour BETWEEN ? AND ? GROUP BY tenantId ORDER BY tenantId`,
-    )
-    .all(...hoursOf(from, to))
-    .map((row) => ({
-      tenantId: String(row['tenantId']),
-      processInstances: Number(row['instances']),
-      decisionInstances: Number(row['decisions']),
-    }))
-    .filter(({ tenantId }) => hasAccessToTenant(access, tenantId));
+    .prepare<Omit<TenantUsage, 'assignees'> & { readonly assignees: string }>(TENANTS)
+    .all(Math.floor(fromMs / HOUR_MS) * HOUR_MS, fromMs, toMs, Math.ceil(toMs / HOUR_MS) * HOUR_MS)
+    .map((row) => ({ ...row, assignees: (JSON.parse(row.assignees) as string[]).sort() }))
+    .filter((tenant) => hasUsage(tenant) && hasAccessToTenant(access, tenant.tenantId));
+}
+
+function hasUsage({ processInstances, decisionInstances, assignees = [] }: TenantUsage): boolean {
+  return processInstances !== 0 || decisionInstances !== 0 || assignees.length > 0;
 }

@@ -11,4 +11,18 @@ CREATE TABLE IF NOT EXISTS historyGaps (
   partition INTEGER NOT NULL, fromPosition INTEGER NOT NULL, fromMs INTEGER NOT NULL, untilPosition INTEGER NOT NULL,
   untilMs INTEGER NOT NULL, purgeId INTEGER NOT NULL, isAccepted INTEGER NOT NULL, PRIMARY KEY (partition, fromPosition)
 ) WITHOUT ROWID;
+
+-- The result of each completed job of a task listener. A job that an older release has completed has no row, so its result is
+-- unknown. Retention removes the rows whose jobs an older release has removed.
+CREATE TABLE IF NOT EXISTS listenerResults (job INTEGER PRIMARY KEY, isDenied INTEGER NOT NULL, deniedReason TEXT);
+
+-- The first and the last time in each hour that somebody was assigned a user task, by a hash of the name. The assignments that an
+-- older release has projected are missing. The query ignores the rows from before a purge that an older release has applied.
+CREATE TABLE IF NOT EXISTS usageAssignees (
+  hour INTEGER, tenantId TEXT, assigneeHash TEXT, purgeId INTEGER, firstMs INTEGER NOT NULL, lastMs INTEGER NOT NULL,
+  PRIMARY KEY (hour, tenantId, assigneeHash, purgeId)
+) WITHOUT ROWID;
+
+-- For the deletion of a process instance. SQLite maintains the index under every release.
+CREATE INDEX IF NOT EXISTS batchOperationItemsByInstance ON batchOperationItems (instance);
 `;

@@ -8,16 +8,17 @@ import { withPlainParameters } from './numbered-parameters.js';
 export type SqlValue = null | number | bigint | string | Uint8Array;
 export type SqlRow = Record<string, SqlValue>;
 
-export interface Statement {
+/** `Row` declares the columns that the statement selects. Nothing checks it against the SQL. */
+export interface Statement<Row = SqlRow> {
   run(...parameters: readonly SqlValue[]): { readonly changes: number | bigint };
-  get(...parameters: readonly SqlValue[]): SqlRow | undefined;
-  all(...parameters: readonly SqlValue[]): SqlRow[];
+  get(...parameters: readonly SqlValue[]): Row | undefined;
+  all(...parameters: readonly SqlValue[]): Row[];
 }
 
 /** All keys and times are below 2^53, so integers come back as exact numbers. */
 export interface Database {
   exec(sql: string): void;
-  prepare(sql: string): Statement;
+  prepare<Row = SqlRow>(sql: string): Statement<Row>;
   /** A function for queries of this connection; it takes as many arguments as `call` names, and what it throws ends the query. */
   function(name: string, call: (...values: readonly SqlValue[]) => SqlValue): void;
   close(): void;
@@ -40,10 +41,10 @@ export function connect(file: string, readOnly: boolean): Database {
   };
 }
 
-function prepare(database: Database, sql: string): Statement {
+function prepare<Row>(database: Database, sql: string): Statement<Row> {
   const plain = withPlainParameters(sql);
   if (plain === undefined) return database.prepare(sql);
-  const statement = database.prepare(plain.sql);
+  const statement = database.prepare<Row>(plain.sql);
   const spread = (given: readonly SqlValue[]) => plain.argumentIndexes.map((index) => given[index] ?? null);
   return {
     run: (...given) => statement.run(...spread(given)),

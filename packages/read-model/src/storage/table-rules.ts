@@ -51,6 +51,11 @@ export const TABLE_RULES: Readonly<Record<string, TableRule>> = {
     partition: partitionOf('job'),
     ofInstance: 'job IN (SELECT key FROM jobs WHERE instance = ?1)',
   },
+  listenerResults: {
+    partition: partitionOf('job'),
+    ofInstance: 'job IN (SELECT key FROM jobs WHERE instance = ?1)',
+    expired: 'NOT EXISTS (SELECT 1 FROM jobs WHERE key = job)',
+  },
   jobs: PART_OF_INSTANCE,
   userTasks: PART_OF_INSTANCE,
   openTaskCandidates: {
@@ -117,6 +122,11 @@ export const TABLE_RULES: Readonly<Record<string, TableRule>> = {
     retentionMs: INCIDENT_COUNTS_RETENTION_MS,
   },
   usageCounts: {
+    partition: FIRST_PARTITION,
+    expired: `hour < ?1 / ${HOUR_MS} - 1`,
+    retentionMs: USAGE_RETENTION_MS,
+  },
+  usageAssignees: {
     partition: FIRST_PARTITION,
     expired: `hour < ?1 / ${HOUR_MS} - 1`,
     retentionMs: USAGE_RETENTION_MS,

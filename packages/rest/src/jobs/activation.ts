@@ -76,7 +76,7 @@ function checkRequest({ type, timeout, maxJobsToActivate }: Read<typeof jobActiv
 }
 
 /** The two documents come last, so that `JSON.stringify` can write all other fields in one call. */
-function jobOf({ key, job, businessId }: PolledJob): JsonPart {
+function jobOf({ key, job, businessId, rootProcessInstanceKey }: PolledJob): JsonPart {
   const fields = JSON.stringify({
     type: job.type,
     processDefinitionId: job.bpmnProcessId,
@@ -94,7 +94,7 @@ function jobOf({ key, job, businessId }: PolledJob): JsonPart {
     listenerEventType: job.jobListenerEventType,
     userTask: job.jobKind === 'TASK_LISTENER' ? userTaskOf(job.customHeaders) : null,
     tags: job.tags,
-    rootProcessInstanceKey: null,
+    rootProcessInstanceKey: rootProcessInstanceKey === undefined ? null : keyToText(rootProcessInstanceKey),
     businessId: businessId ?? null,
     priority: 0,
     physicalTenantId: 'default',

@@ -99,7 +99,7 @@ export const CLUSTER_OPERATIONS = [
   operation({
     method: 'GET',
     path: '/system/usage-metrics',
-    summary: 'Process instances started and decisions evaluated in a time',
+    summary: 'Process instances started, decisions evaluated and people assigned to user tasks in a period',
     writes: false,
     permission: 'SYSTEM.READ_USAGE_METRIC',
     query: { startTime: date, endTime: date, tenantId: optional(text), withTenants: optional(flag, false) },
@@ -111,11 +111,14 @@ export const CLUSTER_OPERATIONS = [
       const usages = all.filter((usage) => tenantId === undefined || usage.tenantId === tenantId);
       const sum = (field: 'processInstances' | 'decisionInstances'): number =>
         usages.reduce((total, usage) => total + usage[field], 0);
-      const tenants = usages.map(({ tenantId, ...usage }) => [tenantId, { ...usage, assignees: 0 }] as const);
+      const tenants = usages.map(
+        ({ tenantId, assignees = [], ...usage }) =>
+          [tenantId, { ...usage, assignees: assignees.length }] as const,
+      );
       return {
         processInstances: sum('processInstances'),
         decisionInstances: sum('decisionInstances'),
-        assignees: 0,
+        assignees: new Set(usages.flatMap(({ assignees = [] }) => assignees)).size,
         activeTenants: usages.length,
         tenants: query.withTenants ? Object.fromEntries(tenants) : {},
       };

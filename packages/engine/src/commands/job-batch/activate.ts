@@ -26,12 +26,19 @@ export const activateJobs: CommandHandler<'JOB_BATCH'> = {
       jobKeys: collected.keys,
       jobs: collected.jobs,
       businessIds: collected.businessIds.some((each) => each !== '') ? collected.businessIds : [],
+      rootProcessInstanceKeys: value.fetchesBusinessIds ? rootsOf(processing, collected.jobs) : [],
       truncated: collected.tooLarge !== undefined,
     };
     processing.event('JOB_BATCH', 'ACTIVATED', key, activated);
     processing.respond('JOB_BATCH', 'ACTIVATED', key, activated);
   },
 };
+
+/** Empty if every job belongs to a root process instance, as most do. */
+function rootsOf({ state }: Processing, jobs: readonly ValueOf<'JOB'>[]): readonly Key[] {
+  const roots = jobs.map(({ processInstanceKey }) => state.rootOf(processInstanceKey));
+  return jobs.some(({ processInstanceKey }, index) => processInstanceKey !== roots[index]) ? roots : [];
+}
 
 function requestViolation({ type, maxJobsToActivate, timeout }: JobBatch): string | undefined {
   if (maxJobsToActivate < 1) {

@@ -9,6 +9,8 @@ import { ANSWERED_JOB_BYTES, BATCH_RESERVE_BYTES } from '../../limits.js';
 
 type Job = ValueOf<'JOB'>;
 
+const SPACE_OF_KEY = ' '.repeat(8);
+
 export class JobBatchSize {
   readonly #record: SizeBudget<Job>;
   readonly #answer: SizeBudget<Job>;
@@ -25,8 +27,8 @@ export class JobBatchSize {
 
   /** Takes a job if both have capacity for it; after the first that does not fit there are no further ones. */
   take(job: Job, businessId?: string): boolean {
-    // In the record, a business id takes as much space as one more tag would.
-    const stored = businessId === undefined ? job : { ...job, tags: [...job.tags, businessId] };
+    // In the record, a business id takes as much space as one more tag would, and the key of the root instance no more than another.
+    const stored = businessId === undefined ? job : { ...job, tags: [...job.tags, businessId, SPACE_OF_KEY] };
     return this.#record.take(stored) && this.#answer.take(job);
   }
 }

@@ -1,0 +1,93 @@
+// No field of a response is a placeholder. A field with the same value in every response needs a reason here.
+import { readdirSync, readFileSync } from 'node:fs';
+import { fileURLToPath } from 'node:url';
+import { constantFields } from '@grevy/read-model';
+import { expect, it } from 'vitest';
+import { startEmbeddedApi } from '@grevy/test-support/server/embedded-api';
+import { send } from '@grevy/test-support/rest/rest-calls';
+
+const OF_8_10 = 'It belongs to a feature of Camunda 8.10, whose clients throw if it is missing.';
+const NO_RESPONSE = 'The object is no response; it only has a field of the same name.';
+const EMPTY_CASE = 'It is the true value where there is nothing to report.';
+const EXACT_COUNT = 'Everything is counted.';
+const WHOLE_VALUE = 'The value has just been read in full.';
+
+const CONSTANTS_OF_ENTITIES = {
+  'process-instances.suspendedDate': OF_8_10,
+  'jobs.priority': OF_8_10,
+  'message-subscriptions.toolName': OF_8_10,
+  'message-subscriptions.toolProperties': OF_8_10,
+  'message-subscriptions.inboundConnectorType': OF_8_10,
+  'cluster-variables.kind': OF_8_10,
+  'cluster-variables.metadata': OF_8_10,
+  'audit-logs.inboundChannelType': OF_8_10,
+  'audit-logs.inboundChannelToolName': OF_8_10,
+};
+
+/** By the file below `src`: the fields of responses to which it gives an empty literal. */
+const EMPTY_LITERALS = {
+  'change-notifications.ts': { processInstanceKeys: NO_RESPONSE },
+  'cluster-status.ts': { 'brokers change partitions replicationFactor': EMPTY_CASE },
+  'deployment-result.ts': {
+    'decisionDefinition decisionRequirements form processDefinition resource':
+      'Each entry replaces one of them.',
+  },
+  'expressions/cluster-variables.ts': { isTruncated: WHOLE_VALUE },
+  'http/admission.ts': { 'groups tenants': NO_RESPONSE },
+  'identity/search-in-memory.ts': { hasMoreTotalItems: EXACT_COUNT },
+  'inbox/views.ts': { value: NO_RESPONSE },
+  'jobs/activation.ts': { 'jobLeaseToken priority': OF_8_10, variables: NO_RESPONSE },
+  'jobs/statistics.ts': { 'count lastUpdatedAt': EMPTY_CASE },
+  'mcp/mcp-server.ts': { id: 'JSON-RPC gives this id to the error for a request that cannot be read.' },
+  'operations/cluster-variables.ts': { metadata: OF_8_10 },
+  'operations/cluster.ts': {
+    'c8Links salesPlanType stage': "They describe Camunda's cloud service.",
+    'expiresAt isCommercial': 'Grevy has no licence key.',
+    description: 'A tenant that is not stored has none.',
+    'enabled maxJobTypeLength maxTenantIdLength maxUniqueKeys maxWorkerNameLength':
+      'Job metrics are not exported in batches. Their statistics are counted on request, without these limits.',
+  },
+  'operations/expression.ts': { referencedSecrets: OF_8_10 },
+  'operations/grevy/answers.ts': { answers: EMPTY_CASE },
+  'operations/grevy/instances.ts': { reasons: EMPTY_CASE },
+  'operations/job-statistics.ts': { isIncomplete: EXACT_COUNT },
+  'operations/process-instances.ts': { items: EMPTY_CASE },
+  'operations/variables.ts': { isTruncated: WHOLE_VALUE },
+  'process-instances/modification.ts': { elementId: NO_RESPONSE },
+  'rows.ts': { hasMoreTotalItems: EXACT_COUNT },
+};
+
+it('has a reason for every constant field of an entity', () => {
+  expect(constantFields().sort()).toEqual(Object.keys(CONSTANTS_OF_ENTITIES).sort());
+});
+
+it('has a reason for every field of a response that an operation fills with an empty literal', async () => {
+  const api = await startEmbeddedApi({ partitionCount: 1 });
+  const { body: openApi } = await send(api, 'GET', '/openapi.json');
+  await api.stop();
+  const properties = new Set<string>();
+  const visited = new Set<unknown>();
+  const collect = (node): void => {
+    if (typeof node !== 'object' || node === null || visited.has(node)) return;
+    visited.add(node);
+    if (typeof node.$ref === 'string') collect(openApi.components.schemas[node.$ref.split('/').at(-1)]);
+    for (const name of Object.keys(node.properties ?? {})) properties.add(name);
+    Object.values(node).forEach(collect);
+  };
+  for (const methods of Object.values(openApi.paths))
+    for (const { responses } of Object.values(methods)) collect(responses);
+  const source = fileURLToPath(new URL('../src/', import.meta.url));
+  const found = readdirSync(source, { recursive: true, encoding: 'utf8' })
+    .filter((file) => file.endsWith('.ts'))
+    .flatMap((file) =>
+      [...readFileSync(source + file, 'utf8').matchAll(/\b(\w+): (?:null|0|false|''|\[\]|\{\})(?=,| \})/g)]
+        // `from: 0` is the offset of a search's first page.
+        .filter(([, name]) => properties.has(name) && name !== 'from')
+        .map(([, name]) => `${file} ${name}`),
+    );
+
+  const explained = Object.entries(EMPTY_LITERALS).flatMap(([file, fields]) =>
+    Object.keys(fields).flatMap((names) => names.split(' ').map((name) => `${file} ${name}`)),
+  );
+  expect([...new Set(found)].sort()).toEqual(explained.sort());
+});
