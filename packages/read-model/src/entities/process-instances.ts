@@ -81,6 +81,7 @@ export const PROCESS_INSTANCES = entityOf('process-instances', {
     elementInstanceState: {
       ...OF_ELEMENTS,
       field: enumeration('state', LIFE_STATES),
+      isQualifier: true,
     },
     hasElementInstanceIncident: {
       ...OF_ELEMENTS,

@@ -76,7 +76,7 @@ export const USER_TASKS = entityOf('user-tasks', {
   lookUps: { candidateGroup: openTasksOf('group'), candidateUser: openTasksOf('user') },
   special: { tags: instanceHasTag },
   constants: {},
-  variablesOf: { column: 'instance', in: 'scope', instance: 'instance' },
+  variablesOf: { column: 'key', in: 'scopes around a task', instance: 'instance' },
   localVariablesOf: { column: 'elementInstance', in: 'scope', instance: 'instance' },
 });
 

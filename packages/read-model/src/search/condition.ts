@@ -6,7 +6,13 @@ import { QueryError, type Comparison, type Filter, type Json } from '../query.js
 import { IS_PASSED, IS_READ, isReadFrom, LongSearch, readingAtMost } from '../storage/long-search.js';
 import type { Database, SqlValue } from '../storage/sqlite.js';
 import { indexedVariables, labelsWithValue, variablesWithValue } from './business-value.js';
-import { currentOwners, hasCurrentVariable, isListedOwner } from './current-variables.js';
+import {
+  currentOwners,
+  hasCurrentVariable,
+  isAmongTasksWith,
+  isListedOwner,
+  taskHasCurrentVariable,
+} from './current-variables.js';
 import type { Condition, Entity, RelatedField } from './entity.js';
 import { text, valueOf, type Field, type Reference, type Source } from './field.js';
 import { globOf, like } from './pattern.js';
@@ -48,7 +54,6 @@ export function triesRows({ sql }: Condition): boolean {
   return sql.includes(TRIED);
 }
 
-/** Conditions on the same kind of related rows hold for one and the same of them. */
 function allOf(
   database: Database,
   entity: Entity,
@@ -56,7 +61,7 @@ function allOf(
   areLookedUp: boolean,
 ): Condition {
   const conditions: Condition[] = [];
-  const related = new Map<string, { readonly to: RelatedField; readonly conditions: Condition[] }>();
+  const related = new Map<string, RelatedComparison[]>();
   for (const filter of filters) {
     if (filter.kind !== 'field') {
       conditions.push(conditionOf(database, entity, filter, areLookedUp));
@@ -68,14 +73,57 @@ function allOf(
       const lookedUp = entity.lookUps?.[name]?.(database, comparison, filters);
       conditions.push(lookedUp ?? fieldCondition(database, entity, name, comparison));
     } else {
-      const group = related.get(to.table) ?? { to, conditions: [] };
-      group.conditions.push(compare(database, to.narrowed?.(filters) ?? to.field, name, comparison));
-      related.set(to.table, group);
+      const field = to.narrowed?.(filters) ?? to.field;
+      related.set(to.table, [...(related.get(to.table) ?? []), { to, field, name, comparison }]);
     }
   }
   for (const group of related.values())
-    conditions.push(relatedCondition(database, entity, group.to, group.conditions, areLookedUp));
+    conditions.push(...relatedConditions(database, entity, group, areLookedUp));
   return join(conditions, 'AND');
+}
+
+interface RelatedComparison {
+  readonly to: RelatedField;
+  readonly field: Field;
+  readonly name: string;
+  readonly comparison: Comparison;
+}
+
+/**
+ * The comparisons of one related table hold for one and the same of its rows. If all of them are negative, no related row may
+ * have any of the values, which is also true where there is no related row at all.
+ */
+function relatedConditions(
+  database: Database,
+  entity: Entity,
+  group: readonly RelatedComparison[],
+  areLookedUp: boolean,
+): readonly Condition[] {
+  const conditionOn = ({ field, name, comparison }: RelatedComparison) =>
+    compare(database, field, name, comparison);
+  const excluded = group.flatMap((each) => {
+    const comparison = each.to.isQualifier === true ? undefined : excludedBy(each.comparison);
+    return comparison === undefined ? [] : [{ ...each, comparison }];
+  });
+  if (excluded.length === group.length) {
+    // Every candidate has to be read in any case, so a list of very many owners would save nothing.
+    return excluded.map((each) =>
+      not(relatedCondition(database, entity, each.to, [conditionOn(each)], false)),
+    );
+  }
+  const [first] = group;
+  return first === undefined
+    ? []
+    : [relatedCondition(database, entity, first.to, group.map(conditionOn), areLookedUp)];
+}
+
+/** The values that a negative comparison excludes; undefined for a positive one. */
+function excludedBy({ operator, value }: Comparison): Comparison | undefined {
+  if (operator === '$neq') return { operator: '$eq', value };
+  if (operator === '$notIn') return { operator: '$in', value };
+  return value === false && (operator === '$exists' || operator === '$eq')
+    ? { operator, value: true }
+    : undefined;
 }
 
 function fieldCondition(database: Database, entity: Entity, name: string, comparison: Comparison): Condition {
@@ -381,6 +429,9 @@ function variableCondition(
     const owners = currentOwners({ sql: `${IS_READ} AND ${sql}`, parameters });
     if (isRare) return isListedOwner(database, owners);
     return { sql: `${candidate} IN (${owners.sql})`, parameters };
+  }
+  if (variablesOf.in === 'scopes around a task') {
+    return areLookedUp || isRare ? isAmongTasksWith(variables) : taskHasCurrentVariable(variables);
   }
   if (areLookedUp || isRare) {
     return {

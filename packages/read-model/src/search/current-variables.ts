@@ -2,7 +2,7 @@
  * The variables that a filter for process instances goes by: those that an instance has now, or had at its end (ADR 189). The
  * table `variables` also keeps the local variables of elements that have ended, and these often are outdated copies.
  */
-import { isReadFrom } from '../storage/long-search.js';
+import { IS_READ, isReadFrom } from '../storage/long-search.js';
 import { ACTIVE, COMMAND_RESULTS, TERMINATED } from '../storage/states.js';
 import type { Database } from '../storage/sqlite.js';
 import type { Condition } from './field.js';
@@ -73,4 +73,33 @@ export function hasCurrentVariable({ sql, parameters }: Condition): Condition {
   const ofInstance = `${isReadFrom('variables')} AND instance = processInstances.key AND ${sql}`;
   const owners = currentOwners({ sql: ofInstance, parameters }, 'variables INDEXED BY variablesByInstance');
   return { sql: `${TRIED} (${owners.sql}))`, parameters };
+}
+
+/** The current variables that meet a condition, with the columns that `isSeenBy` needs. */
+function currentVariables(condition: string, from: string): string {
+  return `(SELECT instance, scope, name AS localName FROM ${from} WHERE ${condition} AND ${IS_IN_CURRENT_SCOPE}) found`;
+}
+
+/** Whether the variable `found` belongs to the process instance, or to the user task or a scope around it without being hidden. */
+function isSeenBy(task: string): string {
+  const scopes = `WITH RECURSIVE around (key) AS (
+    SELECT ${task}.elementInstance
+    UNION ALL SELECT e.scope FROM around JOIN elementInstances e ON e.key = around.key WHERE e.scope IS NOT NULL
+  ) SELECT key FROM around`;
+  return `CASE WHEN found.scope IS NULL THEN 1 WHEN found.scope IN (${scopes}) THEN NOT ${HAS_OWN_VARIABLE} ELSE 0 END`;
+}
+
+/** A condition on `userTasks` that begins with the variables, and finds the tasks that see one of them. */
+export function isAmongTasksWith({ sql, parameters }: Condition): Condition {
+  const tasks = `SELECT task.key FROM ${currentVariables(`${IS_READ} AND ${sql}`, 'variables')}
+    CROSS JOIN userTasks task INDEXED BY userTasksByInstance ON task.instance = found.instance
+    WHERE ${isReadFrom('task')} AND ${isSeenBy('task')}`;
+  return { sql: `userTasks.key IN (${tasks})`, parameters };
+}
+
+/** The same rule as a condition that tries one row of `userTasks`. */
+export function taskHasCurrentVariable({ sql, parameters }: Condition): Condition {
+  const ofInstance = `${isReadFrom('variables')} AND instance = userTasks.instance AND ${sql}`;
+  const found = currentVariables(ofInstance, 'variables INDEXED BY variablesByInstance');
+  return { sql: `${TRIED} ${found} WHERE ${isSeenBy('userTasks')})`, parameters };
 }

@@ -71,8 +71,8 @@ export type LookUp = (
 export interface VariablesOf {
   /** Column with the key of the process instance or element instance that has them. */
   readonly column: string;
-  /** `instance`: the current variables of a row of `processInstances` (`current-variables.ts`). `scope`: those of one scope. */
-  readonly in: 'instance' | 'scope';
+  /** `scope` means all variables of one scope. The other two mean current variables, as `current-variables.ts` defines them. */
+  readonly in: 'instance' | 'scopes around a task' | 'scope';
   /** Column with the key of the process instance. */
   readonly instance: string;
 }
@@ -86,6 +86,8 @@ export interface RelatedField {
   /** A condition that always holds for those that count. */
   readonly only?: string;
   readonly field: Field;
+  /** Every related row has this field, so even a negative comparison of it asks for a related row that meets it. */
+  readonly isQualifier?: true;
   /** The same field with fewer rows to look at, if the filters beside it allow that. */
   readonly narrowed?: (filters: readonly Filter[]) => Field | undefined;
 }
