@@ -1,7 +1,7 @@
 // The statistics of elements, for one process instance and for a definition.
 import { type Key, keyFromText } from '@grevy/protocol';
 import { expect, it } from 'vitest';
-import { Scenario } from './support/scenario.js';
+import { Scenario } from '@grevy/test-support/read-model/scenario';
 
 const retryLoop = (type: string) => `
 process retry

@@ -38,7 +38,7 @@ export async function countsOf(versions: readonly ProcessDefinition[], signal: A
   const pages = await Promise.all(
     summed.map(({ processDefinitionKey }) =>
       post<SearchPage<ElementStatistics>>(
-        `/process-definitions/${processDefinitionKey}/statistics/element-instances`,
+        `/process-definitions/${processDefinitionKey}/statistics/element-instances?count=element-instances`,
         {},
         signal,
       ),

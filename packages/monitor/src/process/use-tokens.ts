@@ -14,7 +14,7 @@ export function useTokens(
   const filter = Object.fromEntries(
     Object.entries(selected).filter(([field]) => !field.startsWith('processDefinition')),
   );
-  const path = `/process-definitions/${processDefinitionKey}/statistics/element-instances`;
+  const path = `/process-definitions/${processDefinitionKey}/statistics/element-instances?count=element-instances`;
   const load = async (signal: AbortSignal) => {
     const { items } = await post<Items<ElementStatistics>>(path, { filter }, signal);
     const counts = items.map(({ elementId, active, incidents }) => [elementId, active + incidents] as const);

@@ -1,4 +1,4 @@
-/** How many instances of each element are active, have an incident, were completed or cancelled. */
+/** For each element, how many instances are active there, have an incident there, or have completed or canceled it. */
 import type { ElementStatistics } from '@grevy/api';
 import { type Access, BPMN_ELEMENT_TYPES } from '@grevy/protocol';
 import { PROCESS_INSTANCES } from '../entities/process-instances.js';
@@ -6,6 +6,8 @@ import { maskedFilter } from '../masking/masked-searches.js';
 import { added, combined } from '../merging/combined-rows.js';
 import { hasNoValues, type QueryDefinition } from './query-definition.js';
 import { isVisible, keyOf } from './result-rows.js';
+import type { Condition } from '../search/field.js';
+import { NEVER } from '../search/sql-conditions.js';
 import { matchingCondition } from '../search/matching.js';
 import { IS_READ } from '../storage/long-search.js';
 import type { Database } from '../storage/sqlite.js';
@@ -13,11 +15,16 @@ import { ACTIVE, COMPLETED, TERMINATED, WITH_INCIDENT } from '../storage/states.
 import type { Filter } from '../query.js';
 import { READ_INSTANCES } from '../search/permissions.js';
 
+interface OfDefinition {
+  readonly processDefinitionKey: string;
+  /** A filter of `process-instances`. */
+  readonly filter: Filter;
+  /** By default the element instances are counted. A broker of an older release always counts those. */
+  readonly countsProcessInstances?: boolean;
+}
+
 export interface ElementStatisticsQuery {
-  /** Of all instances of a definition that the filter of `process-instances` lets through, or of one instance. */
-  readonly of:
-    | { readonly processDefinitionKey: string; readonly filter: Filter }
-    | { readonly processInstanceKey: string };
+  readonly of: OfDefinition | { readonly processInstanceKey: string };
 }
 
 export const ELEMENT_STATISTICS: QueryDefinition<ElementStatisticsQuery, readonly ElementStatistics[]> = {
@@ -42,72 +49,89 @@ export function elementStatistics(
   { of }: ElementStatisticsQuery,
   access: Access,
 ): readonly ElementStatistics[] {
-  const rows = 'processInstanceKey' in of ? ofInstance() : ofDefinition(of);
-  return rows.map((row) => ({
-    elementId: String(row['elementId']),
-    active: Number(row['active']),
-    canceled: Number(row['canceled']),
-    incidents: Number(row['incidents']),
-    completed: Number(row['completed']),
-  }));
+  const counts =
+    'filter' in of
+      ? countsOfDefinition(database, of, access)
+      : countsOfInstance(database, of.processInstanceKey, access);
+  if (counts === undefined) return [];
+  // A migrated instance has run an element id in several versions.
+  return database
+    .prepare<ElementStatistics>(
+      `SELECT elementId, sum(n * (state = ${ACTIVE})) AS active, sum(n * (state = ${TERMINATED})) AS canceled,
+         sum(n * (state = ${WITH_INCIDENT})) AS incidents, sum(n * (state = ${COMPLETED})) AS completed
+       FROM elements e JOIN (${counts.sql}) c ON c.element = e.id
+       GROUP BY elementId HAVING sum(n) > 0 ORDER BY min(e.id)`,
+    )
+    .all(...counts.parameters)
+    .map((row) => ({ ...row }));
+}
 
-  function ofInstance() {
-    if (!('processInstanceKey' in of) || !isVisible(database, of.processInstanceKey, access)) return [];
-    const key = keyOf(of.processInstanceKey);
-    return database.prepare(summed(counted('instance = ?'), 'instance = ?')).all(key, key);
-  }
+/** A query with the columns `element`, `state` and `n`. */
+type Counts = Condition;
 
-  function ofDefinition({ processDefinitionKey, filter }: Extract<typeof of, { readonly filter: Filter }>) {
-    const definition = { operator: '$eq', value: processDefinitionKey } as const;
-    const filters = [
-      { kind: 'field', field: 'processDefinitionKey', comparison: definition } as const,
-      filter,
-    ];
-    const { sql, parameters } = matchingCondition(
-      database,
-      PROCESS_INSTANCES,
-      { kind: 'all', filters },
-      access,
-    );
-    const hasNoFilter = filter.kind === 'all' && filter.filters.length === 0;
-    if (hasNoFilter && sql !== '0') {
-      const elements = 'element IN (SELECT id FROM elements WHERE definition = ?)';
-      const counters = `SELECT element, state, n FROM elementCounts WHERE ${elements}`;
-      const key = keyOf(processDefinitionKey);
-      return database.prepare(summed(counters, elements)).all(key, key);
-    }
-    const instances = `${IS_READ} AND instance IN (SELECT key FROM processInstances WHERE ${sql})`;
-    const isOfInstances = `EXISTS (SELECT 1 FROM processInstances WHERE key = elementInstances.instance AND ${sql})`;
-    return database.prepare(summed(counted(instances), isOfInstances)).all(...parameters, ...parameters);
+function countsOfInstance(
+  database: Database,
+  processInstanceKey: string,
+  access: Access,
+): Counts | undefined {
+  if (!isVisible(database, processInstanceKey, access)) return undefined;
+  const key = keyOf(processInstanceKey);
+  return {
+    sql: withStuckBodies(elementInstanceCounts('instance = ?'), 'instance = ?'),
+    parameters: [key, key],
+  };
+}
+
+function countsOfDefinition(database: Database, of: OfDefinition, access: Access): Counts | undefined {
+  const { processDefinitionKey, filter } = of;
+  const comparison = { operator: '$eq', value: processDefinitionKey } as const;
+  const filters = [{ kind: 'field', field: 'processDefinitionKey', comparison } as const, filter];
+  const { sql, parameters } = matchingCondition(
+    database,
+    PROCESS_INSTANCES,
+    { kind: 'all', filters },
+    access,
+  );
+  if (sql === NEVER.sql) return undefined;
+  const instances = `${IS_READ} AND instance IN (SELECT key FROM processInstances WHERE ${sql})`;
+  if (of.countsProcessInstances === true) return { sql: processInstanceCounts(instances), parameters };
+  if (filter.kind === 'all' && filter.filters.length === 0) {
+    const elements = 'element IN (SELECT id FROM elements WHERE definition = ?)';
+    const counters = `SELECT element, state, n FROM elementCounts WHERE ${elements}`;
+    const key = keyOf(processDefinitionKey);
+    return { sql: withStuckBodies(counters, elements), parameters: [key, key] };
   }
+  const isOfInstances = `EXISTS (SELECT 1 FROM processInstances WHERE key = elementInstances.instance AND ${sql})`;
+  return {
+    sql: withStuckBodies(elementInstanceCounts(instances), isOfInstances),
+    parameters: [...parameters, ...parameters],
+  };
 }
 
 const BODY = BPMN_ELEMENT_TYPES.indexOf('MULTI_INSTANCE_BODY');
+const COUNTED_STATE = `iif(state = ${ACTIVE} AND incidents > 0, ${WITH_INCIDENT}, state)`;
 
-/**
- * Counters by element and state, for each element that has any. They count the inner instances of a multi-instance element,
- * so a body that has an incident of its own is added. A migrated instance has run an element id in several versions.
- * @param bodies a condition on the element instances that the counters are about
- */
-function summed(counters: string, bodies: string): string {
-  const stuckBodies = `
-    SELECT element, ${WITH_INCIDENT}, 1 FROM elementInstances
-    WHERE incidents > 0 AND type = ${BODY} AND incident IS NOT NULL AND ${bodies}`;
-  return `
-    SELECT elementId, sum(n * (state = ${ACTIVE})) AS active, sum(n * (state = ${COMPLETED})) AS completed,
-      sum(n * (state = ${TERMINATED})) AS canceled, sum(n * (state = ${WITH_INCIDENT})) AS incidents
-    FROM elements e JOIN (${counters} UNION ALL ${stuckBodies}) c ON c.element = e.id
-    GROUP BY elementId HAVING sum(n) > 0 ORDER BY min(e.id)`;
+/** The inner instances of a multi-instance element are counted instead of its body, unless the body has an incident of its own. */
+const IS_STUCK_BODY = `incidents > 0 AND type = ${BODY} AND incident IS NOT NULL`;
+
+/** @param bodies a condition on the element instances that the counts are about */
+function withStuckBodies(counts: string, bodies: string): string {
+  return `${counts} UNION ALL SELECT element, ${WITH_INCIDENT}, 1 FROM elementInstances WHERE ${IS_STUCK_BODY} AND ${bodies}`;
 }
 
-/**
- * The same as `elementCounts` has for all, of some element instances. They are sorted by one number, which takes less time
- * than by two.
- */
-function counted(instances: string): string {
-  const state = `iif(state = ${ACTIVE} AND incidents > 0, ${WITH_INCIDENT}, state)`;
+/** The counts of `elementCounts` for some process instances. Grouping by one number takes less time than by two columns. */
+function elementInstanceCounts(instances: string): string {
   return `
     SELECT place / 4 AS element, place % 4 AS state, n FROM (
-      SELECT element * 4 + ${state} AS place, count(*) AS n
+      SELECT element * 4 + ${COUNTED_STATE} AS place, count(*) AS n
       FROM elementInstances INDEXED BY elementInstancesByScope WHERE ${instances} AND type <> ${BODY} GROUP BY place)`;
+}
+
+/** A process instance counts once for an element id and a state, however often it has run the element. No counter has that. */
+function processInstanceCounts(instances: string): string {
+  return `
+    SELECT min(element) AS element, state, count(DISTINCT instance) AS n FROM (
+      SELECT element, instance, ${COUNTED_STATE} AS state FROM elementInstances INDEXED BY elementInstancesByScope
+      WHERE ${instances} AND (type <> ${BODY} OR ${IS_STUCK_BODY}))
+    CROSS JOIN elements ON id = element GROUP BY elementId, state`;
 }

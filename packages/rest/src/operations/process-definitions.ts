@@ -1,5 +1,6 @@
 /** Process definitions, with their diagrams, forms and counts. */
 import {
+  choice,
   EVERYTHING,
   formResult,
   object,
@@ -62,17 +63,24 @@ export const PROCESS_DEFINITION_OPERATIONS = [
   operation({
     method: 'POST',
     path: '/process-definitions/{processDefinitionKey}/statistics/element-instances',
-    summary: 'How many instances of each element are active, have incidents, or have ended',
+    summary:
+      'For each element, how many process instances are active there, have incidents there, or have ended it',
     writes: false,
     permission: READS_INSTANCES,
     isShared: true,
+    query: { count: optional(choice('process-instances', 'element-instances'), 'process-instances') },
     body: optionalJsonBody(
       object({ filter: optional(processDefinitionStatisticsFilter, EVERYTHING) }, 'refused'),
     ),
     response: ok(processDefinitionElementStatisticsQueryResult),
-    handle: async ({ path, body }, call) => {
+    handle: async ({ path, query, body }, call) => {
       const readModel = await call.readModel();
-      const of = { processDefinitionKey: path.processDefinitionKey, filter: body.filter };
+      const countsProcessInstances = query.count === 'process-instances';
+      const of = {
+        processDefinitionKey: path.processDefinitionKey,
+        filter: body.filter,
+        countsProcessInstances,
+      };
       return { items: await readModel.ask('element-statistics', { of }, call.access) };
     },
   }),
