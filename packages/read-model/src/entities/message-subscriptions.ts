@@ -13,6 +13,9 @@ import {
 } from './sources.js';
 import { READ_INSTANCES } from '../search/permissions.js';
 
+/** The subscription of a start event stays `CREATED` when a message starts an instance. Older releases have stored `CORRELATED`. */
+const STATE = `iif(instance IS NULL AND isOpen = 1, ${SUBSCRIPTION_STATES.indexOf('CREATED')}, state)`;
+
 export const MESSAGE_SUBSCRIPTIONS = entityOf('message-subscriptions', {
   table: 'messageSubscriptions',
   tenantId: ofDefinition('definition', TENANT_ID),
@@ -26,7 +29,7 @@ export const MESSAGE_SUBSCRIPTIONS = entityOf('message-subscriptions', {
   },
   fields: {
     messageSubscriptionKey: { ...key('key'), isRequired: true },
-    messageSubscriptionState: enumeration('state', SUBSCRIPTION_STATES),
+    messageSubscriptionState: enumeration(STATE, SUBSCRIPTION_STATES),
     messageSubscriptionType: {
       ...enumeration('(instance IS NULL)', ['PROCESS_EVENT', 'START_EVENT']),
       whenMissing: (row) => (row['processInstanceKey'] === null ? 'START_EVENT' : 'PROCESS_EVENT'),

@@ -125,9 +125,6 @@ export function applyMessageStartEventSubscription(
       updatedMs: timestamp,
     });
   } else if (intent === 'CORRELATED') {
-    if (known !== undefined) {
-      tables.messageSubscriptions.change(known, { state: CORRELATED, updatedMs: timestamp });
-    }
     const definition = value.processDefinitionKey;
     correlated(tables, event, { definition, elementInstance: null, elementId: value.startEventId });
   } else if (known !== undefined) {
