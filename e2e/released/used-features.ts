@@ -59,6 +59,16 @@ export async function useFeatures(server: RunningServer, name: string): Promise<
   }
 
   await call('PUT', `/groups/${group}`, { name: `New name of ${group}`, description: '' });
+  // An older partition cannot store that a definition is gone with its history.
+  const unused = await deployed(
+    server,
+    modelToXml(`process ${name}-unused\n  start: startEvent`),
+    'unused.bpmn',
+  );
+  const [{ processDefinition }] = (await unused.json()).deployments;
+  await call('POST', `/resources/${processDefinition.processDefinitionKey}/deletion`, {
+    deleteHistory: true,
+  });
   await call('DELETE', `/users/${user}`);
   await call('DELETE', `/global-task-listeners/${name}`);
   return INSTANCES;

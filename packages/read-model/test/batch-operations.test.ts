@@ -52,9 +52,13 @@ it('deleted history does not come back when a read model is refilled, and a seco
   expect(wrongCounters(database)).toEqual([]);
   expect(
     rowsOf(database, 'batch-operation-items')
-      .map(({ state }) => state)
+      .map(({ operationType, state }) => `${operationType} ${state}`)
       .sort(),
-  ).toEqual(['COMPLETED', 'COMPLETED', 'COMPLETED', 'SKIPPED']);
+  ).toEqual([
+    'CANCEL_PROCESS_INSTANCE COMPLETED',
+    'DELETE_PROCESS_INSTANCE COMPLETED',
+    'DELETE_PROCESS_INSTANCE SKIPPED',
+  ]);
 });
 
 it('a read model that has missed records drops what was deleted, and shows no operation as running that has ended', async () => {

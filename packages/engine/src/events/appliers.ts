@@ -187,7 +187,7 @@ const APPLIERS: { readonly [V in WithEvents]: AppliersByIntent<V> } = {
     FAILED: [batchOperationEnded],
   },
   AUDIT_ENTRY: { RECORDED: [noChange] },
-  HISTORY_DELETION: { DELETED: [historyDeleted] },
+  HISTORY_DELETION: { DELETED: [historyDeleted], DEFINITION_DELETED: [historyDeleted] },
   COMPENSATION_SUBSCRIPTION: {
     CREATED: [compensationSubscriptionSet],
     TRIGGERED: [compensationSubscriptionSet],

@@ -1,8 +1,16 @@
 /** Deletes a process definition or a decision requirements graph, and its history if the caller asks for that. */
-import { keyToText, perResource, VALUE_TYPES, withAllPermissions } from '@grevy/protocol';
+import {
+  keyFromText,
+  keyToText,
+  NO_KEY,
+  perResource,
+  VALUE_TYPES,
+  withAllPermissions,
+} from '@grevy/protocol';
 import { messageOf } from '@grevy/protocol/message-of';
 import type { Caller } from '../caller.js';
 import type { CommandServices, Referenced, UnaryCommand } from '../command.js';
+import { UpgradeNotFinishedError } from '../errors.js';
 import { type GivenKey, givenKeyText } from '../given-key.js';
 import { GrpcError, StatusCode } from '../grpc/status.js';
 import {
@@ -70,9 +78,30 @@ async function deleteWithHistory(
     caller,
     services.commands,
   );
+  if (kind !== 'unknown') await forgetDefinition(request, caller, services);
   // The operation runs whether it is shown in time or not, so the caller gets its key in any case.
   await resourceHistory.showsDeletion(keyToText(created.batchOperationKey), created.itemCount);
   return created;
+}
+
+/** Makes the read models of all partitions forget the deleted definition (ADR 198). */
+async function forgetDefinition(
+  { resourceKey: givenKey, operationReference }: DeleteResource,
+  caller: Caller,
+  { commands }: CommandServices,
+): Promise<void> {
+  const resourceKey = keyFromText(givenKeyText(givenKey));
+  if (resourceKey === undefined) return;
+  const value = VALUE_TYPES.HISTORY_DELETION.value.create({ resourceKey, resourceType: 'DEFINITION' });
+  try {
+    await commands.sendToEveryPartition(
+      { valueType: 'HISTORY_DELETION', intent: 'DELETE_DEFINITION', key: NO_KEY, value, operationReference },
+      caller,
+    );
+  } catch (error) {
+    // During a rolling upgrade the request does what the older release does: the definition stays listed as deleted.
+    if (!(error instanceof UpgradeNotFinishedError)) throw error;
+  }
 }
 
 function sendDeletion(

@@ -146,6 +146,16 @@ export class CommandSender {
     }
   }
 
+  /**
+   * Sends to one partition after the other, and to the first partition last: if the first has applied the command, all have.
+   * @throws GrpcError if the command fails or is rejected on one of them
+   */
+  async sendToEveryPartition<V extends ValueType>(command: RecordCommand<V>, caller: Caller): Promise<void> {
+    await this.#leaderOf(FIRST_PARTITION, command, this.#deadline(), caller);
+    const ids = this.partitions.current()?.ids ?? [FIRST_PARTITION];
+    for (const id of [...ids].reverse()) await this.sendTo(id, command, caller);
+  }
+
   /** @throws GrpcError while the number of partitions is unknown */
   partitionOfMessage(correlationKey: string): number {
     const table = this.partitions.current();

@@ -1,14 +1,16 @@
-/** HISTORY_DELETION (spec 20 §11, ADR 125): every read model removes an ended process instance or a decision evaluation. */
+/** HISTORY_DELETION (spec 20 §11, ADR 125): every read model removes an ended process instance, a decision evaluation or a deleted definition. */
 import { DEFAULT_TENANT_ID } from '../enums.js';
 import { NO_KEY } from '../key.js';
 import type { Infer } from '../schema/description.js';
 import { command, event } from '../schema/intents.js';
 import { object } from '../schema/object.js';
+import { STORED_ONLY_SINCE_HARDENING } from '../schema/since.js';
 
 export const historyDeletion = object((field) => ({
-  /** Key of the process instance or of the decision evaluation. */
+  /** Key of the process instance, the decision evaluation, the process definition or the decision requirements graph. */
   resourceKey: field.key(),
-  resourceType: field.enumeration(['PROCESS_INSTANCE', 'DECISION_INSTANCE']),
+  /** Only the intents for definitions have `DEFINITION`, which older brokers cannot read. */
+  resourceType: field.enumeration(['PROCESS_INSTANCE', 'DECISION_INSTANCE', 'DEFINITION']),
   /** Which decision of an evaluation, from 1; 0 for all of them. */
   decisionNumber: field.int(0),
   tenantId: field.identifier(DEFAULT_TENANT_ID),
@@ -20,4 +22,7 @@ export type HistoryDeletionValue = Infer<typeof historyDeletion>;
 export const historyDeletionIntents = {
   DELETE: command(0),
   DELETED: event(1),
+  /** Every partition gets this command, because every read model has the definition (ADR 198). */
+  DELETE_DEFINITION: command(2, STORED_ONLY_SINCE_HARDENING),
+  DEFINITION_DELETED: event(3, STORED_ONLY_SINCE_HARDENING),
 } as const;

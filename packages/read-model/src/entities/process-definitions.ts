@@ -8,6 +8,8 @@ import { READ_DEFINITIONS } from '../search/permissions.js';
 export const PROCESS_DEFINITIONS = entityOf('process-definitions', {
   table: 'definitions',
   tenantId: TENANT_ID,
+  // A definition that was deleted with its history has no file any more (ADR 198).
+  only: '(isDeleted = 0 OR EXISTS (SELECT 1 FROM resources WHERE resources.key = definitions.key))',
   permission: { name: READ_DEFINITIONS, resourceId: PROCESS_ID },
   keyField: 'processDefinitionKey',
   isReplicated: true,

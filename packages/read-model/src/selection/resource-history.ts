@@ -23,10 +23,14 @@ export function resourceHistoryOf(
       await catchUp(readModel, await logEnds());
       const { ofProcess, ofGraph } = filtersOf(resourceKey);
       const has = (kind: EntityKind, filter: Filter) => hasAny(readModel, kind, filter, access);
-      if (await has('process-definitions', ofProcess)) return 'process';
-      // A deleted graph is found only through its evaluations.
+      // The instances of a definition that is gone remain if the batch operation for them was canceled.
+      if ((await has('process-definitions', ofProcess)) || (await has('process-instances', ofProcess)))
+        return 'process';
+      // A search does not find a deleted graph, but its file and its evaluations remain.
+      const file = { kind: 'decision-requirements', key: resourceKey } as const;
       const isGraph =
-        (await has('decision-requirements', ofGraph)) || (await has('decision-instances', ofGraph));
+        (await readModel.ask('definition-resource', file, access)) !== undefined ||
+        (await has('decision-instances', ofGraph));
       return isGraph ? 'decisions' : 'unknown';
     },
     async itemsOf(resourceKey, access) {

@@ -276,6 +276,8 @@ export const MESSAGES: TableDescription<MessageRow> = {
   name: 'messages',
   fixed: ['messageName', 'correlationKey', 'messageId', 'tenantId', 'publishedMs', 'expiryMs', 'rejection'],
   changing: ['receivers'],
+  // The deletion of an instance changes the receivers in the file, so they must not be kept in memory.
+  isFinished: ({ receivers }) => receivers !== null,
 };
 
 export interface UserTaskRow {

@@ -3,7 +3,11 @@
  * attached as `newer`.
  */
 import type { HistoryDeletionValue } from '@grevy/protocol';
-import { DELETE_DECISION_INSTANCES } from '../../projection/history-deletion.js';
+import {
+  DEFINITION_DELETIONS,
+  DELETE_BATCH_ITEMS,
+  DELETE_DECISION_INSTANCES,
+} from '../../projection/history-deletion.js';
 import { INSTANCE_DELETIONS } from '../../retention/remove-instances.js';
 import { KEYS_PER_PARTITION } from '../../storage/column-values.js';
 import type { Database } from '../../storage/sqlite.js';
@@ -40,10 +44,17 @@ export function trimOlderFile(
 ): void {
   const instanceDeletions = INSTANCE_DELETIONS.map((deletion) => older.prepare(deletion));
   const removeInstance = (key: number) => instanceDeletions.forEach((deletion) => deletion.run(key));
+  const itemDeletion = older.prepare(DELETE_BATCH_ITEMS);
   const decisionDeletion = older.prepare(DELETE_DECISION_INSTANCES);
   for (const { resourceType, resourceKey, decisionNumber } of deletions) {
-    if (resourceType === 'PROCESS_INSTANCE') removeInstance(resourceKey);
-    else decisionDeletion.run(resourceKey, decisionNumber);
+    if (resourceType === 'PROCESS_INSTANCE') {
+      removeInstance(resourceKey);
+      itemDeletion.run(resourceKey);
+    } else if (resourceType === 'DEFINITION') {
+      for (const deletion of DEFINITION_DELETIONS) older.prepare(deletion).run(resourceKey);
+    } else {
+      decisionDeletion.run(resourceKey, decisionNumber);
+    }
   }
   for (const query of [ENDED_OUTSIDE_GAPS, WITHOUT_INSTANCE]) {
     for (const { key } of older.prepare(query).all()) removeInstance(Number(key));

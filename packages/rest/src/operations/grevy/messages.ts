@@ -12,6 +12,7 @@ import {
   text,
 } from '@grevy/api';
 import { jsonBody } from '../../http/request-body.js';
+import { withExistingReceivers } from '../../messages/existing-receivers.js';
 import { operation } from '../../operation.js';
 import { READS_INSTANCES } from '../../permissions.js';
 import { badRequest } from '../../problem.js';
@@ -43,6 +44,11 @@ export const MESSAGE_OVERVIEW_OPERATION = operation({
       throw badRequest(`Expected limit to be from 1 to ${MAX_LISTED_MESSAGES}, but was ${body.limit}`);
     }
     const readModel = await call.readModel();
-    return readModel.ask('message-overview', { ...body, nowMs: call.services.runtime.now() }, call.access);
+    const overview = await readModel.ask(
+      'message-overview',
+      { ...body, nowMs: call.services.runtime.now() },
+      call.access,
+    );
+    return withExistingReceivers(overview, readModel, call.access);
   },
 });

@@ -1,0 +1,59 @@
+/**
+ * Keeps deleted process instances out of the list of messages. The deletion of an instance removes its messages from the read model
+ * of its own partition, but in a cluster a message may be stored in the read model of another one (ADR 198).
+ */
+import { type ListedMessage, MAX_PAGE_ITEMS, type MessageOverview } from '@grevy/api';
+import type { Access } from '@grevy/protocol';
+import type { SentMessage } from '@grevy/protocol/near-misses';
+import type { ReadModel } from '@grevy/read-model';
+
+/** Leaves out the receivers that no longer exist, and the messages that had no other receiver. */
+export async function withExistingReceivers(
+  overview: MessageOverview,
+  readModel: ReadModel,
+  access: Access,
+): Promise<MessageOverview> {
+  const missed = overview.subscriptions.flatMap(({ nearMisses }) => nearMisses.map(({ message }) => message));
+  const receivers = [...overview.messages, ...missed].flatMap((message) => message.receivers);
+  const existing = await existingInstances(
+    [...new Set(receivers.map((each) => each.processInstanceKey))],
+    readModel,
+    access,
+  );
+  const remaining = <Message extends SentMessage | ListedMessage>(message: Message): readonly Message[] => {
+    const kept = message.receivers.filter(({ processInstanceKey }) => existing.has(processInstanceKey));
+    return kept.length === 0 && message.receivers.length > 0 ? [] : [{ ...message, receivers: kept }];
+  };
+  return {
+    ...overview,
+    messages: overview.messages.flatMap(remaining),
+    subscriptions: overview.subscriptions.map((subscription) => ({
+      ...subscription,
+      nearMisses: subscription.nearMisses.flatMap((miss) =>
+        remaining(miss.message).map((message) => ({ ...miss, message })),
+      ),
+    })),
+  };
+}
+
+async function existingInstances(
+  keys: readonly string[],
+  readModel: ReadModel,
+  access: Access,
+): Promise<ReadonlySet<unknown>> {
+  const existing = new Set<unknown>();
+  for (let first = 0; first < keys.length; first += MAX_PAGE_ITEMS) {
+    const comparison = { operator: '$in', value: keys.slice(first, first + MAX_PAGE_ITEMS) } as const;
+    const { items } = await readModel.search(
+      'process-instances',
+      {
+        filter: { kind: 'field', field: 'processInstanceKey', comparison },
+        sort: [],
+        page: { kind: 'offset', from: 0, limit: MAX_PAGE_ITEMS },
+      },
+      access,
+    );
+    for (const { processInstanceKey } of items) existing.add(processInstanceKey);
+  }
+  return existing;
+}
