@@ -4,7 +4,7 @@ import { createReaderThread } from '@grevy/gateway/reader-thread';
 import { publicReadModel } from '@grevy/read-model';
 import type { EmbeddedOptions, EmbeddedServer } from '../embedded-options.js';
 import { STOP_GRACE_MS } from '../limits.js';
-import { gatewayResourceHistory } from '../read-model/resource-history.js';
+import { gatewayOptionsOf } from './api-options.js';
 import type { Frontend, RunningBackend } from './assemble.js';
 
 export function inProcessFrontend(
@@ -13,9 +13,9 @@ export function inProcessFrontend(
 ): Frontend<RunningBackend, Omit<EmbeddedServer, 'stop'>> {
   let gateway: ReturnType<typeof openGateway> | undefined;
   return {
-    serve({ bus, readModel, state }) {
-      const resourceHistory = gatewayResourceHistory(readModel, bus, () => state.partitions(true));
-      gateway = openGateway({ bus, logger, resourceHistory, createReaderThread, ...settings });
+    serve(backend) {
+      const { readModel } = backend;
+      gateway = openGateway({ ...gatewayOptionsOf(backend), logger, createReaderThread, ...settings });
       return Promise.resolve({ calls: gateway.calls, readModel: readModel && publicReadModel(readModel) });
     },
     async stopServing() {

@@ -2,5 +2,6 @@
 export { brokerReport } from '../broker-report.js';
 export { clusterReadModel } from '../cluster/cluster-read-model.js';
 export { handleRequests } from '../cluster/handle-requests.js';
-export { gatewayResourceHistory } from '../read-model/resource-history.js';
 export { ledPartitions, restServerState } from '../rest-server-state.js';
+export { assemble } from './assemble.js';
+export { portlessFrontend } from './portless-frontend.js';

@@ -8,10 +8,10 @@ import { STOP_GRACE_MS } from '../limits.js';
 import { openManagementPort } from '../management-port.js';
 import { GatewayMetrics, registerGatewayLoad, registerTopology } from '../metrics/gateway-metrics.js';
 import type { StepTimes } from '../metrics/step-times.js';
-import { gatewayResourceHistory } from '../read-model/resource-history.js';
 import type { ScalingClient } from '../scaling/scaling-client.js';
 import type { Server, ServerOptions } from '../server-options.js';
 import { ServerPurge } from '../server-purge.js';
+import { gatewayOptionsOf, restOptionsOf } from './api-options.js';
 import type { Frontend } from './assemble.js';
 import type { RunningServedBackend, ServedBackend } from './served-backend.js';
 
@@ -55,9 +55,10 @@ export class ListeningFrontend implements Frontend<RunningServedBackend, Omit<Se
     const gateway = (this.#gateway = await this.steps.starting('gateway', () =>
       this.#startGateways(backend),
     ));
-    const shared = { gateway: gateway.services, readModel, documents };
     const purge = (this.#purge = new ServerPurge({
-      ...shared,
+      gateway: gateway.services,
+      readModel,
+      documents,
       scaling,
       settings: this.options.broker,
       ledPartitions: () => state.partitions(true),
@@ -65,12 +66,8 @@ export class ListeningFrontend implements Frontend<RunningServedBackend, Omit<Se
     if (rest !== undefined) {
       this.#rest = await this.steps.starting('rest', () =>
         startRestApi({
-          ...rest,
-          ...shared,
-          installationSecret: backend.installationSecret,
+          ...restOptionsOf(backend, rest, gateway.services, gatewayLogger),
           server: { ...state, lastCompletedChangeId: () => purge.lastCompletedChangeId() },
-          runtime: backend.clock,
-          logger: gatewayLogger,
         }),
       );
     }
@@ -106,12 +103,11 @@ export class ListeningFrontend implements Frontend<RunningServedBackend, Omit<Se
 
   async #startGateways(backend: RunningServedBackend): Promise<RunningGateways> {
     const { host, port, gateway, logger, gatewayLogger = logger, loggers } = this.options;
-    const { bus, registry, readModel, state } = backend;
+    const { bus, registry } = backend;
     const { processes = 1, ...settings } = gateway ?? {};
     const observer = new GatewayMetrics(registry);
-    const resourceHistory = gatewayResourceHistory(readModel, bus, () => state.partitions(true));
     const gateways = await startGateways(
-      { bus, host, port, logger: gatewayLogger, observer, resourceHistory, ...settings },
+      { ...gatewayOptionsOf(backend), host, port, logger: gatewayLogger, observer, ...settings },
       processes,
     );
     registerGatewayLoad(registry, gateways.load);

@@ -1,22 +1,15 @@
 /** What a frontend with ports needs of its backend besides the bus: it also has management endpoints and the REST API. */
 import type { managementEndpoints } from '@grevy/operations';
-import type { Runtime } from '@grevy/protocol';
-import type { ReadSecret, ServerState } from '@grevy/rest';
 import type { Registry } from 'prom-client';
-import type { ServerDocuments } from '../documents/server-documents.js';
 import type { RunningGateways } from '../gateways/running-gateways.js';
 import type { ScalingClient } from '../scaling/scaling-client.js';
-import type { Backend, RunningBackend } from './assemble.js';
+import type { RestBackend } from './api-options.js';
+import type { Backend } from './assemble.js';
 
 type ManagedServer = Parameters<typeof managementEndpoints>[0];
 
-export interface RunningServedBackend extends RunningBackend {
-  readonly state: ServerState;
-  readonly documents: ServerDocuments['stores'];
-  readonly installationSecret: ReadSecret;
+export interface RunningServedBackend extends RestBackend {
   readonly scaling: ScalingClient;
-  /** The time as the engine has it. */
-  readonly clock: Runtime;
   /** Where the gateway registers its metrics. */
   readonly registry: Registry;
   /** The management endpoints show the metrics and job streams of these gateways from now on. */

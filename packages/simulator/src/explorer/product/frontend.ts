@@ -1,9 +1,9 @@
 /** The gateway and the REST API of a simulated broker. They are those of a server, without its ports. */
 import { createHash } from 'node:crypto';
-import { gatewayMethods, type Logger, openGateway, type PasswordHashing } from '@grevy/gateway';
+import type { Logger, PasswordHashing } from '@grevy/gateway';
 import type { ReadModel } from '@grevy/read-model';
-import { DocumentStore, type ObjectStorage, openRestApi, type ServerState } from '@grevy/rest';
-import { gatewayResourceHistory } from '@grevy/server/assembly';
+import { DocumentStore, type ObjectStorage, type ServerState } from '@grevy/rest';
+import { assemble, portlessFrontend } from '@grevy/server/assembly';
 import type { StartedBroker } from '../../simulated-brokers.js';
 import type { Request } from '../product.js';
 import { sendGrpc } from './grpc-call.js';
@@ -42,35 +42,29 @@ export async function openFrontend(options: FrontendOptions): Promise<Frontend> 
     process: runtime,
     broker: { bus },
   } = started;
-  const gateway = openGateway({
-    bus,
-    settings: settings.gateway?.settings ?? {},
-    resourceHistory: gatewayResourceHistory(readModel, bus, () => state.partitions(true), runtime),
-    passwords: FAST_HASHING,
-    runtime,
-    logger,
-  });
   const store = new DocumentStore(settings.documents.defaultStoreId, options.documents, runtime);
-  const rest = await openRestApi({
-    ...settings.rest,
-    gateway: gateway.services,
+  const documents = { ...settings.documents, stores: [store] };
+  const running = {
+    bus,
     readModel,
-    documents: { ...settings.documents, stores: [store] },
+    state,
+    documents,
     installationSecret: async () => SESSION_SECRET,
-    server: state,
-    runtime,
-    logger,
-  });
-  const methods = gatewayMethods(gateway.services);
+    clock: runtime,
+  };
+  const gatewayOptions = { settings: settings.gateway?.settings ?? {}, passwords: FAST_HASHING, runtime };
+  const server = await assemble(
+    // The broker has been started with its cluster, and is stopped with it.
+    { start: async () => running, close: () => Promise.resolve() },
+    portlessFrontend(gatewayOptions, settings.rest, logger),
+  );
   return {
     send(request, username) {
       const authorization = username && `Basic ${Buffer.from(`${username}:${username}`).toString('base64')}`;
-      if (request.api === 'grpc') return sendGrpc(methods, request, authorization);
-      return sendRest((connection) => rest.accept(connection), request, authorization);
+      if (request.api === 'grpc') return sendGrpc(server.grpcMethods, request, authorization);
+      return sendRest(server.accept, request, authorization);
     },
-    async close() {
-      await Promise.all([rest.close(0), gateway.close(0)]);
-    },
+    close: () => server.stop(),
   };
 }
 

@@ -1,0 +1,49 @@
+/** Connects the gateway and the REST API to a backend, in the same way for every frontend. */
+import type { GatewayCoreOptions, GatewayServices, Logger } from '@grevy/gateway';
+import type { Runtime } from '@grevy/protocol';
+import type {
+  DocumentStores,
+  ReadSecret,
+  RestApiOptions,
+  RestServerSettings,
+  ServerState,
+} from '@grevy/rest';
+import { gatewayResourceHistory } from '../read-model/resource-history.js';
+import type { RunningBackend } from './assemble.js';
+
+/** What the REST API needs of a backend that has started. */
+export interface RestBackend extends RunningBackend {
+  readonly state: ServerState;
+  readonly documents: DocumentStores;
+  readonly installationSecret: ReadSecret;
+  /** The time as the engine has it. */
+  readonly clock: Runtime;
+}
+
+export function gatewayOptionsOf(
+  { bus, readModel, state }: RunningBackend,
+  runtime?: Runtime,
+): Pick<RunningBackend, 'bus'> & Pick<GatewayCoreOptions, 'resourceHistory'> {
+  return {
+    bus,
+    resourceHistory: gatewayResourceHistory(readModel, bus, () => state.partitions(true), runtime),
+  };
+}
+
+export function restOptionsOf(
+  { readModel, documents, installationSecret, state, clock }: RestBackend,
+  settings: RestServerSettings,
+  gateway: GatewayServices,
+  logger: Logger,
+): RestApiOptions {
+  return {
+    ...settings,
+    gateway,
+    readModel,
+    documents,
+    installationSecret,
+    server: state,
+    runtime: clock,
+    logger,
+  };
+}

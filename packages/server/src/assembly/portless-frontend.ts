@@ -1,0 +1,43 @@
+/** The gRPC methods and the REST API of a server without its ports. The explorer calls them in memory (ADR 190). */
+import type { Duplex } from 'node:stream';
+import {
+  type GatewayCore,
+  type GatewayCoreOptions,
+  gatewayMethods,
+  type GuardedMethod,
+  type Logger,
+  openGateway,
+} from '@grevy/gateway';
+import { openRestApi, type RestApi, type RestServerSettings } from '@grevy/rest';
+import { STOP_GRACE_MS } from '../limits.js';
+import { gatewayOptionsOf, type RestBackend, restOptionsOf } from './api-options.js';
+import type { Frontend } from './assemble.js';
+
+export interface PortlessApis {
+  readonly grpcMethods: readonly GuardedMethod[];
+  /** Serves the REST API over a connection, in HTTP/1.1. */
+  readonly accept: (connection: Duplex) => void;
+}
+
+export function portlessFrontend(
+  options: Omit<GatewayCoreOptions, 'bus' | 'resourceHistory'>,
+  restSettings: RestServerSettings,
+  logger: Logger,
+): Frontend<RestBackend, PortlessApis> {
+  let gateway: GatewayCore | undefined;
+  let rest: Pick<RestApi, 'close'> | undefined;
+  return {
+    async serve(backend) {
+      const { services } = (gateway = openGateway({
+        ...gatewayOptionsOf(backend, options.runtime),
+        logger,
+        ...options,
+      }));
+      const api = (rest = await openRestApi(restOptionsOf(backend, restSettings, services, logger)));
+      return { grpcMethods: gatewayMethods(services), accept: (connection) => api.accept(connection) };
+    },
+    async stopServing() {
+      await Promise.all([rest?.close(STOP_GRACE_MS), gateway?.close(STOP_GRACE_MS)]);
+    },
+  };
+}
