@@ -83,10 +83,10 @@ class Shrinking {
 
   /** @returns whether the changed scenario has become the smallest one */
   async #attempt(change: Partial<Scenario>): Promise<boolean> {
+    if (this.#tried.size >= MAX_SHRINKING_RUNS) return false;
     const scenario = { ...this.smallest.scenario, ...change };
     const text = JSON.stringify(scenario);
-    const isKnown = this.#tried.has(text) || text === JSON.stringify(this.smallest.scenario);
-    if (isKnown || this.#tried.size >= MAX_SHRINKING_RUNS) return false;
+    if (this.#tried.has(text) || text === JSON.stringify(this.smallest.scenario)) return false;
     this.#tried.add(text);
     const exploration = await this.repeat(scenario);
     if (exploration.finding?.rule !== this.smallest.finding?.rule) return false;
