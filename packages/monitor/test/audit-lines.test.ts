@@ -1,21 +1,18 @@
-// The Operations page lists commands and audit entries together, each change once.
+// The Operations page lists commands and audit entries together.
 import { expect, it } from 'vitest';
 import { auditLinesOf } from '../src/operations/audit-lines.js';
 
-const at = (second: number) => new Date(second * 1000).toISOString();
-const command = (position: number, rejectionType: string) => ({
-  ...{ partitionId: 1, position, date: at(position), valueType: 'PROCESS_INSTANCE', intent: 'CANCEL' },
-  ...{ key: '7', processInstanceKey: null, sentBy: { name: 'eve' }, result: 'REJECTED', rejectionType },
-  rejectionReason: 'No.',
+const group = (auditLogKey: string, fields: object = {}) => ({
+  ...{ auditLogKey, command: null, processDefinitionId: null },
+  ...fields,
 });
-const entry = (position: number, fields: object) => ({
-  ...{ auditLogKey: String(2 ** 51 + position), timestamp: at(position), actorId: 'eve', result: 'FAIL' },
-  ...{ entityType: 'PROCESS_INSTANCE', operationType: 'CANCEL', entityKey: '7', entityDescription: 'No.' },
-  ...{ processInstanceKey: null, processDefinitionId: null, tenantId: '<default>', relatedEntityKey: null },
+const entry = (auditLogKey: string, fields: object) => ({
+  ...{ auditLogKey, actorId: 'eve', result: 'FAIL', entityDescription: 'No.' },
+  ...{ processInstanceKey: null, tenantId: '<default>', relatedEntityKey: null },
   ...fields,
 });
 
-it('names each change in plain words, and counts repeated refusals', () => {
+it('names each change in plain words, with its process or tenant', () => {
   const joining = {
     ...{ category: 'ADMIN', entityType: 'ROLE', operationType: 'ASSIGN', entityKey: 'admin' },
     ...{ relatedEntityType: 'USER', relatedEntityKey: 'eve' },
@@ -24,15 +21,17 @@ it('names each change in plain words, and counts repeated refusals', () => {
     ...{ entityType: 'VARIABLE', operationType: 'UPDATE', entityKey: 'rate', result: 'SUCCESS' },
     ...{ entityDescription: 'Cluster variable: rate', tenantId: 'red' },
   };
-  const lines = auditLinesOf({
-    commands: [command(2, 'FORBIDDEN'), command(1, 'NOT_FOUND')],
-    entries: [[entry(6, joining), entry(5, joining), entry(3, {}), entry(1, {})], [entry(4, variable)]],
-    processNames: new Map(),
-  });
-  expect(lines.map(({ change, count, place, reason }) => [change, count, place, reason])).toEqual([
-    ['Add user eve to role admin', 2, undefined, 'No.'],
-    ['Update cluster variable rate', 1, 'Tenant red', ''],
-    ['Cancel process instance 7', 1, undefined, 'No.'],
-    ['Cancel instance', 1, undefined, 'No.'],
+  const command = { valueType: 'PROCESS_INSTANCE', intent: 'CANCEL', sentBy: null, rejectionReason: 'No.' };
+
+  const lines = auditLinesOf(
+    [group('3'), group('2'), group('1', { command, processDefinitionId: 'order' })],
+    [entry('2', variable), entry('3', joining)],
+    new Map([['order', 'Order']]),
+  );
+
+  expect(lines.map(({ change, place, reason }) => [change, place, reason])).toEqual([
+    ['Add user eve to role admin', undefined, 'No.'],
+    ['Update cluster variable rate', 'Tenant red', ''],
+    ['Cancel instance', 'Order', 'No.'],
   ]);
 });

@@ -92,3 +92,4 @@ export { clusterVariableId } from './entities/cluster-variables.js';
 export { constantFields, permissionToRead } from './entities/entities.js';
 export { seesEveryProcess } from './search/permissions.js';
 export { maskedDocument } from './masking/masked-document.js';
+export { canReach } from './merging/change-groups.js';

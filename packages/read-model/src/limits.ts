@@ -205,3 +205,9 @@ export const MAX_CACHED_LISTS_LENGTH = 8 * 1024 * 1024;
 
 /** Rows of a damaged file that are read at once. After an error the number is halved, down to the single row that fails. */
 export const SALVAGED_ROWS_PER_READ = 256;
+
+/** Changes that one shard reads to count the groups of the audit log. A group that goes on beyond them is reported as incomplete. */
+export const MAX_GROUPED_CHANGES = 50_000;
+
+/** Rows that are read at once for those groups. */
+export const GROUPED_CHANGES_PER_READ = 1_000;

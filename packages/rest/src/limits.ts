@@ -162,3 +162,6 @@ export const MAX_TOOL_WAITING_REASONS = 100;
 
 /** Files that an MCP tool checks at once. */
 export const MAX_CHECKED_FILES = 100;
+
+/** Keys of process instances that one group of the audit log lists; its count covers all of them. */
+export const MAX_INSTANCE_KEYS_OF_GROUP = 100;

@@ -89,3 +89,8 @@ export function timeZoneText(at = new Date()): string {
   const { timeZone } = new Intl.DateTimeFormat().resolvedOptions();
   return timeZone === 'UTC' ? timeZone : `${timeZone} (${utcOffsetText(at)})`;
 }
+
+/** As a field of the type `datetime-local` has it. */
+export function fieldValueOf(date: Date): string {
+  return new Date(date.getTime() - date.getTimezoneOffset() * 60_000).toISOString().slice(0, 16);
+}

@@ -1,30 +1,37 @@
 /** The audit log on the Operations page: who has changed what, or has tried to. */
-import type { AuditLog, CommandLogEntry, Items, ProcessInstance, SearchPage } from '@grevy/api';
+import type { AuditGroup, AuditGroups, AuditLog, ProcessDefinition, SearchPage } from '@grevy/api';
 import { useState } from 'preact/hooks';
-import { toInstance, toInstances } from '../address.js';
+import { toInstance, toInstances, toProcess } from '../address.js';
 import { counted, numberText } from '../format/numbers.js';
+import { formatRejection } from '../format/rejections.js';
 import { State } from '../parts/icon.js';
 import { Key } from '../parts/key.js';
 import { Time } from '../parts/time.js';
 import { get, post } from '../server/request.js';
-import { anyChange, useQuery } from '../server/use-query.js';
-import { type AuditLine, auditLinesOf, type AuditSources, ENTRY_FILTERS } from './audit-lines.js';
+import { anyChange, useNewDefinitions, useQuery } from '../server/use-query.js';
+import { AuditFilter, useAuditFilter } from './audit-filter.js';
+import { type AuditLine, auditLinesOf } from './audit-lines.js';
 
 const SHOWN_ENTRIES = 100;
 /** "Show earlier ones" multiplies the limit by this. */
 const MORE = 5;
+const MAX_SHOWN_ENTRIES = 2_500;
+const MAX_PROCESSES = 1_000;
 
 export function AuditLogSection() {
   const [limit, setLimit] = useState(SHOWN_ENTRIES);
-  const sources = useQuery(`audit log ${limit}`, (signal) => latestSources(limit, signal), anyChange).value;
-  const lines = sources === undefined ? [] : auditLinesOf(sources);
-  const hasMore =
-    sources !== undefined && [sources.commands, ...sources.entries].some(({ length }) => length === limit);
+  const filter = useAuditFilter();
+  const processNames = useProcessNames();
+  const parameters = new URLSearchParams([...filter, ['limit', String(limit)]]).toString();
+  const { value, rejection } = useQuery(parameters, (signal) => latestChanges(parameters, signal), anyChange);
+  const lines = value === undefined ? [] : auditLinesOf(value.groups, value.entries, processNames);
+  const actors = [...new Set(lines.flatMap(({ actor }) => actor ?? []))];
   // Where nobody signs in, nobody is known.
-  const hasPeople = lines.some(({ actor }) => actor !== undefined);
+  const hasPeople = actors.length > 0;
   return (
     <section>
       <h2>Audit log</h2>
+      <AuditFilter filter={filter} actors={actors} processNames={processNames} />
       <table class="list log">
         <thead>
           <tr>
@@ -37,50 +44,65 @@ export function AuditLogSection() {
         </thead>
         <tbody>
           {lines.map((line) => (
-            <Line key={line.id} line={line} hasPeople={hasPeople} />
+            <Line key={line.group.auditLogKey} line={line} hasPeople={hasPeople} />
           ))}
         </tbody>
       </table>
-      {hasMore && (
+      {value?.hasMore === true && (
         <p class="nothing">
-          <button type="button" class="link" onClick={() => setLimit(limit * MORE)}>
-            Show earlier ones
-          </button>
+          {limit < MAX_SHOWN_ENTRIES ? (
+            <button type="button" class="link" onClick={() => setLimit(limit * MORE)}>
+              Show earlier ones
+            </button>
+          ) : (
+            'To see earlier ones, set a time in the filter.'
+          )}
         </p>
       )}
-      {sources !== undefined && lines.length === 0 && <p class="nothing">There is no entry to show.</p>}
+      {rejection !== undefined && <p class="nothing red">{formatRejection(rejection)}</p>}
+      {value !== undefined && lines.length === 0 && (
+        <p class="nothing">
+          {filter.size > 0 ? 'No entry matches the filter.' : 'There is no entry to show.'}
+        </p>
+      )}
     </section>
   );
 }
 
 function Line({ line, hasPeople }: { line: AuditLine; hasPeople: boolean }) {
-  const { processInstanceKeys, count, place, key, result, reason } = line;
-  const [processInstanceKey] = processInstanceKeys;
-  const isOne = processInstanceKeys.length === 1;
-  const to =
-    processInstanceKey === undefined
-      ? undefined
-      : isOne
-        ? toInstance(processInstanceKey)
-        : toInstances(`state:any key:${processInstanceKeys.join(',')}`);
+  const { group, place, key, result, reason } = line;
+  const {
+    count,
+    processInstanceCount,
+    processInstanceKeys: [processInstanceKey],
+  } = group;
+  const isOne = processInstanceCount === 1;
+  const atLeast = group.isIncomplete ? 'at least ' : '';
+  const to = linkOf(group);
   const isRefused = result === 'REJECTED';
   return (
     <tr data-row tabIndex={-1} {...(to !== undefined && { 'data-open': to })}>
       <td class="num">
-        <Time date={line.date} />
+        <Time date={group.date} />
       </td>
       {hasPeople && <td>{line.actor}</td>}
       <td class="c-what">
         <span class="change" title={line.change}>
           {line.change}
         </span>
-        {count > 1 && <span class="soft num"> {numberText(count)} times</span>}
+        {count > 1 && (
+          <span class="soft num">
+            {' '}
+            {atLeast}
+            {numberText(count)} times
+          </span>
+        )}
       </td>
       <td class="wide-only">
         {to !== undefined && processInstanceKey !== undefined ? (
           <a href={to}>
             {place}{' '}
-            {isOne ? <Key value={processInstanceKey} /> : counted(processInstanceKeys.length, 'instance')}
+            {isOne ? <Key value={processInstanceKey} /> : atLeast + counted(processInstanceCount, 'instance')}
           </a>
         ) : key === null ? (
           place
@@ -96,24 +118,43 @@ function Line({ line, hasPeople }: { line: AuditLine; hasPeople: boolean }) {
   );
 }
 
-async function latestSources(limit: number, signal: AbortSignal): Promise<AuditSources> {
-  const search = async (filter: object) =>
-    (await post<SearchPage<AuditLog>>('/audit-logs/search', { filter, page: { limit } }, signal)).items;
-  const [{ items: commands }, entries] = await Promise.all([
-    get<Items<CommandLogEntry>>(`/grevy/commands?limit=${limit}`, signal),
-    Promise.all(ENTRY_FILTERS.map(search)),
-  ]);
-  const keys = new Set(commands.flatMap(({ processInstanceKey }) => processInstanceKey ?? []));
-  if (keys.size === 0) return { commands, entries, processNames: new Map() };
-  const filter = { processInstanceKey: { $in: [...keys] } };
-  const { items: instances } = await post<SearchPage<ProcessInstance>>(
-    '/process-instances/search',
-    { filter, page: { limit } },
-    signal,
+/** More instances than a group lists are found on the page of their process. */
+function linkOf({
+  processDefinitionId,
+  processInstanceCount,
+  processInstanceKeys: keys,
+}: AuditGroup): string | undefined {
+  const [first] = keys;
+  if (first === undefined) return undefined;
+  if (processInstanceCount === 1) return toInstance(first);
+  return keys.length < processInstanceCount && processDefinitionId !== null
+    ? toProcess(processDefinitionId, 'state:any')
+    : toInstances(`state:any key:${keys.join(',')}`);
+}
+
+/** The groups, and the entries of the API's audit log that describe those without a command. */
+async function latestChanges(parameters: string, signal: AbortSignal) {
+  const { items: groups, hasMore } = await get<AuditGroups>(`/grevy/audit-groups?${parameters}`, signal);
+  const keys = groups.filter(({ command }) => command === null).map(({ auditLogKey }) => auditLogKey);
+  if (keys.length === 0) return { groups, entries: [], hasMore };
+  const request = { filter: { auditLogKey: { $in: keys } }, page: { limit: keys.length } };
+  const { items: entries } = await post<SearchPage<AuditLog>>('/audit-logs/search', request, signal);
+  return { groups, entries, hasMore };
+}
+
+/** By process id, in the order of the names. */
+function useProcessNames(): ReadonlyMap<string, string> {
+  const { concerns, list } = useNewDefinitions();
+  const request = {
+    filter: { isLatestVersion: true },
+    sort: [{ field: 'name' }],
+    page: { limit: MAX_PROCESSES },
+  };
+  const { value } = useQuery(
+    'processes',
+    async (signal) =>
+      list(await post<SearchPage<ProcessDefinition>>('/process-definitions/search', request, signal)),
+    concerns,
   );
-  const processNames = instances.map(
-    ({ processInstanceKey, processDefinitionName, processDefinitionId }) =>
-      [processInstanceKey, processDefinitionName ?? processDefinitionId] as const,
-  );
-  return { commands, entries, processNames: new Map(processNames) };
+  return new Map(value?.items.map(({ processDefinitionId: id, name }) => [id, name ?? id]));
 }

@@ -1,4 +1,5 @@
 /** Dates as people say them, in their language and time zone. */
+import { fieldValueOf } from '../format/times.js';
 import { localeOfPage } from '../texts/texts.js';
 
 const DAY_MS = 24 * 3_600_000;
@@ -34,11 +35,6 @@ export function formatDate(date: string): string {
 
 export function isAhead(date: string | null): date is string {
   return date !== null && Date.parse(date) > Date.now();
-}
-
-/** As a field of the type `datetime-local` has it. */
-export function fieldValueOf(date: Date): string {
-  return new Date(date.getTime() - date.getTimezoneOffset() * 60_000).toISOString().slice(0, 16);
 }
 
 export function morningIn(days: number): string {

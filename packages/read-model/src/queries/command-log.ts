@@ -6,7 +6,8 @@ import { COMMAND_RESULTS } from '../storage/states.js';
 import { ACTOR_COLUMNS, actorOf, JOIN_ACTOR } from './actor.js';
 import { hasNoValues, maskEachEntry, type QueryDefinition, type QueryShards } from './query-definition.js';
 import { dateOf, keyOf, keyTextOf } from './result-rows.js';
-import type { Database, SqlValue } from '../storage/sqlite.js';
+import type { Condition } from '../search/field.js';
+import type { Database, SqlRow, SqlValue } from '../storage/sqlite.js';
 import { permissionCondition, READ_INSTANCES } from '../search/permissions.js';
 import { ofInstance, PROCESS_ID } from '../entities/sources.js';
 
@@ -44,12 +45,7 @@ export function commandLog(
   { processInstanceKey, before, limit }: CommandLogQuery,
   access: Access,
 ): readonly CommandLogEntry[] {
-  // A command without an instance is shown only to those who may read every process.
-  const permitted = permissionCondition(
-    database,
-    { name: READ_INSTANCES, resourceId: ofInstance(PROCESS_ID) },
-    access,
-  );
+  const permitted = readableCommands(database, access);
   const conditions = [permitted.sql];
   const parameters: SqlValue[] = [...permitted.parameters];
   if (processInstanceKey !== undefined) {
@@ -85,19 +81,37 @@ export function commandLog(
         Number(other['position']) - Number(one['position']),
     )
     .slice(0, limit)
-    .map((row) => ({
-      partitionId: Number(row['partition']),
-      position: Number(row['position']),
-      date: dateOf(row['sentMs']) ?? '',
-      valueType: String(row['valueType']),
-      intent: String(row['intent']),
-      key: keyTextOf(row['target']),
-      processInstanceKey: keyTextOf(row['instance']),
-      sentBy: actorOf(row),
-      result: COMMAND_RESULTS[Number(row['result'])] ?? 'PENDING',
-      rejectionType: textOf(row['rejectionType']),
-      rejectionReason: textOf(row['rejectionReason']),
-    }));
+    .map(entryOf);
+}
+
+/** A command without an instance is shown only to those who may read every process. */
+export function readableCommands(database: Database, access: Access): Condition {
+  return permissionCondition(database, { name: READ_INSTANCES, resourceId: ofInstance(PROCESS_ID) }, access);
+}
+
+export function commandAt(database: Database, partitionId: number, position: number): CommandLogEntry | null {
+  const row = database
+    .prepare(
+      `SELECT commands.*, ${ACTOR_COLUMNS} FROM commands ${JOIN_ACTOR} WHERE partition = ? AND position = ?`,
+    )
+    .get(partitionId, position);
+  return row === undefined ? null : entryOf(row);
+}
+
+function entryOf(row: SqlRow): CommandLogEntry {
+  return {
+    partitionId: Number(row['partition']),
+    position: Number(row['position']),
+    date: dateOf(row['sentMs']) ?? '',
+    valueType: String(row['valueType']),
+    intent: String(row['intent']),
+    key: keyTextOf(row['target']),
+    processInstanceKey: keyTextOf(row['instance']),
+    sentBy: actorOf(row),
+    result: COMMAND_RESULTS[Number(row['result'])] ?? 'PENDING',
+    rejectionType: textOf(row['rejectionType']),
+    rejectionReason: textOf(row['rejectionReason']),
+  };
 }
 
 /** When the command at a place was sent; undefined if there is none. */

@@ -23,6 +23,7 @@ import type {
 import type { MessageOverviewQuery } from '../messages/message-overview.js';
 import type { Candidates, CandidatesQuery } from '../messages/near-miss-candidates.js';
 import type { CallHierarchyEntry, CallHierarchyQuery } from './call-hierarchy.js';
+import type { AuditGroups, AuditGroupsQuery } from './audit-groups.js';
 import type { CommandLogQuery, CommandPlace } from './command-log.js';
 import type { DefinitionResource, DefinitionResourceQuery } from './definition-resource.js';
 import type { DefinitionStatistics, DefinitionStatisticsQuery } from './definition-statistics.js';
@@ -62,6 +63,7 @@ interface QueryType<Input, Result> {
 
 /** A result is undefined when there is no such thing, or the caller has no access to it. */
 export interface Queries {
+  readonly 'audit-groups': QueryType<AuditGroupsQuery, AuditGroups>;
   readonly 'call-hierarchy': QueryType<CallHierarchyQuery, readonly CallHierarchyEntry[] | undefined>;
   readonly 'command-date': QueryType<CommandPlace, string | undefined>;
   readonly 'command-log': QueryType<CommandLogQuery, readonly CommandLogEntry[]>;

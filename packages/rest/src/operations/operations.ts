@@ -22,6 +22,7 @@ import { LIVE_OPERATIONS } from './grevy/live.js';
 import { MESSAGE_OVERVIEW_OPERATION } from './grevy/messages.js';
 import { MIGRATION_OPERATIONS } from './grevy/migration.js';
 import { BATCH_COUNT_OPERATIONS } from './grevy/batch-counts.js';
+import { AUDIT_GROUP_OPERATIONS } from './grevy/audit-groups.js';
 import { INCIDENT_JOB_AND_COMMAND_OPERATIONS } from './grevy/incidents-jobs-commands.js';
 import { TIMER_OPERATIONS } from './grevy/timers.js';
 import { AUTHORIZATION_OPERATIONS } from './identity/authorizations.js';
@@ -83,6 +84,7 @@ const SINGLE: readonly Operation[] = [
   ...DEFINITION_OPERATIONS,
   ...PERFORMANCE_OPERATIONS,
   ...INCIDENT_JOB_AND_COMMAND_OPERATIONS,
+  ...AUDIT_GROUP_OPERATIONS,
   ...BATCH_COUNT_OPERATIONS,
 ];
 

@@ -176,7 +176,7 @@ describe.each(Object.entries(UNPERMITTED))('a caller with %s', WALK, (_, headers
 describe('a caller with just the permission that is named', WALK, () => {
   it('reads what an administrator reads', async () => {
     // Commands without an instance, such as deployments, are shown only to those who may read every process.
-    const reads = READS.filter(({ path }) => path !== '/grevy/commands');
+    const reads = READS.filter(({ path }) => path !== '/grevy/commands' && path !== '/grevy/audit-groups');
     // Waiting times grow between two requests.
     const withoutDurations = (each) => ({ ...each, text: each.text.replace(/(?<=Ms":)\d+/g, '0') });
     for (const operation of reads) {

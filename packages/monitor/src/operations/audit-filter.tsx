@@ -1,0 +1,95 @@
+/** The filter of the audit log by user, time and process. The address holds it, so that the view can be shared. */
+import { useLayoutEffect, useRef } from 'preact/hooks';
+import { setQuery, useAddress } from '../address.js';
+import { fieldValueOf } from '../format/times.js';
+
+const FIELDS = ['actorId', 'processDefinitionId', 'from', 'to'] as const;
+
+/** The parameters of `/grevy/audit-groups` that the address sets. */
+export function useAuditFilter(): URLSearchParams {
+  const { query } = useAddress();
+  return new URLSearchParams([...query].filter(([name]) => FIELDS.some((field) => field === name)));
+}
+
+interface AuditFilterProps {
+  readonly filter: URLSearchParams;
+  /** Suggestions; any other name may be typed. */
+  readonly actors: readonly string[];
+  /** By process id. */
+  readonly processNames: ReadonlyMap<string, string>;
+}
+
+export function AuditFilter({ filter, actors, processNames }: AuditFilterProps) {
+  const processId = filter.get('processDefinitionId') ?? '';
+  const processes = new Map([['', 'All processes'], ...processNames]);
+  if (!processes.has(processId)) processes.set(processId, processId);
+  return (
+    <div class="audit-filter" role="search" aria-label="Filter of the audit log">
+      <label class="check">
+        <span>User</span>
+        <input
+          type="search"
+          list="audit-actors"
+          placeholder="Anyone"
+          autocapitalize="none"
+          key={filter.get('actorId')}
+          defaultValue={filter.get('actorId') ?? ''}
+          onChange={({ currentTarget }) => setQuery({ actorId: currentTarget.value.trim() })}
+        />
+        <datalist id="audit-actors">
+          {actors.map((actor) => (
+            <option key={actor} value={actor} />
+          ))}
+        </datalist>
+      </label>
+      <label class="check">
+        <span>Process</span>
+        <select
+          aria-label="Process"
+          value={processId}
+          onChange={({ currentTarget }) => setQuery({ processDefinitionId: currentTarget.value })}
+        >
+          {[...processes].map(([id, name]) => (
+            <option key={id} value={id}>
+              {name}
+            </option>
+          ))}
+        </select>
+      </label>
+      <TimeLimit label="From" name="from" filter={filter} />
+      <TimeLimit label="To" name="to" filter={filter} />
+      {filter.size > 0 && (
+        <button
+          type="button"
+          class="link"
+          onClick={() => setQuery(Object.fromEntries(FIELDS.map((name) => [name, ''])))}
+        >
+          Clear
+        </button>
+      )}
+    </div>
+  );
+}
+
+/** The address has the time in UTC, and the input shows it in the browser's time zone. */
+function TimeLimit({ label, name, filter }: { label: string; name: 'from' | 'to'; filter: URLSearchParams }) {
+  const ms = Date.parse(filter.get(name) ?? '');
+  const set = (local: string) => setQuery({ [name]: local === '' ? '' : new Date(local).toISOString() });
+  const ref = useRef<HTMLInputElement>(null);
+  // A value that is set on every render would wipe a half-typed date whenever the log changes.
+  const shown = Number.isNaN(ms) ? '' : fieldValueOf(new Date(ms));
+  useLayoutEffect(() => {
+    if (ref.current !== null && ref.current.value !== shown) ref.current.value = shown;
+  }, [shown]);
+  return (
+    <label class="check">
+      <span>{label}</span>
+      <input
+        ref={ref}
+        type="datetime-local"
+        max="9999-12-31T23:59"
+        onChange={({ currentTarget }) => set(currentTarget.value)}
+      />
+    </label>
+  );
+}

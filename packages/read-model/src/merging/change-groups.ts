@@ -1,0 +1,69 @@
+/** Joins equal changes that follow one another closely, such as the commands that one operation sends to many instances. */
+import type { Key } from '@grevy/protocol';
+
+/** After a longer pause, an equal change begins a new group. */
+const MAX_PAUSE_MS = 10_000;
+
+export interface ChangeGroup {
+  /** The same for changes that belong together. */
+  readonly likeness: string;
+  /** The key that the newest change has in the audit log. */
+  readonly key: Key;
+  readonly processDefinitionId: string | null;
+  readonly newestMs: number;
+  readonly oldestMs: number;
+  readonly count: number;
+  readonly instanceKeys: readonly Key[];
+}
+
+interface GrowingGroup {
+  readonly newest: ChangeGroup;
+  oldestMs: number;
+  count: number;
+  readonly instanceKeys: Set<Key>;
+}
+
+export class ChangeGroups {
+  readonly #groups: GrowingGroup[] = [];
+  /** An operation sends several commands to each instance, so equal ones need not be neighbours. */
+  readonly #oldestByLikeness = new Map<string, GrowingGroup>();
+  /** How many of the first groups are known to be complete. */
+  #completeCount = 0;
+
+  /** Takes single changes, or the groups of several shards, the newest first. */
+  add(part: ChangeGroup): void {
+    let group = this.#oldestByLikeness.get(part.likeness);
+    if (group === undefined || !canReach(group, part.newestMs)) {
+      group = { newest: part, oldestMs: part.oldestMs, count: 0, instanceKeys: new Set() };
+      this.#groups.push(group);
+      this.#oldestByLikeness.set(part.likeness, group);
+    }
+    group.count += part.count;
+    group.oldestMs = Math.min(group.oldestMs, part.oldestMs);
+    for (const key of part.instanceKeys) group.instanceKeys.add(key);
+  }
+
+  /** Whether the first `count` groups exist, and no change from `nextMs` backwards can join one of them. */
+  hasComplete(count: number, nextMs: number): boolean {
+    for (; this.#completeCount < count; this.#completeCount += 1) {
+      const group = this.#groups[this.#completeCount];
+      if (group === undefined || canReach(group, nextMs)) return false;
+    }
+    return true;
+  }
+
+  /** The newest first. */
+  all(): readonly ChangeGroup[] {
+    return this.#groups.map(({ newest, oldestMs, count, instanceKeys }) => ({
+      ...newest,
+      oldestMs,
+      count,
+      instanceKeys: [...instanceKeys],
+    }));
+  }
+}
+
+/** Whether an equal change at that time would belong to the group. */
+export function canReach({ oldestMs }: Pick<ChangeGroup, 'oldestMs'>, earlierMs: number): boolean {
+  return oldestMs - earlierMs <= MAX_PAUSE_MS;
+}

@@ -1,0 +1,213 @@
+/** What people have changed or tried to change, with equal changes counted as one group; the newest first. */
+import type { CommandLogEntry } from '@grevy/api';
+import { type Access, AUDITED_ENTITIES, AUDITED_IDENTITIES, type Key } from '@grevy/protocol';
+import { AUDIT_LOGS } from '../entities/audit-logs.js';
+import { ofDefinition, ofInstance, PROCESS_ID } from '../entities/sources.js';
+import { GROUPED_CHANGES_PER_READ, MAX_GROUPED_CHANGES } from '../limits.js';
+import { ChangeGroups, type ChangeGroup } from '../merging/change-groups.js';
+import { valueOf, type Condition } from '../search/field.js';
+import { permissionCondition } from '../search/permissions.js';
+import { ALWAYS, join } from '../search/sql-conditions.js';
+import { tenantCondition } from '../search/tenants.js';
+import { KEYS_PER_PARTITION } from '../storage/column-values.js';
+import type { Database, SqlRow, SqlValue } from '../storage/sqlite.js';
+import { AuditResult } from '../storage/states.js';
+import { commandAt, readableCommands } from './command-log.js';
+import type { QueryDefinition } from './query-definition.js';
+
+export interface AuditGroupsQuery {
+  /** Commands for instances and resources; failures that are not among those commands; changes of identity data and settings. */
+  readonly source: 'commands' | 'failures' | 'administration';
+  readonly actorId: string | undefined;
+  readonly processDefinitionId: string | undefined;
+  readonly from: string | undefined;
+  readonly to: string | undefined;
+  readonly limit: number;
+}
+
+export interface AuditGroup extends ChangeGroup {
+  /** The newest change, if the group consists of commands. */
+  readonly command: CommandLogEntry | null;
+}
+
+export interface AuditGroups {
+  /** May be more than the limit. Only those within the limit have their command. */
+  readonly groups: readonly AuditGroup[];
+  /** The time of the newest change that was not read; null if all were read. */
+  readonly unreadMs: number | null;
+}
+
+/** The rows of a source. All members but `table` and `condition` are SQL expressions. */
+interface ChangeRows {
+  readonly table: string;
+  readonly condition: Condition;
+  readonly time: string;
+  /** The rest of the table's index by time. */
+  readonly order: readonly string[];
+  readonly key: string;
+  readonly process: string;
+  readonly likeness: string;
+  readonly reason: string;
+}
+
+const ADMINISTERED = [...AUDITED_IDENTITIES, 'RESOURCE', 'VARIABLE'] as const;
+const IS_ADMINISTRATION = `result = ${AuditResult.SUCCESS} AND coalesce(instance, resource, deployment) IS NULL
+  AND entityType IN (${ADMINISTERED.map((type) => AUDITED_ENTITIES.indexOf(type)).join(', ')})`;
+
+export const AUDIT_GROUPS: QueryDefinition<AuditGroupsQuery, AuditGroups> = {
+  permission: 'of-each-kind',
+  run: auditGroups,
+  merge: async (query, shards) => mergeAuditGroups(await shards.askAll(query)),
+  mask: async (result, _query, masking) => {
+    const commands = result.groups.map(({ command }) => command);
+    const masked = await masking.ofEach(commands, (command) => command?.processInstanceKey ?? null);
+    return {
+      ...result,
+      groups: result.groups.map((group, index) => ({ ...group, command: masked[index] ?? null })),
+    };
+  },
+};
+
+/** Reads until the newest groups are complete. A stream of equal changes may never pause, so the rows are limited too. */
+function auditGroups(database: Database, query: AuditGroupsQuery, access: Access): AuditGroups {
+  const { source, limit } = query;
+  const rows = source === 'commands' ? commandRows(database, access) : entryRows(database, source, access);
+  const groups = new ChangeGroups();
+  let unreadMs: number | null = null;
+  let readCount = 0;
+  for (const change of newestFirst(database, rows, query, access)) {
+    if (readCount === MAX_GROUPED_CHANGES || groups.hasComplete(limit, change.newestMs)) {
+      unreadMs = change.newestMs;
+      break;
+    }
+    groups.add(change);
+    readCount += 1;
+  }
+  const commandOf = ({ key }: ChangeGroup) =>
+    source === 'commands'
+      ? commandAt(database, Math.floor(key / KEYS_PER_PARTITION), key % KEYS_PER_PARTITION)
+      : null;
+  // The groups beyond the limit stay, because they may continue a group of another shard.
+  const found = groups
+    .all()
+    .map((group, index) => ({ ...group, command: index < limit ? commandOf(group) : null }));
+  return { groups: found, unreadMs };
+}
+
+function mergeAuditGroups(results: readonly AuditGroups[]): AuditGroups {
+  const parts = results
+    .flatMap(({ groups }) => groups)
+    .sort((one, other) => other.newestMs - one.newestMs || other.key - one.key);
+  const groups = new ChangeGroups();
+  for (const part of parts) groups.add(part);
+  const commands = new Map(parts.map(({ key, command }) => [key, command]));
+  const unread = results.flatMap(({ unreadMs }) => unreadMs ?? []);
+  const unreadMs = unread.length === 0 ? null : Math.max(...unread);
+  return {
+    groups: groups.all().map((group) => ({ ...group, command: commands.get(group.key) ?? null })),
+    unreadMs,
+  };
+}
+
+/** A refused command is listed by its entry in the audit log. */
+function listedCommands(database: Database, access: Access): Condition {
+  return join([readableCommands(database, access), sql("rejectionType IS NOT 'FORBIDDEN'")], 'AND');
+}
+
+function commandRows(database: Database, access: Access): ChangeRows {
+  return {
+    table: 'commands',
+    condition: listedCommands(database, access),
+    time: 'sentMs',
+    order: ['partition', 'position'],
+    key: `partition * ${KEYS_PER_PARTITION} + position`,
+    process: valueOf(ofInstance(PROCESS_ID), 'commands'),
+    likeness: "json_array(valueType, intent, result, tenantId, iif(instance IS NULL, target, 'instance'))",
+    reason: 'rejectionReason',
+  };
+}
+
+function entryRows(database: Database, source: 'failures' | 'administration', access: Access): ChangeRows {
+  const listed = listedCommands(database, access);
+  const isFailure = sql(
+    `result = ${AuditResult.FAIL} AND NOT EXISTS (
+      SELECT 1 FROM commands WHERE partition = auditLog.key / ${KEYS_PER_PARTITION}
+      AND position = auditLog.key % ${KEYS_PER_PARTITION} AND ${listed.sql})`,
+    ...listed.parameters,
+  );
+  const ofSource = source === 'failures' ? isFailure : sql(IS_ADMINISTRATION);
+  return {
+    table: 'auditLog',
+    condition: join([permissionCondition(database, AUDIT_LOGS.permission, access), ofSource], 'AND'),
+    time: 'timestampMs',
+    order: ['key'],
+    key: 'key',
+    process: valueOf(ofDefinition('definition', PROCESS_ID), 'auditLog'),
+    likeness:
+      'json_array(entityType, operationType, entityKey, assignee, assigneeType, tenantId, description)',
+    reason: "''",
+  };
+}
+
+function* newestFirst(
+  database: Database,
+  rows: ChangeRows,
+  query: AuditGroupsQuery,
+  access: Access,
+): Generator<ChangeGroup, void, undefined> {
+  const { table, time, order, key, process, likeness, reason } = rows;
+  const columns = [time, ...order];
+  const visible = [rows.condition, tenantCondition(database, 'tenantId', access), filterOf(rows, query)];
+  let isEarlier = ALWAYS;
+  for (;;) {
+    const condition = join([...visible, isEarlier], 'AND');
+    const page = database
+      .prepare(
+        `SELECT ${columns.join(', ')}, ${key} AS changeKey, instance, ${process} AS process, ${likeness} AS likeness,
+         ${reason} AS reason, (SELECT kind || name FROM actors WHERE actors.id = actor) AS actorName
+         FROM ${table} WHERE ${condition.sql} ORDER BY ${columns.join(' DESC, ')} DESC LIMIT ${GROUPED_CHANGES_PER_READ}`,
+      )
+      .all(...condition.parameters);
+    yield* page.map((row) => changeOf(row, Number(row[time])));
+    const last = page[GROUPED_CHANGES_PER_READ - 1];
+    if (last === undefined) return;
+    isEarlier = sql(
+      `(${columns.join(', ')}) < (${columns.map(() => '?').join(', ')})`,
+      ...columns.map((column) => last[column] ?? null),
+    );
+  }
+}
+
+function filterOf({ time, process }: ChangeRows, query: AuditGroupsQuery): Condition {
+  const { actorId, processDefinitionId, from, to } = query;
+  return join(
+    [
+      actorId === undefined ? ALWAYS : sql('actor IN (SELECT id FROM actors WHERE name = ?)', actorId),
+      processDefinitionId === undefined ? ALWAYS : sql(`${process} = ?`, processDefinitionId),
+      from === undefined ? ALWAYS : sql(`${time} >= ?`, Date.parse(from)),
+      to === undefined ? ALWAYS : sql(`${time} < ?`, Date.parse(to)),
+    ],
+    'AND',
+  );
+}
+
+function changeOf(
+  { changeKey, instance, process, likeness, reason, actorName }: SqlRow,
+  ms: number,
+): ChangeGroup {
+  // The reason of a rejection names the key of its instance.
+  const reasonWithoutKeys = String(reason).replaceAll(/\d+/g, '');
+  return {
+    likeness: JSON.stringify([likeness, actorName, process, reasonWithoutKeys]),
+    key: Number(changeKey) as Key,
+    processDefinitionId: typeof process === 'string' ? process : null,
+    newestMs: ms,
+    oldestMs: ms,
+    count: 1,
+    instanceKeys: typeof instance === 'number' ? [instance as Key] : [],
+  };
+}
+
+function sql(text: string, ...parameters: readonly SqlValue[]): Condition {
+  return { sql: text, parameters };
+}

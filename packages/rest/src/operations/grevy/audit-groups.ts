@@ -1,0 +1,60 @@
+/** The audit log as the monitor shows it: commands, failures and administration together, with equal changes counted. */
+import { auditGroups, date, optional, pageLimit, text, type AuditGroup } from '@grevy/api';
+import { keyToText } from '@grevy/protocol';
+import { canReach, type Queries } from '@grevy/read-model';
+import { MAX_INSTANCE_KEYS_OF_GROUP } from '../../limits.js';
+import { operation } from '../../operation.js';
+import { READS_INSTANCES } from '../../permissions.js';
+import { ok } from '../../response.js';
+
+/** Each source has the limit to itself, so that many refusals do not push out the other changes. */
+const SOURCES = ['commands', 'failures', 'administration'] as const;
+
+export const AUDIT_GROUP_OPERATIONS = [
+  operation({
+    method: 'GET',
+    path: '/grevy/audit-groups',
+    summary:
+      'What people have changed or tried to change, with equal changes counted as one group; the newest first',
+    writes: false,
+    permission: READS_INSTANCES,
+    isShared: true,
+    query: {
+      actorId: optional(text),
+      processDefinitionId: optional(text),
+      from: optional(date),
+      to: optional(date),
+      limit: pageLimit,
+    },
+    response: ok(auditGroups),
+    handle: async ({ query }, call) => {
+      const { limit } = query;
+      const readModel = await call.readModel();
+      const results = await Promise.all(
+        SOURCES.map((source) => readModel.ask('audit-groups', { ...query, source }, call.access)),
+      );
+      return {
+        items: results
+          .flatMap((result) => itemsOf(result, limit))
+          .sort((one, other) => Date.parse(other.date) - Date.parse(one.date)),
+        hasMore: results.some(({ groups, unreadMs }) => groups.length > limit || unreadMs !== null),
+      };
+    },
+  }),
+];
+
+function itemsOf(
+  { groups, unreadMs }: Queries['audit-groups']['result'],
+  limit: number,
+): readonly AuditGroup[] {
+  return groups.slice(0, limit).map((group) => ({
+    date: new Date(group.newestMs).toISOString(),
+    command: group.command,
+    auditLogKey: keyToText(group.key),
+    count: group.count,
+    isIncomplete: unreadMs !== null && canReach(group, unreadMs),
+    processDefinitionId: group.processDefinitionId,
+    processInstanceCount: group.instanceKeys.length,
+    processInstanceKeys: group.instanceKeys.slice(0, MAX_INSTANCE_KEYS_OF_GROUP).map(keyToText),
+  }));
+}
