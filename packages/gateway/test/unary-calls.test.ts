@@ -346,6 +346,26 @@ describe('process instance calls', () => {
     });
   });
 
+  test('ModifyProcessInstance gives the absent fields of a move their defaults', async () => {
+    const { bus, client } = await given({ kind: 'failed', code: 'INTERNAL_ERROR', message: '' });
+
+    await client.failure('ModifyProcessInstance', {
+      processInstanceKey: JOB_KEY_TEXT,
+      moveInstructions: [{ sourceElementInstanceKey: JOB_KEY_TEXT, targetElementId: 'ship' }],
+    });
+
+    expect(bus.commands[0]?.value).toMatchObject({
+      moveInstructions: [
+        {
+          sourceElementInstanceKey: JOB_KEY,
+          sourceElementId: '',
+          inferAncestorScopeFromSourceHierarchy: false,
+          useSourceParentKeyAsAncestorScopeKey: false,
+        },
+      ],
+    });
+  });
+
   test('MigrateProcessInstance', async () => {
     const mappingInstructions = [
       { sourceElementId: 'pay', targetElementId: 'charge' },

@@ -16,7 +16,11 @@ export const modifyProcessInstanceRpc = commandRpc('ModifyProcessInstance', modi
       elementId,
     })),
     moveInstructions: message.moveInstructions.map((move) => ({
-      ...move,
+      sourceElementId: move.sourceElementId,
+      targetElementId: move.targetElementId,
+      variableInstructions: move.variableInstructions,
+      inferAncestorScopeFromSourceHierarchy: move.inferAncestorScopeFromSourceHierarchy,
+      useSourceParentKeyAsAncestorScopeKey: move.useSourceParentKeyAsAncestorScopeKey,
       sourceElementInstanceKey: givenKeyOf(move.sourceElementInstanceKey),
       ancestorElementInstanceKey: givenKeyOf(move.ancestorElementInstanceKey),
     })),
