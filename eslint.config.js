@@ -60,6 +60,7 @@ const ALLOWED_IMPORTS = {
   simulator: [
     'protocol',
     'runtime',
+    'bpmn',
     'engine',
     'log',
     'store',

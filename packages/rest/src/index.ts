@@ -15,3 +15,4 @@ export {
 export { MemoryStorage } from './documents/memory-storage.js';
 export * from './documents/object-storage.js';
 export type { PublicAddressSettings } from './http/public-address.js';
+export { OPERATIONS } from './operations/operations.js';

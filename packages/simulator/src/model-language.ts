@@ -13,12 +13,13 @@
  * Flow nodes get their <incoming> and <outgoing> children from the flows. Attributes without a dot are listed in
  * `writeElement`; what is not known there is a mistake of the test. `definition=cancel` gives an event a definition of a
  * kind that the engine does not know. `listeners=start:prepare,end:audit:5` has event type, job type and retries of each.
+ * `embeddedForm=f` on a process gives it the form that a task names by `formKey=camunda-forms:bpmn:f`.
  */
 
 export interface ModelElement {
   readonly id: string;
   readonly type: string;
-  readonly attributes: ReadonlyMap<string, string>;
+  readonly attributes: Map<string, string>;
   readonly children: (ModelElement | ModelFlow)[];
 }
 
@@ -33,6 +34,11 @@ type Node = ModelElement | ModelFlow;
 
 /** Translates one or more processes. @throws Error with the line that cannot be read */
 export function modelToXml(text: string): string {
+  return new XmlWriter(parseModel(text)).write();
+}
+
+/** @returns the processes of the text @throws Error with the line that cannot be read */
+export function parseModel(text: string): ModelElement[] {
   const processes: ModelElement[] = [];
   const scopes: ModelElement[] = [];
   for (const raw of text.split('\n')) {
@@ -56,7 +62,26 @@ export function modelToXml(text: string): string {
     scope.children.push(node);
     if (!('source' in node) && line.endsWith('{')) scopes.push(node);
   }
-  return new XmlWriter(processes).write();
+  return processes;
+}
+
+/** The inverse of `parseModel`. */
+export function formatModel(processes: readonly ModelElement[]): string {
+  return processes.flatMap((process) => [...linesOf(process, ''), '']).join('\n');
+}
+
+function linesOf(node: Node, indent: string): string[] {
+  if ('source' in node) {
+    const condition = node.condition === undefined ? '' : ` if "${node.condition}"`;
+    return [`${indent}${node.id}: ${node.source} -> ${node.target}${condition}`];
+  }
+  const attributes = [...node.attributes]
+    .map(([name, value]) => (/^\w[^\s{}]*$/.test(value) ? ` ${name}=${value}` : ` ${name}="${value}"`))
+    .join('');
+  const children = node.children.flatMap((child) => linesOf(child, `${indent}  `));
+  if (node.type === 'process') return [`process ${node.id}${attributes}`, ...children];
+  const line = `${indent}${node.id}: ${node.type}${attributes}`;
+  return children.length === 0 ? [line] : [`${line} {`, ...children, `${indent}}`];
 }
 
 function readNode(line: string): Node {
@@ -71,7 +96,7 @@ function readNode(line: string): Node {
   return { id, type, attributes: attributesOf(rest), children: [] };
 }
 
-function attributesOf(text: string): ReadonlyMap<string, string> {
+function attributesOf(text: string): Map<string, string> {
   const attributes = new Map<string, string>();
   for (const match of text.matchAll(/([\w.:-]+)=(?:"([^"]*)"|(\S+))/g)) {
     attributes.set(match[1] ?? '', match[2] ?? match[3] ?? '');
@@ -87,7 +112,8 @@ class XmlWriter {
 
   write(): string {
     for (const process of this.processes) {
-      this.#open(`<bpmn:process id="${process.id}" isExecutable="true">`);
+      const name = this.#xmlAttributes('process', process.attributes);
+      this.#open(`<bpmn:process id="${process.id}"${name} isExecutable="true">`);
       const versionTag = process.attributes.get('versionTag');
       const tag = versionTag === undefined ? '' : `<zeebe:versionTag value="${escape(versionTag)}" />`;
       const extensions = tag + this.#extensions(process.attributes);
@@ -165,6 +191,7 @@ class XmlWriter {
       const value = attributes.get(from);
       if (value !== undefined) written.push(` ${name}="${escape(value)}"`);
     };
+    add('name', 'name');
     add('default', 'default');
     add('forCompensation', 'isForCompensation');
     add('attachedTo', 'attachedToRef');
@@ -278,6 +305,9 @@ class XmlWriter {
       }
       parts.push('</zeebe:taskListeners>');
     }
+    const form = get('embeddedForm');
+    if (form !== undefined)
+      parts.push(`<zeebe:userTaskForm id="${form}">{"components":[]}</zeebe:userTaskForm>`);
     tag('formDefinition', [
       ['formKey', get('formKey')],
       ['externalReference', get('externalReference')],

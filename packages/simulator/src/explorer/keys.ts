@@ -41,7 +41,7 @@ export interface KnownKey {
   readonly last: AnyRecord;
 }
 
-const PLACEHOLDER = /\$\d+\.[a-zA-Z]+\.\d+/g;
+export const PLACEHOLDER = /\$\d+\.[a-zA-Z]+\.\d+/g;
 
 export class Keys {
   readonly #byKind = new Map<KeyKind, Map<Key, KnownKey>>();

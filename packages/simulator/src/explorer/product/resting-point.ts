@@ -36,7 +36,10 @@ export function pendingWork(view: PartitionView): string | undefined {
   const isDelivered = (receiver: number) =>
     state.outbox.queueOf(receiver).lastSequence === lastSequenceAt(receiver);
   if (!partitionIds.every(isDelivered)) return 'a command is on its way to another partition';
-  if (state.pendingDistributions.size > 0) return 'a distribution is pending';
+  // A partition accepts the deletion of a definition only when its instances there have ended (spec 14 §5).
+  const distributions = [...state.pendingDistributions.entries()];
+  if (distributions.some(([, { started }]) => started.valueType !== 'RESOURCE_DELETION'))
+    return 'a distribution is pending';
   if (pendingSubscriptions(state).next().done !== true) return 'a message subscription is pending';
   if (state.batchOperations.hasAny('execute')) return 'a batch operation is running';
   const due = DUE_CHECKS.find(([, check]) => check(state, nowMs, 1, () => false).commands.length > 0);

@@ -1,4 +1,6 @@
 /** The variants of an installation or a step that are simpler in one respect. Those that save the most come first. */
+import { isInModelLanguage } from '../deployment-request.js';
+import { shrinkModel } from '../models/shrink-model.js';
 import { ADMINISTRATOR, type Installation, type Json, type Request } from '../product.js';
 import type { ScenarioFile, Step } from '../scenario.js';
 
@@ -23,6 +25,10 @@ function* simplerRequests(request: Request): Generator<Request> {
 
 function* simplerFiles(files: readonly ScenarioFile[]): Generator<readonly ScenarioFile[]> {
   if (files.length > 1) for (const index of files.keys()) yield files.toSpliced(index, 1);
+  for (const [index, file] of files.entries()) {
+    if (isInModelLanguage(file))
+      for (const text of shrinkModel(file.text)) yield files.with(index, { ...file, text });
+  }
 }
 
 /** Each lacks one item or property, at any depth. */

@@ -1,44 +1,113 @@
-/** Draws the steps of a scenario, each from what the product has done so far. */
+/** Draws the steps of a scenario, each from what the product has done so far (ADR 191). */
+import { Dice, type Weighted } from '../dice.js';
 import type { Keys } from '../keys.js';
+import { CLUSTER_VARIABLE_NAMES, DECISION_ID, FORM_ID, MESSAGE_NAMES, SCRIPT_ID } from '../models/names.js';
 import { ADMINISTRATOR, type Product } from '../product.js';
 import type { Action } from '../scenario.js';
+import { Deployments } from './deployments.js';
+import { drawRequest } from './draw-request.js';
+import { tenantIdsOf } from './identity-names.js';
+import { IdentitySteps } from './identity-steps.js';
+import type { Fields, Intention } from './intention.js';
+import { INTENTIONS } from './intentions/intentions.js';
+import { DRAWN_OPERATIONS, type DrawnOperation } from './operations.js';
+import { Situation } from './situation.js';
+import { withWrongKey } from './wrong-keys.js';
 
 export interface StepSource {
   /** The step before has been run, and `keys` knows its keys. @returns undefined at the end of the scenario */
   next(): Action | undefined;
 }
 
-const MODEL = `process order
-  start: startEvent
-  pay: serviceTask type=pay
-  f1: start -> pay`;
+/** @returns undefined if the step does not fit the situation */
+type Draw = () => Action | undefined;
+
+const FEWEST_STEPS = 50;
+const MOST_STEPS = 150;
+const SHARE_OF_WRONG_KEYS = 0.08;
+const DURATIONS_MS = [1000, 6000, 11_000, 61_000, 86_400_000];
 
 export function drawSteps(product: Product, keys: Keys, random: () => number): StepSource {
-  const caller = ADMINISTRATOR;
-  function* actions(): Generator<Action, undefined> {
-    for (const api of ['rest', 'grpc'] as const) {
-      yield {
-        kind: 'deploy',
-        caller,
-        api,
-        tenantId: '<default>',
-        files: [{ name: 'order.bpmn', text: MODEL }],
-      };
+  const actions = new StepDrawing(new Situation(product, keys, new Dice(random))).actions();
+  return { next: () => actions.next().value };
+}
+
+class StepDrawing {
+  readonly #deployments: Deployments;
+  readonly #identities: IdentitySteps;
+
+  constructor(private readonly situation: Situation) {
+    this.#deployments = new Deployments(situation);
+    const { processIds } = this.#deployments;
+    this.#identities = new IdentitySteps(situation.dice.random, situation.product.installation, {
+      PROCESS_DEFINITION: processIds,
+      RESOURCE: [...processIds, FORM_ID, SCRIPT_ID],
+      DECISION_DEFINITION: [DECISION_ID],
+      MESSAGE: MESSAGE_NAMES,
+      CLUSTER_VARIABLE: CLUSTER_VARIABLE_NAMES,
+    });
+  }
+
+  *actions(): Generator<Action, undefined> {
+    const { dice, product } = this.situation;
+    yield* this.#identities.opening();
+    for (const tenantId of tenantIdsOf(product.installation)) {
+      for (const processId of this.#deployments.processIds.toReversed())
+        yield this.#deployments.draw(ADMINISTRATOR, processId, tenantId);
     }
-    const disturbances: readonly Action[] = [
-      { kind: 'restart', isKilled: random() < 0.5 },
-      { kind: 'failover', partitionId: product.partitionIds.length },
-      { kind: 'add-partition' },
-    ];
-    for (const disturbance of disturbances) {
-      const body = { processDefinitionId: 'order', tenantId: '<default>' };
-      yield { kind: 'call', caller, request: { api: 'rest', operation: 'POST /process-instances', body } };
-      yield disturbance;
-      const jobKey = keys.ofKind('job').at(-1)?.placeholder ?? '1';
-      yield { kind: 'call', caller, request: { api: 'grpc', operation: 'CompleteJob', body: { jobKey } } };
-      yield { kind: 'call', caller, request: { api: 'rest', operation: 'POST /jobs/search', body: {} } };
+    const draws = this.#enabledDraws();
+    for (let left = dice.integer(FEWEST_STEPS, MOST_STEPS); left > 0;) {
+      const action = dice.weighted(draws)();
+      if (action === undefined) continue;
+      left -= 1;
+      yield action;
     }
   }
-  const drawn = actions();
-  return { next: () => drawn.next().value };
+
+  #enabledDraws(): readonly Weighted<Draw>[] {
+    const { situation } = this;
+    const { dice, product } = situation;
+    const ifEnabled = (feature: string, weight: number) => (dice.enables(feature) ? weight : 0);
+    const deploy = () =>
+      this.#deployments.draw(
+        this.#identities.caller(),
+        dice.oneOf(this.#deployments.processIds),
+        situation.anyTenantId(),
+      );
+    return [
+      ...INTENTIONS.map((intention, index): Weighted<Draw> => [
+        intention.isEssential ? intention.weight : ifEnabled(`intention ${index}`, intention.weight),
+        () => this.#intended(intention),
+      ]),
+      [12, () => this.#anyOperation()],
+      [3, deploy],
+      [product.installation.hasAuthorizations ? 3 : 0, () => this.#identities.change()],
+      [2, () => ({ kind: 'advance', durationMs: dice.oneOf(DURATIONS_MS) })],
+      [ifEnabled('restarts', 1), () => ({ kind: 'restart', isKilled: dice.chance(0.5) })],
+      [
+        ifEnabled('failovers', 1),
+        () => ({ kind: 'failover', partitionId: dice.oneOf(product.partitionIds) }),
+      ],
+      [ifEnabled('added partitions', 0.5), () => ({ kind: 'add-partition' })],
+    ];
+  }
+
+  #intended(intention: Intention): Action | undefined {
+    const fields = intention.draw(this.situation);
+    const operations = DRAWN_OPERATIONS.filter(({ name }) => intention.operations.test(name));
+    return fields && this.#call(this.situation.dice.oneOf(operations), fields);
+  }
+
+  #anyOperation(): Action {
+    const operation = this.situation.dice.oneOf(DRAWN_OPERATIONS);
+    const intention = INTENTIONS.find(({ operations }) => operations.test(operation.name));
+    return this.#call(operation, intention?.draw(this.situation) ?? {});
+  }
+
+  #call(operation: DrawnOperation, fields: Fields): Action {
+    const { situation } = this;
+    const right = drawRequest(situation, operation, fields);
+    const request = situation.dice.chance(SHARE_OF_WRONG_KEYS) ? withWrongKey(situation, right) : right;
+    return { kind: 'call', caller: this.#identities.caller(), request };
+  }
 }

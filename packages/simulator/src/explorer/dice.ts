@@ -1,0 +1,66 @@
+/** The random choices of one scenario. */
+
+export type Weighted<T> = readonly [weight: number, value: T];
+
+/** How many of the features a seed enables. */
+const SHARES_OF_FEATURES = [0.25, 0.4, 0.4, 0.6, 0.9];
+
+export class Dice {
+  readonly #features = new Map<string, boolean>();
+  readonly #shareOfFeatures: number;
+
+  constructor(readonly random: () => number) {
+    this.#shareOfFeatures = this.oneOf(SHARES_OF_FEATURES);
+  }
+
+  /**
+   * Swarm testing (Groce et al., 2012): a seed enables only some features, and uses those often. Two rare features therefore
+   * meet far more often than if every seed used all of them.
+   */
+  enables(feature: string): boolean {
+    const isEnabled = this.#features.get(feature) ?? this.chance(this.#shareOfFeatures);
+    this.#features.set(feature, isEnabled);
+    return isEnabled;
+  }
+
+  /** Whether the feature is enabled, and is to be used this time. */
+  uses(feature: string, probability: number): boolean {
+    return this.enables(feature) && this.chance(probability);
+  }
+
+  chance(probability: number): boolean {
+    return this.random() < probability;
+  }
+
+  /** Both limits are included. */
+  integer(lowest: number, highest: number): number {
+    return lowest + Math.floor(this.random() * (highest - lowest + 1));
+  }
+
+  oneOf<T>(items: readonly T[]): T {
+    return this.weighted(items.map((item) => [1, item]));
+  }
+
+  /** Undefined if there are no items. */
+  anyOf<T>(items: readonly T[]): T | undefined {
+    return items[this.integer(0, items.length - 1)];
+  }
+
+  weighted<T>(choices: readonly Weighted<T>[]): T {
+    let rest = this.random() * choices.reduce((sum, [weight]) => sum + weight, 0);
+    for (const [weight, value] of choices) {
+      rest -= weight;
+      if (rest < 0) return value;
+    }
+    throw new Error('Expected at least one choice with a weight');
+  }
+
+  /** Each item with the probability, in their order. */
+  someOf<T>(items: readonly T[], probability: number): T[] {
+    return items.filter(() => this.chance(probability));
+  }
+
+  times<T>(lowest: number, highest: number, draw: () => T): T[] {
+    return Array.from({ length: this.integer(lowest, highest) }, draw);
+  }
+}

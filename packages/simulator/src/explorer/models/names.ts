@@ -1,0 +1,50 @@
+/** The names and values that models and requests use. There are few of each, so that they collide between scopes and processes. */
+import type { Dice } from '../dice.js';
+import type { Json } from '../product.js';
+
+/** A process calls only those that follow it here, so no call is recursive. */
+export const PROCESS_IDS = ['order', 'claim', 'delivery'] as const;
+
+/** Only clients send these two. A model that sent one could start itself for ever. */
+export const START_MESSAGES = ['ordered', 'claimed'] as const;
+export const START_SIGNALS = ['opened'] as const;
+
+export const THROWN_MESSAGES = ['paid', 'changed'] as const;
+export const THROWN_SIGNALS = ['alarm', 'closed'] as const;
+export const MESSAGE_NAMES = [...START_MESSAGES, ...THROWN_MESSAGES] as const;
+export const SIGNAL_NAMES = [...START_SIGNALS, ...THROWN_SIGNALS] as const;
+
+export const CORRELATION_KEYS = ['k', 'k', 'l'] as const;
+export const ERROR_CODES = ['late', 'lost'] as const;
+export const JOB_TYPES = ['work', 'pack'] as const;
+export const LISTENER_TYPES = ['check', 'notify'] as const;
+export const VERSION_TAGS = ['v1', 'v2'] as const;
+export const CLUSTER_VARIABLE_NAMES = ['limit', 'region'] as const;
+
+export const DECISION_ID = 'rate';
+export const FORM_ID = 'details';
+export const SCRIPT_ID = 'robot';
+
+/** The usual values of each variable. Models correlate messages by `key`, and loop over `items`. */
+const VARIABLE_VALUES: Readonly<Record<string, readonly Json[]>> = {
+  key: CORRELATION_KEYS,
+  x: [0, 1, 2, 3],
+  paid: [true, false],
+  items: [['a', 'b'], ['a', 'b'], ['a'], [], [1, 2, 3]],
+  item: ['a', 'b'],
+};
+
+const UNUSUAL_VALUES: readonly Json[] = [null, 'a', '', 1.5, true, [], { x: 1 }];
+
+export const VARIABLE_NAMES = Object.keys(VARIABLE_VALUES);
+
+export function drawValue(dice: Dice, name: string): Json {
+  const usual = dice.uses('unusual values', 0.15) ? undefined : VARIABLE_VALUES[name];
+  return dice.oneOf(usual ?? UNUSUAL_VALUES);
+}
+
+/** @param probability that of each variable to be present */
+export function drawVariables(dice: Dice, probability: number): Record<string, Json> {
+  const names = dice.someOf(VARIABLE_NAMES, probability);
+  return Object.fromEntries(names.map((name) => [name, drawValue(dice, name)]));
+}

@@ -1,0 +1,52 @@
+/** Smaller variants of a model, for shrinking a failing scenario. */
+import type { ModelElement } from '../../model-language.js';
+import { problemsOfModel } from './model-problems.js';
+import { isBrake, ProcessGraph } from './process-graph.js';
+
+type Reduction = (graph: ProcessGraph) => void;
+
+/** Without one of these, an element would be of another kind, or could run for ever. */
+const STRUCTURAL_ATTRIBUTES =
+  /^(attachedTo|triggeredByEvent|interrupting|cancelActivity|forCompensation|default)$/;
+
+/** Yields valid variants of the text of one process, each with one part less. Those that lack the most come first. */
+export function* shrinkModel(text: string): Generator<string> {
+  const original = new ProcessGraph(text);
+  const variants = reductionsOf(original).map((reduce) => {
+    const graph = new ProcessGraph(text);
+    reduce(graph);
+    return graph.text;
+  });
+  for (const variant of [...new Set(variants)].sort((a, b) => a.length - b.length)) {
+    if (variant.length < original.text.length && problemsOfModel(variant).length === 0) yield variant;
+  }
+}
+
+function reductionsOf({ process, elements, flows }: ProcessGraph): Reduction[] {
+  const removals = [...elements, ...flows].map(({ id }): Reduction => (graph) => {
+    for (const node of [...graph.elements, ...graph.flows]) if (node.id === id) graph.remove(node);
+  });
+  const simplifications = [process, ...elements.filter((element) => !isBrake(element))].flatMap((element) =>
+    simplificationsOf(element).map((simplify): Reduction => (graph) => {
+      for (const each of [graph.process, ...graph.elements])
+        if (each.id === element.id) simplify(each.attributes);
+    }),
+  );
+  return [...removals, ...simplifications];
+}
+
+/** Each leaves out an attribute or one listener. */
+function simplificationsOf(element: ModelElement): ((attributes: Map<string, string>) => void)[] {
+  return [...element.attributes]
+    .filter(([name]) => !STRUCTURAL_ATTRIBUTES.test(name))
+    .flatMap(([name, value]) => {
+      const listeners = /listeners$/i.test(name) && value.includes(',') ? value.split(',') : [];
+      return [
+        (attributes: Map<string, string>) => attributes.delete(name),
+        ...listeners.map(
+          (listener) => (attributes: Map<string, string>) =>
+            attributes.set(name, listeners.filter((each) => each !== listener).join(',')),
+        ),
+      ];
+    });
+}

@@ -1,0 +1,44 @@
+/** The JSON schemas of requests, taken from the table of REST operations. */
+import type { Fields } from '@grevy/api';
+import { OPERATIONS } from '@grevy/rest';
+
+export interface JsonSchema {
+  readonly $ref?: string;
+  readonly type?: string;
+  readonly format?: string;
+  readonly pattern?: string;
+  readonly enum?: readonly string[];
+  readonly oneOf?: readonly JsonSchema[];
+  readonly items?: JsonSchema;
+  readonly properties?: Readonly<Record<string, JsonSchema>>;
+  readonly required?: readonly string[];
+}
+
+const components = new Map<string, Readonly<Record<string, unknown>>>();
+
+/** @param operation such as `POST /jobs/search` */
+export function bodySchemaOf(operation: string): JsonSchema {
+  const found = OPERATIONS.find(({ method, path }) => `${method} ${path}` === operation);
+  if (found === undefined) throw new Error(`There is no operation ${operation}.`);
+  return resolved(found.body.shape(components));
+}
+
+/** The parameters of a path or a query as the properties of one object. */
+export function schemaOfParameters(parameters: Fields): JsonSchema {
+  const entries = Object.entries(parameters);
+  return {
+    type: 'object',
+    properties: Object.fromEntries(entries.map(([name, schema]) => [name, schema.shape(components)])),
+    required: entries.filter(([, { whenAbsent }]) => whenAbsent === undefined).map(([name]) => name),
+  };
+}
+
+export function resolved(schema: JsonSchema | undefined): JsonSchema {
+  const name = schema?.$ref?.split('/').at(-1);
+  return (name === undefined ? schema : components.get(name)) ?? {};
+}
+
+/** The schema is empty if there is no such property. */
+export function propertyOf(schema: JsonSchema, name: string): JsonSchema {
+  return resolved(schema.properties?.[name]);
+}

@@ -1,0 +1,151 @@
+/** Creating, changing, canceling and deleting process instances, one at a time or in a batch operation. */
+import type { ExecutableProcess } from '@grevy/bpmn';
+import { drawValue, drawVariables, VARIABLE_NAMES } from '../../models/names.js';
+import { rowsOf } from '../../engine-rows.js';
+import type { Fields, Intention } from '../intention.js';
+import type { ElementInstance, Situation } from '../situation.js';
+
+/** Few instances at a time get more steps each. */
+const MAX_RUNNING_INSTANCES = 6;
+/** In virtual time. A request that waits for the result of an instance ends after it. */
+export const REQUEST_TIMEOUT_MS = 200;
+
+export const INSTANCE_INTENTIONS: readonly Intention[] = [
+  {
+    operations: /^POST \/process-instances$|^CreateProcessInstance$/,
+    weight: 10,
+    isEssential: true,
+    draw: create,
+  },
+  { operations: /^CreateProcessInstanceWithResult$/, weight: 1, draw: createWithResult },
+  { operations: /\{processInstanceKey\}\/cancellation$|^CancelProcessInstance$/, weight: 4, draw: running },
+  { operations: /\{processInstanceKey\}\/incident-resolution$/, weight: 1, draw: running },
+  { operations: /\{processInstanceKey\}\/deletion$/, weight: 2, draw: ended },
+  { operations: /\{elementInstanceKey\}\/variables$|^SetVariables$/, weight: 6, draw: setVariables },
+  {
+    operations: /\{incidentKey\}\/resolution$|^ResolveIncident$/,
+    weight: 5,
+    isEssential: true,
+    draw: resolve,
+  },
+  { operations: /\/ad-hoc-activities\//, weight: 6, isEssential: true, draw: activateAdHoc },
+  { operations: /\/process-instances\/(cancellation|incident-resolution|deletion)/, weight: 4, draw: batch },
+];
+
+/** The elements at which a token can be put. */
+export function startableIds({ elements }: ExecutableProcess): readonly string[] {
+  return elements
+    .filter(
+      ({ elementType }) => !/PROCESS_INNER|^PROCESS$|SEQUENCE_FLOW|START_EVENT|BOUNDARY/.test(elementType),
+    )
+    .map(({ id }) => id);
+}
+
+/** A filter that often matches the instance, and some others. */
+export function drawFilter(situation: Situation, instance: ElementInstance): Fields {
+  const { dice } = situation;
+  const name = dice.oneOf(VARIABLE_NAMES);
+  const processDefinitionKey = situation.placeholder(
+    'processDefinition',
+    instance.value.processDefinitionKey,
+  );
+  return dice.oneOf<Fields>([
+    { processInstanceKey: situation.placeholderOfInstance(instance) },
+    { processDefinitionKey },
+    { processDefinitionKey },
+    { processDefinitionId: instance.value.bpmnProcessId },
+    { variables: [{ name, value: JSON.stringify(drawValue(dice, name)) }] },
+  ]);
+}
+
+/** Some of the elements that the ad-hoc sub-process can activate. */
+export function drawAdHocElements(situation: Situation, { value }: ElementInstance): readonly Fields[] {
+  const found = situation.modelOf(value).elementsById.get(value.elementId);
+  const element = found?.elementType === 'MULTI_INSTANCE_BODY' ? found.innerActivity : found;
+  const ids = element?.elementType === 'AD_HOC_SUB_PROCESS' ? [...element.activatableElements.keys()] : [];
+  return situation.dice.someOf(ids, 0.7).map((elementId) => ({ elementId }));
+}
+
+function create(situation: Situation): Fields | undefined {
+  const { dice, definitions, processInstances } = situation;
+  const startable = definitions.filter((each) => situation.modelOf(each).noneStartEvent !== undefined);
+  const definition = dice.anyOf(dice.chance(0.9) ? startable : definitions);
+  if (definition === undefined || processInstances.length >= MAX_RUNNING_INSTANCES) return undefined;
+  const instructions = (feature: string, instruction: (id: string) => Fields) =>
+    dice.uses(feature, 0.3)
+      ? dice.someOf(startableIds(situation.modelOf(definition)), 0.3).map(instruction)
+      : undefined;
+  const isByKey = dice.chance(0.6);
+  const id = isByKey ? undefined : definition.bpmnProcessId;
+  const version = isByKey ? undefined : dice.oneOf([-1, definition.version]);
+  return {
+    processDefinitionKey: isByKey
+      ? situation.placeholder('processDefinition', definition.processDefinitionKey)
+      : undefined,
+    processDefinitionId: id,
+    bpmnProcessId: id,
+    processDefinitionVersion: version,
+    version,
+    tenantId: definition.tenantId,
+    variables: drawVariables(dice, 0.9),
+    startInstructions: instructions('start instructions', (elementId) => ({ elementId })),
+    runtimeInstructions: instructions('runtime instructions', (afterElementId) => ({
+      afterElementId,
+      terminate: { afterElementId },
+    })),
+    awaitCompletion: undefined,
+    fetchVariables: undefined,
+    requestTimeout: undefined,
+    ...(dice.uses('awaited results', 0.1) && { awaitCompletion: true, requestTimeout: REQUEST_TIMEOUT_MS }),
+  };
+}
+
+function createWithResult(situation: Situation): Fields | undefined {
+  const request = create(situation);
+  return request && { request, requestTimeout: REQUEST_TIMEOUT_MS };
+}
+
+function running(situation: Situation): Fields | undefined {
+  const instance = situation.dice.anyOf(situation.processInstances);
+  return instance && { processInstanceKey: situation.placeholderOfInstance(instance) };
+}
+
+function ended({ dice, keys }: Situation): Fields | undefined {
+  const instance = dice.anyOf(
+    keys.ofKind('processInstance').filter(({ last }) => /COMPLETED|TERMINATED/.test(last.intent)),
+  );
+  return instance && { processInstanceKey: instance.placeholder };
+}
+
+function setVariables(situation: Situation): Fields | undefined {
+  const { dice } = situation;
+  const scope = dice.anyOf(dice.chance(0.4) ? situation.processInstances : situation.elementInstances);
+  return (
+    scope && {
+      elementInstanceKey: situation.placeholderOfInstance(scope),
+      variables: drawVariables(dice, 0.5),
+    }
+  );
+}
+
+function resolve(situation: Situation): Fields | undefined {
+  const incident = situation.dice.anyOf(rowsOf(situation.product, (state) => state.incidents));
+  return incident && { incidentKey: situation.placeholder('incident', incident.key) };
+}
+
+function activateAdHoc(situation: Situation): Fields | undefined {
+  const subProcess = situation.dice.anyOf(
+    situation.elementInstances.filter(({ value }) => value.bpmnElementType === 'AD_HOC_SUB_PROCESS'),
+  );
+  return (
+    subProcess && {
+      adHocSubProcessInstanceKey: situation.placeholderOfInstance(subProcess),
+      elements: drawAdHocElements(situation, subProcess),
+    }
+  );
+}
+
+function batch(situation: Situation): Fields | undefined {
+  const instance = situation.dice.anyOf(situation.processInstances);
+  return instance && { filter: drawFilter(situation, instance) };
+}

@@ -1,0 +1,99 @@
+/** What workers do with jobs, including the jobs of listeners and of ad-hoc sub-processes. */
+import type { ValueOf } from '@grevy/protocol';
+import { drawVariables, ERROR_CODES } from '../../models/names.js';
+import { rowsOf } from '../../engine-rows.js';
+import type { Fields, Intention } from '../intention.js';
+import type { Situation } from '../situation.js';
+import { drawAdHocElements, REQUEST_TIMEOUT_MS } from './instances.js';
+import { drawTaskChanges } from './user-tasks.js';
+
+type Job = ValueOf<'JOB'>;
+
+export const JOB_INTENTIONS: readonly Intention[] = [
+  {
+    operations: /\{jobKey\}\/completion$|^CompleteJob$/,
+    weight: 22,
+    isEssential: true,
+    draw: onJob(complete),
+  },
+  {
+    operations: /\/jobs\/activation$|^ActivateJobs$|^StreamActivatedJobs$/,
+    weight: 4,
+    draw: onJob(activate),
+  },
+  { operations: /\{jobKey\}\/failure$|^FailJob$/, weight: 5, draw: onJob(fail) },
+  { operations: /\{jobKey\}\/error$|^ThrowError$/, weight: 4, draw: onJob(throwError) },
+  { operations: /^UpdateJobTimeout$/, weight: 1, draw: onJob(update, /ACTIVATED/) },
+  {
+    operations: /^PATCH \/jobs\/|^UpdateJobRetries$/,
+    weight: 4,
+    isEssential: true,
+    draw: onJob(update, /FAILED|ACTIVATED/),
+  },
+];
+
+function onJob(draw: (situation: Situation, job: Job) => Fields, states = /ACTIVAT/): Intention['draw'] {
+  return (situation) => {
+    const { dice, product } = situation;
+    const jobs = rowsOf(product, (state) => state.jobs);
+    const job = dice.anyOf(dice.chance(0.95) ? jobs.filter(({ state }) => states.test(state)) : jobs);
+    return job && { jobKey: situation.placeholder('job', job.key), ...draw(situation, job.value) };
+  };
+}
+
+function complete(situation: Situation, job: Job): Fields {
+  const { dice } = situation;
+  const takesVariables = job.jobKind !== 'TASK_LISTENER' && dice.chance(0.5);
+  return {
+    variables: takesVariables ? drawVariables(dice, 0.3) : undefined,
+    result: drawResult(situation, job),
+  };
+}
+
+function drawResult(situation: Situation, job: Job): Fields | undefined {
+  const { dice } = situation;
+  const nothing = {
+    ...{ denied: undefined, deniedReason: undefined, corrections: undefined, activateElements: undefined },
+    ...{ isCompletionConditionFulfilled: undefined, isCancelRemainingInstances: undefined },
+  };
+  if (job.jobKind === 'TASK_LISTENER') {
+    if (dice.uses('denials', 0.3))
+      return { ...nothing, type: 'userTask', denied: true, deniedReason: 'Too much' };
+    if (dice.uses('corrections', 0.4))
+      return { ...nothing, type: 'userTask', corrections: drawTaskChanges(situation) };
+  }
+  const scope = situation.elementInstances.find(({ key }) => key === job.elementInstanceKey);
+  if (job.jobKind !== 'AD_HOC_SUB_PROCESS' || scope === undefined) return undefined;
+  const isFulfilled = dice.chance(0.3);
+  return {
+    ...nothing,
+    type: 'adHocSubProcess',
+    activateElements: isFulfilled ? undefined : drawAdHocElements(situation, scope),
+    isCompletionConditionFulfilled: isFulfilled,
+    isCancelRemainingInstances: dice.chance(0.3),
+  };
+}
+
+function activate({ dice }: Situation, { type, tenantId }: Job): Fields {
+  return {
+    type,
+    worker: dice.oneOf(['north', 'south']),
+    timeout: dice.oneOf([5000, 60_000]),
+    maxJobsToActivate: dice.integer(1, 3),
+    requestTimeout: dice.oneOf([-1, REQUEST_TIMEOUT_MS]),
+    tenantIds: [tenantId],
+  };
+}
+
+function fail({ dice }: Situation): Fields {
+  return { retries: dice.oneOf([0, 0, 1]), errorMessage: dice.oneOf(['Out of stock', 'Timed out']) };
+}
+
+function throwError({ dice }: Situation): Fields {
+  return { errorCode: dice.oneOf([...ERROR_CODES, 'uncaught']) };
+}
+
+function update({ dice }: Situation): Fields {
+  const [retries, timeout] = [dice.integer(1, 3), dice.oneOf([0, 5000, 60_000])];
+  return { retries, timeout, changeset: { retries } };
+}

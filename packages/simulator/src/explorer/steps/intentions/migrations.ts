@@ -1,0 +1,53 @@
+/** Migrations to another version or another process, with plans that the engine often accepts. */
+import type { ExecutableProcess } from '@grevy/bpmn';
+import type { Fields, Intention } from '../intention.js';
+import type { ElementInstance, Situation } from '../situation.js';
+import { drawFilter } from './instances.js';
+
+export const MIGRATION_INTENTIONS: readonly Intention[] = [
+  { operations: /\{processInstanceKey\}\/migration$|^MigrateProcessInstance$/, weight: 14, draw: migrate },
+  { operations: /\/process-instances\/migration/, weight: 4, draw: migrate },
+];
+
+function migrate(situation: Situation): Fields | undefined {
+  const { dice } = situation;
+  const instance = dice.anyOf(situation.processInstances);
+  if (instance === undefined) return undefined;
+  const { bpmnProcessId, processDefinitionKey, tenantId } = instance.value;
+  const others = situation.definitions.filter(
+    (each) =>
+      each.processDefinitionKey !== processDefinitionKey && (each.tenantId === tenantId || dice.chance(0.1)),
+  );
+  const versions = others.filter((each) => each.bpmnProcessId === bpmnProcessId);
+  const target = dice.anyOf(dice.chance(0.6) && versions.length > 0 ? versions : others);
+  if (target === undefined) return undefined;
+  const plan = {
+    targetProcessDefinitionKey: situation.placeholder('processDefinition', target.processDefinitionKey),
+    mappingInstructions: drawMappings(situation, instance, situation.modelOf(target)),
+  };
+  return {
+    processInstanceKey: situation.placeholderOfInstance(instance),
+    filter: drawFilter(situation, instance),
+    ...plan,
+    migrationPlan: plan,
+  };
+}
+
+/** Maps each active element, and none, some or all of the others, to an element of the same type; usually the one with its ID. */
+function drawMappings(situation: Situation, instance: ElementInstance, target: ExecutableProcess): Fields[] {
+  const { dice } = situation;
+  const activeIds = situation.elementInstancesOf(instance).map(({ value }) => value.elementId);
+  const shareOfOthers = dice.oneOf([0, 0.5, 1, 1]);
+  return [...situation.modelOf(instance.value).elementsById.values()].flatMap(
+    ({ id, elementType, eventType }) => {
+      const isActive = activeIds.includes(id);
+      if (!isActive && !dice.chance(shareOfOthers)) return [];
+      const candidates = [...target.elementsById.values()].filter(
+        (each) => each.elementType === elementType && each.eventType === eventType,
+      );
+      const same = candidates.find((each) => each.id === id);
+      const mapped = isActive && (same === undefined || dice.chance(0.1)) ? dice.anyOf(candidates) : same;
+      return mapped === undefined ? [] : [{ sourceElementId: id, targetElementId: mapped.id }];
+    },
+  );
+}

@@ -1,0 +1,68 @@
+/** What runs in the product when a step is drawn. The drawing reads the engine's state, so that most requests fit it. */
+import type { ExecutableProcess } from '@grevy/bpmn';
+import type { Key, ValueOf } from '@grevy/protocol';
+import type { Dice } from '../dice.js';
+import type { KeyKind, Keys } from '../keys.js';
+import { rowsOf } from '../engine-rows.js';
+import type { Product } from '../product.js';
+import { tenantIdsOf } from './identity-names.js';
+
+/** Has the form of a key of the first partition, whose counter never gets that far. */
+export const UNKNOWN_KEY = '2251799899999999';
+
+export interface ElementInstance {
+  readonly key: Key;
+  readonly value: ValueOf<'PROCESS_INSTANCE'>;
+}
+
+export class Situation {
+  constructor(
+    readonly product: Product,
+    readonly keys: Keys,
+    readonly dice: Dice,
+  ) {}
+
+  get elementInstances(): readonly ElementInstance[] {
+    return rowsOf(this.product, (state) => state.elementInstances);
+  }
+
+  get processInstances(): readonly ElementInstance[] {
+    return this.elementInstances.filter(({ value }) => value.bpmnElementType === 'PROCESS');
+  }
+
+  get definitions(): readonly ValueOf<'PROCESS'>[] {
+    const rows = rowsOf(this.product, (state) => state.processDefinitions);
+    return [...new Map(rows.map(({ key, value }) => [key, value])).values()];
+  }
+
+  /** Without the process instance itself. */
+  elementInstancesOf({ key }: ElementInstance): readonly ElementInstance[] {
+    return this.elementInstances.filter((each) => each.value.processInstanceKey === key && each.key !== key);
+  }
+
+  modelOf({ processDefinitionKey }: { readonly processDefinitionKey: Key }): ExecutableProcess {
+    const { product } = this;
+    // A deleted definition stays on each partition on which its instances run.
+    const partitionId = product.partitionIds.find((id) =>
+      product.stateOf(id).processDefinitions.has(processDefinitionKey),
+    );
+    return product.stateOf(partitionId ?? 1).processModel(processDefinitionKey);
+  }
+
+  placeholder(kind: KeyKind, key: Key): string {
+    return this.keys.placeholderOf(kind, key) ?? UNKNOWN_KEY;
+  }
+
+  placeholderOfInstance({ key, value }: ElementInstance): string {
+    return this.placeholder(value.bpmnElementType === 'PROCESS' ? 'processInstance' : 'elementInstance', key);
+  }
+
+  /** The entity may have ended or been deleted. */
+  anyKey(...kinds: readonly KeyKind[]): string {
+    return this.dice.anyOf(kinds.flatMap((kind) => this.keys.ofKind(kind)))?.placeholder ?? UNKNOWN_KEY;
+  }
+
+  anyTenantId(): string {
+    return this.dice.oneOf(tenantIdsOf(this.product.installation));
+  }
+}
