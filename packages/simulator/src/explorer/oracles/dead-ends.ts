@@ -1,0 +1,102 @@
+/** The oracle of dead ends: an operator can bring every instance to an end, and nothing of it stays open. */
+import { type Key, keyToText } from '@grevy/protocol';
+import { rowsOf } from '../engine-rows.js';
+import { type Oracle, Violation } from '../oracle.js';
+import { ADMINISTRATOR, type Json, type Product } from '../product.js';
+import { checkNothingIsLeft, checkOwners, checkStartLocks, checkWaitStates } from './instance-state.js';
+
+/** Each attempt gets past at least one listener, and no drawn model calls more of them while it is canceled. */
+const MAX_ATTEMPTS = 40;
+
+export function deadEndsOracle(product: Product, random: () => number): Oracle {
+  const inspect = (): void => {
+    checkOwners(product);
+    checkStartLocks(product);
+    checkWaitStates(product);
+  };
+  return {
+    afterCall({ records }) {
+      if (records.length > 0) inspect();
+    },
+    inspect,
+    async conclude() {
+      const operator = new Operator(product, random);
+      // The end of an instance may let a buffered message start another one.
+      for (let [key] = rootKeys(product); key !== undefined; [key] = rootKeys(product)) {
+        await operator.end(key);
+        inspect();
+      }
+      checkNothingIsLeft(product);
+    },
+  };
+}
+
+function rootKeys(product: Product): readonly Key[] {
+  return rowsOf(product, (state) => state.elementInstances)
+    .filter(({ value }) => value.bpmnElementType === 'PROCESS' && value.parentProcessInstanceKey < 0)
+    .map(({ key }) => key);
+}
+
+/** Uses only the REST API to change something. */
+class Operator {
+  /** Each operation that was tried on the present instance, with its status. */
+  readonly #tried = new Set<string>();
+
+  constructor(
+    private readonly product: Product,
+    private readonly random: () => number,
+  ) {}
+
+  /** @throws Violation if the instance is still there after every remedy */
+  async end(key: Key): Promise<void> {
+    const path = { processInstanceKey: keyToText(key) };
+    const cancel = () => this.#call('POST /process-instances/{processInstanceKey}/cancellation', path);
+    const remedies = [() => this.#workOffListeners(), cancel, () => this.#terminateElements(key)];
+    const isRunning = () => rootKeys(this.product).includes(key);
+    this.#tried.clear();
+    await cancel();
+    const first = Math.floor(this.random() * remedies.length);
+    for (let attempt = 0; attempt < MAX_ATTEMPTS && isRunning(); attempt++)
+      await remedies[(first + attempt) % remedies.length]?.();
+    if (!isRunning()) return;
+    const incidents = rowsOf(this.product, (state) => state.incidents).map(({ value }) => value.errorMessage);
+    const detail = [`${path.processInstanceKey} still runs after`, ...this.#tried, ...incidents].join('\n');
+    throw new Violation('dead ends: an operator can end every instance', detail);
+  }
+
+  /** Completes the jobs of the `canceling` listeners of all instances, and resolves the incidents of these listeners. */
+  async #workOffListeners(): Promise<void> {
+    const { product } = this;
+    const tasks = rowsOf(product, (state) => state.userTasks.native).filter(
+      ({ state }) => state === 'CANCELING',
+    );
+    const isOfTask = ({ value }: { readonly value: { readonly elementInstanceKey: Key } }) =>
+      tasks.some((task) => task.value.elementInstanceKey === value.elementInstanceKey);
+    for (const { key, value } of rowsOf(product, (state) => state.incidents).filter(isOfTask)) {
+      if (value.jobKey > 0)
+        await this.#call(
+          'PATCH /jobs/{jobKey}',
+          { jobKey: keyToText(value.jobKey) },
+          { changeset: { retries: 1 } },
+        );
+      await this.#call('POST /incidents/{incidentKey}/resolution', { incidentKey: keyToText(key) });
+    }
+    for (const { key } of rowsOf(product, (state) => state.jobs).filter(isOfTask))
+      await this.#call('POST /jobs/{jobKey}/completion', { jobKey: keyToText(key) });
+  }
+
+  #terminateElements(instanceKey: Key): Promise<void> {
+    const terminateInstructions = rowsOf(this.product, (state) => state.elementInstances)
+      .filter(({ value }) => value.flowScopeKey === instanceKey)
+      .map(({ key }) => ({ elementInstanceKey: keyToText(key) }));
+    const path = { processInstanceKey: keyToText(instanceKey) };
+    return this.#call('POST /process-instances/{processInstanceKey}/modification', path, {
+      terminateInstructions,
+    });
+  }
+
+  async #call(operation: string, path: Readonly<Record<string, string>>, body: Json = {}): Promise<void> {
+    const { status } = await this.product.call(ADMINISTRATOR, { api: 'rest', operation, path, body });
+    this.#tried.add(`${operation}: ${status}`);
+  }
+}

@@ -1,0 +1,100 @@
+/** What holds for the state of running instances at every resting point, and for the state that they leave behind. */
+import type { Key } from '@grevy/protocol';
+import { rowsOf, type TableOf } from '../engine-rows.js';
+import { Violation } from '../oracle.js';
+import type { Product } from '../product.js';
+
+/** The tables that have rows while no instance runs. Every other table, also a new one, has to be empty then. */
+const LASTING_TABLES = new RegExp(
+  `^(${[
+    '(process|decision|form|resource|tagged)-(definitions|requirements|requirements-versions|versions)',
+    'decisions|forms|resources|deleted-resources',
+    // The rows of instances are told from those of start events by their owners.
+    'message-start-event-subscriptions|(signal|conditional)-subscriptions|timers',
+    'messages|ended-.*|batch-operations|history-deletion.*|cluster-variables.*|global-listeners',
+    'identity-.*|initial-entries|group-names.*|sign-outs',
+    'clock|feature-level|lowest-key|scaling|inbox|outbox-.*|pending-distributions',
+  ].join('|')})$`,
+);
+
+/** An entity that exists only as long as an element instance does. */
+interface Owned {
+  readonly kind: string;
+  readonly key: Key;
+  readonly ownerKey: Key;
+}
+
+/** The entities through which an element instance goes on. The owner of a start event's entity is no key. */
+function waitStatesOf(product: Product): readonly Owned[] {
+  const owned = (kind: string, tableOf: TableOf<{ readonly value: { readonly elementInstanceKey: Key } }>) =>
+    rowsOf(product, tableOf).map(({ key, value }) => ({ kind, key, ownerKey: value.elementInstanceKey }));
+  return [
+    ...owned('job', (state) => state.jobs),
+    ...owned('user task', (state) => state.userTasks.native),
+    ...owned('incident', (state) => state.incidents),
+    ...owned('timer', (state) => state.timers.table),
+    ...owned('message subscription', (state) => state.messageSubscriptions.table),
+    ...owned('process message subscription', (state) => state.processMessageSubscriptions.table),
+    ...owned('conditional subscription', (state) => state.conditionalSubscriptions.table),
+    ...rowsOf(product, (state) => state.signalSubscriptions.table).map(({ key, value }) => ({
+      kind: 'signal subscription',
+      key,
+      ownerKey: value.catchEventInstanceKey,
+    })),
+    ...rowsOf(product, (state) => state.elementInstances).map(({ key, value }) =>
+      value.bpmnElementType === 'PROCESS'
+        ? { kind: 'called instance', key, ownerKey: value.parentElementInstanceKey }
+        : { kind: 'element instance', key, ownerKey: value.flowScopeKey },
+    ),
+  ].filter(({ ownerKey }) => ownerKey > 0);
+}
+
+export function checkOwners(product: Product): void {
+  const keys = new Set(rowsOf(product, (state) => state.elementInstances).map(({ key }) => key));
+  const orphan = waitStatesOf(product).find(({ ownerKey }) => !keys.has(ownerKey));
+  if (orphan === undefined) return;
+  const rule = `dead ends: no ${orphan.kind} outlives its element instance`;
+  throw new Violation(rule, `${orphan.key} belongs to ${orphan.ownerKey}`);
+}
+
+/** An element instance that waits for nothing would stay for ever, without an incident that says so. */
+export function checkWaitStates(product: Product): void {
+  const owners = new Set(waitStatesOf(product).map(({ ownerKey }) => ownerKey));
+  const instances = rowsOf(product, (state) => state.elementInstances);
+  // A compensation throw event waits for its handlers.
+  for (const { value } of rowsOf(product, (state) => state.compensationSubscriptions.table)) {
+    if (instances.some(({ key }) => key === value.compensationHandlerInstanceKey))
+      owners.add(value.throwEventInstanceKey);
+  }
+  for (const { key, state, value, takenSequenceFlows } of instances) {
+    const waitsAtJoin = takenSequenceFlows.length > 0;
+    const waitsForActivation = value.bpmnElementType === 'AD_HOC_SUB_PROCESS';
+    if (owners.has(key) || (state === 'ELEMENT_ACTIVATED' && (waitsAtJoin || waitsForActivation))) continue;
+    const rule = `dead ends: a ${value.bpmnElementType} in the state ${state} waits for something`;
+    throw new Violation(rule, `${value.elementId} (${key}) does not`);
+  }
+}
+
+/** A lock in another process would let a second instance start for its key, and keep the first process from starting. */
+export function checkStartLocks(product: Product): void {
+  const instances = rowsOf(product, (state) => state.elementInstances);
+  for (const lock of rowsOf(product, (state) => state.messageStartEventSubscriptions.locks)) {
+    const processId = instances.find(({ key }) => key === lock.processInstanceKey)?.value.bpmnProcessId;
+    if (processId === lock.bpmnProcessId) continue;
+    throw new Violation(
+      'dead ends: the lock of a start message belongs to the process in which its instance runs',
+      `${lock.processInstanceKey} runs in ${processId ?? 'no process'}, and locks '${lock.correlationKey}' in ${lock.bpmnProcessId}`,
+    );
+  }
+}
+
+/** For the moment at which no instance runs. */
+export function checkNothingIsLeft(product: Product): void {
+  for (const partitionId of product.partitionIds) {
+    for (const [table, rows] of product.stateOf(partitionId).tables.dump()) {
+      if (rows.size === 0 || LASTING_TABLES.test(table)) continue;
+      const rule = `dead ends: the table ${table} is empty when all instances have ended`;
+      throw new Violation(rule, `partition ${partitionId} has ${[...rows.keys()].join(', ')}`);
+    }
+  }
+}
