@@ -6,7 +6,7 @@ import { createTemporaryDirectory } from '@grevy/runtime/temporary-directory';
 import { EXPORTER_MODULE } from './exporter/exporter-module.js';
 import type { ReadModelExporterArguments } from './exporter/read-model-exporter.js';
 import { MAX_RECORDS_BEHIND } from './limits.js';
-import type { NewIncidents } from './projection/new-incidents.js';
+import type { NewIncidents } from './entities/incidents/new-incidents.js';
 import { prepareFile, type FileOptions } from './prepare-file.js';
 import type { Progress } from './progress.js';
 import { gapsOf, type Gaps } from './restoring/gaps.js';

@@ -11,7 +11,7 @@ import { Projection } from '../src/projection/projection.js';
 import { executeRequest } from '../src/requests/execute-request.js';
 import { restore } from '../src/restoring/restore.js';
 import { openDatabase } from '../src/storage/open-database.js';
-import { keepOnlyPartition } from '../src/storage/partition-copy.js';
+import { keepOnlyPartition } from '../src/restoring/partition-copy.js';
 import { SCHEMA_STEPS } from '../src/storage/schema.js';
 import { EVERYTHING } from '@grevy/test-support/read-model/scenario';
 import { search } from '@grevy/test-support/read-model/search';

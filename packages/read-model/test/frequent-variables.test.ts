@@ -3,7 +3,7 @@ import { FULL_ACCESS, makeKey } from '@grevy/protocol';
 import { afterAll, beforeAll, beforeEach, describe, expect, it } from 'vitest';
 import { ENTITIES } from '../src/entities/entities.js';
 import { Projection } from '../src/projection/projection.js';
-import { StartOrder } from '../src/projection/start-order.js';
+import { StartOrder } from '../src/entities/process-instances/start-order.js';
 import type { Filter, PageRequest, SortField } from '../src/query.js';
 import { countAll } from '../src/search/total.js';
 import { LongSearch, readingAtMost } from '../src/storage/long-search.js';

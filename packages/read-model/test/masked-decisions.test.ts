@@ -1,6 +1,6 @@
 // A result that comes from a masked variable is hidden, through any number of decisions.
 import { expect, it } from 'vitest';
-import { maskedDecisions } from '../src/masking/masked-decisions.js';
+import { maskedDecisions } from '../src/entities/decision-instances/masking.js';
 import { HIDDEN, MaskedNames } from '../src/masking/masked-names.js';
 
 const decision = (id, text) =>

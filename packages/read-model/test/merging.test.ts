@@ -20,7 +20,7 @@ import { RequestingReadModel } from '../src/requests/requesting-read-model.js';
 import type { Request } from '../src/requests/request.js';
 import { variableValuesBySearching } from '../src/requests/variable-values-by-searching.js';
 import { openDatabase } from '../src/storage/open-database.js';
-import { keepOnlyPartition } from '../src/storage/partition-copy.js';
+import { keepOnlyPartition } from '../src/restoring/partition-copy.js';
 import { RequestHandler } from '../src/thread/request-handler.js';
 import { decodeResult } from '../src/thread/decode-result.js';
 import { EVERYTHING, field } from '@grevy/test-support/read-model/scenario';

@@ -1,8 +1,8 @@
 // The messages that the read model keeps: who may see them, for how long, and over several shards.
 import { FULL_ACCESS, listedTenants, NO_KEY } from '@grevy/protocol';
 import { expect, it } from 'vitest';
-import { MESSAGE_OVERVIEW } from '../src/messages/message-overview.js';
-import { NEAR_MISS_CANDIDATES } from '../src/messages/near-miss-candidates.js';
+import { MESSAGE_OVERVIEW } from '../src/queries/messages/message-overview.js';
+import { NEAR_MISS_CANDIDATES } from '../src/queries/messages/near-miss-candidates.js';
 import { removeExpired } from '../src/retention/remove-expired.js';
 import { Scenario } from '@grevy/test-support/read-model/scenario';
 

@@ -1,7 +1,7 @@
 // The incidents of an older read model are grouped like those that come up after the upgrade.
 import { FULL_ACCESS } from '@grevy/protocol';
 import { expect, it } from 'vitest';
-import { causeIdOf } from '../src/projection/cause.js';
+import { causeIdOf } from '../src/entities/incidents/cause.js';
 import { incidentGroups } from '../src/queries/incident-groups.js';
 import { openDatabase } from '../src/storage/open-database.js';
 import { SCHEMA_STEPS } from '../src/storage/schema.js';

@@ -1,7 +1,7 @@
 // Among very many instances, searches by variable take other paths. These skip the copies in ended elements too.
 import { FULL_ACCESS, keyToText, makeKey } from '@grevy/protocol';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-import { PROCESS_INSTANCES } from '../src/entities/process-instances.js';
+import { PROCESS_INSTANCES } from '../src/entities/process-instances/fields.js';
 import type { Filter, SortField } from '../src/query.js';
 import { countAll } from '../src/search/total.js';
 import { readingAtMost } from '../src/storage/long-search.js';

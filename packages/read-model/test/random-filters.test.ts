@@ -8,7 +8,7 @@ import { processArbitrary } from '@grevy/test-support/models/random-block';
 import { RandomClient, type Roll } from '@grevy/test-support/engine/random-client';
 import { RandomMigrations } from '@grevy/test-support/models/random-versions';
 import { TestCluster } from '@grevy/test-support/engine/test-cluster';
-import { PROCESS_INSTANCES } from '../src/entities/process-instances.js';
+import { PROCESS_INSTANCES } from '../src/entities/process-instances/fields.js';
 import { Projection } from '../src/projection/projection.js';
 import type { Comparison, Filter } from '../src/query.js';
 import { variablesWithValue } from '../src/search/business-value.js';

@@ -1,7 +1,7 @@
 // A search as the read model answers it: the page is found by one thread and decoded by another.
 import type { Access } from '@grevy/protocol';
 import type { Page, Query } from '../../read-model/src/query.js';
-import type { Entity } from '../../read-model/src/search/entity.js';
+import type { Entity } from '../../read-model/src/search/searchable.js';
 import { decodePage } from '../../read-model/src/search/rows.js';
 import { search as found } from '../../read-model/src/search/search.js';
 import type { Database } from '../../read-model/src/storage/sqlite.js';

@@ -1,22 +1,22 @@
 /** Everything that can be searched, by its name in the API. */
 import type { Permission } from '@grevy/protocol';
 import type { EntityKind } from '../query.js';
-import type { Entity } from '../search/entity.js';
-import { AUDIT_LOGS } from './audit-logs.js';
-import { BATCH_OPERATION_ITEMS, BATCH_OPERATIONS } from './batch-operations.js';
-import { CLUSTER_VARIABLES } from './cluster-variables.js';
-import { CORRELATED_MESSAGE_SUBSCRIPTIONS } from './correlated-message-subscriptions.js';
-import { DECISION_INSTANCES } from './decision-instances.js';
-import { DECISION_DEFINITIONS, DECISION_REQUIREMENTS } from './decisions.js';
-import { ELEMENT_INSTANCES } from './element-instances.js';
-import { GLOBAL_TASK_LISTENERS } from './global-task-listeners.js';
-import { INCIDENTS } from './incidents.js';
-import { JOBS } from './jobs.js';
-import { MESSAGE_SUBSCRIPTIONS } from './message-subscriptions.js';
-import { PROCESS_DEFINITIONS } from './process-definitions.js';
-import { PROCESS_INSTANCES } from './process-instances.js';
-import { USER_TASKS } from './user-tasks.js';
-import { VARIABLES } from './variables.js';
+import type { Entity } from '../search/searchable.js';
+import { AUDIT_LOGS } from './audit-logs/fields.js';
+import { BATCH_OPERATION_ITEMS, BATCH_OPERATIONS } from './batch-operations/fields.js';
+import { CLUSTER_VARIABLES } from './cluster-variables/fields.js';
+import { CORRELATED_MESSAGE_SUBSCRIPTIONS } from './correlated-message-subscriptions/fields.js';
+import { DECISION_INSTANCES } from './decision-instances/fields.js';
+import { DECISION_DEFINITIONS, DECISION_REQUIREMENTS } from './decision-definitions/fields.js';
+import { ELEMENT_INSTANCES } from './element-instances/fields.js';
+import { GLOBAL_TASK_LISTENERS } from './global-task-listeners/fields.js';
+import { INCIDENTS } from './incidents/fields.js';
+import { JOBS } from './jobs/fields.js';
+import { MESSAGE_SUBSCRIPTIONS } from './message-subscriptions/fields.js';
+import { PROCESS_DEFINITIONS } from './process-definitions/fields.js';
+import { PROCESS_INSTANCES } from './process-instances/fields.js';
+import { USER_TASKS } from './user-tasks/fields.js';
+import { VARIABLES } from './variables/fields.js';
 
 export const ENTITIES: Readonly<Record<EntityKind, Entity>> = {
   'process-definitions': PROCESS_DEFINITIONS,

@@ -1,6 +1,6 @@
 /** Ties an entity to its resource in `@grevy/api`: it does not compile until it has every field that the API describes. */
 import type { ComparedFields, FieldsWith, ResourceKind, RESOURCES, ResultFields } from '@grevy/api';
-import type { Entity } from '../search/entity.js';
+import type { Entity } from '../search/searchable.js';
 
 /** The names of the fields in these parts of an entity. */
 type NamesIn<E, Part extends keyof Entity> = Part extends keyof E ? keyof E[Part] : never;

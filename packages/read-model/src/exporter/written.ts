@@ -1,6 +1,6 @@
 /** What the writing threads tell everybody in the process after each transaction, and what others tell them. */
 import { BroadcastChannel } from 'node:worker_threads';
-import type { NewIncidents } from '../projection/new-incidents.js';
+import type { NewIncidents } from '../entities/incidents/new-incidents.js';
 import type { Change, Progress } from '../progress.js';
 
 export interface Written {

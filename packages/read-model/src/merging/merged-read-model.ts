@@ -7,7 +7,7 @@ import type { Progress } from '../progress.js';
 import type { EntityKind, Page, Query, Row } from '../query.js';
 import type { Queries } from '../queries/queries.js';
 import type { ReadModel } from '../read-model.js';
-import { findBatchOperation, searchBatchOperations } from './merged-batch-operations.js';
+import { findBatchOperation, searchBatchOperations } from '../entities/batch-operations/merging.js';
 import { mergedResult } from './merged-queries.js';
 import { mergedSearch } from './merged-search.js';
 import { type Shard, Shards, type ShardSource } from './shards.js';

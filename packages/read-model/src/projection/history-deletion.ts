@@ -1,7 +1,7 @@
 /** HISTORY_DELETION events: the rows of an ended process instance, a decision evaluation or a definition are removed (ADR 125). */
 import { NO_KEY, type HistoryDeletionValue } from '@grevy/protocol';
 import { removeInstance } from '../retention/remove-instances.js';
-import { endItem } from './batch-operation.js';
+import { endItem } from '../entities/batch-operations/projection.js';
 import type { ProjectedEvent } from './projected-event.js';
 import type { Tables } from './tables.js';
 

@@ -7,35 +7,35 @@
  *  2. Each counter equals what counting the rows would give.
  */
 import { consumerFilter, type AnyRecord, type RecordFor } from '@grevy/protocol';
-import { AuditLog } from '../audit/audit-log.js';
+import { AuditLog } from '../entities/audit-logs/projection.js';
 import { MAX_CACHED_ROWS } from '../limits.js';
 import type { Change, Progress } from '../progress.js';
 import { addGap, readGaps } from '../storage/history-gaps.js';
 import type { Database } from '../storage/sqlite.js';
 import { inTransaction, inTransactionOfSmallStatements } from '../storage/transaction.js';
-import { Authors } from './authors.js';
+import { Authors } from '../entities/variables/authors.js';
 import {
   addItems,
   applyBatchOperationCreation,
   applyBatchOperationExecution,
   applyBatchOperationLifecycle,
-} from './batch-operation.js';
-import { applyClusterVariable } from './cluster-variable.js';
-import { CommandLog } from './command-log.js';
-import { applyDecisionEvaluation } from './decision-evaluation.js';
+} from '../entities/batch-operations/projection.js';
+import { applyClusterVariable } from '../entities/cluster-variables/projection.js';
+import { CommandLog } from '../entities/commands/projection.js';
+import { applyDecisionEvaluation } from '../entities/decision-instances/projection.js';
 import {
   applyDecision,
   applyDecisionRequirements,
   applyForm,
   applyProcess,
   applyResource,
-} from './definitions.js';
-import { applyGlobalListener, replaceGlobalListeners } from './global-listener.js';
+} from '../entities/process-definitions/projection.js';
+import { applyGlobalListener, replaceGlobalListeners } from '../entities/global-task-listeners/projection.js';
 import { applyHistoryDeletion, needsWriteBefore } from './history-deletion.js';
-import { applyIncident } from './incident.js';
-import { applyJob, applyJobBatch } from './job.js';
-import { applyMessageAttempt, applyMessageReceiver } from './message.js';
-import { applyProcessInstance } from './process-instance.js';
+import { applyIncident } from '../entities/incidents/projection.js';
+import { applyJob, applyJobBatch } from '../entities/jobs/projection.js';
+import { applyMessageAttempt, applyMessageReceiver } from '../entities/messages/projection.js';
+import { applyProcessInstance } from '../entities/process-instances/projection.js';
 import { latestPurgeId, removePurgedRows, type Purge } from './purge.js';
 import {
   applyConditionalSubscription,
@@ -43,10 +43,10 @@ import {
   applyProcessMessageSubscription,
   applySignalSubscription,
   applyTimer,
-} from './subscriptions.js';
+} from '../entities/message-subscriptions/projection.js';
 import { Tables } from './tables.js';
-import { applyUserTask } from './user-task.js';
-import { applyVariable } from './variable.js';
+import { applyUserTask } from '../entities/user-tasks/projection.js';
+import { applyVariable } from '../entities/variables/projection.js';
 
 const isProjected = consumerFilter('read model');
 

@@ -32,14 +32,14 @@ import {
 } from '../storage/rows.js';
 import type { Database, Statement } from '../storage/sqlite.js';
 import { Changes } from './changes.js';
-import { JobActivations } from './job-activations.js';
-import { JoinModels } from './join-models.js';
-import { FinishedCounts } from './finished-counts.js';
-import { IncidentNotifications } from './new-incidents.js';
+import { JobActivations } from '../entities/jobs/job-activations.js';
+import { JoinModels } from '../entities/sequence-flows/join-models.js';
+import { FinishedCounts } from '../entities/process-instances/finished-counts.js';
+import { IncidentNotifications } from '../entities/incidents/new-incidents.js';
 import { PendingStatements } from './pending-statements.js';
-import { StartOrder } from './start-order.js';
-import { StoredLists } from './stored-lists.js';
-import { TakenFlows } from './taken-flows.js';
+import { StartOrder } from '../entities/process-instances/start-order.js';
+import { StoredLists } from '../entities/variables/stored-lists.js';
+import { TakenFlows } from '../entities/sequence-flows/taken-flows.js';
 
 export class Tables {
   readonly processInstances: RowTable<ProcessInstanceRow>;

@@ -1,7 +1,7 @@
 /** For each element, how many instances are active there, have an incident there, or have completed or canceled it. */
 import type { ElementStatistics } from '@grevy/api';
 import { type Access, BPMN_ELEMENT_TYPES } from '@grevy/protocol';
-import { PROCESS_INSTANCES } from '../entities/process-instances.js';
+import { PROCESS_INSTANCES } from '../entities/process-instances/fields.js';
 import { maskedFilter } from '../masking/masked-searches.js';
 import { added, combined } from '../merging/combined-rows.js';
 import { hasNoValues, type QueryDefinition } from './query-definition.js';

@@ -1,7 +1,7 @@
 /** A form that stands inside a BPMN file (spec 31 §7). It has the key and the version of its process definition. */
 import { inflateRawSync } from 'node:zlib';
 import type { Access } from '@grevy/protocol';
-import { embeddedFormOf } from '../projection/model-description.js';
+import { embeddedFormOf } from '../entities/process-definitions/model-description.js';
 import type { Database } from '../storage/sqlite.js';
 import { definitionResource, type DefinitionResource } from './definition-resource.js';
 import { hasNoValues, type QueryDefinition } from './query-definition.js';

@@ -3,7 +3,7 @@ import type { FinishedInstances } from '@grevy/api';
 import type { Access } from '@grevy/protocol';
 import { FINISHED_HOURS } from '../limits.js';
 import { combined, compareTexts } from '../merging/combined-rows.js';
-import { countsUntil } from '../projection/finished-counts.js';
+import { countsUntil } from '../entities/process-instances/finished-counts.js';
 import { manyRows } from '../storage/many-rows.js';
 import type { Database } from '../storage/sqlite.js';
 import { hasNoValues, type QueryDefinition } from './query-definition.js';

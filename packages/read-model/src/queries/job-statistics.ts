@@ -1,6 +1,6 @@
 /** How many of the jobs that were created in a time have been completed, and how often they have failed. */
 import type { Access } from '@grevy/protocol';
-import { JOBS } from '../entities/jobs.js';
+import { JOBS } from '../entities/jobs/fields.js';
 import { MAX_FAILURE_MESSAGE_LENGTH } from '../limits.js';
 import type { Filter } from '../query.js';
 import { matchingCondition } from '../search/matching.js';

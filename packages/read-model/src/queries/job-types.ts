@@ -3,7 +3,7 @@ import type { JobTypeStatus } from '@grevy/api';
 import type { Access } from '@grevy/protocol';
 import { ofInstance, ofProcess } from '../entities/sources.js';
 import { combined, compareTexts } from '../merging/combined-rows.js';
-import { typeWithinTenant } from '../projection/job-activations.js';
+import { typeWithinTenant } from '../entities/jobs/job-activations.js';
 import { hasNoValues, type QueryDefinition } from './query-definition.js';
 import { dateOf } from './result-rows.js';
 import type { Database } from '../storage/sqlite.js';

@@ -20,8 +20,8 @@ import type {
   WaitState,
   StartTimer,
 } from '@grevy/api';
-import type { MessageOverviewQuery } from '../messages/message-overview.js';
-import type { Candidates, CandidatesQuery } from '../messages/near-miss-candidates.js';
+import type { MessageOverviewQuery } from './messages/message-overview.js';
+import type { Candidates, CandidatesQuery } from './messages/near-miss-candidates.js';
 import type { CallHierarchyEntry, CallHierarchyQuery } from './call-hierarchy.js';
 import type { AuditGroups, AuditGroupsQuery } from './audit-groups.js';
 import type { CommandLogQuery, CommandPlace } from './command-log.js';

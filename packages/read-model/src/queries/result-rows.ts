@@ -1,11 +1,11 @@
 /** What answers have in common. */
 import { isOnCalendar } from '@grevy/api';
 import { type Access, type Key, keyFromText, keyToText } from '@grevy/protocol';
-import { PROCESS_DEFINITIONS } from '../entities/process-definitions.js';
-import { PROCESS_INSTANCES } from '../entities/process-instances.js';
+import { PROCESS_DEFINITIONS } from '../entities/process-definitions/fields.js';
+import { PROCESS_INSTANCES } from '../entities/process-instances/fields.js';
 import { HOUR_MS } from '../storage/column-values.js';
 import { QueryError, type Page, type Row, type SortField } from '../query.js';
-import type { Entity } from '../search/entity.js';
+import type { Entity } from '../search/searchable.js';
 import { dateText } from '../search/field.js';
 import { matchingCondition } from '../search/matching.js';
 import { manyRows } from '../storage/many-rows.js';

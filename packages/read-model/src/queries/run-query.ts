@@ -1,7 +1,7 @@
 /** The definition of each query by its name. A query in `Queries` does not compile until it has one. */
 import type { Access } from '@grevy/protocol';
-import { MESSAGE_OVERVIEW } from '../messages/message-overview.js';
-import { NEAR_MISS_CANDIDATES } from '../messages/near-miss-candidates.js';
+import { MESSAGE_OVERVIEW } from './messages/message-overview.js';
+import { NEAR_MISS_CANDIDATES } from './messages/near-miss-candidates.js';
 import type { Database } from '../storage/sqlite.js';
 import { CALL_HIERARCHY } from './call-hierarchy.js';
 import { AUDIT_GROUPS } from './audit-groups.js';

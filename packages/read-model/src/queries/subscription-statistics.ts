@@ -1,6 +1,6 @@
 /** How many message subscriptions are open in each process definition, and in how many of its instances. */
 import type { Access } from '@grevy/protocol';
-import { MESSAGE_SUBSCRIPTIONS } from '../entities/message-subscriptions.js';
+import { MESSAGE_SUBSCRIPTIONS } from '../entities/message-subscriptions/fields.js';
 import { maskedFilter } from '../masking/masked-searches.js';
 import { added, combined, compareTexts } from '../merging/combined-rows.js';
 import type { Filter } from '../query.js';

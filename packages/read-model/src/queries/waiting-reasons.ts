@@ -7,8 +7,8 @@ import {
   JOB_KINDS,
   JOB_LISTENER_EVENT_TYPES,
 } from '@grevy/protocol';
-import { JoinModels } from '../projection/join-models.js';
-import { waitingTokens } from '../projection/joins.js';
+import { JoinModels } from '../entities/sequence-flows/join-models.js';
+import { waitingTokens } from '../entities/sequence-flows/joins.js';
 import type { Database, SqlRow } from '../storage/sqlite.js';
 import { JobPhase, USER_TASK_STATES } from '../storage/states.js';
 import { calledIncident, failedInstanceOf } from './called-incident.js';

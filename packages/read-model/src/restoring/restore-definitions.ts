@@ -6,7 +6,7 @@ import {
   applyForm,
   applyProcess,
   applyResource,
-} from '../projection/definitions.js';
+} from '../entities/process-definitions/projection.js';
 import type { Projection } from '../projection/projection.js';
 import type { ProjectedEvent } from '../projection/projected-event.js';
 import type { DefinitionType, Entity, RunningState } from './running-state.js';

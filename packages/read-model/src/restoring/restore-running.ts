@@ -6,11 +6,11 @@
  * Invariant: it may be interrupted and begun again, since everything is set and nothing is added.
  */
 import { makeKey, MAX_KEY_COUNTER, type IntentOf, type ValueType } from '@grevy/protocol';
-import { applyIncident, countAround } from '../projection/incident.js';
-import { applyJob, elementIdOf } from '../projection/job.js';
-import { textOf } from '../projection/joins.js';
-import { changeElement, changeInstance } from '../projection/life.js';
-import { elementOf, instanceOf } from '../projection/process-instance.js';
+import { applyIncident, countAround } from '../entities/incidents/projection.js';
+import { applyJob, elementIdOf } from '../entities/jobs/projection.js';
+import { textOf } from '../entities/sequence-flows/joins.js';
+import { changeElement, changeInstance } from '../entities/process-instances/counters.js';
+import { elementOf, instanceOf } from '../entities/process-instances/projection.js';
 import type { Projection } from '../projection/projection.js';
 import {
   applyConditionalSubscription,
@@ -18,11 +18,11 @@ import {
   applyProcessMessageSubscription,
   applySignalSubscription,
   applyTimer,
-} from '../projection/subscriptions.js';
+} from '../entities/message-subscriptions/projection.js';
 import type { ProjectedEvent } from '../projection/projected-event.js';
-import { applyVariable } from '../projection/variable.js';
+import { applyVariable } from '../entities/variables/projection.js';
 import { MAX_UNWRITTEN_ROWS } from '../limits.js';
-import { attributeColumns, applyUserTask, followJob } from '../projection/user-task.js';
+import { attributeColumns, applyUserTask, followJob } from '../entities/user-tasks/projection.js';
 import {
   JobPhase,
   JOB_STATES,

@@ -1,11 +1,11 @@
 /** Brings the read model of a partition over a gap in its records. */
 import type { AnyRecord } from '@grevy/protocol';
 import { MAX_UNWRITTEN_ROWS } from '../limits.js';
-import { replaceGlobalListeners } from '../projection/global-listener.js';
+import { replaceGlobalListeners } from '../entities/global-task-listeners/projection.js';
 import { deleteHistory } from '../projection/history-deletion.js';
 import type { Projection } from '../projection/projection.js';
-import { restoreBatchOperations } from './restore-batch-operations.js';
-import { restoreClusterVariables } from './restore-cluster-variables.js';
+import { restoreBatchOperations } from '../entities/batch-operations/restoring.js';
+import { restoreClusterVariables } from '../entities/cluster-variables/restoring.js';
 import { restoreDefinitions } from './restore-definitions.js';
 import { restoreRunning } from './restore-running.js';
 import type { RunningState } from './running-state.js';

@@ -2,7 +2,7 @@
 import { KEYS_PER_PARTITION } from '../storage/column-values.js';
 import { ACTIVE } from '../storage/states.js';
 import { TABLE_RULES } from '../storage/table-rules.js';
-import { countElement, countInstance, type CountedElement } from '../projection/life.js';
+import { countElement, countInstance, type CountedElement } from '../entities/process-instances/counters.js';
 import type { Tables } from '../projection/tables.js';
 
 /** The key of the process instance `?1` as the API writes it, and as the receivers of a message have it. */

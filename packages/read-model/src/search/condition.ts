@@ -13,7 +13,7 @@ import {
   isListedOwner,
   taskHasCurrentVariable,
 } from './current-variables.js';
-import type { Condition, Entity, RelatedField } from './entity.js';
+import type { Condition, Entity, RelatedField } from './searchable.js';
 import { text, valueOf, type Field, type Reference, type Source } from './field.js';
 import { globOf, like } from './pattern.js';
 import { ALWAYS, isAmong, join, NEVER, not, TRIED } from './sql-conditions.js';

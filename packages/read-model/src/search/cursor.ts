@@ -1,7 +1,7 @@
 /** The place of a row in a sorted list: its sort values and its key, as opaque text. */
 import { QueryError } from '../query.js';
 import type { SqlValue } from '../storage/sqlite.js';
-import type { Condition } from './entity.js';
+import type { Condition } from './searchable.js';
 import type { Reference } from './field.js';
 
 /** One criterion of an order; the last one is always unique. */

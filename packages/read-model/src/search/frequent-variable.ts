@@ -9,7 +9,7 @@ import { ALWAYS, join } from './sql-conditions.js';
 import { INDEXED_VALUE, isInIndexOfValues } from './variable-value.js';
 import { hasCurrentVariable } from './current-variables.js';
 import { behind, type Criterion } from './cursor.js';
-import type { Condition, Entity } from './entity.js';
+import type { Condition, Entity } from './searchable.js';
 import type { KeyPage } from './keys.js';
 import { matchingCondition } from './matching.js';
 

@@ -6,7 +6,7 @@ import { manyRows } from '../storage/many-rows.js';
 import type { Database, SqlRow, SqlValue } from '../storage/sqlite.js';
 import { ALWAYS, join } from './sql-conditions.js';
 import { behind, type Criterion } from './cursor.js';
-import type { Condition, Entity } from './entity.js';
+import type { Condition, Entity } from './searchable.js';
 import { valueOf } from './field.js';
 import type { KeyPage } from './keys.js';
 import { compareValues } from './value-order.js';

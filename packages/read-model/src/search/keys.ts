@@ -3,7 +3,7 @@ import { manyRows } from '../storage/many-rows.js';
 import type { Database, SqlRow, SqlValue } from '../storage/sqlite.js';
 import { ALWAYS, join } from './sql-conditions.js';
 import { behind, type Criterion } from './cursor.js';
-import type { Condition, Entity } from './entity.js';
+import type { Condition, Entity } from './searchable.js';
 
 export interface KeyPage {
   /** Values of the row before the page; undefined to begin with the first one. */

@@ -6,7 +6,7 @@ import type { Database } from '../storage/sqlite.js';
 import { conditionOf } from './condition.js';
 import { withProcessWords } from './process-words.js';
 import { ALWAYS, join } from './sql-conditions.js';
-import type { Condition, Entity } from './entity.js';
+import type { Condition, Entity } from './searchable.js';
 import { allTenantsCondition, tenantCondition } from './tenants.js';
 import { permissionCondition } from './permissions.js';
 

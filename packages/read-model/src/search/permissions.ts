@@ -9,7 +9,7 @@ import {
 } from '@grevy/protocol';
 import type { Database } from '../storage/sqlite.js';
 import { within } from './condition.js';
-import type { RowPermission } from './entity.js';
+import type { RowPermission } from './searchable.js';
 import type { Condition, Source } from './field.js';
 import { ALWAYS, isAmong, join, NEVER } from './sql-conditions.js';
 import { tenantCondition } from './tenants.js';

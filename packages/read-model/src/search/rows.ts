@@ -4,7 +4,7 @@
  */
 import type { Json, Page, Row } from '../query.js';
 import type { Database, SqlValue } from '../storage/sqlite.js';
-import type { Entity } from './entity.js';
+import type { Entity } from './searchable.js';
 import { valueOf, type Field } from './field.js';
 
 type Fields = Readonly<Record<string, Field>>;

@@ -6,7 +6,7 @@ import { soonerOf, withinRows } from '../storage/long-search.js';
 import type { Database, SqlRow } from '../storage/sqlite.js';
 import { triesRows } from './condition.js';
 import { cursorText, cursorValues, type Criterion } from './cursor.js';
-import type { Entity } from './entity.js';
+import type { Entity } from './searchable.js';
 import { frequentVariable, keysByVariable } from './frequent-variable.js';
 import { isGrouped, keysByGroups } from './grouped-order.js';
 import { keysByPartialIndex, keysOf } from './keys.js';

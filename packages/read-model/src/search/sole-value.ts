@@ -11,7 +11,7 @@ import type { Database } from '../storage/sqlite.js';
 import { indexedVariables, labelsWithValue, variablesWithValue } from './business-value.js';
 import { triedValue } from './condition.js';
 import { currentOwners } from './current-variables.js';
-import type { Condition, Entity } from './entity.js';
+import type { Condition, Entity } from './searchable.js';
 import { matchingCondition } from './matching.js';
 import { withProcessWords } from './process-words.js';
 import { join, NEVER } from './sql-conditions.js';

@@ -7,7 +7,7 @@ import { IS_PASSED, IS_READ, soonerOf, withinRows } from '../storage/long-search
 import type { Database } from '../storage/sqlite.js';
 import { isInIndexOfValues } from './variable-value.js';
 import { currentOwners } from './current-variables.js';
-import type { Condition, Entity } from './entity.js';
+import type { Condition, Entity } from './searchable.js';
 import type { Field } from './field.js';
 import { frequentVariable, type FrequentVariable } from './frequent-variable.js';
 import { matchingCondition } from './matching.js';

@@ -2,7 +2,7 @@
 import { causeOf } from '@grevy/protocol/error-messages';
 import { messageOf } from '@grevy/protocol/message-of';
 import { LOCK_TIMEOUT_MS, MAX_LOG_PAGES, PAGE_CACHE_KIB } from '../limits.js';
-import { causeIdOf } from '../projection/cause.js';
+import { causeIdOf } from '../entities/incidents/cause.js';
 import { addValueMatching } from '../search/value-match.js';
 import { addValueFunctions } from '../search/value-spellings.js';
 import { durationBucket } from './duration-buckets.js';

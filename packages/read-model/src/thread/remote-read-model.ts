@@ -2,7 +2,7 @@
 import type { BroadcastChannel } from 'node:worker_threads';
 import type { Access, Runtime } from '@grevy/protocol';
 import { awaitedChannel, writtenChannel, type Awaited, type Written } from '../exporter/written.js';
-import type { NewIncidents } from '../projection/new-incidents.js';
+import type { NewIncidents } from '../entities/incidents/new-incidents.js';
 import type { EntityKind, Page, Query } from '../query.js';
 import type { Change, Progress } from '../progress.js';
 import { type ReadModel } from '../read-model.js';

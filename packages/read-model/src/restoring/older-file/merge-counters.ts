@@ -1,8 +1,8 @@
 /** Brings the counters up to date after `mergeRows`. */
 import { FINISHED_HOURS } from '../../limits.js';
-import { FinishedCounts } from '../../projection/finished-counts.js';
+import { FinishedCounts } from '../../entities/process-instances/finished-counts.js';
 import { HOUR_MS, KEYS_PER_PARTITION } from '../../storage/column-values.js';
-import { recount } from '../../storage/recount.js';
+import { recount } from '../recount.js';
 import type { Database } from '../../storage/sqlite.js';
 import { Usage } from '../../storage/states.js';
 

@@ -11,7 +11,7 @@ import type { HistoryGap, Progress } from '../../progress.js';
 import { Projection } from '../../projection/projection.js';
 import { adoptGapsOfOlderReleases, readGaps, replaceGaps } from '../../storage/history-gaps.js';
 import { ReadModelError, withDatabase } from '../../storage/open-database.js';
-import { keepOnlyPartition } from '../../storage/partition-copy.js';
+import { keepOnlyPartition } from '../partition-copy.js';
 import type { Database } from '../../storage/sqlite.js';
 import { inTransaction } from '../../storage/transaction.js';
 import { mergeCounters } from './merge-counters.js';

@@ -1,5 +1,5 @@
 /** Which tables an older file contributes, and which of their columns hold numbers that each file assigns by itself. */
-import { RECOUNTED_TABLES } from '../../storage/recount.js';
+import { RECOUNTED_TABLES } from '../recount.js';
 import { DEPLOYED, TABLE_RULES } from '../../storage/table-rules.js';
 
 export interface NumberedTable {

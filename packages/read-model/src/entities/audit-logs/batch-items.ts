@@ -1,0 +1,87 @@
+/** The entries of the audit log for the items of batch operations, in the name of whoever created the operation. */
+import {
+  AUDITED_ENTITIES,
+  AUDITED_OPERATIONS,
+  type AuditedEntity,
+  type AuditedOperation,
+  keyToText,
+  type BatchOperationCreationValue,
+  type BatchOperationType,
+  type Key,
+  type RecordOf,
+} from '@grevy/protocol';
+import { MAX_CACHED_BATCH_OPERATIONS } from '../../limits.js';
+import { senderOf } from '../variables/authors.js';
+import { tenantOfInstance } from '../commands/command-place.js';
+import type { Tables } from '../../projection/tables.js';
+import { AuditResult } from '../../storage/states.js';
+import { withinInstance, type Subject } from './subjects.js';
+
+type Operation = Pick<
+  BatchOperationCreationValue,
+  'batchOperationType' | 'senderKind' | 'senderName' | 'tenantIds'
+>;
+
+const ITEMS: Readonly<Record<BatchOperationType, readonly [AuditedEntity, AuditedOperation]>> = {
+  CANCEL_PROCESS_INSTANCE: ['PROCESS_INSTANCE', 'CANCEL'],
+  MIGRATE_PROCESS_INSTANCE: ['PROCESS_INSTANCE', 'MIGRATE'],
+  MODIFY_PROCESS_INSTANCE: ['PROCESS_INSTANCE', 'MODIFY'],
+  DELETE_PROCESS_INSTANCE: ['PROCESS_INSTANCE', 'DELETE'],
+  DELETE_DECISION_INSTANCE: ['DECISION', 'DELETE'],
+  RESOLVE_INCIDENT: ['INCIDENT', 'RESOLVE'],
+};
+
+export class AuditedBatchItems {
+  /** The row of an operation is not in the file before the next write. */
+  readonly #operations = new Map<Key, Operation>();
+
+  constructor(private readonly tables: Tables) {}
+
+  remember(key: Key, operation: Operation): void {
+    const [oldest] = this.#operations.keys();
+    if (oldest !== undefined && this.#operations.size >= MAX_CACHED_BATCH_OPERATIONS)
+      this.#operations.delete(oldest);
+    this.#operations.set(key, operation);
+  }
+
+  /** Undefined for an item that was skipped, and for an operation that began before the history that is kept. */
+  subjectOf({ key, intent, value }: RecordOf<'BATCH_OPERATION_EXECUTION'>): Subject | undefined {
+    const { tables } = this;
+    const operation = this.#operations.get(key) ?? this.#stored(key);
+    if (operation === undefined || intent === 'SKIPPED') return undefined;
+    const { batchOperationType: batchType, senderKind: kind, senderName: name, tenantIds } = operation;
+    const [entityType, operationType] = ITEMS[batchType];
+    const { itemKey } = value;
+    const instance =
+      tables.processInstances.find(itemKey)?.key ?? tables.incidents.find(itemKey)?.instance ?? null;
+    return {
+      ...withinInstance(tables, instance, itemKey),
+      entityType: AUDITED_ENTITIES.indexOf(entityType),
+      operationType: AUDITED_OPERATIONS.indexOf(operationType),
+      entityKey: itemKey,
+      actor: senderOf(tables, { sender: kind === 'none' ? undefined : { kind, name } }),
+      tenantId:
+        tenantOfInstance(tables, instance) ?? (tenantIds.length === 1 ? (tenantIds[0] ?? null) : null),
+      batch: key,
+      batchType,
+      result: intent === 'FAILED' ? AuditResult.FAIL : AuditResult.SUCCESS,
+      description: value.errorMessage === '' ? null : value.errorMessage,
+    };
+  }
+
+  #stored(key: Key): Operation | undefined {
+    const row = this.tables.statements
+      .prepared('SELECT type, actorType, actorId, tenantIds FROM batchOperations WHERE batchOperationKey = ?')
+      .get(keyToText(key));
+    if (row === undefined) return undefined;
+    // The columns were written from these fields.
+    const operation = {
+      batchOperationType: row['type'],
+      senderKind: String(row['actorType'] ?? 'none').toLowerCase(),
+      senderName: row['actorId'] ?? '',
+      tenantIds: JSON.parse(String(row['tenantIds'] ?? '[]')) as unknown,
+    } as Operation;
+    this.remember(key, operation);
+    return operation;
+  }
+}

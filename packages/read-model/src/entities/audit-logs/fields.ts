@@ -1,0 +1,135 @@
+/** Entries of the audit log, as they can be searched. */
+import {
+  AUDITED_ENTITIES,
+  AUDITED_IDENTITIES,
+  AUDITED_OPERATIONS,
+  type AuditedEntity,
+  type GrantedPermissions,
+  JOB_KINDS,
+  keyToText,
+  type Key,
+  type Permission,
+  permittedIds,
+} from '@grevy/protocol';
+import { storedEntityKey } from './identity-subjects.js';
+import { maskByInstance } from '../../masking/entity-masking.js';
+import { within } from '../../search/condition.js';
+import {
+  type Condition,
+  date,
+  enumeration,
+  key,
+  referOptionally,
+  text,
+  type Field,
+  type Source,
+} from '../../search/field.js';
+import { READ_INSTANCES } from '../../search/permissions.js';
+import { ALWAYS, isAmong, join, NEVER } from '../../search/sql-conditions.js';
+import type { Database } from '../../storage/sqlite.js';
+import { ACTOR_KINDS, AuditResult } from '../../storage/states.js';
+import { entityOf } from '../entity-of.js';
+import { ofDefinition, PROCESS_ID, ROOT_OF_INSTANCE } from '../sources.js';
+import { namesCaller } from '../user-tasks/fields.js';
+
+const ACTOR_TYPE = `CASE WHEN name = '' THEN 'ANONYMOUS' WHEN kind = ${ACTOR_KINDS.indexOf('USER')} THEN 'USER' ELSE 'CLIENT' END`;
+
+const ofActor = (source: Source): Source => referOptionally('actor', 'actors', 'id', source);
+
+/** The API has it as text: a filter may name anything, and a rejected command may have none. */
+const ENTITY_KEY: Field = {
+  source: 'entityKey',
+  toSql: (value) => storedEntityKey(String(value)),
+  toJson: (value) => (typeof value === 'number' ? keyToText(value as Key) : String(value ?? '')),
+};
+
+const isAbout = (entityType: AuditedEntity): string => `entityType = ${AUDITED_ENTITIES.indexOf(entityType)}`;
+const CATEGORY = `(CASE WHEN ${isAbout('USER_TASK')} THEN 'USER_TASKS'
+  WHEN ${AUDITED_IDENTITIES.map(isAbout).join(' OR ')} THEN 'ADMIN' ELSE 'DEPLOYED_RESOURCES' END)`;
+const IS_EVALUATION = `${isAbout('DECISION')} AND operationType <> ${AUDITED_OPERATIONS.indexOf('CREATE')}`;
+
+/** The entries about an operation's suspension, resumption and cancellation do not have its type. */
+const BATCH_TYPE = `coalesce(batchType, CASE WHEN batch IS NOT NULL THEN (
+  SELECT created.batchType FROM auditLog created WHERE created.batch = auditLog.batch AND created.batchType IS NOT NULL) END)`;
+
+/** An agent is the worker of an ad-hoc sub-process. It acts by completing the job of that sub-process. */
+const AGENT_ELEMENT_ID = `(CASE WHEN ${isAbout('JOB')} AND operationType = ${AUDITED_OPERATIONS.indexOf('COMPLETE')} THEN (
+  SELECT e.elementId FROM jobs j JOIN elements e ON e.id = j.element
+  WHERE j.key = auditLog.entityKey AND j.instance = auditLog.instance AND j.kind = ${JOB_KINDS.indexOf('AD_HOC_SUB_PROCESS')}) END)`;
+
+export const AUDIT_LOGS = entityOf('audit-logs', {
+  table: 'auditLog',
+  tenantId: 'tenantId',
+  only: 'result IS NOT NULL',
+  permission: { name: 'AUDIT_LOG.READ', resourceId: CATEGORY, otherwise: ofReadableProcesses },
+  keyField: 'auditLogKey',
+  isReplicated: false,
+  hasExactTotal: true,
+  masking: {
+    maskRows: maskByInstance,
+    searchedTexts: ['entityDescription', 'relatedEntityKey'],
+    unsortable: [],
+  },
+  fields: {
+    auditLogKey: { ...key('key'), isRequired: true },
+    timestamp: { ...date('timestampMs'), isRequired: true },
+    entityType: enumeration('entityType', AUDITED_ENTITIES),
+    operationType: enumeration('operationType', AUDITED_OPERATIONS),
+    result: enumeration('result', Object.keys(AuditResult)),
+    entityKey: ENTITY_KEY,
+    entityDescription: text('description'),
+    actorId: text(ofActor("nullif(name, '')")),
+    actorType: text(ofActor(ACTOR_TYPE)),
+    agentElementId: text(AGENT_ELEMENT_ID),
+    tenantId: text('tenantId'),
+    processDefinitionKey: key('definition'),
+    processDefinitionId: text(referOptionally('definition', 'definitions', 'key', PROCESS_ID)),
+    processInstanceKey: key('instance'),
+    rootProcessInstanceKey: ROOT_OF_INSTANCE,
+    elementInstanceKey: key('elementInstance'),
+    jobKey: key(`(CASE WHEN ${isAbout('JOB')} THEN entityKey END)`),
+    decisionDefinitionKey: key('decision'),
+    decisionDefinitionId: text(referOptionally('decision', 'decisions', 'key', 'decisionId')),
+    decisionRequirementsKey: key('requirements'),
+    decisionRequirementsId: text(
+      referOptionally('requirements', 'decisionRequirements', 'key', 'requirementsId'),
+    ),
+    decisionEvaluationKey: key(`(CASE WHEN ${IS_EVALUATION} THEN entityKey END)`),
+    deploymentKey: key('deployment'),
+    formKey: key('form'),
+    resourceKey: key('resource'),
+    batchOperationKey: key('batch'),
+    batchOperationType: text(BATCH_TYPE),
+    category: text(CATEGORY),
+    userTaskKey: { ...ENTITY_KEY, source: 'userTask', toJson: key('userTask').toJson },
+    relatedEntityKey: text('assignee'),
+    relatedEntityType: text("iif(assignee IS NULL, NULL, coalesce(assigneeType, 'USER'))"),
+  },
+  constants: {
+    inboundChannelType: null,
+    inboundChannelToolName: null,
+  },
+});
+
+/** The entries of the processes whose instances the caller may read, and those of the user tasks that it may read (spec 32 §4). */
+function ofReadableProcesses(permissions: GrantedPermissions, database: Database): Condition {
+  const ofProcessesWith = (permission: Permission): Condition => {
+    const ids = permittedIds(permissions, permission);
+    if (ids === undefined) return ALWAYS;
+    if (ids.length === 0) return NEVER;
+    return within(database, ofDefinition('definition', PROCESS_ID), (id) => isAmong(id, ids));
+  };
+  const ofTasks = join([ofProcessesWith('PROCESS_DEFINITION.READ_USER_TASK'), ofOwnTasks(permissions)], 'OR');
+  const isOfTask = { sql: isAbout('USER_TASK'), parameters: [] };
+  const readable = join([ofProcessesWith(READ_INSTANCES), join([isOfTask, ofTasks], 'AND')], 'OR');
+  return join([{ sql: 'definition IS NOT NULL', parameters: [] }, readable], 'AND');
+}
+
+function ofOwnTasks(permissions: GrantedPermissions): Condition {
+  const { sql, parameters } = namesCaller(permissions);
+  if (sql === ALWAYS.sql || sql === NEVER.sql) return { sql, parameters };
+  return {
+    sql: `EXISTS (SELECT 1 FROM userTasks WHERE userTasks.key = auditLog.userTask AND ${sql})`,
+    parameters,
+  };
+}

@@ -1,0 +1,40 @@
+/** What an entry of the audit log says about a change of the identity data. */
+import {
+  DEFAULT_TENANT_ID,
+  entityOfValue,
+  type IdentityValue,
+  keyFromText,
+  keyToText,
+} from '@grevy/protocol';
+import { keyOrNull } from '../../projection/tables.js';
+import type { AuditRow } from '../../storage/rows.js';
+
+/** The data concerns all tenants, so its entries are for those who have access to the default one. */
+export function subjectOfIdentity(identity: IdentityValue): Partial<AuditRow> {
+  const { type, value } = entityOfValue(identity);
+  const about = (id: string) => ({ tenantId: DEFAULT_TENANT_ID, entityKey: storedEntityKey(id) });
+  switch (type) {
+    case 'USER':
+      return about(value.username);
+    case 'CONTAINER':
+      return about(value.id);
+    case 'MAPPING_RULE':
+      return about(value.mappingRuleId);
+    case 'MEMBERSHIP':
+      return { ...about(value.containerId), assignee: value.memberId, assigneeType: value.memberType };
+    case 'AUTHORIZATION': {
+      const { ownerId, ownerType, permissionTypes, resourceType, resourceId, resourcePropertyName } = value;
+      const key = { tenantId: DEFAULT_TENANT_ID, entityKey: keyOrNull(value.authorizationKey) };
+      // The command that deletes one has only its key.
+      if (ownerId === '') return key;
+      const description = `${permissionTypes.join(', ')} on ${resourceType} ${resourceId || resourcePropertyName}`;
+      return { ...key, assignee: ownerId, assigneeType: ownerType, description };
+    }
+  }
+}
+
+/** A filter does not say whether it names a key or an id, so an id that reads like a key is stored as that key. */
+export function storedEntityKey(text: string): number | string {
+  const key = keyFromText(text);
+  return key !== undefined && keyToText(key) === text ? key : text;
+}

@@ -1,0 +1,29 @@
+/** The entry of the audit log for something that the settings have added to existing identity data (ADR 181). */
+import {
+  AUDITED_ENTITIES,
+  AUDITED_OPERATIONS,
+  recordOfEntity,
+  type IdentitySetupValue,
+} from '@grevy/protocol';
+import { senderOf } from '../variables/authors.js';
+import type { Tables } from '../../projection/tables.js';
+import { AuditResult } from '../../storage/states.js';
+import { subjectOfIdentity } from './identity-subjects.js';
+import type { Subject } from './subjects.js';
+
+/** The actor of these entries. */
+const SETTINGS = { kind: 'client', name: 'initial data' } as const;
+
+/** @param value of IDENTITY_SETUP ADDED */
+export function subjectOfInitialEntry(tables: Tables, { entries }: IdentitySetupValue): Subject | undefined {
+  const entity = entries[0]?.entity ?? undefined;
+  if (entity === undefined) return undefined;
+  const { valueType, value } = recordOfEntity(entity);
+  return {
+    entityType: AUDITED_ENTITIES.indexOf(valueType),
+    operationType: AUDITED_OPERATIONS.indexOf(entity.type === 'MEMBERSHIP' ? 'ASSIGN' : 'CREATE'),
+    actor: senderOf(tables, { sender: SETTINGS }),
+    result: AuditResult.SUCCESS,
+    ...subjectOfIdentity(value),
+  };
+}

@@ -1,0 +1,257 @@
+/**
+ * Writes the audit log of a partition. A command of a client opens an entry, and the records that follow from it give the
+ * entry its result; those of a user task may follow from the jobs of its listeners. The key of an entry is made of the position of its record.
+ */
+import {
+  AUDITED_ENTITIES,
+  AUDITED_OPERATIONS,
+  type AuditedOperation,
+  formatAuditDescription,
+  tenantForAudit,
+  makeKey,
+  MAX_KEY_COUNTER,
+  type AnyRecord,
+  type ValueType,
+} from '@grevy/protocol';
+import { senderOf } from '../variables/authors.js';
+import { namesForeignTenant } from '../commands/command-place.js';
+import type { Tables } from '../../projection/tables.js';
+import type { AuditRow } from '../../storage/rows.js';
+import { AuditResult } from '../../storage/states.js';
+import { AUDIT_RULES, type AuditRule } from './audited-commands.js';
+import { AuditedBatchItems } from './batch-items.js';
+import { subjectOfInitialEntry } from './initial-data.js';
+import { NotFoundLimit } from './not-found-limit.js';
+import { subjectOfReport } from './reported-subjects.js';
+import { subjectOfCommand, subjectOfOutcome, subjectOfPart, type Subject } from './subjects.js';
+
+/** The entry of a command that has no result yet. */
+interface OpenEntry {
+  readonly row: AuditRow;
+  /** Of the command that its next records follow from. */
+  position: number;
+  /** The entries that take its place, one for each thing that the command has changed. */
+  readonly parts: AuditRow[];
+  /** Undefined after a restart between the command and its result. */
+  readonly command?: AnyRecord;
+}
+
+const USER_TASK = AUDITED_ENTITIES.indexOf('USER_TASK');
+
+/** The events that begin a change which a client has asked for, and the records that come before its outcome. */
+const BEGINS_TASK_CHANGE: ReadonlySet<string> = new Set(['ASSIGNING', 'CLAIMING', 'UPDATING', 'COMPLETING']);
+const CONTINUES_TASK_CHANGE: ReadonlySet<string> = new Set([
+  'COMPLETE_TASK_LISTENER',
+  'DENY_TASK_LISTENER',
+  'MIGRATED',
+  'CORRECTED',
+]);
+
+export class AuditLog {
+  /** By the position of their commands. */
+  readonly #open = new Map<number, OpenEntry>();
+  /** Those that wait for task listeners, by the key of the user task. */
+  readonly #waiting = new Map<number, OpenEntry>();
+  /** Commands of workers without a result, by their positions. */
+  readonly #routine = new Map<number, AnyRecord>();
+  readonly #batchItems: AuditedBatchItems;
+  readonly #notFoundLimit: NotFoundLimit;
+
+  constructor(
+    private readonly tables: Tables,
+    private readonly partitionId: number,
+  ) {
+    this.#batchItems = new AuditedBatchItems(tables);
+    this.#notFoundLimit = new NotFoundLimit(tables);
+    const firstKey = makeKey(partitionId, 0);
+    const open = tables.database
+      .prepare(
+        'SELECT key FROM auditLog INDEXED BY auditLogWithoutResult WHERE result IS NULL AND key BETWEEN ? AND ?',
+      )
+      .all(firstKey, makeKey(partitionId, MAX_KEY_COUNTER));
+    for (const { key } of open) {
+      const row = tables.auditLog.find(Number(key));
+      if (row === undefined) continue;
+      const entry = { row, position: row.key - firstKey, parts: [] };
+      this.#open.set(entry.position, entry);
+      if (row.userTask !== null && row.awaitedType !== null) this.#waiting.set(row.userTask, entry);
+    }
+  }
+
+  /** Takes every record, before it is applied to the other tables. */
+  apply(record: AnyRecord): void {
+    const { recordType, sourceRecordPosition } = record;
+    // What follows from another command has its position as source.
+    if (recordType === 'COMMAND' && sourceRecordPosition <= 0) return this.#begin(record);
+    if (this.#routine.size > 0) this.#endRoutine(record);
+    if (record.valueType === 'USER_TASK' && recordType !== 'COMMAND_REJECTION') this.#resume(record);
+    const entry = this.#open.get(sourceRecordPosition);
+    if (entry !== undefined) this.#continue(entry, record);
+    if (recordType !== 'EVENT') return;
+    if (record.valueType === 'IDENTITY_SETUP' && record.intent === 'ADDED') {
+      const subject = subjectOfInitialEntry(this.tables, record.value);
+      if (subject !== undefined) this.#add(record, subject);
+    }
+    if (record.valueType === 'BATCH_OPERATION_CREATION') this.#batchItems.remember(record.key, record.value);
+    if (record.valueType === 'BATCH_OPERATION_EXECUTION') {
+      const subject = this.#batchItems.subjectOf(record);
+      if (subject !== undefined) this.#add(record, subject);
+    }
+  }
+
+  #begin(command: AnyRecord): void {
+    if (command.valueType === 'AUDIT_ENTRY') {
+      this.#add(command, subjectOfReport(this.tables, command));
+    } else if (ruleOf(command.valueType)?.isRoutine?.(command) === true) {
+      this.#routine.set(command.position, command);
+    } else {
+      this.#openEntry(command);
+    }
+  }
+
+  /** Commands are processed in the order of the log, so those before the source of this record get no result any more. */
+  #endRoutine(record: AnyRecord): void {
+    for (const [position, command] of this.#routine) {
+      if (position > record.sourceRecordPosition) return;
+      this.#routine.delete(position);
+      const isNotFound = position === record.sourceRecordPosition && record.rejectionType === 'NOT_FOUND';
+      if (isNotFound && namesForeignTenant(this.tables, command)) this.#openEntry(command);
+    }
+  }
+
+  #openEntry(command: AnyRecord): void {
+    const rule = ruleOf(command.valueType);
+    const operation = rule?.operations[command.intent];
+    if (rule === undefined || operation === undefined || rule.isAudited?.(command) === false) return;
+    const row = this.#add(command, {
+      entityType: AUDITED_ENTITIES.indexOf(rule.entityType),
+      operationType: AUDITED_OPERATIONS.indexOf(operation),
+      actor: senderOf(this.tables, command),
+      awaitedType: rule.awaitsOwnEvent === true ? command.valueType : null,
+      ...subjectOfCommand(this.tables, command),
+    });
+    this.#open.set(command.position, { row, position: command.position, parts: [], command });
+  }
+
+  /** The change of a task goes on in the batch of another command, such as the completion of a listener's job. */
+  #resume({ key, sourceRecordPosition }: AnyRecord): void {
+    const entry = this.#waiting.get(key);
+    if (entry === undefined) return;
+    this.#open.delete(entry.position);
+    entry.position = sourceRecordPosition;
+    this.#open.set(sourceRecordPosition, entry);
+  }
+
+  #continue(entry: OpenEntry, record: AnyRecord): void {
+    const { row, parts } = entry;
+    const { recordType, valueType } = record;
+    // The rejection of the command comes after it.
+    if (valueType === 'ERROR') return;
+    if (valueType === 'VARIABLE_DOCUMENT' && record.intent === 'UPDATING') return;
+    if (valueType === 'USER_TASK' && recordType !== 'COMMAND_REJECTION') {
+      const isOwn = row.entityType === USER_TASK || row.awaitedType === 'VARIABLE_DOCUMENT';
+      if (isOwn && (row.userTask ?? record.key) === record.key)
+        return this.#continueTaskChange(entry, record);
+      if (row.userTask !== null) return;
+    }
+    if (row.awaitedType === null || row.awaitedType === valueType) return this.#end(entry, record);
+    const hasParts = row.awaitedType === 'DEPLOYMENT' || row.awaitedType === 'VARIABLE_DOCUMENT';
+    const part = hasParts && recordType === 'EVENT' ? subjectOfPart(record) : undefined;
+    if (part === undefined) return;
+    const { key: _key, ...common } = row;
+    parts.push(this.#add(record, { ...common, ...part, awaitedType: null, result: AuditResult.SUCCESS }));
+  }
+
+  #continueTaskChange(entry: OpenEntry, record: AnyRecord): void {
+    const { row } = entry;
+    if (BEGINS_TASK_CHANGE.has(record.intent)) {
+      this.tables.auditLog.put(
+        Object.assign(row, { userTask: record.key, awaitedType: row.awaitedType ?? 'USER_TASK' }),
+      );
+      this.#waiting.set(record.key, entry);
+    } else if (!CONTINUES_TASK_CHANGE.has(record.intent)) {
+      this.#end(entry, record);
+    }
+  }
+
+  #end(entry: OpenEntry, record: AnyRecord): void {
+    const { row, parts } = entry;
+    const { auditLog } = this.tables;
+    this.#open.delete(entry.position);
+    if (row.userTask !== null && this.#waiting.get(row.userTask) === entry)
+      this.#waiting.delete(row.userTask);
+    const isRejected = record.recordType === 'COMMAND_REJECTION';
+    if (isRejected && !this.#keepsRejection(entry, record)) return auditLog.remove(row.key);
+    const outcome: Subject = isRejected
+      ? subjectOfRejection(entry, record)
+      : { result: AuditResult.SUCCESS, ...subjectOfOutcome(record) };
+    if (parts.length === 0) {
+      auditLog.put(Object.assign(row, outcome, { awaitedType: null }));
+      if (record.rejectionType === 'NOT_FOUND') this.#notFoundLimit.apply(row);
+      return;
+    }
+    auditLog.remove(row.key);
+    for (const part of parts) auditLog.put(Object.assign(part, { deployment: outcome.deployment ?? null }));
+  }
+
+  #keepsRejection({ row, command }: OpenEntry, { rejectionType }: AnyRecord): boolean {
+    // The gateway reports every refusal, also that of a partition, within one rate limit (ADR 184).
+    if (rejectionType === 'FORBIDDEN') return false;
+    if (row.entityType !== USER_TASK) return true;
+    // A command that meets its task in another state is kept (spec 31 §10), and so is an attempt on another tenant's task.
+    return (
+      rejectionType === 'INVALID_STATE' || (command !== undefined && namesForeignTenant(this.tables, command))
+    );
+  }
+
+  #add({ position, timestamp }: AnyRecord, subject: Subject): AuditRow {
+    const row: AuditRow = {
+      key: makeKey(this.partitionId, position),
+      timestampMs: timestamp,
+      entityType: 0,
+      operationType: 0,
+      result: null,
+      awaitedType: null,
+      actor: null,
+      tenantId: null,
+      entityKey: null,
+      instance: null,
+      definition: null,
+      elementInstance: null,
+      decision: null,
+      requirements: null,
+      form: null,
+      resource: null,
+      deployment: null,
+      batch: null,
+      batchType: null,
+      description: null,
+      userTask: null,
+      assignee: null,
+      assigneeType: null,
+    };
+    this.tables.auditLog.put(Object.assign(row, subject));
+    return row;
+  }
+}
+
+function subjectOfRejection({ row, command }: OpenEntry, { valueType, rejectionReason }: AnyRecord): Subject {
+  return {
+    result: AuditResult.FAIL,
+    description: formatAuditDescription({ kind: ruleOf(valueType)?.kind, detail: rejectionReason }),
+    tenantId: row.tenantId ?? (command === undefined ? null : tenantForAudit(command.authorizedTenants)),
+  };
+}
+
+/** An `AuditRule` of whichever value type. */
+interface AnyRule extends Pick<AuditRule<ValueType>, 'entityType' | 'kind' | 'awaitsOwnEvent'> {
+  readonly operations: Readonly<Record<string, AuditedOperation | undefined>>;
+  readonly isAudited?: (command: AnyRecord) => boolean;
+  readonly isRoutine?: (command: AnyRecord) => boolean;
+}
+
+function ruleOf(valueType: ValueType): AnyRule | undefined {
+  const rule = AUDIT_RULES[valueType];
+  // A rule is only called with commands of its own value type.
+  return typeof rule === 'string' ? undefined : (rule as AnyRule);
+}

@@ -1,0 +1,79 @@
+/** What an entry is about that a gateway has reported with AUDIT_ENTRY (ADR 184). The gateway knows only what the request named. */
+import {
+  AUDITED_ENTITIES,
+  AUDITED_OPERATIONS,
+  type AuditedEntity,
+  parseAuditDescription,
+  type RecordOf,
+} from '@grevy/protocol';
+import { senderOf } from '../variables/authors.js';
+import { instanceOfKey, tenantOfInstance } from '../commands/command-place.js';
+import type { Tables } from '../../projection/tables.js';
+import { AuditResult } from '../../storage/states.js';
+import { storedEntityKey } from './identity-subjects.js';
+import { type Subject, withinInstance } from './subjects.js';
+
+type Report = RecordOf<'AUDIT_ENTRY'>;
+
+const PARTS_OF_INSTANCES: readonly AuditedEntity[] = [
+  'PROCESS_INSTANCE',
+  'INCIDENT',
+  'JOB',
+  'USER_TASK',
+  'VARIABLE',
+];
+
+const DEFINITIONS = 'SELECT key, tenantId FROM definitions JOIN processes p ON p.id = process';
+
+export function subjectOfReport(tables: Tables, report: Report): Subject {
+  const { value } = report;
+  const entityKey = value.entityKey === '' ? null : storedEntityKey(value.entityKey);
+  return {
+    entityType: AUDITED_ENTITIES.indexOf(value.entityType),
+    operationType: AUDITED_OPERATIONS.indexOf(value.operationType),
+    result: value.isRefused ? AuditResult.FAIL : AuditResult.SUCCESS,
+    actor: senderOf(tables, report),
+    tenantId: value.tenantId,
+    entityKey,
+    assignee: value.relatedEntityKey || null,
+    assigneeType: value.relatedEntityType || null,
+    description: value.description || null,
+    ...(entityKey !== null && placeOfEntity(tables, report, entityKey)),
+  };
+}
+
+/** The process and the instance of the entity, unless they belong to a tenant that is not the sender's. */
+function placeOfEntity(tables: Tables, report: Report, entityKey: number | string): Subject {
+  const { entityType, operationType, description, tenantId } = report.value;
+  const { kind } = parseAuditDescription(description);
+  if (kind === 'Cluster variable' || kind === 'Job activation') return {};
+  const isCreation = entityType === 'PROCESS_INSTANCE' && operationType === 'CREATE';
+  if (typeof entityKey === 'string') {
+    if (!isCreation) return {};
+    const latest = 'processId = ? AND tenantId = ? ORDER BY key DESC LIMIT 1';
+    return ofDefinition(tables, report, latest, entityKey, tenantId);
+  }
+  if (isCreation || (entityType === 'RESOURCE' && kind === undefined))
+    return ofDefinition(tables, report, 'key = ?', entityKey);
+  if (!PARTS_OF_INSTANCES.includes(entityType)) return {};
+  const instance = instanceOfKey(tables, entityKey);
+  const owner = tenantOfInstance(tables, instance);
+  if (owner === null || !report.authorizedTenants.includes(owner)) return {};
+  return {
+    tenantId: owner,
+    userTask: entityType === 'USER_TASK' ? entityKey : null,
+    ...withinInstance(tables, instance, entityKey),
+  };
+}
+
+function ofDefinition(
+  { statements }: Tables,
+  { authorizedTenants }: Report,
+  condition: string,
+  ...parameters: readonly (number | string)[]
+): Subject {
+  const found = statements.prepared(`${DEFINITIONS} WHERE ${condition}`).get(...parameters);
+  if (found === undefined) return {};
+  const tenantId = String(found['tenantId']);
+  return authorizedTenants.includes(tenantId) ? { definition: Number(found['key']), tenantId } : {};
+}

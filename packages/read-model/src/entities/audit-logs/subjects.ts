@@ -1,0 +1,185 @@
+/** What an entry of the audit log is about: the columns that searches find it by. */
+import {
+  AUDITED_ENTITIES,
+  AUDITED_OPERATIONS,
+  type AnyRecord,
+  type AuditedKind,
+  DEFAULT_TENANT_ID,
+  formatAuditDescription,
+  type Key,
+} from '@grevy/protocol';
+import { placeOf, tenantOfSender } from '../commands/command-place.js';
+import { keyOrNull, type Tables } from '../../projection/tables.js';
+import type { AuditRow } from '../../storage/rows.js';
+import { AuditResult } from '../../storage/states.js';
+import { storedEntityKey, subjectOfIdentity } from './identity-subjects.js';
+
+export type Subject = Partial<AuditRow>;
+
+const DECISION = AUDITED_ENTITIES.indexOf('DECISION');
+
+/** From the command alone, while the tables still show what it changes. Nothing of a foreign tenant is named. */
+export function subjectOfCommand(tables: Tables, command: AnyRecord): Subject {
+  const { valueType, value, key, authorizedTenants } = command;
+  switch (valueType) {
+    case 'DEPLOYMENT':
+    case 'PROCESS_INSTANCE_CREATION':
+    case 'DECISION_EVALUATION':
+      return {
+        tenantId: authorizedTenants.includes(value.tenantId) ? value.tenantId : tenantOfSender(command),
+      };
+    case 'RESOURCE_DELETION': {
+      const { tenantId, isKnown } = placeOf(tables, command);
+      const resource = value.resourceKey;
+      return {
+        tenantId,
+        entityKey: resource,
+        resource,
+        ...(isKnown ? kindOfResource(tables, resource) : {}),
+      };
+    }
+    case 'HISTORY_DELETION': {
+      // It names no instance, because it has to outlast the rows of that instance.
+      const deletion = { tenantId: value.tenantId, entityKey: value.resourceKey };
+      if (value.resourceType === 'DECISION_INSTANCE') return { ...deletion, entityType: DECISION };
+      return { ...deletion, definition: tables.processInstances.find(value.resourceKey)?.definition ?? null };
+    }
+    case 'BATCH_OPERATION_CREATION':
+      return { tenantId: tenantOfSender(command), batchType: value.batchOperationType };
+    case 'BATCH_OPERATION_LIFECYCLE_MANAGEMENT':
+      return { tenantId: tenantOfSender(command), entityKey: key, batch: key };
+    case 'TIMER': {
+      const { instance, tenantId } = placeOf(tables, command);
+      return { tenantId, entityKey: instance ?? keyOrNull(key), ...withinInstance(tables, instance, null) };
+    }
+    case 'USER_TASK': {
+      const { instance, tenantId } = placeOf(tables, command);
+      const isUnassignment = command.intent === 'ASSIGN' && value.assignee === '';
+      return {
+        tenantId,
+        entityKey: key,
+        userTask: key,
+        assignee: value.assignee || null,
+        ...(isUnassignment && { operationType: AUDITED_OPERATIONS.indexOf('UNASSIGN') }),
+        ...withinInstance(tables, instance, key),
+      };
+    }
+    case 'CLUSTER_VARIABLE':
+      return named('Cluster variable', value.name, value.tenantId || DEFAULT_TENANT_ID);
+    case 'GLOBAL_LISTENER':
+      return named('Global task listener', value.id, DEFAULT_TENANT_ID);
+    case 'USER':
+    case 'GROUP':
+    case 'ROLE':
+    case 'TENANT':
+    case 'MAPPING_RULE':
+    case 'AUTHORIZATION':
+      return subjectOfIdentity(value);
+    default: {
+      const { instance, tenantId } = placeOf(tables, command);
+      const entityKey = keyOrNull('scopeKey' in value ? value.scopeKey : key) ?? instance;
+      return { tenantId, entityKey, ...withinInstance(tables, instance, entityKey) };
+    }
+  }
+}
+
+function named(kind: AuditedKind, name: string, tenantId: string): Subject {
+  return {
+    tenantId,
+    entityKey: storedEntityKey(name),
+    description: formatAuditDescription({ kind, detail: name }),
+  };
+}
+
+/** @param entityKey the instance itself, or one of its element instances, jobs, user tasks or incidents */
+export function withinInstance(tables: Tables, instance: number | null, entityKey: number | null): Subject {
+  const definition = instance === null ? undefined : tables.processInstances.find(instance)?.definition;
+  if (definition === undefined || entityKey === null || entityKey === instance) {
+    return { instance, definition: definition ?? null };
+  }
+  const part =
+    tables.jobs.find(entityKey) ?? tables.incidents.find(entityKey) ?? tables.userTasks.find(entityKey);
+  const elementInstance = part?.elementInstance ?? tables.elementInstances.find(entityKey)?.key ?? null;
+  return { instance, definition, elementInstance };
+}
+
+/** What the event of a command's own value type adds to its entry. */
+export function subjectOfOutcome({ valueType, intent, key, value }: AnyRecord): Subject {
+  switch (valueType) {
+    case 'DEPLOYMENT':
+      return { entityKey: key, deployment: key };
+    case 'PROCESS_INSTANCE_CREATION': {
+      const { processInstanceKey: instance, processDefinitionKey: definition, tenantId } = value;
+      return { entityKey: instance, instance, definition, tenantId };
+    }
+    case 'DECISION_EVALUATION':
+      return {
+        entityKey: key,
+        decision: value.decisionKey,
+        requirements: value.decisionRequirementsKey,
+        tenantId: value.tenantId,
+        result: intent === 'FAILED' ? AuditResult.FAIL : AuditResult.SUCCESS,
+      };
+    case 'USER_TASK':
+      if (intent === 'CANCELING') return { result: AuditResult.FAIL, description: 'The task was canceled.' };
+      if (intent.endsWith('_DENIED'))
+        return { result: AuditResult.FAIL, description: `Denied by a task listener: ${value.deniedReason}` };
+      // A listener may have corrected the assignee.
+      return {
+        description: value.action,
+        ...(intent === 'ASSIGNED' && { assignee: value.assignee || null }),
+      };
+    case 'AUTHORIZATION':
+      return subjectOfIdentity(value);
+    case 'BATCH_OPERATION_CREATION':
+      return { entityKey: key, batch: key };
+    case 'TIMER':
+      return {
+        description: `Timer '${value.targetElementId}' ${intent === 'TRIGGERED' ? 'fired' : 'rescheduled'}`,
+        definition: value.processDefinitionKey,
+        elementInstance: keyOrNull(value.elementInstanceKey),
+        tenantId: value.tenantId,
+      };
+    default:
+      return {};
+  }
+}
+
+/** A deployment has an entry for each new resource, and setting variables one for each that changes. Undefined for other events. */
+export function subjectOfPart({ valueType, intent, key, value }: AnyRecord): Subject | undefined {
+  const resource = (description: string): Subject => ({ entityKey: key, resource: key, description });
+  switch (valueType) {
+    case 'PROCESS':
+      return { ...resource(value.resourceName), definition: key };
+    case 'DECISION_REQUIREMENTS':
+      return { ...resource(value.resourceName), requirements: key };
+    case 'DECISION':
+      return {
+        entityType: DECISION,
+        entityKey: key,
+        decision: key,
+        requirements: value.decisionRequirementsKey,
+      };
+    case 'FORM':
+      return { ...resource(value.resourceName), form: key };
+    case 'RESOURCE':
+      return resource(value.resourceName);
+    case 'VARIABLE':
+      return {
+        operationType: AUDITED_OPERATIONS.indexOf(intent === 'CREATED' ? 'CREATE' : 'UPDATE'),
+        entityKey: key,
+        elementInstance: value.scopeKey,
+        description: value.name,
+      };
+    default:
+      return undefined;
+  }
+}
+
+function kindOfResource({ statements }: Tables, key: Key): Subject {
+  const isIn = (table: string) =>
+    statements.prepared(`SELECT 1 FROM ${table} WHERE key = ?`).get(key) !== undefined;
+  if (isIn('definitions')) return { definition: key };
+  if (isIn('decisionRequirements')) return { requirements: key };
+  return isIn('forms') ? { form: key } : {};
+}

@@ -1,0 +1,25 @@
+/** CLUSTER_VARIABLE events. Every partition repeats them, at its own pace, so only those of their origin count. */
+import { partitionOfKey } from '@grevy/protocol';
+import type { ProjectedEvent } from '../../projection/projected-event.js';
+import type { Tables } from '../../projection/tables.js';
+
+export function applyClusterVariable(
+  { statements }: Tables,
+  event: ProjectedEvent<'CLUSTER_VARIABLE'>,
+): void {
+  const { key, intent, partitionId } = event;
+  if (partitionOfKey(key) !== partitionId) return;
+  const { tenantId, name, value } = event.value;
+  if (intent === 'DELETED') {
+    statements.add('DELETE FROM clusterVariables WHERE name = ? AND tenantId = ?', name, tenantId);
+    return;
+  }
+  statements.add(
+    `INSERT INTO clusterVariables (key, tenantId, name, value) VALUES (?, ?, ?, ?)
+     ON CONFLICT DO UPDATE SET value = excluded.value`,
+    key,
+    tenantId,
+    name,
+    value,
+  );
+}

@@ -1,0 +1,83 @@
+/** Whose history a command belongs to. */
+import type { AnyRecord } from '@grevy/protocol';
+import type { Tables } from '../../projection/tables.js';
+
+export interface CommandPlace {
+  readonly instance: number | null;
+  readonly tenantId: string | null;
+  /** Whether what the command names exists, and its sender may know that. */
+  readonly isKnown: boolean;
+}
+
+const TENANT_OF_PROCESS = 'SELECT tenantId FROM processes WHERE id = ?';
+const TENANT_OF_RESOURCE = `
+  SELECT tenantId FROM (
+    SELECT key, tenantId FROM definitions JOIN processes p ON p.id = process
+    UNION ALL SELECT key, tenantId FROM decisionRequirements UNION ALL SELECT key, tenantId FROM forms
+    UNION ALL SELECT key, tenantId FROM linkedResources) WHERE key = ?`;
+
+/**
+ * A command that names something of a foreign tenant, or nothing that exists, stays with its sender: that tenant must not
+ * learn the sender's name, nor the sender which instance a key belongs to.
+ */
+export function placeOf(tables: Tables, command: AnyRecord): CommandPlace {
+  const { authorizedTenants } = command;
+  const unknown = { instance: null, tenantId: tenantOfSender(command), isKnown: false };
+  if (command.valueType === 'DEPLOYMENT' || command.valueType === 'SIGNAL') {
+    return { ...unknown, tenantId: command.value.tenantId };
+  }
+  if (command.valueType === 'RESOURCE_DELETION') {
+    const { resourceKey } = command.value;
+    const owner = tenantBy(tables, TENANT_OF_RESOURCE, resourceKey);
+    // The copy for another partition has the key of its distribution, and does not carry the tenants of the sender.
+    const isCopy = command.key > 0 && command.key !== resourceKey;
+    const isOwn = isCopy || (owner !== null && authorizedTenants.includes(owner));
+    return isOwn ? { instance: null, tenantId: owner, isKnown: owner !== null } : unknown;
+  }
+  const instance = instanceOf(tables, command);
+  const owner = tenantOfInstance(tables, instance);
+  if (owner === null) return { ...unknown, instance };
+  return authorizedTenants.includes(owner) ? { instance, tenantId: owner, isKnown: true } : unknown;
+}
+
+/** Whether a command names a part of a process instance whose tenant is not one of its sender's. */
+export function namesForeignTenant(tables: Tables, command: AnyRecord): boolean {
+  const owner = tenantOfInstance(tables, instanceOf(tables, command));
+  return owner !== null && !command.authorizedTenants.includes(owner);
+}
+
+/** Null for a sender with several tenants. */
+export function tenantOfSender({ authorizedTenants }: AnyRecord): string | null {
+  return authorizedTenants.length === 1 ? (authorizedTenants[0] ?? null) : null;
+}
+
+/** Null if the instance is not known. */
+export function tenantOfInstance(tables: Tables, instance: number | null): string | null {
+  const process = instance === null ? undefined : tables.processInstances.find(instance)?.process;
+  return process === undefined ? null : tenantBy(tables, TENANT_OF_PROCESS, process);
+}
+
+/** The process instance that a record names, directly or by one of its parts. */
+export function instanceOf(tables: Tables, { key, value }: AnyRecord): number | null {
+  if ('processInstanceKey' in value && value.processInstanceKey > 0) return value.processInstanceKey;
+  return instanceOfKey(tables, 'scopeKey' in value ? value.scopeKey : key);
+}
+
+/** The process instance with this key, or the one that has a part with it. */
+export function instanceOfKey(tables: Tables, named: number): number | null {
+  const { incidents, jobs, userTasks, processInstances, elementInstances } = tables;
+  if (named <= 0) return null;
+  if (processInstances.find(named) !== undefined) return named;
+  const part =
+    elementInstances.find(named) ??
+    incidents.find(named) ??
+    jobs.find(named) ??
+    tables.timers.find(named) ??
+    userTasks.find(named);
+  return part?.instance ?? null;
+}
+
+function tenantBy({ statements }: Tables, query: string, key: number): string | null {
+  const tenantId = statements.prepared(query).get(key)?.['tenantId'];
+  return typeof tenantId === 'string' ? tenantId : null;
+}

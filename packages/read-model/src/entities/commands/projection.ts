@@ -1,0 +1,115 @@
+/** The commands with which people change what runs. What workers and applications send all the time is left out. */
+import { type AnyRecord, partitionOfKey, type ValueType } from '@grevy/protocol';
+import { COMMAND_RESULTS } from '../../storage/states.js';
+import { senderOf } from '../variables/authors.js';
+import { instanceOf, placeOf } from './command-place.js';
+import { keyOrNull, type Tables } from '../../projection/tables.js';
+
+const COMMANDS_OF_PEOPLE = new Map<ValueType, readonly string[]>([
+  ['DEPLOYMENT', ['CREATE']],
+  ['RESOURCE_DELETION', ['DELETE']],
+  ['PROCESS_INSTANCE', ['CANCEL']],
+  ['PROCESS_INSTANCE_MODIFICATION', ['MODIFY']],
+  ['PROCESS_INSTANCE_MIGRATION', ['MIGRATE']],
+  ['AD_HOC_SUB_PROCESS_INSTRUCTION', ['ACTIVATE']],
+  ['TIMER', ['FIRE', 'RESCHEDULE']],
+  ['INCIDENT', ['RESOLVE']],
+  ['JOB', ['UPDATE_RETRIES', 'UPDATE_TIMEOUT']],
+  ['VARIABLE_DOCUMENT', ['UPDATE']],
+  ['SIGNAL', ['BROADCAST']],
+]);
+
+const DISTRIBUTED: ReadonlySet<string> = new Set(['DEPLOYMENT', 'RESOURCE_DELETION', 'SIGNAL']);
+
+/** Of these commands, only a batch operation writes follow-up commands. It processes each at once. */
+const INTENTS_OF_BATCH_ITEMS: ReadonlySet<string> = new Set([
+  'CANCEL',
+  'MODIFY',
+  'MIGRATE',
+  'RESOLVE',
+  'UPDATE_RETRIES',
+]);
+
+/** Many commands do not name the tenant; null if the instance is not known. */
+const tenantOfInstance = (key: string) =>
+  `(SELECT p.tenantId FROM processInstances i JOIN processes p ON p.id = i.process WHERE i.key = ${key})`;
+
+/** A job update is listed by what it changes, whether it came over REST or over gRPC. */
+function intentOf(command: AnyRecord): string {
+  if (command.valueType !== 'JOB' || command.intent !== 'UPDATE') return command.intent;
+  return command.value.changedAttributes.includes('retries') ? 'UPDATE_RETRIES' : 'UPDATE_TIMEOUT';
+}
+
+function isOfPeople(record: AnyRecord): boolean {
+  return COMMANDS_OF_PEOPLE.get(record.valueType)?.includes(intentOf(record)) === true;
+}
+
+/** A command that concerns all partitions is listed once. Its copies have a key of the partition that received it. */
+function isCopy({ key, partitionId, valueType }: AnyRecord): boolean {
+  return DISTRIBUTED.has(valueType) && key > 0 && partitionOfKey(key) !== partitionId;
+}
+
+function isOfBatchItem(record: AnyRecord): boolean {
+  return INTENTS_OF_BATCH_ITEMS.has(record.intent) && isOfPeople(record);
+}
+
+export class CommandLog {
+  /** Positions of commands without a result. */
+  readonly #pending: Set<number>;
+
+  constructor(
+    private readonly tables: Tables,
+    partitionId: number,
+  ) {
+    const rows = tables.database
+      .prepare('SELECT position FROM commands WHERE partition = ? AND result = 0')
+      .all(partitionId);
+    this.#pending = new Set(rows.map(({ position }) => Number(position)));
+  }
+
+  apply(record: AnyRecord): void {
+    if (record.recordType === 'COMMAND') this.#sent(record);
+    else if (this.#pending.size > 0 && this.#pending.delete(record.sourceRecordPosition))
+      this.#answered(record, record.sourceRecordPosition);
+    // The rejection of a batch operation's command is the very next record.
+    else if (record.recordType === 'COMMAND_REJECTION' && isOfBatchItem(record))
+      this.#answered(record, record.position - 1);
+  }
+
+  #sent(command: AnyRecord): void {
+    // What follows from another command has its position as source.
+    const isProcessed = command.sourceRecordPosition > 0;
+    if (!(isProcessed ? isOfBatchItem(command) : isOfPeople(command)) || isCopy(command)) return;
+    if (!isProcessed) this.#pending.add(command.position);
+    const { instance, tenantId } = placeOf(this.tables, command);
+    this.tables.statements.add(
+      `INSERT OR REPLACE INTO commands
+       (partition, position, sentMs, valueType, intent, target, instance, tenantId, actor, result)
+       VALUES (?1, ?2, ?3, ?4, ?5, ?6, ?7, ?8, ?9, ?10)`,
+      command.partitionId,
+      command.position,
+      command.timestamp,
+      command.valueType,
+      intentOf(command),
+      keyOrNull(command.key),
+      instance,
+      tenantId,
+      senderOf(this.tables, command),
+      COMMAND_RESULTS.indexOf(isProcessed ? 'DONE' : 'PENDING'),
+    );
+  }
+
+  #answered(record: AnyRecord, commandPosition: number): void {
+    const isRejected = record.recordType === 'COMMAND_REJECTION';
+    this.tables.statements.add(
+      `UPDATE commands SET result = ?1, rejectionType = ?2, rejectionReason = ?3, instance = coalesce(instance, ?4),
+       tenantId = coalesce(${tenantOfInstance('coalesce(instance, ?4)')}, tenantId) WHERE partition = ?5 AND position = ?6`,
+      COMMAND_RESULTS.indexOf(isRejected ? 'REJECTED' : 'DONE'),
+      isRejected ? record.rejectionType : null,
+      isRejected ? record.rejectionReason : null,
+      isRejected ? null : instanceOf(this.tables, record),
+      record.partitionId,
+      commandPosition,
+    );
+  }
+}

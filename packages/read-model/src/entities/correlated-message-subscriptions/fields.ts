@@ -1,0 +1,43 @@
+/** Messages that have reached an instance, as they can be searched. */
+import { maskByInstance } from '../../masking/entity-masking.js';
+import { date, integer, key, text } from '../../search/field.js';
+import { entityOf } from '../entity-of.js';
+import {
+  BUSINESS_ID_OF_INSTANCE,
+  ofDefinition,
+  PROCESS_ID,
+  ROOT_OF_INSTANCE,
+  scopeKey,
+  TENANT_ID,
+} from '../sources.js';
+import { READ_INSTANCES } from '../../search/permissions.js';
+
+export const CORRELATED_MESSAGE_SUBSCRIPTIONS = entityOf('correlated-message-subscriptions', {
+  table: 'correlations',
+  tenantId: ofDefinition('definition', TENANT_ID),
+  permission: { name: READ_INSTANCES, resourceId: ofDefinition('definition', PROCESS_ID) },
+  keyField: 'subscriptionKey',
+  isReplicated: false,
+  masking: {
+    maskRows: maskByInstance,
+    searchedTexts: ['correlationKey', 'messageName'],
+    unsortable: ['correlationKey'],
+  },
+  fields: {
+    subscriptionKey: { ...key('subscription'), isRequired: true },
+    messageKey: { ...key('message'), isRequired: true },
+    messageName: text('messageName'),
+    correlationKey: text('correlationKey'),
+    correlationTime: { ...date('correlatedMs'), isRequired: true },
+    partitionId: integer(`correlations.key / ${2 ** 45}`),
+    elementId: text('elementId'),
+    elementInstanceKey: scopeKey('elementInstance'),
+    processInstanceKey: key('instance'),
+    rootProcessInstanceKey: ROOT_OF_INSTANCE,
+    businessId: BUSINESS_ID_OF_INSTANCE,
+    processDefinitionKey: key('definition'),
+    processDefinitionId: text(ofDefinition('definition', PROCESS_ID)),
+    tenantId: text(ofDefinition('definition', TENANT_ID)),
+  },
+  constants: {},
+});

@@ -1,0 +1,125 @@
+/**
+ * Evaluations of decisions without what comes from masked variables. The DMN file tells what that is: a column is recorded
+ * by its label, and the variables of a decision that a client has evaluated directly are stored nowhere.
+ */
+import { decisionExpressions, type DecisionExpressions } from './decision-expressions.js';
+import type { Json, Row } from '../../query.js';
+import { HIDDEN, HIDDEN_TEXT, type MaskedNames } from '../../masking/masked-names.js';
+import { propertyNamesIn } from '../../masking/masked-values.js';
+import type { Masking } from '../../masking/masking.js';
+
+/** A string of FEEL, a name in backticks, or a plain name. */
+const FEEL_TOKEN = /"[^"\\]*(?:\\.[^"\\]*)*"|`([^`]*)`|([\p{L}_$][\p{L}\p{N}_$]*)/gu;
+
+/** Which parts of a decision's evaluations may show a masked variable. */
+interface Exposure {
+  readonly hasInput: (index: number) => boolean;
+  readonly hasResult: boolean;
+  readonly hasFailure: boolean;
+}
+
+const EVERY_PART: Exposure = { hasInput: () => true, hasResult: true, hasFailure: true };
+
+export async function maskedDecisions(rows: readonly Row[], masking: Masking): Promise<readonly Row[]> {
+  const { unmasked, names } = masking;
+  const exposures = new Map<string, Exposure>();
+  const files = new Map<string, MaskedFile>();
+  const masked: Row[] = [];
+  for (const row of rows) {
+    const key = String(row['decisionDefinitionKey']);
+    let exposure = exposures.get(key);
+    if (exposure === undefined) {
+      const xml = await unmasked.decisionFile(key);
+      const file = files.get(xml) ?? maskedFileOf(xml, names);
+      files.set(xml, file);
+      exposure = exposureOf(String(row['decisionDefinitionId']), file, names);
+      exposures.set(key, exposure);
+    }
+    masked.push(maskedDecision(row, exposure, names));
+  }
+  return masked;
+}
+
+/** What is masked in one DMN file. */
+interface MaskedFile {
+  readonly decisions: readonly DecisionExpressions[];
+  readonly hiddenResults: ReadonlySet<DecisionExpressions>;
+  /** By which expressions refer to those results. */
+  readonly hiddenNames: ReadonlySet<string>;
+}
+
+function namesIn(expression: string): readonly string[] {
+  return [...expression.matchAll(FEEL_TOKEN)].flatMap(([, quoted, plain]) => quoted ?? plain ?? []);
+}
+
+/** A decision may pass on the result of another one, in any order of the file. Each name is followed once. */
+function maskedFileOf(xml: string, masked: MaskedNames): MaskedFile {
+  const decisions = decisionExpressions(xml);
+  const hiddenResults = new Set<DecisionExpressions>();
+  const usersOfName = new Map<string, Set<DecisionExpressions>>();
+  for (const decision of decisions) {
+    const used = decision.results.flatMap(namesIn);
+    if ([...decision.names, ...decision.outputNames, ...used].some((name) => masked.has(name))) {
+      hiddenResults.add(decision);
+    }
+    for (const name of used) usersOfName.set(name, (usersOfName.get(name) ?? new Set()).add(decision));
+  }
+  const hiddenNames = new Set<string>();
+  // A set also visits what is added while it is iterated.
+  for (const { names } of hiddenResults) {
+    for (const name of names) {
+      if (hiddenNames.has(name)) continue;
+      hiddenNames.add(name);
+      for (const user of usersOfName.get(name) ?? []) hiddenResults.add(user);
+    }
+  }
+  return { decisions, hiddenResults, hiddenNames };
+}
+
+function exposureOf(
+  id: string,
+  { decisions, hiddenResults, hiddenNames }: MaskedFile,
+  masked: MaskedNames,
+): Exposure {
+  const usesMasked = (expression: string): boolean =>
+    namesIn(expression).some((name) => masked.has(name) || hiddenNames.has(name));
+  const decision = decisions.find((each) => each.id === id);
+  if (decision === undefined) return EVERY_PART;
+  const hasResult = hiddenResults.has(decision);
+  return {
+    hasInput: (index) => usesMasked(decision.inputs[index] ?? ''),
+    hasResult,
+    hasFailure: hasResult || [...decision.inputs, ...decision.conditions].some(usesMasked),
+  };
+}
+
+function maskedDecision(row: Row, exposure: Exposure, masked: MaskedNames): Row {
+  const hasMaskedProperty = (json: Json | undefined): boolean =>
+    typeof json === 'string' && propertyNamesIn(json).some((name) => masked.has(name));
+  const isResultHidden = exposure.hasResult || hasMaskedProperty(row['result']);
+  // Within a process the values are known, so the rest of the message can stay.
+  const isFailureHidden =
+    exposure.hasFailure && row['evaluationFailure'] !== null && row['processInstanceKey'] === null;
+  const input = (entry: Row, index: number): Row =>
+    exposure.hasInput(index) ||
+    masked.has(String(entry['inputName'])) ||
+    hasMaskedProperty(entry['inputValue'])
+      ? { ...entry, inputValue: HIDDEN }
+      : entry;
+  const rule = (entry: Row): Row => ({
+    ...entry,
+    ...mapped(entry, 'evaluatedOutputs', (output) => ({ ...output, outputValue: HIDDEN })),
+  });
+  return {
+    ...row,
+    ...mapped(row, 'evaluatedInputs', input),
+    ...(isResultHidden && { result: HIDDEN, ...mapped(row, 'matchedRules', rule) }),
+    ...(isFailureHidden && { evaluationFailure: HIDDEN_TEXT }),
+  };
+}
+
+/** The list with changed entries; nothing if the row lacks it, as the rows of a search do. */
+function mapped(row: Row, list: string, change: (entry: Row, index: number) => Row): Row {
+  const entries = row[list];
+  return Array.isArray(entries) ? { [list]: (entries as readonly Row[]).map(change) } : {};
+}

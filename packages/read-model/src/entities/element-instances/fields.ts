@@ -1,0 +1,50 @@
+/** Element instances, as they can be searched. */
+import { BPMN_ELEMENT_TYPES } from '@grevy/protocol';
+import { WITHOUT_VALUES } from '../../masking/entity-masking.js';
+import { boolean, date, enumeration, key, text } from '../../search/field.js';
+import { keyLiteral } from '../../search/condition.js';
+import { LIFE_STATES } from '../../storage/states.js';
+import { entityOf } from '../entity-of.js';
+import { ofElement, PLACE, PROCESS_OF_ELEMENT, TENANT_OF_ELEMENT } from '../sources.js';
+import { READ_INSTANCES } from '../../search/permissions.js';
+
+const COMPLETE_SINCE = `(SELECT completeSinceMs FROM partitions WHERE id = elementInstances.key / ${2 ** 45})`;
+
+export const ELEMENT_INSTANCES = entityOf('element-instances', {
+  table: 'elementInstances',
+  tenantId: TENANT_OF_ELEMENT,
+  permission: { name: READ_INSTANCES, resourceId: PROCESS_OF_ELEMENT },
+  keyField: 'elementInstanceKey',
+  isReplicated: false,
+  masking: WITHOUT_VALUES,
+  fields: {
+    ...PLACE,
+    elementInstanceKey: { ...key('key'), isRequired: true },
+    startDate: {
+      ...date('startedMs'),
+      isRequired: true,
+      shown: `CASE startedMs WHEN 0 THEN coalesce(${COMPLETE_SINCE}, 0) ELSE startedMs END`,
+    },
+    endDate: date('endedMs'),
+    elementName: text(ofElement('coalesce(name, elementId)')),
+    type: enumeration('type', BPMN_ELEMENT_TYPES),
+    state: enumeration('state', LIFE_STATES),
+    isOutcomeUnknown: boolean('isOutcomeUnknown = 1'),
+    hasIncident: boolean('incidents > 0'),
+    incidentKey: key('incident'),
+  },
+  groupedBy: ['element'],
+  constants: {},
+  special: {
+    /** Direct children of an instance or of an element instance. */
+    elementInstanceScopeKey(value) {
+      const scope = keyLiteral(value);
+      const instance = `(SELECT instance FROM elementInstances scoping WHERE scoping.key = ${scope})`;
+      return {
+        sql: `(instance = coalesce(${instance}, ${scope}) AND coalesce(scope, instance) = ${scope})`,
+        parameters: [],
+      };
+    },
+  },
+  variablesOf: { column: 'key', in: 'scope', instance: 'instance' },
+});

@@ -1,0 +1,47 @@
+/** Incidents, as they can be searched. */
+import { ERROR_TYPES } from '@grevy/protocol';
+import { maskByInstance } from '../../masking/entity-masking.js';
+import { keyLiteral } from '../../search/condition.js';
+import { date, enumeration, integer, key, text } from '../../search/field.js';
+import { INCIDENT_STATES } from '../../storage/states.js';
+import { entityOf } from '../entity-of.js';
+import { callTree, CAUSE_ID, PLACE, PROCESS_OF_ELEMENT, scopeKey, TENANT_OF_ELEMENT } from '../sources.js';
+import { READ_INSTANCES } from '../../search/permissions.js';
+
+export const INCIDENTS = entityOf('incidents', {
+  table: 'incidents',
+  tenantId: TENANT_OF_ELEMENT,
+  permission: { name: READ_INSTANCES, resourceId: PROCESS_OF_ELEMENT },
+  keyField: 'incidentKey',
+  isReplicated: false,
+  masking: { maskRows: maskByInstance, searchedTexts: ['errorMessage'], unsortable: ['errorMessage'] },
+  fields: {
+    ...PLACE,
+    incidentKey: { ...key('key'), isRequired: true },
+    errorType: enumeration('errorType', ERROR_TYPES),
+    errorMessage: text('message'),
+    creationTime: { ...date('createdMs'), isRequired: true },
+    state: enumeration('state', INCIDENT_STATES),
+    elementInstanceKey: scopeKey('elementInstance'),
+    jobKey: key('job'),
+  },
+  hidden: { errorHashCode: integer('messageHash'), causeId: CAUSE_ID },
+  groupedBy: ['element'],
+  constants: {},
+  special: {
+    withinProcessInstanceKey: (value) => ({
+      sql: `instance IN (${callTree(keyLiteral(value))})`,
+      parameters: [],
+    }),
+    withinElementInstanceKey: (value) => ({
+      sql: `elementInstance IN (
+        WITH RECURSIVE tree (key, instance, called) AS (
+          SELECT key, instance, called FROM elementInstances WHERE key = ${keyLiteral(value)}
+          UNION SELECT e.key, e.instance, e.called FROM tree
+            JOIN elementInstances e ON e.instance = tree.instance AND e.scope = tree.key
+          UNION SELECT e.key, e.instance, e.called FROM tree JOIN elementInstances e ON e.instance = tree.called
+        ) SELECT key FROM tree UNION ALL SELECT called FROM tree)`,
+      parameters: [],
+    }),
+  },
+});

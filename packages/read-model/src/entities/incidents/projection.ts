@@ -1,0 +1,130 @@
+/** INCIDENT events. An incident counts for everything around it: scopes, the instance, and all its callers. */
+import { ERROR_TYPES } from '@grevy/protocol';
+import { causeOf } from '@grevy/protocol/error-messages';
+import { MAX_CALL_DEPTH } from '../../limits.js';
+import type { IncidentRow } from '../../storage/rows.js';
+import { ACTIVE, JOB_STATES, JobPhase } from '../../storage/states.js';
+import { causeIdOf, messageHash } from './cause.js';
+import { elementIdOf } from '../jobs/projection.js';
+import { changeElement, changeInstance } from '../process-instances/counters.js';
+import { HOUR_MS } from '../../storage/column-values.js';
+import { keyOrNull, type Tables } from '../../projection/tables.js';
+import type { ProjectedEvent } from '../../projection/projected-event.js';
+
+const RESOLVED = 1;
+
+export function applyIncident(tables: Tables, event: ProjectedEvent<'INCIDENT'>): void {
+  tables.changes.touch(event.value.processInstanceKey, event.value.processDefinitionKey);
+  switch (event.intent) {
+    case 'CREATED':
+      created(tables, event);
+      break;
+    case 'RESOLVED':
+      resolved(tables, event);
+      break;
+    case 'MIGRATED':
+      migrated(tables, event);
+      break;
+  }
+}
+
+function created(tables: Tables, event: ProjectedEvent<'INCIDENT'>): void {
+  const { key, value, timestamp, position } = event;
+  if (tables.incidents.find(key) !== undefined) return;
+  const definition = value.processDefinitionKey;
+  const incident: IncidentRow = {
+    key,
+    instance: value.processInstanceKey,
+    elementInstance: keyOrNull(value.elementInstanceKey),
+    element: elementOf(tables, event),
+    cause: 0,
+    job: keyOrNull(value.jobKey),
+    errorType: ERROR_TYPES.indexOf(value.errorType),
+    message: value.errorMessage,
+    messageHash: messageHash(value.errorMessage),
+    createdMs: timestamp,
+    since: position,
+    state: ACTIVE,
+    until: null,
+  };
+  putWithCause(tables, incident, event);
+  tables.incidentNotifications.add(event, elementIdOf(tables, value));
+  tables.incidentCounts.add(1, definition, Math.floor(timestamp / HOUR_MS));
+  countAround(tables, value.elementInstanceKey, value.processInstanceKey, 1);
+  const element = tables.elementInstances.find(value.elementInstanceKey);
+  if (element !== undefined) tables.elementInstances.change(element, { incident: key });
+  const job = tables.jobs.find(value.jobKey);
+  if (job !== undefined && job.phase !== JobPhase.ENDED) {
+    tables.jobs.change(job, { phase: JobPhase.BLOCKED });
+  }
+}
+
+function resolved(tables: Tables, event: ProjectedEvent<'INCIDENT'>): void {
+  const { key, value, position, timestamp } = event;
+  const incident = tables.incidents.find(key);
+  if (incident === undefined || incident.state !== ACTIVE) return;
+  tables.incidents.change(incident, { state: RESOLVED, until: position });
+  countAround(tables, value.elementInstanceKey, value.processInstanceKey, -1);
+  const element = tables.elementInstances.find(value.elementInstanceKey);
+  if (element !== undefined) tables.elementInstances.change(element, { incident: null });
+  // The job can be handed out again; no event of its own says so.
+  const job = tables.jobs.find(value.jobKey);
+  if (job !== undefined && job.phase !== JobPhase.ENDED) {
+    const state = JOB_STATES.indexOf('CREATED');
+    tables.jobs.change(job, { phase: JobPhase.WAITING, state, updatedMs: timestamp });
+  }
+}
+
+function migrated(tables: Tables, event: ProjectedEvent<'INCIDENT'>): void {
+  const incident = tables.incidents.find(event.key);
+  if (incident === undefined) return;
+  incident.element = elementOf(tables, event);
+  putWithCause(tables, incident, event);
+}
+
+function elementOf(tables: Tables, { value }: ProjectedEvent<'INCIDENT'>): number {
+  return tables.elements.idOf(value.processDefinitionKey, elementIdOf(tables, value));
+}
+
+/** The cause is looked up in the transaction that writes the incident, because retention removes causes without incidents. */
+function putWithCause(tables: Tables, incident: IncidentRow, { value }: ProjectedEvent<'INCIDENT'>): void {
+  const { key, element, errorType, message } = incident;
+  const text = causeOf(message);
+  const cause = [value.processDefinitionKey, element, errorType, text];
+  tables.incidents.put(incident);
+  tables.statements.add(
+    'INSERT OR IGNORE INTO causes (definition, element, errorType, cause, causeId) VALUES (?, ?, ?, ?, ?)',
+    ...cause,
+    causeIdOf([value.bpmnProcessId, elementIdOf(tables, value), errorType, text].join(' ')),
+  );
+  tables.statements.add(
+    `UPDATE incidents SET cause = (
+       SELECT id FROM causes WHERE definition = ? AND element = ? AND errorType = ? AND cause = ?) WHERE key = ?`,
+    ...cause,
+    key,
+  );
+}
+
+export function countAround(
+  tables: Tables,
+  elementInstanceKey: number,
+  processInstanceKey: number,
+  change: 1 | -1,
+): void {
+  let elementKey: number | null = elementInstanceKey;
+  let instanceKey: number | null = processInstanceKey;
+  for (let calls = 0; instanceKey !== null && calls < MAX_CALL_DEPTH; calls += 1) {
+    while (elementKey !== null) {
+      const element = tables.elementInstances.find(elementKey);
+      if (element === undefined) break;
+      changeElement(tables, element, { incidents: element.incidents + change });
+      elementKey = element.scope;
+    }
+    const instance = tables.processInstances.find(instanceKey);
+    if (instance === undefined) return;
+    changeInstance(tables, instance, { incidents: instance.incidents + change, hadIncident: 1 });
+    tables.changes.touch(instance.key, instance.definition);
+    elementKey = instance.parentElement;
+    instanceKey = instance.parent;
+  }
+}

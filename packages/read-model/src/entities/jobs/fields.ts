@@ -1,0 +1,72 @@
+/** Jobs, as they can be searched. */
+import { maskByInstance } from '../../masking/entity-masking.js';
+import { JOB_KINDS, JOB_LISTENER_EVENT_TYPES } from '@grevy/protocol';
+import { boolean, date, enumeration, integer, json, key, optionalBoolean, text } from '../../search/field.js';
+import { JOB_STATES } from '../../storage/states.js';
+import { entityOf } from '../entity-of.js';
+import {
+  BUSINESS_ID_OF_INSTANCE,
+  PLACE,
+  PROCESS_OF_ELEMENT,
+  scopeKey,
+  TENANT_OF_ELEMENT,
+} from '../sources.js';
+import { READ_INSTANCES } from '../../search/permissions.js';
+
+/** A job in one of these has not ended. */
+const OPEN_STATES: ReadonlySet<string | undefined> = new Set([
+  'CREATED',
+  'FAILED',
+  'TIMED_OUT',
+  'RETRIES_UPDATED',
+  'MIGRATED',
+]);
+
+/** Null unless the job is a completed one of a task listener. */
+const ofListenerResult = (column: string): string =>
+  `(SELECT ${column} FROM listenerResults WHERE job = jobs.key)`;
+
+export const JOBS = entityOf('jobs', {
+  table: 'jobs',
+  tenantId: TENANT_OF_ELEMENT,
+  permission: { name: READ_INSTANCES, resourceId: PROCESS_OF_ELEMENT },
+  keyField: 'jobKey',
+  isReplicated: false,
+  masking: {
+    maskRows: maskByInstance,
+    searchedTexts: ['errorMessage', 'errorCode', 'deniedReason'],
+    unsortable: ['errorMessage', 'deniedReason'],
+  },
+  fields: {
+    ...PLACE,
+    businessId: BUSINESS_ID_OF_INSTANCE,
+    jobKey: { ...key('key'), isRequired: true },
+    type: text({ column: 'type', table: 'names', key: 'id', of: 'name' }),
+    kind: enumeration('kind', JOB_KINDS),
+    listenerEventType: enumeration('listenerEventType', JOB_LISTENER_EVENT_TYPES),
+    state: {
+      ...enumeration('state', JOB_STATES),
+      implied: (state) => (OPEN_STATES.has(JOB_STATES[Number(state)]) ? 'phase < 4' : undefined),
+    },
+    retries: { ...integer('retries'), isRequired: true },
+    worker: text('worker'),
+    deadline: date('deadlineMs'),
+    hasFailedWithRetriesLeft: boolean(
+      `(phase < 4 AND state = ${JOB_STATES.indexOf('FAILED')} AND retries > 0)`,
+    ),
+    failedAttempts: integer('(SELECT count(*) FROM jobFailures WHERE job = jobs.key)'),
+    isDenied: optionalBoolean(ofListenerResult('isDenied')),
+    deniedReason: text(ofListenerResult('deniedReason')),
+    errorCode: text('errorCode'),
+    errorMessage: text('errorMessage'),
+    customHeaders: json('headers', {}),
+    creationTime: { ...date('createdMs'), isRequired: true },
+    lastUpdateTime: { ...date('updatedMs'), isRequired: true },
+    endTime: date('endedMs'),
+    elementInstanceKey: { ...scopeKey('elementInstance'), isRequired: true },
+  },
+  groupedBy: ['element'],
+  constants: {
+    priority: 0,
+  },
+});

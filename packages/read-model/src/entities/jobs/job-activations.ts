@@ -1,0 +1,37 @@
+/** When a job of each type was last handed to a worker. */
+import type { Database, Statement } from '../../storage/sqlite.js';
+
+/** Most activations have the type and the tenant of the one before. */
+let last: { readonly type: string; readonly tenantId: string; readonly name: string } | undefined;
+
+/** Activations are noted twice: under the job type for all tenants, and under this name for the tenant of the job. */
+export function typeWithinTenant(type: string, tenantId: string): string {
+  if (last?.type !== type || last.tenantId !== tenantId)
+    last = { type, tenantId, name: JSON.stringify([tenantId, type]) };
+  return last.name;
+}
+
+export class JobActivations {
+  readonly #latestMs = new Map<number, number>();
+  readonly #note: Statement;
+
+  constructor(database: Database) {
+    this.#note = database.prepare(
+      `INSERT INTO jobActivations (type, activatedMs) VALUES (?, ?)
+       ON CONFLICT (type) DO UPDATE SET activatedMs = max(activatedMs, excluded.activatedMs)`,
+    );
+  }
+
+  /** @param type number in the table `names` */
+  add(type: number, activatedMs: number): void {
+    this.#latestMs.set(type, Math.max(activatedMs, this.#latestMs.get(type) ?? 0));
+  }
+
+  write(): void {
+    for (const [type, activatedMs] of this.#latestMs) this.#note.run(type, activatedMs);
+  }
+
+  written(): void {
+    this.#latestMs.clear();
+  }
+}

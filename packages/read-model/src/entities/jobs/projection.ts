@@ -1,0 +1,151 @@
+/** JOB and JOB_BATCH events. */
+import { JOB_KINDS, JOB_LISTENER_EVENT_TYPES, NO_CATCH_EVENT_FOUND, type ValueOf } from '@grevy/protocol';
+import { MAX_FAILURE_MESSAGE_LENGTH } from '../../limits.js';
+import type { JobRow } from '../../storage/rows.js';
+import { JOB_STATES, JobPhase, type JobState } from '../../storage/states.js';
+import { typeWithinTenant } from './job-activations.js';
+import type { Tables } from '../../projection/tables.js';
+import type { ProjectedEvent } from '../../projection/projected-event.js';
+import { followJob } from '../user-tasks/projection.js';
+
+export function applyJob(tables: Tables, event: ProjectedEvent<'JOB'>): void {
+  const { value, intent } = event;
+  tables.changes.touch(value.processInstanceKey, value.processDefinitionKey);
+  const job = tables.jobs.find(event.key) ?? createJob(tables, event);
+  switch (intent) {
+    case 'CREATED':
+    case 'RECURRED_AFTER_BACKOFF':
+    case 'YIELDED':
+      change('CREATED', JobPhase.WAITING);
+      break;
+    case 'TIMED_OUT':
+      change('TIMED_OUT', JobPhase.WAITING);
+      break;
+    case 'FAILED':
+      change('FAILED', phaseAfterFailure(value));
+      noteFailure(tables, event);
+      break;
+    case 'COMPLETED':
+      change(intent, JobPhase.ENDED);
+      if (value.jobKind === 'TASK_LISTENER') noteListenerResult(tables, event);
+      break;
+    case 'CANCELED':
+      change(intent, JobPhase.ENDED);
+      break;
+    case 'ERROR_THROWN':
+      change(intent, value.elementId === NO_CATCH_EVENT_FOUND ? JobPhase.BLOCKED : JobPhase.ENDED);
+      break;
+    case 'RETRIES_UPDATED':
+      change(intent, job.phase);
+      break;
+    case 'TIMEOUT_UPDATED':
+      tables.jobs.change(job, { deadlineMs: value.deadline, updatedMs: event.timestamp });
+      break;
+    case 'MIGRATED':
+      job.element = tables.elements.idOf(value.processDefinitionKey, value.elementId);
+      tables.jobs.put(job);
+      change(intent, job.phase);
+      break;
+  }
+  followJob(tables, job, value);
+
+  function change(state: JobState, phase: number): void {
+    job.state = JOB_STATES.indexOf(state);
+    job.phase = phase;
+    job.updatedMs = event.timestamp;
+    job.endedMs = phase === JobPhase.ENDED ? event.timestamp : null;
+    job.retries = value.retries;
+    job.worker = value.worker;
+    job.deadlineMs = value.deadline > 0 ? value.deadline : null;
+    job.retryMs = phase === JobPhase.BACKING_OFF ? value.recurringTime : null;
+    job.errorCode = textOrNull(value.errorCode);
+    job.errorMessage = textOrNull(value.errorMessage);
+    tables.jobs.changed(job);
+  }
+}
+
+function noteFailure(tables: Tables, { key, value, position, timestamp }: ProjectedEvent<'JOB'>): void {
+  tables.statements.add(
+    'INSERT OR REPLACE INTO jobFailures (job, since, failedMs, retries, worker, message) VALUES (?, ?, ?, ?, ?, ?)',
+    key,
+    position,
+    timestamp,
+    value.retries,
+    value.worker,
+    value.errorMessage.slice(0, MAX_FAILURE_MESSAGE_LENGTH),
+  );
+}
+
+function noteListenerResult(tables: Tables, { key, value: { result } }: ProjectedEvent<'JOB'>): void {
+  tables.statements.add(
+    'INSERT OR REPLACE INTO listenerResults (job, isDenied, deniedReason) VALUES (?, ?, ?)',
+    key,
+    Number(result.denied),
+    result.denied ? textOrNull(result.deniedReason) : null,
+  );
+}
+
+function phaseAfterFailure({ retries, retryBackoff }: ValueOf<'JOB'>): number {
+  if (retries <= 0) return JobPhase.BLOCKED;
+  return retryBackoff > 0 ? JobPhase.BACKING_OFF : JobPhase.WAITING;
+}
+
+/** Handing out jobs writes no JOB events. */
+export function applyJobBatch(tables: Tables, event: ProjectedEvent<'JOB_BATCH'>): void {
+  if (event.intent !== 'ACTIVATED' || event.value.jobs.length === 0) return;
+  const { value, timestamp } = event;
+  tables.jobActivations.add(tables.names.idOf(value.type), timestamp);
+  value.jobKeys.forEach((key, index) => {
+    const activated = value.jobs[index];
+    const job = tables.jobs.find(key);
+    if (job === undefined || activated === undefined) return;
+    tables.jobActivations.add(tables.names.idOf(typeWithinTenant(value.type, activated.tenantId)), timestamp);
+    tables.changes.touch(activated.processInstanceKey, activated.processDefinitionKey);
+    job.phase = JobPhase.ACTIVATED;
+    job.updatedMs = timestamp;
+    job.worker = activated.worker;
+    job.deadlineMs = activated.deadline;
+    job.retryMs = null;
+    tables.jobs.changed(job);
+  });
+}
+
+function createJob(tables: Tables, { key, value, timestamp }: ProjectedEvent<'JOB'>): JobRow {
+  const job: JobRow = {
+    key,
+    instance: value.processInstanceKey,
+    elementInstance: value.elementInstanceKey,
+    element: tables.elements.idOf(value.processDefinitionKey, elementIdOf(tables, value)),
+    type: tables.names.idOf(value.type),
+    headers: value.customHeaders === '{}' ? null : value.customHeaders,
+    kind: JOB_KINDS.indexOf(value.jobKind),
+    listenerEventType: JOB_LISTENER_EVENT_TYPES.indexOf(value.jobListenerEventType),
+    createdMs: timestamp,
+    updatedMs: timestamp,
+    state: 0,
+    phase: JobPhase.WAITING,
+    endedMs: null,
+    retries: value.retries,
+    worker: value.worker,
+    deadlineMs: null,
+    retryMs: null,
+    errorCode: null,
+    errorMessage: null,
+  };
+  tables.jobs.put(job);
+  return job;
+}
+
+/** An error that nothing caught has put something else in its place. */
+export function elementIdOf(
+  tables: Tables,
+  { elementId, elementInstanceKey }: ValueOf<'JOB' | 'INCIDENT'>,
+): string {
+  if (elementId !== NO_CATCH_EVENT_FOUND) return elementId;
+  const element = tables.elementInstances.find(elementInstanceKey)?.element;
+  return element === undefined ? elementId : (tables.elementIdOf(element) ?? elementId);
+}
+
+function textOrNull(text: string): string | null {
+  return text === '' ? null : text;
+}

@@ -1,0 +1,54 @@
+/** What waits for messages, as it can be searched. */
+import { maskByInstance } from '../../masking/entity-masking.js';
+import { boolean, date, enumeration, integer, key, newer, text } from '../../search/field.js';
+import { SUBSCRIPTION_STATES } from '../../storage/states.js';
+import { entityOf } from '../entity-of.js';
+import {
+  BUSINESS_ID_OF_INSTANCE,
+  ofDefinition,
+  PROCESS_ID,
+  ROOT_OF_INSTANCE,
+  scopeKey,
+  TENANT_ID,
+} from '../sources.js';
+import { READ_INSTANCES } from '../../search/permissions.js';
+
+/** The subscription of a start event stays `CREATED` when a message starts an instance. Older releases have stored `CORRELATED`. */
+const STATE = `iif(instance IS NULL AND isOpen = 1, ${SUBSCRIPTION_STATES.indexOf('CREATED')}, state)`;
+
+export const MESSAGE_SUBSCRIPTIONS = entityOf('message-subscriptions', {
+  table: 'messageSubscriptions',
+  tenantId: ofDefinition('definition', TENANT_ID),
+  permission: { name: READ_INSTANCES, resourceId: ofDefinition('definition', PROCESS_ID) },
+  keyField: 'messageSubscriptionKey',
+  isReplicated: false,
+  masking: {
+    maskRows: maskByInstance,
+    searchedTexts: ['correlationKey', 'messageName'],
+    unsortable: ['correlationKey'],
+  },
+  fields: {
+    messageSubscriptionKey: { ...key('key'), isRequired: true },
+    messageSubscriptionState: enumeration(STATE, SUBSCRIPTION_STATES),
+    messageSubscriptionType: {
+      ...enumeration('(instance IS NULL)', ['PROCESS_EVENT', 'START_EVENT']),
+      whenMissing: (row) => (row['processInstanceKey'] === null ? 'START_EVENT' : 'PROCESS_EVENT'),
+    },
+    lastUpdatedDate: { ...date('updatedMs'), isRequired: true },
+    messageName: text('messageName'),
+    correlationKey: text('correlationKey'),
+    elementId: text('elementId'),
+    elementInstanceKey: scopeKey('elementInstance'),
+    processInstanceKey: key('instance'),
+    rootProcessInstanceKey: ROOT_OF_INSTANCE,
+    businessId: BUSINESS_ID_OF_INSTANCE,
+    processDefinitionKey: key('definition'),
+    processDefinitionId: text(ofDefinition('definition', PROCESS_ID)),
+    processDefinitionName: newer(text(ofDefinition('definition', 'name'))),
+    processDefinitionVersion: newer(integer(ofDefinition('definition', 'version'))),
+    tenantId: text(ofDefinition('definition', TENANT_ID)),
+  },
+  /** The state tells of the last event only: an event that hears many messages stays open when it is correlated. */
+  hidden: { isOpen: boolean('isOpen = 1') },
+  constants: { toolName: null, toolProperties: {}, inboundConnectorType: null },
+});

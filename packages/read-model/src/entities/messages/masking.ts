@@ -1,0 +1,73 @@
+/**
+ * A message belongs to no instance, so nothing says whether its key repeats a masked variable. Its key and id are therefore
+ * shown only if it has reached or nearly reached an instance that masks neither. A key that the caller has typed is shown too.
+ */
+import type { ListedMessage, MessageOverview } from '@grevy/api';
+import type { NearMiss, Subscription } from '@grevy/protocol/near-misses';
+import { HIDDEN_TEXT } from '../../masking/masked-names.js';
+import type { Masking } from '../../masking/masking.js';
+
+type Miss = NearMiss<ListedMessage>;
+
+/** @param searchedKey if given, entries with a masked key are left out: finding them would confirm a guess */
+export async function maskMessageOverview(
+  overview: MessageOverview,
+  searchedKey: string | undefined,
+  masking: Masking,
+): Promise<MessageOverview> {
+  const misses = [...overview.messages, ...overview.subscriptions].flatMap(({ nearMisses }) => nearMisses);
+  const subscriptions = [...overview.subscriptions, ...misses.map(({ subscription }) => subscription)];
+  const masked = await masking.ofEach(subscriptions, ({ processInstanceKey }) => processInstanceKey);
+  const maskedSubscriptions = new Map(subscriptions.map((each, index) => [each, masked[index]]));
+  const shown = (subscription: Subscription) => maskedSubscriptions.get(subscription) ?? subscription;
+  const hasMaskedKey = (subscription: Subscription) =>
+    shown(subscription).correlationKey !== subscription.correlationKey;
+
+  const { secret, known } = await classifyKeys(overview.messages, misses, masking);
+  for (const { message, subscription } of misses) {
+    // Another spelling of a masked value is not recognized as that value.
+    if (hasMaskedKey(subscription)) secret.add(message.correlationKey);
+  }
+  const maskMessage = (message: ListedMessage): ListedMessage => {
+    const { correlationKey: key, messageId } = message;
+    if (known.has(key) && !secret.has(key)) return message;
+    const isShown = key === '' || (key === searchedKey && !secret.has(key));
+    return { ...message, correlationKey: isShown ? key : HIDDEN_TEXT, messageId: messageId && HIDDEN_TEXT };
+  };
+  const maskMiss = ({ message, subscription, reasons }: Miss): Miss => ({
+    message: maskMessage(message),
+    subscription: shown(subscription),
+    reasons,
+  });
+  const isSearch = searchedKey !== undefined;
+  return {
+    ...overview,
+    messages: overview.messages
+      .filter(({ correlationKey }) => !(isSearch && secret.has(correlationKey)))
+      .map((message) => ({ ...maskMessage(message), nearMisses: message.nearMisses.map(maskMiss) })),
+    subscriptions: overview.subscriptions
+      .filter((subscription) => !(isSearch && hasMaskedKey(subscription)))
+      .map((each) => ({ ...shown(each), nearMisses: each.nearMisses.map(maskMiss) })),
+  };
+}
+
+/** The correlation keys of the messages that have met an instance, and of those that repeat a masked value of one. */
+async function classifyKeys(messages: readonly ListedMessage[], misses: readonly Miss[], masking: Masking) {
+  const meetings = [
+    ...[...messages, ...misses.map(({ message }) => message)].flatMap((message) =>
+      message.receivers.map(({ processInstanceKey }) => ({ message, processInstanceKey })),
+    ),
+    ...misses.flatMap(({ message, subscription: { processInstanceKey } }) =>
+      processInstanceKey === null ? [] : [{ message, processInstanceKey }],
+    ),
+  ].map(({ message: { correlationKey, messageId }, processInstanceKey }) => ({
+    key: correlationKey,
+    text: `${correlationKey} ${messageId}`,
+    processInstanceKey,
+  }));
+  const masked = await masking.ofEach(meetings, ({ processInstanceKey }) => processInstanceKey);
+  return {
+    known: new Set(meetings.map(({ key }) => key)),
+    secret: new Set(meetings.filter(({ text }, index) => masked[index]?.text !== text).map(({ key }) => key)),
+  };
+}

@@ -1,0 +1,133 @@
+/** Process instances, as they can be searched. */
+import { WITHOUT_VALUES } from '../../masking/entity-masking.js';
+import { JobPhase, LIFE_STATES } from '../../storage/states.js';
+import type { Filter } from '../../query.js';
+import { keyLiteral } from '../../search/condition.js';
+import { boolean, date, enumeration, integer, json, key, text, type Field } from '../../search/field.js';
+import { hasTag } from '../../search/tags.js';
+import { entityOf } from '../entity-of.js';
+import { CAUSE_ID, ofDefinition, PROCESS_ID, ROOT, TENANT_ID } from '../sources.js';
+import { READ_INSTANCES } from '../../search/permissions.js';
+
+/** The partition of a key, and since when its history is complete. */
+const COMPLETE_SINCE = `(SELECT completeSinceMs FROM partitions WHERE id = processInstances.key / ${2 ** 45})`;
+
+/** Elements of running instances belong to the definition that these have; ended ones may be from before a migration. */
+function elementIdWithinDefinition(filters: readonly Filter[]): Field | undefined {
+  const valueOf = (name: string) =>
+    filters.flatMap((filter) =>
+      filter.kind === 'field' && filter.field === name && filter.comparison.operator === '$eq'
+        ? [filter.comparison.value]
+        : [],
+    )[0];
+  const definition = valueOf('processDefinitionKey');
+  if (definition === undefined || valueOf('elementInstanceState') !== 'ACTIVE') return undefined;
+  const elements = `(SELECT id, elementId FROM elements WHERE definition = ${keyLiteral(definition)})`;
+  return text({ column: 'element', table: elements, key: 'id', of: 'elementId' });
+}
+
+const OF_ELEMENTS = { table: 'elementInstances', owner: 'instance', index: 'elementInstancesByScope' };
+const OF_INCIDENTS = { table: 'incidents', owner: 'instance', index: 'incidentsByInstance' };
+const OF_JOBS = { table: 'jobs', owner: 'instance', index: 'jobsByInstance' };
+
+export const PROCESS_INSTANCES = entityOf('process-instances', {
+  table: 'processInstances',
+  tenantId: TENANT_ID,
+  permission: { name: READ_INSTANCES, resourceId: PROCESS_ID },
+  keyField: 'processInstanceKey',
+  isReplicated: false,
+  masking: {
+    ...WITHOUT_VALUES,
+    searchedTexts: ['errorMessage'],
+    textsWithin: {
+      kind: 'incidents',
+      filter: { kind: 'field', field: 'state', comparison: { operator: '$eq', value: 'ACTIVE' } },
+    },
+  },
+  fields: {
+    processInstanceKey: { ...key('key'), isRequired: true },
+    processDefinitionKey: { ...key('definition'), isRequired: true },
+    processDefinitionId: text(PROCESS_ID),
+    processDefinitionName: text(ofDefinition('definition', 'name')),
+    processDefinitionVersion: integer(ofDefinition('definition', 'version')),
+    processDefinitionVersionTag: text(ofDefinition('definition', 'versionTag')),
+    startDate: {
+      ...date('startedMs'),
+      isRequired: true,
+      shown: `CASE startedMs WHEN 0 THEN coalesce(${COMPLETE_SINCE}, 0) ELSE startedMs END`,
+    },
+    /** False: it started before `startDate`. */
+    isStartDateExact: boolean('startedMs > 0'),
+    endDate: date('endedMs'),
+    state: enumeration('state', LIFE_STATES),
+    isOutcomeUnknown: boolean('isOutcomeUnknown = 1'),
+    hasIncident: boolean('incidents > 0'),
+    tenantId: text(TENANT_ID),
+    parentProcessInstanceKey: key('parent'),
+    parentElementInstanceKey: key('parentElement'),
+    rootProcessInstanceKey: ROOT,
+    tags: json('tags', []),
+    businessId: { ...text('businessId'), isIndexedWherePresent: true },
+  },
+  groupedBy: ['process', 'definition', 'state'],
+  constants: { suspendedDate: null },
+  special: { tags: hasTag },
+  related: {
+    elementId: {
+      ...OF_ELEMENTS,
+      field: text({ column: 'element', table: 'elements', key: 'id', of: 'elementId' }),
+      narrowed: elementIdWithinDefinition,
+    },
+    elementInstanceState: {
+      ...OF_ELEMENTS,
+      field: enumeration('state', LIFE_STATES),
+      isQualifier: true,
+    },
+    hasElementInstanceIncident: {
+      ...OF_ELEMENTS,
+      field: boolean('incidents > 0'),
+    },
+    errorMessage: { ...OF_INCIDENTS, only: 'state = 0', field: text('message') },
+    incidentErrorHashCode: {
+      ...OF_INCIDENTS,
+      only: 'state = 0',
+      field: integer('messageHash'),
+    },
+    incidentCauseId: { ...OF_INCIDENTS, only: 'state = 0', field: CAUSE_ID },
+    waitingJobType: {
+      ...OF_JOBS,
+      // The first condition is that of the index of open jobs.
+      only: `phase < ${JobPhase.ENDED} AND phase IN (${JobPhase.WAITING}, ${JobPhase.BACKING_OFF})`,
+      field: text({ column: 'type', table: 'names', key: 'id', of: 'name' }),
+    },
+    hasRetriesLeft: {
+      ...OF_JOBS,
+      only: 'phase < 4',
+      // A job has failed and will be tried again.
+      field: boolean('state = 4 AND retries > 0'),
+    },
+    batchOperationKey: {
+      table: 'batchOperationItems',
+      owner: 'instance',
+      field: text({ column: 'operation', table: 'batchOperations', key: 'key', of: 'batchOperationKey' }),
+    },
+    batchOperationId: {
+      table: 'batchOperationItems',
+      owner: 'instance',
+      field: text({ column: 'operation', table: 'batchOperations', key: 'key', of: 'batchOperationKey' }),
+    },
+  },
+  variablesOf: { column: 'key', in: 'instance', instance: 'key' },
+  counters: {
+    table: 'instanceCounts',
+    fields: {
+      processDefinitionKey: key('definition'),
+      processDefinitionId: text(ofDefinition('definition', PROCESS_ID)),
+      processDefinitionName: text(ofDefinition('definition', 'name')),
+      processDefinitionVersion: integer(ofDefinition('definition', 'version')),
+      state: enumeration('CASE state WHEN 3 THEN 0 ELSE state END', LIFE_STATES),
+      hasIncident: boolean('state = 3'),
+      tenantId: text(ofDefinition('definition', TENANT_ID)),
+    },
+  },
+});

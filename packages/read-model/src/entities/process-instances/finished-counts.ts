@@ -1,0 +1,55 @@
+/**
+ * How many instances of each process have ended in each of the last hours. All hours of a process stand in one row, as a JSON
+ * list with the oldest first: they are read together, of thousands of processes.
+ */
+import { FINISHED_HOURS } from '../../limits.js';
+import type { Database, Statement } from '../../storage/sqlite.js';
+
+export class FinishedCounts {
+  /** By process and hour. */
+  readonly #added = new Map<number, Map<number, number>>();
+  readonly #select: Statement;
+  readonly #replace: Statement;
+
+  constructor(database: Database) {
+    this.#select = database.prepare('SELECT hour, counts FROM finishedCounts WHERE process = ?');
+    this.#replace = database.prepare(
+      'INSERT OR REPLACE INTO finishedCounts (process, hour, counts) VALUES (?, ?, ?)',
+    );
+  }
+
+  /** @param hour number of the hour since 1970 */
+  add(process: number, hour: number, count = 1): void {
+    const hours = this.#added.get(process) ?? new Map<number, number>();
+    this.#added.set(process, hours);
+    hours.set(hour, (hours.get(hour) ?? 0) + count);
+  }
+
+  write(): void {
+    for (const [process, added] of this.#added) {
+      const row = this.#select.get(process);
+      const known = Number(row?.['hour'] ?? 0);
+      const hour = Math.max(known, ...added.keys());
+      const counts = countsUntil(
+        hour,
+        known,
+        JSON.parse(String(row?.['counts'] ?? '[]')) as readonly number[],
+      );
+      this.#replace.run(
+        process,
+        hour,
+        JSON.stringify(counts.map((n, index) => n + (added.get(hour - FINISHED_HOURS + 1 + index) ?? 0))),
+      );
+    }
+  }
+
+  written(): void {
+    this.#added.clear();
+  }
+}
+
+/** @param counts of the hours until `last`; the result has those until `hour`, and 0 for what is not known */
+export function countsUntil(hour: number, last: number, counts: readonly number[]): readonly number[] {
+  if (hour === last && counts.length === FINISHED_HOURS) return counts;
+  return Array.from({ length: FINISHED_HOURS }, (_, index) => counts[index + hour - last] ?? 0);
+}

@@ -1,0 +1,56 @@
+/**
+ * How far the order in which instances have begun differs from that of their keys. Both grow with time, unless somebody sets
+ * the clock back; searches find the newest instances by their keys, and have to know how far that can lead astray.
+ *
+ * Invariant: where one of two instances has the lower key, it has begun at most `backMs` after the other one. Instances whose
+ * start is unknown (0) do not count.
+ */
+import { makeKey, MAX_KEY_COUNTER } from '@grevy/protocol';
+import type { ProcessInstanceRow } from '../../storage/rows.js';
+import type { Database, Statement } from '../../storage/sqlite.js';
+
+export class StartOrder {
+  #backMs: number;
+  #highestKey: number;
+  /** The latest start; others may have it from another partition, which only makes `backMs` too high. */
+  #latestMs: number;
+  readonly #range: readonly [number, number];
+  readonly #before: Statement;
+  readonly #behind: Statement;
+
+  constructor(database: Database, partitionId: number) {
+    this.#range = [makeKey(partitionId, 0), makeKey(partitionId, MAX_KEY_COUNTER)];
+    const known = database.prepare('SELECT startsBackMs FROM partitions WHERE id = ?').get(partitionId);
+    this.#backMs = Number(known?.['startsBackMs'] ?? 0);
+    const highest = database
+      .prepare('SELECT max(key) AS key FROM processInstances WHERE key BETWEEN ? AND ?')
+      .get(...this.#range);
+    this.#highestKey = Number(highest?.['key'] ?? 0);
+    const latest = database.prepare('SELECT max(startedMs) AS startedMs FROM processInstances').get();
+    this.#latestMs = Number(latest?.['startedMs'] ?? 0);
+    const neighbour = 'SELECT startedMs FROM processInstances WHERE startedMs > 0 AND key';
+    this.#before = database.prepare(`${neighbour} < ? AND key >= ? ORDER BY key DESC LIMIT 1`);
+    this.#behind = database.prepare(`${neighbour} > ? AND key <= ? ORDER BY key LIMIT 1`);
+  }
+
+  get backMs(): number {
+    return this.#backMs;
+  }
+
+  /** Takes instances that have just been written, new or not. */
+  add(rows: Iterable<Pick<ProcessInstanceRow, 'key' | 'startedMs'>>): void {
+    for (const { key, startedMs } of rows) {
+      if (startedMs === 0) continue;
+      if (key > this.#highestKey) {
+        this.#backMs = Math.max(this.#backMs, this.#latestMs - startedMs);
+        this.#highestKey = key;
+      } else {
+        // Each step back between neighbours may add to what lies around them.
+        const before = Number(this.#before.get(key, this.#range[0])?.['startedMs'] ?? startedMs);
+        const behind = Number(this.#behind.get(key, this.#range[1])?.['startedMs'] ?? startedMs);
+        this.#backMs += Math.max(0, before - startedMs) + Math.max(0, startedMs - behind);
+      }
+      this.#latestMs = Math.max(this.#latestMs, startedMs);
+    }
+  }
+}

@@ -1,0 +1,40 @@
+/** Which flows lead into the parallel and inclusive gateways that join them: tokens wait there without an element instance. */
+import { MAX_CACHED_DEFINITIONS } from '../../limits.js';
+import type { Database, Statement } from '../../storage/sqlite.js';
+
+export interface JoinModel {
+  /** Numbers of all flows into a gateway, by the number of the gateway. */
+  readonly flowsInto: ReadonlyMap<number, readonly number[]>;
+  /** The gateway that a flow leads to. */
+  readonly gatewayBehind: ReadonlyMap<number, number>;
+}
+
+export class JoinModels {
+  readonly #models = new Map<number, JoinModel>();
+  readonly #select: Statement;
+
+  constructor(database: Database) {
+    this.#select = database.prepare(`
+      SELECT flow.id AS flow, gateway.id AS gateway
+      FROM elements gateway JOIN elements flow ON flow.definition = gateway.definition AND flow.target = gateway.elementId
+      WHERE gateway.definition = ? AND gateway.type IN ('parallelGateway', 'inclusiveGateway') AND flow.type = 'sequenceFlow'`);
+  }
+
+  of(definition: number): JoinModel {
+    const known = this.#models.get(definition);
+    if (known !== undefined) return known;
+    const flowsInto = new Map<number, number[]>();
+    for (const row of this.#select.all(definition)) {
+      const gateway = Number(row['gateway']);
+      flowsInto.set(gateway, [...(flowsInto.get(gateway) ?? []), Number(row['flow'])]);
+    }
+    for (const [gateway, flows] of flowsInto) if (flows.length < 2) flowsInto.delete(gateway);
+    const gatewayBehind = new Map(
+      [...flowsInto].flatMap(([gateway, flows]) => flows.map((flow) => [flow, gateway] as const)),
+    );
+    if (this.#models.size >= MAX_CACHED_DEFINITIONS) this.#models.clear();
+    const model = { flowsInto, gatewayBehind };
+    this.#models.set(definition, model);
+    return model;
+  }
+}

@@ -1,0 +1,64 @@
+/**
+ * Tokens that wait in front of joining gateways. A scope holds them as JSON text: how many have come over each flow, by
+ * the number of the flow; null for none.
+ */
+import type { ElementInstanceRow, ProcessInstanceRow } from '../../storage/rows.js';
+import type { Tables } from '../../projection/tables.js';
+
+export function waitingTokens(tokens: string | null): ReadonlyMap<number, number> {
+  if (tokens === null) return new Map();
+  const counts = JSON.parse(tokens) as Record<string, number>;
+  return new Map(Object.entries(counts).map(([flow, count]) => [Number(flow), count]));
+}
+
+/** What a scope holds; null for no tokens. */
+export function textOf(tokens: ReadonlyMap<number, number>): string | null {
+  return tokens.size === 0 ? null : JSON.stringify(Object.fromEntries(tokens));
+}
+
+export function tokenArrived(tables: Tables, scopeKey: number, definition: number, flow: number): void {
+  if (!tables.joins.of(definition).gatewayBehind.has(flow)) return;
+  changeTokens(tables, scopeKey, (tokens) => tokens.set(flow, (tokens.get(flow) ?? 0) + 1));
+}
+
+/** A migration has taken the token away. */
+export function tokenDeleted(tables: Tables, scopeKey: number, flow: number): void {
+  changeTokens(tables, scopeKey, (tokens) => takeToken(tokens, flow));
+}
+
+/**
+ * The gateway takes one token of each flow that has any. A parallel gateway that a client has started at takes none: then
+ * some flow has none, as a gateway with tokens on all flows does not wait.
+ */
+export function gatewayActivated(
+  tables: Tables,
+  scopeKey: number,
+  definition: number,
+  gateway: number,
+  needsAllFlows: boolean,
+): void {
+  const flows = tables.joins.of(definition).flowsInto.get(gateway);
+  if (flows === undefined) return;
+  changeTokens(tables, scopeKey, (tokens) => {
+    if (needsAllFlows && !flows.every((flow) => tokens.has(flow))) return;
+    for (const flow of flows) takeToken(tokens, flow);
+  });
+}
+
+function takeToken(tokens: Map<number, number>, flow: number): void {
+  const left = (tokens.get(flow) ?? 0) - 1;
+  if (left > 0) tokens.set(flow, left);
+  else tokens.delete(flow);
+}
+
+function changeTokens(tables: Tables, scopeKey: number, change: (tokens: Map<number, number>) => void): void {
+  const instance = tables.processInstances.find(scopeKey);
+  const element = instance === undefined ? tables.elementInstances.find(scopeKey) : undefined;
+  const tokens = new Map(waitingTokens((instance ?? element)?.tokens ?? null));
+  change(tokens);
+  const text = { tokens: textOf(tokens) };
+  if (instance !== undefined)
+    tables.processInstances.change(instance, text satisfies Partial<ProcessInstanceRow>);
+  if (element !== undefined)
+    tables.elementInstances.change(element, text satisfies Partial<ElementInstanceRow>);
+}

@@ -1,0 +1,50 @@
+/** How often each instance has taken each sequence flow, with the totals of the definitions. */
+import { CounterTable } from '../../storage/counter-table.js';
+import { Insertion } from '../../storage/insertion.js';
+import type { Database, Statement } from '../../storage/sqlite.js';
+
+interface TakenFlowRow {
+  readonly instance: number;
+  readonly element: number;
+  readonly taken: number;
+  readonly since: number;
+}
+
+export class TakenFlows {
+  #taken: TakenFlowRow[] = [];
+  readonly #add: Insertion<TakenFlowRow>;
+  readonly #stored: Statement;
+  readonly #totals: CounterTable<[number]>;
+
+  constructor(database: Database) {
+    this.#add = new Insertion(database, {
+      table: 'takenFlows',
+      columns: ['instance', 'element', 'taken', 'since'],
+      onConflict: 'ON CONFLICT (instance, element) DO UPDATE SET taken = taken + excluded.taken',
+    });
+    this.#stored = database.prepare('SELECT element, taken FROM takenFlows WHERE instance = ?');
+    this.#totals = new CounterTable<[number]>(database, 'flowCounts', ['element']);
+  }
+
+  add(instance: number, element: number, position: number, change: 1 | -1 = 1): void {
+    this.#totals.add(change, element);
+    this.#taken.push({ instance, element, taken: change, since: position });
+  }
+
+  /** Takes what a process instance has stored from the totals. */
+  forget(instance: number): void {
+    for (const { element, taken } of this.#stored.all(instance)) {
+      this.#totals.add(-Number(taken), Number(element));
+    }
+  }
+
+  write(): void {
+    this.#add.run(this.#taken);
+    this.#totals.write();
+  }
+
+  written(): void {
+    this.#taken = [];
+    this.#totals.written();
+  }
+}

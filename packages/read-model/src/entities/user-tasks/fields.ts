@@ -1,0 +1,111 @@
+/** User tasks, native and job-based ones, as they can be searched (spec 31 §8). */
+import { type GrantedPermissions, isPermitted, scopeOfPermission } from '@grevy/protocol';
+import { maskByInstance } from '../../masking/entity-masking.js';
+import type { Json } from '../../query.js';
+import {
+  type Condition,
+  date,
+  enumeration,
+  type Field,
+  integer,
+  json,
+  key,
+  text,
+} from '../../search/field.js';
+import { openTasksOf } from './task-candidates.js';
+import { NO_DATE_MS } from '../../storage/column-values.js';
+import { hasEnded, USER_TASK_STATES } from '../../storage/states.js';
+import { entityOf } from '../entity-of.js';
+import {
+  BUSINESS_ID_OF_INSTANCE,
+  instanceHasTag,
+  ofDefinition,
+  ofElement,
+  ofInstance,
+  PROCESS_OF_ELEMENT,
+  ROOT_OF_INSTANCE,
+  scopeKey,
+  TENANT_OF_ELEMENT,
+} from '../sources.js';
+import { ALWAYS, isAmong, join } from '../../search/sql-conditions.js';
+
+const RESERVED_HEADER_PREFIX = 'io.camunda.zeebe:';
+
+/** Tasks without the date come last in either order. */
+function optionalDate(column: string): Field {
+  return { ...date(column), ascending: `coalesce(${column}, ${NO_DATE_MS})` };
+}
+
+export const USER_TASKS = entityOf('user-tasks', {
+  table: 'userTasks',
+  tenantId: TENANT_OF_ELEMENT,
+  permission: {
+    name: 'PROCESS_DEFINITION.READ_USER_TASK',
+    resourceId: PROCESS_OF_ELEMENT,
+    otherwise: namesCaller,
+  },
+  keyField: 'userTaskKey',
+  isReplicated: false,
+  masking: {
+    maskRows: maskByInstance,
+    searchedTexts: ['assignee', 'candidateUser', 'candidateGroup'],
+    unsortable: [],
+  },
+  fields: {
+    userTaskKey: { ...key('key'), isRequired: true },
+    name: text(ofElement('name')),
+    state: {
+      ...enumeration('state', USER_TASK_STATES),
+      implied: (state) => `endedMs IS ${hasEnded(USER_TASK_STATES[Number(state)]) ? 'NOT NULL' : 'NULL'}`,
+    },
+    assignee: text('assignee'),
+    candidateGroups: json('candidateGroups', []),
+    candidateUsers: json('candidateUsers', []),
+    priority: { ...integer('priority'), isRequired: true },
+    creationDate: { ...date('createdMs'), isRequired: true },
+    completionDate: optionalDate('endedMs'),
+    dueDate: optionalDate('dueMs'),
+    followUpDate: optionalDate('followUpMs'),
+    formKey: key('form'),
+    externalFormReference: text('externalForm'),
+    customHeaders: { ...json('headers', {}), toJson: (value) => withoutReserved(String(value ?? '{}')) },
+    elementId: text(ofElement('elementId')),
+    elementInstanceKey: { ...scopeKey('elementInstance'), isRequired: true },
+    processInstanceKey: { ...key('instance'), isRequired: true },
+    rootProcessInstanceKey: ROOT_OF_INSTANCE,
+    businessId: BUSINESS_ID_OF_INSTANCE,
+    processDefinitionKey: key(ofElement('definition')),
+    processDefinitionId: text(PROCESS_OF_ELEMENT),
+    processDefinitionVersion: integer(ofElement(ofDefinition('definition', 'version'))),
+    processName: text(ofElement(ofDefinition('definition', 'name'))),
+    tenantId: text(TENANT_OF_ELEMENT),
+    tags: json(ofInstance('tags'), []),
+  },
+  lists: { candidateGroup: 'candidateGroups', candidateUser: 'candidateUsers' },
+  lookUps: { candidateGroup: openTasksOf('group'), candidateUser: openTasksOf('user') },
+  special: { tags: instanceHasTag },
+  constants: {},
+  variablesOf: { column: 'key', in: 'scopes around a task', instance: 'instance' },
+  localVariablesOf: { column: 'elementInstance', in: 'scope', instance: 'instance' },
+});
+
+/** The tasks that name the caller in a property for which they may read tasks (spec 32 §4). */
+export function namesCaller(permissions: GrantedPermissions): Condition {
+  if (isPermitted(permissions, 'USER_TASK.READ')) return ALWAYS;
+  const usernames = permissions.username === undefined ? [] : [permissions.username];
+  const conditions = scopeOfPermission(permissions, 'USER_TASK.READ').properties.map((property) => {
+    if (property === 'assignee') return isAmong('assignee', usernames);
+    const { sql, parameters } = isAmong(
+      'value',
+      property === 'candidateUsers' ? usernames : permissions.groups,
+    );
+    return { sql: `EXISTS (SELECT 1 FROM json_each(userTasks.${property}) WHERE ${sql})`, parameters };
+  });
+  return join(conditions, 'OR');
+}
+
+/** The rows that an older version has left have all headers of their jobs. */
+function withoutReserved(headers: string): Json {
+  const all = Object.entries(JSON.parse(headers) as Record<string, string>);
+  return Object.fromEntries(all.filter(([name]) => !name.startsWith(RESERVED_HEADER_PREFIX)));
+}

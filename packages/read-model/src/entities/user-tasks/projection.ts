@@ -1,0 +1,112 @@
+/** USER_TASK events, and what the events of its job mean for a job-based task (spec 31 §8). */
+import {
+  EMPTY_DOCUMENT,
+  userTaskOfHeaders,
+  type EventIntentOf,
+  type JobValue,
+  type UserTaskAttributes,
+  type UserTaskOfJob,
+} from '@grevy/protocol';
+import type { JobRow, UserTaskRow } from '../../storage/rows.js';
+import { hasEnded, JOB_STATES, USER_TASK_STATES, type UserTaskState } from '../../storage/states.js';
+import type { ProjectedEvent } from '../../projection/projected-event.js';
+import { keyOrNull, type Tables } from '../../projection/tables.js';
+import { noteAssignment } from '../usage/projection.js';
+
+/** As `@grevy/bpmn` has it, whose readers would take 16 MB of the thread that answers. */
+export const USER_TASK_JOB_TYPE = 'io.camunda.zeebe:userTask';
+
+/** The state after each event. Only a final event changes the other columns. */
+const STATES: Readonly<Record<Exclude<EventIntentOf<'USER_TASK'>, 'CORRECTED'>, UserTaskState>> = {
+  CREATING: 'CREATING',
+  CREATED: 'CREATED',
+  ASSIGNING: 'ASSIGNING',
+  CLAIMING: 'ASSIGNING',
+  ASSIGNED: 'CREATED',
+  ASSIGNMENT_DENIED: 'CREATED',
+  UPDATING: 'UPDATING',
+  UPDATED: 'CREATED',
+  UPDATE_DENIED: 'CREATED',
+  COMPLETING: 'COMPLETING',
+  COMPLETED: 'COMPLETED',
+  COMPLETION_DENIED: 'CREATED',
+  CANCELING: 'CANCELING',
+  CANCELED: 'CANCELED',
+  MIGRATED: 'CREATED',
+};
+
+export function applyUserTask(
+  tables: Tables,
+  { key, intent, value, timestamp }: ProjectedEvent<'USER_TASK'>,
+): void {
+  const { userTasks } = tables;
+  const known = userTasks.find(key);
+  // A task that waits for a listener keeps its state when it is migrated.
+  const keptState = intent === 'MIGRATED' && known !== undefined ? USER_TASK_STATES[known.state] : undefined;
+  const state = keptState ?? (STATES as Partial<Record<string, UserTaskState>>)[intent];
+  if (state === undefined) return;
+  tables.changes.touch(value.processInstanceKey, value.processDefinitionKey);
+  if (intent === 'ASSIGNED' && value.assignee !== '')
+    noteAssignment(tables, value.tenantId, value.assignee, timestamp);
+  const columns = { state: USER_TASK_STATES.indexOf(state), endedMs: hasEnded(state) ? timestamp : null };
+  if (known !== undefined && intent !== 'MIGRATED') {
+    userTasks.change(known, state.endsWith('ING') ? columns : { ...columns, ...attributeColumns(value) });
+    return;
+  }
+  userTasks.put({
+    key,
+    instance: value.processInstanceKey,
+    elementInstance: value.elementInstanceKey,
+    element: tables.elements.idOf(value.processDefinitionKey, value.elementId),
+    createdMs: value.creationTimestamp,
+    // The assignee of the model gets the task only after it is created.
+    ...taskColumns(state === 'CREATING' ? { ...value, assignee: '' } : value),
+    ...columns,
+  });
+}
+
+/** Called with the row of a job whenever that has changed. */
+export function followJob(tables: Tables, job: JobRow, value: JobValue): void {
+  if (value.type !== USER_TASK_JOB_TYPE) return;
+  const { key, instance, elementInstance, element, createdMs, endedMs } = job;
+  const endedAs = JOB_STATES[job.state] === 'COMPLETED' ? 'COMPLETED' : 'CANCELED';
+  const state = USER_TASK_STATES.indexOf(endedMs === null ? 'CREATED' : endedAs);
+  const stored = tables.userTasks.find(key);
+  const known = stored ?? taskColumns(userTaskOfHeaders(value.customHeaders));
+  if (stored === undefined && known.assignee !== null)
+    noteAssignment(tables, value.tenantId, known.assignee, createdMs);
+  tables.userTasks.put({ ...known, key, instance, elementInstance, element, createdMs, state, endedMs });
+}
+
+function taskColumns(task: UserTaskOfJob) {
+  return {
+    form: keyOrNull(task.formKey),
+    externalForm: task.externalFormReference || null,
+    headers: task.customHeaders === EMPTY_DOCUMENT ? null : task.customHeaders,
+    ...attributeColumns(task),
+  };
+}
+
+export function attributeColumns(task: UserTaskAttributes) {
+  const list = (names: readonly string[]) => (names.length === 0 ? null : JSON.stringify(names));
+  return {
+    assignee: task.assignee || null,
+    candidateGroups: list(task.candidateGroupsList),
+    candidateUsers: list(task.candidateUsersList),
+    priority: task.priority,
+    dueDate: task.dueDate || null,
+    dueMs: epochMsOf(task.dueDate),
+    followUpMs: epochMsOf(task.followUpDate),
+  } satisfies Partial<UserTaskRow>;
+}
+
+/** The name of a time zone may follow the offset, whose minutes may be missing. */
+function epochMsOf(date: string): number | null {
+  const epochMs = Date.parse(
+    date
+      .replace(/\[.*/, '')
+      .replace(/[+-]\d\d$/, '$&:00')
+      .toUpperCase(),
+  );
+  return Number.isNaN(epochMs) ? null : epochMs;
+}

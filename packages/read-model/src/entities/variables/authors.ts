@@ -1,0 +1,127 @@
+/**
+ * Who has set a variable. The record does not say it, but names the command whose processing wrote it: a variable that
+ * this command brings, with this value, was set by its sender. All others the process has made itself.
+ *
+ * Invariant: only commands are kept that are not yet processed. Processing follows the order of the log.
+ */
+import {
+  documentEntries,
+  EMPTY_DOCUMENT,
+  type AnyRecord,
+  type JsonDocument,
+  type RecordOf,
+} from '@grevy/protocol';
+import { ACTOR_KINDS, type ActorKind } from '../../storage/states.js';
+import type { Tables } from '../../projection/tables.js';
+
+export interface Author {
+  /** Number in the table `actors`; null if nobody knows. */
+  readonly actor: number | null;
+  /** The job or the user task with which the value came. */
+  readonly job: number | null;
+}
+
+export const UNKNOWN_AUTHOR: Author = { actor: null, job: null };
+
+/** A command with the variables that it brings. */
+interface Bringer {
+  readonly position: number;
+  readonly author: Author;
+  readonly values: ReadonlyMap<string, string>;
+}
+
+export class Authors {
+  readonly #commands = new Map<number, AnyRecord>();
+  /** The first of them; `Infinity` if there is none. */
+  #firstPosition = Infinity;
+  #bringer: Bringer | undefined;
+
+  /** @param position of the last record before; commands up to there are not known */
+  constructor(
+    private readonly tables: Tables,
+    private readonly position: number,
+  ) {}
+
+  /** Takes every record, before anybody asks about it. */
+  apply(record: AnyRecord): void {
+    const { position, sourceRecordPosition } = record;
+    if (sourceRecordPosition > this.#firstPosition) this.#forgetBefore(sourceRecordPosition);
+    if (record.recordType !== 'COMMAND' || sourceRecordPosition > 0 || documentsOf(record).length === 0)
+      return;
+    this.#commands.set(position, record);
+    this.#firstPosition = Math.min(position, this.#firstPosition);
+  }
+
+  of({ sourceRecordPosition, value }: RecordOf<'VARIABLE'>): Author {
+    if (sourceRecordPosition <= this.position) return UNKNOWN_AUTHOR;
+    if (this.#bringer?.position !== sourceRecordPosition) {
+      const command = this.#commands.get(sourceRecordPosition);
+      this.#bringer = command && this.#bringerOf(command);
+    }
+    const isWritten = this.#bringer?.values.get(value.name) === value.value;
+    if (this.#bringer !== undefined && isWritten) return this.#bringer.author;
+    return { actor: actorOf(this.tables, 'PROCESS'), job: null };
+  }
+
+  #forgetBefore(processedPosition: number): void {
+    this.#firstPosition = Infinity;
+    for (const position of this.#commands.keys()) {
+      if (position >= processedPosition) {
+        this.#firstPosition = position;
+        break;
+      }
+      this.#commands.delete(position);
+    }
+  }
+
+  #bringerOf(command: AnyRecord): Bringer {
+    const { position } = command;
+    const values = new Map<string, string>();
+    for (const document of documentsOf(command)) {
+      for (const [name, value] of documentEntries(document)) values.set(name, value);
+    }
+    return { position, values, author: authorOf(this.tables, command) };
+  }
+}
+
+function documentsOf({ valueType, value }: AnyRecord): readonly JsonDocument[] {
+  if (valueType === 'PROCESS_INSTANCE_MODIFICATION') {
+    return value.activateInstructions.flatMap(({ variableInstructions }) =>
+      variableInstructions.map(({ variables }) => variables),
+    );
+  }
+  // The variables of a JOB_BATCH are only names.
+  const isDocument = 'variables' in value && typeof value.variables === 'string';
+  return isDocument && value.variables !== EMPTY_DOCUMENT ? [value.variables] : [];
+}
+
+function authorOf(tables: Tables, command: AnyRecord): Author {
+  const { valueType, value, key } = command;
+  switch (valueType) {
+    case 'JOB': {
+      const worker = tables.jobs.find(key)?.worker ?? '';
+      // Somebody who has signed in may do the work of a worker.
+      const isWorker = worker !== '' && command.sender?.kind !== 'user';
+      return { actor: isWorker ? actorOf(tables, 'WORKER', worker) : senderOf(tables, command), job: key };
+    }
+    case 'USER_TASK':
+      return { actor: senderOf(tables, command), job: key };
+    case 'MESSAGE':
+      return { actor: actorOf(tables, 'MESSAGE', value.name), job: null };
+    case 'PROCESS_MESSAGE_SUBSCRIPTION':
+      return { actor: actorOf(tables, 'MESSAGE', value.messageName), job: null };
+    case 'SIGNAL':
+      return { actor: actorOf(tables, 'SIGNAL', value.signalName), job: null };
+    default:
+      return { actor: senderOf(tables, command), job: null };
+  }
+}
+
+/** The number of a command's sender; one that has not signed in is a client without a name. */
+export function senderOf(tables: Tables, { sender }: Pick<AnyRecord, 'sender'>): number {
+  return actorOf(tables, sender?.kind === 'user' ? 'USER' : 'CLIENT', sender?.name);
+}
+
+function actorOf(tables: Tables, kind: ActorKind, name = ''): number {
+  return tables.actors.idOf(ACTOR_KINDS.indexOf(kind), name);
+}

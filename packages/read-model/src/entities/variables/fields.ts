@@ -1,0 +1,69 @@
+/** Variables, as they can be searched. */
+import { maskByInstance } from '../../masking/entity-masking.js';
+import type { Comparison, Json } from '../../query.js';
+import { keyLiteral } from '../../search/condition.js';
+import type { Condition } from '../../search/searchable.js';
+import { boolean, key, text } from '../../search/field.js';
+import { valueCondition, WHOLE_VALUE } from '../../search/variable-value.js';
+import { entityOf } from '../entity-of.js';
+import { ofInstance, PROCESS_ID, ROOT_OF_INSTANCE, scopeKey, TENANT_ID } from '../sources.js';
+import { READ_INSTANCES } from '../../search/permissions.js';
+
+/** The index has the values by name, so it helps to find one value only if the names are listed. */
+function ofAnyName(comparison: Comparison): Condition {
+  const { sql, parameters } = valueCondition(comparison);
+  return {
+    sql: comparison.operator === '$eq' ? `(name IN (SELECT id FROM names) AND ${sql})` : sql,
+    parameters,
+  };
+}
+
+/** An element instance and the scopes around it, without the process instance. */
+function scopesAround(elementInstanceKey: Json): string {
+  return `WITH RECURSIVE around (key) AS (
+    VALUES (${keyLiteral(elementInstanceKey)})
+    UNION ALL SELECT e.scope FROM around JOIN elementInstances e ON e.key = around.key WHERE e.scope IS NOT NULL
+  ) SELECT key FROM around`;
+}
+
+/** Beside a filter for the process instance: the variables of an element instance and of all scopes around it. */
+function visibleFrom(elementInstanceKey: Json): Condition {
+  return { sql: `(scope IS NULL OR scope IN (${scopesAround(elementInstanceKey)}))`, parameters: [] };
+}
+
+/** Those of them that no inner one hides. An inner scope is younger than those around it, so it has the higher key. */
+function effectiveIn(elementInstanceKey: Json): Condition {
+  const hiding = `SELECT 1 FROM variables nearer INDEXED BY variablesByInstance
+    WHERE nearer.instance = variables.instance AND nearer.name = variables.name
+    AND nearer.scope > coalesce(variables.scope, 0) AND nearer.scope IN (${scopesAround(elementInstanceKey)})`;
+  return { sql: `(${visibleFrom(elementInstanceKey).sql} AND NOT EXISTS (${hiding}))`, parameters: [] };
+}
+
+export const VARIABLES = entityOf('variables', {
+  table: 'variables',
+  tenantId: ofInstance(TENANT_ID),
+  permission: { name: READ_INSTANCES, resourceId: ofInstance(PROCESS_ID) },
+  keyField: 'variableKey',
+  isReplicated: false,
+  masking: { maskRows: maskByInstance, searchedTexts: ['value'], unsortable: [] },
+  fields: {
+    variableKey: { ...key('key'), isRequired: true },
+    name: text({ column: 'name', table: 'names', key: 'id', of: 'name' }),
+    value: { ...text('value'), compared: ofAnyName },
+    isTruncated: boolean('isTruncated = 1'),
+    scopeKey: scopeKey('coalesce(scope, instance)'),
+    processInstanceKey: { ...key('instance'), isRequired: true },
+    rootProcessInstanceKey: ROOT_OF_INSTANCE,
+    tenantId: text(ofInstance(TENANT_ID)),
+  },
+  hidden: {
+    // For searches within a few instances. Given `name`, SQLite prefers to read all variables that have it.
+    unindexedName: text({ column: '+name', table: 'names', key: 'id', of: 'name' }),
+  },
+  whole: {
+    value: text(WHOLE_VALUE),
+    isTruncated: boolean('0'),
+  },
+  special: { visibleFrom, effectiveIn },
+  constants: {},
+});

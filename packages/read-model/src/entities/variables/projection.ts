@@ -1,0 +1,125 @@
+/** VARIABLE events; former values are kept as long as their instance. */
+import { JsonList, type JsonText, type Key } from '@grevy/protocol';
+import { MAX_INLINE_VALUE_LENGTH } from '../../limits.js';
+import { UNKNOWN_AUTHOR, type Author } from './authors.js';
+import type { ProjectedEvent } from '../../projection/projected-event.js';
+import type { StoredList } from './stored-lists.js';
+import type { Tables } from '../../projection/tables.js';
+
+type VariableEvent = ProjectedEvent<'VARIABLE'>;
+
+export function applyVariable(tables: Tables, event: VariableEvent, author = UNKNOWN_AUTHOR): void {
+  switch (event.intent) {
+    case 'CREATED':
+    case 'UPDATED':
+      return writeValue(tables, event, author, event.value.value);
+    case 'LIST_UPDATED':
+      return applyWholeList(tables, event, author);
+    case 'ITEM_UPDATED': {
+      const stored = tables.lists.cached(event.key) ?? tables.lists.load(event.key);
+      // After a gap in the history, the list may be missing.
+      if (stored === undefined || event.value.itemIndex > stored.list.size) return;
+      return writeItem(tables, event, author, stored, event.value.value);
+    }
+    case 'MIGRATED':
+  }
+}
+
+function applyWholeList(tables: Tables, event: VariableEvent, author: Author): void {
+  const { key, value } = event;
+  const list = JsonList.of(value.value);
+  const stored = tables.lists.cached(key);
+  const item = list?.at(value.itemIndex);
+  if (stored?.isSplit === true && item !== undefined) return writeItem(tables, event, author, stored, item);
+  writeValue(tables, event, author, value.value);
+  if (list !== undefined) tables.lists.set(key, { list, isSplit: false });
+}
+
+function writeItem(
+  tables: Tables,
+  event: VariableEvent,
+  author: Author,
+  stored: StoredList,
+  item: JsonText,
+): void {
+  const { key, value } = event;
+  const list = stored.list.with(value.itemIndex, item);
+  const isSplit = list.textLength > MAX_INLINE_VALUE_LENGTH;
+  writeRow(tables, event, author, list.textStart(MAX_INLINE_VALUE_LENGTH), isSplit);
+  const insert = (text: JsonText, place: number) =>
+    tables.statements.add(
+      'INSERT OR REPLACE INTO listItems (variable, place, item) VALUES (?, ?, ?)',
+      key,
+      place,
+      text,
+    );
+  if (isSplit && stored.isSplit) {
+    insert(item, value.itemIndex);
+  } else {
+    if (stored.list.textLength > MAX_INLINE_VALUE_LENGTH) deleteLargeValue(tables, key);
+    if (isSplit) list.items.forEach(insert);
+  }
+  tables.lists.set(key, { list, isSplit });
+}
+
+function writeValue(tables: Tables, event: VariableEvent, author: Author, text: JsonText): void {
+  const { key } = event;
+  const isTruncated = text.length > MAX_INLINE_VALUE_LENGTH;
+  // The row stays in memory, and a slice would keep the whole text there with it.
+  const start = isTruncated ? structuredClone(text.slice(0, MAX_INLINE_VALUE_LENGTH)) : text;
+  const wasTruncated = writeRow(tables, event, author, start, isTruncated);
+  if (wasTruncated) deleteLargeValue(tables, key);
+  if (isTruncated) {
+    tables.statements.add('INSERT OR REPLACE INTO largeValues (key, value) VALUES (?, ?)', key, text);
+  }
+  if (event.intent === 'UPDATED') tables.lists.forget(key);
+}
+
+function deleteLargeValue({ statements }: Tables, key: Key): void {
+  statements.add('DELETE FROM largeValues WHERE key = ?', key);
+  statements.add('DELETE FROM listItems WHERE variable = ?', key);
+}
+
+/** @returns whether the former value was truncated */
+function writeRow(
+  tables: Tables,
+  { key, value, timestamp, position }: VariableEvent,
+  { actor, job }: Author,
+  start: string,
+  isTruncated: boolean,
+): boolean {
+  tables.changes.touch(value.processInstanceKey, value.processDefinitionKey);
+  const current = {
+    value: start,
+    isTruncated: isTruncated ? 1 : 0,
+    changedMs: timestamp,
+    since: position,
+    actor,
+    job,
+  };
+  const known = tables.variables.find(key);
+  if (known === undefined) {
+    tables.variables.put({
+      key,
+      instance: value.processInstanceKey,
+      scope: value.scopeKey === value.processInstanceKey ? null : value.scopeKey,
+      name: tables.names.idOf(value.name),
+      ...current,
+    });
+    return false;
+  }
+  const wasTruncated = known.isTruncated === 1;
+  tables.statements.add(
+    `INSERT OR REPLACE INTO formerValues (variable, since, changedMs, value, isTruncated, actor, job)
+     VALUES (?, ?, ?, ?, ?, ?, ?)`,
+    key,
+    known.since,
+    known.changedMs,
+    known.value,
+    known.isTruncated,
+    known.actor,
+    known.job,
+  );
+  tables.variables.change(known, current);
+  return wasTruncated;
+}

@@ -1,0 +1,55 @@
+/**
+ * The output collections that are being filled (ADR 171). A long one has a row of `listItems` for each item, so that an update
+ * writes one row.
+ *
+ * Invariant: a list leaves the memory only when the database has all of its updates.
+ */
+import { JsonList, type JsonText, type Key } from '@grevy/protocol';
+import { MAX_CACHED_LISTS_LENGTH } from '../../limits.js';
+import { WHOLE_VALUE } from '../../search/variable-value.js';
+import type { PendingStatements } from '../../projection/pending-statements.js';
+
+export interface StoredList {
+  readonly list: JsonList;
+  /** Whether its items are rows of `listItems`. */
+  readonly isSplit: boolean;
+}
+
+const LOAD = `
+  SELECT ${WHOLE_VALUE} AS text, EXISTS (SELECT 1 FROM listItems WHERE variable = ?1) AS isSplit FROM variables WHERE key = ?1`;
+
+export class StoredLists {
+  /** By the key of the variable, the least recently updated first. */
+  readonly #cached = new Map<Key, StoredList>();
+
+  constructor(private readonly statements: PendingStatements) {}
+
+  cached(key: Key): StoredList | undefined {
+    return this.#cached.get(key);
+  }
+
+  load(key: Key): StoredList | undefined {
+    const row = this.statements.prepared(LOAD).get(key);
+    const text = row?.['text'];
+    const list = typeof text === 'string' ? JsonList.of(text as JsonText) : undefined;
+    return list && { list, isSplit: row?.['isSplit'] === 1 };
+  }
+
+  set(key: Key, stored: StoredList): void {
+    this.#cached.delete(key);
+    this.#cached.set(key, stored);
+  }
+
+  forget(key: Key): void {
+    this.#cached.delete(key);
+  }
+
+  /** The transaction has been committed. */
+  written(): void {
+    let length = 0;
+    for (const [key, { list }] of [...this.#cached].reverse()) {
+      length += list.textLength;
+      if (length > MAX_CACHED_LISTS_LENGTH) this.#cached.delete(key);
+    }
+  }
+}

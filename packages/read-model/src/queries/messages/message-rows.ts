@@ -1,0 +1,121 @@
+/** Reads the messages and subscriptions that a caller may see. */
+import type { ListedMessage, MessageState } from '@grevy/api';
+import { type Access, isInScope, isPermitted, scopeOfPermission } from '@grevy/protocol';
+import type { SentMessage, Subscription } from '@grevy/protocol/near-misses';
+import { MESSAGE_SUBSCRIPTIONS } from '../../entities/message-subscriptions/fields.js';
+import { ofDefinition, PROCESS_ID, TENANT_ID } from '../../entities/sources.js';
+import { receiversIn } from '../../entities/messages/projection.js';
+import { dateOf, keyTextOf } from '../result-rows.js';
+import { type Condition, dateText, type Source, valueOf } from '../../search/field.js';
+import { matchingCondition } from '../../search/matching.js';
+import { READ_INSTANCES } from '../../search/permissions.js';
+import { isAmong, join, NEVER } from '../../search/sql-conditions.js';
+import { tenantCondition } from '../../search/tenants.js';
+import { IS_PASSED } from '../../storage/long-search.js';
+import { looseKey } from '../../storage/loose-key.js';
+import type { Database, SqlRow } from '../../storage/sqlite.js';
+
+interface Selection {
+  /** Without statistics, SQLite would often choose an index that has to read every row. */
+  readonly index: string;
+  readonly where: readonly Condition[];
+  readonly limit: number;
+}
+
+const ofProcess = (source: Source) => valueOf(ofDefinition('definition', source), 'messageSubscriptions');
+
+export class MessageRows {
+  readonly #visibleSubscriptions: Condition;
+
+  /** @param nowMs decides which messages have expired */
+  constructor(
+    private readonly database: Database,
+    private readonly access: Access,
+    private readonly nowMs: number,
+  ) {
+    const everything = { kind: 'all', filters: [] } as const;
+    this.#visibleSubscriptions = matchingCondition(database, MESSAGE_SUBSCRIPTIONS, everything, access);
+  }
+
+  /** The newest first. */
+  messages({ index, where, limit }: Selection): readonly ListedMessage[] {
+    if (!isPermitted(this.access.permissions, 'MESSAGE.READ')) return [];
+    const tenants = tenantCondition(this.database, 'tenantId', this.access);
+    const { sql, parameters } = join([holds(IS_PASSED), ...where, tenants], 'AND');
+    return this.database
+      .prepare(`SELECT * FROM messages INDEXED BY ${index} WHERE ${sql} ORDER BY publishedMs DESC LIMIT ?`)
+      .all(...parameters, limit)
+      .map((row) => this.#messageOf(row));
+  }
+
+  /** @param newestBy the column by which the index has them in order */
+  subscriptions({ index, where, limit }: Selection, newestBy = 'key'): readonly Subscription[] {
+    const { sql, parameters } = join([this.#visibleSubscriptions, ...where], 'AND');
+    if (sql === NEVER.sql) return [];
+    return this.database
+      .prepare(
+        `SELECT *, ${ofProcess(PROCESS_ID)} AS processId, ${ofProcess(TENANT_ID)} AS tenantId
+         FROM messageSubscriptions INDEXED BY ${index} WHERE ${sql} ORDER BY ${newestBy} DESC LIMIT ?`,
+      )
+      .all(...parameters, limit)
+      .map(subscriptionOf);
+  }
+
+  hasState(state: MessageState): Condition {
+    if (state === 'CORRELATED') return holds('receivers IS NOT NULL');
+    if (state === 'REJECTED') return holds('receivers IS NULL AND rejection IS NOT NULL');
+    const sql = `receivers IS NULL AND rejection IS NULL AND expiryMs ${state === 'BUFFERED' ? '>' : '<='} ?`;
+    return { sql, parameters: [this.nowMs] };
+  }
+
+  #messageOf(row: SqlRow): ListedMessage {
+    const rejection = row['rejection'] as SentMessage['rejection'];
+    const readable = scopeOfPermission(this.access.permissions, READ_INSTANCES);
+    const unreceived = Number(row['expiryMs']) > this.nowMs ? 'BUFFERED' : 'EXPIRED';
+    return {
+      messageKey: rejection === null ? keyTextOf(row['key']) : null,
+      messageName: String(row['messageName']),
+      correlationKey: String(row['correlationKey']),
+      messageId: String(row['messageId']),
+      tenantId: String(row['tenantId']),
+      state: rejection !== null ? 'REJECTED' : row['receivers'] !== null ? 'CORRELATED' : unreceived,
+      publishDate: dateText(Number(row['publishedMs'])),
+      expiryDate: dateText(Number(row['expiryMs'])),
+      rejection,
+      receivers: receiversIn(row['receivers']).filter(({ processDefinitionId }) =>
+        isInScope(readable, processDefinitionId),
+      ),
+    };
+  }
+}
+
+function subscriptionOf(row: SqlRow): Subscription {
+  return {
+    messageName: String(row['messageName']),
+    correlationKey: row['correlationKey'] === null ? null : String(row['correlationKey']),
+    tenantId: String(row['tenantId']),
+    processDefinitionId: String(row['processId']),
+    processInstanceKey: keyTextOf(row['instance']),
+    elementInstanceKey: keyTextOf(row['elementInstance']),
+    elementId: String(row['elementId']),
+    openDate: dateText(Number(row['openedMs'] ?? row['updatedMs'])),
+    closeDate: row['isOpen'] === 1 ? null : dateOf(row['updatedMs']),
+  };
+}
+
+export function holds(sql: string): Condition {
+  return { sql, parameters: [] };
+}
+
+export function hasName(messageName: string): Condition {
+  return isAmong('messageName', [messageName]);
+}
+
+/** Also the other spellings of the key. SQLite knows the case of ASCII letters only, so the others are given in both. */
+export function hasLooseKey(key: string): Condition {
+  const spellings = /^[ -~]*$/.test(key) ? [key] : [key, key.toLowerCase(), key.toUpperCase()];
+  return {
+    sql: `${looseKey('correlationKey')} IN (${spellings.map(() => looseKey('?')).join(', ')})`,
+    parameters: spellings,
+  };
+}
