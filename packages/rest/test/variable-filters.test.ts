@@ -155,3 +155,18 @@ it('an outdated copy does not let a pattern match the hidden part of a masked va
   await setVariables(key, { note: 'paid from DE0299' });
   expect(await keysOf(variable('note', { $like: '*DE02*' }))).toEqual([key]);
 });
+
+it('matches booleans and null by a pattern, and never by their order', async () => {
+  const { post, keysOf } = await filterScene(WITH_MAPPING);
+  const variables = { paid: true, due: null, order: { paid: true, due: null } };
+  await post('/process-instances', { processDefinitionId: 'mapped', variables });
+  const count = async (path: string, value: object) => (await keysOf({ values: [{ path, value }] })).length;
+
+  for (const within of ['', 'order.']) {
+    expect(await count(`${within}paid`, { $like: 't*' })).toBe(1);
+    expect(await count(`${within}paid`, { $like: 'f*' })).toBe(0);
+    expect(await count(`${within}due`, { $like: '*' })).toBe(1);
+    expect(await count(`${within}due`, { $eq: '*' })).toBe(0);
+    expect(await count(`${within}due`, { $gt: '2026-12-24' })).toBe(0);
+  }
+});

@@ -6,13 +6,15 @@ import { IS_READ } from '../storage/long-search.js';
 import { AFTER_NUMBERS, FIRST_OF_NUMBERS, IS_NUMERIC, NUMERIC_VALUE } from '../storage/numeric-value.js';
 import type { Database } from '../storage/sqlite.js';
 import type { Condition } from './field.js';
-import { globOf } from './pattern.js';
+import { globOf, like } from './pattern.js';
 import { ALWAYS, isAmong, join, NEVER } from './sql-conditions.js';
 import { type ValueMatch, withExactNumber } from './value-match.js';
 import { NUMBER, storedText } from './value-spellings.js';
 import { beginsWith, INDEXED_VALUE, valueCondition, WHOLE_VALUE } from './variable-value.js';
 
 const ORDER = { $gt: '>', $gte: '>=', $lt: '<', $lte: '<=' } as const;
+
+const LITERALS = ['true', 'false', 'null'];
 
 /** A short value is whole in the index, so its row is neither read nor counted. */
 const SEARCHED_VALUE = `CASE WHEN length(${INDEXED_VALUE}) < ${INDEXED_VALUE_LENGTH} THEN ${INDEXED_VALUE}
@@ -86,7 +88,7 @@ function equalTexts(comparison: Comparison): readonly string[] | undefined {
 function scalars(comparison: Comparison): readonly Condition[] {
   const texts = equalTexts(comparison);
   if (texts !== undefined) {
-    const bare = texts.filter((text) => NUMBER.test(text) || /^(?:true|false|null)$/.test(text));
+    const bare = texts.filter((text) => NUMBER.test(text) || LITERALS.includes(text));
     const value = [...texts.map((text) => JSON.stringify(text)), ...bare];
     return [valueCondition({ operator: '$in', value })];
   }
@@ -98,7 +100,11 @@ function scalars(comparison: Comparison): readonly Condition[] {
       const rest = comparison.value === `${begin}*` ? [] : [mentions(SEARCHED_VALUE, comparison), isMet];
       const numbers = begin === '' ? between(FIRST_OF_NUMBERS, AFTER_NUMBERS) : beginsWith(begin);
       const ranges = [beginsWith(`"${begin}`), ...(/^[\d.-]*$/.test(begin) ? [numbers] : [])];
-      return ranges.map((range) => join([range, ...rest], 'AND'));
+      const literals = LITERALS.filter(like(comparison.value));
+      return [
+        ...ranges.map((range) => join([range, ...rest], 'AND')),
+        ...(literals.length > 0 ? [valueCondition({ operator: '$in', value: literals })] : []),
+      ];
     }
     case '$gt':
     case '$gte':

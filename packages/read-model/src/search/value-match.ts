@@ -34,7 +34,11 @@ export function addValueMatching(database: Database): void {
 
 function testOf({ fields, comparison }: ValueMatch): Test {
   const isMet = scalarTest(comparison);
-  const asksForPresence = comparison.operator === '$exists' || comparison.value === '*';
+  const asksForPresence =
+    comparison.operator === '$exists' || (comparison.operator === '$like' && comparison.value === '*');
+  // Booleans and null have no order. As text, null would come after every date.
+  const isOrdered = /^\$[gl]te?$/.test(comparison.operator);
+  const isCompared = (value: unknown) => !isOrdered || typeof value === 'string' || typeof value === 'number';
   return (json) => {
     // A stack instead of recursion: values may be nested deeply.
     const open: (readonly [value: unknown, depth: number])[] = [[parsed(json), 0]];
@@ -44,7 +48,7 @@ function testOf({ fields, comparison }: ValueMatch): Test {
       if (field === undefined && asksForPresence) return true;
       if (Array.isArray(value)) for (const item of value) open.push([item, depth]);
       else if (typeof value !== 'object' || value === null) {
-        if (field === undefined && isMet(String(value))) return true;
+        if (field === undefined && isCompared(value) && isMet(String(value))) return true;
       } else if (fields === null) for (const item of Object.values(value)) open.push([item, depth]);
       else if (field !== undefined && Object.hasOwn(value, field)) {
         open.push([Reflect.get(value, field), depth + 1]);
