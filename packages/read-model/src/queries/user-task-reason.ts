@@ -1,7 +1,7 @@
 /** Whom a user task waits for. */
 import type { UserTaskReason } from '@grevy/api';
 import type { SqlRow } from '../storage/sqlite.js';
-import { keyTextOf } from './result-rows.js';
+import { dateOf, keyTextOf } from './result-rows.js';
 
 /** @param row with the columns of the task, and its key as `task` */
 export function userTaskReason(row: SqlRow): UserTaskReason {
@@ -13,6 +13,6 @@ export function userTaskReason(row: SqlRow): UserTaskReason {
     assignee: text('assignee'),
     candidateGroups: list('candidateGroups'),
     candidateUsers: list('candidateUsers'),
-    dueDate: text('dueDate'),
+    dueDate: dateOf(row['dueMs']),
   };
 }

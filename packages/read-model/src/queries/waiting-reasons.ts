@@ -139,7 +139,7 @@ const JOB: FoundReason = {
 /** While a change of the task waits for a listener, the job of that listener is the reason. */
 const USER_TASK: FoundReason = {
   query: `
-    SELECT ${PLACE}, t.key AS task, assignee, candidateGroups, candidateUsers, dueDate
+    SELECT ${PLACE}, t.key AS task, assignee, candidateGroups, candidateUsers, dueMs
     FROM userTasks t JOIN elementInstances i ON i.key = t.elementInstance JOIN elements e ON e.id = i.element
     WHERE t.instance = ?1 AND t.state = ${USER_TASK_STATES.indexOf('CREATED')}
     AND NOT EXISTS (SELECT 1 FROM jobs j WHERE j.key = t.key AND phase >= ${JobPhase.BACKING_OFF})`,

@@ -42,18 +42,20 @@ async function instancesOf(filter: Filter, call: Call) {
   const found = await Promise.all(
     elements.map((key) => readModel.find('element-instances', key, call.access)),
   );
-  const value = [...named, ...found.flatMap((row) => (row === undefined ? [] : [row.processInstanceKey]))];
+  // A process instance waits too, for its listeners and event sub-processes. Its own key is then that of the element instance.
+  const value = [...named, ...elements.map((key, index) => found[index]?.processInstanceKey ?? key)];
   const isNamed = named.length + elements.length > 0;
   const roots = namedBy(filter, 'rootProcessInstanceKey');
+  const isAmong = (field: string, keys: readonly string[]): Filter => ({
+    kind: 'field',
+    field,
+    comparison: { operator: '$in', value: keys },
+  });
   const filters: readonly Filter[] = isNamed
-    ? [{ kind: 'field', field: 'processInstanceKey', comparison: { operator: '$in', value } }]
+    ? [isAmong('processInstanceKey', value)]
     : [
         { kind: 'field', field: 'state', comparison: { operator: '$eq', value: 'ACTIVE' } },
-        ...roots.map((root): Filter => ({
-          kind: 'field',
-          field: 'rootProcessInstanceKey',
-          comparison: { operator: '$eq', value: root },
-        })),
+        ...(roots.length > 0 ? [isAmong('rootProcessInstanceKey', roots)] : []),
       ];
   const { items, totalItems, hasMoreTotalItems } = await readModel.search(
     'process-instances',

@@ -1,0 +1,44 @@
+// The filters and the dates of the search for wait states.
+import { afterAll, beforeAll, expect, it } from 'vitest';
+import { modelToXml } from '@grevy/test-support/models/model-language';
+import { deployed, send } from '@grevy/test-support/rest/rest-calls';
+import { startEmbeddedApi } from '@grevy/test-support/server/embedded-api';
+
+const MODEL = modelToXml(`process approval
+  start: startEvent
+  review: userTask native=true dueDate="2030-01-02T04:04:05+01:00[Europe/Berlin]"
+  f1: start -> review
+  withdrawal: subProcess triggeredByEvent=true {
+    withdrawn: startEvent signal=withdrawn
+  }`);
+
+let api;
+const keys: string[] = [];
+const post = async (path, body) => (await send(api, 'POST', path, { body })).body;
+const detailsOf = async (filter) =>
+  (await post('/element-instances/wait-states/search', { filter })).items.map(({ details }) => details);
+
+beforeAll(async () => {
+  api = await startEmbeddedApi();
+  expect((await deployed(api, MODEL)).status).toBe(200);
+  while (keys.length < 2) {
+    keys.push((await post('/process-instances', { processDefinitionId: 'approval' })).processInstanceKey);
+  }
+});
+afterAll(() => api.stop());
+
+it('finds what a process instance itself waits for by its key as an element instance', async () => {
+  expect(await detailsOf({ elementInstanceKey: keys[0] })).toEqual([
+    { waitStateType: 'SIGNAL', signalName: 'withdrawn' },
+  ]);
+});
+
+it('finds the wait states of several root instances', async () => {
+  expect(await detailsOf({ rootProcessInstanceKey: { $in: keys }, waitStateType: 'SIGNAL' })).toHaveLength(2);
+});
+
+it('gives the due date of a user task in UTC, as the search for user tasks does', async () => {
+  expect(await detailsOf({ processInstanceKey: keys[0], waitStateType: 'USER_TASK' })).toMatchObject([
+    { dueDate: '2030-01-02T03:04:05.000Z' },
+  ]);
+});
