@@ -15,6 +15,7 @@ export type {
 } from './model/job-definition.js';
 export { RESERVED_HEADER_PREFIX } from './model/job-definition.js';
 export type { LoopCharacteristics, LoopOutput } from './model/loop-characteristics.js';
+export { reachableFlows } from './model/reachable-flows.js';
 export { referencesOf, type Reference, type ReferenceKind } from './model/references.js';
 export type { TimerDefinition } from './model/timer-definition.js';
 export type { NativeUserTaskDefinition } from './model/user-task.js';

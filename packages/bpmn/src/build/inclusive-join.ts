@@ -1,4 +1,4 @@
-/** Finds the paths that lead to a joining inclusive gateway (spec 30 §2.1). */
+/** Makes an inclusive gateway with several incoming flows a join (spec 30 §2.1). */
 import { featureOf8_9, type Semantics } from '../document/semantics.js';
 import type {
   FlowNode,
@@ -7,6 +7,7 @@ import type {
   ProcessElement,
   SequenceFlow,
 } from '../model/elements.js';
+import { reachableFlows } from '../model/reachable-flows.js';
 
 const INCLUSIVE_JOINS = featureOf8_9('joining inclusive gateways');
 
@@ -28,40 +29,4 @@ export function inclusiveJoinOf(
       return reachable.get(node) ?? [];
     },
   };
-}
-
-function reachableFlows(
-  gateway: InclusiveGateway,
-  elements: readonly ProcessElement[],
-): ReadonlyMap<FlowNode, readonly SequenceFlow[]> {
-  const linkThrows = linkThrowsByTarget(elements);
-  const reachable = new Map<FlowNode, SequenceFlow[]>();
-  for (const flow of gateway.incoming) {
-    // A set visits what is added while it is iterated, and each node once, so the search ends on cycles.
-    const upstream = new Set([flow.source]);
-    for (const node of upstream) {
-      append(reachable, node, flow);
-      if (node === gateway) continue;
-      for (const { source } of node.incoming) upstream.add(source);
-      for (const linkThrow of linkThrows.get(node) ?? []) upstream.add(linkThrow);
-      if (node.elementType === 'BOUNDARY_EVENT') upstream.add(node.attachedTo);
-    }
-  }
-  return reachable;
-}
-
-function linkThrowsByTarget(elements: readonly ProcessElement[]): ReadonlyMap<FlowNode, readonly FlowNode[]> {
-  const linkThrows = new Map<FlowNode, FlowNode[]>();
-  for (const element of elements) {
-    if (element.elementType === 'INTERMEDIATE_THROW_EVENT' && element.event.type === 'LINK') {
-      append(linkThrows, element.event.target, element);
-    }
-  }
-  return linkThrows;
-}
-
-function append<T>(lists: Map<FlowNode, T[]>, node: FlowNode, item: T): void {
-  const list = lists.get(node);
-  if (list === undefined) lists.set(node, [item]);
-  else list.push(item);
 }

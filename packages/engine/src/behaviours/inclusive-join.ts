@@ -60,10 +60,10 @@ function awaitsToken(
 }
 
 /** The elements at which the scope has tokens, apart from those that wait in front of the gateway. */
-function* otherTokens(
+export function* otherTokens(
   state: EngineState,
   scope: ElementInstance,
-  gateway: InclusiveGateway,
+  gateway: FlowNode,
 ): Generator<FlowNode> {
   const { elementsById } = state.processModel(scope.value.processDefinitionKey);
   function* nodeOf(id: string): Generator<FlowNode> {

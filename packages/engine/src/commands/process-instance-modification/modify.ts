@@ -29,6 +29,7 @@ import { notFound } from '../../kernel/rejection.js';
 import { guarded, onProcess } from '../../permissions/guarded.js';
 import { type ElementInstance, isTerminating } from '../../state/element-instance.js';
 import { modificationViolation, terminableInstance } from './modification-rules.js';
+import { arriveAtJoins, type Activation } from './moves-onto-joins.js';
 import { dropReplacedInterruptions } from './replaced-interruptions.js';
 import { resolveInstructions } from './resolve-instructions.js';
 import { CalledInstanceTerminationError, terminateInstances } from './terminate-instructions.js';
@@ -81,18 +82,24 @@ export const modifyProcessInstance = guarded<'PROCESS_INSTANCE_MODIFICATION', Mo
       );
       return;
     }
-    const activated = value.activateInstructions.map((instruction) => activate(root, instruction));
+    const activated = value.activateInstructions.map((instruction) => activate(root, instruction, undefined));
     const moved = resolved.moves
       .filter(({ isMerged }) => !isMerged)
-      .map(({ activation }) => activate(root, activation));
-    const activateInstructions = [...activated, ...moved];
-    const scopeKeys = new Set(activateInstructions.flatMap(({ ancestorScopeKeys }) => ancestorScopeKeys));
-    dropReplacedInterruptions(root, scopeKeys, activateInstructions);
-    const scopesLeft = terminateInstances(processing, resolved.terminations, scopeKeys);
-    const lost = moved.find(({ ancestorScopeKeys }) =>
-      ancestorScopeKeys.some((scopeKey) => !processing.state.elementInstances.has(scopeKey)),
+      .map(({ activation, source }) => activate(root, activation, source));
+    const activations = [...activated, ...moved];
+    const scopeKeys = new Set(activations.flatMap(({ instruction }) => instruction.ancestorScopeKeys));
+    const terminated = resolved.terminations.map(({ elementInstanceKey }) =>
+      processing.state.instanceOf(elementInstanceKey),
     );
-    if (lost !== undefined) throw new TerminatedTargetScopeError(lost.elementId);
+    dropReplacedInterruptions(
+      root,
+      scopeKeys,
+      activations.map(({ instruction }) => instruction),
+    );
+    const scopesLeft = terminateInstances(processing, resolved.terminations, scopeKeys);
+    const lost = moved.find(({ scopeKey }) => !processing.state.elementInstances.has(scopeKey));
+    if (lost !== undefined) throw new TerminatedTargetScopeError(lost.element.id);
+    const activateInstructions = arriveAtJoins(root, activations, terminated);
     const modified: Modification = {
       ...value,
       activateInstructions,
@@ -131,11 +138,12 @@ function findProcessInstance(
   return { processing, process, element: process, key, value, elements: ELEMENTS };
 }
 
-/** Returns the instruction with the keys of the scopes around the activated element. */
+/** The instruction of the result has the keys of the scopes around the activated element. */
 function activate(
   root: ElementContext<ExecutableProcess>,
   instruction: ActivateInstruction,
-): ActivateInstruction {
+  source: ElementInstance | undefined,
+): Activation {
   const variables = new Map<string, JsonDocument[]>();
   for (const { elementId, variables: document } of instruction.variableInstructions) {
     const scopeId = elementId === '' ? root.process.id : elementId;
@@ -143,7 +151,9 @@ function activate(
   }
   const element = activatedElement(root.process, instruction.elementId);
   const activation = { element, ancestorKey: instruction.ancestorScopeKey, variables };
-  return { ...instruction, ancestorScopeKeys: activateInScopes(root, activation) };
+  const ancestorScopeKeys = activateInScopes(root, activation);
+  const scopeKey = ancestorScopeKeys.at(-1) ?? root.key;
+  return { instruction: { ...instruction, ancestorScopeKeys }, element, scopeKey, source };
 }
 
 function activatedElement(process: ExecutableProcess, elementId: string): FlowNode {

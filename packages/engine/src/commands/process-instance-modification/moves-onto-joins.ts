@@ -1,0 +1,130 @@
+/** A token that is moved onto a join arrives on an incoming flow, and joins the tokens that wait there (spec 30 §9.1, ADR 195). */
+import { reachableFlows, type FlowNode, type SequenceFlow } from '@grevy/bpmn';
+import type { ActivateInstruction, Key } from '@grevy/protocol';
+import { flowScopesOf } from '../../behaviours/activatable-elements.js';
+import { otherTokens } from '../../behaviours/inclusive-join.js';
+import type { ElementContext } from '../../elements/element.js';
+import { valueFor } from '../../elements/transitions.js';
+import type { ElementInstance } from '../../state/element-instance.js';
+import { countTokens } from '../../state/taken-sequence-flows.js';
+
+/** An element that a modification has asked to activate. */
+export interface Activation {
+  readonly instruction: ActivateInstruction;
+  readonly element: FlowNode;
+  /** The flow scope instance of the element. */
+  readonly scopeKey: Key;
+  /** Undefined for an activate instruction. */
+  readonly source: ElementInstance | undefined;
+}
+
+/** One gateway in one instance of its flow scope. */
+interface Join {
+  readonly root: ElementContext;
+  readonly gateway: FlowNode;
+  readonly scopeKey: Key;
+  readonly reachable: ReadonlyMap<FlowNode, readonly SequenceFlow[]>;
+  /** The incoming flows that a token of the scope can still reach. */
+  readonly awaited: ReadonlySet<SequenceFlow>;
+}
+
+/**
+ * Takes a flow for each token that is moved onto a join. The command that activates the gateway is written already, and its
+ * guard decides whether the gateway fires. Call this after the terminations, so that no join waits for a terminated token.
+ *
+ * @param terminated the element instances that terminate instructions have named
+ * @returns the activate instructions of MODIFIED. They name the flow instead of the gateway, for which the applier would place a token.
+ */
+export function arriveAtJoins(
+  root: ElementContext,
+  activations: readonly Activation[],
+  terminated: readonly ElementInstance[],
+): readonly ActivateInstruction[] {
+  const joins = new Map<string, Join>();
+  const instructions = activations.map((activation) => {
+    const { instruction, element, scopeKey } = activation;
+    if (!isJoin(element) || !root.processing.state.elementInstances.has(scopeKey)) return instruction;
+    const id = `${scopeKey} ${element.id}`;
+    const join = joins.get(id) ?? joinOf(root, activation, activations);
+    const source = activation.source ?? replacedToken(join, terminated);
+    const flow = source === undefined ? undefined : flowOfArrival(join, source);
+    if (flow === undefined) return instruction;
+    joins.set(id, join);
+    takeFlow(join, flow);
+    return { ...instruction, elementId: flow.id };
+  });
+  for (const join of joins.values()) takeAbandonedFlows(join);
+  return instructions;
+}
+
+function isJoin(element: FlowNode): boolean {
+  if (element.elementType === 'INCLUSIVE_GATEWAY') return element.join !== undefined;
+  return element.elementType === 'PARALLEL_GATEWAY' && element.incoming.length > 1;
+}
+
+function joinOf(
+  root: ElementContext,
+  { element: gateway, scopeKey }: Activation,
+  all: readonly Activation[],
+): Join {
+  const { state } = root.processing;
+  const reachable = reachableFlows(gateway, root.process.elements);
+  const activated = all.filter((each) => each.scopeKey === scopeKey && each.element !== gateway);
+  const tokens = [
+    ...otherTokens(state, state.instanceOf(scopeKey), gateway),
+    ...activated.map(({ element }) => element),
+  ];
+  const awaited = new Set(tokens.flatMap((node) => reachable.get(node) ?? []));
+  return { root, gateway, scopeKey, reachable, awaited };
+}
+
+/**
+ * A client without move instructions activates the join and terminates an element before it. A parallel gateway then fires at
+ * once, as in Zeebe 8.3; an inclusive one would fire a second time for the tokens that wait.
+ */
+function replacedToken(join: Join, terminated: readonly ElementInstance[]): ElementInstance | undefined {
+  if (join.gateway.elementType !== 'INCLUSIVE_GATEWAY') return undefined;
+  return terminated.find((instance) => flowsAhead(join, instance).length > 0);
+}
+
+/** The flow that the token would have taken by itself, if there is one; an empty flow first, and one that no other token can take. */
+function flowOfArrival(join: Join, source: ElementInstance): SequenceFlow | undefined {
+  const ahead = flowsAhead(join, source);
+  const candidates = ahead.length > 0 ? ahead : join.gateway.incoming;
+  const empty = emptyFlows(join, candidates);
+  return empty.find((flow) => !join.awaited.has(flow)) ?? empty[0] ?? candidates[0];
+}
+
+/** An element inside a sub-process has the paths of that sub-process. */
+function flowsAhead({ root, reachable }: Join, { value }: ElementInstance): readonly SequenceFlow[] {
+  if (value.processInstanceKey !== root.key) return [];
+  const element = root.processing.state.modelElement(value);
+  if (element.elementType === 'PROCESS') return [];
+  return [element, ...flowScopesOf(element)].flatMap((node) =>
+    node.elementType === 'PROCESS' ? [] : (reachable.get(node) ?? []),
+  );
+}
+
+/** A parallel join would wait for ever on a flow that no token can reach, as after a move from before the fork. */
+function takeAbandonedFlows(join: Join): void {
+  if (join.gateway.elementType !== 'PARALLEL_GATEWAY') return;
+  const scope = join.root.processing.state.instanceOf(join.scopeKey);
+  // Only a process with an inclusive join tracks where a token between two elements is going.
+  const tracked = countTokens(scope.takenSequenceFlows) + scope.approachedElementIds.length;
+  if (scope.activeSequenceFlows > tracked) return;
+  for (const flow of emptyFlows(join, join.gateway.incoming))
+    if (!join.awaited.has(flow)) takeFlow(join, flow);
+}
+
+function emptyFlows({ root, scopeKey }: Join, flows: readonly SequenceFlow[]): readonly SequenceFlow[] {
+  const { takenSequenceFlows } = root.processing.state.instanceOf(scopeKey);
+  return flows.filter(({ id }) => !takenSequenceFlows.some(({ sequenceFlowId }) => sequenceFlowId === id));
+}
+
+function takeFlow({ root, gateway, scopeKey }: Join, flow: SequenceFlow): void {
+  root.processing.newEvent('PROCESS_INSTANCE', 'SEQUENCE_FLOW_TAKEN', {
+    ...valueFor(root.value, gateway, scopeKey),
+    elementId: flow.id,
+    bpmnElementType: 'SEQUENCE_FLOW',
+  });
+}
