@@ -137,6 +137,34 @@ process nightly
     );
   });
 
+  it('may have a token that was moved onto a join', async () => {
+    await using engine = await TestEngine.start();
+    await engine.deploy(
+      model(`
+process checks
+  start: startEvent
+  credit: serviceTask type=credit
+  fraud: serviceTask type=fraud
+  join: parallelGateway
+  f1: start -> credit
+  f2: start -> fraud
+  f3: credit -> join
+  f4: fraud -> join
+`),
+    );
+    const { key } = await engine.start('checks');
+    await engine.client.modifyProcessInstance({
+      processInstanceKey: key,
+      moveInstructions: [{ sourceElementId: 'fraud', targetElementId: 'join' }],
+    });
+    await engine.jobAt('credit').complete();
+
+    const { test, resources } = replay(linesOf(engine));
+
+    await runTest(test, resources);
+    expect(test).toContain("sourceElementInstanceKey: checks.keyOf('fraud'), targetElementId: 'join'");
+  });
+
   it('may begin in the middle, and be changed by hand', async () => {
     // Given
     await using engine = await TestEngine.start({ now: '2026-03-01T09:00:00Z', timeZone: 'UTC' });

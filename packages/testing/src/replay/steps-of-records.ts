@@ -7,6 +7,7 @@
 import { RefusedStep } from '../scenario/scenario-engine.js';
 import type { AdHocDecision, ElementPlace, Modification, Step } from '../scenario/step.js';
 import type { RecordLine } from './record-lines.js';
+import { recordedModification } from './recorded-modification.js';
 import type { RecordedInstance } from './recorded-instance.js';
 
 export interface RecordedSteps {
@@ -22,7 +23,6 @@ export function stepsOfRecords(records: readonly RecordLine[], instance: Recorde
   return { startMs: reader.startMs, steps: reader.steps };
 }
 
-const NO_KEYS: ReadonlySet<string> = new Set(['', '-1', '0']);
 const SECOND_MS = 1_000;
 /** As long as `engine.publish` lets messages wait. */
 const MESSAGE_TTL_MS = 60 * 60_000;
@@ -211,7 +211,8 @@ class StepReader {
       case 'COMMAND PROCESS_INSTANCE_MODIFICATION MODIFY': {
         // The event says which instances a move has meant. They are still active here, at the command.
         const modified = this.#modifiedBy(record);
-        if (modified !== undefined) this.#add(record, { kind: 'modify', ...this.#modification(modified) });
+        if (modified !== undefined)
+          this.#add(record, { kind: 'modify', ...this.#modification(record, modified) });
         return;
       }
       case 'EVENT PROCESS_INSTANCE_MIGRATION MIGRATED':
@@ -225,26 +226,11 @@ class StepReader {
     }
   }
 
-  #modification(record: RecordLine): Modification {
+  #modification(command: RecordLine, record: RecordLine): Modification {
     if (record.text('processInstanceKey') !== this.instance.key) {
       throw new RefusedStep('Somebody has modified a called process instance, which a test cannot repeat.');
     }
-    return {
-      activate: record.objects('activateInstructions').map((instruction) => {
-        const ancestorKey = instruction.text('ancestorScopeKey');
-        return {
-          elementId: instruction.text('elementId'),
-          ancestor: NO_KEYS.has(ancestorKey) ? undefined : this.#placeOfElement(ancestorKey),
-          variables: instruction.objects('variableInstructions').map((given) => ({
-            scopeId: given.text('elementId'),
-            variables: given.variables(),
-          })),
-        };
-      }),
-      terminate: record
-        .objects('terminateInstructions')
-        .map((instruction) => this.#placeOfElement(instruction.text('elementInstanceKey'))),
-    };
+    return recordedModification(this.records, command, record, (key) => this.#placeOfElement(key));
   }
 
   #placeOfElement(key: string): ElementPlace {

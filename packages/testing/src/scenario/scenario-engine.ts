@@ -2,6 +2,7 @@
 import { OpenJobStreams } from '@grevy/broker/core';
 import {
   DEFAULT_TENANT_ID,
+  moveInstruction,
   NO_KEY,
   VALUE_TYPES,
   type CommandOutcome,
@@ -184,17 +185,27 @@ export class ScenarioEngine {
       if (key === undefined) throw new RefusedStep(`'${elementId}' is not active.`);
       return key;
     };
+    const scopeAndVariables = ({ ancestor, variables }: Modification['activate'][number]) => ({
+      ancestorScopeKey: ancestor === undefined ? NO_KEY : keyOf(ancestor),
+      variableInstructions: variables.map(({ scopeId, variables: text }) => ({
+        elementId: scopeId,
+        variables: documentOf(text),
+      })),
+    });
     const value = VALUE_TYPES.PROCESS_INSTANCE_MODIFICATION.value.create({
       processInstanceKey,
-      activateInstructions: activate.map(({ elementId, ancestor, variables }) => ({
-        elementId,
-        ancestorScopeKey: ancestor === undefined ? NO_KEY : keyOf(ancestor),
-        ancestorScopeKeys: [],
-        variableInstructions: variables.map(({ scopeId, variables: text }) => ({
-          elementId: scopeId,
-          variables: documentOf(text),
-        })),
-      })),
+      activateInstructions: activate
+        .filter(({ movedFrom }) => movedFrom === undefined)
+        .map((each) => ({ ...scopeAndVariables(each), elementId: each.elementId, ancestorScopeKeys: [] })),
+      moveInstructions: activate.flatMap((each) =>
+        each.movedFrom === undefined
+          ? []
+          : moveInstruction.create({
+              ...scopeAndVariables(each),
+              sourceElementInstanceKey: keyOf(each.movedFrom),
+              targetElementId: each.elementId,
+            }),
+      ),
       terminateInstructions: terminate.map((place) => ({ elementInstanceKey: keyOf(place), elementId: '' })),
     });
     this.#submit(requestOf('PROCESS_INSTANCE_MODIFICATION', 'MODIFY', processInstanceKey, value));

@@ -136,20 +136,25 @@ function startArguments(step: Extract<Step, { readonly kind: 'start' }>): string
 
 function modification({ activate, terminate }: Modification, name: string): string {
   const keyOf = (place: ElementPlace) => `${name}.keyOf(${placeOf(place)})`;
-  const activated = activate.map(({ elementId, ancestor, variables }) => {
+  const instruction = ({ elementId, movedFrom, ancestor, variables }: Modification['activate'][number]) => {
     const given = variables.map(({ scopeId, variables: json }) =>
       object([scopeId === '' ? undefined : `scopeId: ${text(scopeId)}`, `variables: ${text(json)}`]),
     );
     return object([
-      `elementId: ${text(elementId)}`,
+      movedFrom === undefined
+        ? `elementId: ${text(elementId)}`
+        : `sourceElementInstanceKey: ${keyOf(movedFrom)}, targetElementId: ${text(elementId)}`,
       ancestor === undefined ? undefined : `ancestorElementInstanceKey: ${keyOf(ancestor)}`,
       given.length === 0 ? undefined : `variableInstructions: [${given.join(', ')}]`,
     ]);
-  });
+  };
+  const activated = activate.filter(({ movedFrom }) => movedFrom === undefined).map(instruction);
+  const moved = activate.filter(({ movedFrom }) => movedFrom !== undefined).map(instruction);
   const terminations = terminate.map((place) => object([`elementInstanceKey: ${keyOf(place)}`]));
   return object([
     `processInstanceKey: ${name}.key`,
     activated.length === 0 ? undefined : `activateInstructions: [${activated.join(', ')}]`,
+    moved.length === 0 ? undefined : `moveInstructions: [${moved.join(', ')}]`,
     terminations.length === 0 ? undefined : `terminateInstructions: [${terminations.join(', ')}]`,
   ]);
 }

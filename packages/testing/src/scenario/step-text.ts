@@ -33,7 +33,11 @@ export function stepText(step: Step): string {
     case 'setVariables':
       return `variables are set at '${step.elementId}'${withVariables(step)}`;
     case 'modify': {
-      const activated = step.activate.map(({ elementId }) => `'${elementId}' is activated`);
+      const activated = step.activate.map(({ elementId, movedFrom }) =>
+        movedFrom === undefined
+          ? `'${elementId}' is activated`
+          : `'${movedFrom.elementId}' is moved to '${elementId}'`,
+      );
       const terminated = step.terminate.map(({ elementId }) => `'${elementId}' is terminated`);
       return `by hand, ${[...activated, ...terminated].join(', ')}`;
     }

@@ -70,6 +70,8 @@ export interface AdHocDecision {
 export interface Modification {
   readonly activate: readonly {
     readonly elementId: string;
+    /** The token that is moved there, if the element is a join: a join treats a move and an activation differently. */
+    readonly movedFrom?: ElementPlace;
     /** The active scope in which it is activated, if one was chosen. */
     readonly ancestor: ElementPlace | undefined;
     readonly variables: readonly {
