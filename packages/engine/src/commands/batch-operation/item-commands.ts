@@ -8,6 +8,7 @@ import {
   type HistoryDeletionValue,
   type Key,
 } from '@grevy/protocol';
+import { flowScopesOf } from '../../behaviours/activatable-elements.js';
 import type { DueCommand } from '../../checks/due-command.js';
 import type { EngineState } from '../../state/engine-state.js';
 import type { AnyCommandHandler } from '../handler.js';
@@ -37,7 +38,7 @@ export function commandsOfItem(
     case 'MIGRATE_PROCESS_INSTANCE':
       return isRunning ? [migration(itemKey, operation)] : [];
     case 'MODIFY_PROCESS_INSTANCE':
-      return isRunning ? [modification(itemKey, operation)] : [];
+      return isRunning ? [modification(state, itemKey, operation)] : [];
     case 'RESOLVE_INCIDENT':
       return incidentResolution(state, itemKey);
     case 'DELETE_PROCESS_INSTANCE':
@@ -68,15 +69,37 @@ function migration(
   };
 }
 
-function modification(key: Key, { moveInstructions }: BatchOperationCreationValue): ItemCommand {
+function modification(
+  state: EngineState,
+  key: Key,
+  { moveInstructions }: BatchOperationCreationValue,
+): ItemCommand {
   const value = VALUE_TYPES.PROCESS_INSTANCE_MODIFICATION.value.create({
     processInstanceKey: key,
-    moveInstructions: moveInstructions.map((move) => moveInstruction.create(move)),
+    moveInstructions: moveInstructions.map((move) =>
+      moveInstruction.create({
+        ...move,
+        inferAncestorScopeFromSourceHierarchy: hasSeveralRunsAround(state, key, move.targetElementId),
+      }),
+    ),
   });
   return {
     command: { valueType: 'PROCESS_INSTANCE_MODIFICATION', intent: 'MODIFY', key, value },
     handler: modifyProcessInstance,
   };
+}
+
+/** If a sub-process around the target runs more than once, each token has to stay in its own run. Otherwise a token enters the run that exists. */
+function hasSeveralRunsAround(state: EngineState, processInstanceKey: Key, targetId: string): boolean {
+  const { processDefinitionKey } = state.instanceOf(processInstanceKey).value;
+  const target = state.processModel(processDefinitionKey).elementsById.get(targetId);
+  let scopeKey = processInstanceKey;
+  for (const { id } of target === undefined ? [] : flowScopesOf(target).slice(1)) {
+    const [run, secondRun] = [...state.childrenOf(scopeKey)].filter(({ value }) => value.elementId === id);
+    if (run === undefined || secondRun !== undefined) return secondRun !== undefined;
+    scopeKey = run.key;
+  }
+  return false;
 }
 
 /** A job without retries gets one first: its incident cannot be resolved otherwise. */
