@@ -15,6 +15,7 @@ export const modifyProcessInstanceRpc = commandRpc('ModifyProcessInstance', modi
       elementInstanceKey: givenKeyOf(elementInstanceKey),
       elementId,
     })),
+    // A spread would lose the fields that the client has left out: their defaults are on the message's prototype.
     moveInstructions: message.moveInstructions.map((move) => ({
       sourceElementId: move.sourceElementId,
       targetElementId: move.targetElementId,
