@@ -37,15 +37,6 @@ export class MultiInstanceScopeError extends Error {
   }
 }
 
-/** A scope rests at its execution listeners, so nothing can be activated in it; the whole command is taken back. */
-export class ScopeAtListenerError extends Error {
-  override readonly name = 'ScopeAtListenerError';
-
-  constructor(readonly scopeId: string) {
-    super(`Flow scope '${scopeId}' waits for an execution listener`);
-  }
-}
-
 /** An ad-hoc sub-process rests at an incident or is ending, so no flow in it could end; the whole command is taken back. */
 export class InactiveAdHocScopeError extends Error {
   override readonly name = 'InactiveAdHocScopeError';
@@ -97,7 +88,6 @@ function enterScope(
 ): ElementContext {
   const existing = chooseInstance(root.processing.state, root.key, parent, flowScope, activation);
   if (existing !== undefined) {
-    if (waitsForListeners(existing, flowScope)) throw new ScopeAtListenerError(flowScope.id);
     if (flowScope.elementType === 'AD_HOC_SUB_PROCESS' && !isActive(existing))
       throw new InactiveAdHocScopeError(flowScope.id);
     const context = contextOfInstance(root, existing);
@@ -109,7 +99,7 @@ function enterScope(
   return context;
 }
 
-function waitsForListeners({ state }: ElementInstance, { listeners }: FlowScope): boolean {
+export function waitsForListeners({ state }: ElementInstance, { listeners }: FlowScope): boolean {
   if (state === 'ELEMENT_ACTIVATING') return listeners.start.length > 0;
   return state === 'ELEMENT_COMPLETING' && listeners.end.length > 0;
 }
@@ -131,7 +121,8 @@ function chooseInstance(
       : instancesOf(state, parent.key, flowScope);
   if (instances.some(({ key }) => isInside(state, key, ancestorKey))) return undefined;
   if (instances.length > 1) throw new AmbiguousScopeError(flowScope.id);
-  return instances[0];
+  // A scope that rests at its execution listeners has not begun or has no token left, so the token gets a new one.
+  return instances.find((instance) => !waitsForListeners(instance, flowScope));
 }
 
 /** A terminating scope takes no token. */
@@ -183,15 +174,20 @@ function newScope(parent: ElementContext, flowScope: FlowScope): ElementContext 
 }
 
 function openScope(context: ElementContext, activation: ElementActivation): void {
-  const { processing, element, key, value } = context;
+  const { processing, key, value } = context;
   processing.event('PROCESS_INSTANCE', 'ELEMENT_ACTIVATING', key, value);
   if (isAdHocSubProcess(context)) createAdHocVariables(context);
   writeVariables(context, activation);
   writeActivated(context);
-  const failure = subscribeToEvents(context);
+  subscribeWithoutStartEvent(context);
+}
+
+/** Opens the subscriptions that the completion of the scope's start event would have opened. */
+export function subscribeWithoutStartEvent(scope: ElementContext): void {
+  const failure = subscribeToEvents(scope);
   if (failure !== undefined) {
     throw new ScopeSubscriptionError(
-      `Expected to subscribe to catch event(s) of '${element.id}' but ${failure.message}`,
+      `Expected to subscribe to catch event(s) of '${scope.element.id}' but ${failure.message}`,
     );
   }
 }

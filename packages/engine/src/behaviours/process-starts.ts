@@ -48,15 +48,18 @@ export function activateTriggeredStartEvent(
   event: StartEvent,
   trigger: EventTrigger,
 ): void {
-  const { processing, key, value } = context;
+  takeStartTrigger(context, trigger);
+  activateEvent(context, event, context.key, trigger.variables);
+}
+
+export function takeStartTrigger({ processing, key, value }: ElementContext, trigger: EventTrigger): void {
   const triggered: ValueOf<'PROCESS_EVENT'> = {
     scopeKey: value.processDefinitionKey,
-    targetElementId: event.id,
+    targetElementId: trigger.targetElementId,
     variables: EMPTY_DOCUMENT,
     processDefinitionKey: value.processDefinitionKey,
     processInstanceKey: key,
     tenantId: value.tenantId,
   };
   processing.event('PROCESS_EVENT', 'TRIGGERED', trigger.key, triggered);
-  activateEvent(context, event, key, trigger.variables);
 }

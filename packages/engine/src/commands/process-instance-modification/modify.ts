@@ -15,8 +15,8 @@ import {
   AmbiguousScopeError,
   InactiveAdHocScopeError,
   MultiInstanceScopeError,
-  ScopeAtListenerError,
   ScopeSubscriptionError,
+  waitsForListeners,
 } from '../../behaviours/element-activation.js';
 import { fireInclusiveJoins } from '../../behaviours/inclusive-join.js';
 import { isInterruptedByInstruction } from '../../behaviours/runtime-instructions.js';
@@ -32,6 +32,7 @@ import { modificationViolation, terminableInstance } from './modification-rules.
 import { arriveAtJoins, type Activation } from './moves-onto-joins.js';
 import { dropReplacedInterruptions } from './replaced-interruptions.js';
 import { resolveInstructions } from './resolve-instructions.js';
+import { skipStartListeners, subscribeForTerminatedStartEvents } from './skipped-execution-listeners.js';
 import { CalledInstanceTerminationError, terminateInstances } from './terminate-instructions.js';
 
 type Modification = ValueOf<'PROCESS_INSTANCE_MODIFICATION'>;
@@ -74,13 +75,16 @@ export const modifyProcessInstance = guarded<'PROCESS_INSTANCE_MODIFICATION', Mo
       processing.rejectAndRespond('INVALID_ARGUMENT', violation);
       return;
     }
-    if (value.activateInstructions.length + resolved.moves.length > 0 && isEnding(root)) {
-      processing.rejectAndRespond(
-        'INVALID_STATE',
-        `Expected to modify instance of process '${root.process.id}' but it is being terminated, so no element can be ` +
-          `activated in it. To end it without waiting for task listeners, cancel it again or terminate its elements.`,
-      );
-      return;
+    if (value.activateInstructions.length + resolved.moves.length > 0) {
+      const ending = whyEnding(root);
+      if (ending !== undefined) {
+        processing.rejectAndRespond(
+          'INVALID_STATE',
+          `Expected to modify instance of process '${root.process.id}' but ${ending}`,
+        );
+        return;
+      }
+      skipStartListeners(root);
     }
     const activated = value.activateInstructions.map((instruction) => activate(root, instruction, undefined));
     const moved = resolved.moves
@@ -95,10 +99,12 @@ export const modifyProcessInstance = guarded<'PROCESS_INSTANCE_MODIFICATION', Mo
       root,
       scopeKeys,
       activations.map(({ instruction }) => instruction),
+      terminated,
     );
     const scopesLeft = terminateInstances(processing, resolved.terminations, scopeKeys);
     const lost = moved.find(({ scopeKey }) => !processing.state.elementInstances.has(scopeKey));
     if (lost !== undefined) throw new TerminatedTargetScopeError(lost.element.id);
+    subscribeForTerminatedStartEvents(root, terminated);
     const activateInstructions = arriveAtJoins(root, activations, terminated);
     const modified: Modification = {
       ...value,
@@ -119,9 +125,18 @@ export const modifyProcessInstance = guarded<'PROCESS_INSTANCE_MODIFICATION', Mo
   },
 });
 
-/** Whatever was activated in such a process instance would never end. */
-function isEnding({ processing: { state }, key }: ElementContext): boolean {
-  return isTerminating(state.instanceOf(key)) || isInterruptedByInstruction(state, key);
+/** Nothing can be activated in a process instance that is ending. */
+function whyEnding({ processing: { state }, process, key }: ElementContext): string | undefined {
+  const instance = state.instanceOf(key);
+  if (isTerminating(instance) || isInterruptedByInstruction(state, key)) {
+    return (
+      `it is being terminated, so no element can be activated in it. ` +
+      `To end it without waiting for task listeners, cancel it again or terminate its elements.`
+    );
+  }
+  return instance.state === 'ELEMENT_COMPLETING' && waitsForListeners(instance, process)
+    ? `it is completing, so no element can be activated in it. To get past its end listeners, migrate or cancel it.`
+    : undefined;
 }
 
 function findProcessInstance(
@@ -188,12 +203,6 @@ function rejectionReason(processing: Processing, value: Modification, error: unk
     return (
       `${prefix} it contains one or more activate instructions that would result in the activation of ` +
       `multi-instance element '${error.elementId}', which is currently unsupported.`
-    );
-  }
-  if (error instanceof ScopeAtListenerError) {
-    return (
-      `${prefix} it would activate an element inside '${error.scopeId}', which waits for an execution listener. ` +
-      `Complete the job of the listener first.`
     );
   }
   if (error instanceof InactiveAdHocScopeError) {

@@ -3,16 +3,17 @@ import type { ActivateInstruction, Key } from '@grevy/protocol';
 import { writeTriggered } from '../../behaviours/event-triggers.js';
 import type { ElementContext } from '../../elements/element.js';
 import { contextOfInstance } from '../../elements/transitions.js';
-import { isTerminating } from '../../state/element-instance.js';
+import { isTerminating, type ElementInstance } from '../../state/element-instance.js';
 
 /**
- * Such an event sub-process waits for the `canceling` listeners of the scope's children. If its trigger stayed, that of a
- * conditional event would keep the scope from ever completing.
+ * Such an event sub-process waits for the `canceling` listeners of the scope's children, or for its own start listeners.
+ * If its trigger stayed, that of a conditional event would keep the scope from ever completing.
  */
 export function dropReplacedInterruptions(
   root: ElementContext,
   scopeKeys: ReadonlySet<Key>,
   activations: readonly ActivateInstruction[],
+  terminated: readonly ElementInstance[],
 ): void {
   const { state } = root.processing;
   for (const scopeKey of scopeKeys) {
@@ -21,7 +22,10 @@ export function dropReplacedInterruptions(
     if (handler?.elementType !== 'EVENT_SUB_PROCESS') continue;
     // If the client activates the event sub-process itself, its start event takes the trigger.
     const isActivated = activations.some(({ elementId }) => elementId === handler.id);
-    if (isActivated || ![...state.childrenOf(scopeKey)].some(isTerminating)) continue;
+    const isEnded = (child: ElementInstance) =>
+      isTerminating(child) ||
+      (child.value.elementId === handler.id && terminated.some(({ key }) => key === child.key));
+    if (isActivated || ![...state.childrenOf(scopeKey)].some(isEnded)) continue;
     const trigger = scope.eventScope.triggers.find(
       ({ targetElementId }) => targetElementId === handler.startEvent.id,
     );

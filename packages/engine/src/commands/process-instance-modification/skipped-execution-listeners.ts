@@ -1,0 +1,42 @@
+/** What a modification has to make up for when it takes a process past the execution listeners at its start (spec 30 §5.3). */
+import type { ExecutableProcess } from '@grevy/bpmn';
+import { subscribeWithoutStartEvent, waitsForListeners } from '../../behaviours/element-activation.js';
+import { resolveElementIncident } from '../../behaviours/incidents.js';
+import { cancelJobOf } from '../../behaviours/jobs.js';
+import { takeStartTrigger } from '../../behaviours/process-starts.js';
+import { mergeLocal } from '../../behaviours/variables.js';
+import type { ElementContext } from '../../elements/element.js';
+import { contextOfInstance, writeActivated } from '../../elements/transitions.js';
+import { isActive, type ElementInstance } from '../../state/element-instance.js';
+
+/** A process that rests at its start listeners is activated without them and without its start event, whose variables it keeps. */
+export function skipStartListeners(root: ElementContext<ExecutableProcess>): void {
+  const { processing, key, value } = root;
+  const instance = processing.state.instanceOf(key);
+  if (instance.state !== 'ELEMENT_ACTIVATING' || !waitsForListeners(instance, root.process)) return;
+  cancelJobOf(root);
+  resolveElementIncident(processing, key);
+  const trigger = processing.state.processStartTriggers.of(key);
+  if (trigger !== undefined) {
+    takeStartTrigger(root, trigger);
+    mergeLocal(processing, key, value, trigger.variables);
+  }
+  writeActivated(root);
+  subscribeWithoutStartEvent(root);
+}
+
+/** A start event opens the subscriptions of its scope after its end listeners. A scope that goes on without it needs them too. */
+export function subscribeForTerminatedStartEvents(
+  root: ElementContext,
+  terminated: readonly ElementInstance[],
+): void {
+  const { state } = root.processing;
+  const startEvents = terminated.filter(
+    ({ value }) =>
+      value.bpmnElementType === 'START_EVENT' && state.modelElement(value).listeners.end.length > 0,
+  );
+  for (const scopeKey of new Set(startEvents.map(({ value }) => value.flowScopeKey))) {
+    const scope = state.elementInstances.get(scopeKey);
+    if (scope !== undefined && isActive(scope)) subscribeWithoutStartEvent(contextOfInstance(root, scope));
+  }
+}
