@@ -250,3 +250,29 @@ it.each([
 
   expect(replies.map((reply) => reply.status)).toEqual([status, status, status]);
 });
+
+it('still counts an error that nothing has caught after its job was canceled', async () => {
+  const model = modelToXml(
+    'process shipping\n  start: startEvent\n  ship: serviceTask type=ship\n  f1: start -> ship',
+  );
+  expect((await deployed(api, model)).status).toBe(200);
+  const { processInstanceKey } = await start('shipping');
+  await post(`/jobs/${(await nextJob('ship')).jobKey}/error`, {
+    errorCode: 'LOST',
+    errorMessage: 'No parcel',
+  });
+  const filter = { jobType: 'ship', from: '2020-01-01T00:00:00Z', to: '2100-01-01T00:00:00Z' };
+  const expectOneError = async () => {
+    expect((await post('/jobs/statistics/by-types', { filter })).items).toMatchObject([
+      { failed: { count: 1 } },
+    ]);
+    expect((await post('/jobs/statistics/errors', { filter })).items).toMatchObject([
+      { errorCode: 'LOST', errorMessage: 'No parcel' },
+    ]);
+  };
+  await expectOneError();
+
+  await post(`/process-instances/${processInstanceKey}/cancellation`);
+
+  await expectOneError();
+});

@@ -64,10 +64,13 @@ const EVENTS = `
   UNION ALL SELECT 'completed', type, createdMs, instance, endedMs, worker, '', '' FROM found WHERE ${hasState('COMPLETED')}
   UNION ALL SELECT 'failed', type, createdMs, instance, updatedMs, worker, coalesce(errorCode, ''), coalesce(errorMessage, '')
     FROM found WHERE ${hasState('ERROR_THROWN')}
+        AND (endedMs IS NOT NULL OR NOT EXISTS (SELECT 1 FROM uncaughtErrors WHERE job = found.key))
       OR ${hasState('FAILED')} AND NOT EXISTS (SELECT 1 FROM jobFailures WHERE job = found.key)
   UNION ALL SELECT 'failed', type, createdMs, instance, failedMs, f.worker, '',
       CASE f.message WHEN substr(errorMessage, 1, ${MAX_FAILURE_MESSAGE_LENGTH}) THEN errorMessage ELSE f.message END
-    FROM found CROSS JOIN jobFailures f ON f.job = found.key`;
+    FROM found CROSS JOIN jobFailures f ON f.job = found.key
+  UNION ALL SELECT 'failed', type, createdMs, instance, thrownMs, e.worker, e.code, e.message
+    FROM found CROSS JOIN uncaughtErrors e ON e.job = found.key`;
 
 function jobStatistics(
   database: Database,

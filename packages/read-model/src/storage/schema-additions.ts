@@ -16,6 +16,13 @@ CREATE TABLE IF NOT EXISTS historyGaps (
 -- unknown. Retention removes the rows whose jobs an older release has removed.
 CREATE TABLE IF NOT EXISTS listenerResults (job INTEGER PRIMARY KEY, isDenied INTEGER NOT NULL, deniedReason TEXT);
 
+-- Each error that a worker has thrown and nothing has caught. The job stays open then, so its own row later loses the error. The
+-- errors that an older release has projected are missing. Retention removes the rows whose jobs an older release has removed.
+CREATE TABLE IF NOT EXISTS uncaughtErrors (
+  job INTEGER, since INTEGER, thrownMs INTEGER NOT NULL, worker TEXT NOT NULL, code TEXT NOT NULL, message TEXT NOT NULL,
+  PRIMARY KEY (job, since)
+) WITHOUT ROWID;
+
 -- The first and the last time in each hour that somebody was assigned a user task, by a hash of the name. The assignments that an
 -- older release has projected are missing. The query ignores the rows from before a purge that an older release has applied.
 CREATE TABLE IF NOT EXISTS usageAssignees (

@@ -56,6 +56,11 @@ export const TABLE_RULES: Readonly<Record<string, TableRule>> = {
     ofInstance: 'job IN (SELECT key FROM jobs WHERE instance = ?1)',
     expired: 'NOT EXISTS (SELECT 1 FROM jobs WHERE key = job)',
   },
+  uncaughtErrors: {
+    partition: partitionOf('job'),
+    ofInstance: 'job IN (SELECT key FROM jobs WHERE instance = ?1)',
+    expired: 'NOT EXISTS (SELECT 1 FROM jobs WHERE key = job)',
+  },
   jobs: PART_OF_INSTANCE,
   userTasks: PART_OF_INSTANCE,
   openTaskCandidates: {

@@ -34,6 +34,7 @@ export function applyJob(tables: Tables, event: ProjectedEvent<'JOB'>): void {
       break;
     case 'ERROR_THROWN':
       change(intent, value.elementId === NO_CATCH_EVENT_FOUND ? JobPhase.BLOCKED : JobPhase.ENDED);
+      if (job.phase === JobPhase.BLOCKED) noteUncaughtError(tables, event);
       break;
     case 'RETRIES_UPDATED':
       change(intent, job.phase);
@@ -73,6 +74,18 @@ function noteFailure(tables: Tables, { key, value, position, timestamp }: Projec
     value.retries,
     value.worker,
     value.errorMessage.slice(0, MAX_FAILURE_MESSAGE_LENGTH),
+  );
+}
+
+function noteUncaughtError(tables: Tables, { key, value, position, timestamp }: ProjectedEvent<'JOB'>): void {
+  tables.statements.add(
+    'INSERT OR REPLACE INTO uncaughtErrors (job, since, thrownMs, worker, code, message) VALUES (?, ?, ?, ?, ?, ?)',
+    key,
+    position,
+    timestamp,
+    value.worker,
+    value.errorCode,
+    value.errorMessage,
   );
 }
 
