@@ -1,7 +1,7 @@
 /** What people have changed or tried to change, with equal changes counted as one group; the newest first. */
 import type { CommandLogEntry } from '@grevy/api';
 import { type Access, AUDITED_ENTITIES, AUDITED_IDENTITIES, type Key } from '@grevy/protocol';
-import { AUDIT_LOGS } from '../entities/audit-logs.js';
+import { AUDIT_LOGS } from '../entities/audit-logs/fields.js';
 import { ofDefinition, ofInstance, PROCESS_ID } from '../entities/sources.js';
 import { GROUPED_CHANGES_PER_READ, MAX_GROUPED_CHANGES } from '../limits.js';
 import { ChangeGroups, type ChangeGroup } from '../merging/change-groups.js';
