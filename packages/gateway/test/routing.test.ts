@@ -165,7 +165,7 @@ describe('creating process instances', () => {
 });
 
 describe('signals and decisions', () => {
-  test('share a turn of their own', async () => {
+  test('share a turn of their own, and the first partition is asked for a decision that another one lacks', async () => {
     const { bus, client } = await givenGateway();
     bus.setTopology(topologyOf(3));
     bus.script = ({ valueType }) =>
@@ -175,7 +175,12 @@ describe('signals and decisions', () => {
     await client.failure('EvaluateDecision', { decisionId: 'd' });
     await client.call('BroadcastSignal', { signalName: 's' });
 
-    expect(bus.sent).toEqual(['1:SIGNAL#BROADCAST', '2:DECISION_EVALUATION#EVALUATE', '3:SIGNAL#BROADCAST']);
+    expect(bus.sent).toEqual([
+      '1:SIGNAL#BROADCAST',
+      '2:DECISION_EVALUATION#EVALUATE',
+      '1:DECISION_EVALUATION#EVALUATE',
+      '3:SIGNAL#BROADCAST',
+    ]);
   });
 
   test('go to partition 1 when no partition has a leader, as soon as it has one', async () => {

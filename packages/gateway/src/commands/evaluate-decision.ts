@@ -8,8 +8,9 @@ import {
   VALUE_TYPES,
 } from '@grevy/protocol';
 import type { UnaryCommand } from '../command.js';
-import { rejected } from '../errors.js';
+import { rejected, RejectionError } from '../errors.js';
 import { definitionKeyOf, type GivenKey, givenKeyText } from '../given-key.js';
+import { FIRST_PARTITION } from '../routing/round-robin.js';
 import { parseVariables } from '../variables.js';
 
 export interface EvaluateDecision {
@@ -42,16 +43,21 @@ export const evaluateDecision: UnaryCommand<EvaluateDecision, Evaluated> = {
         reason: `Expected to evaluate decision '${text}', but no decision found for key '${text}'`,
       });
     }
-    const { key, intent, value } = await commands.sendTo(
-      await commands.nextPartition(caller),
-      {
-        valueType: 'DECISION_EVALUATION',
-        intent: 'EVALUATE',
-        key: NO_KEY,
-        value: VALUE_TYPES.DECISION_EVALUATION.value.create({ decisionId, decisionKey, variables, tenantId }),
-      },
-      caller,
-    );
+    const command = {
+      valueType: 'DECISION_EVALUATION',
+      intent: 'EVALUATE',
+      key: NO_KEY,
+      value: VALUE_TYPES.DECISION_EVALUATION.value.create({ decisionId, decisionKey, variables, tenantId }),
+    } as const;
+    const partitionId = await commands.nextPartition(caller);
+    const { key, intent, value } = await commands
+      .sendTo(partitionId, command, caller)
+      .catch((error: unknown) => {
+        // The decision may just have been deployed: the first partition has it at once, the others a little later.
+        const isUnknown = error instanceof RejectionError && error.rejectionType === 'INVALID_ARGUMENT';
+        if (!isUnknown || partitionId === FIRST_PARTITION) throw error;
+        return commands.sendTo(FIRST_PARTITION, command, caller);
+      });
     const cleared =
       intent === 'FAILED' ? { decisionOutput: '' } : { failedDecisionId: '', evaluationFailureMessage: '' };
     return { key, evaluation: { ...value, ...cleared } };
