@@ -1,13 +1,16 @@
-// The tiers of tests (CONTRIBUTING.md). The place and the name of a file say to which one it belongs.
+// One project for each tier of tests (CONTRIBUTING.md).
+import { readFileSync } from 'node:fs';
 import { defineConfig } from 'vitest/config';
 import { builtModules } from './packages/test-support/setup/built-modules.js';
+import { testFiles } from './scripts/test/tiers.mjs';
 
-const PACKAGE_TESTS = 'packages/**/test/**/*';
+/** The test commands list the files to run in a file of their own. */
+const list = process.env['GREVY_TEST_FILES'];
+const listed: string[] | undefined = list === undefined ? undefined : JSON.parse(readFileSync(list, 'utf8'));
+
 const setup = (...names: string[]) => names.map((name) => `packages/test-support/setup/${name}.ts`);
 
 const EVERY_TIER = {
-  // The tests of the template and the examples run in the projects that are made of them.
-  exclude: ['**/node_modules/**', '**/dist/**', 'packages/grevy/{template,examples}/**'],
   setupFiles: setup('property-seed', 'no-aws-account'),
   testTimeout: 60_000,
   hookTimeout: 120_000,
@@ -17,9 +20,14 @@ const EVERY_TIER = {
   server: { deps: { external: [/\/packages\/.*\/dist\//] } },
 };
 
-const tier = (name: string, include: string, settings = {}) => ({
+const tier = (name: string, settings = {}) => ({
   plugins: [builtModules()],
-  test: { ...EVERY_TIER, name, include: [include], ...settings },
+  test: {
+    ...EVERY_TIER,
+    name,
+    include: testFiles(name).filter((path) => listed?.includes(path) ?? true),
+    ...settings,
+  },
 });
 
 export default defineConfig({
@@ -27,14 +35,13 @@ export default defineConfig({
     // The projects do not extend this configuration, so that `--maxWorkers` applies to them.
     maxWorkers: 2,
     projects: [
-      tier('check', 'scripts/**/*.test.ts', { isolate: false }),
-      tier('unit', `${PACKAGE_TESTS}.test.ts`, {
-        exclude: [...EVERY_TIER.exclude, `${PACKAGE_TESTS}.system.test.ts`],
-        setupFiles: [...EVERY_TIER.setupFiles, ...setup('fresh-state', 'no-child-processes')],
+      tier('check', { isolate: false }),
+      tier('unit', {
+        setupFiles: [...EVERY_TIER.setupFiles, ...setup('own-home', 'fresh-state', 'no-child-processes')],
         isolate: false,
       }),
-      tier('system', `${PACKAGE_TESTS}.system.test.ts`),
-      tier('e2e', 'e2e/**/*.test.ts'),
+      tier('system'),
+      tier('e2e'),
     ],
   },
 });

@@ -8,7 +8,7 @@ import { afterAll, expect, it } from 'vitest';
 import { freePort } from '@grevy/test-support/network/free-port';
 import { GatewayCalls } from '@grevy/test-support/gateway/gateway-calls';
 import { recordsIn } from '@grevy/test-support/server/record-file';
-import { ServerProcess } from '@grevy/test-support/server/server-process';
+import { type RunningServer, startWithoutHistory } from '@grevy/test-support/server/running-server';
 import { camunda8SdkClient } from '@grevy/test-support/clients/camunda8-sdk-client';
 import type { Client } from '@grevy/test-support/clients/client';
 import { DriverProcess, type Program } from '@grevy/test-support/clients/driver-process';
@@ -46,7 +46,7 @@ const settings = {
   recordsFile: join(directory, 'records-{partition}.jsonl'),
   partitionCount: PARTITIONS.length,
 };
-let server: ServerProcess | undefined;
+let server: RunningServer | undefined;
 afterAll(async () => {
   await server?.stop();
   rmSync(directory, { recursive: true, force: true });
@@ -65,7 +65,7 @@ async function creations(): Promise<Readonly<Record<string, number>>> {
 }
 
 it('a stop of the server creates nothing twice', { timeout: 180_000 }, async () => {
-  const first = (server = await ServerProcess.start({ ...settings, port: await freePort() }));
+  const first = (server = await startWithoutHistory({ ...settings, port: await freePort() }));
   const names = Object.keys(clients).filter((name) => clients[name] !== undefined);
   const expected = Object.fromEntries(names.map((name) => [name, CALLS]));
   const calls = new GatewayCalls(first.address);
@@ -88,7 +88,7 @@ it('a stop of the server creates nothing twice', { timeout: 180_000 }, async () 
   await expect.poll(creations, { timeout: 60_000, interval: 200 }).toEqual(expected);
 
   await first.stop();
-  server = await ServerProcess.start({ ...settings, port: first.gateway.port });
+  server = await startWithoutHistory({ ...settings, port: first.port });
 
   const codes = (await outcomes).map((outcome) =>
     outcome.status === 'rejected' && 'code' in outcome.reason ? String(outcome.reason.code) : 'answered',

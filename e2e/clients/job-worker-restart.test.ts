@@ -6,19 +6,19 @@ import { join } from 'node:path';
 import { afterEach, beforeEach, expect, it } from 'vitest';
 import { freePort } from '@grevy/test-support/network/free-port';
 import { recordsIn } from '@grevy/test-support/server/record-file';
-import { ServerProcess } from '@grevy/test-support/server/server-process';
+import { type RunningServer, startWithoutHistory } from '@grevy/test-support/server/running-server';
 import { until } from '@grevy/test-support/waiting/until';
 import { deployWork, startWork } from '@grevy/test-support/clients/work-process';
 
 const JOBS_PER_ROUND = 20;
 
 let folder: string;
-let server: ServerProcess;
+let server: RunningServer;
 let client: GrevyClient;
 
 beforeEach(async () => {
   folder = mkdtempSync(join(tmpdir(), 'grevy-worker-'));
-  server = await ServerProcess.start({ ...settings(), port: await freePort() });
+  server = await startWithoutHistory({ ...settings(), port: await freePort() });
   client = new GrevyClient({ address: server.address, environment: {} });
 });
 afterEach(async () => {
@@ -32,9 +32,9 @@ function settings(): { readonly dataDirectory: string; readonly recordsFile: str
 }
 
 async function killAndRestart(): Promise<void> {
-  const { port } = server.gateway;
-  await server.kill();
-  server = await ServerProcess.start({ ...settings(), port });
+  const { port } = server;
+  await server.stop('SIGKILL');
+  server = await startWithoutHistory({ ...settings(), port });
 }
 
 async function completedJobs(): Promise<readonly string[]> {
@@ -102,9 +102,9 @@ it('a report waits for the server to come back', async () => {
       if (job !== undefined) errors.push(error);
     },
     handler: async () => {
-      const { port } = server.gateway;
-      await server.kill();
-      killed = ServerProcess.start({ ...settings(), port }).then((started) => {
+      const { port } = server;
+      await server.stop('SIGKILL');
+      killed = startWithoutHistory({ ...settings(), port }).then((started) => {
         server = started;
       });
     },

@@ -5,17 +5,17 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { recordsIn } from '@grevy/test-support/server/record-file';
-import { ServerProcess } from '@grevy/test-support/server/server-process';
+import { type RunningServer, startWithoutHistory } from '@grevy/test-support/server/running-server';
 import { Gate, until } from '@grevy/test-support/waiting/until';
 import { deployWork, startWork } from '@grevy/test-support/clients/work-process';
 
 const folder = mkdtempSync(join(tmpdir(), 'grevy-worker-'));
 const recordsFile = join(folder, 'records.jsonl');
-let server: ServerProcess;
+let server: RunningServer;
 let client: GrevyClient;
 
 beforeAll(async () => {
-  server = await ServerProcess.start({ recordsFile });
+  server = await startWithoutHistory({ recordsFile });
   client = new GrevyClient({ address: server.address, environment: {} });
 });
 afterAll(async () => {

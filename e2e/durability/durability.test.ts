@@ -7,7 +7,7 @@ import { LocalLog } from '@grevy/log';
 import { BatchReader, decodeRecord, keyToText, type AnyRecord } from '@grevy/protocol';
 import { afterAll, describe, expect, it } from 'vitest';
 import { GatewayCalls } from '@grevy/test-support/gateway/gateway-calls';
-import { ServerProcess } from '@grevy/test-support/server/server-process';
+import { startWithoutHistory } from '@grevy/test-support/server/running-server';
 
 const KILLS = Number(process.env['GREVY_KILLS'] ?? 20);
 const CLIENTS = 4;
@@ -40,7 +40,7 @@ describe('a server that is killed again and again', () => {
     async () => {
       const acknowledged: Acknowledged = { created: new Set(), completed: new Set() };
       for (let round = 0; round < KILLS; round += 1) {
-        const server = await ServerProcess.start({ dataDirectory: directory });
+        const server = await startWithoutHistory({ dataDirectory: directory });
         const calls = new GatewayCalls(server.address);
         if (round === 0)
           await calls.call('DeployResource', {
@@ -50,7 +50,7 @@ describe('a server that is killed again and again', () => {
         const work = Array.from({ length: CLIENTS }, () => workUntil(() => !running, calls, acknowledged));
         if (round % 2 === 0) await aCompletion(acknowledged);
         await pause(Math.random() * 300);
-        await server.kill();
+        await server.stop('SIGKILL');
         running = false;
         await Promise.all(work);
         calls.close();

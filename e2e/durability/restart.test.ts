@@ -6,7 +6,7 @@ import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { modelToXml } from '@grevy/test-support/models/model-language';
 import { ManagementCalls } from '@grevy/test-support/server/management-calls';
-import { ServerProcess } from '@grevy/test-support/server/server-process';
+import { type RunningServer, startWithoutHistory } from '@grevy/test-support/server/running-server';
 import { Scene } from './restart-scene.js';
 import { WAIT_STATES, type WaitState } from './wait-states.js';
 
@@ -67,7 +67,7 @@ describe.each([
       settings.recordsFile.replace('{partition}', String(index + 1)),
     );
     const instances = new Map<string, string>();
-    let server: ServerProcess;
+    let server: RunningServer;
     let scene: Scene;
 
     const enter = async (moment: Moment) => {
@@ -79,30 +79,31 @@ describe.each([
     const goOn = async ({ state }: Course) => state.goOn?.(scene, instances.get(state.name) ?? '');
 
     beforeAll(async () => {
-      server = await ServerProcess.start(settings);
+      server = await startWithoutHistory(settings);
       scene = new Scene(server.address, recordsFiles);
       await scene.deploy(
         WAIT_STATES.map(({ model }, index) => ({ name: `${index}.bpmn`, xml: modelToXml(model) })),
       );
       await enter('beforeCheckpoint');
       if (withCheckpoint) {
-        const { host, port } = server.management;
-        const answer = await new ManagementCalls(`${host}:${port}`).post('/actuator/partitions/takeSnapshot');
+        const answer = await new ManagementCalls(server.managementAddress).post(
+          '/actuator/partitions/takeSnapshot',
+        );
         expect(answer.status).toBe(200);
       }
       await Promise.all(courses.filter(({ goesOnAt }) => goesOnAt === 'afterCheckpoint').map(goOn));
       await enter('afterCheckpoint');
 
       scene.close();
-      await server.kill();
+      await server.stop('SIGKILL');
       await new Promise((resolve) => setTimeout(resolve, DOWNTIME_MS));
-      server = await ServerProcess.start(settings);
+      server = await startWithoutHistory(settings);
       scene = new Scene(server.address, recordsFiles);
     }, 60_000);
 
     afterAll(async () => {
       scene.close();
-      await server.kill();
+      await server.stop('SIGKILL');
       rmSync(directory, { recursive: true, force: true });
     });
 

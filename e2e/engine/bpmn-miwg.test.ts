@@ -6,7 +6,7 @@ import { join } from 'node:path';
 import { status } from '@grpc/grpc-js';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { GatewayCalls } from '@grevy/test-support/gateway/gateway-calls';
-import { ServerProcess } from '@grevy/test-support/server/server-process';
+import { type RunningServer, startWithoutHistory } from '@grevy/test-support/server/running-server';
 
 const folder = process.env['GREVY_BPMN_MIWG'] ?? join(import.meta.dirname, '../../../shared/bpmn-miwg');
 const isPresent = existsSync(folder);
@@ -18,18 +18,18 @@ interface Deployed {
 }
 
 describe.skipIf(!isPresent)('models of the BPMN MIWG on a server', { timeout: 60_000 }, () => {
-  let server: ServerProcess;
+  let server: RunningServer;
   let calls: GatewayCalls;
   const started: string[] = [];
 
   beforeAll(async () => {
-    server = await ServerProcess.start({});
+    server = await startWithoutHistory();
     calls = new GatewayCalls(server.address);
   }, 60_000);
 
   afterAll(async () => {
     calls.close();
-    await server.kill();
+    await server.stop('SIGKILL');
   });
 
   it.each(files)('%s', async (name) => {

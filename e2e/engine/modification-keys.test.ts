@@ -3,14 +3,14 @@ import { status } from '@grpc/grpc-js';
 import { afterAll, beforeAll, expect, it } from 'vitest';
 import { ORDER_PROCESS } from '@grevy/test-support/models/order-process';
 import { GatewayCalls } from '@grevy/test-support/gateway/gateway-calls';
-import { ServerProcess } from '@grevy/test-support/server/server-process';
+import { type RunningServer, startWithoutHistory } from '@grevy/test-support/server/running-server';
 
-let server: ServerProcess;
+let server: RunningServer;
 let calls: GatewayCalls;
 let processInstanceKey: unknown;
 
 beforeAll(async () => {
-  server = await ServerProcess.start({});
+  server = await startWithoutHistory();
   calls = new GatewayCalls(server.address);
   await calls.call('DeployResource', {
     resources: [{ name: 'order.bpmn', content: Buffer.from(ORDER_PROCESS) }],

@@ -6,10 +6,10 @@ import { afterEach, beforeEach, expect, it } from 'vitest';
 import { ORDER_PROCESS } from '@grevy/test-support/models/order-process';
 import { GatewayCalls } from '@grevy/test-support/gateway/gateway-calls';
 import { recordOf, recordsIn } from '@grevy/test-support/server/record-file';
-import { ServerProcess } from '@grevy/test-support/server/server-process';
+import { type RunningServer, startWithoutHistory } from '@grevy/test-support/server/running-server';
 
 let directory: string;
-let server: ServerProcess;
+let server: RunningServer;
 let calls: GatewayCalls;
 
 beforeEach(async () => {
@@ -25,7 +25,7 @@ it.each([1, 2])(
   'the records of a cancellation have its reference, %i partition(s)',
   async (partitionCount) => {
     const recordsFile = join(directory, 'records-{partition}.jsonl');
-    server = await ServerProcess.start({ recordsFile, partitionCount });
+    server = await startWithoutHistory({ recordsFile, partitionCount });
     calls = new GatewayCalls(server.address);
     await calls.call('DeployResource', {
       resources: [{ name: 'order.bpmn', content: Buffer.from(ORDER_PROCESS) }],

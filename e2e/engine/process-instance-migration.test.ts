@@ -6,7 +6,7 @@ import { join } from 'node:path';
 import { afterEach, beforeEach, expect, it } from 'vitest';
 import { modelToXml } from '@grevy/test-support/models/model-language';
 import { recordOf, recordsIn } from '@grevy/test-support/server/record-file';
-import { ServerProcess } from '@grevy/test-support/server/server-process';
+import { type RunningServer, startWithoutHistory } from '@grevy/test-support/server/running-server';
 
 const OLD = modelToXml(`process order
   start: startEvent
@@ -31,7 +31,7 @@ const MAPPING = [
 
 let directory: string;
 let recordsFile: string;
-let server: ServerProcess;
+let server: RunningServer;
 let client: GrevyClient;
 
 beforeEach(async () => {
@@ -46,7 +46,7 @@ afterEach(async () => {
 });
 
 async function startServer(): Promise<void> {
-  server = await ServerProcess.start({
+  server = await startWithoutHistory({
     dataDirectory: join(directory, 'data'),
     recordsFile,
     partitionCount: 2,
@@ -104,7 +104,7 @@ it('with its job and its subscription on another partition', async () => {
     ({ valueType, intent }) => valueType === 'MESSAGE_SUBSCRIPTION' && intent === 'MIGRATED',
   );
   await client.close();
-  await server.kill();
+  await server.stop('SIGKILL');
   await startServer();
 
   // then message and job continue in the second version

@@ -3,7 +3,7 @@ import { status } from '@grpc/grpc-js';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { NESTED_LOOPS, timers } from '@grevy/test-support/models/costly-files';
 import { GatewayCalls } from '@grevy/test-support/gateway/gateway-calls';
-import { ServerProcess } from '@grevy/test-support/server/server-process';
+import { type RunningServer, startWithoutHistory } from '@grevy/test-support/server/running-server';
 
 const MODEL = `<?xml version="1.0" encoding="UTF-8"?>
 <bpmn:definitions xmlns:bpmn="http://www.omg.org/spec/BPMN/20100524/MODEL"
@@ -210,11 +210,11 @@ const BAD_CALLS: readonly BadCall[] = [
 ];
 
 describe('bad input', () => {
-  let server: ServerProcess;
+  let server: RunningServer;
   let calls: GatewayCalls;
 
   beforeAll(async () => {
-    server = await ServerProcess.start({});
+    server = await startWithoutHistory();
     calls = new GatewayCalls(server.address);
     await calls.call('DeployResource', deploy(MODEL, 'p.bpmn'));
   });

@@ -8,7 +8,7 @@ import { status } from '@grpc/grpc-js';
 import { afterAll, expect, it, onTestFinished } from 'vitest';
 import { modelToXml } from '@grevy/test-support/models/model-language';
 import { GatewayCalls } from '@grevy/test-support/gateway/gateway-calls';
-import { ServerProcess } from '@grevy/test-support/server/server-process';
+import { startWithoutHistory } from '@grevy/test-support/server/running-server';
 
 const ROUNDS = Number(process.env['GREVY_RANDOM_RUNS'] ?? 100);
 const CLIENTS = 12;
@@ -215,11 +215,11 @@ it.each([1, 3])('on %i partitions', { timeout: 60_000 + ROUNDS * 1_000 }, async 
   const seed = Number(process.env['GREVY_SEED'] ?? Date.now() % 1_000_000);
   const requests = new Requests(seed);
   const settings = { dataDirectory: join(directory, String(partitionCount)), partitionCount };
-  let server = await ServerProcess.start(settings);
+  let server = await startWithoutHistory(settings);
   let calls = new GatewayCalls(server.address);
   onTestFinished(async () => {
     calls.close();
-    await server.kill();
+    await server.stop('SIGKILL');
   });
   await calls.call('DeployResource', { resources: [{ name: 'p.bpmn', content: MODEL }] });
   const unforeseen: unknown[] = [];
@@ -240,8 +240,8 @@ it.each([1, 3])('on %i partitions', { timeout: 60_000 + ROUNDS * 1_000 }, async 
   expect(unforeseen).toEqual([]);
 
   calls.close();
-  await server.kill();
-  server = await ServerProcess.start(settings);
+  await server.stop('SIGKILL');
+  server = await startWithoutHistory(settings);
   calls = new GatewayCalls(server.address);
   // One of the requests may have deleted it.
   await calls.call('DeployResource', { resources: [{ name: 'p.bpmn', content: MODEL }] });

@@ -12,7 +12,7 @@ import { promisify } from 'node:util';
 import { GrevyClient } from '@grevy/client';
 import { afterEach, expect, it } from 'vitest';
 import { chargeProcess } from '@grevy/test-support/models/charge-process';
-import { ServerProcess, type ServerUsage } from '@grevy/test-support/server/server-process';
+import { type RunningServer, startWithoutHistory } from '@grevy/test-support/server/running-server';
 
 const SECONDS = 60 * Number(process.env['GREVY_SOAK_MINUTES'] ?? 0.1);
 const LANES = 20;
@@ -31,7 +31,24 @@ const ROUGH_CLIENTS = join(import.meta.dirname, './rough-clients.mjs');
 const run = promisify(execFile);
 const pause = (timeMs: number): Promise<void> => new Promise((resolve) => setTimeout(resolve, timeMs));
 
-let server: ServerProcess | undefined;
+const REPORTS_USAGE = { NODE_OPTIONS: `--import=${new URL('report-usage.mjs', import.meta.url)}` };
+
+interface ServerUsage {
+  /** After a garbage collection. */
+  readonly heapBytes: number;
+  readonly rssBytes: number;
+  readonly sockets: number;
+}
+
+async function usageOf({ process, output }: RunningServer): Promise<ServerUsage> {
+  const printed = output().length;
+  const report = () => /^usage (.*)\n/m.exec(output().slice(printed))?.[1];
+  process.kill('SIGUSR2');
+  await expect.poll(report).toBeDefined();
+  return JSON.parse(report());
+}
+
+let server: RunningServer | undefined;
 const directory = mkdtempSync(join(tmpdir(), 'grevy-soak-'));
 afterEach(async () => {
   await server?.stop();
@@ -41,7 +58,7 @@ afterEach(async () => {
 it(
   `a server serves all kinds of clients for ${SECONDS} s`,
   async () => {
-    const started = (server = await ServerProcess.start({ dataDirectory: directory }));
+    const started = (server = await startWithoutHistory({ dataDirectory: directory }, REPORTS_USAGE));
     const end = performance.now() + SECONDS * 1_000;
     const isOver = (): boolean => performance.now() >= end;
     const client = new GrevyClient({ address: started.address, environment: {} });
@@ -80,12 +97,7 @@ it(
     };
     const rough = async (): Promise<void> => {
       while (!isOver()) {
-        const { stdout } = await run(process.execPath, [
-          ROUGH_CLIENTS,
-          String(started.gateway.port),
-          '1',
-          '30',
-        ]);
+        const { stdout } = await run(process.execPath, [ROUGH_CLIENTS, String(started.port), '1', '30']);
         counts.rough += Number(stdout);
         await pause(50 * PAUSE_MS);
       }
@@ -98,23 +110,23 @@ it(
     expect(last.heapBytes - settled.heapBytes).toBeLessThan(GROWTH_BYTES);
     await Promise.all(workers.map((worker) => worker.close()));
     await client.close();
-    await expect.poll(async () => (await started.usage()).sockets).toBe(0);
+    await expect.poll(async () => (await usageOf(started)).sockets).toBe(0);
   },
   (SECONDS + 120) * 1_000,
 );
 
 /** What the server uses, a tenth into the time and at its end; each minute is told. */
 async function watch(
-  of: ServerProcess,
+  of: RunningServer,
   end: number,
   counts: object,
 ): Promise<{ readonly settled: ServerUsage; readonly last: ServerUsage }> {
   await pause((end - performance.now()) / 10);
-  const settled = await of.usage();
+  const settled = await usageOf(of);
   let last = settled;
   while (performance.now() < end) {
     await pause(Math.min(60_000, end - performance.now()));
-    last = await of.usage();
+    last = await usageOf(of);
     const megabytes = (bytes: number): number => Math.round(bytes / 1_000_000);
     const { heapBytes, rssBytes, sockets } = last;
     console.log(

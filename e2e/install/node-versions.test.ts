@@ -1,4 +1,4 @@
-// The built server on the lowest and the newest Node of each line that `engines` allows. Their `node:sqlite` differs, and
+// The built server on the lowest Node that `engines` allows, and on later lines. Their `node:sqlite` differs, and
 // some have none, so each one has to find what it has stored, before and after a restart.
 import { mkdtemp, readFile, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';

@@ -2,25 +2,30 @@
 import { logStartAt, LOG_START, StreamLog } from '@grevy/log';
 import { drive, VirtualRuntime } from '@grevy/runtime';
 import { expect, test } from 'vitest';
+import { FIRST_SEED } from './first-seed.js';
 import { simulateLog } from '../../packages/simulator/src/log-simulation.js';
 import { NO_FAULTS, SimulatedStream } from '../../packages/simulator/src/simulated-stream.js';
 
-const SEEDS = 100;
+const SEEDS = Number(process.env['GREVY_RANDOM_RUNS'] ?? 100);
 
-test(`given ${SEEDS} seeds of brokers and a stream that fail, then nothing confirmed is lost or done twice`, async () => {
-  const failures: string[] = [];
-  let epochs = 0;
-  for (let seed = 1; seed <= SEEDS; seed++) {
-    try {
-      epochs += (await simulateLog(seed)).epochs;
-    } catch (error) {
-      failures.push(`npm run simulate -- --first ${seed} --seeds 1: ${String(error)}`);
+test(
+  `given ${SEEDS} seeds of brokers and a stream that fail, then nothing confirmed is lost or done twice`,
+  async () => {
+    const failures: string[] = [];
+    let epochs = 0;
+    for (let seed = FIRST_SEED; seed < FIRST_SEED + SEEDS; seed++) {
+      try {
+        epochs += (await simulateLog(seed)).epochs;
+      } catch (error) {
+        failures.push(`npm run simulate -- --first ${seed} --seeds 1: ${String(error)}`);
+      }
     }
-  }
-  expect(failures).toEqual([]);
-  // They did take the log out of each other's hands.
-  expect(epochs).toBeGreaterThan(5 * SEEDS);
-}, 300_000);
+    expect(failures).toEqual([]);
+    // They did take the log out of each other's hands.
+    expect(epochs).toBeGreaterThan(5 * SEEDS);
+  },
+  SEEDS * 3_000,
+);
 
 test('given a seed, then every run of it is the same', async () => {
   expect(await simulateLog(42)).toEqual(await simulateLog(42));

@@ -4,13 +4,15 @@ import { spawnSync } from 'node:child_process';
 import { createRequire } from 'node:module';
 import { dirname, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
-import { currentSources, noteBuilt } from './built-sources.mjs';
+import { currentSources, isServerBuilt, noteBuilt } from './built-sources.mjs';
 import { copyLicence } from './copy-licence.mjs';
 
 const root = fileURLToPath(new URL('../../', import.meta.url));
 const require = createRequire(import.meta.url);
 const tsc = join(dirname(require.resolve('tsc-native/package.json')), 'bin', 'tsc');
 const targets = process.argv.slice(2).filter((argument) => !argument.startsWith('--'));
+
+if (isServerBuilt()) process.exit(0);
 
 const sources = currentSources();
 const result = spawnSync(process.execPath, [tsc, '-b', ...(targets.length > 0 ? targets : ['.'])], {

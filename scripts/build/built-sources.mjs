@@ -1,4 +1,4 @@
-// What the last whole build was made of, so that a start need not look for changes as thoroughly as a compiler does.
+// What the last whole build was made of, so that a start or a test run need not look for changes as thoroughly as a compiler does.
 import { createHash } from 'node:crypto';
 import { existsSync, mkdirSync, readdirSync, readFileSync, statSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
@@ -8,7 +8,7 @@ import { LICENCE_FILES } from './copy-licence.mjs';
 const root = fileURLToPath(new URL('../../', import.meta.url));
 const SOURCES = ['packages', 'scripts/build', 'package-lock.json', 'tsconfig.base.json', 'tsconfig.json'];
 /** Folders that no build reads, or that it writes. */
-const OTHER_FOLDERS = new Set(['dist', 'node_modules', 'test', 'test-support', 'types']);
+const OTHER_FOLDERS = /^packages\/(test-support|(exporters\/)?[^/]+\/(dist|node_modules|test|types))$/;
 const noteOfBuild = join(root, '.cache/built-sources');
 
 /** Names, sizes and times of all sources: changes with each of them. */
@@ -23,7 +23,7 @@ export function currentSources() {
       const path = `${folder}/${entry.name}`;
       if (!entry.isDirectory()) {
         if (!entry.name.endsWith('.tsbuildinfo') && !LICENCE_FILES.includes(entry.name)) add(path);
-      } else if (!OTHER_FOLDERS.has(entry.name)) {
+      } else if (!OTHER_FOLDERS.test(path)) {
         addFolder(path);
       }
     }
@@ -41,9 +41,11 @@ export function noteBuilt(sources) {
   writeFileSync(noteOfBuild, sources);
 }
 
-/** Whether the server is there, built from the sources as they are. */
+/** Whether the server and its packages are there, built from the sources as they are. */
 export function isServerBuilt() {
+  const { references } = JSON.parse(readFileSync(join(root, 'tsconfig.json'), 'utf8'));
   return (
+    references.every(({ path }) => existsSync(join(root, path, 'dist'))) &&
     existsSync(join(root, 'packages/grevy/dist/main.js')) &&
     existsSync(noteOfBuild) &&
     readFileSync(noteOfBuild, 'utf8') === currentSources()

@@ -6,7 +6,7 @@ import { join } from 'node:path';
 import { freePort } from '@grevy/test-support/network/free-port';
 import { GatewayCalls } from '@grevy/test-support/gateway/gateway-calls';
 import { recordOf, recordsIn, type JsonRecord } from '@grevy/test-support/server/record-file';
-import { ServerProcess } from '@grevy/test-support/server/server-process';
+import { type RunningServer, startWithoutHistory } from '@grevy/test-support/server/running-server';
 import type { Client, ClientDefinition, Message, Rpc } from '@grevy/test-support/clients/client';
 import { withJsonText, withObjects } from '@grevy/test-support/clients/protocol-json';
 
@@ -21,14 +21,14 @@ export class Scene {
 
   private constructor(
     private readonly directory: string,
-    private server: ServerProcess,
+    private server: RunningServer,
     private gateway: GatewayCalls,
     readonly client: Client,
   ) {}
 
   static async open(definition: ClientDefinition, retries = false): Promise<Scene> {
     const directory = mkdtempSync(join(tmpdir(), 'grevy-client-'));
-    const server = await ServerProcess.start({ ...settingsOf(directory), port: await freePort() });
+    const server = await startWithoutHistory({ ...settingsOf(directory), port: await freePort() });
     const client = await definition.open(server.address, retries);
     return new Scene(directory, server, new GatewayCalls(server.address), client);
   }
@@ -48,10 +48,10 @@ export class Scene {
 
   /** Ends the server, by SIGKILL or as an operator does, and starts it again at the same address. */
   async restart(end: 'kill' | 'stop'): Promise<void> {
-    const { port } = this.server.gateway;
+    const { port } = this.server;
     this.gateway.close();
-    await this.server[end]();
-    this.server = await ServerProcess.start({ ...settingsOf(this.directory), port });
+    await this.server.stop(end === 'kill' ? 'SIGKILL' : 'SIGTERM');
+    this.server = await startWithoutHistory({ ...settingsOf(this.directory), port });
     this.gateway = new GatewayCalls(this.server.address);
   }
 

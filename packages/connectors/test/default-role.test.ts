@@ -25,7 +25,7 @@ beforeAll(async () => {
     [`${INITIAL}_DEFAULTROLES_CONNECTORS_USERS_0`]: 'robot',
   });
   const optionsOf = (username: string) => ({
-    address: `127.0.0.1:${api.gateway.address.port}`,
+    address: api.gatewayAddress,
     restAddress: api.restAddress,
     environment: {},
     basicAuth: { username, password: username },

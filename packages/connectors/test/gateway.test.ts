@@ -60,7 +60,7 @@ describe('with a token for two tenants', () => {
       },
     });
     const options = {
-      address: `127.0.0.1:${api.gateway.address.port}`,
+      address: api.gatewayAddress,
       restAddress: api.restAddress,
       environment: {},
       oauth: { clientId: 'connectors', clientSecret: 'secret', authorizationUrl: `${target.url}/token` },

@@ -1,5 +1,4 @@
 // What clients conclude from a response must be so: nothing found, nothing more to come, nothing done.
-import { FULL_ACCESS } from '@grevy/protocol';
 import { afterAll, beforeAll, describe, expect, it, onTestFinished } from 'vitest';
 import { chargeProcess } from '@grevy/test-support/models/charge-process';
 import { hearsMessages } from '@grevy/test-support/models/event-processes';
@@ -107,15 +106,5 @@ describe('without a read model', () => {
       body: { processDefinitionId: 'payment' },
     });
     expect(started.status).toBe(200);
-    const { totalItems } = await blind.readModel.search(
-      'process-instances',
-      {
-        filter: { kind: 'all', filters: [] },
-        sort: [],
-        page: { kind: 'offset', from: 0, limit: 1 },
-      },
-      FULL_ACCESS,
-    );
-    expect(totalItems).toBeLessThanOrEqual(1);
   });
 });

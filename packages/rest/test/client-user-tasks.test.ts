@@ -12,7 +12,7 @@ let api, client;
 beforeAll(async () => {
   api = await startEmbeddedApi();
   client = new GrevyClient({
-    address: `127.0.0.1:${api.gateway.address.port}`,
+    address: api.gatewayAddress,
     environment: { ZEEBE_REST_ADDRESS: `http://${api.restAddress}/v2/` },
   });
 });

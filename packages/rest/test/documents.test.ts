@@ -21,7 +21,7 @@ const chunks = () => storage.list('chunks');
 
 let api: EmbeddedApi;
 beforeAll(async () => {
-  api = await startEmbeddedApi({ documents, partitionCount: 1 });
+  api = await startEmbeddedApi({ replace: () => ({ documents }), partitionCount: 1 });
 });
 afterAll(() => api.stop());
 
@@ -231,7 +231,7 @@ describe('an upload that fails leaves nothing behind:', () => {
 
 it('gives a link that needs no sign-in, cannot be changed, and ends with its time or its document', async () => {
   const closed = await startEmbeddedApi({
-    documents,
+    replace: () => ({ documents }),
     partitionCount: 1,
     isReadOnly: true,
     authenticate: (authorization) =>

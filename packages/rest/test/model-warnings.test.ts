@@ -49,7 +49,7 @@ describe('over REST', () => {
 
 describe('over gRPC', () => {
   let client: GrevyClient;
-  beforeAll(() => void (client = new GrevyClient({ address: `127.0.0.1:${api.gateway.address.port}` })));
+  beforeAll(() => void (client = new GrevyClient({ address: api.gatewayAddress })));
   afterAll(() => client.close());
 
   it('arrive whatever characters the name of the file has', async () => {

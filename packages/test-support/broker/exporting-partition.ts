@@ -56,7 +56,7 @@ export async function appendRecords(
 }
 
 /** Resolves when the status is as wanted; a test that never gets there runs into its limit. */
-export function until(
+export function untilStatus(
   director: ExporterDirector,
   wanted: (status: ExportingStatus) => boolean,
 ): Promise<void> {

@@ -1,18 +1,13 @@
 // Builds the drivers with the tools that are installed, into a cache outside of the repository. Without a tool there is no
 // driver: the reason is printed and the suite is skipped. A driver that cannot be built fails its tests.
-import { execFile } from 'node:child_process';
 import { createHash } from 'node:crypto';
-import { copyFile, mkdir, readdir, readFile, rm, stat } from 'node:fs/promises';
-import { homedir } from 'node:os';
+import { copyFile, readdir, readFile, stat } from 'node:fs/promises';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
-import { promisify } from 'node:util';
 import { canInstallNode, NEWEST_NODE, nodeProgram } from '../processes/node-programs.js';
+import { cachedTool, execute, maven } from '../processes/tool-cache.js';
 import type { Program } from './driver-process.js';
 
-const run = promisify(execFile);
-const BUILD_TIMEOUT_MS = 600_000;
-const CACHE = process.env['GREVY_TEST_CLIENTS_CACHE'] ?? join(homedir(), '.cache', 'grevy-test-clients');
 const DRIVERS = fileURLToPath(new URL('./drivers/', import.meta.url));
 const REPOSITORY = fileURLToPath(new URL('../../../', import.meta.url));
 const BUNDLE_SERVER = `await (await import('./scripts/bundle-server.mjs')).bundleServer();
@@ -44,7 +39,7 @@ export function goDriver(): Promise<Program | undefined> {
 export function zbctl(version: string): Promise<Program | undefined> {
   return available('zbctl', ['go'], async () => {
     const built = await cached(`zbctl-${version}`, undefined, (directory) =>
-      execute('go', ['install', `github.com/camunda/zeebe/clients/go/v8/cmd/zbctl@v${version}`], CACHE, {
+      execute('go', ['install', `github.com/camunda/zeebe/clients/go/v8/cmd/zbctl@v${version}`], directory, {
         GOBIN: directory,
       }),
     );
@@ -101,7 +96,6 @@ export async function releasedServer(
     () => false,
   );
   if (!hasHistory) return undefined;
-  await mkdir(CACHE, { recursive: true });
   const built = await cached(`grevy-${commit}`, undefined, async (directory) => {
     const archive = join(directory, 'source.tar');
     await execute('git', ['archive', '--output', archive, commit], REPOSITORY);
@@ -120,7 +114,7 @@ async function mavenProgram(
   const built = await cached(name, source, async (directory) => {
     const goals = ['compile', 'dependency:build-classpath', `-Dmdep.outputFile=${directory}/classpath`];
     const build = (mode: readonly string[]): Promise<void> =>
-      execute('mvn', ['-B', '-q', ...mode, ...settings, `-Ddriver.directory=${directory}`, ...goals], source);
+      maven([...mode, ...settings, `-Ddriver.directory=${directory}`, ...goals], source);
     // Offline first: a network that is slow or missing does not matter once everything is there.
     await build(['-o']).catch(() => build([]));
   });
@@ -167,12 +161,12 @@ function pythonProgram(client: string, name: string): Promise<Program | undefine
   const source = join(DRIVERS, name);
   return available(client, ['python3'], async () => {
     const built = await cached(name, join(source, 'requirements.txt'), async (directory) => {
-      await execute('python3', ['-m', 'venv', directory], CACHE);
+      await execute('python3', ['-m', 'venv', directory], directory);
       const pip = ['-m', 'pip', 'install', '-q', '--disable-pip-version-check'];
       await execute(
         join(directory, 'bin', 'python'),
         [...pip, '-r', join(source, 'requirements.txt')],
-        CACHE,
+        directory,
       );
     });
     return { command: join(built, 'bin', 'python'), args: [join(source, 'driver.py')] };
@@ -189,7 +183,6 @@ async function available(
     console.log(`Skipped ${client}: '${tool}' is not installed`);
     return undefined;
   }
-  await mkdir(CACHE, { recursive: true });
   return build();
 }
 
@@ -205,35 +198,7 @@ async function cached(
   source: string | undefined,
   build: (directory: string) => Promise<void>,
 ): Promise<string> {
-  const suffix = source === undefined ? '' : `-${await fingerprint(source)}`;
-  const directory = join(CACHE, `${name}${suffix}`);
-  const done = join(directory, '.complete');
-  if (await exists(done)) return directory;
-  const isFirst = await mkdir(directory).then(
-    () => true,
-    () => false,
-  );
-  // Another run builds it now, or was killed while it did.
-  if (!isFirst && (await appears(done))) return directory;
-  try {
-    await rm(directory, { recursive: true, force: true });
-    await mkdir(directory, { recursive: true });
-    await build(directory);
-    await mkdir(done);
-    return directory;
-  } catch (error) {
-    await rm(directory, { recursive: true, force: true });
-    throw error;
-  }
-}
-
-/** Whether the path comes to be within the time that a build may take. */
-async function appears(path: string): Promise<boolean> {
-  for (let waitedMs = 0; waitedMs < BUILD_TIMEOUT_MS; waitedMs += 500) {
-    if (await exists(path)) return true;
-    await new Promise((resolve) => setTimeout(resolve, 500));
-  }
-  return false;
+  return cachedTool(source === undefined ? name : `${name}-${await fingerprint(source)}`, build);
 }
 
 async function fingerprint(source: string): Promise<string> {
@@ -246,26 +211,4 @@ async function fingerprint(source: string): Promise<string> {
         .sort();
   for (const file of files) hash.update(await readFile(file));
   return hash.digest('hex').slice(0, 12);
-}
-
-function exists(path: string): Promise<boolean> {
-  return stat(path).then(
-    () => true,
-    () => false,
-  );
-}
-
-async function execute(
-  command: string,
-  args: readonly string[],
-  cwd: string,
-  environment: Readonly<Record<string, string>> = {},
-): Promise<void> {
-  try {
-    await run(command, args, { cwd, env: { ...process.env, ...environment }, timeout: BUILD_TIMEOUT_MS });
-  } catch (error) {
-    // Maven reports the compiler's errors on its standard output, which the error's message leaves out.
-    const { message, stdout } = error as Error & { stdout: string };
-    throw new Error(`${message}\n${stdout}`, { cause: error });
-  }
 }

@@ -25,7 +25,7 @@ export async function startHarness(
 ) {
   const api = await startEmbeddedApi({ partitionCount: 1, ...server });
   const clientOptions = {
-    address: `127.0.0.1:${api.gateway.address.port}`,
+    address: api.gatewayAddress,
     restAddress: api.restAddress,
     environment: {},
   };

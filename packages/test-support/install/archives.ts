@@ -1,15 +1,14 @@
 // The archives that `npm pack` makes. They are packed once for each build and shared by all test files. Packing changes a
 // package's folder for a moment, so it happens in a copy.
-import { tryLock } from 'fs-native-extensions';
 import { execFile } from 'node:child_process';
 import { createHash } from 'node:crypto';
 import { existsSync, statSync } from 'node:fs';
-import { cp, mkdir, mkdtemp, open, readdir, rename, rm } from 'node:fs/promises';
+import { cp, mkdir, mkdtemp, readdir, rename, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { setTimeout } from 'node:timers/promises';
 import { fileURLToPath } from 'node:url';
 import { promisify } from 'node:util';
+import { withFileLock } from '../processes/file-lock.js';
 import { userEnvironment } from './application.js';
 
 const run = promisify(execFile);
@@ -48,21 +47,15 @@ async function archiveFolder(): Promise<string> {
   const inputs = [...(await trackedFiles()).filter((file) => !UNREAD.test(file)), ...BUILT];
   const times = inputs.map((path) => `${path} ${statSync(join(ROOT, path)).mtimeMs}`);
   const folder = join(CACHE, createHash('sha256').update(times.join('\n')).digest('hex').slice(0, 16));
-  await mkdir(CACHE, { recursive: true });
-  // The system releases this lock when a test process dies.
-  const lock = await open(`${CACHE}.lock`, 'w');
-  try {
-    while (!tryLock(lock.fd)) await setTimeout(100);
+  await withFileLock(`${CACHE}.lock`, async () => {
     if (!existsSync(folder)) await pack(inputs, folder);
-  } finally {
-    await lock.close();
-  }
+  });
   return folder;
 }
 
 async function pack(inputs: readonly string[], folder: string): Promise<void> {
   const unfinished = join(CACHE, 'unfinished');
-  await rm(CACHE, { recursive: true });
+  await rm(CACHE, { recursive: true, force: true });
   await mkdir(unfinished, { recursive: true });
   const copy = await mkdtemp(join(tmpdir(), 'grevy-packages-'));
   try {

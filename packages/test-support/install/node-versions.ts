@@ -1,12 +1,6 @@
 // The versions of Node that installed packages are tried with. They come from conda-forge, by `micromamba`.
-import { execFile } from 'node:child_process';
-import { existsSync } from 'node:fs';
-import { homedir } from 'node:os';
 import { join } from 'node:path';
-import { promisify } from 'node:util';
-
-const run = promisify(execFile);
-const CACHE = process.env['GREVY_TEST_NODES_CACHE'] ?? join(homedir(), '.cache', 'grevy-test-nodes');
+import { cachedTool, execute } from '../processes/tool-cache.js';
 
 /** The oldest version that `engines` allows and conda-forge has. It cannot `require` ES modules. */
 export const OLDEST_NODE = '20.17.0';
@@ -21,14 +15,15 @@ export interface NodeVersion {
 
 /** Node in that version; undefined, with the reason printed, where it cannot be had. */
 export async function installed(version: string): Promise<NodeVersion | undefined> {
-  const directory = join(CACHE, version);
-  const bin = join(directory, 'bin');
   try {
-    if (!existsSync(join(bin, 'node'))) {
-      const packages = ['-c', 'conda-forge', `nodejs=${version}`];
-      await run('micromamba', ['create', '-q', '-y', '-p', directory, ...packages], { timeout: 240_000 });
-    }
-    return { version, bin };
+    const directory = await cachedTool(`node-with-npm-${version}`, (target) =>
+      execute(
+        'micromamba',
+        ['create', '-q', '-y', '-p', './node', '-c', 'conda-forge', `nodejs=${version}`],
+        target,
+      ),
+    );
+    return { version, bin: join(directory, 'node/bin') };
   } catch (error) {
     const reason = error instanceof Error ? error.message : String(error);
     console.log(`Not tried with Node ${version}: ${reason.slice(0, 500)}`);

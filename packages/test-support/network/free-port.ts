@@ -7,8 +7,8 @@ const FIRST_PORT = 14_000;
 const RANGES = 4;
 const PORTS_PER_RANGE = 3_000;
 
-/** A port is unbound until its server starts, and during a restart. So each worker of Vitest has its own range. */
-const range = Number(process.env['VITEST_POOL_ID'] ?? 0) % RANGES;
+/** A port is unbound until its server starts, and during a restart. So each file that runs at the same time has its own range. */
+const range = Number(process.env['GREVY_TEST_SLOT'] ?? process.env['VITEST_POOL_ID'] ?? 0) % RANGES;
 /** Starts at random, because other runs of the tests may share the machine. */
 let offset = Math.floor(Math.random() * PORTS_PER_RANGE);
 

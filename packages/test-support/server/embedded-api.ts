@@ -1,137 +1,113 @@
-// The API in the process of the test: over a broker and a read model in memory, with the settings that a test needs.
-import { Broker } from '@grevy/broker';
-import { openGateway, startGateway, type GatewayHandle, type GatewayOptions } from '@grevy/gateway';
-import { startReadModel, type ReadModel } from '@grevy/read-model';
-import {
-  DocumentStore,
-  type DocumentStores,
-  MemoryStorage,
-  type RestServerSettings,
-  startRestApi,
-  type ServerState,
-} from '@grevy/rest';
-import { SYSTEM_RUNTIME } from '@grevy/runtime';
+// The server in the process of the test: its real backend and frontend, in memory and without threads, on free ports.
+import type { GatewayOptions } from '@grevy/gateway';
+import type { RestServerSettings } from '@grevy/rest';
 import { pino } from 'pino';
-import { gatewayResourceHistory } from '../../server/src/read-model/resource-history.js';
+import { Registry } from 'prom-client';
+import { assemble } from '../../server/src/assembly/assemble.js';
+import { BrokerBackend } from '../../server/src/assembly/broker-backend.js';
+import { ListeningFrontend } from '../../server/src/assembly/listening-frontend.js';
+import type { RunningServedBackend } from '../../server/src/assembly/served-backend.js';
+import type { RunningGateways } from '../../server/src/gateways/running-gateways.js';
+import { StepTimes } from '../../server/src/metrics/step-times.js';
 
-export interface EmbeddedApi {
-  /** `host:port` of the API. */
+interface FrontendOptions
+  extends
+    Pick<GatewayOptions, 'settings' | 'authenticate'>,
+    Partial<Pick<RestServerSettings, 'port' | 'mayUseOtherPort' | 'maskedVariables' | 'isReadOnly'>> {
+  readonly gatewayPort?: number;
+  /** Further settings of the API. */
+  readonly rest?: Partial<RestServerSettings>;
+  /** Parts of the backend that the frontend is given instead of the real ones. */
+  readonly replace?: (backend: RunningServedBackend) => Partial<RunningServedBackend>;
+}
+
+interface Options extends FrontendOptions {
+  /** Whether the server has a read model. */
+  readonly isReadable?: boolean;
+  /** Two by default, because what happens in one shows in the other a little later. */
+  readonly partitionCount?: number;
+  readonly isClockAdjustable?: boolean;
+}
+
+export interface ServedApi {
+  /** `host:port` of the REST API. */
   readonly restAddress: string;
-  /** What it reads, also when it was told that there is none. */
-  readonly readModel: ReadModel;
-  /** The gRPC gateway that it shares. */
-  readonly gateway: GatewayHandle;
-  /** A gateway with the same settings and the same broker, but nothing in its memory. It stops with this one. */
-  startOtherGateway(): Promise<{ readonly restAddress: string }>;
+  /** `host:port` of the gRPC gateway. */
+  readonly gatewayAddress: string;
+  readonly gateway: RunningGateways;
   stop(): Promise<void>;
 }
 
-interface Options extends Pick<GatewayOptions, 'settings' | 'authenticate'> {
-  /** Whether the API knows the read model. */
-  readonly isReadable?: boolean;
-  readonly maskedVariables?: readonly string[];
-  /** Two by default, because what happens in one shows in the other a little later. */
-  readonly partitionCount?: number;
-  /** Any free port by default. */
-  readonly port?: number;
-  readonly gatewayPort?: number;
-  readonly mayUseOtherPort?: boolean;
-  readonly isClockAdjustable?: boolean;
-  readonly documents?: DocumentStores;
-  readonly isReadOnly?: boolean;
-  /** Further settings of the API. */
-  readonly rest?: Partial<RestServerSettings>;
+export interface EmbeddedApi extends ServedApi {
+  readonly readModel: RunningServedBackend['readModel'];
+  /** A further frontend of the same broker, with nothing in its memory. It stops with this one. */
+  startOtherGateway(options?: FrontendOptions): Promise<ServedApi>;
 }
 
-export function documentsInMemory(): DocumentStores {
-  const stores = [new DocumentStore('local', new MemoryStorage(), SYSTEM_RUNTIME)];
-  return { stores, defaultStoreId: 'local', maxFileBytes: 10_000_000, maxRequestBytes: 20_000_000 };
-}
+const logger = pino({ level: 'silent' });
+const HOST = '127.0.0.1';
 
-export function serverStateOf(broker: Broker): ServerState {
-  const partitions = async () =>
-    broker.partitions.map(({ partitionId, status: { health, confirmedPosition } }) => ({
-      partitionId,
-      health,
-      position: confirmedPosition,
-      backPressure: undefined,
-    }));
-  return { partitions, disk: () => undefined, brokers: async () => [], backups: async () => undefined };
-}
-
-export async function startEmbeddedApi({
-  isReadable = true,
-  partitionCount = 2,
-  port = 0,
-  gatewayPort = 0,
-  mayUseOtherPort = false,
-  maskedVariables = [],
-  isClockAdjustable = false,
-  documents = documentsInMemory(),
-  isReadOnly = false,
-  rest: restSettings,
-  ...options
-}: Options = {}): Promise<EmbeddedApi> {
-  const logger = pino({ level: 'silent' });
-  const { readModel, exporter, close } = await startReadModel({
-    directory: undefined,
-    runtime: SYSTEM_RUNTIME,
-  });
-  const broker = await Broker.start({
-    dataDirectory: undefined,
-    partitionCount,
-    threads: false,
-    isClockAdjustable,
-    version: '8.3.13',
-    advertisedHost: '127.0.0.1',
-    advertisedPort: 26501,
-    exporters: [exporter],
-    logger,
-  });
-  const { partitions } = serverStateOf(broker);
-  const resourceHistory = gatewayResourceHistory(isReadable ? readModel : undefined, broker.bus, partitions);
-  const gateway = await startGateway({
-    bus: broker.bus,
-    resourceHistory,
-    host: '127.0.0.1',
-    port: gatewayPort,
-    logger,
-    ...options,
-  });
-  const restOptions = {
-    host: '127.0.0.1',
-    port,
-    mayUseOtherPort,
-    hostNames: [],
-    hasSignIn: options.authenticate !== undefined,
-    isReadOnly,
-    documents,
-    maskedVariables,
-    ...restSettings,
-    gateway: gateway.services,
-    readModel: isReadable ? readModel : undefined,
-    server: serverStateOf(broker),
-    runtime: SYSTEM_RUNTIME,
-    logger,
-  };
-  const rest = await startRestApi(restOptions);
-  const others: { close(graceMs: number): Promise<void> }[] = [];
+function serverOptions(options: Options) {
+  const { isReadable = true, partitionCount = 2, isClockAdjustable = false, gatewayPort = 0 } = options;
+  const { port = 0, mayUseOtherPort = false, maskedVariables = [], isReadOnly = false } = options;
+  const { settings, authenticate } = options;
+  const hasSignIn = authenticate !== undefined;
   return {
-    restAddress: `127.0.0.1:${rest.address.port}`,
-    readModel,
+    ...{ host: HOST, port: gatewayPort, managementPort: 0, logger },
+    ...{ dataDirectory: undefined, recordsFile: undefined, partitionCount },
+    broker: { maxThreads: 0, isClockAdjustable },
+    readModel: isReadable ? {} : undefined,
+    gateway: { settings, authenticate },
+    rest: {
+      host: HOST,
+      port,
+      mayUseOtherPort,
+      hostNames: [],
+      hasSignIn,
+      isReadOnly,
+      maskedVariables,
+      ...options.rest,
+    },
+  };
+}
+
+/** @param lifecycle how this frontend starts and closes its backend */
+async function serve(
+  backend: BrokerBackend,
+  lifecycle: Pick<BrokerBackend, 'start' | 'close'>,
+  options: FrontendOptions,
+): Promise<ServedApi> {
+  let gateway: RunningGateways;
+  const start = async () => {
+    const running = await lifecycle.start();
+    const observeGateways = (gateways: RunningGateways) => running.observeGateways((gateway = gateways));
+    return { ...running, observeGateways, ...options.replace?.(running) };
+  };
+  const frontend = new ListeningFrontend(serverOptions(options), backend, new StepTimes(logger));
+  const server = await assemble({ start, close: () => lifecycle.close() }, frontend);
+  return {
+    restAddress: `${HOST}:${server.restAddress.port}`,
+    gatewayAddress: `${HOST}:${server.gatewayAddress.port}`,
     gateway,
-    async startOtherGateway() {
-      const core = openGateway({ bus: broker.bus, logger, ...options });
-      const other = await startRestApi({ ...restOptions, port: 0, gateway: core.services });
-      others.push(other, core);
-      return { restAddress: `127.0.0.1:${other.address.port}` };
+    stop: server.stop,
+  };
+}
+
+export async function startEmbeddedApi(options: Options = {}): Promise<EmbeddedApi> {
+  const backend = new BrokerBackend(serverOptions(options), new StepTimes(logger));
+  let running: RunningServedBackend;
+  const own = { start: async () => (running = await backend.start()), close: () => backend.close() };
+  const borrowed = { start: async () => ({ ...running, registry: new Registry() }), close: async () => {} };
+  const apis = [await serve(backend, own, options)];
+  return {
+    ...apis[0],
+    readModel: running.readModel,
+    async startOtherGateway(changed = {}) {
+      apis.unshift(await serve(backend, borrowed, { ...options, port: 0, gatewayPort: 0, ...changed }));
+      return apis[0];
     },
     async stop() {
-      for (const other of others) await other.close(0);
-      await rest.close(0);
-      await gateway.close(0);
-      await broker.close();
-      await close();
+      for (const api of apis) await api.stop();
     },
   };
 }

@@ -18,6 +18,7 @@ export interface RunningServer {
   readonly process: ChildProcess;
   /** `host:port` of the gateway. */
   readonly address: string;
+  readonly port: number;
   readonly managementAddress: string;
   /** `host:port` of the API `/v2`; empty when it is not served. */
   readonly restAddress: string;
@@ -39,6 +40,30 @@ export function startServer(
   return whenReady(startProgram('grevy', [command, ...FREE_PORTS, ...args], env, entry));
 }
 
+export interface EngineSettings {
+  readonly port?: number;
+  /** In memory without it. */
+  readonly dataDirectory?: string;
+  /** `{partition}` in it becomes the partition id. */
+  readonly recordsFile?: string;
+  readonly partitionCount?: number;
+}
+
+/** For tests of gRPC and the engine alone, which would pay for a read model without asking it anything. */
+export function startWithoutHistory(settings: EngineSettings = {}, env = {}): Promise<RunningServer> {
+  const { port = 0, dataDirectory, recordsFile, partitionCount = 1 } = settings;
+  const args = [
+    ...['--no-read-model', '--port', String(port)],
+    ...(dataDirectory === undefined ? ['--ephemeral'] : ['--data', dataDirectory]),
+    ...(recordsFile === undefined ? [] : ['--records', recordsFile]),
+  ];
+  return startServer(args, {
+    ZEEBE_BROKER_CLUSTER_PARTITIONSCOUNT: String(partitionCount),
+    ZEEBE_BROKER_GATEWAY_NETWORK_HTTP2: process.env['GREVY_HTTP2'] ?? 'own',
+    ...env,
+  });
+}
+
 /** Resolves when the log says that the broker is ready; rejects with the output if it ends before. */
 export function whenReady(child: ChildProcess): Promise<RunningServer> {
   let output = '';
@@ -53,6 +78,7 @@ export function whenReady(child: ChildProcess): Promise<RunningServer> {
       resolve({
         process: child,
         address: gateway,
+        port: Number(gateway.split(':').at(-1)),
         managementAddress: management,
         restAddress: /API \/v2 \(HTTPS?\): (\S+:\d+)/.exec(output)?.[1] ?? '',
         output: () => output,

@@ -1,13 +1,13 @@
 /** A real Kafka of one node for tests, from its Maven artifacts. */
 import { execFile, spawn } from 'node:child_process';
 import { once } from 'node:events';
-import { existsSync } from 'node:fs';
-import { mkdtemp, rename, rm, writeFile } from 'node:fs/promises';
+import { mkdtemp, rm, writeFile } from 'node:fs/promises';
 import { connect } from 'node:net';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { promisify } from 'node:util';
+import { cachedTool } from '../processes/tool-cache.js';
 import { copyMavenArtifacts } from './maven-artifacts.js';
 import { freePorts } from '../network/free-port.js';
 import { freezeProcess } from '../processes/frozen-process.js';
@@ -24,16 +24,14 @@ export interface KafkaServer {
 }
 
 /** A folder with the server's archives, which the first call downloads. */
-export async function installKafka(): Promise<string> {
-  const libraries = join(tmpdir(), `grevy-test-kafka-${VERSION}`);
-  if (existsSync(libraries)) return libraries;
-  const unfinished = await mkdtemp(`${libraries}-`);
-  await copyMavenArtifacts(unfinished, [
-    ['org.apache.kafka', 'kafka_2.13', VERSION],
-    ['org.slf4j', 'slf4j-nop', '1.7.36'],
-  ]);
-  await rename(unfinished, libraries).catch(() => rm(unfinished, { recursive: true }));
-  return libraries;
+async function installKafka(): Promise<string> {
+  const installed = await cachedTool(`kafka-${VERSION}`, (directory) =>
+    copyMavenArtifacts(directory, [
+      ['org.apache.kafka', 'kafka_2.13', VERSION],
+      ['org.slf4j', 'slf4j-nop', '1.7.36'],
+    ]),
+  );
+  return join(installed, 'lib');
 }
 
 /** @returns the reason when there can be none here */

@@ -1,20 +1,17 @@
 /** Java archives of servers for tests, with all that they need. */
-import { execFile } from 'node:child_process';
-import { mkdtemp, rm, writeFile } from 'node:fs/promises';
-import { tmpdir } from 'node:os';
+import { writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
-import { promisify } from 'node:util';
+import { maven } from '../processes/tool-cache.js';
 
 export type MavenArtifact = readonly [group: string, name: string, version: string];
 
-/** @throws {Error} without Maven or its repository */
-export async function copyMavenArtifacts(target: string, artifacts: readonly MavenArtifact[]): Promise<void> {
-  const directory = await mkdtemp(join(tmpdir(), 'grevy-maven-'));
-  const project = join(directory, 'pom.xml');
-  await writeFile(project, pom(artifacts));
-  const copy = ['dependency:copy-dependencies', `-DoutputDirectory=${target}`];
-  await promisify(execFile)('mvn', ['-q', '-B', '-f', project, ...copy]);
-  await rm(directory, { recursive: true });
+/** Puts the archives into `lib` of the directory. @throws {Error} without Maven or its repository */
+export async function copyMavenArtifacts(
+  directory: string,
+  artifacts: readonly MavenArtifact[],
+): Promise<void> {
+  await writeFile(join(directory, 'pom.xml'), pom(artifacts));
+  await maven(['dependency:copy-dependencies', `-DoutputDirectory=${join(directory, 'lib')}`], directory);
 }
 
 function pom(artifacts: readonly MavenArtifact[]): string {

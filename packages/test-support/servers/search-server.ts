@@ -1,19 +1,16 @@
 /**
  * Real search servers for tests: OpenSearch and the last free Elasticsearch, from their Maven artifacts. The first start
- * downloads them into the folder for temporary files.
+ * downloads them.
  */
-import { execFile, spawn } from 'node:child_process';
+import { spawn } from 'node:child_process';
 import { once } from 'node:events';
-import { existsSync } from 'node:fs';
-import { mkdir, mkdtemp, readFile, rename, rm, writeFile } from 'node:fs/promises';
+import { mkdtemp, readFile, rm, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
-import { promisify } from 'node:util';
+import { cachedTool, execute } from '../processes/tool-cache.js';
 import { copyMavenArtifacts } from './maven-artifacts.js';
 import { freePorts } from '../network/free-port.js';
-
-const run = promisify(execFile);
 
 const VERSIONS = { opensearch: '2.19.6', elasticsearch: '7.10.2' } as const;
 /** Its two parts must be of one version: with an older `log4j-api`, Elasticsearch dies silently at its first index. */
@@ -61,12 +58,15 @@ export async function startSearchServer(kind: SearchServerKind): Promise<SearchS
 }
 
 /** A folder with the server's archives and the launcher. */
-export async function installSearchServer(kind: SearchServerKind): Promise<string> {
+function installSearchServer(kind: SearchServerKind): Promise<string> {
+  return cachedTool(`${kind}-${VERSIONS[kind]}-log4j-${LOG4J_VERSION}`, (directory) =>
+    install(kind, directory),
+  );
+}
+
+async function install(kind: SearchServerKind, directory: string): Promise<void> {
   const version = VERSIONS[kind];
-  const directory = join(tmpdir(), `grevy-test-${kind}-${version}-log4j-${LOG4J_VERSION}`);
-  if (existsSync(directory)) return directory;
-  const unfinished = await mkdtemp(`${directory}-`);
-  await copyMavenArtifacts(join(unfinished, 'lib'), [
+  await copyMavenArtifacts(directory, [
     [`org.${kind}`, kind, version],
     [`org.${kind}.plugin`, 'transport-netty4-client', version],
     [
@@ -78,18 +78,6 @@ export async function installSearchServer(kind: SearchServerKind): Promise<strin
     ['org.apache.logging.log4j', 'log4j-core', LOG4J_VERSION],
   ]);
   const launcher = await readFile(new URL('SearchNode.java', import.meta.url), 'utf8');
-  await mkdir(join(unfinished, 'classes'));
-  const source = join(unfinished, 'SearchNode.java');
-  await writeFile(source, launcher.replaceAll('org.opensearch.', `org.${kind}.`));
-  await run('javac', [
-    '-nowarn',
-    '-cp',
-    join(unfinished, 'lib', '*'),
-    '-d',
-    join(unfinished, 'classes'),
-    source,
-  ]);
-  // Another test may have been quicker.
-  await rename(unfinished, directory).catch(() => rm(unfinished, { recursive: true }));
-  return directory;
+  await writeFile(join(directory, 'SearchNode.java'), launcher.replaceAll('org.opensearch.', `org.${kind}.`));
+  await execute('javac', ['-nowarn', '-cp', 'lib/*', '-d', 'classes', 'SearchNode.java'], directory);
 }

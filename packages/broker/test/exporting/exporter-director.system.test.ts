@@ -10,7 +10,7 @@ import {
   positions,
   RECORDING_EXPORTER,
   storedAt,
-  until,
+  untilStatus,
 } from '@grevy/test-support/broker/exporting-partition';
 import { MemoryLog } from './memory-log.js';
 
@@ -28,11 +28,11 @@ describe('delivery', () => {
     const director = await partition.start([partition.exporter('a'), partition.exporter('b')], {
       committedPosition: 48,
     });
-    await until(director, storedAt(48));
+    await untilStatus(director, storedAt(48));
     expect(await partition.notes('a')).toEqual(['open -1', ...positions(1, 48)]);
 
     director.notifyCommitted(100);
-    await until(director, storedAt(100));
+    await untilStatus(director, storedAt(100));
 
     expect(await partition.notes('a')).toEqual(['open -1', ...positions(1, 100)]);
     expect(await partition.notes('b')).toEqual(['open -1', ...positions(1, 100)]);
@@ -46,7 +46,7 @@ describe('delivery', () => {
       await appendRecords(partition.log, 7);
       director.notifyCommitted(partition.log.lastPosition);
     }
-    await until(director, storedAt(210));
+    await untilStatus(director, storedAt(210));
     expect(await partition.notes('a')).toEqual(['open -1', ...positions(1, 210)]);
   });
 
@@ -54,11 +54,11 @@ describe('delivery', () => {
     const partition = await exportingPartition();
     await appendRecords(partition.log, 40);
     const first = await partition.start([partition.exporter('a')], { committedPosition: 21 });
-    await until(first, storedAt(21));
+    await untilStatus(first, storedAt(21));
     await first.close();
 
     const second = await partition.start([partition.exporter('a')]);
-    await until(second, storedAt(40));
+    await untilStatus(second, storedAt(40));
 
     expect(await partition.notes('a')).toEqual([
       'open -1',
@@ -79,7 +79,7 @@ describe('delivery', () => {
     });
     await appendRecords(log, 10);
     director.notifyCommitted(20);
-    await until(director, storedAt(20));
+    await untilStatus(director, storedAt(20));
     expect(await partition.notes('a')).toEqual(['open -1', ...positions(1, 20)]);
   });
 
@@ -102,7 +102,7 @@ describe('failure', () => {
       partition.exporter('other'),
     ]);
 
-    await until(director, ({ exporters }) => (exporters[0]?.blocked?.attempts ?? 0) >= 3);
+    await untilStatus(director, ({ exporters }) => (exporters[0]?.blocked?.attempts ?? 0) >= 3);
     expect(isHealthy(director.status())).toBe(false);
     expect(director.status().exporters[0]?.blocked).toMatchObject({ position: 1, message: 'target is down' });
     expect(partition.logLines[0]).toBe(
@@ -111,11 +111,11 @@ describe('failure', () => {
     expect(director.lowestPosition()).toBe(-1);
     await partition.log.trimBefore(director.lowestPosition() + 1);
     expect(partition.log.firstPosition).toBe(1);
-    await until(director, ({ exporters }) => exporters[1]?.storedPosition === 200);
+    await untilStatus(director, ({ exporters }) => exporters[1]?.storedPosition === 200);
     expect(await partition.notes('other')).toEqual(['open -1', ...positions(1, 200)]);
 
     await rm(down);
-    await until(director, storedAt(200));
+    await untilStatus(director, storedAt(200));
     expect(isHealthy(director.status())).toBe(true);
     const notes = await partition.notes('failing');
     expect(notes.filter((note) => note !== 'failed')).toEqual(['open -1', ...positions(1, 200)]);
@@ -132,7 +132,7 @@ describe('failure', () => {
     const director = await partition.start([partition.exporter('a', { failWhileExists: down })], {
       timing: { ...FAST, retryDelaysMs: [60_000] },
     });
-    await until(director, (status) => !isHealthy(status));
+    await untilStatus(director, (status) => !isHealthy(status));
     await director.close();
     expect(await partition.notes('a')).toEqual(['open -1', 'failed', 'close']);
   });
@@ -148,7 +148,7 @@ describe('failure', () => {
         ...(kind === 'memory' ? { log: memoryLog.exported } : {}),
         timing: { ...FAST, slowExportMs: 5, closeTimeoutMs: 20 },
       });
-      await until(director, (status) => !isHealthy(status));
+      await untilStatus(director, (status) => !isHealthy(status));
       expect(director.status().exporters[0]?.blocked).toMatchObject({
         position: 1,
         message: 'The exporter has not returned for 5 ms',
@@ -162,7 +162,7 @@ describe('failure', () => {
   test('given a scheduled task that fails, then exporting stops and says why', async () => {
     const partition = await exportingPartition();
     const director = await partition.start([partition.exporter('a', { taskFails: true })]);
-    await until(director, ({ failure }) => failure !== undefined);
+    await untilStatus(director, ({ failure }) => failure !== undefined);
     expect(director.status().failure).toContain('task broke');
     expect(isHealthy(director.status())).toBe(false);
   });
@@ -172,7 +172,7 @@ describe('failure', () => {
     const director = await partition.start([partition.exporter('a', { throwLate: true })]);
     await appendRecords(partition.log, 1);
     director.notifyCommitted(1);
-    await until(director, ({ failure }) => failure !== undefined);
+    await untilStatus(director, ({ failure }) => failure !== undefined);
     expect(director.status().failure).toContain('nobody catches this');
     await director.close();
   });
@@ -186,7 +186,7 @@ describe('failure', () => {
       { ...partition.exporter('refuses', { refuses: 7 }), refusal: { then: 'file', tries: 2 } },
       partition.exporter('works'),
     ]);
-    await until(
+    await untilStatus(
       director,
       ({ exporters: [breaks, rejects, refuses, works] }) =>
         breaks?.failure !== undefined &&
@@ -211,7 +211,7 @@ describe('failure', () => {
     bytes[1000] = (bytes[1000] ?? 0) ^ 1;
     await writeFile(path, bytes);
     const director = await partition.start([partition.exporter('a')]);
-    await until(director, ({ failure }) => failure !== undefined);
+    await untilStatus(director, ({ failure }) => failure !== undefined);
     expect(director.status().failure).toMatch(/damaged in segment-0000000001\.log at byte \d+, position \d+/);
   });
 });
@@ -223,7 +223,7 @@ describe('positions', () => {
     const silent = partition.exporter('silent', { acknowledge: false });
     for (let start = 0; start < 2; start++) {
       const director = await partition.start([silent]);
-      await until(director, ({ exporters }) => exporters[0]?.exportedPosition === 5);
+      await untilStatus(director, ({ exporters }) => exporters[0]?.exportedPosition === 5);
       expect(director.lowestPosition()).toBe(-1);
       await director.close();
     }
@@ -234,20 +234,20 @@ describe('positions', () => {
   test('given positions that cannot be stored for a while, then exporting goes on and they are stored later', async () => {
     const partition = await exportingPartition();
     const director = await partition.start([partition.exporter('a')]);
-    await until(director, ({ phase }) => phase === 'EXPORTING');
+    await untilStatus(director, ({ phase }) => phase === 'EXPORTING');
     const inTheWay = join(partition.directory, 'exporters.json.tmp');
     await mkdir(inTheWay);
     await appendRecords(partition.log, 3);
     director.notifyCommitted(3);
-    await until(director, ({ storeFailure }) => storeFailure !== undefined);
+    await untilStatus(director, ({ storeFailure }) => storeFailure !== undefined);
     expect(isHealthy(director.status())).toBe(false);
     await appendRecords(partition.log, 3);
     director.notifyCommitted(6);
-    await until(director, ({ exporters }) => exporters[0]?.exportedPosition === 6);
+    await untilStatus(director, ({ exporters }) => exporters[0]?.exportedPosition === 6);
     expect(director.lowestPosition()).toBe(-1);
 
     await rmdir(inTheWay);
-    await until(director, storedAt(6));
+    await untilStatus(director, storedAt(6));
     expect(isHealthy(director.status())).toBe(true);
     expect(await partition.notes('a')).toEqual(['open -1', ...positions(1, 6)]);
   });
@@ -256,7 +256,7 @@ describe('positions', () => {
     const partition = await exportingPartition();
     await appendRecords(partition.log, 5);
     const director = await partition.start([partition.exporter('jobs', { onlyValueType: 'JOB' })]);
-    await until(director, storedAt(5));
+    await untilStatus(director, storedAt(5));
     expect(await partition.notes('jobs')).toEqual(['open -1']);
     expect(director.status()).toMatchObject({ skipped: { TIMER: 5 }, exported: {} });
   });
@@ -265,12 +265,12 @@ describe('positions', () => {
     const partition = await exportingPartition();
     await appendRecords(partition.log, 5);
     const first = await partition.start([partition.exporter('old')]);
-    await until(first, storedAt(5));
+    await untilStatus(first, storedAt(5));
     await first.close();
     await appendRecords(partition.log, 1);
 
     const second = await partition.start([partition.exporter('old'), partition.exporter('new')]);
-    await until(second, storedAt(6));
+    await untilStatus(second, storedAt(6));
 
     expect(await partition.notes('new')).toEqual(['open -1', ...positions(1, 6)]);
     expect((await partition.notes('old')).slice(-2)).toEqual(['open 5 after 5', '6']);
@@ -281,14 +281,14 @@ describe('positions', () => {
     await appendRecords(partition.log, 5);
     const both = [partition.exporter('stays'), partition.exporter('goes')];
     const first = await partition.start(both);
-    await until(first, storedAt(5));
+    await untilStatus(first, storedAt(5));
     await first.close();
     const without = await partition.start(both.slice(0, 1));
-    await until(without, storedAt(5));
+    await untilStatus(without, storedAt(5));
     await without.close();
 
     const again = await partition.start(both);
-    await until(again, storedAt(5));
+    await untilStatus(again, storedAt(5));
 
     expect(partition.logLines).toEqual([
       "info io.camunda.zeebe.broker.exporter.goes The exporter 'goes' is not configured anymore. Its lastExportedPosition is removed from the state.",
@@ -338,17 +338,17 @@ describe('a lag beyond its bound', () => {
     const director = await partition.start([{ ...slow, lag: { maxRecords: 100, then: 'stop-commands' } }]);
     const told: boolean[] = [];
     director.onCommandsStopped((isStopped) => told.push(isStopped));
-    await until(director, ({ phase }) => phase === 'EXPORTING');
+    await untilStatus(director, ({ phase }) => phase === 'EXPORTING');
     await appendRecords(partition.log, 99);
     director.notifyCommitted(99);
-    await until(director, ({ exporters }) => exporters[0]?.lagShare === 0.99);
+    await untilStatus(director, ({ exporters }) => exporters[0]?.lagShare === 0.99);
     expect(director.stopsCommands).toBe(false);
     await appendRecords(partition.log, 1);
     director.notifyCommitted(100);
     expect(director.stopsCommands).toBe(true);
 
     await rm(down);
-    await until(director, storedAt(100));
+    await untilStatus(director, storedAt(100));
     expect(told).toEqual([true, false]);
   });
 
@@ -366,7 +366,7 @@ describe('a lag beyond its bound', () => {
     const first = await partition.start(exporters);
     await appendRecords(partition.log, 290);
     first.notifyCommitted(300);
-    await until(
+    await untilStatus(
       first,
       ({ exporters: [lost, good] }) => lost?.isGivenUp === true && good?.storedPosition === 300,
     );
@@ -378,7 +378,7 @@ describe('a lag beyond its bound', () => {
     await rm(down);
 
     const second = await partition.start(exporters);
-    await until(second, storedAt(300));
+    await untilStatus(second, storedAt(300));
     expect((await partition.notes('lost')).slice(-2 - (300 - firstPosition))).toEqual([
       'open 5',
       ...positions(firstPosition, 300),
@@ -393,9 +393,9 @@ describe('pausing', () => {
     const partition = await exportingPartition();
     await appendRecords(partition.log, 3);
     const first = await partition.start([partition.exporter('a')]);
-    await until(first, storedAt(3));
+    await untilStatus(first, storedAt(3));
     await first.pause();
-    await until(first, ({ phase }) => phase === 'PAUSED');
+    await untilStatus(first, ({ phase }) => phase === 'PAUSED');
     await appendRecords(partition.log, 3);
     first.notifyCommitted(6);
     await first.close();
@@ -405,7 +405,7 @@ describe('pausing', () => {
     expect(await partition.notes('a')).toEqual(['open -1', '1', '2', '3', 'close', 'open 3 after 3']);
 
     await second.resume();
-    await until(second, storedAt(6));
+    await untilStatus(second, storedAt(6));
     expect(second.status().phase).toBe('EXPORTING');
   });
 
@@ -413,18 +413,18 @@ describe('pausing', () => {
     const partition = await exportingPartition();
     await appendRecords(partition.log, 3);
     const director = await partition.start([partition.exporter('a')]);
-    await until(director, storedAt(3));
+    await untilStatus(director, storedAt(3));
     await director.softPause();
-    await until(director, ({ phase }) => phase === 'SOFT_PAUSED');
+    await untilStatus(director, ({ phase }) => phase === 'SOFT_PAUSED');
 
     await appendRecords(partition.log, 3);
     director.notifyCommitted(6);
-    await until(director, ({ exporters }) => exporters[0]?.exportedPosition === 6);
+    await untilStatus(director, ({ exporters }) => exporters[0]?.exportedPosition === 6);
     expect(director.status().exporters[0]).toMatchObject({ acknowledgedPosition: 3, storedPosition: 3 });
     expect(await readFile(join(partition.directory, '.exporterPaused'), 'utf8')).toBe('SOFT_PAUSED');
 
     await director.resume();
-    await until(director, storedAt(6));
+    await untilStatus(director, storedAt(6));
     expect(await partition.notes('a')).toEqual(['open -1', ...positions(1, 6)]);
   });
 

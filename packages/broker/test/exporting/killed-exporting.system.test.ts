@@ -8,7 +8,7 @@ import { fileURLToPath } from 'node:url';
 import { ExporterDirector } from '@grevy/broker';
 import { LocalLog } from '@grevy/log';
 import { expect, test } from 'vitest';
-import { storedAt, until } from '@grevy/test-support/broker/exporting-partition';
+import { storedAt, untilStatus } from '@grevy/test-support/broker/exporting-partition';
 
 const WRITER = fileURLToPath(new URL('children/exporting-writer.mjs', import.meta.url));
 
@@ -66,7 +66,7 @@ test(
       logger: console,
       timing: { storePositionsIntervalMs: 10 },
     });
-    await until(director, storedAt(log.lastPosition));
+    await untilStatus(director, storedAt(log.lastPosition));
     await director.close();
     await log.close();
 

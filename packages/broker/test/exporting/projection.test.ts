@@ -9,7 +9,7 @@ import {
   positions,
   RECORDING_EXPORTER,
   storedAt,
-  until,
+  untilStatus,
 } from '@grevy/test-support/broker/exporting-partition';
 
 const exportName = 'ProjectingExporter';
@@ -22,7 +22,7 @@ test('a projection gets whole batches, and another exporter with the same method
     { ...exporter('projection'), exportName, isProjection: true },
     { ...exporter('other'), exportName },
   ]);
-  await until(director, storedAt(6));
+  await untilStatus(director, storedAt(6));
 
   expect(await notes('projection')).toEqual(['open -1', '1 2 3', '4 5 6']);
   expect(await notes('other')).toEqual(['open -1', ...positions(1, 6)]);
@@ -38,9 +38,9 @@ test('a batch that a projection fails to take is reported, and retried record by
   const director = await start([
     { ...exporter('projection', { failWhileExists }), exportName, isProjection: true },
   ]);
-  await until(director, ({ exporters }) => exporters[0]?.blocked?.position === 1);
+  await untilStatus(director, ({ exporters }) => exporters[0]?.blocked?.position === 1);
   await rm(failWhileExists);
-  await until(director, storedAt(6));
+  await untilStatus(director, storedAt(6));
 
   const taken = (await notes('projection')).filter((note) => note !== 'failed');
   expect(taken).toEqual(['open -1', '1', '2', '3', '4 5 6']);
@@ -57,7 +57,7 @@ test.each(['before', 'after'])(
 
     await appendRecords(log, 3);
     director.notifyCommitted(3);
-    await until(director, storedAt(3));
+    await untilStatus(director, storedAt(3));
 
     expect(await notes('one')).toEqual(['open -1', ...positions(1, 3)]);
   },

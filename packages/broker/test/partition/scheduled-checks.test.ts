@@ -8,6 +8,7 @@ import {
   type JsonDocument,
 } from '@grevy/protocol';
 import { describe, expect, it } from 'vitest';
+import { until } from '@grevy/test-support/waiting/until';
 import { COMMANDS_PER_CHECK, MAX_DUE_DATE_WAIT_MS } from '../../src/limits.js';
 import { DEFAULT_CHECKS } from '../../src/core/check-settings.js';
 import { settled } from '@grevy/test-support/broker/manual-clock';
@@ -94,10 +95,6 @@ function ofSubscriptions({ sent }: PartitionFixture): readonly CommandRequest[] 
 
 function messageKeyOf({ value }: CommandRequest): unknown {
   return 'messageKey' in value ? value.messageKey : undefined;
-}
-
-async function until(condition: () => boolean): Promise<void> {
-  while (!condition()) await settled();
 }
 
 describe('the check of timers', () => {

@@ -30,7 +30,7 @@ export const onAll = (permissions: readonly string[], names: readonly string[]) 
 export const ADMIN = caller('admin', onAll(EVERY_PERMISSION, ['*']));
 
 export async function startAuthorizedApi(options: Parameters<typeof startEmbeddedApi>[0] = {}) {
-  const api = await startEmbeddedApi({
+  return startEmbeddedApi({
     ...options,
     authenticate: (authorization) => {
       if (authorization === undefined) throw new GrpcError(StatusCode.UNAUTHENTICATED, 'Who is it?');
@@ -38,5 +38,4 @@ export async function startAuthorizedApi(options: Parameters<typeof startEmbedde
       return { sender: { kind: 'user', name: sub }, permissions, tenants };
     },
   });
-  return { ...api, gatewayAddress: `127.0.0.1:${api.gateway.address.port}` };
 }

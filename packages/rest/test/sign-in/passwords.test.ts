@@ -31,7 +31,7 @@ describe('a server with initial users and no other setting', () => {
     expect((await send(api, method, path, { headers: ADMIN, body })).status).toBeLessThan(300);
 
   function clientOf(username: string, password: string) {
-    const address = `127.0.0.1:${api.gateway.address.port}`;
+    const address = api.gatewayAddress;
     const client = new GrevyClient({ address, basicAuth: { username, password }, retry: false });
     onTestFinished(() => client.close());
     return client;
@@ -69,7 +69,7 @@ describe('a server with initial users and no other setting', () => {
   });
 
   it('serves the command line with the variables of Camunda’s clients', async () => {
-    const args = ['status', '--address', `127.0.0.1:${api.gateway.address.port}`];
+    const args = ['status', '--address', api.gatewayAddress];
     const env = { CAMUNDA_BASIC_AUTH_USERNAME: 'demo', CAMUNDA_BASIC_AUTH_PASSWORD: PASSWORD };
 
     expect(await run('grevy', args, { env })).toMatchObject({ exitCode: 0 });

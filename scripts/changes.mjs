@@ -1,0 +1,39 @@
+// The files that a change touches, as Git knows them.
+import { spawnSync } from 'node:child_process';
+import { ROOT } from './workspace.mjs';
+
+const DAY_SECONDS = 24 * 60 * 60;
+
+/** The lines that Git prints; undefined if it fails or is not installed. */
+function git(...args) {
+  const options = { cwd: ROOT, encoding: 'utf8', maxBuffer: 2 ** 26 };
+  const { status, stdout } = spawnSync('git', ['-c', 'core.quotePath=false', ...args], options);
+  return status === 0 ? stdout.split('\n').filter((line) => line !== '') : undefined;
+}
+
+export const headCommit = () => git('rev-parse', 'HEAD')?.[0];
+
+/** Changed, new and deleted files, committed or not; undefined if the history does not have the base. */
+function changedSince(base) {
+  const tracked = base && git('diff', '--name-only', '--no-renames', base, '--');
+  return tracked && [...tracked, ...git('ls-files', '--others', '--exclude-standard')];
+}
+
+/** The change against `GREVY_BASE`, or against the commit at which this branch left main; undefined without that history. */
+export function changedFiles() {
+  const given = process.env.GREVY_BASE;
+  const bases = (given ? [given] : ['origin/main', 'main']).map(
+    (name) => git('merge-base', name, 'HEAD')?.[0],
+  );
+  const base = bases.find((commit) => commit !== undefined);
+  if (given && base === undefined) throw new Error(`GREVY_BASE names no commit of this history: ${given}`);
+  return changedSince(base);
+}
+
+/** A push to main may bring many commits, and a clone does not know which. So its change is the last day of its history. */
+export function pushedFiles() {
+  const changed = changedFiles();
+  if (changed?.length > 0) return changed;
+  const [seconds] = git('log', '-1', '--format=%ct') ?? [];
+  return seconds && changedSince(git('rev-list', '-1', `--before=${seconds - DAY_SECONDS}`, 'HEAD')?.[0]);
+}

@@ -1,0 +1,20 @@
+// The strength of the random tests before a release. Every other command runs them with the lower counts that they have by default.
+export const LONG_RUNS = {
+  'e2e/clients/java-client-8.5.test.ts': { GREVY_CLIENT_KILLS: 5 },
+  'e2e/durability/durability.test.ts': { GREVY_KILLS: 50 },
+  'e2e/engine/random-processes-on-threads.test.ts': { GREVY_RANDOM_RUNS: 30 },
+  'e2e/exporters/killed-export.test.ts': { GREVY_KILLS: 50 },
+  'e2e/failover/chaos.test.ts': { GREVY_CHAOS_MINUTES: 60, GREVY_CHAOS_ORDERS: 20 },
+  'e2e/gateway/random-requests.test.ts': { GREVY_RANDOM_RUNS: 150 },
+  'e2e/scaling/moving-streams.test.ts': { GREVY_MOVE_MEGABYTES: 200 },
+  'e2e/simulation/replicated-log.test.ts': { GREVY_RANDOM_RUNS: 1000 },
+  'e2e/simulation/whole-cluster.test.ts': { GREVY_RANDOM_RUNS: 36 },
+  'packages/broker/test/core/failover.test.ts': { GREVY_RANDOM_RUNS: 100 },
+  'packages/engine/test/random-commands.test.ts': { GREVY_RANDOM_RUNS: 300 },
+  'packages/engine/test/random-migrations.test.ts': { GREVY_RANDOM_RUNS: 200 },
+  'packages/engine/test/random-modifications.test.ts': { GREVY_RANDOM_RUNS: 500 },
+  'packages/engine/test/random-processes.test.ts': { GREVY_RANDOM_RUNS: 350 },
+  'packages/read-model/test/merging.test.ts': { GREVY_RANDOM_RUNS: 20 },
+  'packages/read-model/test/random-filters.test.ts': { GREVY_RANDOM_RUNS: 60 },
+  'packages/read-model/test/random-work.test.ts': { GREVY_RANDOM_RUNS: 100 },
+};

@@ -1,0 +1,35 @@
+// The tiers of tests (CONTRIBUTING.md). The place and the name of a file say to which one it belongs.
+import { readdirSync } from 'node:fs';
+import { join } from 'node:path';
+import { ROOT } from '../workspace.mjs';
+
+/** The tests of the template and the examples run in the projects that are made of them. */
+const WITHOUT_TESTS = /\/(node_modules|dist|src)$|^packages\/grevy\/(template|examples)$/;
+
+/** Every file below the folder, but for sources and what is built or installed. */
+function filesBelow(folder) {
+  return readdirSync(join(ROOT, folder), { withFileTypes: true }).flatMap((entry) => {
+    const path = `${folder}/${entry.name}`;
+    if (!entry.isDirectory()) return [path];
+    return WITHOUT_TESTS.test(path) ? [] : filesBelow(path);
+  });
+}
+
+function tierOf(path) {
+  if (path.startsWith('scripts/')) return 'check';
+  if (path.startsWith('e2e/')) return 'e2e';
+  return path.endsWith('.system.test.ts') ? 'system' : 'unit';
+}
+
+const TEST_FILES = ['scripts', 'packages', 'e2e']
+  .flatMap(filesBelow)
+  .filter((path) => path.endsWith('.test.ts'))
+  .sort();
+
+/** @param tier `check`, `unit`, `system` or `e2e` */
+export const testFiles = (tier) => TEST_FILES.filter((path) => tierOf(path) === tier);
+
+/** The area of a path such as `e2e/failover/chaos.test.ts`; undefined outside of `e2e`. */
+export const areaOf = (path) => /^e2e\/([^/]+)\//.exec(path)?.[1];
+
+export const filesOfArea = (area) => testFiles('e2e').filter((path) => areaOf(path) === area);

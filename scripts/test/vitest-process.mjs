@@ -1,0 +1,69 @@
+// Runs one job in a process of Vitest. A job has a `tier`, its `files`, and perhaps variables of the environment in `env`.
+import { spawn } from 'node:child_process';
+import { once } from 'node:events';
+import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { ROOT } from '../workspace.mjs';
+import { readReport } from './test-report.mjs';
+
+/** Tests with real servers wait for timeouts and elections, which leaves room for a third file on two cores. */
+export const WORKERS = { check: 2, unit: 2, system: 3, e2e: 3 };
+const HAS_PROCESS_GROUPS = process.platform !== 'win32';
+
+/** The servers that tests have started are in the process group of Vitest, and end with it. */
+function kill(child) {
+  try {
+    process.kill(HAS_PROCESS_GROUPS ? -child.pid : child.pid, 'SIGKILL');
+  } catch (error) {
+    if (error.code !== 'ESRCH') throw error;
+  }
+}
+
+const running = new Set();
+process.on('exit', () => running.forEach(kill));
+for (const signal of ['SIGINT', 'SIGTERM', 'SIGHUP']) process.on(signal, () => process.exit(1));
+
+/**
+ * @param slot numbers the jobs that run side by side. Each has its own ports, and prints its output when it has ended.
+ * @param timeoutMs ends the job; it has no result then
+ * @returns undefined after the timeout
+ */
+export async function runVitest({ tier, files, env }, { slot, timeoutMs } = {}) {
+  const directory = mkdtempSync(join(tmpdir(), 'grevy-test-report-'));
+  const report = join(directory, 'report.json');
+  const args = [
+    ...['node_modules/vitest/vitest.mjs', 'run', '--project', tier, `--maxWorkers=${WORKERS[tier]}`],
+    ...['--reporter=default', '--reporter=json', `--outputFile.json=${report}`],
+  ];
+  const child = spawn(process.execPath, args, {
+    cwd: ROOT,
+    // Hundreds of paths are too long for a command line on Windows, and Vitest would take each for a part of a name.
+    env: { ...process.env, ...env, GREVY_TEST_SLOT: slot, GREVY_TEST_FILES: listIn(directory, files) },
+    stdio: slot === undefined ? ['ignore', 'inherit', 'inherit'] : ['ignore', 'pipe', 'pipe'],
+    detached: HAS_PROCESS_GROUPS,
+  });
+  running.add(child);
+  const output = [];
+  for (const stream of [child.stdout, child.stderr]) stream?.on('data', (chunk) => output.push(chunk));
+  let isLate = false;
+  const timer = timeoutMs && setTimeout(() => ((isLate = true), kill(child)), timeoutMs);
+  const closed = once(child, 'close');
+  const [status] = await once(child, 'exit');
+  clearTimeout(timer);
+  kill(child);
+  await closed;
+  running.delete(child);
+
+  const results = readReport(report, ROOT);
+  rmSync(directory, { recursive: true });
+  if (isLate) return undefined;
+  process.stdout.write(Buffer.concat(output));
+  return { hasPassed: status === 0, results };
+}
+
+function listIn(directory, files) {
+  const list = join(directory, 'files.json');
+  writeFileSync(list, JSON.stringify(files));
+  return list;
+}
