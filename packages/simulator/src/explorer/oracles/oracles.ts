@@ -1,5 +1,6 @@
 /** The oracles that watch every scenario, in the order in which they are asked. */
 import type { CreateOracle } from '../oracle.js';
+import { accessOracle } from './access/access-oracle.js';
 import { errorsOracle } from './errors.js';
 import { replayOracle } from './replay.js';
 
@@ -7,4 +8,5 @@ export const ORACLES: readonly CreateOracle[] = [
   // The first, because an internal error explains what the others would report.
   errorsOracle,
   replayOracle,
+  accessOracle,
 ];
