@@ -151,16 +151,19 @@ export const CHANGE_RULES: Rules = {
     ),
   ),
 
-  'POST /process-instances/cancellation': all(batch('CANCEL_PROCESS_INSTANCE'), selects),
-  'POST /process-instances/incident-resolution': all(batch('RESOLVE_INCIDENT'), selects),
-  'POST /process-instances/modification': all(batch('MODIFY_PROCESS_INSTANCE'), selects),
-  'POST /process-instances/deletion': all(batch('DELETE_PROCESS_INSTANCE'), selects),
+  'POST /process-instances/cancellation': all(batch('CANCEL_PROCESS_INSTANCE'), selects()),
+  'POST /process-instances/incident-resolution': all(batch('RESOLVE_INCIDENT'), selects()),
+  'POST /process-instances/modification': all(batch('MODIFY_PROCESS_INSTANCE'), selects()),
+  'POST /process-instances/deletion': all(batch('DELETE_PROCESS_INSTANCE'), selects()),
   ...each(
-    all(batch('MIGRATE_PROCESS_INSTANCE'), selects, migratesToTarget),
+    all(batch('MIGRATE_PROCESS_INSTANCE'), selects(), migratesToTarget),
     'POST /process-instances/migration',
     'POST /grevy/process-instances/migration',
   ),
-  'POST /decision-instances/deletion': batch('DELETE_DECISION_INSTANCE'),
+  'POST /decision-instances/deletion': all(
+    batch('DELETE_DECISION_INSTANCE'),
+    selects('DECISION_DEFINITION', 'READ_DECISION_INSTANCE'),
+  ),
   ...each(
     needs('BATCH', 'UPDATE'),
     ...['cancellation', 'suspension', 'resumption'].map(

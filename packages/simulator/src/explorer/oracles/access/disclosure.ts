@@ -36,12 +36,21 @@ export function checkTenantsShown({ request, response }: Exchange, rights: Right
 
 /** For reads. The response to a change describes that change, which the effects have judged. */
 export function checkItemsShown({ request, response }: Exchange, rights: Rights, entities: Entities): void {
-  if (THROUGH_TASK.test(request.operation)) return;
-  const hidden = objectsIn(response.body).find((item) => mayRead(item, rights, entities) === false);
+  if (THROUGH_TASK.test(request.operation) || request.operation === 'GET /openapi.json') return;
+  const hidden = objectsIn(response.body).find(
+    (item) =>
+      mayRead(item, rights, entities) === false && !isHistoryOfReadableInstance(item, rights, entities),
+  );
   if (hidden !== undefined) {
     const detail = `${rights.username} is shown ${JSON.stringify(hidden)}`;
     throw new Violation(`access: ${request.operation} shows an item without the permission`, detail);
   }
+}
+
+/** The history of a migrated instance includes what it did in its former process. */
+function isHistoryOfReadableInstance(item: JsonObject, rights: Rights, entities: Entities): boolean {
+  const part = entities.get(textOf(item['jobKey'] ?? item['elementInstanceKey']));
+  return part?.hasMoved === true && rights.onProcess('READ_PROCESS_INSTANCE', part.resourceId);
 }
 
 function keysOfAttempt({ entityKey = null, entityDescription = null }: JsonObject): readonly string[] {

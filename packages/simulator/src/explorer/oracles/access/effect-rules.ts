@@ -1,6 +1,7 @@
 /** Which permission each change needs, by the event that stands for the change. The API through which it was requested does not matter. */
 import type { AnyRecord, EventIntentOf, Key, RecordOf, ValueType } from '@grevy/protocol';
 import type { Entities, Entity } from './entities.js';
+import { filtersByBusinessData, type JsonObject } from './exchange.js';
 import type { Rights, TaskPermission } from './rights.js';
 
 /** The rights and the entities are those of the moment before the call. */
@@ -9,6 +10,7 @@ export interface EffectContext {
   readonly entities: Entities;
   /** All events of the call, on all partitions. */
   readonly events: readonly AnyRecord[];
+  readonly fields: JsonObject;
 }
 
 type Rule<V extends ValueType> = (event: RecordOf<V>, context: EffectContext) => boolean;
@@ -36,6 +38,8 @@ const assigns: Rule<'USER_TASK'> = ({ key, value }, { rights, entities }) => {
   const task = entities.get(key);
   return task?.people !== undefined && rights.mayAssign(task.resourceId, task.people, value.assignee);
 };
+const migrates: Rule<'PROCESS_INSTANCE_MIGRATION'> = ({ key, value }, context) =>
+  onProcessOf(key, UPDATE, context) && onProcessOf(value.targetProcessDefinitionKey, UPDATE, context);
 const cancels: Rule<'PROCESS_INSTANCE'> = ({ key }, context) =>
   onProcessOf(key, 'CANCEL_PROCESS_INSTANCE', context);
 const controlsBatch: Rule<'BATCH_OPERATION_LIFECYCLE_MANAGEMENT'> = ({ value }, { rights, entities }) =>
@@ -76,11 +80,7 @@ export const EFFECT_RULES: { readonly [V in ValueType]?: Rules<V> } = {
         .filter((key) => context.entities.get(key) !== undefined)
         .every((key) => onProcessOf(key, 'MODIFY_PROCESS_INSTANCE', context)),
   },
-  PROCESS_INSTANCE_MIGRATION: {
-    MIGRATED: ({ value }, context) =>
-      onProcessOf(value.processInstanceKey, UPDATE, context) &&
-      onProcessOf(value.targetProcessDefinitionKey, UPDATE, context),
-  },
+  PROCESS_INSTANCE_MIGRATION: { MIGRATED: migrates, CHECKED: migrates },
   VARIABLE_DOCUMENT: { UPDATING: updatesScope, UPDATED: updatesScope },
   INCIDENT: { RESOLVED: updatesItsProcess },
   AD_HOC_SUB_PROCESS_INSTRUCTION: {
@@ -110,14 +110,9 @@ export const EFFECT_RULES: { readonly [V in ValueType]?: Rules<V> } = {
   },
   DECISION_EVALUATION: { EVALUATED: evaluates, FAILED: evaluates },
   DEPLOYMENT: { CREATED: (_event, { rights }) => rights.has('RESOURCE', 'CREATE') },
-  RESOURCE_DELETION: {
-    DELETING: ({ value }, { rights, entities }) => {
-      const resource = entities.get(value.resourceKey);
-      if (resource === undefined) return false;
-      return rights.has('RESOURCE', DELETION_PERMISSIONS[resource.kind] ?? '', resource.resourceId);
-    },
-  },
+  RESOURCE_DELETION: { DELETING: ({ value }, context) => deletesResource(value.resourceKey, context) },
   HISTORY_DELETION: {
+    DEFINITION_DELETED: ({ value }, context) => deletesResource(value.resourceKey, context),
     DELETED: ({ value }, context) => deletesHistory(value.resourceKey, value.decisionNumber, context),
   },
   BATCH_OPERATION_CREATION: { CREATED: createsBatch },
@@ -191,6 +186,15 @@ function triggersOf(
     );
 }
 
+function deletesResource(key: Key, { rights, entities }: EffectContext): boolean {
+  const resource = entities.get(key);
+  return (
+    resource !== undefined &&
+    rights.hasTenant(resource.tenantId) &&
+    rights.has('RESOURCE', DELETION_PERMISSIONS[resource.kind] ?? '', resource.resourceId)
+  );
+}
+
 /** @param decisionNumber which decision of an evaluation is deleted, from 1; 0 for all of them */
 function deletesHistory(key: Key, decisionNumber: number, context: EffectContext): boolean {
   const { rights, entities } = context;
@@ -214,11 +218,14 @@ function createsBatch({ value }: RecordOf<'BATCH_OPERATION_CREATION'>, context: 
     .flatMap((chunk) => chunk.value.items);
   // The history of a deleted resource is deleted by an operation of the same type, which has a permission of its own.
   const kinds = type.startsWith('DELETE') ? [type, type.replace('INSTANCE', 'DEFINITION')] : [type];
+  // Each item fails if the target is no process of its tenant.
+  const targetProcess = context.entities.get(target);
+  const hasTarget = targetProcess?.kind === 'process' && context.rights.hasTenant(targetProcess.tenantId);
+  const needsReading = filtersByBusinessData(context.fields) && type !== 'DELETE_DECISION_INSTANCE';
   return (
     kinds.some((kind) => context.rights.mayCreateBatch(kind)) &&
-    (context.entities.get(target)?.kind !== 'process' ||
-      items.length === 0 ||
-      onProcessOf(target, UPDATE, context)) &&
+    (!hasTarget || onProcessOf(target, UPDATE, context)) &&
+    (!needsReading || items.every(({ itemKey }) => onProcessOf(itemKey, 'READ_PROCESS_INSTANCE', context))) &&
     items.every(({ itemKey, decisionNumber }) =>
       type.startsWith('DELETE')
         ? deletesHistory(itemKey, decisionNumber, context)

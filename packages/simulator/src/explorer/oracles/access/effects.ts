@@ -3,7 +3,7 @@ import type { AnyRecord, ValueType } from '@grevy/protocol';
 import { type Exchange, Violation } from '../../oracle.js';
 import { EFFECT_RULES, type EffectContext } from './effect-rules.js';
 import type { Entities } from './entities.js';
-import { isDenial } from './exchange.js';
+import { fieldsOf, isDenial } from './exchange.js';
 import type { Rights } from './rights.js';
 
 /** The commands of a caller whose events need no rule of their own, with the reason. */
@@ -27,7 +27,7 @@ const CONTINUING_COMMANDS = [
 ];
 
 /** The `tenantId` of these is the ID of an entity, or is judged by their own rule. */
-const ACROSS_TENANTS: readonly ValueType[] = ['TENANT', 'CLUSTER_VARIABLE'];
+const ACROSS_TENANTS: readonly ValueType[] = ['TENANT', 'CLUSTER_VARIABLE', 'HISTORY_DELETION'];
 
 export function checkEffects(exchange: Exchange, rights: Rights, entities: Entities): void {
   const { request, response, records } = exchange;
@@ -44,7 +44,7 @@ export function checkEffects(exchange: Exchange, rights: Rights, entities: Entit
     const event = eventThatStandsFor(caused);
     if (event === undefined)
       throw new Violation(`access: no rule for the effects of ${kindOf(command)}`, listOf(caused));
-    if (ruleOf(event)?.(event, { rights, entities, events }) !== true) {
+    if (ruleOf(event)?.(event, { rights, entities, events, fields: fieldsOf(request) }) !== true) {
       const detail = `${rights.username} has caused it through ${request.operation}: ${JSON.stringify(event.value)}`;
       throw new Violation(`access: ${kindOf(event)} without the permission`, detail);
     }

@@ -24,6 +24,8 @@ export interface Entity {
   readonly tenantId: string;
   /** The ID that an authorization names. For an instance and everything in it, this is the ID of its present process. */
   readonly resourceId: string;
+  /** The instance has moved to another process since the entity's last event, so the permissions of either may apply. */
+  readonly hasMoved?: boolean;
   /** Of a user task of either kind. */
   readonly people?: TaskPeople;
   /** A change of the task waits for listeners, so its people are not settled. */
@@ -46,10 +48,8 @@ export class Entities {
   get(key: Key | string): Entity | undefined {
     const entity = this.#entities.get(textOf(key));
     if (entity?.instanceKey === undefined) return entity;
-    return {
-      ...entity,
-      resourceId: this.#processIdsOfInstances.get(entity.instanceKey) ?? entity.resourceId,
-    };
+    const resourceId = this.#processIdsOfInstances.get(entity.instanceKey) ?? entity.resourceId;
+    return { ...entity, resourceId, hasMoved: ![resourceId, ''].includes(entity.resourceId) };
   }
 
   /** The deleted and the ended ones are included. */
@@ -78,6 +78,7 @@ export class Entities {
         return this.#addToInstance(key, isInstance ? 'instance' : 'part of instance', event.value);
       }
       case 'VARIABLE':
+        return this.#addToInstance(key, 'part of instance', { ...event.value, bpmnProcessId: '' });
       case 'INCIDENT':
       case 'PROCESS_MESSAGE_SUBSCRIPTION':
         return this.#addToInstance(key, 'part of instance', event.value);
@@ -90,6 +91,8 @@ export class Entities {
         return;
       }
       case 'JOB':
+        if (event.intent === 'MIGRATED')
+          return this.#addToInstance(key, 'job', event.value, this.#taskDetailsOf(key));
         return event.intent === 'CREATED' ? this.#addJob(event) : undefined;
       case 'USER_TASK':
         return this.#changeTask(event);
@@ -136,6 +139,11 @@ export class Entities {
       candidateGroups: list('candidateGroups'),
     };
     this.#addToInstance(key, 'job', value, { people });
+  }
+
+  #taskDetailsOf(key: Key): Partial<Entity> {
+    const people = this.get(key)?.people;
+    return people === undefined ? {} : { people };
   }
 
   #changeTask({ key, intent, value }: RecordOf<'USER_TASK'>): void {

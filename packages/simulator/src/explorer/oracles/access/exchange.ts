@@ -6,6 +6,8 @@ export type JsonObject = Readonly<Record<string, Json | undefined>>;
 /** No other number in a request or a response has as many digits as a key. */
 const KEYS = /(?<![\d.])\d{16,19}(?!\d)/g;
 
+const BUSINESS_DATA = /^(variables|values|tags|businessId|waitingJobType)$|error|cause|failure/i;
+
 export function isDenial({ status }: Response): boolean {
   return status === 403 || status === 'PERMISSION_DENIED';
 }
@@ -40,6 +42,13 @@ export function fieldsOf(request: Request): JsonObject {
   if (request.api === 'grpc') return fields;
   const parts = Object.fromEntries((request.parts ?? []).map(({ name, text }) => [name, text]));
   return { ...parts, ...fields, ...request.query, ...request.path };
+}
+
+/** Variables, tags, a business ID, a job type or an error. */
+export function filtersByBusinessData({ filter }: JsonObject): boolean {
+  return objectsIn(filter)
+    .flatMap(Object.keys)
+    .some((name) => BUSINESS_DATA.test(name));
 }
 
 /** The keys anywhere in the value, also within texts. */

@@ -67,9 +67,10 @@ export const READ_RULES: Rules = {
     narrowed,
     ...below('POST /grevy', '/process-instances/search', '/inbox/search', '/messages/search'),
     'GET /grevy/waiting-reasons',
+    'GET /grevy/audit-groups',
   ),
   ...each(
-    selects,
+    selects(),
     ...below(
       'POST /grevy/process-instances',
       '/cancellation/count',
@@ -78,7 +79,7 @@ export const READ_RULES: Rules = {
       '/deletion/count',
     ),
   ),
-  'POST /grevy/process-instances/migration-dry-run': all(selects, migratesToTarget),
+  'POST /grevy/process-instances/migration-dry-run': all(selects(), sufficient(migratesToTarget)),
 
   ...each(
     onKey('resourceKey', ['resource'], onResource('RESOURCE', 'READ')),

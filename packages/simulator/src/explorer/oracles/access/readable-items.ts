@@ -12,6 +12,7 @@ const READ = 'READ_PROCESS_INSTANCE';
  * and a task its instance, whether or not the caller may read those.
  */
 const ITEM_RULES: readonly (readonly [field: string, ItemRule])[] = [
+  ['processInstanceCount', readsAuditGroup],
   ['auditLogKey', readsAuditEntry],
   ['batchOperationKey', readsBatch],
   ['authorizationKey', (_item, rights) => rights.has('AUTHORIZATION', 'READ')],
@@ -46,12 +47,12 @@ function byId(resourceType: string, permission: string, field: string): ItemRule
   return (item, rights) => rights.has(resourceType, permission, textOf(item[field]));
 }
 
-/** Everything in an instance goes with it when it is migrated to another process. */
+/** An item that names no process goes with its instance when that is migrated to another process. */
 function readsPartOfInstance(field: string): ItemRule {
   return (item, rights, entities) => {
     const entity = entities.get(textOf(item['processInstanceKey'])) ?? entities.get(textOf(item[field]));
-    if (entity === undefined) return rights.onProcess(READ, textOf(item['processDefinitionId']));
-    return rights.hasTenant(entity.tenantId) && rights.onProcess(READ, entity.resourceId);
+    if (entity !== undefined && !rights.hasTenant(entity.tenantId)) return false;
+    return rights.onProcess(READ, textOf(item['processDefinitionId'] ?? entity?.resourceId));
   };
 }
 
@@ -78,6 +79,15 @@ function peopleOf({ assignee, candidateUsers, candidateGroups }: JsonObject): Ta
     candidateUsers: listOf(candidateUsers).map(textOf),
     candidateGroups: listOf(candidateGroups).map(textOf),
   };
+}
+
+/** A group names neither its category nor its tasks, so any permission that could show one of its entries is enough. */
+function readsAuditGroup(group: JsonObject, rights: Rights): boolean {
+  const processId = textOf(group['processDefinitionId']);
+  return (
+    [READ, 'READ_USER_TASK'].some((permission) => rights.onProcess(permission, processId)) ||
+    ['AUDIT_LOG', 'USER_TASK'].some((resourceType) => rights.hasAnywhere(resourceType, 'READ'))
+  );
 }
 
 function readsAuditEntry(entry: JsonObject, rights: Rights, entities: Entities): boolean {

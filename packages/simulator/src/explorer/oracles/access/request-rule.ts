@@ -3,7 +3,7 @@
  * caller who is denied although it has the permission, and they cover the operations that leave no event: reads and documents.
  */
 import type { Entities, Entity, EntityKind } from './entities.js';
-import { type JsonObject, textOf } from './exchange.js';
+import { filtersByBusinessData, type JsonObject, textOf } from './exchange.js';
 import type { Rights, TaskPermission } from './rights.js';
 
 /** Undefined if the manual does not decide, as for a key that stands for nothing or for another kind of entity. */
@@ -79,7 +79,7 @@ export function onKey(field: string, kinds: readonly EntityKind[], rule: EntityR
     const entity = entities.get(textOf(fields[field]));
     if (entity === undefined || !kinds.includes(entity.kind) || !rights.hasTenant(entity.tenantId))
       return undefined;
-    return rule(entity, rights);
+    return entity.hasMoved === true ? undefined : rule(entity, rights);
   };
 }
 
@@ -107,10 +107,8 @@ export function onTask(permission: TaskPermission): Rule {
 
 export const migratesToTarget = onDefinition('UPDATE_PROCESS_INSTANCE', 'targetProcessDefinitionKey');
 
-/** A filter by variables, tags, a business ID or an error is denied to a caller who may read no instance. */
-export const selects: Rule = ({ rights, fields }) => {
-  const isByData = /variables|values|tags|businessId|error|causeId/i.test(
-    JSON.stringify(fields['filter'] ?? {}),
-  );
-  return !isByData || rights.hasAnywhere('PROCESS_DEFINITION', 'READ_PROCESS_INSTANCE') ? true : undefined;
-};
+/** A filter by business data is denied to a caller who may read nothing. */
+export function selects(resourceType = 'PROCESS_DEFINITION', permission = 'READ_PROCESS_INSTANCE'): Rule {
+  return ({ rights, fields }) =>
+    !filtersByBusinessData(fields) || rights.hasAnywhere(resourceType, permission);
+}
