@@ -1,11 +1,15 @@
 /** Deletes a process definition or a decision requirements graph, and its history if the caller asks for that. */
 import {
+  type Access,
+  isPermitted,
   keyFromText,
   keyToText,
   NO_KEY,
   perResource,
+  scopeOfPermission,
   VALUE_TYPES,
   withAllPermissions,
+  withScopes,
 } from '@grevy/protocol';
 import { messageOf } from '@grevy/protocol/message-of';
 import type { Caller } from '../caller.js';
@@ -30,6 +34,15 @@ export interface DeletedResource {
   /** The operation that deletes the history. */
   readonly batchOperation: CreatedBatchOperation | undefined;
 }
+
+/** The permission to delete a resource, and those with which the read model finds the resource by the same ID. */
+const PERMISSIONS_ON_RESOURCE = {
+  process: [
+    'RESOURCE.DELETE_PROCESS',
+    ['PROCESS_DEFINITION.READ_PROCESS_DEFINITION', 'PROCESS_DEFINITION.READ_PROCESS_INSTANCE'],
+  ],
+  decisions: ['RESOURCE.DELETE_DRD', ['DECISION_REQUIREMENTS_DEFINITION.READ']],
+} as const;
 
 export const deleteResource: UnaryCommand<DeleteResource, DeletedResource> = {
   needs: 'admin',
@@ -69,6 +82,7 @@ async function deleteWithHistory(
     // The history of a resource that was deleted earlier can still be deleted.
     const isGone = error instanceof GrpcError && error.code === StatusCode.NOT_FOUND;
     if (!isGone || kind === 'unknown') throw error;
+    await authorizeForDeleted(resourceKey, kind, caller.access, services);
   }
   // Only now, so that an instance that has ended a moment before the deletion is among them.
   const items = await resourceHistory.itemsOf(resourceKey, caller.access).catch(historyUnavailable);
@@ -82,6 +96,31 @@ async function deleteWithHistory(
   // The operation runs whether it is shown in time or not, so the caller gets its key in any case.
   await resourceHistory.showsDeletion(keyToText(created.batchOperationKey), created.itemCount);
   return created;
+}
+
+/**
+ * The engine no longer knows the ID of a deleted resource, so it cannot compare the permission. The read model is asked instead,
+ * for a reader who sees exactly the resources that the caller may delete.
+ */
+async function authorizeForDeleted(
+  resourceKey: string,
+  kind: 'process' | 'decisions',
+  access: Access,
+  { resourceHistory }: CommandServices,
+): Promise<void> {
+  const { permissions } = access;
+  const [toDelete, toRead] = PERMISSIONS_ON_RESOURCE[kind];
+  if (permissions.kind === 'all' || isPermitted(permissions, toDelete)) return;
+  const scope = scopeOfPermission(permissions, toDelete);
+  const reader = {
+    ...access,
+    permissions: withScopes(
+      permissions,
+      toRead.map((each) => [each, scope]),
+    ),
+  };
+  const found = await resourceHistory.kindOf(resourceKey, reader).catch(historyUnavailable);
+  if (found === 'unknown') authorize(access, toDelete);
 }
 
 /** Makes the read models of all partitions forget the deleted definition (ADR 198). */
