@@ -23,6 +23,7 @@ export const ITEM_PERMISSIONS: Readonly<Record<BatchOperationType, Permission>> 
 /** The fields that hold no business data. A field that is added later counts as business data until it is listed here. */
 const STRUCTURAL_FIELDS: ReadonlySet<string> = new Set([
   ...['tenantId', 'state', 'startDate', 'endDate', 'evaluationDate', 'batchOperationId', 'batchOperationKey'],
+  'isOutcomeUnknown',
   ...['processInstanceKey', 'parentProcessInstanceKey', 'parentElementInstanceKey', 'elementInstanceKey'],
   ...['processDefinitionKey', 'processDefinitionId', 'processDefinitionName'],
   ...['processDefinitionVersion', 'processDefinitionVersionTag'],

@@ -65,16 +65,22 @@ beforeAll(async () => {
     },
   });
   await server.gateway.services.identity.current();
-  const files = Object.entries(STEPS).map(([id, step]) => [`${id}.bpmn`, modelOf(id, step)]);
+  await deploy(STEPS);
+});
+afterAll(() => server.stop());
+
+async function deploy(steps: Record<string, string>) {
+  const files = Object.entries(steps).map(([id, step]) => [`${id}.bpmn`, modelOf(id, step)]);
   const body = upload(Object.fromEntries(files), '');
   const response = await fetch(`http://${server.restAddress}/v2/deployments`, {
     method: 'POST',
     body,
     headers: ADMIN,
   });
-  expect(response.status, await response.text()).toBe(200);
-});
-afterAll(() => server.stop());
+  const text = await response.text();
+  expect(response.status, text).toBe(200);
+  return JSON.parse(text);
+}
 
 describe('commands', () => {
   it('name the permission and the process that are missing', async () => {
@@ -127,6 +133,23 @@ describe('commands', () => {
     expect([await broadcast(), await broadcast()].sort()).toEqual([200, 403]);
     await expect.poll(() => stateOf(own), { timeout: 20_000 }).toBe('COMPLETED');
     expect(await stateOf(other)).toBe('ACTIVE');
+  });
+
+  it('delete the history of a deleted process only with the permission to delete that process', async () => {
+    const { deployments } = await deploy({ retired: job('idle') });
+    const { processDefinitionKey } = deployments[0].processDefinition;
+    const path = `/resources/${processDefinitionKey}/deletion`;
+    const deleterOf = (processId: string) =>
+      caller('deleter', { 'RESOURCE.DELETE_PROCESS': [processId], 'BATCH.CREATE': ['*'] });
+    const definition = async () => (await get(ADMIN, `/process-definitions/${processDefinitionKey}`)).status;
+    await post(ADMIN, path);
+
+    const denied = await post(deleterOf('kept'), path, { deleteHistory: true });
+    expect([denied.status, denied.body.detail]).toEqual([403, expect.stringContaining('DELETE_PROCESS')]);
+    expect(await definition()).toBe(200);
+
+    expect((await post(deleterOf('retired'), path, { deleteHistory: true })).status).toBe(200);
+    await expect.poll(definition).toBe(404);
   });
 
   it('in a batch touch only what its creator may', async () => {
@@ -264,6 +287,13 @@ describe('a selection by business data', () => {
     expect((await count(changer(['listed']), salary)).body).toEqual({ count: 0 });
     expect((await count(changer(['listed']), { $or: [salary] })).body).toEqual({ count: 0 });
     expect((await count(changer([]), { processInstanceKey })).body).toEqual({ count: 1 });
+  });
+
+  it('is not one by whether the outcome is known', async () => {
+    const { processInstanceKey } = await start('kept');
+    const filter = { processInstanceKey, isOutcomeUnknown: false };
+
+    await expect.poll(async () => (await count(changer([]), filter)).body).toEqual({ count: 1 });
   });
 
   it.each([salary, { businessId: 'a' }, { errorMessage: 'a' }, { tags: ['a'] }])(
