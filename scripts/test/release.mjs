@@ -12,7 +12,7 @@ import { TestRun } from './test-run.mjs';
 import { filesOfArea, testFiles } from './tiers.mjs';
 
 const PROGRESS_FILE = join(ROOT, '.cache/release-progress.json');
-const EXPLORER = ['packages/simulator/dist/explorer/main.js', '--minutes', '60'];
+const EXPLORER = ['packages/simulator/dist/explorer/command/main.js', '--minutes', '60'];
 const ALL_AREAS = ['unit', 'system', ...Object.keys(AREAS), 'explorer'];
 
 function refuse(message) {
