@@ -60,6 +60,7 @@ export function startWithoutHistory(settings: EngineSettings = {}, env = {}): Pr
   return startServer(args, {
     ZEEBE_BROKER_CLUSTER_PARTITIONSCOUNT: String(partitionCount),
     ZEEBE_BROKER_GATEWAY_NETWORK_HTTP2: process.env['GREVY_HTTP2'] ?? 'own',
+    MANAGEMENT_ENDPOINTS_ENABLEDBYDEFAULT: 'true',
     ...env,
   });
 }
