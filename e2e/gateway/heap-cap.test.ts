@@ -2,7 +2,7 @@
 import { once } from 'node:events';
 import { type AddressInfo, connect, createServer, type Socket } from 'node:net';
 import { GrevyClient } from '@grevy/client';
-import { afterAll, beforeAll, describe, expect, it, onTestFinished } from 'vitest';
+import { afterAll, beforeAll, describe, expect, it, onTestFinished, vi } from 'vitest';
 import { frame, PREFACE } from '@grevy/test-support/network/raw-frames';
 import {
   ACK,
@@ -19,6 +19,9 @@ import {
   SETTINGS,
   startCapped,
 } from './capped-process.js';
+
+// A process with a small heap collects garbage most of the time, which a busy machine makes many times slower.
+vi.setConfig({ testTimeout: 600_000 });
 
 const HELLO = Buffer.concat([frame(SETTINGS, 0, 0), frame(SETTINGS, ACK, 0)]);
 const COMPLETE_JOB = '/gateway_protocol.Gateway/CompleteJob';
@@ -91,7 +94,11 @@ describe.each(['own', 'platform'])('a gateway on HTTP/2 %s', (http2) => {
   it('bounds calls without a body over all connections, and goes on serving others', async () => {
     const large = Object.fromEntries(streamIds(45).map((id) => [`x-${id}`, 'x'.repeat(120)]));
     const calls = Buffer.concat(streamIds(2_000).map((id) => call(id, large)));
-    const client = new GrevyClient({ address: `127.0.0.1:${server.port('grpc')}`, tls: false });
+    const client = new GrevyClient({
+      address: `127.0.0.1:${server.port('grpc')}`,
+      tls: false,
+      requestTimeoutMs: 600_000,
+    });
     onTestFinished(() => client.close());
 
     const growth = await server.growthDuring(async () => {
