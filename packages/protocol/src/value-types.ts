@@ -122,7 +122,7 @@ import { variableDocument, variableDocumentIntents } from './values/variable-doc
 
 /**
  * The parts that have code of their own for each value type that names them, and that do not compile without it:
- *  - `read model`: read-model/src/projection/projection.ts
+ *  - `read model`: read-model/src/entities/<name>/projection.ts
  *  - `metrics`: broker/src/metrics/event-counters.ts
  *  - `protobuf`: exporters/redis/src/record-messages.ts
  *  - `story`, what a failed test tells about an instance: testing/src/process/story.ts

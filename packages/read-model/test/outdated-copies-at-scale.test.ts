@@ -1,7 +1,7 @@
 // Among very many instances, searches by variable take other paths. These skip the copies in ended elements too.
 import { FULL_ACCESS, keyToText, makeKey } from '@grevy/protocol';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-import { PROCESS_INSTANCES } from '../src/entities/process-instances/fields.js';
+import { PROCESS_INSTANCE_FIELDS } from '../src/entities/process-instances/fields.js';
 import type { Filter, SortField } from '../src/query.js';
 import { countAll } from '../src/search/total.js';
 import { readingAtMost } from '../src/storage/long-search.js';
@@ -45,7 +45,12 @@ afterAll(() => database.close());
 
 function found(filter: Filter, sort: readonly SortField[] = []) {
   const page = { kind: 'offset', from: 0, limit: 5 } as const;
-  const { items, totalItems } = search(database, PROCESS_INSTANCES, { filter, sort, page }, FULL_ACCESS);
+  const { items, totalItems } = search(
+    database,
+    PROCESS_INSTANCE_FIELDS,
+    { filter, sort, page },
+    FULL_ACCESS,
+  );
   return { keys: items.map((row) => row['processInstanceKey']), totalItems };
 }
 
@@ -70,7 +75,7 @@ describe.each(FILTERS)('%s', (_, sole) => {
     expect(found(filter, [{ field: 'startDate', order: 'DESC' }]).keys).toEqual(
       keys.toReversed().slice(0, 5),
     );
-    expect(countAll(database, PROCESS_INSTANCES, filter, FULL_ACCESS)).toBe(UNPAID.length);
+    expect(countAll(database, PROCESS_INSTANCE_FIELDS, filter, FULL_ACCESS)).toBe(UNPAID.length);
   });
 });
 

@@ -7,7 +7,7 @@ import { runningState } from '@grevy/test-support/read-model/running-state';
 import { Projection } from '../src/projection/projection.js';
 import { restore } from '../src/restoring/restore.js';
 import { openDatabase } from '../src/storage/open-database.js';
-import { TABLE_RULES } from '../src/storage/table-rules.js';
+import { TABLE_RULES } from '../src/entities/table-rules.js';
 import { wrongCounters } from './support/stored-truth.js';
 
 const ORDER = `process order

@@ -8,7 +8,7 @@ import { processArbitrary } from '@grevy/test-support/models/random-block';
 import { RandomClient, type Roll } from '@grevy/test-support/engine/random-client';
 import { RandomMigrations } from '@grevy/test-support/models/random-versions';
 import { TestCluster } from '@grevy/test-support/engine/test-cluster';
-import { PROCESS_INSTANCES } from '../src/entities/process-instances/fields.js';
+import { PROCESS_INSTANCE_FIELDS } from '../src/entities/process-instances/fields.js';
 import { Projection } from '../src/projection/projection.js';
 import type { Comparison, Filter } from '../src/query.js';
 import { variablesWithValue } from '../src/search/business-value.js';
@@ -162,10 +162,10 @@ function expectSameInstances(database: Database, records: readonly AnyRecord[], 
     const described = JSON.stringify(filter);
     const keys = instances.filter(([, variables]) => matches(variables, filter)).map(([key]) => key);
     const page = { kind: 'offset', from: 0, limit: 10_000 } as const;
-    const { items } = search(database, PROCESS_INSTANCES, { filter, sort: [], page }, FULL_ACCESS);
+    const { items } = search(database, PROCESS_INSTANCE_FIELDS, { filter, sort: [], page }, FULL_ACCESS);
     const found = items.map(({ processInstanceKey }) => processInstanceKey);
     expect(found, described).toEqual(keys.map(keyToText));
-    expect(countAll(database, PROCESS_INSTANCES, filter, FULL_ACCESS), described).toBe(keys.length);
+    expect(countAll(database, PROCESS_INSTANCE_FIELDS, filter, FULL_ACCESS), described).toBe(keys.length);
     if ('comparison' in filter && filter.comparison.value !== false) {
       expect(triedKeys(database, filter), described).toEqual(keys);
     }

@@ -5,7 +5,7 @@ import { INSTANCES_PER_CLEANUP, ROWS_PER_CLEANUP, USAGE_RETENTION_MS } from '../
 import { removeExpired, type Retention } from '../src/retention/remove-expired.js';
 import { Cleanup } from '../src/retention/cleanup.js';
 import { openDatabase } from '../src/storage/open-database.js';
-import { TABLE_RULES } from '../src/storage/table-rules.js';
+import { TABLE_RULES } from '../src/entities/table-rules.js';
 import { Scenario } from '@grevy/test-support/read-model/scenario';
 import { wrongCounters } from './support/stored-truth.js';
 

@@ -1,26 +1,36 @@
-/** Where the rows of an entity may repeat the value of a masked variable. Every entity has to say so. */
+/** Says where the rows of an entity may repeat the value of a masked variable. */
+import type { RESOURCES, RowOf } from '@grevy/api';
 import type { EntityKind, Filter, Row } from '../query.js';
-import type { Masking } from './masking.js';
+import { Masking } from './masking.js';
 
-export interface EntityMasking {
+export interface EntityMasking<Item = Row, Name extends string = string> {
   /** Removes the values of masked variables from rows. */
-  readonly maskRows: (rows: readonly Row[], masking: Masking) => Promise<readonly Row[]>;
-  /** The fields of filters whose text a worker or an expression may have made from variables. */
-  readonly searchedTexts: readonly string[];
+  maskRows(rows: readonly Item[], masking: Masking): Promise<readonly Item[]>;
+  /** The filter fields whose text a worker or an expression may have made from variables. */
+  readonly searchedTexts: readonly Name[];
   /** Where those texts are, if they belong to related rows. */
   readonly textsWithin?: { readonly kind: EntityKind; readonly filter: Filter };
-  /** A cursor holds the value that the list is sorted by, and any cursor can be made up to compare with it. */
-  readonly unsortable: readonly string[];
+  /** The fields that must not be sorted by: a cursor contains the sort value, and a caller can make up a cursor to compare with. */
+  readonly unsortable: readonly Name[];
 }
 
+/** The masking of one resource, which can name only the fields of that resource. */
+export type MaskingOf<Kind extends EntityKind> = EntityMasking<
+  RowOf<Kind>,
+  keyof (typeof RESOURCES)[Kind]['fields'] & string
+>;
+
 /** For rows that consist of ids, names from models, states and dates. */
-export const WITHOUT_VALUES: EntityMasking = {
-  maskRows: (rows) => Promise.resolve(rows),
+export const WITHOUT_VALUES = {
+  maskRows: <Item>(rows: readonly Item[]): Promise<readonly Item[]> => Promise.resolve(rows),
   searchedTexts: [],
   unsortable: [],
-};
+} as const;
 
-/** A `maskRows` for rows with the field `processInstanceKey`. */
-export function maskByInstance(rows: readonly Row[], masking: Masking): Promise<readonly Row[]> {
-  return masking.ofEach(rows, (row) => row['processInstanceKey']);
+/** A `maskRows` that hides the masked values of each row's own process instance. */
+export function maskByInstance<Item extends { readonly processInstanceKey: string | null }>(
+  rows: readonly Item[],
+  masking: Masking,
+): Promise<readonly Item[]> {
+  return masking.ofEach(rows, ({ processInstanceKey }) => processInstanceKey);
 }

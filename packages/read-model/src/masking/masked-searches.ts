@@ -25,12 +25,6 @@ interface SearchedTexts {
   readonly prefersOwnVariable?: boolean;
 }
 
-/** Conditions on these fields are met by any item of a list. */
-const LISTS: Readonly<Record<string, string>> = {
-  candidateUser: 'candidateUsers',
-  candidateGroup: 'candidateGroups',
-};
-
 /**
  * The filter, changed so that a text is found only by what is shown of it.
  * @throws QueryError for a condition on a masked variable
@@ -121,7 +115,9 @@ async function keysMatchedByHiddenText(
     page: { kind: 'offset', from: 0, limit: MAX_PAGE_SIZE },
   });
   const shown = await masking.ofEach(items, (row) => row['processInstanceKey']);
-  const textsOf = (row: Row | undefined) => [row?.[LISTS[field] ?? field] ?? null].flat();
+  // A condition on a list is met by any of its items.
+  const shownField = ENTITIES[kind].lists?.[field] ?? field;
+  const textsOf = (row: Row | undefined) => [row?.[shownField] ?? null].flat();
   // The rest of a truncated value is searched too, and may repeat a masked one.
   const stillMatches = (row: Row, index: number): boolean =>
     (items[index]?.['isTruncated'] !== true && String(textsOf(row)) === String(textsOf(items[index]))) ||

@@ -21,7 +21,7 @@ export abstract class MaskingReadModel implements Pick<ReadModel, 'search' | 'fi
     const page = hasMasks(access)
       ? this.#searchMasked(kind, query, access)
       : this.searchUnmasked(kind, query, access);
-    // `entityOf` has checked that the rows of each entity have the fields of its resource.
+    // `searchableOf` has checked that the rows of each entity have the fields of its resource.
     return page as Promise<Page<RowOf<Kind>>>;
   }
 

@@ -1,26 +1,11 @@
 /** HISTORY_DELETION events: the rows of an ended process instance, a decision evaluation or a definition are removed (ADR 125). */
-import { NO_KEY, type HistoryDeletionValue } from '@grevy/protocol';
+import { type HistoryDeletionValue, NO_KEY } from '@grevy/protocol';
+import { endItem } from '../entities/batch-operation-items/projection.js';
+import { TABLE_RULES } from '../entities/table-rules.js';
 import { removeInstance } from '../retention/remove-instances.js';
-import { endItem } from '../entities/batch-operations/projection.js';
+import type { Condition } from '../search/field.js';
 import type { ProjectedEvent } from './projected-event.js';
 import type { Tables } from './tables.js';
-
-/** Takes the key of the evaluation and the number of the decision in it; 0 stands for all. */
-export const DELETE_DECISION_INSTANCES =
-  'DELETE FROM decisionInstances WHERE evaluation = ?1 AND ?2 IN (0, number)';
-
-/** Takes the key of a process instance. The items of a batch deletion stay, because they are the record of that deletion. */
-export const DELETE_BATCH_ITEMS = `DELETE FROM batchOperationItems WHERE instance = ?1 AND state <> 'ACTIVE'
-  AND (SELECT type FROM batchOperations WHERE key = operation) <> 'DELETE_PROCESS_INSTANCE'`;
-
-/**
- * These take the key of a process definition or a decision requirements graph. Its row stays, because instances and entries of the
- * audit log find their tenant through it; a deleted definition without a file is not shown (ADR 198).
- */
-export const DEFINITION_DELETIONS = [
-  'DELETE FROM resources WHERE key = ?',
-  'DELETE FROM messageSubscriptions WHERE instance IS NULL AND isOpen = 0 AND definition = ?',
-];
 
 export function applyHistoryDeletion(
   tables: Tables,
@@ -38,23 +23,26 @@ export function applyHistoryDeletion(
  * All rows of a process instance must have been written: see `needsWriteBefore`.
  * @returns false for a process instance that was gone already
  */
-export function deleteHistory(
-  tables: Tables,
-  { resourceType, resourceKey, decisionNumber }: HistoryDeletionValue,
-): boolean {
-  switch (resourceType) {
-    case 'PROCESS_INSTANCE':
-      tables.changes.touch(resourceKey, tables.processInstances.find(resourceKey)?.definition);
-      tables.statements.add(DELETE_BATCH_ITEMS, resourceKey);
-      return removeInstance(tables, resourceKey);
-    case 'DECISION_INSTANCE':
-      tables.statements.add(DELETE_DECISION_INSTANCES, resourceKey, decisionNumber);
-      return true;
-    case 'DEFINITION':
-      tables.changes.touch(NO_KEY, resourceKey);
-      for (const deletion of DEFINITION_DELETIONS) tables.statements.add(deletion, resourceKey);
-      return true;
-  }
+export function deleteHistory(tables: Tables, deletion: HistoryDeletionValue): boolean {
+  const { resourceType, resourceKey } = deletion;
+  for (const { sql, parameters } of statementsOf(deletion)) tables.statements.add(sql, ...parameters);
+  if (resourceType === 'DEFINITION') tables.changes.touch(NO_KEY, resourceKey);
+  if (resourceType !== 'PROCESS_INSTANCE') return true;
+  tables.changes.touch(resourceKey, tables.processInstances.find(resourceKey)?.definition);
+  return removeInstance(tables, resourceKey);
+}
+
+/** The statements of the tables' `deletedWith` rules. A process instance also loses all rows that retention would remove. */
+export function statementsOf({
+  resourceType,
+  resourceKey,
+  decisionNumber,
+}: HistoryDeletionValue): readonly Condition[] {
+  const parameters = resourceType === 'DECISION_INSTANCE' ? [resourceKey, decisionNumber] : [resourceKey];
+  return Object.entries(TABLE_RULES).flatMap(([table, { deletedWith }]) => {
+    const condition = deletedWith?.[resourceType];
+    return condition === undefined ? [] : [{ sql: `DELETE FROM ${table} WHERE ${condition}`, parameters }];
+  });
 }
 
 /**

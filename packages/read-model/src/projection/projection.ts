@@ -6,56 +6,22 @@
  *     comes again changes nothing.
  *  2. Each counter equals what counting the rows would give.
  */
-import { consumerFilter, type AnyRecord, type RecordFor } from '@grevy/protocol';
-import { AuditLog } from '../entities/audit-logs/projection.js';
+import type { AnyRecord } from '@grevy/protocol';
 import { MAX_CACHED_ROWS } from '../limits.js';
 import type { Change, Progress } from '../progress.js';
+import type { Purge } from '../restoring/running-state.js';
 import { addGap, readGaps } from '../storage/history-gaps.js';
 import type { Database } from '../storage/sqlite.js';
 import { inTransaction, inTransactionOfSmallStatements } from '../storage/transaction.js';
-import { Authors } from '../entities/variables/authors.js';
-import {
-  addItems,
-  applyBatchOperationCreation,
-  applyBatchOperationExecution,
-  applyBatchOperationLifecycle,
-} from '../entities/batch-operations/projection.js';
-import { applyClusterVariable } from '../entities/cluster-variables/projection.js';
-import { CommandLog } from '../entities/commands/projection.js';
-import { applyDecisionEvaluation } from '../entities/decision-instances/projection.js';
-import {
-  applyDecision,
-  applyDecisionRequirements,
-  applyForm,
-  applyProcess,
-  applyResource,
-} from '../entities/process-definitions/projection.js';
-import { applyGlobalListener, replaceGlobalListeners } from '../entities/global-task-listeners/projection.js';
-import { applyHistoryDeletion, needsWriteBefore } from './history-deletion.js';
-import { applyIncident } from '../entities/incidents/projection.js';
-import { applyJob, applyJobBatch } from '../entities/jobs/projection.js';
-import { applyMessageAttempt, applyMessageReceiver } from '../entities/messages/projection.js';
-import { applyProcessInstance } from '../entities/process-instances/projection.js';
-import { latestPurgeId, removePurgedRows, type Purge } from './purge.js';
-import {
-  applyConditionalSubscription,
-  applyMessageStartEventSubscription,
-  applyProcessMessageSubscription,
-  applySignalSubscription,
-  applyTimer,
-} from '../entities/message-subscriptions/projection.js';
+import { needsWriteBefore } from './history-deletion.js';
+import { Projectors } from './projectors.js';
+import { latestPurgeId, removePurgedRows } from './purge.js';
 import { Tables } from './tables.js';
-import { applyUserTask } from '../entities/user-tasks/projection.js';
-import { applyVariable } from '../entities/variables/projection.js';
-
-const isProjected = consumerFilter('read model');
 
 /** Everything that keeps rows in memory. A purge replaces it. */
 interface Writers {
   readonly tables: Tables;
-  readonly commandLog: CommandLog;
-  readonly auditLog: AuditLog;
-  readonly authors: Authors;
+  readonly projectors: Projectors;
 }
 
 export class Projection {
@@ -194,12 +160,7 @@ export class Projection {
     const isDeletion = record.valueType === 'HISTORY_DELETION';
     if (isDeletion && needsWriteBefore(this.tables, record.value, this.#writtenPosition))
       this.#store(MAX_CACHED_ROWS);
-    const { tables, commandLog, auditLog, authors } = this.#writers;
-    commandLog.apply(record);
-    auditLog.apply(record);
-    authors.apply(record);
-    applyMessageAttempt(tables, record);
-    if (record.recordType === 'EVENT' && isProjected(record)) applyEvent(tables, record, authors);
+    this.#writers.projectors.apply(record);
   }
 
   #store(cachedRows: number): void {
@@ -237,78 +198,7 @@ export class Projection {
     const tables = new Tables(this.database, this.partitionId);
     return {
       tables,
-      commandLog: new CommandLog(tables, this.partitionId),
-      auditLog: new AuditLog(tables, this.partitionId),
-      authors: new Authors(tables, this.#position),
+      projectors: new Projectors(tables, { partitionId: this.partitionId, position: this.#position }),
     };
-  }
-}
-
-/** Has a case for each value type that names the read model among its `consumers`. */
-function applyEvent(tables: Tables, event: RecordFor<'read model'>, authors: Authors): void {
-  switch (event.valueType) {
-    case 'PROCESS_INSTANCE':
-      return applyProcessInstance(tables, event);
-    case 'VARIABLE':
-      return applyVariable(tables, event, authors.of(event));
-    case 'CLUSTER_VARIABLE':
-      return applyClusterVariable(tables, event);
-    case 'JOB':
-      return applyJob(tables, event);
-    case 'JOB_BATCH':
-      return applyJobBatch(tables, event);
-    case 'USER_TASK':
-      return applyUserTask(tables, event);
-    case 'GLOBAL_LISTENER':
-      return applyGlobalListener(tables, event);
-    case 'GLOBAL_LISTENER_BATCH':
-      return replaceGlobalListeners(tables, event.partitionId, ['CONFIGURATION'], event.value.listeners);
-    case 'INCIDENT':
-      return applyIncident(tables, event);
-    case 'TIMER':
-      return applyTimer(tables, event);
-    case 'PROCESS_MESSAGE_SUBSCRIPTION':
-      return applyProcessMessageSubscription(tables, event);
-    case 'MESSAGE_SUBSCRIPTION':
-      return applyMessageReceiver(tables, event);
-    case 'MESSAGE_START_EVENT_SUBSCRIPTION':
-      applyMessageReceiver(tables, event);
-      return applyMessageStartEventSubscription(tables, event);
-    case 'SIGNAL_SUBSCRIPTION':
-      return applySignalSubscription(tables, event);
-    case 'CONDITIONAL_SUBSCRIPTION':
-      return applyConditionalSubscription(tables, event);
-    case 'DECISION_EVALUATION':
-      return applyDecisionEvaluation(tables, event);
-    case 'PROCESS':
-      return applyProcess(tables, event);
-    case 'DECISION':
-      return applyDecision(tables, event);
-    case 'DECISION_REQUIREMENTS':
-      return applyDecisionRequirements(tables, event);
-    case 'FORM':
-      return applyForm(tables, event);
-    case 'RESOURCE':
-      return applyResource(tables, event);
-    case 'BATCH_OPERATION_CREATION':
-      return applyBatchOperationCreation(tables, event);
-    case 'BATCH_OPERATION_CHUNK':
-      return addItems(tables, event, event.value.items);
-    case 'BATCH_OPERATION_EXECUTION':
-      return applyBatchOperationExecution(tables, event);
-    case 'BATCH_OPERATION_LIFECYCLE_MANAGEMENT':
-      return applyBatchOperationLifecycle(tables, event);
-    case 'HISTORY_DELETION':
-      return applyHistoryDeletion(tables, event);
-    case 'ERROR':
-      return tables.statements.add(
-        'INSERT OR IGNORE INTO bannedInstances (key, position, message) SELECT ?, ?, ? WHERE ? > 0',
-        event.value.processInstanceKey,
-        event.position,
-        event.value.exceptionMessage,
-        event.value.processInstanceKey,
-      );
-    default:
-      return event satisfies never;
   }
 }

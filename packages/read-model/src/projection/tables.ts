@@ -1,45 +1,39 @@
 /** All tables that the records of one partition change. */
 import type { Key } from '@grevy/protocol';
+import { AUDIT_LOG_TABLE, type AuditRow } from '../entities/audit-logs/row.js';
+import { ELEMENT_INSTANCES_TABLE, type ElementInstanceRow } from '../entities/element-instances/row.js';
+import {
+  CONDITIONAL_SUBSCRIPTIONS_TABLE,
+  type ConditionalSubscriptionRow,
+  SIGNAL_SUBSCRIPTIONS_TABLE,
+  type SignalSubscriptionRow,
+  type TimerRow,
+  TIMERS_TABLE,
+} from '../entities/event-subscriptions/row.js';
+import { IncidentNotifications } from '../entities/incidents/new-incidents.js';
+import { type IncidentRow, INCIDENTS_TABLE } from '../entities/incidents/row.js';
+import { JobActivations } from '../entities/jobs/job-activations.js';
+import { type JobRow, JOBS_TABLE } from '../entities/jobs/row.js';
+import {
+  MESSAGE_SUBSCRIPTIONS_TABLE,
+  type MessageSubscriptionRow,
+} from '../entities/message-subscriptions/row.js';
+import { type MessageRow, MESSAGES_TABLE } from '../entities/messages/row.js';
+import { FinishedCounts } from '../entities/process-instances/finished-counts.js';
+import { PROCESS_INSTANCES_TABLE, type ProcessInstanceRow } from '../entities/process-instances/row.js';
+import { StartOrder } from '../entities/process-instances/start-order.js';
+import { JoinModels } from '../entities/sequence-flows/join-models.js';
+import { TakenFlows } from '../entities/sequence-flows/taken-flows.js';
+import { USER_TASKS_TABLE, type UserTaskRow } from '../entities/user-tasks/row.js';
+import { type VariableRow, VARIABLES_TABLE } from '../entities/variables/row.js';
+import { StoredLists } from '../entities/variables/stored-lists.js';
 import { MAX_CACHED_DEFINITIONS, MAX_CACHED_ROWS, MAX_CACHED_VALUE_LENGTH } from '../limits.js';
 import { CounterTable } from '../storage/counter-table.js';
 import { Dictionary } from '../storage/dictionary.js';
 import { RowTable } from '../storage/row-table.js';
-import {
-  AUDIT_LOG,
-  CONDITIONAL_SUBSCRIPTIONS,
-  ELEMENT_INSTANCES,
-  INCIDENTS,
-  JOBS,
-  MESSAGE_SUBSCRIPTIONS,
-  MESSAGES,
-  PROCESS_INSTANCES,
-  SIGNAL_SUBSCRIPTIONS,
-  TIMERS,
-  USER_TASKS,
-  VARIABLES,
-  type AuditRow,
-  type ConditionalSubscriptionRow,
-  type ElementInstanceRow,
-  type IncidentRow,
-  type JobRow,
-  type MessageRow,
-  type MessageSubscriptionRow,
-  type ProcessInstanceRow,
-  type SignalSubscriptionRow,
-  type TimerRow,
-  type UserTaskRow,
-  type VariableRow,
-} from '../storage/rows.js';
 import type { Database, Statement } from '../storage/sqlite.js';
 import { Changes } from './changes.js';
-import { JobActivations } from '../entities/jobs/job-activations.js';
-import { JoinModels } from '../entities/sequence-flows/join-models.js';
-import { FinishedCounts } from '../entities/process-instances/finished-counts.js';
-import { IncidentNotifications } from '../entities/incidents/new-incidents.js';
 import { PendingStatements } from './pending-statements.js';
-import { StartOrder } from '../entities/process-instances/start-order.js';
-import { StoredLists } from '../entities/variables/stored-lists.js';
-import { TakenFlows } from '../entities/sequence-flows/taken-flows.js';
 
 export class Tables {
   readonly processInstances: RowTable<ProcessInstanceRow>;
@@ -85,33 +79,33 @@ export class Tables {
     partitionId: number,
   ) {
     this.#elementId = database.prepare('SELECT elementId FROM elements WHERE id = ?');
-    this.processInstances = new RowTable<ProcessInstanceRow>(database, PROCESS_INSTANCES, partitionId);
-    this.elementInstances = new RowTable<ElementInstanceRow>(database, ELEMENT_INSTANCES, partitionId);
+    this.processInstances = new RowTable<ProcessInstanceRow>(database, PROCESS_INSTANCES_TABLE, partitionId);
+    this.elementInstances = new RowTable<ElementInstanceRow>(database, ELEMENT_INSTANCES_TABLE, partitionId);
     // The instances come first in `written`, and those that have ended are gone by then.
     const isFinished = ({ instance, value }: VariableRow): boolean =>
       value.length > MAX_CACHED_VALUE_LENGTH || !this.processInstances.isCached(instance);
-    this.variables = new RowTable<VariableRow>(database, { ...VARIABLES, isFinished }, partitionId);
-    this.incidents = new RowTable<IncidentRow>(database, INCIDENTS, partitionId);
-    this.jobs = new RowTable<JobRow>(database, JOBS, partitionId);
-    this.userTasks = new RowTable<UserTaskRow>(database, USER_TASKS, partitionId);
-    this.timers = new RowTable<TimerRow>(database, TIMERS, partitionId);
+    this.variables = new RowTable<VariableRow>(database, { ...VARIABLES_TABLE, isFinished }, partitionId);
+    this.incidents = new RowTable<IncidentRow>(database, INCIDENTS_TABLE, partitionId);
+    this.jobs = new RowTable<JobRow>(database, JOBS_TABLE, partitionId);
+    this.userTasks = new RowTable<UserTaskRow>(database, USER_TASKS_TABLE, partitionId);
+    this.timers = new RowTable<TimerRow>(database, TIMERS_TABLE, partitionId);
     this.signalSubscriptions = new RowTable<SignalSubscriptionRow>(
       database,
-      SIGNAL_SUBSCRIPTIONS,
+      SIGNAL_SUBSCRIPTIONS_TABLE,
       partitionId,
     );
     this.conditionalSubscriptions = new RowTable<ConditionalSubscriptionRow>(
       database,
-      CONDITIONAL_SUBSCRIPTIONS,
+      CONDITIONAL_SUBSCRIPTIONS_TABLE,
       partitionId,
     );
     this.messageSubscriptions = new RowTable<MessageSubscriptionRow>(
       database,
-      MESSAGE_SUBSCRIPTIONS,
+      MESSAGE_SUBSCRIPTIONS_TABLE,
       partitionId,
     );
-    this.messages = new RowTable<MessageRow>(database, MESSAGES, partitionId);
-    this.auditLog = new RowTable<AuditRow>(database, AUDIT_LOG, partitionId);
+    this.messages = new RowTable<MessageRow>(database, MESSAGES_TABLE, partitionId);
+    this.auditLog = new RowTable<AuditRow>(database, AUDIT_LOG_TABLE, partitionId);
     this.takenFlows = new TakenFlows(database);
     this.jobActivations = new JobActivations(database);
     type Pair = [number, number];

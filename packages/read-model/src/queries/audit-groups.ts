@@ -1,17 +1,17 @@
 /** What people have changed or tried to change, with equal changes counted as one group; the newest first. */
 import type { CommandLogEntry } from '@grevy/api';
 import { type Access, AUDITED_ENTITIES, AUDITED_IDENTITIES, type Key } from '@grevy/protocol';
-import { AUDIT_LOGS } from '../entities/audit-logs/fields.js';
-import { ofDefinition, ofInstance, PROCESS_ID } from '../entities/sources.js';
+import { AUDIT_LOG_FIELDS } from '../entities/audit-logs/fields.js';
+import { AuditResult } from '../entities/audit-logs/row.js';
+import { ofDefinition, ofInstance, PROCESS_ID } from '../entities/shared-fields.js';
 import { GROUPED_CHANGES_PER_READ, MAX_GROUPED_CHANGES } from '../limits.js';
-import { ChangeGroups, type ChangeGroup } from '../merging/change-groups.js';
-import { valueOf, type Condition } from '../search/field.js';
+import { type ChangeGroup, ChangeGroups } from '../merging/change-groups.js';
+import { type Condition, valueOf } from '../search/field.js';
 import { permissionCondition } from '../search/permissions.js';
 import { ALWAYS, join } from '../search/sql-conditions.js';
 import { tenantCondition } from '../search/tenants.js';
 import { KEYS_PER_PARTITION } from '../storage/column-values.js';
 import type { Database, SqlRow, SqlValue } from '../storage/sqlite.js';
-import { AuditResult } from '../storage/states.js';
 import { commandAt, readableCommands } from './command-log.js';
 import type { QueryDefinition } from './query-definition.js';
 
@@ -138,7 +138,7 @@ function entryRows(database: Database, source: 'failures' | 'administration', ac
   const ofSource = source === 'failures' ? isFailure : sql(IS_ADMINISTRATION);
   return {
     table: 'auditLog',
-    condition: join([permissionCondition(database, AUDIT_LOGS.permission, access), ofSource], 'AND'),
+    condition: join([permissionCondition(database, AUDIT_LOG_FIELDS.permission, access), ofSource], 'AND'),
     time: 'timestampMs',
     order: ['key'],
     key: 'key',

@@ -1,15 +1,15 @@
 /** The commands that clients sent to change what runs, with their outcome; the newest first. */
 import type { CommandLogEntry } from '@grevy/api';
 import { type Access, keyFromText } from '@grevy/protocol';
+import { COMMAND_RESULTS } from '../entities/commands/row.js';
+import { ofInstance, PROCESS_ID } from '../entities/shared-fields.js';
 import { compareTexts } from '../merging/combined-rows.js';
-import { COMMAND_RESULTS } from '../storage/states.js';
+import type { Condition } from '../search/field.js';
+import { permissionCondition, READ_INSTANCES } from '../search/permissions.js';
+import type { Database, SqlRow, SqlValue } from '../storage/sqlite.js';
 import { ACTOR_COLUMNS, actorOf, JOIN_ACTOR } from './actor.js';
 import { hasNoValues, maskEachEntry, type QueryDefinition, type QueryShards } from './query-definition.js';
 import { dateOf, keyOf, keyTextOf } from './result-rows.js';
-import type { Condition } from '../search/field.js';
-import type { Database, SqlRow, SqlValue } from '../storage/sqlite.js';
-import { permissionCondition, READ_INSTANCES } from '../search/permissions.js';
-import { ofInstance, PROCESS_ID } from '../entities/sources.js';
 
 export interface CommandLogQuery {
   /** Only what concerns this instance. */

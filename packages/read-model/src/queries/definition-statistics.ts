@@ -3,7 +3,7 @@ import type { Access } from '@grevy/protocol';
 import { added, combined, EVERY_ROW, mergedStatistics } from '../merging/combined-rows.js';
 import { hasNoValues, type QueryDefinition, type QueryShards } from './query-definition.js';
 import { pageOf } from './result-rows.js';
-import { ofProcess } from '../entities/sources.js';
+import { ofProcess } from '../entities/shared-fields.js';
 import { key } from '../search/field.js';
 import type { Database } from '../storage/sqlite.js';
 import { ACTIVE, WITH_INCIDENT } from '../storage/states.js';

@@ -1,19 +1,19 @@
 /** For each element, how many instances are active there, have an incident there, or have completed or canceled it. */
 import type { ElementStatistics } from '@grevy/api';
 import { type Access, BPMN_ELEMENT_TYPES } from '@grevy/protocol';
-import { PROCESS_INSTANCES } from '../entities/process-instances/fields.js';
+import { PROCESS_INSTANCE_FIELDS } from '../entities/process-instances/fields.js';
 import { maskedFilter } from '../masking/masked-searches.js';
 import { added, combined } from '../merging/combined-rows.js';
-import { hasNoValues, type QueryDefinition } from './query-definition.js';
-import { isVisible, keyOf } from './result-rows.js';
+import type { Filter } from '../query.js';
 import type { Condition } from '../search/field.js';
-import { NEVER } from '../search/sql-conditions.js';
 import { matchingCondition } from '../search/matching.js';
+import { READ_INSTANCES } from '../search/permissions.js';
+import { NEVER } from '../search/sql-conditions.js';
 import { IS_READ } from '../storage/long-search.js';
 import type { Database } from '../storage/sqlite.js';
-import { ACTIVE, COMPLETED, TERMINATED, WITH_INCIDENT } from '../storage/states.js';
-import type { Filter } from '../query.js';
-import { READ_INSTANCES } from '../search/permissions.js';
+import { ACTIVE, COMPLETED, COUNTED_STATE, TERMINATED, WITH_INCIDENT } from '../storage/states.js';
+import { hasNoValues, type QueryDefinition } from './query-definition.js';
+import { isVisible, keyOf } from './result-rows.js';
 
 interface OfDefinition {
   readonly processDefinitionKey: string;
@@ -88,7 +88,7 @@ function countsOfDefinition(database: Database, of: OfDefinition, access: Access
   const filters = [{ kind: 'field', field: 'processDefinitionKey', comparison } as const, filter];
   const { sql, parameters } = matchingCondition(
     database,
-    PROCESS_INSTANCES,
+    PROCESS_INSTANCE_FIELDS,
     { kind: 'all', filters },
     access,
   );
@@ -109,8 +109,6 @@ function countsOfDefinition(database: Database, of: OfDefinition, access: Access
 }
 
 const BODY = BPMN_ELEMENT_TYPES.indexOf('MULTI_INSTANCE_BODY');
-const COUNTED_STATE = `iif(state = ${ACTIVE} AND incidents > 0, ${WITH_INCIDENT}, state)`;
-
 /** The inner instances of a multi-instance element are counted instead of its body, unless the body has an incident of its own. */
 const IS_STUCK_BODY = `incidents > 0 AND type = ${BODY} AND incident IS NOT NULL`;
 

@@ -2,7 +2,7 @@
 import type { IncidentGroup } from '@grevy/api';
 import { type Access, DEFAULT_TENANT_ID, ERROR_TYPES } from '@grevy/protocol';
 import { causeOf } from '@grevy/protocol/error-messages';
-import { ofProcess } from '../entities/sources.js';
+import { ofProcess } from '../entities/shared-fields.js';
 import { HIDDEN_TEXT } from '../masking/masked-names.js';
 import { combined, EVERY_ROW } from '../merging/combined-rows.js';
 import { maskEachEntry, type QueryDefinition } from './query-definition.js';

@@ -4,7 +4,7 @@ import type { Masking } from '../masking/masking.js';
 import { added, EVERY_ROW, mergedStatistics } from '../merging/combined-rows.js';
 import type { QueryDefinition } from './query-definition.js';
 import { pageOf } from './result-rows.js';
-import { ofInstance, ofProcess } from '../entities/sources.js';
+import { ofInstance, ofProcess } from '../entities/shared-fields.js';
 import { key } from '../search/field.js';
 import type { Database } from '../storage/sqlite.js';
 import type { Page, Row, SortField } from '../query.js';

@@ -1,7 +1,7 @@
 /** How many incidents came up, by hour. */
 import type { IncidentTrendEntry } from '@grevy/api';
 import type { Access } from '@grevy/protocol';
-import { ofProcess } from '../entities/sources.js';
+import { ofProcess } from '../entities/shared-fields.js';
 import { added, combined, compareTexts } from '../merging/combined-rows.js';
 import { HOUR_MS } from '../storage/column-values.js';
 import { hasNoValues, type QueryDefinition } from './query-definition.js';

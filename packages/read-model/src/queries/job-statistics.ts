@@ -1,14 +1,14 @@
 /** How many of the jobs that were created in a time have been completed, and how often they have failed. */
 import type { Access } from '@grevy/protocol';
-import { JOBS } from '../entities/jobs/fields.js';
+import { JOB_FIELDS } from '../entities/jobs/fields.js';
+import { JOB_STATES } from '../entities/jobs/row.js';
 import { MAX_FAILURE_MESSAGE_LENGTH } from '../limits.js';
 import type { Filter } from '../query.js';
 import { matchingCondition } from '../search/matching.js';
+import { READ_INSTANCES } from '../search/permissions.js';
 import type { Database } from '../storage/sqlite.js';
-import { JOB_STATES } from '../storage/states.js';
 import { maskEachEntry, type QueryDefinition } from './query-definition.js';
 import { keyTextOf } from './result-rows.js';
-import { READ_INSTANCES } from '../search/permissions.js';
 
 export type JobGrouping =
   | { readonly by: 'nothing' | 'type' | 'worker' }
@@ -77,7 +77,7 @@ function jobStatistics(
   query: JobStatisticsQuery,
   access: Access,
 ): readonly JobEventCount[] {
-  const { sql, parameters } = matchingCondition(database, JOBS, filterOf(query), access);
+  const { sql, parameters } = matchingCondition(database, JOB_FIELDS, filterOf(query), access);
   const {
     group = "''",
     code = "''",

@@ -1,7 +1,7 @@
 /** Job types with the jobs that wait for a worker or are with one. */
 import type { JobTypeStatus } from '@grevy/api';
 import type { Access } from '@grevy/protocol';
-import { ofInstance, ofProcess } from '../entities/sources.js';
+import { ofInstance, ofProcess } from '../entities/shared-fields.js';
 import { combined, compareTexts } from '../merging/combined-rows.js';
 import { typeWithinTenant } from '../entities/jobs/job-activations.js';
 import { hasNoValues, type QueryDefinition } from './query-definition.js';

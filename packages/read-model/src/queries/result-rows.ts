@@ -1,11 +1,11 @@
 /** What answers have in common. */
 import { isOnCalendar } from '@grevy/api';
 import { type Access, type Key, keyFromText, keyToText } from '@grevy/protocol';
-import { PROCESS_DEFINITIONS } from '../entities/process-definitions/fields.js';
-import { PROCESS_INSTANCES } from '../entities/process-instances/fields.js';
+import { PROCESS_DEFINITION_FIELDS } from '../entities/process-definitions/fields.js';
+import { PROCESS_INSTANCE_FIELDS } from '../entities/process-instances/fields.js';
 import { HOUR_MS } from '../storage/column-values.js';
 import { QueryError, type Page, type Row, type SortField } from '../query.js';
-import type { Entity } from '../search/searchable.js';
+import type { Searchable } from '../search/searchable.js';
 import { dateText } from '../search/field.js';
 import { matchingCondition } from '../search/matching.js';
 import { manyRows } from '../storage/many-rows.js';
@@ -39,7 +39,7 @@ export function hoursOf(from: string, to: string): readonly [number, number] {
 
 /** Whether there is such a process instance, and the caller may see it. */
 export function isVisible(database: Database, processInstanceKey: string, access: Access): boolean {
-  return exists(database, PROCESS_INSTANCES, processInstanceKey, access);
+  return exists(database, PROCESS_INSTANCE_FIELDS, processInstanceKey, access);
 }
 
 export function isDefinitionVisible(
@@ -47,11 +47,11 @@ export function isDefinitionVisible(
   processDefinitionKey: string,
   access: Access,
 ): boolean {
-  return exists(database, PROCESS_DEFINITIONS, processDefinitionKey, access);
+  return exists(database, PROCESS_DEFINITION_FIELDS, processDefinitionKey, access);
 }
 
 /** Whether a row has this key, and the caller may see it. */
-export function exists(database: Database, entity: Entity, key: string, access: Access): boolean {
+export function exists(database: Database, entity: Searchable, key: string, access: Access): boolean {
   const all = matchingCondition(database, entity, { kind: 'all', filters: [] }, access);
   return (
     database

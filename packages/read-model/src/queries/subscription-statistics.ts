@@ -1,6 +1,6 @@
 /** How many message subscriptions are open in each process definition, and in how many of its instances. */
 import type { Access } from '@grevy/protocol';
-import { MESSAGE_SUBSCRIPTIONS } from '../entities/message-subscriptions/fields.js';
+import { MESSAGE_SUBSCRIPTION_FIELDS } from '../entities/message-subscriptions/fields.js';
 import { maskedFilter } from '../masking/masked-searches.js';
 import { added, combined, compareTexts } from '../merging/combined-rows.js';
 import type { Filter } from '../query.js';
@@ -48,7 +48,7 @@ function subscriptionStatistics(
   { filter }: SubscriptionStatisticsQuery,
   access: Access,
 ): readonly SubscriptionStatistics[] {
-  const { sql, parameters } = matchingCondition(database, MESSAGE_SUBSCRIPTIONS, filter, access);
+  const { sql, parameters } = matchingCondition(database, MESSAGE_SUBSCRIPTION_FIELDS, filter, access);
   return database
     .prepare(
       `SELECT counted.*, processId, tenantId FROM (

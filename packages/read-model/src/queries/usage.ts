@@ -1,12 +1,12 @@
 /** How many process instances were started, decisions evaluated and people assigned to user tasks in a period. */
 import { type Access, hasAccessToTenant, isPermitted } from '@grevy/protocol';
+import { Usage } from '../entities/usage/row.js';
 import { added, combined, compareTexts } from '../merging/combined-rows.js';
-import { Usage } from '../storage/states.js';
+import { HOUR_MS } from '../storage/column-values.js';
+import { LATEST_PURGE_ID } from '../storage/shared-rows.js';
+import type { Database } from '../storage/sqlite.js';
 import { hasNoValues, type QueryDefinition } from './query-definition.js';
 import { epochMsOf } from './result-rows.js';
-import { LATEST_PURGE_ID } from '../projection/purge.js';
-import { HOUR_MS } from '../storage/column-values.js';
-import type { Database } from '../storage/sqlite.js';
 
 export interface UsageQuery {
   /** ISO 8601. The period includes `from` and excludes `to`. */

@@ -7,15 +7,16 @@ import {
   JOB_KINDS,
   JOB_LISTENER_EVENT_TYPES,
 } from '@grevy/protocol';
+import { JobPhase } from '../entities/jobs/row.js';
 import { JoinModels } from '../entities/sequence-flows/join-models.js';
 import { waitingTokens } from '../entities/sequence-flows/joins.js';
+import { USER_TASK_STATES } from '../entities/user-tasks/row.js';
+import { READ_INSTANCES } from '../search/permissions.js';
 import type { Database, SqlRow } from '../storage/sqlite.js';
-import { JobPhase, USER_TASK_STATES } from '../storage/states.js';
 import { calledIncident, failedInstanceOf } from './called-incident.js';
 import { askOwnerOfInstance, type QueryDefinition } from './query-definition.js';
 import { dateOf, isVisible, keyOf, keyTextOf } from './result-rows.js';
 import { userTaskReason } from './user-task-reason.js';
-import { READ_INSTANCES } from '../search/permissions.js';
 
 export interface WaitingReasonsQuery {
   readonly processInstanceKey: string;

@@ -1,10 +1,12 @@
 /** One process instance as its history tells it: what it went through, and what reached it from outside. */
-import { BPMN_ELEMENT_TYPES, counterOfKey, JOB_KINDS, NO_KEY, type Key } from '@grevy/protocol';
-import { COMPLETED, JOB_STATES, TERMINATED, USER_TASK_STATES } from '../storage/states.js';
+import { BPMN_ELEMENT_TYPES, counterOfKey, JOB_KINDS, type Key, NO_KEY } from '@grevy/protocol';
+import { JOB_STATES } from '../entities/jobs/row.js';
+import { USER_TASK_STATES } from '../entities/user-tasks/row.js';
 import type { Database, SqlRow } from '../storage/sqlite.js';
+import { COMPLETED, TERMINATED } from '../storage/states.js';
 import type { AwaitedEvent } from './awaited-events.js';
-import { VariableWrites } from './variable-writes.js';
 import { Order, type RecordList } from './record-list.js';
+import { VariableWrites } from './variable-writes.js';
 
 const SECOND_MS = 1_000;
 

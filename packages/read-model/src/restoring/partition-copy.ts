@@ -1,11 +1,11 @@
 /** Reduces a copy of a single broker's read model to one partition, as a replica keeps it. */
 import { rmSync } from 'node:fs';
 import { keepOnlyOwnShare } from '../entities/batch-operations/projection.js';
+import { TABLE_RULES } from '../entities/table-rules.js';
 import { copyInto } from '../storage/copy.js';
 import { withDatabase } from '../storage/open-database.js';
-import { recount } from './recount.js';
-import { TABLE_RULES } from '../storage/table-rules.js';
 import { inTransaction } from '../storage/transaction.js';
+import { recount } from './recount.js';
 
 /** Nobody else may have the file open. @param target must not exist; it takes only the space that the partition needs */
 export function copyPartition(file: string, partitionId: number, target: string): void {

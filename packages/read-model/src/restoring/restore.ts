@@ -1,13 +1,10 @@
 /** Brings the read model of a partition over a gap in its records. */
 import type { AnyRecord } from '@grevy/protocol';
+import { ALL_ENTITIES } from '../entities/entities.js';
 import { MAX_UNWRITTEN_ROWS } from '../limits.js';
-import { replaceGlobalListeners } from '../entities/global-task-listeners/projection.js';
 import { deleteHistory } from '../projection/history-deletion.js';
 import type { Projection } from '../projection/projection.js';
-import { restoreBatchOperations } from '../entities/batch-operations/restoring.js';
-import { restoreClusterVariables } from '../entities/cluster-variables/restoring.js';
-import { restoreDefinitions } from './restore-definitions.js';
-import { restoreRunning } from './restore-running.js';
+import { Restoration } from './restoration.js';
 import type { RunningState } from './running-state.js';
 
 export interface Past {
@@ -23,8 +20,8 @@ export async function restore(
 ): Promise<void> {
   // The gap may have had a purge.
   if (running.purge !== undefined) projection.purge(running.purge);
-  // The records refer to them.
-  restoreDefinitions(projection, running, nowMs);
+  const restoration = new Restoration(projection, running, nowMs);
+  restoreEntities(restoration, { areDeployed: true });
   let isBegun = false;
   for await (const batch of records) {
     for (const record of batch) {
@@ -38,15 +35,7 @@ export async function restore(
   }
   const next = { position: running.position + 1, timestamp: nowMs };
   if (!isBegun) projection.beginRestoring(next, running.purge?.commandPosition);
-  restoreRunning(projection, running, nowMs);
-  restoreClusterVariables(projection, running, nowMs);
-  replaceGlobalListeners(
-    projection.tables,
-    projection.partitionId,
-    ['API', 'CONFIGURATION'],
-    running.globalListeners,
-  );
-  restoreBatchOperations(projection, running, nowMs);
+  restoreEntities(restoration, { areDeployed: false });
   // Instances that have ended in the gap are in the file then, and can be deleted.
   projection.write();
   for (const deletion of running.historyDeletions) {
@@ -55,6 +44,13 @@ export async function restore(
   }
   projection.endRestoring(running.position);
   projection.write();
+}
+
+function restoreEntities(restoration: Restoration, { areDeployed }: { readonly areDeployed: boolean }): void {
+  for (const { restoring } of ALL_ENTITIES) {
+    const { fromState, isDeployed = false } = restoring;
+    if (isDeployed === areDeployed && typeof fromState === 'function') fromState(restoration);
+  }
 }
 
 function isPurged({ position, sourceRecordPosition }: AnyRecord, { purge }: RunningState): boolean {

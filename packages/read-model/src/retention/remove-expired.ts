@@ -1,10 +1,10 @@
 /** Removes what has been finished for long enough, in steps that are short enough for records to be written between them. */
 import { makeKey, MAX_KEY_COUNTER } from '@grevy/protocol';
+import { TABLE_RULES } from '../entities/table-rules.js';
 import { INSTANCES_PER_CLEANUP, ROWS_PER_CLEANUP } from '../limits.js';
 import type { Projection } from '../projection/projection.js';
 import { primaryKeyOf } from '../storage/primary-key.js';
 import type { Database } from '../storage/sqlite.js';
-import { TABLE_RULES } from '../storage/table-rules.js';
 import { removeInstance } from './remove-instances.js';
 
 /** Milliseconds after the end; null for ever. */

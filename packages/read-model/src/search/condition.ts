@@ -13,7 +13,7 @@ import {
   isListedOwner,
   taskHasCurrentVariable,
 } from './current-variables.js';
-import type { Condition, Entity, RelatedField } from './searchable.js';
+import type { Condition, Searchable, RelatedField } from './searchable.js';
 import { text, valueOf, type Field, type Reference, type Source } from './field.js';
 import { globOf, like } from './pattern.js';
 import { ALWAYS, isAmong, join, NEVER, not, TRIED } from './sql-conditions.js';
@@ -28,7 +28,7 @@ const MAX_LISTED = 50;
  */
 export function conditionOf(
   database: Database,
-  entity: Entity,
+  entity: Searchable,
   filter: Filter,
   areLookedUp: boolean,
 ): Condition {
@@ -56,7 +56,7 @@ export function triesRows({ sql }: Condition): boolean {
 
 function allOf(
   database: Database,
-  entity: Entity,
+  entity: Searchable,
   filters: readonly Filter[],
   areLookedUp: boolean,
 ): Condition {
@@ -95,7 +95,7 @@ interface RelatedComparison {
  */
 function relatedConditions(
   database: Database,
-  entity: Entity,
+  entity: Searchable,
   group: readonly RelatedComparison[],
   areLookedUp: boolean,
 ): readonly Condition[] {
@@ -126,7 +126,12 @@ function excludedBy({ operator, value }: Comparison): Comparison | undefined {
     : undefined;
 }
 
-function fieldCondition(database: Database, entity: Entity, name: string, comparison: Comparison): Condition {
+function fieldCondition(
+  database: Database,
+  entity: Searchable,
+  name: string,
+  comparison: Comparison,
+): Condition {
   const special = entity.special?.[name];
   if (special !== undefined) {
     if (comparison.operator !== '$eq') throw new QueryError(`The filter '${name}' takes one value only.`);
@@ -356,7 +361,7 @@ function compareConstant(constant: Json, comparison: Comparison): Condition {
 /** Few rows are running or have an incident, so those are looked up first, as few of others are; else each candidate is tried. */
 function relatedCondition(
   database: Database,
-  entity: Entity,
+  entity: Searchable,
   to: RelatedField,
   conditions: readonly Condition[],
   areLookedUp: boolean,
@@ -408,7 +413,7 @@ export function variablesLike(database: Database, filter: VariableFilter): Condi
 /** Those who have the variables are looked up first if they are few; else each candidate is tried. */
 function variableCondition(
   database: Database,
-  entity: Entity,
+  entity: Searchable,
   filter: VariableFilter,
   areLookedUp: boolean,
 ): Condition {
@@ -449,7 +454,7 @@ function variableCondition(
 /** As for a variable, the instances that have the value are looked up first if they are few. */
 function businessValueCondition(
   database: Database,
-  { table }: Entity,
+  { table }: Searchable,
   filter: ValueFilter,
   areLookedUp: boolean,
 ): Condition {

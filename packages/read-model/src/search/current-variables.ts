@@ -2,9 +2,10 @@
  * The variables that a filter for process instances goes by: those that an instance has now, or had at its end (ADR 189). The
  * table `variables` also keeps the local variables of elements that have ended, and these often are outdated copies.
  */
+import { COMMAND_RESULTS } from '../entities/commands/row.js';
 import { IS_READ, isReadFrom } from '../storage/long-search.js';
-import { ACTIVE, COMMAND_RESULTS, TERMINATED } from '../storage/states.js';
 import type { Database } from '../storage/sqlite.js';
+import { ACTIVE, TERMINATED } from '../storage/states.js';
 import type { Condition } from './field.js';
 import { NEVER, TRIED } from './sql-conditions.js';
 

@@ -9,7 +9,7 @@ import { ALWAYS, join } from './sql-conditions.js';
 import { INDEXED_VALUE, isInIndexOfValues } from './variable-value.js';
 import { hasCurrentVariable } from './current-variables.js';
 import { behind, type Criterion } from './cursor.js';
-import type { Condition, Entity } from './searchable.js';
+import type { Condition, Searchable } from './searchable.js';
 import type { KeyPage } from './keys.js';
 import { matchingCondition } from './matching.js';
 
@@ -23,7 +23,7 @@ export interface FrequentVariable {
 /** Undefined if the filter asks for none, or for one that few have. */
 export function frequentVariable(
   database: Database,
-  entity: Entity,
+  entity: Searchable,
   filter: Filter,
   access: Access,
 ): FrequentVariable | undefined {

@@ -6,19 +6,19 @@ import { manyRows } from '../storage/many-rows.js';
 import type { Database, SqlRow, SqlValue } from '../storage/sqlite.js';
 import { ALWAYS, join } from './sql-conditions.js';
 import { behind, type Criterion } from './cursor.js';
-import type { Condition, Entity } from './searchable.js';
+import type { Condition, Searchable } from './searchable.js';
 import { valueOf } from './field.js';
 import type { KeyPage } from './keys.js';
 import { compareValues } from './value-order.js';
 
 /** Whether the list can be put together so; few rows are sorted sooner. */
-export function isGrouped({ groupedBy }: Entity, [first]: readonly Criterion[]): boolean {
+export function isGrouped({ groupedBy }: Searchable, [first]: readonly Criterion[]): boolean {
   return first?.of !== undefined && groupedBy?.includes(first.of.column) === true;
 }
 
 export function keysByGroups(
   database: Database,
-  { table }: Entity,
+  { table }: Searchable,
   matching: Condition,
   [first, ...others]: readonly Criterion[],
   { start, from = 0, limit }: KeyPage,

@@ -3,7 +3,7 @@ import { manyRows } from '../storage/many-rows.js';
 import type { Database, SqlRow, SqlValue } from '../storage/sqlite.js';
 import { ALWAYS, join } from './sql-conditions.js';
 import { behind, type Criterion } from './cursor.js';
-import type { Condition, Entity } from './searchable.js';
+import type { Condition, Searchable } from './searchable.js';
 
 export interface KeyPage {
   /** Values of the row before the page; undefined to begin with the first one. */
@@ -17,7 +17,7 @@ export interface KeyPage {
 
 export function keysOf(
   database: Database,
-  { table }: Entity,
+  { table }: Searchable,
   matching: Condition,
   order: readonly Criterion[],
   { start, from = 0, limit, isSorted = false }: KeyPage,
@@ -36,7 +36,7 @@ export function keysOf(
 /** For an order whose index lacks the rows without a value: those with one and those without are read as two lists. */
 export function keysByPartialIndex(
   database: Database,
-  entity: Entity,
+  entity: Searchable,
   matching: Condition,
   order: readonly Criterion[],
   { start, from = 0, limit }: KeyPage,

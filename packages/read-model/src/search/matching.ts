@@ -6,14 +6,14 @@ import type { Database } from '../storage/sqlite.js';
 import { conditionOf } from './condition.js';
 import { withProcessWords } from './process-words.js';
 import { ALWAYS, join } from './sql-conditions.js';
-import type { Condition, Entity } from './searchable.js';
+import type { Condition, Searchable } from './searchable.js';
 import { allTenantsCondition, tenantCondition } from './tenants.js';
 import { permissionCondition } from './permissions.js';
 
 /** @param areLookedUp whether it begins with what the rows have to do with, as `conditionOf` explains */
 export function matchingCondition(
   database: Database,
-  entity: Entity,
+  entity: Searchable,
   filter: Filter,
   access: Access,
   areLookedUp = false,

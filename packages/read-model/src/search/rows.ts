@@ -4,7 +4,7 @@
  */
 import type { Json, Page, Row } from '../query.js';
 import type { Database, SqlValue } from '../storage/sqlite.js';
-import type { Entity } from './searchable.js';
+import type { Searchable } from './searchable.js';
 import { valueOf, type Field } from './field.js';
 
 type Fields = Readonly<Record<string, Field>>;
@@ -14,14 +14,14 @@ export interface FoundPage extends Omit<Page, 'items'> {
   readonly rows: string;
 }
 
-export function decodePage(entity: Entity, { rows, ...page }: FoundPage): Page {
+export function decodePage(entity: Searchable, { rows, ...page }: FoundPage): Page {
   return { items: rowsIn(rows, entity, entity.fields), ...page };
 }
 
 /** @param keys of the table; the rows have their order */
 export function textOfRows(
   database: Database,
-  { table }: Entity,
+  { table }: Searchable,
   fields: Fields,
   keys: readonly SqlValue[],
 ): string {
@@ -35,7 +35,7 @@ export function textOfRows(
   return String(found?.['found']);
 }
 
-export function rowsIn(text: string, { constants }: Entity, fields: Fields): readonly Row[] {
+export function rowsIn(text: string, { constants }: Searchable, fields: Fields): readonly Row[] {
   const entries = Object.entries(fields);
   return (JSON.parse(text) as readonly SqlValue[][]).map((values) => {
     const row: Record<string, Json> = { ...constants };

@@ -6,7 +6,7 @@ import { soonerOf, withinRows } from '../storage/long-search.js';
 import type { Database, SqlRow } from '../storage/sqlite.js';
 import { triesRows } from './condition.js';
 import { cursorText, cursorValues, type Criterion } from './cursor.js';
-import type { Entity } from './searchable.js';
+import type { Searchable } from './searchable.js';
 import { frequentVariable, keysByVariable } from './frequent-variable.js';
 import { isGrouped, keysByGroups } from './grouped-order.js';
 import { keysByPartialIndex, keysOf } from './keys.js';
@@ -21,7 +21,7 @@ import { cappedTotal, totalOf, type Total } from './total.js';
  * @throws {QueryError}
  * @throws {LongSearch} for one that takes long and must not (`readingAtMost`)
  */
-export function search(database: Database, entity: Entity, query: Query, access: Access): FoundPage {
+export function search(database: Database, entity: Searchable, query: Query, access: Access): FoundPage {
   const { page } = query;
   refuseLimit(page.limit);
   const sole = soleValue(database, entity, query.filter, access);
@@ -69,7 +69,7 @@ export function search(database: Database, entity: Entity, query: Query, access:
 }
 
 /** Few rows are sorted sooner than they are found in the order of an index. */
-function readerOf(entity: Entity, order: readonly Criterion[], counted: () => Total): typeof keysOf {
+function readerOf(entity: Searchable, order: readonly Criterion[], counted: () => Total): typeof keysOf {
   if (isGrouped(entity, order) && counted().totalItems >= MIN_GROUPED_ROWS) return keysByGroups;
   return order[0]?.isIndexedWherePresent === true && counted().totalItems >= MAX_QUICKLY_READ_ROWS
     ? keysByPartialIndex
@@ -85,7 +85,7 @@ function soonest(
 }
 
 /** The whole row with this key of the API. */
-export function find(database: Database, entity: Entity, key: string, access: Access): Row | undefined {
+export function find(database: Database, entity: Searchable, key: string, access: Access): Row | undefined {
   const comparison = { operator: '$eq', value: key } as const;
   const filter = { kind: 'field', field: entity.keyField, comparison } as const;
   const { sql, parameters } = matchingCondition(database, entity, filter, access);
@@ -95,7 +95,11 @@ export function find(database: Database, entity: Entity, key: string, access: Ac
   return rowsIn(textOfRows(database, entity, fields, [found['key'] ?? null]), entity, fields)[0];
 }
 
-function orderOf(entity: Entity, { sort }: Pick<Query, 'sort'>, isBackwards: boolean): readonly Criterion[] {
+function orderOf(
+  entity: Searchable,
+  { sort }: Pick<Query, 'sort'>,
+  isBackwards: boolean,
+): readonly Criterion[] {
   const criteria = sort.flatMap(({ field: name, order }): Criterion[] => {
     const field = entity.fields[name] ?? entity.hidden?.[name];
     if (field === undefined) {
@@ -121,7 +125,10 @@ function orderOf(entity: Entity, { sort }: Pick<Query, 'sort'>, isBackwards: boo
 }
 
 /** What rows with the same value have in common, if it is known to lead to them. */
-function groupsOf({ groupedBy }: Entity, { source, names }: Field): Pick<Criterion, 'of' | 'isEnumeration'> {
+function groupsOf(
+  { groupedBy }: Searchable,
+  { source, names }: Field,
+): Pick<Criterion, 'of' | 'isEnumeration'> {
   if (typeof source !== 'string') return { of: source };
   if (names === undefined || groupedBy?.includes(source) !== true) return {};
   const table = `(SELECT value AS id FROM json_each('${JSON.stringify(Object.keys(names).map(Number))}'))`;

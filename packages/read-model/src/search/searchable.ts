@@ -1,6 +1,5 @@
 /** What can be searched: a table with the fields of its rows, of its filters and of its sorting. */
 import type { GrantedPermissions, Permission } from '@grevy/protocol';
-import type { EntityMasking } from '../masking/entity-masking.js';
 import type { Comparison, Filter, Json } from '../query.js';
 import type { Database } from '../storage/sqlite.js';
 import type { Condition, Field, Source } from './field.js';
@@ -16,7 +15,7 @@ export interface RowPermission {
   readonly otherwise?: (permissions: GrantedPermissions, database: Database) => Condition;
 }
 
-export interface Entity {
+export interface Searchable {
   readonly table: string;
   /** Where the tenant of a row stands; undefined if rows belong to none. */
   readonly tenantId: Source | undefined;
@@ -31,7 +30,6 @@ export interface Entity {
   readonly keyField: string;
   /** Whether every partition has all rows, as of definitions. A search then asks one shard and merges nothing. */
   readonly isReplicated: boolean;
-  readonly masking: EntityMasking;
   /** Whether a search counts all that it finds before it answers, however many there are. */
   readonly hasExactTotal?: true;
   /** Shown with every row. */

@@ -11,7 +11,7 @@ import type { Database } from '../storage/sqlite.js';
 import { indexedVariables, labelsWithValue, variablesWithValue } from './business-value.js';
 import { triedValue } from './condition.js';
 import { currentOwners } from './current-variables.js';
-import type { Condition, Entity } from './searchable.js';
+import type { Condition, Searchable } from './searchable.js';
 import { matchingCondition } from './matching.js';
 import { withProcessWords } from './process-words.js';
 import { join, NEVER } from './sql-conditions.js';
@@ -27,7 +27,7 @@ export interface SoleValue {
 /** Undefined for any other search. */
 export function soleValue(
   database: Database,
-  entity: Entity,
+  entity: Searchable,
   filter: Filter,
   access: Access,
 ): SoleValue | undefined {
@@ -68,7 +68,7 @@ function ownersOfValue(database: Database, filter: ValueFilter): readonly Condit
 
 function listed(
   database: Database,
-  entity: Entity,
+  entity: Searchable,
   access: Access,
   owners: readonly Condition[],
   tried: () => Condition,

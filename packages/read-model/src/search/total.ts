@@ -1,16 +1,15 @@
 /** How many rows a search finds: by counters where they know it, else by counting up to a limit. */
 import type { Access } from '@grevy/protocol';
 import { MAX_COUNTED_ROWS, MAX_ROWS_COUNTED_BY_VARIABLE } from '../limits.js';
-import { WITHOUT_VALUES } from '../masking/entity-masking.js';
 import type { Filter, Page, Query } from '../query.js';
 import { IS_PASSED, IS_READ, soonerOf, withinRows } from '../storage/long-search.js';
 import type { Database } from '../storage/sqlite.js';
-import { isInIndexOfValues } from './variable-value.js';
 import { currentOwners } from './current-variables.js';
-import type { Condition, Entity } from './searchable.js';
 import type { Field } from './field.js';
 import { frequentVariable, type FrequentVariable } from './frequent-variable.js';
 import { matchingCondition } from './matching.js';
+import type { Condition, Searchable } from './searchable.js';
+import { isInIndexOfValues } from './variable-value.js';
 
 export type Total = Pick<Page, 'totalItems' | 'hasMoreTotalItems'>;
 
@@ -20,7 +19,7 @@ export type Total = Pick<Page, 'totalItems' | 'hasMoreTotalItems'>;
  */
 export function totalOf(
   database: Database,
-  entity: Entity,
+  entity: Searchable,
   { filter, maxTotal = MAX_COUNTED_ROWS }: Query,
   access: Access,
   matching: Condition,
@@ -66,7 +65,7 @@ export function cappedTotal({ maxTotal = MAX_COUNTED_ROWS }: Query, atLeast: num
 }
 
 /** How many rows the filter lets through, however long that takes. */
-export function countAll(database: Database, entity: Entity, filter: Filter, access: Access): number {
+export function countAll(database: Database, entity: Searchable, filter: Filter, access: Access): number {
   const frequent = frequentVariable(database, entity, filter, access);
   const owners = frequent === undefined ? undefined : ownersOf(frequent);
   if (owners !== undefined) return countOf(database, owners);
@@ -107,21 +106,20 @@ function rowsByVariable({ variable, others }: FrequentVariable): Condition {
 /** The sum of the counters, if they know all that the filter asks for. */
 function countedTotal(
   database: Database,
-  { counters, permission }: Entity,
+  { counters, permission }: Searchable,
   filter: Filter,
   access: Access,
 ): number | undefined {
   if (counters === undefined || !usesOnly(filter, counters.fields)) return undefined;
   // The counters lead to a tenant and a process by another way than the rows do.
   const tenantId = counters.fields['tenantId']?.source;
-  const counts: Entity = {
+  const counts: Searchable = {
     ...counters,
     tenantId,
     permission: { ...permission, resourceId: counters.fields['processDefinitionId']?.source },
     keyField: '',
     constants: {},
     isReplicated: false,
-    masking: WITHOUT_VALUES,
   };
   const { sql, parameters } = matchingCondition(database, counts, filter, access);
   const sum = database.prepare(`SELECT sum(n) AS n FROM ${counters.table} WHERE ${sql}`).get(...parameters);

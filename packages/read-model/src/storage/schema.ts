@@ -267,8 +267,8 @@ CREATE INDEX commandsByTenant ON commands (tenantId, sentMs);
 
 /**
  * Indexes that answer without the rows: what happens in the elements of many instances, and which instances have a variable.
- * What has ended in the last hours, in one row for each process (`projection/finished-counts.ts`). And by how much instances
- * began before others with lower keys (`projection/start-order.ts`).
+ * What has ended in the last hours, in one row for each process (`finished-counts.ts`). And by how much instances
+ * began before others with lower keys (`start-order.ts`).
  */
 const VERSION_7 = `
 DROP INDEX elementInstancesByScope;

@@ -4,18 +4,18 @@ import {
   AUDITED_OPERATIONS,
   type AuditedEntity,
   type AuditedOperation,
-  keyToText,
   type BatchOperationCreationValue,
   type BatchOperationType,
   type Key,
+  keyToText,
   type RecordOf,
 } from '@grevy/protocol';
 import { MAX_CACHED_BATCH_OPERATIONS } from '../../limits.js';
-import { senderOf } from '../variables/authors.js';
-import { tenantOfInstance } from '../commands/command-place.js';
 import type { Tables } from '../../projection/tables.js';
-import { AuditResult } from '../../storage/states.js';
-import { withinInstance, type Subject } from './subjects.js';
+import { tenantOfInstance } from '../commands/command-place.js';
+import { senderOf } from '../variables/authors.js';
+import { AuditResult } from './row.js';
+import { type Subject, withinInstance } from './subjects.js';
 
 type Operation = Pick<
   BatchOperationCreationValue,

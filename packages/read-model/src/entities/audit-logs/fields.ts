@@ -1,4 +1,4 @@
-/** Entries of the audit log, as they can be searched. */
+/** The searchable fields of the entries of the audit log. */
 import {
   AUDITED_ENTITIES,
   AUDITED_IDENTITIES,
@@ -6,31 +6,31 @@ import {
   type AuditedEntity,
   type GrantedPermissions,
   JOB_KINDS,
-  keyToText,
   type Key,
+  keyToText,
   type Permission,
   permittedIds,
 } from '@grevy/protocol';
-import { storedEntityKey } from './identity-subjects.js';
-import { maskByInstance } from '../../masking/entity-masking.js';
 import { within } from '../../search/condition.js';
 import {
   type Condition,
   date,
   enumeration,
+  type Field,
   key,
   referOptionally,
-  text,
-  type Field,
   type Source,
+  text,
 } from '../../search/field.js';
 import { READ_INSTANCES } from '../../search/permissions.js';
+import { searchableOf } from '../../search/searchable-of.js';
 import { ALWAYS, isAmong, join, NEVER } from '../../search/sql-conditions.js';
 import type { Database } from '../../storage/sqlite.js';
-import { ACTOR_KINDS, AuditResult } from '../../storage/states.js';
-import { entityOf } from '../entity-of.js';
-import { ofDefinition, PROCESS_ID, ROOT_OF_INSTANCE } from '../sources.js';
+import { ACTOR_KINDS } from '../../storage/states.js';
+import { ofDefinition, PROCESS_ID, ROOT_OF_INSTANCE } from '../shared-fields.js';
 import { namesCaller } from '../user-tasks/fields.js';
+import { storedEntityKey } from './identity-subjects.js';
+import { AuditResult } from './row.js';
 
 const ACTOR_TYPE = `CASE WHEN name = '' THEN 'ANONYMOUS' WHEN kind = ${ACTOR_KINDS.indexOf('USER')} THEN 'USER' ELSE 'CLIENT' END`;
 
@@ -57,7 +57,7 @@ const AGENT_ELEMENT_ID = `(CASE WHEN ${isAbout('JOB')} AND operationType = ${AUD
   SELECT e.elementId FROM jobs j JOIN elements e ON e.id = j.element
   WHERE j.key = auditLog.entityKey AND j.instance = auditLog.instance AND j.kind = ${JOB_KINDS.indexOf('AD_HOC_SUB_PROCESS')}) END)`;
 
-export const AUDIT_LOGS = entityOf('audit-logs', {
+export const AUDIT_LOG_FIELDS = searchableOf('audit-logs', {
   table: 'auditLog',
   tenantId: 'tenantId',
   only: 'result IS NOT NULL',
@@ -65,11 +65,6 @@ export const AUDIT_LOGS = entityOf('audit-logs', {
   keyField: 'auditLogKey',
   isReplicated: false,
   hasExactTotal: true,
-  masking: {
-    maskRows: maskByInstance,
-    searchedTexts: ['entityDescription', 'relatedEntityKey'],
-    unsortable: [],
-  },
   fields: {
     auditLogKey: { ...key('key'), isRequired: true },
     timestamp: { ...date('timestampMs'), isRequired: true },

@@ -7,7 +7,7 @@ import {
   keyToText,
 } from '@grevy/protocol';
 import { keyOrNull } from '../../projection/tables.js';
-import type { AuditRow } from '../../storage/rows.js';
+import type { AuditRow } from './row.js';
 
 /** The data concerns all tenants, so its entries are for those who have access to the default one. */
 export function subjectOfIdentity(identity: IdentityValue): Partial<AuditRow> {

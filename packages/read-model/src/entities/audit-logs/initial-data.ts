@@ -2,13 +2,13 @@
 import {
   AUDITED_ENTITIES,
   AUDITED_OPERATIONS,
-  recordOfEntity,
   type IdentitySetupValue,
+  recordOfEntity,
 } from '@grevy/protocol';
-import { senderOf } from '../variables/authors.js';
 import type { Tables } from '../../projection/tables.js';
-import { AuditResult } from '../../storage/states.js';
+import { senderOf } from '../variables/authors.js';
 import { subjectOfIdentity } from './identity-subjects.js';
+import { AuditResult } from './row.js';
 import type { Subject } from './subjects.js';
 
 /** The actor of these entries. */

@@ -5,7 +5,7 @@
 import { omittedEntriesDescription } from '@grevy/protocol';
 import { NOT_FOUND_ENTRIES_PER_ACTOR, NOT_FOUND_PERIOD_MS } from '../../limits.js';
 import type { Tables } from '../../projection/tables.js';
-import type { AuditRow } from '../../storage/rows.js';
+import type { AuditRow } from './row.js';
 
 interface Tally {
   count: number;

@@ -3,27 +3,27 @@
  * entry its result; those of a user task may follow from the jobs of its listeners. The key of an entry is made of the position of its record.
  */
 import {
+  type AnyRecord,
   AUDITED_ENTITIES,
   AUDITED_OPERATIONS,
   type AuditedOperation,
   formatAuditDescription,
-  tenantForAudit,
   makeKey,
   MAX_KEY_COUNTER,
-  type AnyRecord,
+  tenantForAudit,
   type ValueType,
 } from '@grevy/protocol';
-import { senderOf } from '../variables/authors.js';
-import { namesForeignTenant } from '../commands/command-place.js';
+import type { ProjectionStart, Projector } from '../../projection/projector.js';
 import type { Tables } from '../../projection/tables.js';
-import type { AuditRow } from '../../storage/rows.js';
-import { AuditResult } from '../../storage/states.js';
+import { namesForeignTenant } from '../commands/command-place.js';
+import { senderOf } from '../variables/authors.js';
 import { AUDIT_RULES, type AuditRule } from './audited-commands.js';
 import { AuditedBatchItems } from './batch-items.js';
 import { subjectOfInitialEntry } from './initial-data.js';
 import { NotFoundLimit } from './not-found-limit.js';
 import { subjectOfReport } from './reported-subjects.js';
-import { subjectOfCommand, subjectOfOutcome, subjectOfPart, type Subject } from './subjects.js';
+import { AuditResult, type AuditRow } from './row.js';
+import { type Subject, subjectOfCommand, subjectOfOutcome, subjectOfPart } from './subjects.js';
 
 /** The entry of a command that has no result yet. */
 interface OpenEntry {
@@ -46,6 +46,11 @@ const CONTINUES_TASK_CHANGE: ReadonlySet<string> = new Set([
   'MIGRATED',
   'CORRECTED',
 ]);
+
+export function projectAuditLog(tables: Tables, { partitionId }: ProjectionStart): Projector<never> {
+  const auditLog = new AuditLog(tables, partitionId);
+  return { everyRecord: (record) => auditLog.apply(record) };
+}
 
 export class AuditLog {
   /** By the position of their commands. */

@@ -6,11 +6,11 @@ import {
   parseAuditDescription,
   type RecordOf,
 } from '@grevy/protocol';
-import { senderOf } from '../variables/authors.js';
-import { instanceOfKey, tenantOfInstance } from '../commands/command-place.js';
 import type { Tables } from '../../projection/tables.js';
-import { AuditResult } from '../../storage/states.js';
+import { instanceOfKey, tenantOfInstance } from '../commands/command-place.js';
+import { senderOf } from '../variables/authors.js';
 import { storedEntityKey } from './identity-subjects.js';
+import { AuditResult } from './row.js';
 import { type Subject, withinInstance } from './subjects.js';
 
 type Report = RecordOf<'AUDIT_ENTRY'>;

@@ -1,18 +1,17 @@
 /** What an entry of the audit log is about: the columns that searches find it by. */
 import {
+  type AnyRecord,
   AUDITED_ENTITIES,
   AUDITED_OPERATIONS,
-  type AnyRecord,
   type AuditedKind,
   DEFAULT_TENANT_ID,
   formatAuditDescription,
   type Key,
 } from '@grevy/protocol';
-import { placeOf, tenantOfSender } from '../commands/command-place.js';
 import { keyOrNull, type Tables } from '../../projection/tables.js';
-import type { AuditRow } from '../../storage/rows.js';
-import { AuditResult } from '../../storage/states.js';
+import { placeOf, tenantOfSender } from '../commands/command-place.js';
 import { storedEntityKey, subjectOfIdentity } from './identity-subjects.js';
+import { AuditResult, type AuditRow } from './row.js';
 
 export type Subject = Partial<AuditRow>;
 

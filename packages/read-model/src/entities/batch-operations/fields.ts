@@ -1,17 +1,14 @@
-/** Batch operations and their items, as they can be searched. */
-import { maskByInstance, WITHOUT_VALUES } from '../../masking/entity-masking.js';
-import { date, integer, json, key, refer, text, type Source } from '../../search/field.js';
-import { entityOf } from '../entity-of.js';
-import { ROOT_OF_INSTANCE } from '../sources.js';
+/** The searchable fields of batch operations. */
+import { date, integer, json, text } from '../../search/field.js';
+import { searchableOf } from '../../search/searchable-of.js';
 
-export const BATCH_OPERATIONS = entityOf('batch-operations', {
+export const BATCH_OPERATION_FIELDS = searchableOf('batch-operations', {
   table: 'batchOperations',
   tenantId: undefined,
   tenantIds: 'tenantIds',
   permission: { name: 'BATCH.READ', resourceId: undefined },
   keyField: 'batchOperationKey',
   isReplicated: false,
-  masking: WITHOUT_VALUES,
   fields: {
     batchOperationKey: { ...text('batchOperationKey'), isRequired: true },
     batchOperationType: text('type'),
@@ -26,30 +23,5 @@ export const BATCH_OPERATIONS = entityOf('batch-operations', {
     errors: json('errors', []),
   },
   hidden: { operationType: text('type') },
-  constants: {},
-});
-
-function ofOperation(source: Source): Source {
-  return refer('operation', 'batchOperations', 'key', source);
-}
-
-export const BATCH_OPERATION_ITEMS = entityOf('batch-operation-items', {
-  table: 'batchOperationItems',
-  tenantId: undefined,
-  tenantIds: ofOperation('tenantIds'),
-  permission: { name: 'BATCH.READ', resourceId: undefined },
-  keyField: 'itemKey',
-  isReplicated: false,
-  masking: { maskRows: maskByInstance, searchedTexts: [], unsortable: ['errorMessage'] },
-  fields: {
-    batchOperationKey: text(ofOperation('batchOperationKey')),
-    operationType: text(ofOperation('type')),
-    itemKey: { ...text('itemKey'), isRequired: true },
-    processInstanceKey: { ...key('instance'), isRequired: true },
-    rootProcessInstanceKey: ROOT_OF_INSTANCE,
-    state: text('state'),
-    processedDate: date('processedMs'),
-    errorMessage: text('errorMessage'),
-  },
   constants: {},
 });

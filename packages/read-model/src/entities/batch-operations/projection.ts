@@ -1,18 +1,14 @@
-/**
- * The events of batch operations (ADR 124). An operation has one row, to which each partition of the file adds its items,
- * its counts and its state, in any order.
- */
-import { keyToText, partitionOfKey, type BatchOperationItem, type Key } from '@grevy/protocol';
-import { END_STATES, STATES_BY_PRECEDENCE, type PartitionState } from './states.js';
-import type { Database } from '../../storage/sqlite.js';
+/** Projects the life cycle of batch operations (ADR 124). The partitions of a file update one shared row, in any order. */
+import { keyToText, partitionOfKey } from '@grevy/protocol';
 import type { ProjectedEvent } from '../../projection/projected-event.js';
+import type { Projector } from '../../projection/projector.js';
 import type { Tables } from '../../projection/tables.js';
+import type { Database } from '../../storage/sqlite.js';
+import { END_STATES, type PartitionState, STATES_BY_PRECEDENCE } from './states.js';
 
 type LifecycleEvent = ProjectedEvent<'BATCH_OPERATION_LIFECYCLE_MANAGEMENT'>;
-type ItemName = Pick<BatchOperationItem, 'itemKey' | 'decisionNumber'>;
-
 /** Which partition says something about which operation, and when. */
-type Source = Pick<LifecycleEvent, 'key' | 'partitionId' | 'timestamp'>;
+export type OperationEvent = Pick<LifecycleEvent, 'key' | 'partitionId' | 'timestamp'>;
 
 const STATE_AFTER: Partial<Record<LifecycleEvent['intent'], PartitionState>> = {
   STARTED: 'ACTIVE',
@@ -25,9 +21,7 @@ const STATE_AFTER: Partial<Record<LifecycleEvent['intent'], PartitionState>> = {
 
 const ACTOR_TYPES = { none: null, user: 'USER', client: 'CLIENT' } as const;
 
-const OPERATION = '(SELECT key FROM batchOperations WHERE batchOperationKey = ?1)';
-const OPEN_ITEM = `operation = ${OPERATION} AND itemKey = ?2 AND state = 'ACTIVE'`;
-
+export const OPERATION = '(SELECT key FROM batchOperations WHERE batchOperationKey = ?1)';
 const COMBINED_STATE = `(
   SELECT value FROM json_each(partitionStates) ORDER BY instr('${STATES_BY_PRECEDENCE.join(' ')}', value) LIMIT 1)`;
 
@@ -35,9 +29,18 @@ const COMBINED_STATE = `(
 export const UPDATE_COMBINED_STATE = `UPDATE batchOperations SET state = ${COMBINED_STATE},
   endedMs = CASE WHEN ${COMBINED_STATE} IN ('${END_STATES.join("', '")}') THEN changedMs END`;
 
+export type BatchOperationEvents = 'BATCH_OPERATION_CREATION' | 'BATCH_OPERATION_LIFECYCLE_MANAGEMENT';
+
+export function projectBatchOperations(tables: Tables): Projector<BatchOperationEvents> {
+  return {
+    BATCH_OPERATION_CREATION: (event) => applyBatchOperationCreation(tables, event),
+    BATCH_OPERATION_LIFECYCLE_MANAGEMENT: (event) => applyBatchOperationLifecycle(tables, event),
+  };
+}
+
 export function applyBatchOperationCreation(
   tables: Tables,
-  event: Source & Pick<ProjectedEvent<'BATCH_OPERATION_CREATION'>, 'value'>,
+  event: OperationEvent & Pick<ProjectedEvent<'BATCH_OPERATION_CREATION'>, 'value'>,
 ): void {
   const { batchOperationType, senderKind, senderName, tenantIds } = event.value;
   tables.statements.add(
@@ -55,67 +58,8 @@ export function applyBatchOperationCreation(
   setPartitionState(tables, event, 'CREATED');
 }
 
-export function addItems(
-  { statements }: Tables,
-  { key, partitionId }: Source,
-  items: Iterable<BatchOperationItem>,
-): void {
-  const operation = keyToText(key);
-  let count = 0;
-  for (const item of items) {
-    statements.add(
-      `INSERT OR IGNORE INTO batchOperationItems (operation, itemKey, instance, partition, state)
-       SELECT key, ?2, ?3, ?4, 'ACTIVE' FROM batchOperations WHERE batchOperationKey = ?1`,
-      operation,
-      itemKeyText(item),
-      item.processInstanceKey,
-      partitionId,
-    );
-    count += 1;
-  }
-  statements.add(
-    'UPDATE batchOperations SET total = total + ?2 WHERE batchOperationKey = ?1',
-    operation,
-    count,
-  );
-}
-
-export function applyBatchOperationExecution(
-  tables: Tables,
-  { key, intent, value, timestamp }: ProjectedEvent<'BATCH_OPERATION_EXECUTION'>,
-): void {
-  if (intent === 'EXECUTED') endItem(tables, key, value, 'COMPLETED', timestamp);
-  if (intent === 'SKIPPED') endItem(tables, key, value, 'SKIPPED', timestamp);
-  if (intent === 'FAILED') endItem(tables, key, value, 'FAILED', timestamp, value.errorMessage);
-}
-
-/** The first outcome of an item stays. */
-export function endItem(
-  { statements }: Tables,
-  batchOperationKey: Key,
-  item: ItemName,
-  state: 'COMPLETED' | 'SKIPPED' | 'FAILED',
-  timestampMs: number,
-  errorMessage: string | null = null,
-): void {
-  const names = [keyToText(batchOperationKey), itemKeyText(item)];
-  statements.add(
-    `UPDATE batchOperations SET completed = completed + (?3 = 'COMPLETED'), failed = failed + (?3 = 'FAILED')
-     WHERE batchOperationKey = ?1 AND EXISTS (SELECT 1 FROM batchOperationItems WHERE ${OPEN_ITEM})`,
-    ...names,
-    state,
-  );
-  statements.add(
-    `UPDATE batchOperationItems SET state = ?3, processedMs = ?4, errorMessage = ?5 WHERE ${OPEN_ITEM}`,
-    ...names,
-    state,
-    timestampMs,
-    errorMessage,
-  );
-}
-
 export function applyBatchOperationLifecycle(tables: Tables, event: LifecycleEvent): void {
-  const { key, partitionId, value } = event;
+  const { key, value } = event;
   const state = STATE_AFTER[event.intent];
   if (state === undefined) return;
   setPartitionState(tables, event, state);
@@ -131,19 +75,11 @@ export function applyBatchOperationLifecycle(tables: Tables, event: LifecycleEve
       JSON.stringify([error]),
     );
   }
-  if (state === 'FAILED' || state === 'CANCELED') {
-    tables.statements.add(
-      `UPDATE batchOperationItems SET state = 'CANCELED'
-       WHERE operation = ${OPERATION} AND partition = ?2 AND state = 'ACTIVE'`,
-      keyToText(key),
-      partitionId,
-    );
-  }
 }
 
 export function setPartitionState(
   { statements }: Tables,
-  { key, partitionId, timestamp }: Source,
+  { key, partitionId, timestamp }: OperationEvent,
   state: PartitionState,
 ): void {
   statements.add(
@@ -167,9 +103,4 @@ export function keepOnlyOwnShare(database: Database, partitionId: number): void 
       completed = ${countOf("i.state = 'COMPLETED'")};
     UPDATE batchOperations SET partitionStates = json_object('${partitionId}', ${ownState}) WHERE partitionStates <> '{}';
     ${UPDATE_COMBINED_STATE} WHERE partitionStates <> '{}'`);
-}
-
-/** A decision of an evaluation has its number behind a dash. */
-function itemKeyText({ itemKey, decisionNumber }: ItemName): string {
-  return decisionNumber === 0 ? keyToText(itemKey) : `${keyToText(itemKey)}-${decisionNumber}`;
 }

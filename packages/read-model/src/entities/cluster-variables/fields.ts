@@ -1,27 +1,20 @@
-/** Cluster variables, as they can be searched. Every caller sees the global ones. */
+/** The searchable fields of cluster variables. */
 import { MAX_INLINE_VALUE_LENGTH } from '../../limits.js';
-import { HIDDEN } from '../../masking/masked-names.js';
 import { boolean, enumeration, text } from '../../search/field.js';
-import { entityOf } from '../entity-of.js';
+import { searchableOf } from '../../search/searchable-of.js';
 
 /** The API has no key for them, so `find` looks for this. A name has no slash. */
 export function clusterVariableId(tenantId: string | null, name: string): string {
   return `${name}/${tenantId ?? ''}`;
 }
 
-export const CLUSTER_VARIABLES = entityOf('cluster-variables', {
+export const CLUSTER_VARIABLE_FIELDS = searchableOf('cluster-variables', {
   table: 'clusterVariables',
   tenantId: undefined,
   tenantIds: "iif(tenantId = '', '[]', json_array(tenantId))",
   permission: { name: 'CLUSTER_VARIABLE.READ', resourceId: 'name' },
   keyField: 'id',
   isReplicated: true,
-  masking: {
-    maskRows: (rows, { names }) =>
-      Promise.resolve(rows.map((row) => (names.has(String(row['name'])) ? { ...row, value: HIDDEN } : row))),
-    searchedTexts: [],
-    unsortable: [],
-  },
   fields: {
     name: { ...text('name'), isRequired: true },
     value: {

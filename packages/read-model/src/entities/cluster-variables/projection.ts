@@ -1,7 +1,12 @@
-/** CLUSTER_VARIABLE events. Every partition repeats them, at its own pace, so only those of their origin count. */
+/** Projects CLUSTER_VARIABLE events. Every partition repeats them at its own pace, so only the events of their origin count. */
 import { partitionOfKey } from '@grevy/protocol';
 import type { ProjectedEvent } from '../../projection/projected-event.js';
+import type { Projector } from '../../projection/projector.js';
 import type { Tables } from '../../projection/tables.js';
+
+export function projectClusterVariables(tables: Tables): Projector<'CLUSTER_VARIABLE'> {
+  return { CLUSTER_VARIABLE: (event) => applyClusterVariable(tables, event) };
+}
 
 export function applyClusterVariable(
   { statements }: Tables,

@@ -1,14 +1,18 @@
-/** Replaces the cluster variables of the read model by those of the engine, which it may have missed changes of. */
+/** Replaces the cluster variables with those of the engine's state. */
+import { Restoration } from '../../restoring/restoration.js';
+import { PRESENT, type Restoring } from '../../restoring/restoring.js';
 import { KEYS_PER_PARTITION } from '../../storage/column-values.js';
 import { applyClusterVariable } from './projection.js';
-import type { Projection } from '../../projection/projection.js';
-import type { RunningState } from '../../restoring/running-state.js';
+import type { ClusterVariableTables } from './row.js';
 
-export function restoreClusterVariables(projection: Projection, running: RunningState, nowMs: number): void {
-  const { tables, partitionId } = projection;
-  const { position } = running;
+export const CLUSTER_VARIABLE_RESTORING: Restoring<ClusterVariableTables> = {
+  fromState: restoreClusterVariables,
+  olderRows: { clusterVariables: PRESENT },
+};
+
+function restoreClusterVariables(restoration: Restoration): void {
+  const { tables, running, partitionId } = restoration;
   tables.statements.add(`DELETE FROM clusterVariables WHERE key / ${KEYS_PER_PARTITION} = ?`, partitionId);
-  for (const variable of running.clusterVariables) {
-    applyClusterVariable(tables, { ...variable, intent: 'CREATED', timestamp: nowMs, position, partitionId });
-  }
+  for (const variable of running.clusterVariables)
+    applyClusterVariable(tables, restoration.eventOf(variable, 'CREATED'));
 }

@@ -1,9 +1,10 @@
 /** The commands with which people change what runs. What workers and applications send all the time is left out. */
 import { type AnyRecord, partitionOfKey, type ValueType } from '@grevy/protocol';
-import { COMMAND_RESULTS } from '../../storage/states.js';
+import type { ProjectionStart, Projector } from '../../projection/projector.js';
+import { keyOrNull, type Tables } from '../../projection/tables.js';
 import { senderOf } from '../variables/authors.js';
 import { instanceOf, placeOf } from './command-place.js';
-import { keyOrNull, type Tables } from '../../projection/tables.js';
+import { COMMAND_RESULTS } from './row.js';
 
 const COMMANDS_OF_PEOPLE = new Map<ValueType, readonly string[]>([
   ['DEPLOYMENT', ['CREATE']],
@@ -51,6 +52,11 @@ function isCopy({ key, partitionId, valueType }: AnyRecord): boolean {
 
 function isOfBatchItem(record: AnyRecord): boolean {
   return INTENTS_OF_BATCH_ITEMS.has(record.intent) && isOfPeople(record);
+}
+
+export function projectCommands(tables: Tables, { partitionId }: ProjectionStart): Projector<never> {
+  const commandLog = new CommandLog(tables, partitionId);
+  return { everyRecord: (record) => commandLog.apply(record) };
 }
 
 export class CommandLog {

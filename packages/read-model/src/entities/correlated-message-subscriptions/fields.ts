@@ -1,7 +1,7 @@
-/** Messages that have reached an instance, as they can be searched. */
-import { maskByInstance } from '../../masking/entity-masking.js';
+/** The searchable fields of correlations. */
 import { date, integer, key, text } from '../../search/field.js';
-import { entityOf } from '../entity-of.js';
+import { READ_INSTANCES } from '../../search/permissions.js';
+import { searchableOf } from '../../search/searchable-of.js';
 import {
   BUSINESS_ID_OF_INSTANCE,
   ofDefinition,
@@ -9,20 +9,14 @@ import {
   ROOT_OF_INSTANCE,
   scopeKey,
   TENANT_ID,
-} from '../sources.js';
-import { READ_INSTANCES } from '../../search/permissions.js';
+} from '../shared-fields.js';
 
-export const CORRELATED_MESSAGE_SUBSCRIPTIONS = entityOf('correlated-message-subscriptions', {
+export const CORRELATION_FIELDS = searchableOf('correlated-message-subscriptions', {
   table: 'correlations',
   tenantId: ofDefinition('definition', TENANT_ID),
   permission: { name: READ_INSTANCES, resourceId: ofDefinition('definition', PROCESS_ID) },
   keyField: 'subscriptionKey',
   isReplicated: false,
-  masking: {
-    maskRows: maskByInstance,
-    searchedTexts: ['correlationKey', 'messageName'],
-    unsortable: ['correlationKey'],
-  },
   fields: {
     subscriptionKey: { ...key('subscription'), isRequired: true },
     messageKey: { ...key('message'), isRequired: true },

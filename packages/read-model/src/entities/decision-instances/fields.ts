@@ -1,11 +1,9 @@
-/** Evaluations of decisions, as they can be searched. */
-import { keyFromText, keyToText, type Key } from '@grevy/protocol';
-import { maskByInstance } from '../../masking/entity-masking.js';
-import { maskedDecisions } from './masking.js';
-import { date, enumeration, integer, json, key, text, type Field } from '../../search/field.js';
-import { DECISION_STATES } from '../../storage/states.js';
-import { entityOf } from '../entity-of.js';
-import { BUSINESS_ID_OF_INSTANCE, ROOT_OF_INSTANCE, scopeKey } from '../sources.js';
+/** The searchable fields of evaluated decisions. */
+import { type Key, keyFromText, keyToText } from '@grevy/protocol';
+import { date, enumeration, type Field, integer, json, key, text } from '../../search/field.js';
+import { searchableOf } from '../../search/searchable-of.js';
+import { BUSINESS_ID_OF_INSTANCE, ROOT_OF_INSTANCE, scopeKey } from '../shared-fields.js';
+import { DECISION_STATES } from './row.js';
 
 /** Key of the evaluation and, behind a dash, the number of the decision in it. */
 const INSTANCE_KEY: Field = {
@@ -22,17 +20,12 @@ const INSTANCE_KEY: Field = {
   },
 };
 
-export const DECISION_INSTANCES = entityOf('decision-instances', {
+export const DECISION_INSTANCE_FIELDS = searchableOf('decision-instances', {
   table: 'decisionInstances',
   tenantId: 'tenantId',
   permission: { name: 'DECISION_DEFINITION.READ_DECISION_INSTANCE', resourceId: 'decisionId' },
   keyField: 'decisionEvaluationInstanceKey',
   isReplicated: false,
-  masking: {
-    maskRows: async (rows, masking) => maskByInstance(await maskedDecisions(rows, masking), masking),
-    searchedTexts: [],
-    unsortable: ['evaluationFailure'],
-  },
   fields: {
     decisionEvaluationInstanceKey: INSTANCE_KEY,
     decisionEvaluationKey: { ...key('evaluation'), isRequired: true },

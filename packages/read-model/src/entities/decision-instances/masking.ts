@@ -2,11 +2,22 @@
  * Evaluations of decisions without what comes from masked variables. The DMN file tells what that is: a column is recorded
  * by its label, and the variables of a decision that a client has evaluated directly are stored nowhere.
  */
-import { decisionExpressions, type DecisionExpressions } from './decision-expressions.js';
-import type { Json, Row } from '../../query.js';
+import type { RowOf, WholeRowOf } from '@grevy/api';
+import { maskByInstance, type MaskingOf } from '../../masking/entity-masking.js';
 import { HIDDEN, HIDDEN_TEXT, type MaskedNames } from '../../masking/masked-names.js';
 import { propertyNamesIn } from '../../masking/masked-values.js';
 import type { Masking } from '../../masking/masking.js';
+import { decisionExpressions, type DecisionExpressions } from './decision-expressions.js';
+
+/** The rows of a search lack the two lists. */
+type Decision = RowOf<'decision-instances'> &
+  Partial<Pick<WholeRowOf<'decision-instances'>, 'evaluatedInputs' | 'matchedRules'>>;
+
+export const DECISION_INSTANCE_MASKING: MaskingOf<'decision-instances'> = {
+  maskRows: async (rows, masking) => maskByInstance(await maskedDecisions(rows, masking), masking),
+  searchedTexts: [],
+  unsortable: ['evaluationFailure'],
+};
 
 /** A string of FEEL, a name in backticks, or a plain name. */
 const FEEL_TOKEN = /"[^"\\]*(?:\\.[^"\\]*)*"|`([^`]*)`|([\p{L}_$][\p{L}\p{N}_$]*)/gu;
@@ -20,19 +31,22 @@ interface Exposure {
 
 const EVERY_PART: Exposure = { hasInput: () => true, hasResult: true, hasFailure: true };
 
-export async function maskedDecisions(rows: readonly Row[], masking: Masking): Promise<readonly Row[]> {
+export async function maskedDecisions(
+  rows: readonly Decision[],
+  masking: Masking,
+): Promise<readonly Decision[]> {
   const { unmasked, names } = masking;
   const exposures = new Map<string, Exposure>();
   const files = new Map<string, MaskedFile>();
-  const masked: Row[] = [];
+  const masked: Decision[] = [];
   for (const row of rows) {
-    const key = String(row['decisionDefinitionKey']);
+    const key = row.decisionDefinitionKey;
     let exposure = exposures.get(key);
     if (exposure === undefined) {
       const xml = await unmasked.decisionFile(key);
       const file = files.get(xml) ?? maskedFileOf(xml, names);
       files.set(xml, file);
-      exposure = exposureOf(String(row['decisionDefinitionId']), file, names);
+      exposure = exposureOf(row.decisionDefinitionId, file, names);
       exposures.set(key, exposure);
     }
     masked.push(maskedDecision(row, exposure, names));
@@ -93,33 +107,26 @@ function exposureOf(
   };
 }
 
-function maskedDecision(row: Row, exposure: Exposure, masked: MaskedNames): Row {
-  const hasMaskedProperty = (json: Json | undefined): boolean =>
+function maskedDecision(row: Decision, exposure: Exposure, masked: MaskedNames): Decision {
+  const hasMaskedProperty = (json: string | null): boolean =>
     typeof json === 'string' && propertyNamesIn(json).some((name) => masked.has(name));
-  const isResultHidden = exposure.hasResult || hasMaskedProperty(row['result']);
-  // Within a process the values are known, so the rest of the message can stay.
+  const isResultHidden = exposure.hasResult || hasMaskedProperty(row.result);
+  // Within a process instance the masked values are known, so only they are hidden in the message.
   const isFailureHidden =
-    exposure.hasFailure && row['evaluationFailure'] !== null && row['processInstanceKey'] === null;
-  const input = (entry: Row, index: number): Row =>
-    exposure.hasInput(index) ||
-    masked.has(String(entry['inputName'])) ||
-    hasMaskedProperty(entry['inputValue'])
-      ? { ...entry, inputValue: HIDDEN }
-      : entry;
-  const rule = (entry: Row): Row => ({
-    ...entry,
-    ...mapped(entry, 'evaluatedOutputs', (output) => ({ ...output, outputValue: HIDDEN })),
-  });
+    exposure.hasFailure && row.evaluationFailure !== null && row.processInstanceKey === null;
+  const evaluatedInputs = row.evaluatedInputs?.map((input, index) =>
+    exposure.hasInput(index) || masked.has(input.inputName) || hasMaskedProperty(input.inputValue)
+      ? { ...input, inputValue: HIDDEN }
+      : input,
+  );
+  const matchedRules = row.matchedRules?.map((rule) => ({
+    ...rule,
+    evaluatedOutputs: rule.evaluatedOutputs.map((output) => ({ ...output, outputValue: HIDDEN })),
+  }));
   return {
     ...row,
-    ...mapped(row, 'evaluatedInputs', input),
-    ...(isResultHidden && { result: HIDDEN, ...mapped(row, 'matchedRules', rule) }),
+    ...(evaluatedInputs && { evaluatedInputs }),
+    ...(isResultHidden && { result: HIDDEN, ...(matchedRules && { matchedRules }) }),
     ...(isFailureHidden && { evaluationFailure: HIDDEN_TEXT }),
   };
-}
-
-/** The list with changed entries; nothing if the row lacks it, as the rows of a search do. */
-function mapped(row: Row, list: string, change: (entry: Row, index: number) => Row): Row {
-  const entries = row[list];
-  return Array.isArray(entries) ? { [list]: (entries as readonly Row[]).map(change) } : {};
 }

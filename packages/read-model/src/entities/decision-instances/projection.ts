@@ -1,8 +1,12 @@
-/** DECISION_EVALUATION events: a row for each decision that was evaluated. */
+/** Projects DECISION_EVALUATION events. Each evaluated decision becomes one row. */
 import type { EvaluatedDecision, RecordOf } from '@grevy/protocol';
-import { DECISION_STATES, Usage } from '../../storage/states.js';
-import { HOUR_MS } from '../../storage/column-values.js';
+import type { Projector } from '../../projection/projector.js';
 import { keyOrNull, type Tables } from '../../projection/tables.js';
+import { DECISION_STATES } from './row.js';
+
+export function projectDecisionInstances(tables: Tables): Projector<'DECISION_EVALUATION'> {
+  return { DECISION_EVALUATION: (event) => applyDecisionEvaluation(tables, event) };
+}
 
 export function applyDecisionEvaluation(tables: Tables, event: RecordOf<'DECISION_EVALUATION'>): void {
   const { key, value, intent, timestamp } = event;
@@ -35,8 +39,6 @@ export function applyDecisionEvaluation(tables: Tables, event: RecordOf<'DECISIO
       JSON.stringify(rulesOf(decision)),
     );
   });
-  const hour = Math.floor(timestamp / HOUR_MS);
-  tables.usageCounts.add(value.evaluatedDecisions.length, value.tenantId, hour, Usage.DECISION_INSTANCES);
 }
 
 function inputsOf({ evaluatedInputs }: EvaluatedDecision) {

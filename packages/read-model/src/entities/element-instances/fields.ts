@@ -1,22 +1,20 @@
-/** Element instances, as they can be searched. */
+/** The searchable fields of element instances. */
 import { BPMN_ELEMENT_TYPES } from '@grevy/protocol';
-import { WITHOUT_VALUES } from '../../masking/entity-masking.js';
-import { boolean, date, enumeration, key, text } from '../../search/field.js';
 import { keyLiteral } from '../../search/condition.js';
-import { LIFE_STATES } from '../../storage/states.js';
-import { entityOf } from '../entity-of.js';
-import { ofElement, PLACE, PROCESS_OF_ELEMENT, TENANT_OF_ELEMENT } from '../sources.js';
+import { boolean, date, enumeration, key, text } from '../../search/field.js';
 import { READ_INSTANCES } from '../../search/permissions.js';
+import { searchableOf } from '../../search/searchable-of.js';
+import { LIFE_STATES } from '../../storage/states.js';
+import { ofElement, PLACE, PROCESS_OF_ELEMENT, TENANT_OF_ELEMENT } from '../shared-fields.js';
 
 const COMPLETE_SINCE = `(SELECT completeSinceMs FROM partitions WHERE id = elementInstances.key / ${2 ** 45})`;
 
-export const ELEMENT_INSTANCES = entityOf('element-instances', {
+export const ELEMENT_INSTANCE_FIELDS = searchableOf('element-instances', {
   table: 'elementInstances',
   tenantId: TENANT_OF_ELEMENT,
   permission: { name: READ_INSTANCES, resourceId: PROCESS_OF_ELEMENT },
   keyField: 'elementInstanceKey',
   isReplicated: false,
-  masking: WITHOUT_VALUES,
   fields: {
     ...PLACE,
     elementInstanceKey: { ...key('key'), isRequired: true },

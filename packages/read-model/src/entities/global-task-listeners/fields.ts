@@ -1,15 +1,13 @@
-/** Global task listeners, as they can be searched. They belong to no tenant. */
-import { WITHOUT_VALUES } from '../../masking/entity-masking.js';
+/** The searchable fields of global task listeners. */
 import { boolean, integer, json, text } from '../../search/field.js';
-import { entityOf } from '../entity-of.js';
+import { searchableOf } from '../../search/searchable-of.js';
 
-export const GLOBAL_TASK_LISTENERS = entityOf('global-task-listeners', {
+export const GLOBAL_LISTENER_FIELDS = searchableOf('global-task-listeners', {
   table: 'globalListeners',
   tenantId: undefined,
   permission: { name: 'GLOBAL_LISTENER.READ_TASK_LISTENER', resourceId: undefined },
   keyField: 'id',
   isReplicated: true,
-  masking: WITHOUT_VALUES,
   fields: {
     id: text('id'),
     type: text('type'),

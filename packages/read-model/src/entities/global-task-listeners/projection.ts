@@ -1,9 +1,20 @@
-/** GLOBAL_LISTENER and GLOBAL_LISTENER_BATCH events. Every partition has them, so only those of the first one count. */
+/** Projects the events of global task listeners. Every partition repeats them, so only the events of the first partition count. */
 import type { GlobalListenerValue } from '@grevy/protocol';
 import type { ProjectedEvent } from '../../projection/projected-event.js';
+import type { Projector } from '../../projection/projector.js';
 import type { Tables } from '../../projection/tables.js';
 
 const FIRST_PARTITION = 1;
+
+export type GlobalListenerEvents = 'GLOBAL_LISTENER' | 'GLOBAL_LISTENER_BATCH';
+
+export function projectGlobalListeners(tables: Tables): Projector<GlobalListenerEvents> {
+  return {
+    GLOBAL_LISTENER: (event) => applyGlobalListener(tables, event),
+    GLOBAL_LISTENER_BATCH: ({ partitionId, value }) =>
+      replaceGlobalListeners(tables, partitionId, ['CONFIGURATION'], value.listeners),
+  };
+}
 
 export function applyGlobalListener(
   tables: Tables,

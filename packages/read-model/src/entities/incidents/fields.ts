@@ -1,20 +1,25 @@
-/** Incidents, as they can be searched. */
+/** The searchable fields of incidents. */
 import { ERROR_TYPES } from '@grevy/protocol';
-import { maskByInstance } from '../../masking/entity-masking.js';
 import { keyLiteral } from '../../search/condition.js';
 import { date, enumeration, integer, key, text } from '../../search/field.js';
-import { INCIDENT_STATES } from '../../storage/states.js';
-import { entityOf } from '../entity-of.js';
-import { callTree, CAUSE_ID, PLACE, PROCESS_OF_ELEMENT, scopeKey, TENANT_OF_ELEMENT } from '../sources.js';
 import { READ_INSTANCES } from '../../search/permissions.js';
+import { searchableOf } from '../../search/searchable-of.js';
+import {
+  callTree,
+  CAUSE_ID,
+  PLACE,
+  PROCESS_OF_ELEMENT,
+  scopeKey,
+  TENANT_OF_ELEMENT,
+} from '../shared-fields.js';
+import { INCIDENT_STATES } from './row.js';
 
-export const INCIDENTS = entityOf('incidents', {
+export const INCIDENT_FIELDS = searchableOf('incidents', {
   table: 'incidents',
   tenantId: TENANT_OF_ELEMENT,
   permission: { name: READ_INSTANCES, resourceId: PROCESS_OF_ELEMENT },
   keyField: 'incidentKey',
   isReplicated: false,
-  masking: { maskRows: maskByInstance, searchedTexts: ['errorMessage'], unsortable: ['errorMessage'] },
   fields: {
     ...PLACE,
     incidentKey: { ...key('key'), isRequired: true },

@@ -1,17 +1,22 @@
-/** INCIDENT events. An incident counts for everything around it: scopes, the instance, and all its callers. */
+/** Projects INCIDENT events. An incident also counts for the scopes around it, for its process instance and for all callers. */
 import { ERROR_TYPES } from '@grevy/protocol';
 import { causeOf } from '@grevy/protocol/error-messages';
 import { MAX_CALL_DEPTH } from '../../limits.js';
-import type { IncidentRow } from '../../storage/rows.js';
-import { ACTIVE, JOB_STATES, JobPhase } from '../../storage/states.js';
-import { causeIdOf, messageHash } from './cause.js';
-import { elementIdOf } from '../jobs/projection.js';
-import { changeElement, changeInstance } from '../process-instances/counters.js';
-import { HOUR_MS } from '../../storage/column-values.js';
-import { keyOrNull, type Tables } from '../../projection/tables.js';
 import type { ProjectedEvent } from '../../projection/projected-event.js';
+import type { Projector } from '../../projection/projector.js';
+import { keyOrNull, type Tables } from '../../projection/tables.js';
+import { HOUR_MS } from '../../storage/column-values.js';
+import { ACTIVE } from '../../storage/states.js';
+import { changeElement } from '../element-instances/counters.js';
+import { elementIdOf } from '../jobs/projection.js';
+import { JOB_STATES, JobPhase } from '../jobs/row.js';
+import { changeInstance } from '../process-instances/counters.js';
+import { causeIdOf, messageHash } from './cause.js';
+import { type IncidentRow, RESOLVED } from './row.js';
 
-const RESOLVED = 1;
+export function projectIncidents(tables: Tables): Projector<'INCIDENT'> {
+  return { INCIDENT: (event) => applyIncident(tables, event) };
+}
 
 export function applyIncident(tables: Tables, event: ProjectedEvent<'INCIDENT'>): void {
   tables.changes.touch(event.value.processInstanceKey, event.value.processDefinitionKey);

@@ -1,17 +1,16 @@
-/** Jobs, as they can be searched. */
-import { maskByInstance } from '../../masking/entity-masking.js';
+/** The searchable fields of jobs. */
 import { JOB_KINDS, JOB_LISTENER_EVENT_TYPES } from '@grevy/protocol';
 import { boolean, date, enumeration, integer, json, key, optionalBoolean, text } from '../../search/field.js';
-import { JOB_STATES } from '../../storage/states.js';
-import { entityOf } from '../entity-of.js';
+import { READ_INSTANCES } from '../../search/permissions.js';
+import { searchableOf } from '../../search/searchable-of.js';
 import {
   BUSINESS_ID_OF_INSTANCE,
   PLACE,
   PROCESS_OF_ELEMENT,
   scopeKey,
   TENANT_OF_ELEMENT,
-} from '../sources.js';
-import { READ_INSTANCES } from '../../search/permissions.js';
+} from '../shared-fields.js';
+import { JOB_STATES } from './row.js';
 
 /** A job in one of these has not ended. */
 const OPEN_STATES: ReadonlySet<string | undefined> = new Set([
@@ -26,17 +25,12 @@ const OPEN_STATES: ReadonlySet<string | undefined> = new Set([
 const ofListenerResult = (column: string): string =>
   `(SELECT ${column} FROM listenerResults WHERE job = jobs.key)`;
 
-export const JOBS = entityOf('jobs', {
+export const JOB_FIELDS = searchableOf('jobs', {
   table: 'jobs',
   tenantId: TENANT_OF_ELEMENT,
   permission: { name: READ_INSTANCES, resourceId: PROCESS_OF_ELEMENT },
   keyField: 'jobKey',
   isReplicated: false,
-  masking: {
-    maskRows: maskByInstance,
-    searchedTexts: ['errorMessage', 'errorCode', 'deniedReason'],
-    unsortable: ['errorMessage', 'deniedReason'],
-  },
   fields: {
     ...PLACE,
     businessId: BUSINESS_ID_OF_INSTANCE,

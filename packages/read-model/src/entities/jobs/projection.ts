@@ -1,12 +1,20 @@
-/** JOB and JOB_BATCH events. */
+/** Projects JOB and JOB_BATCH events. */
 import { JOB_KINDS, JOB_LISTENER_EVENT_TYPES, NO_CATCH_EVENT_FOUND, type ValueOf } from '@grevy/protocol';
 import { MAX_FAILURE_MESSAGE_LENGTH } from '../../limits.js';
-import type { JobRow } from '../../storage/rows.js';
-import { JOB_STATES, JobPhase, type JobState } from '../../storage/states.js';
-import { typeWithinTenant } from './job-activations.js';
-import type { Tables } from '../../projection/tables.js';
 import type { ProjectedEvent } from '../../projection/projected-event.js';
-import { followJob } from '../user-tasks/projection.js';
+import type { Projector } from '../../projection/projector.js';
+import type { Tables } from '../../projection/tables.js';
+import { typeWithinTenant } from './job-activations.js';
+import { JOB_STATES, JobPhase, type JobRow, type JobState } from './row.js';
+
+export type JobEvents = 'JOB' | 'JOB_BATCH';
+
+export function projectJobs(tables: Tables): Projector<JobEvents> {
+  return {
+    JOB: (event) => applyJob(tables, event),
+    JOB_BATCH: (event) => applyJobBatch(tables, event),
+  };
+}
 
 export function applyJob(tables: Tables, event: ProjectedEvent<'JOB'>): void {
   const { value, intent } = event;
@@ -48,7 +56,6 @@ export function applyJob(tables: Tables, event: ProjectedEvent<'JOB'>): void {
       change(intent, job.phase);
       break;
   }
-  followJob(tables, job, value);
 
   function change(state: JobState, phase: number): void {
     job.state = JOB_STATES.indexOf(state);

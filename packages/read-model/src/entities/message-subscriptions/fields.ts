@@ -1,8 +1,7 @@
-/** What waits for messages, as it can be searched. */
-import { maskByInstance } from '../../masking/entity-masking.js';
+/** The searchable fields of message subscriptions. */
 import { boolean, date, enumeration, integer, key, newer, text } from '../../search/field.js';
-import { SUBSCRIPTION_STATES } from '../../storage/states.js';
-import { entityOf } from '../entity-of.js';
+import { READ_INSTANCES } from '../../search/permissions.js';
+import { searchableOf } from '../../search/searchable-of.js';
 import {
   BUSINESS_ID_OF_INSTANCE,
   ofDefinition,
@@ -10,23 +9,18 @@ import {
   ROOT_OF_INSTANCE,
   scopeKey,
   TENANT_ID,
-} from '../sources.js';
-import { READ_INSTANCES } from '../../search/permissions.js';
+} from '../shared-fields.js';
+import { SUBSCRIPTION_STATES } from './row.js';
 
 /** The subscription of a start event stays `CREATED` when a message starts an instance. Older releases have stored `CORRELATED`. */
 const STATE = `iif(instance IS NULL AND isOpen = 1, ${SUBSCRIPTION_STATES.indexOf('CREATED')}, state)`;
 
-export const MESSAGE_SUBSCRIPTIONS = entityOf('message-subscriptions', {
+export const MESSAGE_SUBSCRIPTION_FIELDS = searchableOf('message-subscriptions', {
   table: 'messageSubscriptions',
   tenantId: ofDefinition('definition', TENANT_ID),
   permission: { name: READ_INSTANCES, resourceId: ofDefinition('definition', PROCESS_ID) },
   keyField: 'messageSubscriptionKey',
   isReplicated: false,
-  masking: {
-    maskRows: maskByInstance,
-    searchedTexts: ['correlationKey', 'messageName'],
-    unsortable: ['correlationKey'],
-  },
   fields: {
     messageSubscriptionKey: { ...key('key'), isRequired: true },
     messageSubscriptionState: enumeration(STATE, SUBSCRIPTION_STATES),

@@ -1,4 +1,4 @@
-/** The messages that clients have sent, and which instances have received them. */
+/** Projects the messages that clients have sent, and the process instances that have received them. */
 import {
   type AnyRecord,
   makeKey,
@@ -7,7 +7,18 @@ import {
   receiversAfter,
 } from '@grevy/protocol';
 import type { MessageReceiver } from '@grevy/protocol/near-misses';
+import type { Projector } from '../../projection/projector.js';
 import type { Tables } from '../../projection/tables.js';
+
+export type MessageEvents = 'MESSAGE_SUBSCRIPTION' | 'MESSAGE_START_EVENT_SUBSCRIPTION';
+
+export function projectMessages(tables: Tables): Projector<MessageEvents> {
+  return {
+    everyRecord: (record) => applyMessageAttempt(tables, record),
+    MESSAGE_SUBSCRIPTION: (event) => applyMessageReceiver(tables, event),
+    MESSAGE_START_EVENT_SUBSCRIPTION: (event) => applyMessageReceiver(tables, event),
+  };
+}
 
 /** Takes any record, since rejections count too. The end of a time to live needs no write: the row has its date. */
 export function applyMessageAttempt(tables: Tables, record: AnyRecord): void {

@@ -1,11 +1,10 @@
-/** Process definitions, as they can be searched. */
-import { WITHOUT_VALUES } from '../../masking/entity-masking.js';
+/** The searchable fields of process definitions. */
 import { boolean, enumeration, integer, key, text } from '../../search/field.js';
-import { entityOf } from '../entity-of.js';
-import { PROCESS_ID, TENANT_ID } from '../sources.js';
 import { READ_DEFINITIONS } from '../../search/permissions.js';
+import { searchableOf } from '../../search/searchable-of.js';
+import { PROCESS_ID, TENANT_ID } from '../shared-fields.js';
 
-export const PROCESS_DEFINITIONS = entityOf('process-definitions', {
+export const PROCESS_DEFINITION_FIELDS = searchableOf('process-definitions', {
   table: 'definitions',
   tenantId: TENANT_ID,
   // A definition that was deleted with its history has no file any more (ADR 198).
@@ -13,7 +12,6 @@ export const PROCESS_DEFINITIONS = entityOf('process-definitions', {
   permission: { name: READ_DEFINITIONS, resourceId: PROCESS_ID },
   keyField: 'processDefinitionKey',
   isReplicated: true,
-  masking: WITHOUT_VALUES,
   fields: {
     processDefinitionKey: { ...key('key'), isRequired: true },
     processDefinitionId: text(PROCESS_ID),

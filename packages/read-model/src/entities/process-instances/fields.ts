@@ -1,13 +1,13 @@
-/** Process instances, as they can be searched. */
-import { WITHOUT_VALUES } from '../../masking/entity-masking.js';
-import { JobPhase, LIFE_STATES } from '../../storage/states.js';
+/** The searchable fields of process instances. */
 import type { Filter } from '../../query.js';
 import { keyLiteral } from '../../search/condition.js';
-import { boolean, date, enumeration, integer, json, key, text, type Field } from '../../search/field.js';
-import { hasTag } from '../../search/tags.js';
-import { entityOf } from '../entity-of.js';
-import { CAUSE_ID, ofDefinition, PROCESS_ID, ROOT, TENANT_ID } from '../sources.js';
+import { boolean, date, enumeration, type Field, integer, json, key, text } from '../../search/field.js';
 import { READ_INSTANCES } from '../../search/permissions.js';
+import { searchableOf } from '../../search/searchable-of.js';
+import { hasTag } from '../../search/tags.js';
+import { LIFE_STATES } from '../../storage/states.js';
+import { JobPhase } from '../jobs/row.js';
+import { CAUSE_ID, ofDefinition, PROCESS_ID, ROOT, TENANT_ID } from '../shared-fields.js';
 
 /** The partition of a key, and since when its history is complete. */
 const COMPLETE_SINCE = `(SELECT completeSinceMs FROM partitions WHERE id = processInstances.key / ${2 ** 45})`;
@@ -30,20 +30,12 @@ const OF_ELEMENTS = { table: 'elementInstances', owner: 'instance', index: 'elem
 const OF_INCIDENTS = { table: 'incidents', owner: 'instance', index: 'incidentsByInstance' };
 const OF_JOBS = { table: 'jobs', owner: 'instance', index: 'jobsByInstance' };
 
-export const PROCESS_INSTANCES = entityOf('process-instances', {
+export const PROCESS_INSTANCE_FIELDS = searchableOf('process-instances', {
   table: 'processInstances',
   tenantId: TENANT_ID,
   permission: { name: READ_INSTANCES, resourceId: PROCESS_ID },
   keyField: 'processInstanceKey',
   isReplicated: false,
-  masking: {
-    ...WITHOUT_VALUES,
-    searchedTexts: ['errorMessage'],
-    textsWithin: {
-      kind: 'incidents',
-      filter: { kind: 'field', field: 'state', comparison: { operator: '$eq', value: 'ACTIVE' } },
-    },
-  },
   fields: {
     processInstanceKey: { ...key('key'), isRequired: true },
     processDefinitionKey: { ...key('definition'), isRequired: true },

@@ -2,11 +2,11 @@
  * What the instances of each definition have done in each hour (ADR 153). An instance counts once in the hour of its start, and
  * once in the hour of its end: a completed one by its duration, so that the same rows give throughput and percentiles.
  */
-import type { CounterTable } from '../../storage/counter-table.js';
-import type { ProcessInstanceRow } from '../../storage/rows.js';
 import { HOUR_MS } from '../../storage/column-values.js';
+import type { CounterTable } from '../../storage/counter-table.js';
 import { durationBucket } from '../../storage/duration-buckets.js';
 import { COMPLETED, Measure } from '../../storage/states.js';
+import type { ProcessInstanceRow } from './row.js';
 
 export function countByHour(
   hourlyCounts: CounterTable<[number, number, number]>,

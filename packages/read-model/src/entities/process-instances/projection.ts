@@ -1,51 +1,38 @@
-/** PROCESS_INSTANCE events: process instances, element instances and taken sequence flows. */
-import { BPMN_ELEMENT_TYPES, type ValueOf } from '@grevy/protocol';
-import { HOUR_MS } from '../../storage/column-values.js';
-import type { ElementInstanceRow, ProcessInstanceRow } from '../../storage/rows.js';
-import { ACTIVE, COMPLETED, TERMINATED, Usage } from '../../storage/states.js';
-import { gatewayActivated, tokenArrived, tokenDeleted } from '../sequence-flows/joins.js';
-import { changeInstance, countElement, countInstance, endElement } from './counters.js';
+/** Projects the PROCESS_INSTANCE events of processes, and the ERROR events that ban an instance. */
+import { endOf, type ProjectedEvent } from '../../projection/projected-event.js';
+import type { Projector } from '../../projection/projector.js';
 import { keyOrNull, type Tables } from '../../projection/tables.js';
-import type { ProjectedEvent } from '../../projection/projected-event.js';
+import { HOUR_MS } from '../../storage/column-values.js';
+import { ACTIVE } from '../../storage/states.js';
+import { countStart } from '../usage/projection.js';
+import { changeInstance, countInstance } from './counters.js';
+import type { ProcessInstanceRow } from './row.js';
 
-/** Only what tells of the event itself: the rest of the envelope is not needed. */
 type Event = ProjectedEvent<'PROCESS_INSTANCE'>;
 
-export function applyProcessInstance(tables: Tables, event: Event): void {
-  const { value, intent } = event;
-  tables.changes.touch(value.processInstanceKey, value.processDefinitionKey);
-  const isProcess = value.bpmnElementType === 'PROCESS';
-  switch (intent) {
-    case 'SEQUENCE_FLOW_TAKEN':
-      flowTaken(tables, event);
-      break;
-    case 'SEQUENCE_FLOW_DELETED':
-      flowDeleted(tables, event);
-      break;
+export type ProcessInstanceEvents = 'PROCESS_INSTANCE' | 'ERROR';
+
+export function projectProcessInstances(tables: Tables): Projector<ProcessInstanceEvents> {
+  return {
+    PROCESS_INSTANCE: (event) => applyProcessInstance(tables, event),
+    ERROR: (event) => banInstance(tables, event),
+  };
+}
+
+function applyProcessInstance(tables: Tables, event: Event): void {
+  const { processInstanceKey, processDefinitionKey, bpmnElementType } = event.value;
+  tables.changes.touch(processInstanceKey, processDefinitionKey);
+  if (bpmnElementType !== 'PROCESS') return;
+  switch (event.intent) {
     case 'ELEMENT_ACTIVATING':
-      if (isProcess) startInstance(tables, event, event.position);
-      else startElement(tables, event, event.position);
-      break;
-    case 'ELEMENT_ACTIVATED':
-      if (!isProcess && value.loopCardinality > 0) {
-        tables.elementInstances.change(elementOf(tables, event), { cardinality: value.loopCardinality });
-      }
+      startInstance(tables, event, event.position);
       break;
     case 'ELEMENT_COMPLETED':
-    case 'ELEMENT_TERMINATED': {
-      const ended = {
-        state: intent === 'ELEMENT_COMPLETED' ? COMPLETED : TERMINATED,
-        endedMs: event.timestamp,
-        until: event.position,
-        tokens: null,
-      };
-      if (isProcess) endInstance(tables, event, ended);
-      else endElement(tables, elementOf(tables, event), ended);
+    case 'ELEMENT_TERMINATED':
+      endInstance(tables, event);
       break;
-    }
     case 'ELEMENT_MIGRATED':
-      if (isProcess) migrateInstance(tables, event);
-      else migrateElement(tables, event);
+      migrateInstance(tables, event);
       break;
   }
 }
@@ -53,10 +40,6 @@ export function applyProcessInstance(tables: Tables, event: Event): void {
 /** The row of an event's process instance; one that began before the history that is kept gets a row. */
 export function instanceOf(tables: Tables, event: Event): ProcessInstanceRow {
   return tables.processInstances.find(event.key) ?? startInstance(tables, event, 0);
-}
-
-export function elementOf(tables: Tables, event: Event): ElementInstanceRow {
-  return tables.elementInstances.find(event.key) ?? startElement(tables, event, 0);
 }
 
 /** @param since position of the record, 0 if it began before */
@@ -85,63 +68,16 @@ function startInstance(tables: Tables, event: Event, since: number): ProcessInst
   };
   tables.processInstances.put(row);
   countInstance(tables, row, 1);
-  if (known === undefined && since > 0) {
-    tables.usageCounts.add(1, value.tenantId, Math.floor(timestamp / HOUR_MS), Usage.PROCESS_INSTANCES);
-  }
+  if (known === undefined && since > 0) countStart(tables, value.tenantId, timestamp);
   const caller = row.parentElement === null ? undefined : tables.elementInstances.find(row.parentElement);
   if (caller !== undefined) tables.elementInstances.change(caller, { called: key });
   return row;
 }
 
-function endInstance(tables: Tables, event: Event, ended: Partial<ProcessInstanceRow>): void {
+function endInstance(tables: Tables, event: Event): void {
   const row = instanceOf(tables, event);
-  changeInstance(tables, row, ended);
+  changeInstance(tables, row, endOf(event));
   tables.finishedCounts.add(row.process, Math.floor(event.timestamp / HOUR_MS));
-}
-
-function startElement(tables: Tables, event: Event, since: number): ElementInstanceRow {
-  const { key, value, timestamp } = event;
-  const known = tables.elementInstances.find(key);
-  if (known !== undefined) countElement(tables, known, -1);
-  const element = tables.elements.idOf(value.processDefinitionKey, value.elementId);
-  const row: ElementInstanceRow = {
-    state: known?.state ?? ACTIVE,
-    endedMs: known?.endedMs ?? null,
-    until: known?.until ?? null,
-    incidents: known?.incidents ?? 0,
-    incident: known?.incident ?? null,
-    called: known?.called ?? null,
-    cardinality: known?.cardinality ?? 0,
-    tokens: known?.tokens ?? null,
-    key,
-    instance: value.processInstanceKey,
-    scope: scopeOf(value),
-    element,
-    type: BPMN_ELEMENT_TYPES.indexOf(value.bpmnElementType),
-    startedMs: since === 0 ? 0 : timestamp,
-    since,
-  };
-  tables.elementInstances.put(row);
-  countElement(tables, row, 1);
-  const isParallel = value.bpmnElementType === 'PARALLEL_GATEWAY';
-  if (isParallel || value.bpmnElementType === 'INCLUSIVE_GATEWAY') {
-    gatewayActivated(tables, value.flowScopeKey, value.processDefinitionKey, element, isParallel);
-  }
-  return row;
-}
-
-function flowTaken(tables: Tables, event: Event): void {
-  const { value, position } = event;
-  const flow = tables.elements.idOf(value.processDefinitionKey, value.elementId);
-  tables.takenFlows.add(value.processInstanceKey, flow, position);
-  tokenArrived(tables, value.flowScopeKey, value.processDefinitionKey, flow);
-}
-
-/** The token goes on to take a flow of the new definition, and counts there. */
-function flowDeleted(tables: Tables, { value, position }: Event): void {
-  const flow = tables.elements.idOf(value.processDefinitionKey, value.elementId);
-  tables.takenFlows.add(value.processInstanceKey, flow, position, -1);
-  tokenDeleted(tables, value.flowScopeKey, flow);
 }
 
 function migrateInstance(tables: Tables, event: Event): void {
@@ -156,14 +92,12 @@ function migrateInstance(tables: Tables, event: Event): void {
   countInstance(tables, row, 1);
 }
 
-function migrateElement(tables: Tables, event: Event): void {
-  const row = elementOf(tables, event);
-  countElement(tables, row, -1);
-  row.element = tables.elements.idOf(event.value.processDefinitionKey, event.value.elementId);
-  tables.elementInstances.put(row);
-  countElement(tables, row, 1);
-}
-
-function scopeOf({ flowScopeKey, processInstanceKey }: ValueOf<'PROCESS_INSTANCE'>): number | null {
-  return flowScopeKey === processInstanceKey ? null : keyOrNull(flowScopeKey);
+function banInstance({ statements }: Tables, { value, position }: ProjectedEvent<'ERROR'>): void {
+  if (value.processInstanceKey <= 0) return;
+  statements.add(
+    'INSERT OR IGNORE INTO bannedInstances (key, position, message) VALUES (?, ?, ?)',
+    value.processInstanceKey,
+    position,
+    value.exceptionMessage,
+  );
 }

@@ -6,8 +6,8 @@
  * start is unknown (0) do not count.
  */
 import { makeKey, MAX_KEY_COUNTER } from '@grevy/protocol';
-import type { ProcessInstanceRow } from '../../storage/rows.js';
 import type { Database, Statement } from '../../storage/sqlite.js';
+import type { ProcessInstanceRow } from './row.js';
 
 export class StartOrder {
   #backMs: number;

@@ -2,8 +2,9 @@
  * Tokens that wait in front of joining gateways. A scope holds them as JSON text: how many have come over each flow, by
  * the number of the flow; null for none.
  */
-import type { ElementInstanceRow, ProcessInstanceRow } from '../../storage/rows.js';
 import type { Tables } from '../../projection/tables.js';
+import type { ElementInstanceRow } from '../element-instances/row.js';
+import type { ProcessInstanceRow } from '../process-instances/row.js';
 
 export function waitingTokens(tokens: string | null): ReadonlyMap<number, number> {
   if (tokens === null) return new Map();

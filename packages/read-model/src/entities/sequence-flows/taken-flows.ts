@@ -2,13 +2,7 @@
 import { CounterTable } from '../../storage/counter-table.js';
 import { Insertion } from '../../storage/insertion.js';
 import type { Database, Statement } from '../../storage/sqlite.js';
-
-interface TakenFlowRow {
-  readonly instance: number;
-  readonly element: number;
-  readonly taken: number;
-  readonly since: number;
-}
+import type { TakenFlowRow } from './row.js';
 
 export class TakenFlows {
   #taken: TakenFlowRow[] = [];

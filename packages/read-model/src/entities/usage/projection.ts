@@ -1,12 +1,30 @@
-/** Notes who was assigned a user task, for the usage metrics. The note outlives the task, so it has only a hash of the name. */
+/** Counts started process instances, evaluated decisions and the assignees of user tasks. */
 import { createHash } from 'node:crypto';
-import { HOUR_MS } from '../../storage/column-values.js';
-import { LATEST_PURGE_ID } from '../../projection/purge.js';
+import type { Projector } from '../../projection/projector.js';
 import type { Tables } from '../../projection/tables.js';
+import { HOUR_MS } from '../../storage/column-values.js';
+import { LATEST_PURGE_ID } from '../../storage/shared-rows.js';
+import { Usage } from './row.js';
 
 /** 96 bits in base 64: a collision among millions of people is still negligible. */
 const HASH_LENGTH = 16;
 
+export type UsageEvents = 'DECISION_EVALUATION' | 'USER_TASK';
+
+export function projectUsage(tables: Tables): Projector<UsageEvents> {
+  return {
+    DECISION_EVALUATION: ({ value, timestamp }) => {
+      const hour = Math.floor(timestamp / HOUR_MS);
+      tables.usageCounts.add(value.evaluatedDecisions.length, value.tenantId, hour, Usage.DECISION_INSTANCES);
+    },
+    USER_TASK: ({ intent, value, timestamp }) => {
+      if (intent === 'ASSIGNED' && value.assignee !== '')
+        noteAssignment(tables, value.tenantId, value.assignee, timestamp);
+    },
+  };
+}
+
+/** The row outlives the user task, so it has only a hash of the assignee's name. */
 export function noteAssignment(
   { statements }: Tables,
   tenantId: string,
@@ -22,4 +40,9 @@ export function noteAssignment(
     createHash('sha256').update(assignee).digest('base64').slice(0, HASH_LENGTH),
     assignedMs,
   );
+}
+
+/** The projection of process instances calls this, because only it knows whether an instance is new. */
+export function countStart({ usageCounts }: Tables, tenantId: string, startedMs: number): void {
+  usageCounts.add(1, tenantId, Math.floor(startedMs / HOUR_MS), Usage.PROCESS_INSTANCES);
 }

@@ -1,6 +1,5 @@
-/** User tasks, native and job-based ones, as they can be searched (spec 31 §8). */
+/** The searchable fields of user tasks (spec 31 §8). */
 import { type GrantedPermissions, isPermitted, scopeOfPermission } from '@grevy/protocol';
-import { maskByInstance } from '../../masking/entity-masking.js';
 import type { Json } from '../../query.js';
 import {
   type Condition,
@@ -12,10 +11,9 @@ import {
   key,
   text,
 } from '../../search/field.js';
-import { openTasksOf } from './task-candidates.js';
+import { searchableOf } from '../../search/searchable-of.js';
+import { ALWAYS, isAmong, join } from '../../search/sql-conditions.js';
 import { NO_DATE_MS } from '../../storage/column-values.js';
-import { hasEnded, USER_TASK_STATES } from '../../storage/states.js';
-import { entityOf } from '../entity-of.js';
 import {
   BUSINESS_ID_OF_INSTANCE,
   instanceHasTag,
@@ -26,8 +24,9 @@ import {
   ROOT_OF_INSTANCE,
   scopeKey,
   TENANT_OF_ELEMENT,
-} from '../sources.js';
-import { ALWAYS, isAmong, join } from '../../search/sql-conditions.js';
+} from '../shared-fields.js';
+import { hasEnded, USER_TASK_STATES } from './row.js';
+import { openTasksOf } from './task-candidates.js';
 
 const RESERVED_HEADER_PREFIX = 'io.camunda.zeebe:';
 
@@ -36,7 +35,7 @@ function optionalDate(column: string): Field {
   return { ...date(column), ascending: `coalesce(${column}, ${NO_DATE_MS})` };
 }
 
-export const USER_TASKS = entityOf('user-tasks', {
+export const USER_TASK_FIELDS = searchableOf('user-tasks', {
   table: 'userTasks',
   tenantId: TENANT_OF_ELEMENT,
   permission: {
@@ -46,11 +45,6 @@ export const USER_TASKS = entityOf('user-tasks', {
   },
   keyField: 'userTaskKey',
   isReplicated: false,
-  masking: {
-    maskRows: maskByInstance,
-    searchedTexts: ['assignee', 'candidateUser', 'candidateGroup'],
-    unsortable: [],
-  },
   fields: {
     userTaskKey: { ...key('key'), isRequired: true },
     name: text(ofElement('name')),

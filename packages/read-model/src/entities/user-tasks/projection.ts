@@ -1,17 +1,18 @@
-/** USER_TASK events, and what the events of its job mean for a job-based task (spec 31 §8). */
+/** Projects USER_TASK events, and the JOB events of job-based user tasks (spec 31 §8). */
 import {
   EMPTY_DOCUMENT,
-  userTaskOfHeaders,
   type EventIntentOf,
   type JobValue,
   type UserTaskAttributes,
+  userTaskOfHeaders,
   type UserTaskOfJob,
 } from '@grevy/protocol';
-import type { JobRow, UserTaskRow } from '../../storage/rows.js';
-import { hasEnded, JOB_STATES, USER_TASK_STATES, type UserTaskState } from '../../storage/states.js';
 import type { ProjectedEvent } from '../../projection/projected-event.js';
+import type { Projector } from '../../projection/projector.js';
 import { keyOrNull, type Tables } from '../../projection/tables.js';
+import { JOB_STATES } from '../jobs/row.js';
 import { noteAssignment } from '../usage/projection.js';
+import { hasEnded, USER_TASK_STATES, type UserTaskRow, type UserTaskState } from './row.js';
 
 /** As `@grevy/bpmn` has it, whose readers would take 16 MB of the thread that answers. */
 export const USER_TASK_JOB_TYPE = 'io.camunda.zeebe:userTask';
@@ -35,6 +36,15 @@ const STATES: Readonly<Record<Exclude<EventIntentOf<'USER_TASK'>, 'CORRECTED'>, 
   MIGRATED: 'CREATED',
 };
 
+export type UserTaskEvents = 'USER_TASK' | 'JOB';
+
+export function projectUserTasks(tables: Tables): Projector<UserTaskEvents> {
+  return {
+    USER_TASK: (event) => applyUserTask(tables, event),
+    JOB: ({ key, value }) => followJob(tables, key, value),
+  };
+}
+
 export function applyUserTask(
   tables: Tables,
   { key, intent, value, timestamp }: ProjectedEvent<'USER_TASK'>,
@@ -46,8 +56,6 @@ export function applyUserTask(
   const state = keptState ?? (STATES as Partial<Record<string, UserTaskState>>)[intent];
   if (state === undefined) return;
   tables.changes.touch(value.processInstanceKey, value.processDefinitionKey);
-  if (intent === 'ASSIGNED' && value.assignee !== '')
-    noteAssignment(tables, value.tenantId, value.assignee, timestamp);
   const columns = { state: USER_TASK_STATES.indexOf(state), endedMs: hasEnded(state) ? timestamp : null };
   if (known !== undefined && intent !== 'MIGRATED') {
     userTasks.change(known, state.endsWith('ING') ? columns : { ...columns, ...attributeColumns(value) });
@@ -65,9 +73,10 @@ export function applyUserTask(
   });
 }
 
-/** Called with the row of a job whenever that has changed. */
-export function followJob(tables: Tables, job: JobRow, value: JobValue): void {
-  if (value.type !== USER_TASK_JOB_TYPE) return;
+/** Updates a job-based user task. The row of its job must have been updated before. */
+export function followJob(tables: Tables, jobKey: number, value: JobValue): void {
+  const job = value.type === USER_TASK_JOB_TYPE ? tables.jobs.find(jobKey) : undefined;
+  if (job === undefined) return;
   const { key, instance, elementInstance, element, createdMs, endedMs } = job;
   const endedAs = JOB_STATES[job.state] === 'COMPLETED' ? 'COMPLETED' : 'CANCELED';
   const state = USER_TASK_STATES.indexOf(endedMs === null ? 'CREATED' : endedAs);

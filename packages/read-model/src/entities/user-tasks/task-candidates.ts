@@ -1,9 +1,9 @@
 /** Finds the open user tasks of candidate users or groups by the index that triggers keep of them. */
 import { MAX_LOOKED_UP_TASKS } from '../../limits.js';
 import type { Comparison, Filter, Json } from '../../query.js';
-import { hasEnded, USER_TASK_STATES } from '../../storage/states.js';
 import type { LookUp } from '../../search/searchable.js';
 import { isAmong } from '../../search/sql-conditions.js';
+import { hasEnded, USER_TASK_STATES } from './row.js';
 
 export function openTasksOf(kind: 'group' | 'user'): LookUp {
   return (database, comparison, filters) => {

@@ -1,13 +1,12 @@
-/** Variables, as they can be searched. */
-import { maskByInstance } from '../../masking/entity-masking.js';
+/** The searchable fields of variables. */
 import type { Comparison, Json } from '../../query.js';
 import { keyLiteral } from '../../search/condition.js';
-import type { Condition } from '../../search/searchable.js';
 import { boolean, key, text } from '../../search/field.js';
-import { valueCondition, WHOLE_VALUE } from '../../search/variable-value.js';
-import { entityOf } from '../entity-of.js';
-import { ofInstance, PROCESS_ID, ROOT_OF_INSTANCE, scopeKey, TENANT_ID } from '../sources.js';
 import { READ_INSTANCES } from '../../search/permissions.js';
+import { searchableOf } from '../../search/searchable-of.js';
+import type { Condition } from '../../search/searchable.js';
+import { valueCondition, WHOLE_VALUE } from '../../search/variable-value.js';
+import { ofInstance, PROCESS_ID, ROOT_OF_INSTANCE, scopeKey, TENANT_ID } from '../shared-fields.js';
 
 /** The index has the values by name, so it helps to find one value only if the names are listed. */
 function ofAnyName(comparison: Comparison): Condition {
@@ -39,13 +38,12 @@ function effectiveIn(elementInstanceKey: Json): Condition {
   return { sql: `(${visibleFrom(elementInstanceKey).sql} AND NOT EXISTS (${hiding}))`, parameters: [] };
 }
 
-export const VARIABLES = entityOf('variables', {
+export const VARIABLE_FIELDS = searchableOf('variables', {
   table: 'variables',
   tenantId: ofInstance(TENANT_ID),
   permission: { name: READ_INSTANCES, resourceId: ofInstance(PROCESS_ID) },
   keyField: 'variableKey',
   isReplicated: false,
-  masking: { maskRows: maskByInstance, searchedTexts: ['value'], unsortable: [] },
   fields: {
     variableKey: { ...key('key'), isRequired: true },
     name: text({ column: 'name', table: 'names', key: 'id', of: 'name' }),

@@ -1,12 +1,21 @@
-/** VARIABLE events; former values are kept as long as their instance. */
+/** Projects VARIABLE events. Former values are kept as long as their process instance. */
 import { JsonList, type JsonText, type Key } from '@grevy/protocol';
 import { MAX_INLINE_VALUE_LENGTH } from '../../limits.js';
-import { UNKNOWN_AUTHOR, type Author } from './authors.js';
 import type { ProjectedEvent } from '../../projection/projected-event.js';
-import type { StoredList } from './stored-lists.js';
+import type { ProjectionStart, Projector } from '../../projection/projector.js';
 import type { Tables } from '../../projection/tables.js';
+import { type Author, Authors, UNKNOWN_AUTHOR } from './authors.js';
+import type { StoredList } from './stored-lists.js';
 
 type VariableEvent = ProjectedEvent<'VARIABLE'>;
+
+export function projectVariables(tables: Tables, { position }: ProjectionStart): Projector<'VARIABLE'> {
+  const authors = new Authors(tables, position);
+  return {
+    everyRecord: (record) => authors.apply(record),
+    VARIABLE: (event) => applyVariable(tables, event, authors.of(event)),
+  };
+}
 
 export function applyVariable(tables: Tables, event: VariableEvent, author = UNKNOWN_AUTHOR): void {
   switch (event.intent) {

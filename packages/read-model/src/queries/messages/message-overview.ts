@@ -2,14 +2,14 @@
 import type { ListedMessage, MessageOverview, MessageState } from '@grevy/api';
 import type { Access } from '@grevy/protocol';
 import { nearMisses, type Subscription } from '@grevy/protocol/near-misses';
-import { MAX_NEAR_MISSES } from '../../limits.js';
+import { SUBSCRIPTION_STATES } from '../../entities/message-subscriptions/row.js';
 import { maskMessageOverview } from '../../entities/messages/masking.js';
+import { MAX_NEAR_MISSES } from '../../limits.js';
 import { compareTexts } from '../../merging/combined-rows.js';
-import type { QueryDefinition, QueryShards } from '../query-definition.js';
-import { keyOf } from '../result-rows.js';
 import { isAmong } from '../../search/sql-conditions.js';
 import type { Database } from '../../storage/sqlite.js';
-import { SUBSCRIPTION_STATES } from '../../storage/states.js';
+import type { QueryDefinition, QueryShards } from '../query-definition.js';
+import { keyOf } from '../result-rows.js';
 import { hasLooseKey, hasName, holds, MessageRows } from './message-rows.js';
 import {
   type Candidates,

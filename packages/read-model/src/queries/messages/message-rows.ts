@@ -2,8 +2,8 @@
 import type { ListedMessage, MessageState } from '@grevy/api';
 import { type Access, isInScope, isPermitted, scopeOfPermission } from '@grevy/protocol';
 import type { SentMessage, Subscription } from '@grevy/protocol/near-misses';
-import { MESSAGE_SUBSCRIPTIONS } from '../../entities/message-subscriptions/fields.js';
-import { ofDefinition, PROCESS_ID, TENANT_ID } from '../../entities/sources.js';
+import { MESSAGE_SUBSCRIPTION_FIELDS } from '../../entities/message-subscriptions/fields.js';
+import { ofDefinition, PROCESS_ID, TENANT_ID } from '../../entities/shared-fields.js';
 import { receiversIn } from '../../entities/messages/projection.js';
 import { dateOf, keyTextOf } from '../result-rows.js';
 import { type Condition, dateText, type Source, valueOf } from '../../search/field.js';
@@ -34,7 +34,7 @@ export class MessageRows {
     private readonly nowMs: number,
   ) {
     const everything = { kind: 'all', filters: [] } as const;
-    this.#visibleSubscriptions = matchingCondition(database, MESSAGE_SUBSCRIPTIONS, everything, access);
+    this.#visibleSubscriptions = matchingCondition(database, MESSAGE_SUBSCRIPTION_FIELDS, everything, access);
   }
 
   /** The newest first. */

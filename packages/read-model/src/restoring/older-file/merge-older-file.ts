@@ -11,11 +11,10 @@ import type { HistoryGap, Progress } from '../../progress.js';
 import { Projection } from '../../projection/projection.js';
 import { adoptGapsOfOlderReleases, readGaps, replaceGaps } from '../../storage/history-gaps.js';
 import { ReadModelError, withDatabase } from '../../storage/open-database.js';
-import { keepOnlyPartition } from '../partition-copy.js';
 import type { Database } from '../../storage/sqlite.js';
 import { inTransaction } from '../../storage/transaction.js';
-import { mergeCounters } from './merge-counters.js';
-import { mergeRows, type MergeResult } from './merge-rows.js';
+import { keepOnlyPartition } from '../partition-copy.js';
+import { type MergeResult, mergeRows } from './merge-rows.js';
 import { trimOlderFile } from './trim-older-file.js';
 
 export interface MergeOptions {
@@ -49,8 +48,7 @@ export function mergeOlderFile(file: string, olderFile: string, options: MergeOp
   return withDatabase(file, (database) => {
     database.prepare('ATTACH ? AS older').run(olderFile);
     return inTransaction(database, () => {
-      const result = mergeRows(database);
-      mergeCounters(database, nowMs);
+      const result = mergeRows(database, nowMs);
       for (const progress of olderProgress) {
         const { partitionId } = progress;
         replaceGaps(database, partitionId, remainingGaps(readGaps(database, partitionId), progress));

@@ -1,9 +1,9 @@
 /** Ties an entity to its resource in `@grevy/api`: it does not compile until it has every field that the API describes. */
 import type { ComparedFields, FieldsWith, ResourceKind, RESOURCES, ResultFields } from '@grevy/api';
-import type { Entity } from '../search/searchable.js';
+import type { Searchable } from './searchable.js';
 
 /** The names of the fields in these parts of an entity. */
-type NamesIn<E, Part extends keyof Entity> = Part extends keyof E ? keyof E[Part] : never;
+type NamesIn<E, Part extends keyof Searchable> = Part extends keyof E ? keyof E[Part] : never;
 
 type InEveryRow = 'fields' | 'constants';
 
@@ -17,9 +17,9 @@ type MissingFields<F, E> =
 type Complete<Missing> = [Missing] extends [never] ? unknown : { readonly missingFields: Missing };
 
 /** An entity may have further fields, for the server's own searches. */
-export function entityOf<Kind extends ResourceKind, E extends Entity>(
+export function searchableOf<Kind extends ResourceKind, E extends Searchable>(
   _kind: Kind,
   entity: E & NoInfer<Complete<MissingFields<(typeof RESOURCES)[Kind]['fields'], E>>>,
-): Entity {
+): Searchable {
   return entity;
 }

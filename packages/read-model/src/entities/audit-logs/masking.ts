@@ -1,0 +1,8 @@
+/** The description and the assignee of an audit entry may repeat the value of a variable. */
+import { maskByInstance, type MaskingOf } from '../../masking/entity-masking.js';
+
+export const AUDIT_LOG_MASKING: MaskingOf<'audit-logs'> = {
+  maskRows: maskByInstance,
+  searchedTexts: ['entityDescription', 'relatedEntityKey'],
+  unsortable: [],
+};

@@ -1,0 +1,11 @@
+/** An audit entry is removed with its process instance. Other entries expire by themselves. */
+import { partitionOf, type TableRules } from '../../retention/table-rule.js';
+import type { AuditLogTables } from './row.js';
+
+export const AUDIT_LOG_RETENTION: TableRules<AuditLogTables> = {
+  auditLog: {
+    partition: partitionOf('key'),
+    ofInstance: 'instance = ?1',
+    expired: 'instance + definition IS NULL AND timestampMs < ?1',
+  },
+};

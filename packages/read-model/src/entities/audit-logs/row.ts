@@ -1,0 +1,72 @@
+/** The rows of the audit log. `storage/schema.ts` explains the columns that many tables have. */
+import type { TableDescription } from '../../storage/row-table.js';
+
+export interface AuditLogTables {
+  readonly auditLog: AuditRow;
+}
+
+export const AuditResult = { FAIL: 0, SUCCESS: 1 } as const;
+
+export interface AuditRow {
+  /** Made of the partition and the position of its record. */
+  readonly key: number;
+  readonly timestampMs: number;
+  readonly entityType: number;
+  readonly operationType: number;
+  /** Null until the command has one. */
+  readonly result: number | null;
+  /** Until then: the value type of the record that will give it; null for the next one. */
+  readonly awaitedType: string | null;
+  readonly actor: number | null;
+  readonly tenantId: string | null;
+  /** A text for the identity data that has an id instead of a key. */
+  readonly entityKey: number | string | null;
+  readonly instance: number | null;
+  /** Null for an instance that is not known. */
+  readonly definition: number | null;
+  readonly elementInstance: number | null;
+  readonly decision: number | null;
+  readonly requirements: number | null;
+  readonly form: number | null;
+  readonly resource: number | null;
+  readonly deployment: number | null;
+  readonly batch: number | null;
+  readonly batchType: string | null;
+  /** The name of a variable or a resource, or why the command has failed. */
+  readonly description: string | null;
+  readonly userTask: number | null;
+  /** Whom a user task is assigned to; the member of a group, a role or a tenant; the owner of an authorization. */
+  readonly assignee: string | null;
+  /** Null for a user task. */
+  readonly assigneeType: string | null;
+}
+
+export const AUDIT_LOG_TABLE: TableDescription<AuditRow> = {
+  name: 'auditLog',
+  fixed: [
+    'timestampMs',
+    'entityType',
+    'operationType',
+    'result',
+    'awaitedType',
+    'actor',
+    'tenantId',
+    'entityKey',
+    'instance',
+    'definition',
+    'elementInstance',
+    'decision',
+    'requirements',
+    'form',
+    'resource',
+    'deployment',
+    'batch',
+    'batchType',
+    'description',
+    'userTask',
+    'assignee',
+    'assigneeType',
+  ],
+  changing: [],
+  isFinished: ({ result }) => result !== null,
+};

@@ -1,0 +1,28 @@
+/** The searchable fields of the items of batch operations. */
+import { date, key, refer, type Source, text } from '../../search/field.js';
+import { searchableOf } from '../../search/searchable-of.js';
+import { ROOT_OF_INSTANCE } from '../shared-fields.js';
+
+function ofOperation(source: Source): Source {
+  return refer('operation', 'batchOperations', 'key', source);
+}
+
+export const BATCH_ITEM_FIELDS = searchableOf('batch-operation-items', {
+  table: 'batchOperationItems',
+  tenantId: undefined,
+  tenantIds: ofOperation('tenantIds'),
+  permission: { name: 'BATCH.READ', resourceId: undefined },
+  keyField: 'itemKey',
+  isReplicated: false,
+  fields: {
+    batchOperationKey: text(ofOperation('batchOperationKey')),
+    operationType: text(ofOperation('type')),
+    itemKey: { ...text('itemKey'), isRequired: true },
+    processInstanceKey: { ...key('instance'), isRequired: true },
+    rootProcessInstanceKey: ROOT_OF_INSTANCE,
+    state: text('state'),
+    processedDate: date('processedMs'),
+    errorMessage: text('errorMessage'),
+  },
+  constants: {},
+});

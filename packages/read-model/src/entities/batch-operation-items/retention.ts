@@ -1,0 +1,15 @@
+/** An item expires with its batch operation, and is removed when the history of its process instance is deleted. */
+import type { TableRules } from '../../retention/table-rule.js';
+import type { BatchItemTables } from './row.js';
+
+export const BATCH_ITEM_RETENTION: TableRules<BatchItemTables> = {
+  batchOperationItems: {
+    partition: 'partition',
+    expired: 'operation IN (SELECT key FROM batchOperations WHERE endedMs < ?1)',
+    deletedWith: {
+      // The items of a batch deletion stay, because they are the record of that deletion.
+      PROCESS_INSTANCE: `instance = ?1 AND state <> 'ACTIVE'
+        AND (SELECT type FROM batchOperations WHERE key = operation) <> 'DELETE_PROCESS_INSTANCE'`,
+    },
+  },
+};

@@ -1,0 +1,28 @@
+/** The rows of batch operations. `storage/schema.ts` explains the columns that many tables have. */
+
+export interface BatchOperationTables {
+  readonly batchOperations: BatchOperationRow;
+}
+
+export interface BatchOperationRow {
+  /** Each file assigns this number by itself. */
+  readonly key: number;
+  readonly batchOperationKey: string;
+  readonly type: string;
+  readonly state: string;
+  /** Only older releases have used this column. */
+  readonly plan: string;
+  readonly actorId: string | null;
+  readonly startedMs: number;
+  readonly endedMs: number | null;
+  readonly total: number;
+  readonly failed: number;
+  readonly completed: number;
+  /** A JSON list; null for all tenants. */
+  readonly tenantIds: string | null;
+  /** A JSON object with the state of each partition by its id. */
+  readonly partitionStates: string;
+  readonly changedMs: number;
+  readonly actorType: string | null;
+  readonly errors: string | null;
+}

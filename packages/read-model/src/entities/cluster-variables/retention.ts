@@ -1,0 +1,5 @@
+/** Cluster variables leave no history, so retention has nothing to remove. */
+import { type TableRules, WHILE_OPEN } from '../../retention/table-rule.js';
+import type { ClusterVariableTables } from './row.js';
+
+export const CLUSTER_VARIABLE_RETENTION: TableRules<ClusterVariableTables> = { clusterVariables: WHILE_OPEN };

@@ -1,0 +1,12 @@
+/** Puts the parts of the commands of the command log together. */
+import type { Entity } from '../entity.js';
+import { projectCommands } from './projection.js';
+import { COMMAND_RESTORING } from './restoring.js';
+import { COMMAND_RETENTION } from './retention.js';
+import type { CommandTables } from './row.js';
+
+export const COMMANDS: Entity<CommandTables, never> = {
+  projection: projectCommands,
+  retention: COMMAND_RETENTION,
+  restoring: COMMAND_RESTORING,
+};

@@ -1,0 +1,27 @@
+/** Projects DECISION events. */
+import type { ProjectedEvent } from '../../projection/projected-event.js';
+import type { Projector } from '../../projection/projector.js';
+import { Tables } from '../../projection/tables.js';
+import { isKnown, keepDeployment, markDeleted } from '../resources/deployed-rows.js';
+
+export function projectDecisionDefinitions(tables: Tables): Projector<'DECISION'> {
+  return { DECISION: (event) => applyDecision(tables, event) };
+}
+
+export function applyDecision(tables: Tables, { value, intent }: ProjectedEvent<'DECISION'>): void {
+  const key = value.decisionKey;
+  if (intent === 'DELETED') markDeleted(tables, 'decisions', key);
+  else if (!isKnown(tables, 'decisions', key)) {
+    keepDeployment(tables, value.decisionRequirementsKey, value.deploymentKey);
+    tables.database
+      .prepare('INSERT OR IGNORE INTO decisions VALUES (?, ?, ?, ?, ?, ?, 0)')
+      .run(
+        key,
+        value.decisionId,
+        value.decisionName,
+        value.version,
+        value.decisionRequirementsKey,
+        value.tenantId,
+      );
+  }
+}

@@ -1,0 +1,5 @@
+/** Decision definitions stay, also after their deletion. */
+import { DEPLOYED, type TableRules } from '../../retention/table-rule.js';
+import type { DecisionDefinitionTables } from './row.js';
+
+export const DECISION_DEFINITION_RETENTION: TableRules<DecisionDefinitionTables> = { decisions: DEPLOYED };

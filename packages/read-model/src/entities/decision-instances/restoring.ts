@@ -1,0 +1,8 @@
+/** Only an older file can bring back the evaluated decisions of a gap. */
+import { ONLY_HISTORY, type Restoring } from '../../restoring/restoring.js';
+import type { DecisionInstanceTables } from './row.js';
+
+export const DECISION_INSTANCE_RESTORING: Restoring<DecisionInstanceTables> = {
+  fromState: ONLY_HISTORY,
+  olderRows: { decisionInstances: { kind: 'history', hasOwnKey: true } },
+};

@@ -1,0 +1,14 @@
+/** Restores the decision requirements graphs that were deployed in a gap. */
+import { HISTORY, type Restoring } from '../../restoring/restoring.js';
+import { applyDecisionRequirements } from './projection.js';
+import type { DecisionRequirementsTables } from './row.js';
+
+export const DECISION_REQUIREMENTS_RESTORING: Restoring<DecisionRequirementsTables> = {
+  isDeployed: true,
+  fromState: (restoration) => {
+    const { tables, running } = restoration;
+    for (const entry of running.decisionRequirements)
+      applyDecisionRequirements(tables, restoration.eventOf(entry, 'CREATED'));
+  },
+  olderRows: { decisionRequirements: HISTORY },
+};

@@ -1,0 +1,52 @@
+/** The rows of element instances and their counters. `storage/schema.ts` explains the columns that many tables have. */
+import type { TableDescription } from '../../storage/row-table.js';
+import type { UnknownOutcome } from '../../storage/states.js';
+
+export interface ElementInstanceTables {
+  readonly elementInstances: ElementInstanceRow & UnknownOutcome;
+  readonly elementCounts: ElementCountRow;
+  readonly durationCounts: DurationCountRow;
+}
+
+export interface ElementInstanceRow {
+  readonly key: number;
+  readonly instance: number;
+  readonly scope: number | null;
+  element: number;
+  /** Index in `BPMN_ELEMENT_TYPES`. */
+  readonly type: number;
+  startedMs: number;
+  since: number;
+  state: number;
+  endedMs: number | null;
+  until: number | null;
+  /** Active incidents in it and in what it contains or has called. */
+  incidents: number;
+  /** Its own incident. */
+  incident: number | null;
+  /** The process instance that a call activity has started. */
+  called: number | null;
+  /** Of a multi-instance body: how many inner instances it will have. */
+  cardinality: number;
+  tokens: string | null;
+}
+
+export const ELEMENT_INSTANCES_TABLE: TableDescription<ElementInstanceRow> = {
+  name: 'elementInstances',
+  fixed: ['instance', 'scope', 'element', 'type', 'startedMs', 'since'],
+  changing: ['state', 'endedMs', 'until', 'incidents', 'incident', 'called', 'cardinality', 'tokens'],
+  isFinished: ({ endedMs }) => endedMs !== null,
+};
+
+export interface ElementCountRow {
+  readonly element: number;
+  /** An index in `LIFE_STATES`, or `WITH_INCIDENT`. */
+  readonly state: number;
+  readonly n: number;
+}
+
+export interface DurationCountRow {
+  readonly element: number;
+  readonly bucket: number;
+  readonly n: number;
+}

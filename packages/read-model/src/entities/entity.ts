@@ -1,0 +1,20 @@
+/** What every folder of `entities/` has to provide (ADR 199). `Rows` has the row type of each table that the entity owns. */
+import type { MaskingOf } from '../masking/entity-masking.js';
+import type { ProjectedType, ProjectionStart, Projector } from '../projection/projector.js';
+import { Tables } from '../projection/tables.js';
+import type { EntityKind } from '../query.js';
+import type { Restoring } from '../restoring/restoring.js';
+import type { TableRules } from '../retention/table-rule.js';
+import type { Searchable } from '../search/searchable.js';
+
+export interface Entity<Rows, Types extends ProjectedType> {
+  readonly projection: (tables: Tables, start: ProjectionStart) => Projector<Types>;
+  readonly retention: TableRules<Rows>;
+  readonly restoring: Restoring<Rows>;
+}
+
+/** An entity that is a resource of the API. Other entities are read only by queries, and each query has its own masking. */
+export interface SearchableEntity<Kind extends EntityKind, Rows, Types extends ProjectedType>
+  extends Entity<Rows, Types>, Searchable {
+  readonly masking: MaskingOf<Kind>;
+}

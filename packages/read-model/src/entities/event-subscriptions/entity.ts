@@ -1,0 +1,12 @@
+/** Puts the parts of timers, signal subscriptions and conditional subscriptions together. */
+import type { Entity } from '../entity.js';
+import { type EventSubscriptionEvents, projectEventSubscriptions } from './projection.js';
+import { EVENT_SUBSCRIPTION_RESTORING } from './restoring.js';
+import { EVENT_SUBSCRIPTION_RETENTION } from './retention.js';
+import type { EventSubscriptionTables } from './row.js';
+
+export const EVENT_SUBSCRIPTIONS: Entity<EventSubscriptionTables, EventSubscriptionEvents> = {
+  projection: projectEventSubscriptions,
+  retention: EVENT_SUBSCRIPTION_RETENTION,
+  restoring: EVENT_SUBSCRIPTION_RESTORING,
+};

@@ -1,0 +1,8 @@
+/** The message of an incident may repeat the value of a variable. */
+import { maskByInstance, type MaskingOf } from '../../masking/entity-masking.js';
+
+export const INCIDENT_MASKING: MaskingOf<'incidents'> = {
+  maskRows: maskByInstance,
+  searchedTexts: ['errorMessage'],
+  unsortable: ['errorMessage'],
+};

@@ -1,0 +1,18 @@
+/** Incidents are removed with their process instance. A cause has an error text, so it is removed with its last incident. */
+import { INCIDENT_COUNTS_RETENTION_MS } from '../../limits.js';
+import { hourlySums, PART_OF_INSTANCE, type TableRules } from '../../retention/table-rule.js';
+import type { IncidentTables } from './row.js';
+
+export const INCIDENT_RETENTION: TableRules<IncidentTables> = {
+  incidents: PART_OF_INSTANCE,
+  causes: {
+    partition: null,
+    sharedWithInstance: [
+      `DELETE FROM causes WHERE id IN (SELECT cause FROM incidents WHERE instance = ?1)
+         AND NOT EXISTS (SELECT 1 FROM incidents WHERE cause = causes.id AND instance <> ?1)`,
+    ],
+    expired: 'NOT EXISTS (SELECT 1 FROM incidents WHERE cause = causes.id)',
+    retentionMs: 0,
+  },
+  incidentCounts: hourlySums(INCIDENT_COUNTS_RETENTION_MS),
+};

@@ -1,0 +1,66 @@
+/** Restores open jobs. A job that the engine no longer has is canceled. */
+import {
+  endOlderRows,
+  removeGuessedWork,
+  updateFromOlder,
+} from '../../restoring/older-file/merge-statements.js';
+import { Restoration } from '../../restoring/restoration.js';
+import { HISTORY, PRESENT, type Restoring } from '../../restoring/restoring.js';
+import type { RunningJob } from '../../restoring/running-state.js';
+import { restoreJobBasedTask } from '../user-tasks/restoring.js';
+import { applyJob, elementIdOf } from './projection.js';
+import { IS_OPEN_JOB, JOB_STATES, JobPhase, type JobTables } from './row.js';
+
+const CANCELED = JOB_STATES.indexOf('CANCELED');
+
+export const JOB_RESTORING: Restoring<JobTables> = {
+  fromState: restoreJobs,
+  olderRows: {
+    jobFailures: HISTORY,
+    listenerResults: HISTORY,
+    uncaughtErrors: HISTORY,
+    jobs: { kind: 'history', references: { type: 'names' } },
+    jobActivations: PRESENT,
+  },
+  trimOlderFile: (older, nowMs) =>
+    endOlderRows(
+      older,
+      'jobs',
+      IS_OPEN_JOB,
+      `phase = ${JobPhase.ENDED}, state = ${CANCELED}, endedMs = ${nowMs}`,
+    ),
+  removeGuesses: (database) => removeGuessedWork(database, 'jobs'),
+  completeRows: (database) =>
+    updateFromOlder(database, 'jobs', 'createdMs = o.createdMs', 'o.createdMs < n.createdMs'),
+};
+
+function restoreJobs(restoration: Restoration): void {
+  const { tables, running, nowMs } = restoration;
+  const living = restoration.each(running.jobs, (job) => restoreJob(restoration, job));
+  for (const key of restoration.endedUnseen('jobs', IS_OPEN_JOB, living)) {
+    const row = tables.jobs.find(key);
+    if (row !== undefined)
+      tables.jobs.change(row, { phase: JobPhase.ENDED, state: CANCELED, endedMs: nowMs });
+  }
+}
+
+function restoreJob(restoration: Restoration, job: RunningJob): void {
+  const { tables, nowMs } = restoration;
+  const { elements, jobs } = tables;
+  const { key, value, phase, createdMs } = job;
+  if (jobs.find(key) === undefined) applyJob(tables, restoration.eventOf(job, 'CREATED', createdMs || nowMs));
+  const row = jobs.find(key);
+  if (row === undefined) return;
+  // The element may have been unknown when an earlier event of the job was projected.
+  const element = elements.idOf(value.processDefinitionKey, elementIdOf(tables, value));
+  if (row.element !== element) jobs.put(Object.assign(row, { element }));
+  jobs.change(row, {
+    phase: JobPhase[phase],
+    retries: value.retries,
+    worker: value.worker,
+    deadlineMs: phase === 'ACTIVATED' ? value.deadline : null,
+    retryMs: phase === 'BACKING_OFF' ? value.recurringTime : null,
+    errorMessage: value.errorMessage === '' ? null : value.errorMessage,
+  });
+  restoreJobBasedTask(tables, job);
+}

@@ -1,0 +1,116 @@
+/** The rows of jobs, their failures and their results. `storage/schema.ts` explains the columns that many tables have. */
+import type { TableDescription } from '../../storage/row-table.js';
+
+export interface JobTables {
+  readonly jobFailures: JobFailureRow;
+  readonly listenerResults: ListenerResultRow;
+  readonly uncaughtErrors: UncaughtErrorRow;
+  readonly jobs: JobRow;
+  readonly jobActivations: JobActivationRow;
+}
+
+export const JOB_STATES = [
+  'CREATED',
+  'COMPLETED',
+  'CANCELED',
+  'ERROR_THROWN',
+  'FAILED',
+  'RETRIES_UPDATED',
+  'TIMED_OUT',
+  'MIGRATED',
+] as const;
+
+export type JobState = (typeof JOB_STATES)[number];
+
+/** What a job waits for, besides its last event. */
+export const JobPhase = { WAITING: 0, ACTIVATED: 1, BACKING_OFF: 2, BLOCKED: 3, ENDED: 4 } as const;
+
+/** The condition of the partial indexes of open jobs. */
+export const IS_OPEN_JOB = `phase < ${JobPhase.ENDED}`;
+
+export interface JobRow {
+  readonly key: number;
+  readonly instance: number;
+  readonly elementInstance: number;
+  element: number;
+  readonly type: number;
+  /** JSON text; null for none. */
+  readonly headers: string | null;
+  /** Index in `JOB_KINDS`. */
+  readonly kind: number;
+  /** Index in `JOB_LISTENER_EVENT_TYPES`. */
+  readonly listenerEventType: number;
+  readonly createdMs: number;
+  updatedMs: number;
+  /** Index in `JOB_STATES`. */
+  state: number;
+  /** One of `JobPhase`. */
+  phase: number;
+  endedMs: number | null;
+  retries: number;
+  worker: string;
+  deadlineMs: number | null;
+  retryMs: number | null;
+  errorCode: string | null;
+  errorMessage: string | null;
+}
+
+export const JOBS_TABLE: TableDescription<JobRow> = {
+  name: 'jobs',
+  fixed: [
+    'instance',
+    'elementInstance',
+    'element',
+    'type',
+    'headers',
+    'kind',
+    'listenerEventType',
+    'createdMs',
+  ],
+  changing: [
+    'updatedMs',
+    'state',
+    'phase',
+    'endedMs',
+    'retries',
+    'worker',
+    'deadlineMs',
+    'retryMs',
+    'errorCode',
+    'errorMessage',
+  ],
+  isFinished: ({ endedMs }) => endedMs !== null,
+};
+
+export interface JobFailureRow {
+  readonly job: number;
+  readonly since: number;
+  readonly failedMs: number;
+  readonly retries: number;
+  readonly worker: string;
+  readonly message: string;
+}
+
+/** The result of the completed job of a task listener. */
+export interface ListenerResultRow {
+  readonly job: number;
+  readonly isDenied: number;
+  readonly deniedReason: string | null;
+}
+
+/** An error that a worker has thrown and no element has caught. */
+export interface UncaughtErrorRow {
+  readonly job: number;
+  readonly since: number;
+  readonly thrownMs: number;
+  readonly worker: string;
+  readonly code: string;
+  readonly message: string;
+}
+
+/** The latest activation of a job type. */
+export interface JobActivationRow {
+  /** An id in the table `names`. */
+  readonly type: number;
+  readonly activatedMs: number;
+}

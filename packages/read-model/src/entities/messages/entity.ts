@@ -1,0 +1,12 @@
+/** Puts the parts of published messages together. */
+import type { Entity } from '../entity.js';
+import { type MessageEvents, projectMessages } from './projection.js';
+import { MESSAGE_RESTORING } from './restoring.js';
+import { MESSAGE_RETENTION } from './retention.js';
+import type { MessageTables } from './row.js';
+
+export const MESSAGES: Entity<MessageTables, MessageEvents> = {
+  projection: projectMessages,
+  retention: MESSAGE_RETENTION,
+  restoring: MESSAGE_RESTORING,
+};

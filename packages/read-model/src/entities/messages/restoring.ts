@@ -1,0 +1,8 @@
+/** Only an older file can bring back the messages of a gap. */
+import { HISTORY, type Restoring } from '../../restoring/restoring.js';
+import type { MessageTables } from './row.js';
+
+export const MESSAGE_RESTORING: Restoring<MessageTables> = {
+  fromState: 'The state that the engine hands over has no buffered messages.',
+  olderRows: { messages: HISTORY },
+};

@@ -1,0 +1,22 @@
+/** A message expires by itself. Its correlation key is often personal data, so it is also removed with its last receiver (ADR 198). */
+import { partitionOf, type TableRules } from '../../retention/table-rule.js';
+import { KEYS_PER_PARTITION } from '../../storage/column-values.js';
+import type { MessageTables } from './row.js';
+
+/** The key of the process instance `?1` as the API writes it, and as the receivers of a message have it. */
+const KEY_TEXT = `CAST(((CAST(?1 AS INTEGER) / ${KEYS_PER_PARTITION}) << 51) + CAST(?1 AS INTEGER) % ${KEYS_PER_PARTITION} AS TEXT)`;
+
+const OTHER_RECEIVERS = `json_each(receivers) WHERE json_extract(value, '$.processInstanceKey') <> ${KEY_TEXT}`;
+
+const IS_RECEIVED = 'key IN (SELECT message FROM correlations WHERE instance = ?1)';
+
+export const MESSAGE_RETENTION: TableRules<MessageTables> = {
+  messages: {
+    partition: partitionOf('abs(key)'),
+    sharedWithInstance: [
+      `DELETE FROM messages WHERE ${IS_RECEIVED} AND NOT EXISTS (SELECT 1 FROM ${OTHER_RECEIVERS})`,
+      `UPDATE messages SET receivers = (SELECT json_group_array(json(value)) FROM ${OTHER_RECEIVERS}) WHERE ${IS_RECEIVED}`,
+    ],
+    expired: 'publishedMs < ?1 AND expiryMs < ?1',
+  },
+};

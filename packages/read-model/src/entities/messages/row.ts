@@ -1,0 +1,27 @@
+/** The rows of published messages. `storage/schema.ts` explains the columns that many tables have. */
+import type { TableDescription } from '../../storage/row-table.js';
+
+export interface MessageTables {
+  readonly messages: MessageRow;
+}
+
+export interface MessageRow {
+  readonly key: number;
+  readonly messageName: string;
+  readonly correlationKey: string;
+  readonly messageId: string;
+  readonly tenantId: string;
+  readonly publishedMs: number;
+  readonly expiryMs: number;
+  readonly rejection: string | null;
+  /** A JSON list of `MessageReceiver`; null for none. */
+  receivers: string | null;
+}
+
+export const MESSAGES_TABLE: TableDescription<MessageRow> = {
+  name: 'messages',
+  fixed: ['messageName', 'correlationKey', 'messageId', 'tenantId', 'publishedMs', 'expiryMs', 'rejection'],
+  changing: ['receivers'],
+  // The deletion of an instance changes the receivers in the file, so they must not be kept in memory.
+  isFinished: ({ receivers }) => receivers !== null,
+};

@@ -1,0 +1,22 @@
+/** Restores the process definitions that were deployed in a gap. */
+import { HISTORY, type Restoring } from '../../restoring/restoring.js';
+import { applyProcess } from './projection.js';
+import type { ProcessDefinitionTables } from './row.js';
+
+export const PROCESS_DEFINITION_RESTORING: Restoring<ProcessDefinitionTables> = {
+  isDeployed: true,
+  fromState: (restoration) => {
+    const { tables, running } = restoration;
+    for (const entry of running.processes) applyProcess(tables, restoration.eventOf(entry, 'CREATED'));
+  },
+  olderRows: {
+    processes: { kind: 'numbered', id: 'id', uniqueKey: ['processId', 'tenantId'] },
+    definitions: HISTORY,
+    elements: { kind: 'numbered', id: 'id', uniqueKey: ['definition', 'elementId'] },
+  },
+  // The current file knows the elements of a definition that was deleted in a gap only by their ids.
+  completeRows: (database) =>
+    database.exec(`
+      UPDATE main.elements AS n SET name = o.name, type = o.type, source = o.source, target = o.target
+      FROM older.elements o WHERE (o.definition, o.elementId) = (n.definition, n.elementId) AND n.type IS NULL`),
+};

@@ -1,0 +1,38 @@
+/** The rows of process definitions and their elements. `storage/schema.ts` explains the columns that many tables have. */
+
+export interface ProcessDefinitionTables {
+  readonly processes: ProcessRow;
+  readonly definitions: DefinitionRow;
+  readonly elements: ElementRow;
+}
+
+/** All versions of a process share this row. */
+export interface ProcessRow {
+  readonly id: number;
+  readonly processId: string;
+  readonly tenantId: string;
+}
+
+export interface DefinitionRow {
+  readonly key: number;
+  readonly process: number;
+  readonly version: number;
+  readonly name: string | null;
+  readonly versionTag: string | null;
+  readonly resourceName: string;
+  /** The id of a linked form, or the form key of an embedded one. */
+  readonly startFormId: string | null;
+  readonly isDeleted: number;
+}
+
+export interface ElementRow {
+  readonly id: number;
+  readonly definition: number;
+  readonly elementId: string;
+  readonly name: string | null;
+  /** The name of the element type in BPMN, such as `parallelGateway`. */
+  readonly type: string | null;
+  /** Only sequence flows have a source and a target. */
+  readonly source: string | null;
+  readonly target: string | null;
+}

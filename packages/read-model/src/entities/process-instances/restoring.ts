@@ -1,0 +1,95 @@
+/** Restores running process instances. An instance that has ended in a gap is terminated with an unknown outcome. */
+import { FINISHED_HOURS } from '../../limits.js';
+import {
+  endOlderRows,
+  guessedKeys,
+  LACKS_START,
+  terminatedUnseen,
+  updateFromOlder,
+} from '../../restoring/older-file/merge-statements.js';
+import { Restoration } from '../../restoring/restoration.js';
+import { HISTORY, type Restoring } from '../../restoring/restoring.js';
+import type { RunningElement } from '../../restoring/running-state.js';
+import { HOUR_MS, KEYS_PER_PARTITION } from '../../storage/column-values.js';
+import { HOURLY_COUNT_ROWS } from '../../storage/hourly-count-rows.js';
+import type { Database } from '../../storage/sqlite.js';
+import { ACTIVE, COUNTED_STATE, TERMINATED } from '../../storage/states.js';
+import { endUnseenElementInstances, restoreElementInstance } from '../element-instances/restoring.js';
+import { tokensOf } from '../sequence-flows/restoring.js';
+import { changeInstance } from './counters.js';
+import { FinishedCounts } from './finished-counts.js';
+import { instanceOf } from './projection.js';
+import type { ProcessInstanceTables } from './row.js';
+
+/** Establishes the invariant of `start-order.ts` again. */
+const START_ORDER = `UPDATE main.partitions SET startsBackMs = coalesce((
+  SELECT max(latestMs - startedMs) FROM (
+    SELECT startedMs, max(startedMs) OVER (ORDER BY key) AS latestMs FROM main.processInstances
+    WHERE key / ${KEYS_PER_PARTITION} = partitions.id AND startedMs > 0)), 0)`;
+
+export const PROCESS_INSTANCE_RESTORING: Restoring<ProcessInstanceTables> = {
+  fromState: restoreInstances,
+  olderRows: {
+    bannedInstances: HISTORY,
+    processInstances: HISTORY,
+    instanceCounts: {
+      kind: 'counters',
+      rows: `SELECT definition, ${COUNTED_STATE}, count(*) FROM processInstances GROUP BY 1, 2`,
+    },
+    hourlyCounts: { kind: 'counters', rows: HOURLY_COUNT_ROWS },
+    finishedCounts: { kind: 'sums' },
+  },
+  trimOlderFile: (older, nowMs) =>
+    endOlderRows(older, 'processInstances', `state = ${ACTIVE}`, terminatedUnseen(nowMs)),
+  removeGuesses: (database) =>
+    database.exec(`DELETE FROM main.processInstances WHERE key IN (${guessedKeys('processInstances')})`),
+  completeRows: (database, nowMs) => {
+    updateFromOlder(
+      database,
+      'processInstances',
+      'startedMs = o.startedMs, since = o.since, root = o.root',
+      LACKS_START,
+    );
+    updateFromOlder(database, 'processInstances', 'hadIncident = 1', 'o.hadIncident > n.hadIncident');
+    database.exec(START_ORDER);
+    countAddedInstances(database, nowMs);
+  },
+};
+
+/** Element instances are restored in the same pass, because a called instance needs the row of its call activity. */
+function restoreInstances(restoration: Restoration): void {
+  const { tables, running, nowMs } = restoration;
+  const living = restoration.each(running.elements, (element) => {
+    if (element.value.bpmnElementType === 'PROCESS') restoreInstance(restoration, element);
+    else restoreElementInstance(restoration, element);
+  });
+  const ended = { state: TERMINATED, endedMs: nowMs, until: running.position, incidents: 0, tokens: null };
+  endUnseenElementInstances(restoration, living, ended);
+  for (const key of restoration.endedUnseen('processInstances', `state = ${ACTIVE}`, living)) {
+    const row = tables.processInstances.find(key);
+    if (row !== undefined) changeInstance(tables, row, ended);
+    tables.statements.add('UPDATE processInstances SET isOutcomeUnknown = 1 WHERE key = ?', key);
+  }
+}
+
+/** The count of incidents starts at zero, because restoring the incidents counts each of them again. */
+function restoreInstance(restoration: Restoration, element: RunningElement): void {
+  const { tables } = restoration;
+  const row = instanceOf(tables, restoration.eventOf<'PROCESS_INSTANCE'>(element, 'ELEMENT_ACTIVATED'));
+  changeInstance(tables, row, { incidents: 0, tokens: tokensOf(tables, element) });
+  if (row.startedMs !== 0) return;
+  changeInstance(tables, row, { startedMs: element.startedMs });
+  // The start is a fixed column, which is written only with the whole row.
+  tables.processInstances.put(row);
+}
+
+function countAddedInstances(database: Database, nowMs: number): void {
+  const finishedCounts = new FinishedCounts(database);
+  const finished = database.prepare<{ process: number; hour: number; n: number }>(
+    `SELECT process, endedMs / ${HOUR_MS} AS hour, count(*) AS n FROM main.processInstances
+     WHERE key IN addedInstances AND NOT isOutcomeUnknown AND endedMs > ? GROUP BY 1, 2`,
+  );
+  for (const { process, hour, n } of finished.all(nowMs - FINISHED_HOURS * HOUR_MS))
+    finishedCounts.add(process, hour, n);
+  finishedCounts.write();
+}

@@ -1,0 +1,25 @@
+/** A process instance is removed when its retention has passed. `retention/remove-expired.ts` selects those instances. */
+import { FINISHED_HOURS } from '../../limits.js';
+import {
+  COUNTER,
+  FIRST_PARTITION,
+  partitionOf,
+  type TableRule,
+  type TableRules,
+} from '../../retention/table-rule.js';
+import { HOUR_MS } from '../../storage/column-values.js';
+import type { ProcessInstanceTables } from './row.js';
+
+const BY_OWN_KEY: TableRule = { partition: partitionOf('key'), ofInstance: 'key = ?1' };
+
+export const PROCESS_INSTANCE_RETENTION: TableRules<ProcessInstanceTables> = {
+  bannedInstances: BY_OWN_KEY,
+  processInstances: BY_OWN_KEY,
+  instanceCounts: COUNTER,
+  hourlyCounts: { partition: null, expired: 'n = 0', retentionMs: 0 },
+  finishedCounts: {
+    partition: FIRST_PARTITION,
+    expired: `hour * ${HOUR_MS} <= ?1`,
+    retentionMs: FINISHED_HOURS * HOUR_MS,
+  },
+};

@@ -1,0 +1,80 @@
+/** The rows of process instances and their counters. `storage/schema.ts` explains the columns that many tables have. */
+import type { TableDescription } from '../../storage/row-table.js';
+import type { UnknownOutcome } from '../../storage/states.js';
+
+export interface ProcessInstanceTables {
+  readonly bannedInstances: BannedInstanceRow;
+  readonly processInstances: ProcessInstanceRow & UnknownOutcome;
+  readonly instanceCounts: InstanceCountRow;
+  readonly hourlyCounts: HourlyCountRow;
+  readonly finishedCounts: FinishedCountRow;
+}
+
+export interface ProcessInstanceRow {
+  readonly key: number;
+  definition: number;
+  process: number;
+  parent: number | null;
+  parentElement: number | null;
+  root: number | null;
+  startedMs: number;
+  since: number;
+  state: number;
+  endedMs: number | null;
+  until: number | null;
+  /** Active incidents in it and in what it has called. */
+  incidents: number;
+  /** 1 if `incidents` has ever been above 0. */
+  hadIncident: number;
+  /** See `joins.ts`. */
+  tokens: string | null;
+  /** A JSON list; null for none. */
+  readonly tags: string | null;
+  readonly businessId: string | null;
+}
+
+export const PROCESS_INSTANCES_TABLE: TableDescription<ProcessInstanceRow> = {
+  name: 'processInstances',
+  fixed: [
+    'definition',
+    'process',
+    'parent',
+    'parentElement',
+    'root',
+    'startedMs',
+    'since',
+    'tags',
+    'businessId',
+  ],
+  changing: ['state', 'endedMs', 'until', 'incidents', 'hadIncident', 'tokens'],
+  isFinished: ({ endedMs }) => endedMs !== null,
+};
+
+export interface BannedInstanceRow {
+  readonly key: number;
+  readonly position: number;
+  readonly message: string;
+}
+
+export interface InstanceCountRow {
+  readonly definition: number;
+  /** An index in `LIFE_STATES`, or `WITH_INCIDENT`. */
+  readonly state: number;
+  readonly n: number;
+}
+
+export interface HourlyCountRow {
+  readonly definition: number;
+  readonly hour: number;
+  /** A `Measure`, or a bucket of durations. */
+  readonly measure: number;
+  readonly n: number;
+}
+
+export interface FinishedCountRow {
+  readonly process: number;
+  /** The last hour that `counts` covers. */
+  readonly hour: number;
+  /** A JSON list with one number for each hour, the oldest first. */
+  readonly counts: string;
+}

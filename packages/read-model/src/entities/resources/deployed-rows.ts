@@ -1,0 +1,26 @@
+/**
+ * Helps to write deployed resources. Every partition repeats their events, so a row is written at once and only if it is new. All
+ * partitions then find the same row, whichever of them comes first.
+ */
+import { deflateRawSync } from 'node:zlib';
+import { Tables } from '../../projection/tables.js';
+
+type DefinitionTable = 'definitions' | 'decisionRequirements' | 'decisions' | 'forms' | 'linkedResources';
+
+export function isKnown({ database }: Tables, table: DefinitionTable, key: number): boolean {
+  return database.prepare(`SELECT 1 FROM ${table} WHERE key = ?`).get(key) !== undefined;
+}
+
+export function markDeleted({ database }: Tables, table: DefinitionTable, key: number): void {
+  database.prepare(`UPDATE ${table} SET isDeleted = 1 WHERE key = ?`).run(key);
+}
+
+/** Versions of older releases have no deployment key. */
+export function keepDeployment({ database }: Tables, key: number, deploymentKey: number): void {
+  if (deploymentKey > 0)
+    database.prepare('INSERT OR IGNORE INTO deployedFiles VALUES (?, ?)').run(deploymentKey, key);
+}
+
+export function keepResource({ database }: Tables, key: number, resource: Uint8Array): void {
+  database.prepare('INSERT OR IGNORE INTO resources VALUES (?, ?)').run(key, deflateRawSync(resource));
+}

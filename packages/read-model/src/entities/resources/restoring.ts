@@ -1,0 +1,14 @@
+/** Restores the forms and RPA scripts that were deployed in a gap. */
+import { HISTORY, type Restoring } from '../../restoring/restoring.js';
+import { applyForm, applyResource } from './projection.js';
+import type { ResourceTables } from './row.js';
+
+export const RESOURCE_RESTORING: Restoring<ResourceTables> = {
+  isDeployed: true,
+  fromState: (restoration) => {
+    const { tables, running } = restoration;
+    for (const entry of running.forms) applyForm(tables, restoration.eventOf(entry, 'CREATED'));
+    for (const entry of running.resources) applyResource(tables, restoration.eventOf(entry, 'CREATED'));
+  },
+  olderRows: { forms: HISTORY, linkedResources: HISTORY, deployedFiles: HISTORY, resources: HISTORY },
+};

@@ -1,0 +1,41 @@
+/** The rows of forms, RPA scripts and deployed files. `storage/schema.ts` explains the columns that many tables have. */
+
+export interface ResourceTables {
+  readonly forms: FormRow;
+  readonly linkedResources: LinkedResourceRow;
+  readonly deployedFiles: DeployedFileRow;
+  readonly resources: ResourceRow;
+}
+
+export interface FormRow {
+  readonly key: number;
+  readonly formId: string;
+  readonly version: number;
+  readonly resourceName: string;
+  readonly tenantId: string;
+  readonly isDeleted: number;
+}
+
+/** An RPA script. */
+export interface LinkedResourceRow {
+  readonly key: number;
+  readonly resourceId: string;
+  readonly version: number;
+  readonly versionTag: string;
+  readonly resourceName: string;
+  readonly tenantId: string;
+  readonly isDeleted: number;
+}
+
+/** Names the deployment that has created a process definition or a decision requirements graph. */
+export interface DeployedFileRow {
+  readonly deployment: number;
+  readonly key: number;
+}
+
+/** The file of a process definition, a decision requirements graph, a form or an RPA script, under the same key. */
+export interface ResourceRow {
+  readonly key: number;
+  /** Compressed with deflate. */
+  readonly content: Uint8Array;
+}

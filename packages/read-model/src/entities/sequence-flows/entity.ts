@@ -1,0 +1,12 @@
+/** Puts the parts of taken sequence flows together. */
+import type { Entity } from '../entity.js';
+import { projectSequenceFlows } from './projection.js';
+import { SEQUENCE_FLOW_RESTORING } from './restoring.js';
+import { SEQUENCE_FLOW_RETENTION } from './retention.js';
+import type { SequenceFlowTables } from './row.js';
+
+export const SEQUENCE_FLOWS: Entity<SequenceFlowTables, 'PROCESS_INSTANCE'> = {
+  projection: projectSequenceFlows,
+  retention: SEQUENCE_FLOW_RETENTION,
+  restoring: SEQUENCE_FLOW_RESTORING,
+};

@@ -1,0 +1,8 @@
+/** Taken sequence flows are removed with their process instance. */
+import { COUNTER, PART_OF_INSTANCE, type TableRules } from '../../retention/table-rule.js';
+import type { SequenceFlowTables } from './row.js';
+
+export const SEQUENCE_FLOW_RETENTION: TableRules<SequenceFlowTables> = {
+  takenFlows: PART_OF_INSTANCE,
+  flowCounts: COUNTER,
+};

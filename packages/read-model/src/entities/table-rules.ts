@@ -1,0 +1,35 @@
+/** Collects the rules of all tables. A test fails for a table of the schema that is missing here. */
+import { type MergeRule, type MergeRules, PRESENT } from '../restoring/restoring.js';
+import { DICTIONARY, type TableRule, type TableRules } from '../retention/table-rule.js';
+import type { SharedTables } from '../storage/shared-rows.js';
+import { ALL_ENTITIES } from './entities.js';
+
+const SHARED_RETENTION: TableRules<SharedTables> = {
+  names: DICTIONARY,
+  actors: DICTIONARY,
+  historyGaps: { partition: 'partition', kept: 'The table has one row for each loss of history.' },
+  partitions: { partition: 'id', kept: 'The table has one row for each partition.' },
+};
+
+const SHARED_OLDER_ROWS: MergeRules<SharedTables> = {
+  names: { kind: 'numbered', id: 'id', uniqueKey: ['name'] },
+  actors: { kind: 'numbered', id: 'id', uniqueKey: ['kind', 'name'] },
+  historyGaps: PRESENT,
+  partitions: PRESENT,
+};
+
+/** In the order in which rows are removed. */
+export const TABLE_RULES = byTable<TableRule>([
+  ...ALL_ENTITIES.toReversed().map(({ retention }) => retention),
+  SHARED_RETENTION,
+]);
+
+/** In the order in which the rows of an older file are added. */
+export const MERGE_RULES = byTable<MergeRule>([
+  SHARED_OLDER_ROWS,
+  ...ALL_ENTITIES.map(({ restoring }) => restoring.olderRows),
+]);
+
+function byTable<Rule>(parts: readonly Readonly<Record<string, Rule>>[]): Readonly<Record<string, Rule>> {
+  return Object.fromEntries(parts.flatMap((part) => Object.entries(part)));
+}

@@ -1,0 +1,27 @@
+/** The rows of the usage metrics. `storage/schema.ts` explains the columns that many tables have. */
+
+export interface UsageTables {
+  readonly usageCounts: UsageCountRow;
+  readonly usageAssignees: UsageAssigneeRow;
+}
+
+/** Kinds of `usageCounts`. */
+export const Usage = { PROCESS_INSTANCES: 0, DECISION_INSTANCES: 1 } as const;
+
+export interface UsageCountRow {
+  readonly tenantId: string;
+  readonly hour: number;
+  /** A value of `Usage`. */
+  readonly kind: number;
+  readonly n: number;
+}
+
+/** The first and the last assignment of a person within one hour. */
+export interface UsageAssigneeRow {
+  readonly hour: number;
+  readonly tenantId: string;
+  readonly assigneeHash: string;
+  readonly purgeId: number;
+  readonly firstMs: number;
+  readonly lastMs: number;
+}

@@ -1,0 +1,48 @@
+/** Restores open user tasks. A task that the engine no longer has is canceled. */
+import { Tables } from '../../projection/tables.js';
+import {
+  endOlderRows,
+  removeGuessedWork,
+  updateFromOlder,
+} from '../../restoring/older-file/merge-statements.js';
+import { Restoration } from '../../restoring/restoration.js';
+import { HISTORY, PRESENT, type Restoring } from '../../restoring/restoring.js';
+import type { RunningJob } from '../../restoring/running-state.js';
+import { IS_OPEN_JOB } from '../jobs/row.js';
+import { applyUserTask, attributeColumns, followJob } from './projection.js';
+import { USER_TASK_STATES, type UserTaskTables } from './row.js';
+
+const CANCELED = USER_TASK_STATES.indexOf('CANCELED');
+
+export const USER_TASK_RESTORING: Restoring<UserTaskTables> = {
+  fromState: restoreUserTasks,
+  olderRows: { userTasks: HISTORY, openTaskCandidates: PRESENT },
+  trimOlderFile: (older, nowMs) =>
+    endOlderRows(older, 'userTasks', 'endedMs IS NULL', `state = ${CANCELED}, endedMs = ${nowMs}`),
+  removeGuesses: (database) => removeGuessedWork(database, 'userTasks'),
+  completeRows: (database) =>
+    updateFromOlder(database, 'userTasks', 'createdMs = o.createdMs', 'o.createdMs < n.createdMs'),
+};
+
+/** The jobs must have been restored before, because a job-based task stays open as long as its job. */
+function restoreUserTasks(restoration: Restoration): void {
+  const { tables, running, nowMs } = restoration;
+  const living = restoration.each(running.userTasks, (task) => {
+    // MIGRATED is the only event that sets every column.
+    if (task.state !== 'CREATING') applyUserTask(tables, restoration.eventOf(task, 'MIGRATED'));
+    applyUserTask(tables, restoration.eventOf(task, task.state));
+  });
+  const isOpenWithoutJob = `endedMs IS NULL AND NOT EXISTS (SELECT 1 FROM jobs WHERE jobs.key = userTasks.key AND ${IS_OPEN_JOB})`;
+  for (const key of restoration.endedUnseen('userTasks', isOpenWithoutJob, living)) {
+    const row = tables.userTasks.find(key);
+    if (row !== undefined) tables.userTasks.change(row, { state: CANCELED, endedMs: nowMs });
+  }
+}
+
+/** Does nothing for the job of any other element. */
+export function restoreJobBasedTask(tables: Tables, { key, value, taskAttributes }: RunningJob): void {
+  followJob(tables, key, value);
+  if (taskAttributes === undefined) return;
+  const task = tables.userTasks.find(key);
+  if (task !== undefined) tables.userTasks.change(task, attributeColumns(taskAttributes));
+}

@@ -1,0 +1,68 @@
+/** The rows of native and job-based user tasks. `storage/schema.ts` explains the columns that many tables have. */
+import type { TableDescription } from '../../storage/row-table.js';
+
+export interface UserTaskTables {
+  readonly userTasks: UserTaskRow;
+  readonly openTaskCandidates: OpenTaskCandidateRow;
+}
+
+export const USER_TASK_STATES = [
+  'CREATING',
+  'CREATED',
+  'ASSIGNING',
+  'UPDATING',
+  'COMPLETING',
+  'COMPLETED',
+  'CANCELING',
+  'CANCELED',
+] as const;
+
+export type UserTaskState = (typeof USER_TASK_STATES)[number];
+
+export function hasEnded(state: UserTaskState | undefined): boolean {
+  return state === 'COMPLETED' || state === 'CANCELED';
+}
+
+export interface UserTaskRow {
+  readonly key: number;
+  readonly instance: number;
+  readonly elementInstance: number;
+  readonly element: number;
+  readonly createdMs: number;
+  readonly form: number | null;
+  readonly externalForm: string | null;
+  readonly headers: string | null;
+  readonly state: number;
+  readonly endedMs: number | null;
+  readonly assignee: string | null;
+  readonly candidateGroups: string | null;
+  readonly candidateUsers: string | null;
+  readonly priority: number;
+  /** As it was given, with its offset. */
+  readonly dueDate: string | null;
+  readonly dueMs: number | null;
+  readonly followUpMs: number | null;
+}
+
+export const USER_TASKS_TABLE: TableDescription<UserTaskRow> = {
+  name: 'userTasks',
+  fixed: ['instance', 'elementInstance', 'element', 'createdMs', 'form', 'externalForm', 'headers'],
+  changing: [
+    'state',
+    'endedMs',
+    'assignee',
+    'candidateGroups',
+    'candidateUsers',
+    'priority',
+    'dueDate',
+    'dueMs',
+    'followUpMs',
+  ],
+};
+
+/** A candidate user or a candidate group of an open task. */
+export interface OpenTaskCandidateRow {
+  readonly isUser: number;
+  readonly name: string;
+  readonly task: number;
+}

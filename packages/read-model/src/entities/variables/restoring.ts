@@ -1,0 +1,54 @@
+/** Restores the current values of variables, and takes their origins and former values from an older file. */
+import { currentId } from '../../restoring/older-file/merge-statements.js';
+import { Restoration } from '../../restoring/restoration.js';
+import { HISTORY, type Restoring } from '../../restoring/restoring.js';
+import type { Database } from '../../storage/sqlite.js';
+import { applyVariable } from './projection.js';
+import type { VariableTables } from './row.js';
+
+export const VARIABLE_RESTORING: Restoring<VariableTables> = {
+  fromState: restoreVariables,
+  olderRows: {
+    formerValues: HISTORY,
+    // The parts of a value belong to the row of `variables` that stays, so these two tables are merged before that one.
+    largeValues: { kind: 'history', only: 'o.key NOT IN (SELECT key FROM main.variables)' },
+    listItems: { kind: 'history', only: 'o.variable NOT IN (SELECT key FROM main.variables)' },
+    variables: { kind: 'history', references: { name: 'names' } },
+  },
+  removeGuesses: removeOutdatedVariables,
+  completeRows: completeVariables,
+};
+
+function restoreVariables(restoration: Restoration): void {
+  const { tables, running } = restoration;
+  restoration.each(running.variables, (variable) => {
+    const known = tables.variables.find(variable.key);
+    if (known?.value === variable.value.value) return;
+    applyVariable(tables, restoration.eventOf(variable, known === undefined ? 'CREATED' : 'UPDATED'));
+  });
+}
+
+/** The older file may have later values of an instance that has ended in a gap. */
+function removeOutdatedVariables(database: Database): void {
+  database.exec(`
+    CREATE TEMP TABLE outdatedVariables AS
+      SELECT n.key FROM main.processInstances i CROSS JOIN main.variables n ON n.instance = i.key
+      JOIN older.variables o ON o.key = n.key WHERE i.isOutcomeUnknown AND o.since > n.since;
+    DELETE FROM main.largeValues WHERE key IN outdatedVariables;
+    DELETE FROM main.listItems WHERE variable IN outdatedVariables;
+    DELETE FROM main.variables WHERE key IN outdatedVariables`);
+}
+
+/** A value that the current file has from the engine's state gets its real origin. Another older value becomes a former one. */
+function completeVariables(database: Database): void {
+  const actor = currentId('actors', 'actor');
+  const nothingInBetween = `NOT EXISTS (
+    SELECT 1 FROM main.formerValues WHERE variable = n.key AND since >= o.since)`;
+  database.exec(`
+    UPDATE main.variables AS n SET since = o.since, changedMs = o.changedMs, actor = ${actor}, job = o.job
+      FROM older.variables o
+      WHERE o.key = n.key AND o.since < n.since AND o.value = n.value AND n.actor IS NULL AND ${nothingInBetween};
+    INSERT OR IGNORE INTO main.formerValues (variable, since, changedMs, value, isTruncated, actor, job)
+      SELECT o.key, o.since, o.changedMs, o.value, o.isTruncated, ${actor}, o.job
+      FROM older.variables o JOIN main.variables n USING (key) WHERE o.since < n.since`);
+}

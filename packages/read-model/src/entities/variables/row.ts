@@ -1,0 +1,56 @@
+/** The rows of variables and their values. `storage/schema.ts` explains the columns that many tables have. */
+import type { TableDescription } from '../../storage/row-table.js';
+
+export interface VariableTables {
+  readonly formerValues: FormerValueRow;
+  readonly largeValues: LargeValueRow;
+  readonly listItems: ListItemRow;
+  readonly variables: VariableRow;
+}
+
+export interface VariableRow {
+  readonly key: number;
+  readonly instance: number;
+  readonly scope: number | null;
+  readonly name: number;
+  value: string;
+  isTruncated: number;
+  changedMs: number;
+  since: number;
+  /** Who has set the value; null if nobody knows. */
+  actor: number | null;
+  /** The job with which it came. */
+  job: number | null;
+}
+
+export const VARIABLES_TABLE: TableDescription<VariableRow> = {
+  name: 'variables',
+  fixed: ['instance', 'scope', 'name'],
+  changing: ['value', 'isTruncated', 'changedMs', 'since', 'actor', 'job'],
+  // Thousands of rows with the beginning of a large value would take tens of megabytes.
+  isFinished: ({ isTruncated }) => isTruncated === 1,
+};
+
+/** A value that was overwritten. Only the beginning of a large one is kept. */
+export interface FormerValueRow {
+  readonly variable: number;
+  readonly since: number;
+  readonly changedMs: number;
+  readonly value: string;
+  readonly isTruncated: number;
+  readonly actor: number | null;
+  readonly job: number | null;
+}
+
+/** The whole value of a variable whose own row is truncated. */
+export interface LargeValueRow {
+  readonly key: number;
+  readonly value: string;
+}
+
+/** An item of a long output collection, which has no row in `largeValues`. */
+export interface ListItemRow {
+  readonly variable: number;
+  readonly place: number;
+  readonly item: string;
+}

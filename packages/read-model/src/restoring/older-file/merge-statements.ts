@@ -1,0 +1,46 @@
+/** Statements that several entities use when an older file is merged. The older row is called `o`, and the current row `n`. */
+import { KEYS_PER_PARTITION } from '../../storage/column-values.js';
+import type { Database } from '../../storage/sqlite.js';
+import { ACTIVE, TERMINATED } from '../../storage/states.js';
+
+/** SQL for the id that the current file gives to the row of a numbered table that a column of `o` refers to. */
+export function currentId(numberedTable: string, column: string): string {
+  return `(SELECT id FROM ${numberedTable}Ids WHERE olderId = o.${column})`;
+}
+
+/** Ends the open rows of the older file that the current file lacks. */
+export function endOlderRows(older: Database, table: string, isOpen: string, changes: string): void {
+  older.exec(
+    `UPDATE ${table} SET ${changes} WHERE ${isOpen} AND key NOT IN (SELECT key FROM newer.${table})`,
+  );
+}
+
+/** An assignment for `endOlderRows`: the row ends at the last record of the current file. */
+export const UNTIL_NOW = `until = (SELECT position FROM newer.partitions WHERE id = key / ${KEYS_PER_PARTITION})`;
+
+/** The assignments for `endOlderRows` that terminate a process instance or an element instance with an unknown outcome. */
+export function terminatedUnseen(nowMs: number): string {
+  return `state = ${TERMINATED}, isOutcomeUnknown = 1, endedMs = ${nowMs}, ${UNTIL_NOW}, incidents = 0, tokens = NULL`;
+}
+
+/** Selects the keys of the process or element instances whose outcome only the older file knows. */
+export function guessedKeys(table: 'processInstances' | 'elementInstances'): string {
+  return `SELECT key FROM main.${table} n JOIN older.${table} o USING (key)
+    WHERE n.isOutcomeUnknown AND NOT o.isOutcomeUnknown AND o.state <> ${ACTIVE}`;
+}
+
+/** Removes the jobs or user tasks of such element instances, if the older file has their end. */
+export function removeGuessedWork(database: Database, table: 'jobs' | 'userTasks'): void {
+  database.exec(`DELETE FROM main.${table} WHERE elementInstance IN (${guessedKeys('elementInstances')})
+    AND key IN (SELECT key FROM older.${table} WHERE endedMs IS NOT NULL)`);
+}
+
+/** Changes the current rows that the older file has too. */
+export function updateFromOlder(database: Database, table: string, changes: string, condition: string): void {
+  database.exec(
+    `UPDATE main.${table} AS n SET ${changes} FROM older.${table} o WHERE o.key = n.key AND ${condition}`,
+  );
+}
+
+/** A condition for `updateFromOlder`: the instance was running at the end of a gap, and only the older file has its start. */
+export const LACKS_START = 'n.since = 0 AND o.since > 0';

@@ -1,0 +1,59 @@
+/**
+ * Says how an entity gets over a gap in the records: first from the engine's state, and later from an older file if there is one
+ * (ADR 126, ADR 187).
+ */
+import type { Database } from '../storage/sqlite.js';
+import { Restoration } from './restoration.js';
+
+export interface Restoring<Rows> {
+  /** Makes the rows agree with the engine's state. A string says why the entity needs no such step. */
+  readonly fromState: ((restoration: Restoration) => void) | string;
+  /** Whether `fromState` runs before the remaining records of the log, because they refer to the entity. */
+  readonly isDeployed?: true;
+  readonly olderRows: MergeRules<Rows>;
+  /** Ends or removes the open rows of the older file that the current file lacks. The current file is attached as `newer`. */
+  readonly trimOlderFile?: (older: Database, nowMs: number) => void;
+  /** Removes the rows of the current file whose end is a guess, if the file that is attached as `older` has the real end. */
+  readonly removeGuesses?: (database: Database) => void;
+  /** Completes the rows of the current file after the missing rows were added. The older file is still attached. */
+  readonly completeRows?: (database: Database, nowMs: number) => void;
+}
+
+/** Rows are added in the order of the properties. */
+export type MergeRules<Rows> = { readonly [Table in keyof Rows]: MergeRule<keyof Rows[Table] & string> };
+
+/** What the current file takes from a table of an older file. */
+export type MergeRule<Column extends string = string> =
+  | HistoryTable<Column>
+  | NumberedTable<Column>
+  /** The sums outlive the rows that they count, so the current file takes the highest of its own sum and the lower bounds. */
+  | { readonly kind: 'sums'; readonly lowerBounds?: string }
+  /** The counters are replaced with the result of the query `rows`. */
+  | { readonly kind: 'counters'; readonly rows: string }
+  /** The table describes the present, which the current file has from the engine. */
+  | { readonly kind: 'present' };
+
+/** The current file gets the rows that it lacks. */
+interface HistoryTable<Column extends string> {
+  readonly kind: 'history';
+  /** A further condition for the older row `o`. */
+  readonly only?: string;
+  /** Whether the current file assigns a new `key`. Nothing may refer to that key, and the rows need another unique key. */
+  readonly hasOwnKey?: true;
+  /** The numbered table that a column refers to. The columns `process`, `element` and `actor` need no entry. */
+  readonly references?: Readonly<Partial<Record<Column, string>>>;
+}
+
+/** Each file numbers these rows by itself, so the references to them are translated. */
+export interface NumberedTable<Column extends string = string> {
+  readonly kind: 'numbered';
+  readonly id: Column;
+  /** The columns by which a row is recognized in another file. */
+  readonly uniqueKey: readonly Column[];
+}
+
+export const HISTORY = { kind: 'history' } as const;
+export const PRESENT = { kind: 'present' } as const;
+
+/** The reason of an entity of which the engine remembers nothing. */
+export const ONLY_HISTORY = "The engine's state has no trace of these rows.";

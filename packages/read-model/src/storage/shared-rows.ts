@@ -1,0 +1,47 @@
+/** The rows of the tables that belong to no single entity. */
+
+export interface SharedTables {
+  readonly names: NameRow;
+  readonly actors: ActorRow;
+  readonly historyGaps: HistoryGapRow;
+  readonly partitions: PartitionRow;
+}
+
+/** The name of a variable, or a job type. */
+export interface NameRow {
+  readonly id: number;
+  readonly name: string;
+}
+
+export interface ActorRow {
+  readonly id: number;
+  /** An index in `ACTOR_KINDS`. */
+  readonly kind: number;
+  readonly name: string;
+}
+
+export interface HistoryGapRow {
+  readonly partition: number;
+  readonly fromPosition: number;
+  readonly fromMs: number;
+  readonly untilPosition: number;
+  readonly untilMs: number;
+  readonly purgeId: number;
+  readonly isAccepted: number;
+}
+
+export interface PartitionRow {
+  readonly id: number;
+  /** The position of the last record that was written. */
+  readonly position: number;
+  readonly recordTimeMs: number;
+  readonly completeSinceMs: number | null;
+  readonly isRestoring: number;
+  /** See `entities/process-instances/start-order.ts`. */
+  readonly startsBackMs: number;
+  /** The change id of the last purge that the partition has reached. */
+  readonly purgeId: number;
+}
+
+/** SQL for the change id of the latest purge that any partition of the file has come to; 0 if there was none. */
+export const LATEST_PURGE_ID = '(SELECT coalesce(max(purgeId), 0) FROM partitions)';
