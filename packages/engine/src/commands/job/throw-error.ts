@@ -5,7 +5,6 @@ import { canTriggerElement, triggerCatchEvent } from '../../behaviours/event-tri
 import { ELEMENTS } from '../../elements/registry.js';
 import { contextOf } from '../../elements/transitions.js';
 import type { Processing } from '../../kernel/processing.js';
-import { handleUnexpectedError } from '../../kernel/unexpected-errors.js';
 import { guarded, toUpdateInstance } from '../../permissions/guarded.js';
 import type { ElementInstance } from '../../state/element-instance.js';
 import { limitedErrorMessage } from './error-message.js';
@@ -19,18 +18,16 @@ export const throwError = guarded<'JOB', KeyedJob>({
   process(processing, job, { value }) {
     if (!checkState(processing, job, VERB, REPORTABLE_STATES)) return;
     const { key } = job;
-    const { jobKind } = job.value;
-    if (jobKind === 'EXECUTION_LISTENER' || jobKind === 'TASK_LISTENER') {
-      const kind = jobKind === 'TASK_LISTENER' ? 'a task' : 'an execution';
+    const { state } = processing;
+    const owner = ownerWithoutErrors(job.value, state.elementInstances.get(job.value.elementInstanceKey));
+    if (owner !== undefined) {
       processing.rejectAndRespond(
         'INVALID_STATE',
-        `Expected to throw an error for job with key '${keyToText(key)}', but it is the job of ${kind} ` +
-          `listener, which cannot throw BPMN errors. Complete or fail the job instead`,
+        `Expected to throw an error for job with key '${keyToText(key)}', but it is the job of ${owner}, ` +
+          `which cannot throw BPMN errors. Complete or fail the job instead`,
       );
       return;
     }
-    const { state } = processing;
-    rejectForThrowEvent(state.elementInstances.get(job.value.elementInstanceKey));
     const thrown = {
       ...job.value,
       errorCode: value.errorCode,
@@ -57,27 +54,17 @@ export const throwError = guarded<'JOB', KeyedJob>({
     const scope = contextOf(processing, ELEMENTS, found.instance.key, found.instance.value);
     triggerCatchEvent(scope, found.event, thrown.variables);
   },
-
-  /** The records are those of an unexpected error, as in the reference (spec 11 §11.11.2); but it is the client's mistake. */
-  onError(processing, _command, error) {
-    if (!(error instanceof EventJobError)) return false;
-    handleUnexpectedError(processing, error);
-    return true;
-  },
 });
 
-/** The job of a message throw or end event: no error can be thrown for it. */
-class EventJobError extends Error {
-  override readonly name = 'EventJobError';
-}
-
-function rejectForThrowEvent(instance: ElementInstance | undefined): void {
+/** Only an activity throws errors. Returns the kind of the job's owner if that is no activity. */
+function ownerWithoutErrors(
+  { jobKind }: ValueOf<'JOB'>,
+  instance: ElementInstance | undefined,
+): string | undefined {
+  if (jobKind === 'TASK_LISTENER') return 'a task listener';
+  if (jobKind === 'EXECUTION_LISTENER') return 'an execution listener';
   const type = instance?.value.bpmnElementType;
-  if (type !== 'INTERMEDIATE_THROW_EVENT' && type !== 'END_EVENT') return;
-  throw new EventJobError(
-    `Expected the job of an activity, but the job of '${instance?.value.elementId ?? ''}' belongs to an event, ` +
-      `for which no error can be thrown`,
-  );
+  return type === 'INTERMEDIATE_THROW_EVENT' || type === 'END_EVENT' ? 'a message event' : undefined;
 }
 
 function writeErrorThrown(processing: Processing, key: Key, thrown: ValueOf<'JOB'>): void {
