@@ -26,13 +26,7 @@ export const createProcessInstance = guarded<'PROCESS_INSTANCE_CREATION', Proces
     if (created !== undefined)
       processing.respond('PROCESS_INSTANCE_CREATION', 'CREATED', created.key, created.value);
   },
-
-  /** A scope of a start instruction that cannot subscribe to its events: the client's model or variables are wrong. */
-  onError(processing, _command, error) {
-    if (!(error instanceof ScopeSubscriptionError)) return false;
-    processing.rejectAndRespond('INVALID_ARGUMENT', error.message);
-    return true;
-  },
+  onError: rejectIfScopeCannotSubscribe,
 });
 
 /** The client is answered when the process completes, not now. */
@@ -43,7 +37,15 @@ export const createProcessInstanceWithResult = guarded<'PROCESS_INSTANCE_CREATIO
     const created = create(processing, definition, value);
     if (created !== undefined) processing.awaitResult(created.value.processInstanceKey, value.fetchVariables);
   },
+  onError: rejectIfScopeCannotSubscribe,
 });
+
+/** A scope of a start instruction that cannot subscribe to its events: the client's model or variables are wrong. */
+function rejectIfScopeCannotSubscribe(processing: Processing, _command: unknown, error: unknown): boolean {
+  if (!(error instanceof ScopeSubscriptionError)) return false;
+  processing.rejectAndRespond('INVALID_ARGUMENT', error.message);
+  return true;
+}
 
 function toStart({ value }: ProcessDefinition): readonly NeededPermission[] {
   return [onProcess('CREATE_PROCESS_INSTANCE', value)];
