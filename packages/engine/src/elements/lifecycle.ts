@@ -65,7 +65,7 @@ export function continueTermination(context: ElementContext): void {
   const { processing, key } = context;
   const processor = processorOf(context);
   cancelJobOf(context);
-  closeSubscriptions(context);
+  unsubscribeFromEvents(context);
   if (processor.resolvesIncidentLast === true) {
     writeTerminated(context);
     resolveElementIncident(processing, key);
@@ -113,7 +113,7 @@ function complete(context: ElementContext, processor: ElementProcessor): Failure
   processor.beforeOutputMappings?.(context);
   const failure = isFlowNode(context) ? applyOutputMappings(context) : undefined;
   if (failure !== undefined) return failure;
-  closeSubscriptions(context);
+  unsubscribeFromEvents(context);
   if (!isFlowNode(context) && areConditionsSuspended(context.processing.state, context.key)) {
     resolveElementIncident(context.processing, context.key);
   }
@@ -156,14 +156,6 @@ function writeCompleted(context: ElementContext): boolean {
   recordCompletion(context);
   context.processing.event('PROCESS_INSTANCE', 'ELEMENT_COMPLETED', context.key, context.value);
   return !interruptAfter(context);
-}
-
-/**
- * Also of an element that opens none by itself: a migration may have given it some. Those of an event sub-process stay open
- * (event-sub-process.ts).
- */
-function closeSubscriptions(context: ElementContext): void {
-  if (context.element.elementType !== 'EVENT_SUB_PROCESS') unsubscribeFromEvents(context);
 }
 
 function outgoingFlowsOf(context: ElementContext): readonly SequenceFlow[] {
