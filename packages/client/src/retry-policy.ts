@@ -41,6 +41,7 @@ const REPEATABLE_CALLS: ReadonlySet<keyof UnaryCalls> = new Set([
   'Topology',
   'DeployResource',
   'DeleteResource',
+  // A second cancellation skips the `canceling` task listeners that the first one waits for (ADR 194).
   'CancelProcessInstance',
   'SetVariables',
   'ResolveIncident',
