@@ -58,6 +58,23 @@ export async function useFeatures(server: RunningServer, name: string): Promise<
     await call('POST', `/user-tasks/${userTaskKey}/completion`, { variables: { isApproved: true } });
   }
 
+  // An older partition cannot store the migration of a task that waits for a listener, so that is rejected until the upgrade ends.
+  const listening = modelToXml(`process ${name}-listening
+    start: startEvent
+    review: userTask native=true taskListeners=creating:unanswered
+    f1: start -> review`);
+  await expect
+    .poll(async () => (await deployed(server, listening, 'listening.bpmn')).status, EVENTUALLY)
+    .toBe(200);
+  const waiting = await call('POST', '/process-instances', { processDefinitionId: `${name}-listening` });
+  const body = {
+    targetProcessDefinitionKey: waiting.processDefinitionKey,
+    mappingInstructions: [{ sourceElementId: 'review', targetElementId: 'review' }],
+  };
+  const migrate = () =>
+    send(server, 'POST', `/process-instances/${waiting.processInstanceKey}/migration`, { body });
+  await expect.poll(async () => (await migrate()).status, EVENTUALLY).toBeOneOf([204, 409]);
+
   await call('PUT', `/groups/${group}`, { name: `New name of ${group}`, description: '' });
   // An older partition cannot store that a definition is gone with its history.
   const unused = await deployed(

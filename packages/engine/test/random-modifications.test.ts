@@ -38,7 +38,10 @@ describe('random modifications', () => {
           }
           expect(replayedState(driver).tables.dump()).toEqual(driver.state.tables.dump());
 
-          for (const key of keysOf(driver, 'PROCESS')) driver.send('PROCESS_INSTANCE', 'CANCEL', key, {});
+          // The second cancellation skips the `canceling` listeners that the first one has called.
+          for (const key of [...keysOf(driver, 'PROCESS'), ...keysOf(driver, 'PROCESS')])
+            driver.send('PROCESS_INSTANCE', 'CANCEL', key, {});
+          expect(driver.state.userTasks.native.size).toBe(0);
           expect(driver.state.elementInstances.size).toBe(0);
           expect(driver.state.jobs.size).toBe(0);
           expect(driver.state.incidents.size).toBe(0);
@@ -59,7 +62,7 @@ describe('random modifications', () => {
 /** So that an instance waits for a modification, whatever the block is. */
 function betweenJobs(block: Block): Block {
   const job: Block = { kind: 'job', type: 'serviceTask', mapped: false };
-  return { kind: 'sequence', blocks: [job, block, job] };
+  return { kind: 'sequence', blocks: [job, { ...job, type: 'userTask' }, block, job] };
 }
 
 /** Every third one is terminated after some element. */
