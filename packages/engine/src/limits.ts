@@ -99,6 +99,12 @@ export const MAX_TERMINATED_CALL_DEPTH = 1_000;
 /** The default of `maxCallDepth`: as deep as a termination can go. */
 export const DEFAULT_MAX_CALL_DEPTH = 1_000;
 
+/**
+ * Keys in the `elementInstancePath` of a record; a deeper element has empty paths. Recursion would otherwise cost quadratically,
+ * and the paths do not count towards the size of a batch (ADR 200).
+ */
+export const MAX_ELEMENT_PATH_LENGTH = 64;
+
 /** A smaller depth of calls is counted anew instead of being remembered (state/call-depth.ts). */
 export const MIN_REMEMBERED_CALL_DEPTH = 8;
 

@@ -1,7 +1,7 @@
 // Processes that call each other very deep: termination ends them from the inside out, up to a named limit.
 import type { Key } from '@grevy/protocol';
 import { describe, expect, it, vi } from 'vitest';
-import { MAX_TERMINATED_CALL_DEPTH } from '../src/limits.js';
+import { MAX_ELEMENT_PATH_LENGTH, MAX_TERMINATED_CALL_DEPTH } from '../src/limits.js';
 import { EngineDriver } from '@grevy/test-support/engine/engine-driver';
 import { modelToXml } from '@grevy/test-support/models/model-language';
 
@@ -52,7 +52,9 @@ describe('nested called processes', () => {
       driver.create('p', `{"depth":${depth},"target":"p"}`);
       return get.mock.calls.length;
     };
-    expect(readsFor(200)).toBeLessThan(readsFor(20) * 11);
+    // The paths of records cost more with each level, but only up to their limit.
+    const [shallow, deeper, deepest] = [1, 2, 3].map((factor) => readsFor(factor * MAX_ELEMENT_PATH_LENGTH));
+    expect(deepest - deeper).toBeLessThan((deeper - shallow) * 1.1);
   });
 
   it('are banned at the innermost when there are too many', () => {

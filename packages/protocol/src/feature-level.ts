@@ -12,7 +12,7 @@ export const FEATURE_LEVELS = {
   EXACTLY_ONCE_DELIVERY: 2,
   /** The value types, intents and fields that are marked with `SINCE_8_9`, and definitions of semantics level 2. */
   ENGINE_OF_8_9: 3,
-  /** The value types, intents and fields that are marked with `STORED_ONLY_SINCE_HARDENING`. */
+  /** The value types, intents and fields that are marked with `SINCE_HARDENING` or `STORED_ONLY_SINCE_HARDENING`. */
   HARDENING: 4,
 } as const;
 

@@ -110,6 +110,7 @@ export type * from './values/batch-operation-execution.js';
 export type * from './values/batch-operation-lifecycle-management.js';
 export type * from './values/checkpoint.js';
 export type * from './values/clock.js';
+export type { ElementPaths } from './values/element-paths.js';
 export { PURGE_PARTITION_ID, type PurgeValue } from './values/purge.js';
 export type { SignOutValue } from './values/sign-out.js';
 export { partitionsInUse } from './bus/partitions-in-use.js';
@@ -160,6 +161,7 @@ export type * from './values/signal.js';
 export type * from './values/timer.js';
 export type * from './values/user-task.js';
 export {
+  epochMsOfTaskDate,
   givenAttributes,
   USER_TASK_ATTRIBUTES,
   USER_TASK_PRIORITY,

@@ -165,6 +165,8 @@ for (const { value } of Object.values(VALUE_TYPES)) collectLaterFields(value);
 function isUnsetLaterField(name: string, value: unknown): boolean {
   // Every definition has one; deployment-keys.test.ts checks it.
   if (name === 'deploymentKey') return true;
+  // They follow from the scopes; element-paths.test.ts checks them.
+  if (['elementInstancePath', 'processDefinitionPath', 'callingElementPath'].includes(name)) return true;
   return !(value instanceof Uint8Array) && UNSET_LATER_FIELDS.has(`${name}=${JSON.stringify(value)}`);
 }
 

@@ -242,6 +242,7 @@ export class FlowNodeFactory {
       binding: bindingOf(called, this.document.semantics),
       propagateAllChildVariables: propagates('propagateAllChildVariables'),
       propagateAllParentVariables: propagates('propagateAllParentVariables'),
+      callActivityIndex: this.document.callActivityIndexOf(xml),
     };
   }
 

@@ -38,6 +38,7 @@ export class BpmnDocument {
   readonly #referring = new Map<XmlElement, XmlElement[]>();
   readonly #incoming = new Map<XmlElement, readonly XmlElement[]>();
   readonly #outgoing = new Map<XmlElement, readonly XmlElement[]>();
+  #callActivityIndexes: ReadonlyMap<string, number> | undefined;
 
   constructor({ root }: XmlDocument, semantics = new Semantics()) {
     this.semantics = semantics;
@@ -80,6 +81,17 @@ export class BpmnDocument {
     const name = element?.attribute(attribute);
     const target = name === undefined ? undefined : this.#byId.get(localPart(name));
     return target !== undefined && isBpmn(target, type) ? target : undefined;
+  }
+
+  /** The position of its id among the sorted ids of all call activities of the file. */
+  callActivityIndexOf(callActivity: XmlElement): number {
+    this.#callActivityIndexes ??= new Map(
+      [...this.#byId]
+        .flatMap(([id, element]) => (isBpmn(element, 'callActivity') ? id : []))
+        .sort()
+        .map((id, index) => [id, index]),
+    );
+    return this.#callActivityIndexes.get(idOf(callActivity) ?? '') ?? -1;
   }
 
   /** Boundary events attached to an activity, in document order. */

@@ -216,6 +216,8 @@ export interface CallActivity extends ActivityBase<'CALL_ACTIVITY'> {
   readonly binding: Binding;
   readonly propagateAllChildVariables: boolean;
   readonly propagateAllParentVariables: boolean;
+  /** The position of its id among the sorted ids of all call activities of the file. */
+  readonly callActivityIndex: number;
 }
 
 export interface SubProcess extends ActivityBase<'SUB_PROCESS'>, FlowContainer {

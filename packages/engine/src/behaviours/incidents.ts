@@ -3,6 +3,7 @@ import { NO_KEY, type Key } from '@grevy/protocol';
 import type { ElementContext } from '../elements/element.js';
 import type { Failure } from '../failure.js';
 import type { Processing } from '../kernel/processing.js';
+import { NO_PATHS } from '../state/element-paths.js';
 
 /** The element stays in its state until the incident is resolved or the element is terminated. */
 export function raiseIncident(context: ElementContext, failure: Failure): void {
@@ -18,6 +19,7 @@ export function raiseIncident(context: ElementContext, failure: Failure): void {
     jobKey: NO_KEY,
     variableScopeKey: failure.variableScopeKey ?? key,
     tenantId: value.tenantId,
+    ...NO_PATHS,
   });
 }
 

@@ -1,6 +1,7 @@
 /** What the life cycle, elements and behaviours do to element instances: contexts, record values, requests (spec 10 §2). */
 import type { FlowNode, SequenceFlow } from '@grevy/bpmn';
 import { NO_KEY, VALUE_TYPES, type Key, type ValueOf } from '@grevy/protocol';
+import { EMPTY_LIST } from '@grevy/protocol/schema';
 import { deleteEndingSubscriptions } from '../behaviours/compensation-subscriptions.js';
 import { interruptAfter } from '../behaviours/runtime-instructions.js';
 import { InvariantError } from '../failure.js';
@@ -59,6 +60,9 @@ export function valueFor(
     loopCardinality: 0,
     tags: NO_TAGS,
     businessId: '',
+    elementInstancePath: EMPTY_LIST,
+    processDefinitionPath: EMPTY_LIST,
+    callingElementPath: EMPTY_LIST,
   };
 }
 
@@ -83,6 +87,9 @@ export function valueForProcess(
     loopCardinality: 0,
     tags: NO_TAGS,
     businessId: '',
+    elementInstancePath: EMPTY_LIST,
+    processDefinitionPath: EMPTY_LIST,
+    callingElementPath: EMPTY_LIST,
   };
 }
 

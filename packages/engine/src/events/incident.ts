@@ -1,10 +1,12 @@
 /** INCIDENT events (spec 10 §6, spec 13 §2.1 and §9). */
-import { NO_CATCH_EVENT_FOUND, NO_KEY, type Key } from '@grevy/protocol';
+import { NO_CATCH_EVENT_FOUND, NO_KEY, VALUE_TYPES, type Key } from '@grevy/protocol';
+import { withoutElementPaths } from '../state/element-paths.js';
 import type { EngineState } from '../state/engine-state.js';
 import type { Applier } from './applier.js';
 import { restartTaskListeners } from './user-task.js';
 
-export const incidentCreated: Applier<'INCIDENT'> = (state, key, value, createdMs) => {
+export const incidentCreated: Applier<'INCIDENT'> = (state, key, logged, createdMs) => {
+  const value = withoutElementPaths(VALUE_TYPES.INCIDENT.value, logged);
   state.incidents.insert(key, { value, createdMs });
   const job = state.jobs.get(value.jobKey);
   // A job that is too large to be handed out waits for its incident; the others are in their state already.
@@ -24,7 +26,8 @@ export const incidentResolved: Applier<'INCIDENT'> = (state, key, value) => {
   state.jobs.put(value.jobKey, { state: 'ACTIVATABLE', backingOff: false, value: jobValue });
 };
 
-export const incidentMigrated: Applier<'INCIDENT'> = (state, key, value) => {
+export const incidentMigrated: Applier<'INCIDENT'> = (state, key, logged) => {
+  const value = withoutElementPaths(VALUE_TYPES.INCIDENT.value, logged);
   state.incidents.put(key, { ...state.incidents.getOrThrow(key), value });
 };
 

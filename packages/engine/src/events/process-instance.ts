@@ -1,12 +1,13 @@
 /** PROCESS_INSTANCE events: the life of element instances and the counters of their scopes (spec 10 §2.5, 11 §11.1). */
 import type { ExecutableProcess, FlowNode } from '@grevy/bpmn';
-import { NO_KEY, type Key, type ValueOf } from '@grevy/protocol';
+import { NO_KEY, VALUE_TYPES, type Key, type ValueOf } from '@grevy/protocol';
 import {
   copyOf,
   type ChangedInstance,
   type ElementInstance,
   type ElementState,
 } from '../state/element-instance.js';
+import { withoutElementPaths } from '../state/element-paths.js';
 import type { EngineState } from '../state/engine-state.js';
 import { hasEventScope } from '../state/event-scope-rules.js';
 import { NEW_EVENT_SCOPE, NO_EVENT_SCOPE, type EventScope } from '../state/event-scope.js';
@@ -27,7 +28,8 @@ const NO_FLOWS: ElementInstance['takenSequenceFlows'] = Object.freeze([]);
 const NO_ELEMENTS: ElementInstance['approachedElementIds'] = Object.freeze([]);
 const NO_SCOPES: ElementInstance['awaitedScopes'] = Object.freeze([]);
 
-export const elementActivating: Applier<'PROCESS_INSTANCE'> = (state, key, value, timestampMs) => {
+export const elementActivating: Applier<'PROCESS_INSTANCE'> = (state, key, logged, timestampMs) => {
+  const value = withoutElementPaths(VALUE_TYPES.PROCESS_INSTANCE.value, logged);
   const element = state.modelElement(value);
   const scope = state.elementInstances.get(value.flowScopeKey);
   let loopCounter = 0;
@@ -104,7 +106,8 @@ export const elementTerminated: Applier<'PROCESS_INSTANCE'> = (state, key, value
  * From now on the instance is one of an element of another process definition. A result that it holds stays its own, and
  * whether it has an event scope is what the new element says.
  */
-export const elementMigrated: Applier<'PROCESS_INSTANCE'> = (state, key, value) => {
+export const elementMigrated: Applier<'PROCESS_INSTANCE'> = (state, key, logged) => {
+  const value = withoutElementPaths(VALUE_TYPES.PROCESS_INSTANCE.value, logged);
   const instance = state.instanceOf(key);
   const { eventScope } = instance;
   const ownId = instance.value.elementId;

@@ -26,6 +26,7 @@ import { CYCLE_FUNCTION } from '@grevy/bpmn';
 import type { FeelRuntime } from '@grevy/feel';
 import { applyEvent, versionsOf } from '../events/appliers.js';
 import { rememberRejection } from '../events/rejections.js';
+import { withElementPaths } from '../state/element-paths.js';
 import type { EngineState } from '../state/engine-state.js';
 import type { Batch } from './batch.js';
 import type { EngineEnvironment } from './environment.js';
@@ -144,7 +145,7 @@ export class Processing {
       valueType,
       intent,
       key,
-      value,
+      withElementPaths(this.state, valueType, intent, key, value),
       'NULL_VAL',
       '',
       version ?? versions.length,

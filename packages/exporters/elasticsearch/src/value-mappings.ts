@@ -9,7 +9,7 @@ import {
   type RecordFormat,
   type ValueType,
 } from '@grevy/protocol';
-import type { AnyObjectSchema, FieldKind } from '@grevy/protocol/schema';
+import { SINCE_HARDENING, type AnyObjectSchema, type FieldKind } from '@grevy/protocol/schema';
 import { listedFields, type IndexFields, type IndexKind } from './index-fields.js';
 import { MAPPINGS_OF_8_3 } from './mappings-of-8.3.js';
 
@@ -32,6 +32,18 @@ export function valueFields(format: RecordFormat, valueType: ValueType): IndexFi
   if (format === '8.3') return of8_3;
   const derived = fieldsOfObject(format, valueTypeDescription(valueType).value, '');
   return new Map(derived.map(([path, kind]) => [path, of8_3.get(path) ?? kind]));
+}
+
+/** The fields that an index lacks if an earlier release has created it in the same format. */
+export function addedValueFields(format: RecordFormat, valueType: ValueType): IndexFields {
+  const { fields }: AnyObjectSchema = valueTypeDescription(valueType).value;
+  return new Map(
+    fields
+      .filter(
+        ([, { since }]) => isShownIn(format, since) && since.featureLevel >= SINCE_HARDENING.featureLevel,
+      )
+      .flatMap(([name, { kind }]) => fieldsOfKind(format, kind, name)),
+  );
 }
 
 function fieldsOfObject(

@@ -63,6 +63,38 @@ describe('the first record', () => {
     expect(seen.filter(isBulk)).toHaveLength(2);
   });
 
+  test.each([
+    ['accepts', 200],
+    ['refuses', 400],
+  ])(
+    'given the format 8.9 and a server that %s new fields in existing indices, then they are offered before the first bulk',
+    async (_, status) => {
+      const isMapping = ({ request }: Seen) => request.includes('/_mapping');
+      const { seen, url } = await answering((each) => (isMapping(each) ? { status } : {}));
+      const exporter = await PlayedExporter.start(new ElasticsearchExporter(), {
+        args: { url },
+        recordFormat: '8.9',
+      });
+      await exporter.play(timers(1));
+
+      expect(
+        seen
+          .filter(isMapping)
+          .map(({ request }) => request)
+          .sort(),
+      ).toEqual([
+        'PUT /zeebe-record_incident_8.9.0_*/_mapping?allow_no_indices=true',
+        'PUT /zeebe-record_process-instance_8.9.0_*/_mapping?allow_no_indices=true',
+      ]);
+      expect(JSON.parse(seen.find(isMapping)?.body ?? '').properties.value.properties).toEqual({
+        elementInstancePath: { type: 'long' },
+        processDefinitionPath: { type: 'long' },
+        callingElementPath: { type: 'long' },
+      });
+      expect(seen.at(-1)?.request).toMatch(/^POST \/_bulk/);
+    },
+  );
+
   test('given createTemplate is off and shards are set, then no template is put', async () => {
     const { seen, url } = await answering(() => ({}));
     const exporter = await start({ url, index: { createTemplate: false, numberofshards: '2' } });

@@ -104,6 +104,8 @@ export interface Words {
     since?: Since,
   ): Field<readonly ValueOfFields<F>[], 'defaulted'>;
   keys(since?: Since): Field<readonly Key[], 'defaulted'>;
+  keyLists(since?: Since): Field<readonly (readonly Key[])[], 'defaulted'>;
+  ints(since?: Since): Field<readonly number[], 'defaulted'>;
   identifiers(since?: Since): Field<readonly string[], 'defaulted'>;
   /** An object inside the object. */
   object<F extends FieldMap>(schema: ObjectSchema<F>): Field<ValueOfFields<F>, 'required'>;

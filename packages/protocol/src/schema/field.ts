@@ -38,6 +38,8 @@ const DESCRIBING_WORDS = {
     describeField({ name: 'enumeration', names }, defaultValue, since),
   listOf: (schema: AnyObjectSchema, since?: Since) => describeList({ name: 'object', schema }, since),
   keys: (since?: Since) => describeList({ name: 'key' }, since),
+  keyLists: (since?: Since) => describeList({ name: 'list', element: { name: 'key' } }, since),
+  ints: (since?: Since) => describeList({ name: 'int' }, since),
   identifiers: (since?: Since) => describeList({ name: 'identifier' }, since),
   object: (schema: AnyObjectSchema, defaultValue?: object, since?: Since) =>
     describeField({ name: 'object', schema }, defaultValue, since),

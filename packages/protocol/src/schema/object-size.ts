@@ -112,6 +112,7 @@ function objectSize(fields: readonly NamedField[], measure: Measure): (value: ob
   const terms: string[] = [];
   const scope: Record<string, unknown> = {};
   for (const [index, [name, field]] of fields.entries()) {
+    if (field.since.isUncounted === true) continue;
     const size = sizeOf(field.kind, measure);
     scope[`size${index}`] = size;
     const valueSize = typeof size === 'number' ? `${size}` : `size${index}(${fieldOfValue(name)})`;

@@ -39,10 +39,15 @@ export interface Since {
   readonly featureLevel: number;
   /** The oldest record format that shows it; undefined if none does. */
   readonly recordFormat: RecordFormat | undefined;
+  /** For a field of bounded size that ordinary records have gained. Counting it would split batches that have fitted so far. */
+  readonly isUncounted?: true;
 }
 
 export const SINCE_8_3: Since = { featureLevel: FEATURE_LEVELS.INITIAL, recordFormat: '8.3' };
 export const SINCE_8_9: Since = { featureLevel: FEATURE_LEVELS.ENGINE_OF_8_9, recordFormat: '8.9' };
+
+/** For a field of 8.9 that the first release with that record format did not store. */
+export const SINCE_HARDENING: Since = { featureLevel: FEATURE_LEVELS.HARDENING, recordFormat: '8.9' };
 
 /** For a field that every release has stored, and that the records of 8.3 do not have. */
 export const SHOWN_SINCE_8_9: Since = { featureLevel: FEATURE_LEVELS.INITIAL, recordFormat: '8.9' };

@@ -4,6 +4,7 @@ import { NO_KEY } from '../key.js';
 import type { Infer } from '../schema/description.js';
 import { command, event } from '../schema/intents.js';
 import { object } from '../schema/object.js';
+import { elementPathFields } from './element-paths.js';
 
 export const incident = object((field) => ({
   errorType: field.enumeration(ERROR_TYPES, 'UNKNOWN'),
@@ -18,6 +19,7 @@ export const incident = object((field) => ({
   /** Scope whose variables must be fixed. */
   variableScopeKey: field.key(NO_KEY),
   tenantId: field.identifier(DEFAULT_TENANT_ID),
+  ...elementPathFields(field),
 }));
 export type IncidentValue = Infer<typeof incident>;
 

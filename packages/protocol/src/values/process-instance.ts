@@ -5,6 +5,7 @@ import type { Infer } from '../schema/description.js';
 import { banningCommand, command, event } from '../schema/intents.js';
 import { object } from '../schema/object.js';
 import { SINCE_8_9, STORED_ONLY } from '../schema/since.js';
+import { elementPathFields } from './element-paths.js';
 
 export const processInstance = object((field) => ({
   bpmnProcessId: field.identifier(''),
@@ -28,6 +29,8 @@ export const processInstance = object((field) => ({
   tags: field.identifiers(SINCE_8_9),
   /** Empty if the instance has none. A called instance has that of its caller (spec 30 §7.2). */
   businessId: field.identifier('', SINCE_8_9),
+  /** Only in ELEMENT_ACTIVATING and ELEMENT_MIGRATED. */
+  ...elementPathFields(field),
 }));
 export type ProcessInstanceValue = Infer<typeof processInstance>;
 

@@ -102,3 +102,14 @@ export function givenAttributes(given: GivenUserTaskAttributes): {
     names,
   };
 }
+
+/** Null for a date that is not set. The name of a time zone may follow the offset, whose minutes may be missing. */
+export function epochMsOfTaskDate(date: string): number | null {
+  const epochMs = Date.parse(
+    date
+      .replace(/\[.*/, '')
+      .replace(/[+-]\d\d$/, '$&:00')
+      .toUpperCase(),
+  );
+  return Number.isNaN(epochMs) ? null : epochMs;
+}

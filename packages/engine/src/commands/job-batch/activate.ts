@@ -2,6 +2,7 @@
 import { DEFAULT_TENANT_ID, isKey, keyToText, type Key, type ValueOf } from '@grevy/protocol';
 import { variablesOfJob } from '../../behaviours/jobs.js';
 import type { Processing } from '../../kernel/processing.js';
+import { NO_PATHS } from '../../state/element-paths.js';
 import type { CommandHandler } from '../handler.js';
 import { JobBatchSize, largestFormBytes } from './job-batch-size.js';
 
@@ -108,6 +109,7 @@ function raiseTooLargeIncident(processing: Processing, { key, job }: LargeJob): 
     jobKey: key,
     variableScopeKey: job.elementInstanceKey,
     tenantId: job.tenantId,
+    ...NO_PATHS,
   });
 }
 

@@ -4,6 +4,7 @@ import { publishWork } from '../../behaviours/jobs.js';
 import { mergeLocal } from '../../behaviours/variables.js';
 import type { Processing } from '../../kernel/processing.js';
 import { guarded, toUpdateInstance } from '../../permissions/guarded.js';
+import { NO_PATHS } from '../../state/element-paths.js';
 import { limitedErrorMessage } from './error-message.js';
 import { checkState, findJob, REPORTABLE_STATES, type KeyedJob } from './job-precondition.js';
 
@@ -48,5 +49,6 @@ function raiseNoRetriesIncident(processing: Processing, jobKey: Key, job: ValueO
     jobKey,
     variableScopeKey: job.elementInstanceKey,
     tenantId: job.tenantId,
+    ...NO_PATHS,
   });
 }

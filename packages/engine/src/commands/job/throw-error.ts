@@ -7,6 +7,7 @@ import { contextOf } from '../../elements/transitions.js';
 import type { Processing } from '../../kernel/processing.js';
 import { guarded, toUpdateInstance } from '../../permissions/guarded.js';
 import type { ElementInstance } from '../../state/element-instance.js';
+import { NO_PATHS } from '../../state/element-paths.js';
 import { limitedErrorMessage } from './error-message.js';
 import { checkState, findJob, REPORTABLE_STATES, type KeyedJob } from './job-precondition.js';
 
@@ -89,5 +90,6 @@ function raiseUncaughtIncident(
     jobKey,
     variableScopeKey: job.elementInstanceKey,
     tenantId: job.tenantId,
+    ...NO_PATHS,
   });
 }
