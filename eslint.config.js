@@ -24,7 +24,7 @@ const ALLOWED_IMPORTS = {
   operations: ['protocol', 'runtime', 'scaling'],
   broker: ['protocol', 'runtime', 'engine', 'log', 'store', 'exporter-api', 'scaling', 'operations'],
   /** Of `engine` only `@grevy/engine/deployment`, which has no state. */
-  gateway: ['protocol', 'runtime', 'http2', 'xml', 'feel', 'bpmn', 'engine'],
+  gateway: ['protocol', 'runtime', 'http2', 'xml', 'feel', 'bpmn', 'engine', 'api'],
   http2: ['runtime'],
   client: ['protocol', 'runtime', 'http2'],
   configuration: ['protocol', 'runtime'],
@@ -54,6 +54,7 @@ const ALLOWED_IMPORTS = {
     'engine',
     'log',
     'broker',
+    'api',
     'gateway',
     'client',
   ],

@@ -48,7 +48,7 @@ export interface ClientOptions {
   readonly address?: string | undefined;
   readonly host?: string | undefined;
   readonly port?: string | number | undefined;
-  /** Of the REST API, which `userTasks` calls, as in `http://localhost:8080`. By default port 8080 of the gateway's host. */
+  /** Of the REST API, which `userTasks` calls, as in `http://localhost:8080`. By default port 8080 of the gateway's host; an in-process transport needs none. */
   readonly restAddress?: string | undefined;
   /** Whether the connection is encrypted. By default it is, but for addresses of this machine. */
   readonly tls?: boolean | undefined;

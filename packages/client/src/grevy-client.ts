@@ -52,7 +52,7 @@ export class GrevyClient implements JobGateway {
   constructor(options: ClientOptions = {}) {
     this.settings = resolveSettings(options);
     this.#channel = new GatewayChannel(this.settings, options.transport ?? new GrpcTransport(this.settings));
-    this.userTasks = new UserTaskClient(this.#channel, this.settings);
+    this.userTasks = new UserTaskClient(this.#channel, this.settings, options.transport);
   }
 
   get jsonMapper(): JsonMapper {

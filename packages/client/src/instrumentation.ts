@@ -4,17 +4,11 @@
  * The `around` hooks run what they are given and return its result, so a span that is active meanwhile becomes the
  * parent of what happens inside.
  */
+import type { UserTaskCallName } from '@grevy/protocol';
 import type { StatusName } from './gateway-error.js';
 import type { ActivatedJob, ServerStreamingCalls, UnaryCalls } from '@grevy/protocol/gateway-messages/client';
 
-/** The calls that go to the REST API. A claim is an `AssignUserTask`. */
-export type UserTaskCallName =
-  | 'SearchUserTasks'
-  | 'GetUserTask'
-  | 'AssignUserTask'
-  | 'UnassignUserTask'
-  | 'UpdateUserTask'
-  | 'CompleteUserTask';
+export type { UserTaskCallName };
 
 export type CallName = keyof UnaryCalls | keyof ServerStreamingCalls | UserTaskCallName;
 

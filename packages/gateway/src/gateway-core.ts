@@ -22,6 +22,7 @@ import { CommandSender } from './routing/command-sender.js';
 import { Partitions } from './routing/partitions.js';
 import { DEFAULT_SETTINGS, type GatewaySettings, checkSettings } from './settings.js';
 import { Tenants } from './tenants.js';
+import type { UserTaskSearch } from './user-task-calls.js';
 
 export interface GatewayCoreOptions {
   /** The way to the brokers. */
@@ -32,6 +33,8 @@ export interface GatewayCoreOptions {
   readonly authenticate?: Authenticate;
   /** For deleting a resource with its history; undefined without a read model. */
   readonly resourceHistory?: ResourceHistory | undefined;
+  /** For clients in the same process; undefined without a read model. */
+  readonly searchUserTasks?: UserTaskSearch | undefined;
   readonly logger?: Logger;
   /** Is told about calls and commands, for metrics. */
   readonly observer?: GatewayObserver;
@@ -132,7 +135,7 @@ export function openGateway(options: GatewayCoreOptions): GatewayCore {
       return closing;
     },
   };
-  const calls = new InProcessCalls(services);
+  const calls = new InProcessCalls(services, options.searchUserTasks);
   return {
     services,
     calls,

@@ -4,6 +4,7 @@
  */
 import { type Access, warningTrailers } from '@grevy/protocol';
 import { messageOf } from '@grevy/protocol/message-of';
+import type { AuditedChange } from './audit/audited-change.js';
 import { auditIfRefused, handleStreaming, handleUnary } from './audit/audited-rpcs.js';
 import { changeOfRpc } from './audit/rpc-changes.js';
 import type { Authentication } from './auth/authentication.js';
@@ -124,7 +125,7 @@ function guardedMethod(
   const deny = (error: unknown): never => {
     throw grpcErrorOf(error, rpc.name, services.logger);
   };
-  const admit = (call: ServerCall): MethodHandler | Promise<MethodHandler> => {
+  const admitCall = (call: ServerCall): MethodHandler | Promise<MethodHandler> => {
     try {
       const caller = callerOf(rpc, call, services);
       return caller instanceof Promise ? caller.then(handlerFor, deny) : handlerFor(caller);
@@ -132,7 +133,7 @@ function guardedMethod(
       return deny(error);
     }
   };
-  return { kind: 'guarded', path, admit };
+  return { kind: 'guarded', path, admit: admitCall };
 }
 
 /**
@@ -140,19 +141,29 @@ function guardedMethod(
  * there is something to wait for.
  */
 export function callerOf(
-  { name, needs, permission }: GuardedRpc,
+  rpc: GuardedRpc,
+  call: ServerCall,
+  services: GatewayServices,
+): Caller | Promise<Caller> {
+  return admit(rpc, () => changeOfRpc(rpc.name, undefined), call, services);
+}
+
+/** @param change what the audit log names if the caller is refused */
+export function admit(
+  { needs, permission }: Omit<GuardedRpc, 'name'>,
+  change: () => AuditedChange | undefined,
   call: ServerCall,
   services: GatewayServices,
 ): Caller | Promise<Caller> {
   if (services.closing) throw shuttingDown();
   const authorization = call.header('authorization');
-  const admit = (identified: Identified): Caller | Promise<never> => {
+  const check = (identified: Identified): Caller | Promise<never> => {
     const access = services.tenants.accessOf(identified);
     try {
       checkRole(needs, authorization, services.settings.authentication);
       authorize(access, permission);
     } catch (error) {
-      return auditIfRefused(error, changeOfRpc(name, undefined), { access }, services).then(() => {
+      return auditIfRefused(error, change(), { access }, services).then(() => {
         throw error;
       });
     }
@@ -160,7 +171,7 @@ export function callerOf(
   };
   const identified = services.authenticate(authorization, call.peer);
   // Callers know a promise by its class, which one of another context does not have.
-  return 'then' in identified ? Promise.resolve(identified).then(admit) : admit(identified);
+  return 'then' in identified ? Promise.resolve(identified).then(check) : check(identified);
 }
 
 /** @param authorization was verified */

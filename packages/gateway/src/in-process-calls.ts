@@ -2,7 +2,7 @@
  * The calls of the gateway for clients in the same process. They are authenticated, counted and refused as those over
  * gRPC are; messages stay objects.
  */
-import type { GatewayCalls, LocalCall, LocalStream } from '@grevy/protocol';
+import type { GatewayCalls, LocalCall, LocalStream, UserTaskCallName } from '@grevy/protocol';
 import { handleStreaming, handleUnary } from './audit/audited-rpcs.js';
 import type { Caller } from './caller.js';
 import { callerOf, grpcErrorOf, type GatewayServices } from './gateway-service.js';
@@ -13,15 +13,20 @@ import { GrpcError, StatusCode } from './grpc/status.js';
 import type { MethodHandler, ResponseStream } from './grpc/transport.js';
 import { isStreaming, isUnary, STREAMING_RPCS, UNARY_RPCS } from './rpc/rpc-tables.js';
 import { StreamResponses } from './rpc/stream-responses.js';
+import { isUserTaskCall, USER_TASK_CALLS, type UserTaskSearch } from './user-task-calls.js';
 
 export class InProcessCalls implements GatewayCalls {
   readonly #observed = new Map<string, ObservedCalls>();
   #openCalls = 0;
   #onIdle: (() => void) | undefined;
 
-  constructor(private readonly services: GatewayServices) {}
+  constructor(
+    private readonly services: GatewayServices,
+    private readonly searchUserTasks: UserTaskSearch | undefined,
+  ) {}
 
   async unary(name: string, request: object, call: LocalCall): Promise<object> {
+    if (isUserTaskCall(name)) return this.#userTask(name, request, call);
     if (!isUnary(name)) throw unknownCall(name);
     this.#openCalls += 1;
     const calls = this.#observedCalls(name, 'unary');
@@ -37,8 +42,7 @@ export class InProcessCalls implements GatewayCalls {
       if (begunMs !== undefined) calls.failed(begunMs, error);
       throw grpcErrorOf(error, name, this.services.logger);
     } finally {
-      this.#openCalls -= 1;
-      if (this.#openCalls === 0) this.#onIdle?.();
+      this.#callEnded();
     }
   }
 
@@ -58,6 +62,23 @@ export class InProcessCalls implements GatewayCalls {
         resolve();
       };
     });
+  }
+
+  async #userTask(name: UserTaskCallName, request: object, call: LocalCall): Promise<object> {
+    const { services, searchUserTasks: search } = this;
+    this.#openCalls += 1;
+    try {
+      return await USER_TASK_CALLS[name](request, { call, services, search });
+    } catch (error) {
+      throw grpcErrorOf(error, name, services.logger);
+    } finally {
+      this.#callEnded();
+    }
+  }
+
+  #callEnded(): void {
+    this.#openCalls -= 1;
+    if (this.#openCalls === 0) this.#onIdle?.();
   }
 
   #handle<N extends keyof UnaryCalls>(

@@ -56,3 +56,4 @@ export type { PasswordHashing } from './identity/passwords.js';
 export { compileIdPattern } from './identity/identity-values.js';
 export { problemsOfInitialData } from './identity/initial-data.js';
 export { areUsersStored, isConfinedToOwnTenants, requireStoredUsers } from './identity/management-rules.js';
+export type { UserTaskRow, UserTaskSearch } from './user-task-calls.js';

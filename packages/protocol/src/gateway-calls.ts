@@ -30,8 +30,24 @@ export interface CallFailure {
   readonly details: readonly { readonly code: number; readonly message: string }[];
 }
 
+/** The calls for user tasks, which gRPC lacks. A claim is an `AssignUserTask`. */
+export type UserTaskCallName =
+  | 'SearchUserTasks'
+  | 'GetUserTask'
+  | 'AssignUserTask'
+  | 'UnassignUserTask'
+  | 'UpdateUserTask'
+  | 'CompleteUserTask';
+
+/** The parts of the request to the REST API that such a call stands for. */
+export interface UserTaskCall {
+  readonly userTaskKey?: string;
+  /** JSON text. */
+  readonly body?: string;
+}
+
 export interface GatewayCalls {
-  /** @param name as in `CompleteJob`. Rejects with a `CallFailure`. */
+  /** @param name as in `CompleteJob`, or a `UserTaskCallName` with a `UserTaskCall` as its request. Rejects with a `CallFailure`. */
   unary(name: string, request: object, call: LocalCall): Promise<object>;
   stream(name: string, request: object, stream: LocalStream): void;
 }

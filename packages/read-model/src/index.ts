@@ -42,7 +42,7 @@ export { decodeResult } from './thread/decode-result.js';
 export { RequestHandler } from './thread/request-handler.js';
 export { keepingStatements } from './storage/kept-statements.js';
 export { cursorText, cursorValues } from './search/cursor.js';
-export { compared, holds } from './search/comparison.js';
+export { compared, holds } from '@grevy/api/compared-values';
 export { openDatabase, ReadModelError, ReadModelUnavailableError } from './storage/open-database.js';
 export type { NewIncident, NewIncidents } from './entities/incidents/new-incidents.js';
 export type { Past } from './restoring/restore.js';

@@ -1,5 +1,5 @@
 /** Errors as RFC 9457 has them. Clients decide by status and title whether they try again. */
-import type { ValidationError } from '@grevy/api';
+import { type ValidationError, validationErrorsText } from '@grevy/api';
 import { GrpcError, StatusCode, TooManyAttemptsError } from '@grevy/gateway';
 import { messageOf } from '@grevy/protocol/message-of';
 import { QueryError, ReadModelUnavailableError } from '@grevy/read-model';
@@ -31,15 +31,8 @@ export const contentTooLarge = (detail: string, headers: Problem['headers'] = {}
 
 /** What is wrong with a request, all of it in one answer. */
 export function problemOfValidationErrors(validationErrors: readonly ValidationError[]): Problem {
-  const details = validationErrors.map((validationError) =>
-    validationError.kind === 'invalid'
-      ? validationError.text
-      : validationError.property === ''
-        ? 'The request body cannot be parsed: expected a JSON object'
-        : `Request property [${validationError.property}] cannot be parsed`,
-  );
   const isUnreadable = validationErrors.some(({ kind }) => kind === 'unreadable');
-  return (isUnreadable ? badRequest : invalidArgument)(`${details.join('. ')}.`);
+  return (isUnreadable ? badRequest : invalidArgument)(validationErrorsText(validationErrors));
 }
 
 /** The same error as the gRPC gateway gives. Anything that nobody foresaw is INTERNAL. */

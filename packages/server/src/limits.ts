@@ -128,3 +128,6 @@ export const CONVERSION_ATTEMPTS = 3;
 
 /** Its read model is read in pieces of this size, each of which becomes a message. */
 export const IMPORTED_HISTORY_READ_BYTES = 512 * 1024;
+
+/** How long a search for user tasks in the same process waits for the read model. It then answers with what is there. */
+export const USER_TASK_SEARCH_CATCH_UP_MS = 5_000;

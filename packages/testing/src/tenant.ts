@@ -105,6 +105,7 @@ export class Tenant {
 
 /** The same transport, whose calls say who makes them. */
 export function callsOf(caller: string, transport: Transport): Transport {
+  const { userTask } = transport;
   const named = <A extends { readonly headers: ReadonlyMap<string, string> }>(attempt: A): A => ({
     ...attempt,
     headers: new Map([...attempt.headers, ['authorization', caller]]),
@@ -118,6 +119,7 @@ export function callsOf(caller: string, transport: Transport): Transport {
       const call = transport.stream(name, request);
       return (attempt) => call(named(attempt));
     },
+    userTask: userTask && ((name, request, attempt) => userTask(name, request, named(attempt))),
     close: () => transport.close(),
   };
 }

@@ -44,6 +44,7 @@ import { ProcessInstance } from './process/process-instance.js';
 import type { ReadResource, TestResource } from './resources.js';
 import { callsOf, Tenant, type Connection, type PublishedMessage, type StartOptions } from './tenant.js';
 import { engineLimits, epochMsOf, type TestEngineOptions } from './test-engine-options.js';
+import { searchUserTasks } from './user-tasks/search-user-tasks.js';
 import { openUserTasks } from './user-tasks/test-user-task.js';
 import { UserTasks } from './user-tasks/user-tasks.js';
 import { VERSION } from './version.js';
@@ -102,6 +103,7 @@ export class TestEngine {
     bus.connect(this.#partitions);
     this.#gateway = openGateway({
       bus,
+      searchUserTasks: (request, access) => Promise.resolve(searchUserTasks(this.records, request, access)),
       ...(tenants === undefined
         ? {}
         : {

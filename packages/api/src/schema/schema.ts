@@ -30,6 +30,17 @@ export type ValidationError =
   /** It is of that type, but may not be. */
   | { readonly kind: 'invalid'; readonly text: string };
 
+export function validationErrorsText(validationErrors: readonly ValidationError[]): string {
+  const details = validationErrors.map((validationError) =>
+    validationError.kind === 'invalid'
+      ? validationError.text
+      : validationError.property === ''
+        ? 'The request body cannot be parsed: expected a JSON object'
+        : `Request property [${validationError.property}] cannot be parsed`,
+  );
+  return `${details.join('. ')}.`;
+}
+
 /** Where in a request a value stands; it collects what is wrong there. */
 export class Place {
   constructor(

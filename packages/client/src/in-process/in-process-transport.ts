@@ -3,7 +3,7 @@
  *
  * Invariant: neither side sees an object that the other may change.
  */
-import type { CallFailure, GatewayCalls, Runtime } from '@grevy/protocol';
+import type { CallFailure, GatewayCalls, Runtime, UserTaskCall, UserTaskCallName } from '@grevy/protocol';
 import type { ServerStreamingCalls, UnaryCalls } from '@grevy/protocol/gateway-messages/client';
 import { warningsOfAnswer } from '@grevy/protocol/model-warnings';
 import { answerForm } from '../answer-form.js';
@@ -41,25 +41,15 @@ class InProcessTransport implements Transport {
     name: N,
     request: UnaryCalls[N]['request'],
   ): (attempt: Attempt) => Promise<UnaryCalls[N]['response']> {
-    const { gateway, runtime } = this;
     const types = callTypes(name);
     const message = withDefaults(types.request, wireMessage(types.request, request, name));
-    return (attempt) =>
-      new Promise((resolve, reject) => {
-        const call = new LocalAttempt(name, attempt, runtime, reject);
-        if (!call.begin()) return;
-        gateway.unary(name, message, call).then(
-          (answer) => {
-            call.end();
-            resolve(Object.assign(answerForm(types.response, answer), warningsOfAnswer(answer)));
-          },
-          (failure: unknown) => {
-            call.end();
-            reject(gatewayError(name, failure as CallFailure));
-          },
-        );
-      });
+    const responseOf = (answer: object): UnaryCalls[N]['response'] =>
+      Object.assign(answerForm(types.response, answer), warningsOfAnswer(answer));
+    return (attempt) => this.#call(name, message, attempt, responseOf);
   }
+
+  readonly userTask = (name: UserTaskCallName, request: UserTaskCall, attempt: Attempt): Promise<object> =>
+    this.#call(name, request, attempt, (answer) => JSON.parse(JSON.stringify(answer)) as object);
 
   stream<N extends keyof ServerStreamingCalls>(
     name: N,
@@ -84,6 +74,28 @@ class InProcessTransport implements Transport {
   /** Nothing is open between calls. */
   close(): void {
     return;
+  }
+
+  #call<Response>(
+    name: string,
+    request: object,
+    attempt: Attempt,
+    responseOf: (answer: object) => Response,
+  ): Promise<Response> {
+    return new Promise((resolve, reject) => {
+      const call = new LocalAttempt(name, attempt, this.runtime, reject);
+      if (!call.begin()) return;
+      this.gateway.unary(name, request, call).then(
+        (answer) => {
+          call.end();
+          resolve(responseOf(answer));
+        },
+        (failure: unknown) => {
+          call.end();
+          reject(gatewayError(name, failure as CallFailure));
+        },
+      );
+    });
   }
 }
 

@@ -147,7 +147,7 @@ export class RestTransport {
 /** Published clients take the address with and without a scheme, and with and without the version at its end. */
 function rootOf(restAddress: string | undefined): string {
   if (restAddress === undefined) {
-    throw new TypeError('A client with its own transport needs the option restAddress for user tasks');
+    throw new TypeError('A client with its own transport needs the option restAddress for the REST API');
   }
   const address = /^https?:\/\//i.test(restAddress) ? restAddress : `http://${restAddress}`;
   if (!URL.canParse(address)) {

@@ -1,16 +1,26 @@
-/** `client.userTasks`. The gRPC protocol has no calls for user tasks, so these use the REST API (ADR 141). */
+/** `client.userTasks`. The gRPC protocol has no calls for user tasks, so these use the REST API, or a gateway in the same process (ADR 141). */
+import type { UserTaskCall, UserTaskCallName } from '@grevy/protocol';
 import type { ClientSettings } from '../client-settings.js';
 import type { CallOptions, GatewayChannel } from '../gateway-channel.js';
-import type { UserTaskCallName } from '../instrumentation.js';
 import { int64Halves, int64Text } from '../int64.js';
 import { variablesText } from '../json-mapper.js';
-import type { Attempt } from '../transport.js';
+import type { Attempt, Transport } from '../transport.js';
 import { errorOfResponse, parsedObject } from './rest-errors.js';
 import { type RestRequest, RestTransport } from './rest-transport.js';
 import type * as messages from './user-task-messages.js';
 
 /** A change that has timed out may still wait for its listeners, so only queries are sent twice. */
 const QUERIES: ReadonlySet<UserTaskCallName> = new Set(['SearchUserTasks', 'GetUserTask']);
+
+/** The method of each call, and the end of its path below `/user-tasks` or below the task. */
+const ROUTES: Readonly<Record<UserTaskCallName, readonly [RestRequest['method'], string]>> = {
+  SearchUserTasks: ['POST', '/search'],
+  GetUserTask: ['GET', ''],
+  AssignUserTask: ['POST', '/assignment'],
+  UnassignUserTask: ['DELETE', '/assignee'],
+  UpdateUserTask: ['PATCH', ''],
+  CompleteUserTask: ['POST', '/completion'],
+};
 
 /**
  * A change resolves when the listeners of the task are done. It rejects with a `GatewayError` of the code
@@ -21,6 +31,7 @@ export class UserTaskClient {
   constructor(
     private readonly channel: GatewayChannel,
     private readonly settings: ClientSettings,
+    private readonly transport: Transport | undefined,
   ) {}
 
   /** Ended tasks are found too, unless the filter has a `state`. */
@@ -30,11 +41,11 @@ export class UserTaskClient {
   ): Promise<messages.SearchUserTasksResponse> {
     const tenantId = filter?.tenantId ?? this.settings.tenantId;
     const body = JSON.stringify({ ...request, filter: { ...filter, tenantId } });
-    return this.#send('SearchUserTasks', { method: 'POST', path: '/user-tasks/search', body }, options);
+    return this.#send('SearchUserTasks', { body }, options);
   }
 
   async get(request: messages.UserTaskRequest, options?: CallOptions): Promise<messages.UserTask> {
-    return this.#send('GetUserTask', { method: 'GET', path: pathOf(request) }, options);
+    return this.#send('GetUserTask', keyOf(request), options);
   }
 
   /** It is rejected if somebody else has the task. */
@@ -48,19 +59,18 @@ export class UserTaskClient {
   }
 
   async unassign(request: messages.UserTaskRequest, options?: CallOptions): Promise<void> {
-    await this.#send('UnassignUserTask', { method: 'DELETE', path: `${pathOf(request)}/assignee` }, options);
+    await this.#send('UnassignUserTask', keyOf(request), options);
   }
 
   async update(request: messages.UpdateUserTaskRequest, options?: CallOptions): Promise<void> {
     const body = JSON.stringify({ changeset: request.changeset, action: request.action });
-    await this.#send('UpdateUserTask', { method: 'PATCH', path: pathOf(request), body }, options);
+    await this.#send('UpdateUserTask', { ...keyOf(request), body }, options);
   }
 
   async complete(request: messages.CompleteUserTaskRequest, options?: CallOptions): Promise<void> {
     const variables = variablesText(request.variables, this.settings.jsonMapper) || '{}';
     const body = `{"variables":${variables},"action":${JSON.stringify(request.action ?? null)}}`;
-    const path = `${pathOf(request)}/completion`;
-    await this.#send('CompleteUserTask', { method: 'POST', path, body }, options);
+    await this.#send('CompleteUserTask', { ...keyOf(request), body }, options);
   }
 
   async #assign(
@@ -69,29 +79,41 @@ export class UserTaskClient {
     options: CallOptions | undefined,
   ): Promise<void> {
     const body = JSON.stringify({ assignee: request.assignee, action: request.action, allowOverride });
-    const path = `${pathOf(request)}/assignment`;
-    await this.#send('AssignUserTask', { method: 'POST', path, body }, options);
+    await this.#send('AssignUserTask', { ...keyOf(request), body }, options);
   }
 
   #send<Response>(
     call: UserTaskCallName,
-    request: RestRequest,
+    request: UserTaskCall,
     options: CallOptions | undefined,
   ): Promise<Response> {
+    const inProcess = this.settings.restAddress === undefined ? this.transport?.userTask : undefined;
+    const send =
+      inProcess === undefined
+        ? this.#overRest(call, request)
+        : (attempt: Attempt) => inProcess(call, request, attempt);
+    return this.channel.call(call, send, QUERIES.has(call), options) as Promise<Response>;
+  }
+
+  #overRest(
+    call: UserTaskCallName,
+    { userTaskKey, body }: UserTaskCall,
+  ): (attempt: Attempt) => Promise<unknown> {
     const transport = new RestTransport(this.settings);
-    const send = async (attempt: Attempt): Promise<unknown> => {
-      const { status, body, error } = await transport.attempt(call, request, attempt);
-      if (error !== undefined) throw error;
-      if (status === 204) return undefined;
-      const json = parsedObject(body);
-      if (json === undefined) throw errorOfResponse(call, transport.root, status, body);
+    const [method, end] = ROUTES[call];
+    const path = `/user-tasks${userTaskKey === undefined ? '' : `/${userTaskKey}`}${end}`;
+    return async (attempt) => {
+      const response = await transport.attempt(call, { method, path, body }, attempt);
+      if (response.error !== undefined) throw response.error;
+      if (response.status === 204) return undefined;
+      const json = parsedObject(response.body);
+      if (json === undefined) throw errorOfResponse(call, transport.root, response.status, response.body);
       return json;
     };
-    return this.channel.call(call, send, QUERIES.has(call), options) as Promise<Response>;
   }
 }
 
 /** @throws TypeError or RangeError for what is no key */
-function pathOf({ userTaskKey }: messages.UserTaskRequest): string {
-  return `/user-tasks/${int64Text(int64Halves(userTaskKey, 'userTaskKey', false), false)}`;
+function keyOf({ userTaskKey }: messages.UserTaskRequest): UserTaskCall {
+  return { userTaskKey: int64Text(int64Halves(userTaskKey, 'userTaskKey', false), false) };
 }

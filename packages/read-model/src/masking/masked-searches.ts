@@ -1,4 +1,5 @@
 /** Filters and sorts that tell nothing about masked values: whoever may search often enough could spell one out. */
+import { holds } from '@grevy/api/compared-values';
 import { ENTITIES } from '../entities/entities.js';
 import { MAX_PAGE_SIZE } from '../limits.js';
 import {
@@ -11,7 +12,6 @@ import {
   type Row,
 } from '../query.js';
 import { variablesOfPath } from '../search/business-value.js';
-import { holds } from '../search/comparison.js';
 import type { EntityMasking } from './entity-masking.js';
 import type { MaskedNames } from './masked-names.js';
 import type { Masking } from './masking.js';

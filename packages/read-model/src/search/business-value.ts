@@ -1,12 +1,13 @@
 /** Where a process instance may have a business value (`ValueFilter`): conditions on its variables, and on its own row. */
 import type { ValueFilter } from '@grevy/api';
+import { like } from '@grevy/api/compared-values';
 import { INDEXED_VALUE_LENGTH } from '../limits.js';
 import { type Comparison, QueryError } from '../query.js';
 import { IS_READ } from '../storage/long-search.js';
 import { AFTER_NUMBERS, FIRST_OF_NUMBERS, IS_NUMERIC, NUMERIC_VALUE } from '../storage/numeric-value.js';
 import type { Database } from '../storage/sqlite.js';
 import type { Condition } from './field.js';
-import { globOf, like } from './pattern.js';
+import { globOf } from './pattern.js';
 import { ALWAYS, isAmong, join, NEVER } from './sql-conditions.js';
 import { type ValueMatch, withExactNumber } from './value-match.js';
 import { NUMBER, storedText } from './value-spellings.js';

@@ -1,5 +1,6 @@
 /** Filters of the API as SQL. Values are always parameters, but for numbers that partial indexes must see. */
 import type { ValueFilter } from '@grevy/api';
+import { like } from '@grevy/api/compared-values';
 import { keyFromText } from '@grevy/protocol';
 import { MAX_TRIED_ROWS } from '../limits.js';
 import { QueryError, type Comparison, type Filter, type Json } from '../query.js';
@@ -15,7 +16,7 @@ import {
 } from './current-variables.js';
 import type { Condition, Searchable, RelatedField } from './searchable.js';
 import { text, valueOf, type Field, type Reference, type Source } from './field.js';
-import { globOf, like } from './pattern.js';
+import { globOf } from './pattern.js';
 import { ALWAYS, isAmong, join, NEVER, not, TRIED } from './sql-conditions.js';
 import { isInIndexOfValues, valueCondition } from './variable-value.js';
 

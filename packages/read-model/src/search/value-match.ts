@@ -1,9 +1,9 @@
 /** Whether the JSON text of a variable has a business value, as `ValueFilter` defines it. SQLite calls this for each candidate. */
+import { like } from '@grevy/api/compared-values';
 import { MAX_KEPT_VALUE_MATCHES } from '../limits.js';
 import { MaskedValues } from '../masking/masked-values.js';
 import type { Comparison } from '../query.js';
 import type { Database } from '../storage/sqlite.js';
-import { like } from './pattern.js';
 import { exactNumber, NUMBER } from './value-spellings.js';
 
 export interface ValueMatch {

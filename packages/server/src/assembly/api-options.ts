@@ -9,6 +9,7 @@ import type {
   ServerState,
 } from '@grevy/rest';
 import { gatewayResourceHistory } from '../read-model/resource-history.js';
+import { userTaskSearch } from '../read-model/user-task-search.js';
 import type { RunningBackend } from './assemble.js';
 
 /** What the REST API needs of a backend that has started. */
@@ -23,10 +24,11 @@ export interface RestBackend extends RunningBackend {
 export function gatewayOptionsOf(
   { bus, readModel, state }: RunningBackend,
   runtime?: Runtime,
-): Pick<RunningBackend, 'bus'> & Pick<GatewayCoreOptions, 'resourceHistory'> {
+): Pick<RunningBackend, 'bus'> & Pick<GatewayCoreOptions, 'resourceHistory' | 'searchUserTasks'> {
   return {
     bus,
     resourceHistory: gatewayResourceHistory(readModel, bus, () => state.partitions(true), runtime),
+    searchUserTasks: userTaskSearch(readModel, () => state.partitions(true)),
   };
 }
 

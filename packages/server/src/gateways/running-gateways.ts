@@ -4,7 +4,15 @@ import type { Bus, CommandTarget } from '@grevy/protocol';
 
 export interface GatewaysOptions extends Pick<
   GatewayOptions,
-  'host' | 'port' | 'settings' | 'tls' | 'tlsFiles' | 'logger' | 'observer' | 'resourceHistory'
+  | 'host'
+  | 'port'
+  | 'settings'
+  | 'tls'
+  | 'tlsFiles'
+  | 'logger'
+  | 'observer'
+  | 'resourceHistory'
+  | 'searchUserTasks'
 > {
   readonly bus: Bus & CommandTarget;
 }

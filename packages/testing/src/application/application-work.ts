@@ -59,6 +59,8 @@ export class ApplicationWork {
         const followed = (attempt: Attempt): Stream => this.#polled(jobType, call(attempt));
         return followed;
       },
+      // Not counted: a change may wait for a task listener that the test has yet to complete.
+      userTask: transport.userTask,
       close: () => transport.close(),
     };
   }

@@ -1,6 +1,7 @@
 /** Projects USER_TASK events, and the JOB events of job-based user tasks (spec 31 §8). */
 import {
   EMPTY_DOCUMENT,
+  epochMsOfTaskDate,
   type EventIntentOf,
   type JobValue,
   type UserTaskAttributes,
@@ -104,18 +105,7 @@ export function attributeColumns(task: UserTaskAttributes) {
     candidateUsers: list(task.candidateUsersList),
     priority: task.priority,
     dueDate: task.dueDate || null,
-    dueMs: epochMsOf(task.dueDate),
-    followUpMs: epochMsOf(task.followUpDate),
+    dueMs: epochMsOfTaskDate(task.dueDate),
+    followUpMs: epochMsOfTaskDate(task.followUpDate),
   } satisfies Partial<UserTaskRow>;
-}
-
-/** The name of a time zone may follow the offset, whose minutes may be missing. */
-function epochMsOf(date: string): number | null {
-  const epochMs = Date.parse(
-    date
-      .replace(/\[.*/, '')
-      .replace(/[+-]\d\d$/, '$&:00')
-      .toUpperCase(),
-  );
-  return Number.isNaN(epochMs) ? null : epochMs;
 }

@@ -1,0 +1,192 @@
+/** All user tasks that the records of a test engine tell of, as the REST API shows them (spec 31 §8). */
+import { USER_TASK_JOB_TYPE } from '@grevy/bpmn';
+import type { UserTaskRow } from '@grevy/gateway';
+import {
+  epochMsOfTaskDate,
+  keyToText,
+  NO_KEY,
+  userTaskOfHeaders,
+  VALUE_TYPES,
+  type AnyRecord,
+  type EventIntentOf,
+  type Key,
+  type ProcessInstanceValue,
+  type RecordOf,
+  type UserTaskValue,
+} from '@grevy/protocol';
+import { descendantsOf, parseXml } from '@grevy/xml';
+
+type State = UserTaskRow['state'];
+
+export interface RecordedUserTask {
+  readonly row: UserTaskRow;
+  /** The values, as JSON text, that the task's own scope has under a name, or any current scope of its process instance. */
+  readonly variables: (name: string, isLocal: boolean) => readonly string[];
+}
+
+interface Task {
+  readonly value: UserTaskValue;
+  readonly state: State;
+  readonly endedMs: number | undefined;
+}
+
+/** The state after each event. Only an event that ends a change brings new attributes. */
+const STATES: Readonly<Record<EventIntentOf<'USER_TASK'>, State | undefined>> = {
+  CREATING: 'CREATING',
+  CREATED: 'CREATED',
+  ASSIGNING: 'ASSIGNING',
+  CLAIMING: 'ASSIGNING',
+  ASSIGNED: 'CREATED',
+  ASSIGNMENT_DENIED: 'CREATED',
+  UPDATING: 'UPDATING',
+  UPDATED: 'CREATED',
+  UPDATE_DENIED: 'CREATED',
+  COMPLETING: 'COMPLETING',
+  COMPLETED: 'COMPLETED',
+  COMPLETION_DENIED: 'CREATED',
+  CANCELING: 'CANCELING',
+  CANCELED: 'CANCELED',
+  CORRECTED: undefined,
+  MIGRATED: undefined,
+};
+
+export function recordedUserTasks(records: readonly AnyRecord[]): readonly RecordedUserTask[] {
+  const history = new TaskHistory();
+  for (const record of records) if (record.recordType === 'EVENT') history.apply(record);
+  return history.tasks;
+}
+
+class TaskHistory {
+  readonly #tasks = new Map<Key, Task>();
+  readonly #files = new Map<Key, Uint8Array>();
+  readonly #names = new Map<Key, ReadonlyMap<string | undefined, string | undefined>>();
+  readonly #elements = new Map<Key, ProcessInstanceValue>();
+  readonly #endedScopes = new Set<Key>();
+  readonly #variables = new Map<Key, RecordOf<'VARIABLE'>['value']>();
+
+  apply(record: AnyRecord): void {
+    const { key, intent } = record;
+    if (record.valueType === 'USER_TASK') this.#applyTask(record);
+    else if (record.valueType === 'JOB') this.#applyJob(record);
+    else if (record.valueType === 'PROCESS' && intent === 'CREATED')
+      this.#files.set(key, record.value.resource);
+    else if (record.valueType === 'VARIABLE' && intent !== 'MIGRATED') this.#variables.set(key, record.value);
+    else if (record.valueType === 'PROCESS_INSTANCE') {
+      if (intent === 'ELEMENT_ACTIVATING' || intent === 'ELEMENT_MIGRATED')
+        this.#elements.set(key, record.value);
+      if (intent === 'ELEMENT_COMPLETED' || intent === 'ELEMENT_TERMINATED') this.#endedScopes.add(key);
+    }
+  }
+
+  get tasks(): readonly RecordedUserTask[] {
+    return [...this.#tasks].map(([key, task]) => ({
+      row: this.#rowOf(key, task),
+      variables: (name, isLocal) => this.#valuesOf(task.value, name, isLocal),
+    }));
+  }
+
+  #applyTask({ key, intent, value, timestamp }: RecordOf<'USER_TASK'>): void {
+    const known = this.#tasks.get(key);
+    const statesByIntent: Readonly<Partial<Record<string, State | undefined>>> = STATES;
+    const state = statesByIntent[intent] ?? known?.state ?? 'CREATED';
+    const isUnderWay = state.endsWith('ING');
+    // The assignee of the model gets the task only after it is created.
+    const shown = isUnderWay ? (known?.value ?? { ...value, assignee: '' }) : value;
+    const { creationTimestamp } = known?.value ?? value;
+    this.#tasks.set(key, { value: { ...shown, creationTimestamp }, state, endedMs: endOf(state, timestamp) });
+  }
+
+  #applyJob({ key, intent, value, timestamp }: RecordOf<'JOB'>): void {
+    if (value.type !== USER_TASK_JOB_TYPE) return;
+    const state = intent === 'COMPLETED' || intent === 'CANCELED' ? intent : 'CREATED';
+    const task =
+      this.#tasks.get(key)?.value ??
+      VALUE_TYPES.USER_TASK.value.create({
+        ...value,
+        ...userTaskOfHeaders(value.customHeaders),
+        creationTimestamp: timestamp,
+      });
+    this.#tasks.set(key, { value: task, state, endedMs: endOf(state, timestamp) });
+  }
+
+  #rowOf(key: Key, { value, state, endedMs }: Task): UserTaskRow {
+    const {
+      elementId,
+      processDefinitionKey,
+      bpmnProcessId,
+      version = -1,
+    } = { ...value, ...this.#elements.get(value.elementInstanceKey) };
+    const instance = this.#elements.get(value.processInstanceKey);
+    const names = this.#namesIn(processDefinitionKey);
+    return {
+      userTaskKey: keyToText(key),
+      name: names.get(elementId) || null,
+      state,
+      assignee: value.assignee || null,
+      candidateGroups: value.candidateGroupsList,
+      candidateUsers: value.candidateUsersList,
+      priority: value.priority,
+      creationDate: new Date(value.creationTimestamp).toISOString(),
+      completionDate: endedMs === undefined ? null : new Date(endedMs).toISOString(),
+      dueDate: inUtc(value.dueDate),
+      followUpDate: inUtc(value.followUpDate),
+      formKey: value.formKey === NO_KEY ? null : keyToText(value.formKey),
+      externalFormReference: value.externalFormReference || null,
+      customHeaders: JSON.parse(value.customHeaders) as Record<string, string>,
+      elementId,
+      elementInstanceKey: keyToText(value.elementInstanceKey),
+      processInstanceKey: keyToText(value.processInstanceKey),
+      rootProcessInstanceKey: keyToText(this.#rootOf(value.processInstanceKey)),
+      businessId: instance?.businessId || null,
+      processDefinitionKey: keyToText(processDefinitionKey),
+      processDefinitionId: bpmnProcessId,
+      processDefinitionVersion: version,
+      processName: names.get(bpmnProcessId) || null,
+      tenantId: value.tenantId,
+      tags: instance?.tags ?? [],
+    };
+  }
+
+  #valuesOf(
+    { elementInstanceKey, processInstanceKey }: UserTaskValue,
+    name: string,
+    isLocal: boolean,
+  ): readonly string[] {
+    const isWanted = (scopeKey: Key): boolean =>
+      isLocal
+        ? scopeKey === elementInstanceKey
+        : scopeKey === processInstanceKey || !this.#endedScopes.has(scopeKey);
+    return [...this.#variables.values()]
+      .filter(
+        (each) =>
+          each.name === name && each.processInstanceKey === processInstanceKey && isWanted(each.scopeKey),
+      )
+      .map(({ value }) => value);
+  }
+
+  #rootOf(processInstanceKey: Key): Key {
+    const parentKey = this.#elements.get(processInstanceKey)?.parentProcessInstanceKey ?? NO_KEY;
+    return parentKey === NO_KEY ? processInstanceKey : this.#rootOf(parentKey);
+  }
+
+  /** By id. The executable model has no names. */
+  #namesIn(definitionKey: Key): ReadonlyMap<string | undefined, string | undefined> {
+    let names = this.#names.get(definitionKey);
+    if (names === undefined) {
+      const parsed = parseXml(this.#files.get(definitionKey) ?? new Uint8Array());
+      const elements = parsed.ok ? [...descendantsOf(parsed.document.root)] : [];
+      names = new Map(elements.map((element) => [element.attribute('id'), element.attribute('name')]));
+      this.#names.set(definitionKey, names);
+    }
+    return names;
+  }
+}
+
+function endOf(state: State, timestamp: number): number | undefined {
+  return state === 'COMPLETED' || state === 'CANCELED' ? timestamp : undefined;
+}
+
+function inUtc(date: string): string | null {
+  const epochMs = epochMsOfTaskDate(date);
+  return epochMs === null ? null : new Date(epochMs).toISOString();
+}
