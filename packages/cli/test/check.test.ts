@@ -118,6 +118,35 @@ describe('grevy check', () => {
     ]);
   });
 
+  it('passes a connector that Grevy has with --strict, and no other', async () => {
+    const exitCodeWith = async (type) => {
+      const task = element('serviceTask', 'call', `<zeebe:taskDefinition type="${type}"/>`);
+      return (await check({ 'a.bpmn': bpmn('order', [START, task]) }, '--strict')).exitCode;
+    };
+
+    expect(await exitCodeWith('io.camunda:http-json:1')).toBe(0);
+    expect(await exitCodeWith('io.camunda:connector-jdbc:1')).toBe(1);
+  });
+
+  it('warns of a constant that can never work and of a form that cannot be shown', async () => {
+    const timer = '<timerEventDefinition><timeDuration>="PT7D"</timeDuration></timerEventDefinition>';
+    const files = {
+      'a.bpmn': bpmn('order', [
+        START,
+        `<intermediateCatchEvent id="wait">${timer}</intermediateCatchEvent>`,
+        '<sequenceFlow id="f" sourceRef="start" targetRef="wait"/>',
+      ]),
+      'b.form': JSON.stringify({ id: 'b', components: [{ id: 'stars', type: 'rating' }] }, null, 2),
+    };
+
+    expect(await findings(files)).toMatchObject([
+      { severity: 'warning', kind: 'failing-constant', elementId: 'wait', line: 4 },
+      { severity: 'warning', kind: 'broken-form', elementId: 'stars', line: 5 },
+    ]);
+    expect((await check(files)).exitCode).toBe(0);
+    expect((await check(files, '--strict')).exitCode).toBe(1);
+  });
+
   it('finds references without a target, by their binding', async () => {
     const call = (id, attributes) => element('callActivity', id, `<zeebe:calledElement ${attributes}/>`);
     const order = bpmn('order', [

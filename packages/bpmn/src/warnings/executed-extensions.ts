@@ -4,10 +4,11 @@ import { childOf, extensionOf, isBpmn, type BpmnDocument } from '../document/bpm
 import { CATCH_EVENTS, THROW_EVENTS } from '../document/element-kinds.js';
 import { executionListenersOf } from '../document/execution-listeners.js';
 import { isNativeUserTask } from '../document/user-task.js';
+import type { ExpectedResult } from './failing-constants.js';
 
 export interface ExecutedExtension {
-  /** Attributes that are FEEL if they begin with `=`. */
-  readonly expressions?: readonly string[];
+  /** Attributes that are FEEL if they begin with `=`, and what each has to give. */
+  readonly expressions?: Readonly<Record<string, ExpectedResult>>;
   /** Attributes that are taken as they stand. */
   readonly literals?: readonly string[];
   readonly children?: Readonly<Record<string, ExecutedExtension>>;
@@ -17,11 +18,11 @@ export interface ExecutedExtension {
 
 const JOB_TASKS = ['serviceTask', 'sendTask', 'scriptTask', 'businessRuleTask', 'adHocSubProcess'];
 const MAPPED_ACTIVITIES = [...JOB_TASKS, 'userTask', 'receiveTask', 'callActivity', 'subProcess'];
-const MAPPING = { expressions: ['source'], literals: ['target'] };
+const MAPPING: ExecutedExtension = { expressions: { source: 'any' }, literals: ['target'] };
 const BINDING = ['bindingType', 'versionTag'];
 
 export const EXECUTED_EXTENSIONS: Readonly<Record<string, ExecutedExtension>> = {
-  taskDefinition: { expressions: ['type', 'retries'], appliesTo: isWorkerJob },
+  taskDefinition: { expressions: { type: 'job-type', retries: 'retries' }, appliesTo: isWorkerJob },
   taskHeaders: {
     children: {
       header: {
@@ -32,7 +33,9 @@ export const EXECUTED_EXTENSIONS: Readonly<Record<string, ExecutedExtension>> = 
     },
   },
   executionListeners: {
-    children: { executionListener: { expressions: ['type', 'retries'], literals: ['eventType'] } },
+    children: {
+      executionListener: { expressions: { type: 'job-type', retries: 'retries' }, literals: ['eventType'] },
+    },
   },
   ioMapping: {
     children: {
@@ -40,46 +43,54 @@ export const EXECUTED_EXTENSIONS: Readonly<Record<string, ExecutedExtension>> = 
       output: { ...MAPPING, appliesTo: appliesOutputMappings },
     },
   },
-  subscription: { expressions: ['correlationKey'], appliesTo: on('message') },
-  publishMessage: { expressions: ['correlationKey', 'messageId', 'timeToLive'], appliesTo: throwsMessage },
+  subscription: { expressions: { correlationKey: 'identifier' }, appliesTo: on('message') },
+  publishMessage: {
+    expressions: { correlationKey: 'identifier', messageId: 'identifier', timeToLive: 'time-to-live' },
+    appliesTo: throwsMessage,
+  },
   // Modelers write `variableNames`, although the names always come from the condition (spec 30 §3.1).
   conditionalFilter: {
     literals: ['variableEvents', 'variableNames'],
     appliesTo: on('conditionalEventDefinition'),
   },
   loopCharacteristics: {
-    expressions: ['inputCollection', 'outputElement'],
+    expressions: { inputCollection: 'list', outputElement: 'any' },
     literals: ['inputElement', 'outputCollection'],
     appliesTo: on('multiInstanceLoopCharacteristics'),
   },
   adHoc: {
-    expressions: ['activeElementsCollection', 'outputElement'],
+    expressions: { activeElementsCollection: 'strings', outputElement: 'any' },
     literals: ['outputCollection'],
     appliesTo: on('adHocSubProcess'),
   },
   calledElement: {
-    expressions: ['processId'],
+    expressions: { processId: 'string' },
     literals: ['propagateAllChildVariables', 'propagateAllParentVariables', ...BINDING],
     appliesTo: on('callActivity'),
   },
   calledDecision: {
-    expressions: ['decisionId'],
+    expressions: { decisionId: 'string' },
     literals: ['resultVariable', ...BINDING],
     appliesTo: on('businessRuleTask'),
   },
-  script: { expressions: ['expression'], literals: ['resultVariable'], appliesTo: on('scriptTask') },
+  script: { expressions: { expression: 'any' }, literals: ['resultVariable'], appliesTo: on('scriptTask') },
   assignmentDefinition: {
-    expressions: ['assignee', 'candidateGroups', 'candidateUsers'],
+    expressions: { assignee: 'assignee', candidateGroups: 'strings', candidateUsers: 'strings' },
     appliesTo: on('userTask'),
   },
-  taskSchedule: { expressions: ['dueDate', 'followUpDate'], appliesTo: on('userTask') },
+  taskSchedule: {
+    expressions: { dueDate: 'task-date', followUpDate: 'task-date' },
+    appliesTo: on('userTask'),
+  },
   userTask: { appliesTo: on('userTask') },
-  priorityDefinition: { expressions: ['priority'], appliesTo: isNativeUserTask },
+  priorityDefinition: { expressions: { priority: 'priority' }, appliesTo: isNativeUserTask },
   taskListeners: {
-    children: { taskListener: { expressions: ['type', 'retries'], literals: ['eventType'] } },
+    children: {
+      taskListener: { expressions: { type: 'job-type', retries: 'retries' }, literals: ['eventType'] },
+    },
   },
   formDefinition: {
-    expressions: ['formId', 'externalReference'],
+    expressions: { formId: 'string', externalReference: 'string' },
     literals: ['formKey', ...BINDING],
     appliesTo: on('userTask', 'startEvent'),
   },

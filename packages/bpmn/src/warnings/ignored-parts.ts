@@ -1,12 +1,14 @@
-/** Finds the parts of a BPMN file that deploy but are not executed. */
+/** Finds the parts of a BPMN file that deploy but are not executed, or cannot work. */
 import { missingFunctions } from '@grevy/feel/syntax';
 import { descendantsOf, type XmlAttribute, type XmlDocument, type XmlElement } from '@grevy/xml';
 import { BpmnDocument, childOf, isBpmn, textOf } from '../document/bpmn-document.js';
 import { ACTIVITIES } from '../document/element-kinds.js';
 import { BPMN_NAMESPACE, ZEEBE_NAMESPACE } from '../document/namespaces.js';
 import { isFeel } from '../expression/expression-compiler.js';
+import { formProblems } from '../forms/form-problems.js';
 import { joinsOfSeparateActivations } from './ad-hoc-joins.js';
 import { EXECUTED_EXTENSIONS, type ExecutedExtension } from './executed-extensions.js';
+import { failureOfConstant, type ExpectedResult } from './failing-constants.js';
 import { IGNORED_ACTIVITY_ATTRIBUTES, IGNORED_ELEMENTS, MODELER_ATTRIBUTES } from './ignored-features.js';
 import { loopWithoutWaiting } from './loops-without-waiting.js';
 
@@ -15,18 +17,18 @@ export interface IgnoredPart {
   /** What is ignored, and what happens instead. */
   readonly text: string;
   /** Absent for a part that has no effect. */
-  readonly kind?: 'unknown-function' | 'loop';
+  readonly kind?: 'unknown-function' | 'loop' | 'failing-constant' | 'broken-form';
 }
 
 const UNKNOWN = 'this server does not know it';
-const EXPRESSION_ELEMENTS = [
-  'conditionExpression',
-  'condition',
-  'completionCondition',
-  'timeDate',
-  'timeDuration',
-  'timeCycle',
-];
+const EXPRESSION_ELEMENTS: Readonly<Record<string, ExpectedResult>> = {
+  conditionExpression: 'boolean',
+  condition: 'boolean',
+  completionCondition: 'boolean',
+  timeDate: 'timer-date',
+  timeDuration: 'timer-duration',
+  timeCycle: 'timer-cycle',
+};
 /** By the name of the BPMN element. */
 const EXPRESSION_ATTRIBUTES: Readonly<Record<string, string>> = {
   message: 'name',
@@ -50,13 +52,16 @@ export function* ignoredBpmnParts(xml: XmlDocument): Generator<IgnoredPart> {
 function* ignoredPartsOf(element: XmlElement, document: BpmnDocument): Generator<IgnoredPart> {
   const { localName } = element;
   const consequence = entryOf(IGNORED_ELEMENTS, localName)?.(element, document);
+  const expected = entryOf(EXPRESSION_ELEMENTS, localName);
   if (consequence !== undefined) yield withoutEffect(element, element.name, consequence);
-  else if (EXPRESSION_ELEMENTS.includes(localName)) yield* missingCalls(element, textOf(element));
+  else if (expected !== undefined) yield* faultsOfExpression(element, localName, textOf(element), expected);
   const loop = childOf(element, 'sequenceFlow') && loopWithoutWaiting(element);
   if (loop !== undefined) yield { ...loop, kind: 'loop' };
   if (localName === 'adHocSubProcess') yield* joinsOfSeparateActivations(element, document);
   const expression = entryOf(EXPRESSION_ATTRIBUTES, localName);
-  if (expression !== undefined) yield* missingCalls(element, element.attribute(expression) ?? '');
+  if (expression !== undefined) {
+    yield* faultsOfExpression(element, expression, element.attribute(expression) ?? '', 'string');
+  }
   for (const attribute of element.attributes) {
     const ignored = consequenceOfAttribute(attribute, element, document);
     if (ignored !== undefined) yield withoutEffect(element, attribute.name, ignored);
@@ -92,6 +97,7 @@ function* ignoredPartsOfExtension(
     yield withoutEffect(extension, extension.name, `it is not applied to this ${owner.localName}`);
   } else {
     yield* ignoredAttributesOfExtension(extension, executed);
+    if (extension.localName === 'userTaskForm') yield* faultsOfEmbeddedForm(extension);
     for (const child of extension.children) {
       yield* ignoredPartsOfExtension(child, executed.children ?? {}, owner, document);
     }
@@ -100,14 +106,35 @@ function* ignoredPartsOfExtension(
 
 function* ignoredAttributesOfExtension(
   extension: XmlElement,
-  { expressions = [], literals = [] }: ExecutedExtension,
+  { expressions = {}, literals = [] }: ExecutedExtension,
 ): Generator<IgnoredPart> {
   for (const { name, localName, namespace, value } of extension.attributes) {
     const isForeign = namespace !== '' && namespace !== ZEEBE_NAMESPACE;
     if (isForeign || value === '' || literals.includes(name) || MODELER_ATTRIBUTES.has(localName)) continue;
-    if (expressions.includes(name)) yield* missingCalls(extension, value);
+    const expected = entryOf(expressions, name);
+    if (expected !== undefined) yield* faultsOfExpression(extension, name, value, expected);
     else yield withoutEffect(extension, `${name} of ${extension.name}`, UNKNOWN);
   }
+}
+
+function* faultsOfEmbeddedForm(element: XmlElement): Generator<IgnoredPart> {
+  for (const { text } of formProblems(element.text())) {
+    yield { element, text: `in the form '${element.attribute('id') ?? ''}', ${text}`, kind: 'broken-form' };
+  }
+}
+
+/** @param name of the attribute or element that has the text */
+function* faultsOfExpression(
+  element: XmlElement,
+  name: string,
+  text: string,
+  expected: ExpectedResult,
+): Generator<IgnoredPart> {
+  const missing = [...missingCalls(element, text)];
+  yield* missing;
+  const failure = missing.length === 0 ? failureOfConstant(text, expected) : undefined;
+  if (failure === undefined) return;
+  yield { element, text: `${name} '${text.trim()}' can never work: ${failure}`, kind: 'failing-constant' };
 }
 
 function* missingCalls(element: XmlElement, text: string): Generator<IgnoredPart> {

@@ -1,10 +1,11 @@
 /** What `grevy check` says about one place of a file. */
+import { CONNECTOR_NAMES } from '@grevy/protocol/connector-types';
 import type { ModelPlace } from '../model-warnings/model-place.js';
 
 export type Severity = 'error' | 'warning' | 'note';
 
 /** An error rejects the deployment. What has a warning deploys, but does not run as drawn without further help. */
-export const SEVERITIES = {
+const SEVERITIES = {
   unreadable: 'error',
   rejected: 'error',
   'unsupported-8.10': 'error',
@@ -12,6 +13,8 @@ export const SEVERITIES = {
   ignored: 'warning',
   loop: 'warning',
   'unknown-function': 'warning',
+  'failing-constant': 'warning',
+  'broken-form': 'warning',
   'missing-reference': 'warning',
   connector: 'warning',
   worker: 'note',
@@ -24,6 +27,11 @@ export interface Finding extends ModelPlace {
   readonly message: string;
   /** Of a worker or a connector: the job type, or the type of an inbound connector. */
   readonly type?: string;
+}
+
+/** A connector that Grevy has only needs to be started, as a worker does. */
+export function severityOf({ kind, type = '' }: Finding): Severity {
+  return kind === 'connector' && CONNECTOR_NAMES.has(type) ? 'note' : SEVERITIES[kind];
 }
 
 export interface CheckedFile {

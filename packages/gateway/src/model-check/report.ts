@@ -1,5 +1,5 @@
 /** The result of a check: all findings with their severity, and a summary. */
-import { SEVERITIES, type CheckedFile, type Finding, type FindingKind, type Severity } from './finding.js';
+import { severityOf, type CheckedFile, type Finding, type FindingKind, type Severity } from './finding.js';
 
 export interface ReportedFinding extends Finding {
   readonly file: string;
@@ -21,7 +21,7 @@ export interface CheckReport {
 
 export function checkReport(files: readonly CheckedFile[]): CheckReport {
   const findings = files.flatMap(({ file, findings: own }) =>
-    own.map((finding) => ({ file, severity: SEVERITIES[finding.kind], ...finding })),
+    own.map((finding) => ({ file, severity: severityOf(finding), ...finding })),
   );
   const typesOf = (wanted: FindingKind): readonly string[] =>
     [...new Set(findings.flatMap(({ kind, type }) => (kind === wanted ? (type ?? []) : [])))].sort();

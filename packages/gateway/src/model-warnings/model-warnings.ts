@@ -1,5 +1,5 @@
 /**
- * The warnings of a deployment: what its files have that deploys but is not executed. The gateway finds them, so they are
+ * The warnings of a deployment: what its files have that deploys but is not executed, or cannot work. The gateway finds them, so they are
  * in no record (ADR 116).
  */
 import { ignoredBpmnParts, type IgnoredPart } from '@grevy/bpmn';
@@ -7,6 +7,7 @@ import type { ModelWarning } from '@grevy/protocol';
 import { parseXml, type XmlDocument, type XmlElement } from '@grevy/xml';
 import { MAX_MODEL_WARNINGS } from '../limits.js';
 import { camunda7Uses } from './camunda-7.js';
+import { formWarnings, isFormFile } from './form-warnings.js';
 import { ignoredDmnParts } from './ignored-dmn-parts.js';
 import { drawnElementOf, placeOf, shortened } from './model-place.js';
 
@@ -36,6 +37,14 @@ export function modelWarnings(files: readonly ModelFile[]): readonly ModelWarnin
 }
 
 function* warningsOf({ name, content }: ModelFile): Generator<ModelWarning> {
+  if (isFormFile(name)) {
+    const resourceName = shortened(name);
+    for (const { text, label: _, ...place } of formWarnings(content)) {
+      const line = place.line === undefined ? '' : `, line ${place.line}`;
+      yield { resourceName, ...place, message: `${resourceName}${line}: ${shortened(text)}.` };
+    }
+    return;
+  }
   const parsed = parseXml(content);
   if (!parsed.ok) return;
   for (const part of warnedParts(name, parsed.document)) yield warningOf(part, shortened(name));

@@ -63,8 +63,8 @@ export class FormViewer {
       entries.map(([name, value]) => [name, value === HIDDEN ? null : parseExactly(value)]),
     );
     this.#schema = withMaskedFields(
-      // Some editors begin a file with a byte order mark.
-      JSON.parse(schema.trimStart()) as Component,
+      // Some editors begin a file with a byte order mark, and forms that are written by hand may lack their type.
+      { type: 'default', ...(JSON.parse(schema.trimStart()) as Partial<Component>) },
       this.#maskedNames,
       texts.form.masked,
       ({ expression = '' }) => namesIn(expression.slice(1)),

@@ -5,7 +5,7 @@ import { isFeel } from '../../expression/expression-compiler.js';
 import type { Rule } from '../rule.js';
 import { isFilled } from './bindings.js';
 
-const MAX_PRIORITY = 100;
+export const MAX_PRIORITY = 100;
 
 /** For `zeebe:formDefinition`. */
 export const formDefinitionRule: Rule = function* (form, { semantics }) {

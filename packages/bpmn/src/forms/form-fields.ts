@@ -1,0 +1,73 @@
+/** Reads the fields of a form, which is JSON in the schema of form-js. */
+
+/** A form comes from its author, so every property may be missing or of any type. */
+export type FormProperties = Readonly<Record<string, unknown>>;
+
+export interface FormField {
+  /** Empty if the field has none. */
+  readonly type: string;
+  readonly id: string | undefined;
+  readonly properties: FormProperties;
+  /** The group or dynamic list that the field is in. */
+  readonly parent: FormField | undefined;
+  /** The names of its `key` or, for a container, of its `path`. Empty if the field binds no variable. */
+  readonly binding: readonly string[];
+}
+
+/** The field types of form-js 2, which the task list shows forms with, and the property by which each binds a variable. */
+export const FORM_FIELD_TYPES: ReadonlyMap<string, 'key' | 'path' | undefined> = new Map([
+  ...typesWith('key', 'textfield textarea number datetime expression filepicker'),
+  ...typesWith('key', 'checkbox checklist radio select taglist'),
+  ...typesWith('path', 'group dynamiclist'),
+  ...typesWith(undefined, 'text image table html documentPreview spacer separator iframe button default'),
+]);
+
+/** Undefined unless the text is a JSON object. */
+export function parseForm(text: string): FormProperties | undefined {
+  try {
+    // Some editors begin a file with a byte order mark.
+    return propertiesOf(JSON.parse(text.trimStart()));
+  } catch {
+    return undefined;
+  }
+}
+
+/** At any depth, in document order. */
+export function* fieldsOfForm(form: FormProperties): Generator<FormField> {
+  const waiting = childrenOf(form, undefined).reverse();
+  for (let field = waiting.pop(); field !== undefined; field = waiting.pop()) {
+    yield field;
+    for (const child of childrenOf(field.properties, field).reverse()) waiting.push(child);
+  }
+}
+
+/** @param name may lead into an object, as in `validate.min` */
+export function propertyOf({ properties }: FormField, name: string): unknown {
+  return name.split('.').reduce<unknown>((value, part) => propertiesOf(value)?.[part], properties);
+}
+
+export function propertiesOf(value: unknown): FormProperties | undefined {
+  return typeof value === 'object' && value !== null && !Array.isArray(value) ? { ...value } : undefined;
+}
+
+function childrenOf({ components }: FormProperties, parent: FormField | undefined): FormField[] {
+  if (!Array.isArray(components)) return [];
+  return components.map((component: unknown) => {
+    const properties = propertiesOf(component) ?? {};
+    const type = stringOf(properties['type']) ?? '';
+    const bindingProperty = FORM_FIELD_TYPES.get(type);
+    const binding = bindingProperty && stringOf(properties[bindingProperty])?.split('.');
+    return { type, id: stringOf(properties['id']), properties, parent, binding: binding ?? [] };
+  });
+}
+
+function stringOf(value: unknown): string | undefined {
+  return typeof value === 'string' && value !== '' ? value : undefined;
+}
+
+function typesWith<const Property>(
+  property: Property,
+  types: string,
+): readonly (readonly [string, Property])[] {
+  return types.split(' ').map((type) => [type, property]);
+}

@@ -1,0 +1,110 @@
+/** Finds what keeps a task list from showing a form. The engine stores a form without reading its fields. */
+import { readExpression, readUnaryTests } from '@grevy/feel/syntax';
+import { BPMN_LIMITS } from '../limits.js';
+import { fieldsOfForm, FORM_FIELD_TYPES, parseForm, propertyOf, type FormField } from './form-fields.js';
+
+export interface FormProblem {
+  /** Undefined for a problem of the whole form. */
+  readonly field: FormField | undefined;
+  readonly text: string;
+}
+
+/** A value of these is FEEL if it begins with `=`. Otherwise it may have FEEL between `{{` and `}}`. */
+const TEMPLATES = [
+  ...['label', 'description', 'text', 'content', 'title', 'alt', 'source', 'url', 'dateLabel', 'timeLabel'],
+  ...['appearance.prefixAdorner', 'appearance.suffixAdorner'],
+];
+/** form-js reads these as unary tests. */
+const CONDITIONS = ['conditional.hide', 'readonly'];
+const EXPRESSIONS = [
+  ...['expression', 'valuesExpression', 'dataSource', 'columnsExpression', 'multiple', 'accept'],
+  ...['validate.min', 'validate.max', 'validate.minLength', 'validate.maxLength'],
+];
+
+/** A tag with braces inside is skipped: only the parser of templates knows where it ends. */
+const TEMPLATE_TAG = /\{\{(?:#if\b|#loop\b|=)?([^{}]*)\}\}/g;
+
+export function* formProblems(json: string): Generator<FormProblem> {
+  const form = parseForm(json);
+  if (form === undefined) {
+    yield { field: undefined, text: 'the content is no JSON object, so the form cannot be shown' };
+    return;
+  }
+  if (form['components'] !== undefined && !Array.isArray(form['components'])) {
+    yield { field: undefined, text: 'components is no list, so the form cannot be shown' };
+  }
+  const checker = new FieldChecker();
+  for (const field of fieldsOfForm(form)) {
+    if (checker.isExhausted) return;
+    for (const text of checker.problemsOf(field)) yield { field, text: `${nameOf(field)} ${text}` };
+  }
+}
+
+class FieldChecker {
+  readonly #ids = new Set<string>();
+  /** The path of variables that each container adds to the keys of its fields. */
+  readonly #paths = new Map<FormField | undefined, string>();
+  readonly #values = new Set<string>();
+  readonly #objects = new Set<string>();
+  #charactersLeft: number = BPMN_LIMITS.maxCheckedFormCharacters;
+
+  get isExhausted(): boolean {
+    return this.#charactersLeft <= 0;
+  }
+
+  *problemsOf(field: FormField): Generator<string> {
+    const { type, id } = field;
+    const notShown = 'so the form cannot be shown';
+    if (!FORM_FIELD_TYPES.has(type)) {
+      yield `has ${type === '' ? 'no type' : `the unknown type '${type}'`}, ${notShown}`;
+    }
+    if (id !== undefined && this.#ids.has(id)) yield `has the id of another field, ${notShown}`;
+    if (id !== undefined) this.#ids.add(id);
+    if (!this.#bind(field))
+      yield `binds '${field.binding.join('.')}', which another field binds too, ${notShown}`;
+    for (const name of [...TEMPLATES, ...CONDITIONS, ...EXPRESSIONS]) {
+      for (const expression of expressionsIn(name, propertyOf(field, name))) {
+        this.#charactersLeft -= expression.length;
+        const error = this.isExhausted ? undefined : syntaxErrorOf(name, expression);
+        if (error !== undefined) yield `has a syntax error in ${name}: ${error}`;
+      }
+    }
+  }
+
+  /** @returns false if another field has the same variable, or a part of it */
+  #bind(field: FormField): boolean {
+    const isValue = FORM_FIELD_TYPES.get(field.type) === 'key';
+    let path = this.#paths.get(field.parent) ?? '';
+    let isFree = true;
+    for (const [index, name] of field.binding.entries()) {
+      path += `.${name}`;
+      this.#charactersLeft -= path.length;
+      if (this.isExhausted) return true;
+      const isLeaf = isValue && index === field.binding.length - 1;
+      if (this.#values.has(path) || (isLeaf && this.#objects.has(path))) isFree = false;
+      (isLeaf ? this.#values : this.#objects).add(path);
+    }
+    this.#paths.set(field, path);
+    return isFree;
+  }
+}
+
+function expressionsIn(name: string, value: unknown): readonly string[] {
+  if (typeof value !== 'string') return [];
+  if (value.startsWith('=')) return [value.slice(1)];
+  const tags = TEMPLATES.includes(name) ? [...value.matchAll(TEMPLATE_TAG)] : [];
+  return tags.map(([, expression = '']) => expression).filter((expression) => !expression.startsWith('/'));
+}
+
+function syntaxErrorOf(name: string, expression: string): string | undefined {
+  // The Modeler leaves `=` in a property that was switched to FEEL and not filled in.
+  if (expression.trim() === '') return undefined;
+  const read = readExpression(expression);
+  if (read.ok || (CONDITIONS.includes(name) && readUnaryTests(expression).ok)) return undefined;
+  return `'${expression.trim()}' is not valid FEEL`;
+}
+
+function nameOf({ id, binding }: FormField): string {
+  const name = binding.length > 0 ? binding.join('.') : id;
+  return name === undefined ? 'a field' : `the field '${name}'`;
+}

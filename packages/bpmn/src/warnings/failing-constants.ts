@@ -1,0 +1,128 @@
+/**
+ * Finds expressions that read no variable and give what their place cannot use, such as the timer `="PT7D"`. They deploy, and
+ * then fail in every instance (spec 10 §5.5, §5.6).
+ */
+import {
+  compile,
+  isList,
+  isNumber,
+  parseNumber,
+  resultType,
+  toDouble,
+  type FeelRuntime,
+  type FeelValue,
+  type ResultType,
+} from '@grevy/feel';
+import { isFeel } from '../expression/expression-compiler.js';
+import { BPMN_LIMITS } from '../limits.js';
+import type { TimerDefinition } from '../model/timer-definition.js';
+import { CYCLE_FUNCTION } from '../timer/cycle-function.js';
+import { parseDateTime } from '../timer/date-time.js';
+import { timerOf } from '../timer/timer.js';
+import { MAX_PRIORITY } from '../validation/design/user-task.js';
+
+interface Expectation {
+  /** Behind "expected". */
+  readonly words: string;
+  readonly isMet: (value: FeelValue) => boolean;
+  /** Whether static text deploys unchecked here. It is a number then, if it looks like one. */
+  readonly judgesStaticText?: true;
+}
+
+const FUNCTIONS = new Map([['cycle', CYCLE_FUNCTION]]);
+/** Any instant will do: a result that depends on the clock is judged only by its type and format. */
+const SOME_INSTANT_MS = Date.UTC(2026, 0, 15, 12);
+
+const EXPECTATIONS = {
+  boolean: { words: 'true or false', isMet: hasType('BOOLEAN') },
+  string: { words: 'a string', isMet: hasType('STRING') },
+  list: { words: 'a list', isMet: isList },
+  strings: {
+    words: 'a list of strings',
+    isMet: (value) => isList(value) && [...value].every(hasType('STRING')),
+  },
+  identifier: { words: 'a string or a number', isMet: hasType('STRING', 'NUMBER') },
+  assignee: { words: 'a string', isMet: hasType('STRING', 'NULL') },
+  'job-type': {
+    words: 'a string that is not empty',
+    isMet: (value) => typeof value === 'string' && value.trim() !== '',
+  },
+  retries: { words: 'a number', isMet: isNumber, judgesStaticText: true },
+  priority: { words: `an integer from 0 to ${MAX_PRIORITY}`, isMet: isPriority },
+  'task-date': {
+    words: 'a date and time such as "2026-03-02T15:35:00+02:00"',
+    isMet: (value) =>
+      typeof value === 'string'
+        ? value === '' || parseDateTime(value).ok
+        : hasType('DATE_TIME', 'NULL')(value),
+  },
+  'time-to-live': {
+    words: 'a duration such as "PT1H" or a number of milliseconds, and not a negative one',
+    isMet: (value) =>
+      isNumber(value) ? toDouble(value) >= 0 : isTimer('duration')(value) && !String(value).startsWith('-'),
+    judgesStaticText: true,
+  },
+  'timer-duration': { words: 'a duration such as "P7D" or "PT15M"', isMet: isTimer('duration') },
+  'timer-date': { words: 'a date and time such as "2026-03-02T15:35:00+02:00"', isMet: isTimer('date') },
+  'timer-cycle': { words: 'a cycle such as "R3/PT1H" or "0 0 9 * * MON"', isMet: isTimer('cycle') },
+} satisfies Record<string, Expectation>;
+
+/** What the engine needs of an expression at some place of a model. */
+export type ExpectedResult = keyof typeof EXPECTATIONS | 'any';
+
+/** Why the text always fails; undefined if it may work, or if that is not known before an instance runs. */
+export function failureOfConstant(text: string, expected: ExpectedResult): string | undefined {
+  if (expected === 'any' || text.length > BPMN_LIMITS.maxJudgedConstantLength) return undefined;
+  const { words, isMet, judgesStaticText }: Expectation = EXPECTATIONS[expected];
+  if (!isFeel(text) && judgesStaticText !== true) return undefined;
+  const value = isFeel(text) ? constantValueOf(text.slice(1)) : (parseNumber(text) ?? text);
+  if (value === undefined || isMet(value)) return undefined;
+  return `expected ${words}, but it gives ${valueText(value)}`;
+}
+
+/** Undefined if the expression is no constant, or cannot be evaluated in few steps. */
+function constantValueOf(expression: string): FeelValue | undefined {
+  const compiled = compile(expression);
+  if (!compiled.ok || compiled.expression.freeNames.length > 0) return undefined;
+  const asked = new Set<'clock' | 'random'>();
+  const runtime: FeelRuntime = {
+    get nowMs() {
+      asked.add('clock');
+      return SOME_INSTANT_MS;
+    },
+    random() {
+      asked.add('random');
+      return 0;
+    },
+    zone: 'UTC',
+    functions: FUNCTIONS,
+    budget: {
+      steps: expression.length * BPMN_LIMITS.constantStepsPerCharacter,
+      surcharge: BPMN_LIMITS.evaluationSurcharge,
+    },
+  };
+  const evaluation = compiled.expression.evaluate(() => undefined, runtime);
+  if (!evaluation.ok || asked.has('random')) return undefined;
+  // At another time, an `if` or a filter may choose otherwise, and a number may be in range.
+  const mayChange = /\bif\b|\[/.test(expression) || isNumber(evaluation.value);
+  return asked.has('clock') && mayChange ? undefined : evaluation.value;
+}
+
+function hasType(...types: readonly ResultType[]): (value: FeelValue) => boolean {
+  return (value) => types.includes(resultType(value));
+}
+
+function isTimer(kind: TimerDefinition['kind']): (value: FeelValue) => boolean {
+  return (value) => timerOf(kind, value, '', 'UTC').ok;
+}
+
+function isPriority(value: FeelValue): boolean {
+  const priority = isNumber(value) ? toDouble(value) : NaN;
+  return Number.isInteger(priority) && priority >= 0 && priority <= MAX_PRIORITY;
+}
+
+function valueText(value: FeelValue): string {
+  if (typeof value === 'string') return `the string "${value}"`;
+  if (value === null || typeof value === 'boolean' || isNumber(value)) return String(value);
+  return `a value of type ${resultType(value)}`;
+}
