@@ -5,12 +5,8 @@ export type { TestJob } from './jobs/test-job.js';
 export type { WaitingJob } from './jobs/waiting-job.js';
 export type { AdHocActivations } from './partition/ad-hoc-requests.js';
 export { EndlessProcess } from './partition/endless-process.js';
-export type {
-  PassedElement,
-  ProcessIncident,
-  ProcessInstance,
-  ProcessInstanceState,
-} from './process/process-instance.js';
+export type { PassedElement, ProcessInstance, ProcessInstanceState } from './process/process-instance.js';
+export type { ProcessIncident } from './process/open-incidents.js';
 export type { WaitingToken } from './process/waiting-token.js';
 export type { TestResource } from './resources.js';
 export { CommandRefused, type LogCommand } from './partition/log-command.js';

@@ -50,7 +50,7 @@ export class ProcessAssertions {
     return this.#assert(CHECKS.haveVariable(this.instance, DEEP_EQUALS, name, ...value));
   }
 
-  /** An incident that is not resolved. */
+  /** An incident that is not resolved, in the instance or in one that it has called. */
   hasIncident(expected?: ExpectedIncident): this {
     return this.#assert(CHECKS.haveIncident(this.instance, expected));
   }

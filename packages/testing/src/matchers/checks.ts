@@ -4,9 +4,10 @@
  */
 import { isDeepStrictEqual } from 'node:util';
 import type { JsonValue } from '@grevy/client';
-import type { ProcessIncident, ProcessInstance } from '../process/process-instance.js';
+import type { ProcessIncident } from '../process/open-incidents.js';
+import type { ProcessInstance } from '../process/process-instance.js';
 import type { TestUserTask } from '../user-tasks/test-user-task.js';
-import { requireElements, requireProcess } from './known-ids.js';
+import { requireElementOrCalled, requireElements, requireProcess } from './known-ids.js';
 
 export interface CheckResult {
   readonly isTrue: boolean;
@@ -20,6 +21,7 @@ export interface ExpectedIncident {
   readonly errorType?: string;
   /** A part of the message, or a pattern. */
   readonly errorMessage?: string | RegExp;
+  /** The element that has the incident, or a call activity that leads to it. */
   readonly elementId?: string;
 }
 
@@ -47,9 +49,13 @@ export const CHECKS = {
     };
   },
 
+  /** A multi-instance activity counts once for each completed item. */
   havePassedTimes(instance: ProcessInstance, elementId: string, times: number): CheckResult {
     requireElements(instance, [elementId]);
-    const count = instance.trail.filter((id) => id === elementId).length;
+    const emptyLoops = instance.passed.filter(
+      (element) => element.elementId === elementId && element.elementType === 'MULTI_INSTANCE_BODY',
+    );
+    const count = instance.trail.filter((id) => id === elementId).length - emptyLoops.length;
     return {
       isTrue: count === times,
       expectation: `have passed '${elementId}' ${timesText(times)}`,
@@ -108,22 +114,18 @@ export const CHECKS = {
     };
   },
 
-  /** An incident that is not resolved. */
+  /** An incident that is not resolved, in the instance or in one that it has called. */
   haveIncident(instance: ProcessInstance, expected: ExpectedIncident = {}): CheckResult {
     const { incidents } = instance;
     const { elementId: place } = expected;
+    const candidates = place === undefined ? incidents : instance.incidentsAt(place);
     // The incident of an uncaught error names no element of the model.
-    if (place !== undefined && !incidents.some(({ elementId }) => elementId === place)) {
-      requireElements(instance, [place]);
-    }
+    if (place !== undefined && candidates.length === 0) requireElementOrCalled(instance, place);
     const wanted = Object.entries(expected).map(([name, value]) => `${name} ${String(value)}`);
     return {
-      isTrue: incidents.some((incident) => isLike(incident, expected)),
+      isTrue: candidates.some((incident) => isLike(incident, expected)),
       expectation: `have an incident${wanted.length === 0 ? '' : ` with ${wanted.join(', ')}`}`,
-      truth:
-        incidents.length === 0
-          ? 'it has none'
-          : `it has ${incidents.map(({ errorType, errorMessage, elementId }) => `${errorType} at '${elementId}': ${errorMessage}`).join('; ')}`,
+      truth: incidents.length === 0 ? 'it has none' : `it has ${incidents.map(incidentText).join('; ')}`,
     };
   },
 
@@ -164,16 +166,17 @@ function stateCheck(
   return { isTrue: instance.state === state, expectation, truth: `it is ${instance.state}` };
 }
 
-function isLike(
-  incident: ProcessIncident,
-  { errorType, errorMessage, elementId }: ExpectedIncident,
-): boolean {
+function isLike(incident: ProcessIncident, { errorType, errorMessage }: ExpectedIncident): boolean {
   if (errorType !== undefined && errorType !== incident.errorType) return false;
-  if (elementId !== undefined && elementId !== incident.elementId) return false;
   if (errorMessage === undefined) return true;
   return typeof errorMessage === 'string'
     ? incident.errorMessage.includes(errorMessage)
     : errorMessage.test(incident.errorMessage);
+}
+
+function incidentText({ errorType, errorMessage, elementId, calledProcessId }: ProcessIncident): string {
+  const process = calledProcessId === undefined ? '' : ` in the called process '${calledProcessId}'`;
+  return `${errorType} at '${elementId}'${process}: ${errorMessage}`;
 }
 
 function list(ids: readonly string[]): string {

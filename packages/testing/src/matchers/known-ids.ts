@@ -9,6 +9,13 @@ export function requireElements({ definition, processId }: ProcessInstance, ids:
   throw new AssertionError({ message: `The process '${processId}' has no element '${unknown}'.` });
 }
 
+/** @throws AssertionError when neither the process nor one that the instance has called has the element */
+export function requireElementOrCalled(instance: ProcessInstance, id: string): void {
+  const isBelow = ({ called }: ProcessInstance): boolean =>
+    called.some((child) => child.processId === id || child.definition.elementsById.has(id) || isBelow(child));
+  if (!isBelow(instance)) requireElements(instance, [id]);
+}
+
 /** @throws AssertionError when the process is not deployed and no call activity names it */
 export function requireProcess(instance: ProcessInstance, id: string): void {
   if (instance.deployedProcessIds.includes(id)) return;

@@ -22,7 +22,7 @@ export interface ProcessMatchers<R = void> {
   /** An open user task at this element, with these values. */
   toHaveUserTask(elementId: string, expected?: Partial<TestUserTask>): R;
   toHaveVariable(name: string, ...value: readonly [] | readonly [unknown]): R;
-  /** An incident that is not resolved. */
+  /** An incident that is not resolved, in the instance or in one that it has called. */
   toHaveIncident(expected?: ExpectedIncident): R;
   toHaveCalled(processId: string): R;
 }

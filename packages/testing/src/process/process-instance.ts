@@ -6,16 +6,11 @@ import type { MemoryPartition } from '../partition/memory-partition.js';
 import { openUserTasks, type TestUserTask } from '../user-tasks/test-user-task.js';
 import { activeElements } from './active-elements.js';
 import { missedMessages } from './missed-messages.js';
+import { openIncidents, type ProcessIncident } from './open-incidents.js';
 import { storyOf } from './story.js';
 import { waitingTokens, type WaitingToken } from './waiting-token.js';
 
 export type ProcessInstanceState = 'active' | 'completed' | 'terminated';
-
-export interface ProcessIncident {
-  readonly errorType: string;
-  readonly errorMessage: string;
-  readonly elementId: string;
-}
 
 export interface PassedElement {
   readonly elementId: string;
@@ -50,9 +45,12 @@ export class ProcessInstance {
     return end.intent === 'ELEMENT_COMPLETED' ? 'completed' : 'terminated';
   }
 
-  /** Elements that are completed, in this order; the process itself is not among them. */
+  /**
+   * Elements that are completed, in this order; the process itself is not among them. A multi-instance activity is listed for
+   * each completed item. Without any, its `MULTI_INSTANCE_BODY` is listed once.
+   */
   get passed(): readonly PassedElement[] {
-    return this.#elementRecords
+    return this.#countedRecords
       .filter(({ key, intent }) => intent === 'ELEMENT_COMPLETED' && key !== this.instanceKey)
       .filter(({ value }) => value.bpmnElementType !== 'AD_HOC_SUB_PROCESS_INNER_INSTANCE')
       .map(({ value }) => ({ elementId: value.elementId, elementType: value.bpmnElementType }));
@@ -61,7 +59,7 @@ export class ProcessInstance {
   /** Ids of what is completed and of the sequence flows that were taken, in order. */
   get trail(): readonly string[] {
     const trail: string[] = [];
-    for (const { intent, value } of this.#elementRecords) {
+    for (const { intent, value } of this.#countedRecords) {
       if (intent === 'ELEMENT_COMPLETED' || intent === 'SEQUENCE_FLOW_TAKEN') trail.push(value.elementId);
       // A migration moves a waiting token to a flow of the new version.
       if (intent === 'SEQUENCE_FLOW_DELETED') trail.splice(trail.lastIndexOf(value.elementId), 1);
@@ -71,7 +69,7 @@ export class ProcessInstance {
 
   /** Ids of what is completed, in order. */
   get completedElements(): readonly string[] {
-    return this.#elementRecords
+    return this.#countedRecords
       .filter(({ intent }) => intent === 'ELEMENT_COMPLETED')
       .map(({ value }) => value.elementId);
   }
@@ -119,16 +117,16 @@ export class ProcessInstance {
     return this.#variables(() => true);
   }
 
-  /** Incidents that are not resolved, in the order in which they came up. */
+  /** Incidents that are not resolved, including those of called process instances, in the order in which they came up. */
   get incidents(): readonly ProcessIncident[] {
-    const open = new Map<Key, ProcessIncident>();
-    for (const record of this.#records) {
-      if (record.valueType !== 'INCIDENT') continue;
-      const { errorType, errorMessage, elementId } = record.value;
-      if (record.intent === 'CREATED') open.set(record.key, { errorType, errorMessage, elementId });
-      if (record.intent === 'RESOLVED') open.delete(record.key);
-    }
-    return [...open.values()];
+    return openIncidents(this.partition.records, this.instanceKey).map(({ incident }) => incident);
+  }
+
+  /** @internal The open incidents at an element, or in the processes that a call activity has called. */
+  incidentsAt(elementId: string): readonly ProcessIncident[] {
+    return openIncidents(this.partition.records, this.instanceKey)
+      .filter(({ incident, callActivityIds }) => [incident.elementId, ...callActivityIds].includes(elementId))
+      .map(({ incident }) => incident);
   }
 
   /** Process instances that its call activities have started, in order. */
@@ -137,7 +135,7 @@ export class ProcessInstance {
       .filter(isElementEvent)
       .filter(
         ({ value, intent }) =>
-          intent === 'ELEMENT_ACTIVATED' &&
+          intent === 'ELEMENT_ACTIVATING' &&
           value.bpmnElementType === 'PROCESS' &&
           value.parentProcessInstanceKey === this.instanceKey,
       )
@@ -189,6 +187,17 @@ export class ProcessInstance {
 
   get #elementRecords(): readonly RecordOf<'PROCESS_INSTANCE'>[] {
     return this.#records.filter(isElementEvent);
+  }
+
+  /** A multi-instance body has the id of its activity, so its completion would count as one more item. */
+  get #countedRecords(): readonly RecordOf<'PROCESS_INSTANCE'>[] {
+    const records = this.#elementRecords;
+    const scopesWithCompletions = new Set(
+      records.filter(({ intent }) => intent === 'ELEMENT_COMPLETED').map(({ value }) => value.flowScopeKey),
+    );
+    return records.filter(
+      ({ key, value }) => value.bpmnElementType !== 'MULTI_INSTANCE_BODY' || !scopesWithCompletions.has(key),
+    );
   }
 
   #variables(isWanted: (scopeKey: Key) => boolean): JsonObject {

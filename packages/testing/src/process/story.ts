@@ -54,11 +54,17 @@ function eventText(record: AnyRecord, processInstanceKey: Key): string | undefin
   }
 }
 
+/** A multi-instance body has the id of its activity. */
+const SUBJECTS: Readonly<Partial<Record<string, string>>> = {
+  PROCESS: 'the process ',
+  MULTI_INSTANCE_BODY: 'the loop of ',
+};
+
 function elementText(
   { elementId, bpmnElementType }: Extract<AnyRecord, { valueType: 'PROCESS_INSTANCE' }>['value'],
   intent: string,
 ): string | undefined {
-  const subject = bpmnElementType === 'PROCESS' ? `the process '${elementId}'` : `'${elementId}'`;
+  const subject = `${SUBJECTS[bpmnElementType] ?? ''}'${elementId}'`;
   switch (intent) {
     case 'ELEMENT_ACTIVATED':
       return `${subject} begins`;
