@@ -171,6 +171,7 @@ function addTestCommands(program: Command): void {
     .argument('[models...]', 'processes and decisions to use instead of those in the records')
     .option('--as-test', 'write a test for grevy/testing')
     .option('--instance <key>', 'the process instance, if the file has several')
+    .option('--time-zone <zone>', "the server's time zone (default: one that fits the records)")
     .action(async (file: string, models: readonly string[], options: ReplayOptions) => {
       const { replay } = await import('./commands/replay.js');
       await replay(file, models, options);

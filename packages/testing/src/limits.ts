@@ -47,9 +47,6 @@ export const MAX_SIMULATED_STEPS = 400;
 /** As MAX_RECORDS_WITHOUT_REST, for a simulation with its many paths. */
 export const SIMULATED_RECORDS_WITHOUT_REST = 10_000;
 
-/** Fewer paths tell nothing about what no path reaches. */
-export const MIN_PATHS_TO_REACH_ALL = 100;
-
 /** Paths without an end are long. After so many a simulation tries no others. */
 export const MAX_ENDLESS_PATHS = 10;
 
@@ -61,3 +58,9 @@ export const MAX_CONDITION_GUESSES = 200;
 
 /** Messages that have nearly reached an instance, in the message of a failed check. */
 export const MAX_MISSED_MESSAGES = 5;
+
+/** Instants at which a replay compares the offsets of time zones, to try only one of those that are alike. */
+export const MAX_COMPARED_ZONE_INSTANTS = 20;
+
+/** Combinations of values that a simulation tries to prove that a flow is never taken; with more, it proves nothing. */
+export const MAX_PROOF_CASES = 20_000;

@@ -17,6 +17,7 @@ import { readResources, testingPackage, writeTest } from './test-files.js';
 export interface ReplayOptions {
   readonly instance?: string;
   readonly asTest?: boolean;
+  readonly timeZone?: string;
 }
 
 /**
@@ -26,13 +27,14 @@ export interface ReplayOptions {
 export async function replay(
   file: string,
   models: readonly string[],
-  { instance: instanceKey, asTest = false }: ReplayOptions,
+  { instance: instanceKey, asTest = false, timeZone }: ReplayOptions,
 ): Promise<void> {
   const text = await textOf(file);
   const resources = models.length === 0 ? undefined : await readResources(await findModelFiles(...models));
   const replayed = run(() =>
     replayInstance(text, {
       instanceKey,
+      timeZone,
       nameOf: ownName,
       importFrom: testingPackage(),
       ...(resources === undefined ? {} : { resources }),
@@ -41,6 +43,11 @@ export async function replay(
   const { key, processId, truncatedLine } = replayed;
   if (truncatedLine !== undefined) {
     process.stderr.write(`Note: the last line (${truncatedLine}) is incomplete and was skipped.\n`);
+  }
+  if (timeZone === undefined && replayed.timeZone !== 'UTC') {
+    process.stderr.write(
+      `Note: the records fit the time zone ${replayed.timeZone}, which the replay uses. Name another one with --time-zone.\n`,
+    );
   }
   if (!asTest) {
     process.stdout.write(

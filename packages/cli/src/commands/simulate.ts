@@ -9,6 +9,7 @@ import {
   simulate as simulatePaths,
   stepText,
   type Finding,
+  type NotReached,
   type ScenarioResource,
   type Step,
 } from '@grevy/testing/simulation';
@@ -38,11 +39,18 @@ export async function simulate(paths: readonly string[], options: SimulateOption
   const files = await readResources(await findModelFiles(...paths));
   if (seed !== undefined) return showPath(files, seed, messageTtlMs, options);
   const command = `grevy simulate ${paths.join(' ')}${messageTtlMs === 0 ? '' : ` --message-ttl ${options.messageTtl}`}`;
-  const { findings, processIds, paths: tried } = simulatePaths(files, { paths: count, messageTtlMs });
-  printResult(options, reportText(findings, processIds, tried, command), {
+  const {
+    findings,
+    notReached,
+    processIds,
+    paths: tried,
+  } = simulatePaths(files, { paths: count, messageTtlMs });
+  const text = [reportText(findings, processIds, tried, command), ...notReachedText(notReached)].join('\n\n');
+  printResult(options, text, {
     paths: tried,
     processIds,
     findings: findings.map((finding) => ({ ...finding, steps: finding.steps.map(stepText) })),
+    notReached,
   });
   if (findings.length > 0) throw new CommandFailure(countText(findings.length));
 }
@@ -97,6 +105,22 @@ function reportText(
       : []),
   ];
   return [...(tried === 0 ? [] : [`${what}:`]), ...shown, ...hints].join('\n\n');
+}
+
+function notReachedText(notReached: readonly NotReached[]): readonly string[] {
+  if (notReached.length === 0) return [];
+  const lines = notReached.map(
+    ({ elementId, conditions }) =>
+      `  '${elementId}'${conditions.length === 0 ? '' : `, behind ${conditions.join('; ')}`}`,
+  );
+  const advice = 'To explore them, enter fitting values as the example data of the element that sets them.';
+  return [
+    [
+      'Note: the simulation did not get to these elements, which other values or events may reach:',
+      ...lines,
+      advice,
+    ].join('\n'),
+  ];
 }
 
 function storyOf(steps: readonly Step[]): readonly string[] {

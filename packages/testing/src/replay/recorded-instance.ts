@@ -36,14 +36,3 @@ export function recordedInstances(records: readonly RecordLine[]): readonly Reco
       keys: keysOf.get(start.key) ?? new Set([start.key]),
     }));
 }
-
-/** Ids of what was completed in the instance itself, and of the flows that were taken, in order. */
-export function recordedTrail(records: readonly RecordLine[], { key }: RecordedInstance): readonly string[] {
-  return records
-    .filter(
-      (record) =>
-        /^EVENT PROCESS_INSTANCE (ELEMENT_COMPLETED|SEQUENCE_FLOW_TAKEN)$/.test(record.kind) &&
-        record.text('processInstanceKey') === key,
-    )
-    .map((record) => record.text('elementId'));
-}

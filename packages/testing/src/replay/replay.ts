@@ -1,12 +1,16 @@
 /** Makes a test of the records of a process instance, and tries whether it goes the same way. */
+import { recordToJson } from '@grevy/protocol';
 import { MAX_RECORDS_WITHOUT_REST } from '../limits.js';
 import type { ProcessInstance } from '../process/process-instance.js';
 import { RefusedStep, ScenarioEngine, type ScenarioResource } from '../scenario/scenario-engine.js';
 import { observed, scenarioTest } from '../scenario/scenario-test.js';
+import type { Step } from '../scenario/step.js';
+import { countMissingValues, firstDifference } from './comparison.js';
 import { readRecordLines, type RecordLine } from './record-lines.js';
-import { recordedInstances, recordedTrail, type RecordedInstance } from './recorded-instance.js';
+import { recordedInstances, type RecordedInstance } from './recorded-instance.js';
 import { recordedResources } from './recorded-resources.js';
 import { stepsOfRecords } from './steps-of-records.js';
+import { candidateZones, isTimeZone } from './time-zones.js';
 
 export interface ReplayOptions {
   /** Key of the instance; not needed if the file has only one. */
@@ -17,12 +21,16 @@ export interface ReplayOptions {
   readonly nameOf?: (name: string, instanceKey: string) => string;
   /** What the test imports the test engine from; `@grevy/testing` by default. */
   readonly importFrom?: string | undefined;
+  /** IANA zone of the server; by default one in which the replay matches the records. */
+  readonly timeZone?: string | undefined;
 }
 
 export interface ReplayedInstance {
   readonly key: string;
   readonly processId: string;
   readonly resources: readonly ScenarioResource[];
+  /** The zone of the replay and of the test. It need not be the server's, but gives the same results. */
+  readonly timeZone: string;
   /** Of a test for Vitest. */
   readonly test: string;
   /** The number of the last line, if it was incomplete and has been skipped. */
@@ -52,45 +60,109 @@ export function replay(text: string, options: ReplayOptions = {}): ReplayedInsta
   }
   checkClusterVariables(resources);
   const { startMs, steps } = stepsOfRecords(records, instance);
-  const engine = new ScenarioEngine({
+  const recording = {
+    records,
+    instance,
+    resources,
     startMs,
-    zone: 'UTC',
-    maxRecordsWithoutRest: MAX_RECORDS_WITHOUT_REST,
-  });
-  engine.deploy(resources);
-  const hasListenerJobs = records.some((record) => record.text('jobKind') === 'EXECUTION_LISTENER');
-  const hasAdHocRecords = records.some((record) => record.text('bpmnElementType') === 'AD_HOC_SUB_PROCESS');
-  for (const step of steps) {
-    engine.play(step);
-    if (!hasListenerJobs) rejectListeners(engine);
-    if (!hasAdHocRecords) rejectAdHocSubProcesses(engine);
-  }
+    steps,
+    isTruncated: truncatedLine !== undefined,
+  };
+  const { replayed, timeZone } = bestReplay(recording, options);
   const { key, processId } = instance;
-  const recorded = recordedTrail(records, instance);
-  const replayed = engine.instance(processId);
-  const trail = replayed === undefined ? [] : comparedTrail(replayed, records);
-  const difference = recorded.findIndex((id, index) => id !== trail[index]);
-  // A truncated file may end amid the records of one command, which the replay executes whole.
-  const goesFurther = trail.length > recorded.length && truncatedLine === undefined;
-  if (replayed === undefined || difference >= 0 || goesFurther) {
-    const there = recorded[difference] ?? 'its end';
-    const here = trail[Math.max(difference, 0)] ?? 'its end';
-    throw new RefusedStep(
-      `The replay goes another way: the recorded instance came to '${there}', the replay to '${here}'. ` +
-        (options.resources === undefined ? '' : 'The files may not be those with which it ran.'),
-    );
-  }
   const nameOf = options.resources === undefined ? options.nameOf : undefined;
   const test = scenarioTest({
     importFrom: options.importFrom,
     title: `goes as instance ${key} did`,
     processId,
     startMs,
+    timeZone,
     paths: resources.map(({ name }) => nameOf?.(name, key) ?? name),
     steps,
     expectations: observed(replayed),
   });
-  return { key, processId, resources, test, ...(truncatedLine === undefined ? {} : { truncatedLine }) };
+  return {
+    key,
+    processId,
+    resources,
+    timeZone,
+    test,
+    ...(truncatedLine === undefined ? {} : { truncatedLine }),
+  };
+}
+
+interface Recording {
+  /** Of the instance's partition. */
+  readonly records: readonly RecordLine[];
+  readonly instance: RecordedInstance;
+  readonly resources: readonly ScenarioResource[];
+  readonly startMs: number;
+  readonly steps: readonly Step[];
+  readonly isTruncated: boolean;
+}
+
+interface Replay {
+  readonly replayed: ProcessInstance;
+  readonly timeZone: string;
+  readonly records: readonly RecordLine[];
+}
+
+/**
+ * Of the time zones in which the instance takes the recorded path, the first one that gives most of the recorded values.
+ * @throws RefusedStep with the reason of the first zone, if there is none
+ */
+function bestReplay(recording: Recording, { timeZone, resources }: ReplayOptions): Replay {
+  if (timeZone !== undefined && !isTimeZone(timeZone)) {
+    throw new RefusedStep(`Expected a time zone such as Europe/Berlin, but was '${timeZone}'.`);
+  }
+  const { records, instance } = recording;
+  const own = records.filter((record) => instance.keys.has(record.text('processInstanceKey')));
+  const hint = resources === undefined ? '' : ' The files may not be those with which it ran.';
+  let best: { readonly replay: Replay; readonly missing: number } | undefined;
+  let refusal: RefusedStep | undefined;
+  for (const zone of timeZone === undefined ? candidateZones(own) : [timeZone]) {
+    try {
+      const replay = replayIn(zone, recording, hint);
+      const missing = countMissingValues(own, replay.records);
+      if (missing === 0) return replay;
+      if (best === undefined || missing < best.missing) best = { replay, missing };
+    } catch (error) {
+      if (!(error instanceof RefusedStep)) throw error;
+      refusal ??= error;
+    }
+  }
+  if (best !== undefined) return best.replay;
+  throw refusal ?? new Error('Expected at least one time zone to be tried.');
+}
+
+/** @throws RefusedStep if the instance does not take the recorded path */
+function replayIn(timeZone: string, recording: Recording, hint: string): Replay {
+  const { records: recorded, instance, resources, startMs, steps, isTruncated } = recording;
+  const engine = new ScenarioEngine({
+    startMs,
+    zone: timeZone,
+    maxRecordsWithoutRest: MAX_RECORDS_WITHOUT_REST,
+  });
+  engine.deploy(resources);
+  const hasListenerJobs = recorded.some((record) => record.text('jobKind') === 'EXECUTION_LISTENER');
+  const hasAdHocRecords = recorded.some((record) => record.text('bpmnElementType') === 'AD_HOC_SUB_PROCESS');
+  for (const step of steps) {
+    engine.play(step);
+    if (!hasListenerJobs) rejectListeners(engine);
+    if (!hasAdHocRecords) rejectAdHocSubProcesses(engine);
+  }
+  const replayed = engine.instance(instance.processId);
+  const events = engine.partition.records.filter(({ recordType }) => recordType === 'EVENT');
+  const { records } = readRecordLines(events.map(recordToJson).join('\n'));
+  const difference = firstDifference(
+    { records: recorded, instanceKey: instance.key },
+    { records, instanceKey: replayed?.key },
+    isTruncated,
+  );
+  if (replayed !== undefined && difference === undefined) return { replayed, timeZone, records };
+  throw new RefusedStep(
+    `The replay goes another way: the recorded instance came to '${difference?.recorded}', the replay to '${difference?.replayed}'.${hint}`,
+  );
 }
 
 /** @throws RefusedStep if a file reads them: the records of an instance do not say which values they had */
@@ -125,13 +197,6 @@ function rejectAdHocSubProcesses({ partition }: ScenarioEngine): void {
         'Write them with the setting grevy.exporting.recordFormat set to 8.9.',
     );
   }
-}
-
-/** Records that the monitor gives have no sequence flows: history keeps only how often each was taken. */
-function comparedTrail(replayed: ProcessInstance, records: readonly RecordLine[]): readonly string[] {
-  return records.some(({ kind }) => kind === 'EVENT PROCESS_INSTANCE SEQUENCE_FLOW_TAKEN')
-    ? replayed.trail
-    : replayed.completedElements;
 }
 
 function chosen(instances: readonly RecordedInstance[], key: string | undefined): RecordedInstance {

@@ -8,6 +8,7 @@ export interface Scenario {
   readonly title: string;
   readonly processId: string;
   readonly startMs: number;
+  readonly timeZone: string;
   /** Of the files to deploy, from the test on. */
   readonly paths: readonly string[];
   /** They are set before the deployment. */
@@ -38,7 +39,7 @@ export function scenarioTest(scenario: Scenario): string {
     "import { expect, it } from 'vitest';",
     '',
     `it(${text(title)}, async () => {`,
-    `  await using engine = await TestEngine.start({ now: ${text(new Date(startMs).toISOString())}, timeZone: 'UTC' });`,
+    `  await using engine = await TestEngine.start({ now: ${text(new Date(startMs).toISOString())}, timeZone: ${text(scenario.timeZone)} });`,
     ...(scenario.clusterVariables ?? []).map(clusterVariableLine),
     `  await engine.deploy(${files.join(', ')});`,
     '',

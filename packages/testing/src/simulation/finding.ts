@@ -17,6 +17,7 @@ export type FindingKind =
   | 'endless'
   /** Parallel paths meet without a join, and what follows is done for each. */
   | 'done-twice'
+  /** The model proves that no token can come to an element. */
   | 'never-reached';
 
 export interface Finding {
@@ -30,4 +31,12 @@ export interface Finding {
   readonly seed: number | undefined;
   /** What has happened on this path. */
   readonly steps: readonly Step[];
+}
+
+/** An element that no path has come to, although other values or events may lead there. That is no fault of the model. */
+export interface NotReached {
+  readonly processId: string;
+  readonly elementId: string;
+  /** Of its incoming flows. */
+  readonly conditions: readonly string[];
 }

@@ -14,6 +14,7 @@ import type { XmlElement } from '@grevy/xml';
 import { dynamicCallTargets } from './called-processes.js';
 import { Domain, type Random, type ValueType } from './values/domain.js';
 import { ExpressionReader } from './values/expression-reader.js';
+import { declareFormTypes } from './values/form-types.js';
 
 /** Where Camunda Modeler keeps the example data of an element: a JSON object. */
 const EXAMPLE_PROPERTY = 'camundaModeler:exampleOutputJson';
@@ -29,7 +30,12 @@ export class ModelValues {
   readonly #constant = new Set<string>();
   readonly #examples = new Map<string, JsonObject>();
 
-  constructor(processes: readonly ExecutableProcess[], files: readonly XmlElement[]) {
+  constructor(
+    processes: readonly ExecutableProcess[],
+    files: readonly XmlElement[],
+    forms: readonly string[],
+  ) {
+    declareFormTypes(this.#variables, files, forms);
     const processIds = dynamicCallTargets(processes);
     for (const { elements } of processes)
       for (const element of elements) this.#readElement(element, processIds);
@@ -37,6 +43,7 @@ export class ModelValues {
       for (const table of descendants(root, 'decisionTable')) this.#readTable(table);
       for (const property of descendants(root, 'property')) this.#readExample(property);
     }
+    this.#reader.finish();
   }
 
   /** Variables that nothing in the model tells anything about: what is said of them is a guess. */
@@ -95,6 +102,8 @@ export class ModelValues {
     if ('script' in element) {
       this.#reader.read(element.script.expression.text);
       this.#written.add(element.script.resultVariable);
+      const script = readExpression(element.script.expression.text);
+      if (script.ok) this.#reader.define(element.script.resultVariable, script.node);
     }
     if ('calledDecision' in element) {
       this.#read(element.calledDecision.decisionId, 'string');
@@ -173,7 +182,10 @@ export class ModelValues {
     this.#reader.read(mapping.text);
     const tree = readExpression(mapping.text);
     if (!tree.ok || tree.node.kind !== 'context') return;
-    for (const { key } of tree.node.entries) this.#written.add(key);
+    for (const { key, value } of tree.node.entries) {
+      this.#written.add(key);
+      this.#reader.define(key, value);
+    }
   }
 
   #readTable(table: XmlElement): void {

@@ -40,25 +40,30 @@ export function repeatPath(
     title: finding?.message ?? `goes the way of seed ${seed}`,
     processId: process.id,
     startMs: SIMULATION_START_MS,
+    timeZone: 'UTC',
     paths: resources.map(({ name }) => pathOf(name)),
     clusterVariables: model.clusterVariables,
     steps,
     importFrom,
     expectations:
-      finding !== undefined ? [wished(finding)] : instance === undefined ? [] : observed(instance),
+      finding !== undefined ? [wished(finding, model)] : instance === undefined ? [] : observed(instance),
   });
   return { processId: process.id, findings, steps, test };
 }
 
 /** What is expected once the process is fixed. */
-function wished({ kind, elementIds }: Finding): string {
+function wished({ kind, processId, elementIds: [elementId = ''] }: Finding, model: SimulatedModel): string {
   switch (kind) {
     case 'uncaught-error':
     case 'no-flow':
     case 'incident':
       return 'not.toHaveIncident()';
-    case 'done-twice':
-      return `toHavePassedTimes(${text(elementIds[0] ?? '')}, 1)`;
+    case 'done-twice': {
+      // A multi-instance activity is passed once for each item, but the flow behind it only once.
+      const element = model.element(processId, elementId);
+      const flow = element?.elementType === 'MULTI_INSTANCE_BODY' ? element.outgoing[0] : undefined;
+      return `toHavePassedTimes(${text(flow?.id ?? elementId)}, 1)`;
+    }
     default:
       return 'toHaveCompleted()';
   }

@@ -1,9 +1,9 @@
 /** Runs processes over many ways that workers, messages and time may take, and reports what goes wrong on them. */
-import type { ExecutableProcess, FlowNode } from '@grevy/bpmn';
-import { DEFAULT_SIMULATED_PATHS, MAX_ENDLESS_PATHS, MIN_PATHS_TO_REACH_ALL } from '../limits.js';
+import { DEFAULT_SIMULATED_PATHS, MAX_ENDLESS_PATHS } from '../limits.js';
 import { RefusedStep, type ScenarioResource } from '../scenario/scenario-engine.js';
-import type { Finding } from './finding.js';
+import type { Finding, NotReached } from './finding.js';
 import { activated, judgePath } from './judge-path.js';
+import { missedElements } from './missed-elements.js';
 import { SimulatedModel } from './simulated-model.js';
 import { SimulatedPath } from './simulated-path.js';
 
@@ -19,6 +19,7 @@ export interface SimulationOptions {
 export interface SimulationResult {
   /** Each once, with the shortest path that shows it. */
   readonly findings: readonly Finding[];
+  readonly notReached: readonly NotReached[];
   readonly processIds: readonly string[];
   /** How many were tried: fewer than asked for when too many have no end. */
   readonly paths: number;
@@ -33,7 +34,12 @@ export function simulate(
   } catch (error) {
     if (!(error instanceof RefusedStep)) throw error;
     const refused = { kind: 'refused' as const, processId: '', elementIds: [], message: error.message };
-    return { findings: [{ ...refused, seed: undefined, steps: [] }], processIds: [], paths: 0 };
+    return {
+      findings: [{ ...refused, seed: undefined, steps: [] }],
+      notReached: [],
+      processIds: [],
+      paths: 0,
+    };
   }
 }
 
@@ -57,11 +63,18 @@ class Simulation {
       if (path.end === 'endless') endless += 1;
     }
     const { processes } = this.model;
-    const findings = [...this.#findings.values()];
-    // What others reach, few paths do not tell.
-    const isEnough = tried === paths && paths >= MIN_PATHS_TO_REACH_ALL;
-    const unreached = isEnough ? processes.flatMap((each) => this.#neverReached(each)) : [];
-    return { findings: [...findings, ...unreached], processIds: processes.map(({ id }) => id), paths: tried };
+    const missed = processes.map((process) =>
+      missedElements(process, (id) => this.#passed.has(`${process.id} ${id}`)),
+    );
+    const notReached = missed
+      .flatMap((each) => each.notReached)
+      .filter(({ processId, elementId }) => !this.#found.has(`${processId} ${elementId}`));
+    return {
+      findings: [...this.#findings.values(), ...missed.flatMap(({ unreachable }) => unreachable)],
+      notReached,
+      processIds: processes.map(({ id }) => id),
+      paths: tried,
+    };
   }
 
   #take(path: SimulatedPath, seed: number): void {
@@ -77,41 +90,6 @@ class Simulation {
         this.#findings.set(identity, { ...found, seed, steps });
       }
     }
-  }
-
-  /** Where the way ends: what lies behind it is not told. */
-  #neverReached(process: ExecutableProcess): readonly Finding[] {
-    const isReached = ({ id }: { readonly id: string }): boolean => this.#passed.has(`${process.id} ${id}`);
-    const missed = [...process.elementsById.values()].filter(
-      (element): element is FlowNode => element.elementType !== 'SEQUENCE_FLOW' && !isReached(element),
-    );
-    return missed
-      .filter(({ elementType }) => elementType !== 'AD_HOC_SUB_PROCESS_INNER_INSTANCE')
-      .filter(({ id }) => !this.#found.has(`${process.id} ${id}`))
-      .filter(({ incoming, flowScope }) => {
-        const drawn =
-          flowScope.elementType === 'AD_HOC_SUB_PROCESS_INNER_INSTANCE' ? flowScope.flowScope : flowScope;
-        const isInside = drawn.elementType !== 'PROCESS' && !isReached(drawn);
-        return !isInside && (incoming.length === 0 || incoming.some(({ source }) => isReached(source)));
-      })
-      .map(({ id, incoming }) => {
-        const conditions = incoming.flatMap(({ condition }) =>
-          condition === undefined ? [] : [condition.text],
-        );
-        const reason =
-          conditions.length === 0
-            ? ''
-            : ` This was never true: ${conditions.join('; ')}. If it can be, give the values as example data of the element that sets them.`;
-        const message = `No path comes to '${id}'.${reason}`;
-        return {
-          kind: 'never-reached',
-          processId: process.id,
-          elementIds: [id],
-          message,
-          seed: undefined,
-          steps: [],
-        };
-      });
   }
 }
 

@@ -1,5 +1,6 @@
 /** The files of a simulation, read once for all its paths. */
 import { readBpmn, type ExecutableProcess, type FlowNode, type SequenceFlow } from '@grevy/bpmn';
+import { resourceNameOf } from '@grevy/protocol/resource-name';
 import { parseXml } from '@grevy/xml';
 import { SIMULATED_RECORDS_WITHOUT_REST, SIMULATION_START_MS } from '../limits.js';
 import {
@@ -8,6 +9,7 @@ import {
   type ScenarioResource,
 } from '../scenario/scenario-engine.js';
 import { calledProcesses } from './called-processes.js';
+import { followers } from './followers.js';
 import { ModelValues } from './model-values.js';
 import { startEventVariables } from './start-event-variables.js';
 import { ThrownErrors } from './thrown-errors.js';
@@ -44,7 +46,10 @@ export class SimulatedModel {
     const roots = this.processes.filter(({ id }) => !called.has(id));
     this.roots = roots.length > 0 ? roots : this.processes;
     const trees = files.map(({ root }) => root);
-    this.values = new ModelValues(this.processes, trees);
+    const forms = resources
+      .filter(({ name }) => resourceNameOf(name).endsWith('.form'))
+      .map(({ content }) => new TextDecoder().decode(content));
+    this.values = new ModelValues(this.processes, trees, forms);
     this.errors = new ThrownErrors(this.processes, trees);
   }
 
@@ -72,30 +77,4 @@ export class SimulatedModel {
     this.#repeated.set(process, repeated);
     return repeated;
   }
-}
-
-/** Everything that a token can come to from these elements. */
-function followers(from: readonly FlowNode[]): ReadonlySet<FlowNode> {
-  const found = new Set<FlowNode>();
-  const waiting = [...from];
-  for (let node = waiting.pop(); node !== undefined; node = waiting.pop()) {
-    for (const next of nextOf(node)) {
-      if (found.has(next)) continue;
-      found.add(next);
-      waiting.push(next);
-    }
-  }
-  return found;
-}
-
-function nextOf(node: FlowNode): readonly FlowNode[] {
-  const targets = node.outgoing.map(({ target }) => target);
-  const events = 'boundaryEvents' in node ? node.boundaryEvents : [];
-  const inside =
-    'startEvents' in node ? node.startEvents : 'innerActivity' in node ? [node.innerActivity] : [];
-  const link =
-    node.elementType === 'INTERMEDIATE_THROW_EVENT' && node.event.type === 'LINK' && 'target' in node.event
-      ? [node.event.target]
-      : [];
-  return [...targets, ...events, ...inside, ...link];
 }

@@ -1,13 +1,27 @@
 /** Reads expressions for the values that decide how they come out, and keeps them in the domains of their variables. */
-import { isNumber, toDouble, toJson, type FeelValue } from '@grevy/feel';
-import { readExpression, readUnaryTests, type Node } from '@grevy/feel/syntax';
+import { readExpression, readUnaryTests, type IteratorNode, type Node } from '@grevy/feel/syntax';
 import type { JsonValue } from '@grevy/client';
-import type { Domain, ValueType } from './domain.js';
+import { Domain, type ValueType } from './domain.js';
+import { literalOf } from './literals.js';
 
 /** Functions of a list that tell of its length. */
 const COUNTING: ReadonlySet<string> = new Set(['count']);
 /** Functions of a list of numbers. */
-const OF_NUMBERS: ReadonlySet<string> = new Set(['sum', 'min', 'max', 'mean', 'median', 'product']);
+const OF_NUMBERS: ReadonlySet<string> = new Set(['sum', 'min', 'max', 'mean', 'median', 'product', 'stddev']);
+const OF_A_NUMBER: ReadonlySet<string> = new Set([
+  'abs',
+  'floor',
+  'ceiling',
+  'decimal',
+  'modulo',
+  'sqrt',
+  'odd',
+  'even',
+  'round up',
+  'round down',
+  'round half up',
+  'round half down',
+]);
 /** Functions whose first argument is a list. */
 const OF_LISTS: ReadonlySet<string> = new Set([
   'list contains',
@@ -38,14 +52,20 @@ const OF_TIMES: Readonly<Record<string, ValueType>> = {
   duration: 'duration',
   date: 'date',
   'date and time': 'date and time',
-  number: 'number',
+  number: 'digits',
 };
 const OTHER_TEXT = 'other';
+/** For a number that is compared with a computed one: below, among and above the usual results. */
+const FAR_APART = [0, 1, 2, 1_000_000];
+/** Through how many variables, each computed from the next, a comparison is followed back. */
+const MAX_DEFINITION_HOPS = 3;
 
 /** Names that expressions bind themselves: variables of `for`, `some`, `every`, and items of filters. */
 type Scope = (name: string) => Domain;
 
 export class ExpressionReader {
+  readonly #definitions: (readonly [name: string, value: Node])[] = [];
+
   /** @param variables the outermost context */
   constructor(private readonly variables: Domain) {}
 
@@ -59,6 +79,30 @@ export class ExpressionReader {
     if (expected === 'list') place?.expectList();
     else if (expected === 'boolean') this.#decide(tree.node, scope);
     else if (expected !== undefined) place?.expect(expected);
+  }
+
+  /** The model computes a variable, so what is expected of the variable concerns the operands. */
+  define(name: string, value: Node): void {
+    this.#definitions.push([name, value]);
+  }
+
+  /** To be called when all expressions are read. */
+  finish(): void {
+    const scope: Scope = (name) => this.variables.field(name);
+    const definitions = this.#definitions.filter(([name]) => this.variables.fieldNames.includes(name));
+    // A variable that is computed from itself would widen its values with each hop.
+    const followed = new Set<number>();
+    for (let hop = 0; hop < MAX_DEFINITION_HOPS; hop++) {
+      for (const [index, [name, value]] of definitions.entries()) {
+        const place = placeOf(value, scope);
+        if (place !== undefined) place.absorb(scope(name));
+        else if (scope(name).values.length > 0 && !followed.has(index)) {
+          followed.add(index);
+          for (const literal of scope(name).values) this.#compareWith(value, literal, scope);
+        }
+      }
+    }
+    this.variables.resolveProjections();
   }
 
   /** The variable or entry that an expression is, if it is one. */
@@ -101,22 +145,16 @@ export class ExpressionReader {
           if (step.kind === 'path') place = place?.field(step.name);
           else {
             const item = place?.item;
-            // A position needs no items of a certain kind.
-            if (!isLiteral(step.filter)) this.#decide(step.filter, itemScope(item, scope));
-            place = item;
+            if (isPosition(step.filter)) place = item;
+            else this.#decide(step.filter, itemScope(item, scope));
           }
         }
         return;
       }
       case 'arithmetic':
-        for (const operand of [node.first, ...node.rest.map((each) => each.operand)]) {
-          visit(operand);
-          placeOf(operand, scope)?.expect('number');
-        }
-        return;
+        return argumentsOf(node).forEach((operand) => this.#expect(operand, operandTypeOf(node), scope));
       case 'negation':
-        placeOf(node.operand, scope)?.expect('number');
-        return visit(node.operand);
+        return this.#expect(node.operand, 'number', scope);
       case 'and':
       case 'or':
         return node.operands.forEach((operand) => this.#decide(operand, scope));
@@ -145,14 +183,11 @@ export class ExpressionReader {
       case 'for':
       case 'some':
       case 'every': {
-        const bound = new Map<string, Domain>();
-        for (const { name, source } of node.iterators) {
-          if (source.kind !== 'values') continue;
-          visit(source.list);
-          const item = placeOf(source.list, scope)?.item;
-          if (item !== undefined) bound.set(name, item);
+        const inner = iterationScope(node.iterators, scope);
+        for (const { source } of node.iterators) {
+          if (source.kind === 'values') this.#visit(source.list, inner);
+          else for (const bound of [source.from, source.to]) this.#expect(bound, 'number', inner);
         }
-        const inner: Scope = (name) => bound.get(name) ?? scope(name);
         if (node.kind === 'for') return this.#visit(node.result, inner);
         return this.#decide(node.condition, inner);
       }
@@ -163,6 +198,11 @@ export class ExpressionReader {
       case 'call':
         return this.#call(node, scope);
     }
+  }
+
+  #expect(node: Node, type: ValueType, scope: Scope): void {
+    this.#visit(node, scope);
+    placeOf(node, scope)?.expect(type);
   }
 
   /** An expression that has to be true or false. */
@@ -178,13 +218,28 @@ export class ExpressionReader {
     if (first === undefined) return;
     const wanted = second && literalOf(second);
     const place = placeOf(first, scope);
+    // `max(a, b)` takes numbers, `max(a)` a list of them.
+    if (OF_A_NUMBER.has(name) || (OF_NUMBERS.has(name) && second !== undefined)) {
+      for (const value of values) placeOf(value, scope)?.expect('number');
+      return;
+    }
+    if (OF_NUMBERS.has(name) && first.kind === 'for') {
+      for (const { source } of first.iterators)
+        if (source.kind === 'values') placeOf(source.list, scope)?.aggregate();
+      placeOf(first.result, iterationScope(first.iterators, scope))?.expect('number');
+    }
     if (place === undefined) {
       // `contains(lower case(name), "a")`
       if (OF_STRINGS.has(name)) this.#compareWith(first, wanted, scope);
     } else if (name === 'not') place.add(true, false);
     else if (name === 'is defined') place.allowAbsence();
-    else if (OF_LISTS.has(name) || OF_NUMBERS.has(name) || COUNTING.has(name)) {
+    else if (OF_NUMBERS.has(name)) {
+      place.aggregate();
+      place.item.expect('number');
+    } else if (OF_LISTS.has(name) || COUNTING.has(name)) {
       place.expectList();
+      if (name === 'is empty') place.addLengthsNear(0);
+      if (name === 'all' || name === 'any') place.item.add(true, false);
       if (name === 'list contains' && wanted !== undefined) place.item.add(wanted, differentFrom(wanted));
     } else if (OF_STRINGS.has(name)) {
       if (typeof wanted === 'string') place.add(wanted, OTHER_TEXT);
@@ -199,6 +254,8 @@ export class ExpressionReader {
     for (const side of [left, right]) this.#visit(side, scope);
     const [first, second] = [placeOf(left, scope), placeOf(right, scope)];
     if (first !== undefined && second !== undefined) first.equate(second);
+    if (isNumeric(right)) first?.add(...FAR_APART);
+    if (isNumeric(left)) second?.add(...FAR_APART);
     this.#compareWith(left, literalOf(right), scope);
     this.#compareWith(right, literalOf(left), scope);
   }
@@ -209,6 +266,8 @@ export class ExpressionReader {
     if (place !== undefined) return addAround(place, literal);
     // What a function makes true or false was found with its arguments.
     if (typeof literal !== 'number' && typeof literal !== 'string') return;
+    if (node.kind === 'for')
+      return this.#compareWith(node.result, literal, iterationScope(node.iterators, scope));
     const inside = argumentsOf(node);
     const places = inside.flatMap((inner) => placeOf(inner, scope) ?? []);
     const name = node.kind === 'call' ? node.name : '';
@@ -217,7 +276,12 @@ export class ExpressionReader {
       for (const each of places) each.addTypical(time);
     } else if (typeof literal === 'number' && COUNTING.has(name)) {
       for (const each of places) each.addLengthsNear(literal);
-    } else if (typeof literal === 'number' && OF_NUMBERS.has(name)) {
+    } else if (
+      typeof literal === 'number' &&
+      OF_NUMBERS.has(name) &&
+      inside.length === 1 &&
+      places.length === 1
+    ) {
       for (const each of places) each.item.addNear(literal);
     } else if (typeof literal === 'number' && name === 'number') {
       for (const each of places) each.add(...near(literal).map(String));
@@ -267,7 +331,8 @@ function placeOf(node: Node, scope: Scope): Domain | undefined {
   if (node.kind === 'variable') return scope(node.name);
   if (node.kind !== 'chain') return undefined;
   return node.steps.reduce<Domain | undefined>(
-    (place, step) => (step.kind === 'path' ? place?.field(step.name) : place?.item),
+    (place, step) =>
+      step.kind === 'path' ? place?.field(step.name) : isPosition(step.filter) ? place?.item : place,
     placeOf(node.base, scope),
   );
 }
@@ -279,23 +344,36 @@ function argumentsOf(node: Node): readonly Node[] {
   return given.kind === 'positional' ? given.values : given.values.map(({ value }) => value);
 }
 
-function isLiteral(node: Node): boolean {
-  return literalOf(node) !== undefined;
+/** `items[1]` picks one item, while a condition keeps a list. */
+function isPosition(filter: Node): boolean {
+  return (
+    literalOf(filter) !== undefined ||
+    filter.kind === 'arithmetic' ||
+    (filter.kind === 'variable' && filter.name === 'loopCounter')
+  );
 }
 
-/** As a variable; undefined for what is no literal. */
-function literalOf(node: Node): JsonValue | undefined {
-  if (node.kind === 'negation') {
-    const literal = literalOf(node.operand);
-    return typeof literal === 'number' ? -literal : undefined;
+function isNumeric(node: Node): boolean {
+  if (node.kind === 'arithmetic') return operandTypeOf(node) === 'number';
+  return node.kind === 'call' && [OF_NUMBERS, OF_A_NUMBER, COUNTING].some((names) => names.has(node.name));
+}
+
+/** `+` also joins strings. */
+function operandTypeOf(arithmetic: Node): ValueType {
+  const isString = (node: Node): boolean =>
+    typeof literalOf(node) === 'string' || (node.kind === 'call' && node.name === 'string');
+  return argumentsOf(arithmetic).some(isString) ? 'string' : 'number';
+}
+
+/** The scope inside a `for`, `some` or `every`. */
+function iterationScope(iterators: readonly IteratorNode[], outer: Scope): Scope {
+  const bound = new Map<string, Domain>();
+  const inner: Scope = (name) => bound.get(name) ?? outer(name);
+  for (const { name, source } of iterators) {
+    const list = source.kind === 'values' ? placeOf(source.list, inner) : undefined;
+    bound.set(name, list?.item ?? new Domain());
   }
-  return node.kind === 'literal' ? jsonOf(node.value) : undefined;
-}
-
-function jsonOf(value: FeelValue): JsonValue | undefined {
-  if (isNumber(value)) return toDouble(value);
-  const written = toJson(value);
-  return written.ok ? (JSON.parse(written.json) as JsonValue) : undefined;
+  return inner;
 }
 
 function near(value: number): readonly number[] {

@@ -1,0 +1,49 @@
+/** The time zones in which a server may have run. Records do not name the zone, so a replay tries them (ADR 201). */
+import { systemZone } from '@grevy/runtime';
+import { MAX_COMPARED_ZONE_INSTANTS } from '../limits.js';
+import type { RecordLine } from './record-lines.js';
+
+/** As FEEL writes the zone of `now()`: `…+09:00[Asia/Tokyo]` or `…@Asia/Tokyo`. */
+const ZONE_IN_VALUE = /\d[[@]([A-Z][\w+-]*(?:\/[\w+-]+)+)/g;
+
+/** The likely ones first. Of the others, one zone stands for all that have the same offsets during the instance. */
+export function* candidateZones(records: readonly RecordLine[]): Generator<string> {
+  const named = records.flatMap((record) =>
+    Array.from(record.text('value').matchAll(ZONE_IN_VALUE), ([, zone = '']) => zone),
+  );
+  const likely = [...new Set(['UTC', ...named, systemZone().id])].filter(isTimeZone);
+  yield* likely;
+  const instants = instantsOf(records);
+  const tried = new Set(likely.map((zone) => offsetsOf(zone, instants)));
+  for (const zone of Intl.supportedValuesOf('timeZone')) {
+    const offsets = offsetsOf(zone, instants);
+    if (!tried.has(offsets)) yield zone;
+    tried.add(offsets);
+  }
+}
+
+/** Whether the time zone database has it. */
+export function isTimeZone(zone: string): boolean {
+  try {
+    Intl.DateTimeFormat('en', { timeZone: zone });
+    return !/^[+-]/.test(zone);
+  } catch (error) {
+    if (error instanceof RangeError) return false;
+    throw error;
+  }
+}
+
+/** When the instance began and ended, and when its timers were created and due. */
+function instantsOf(records: readonly RecordLine[]): readonly number[] {
+  const timers = records.filter(({ kind }) => kind === 'EVENT TIMER CREATED');
+  const instants = [
+    ...[records[0], records.at(-1)].flatMap((record) => record?.timestamp ?? []),
+    ...timers.flatMap((timer) => [timer.timestamp, timer.number('dueDate')]),
+  ];
+  return instants.filter((ms) => !Number.isNaN(new Date(ms).getTime())).slice(0, MAX_COMPARED_ZONE_INSTANTS);
+}
+
+function offsetsOf(timeZone: string, instants: readonly number[]): string {
+  const format = Intl.DateTimeFormat('en', { timeZone, timeZoneName: 'longOffset', year: 'numeric' });
+  return instants.map((ms) => format.format(ms)).join();
+}

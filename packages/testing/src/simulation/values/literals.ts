@@ -1,0 +1,19 @@
+/** The literals of expressions, as variables would hold them. */
+import type { JsonValue } from '@grevy/client';
+import { isNumber, toDouble, toJson, type FeelValue } from '@grevy/feel';
+import type { Node } from '@grevy/feel/syntax';
+
+/** Undefined for what is no literal. */
+export function literalOf(node: Node): JsonValue | undefined {
+  if (node.kind === 'negation') {
+    const literal = literalOf(node.operand);
+    return typeof literal === 'number' ? -literal : undefined;
+  }
+  return node.kind === 'literal' ? jsonOf(node.value) : undefined;
+}
+
+function jsonOf(value: FeelValue): JsonValue | undefined {
+  if (isNumber(value)) return toDouble(value);
+  const written = toJson(value);
+  return written.ok ? (JSON.parse(written.json) as JsonValue) : undefined;
+}
