@@ -62,6 +62,17 @@ it.each(['sourceParent', 'inferred'])('keeps each token in its own sub-process w
   expect((await jobs('label')).map(({ variables }) => variables.item)).toEqual([1, 2]);
 });
 
+it("keeps each token in its own sub-process if Grevy's own operation is given no scope", async () => {
+  const path = await modificationPath();
+  const moveInstructions = [
+    { sourceElementInstruction: { sourceType: 'byId', sourceElementId: 'weigh' }, targetElementId: 'label' },
+  ];
+
+  expect((await post(path, { moveInstructions })).status).toBe(400);
+  expect((await post(`/grevy${path}`, { moveInstructions })).status).toBe(200);
+  expect((await jobs('label')).map(({ variables }) => variables.item)).toEqual([1, 2]);
+});
+
 it('says how many tokens a modification has moved or terminated', async () => {
   const path = `/grevy${await modificationPath()}`;
 

@@ -1,6 +1,6 @@
 /** `grevy move`: ends an element of a process instance, and starts another in its place. */
 import type { ModificationResult } from '@grevy/api';
-import { RestFailure, type RestClient } from '../rest/rest-client.js';
+import type { RestClient } from '../rest/rest-client.js';
 import { CommandFailure } from '../terminal/failure.js';
 import { isInt64, keyArgument } from '../terminal/key-argument.js';
 import { printResult, type OutputOptions } from '../terminal/output.js';
@@ -20,20 +20,11 @@ export async function move(
   const sourceElementInstruction = isInt64(from)
     ? { sourceType: 'byKey', sourceElementInstanceKey: from }
     : { sourceType: 'byId', sourceElementId: from };
-  const send = (scope: object) =>
-    rest.send<ModificationResult>('POST', `/grevy/process-instances/${processInstanceKey}/modification`, {
-      moveInstructions: [{ sourceElementInstruction, targetElementId: to, ...scope }],
-    });
-  // An inferred scope keeps each token in its own run of a sub-process, but would not let one enter a run that exists.
-  const { activatedElements } = await send({}).catch((error: unknown) => {
-    if (!hasSeveralRuns(error)) throw error;
-    return send({ ancestorScopeInstruction: { ancestorScopeType: 'inferred' } });
-  });
+  const { activatedElements } = await rest.send<ModificationResult>(
+    'POST',
+    `/grevy/process-instances/${processInstanceKey}/modification`,
+    { moveInstructions: [{ sourceElementInstruction, targetElementId: to }] },
+  );
   if (activatedElements === 0) throw new CommandFailure(`Nothing has moved: no token is at ${from}.`);
   printResult(options, `Moved from ${from} to ${to}`, { processInstanceKey, from, to });
-}
-
-/** The rejection of spec 11 §11.16.1 for a flow scope with several instances. */
-function hasSeveralRuns(error: unknown): boolean {
-  return error instanceof RestFailure && error.message.includes('more than one active instance');
 }

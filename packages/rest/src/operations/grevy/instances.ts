@@ -30,6 +30,7 @@ import { entity, noSuch } from '../../entity.js';
 import { jsonBody } from '../../http/request-body.js';
 import { operation } from '../../operation.js';
 import { modificationOf } from '../../process-instances/modification.js';
+import { modifyInOwnRuns } from '../../process-instances/moves-in-own-runs.js';
 import { badRequest, conflict, forbidden } from '../../problem.js';
 import { found } from '../../search.js';
 import { queryItems } from './query-items.js';
@@ -53,7 +54,7 @@ export const INSTANCE_OPERATIONS = [
     body: jsonBody(processInstanceModificationInstruction),
     response: ok(modificationResult),
     handle: async ({ path, body }, call) => {
-      const modified = await call.send(modifyProcessInstance, modificationOf(path.processInstanceKey, body));
+      const modified = await modifyInOwnRuns(call, modificationOf(path.processInstanceKey, body));
       return {
         activatedElements: modified.activateInstructions.length,
         terminatedElements: modified.terminateInstructions.length,

@@ -1,0 +1,37 @@
+/** The monitor and `grevy move` let nobody choose a scope, so each token stays in its own run of a sub-process. */
+import { RejectionError } from '@grevy/gateway';
+import {
+  modifyProcessInstance,
+  type ModifyProcessInstance,
+  type MoveInstruction,
+} from '@grevy/gateway/commands/modify-process-instance';
+import type { ValueOf } from '@grevy/protocol';
+import type { Call } from '../call.js';
+
+/** Part of the rejection of spec 11 §11.16.1 for a flow scope with several instances. */
+const SEVERAL_RUNS = 'more than one active instance';
+
+/** The scope is inferred only after that rejection, because an inferred scope would not let a token enter a run that exists. */
+export async function modifyInOwnRuns(
+  call: Call,
+  request: ModifyProcessInstance,
+): Promise<ValueOf<'PROCESS_INSTANCE_MODIFICATION'>> {
+  try {
+    return await call.send(modifyProcessInstance, request);
+  } catch (error) {
+    const isAmbiguous = error instanceof RejectionError && error.reason.includes(SEVERAL_RUNS);
+    if (!isAmbiguous || request.moveInstructions.every(hasChosenScope)) throw error;
+    const moveInstructions = request.moveInstructions.map((move) =>
+      hasChosenScope(move) ? move : { ...move, inferAncestorScopeFromSourceHierarchy: true },
+    );
+    return call.send(modifyProcessInstance, { ...request, moveInstructions });
+  }
+}
+
+function hasChosenScope(move: MoveInstruction): boolean {
+  return (
+    move.ancestorElementInstanceKey > 0 ||
+    move.inferAncestorScopeFromSourceHierarchy ||
+    move.useSourceParentKeyAsAncestorScopeKey
+  );
+}
