@@ -66,7 +66,8 @@ export function drawAdHocElements(situation: Situation, { value }: ElementInstan
   return situation.dice.someOf(ids, 0.7).map((elementId) => ({ elementId }));
 }
 
-function create(situation: Situation): Fields | undefined {
+/** @param endsAtOnce starts the instance at an end event, so that there is a result to wait for */
+function create(situation: Situation, endsAtOnce = false): Fields | undefined {
   const { dice, definitions, processInstances } = situation;
   const startable = definitions.filter((each) => situation.modelOf(each).noneStartEvent !== undefined);
   const definition = dice.anyOf(dice.chance(0.9) ? startable : definitions);
@@ -88,7 +89,9 @@ function create(situation: Situation): Fields | undefined {
     version,
     tenantId: definition.tenantId,
     variables: drawVariables(dice, 0.9),
-    startInstructions: instructions('start instructions', (elementId) => ({ elementId })),
+    startInstructions: endsAtOnce
+      ? [{ elementId: 'endEvent1' }]
+      : instructions('start instructions', (elementId) => ({ elementId })),
     runtimeInstructions: instructions('runtime instructions', (afterElementId) => ({
       afterElementId,
       terminate: { afterElementId },
@@ -101,7 +104,7 @@ function create(situation: Situation): Fields | undefined {
 }
 
 function createWithResult(situation: Situation): Fields | undefined {
-  const request = create(situation);
+  const request = create(situation, situation.dice.chance(0.5));
   return request && { request, requestTimeout: REQUEST_TIMEOUT_MS };
 }
 
