@@ -33,16 +33,16 @@ import { arriveAtJoins, type Activation } from './moves-onto-joins.js';
 import { dropReplacedInterruptions } from './replaced-interruptions.js';
 import { resolveInstructions } from './resolve-instructions.js';
 import { skipStartListeners, subscribeForTerminatedStartEvents } from './skipped-execution-listeners.js';
-import { CalledInstanceTerminationError, terminateInstances } from './terminate-instructions.js';
+import { CalledInstanceTerminationError, isEmpty, terminateInstances } from './terminate-instructions.js';
 
 type Modification = ValueOf<'PROCESS_INSTANCE_MODIFICATION'>;
 
-/** A moved token would be lost with the scope that it is moved into; the whole command is taken back. */
+/** A new or moved token would be lost with the scope that it is put into; the whole command is taken back. */
 class TerminatedTargetScopeError extends Error {
   override readonly name = 'TerminatedTargetScopeError';
 
-  constructor(readonly elementId: string) {
-    super(`The flow scope of '${elementId}' is terminated by the same modification`);
+  constructor(readonly activation: Activation) {
+    super(`The flow scope of '${activation.element.id}' is terminated by the same modification`);
   }
 }
 
@@ -102,8 +102,8 @@ export const modifyProcessInstance = guarded<'PROCESS_INSTANCE_MODIFICATION', Mo
       terminated,
     );
     const scopesLeft = terminateInstances(processing, resolved.terminations, scopeKeys);
-    const lost = moved.find(({ scopeKey }) => !processing.state.elementInstances.has(scopeKey));
-    if (lost !== undefined) throw new TerminatedTargetScopeError(lost.element.id);
+    const lost = findLostActivation(processing, activations, scopesLeft);
+    if (lost !== undefined) throw new TerminatedTargetScopeError(lost);
     subscribeForTerminatedStartEvents(root, terminated);
     const activateInstructions = arriveAtJoins(root, activations, terminated);
     const modified: Modification = {
@@ -124,6 +124,23 @@ export const modifyProcessInstance = guarded<'PROCESS_INSTANCE_MODIFICATION', Mo
     return true;
   },
 });
+
+/**
+ * An activation whose scope has been terminated. The reference drops it, which is tolerated for an activate instruction unless a
+ * scope has stayed only for it: that scope would have no token, and would never end.
+ */
+function findLostActivation(
+  { state }: Processing,
+  activations: readonly Activation[],
+  scopesLeft: ReadonlySet<Key>,
+): Activation | undefined {
+  const lost = activations.filter(({ scopeKey }) => !state.elementInstances.has(scopeKey));
+  const hasNoToken = (key: Key): boolean => {
+    const scope = state.elementInstances.get(key);
+    return scope !== undefined && isEmpty(scope) && !activations.some(({ scopeKey }) => scopeKey === key);
+  };
+  return lost.find(({ source }) => source !== undefined || [...scopesLeft].some(hasNoToken));
+}
 
 /** Nothing can be activated in a process instance that is ending. */
 function whyEnding({ processing: { state }, process, key }: ElementContext): string | undefined {
@@ -212,8 +229,9 @@ function rejectionReason(processing: Processing, value: Modification, error: unk
     );
   }
   if (error instanceof TerminatedTargetScopeError) {
+    const { source, element } = error.activation;
     return (
-      `${prefix} it would move a token to '${error.elementId}' in a flow scope that it also terminates. ` +
+      `${prefix} it would ${source === undefined ? 'activate' : 'move a token to'} '${element.id}' in a flow scope that it also terminates. ` +
       `Choose an ancestor scope, so that a new instance of the flow scope is created.`
     );
   }

@@ -53,7 +53,7 @@ export function terminateInstances(
   return scopesLeft;
 }
 
-function isEmpty(scope: ElementInstance): boolean {
+export function isEmpty(scope: ElementInstance): boolean {
   const { childCount, activeSequenceFlows, interruptingElementId, jobKey, value } = scope;
   if (childCount > 0) return false;
   // Tokens that wait at the joins of such a scope can never move again.
