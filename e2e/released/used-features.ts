@@ -52,6 +52,10 @@ export async function useFeatures(server: RunningServer, name: string): Promise<
       .items;
   await expect.poll(openTasks, EVENTUALLY).toHaveLength(INSTANCES + 1);
   const [cancelled, ...completed] = (await openTasks()).slice(0, INSTANCES);
+  // A gateway asks for the changed events of a migration, which an older partition cannot store.
+  await call('POST', `/grevy/process-instances/${cancelled.processInstanceKey}/migration`, {
+    targetProcessDefinitionKey: cancelled.processDefinitionKey,
+  });
   await call('POST', `/process-instances/${cancelled.processInstanceKey}/cancellation`);
   for (const { userTaskKey } of completed) {
     await call('POST', `/user-tasks/${userTaskKey}/assignment`, { assignee: user });

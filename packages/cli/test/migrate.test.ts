@@ -135,3 +135,81 @@ it('names what is wrong with its arguments', async () => {
     "non-existing source element id 'aks'",
   );
 });
+
+/** Two instances that wait for `payed`, then a version that waits for `paid`. */
+async function misspeltScene(id: string) {
+  const waiting = (name: string) =>
+    modelToXml(`process ${id}
+      start: startEvent
+      wait: intermediateCatchEvent onMessage=${name} correlationKey="=id"
+      f1: start -> wait`);
+  await deployed(server, waiting('payed'));
+  for (const each of ['a', 'b'])
+    await post('/process-instances', { processDefinitionId: id, variables: { id: id + each } });
+  await deployed(server, waiting('paid'));
+  const [target] = (
+    await post('/process-definitions/search', { filter: { processDefinitionId: id, version: 2 } })
+  ).items;
+  await vi.waitFor(async () => expect(await versionsOf(id)).toHaveLength(2), { timeout: 30_000 });
+  const arePaid = async () => {
+    for (const each of ['a', 'b'])
+      await post('/messages/publication', { name: 'paid', correlationKey: id + each, timeToLive: 60_000 });
+    const states = async () => (await instancesOf(id)).map(({ state }) => state);
+    await vi.waitFor(async () => expect(await states()).toEqual(['COMPLETED', 'COMPLETED']), {
+      timeout: 30_000,
+    });
+  };
+  return { targetProcessDefinitionKey: target.processDefinitionKey, arePaid };
+}
+
+it('names a message that the target has changed, and offers the new one, also afterwards', async () => {
+  const { arePaid } = await misspeltScene('payment');
+  const notice =
+    'Some events go on waiting for what the old version says:\n' +
+    "  2, such as KEY: 'wait' keeps the message 'payed'; the target has 'paid'.\n" +
+    'To wait for what the target says, run the command with --resubscribe wait\n';
+  const output = async (...words: string[]) => {
+    const { stdout, stderr } = await migrate('payment', ...words);
+    return (stdout + stderr).replace(/\d{16}/, 'KEY');
+  };
+
+  expect(await output('--dry-run')).toBe(
+    `This would migrate 2 of 2 process instances to version 2 of payment.\n${notice}`,
+  );
+  expect(await output()).toContain(`${notice}Migrate 2 process instances to version 2 of payment?`);
+  expect(await output('--yes')).toBe(`Migrated 2 process instances to version 2 of payment.\n${notice}`);
+  expect(await output('--yes', '--resubscribe', 'wait')).toBe(
+    'Migrated 2 process instances to version 2 of payment.\n',
+  );
+
+  await arePaid();
+});
+
+it('has a batch operation that names changed events, and resubscribes them', async () => {
+  const { targetProcessDefinitionKey, arePaid } = await misspeltScene('deposit');
+  const request = { filter: { processDefinitionId: 'deposit' }, targetProcessDefinitionKey };
+  const path = '/grevy/process-instances/migration';
+
+  expect((await post(path, request)).changedEvents).toMatchObject([
+    { kept: 'payed', target: 'paid', count: 2 },
+  ]);
+  expect((await post(path, { ...request, resubscribeElementIds: ['wait'] })).changedEvents).toEqual([]);
+
+  await arePaid();
+});
+
+it('serves the embedded form of the target', async () => {
+  const withForm = (id: string) =>
+    modelToXml(`process survey embeddedForm=${id}
+      start: startEvent
+      fill: userTask formKey=camunda-forms:bpmn:${id}
+      f1: start -> fill`);
+  await deployed(server, withForm('one'));
+  const { processInstanceKey } = await post('/process-instances', { processDefinitionId: 'survey' });
+  await deployed(server, withForm('two'));
+
+  expect(await migrate(processInstanceKey)).toMatchObject({ exitCode: 0 });
+
+  const [{ userTaskKey }] = (await post('/user-tasks/search', { filter: { processInstanceKey } })).items;
+  expect(await get(`/user-tasks/${userTaskKey}/form`)).toMatchObject({ formId: 'two', version: 2 });
+});

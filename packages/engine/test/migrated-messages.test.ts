@@ -3,6 +3,7 @@ import { FEATURE_LEVELS, NO_KEY } from '@grevy/protocol';
 import { describe, expect, it } from 'vitest';
 import { EngineDriver } from '@grevy/test-support/engine/engine-driver';
 import { MigrationScene } from './support/migration-scene.js';
+import { strangersIn } from './support/one-definition.js';
 import { modelToXml } from '@grevy/test-support/models/model-language';
 
 const BUFFERED = 'ttl=60000';
@@ -119,4 +120,17 @@ it('an instance with a start lock stays in its process until the upgrade is fini
   });
 
   expect(reason).toMatch(/the correlation key of its start message.*Finish the upgrade/);
+});
+
+it('the search for rows that a migration has left behind finds a start lock', () => {
+  const scene = new MigrationScene();
+  scene.deploy(startedBy('claim', 'claim'));
+  scene.publish('claim', 'k');
+  const { state } = scene.cluster.partition(1);
+  const { locks } = state.messageStartEventSubscriptions;
+  const [[key, lock]] = locks.entries();
+
+  locks.put(key, { ...lock, bpmnProcessId: 'other' });
+
+  expect(strangersIn(state)).toEqual([`message-start-locks ${key}`]);
 });

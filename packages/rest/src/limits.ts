@@ -106,6 +106,9 @@ export const EVENT_RECONNECT_MS = 500;
 /** Instances that one dry run of a migration checks; its result says if there are more. */
 export const MAX_DRY_RUN_INSTANCES = 10_000;
 
+/** Instances that are checked before a batch migration starts, so that its response can name changed events. */
+export const SAMPLED_INSTANCES_OF_MIGRATION = 200;
+
 /** Commands of one dry run that wait for the partitions at once. */
 export const MIGRATION_CHECKS_IN_FLIGHT = 50;
 

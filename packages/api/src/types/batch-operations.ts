@@ -5,12 +5,14 @@ import { choice, text } from '../schema/scalars.js';
 import { named } from '../schema/schema.js';
 import { BATCH_OPERATION_TYPES } from './enumerations.js';
 
+export const batchOperationCreatedFields = {
+  batchOperationKey: text,
+  batchOperationType: choice(...BATCH_OPERATION_TYPES),
+};
+
 export const batchOperationCreatedResult = named(
   'BatchOperationCreatedResult',
-  object({
-    batchOperationKey: text,
-    batchOperationType: choice(...BATCH_OPERATION_TYPES),
-  }),
+  object(batchOperationCreatedFields),
 );
 
 export type CreatedBatchOperation = Result<typeof batchOperationCreatedResult>;

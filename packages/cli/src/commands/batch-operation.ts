@@ -45,6 +45,10 @@ export interface Change<Row> {
   readonly apply: (row: Row) => Promise<unknown>;
   /** Prints the result of a dry run, where that is more than the list of rows. */
   readonly preview?: (rows: readonly Row[]) => Promise<void>;
+  /** Lines that a person should read before confirming. */
+  readonly warnings?: (rows: readonly Row[]) => Promise<readonly string[]>;
+  /** What the result has besides the counts: lines for people, and fields for JSON. */
+  readonly report?: () => { readonly lines: readonly string[]; readonly fields: object };
 }
 
 interface Failed {
@@ -72,11 +76,15 @@ export async function runBatchOperation<Row extends object>(
     printResult(options, `${table}This would ${verb.toLowerCase()} ${what}.`, { items: rows });
     return;
   }
-  if (rows.length > 0 && options.yes !== true && !change.isCertain)
-    await confirm(`${verb} ${what}`, isForPeople, 'Confirm with --yes, or preview with --dry-run');
+  if (rows.length > 0 && options.yes !== true && !change.isCertain) {
+    const question = [...((await change.warnings?.(rows)) ?? []), `${verb} ${what}`].join('\n');
+    await confirm(question, isForPeople, 'Confirm with --yes, or preview with --dry-run');
+  }
   const failed = await applied(rows, change, new ProgressLine(isForPeople));
   const result = { selected: rows.length, changed: rows.length - failed.length, failed };
-  printResult(options, `${done} ${counted(result.changed, noun)}${destination}.`, result);
+  const { lines = [], fields = {} } = change.report?.() ?? {};
+  const summary = `${done} ${counted(result.changed, noun)}${destination}.`;
+  printResult(options, [summary, ...lines].join('\n'), { ...result, ...fields });
   if (failed.length > 0) throw new CommandFailure(reasons(failed, noun));
 }
 

@@ -1,12 +1,20 @@
 /** `grevy migrate`: moves running instances to another version. The engine maps the elements with equal ids. */
 import {
+  groupedByChange,
   groupedByReason,
+  type ChangedEvent,
   type MigrationDryRun,
   type MigrationRejection,
+  type MigrationResult,
   type ProcessDefinition,
   type ProcessInstance,
   type SearchPage,
 } from '@grevy/api';
+import {
+  CORRELATION_KEY_ADVICE,
+  formatChangedEvent,
+  resubscribableIds,
+} from '@grevy/api/changed-event-words';
 import { both, INSTANCE_TERMS, selectionOf, type Filter } from '@grevy/api/search';
 import { DRY_RUN_INSTANCES_PER_REQUEST } from '../limits.js';
 import type { RestClient } from '../rest/rest-client.js';
@@ -22,6 +30,8 @@ export interface MigrateOptions extends BatchOptions {
   readonly to?: string;
   /** Each is `SOURCE=TARGET`, or several of these with commas between them. */
   readonly map?: readonly string[];
+  /** Ids of catch events in the target, also with commas between them. */
+  readonly resubscribe?: readonly string[];
 }
 
 interface Plan {
@@ -30,12 +40,16 @@ interface Plan {
     readonly sourceElementId: string;
     readonly targetElementId: string;
   }[];
+  readonly resubscribeElementIds?: readonly string[];
 }
 
 const SEARCH = '/process-instances/search';
 const NOUN = 'process instance';
 
-/** Instances that run the target version already are left alone, so the command can be repeated. */
+/**
+ * Instances that run the target version already are left alone, so the command can be repeated. With `--resubscribe` they are
+ * included, because an earlier migration may have kept their subscriptions.
+ */
 export async function migrate(
   words: readonly string[],
   rest: RestClient,
@@ -44,13 +58,25 @@ export async function migrate(
   const mappingInstructions = (options.map ?? []).flatMap((each) => each.split(',')).map(instructionOf);
   const running = both(selectionOf(words, INSTANCE_TERMS), { state: 'ACTIVE' });
   const target = await targetOf(await sourceOf(running, rest), options.to, rest);
-  const plan = { targetProcessDefinitionKey: target.processDefinitionKey, mappingInstructions };
+  const resubscribeElementIds = options.resubscribe
+    ?.flatMap((each) => each.split(','))
+    .map((id) => id.trim());
+  const plan: Plan = {
+    targetProcessDefinitionKey: target.processDefinitionKey,
+    mappingInstructions,
+    // An older server does not know the field.
+    ...(resubscribeElementIds !== undefined && { resubscribeElementIds }),
+  };
+  const outdated = both(running, { processDefinitionKey: { $neq: target.processDefinitionKey } });
+  const changedEvents: ChangedEvent[] = [];
+  const check = (rows: readonly ProcessInstance[]) =>
+    dryRun(rows, plan, rest, new ProgressLine(options.json !== true));
   const destination = `to version ${target.version} of ${target.processDefinitionId}`;
   await runBatchOperation<ProcessInstance>(
     rest,
     {
       path: SEARCH,
-      filter: both(running, { processDefinitionKey: { $neq: target.processDefinitionKey } }),
+      filter: resubscribeElementIds === undefined ? outdated : running,
       keyField: 'processInstanceKey',
       columns: INSTANCE_COLUMNS,
       verb: 'Migrate',
@@ -58,10 +84,21 @@ export async function migrate(
       noun: NOUN,
       destination,
       isCertain: words.length === 1 && words.every(isInt64),
-      apply: ({ processInstanceKey }) =>
-        rest.send('POST', `/grevy/process-instances/${processInstanceKey}/migration`, plan),
+      apply: async ({ processInstanceKey }) => {
+        const path = `/grevy/process-instances/${processInstanceKey}/migration`;
+        const result = await rest.send<MigrationResult | undefined>('POST', path, plan);
+        changedEvents.push(...(result?.changedEvents ?? []));
+      },
+      warnings: async (rows) => formatChangedEvents((await check(rows)).changedEvents),
+      report: () => {
+        const grouped = groupedByChange(changedEvents);
+        return {
+          lines: formatChangedEvents(grouped),
+          fields: grouped.length === 0 ? {} : { changedEvents: grouped },
+        };
+      },
       preview: async (rows) => {
-        const result = await dryRun(rows, plan, rest, new ProgressLine(options.json !== true));
+        const result = await check(rows);
         printResult(options, formatDryRun(result, destination), { ...plan, ...result });
       },
     },
@@ -133,6 +170,7 @@ async function dryRun(
   progress: ProgressLine,
 ): Promise<DryRun> {
   const rejections: MigrationRejection[] = [];
+  const changedEvents: ChangedEvent[] = [];
   let checked = 0;
   let migratable = 0;
   try {
@@ -141,7 +179,8 @@ async function dryRun(
         .slice(first, first + DRY_RUN_INSTANCES_PER_REQUEST)
         .map((row) => row.processInstanceKey);
       const request = { ...plan, filter: { processInstanceKey: { $in: keys } } };
-      const part = await rest.send<MigrationDryRun>(
+      // An older server reports no changed events.
+      const part = await rest.send<Omit<MigrationDryRun, 'changedEvents'> & Partial<MigrationResult>>(
         'POST',
         '/grevy/process-instances/migration-dry-run',
         request,
@@ -149,20 +188,49 @@ async function dryRun(
       checked += part.checked;
       migratable += part.migratable;
       rejections.push(...part.rejections);
+      changedEvents.push(...(part.changedEvents ?? []));
       progress.show(`${checked} of ${rows.length} checked`);
     }
   } finally {
     progress.clear();
   }
-  return { checked, migratable, rejections: groupedByReason(rejections) };
+  return {
+    checked,
+    migratable,
+    rejections: groupedByReason(rejections),
+    changedEvents: groupedByChange(changedEvents),
+  };
 }
 
-function formatDryRun({ checked, migratable, rejections }: DryRun, destination: string): string {
-  const summary = `This would migrate ${migratable.toLocaleString('en')} of ${counted(checked, NOUN)} ${destination}.`;
-  if (rejections.length === 0) return summary;
-  const lines = rejections.map(
-    ({ reason, count, processInstanceKeys }) =>
-      `  ${count.toLocaleString('en')}, such as ${processInstanceKeys[0] ?? ''}: ${reason}`,
-  );
-  return [summary, `${counted(checked - migratable, NOUN)} would not move:`, ...lines].join('\n');
+function formatDryRun(
+  { checked, migratable, rejections, changedEvents }: DryRun,
+  destination: string,
+): string {
+  return [
+    `This would migrate ${migratable.toLocaleString('en')} of ${counted(checked, NOUN)} ${destination}.`,
+    ...(rejections.length === 0 ? [] : [`${counted(checked - migratable, NOUN)} would not move:`]),
+    ...rejections.map((rejection) => groupLine(rejection, rejection.reason)),
+    ...formatChangedEvents(changedEvents),
+  ].join('\n');
+}
+
+function formatChangedEvents(events: readonly ChangedEvent[]): readonly string[] {
+  if (events.length === 0) return [];
+  const ids = resubscribableIds(events);
+  const lines = [
+    'Some events go on waiting for what the old version says:',
+    ...events.map((event) => groupLine(event, formatChangedEvent(event))),
+  ];
+  if (ids.length > 0)
+    lines.push(`To wait for what the target says, run the command with --resubscribe ${ids.join(',')}`);
+  if (events.some(({ property }) => property === 'TIMER'))
+    lines.push(
+      'A resubscribed timer starts again in every selected instance, also in those that run the target already.',
+    );
+  if (events.some(({ elementId }) => !ids.includes(elementId))) lines.push(CORRELATION_KEY_ADVICE);
+  return lines;
+}
+
+function groupLine({ count, processInstanceKeys }: MigrationRejection | ChangedEvent, text: string): string {
+  return `  ${count.toLocaleString('en')}, such as ${processInstanceKeys[0] ?? ''}: ${text}`;
 }

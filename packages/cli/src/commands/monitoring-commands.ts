@@ -135,7 +135,15 @@ export function addMonitoringCommands(program: Command): void {
       'map an element whose id has changed; repeat it for several. Without a target, the element is not mapped',
       (mapping: string, earlier: readonly string[] | undefined) => [...(earlier ?? []), mapping],
     )
-    .option('--dry-run', 'only say how many instances would move, and why the others would not')
+    .option(
+      '--resubscribe <id>',
+      'let a catch event wait for the message, signal, timer or condition of the target instead of the old one; repeat it for several',
+      (id: string, earlier: readonly string[] | undefined) => [...(earlier ?? []), id],
+    )
+    .option(
+      '--dry-run',
+      'only say how many instances would move, why the others would not, and which events have changed',
+    )
     .option('--yes', 'do not ask for confirmation')
     .option('--json', 'print JSON')
     .action(async (words: readonly string[], options: MigrateOptions, self: Command) => {

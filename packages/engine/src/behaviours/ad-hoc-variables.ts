@@ -11,20 +11,20 @@ import { storedTypeOf } from './loop-output.js';
 import { resultText } from './result-text.js';
 import { setListItem, setLocalVariable } from './variables.js';
 
-const ELEMENTS_VARIABLE = 'adHocSubProcessElements';
+export const ELEMENTS_VARIABLE = 'adHocSubProcessElements';
 const EMPTY_LIST = JsonList.textOfNulls(0);
 
-export function createAdHocVariables({
-  processing,
-  element,
-  key,
-  value,
-}: ElementContext<AdHocSubProcess>): void {
+export function createAdHocVariables(context: ElementContext<AdHocSubProcess>): void {
+  const { processing, element, key, value } = context;
+  describeElements(context);
+  if (element.output !== undefined)
+    setLocalVariable(processing, key, value, element.output.collection, EMPTY_LIST);
+}
+
+export function describeElements({ processing, element, key, value }: ElementContext<AdHocSubProcess>): void {
   const descriptions = resultText(element.elementDescriptions, 'EXTRACT_VALUE_ERROR');
   invariant(!isFailure(descriptions), 'Expected the descriptions of the elements to fit into a variable');
   setLocalVariable(processing, key, value, ELEMENTS_VARIABLE, descriptions);
-  if (element.output !== undefined)
-    setLocalVariable(processing, key, value, element.output.collection, EMPTY_LIST);
 }
 
 /** The output collection with one more item, before it is written. */

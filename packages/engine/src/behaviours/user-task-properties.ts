@@ -50,10 +50,15 @@ export function evaluateUserTaskHeaders(
     candidateUsers: list(task.candidateUsersList),
     dueDate: task.dueDate,
     followUpDate: task.followUpDate,
-    formKey: form.formKey === NO_KEY ? form.externalFormReference : keyToText(form.formKey),
+    formKey: formKeyHeaderOf(form),
   })
     .filter(([, text]) => text !== '')
     .map(([name, text]) => [RESERVED_HEADER_PREFIX + name, jsonString(text)]);
+}
+
+/** Empty if there is no form. */
+export function formKeyHeaderOf({ formKey, externalFormReference }: FormReference): string {
+  return formKey === NO_KEY ? externalFormReference : keyToText(formKey);
 }
 
 export function evaluateNativeUserTask(

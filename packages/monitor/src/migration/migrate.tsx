@@ -1,5 +1,6 @@
 /** Migrates one instance or many, and shows before which of them the engine would move. */
-import type { MigrationDryRun, ProcessDefinition } from '@grevy/api';
+import type { MigrationDryRun, MigrationResult, ProcessDefinition } from '@grevy/api';
+import { formatChangedEvent } from '@grevy/api/changed-event-words';
 import type { ComponentChildren } from 'preact';
 import { useMemo, useState } from 'preact/hooks';
 import { modelOf } from '../diagram/model.js';
@@ -15,6 +16,7 @@ import { useTokens } from '../process/use-tokens.js';
 import { jsonOf } from '../server/json-text.js';
 import { post } from '../server/request.js';
 import { never, useQuery } from '../server/use-query.js';
+import { ChangedEvents } from './changed-events.js';
 import { DefinitionChoice, definitionName, definitionsOf, type ProcessScope } from './definitions.js';
 import { DryRun } from './dry-run.js';
 import { type Mapping, MappingTable, SideBySide } from './mapping-editor.js';
@@ -29,6 +31,7 @@ interface MigrateProps {
 
 const NO_PROPOSALS: ReadonlyMap<string, Proposal> = new Map();
 const NO_CHOICES: Mapping = new Map();
+const NO_IDS: readonly string[] = [];
 
 export function Migrate({ scope, processInstanceKey, selection }: MigrateProps) {
   const ownId = scope.processDefinitionId;
@@ -37,6 +40,8 @@ export function Migrate({ scope, processInstanceKey, selection }: MigrateProps) 
   const pair = source && target && `${sourceKey} ${targetKey}`;
   const { models, proposals, mapping, onMap } = useMapping(pair, sourceKey, targetKey);
   const [selectedId, setSelectedId] = useState<string>();
+  const [resubscribed, setResubscribed] = useState({ pair, ids: NO_IDS });
+  const resubscribedIds = resubscribed.pair === pair ? resubscribed.ids : NO_IDS;
 
   const isSingle = processInstanceKey !== undefined;
   const filter = isSingle
@@ -53,6 +58,7 @@ export function Migrate({ scope, processInstanceKey, selection }: MigrateProps) 
       sourceElementId,
       targetElementId,
     })),
+    ...(resubscribedIds.length > 0 && { resubscribeElementIds: resubscribedIds }),
   };
   const dryRun = useQuery(
     models && jsonOf({ filter, ...plan }),
@@ -63,12 +69,13 @@ export function Migrate({ scope, processInstanceKey, selection }: MigrateProps) 
 
   const path = `/grevy/process-instances/${isSingle ? `${processInstanceKey}/` : ''}migration`;
   const body = isSingle ? plan : { filter, ...plan };
-  const { migratable = 0, checked = 0, isIncomplete = true } = dryRun.value ?? {};
+  const { migratable = 0, checked = 0, isIncomplete = true, changedEvents = [] } = dryRun.value ?? {};
   const some = migratable > 0 && migratable < checked ? `${numberText(migratable)} of ` : '';
   const what = isIncomplete || migratable === 0 ? 'instances' : some + counted(checked, 'instance');
   const migrateOne = async () => {
-    await post(path, body);
-    return { text: `Migrated to version ${String(target?.version)}.` };
+    const result = await post<MigrationResult | ''>(path, body);
+    const kept = result === '' ? [] : result.changedEvents.map(formatChangedEvent);
+    return { text: [`Migrated to version ${String(target?.version)}.`, ...kept].join(' ') };
   };
   const editor = models && { ...models, mapping, tokens, selectedId, onSelect: setSelectedId, onMap };
   return (
@@ -101,8 +108,20 @@ export function Migrate({ scope, processInstanceKey, selection }: MigrateProps) 
             <section aria-label="Dry run" class="dry-run">
               <h3>Dry run</h3>
               <DryRun dryRun={dryRun} />
+              <ChangedEvents
+                events={changedEvents}
+                resubscribedIds={resubscribedIds}
+                onChange={(ids) => setResubscribed({ pair, ids })}
+              />
               <SameAs
-                command={commandOf(source, target, instructions, processInstanceKey, selection)}
+                command={commandOf(
+                  source,
+                  target,
+                  instructions,
+                  resubscribedIds,
+                  processInstanceKey,
+                  selection,
+                )}
                 call={callText('POST', path, jsonOf(body, 2))}
               />
             </section>
@@ -189,6 +208,7 @@ function commandOf(
   source: ProcessDefinition,
   target: ProcessDefinition,
   instructions: readonly (readonly [string, string])[],
+  resubscribedIds: readonly string[],
   processInstanceKey: string | undefined,
   selection: Selection | undefined,
 ): string {
@@ -205,6 +225,7 @@ function commandOf(
   const options = [
     ...['--to', `${process}${target.version}`],
     ...instructions.flatMap(([sourceId, targetId]) => ['--map', `${sourceId}=${targetId}`]),
+    ...resubscribedIds.flatMap((id) => ['--resubscribe', id]),
   ];
   return [searchCommand('migrate', terms), ...options.map(quoted)].join(' ');
 }

@@ -3,6 +3,7 @@ import { NO_KEY } from '../key.js';
 import type { Infer } from '../schema/description.js';
 import { command, event } from '../schema/intents.js';
 import { object } from '../schema/object.js';
+import { STORED_ONLY_SINCE_HARDENING } from '../schema/since.js';
 import { mappingInstruction } from './process-instance-migration.js';
 
 /** The order is stored: append only. */
@@ -33,6 +34,7 @@ export const batchOperationCreation = object((field) => ({
   operationReference: field.string(''),
   /** Of a migration. */
   mapsEqualIds: field.boolean(false),
+  resubscribedIds: field.identifiers(STORED_ONLY_SINCE_HARDENING),
 }));
 export type BatchOperationCreationValue = Infer<typeof batchOperationCreation>;
 

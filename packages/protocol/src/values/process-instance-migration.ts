@@ -12,12 +12,37 @@ export const mappingInstruction = object((field) => ({
 }));
 export type MappingInstruction = Infer<typeof mappingInstruction>;
 
+export const CHANGED_EVENT_PROPERTIES = [
+  'MESSAGE_NAME',
+  'CORRELATION_KEY',
+  'SIGNAL_NAME',
+  'TIMER',
+  'CONDITION',
+] as const;
+
+/** A mapped catch event goes on waiting for something else than the new definition says (ADR 197). */
+export const changedEvent = object((field) => ({
+  /** In the new definition. */
+  elementId: field.identifier(''),
+  property: field.enumeration(CHANGED_EVENT_PROPERTIES),
+  /** Both as a model has them, so never the value of a variable. */
+  kept: field.string(''),
+  target: field.string(''),
+}));
+export type ChangedEventValue = Infer<typeof changedEvent>;
+
 export const processInstanceMigration = object((field) => ({
   processInstanceKey: field.key(),
   targetProcessDefinitionKey: field.key(NO_KEY),
   mappingInstructions: field.listOf(mappingInstruction),
   /** Our own: elements without an instruction are mapped to those with the same id; an empty target id excludes one. */
   mapsEqualIds: field.boolean(false, SINCE_8_9),
+  /** Our own: catch events of the new definition that are to wait for what that says, although they are mapped. */
+  resubscribedIds: field.identifiers(STORED_ONLY_SINCE_HARDENING),
+  /** Our own: asks for `changedEvents`, which an older gateway could not read. */
+  reportsChangedEvents: field.boolean(false, STORED_ONLY_SINCE_HARDENING),
+  /** Of MIGRATED and CHECKED. */
+  changedEvents: field.listOf(changedEvent, STORED_ONLY_SINCE_HARDENING),
 }));
 export type ProcessInstanceMigrationValue = Infer<typeof processInstanceMigration>;
 

@@ -1,68 +1,87 @@
 /** Asks the engine for each selected instance whether it would migrate it (ADR 135). */
 import {
+  groupedByChange,
   groupedByReason,
   type automaticBatchMigration,
+  type automaticMigration,
+  type ChangedEvent,
   type MigrationDryRun,
-  type MigrationRejection,
   type Read,
 } from '@grevy/api';
 import { givenKey, RejectionError } from '@grevy/gateway';
-import { checkMigration } from '@grevy/gateway/commands/migrate-process-instance';
-import { keyToText } from '@grevy/protocol';
+import {
+  checkMigration,
+  type MigrateProcessInstance,
+} from '@grevy/gateway/commands/migrate-process-instance';
+import { type ChangedEventValue, keyToText } from '@grevy/protocol';
 import { selectItems } from '@grevy/read-model';
 import type { Call } from '../call.js';
-import { MAX_DRY_RUN_INSTANCES, MIGRATION_CHECKS_IN_FLIGHT } from '../limits.js';
+import { MIGRATION_CHECKS_IN_FLIGHT } from '../limits.js';
 import { checkSelection } from '../permissions.js';
 
 type Request = Read<typeof automaticBatchMigration>;
 
-export async function dryRunMigration(request: Request, call: Call): Promise<MigrationDryRun> {
-  const selected = await selectedKeys(request, call);
-  const keys = selected.slice(0, MAX_DRY_RUN_INSTANCES);
-  const rejections: MigrationRejection[] = [];
+/** Of one instance: a rejection, or any number of changed events. */
+type Outcome = Pick<MigrationDryRun, 'rejections' | 'changedEvents'>;
+
+/** @param limit how many instances are checked at the most */
+export async function dryRunMigration(request: Request, limit: number, call: Call): Promise<MigrationDryRun> {
+  const selected = await selectedKeys(request, limit, call);
+  const keys = selected.slice(0, limit);
+  const outcomes: Outcome[] = [];
   for (let first = 0; first < keys.length && !call.gone; first += MIGRATION_CHECKS_IN_FLIGHT) {
     const checks = keys
       .slice(first, first + MIGRATION_CHECKS_IN_FLIGHT)
-      .map((key) => rejectionsOf(key, request, call));
-    rejections.push(...(await Promise.all(checks)).flat());
+      .map((key) => check(key, request, call));
+    outcomes.push(...(await Promise.all(checks)));
   }
+  const rejections = outcomes.flatMap((each) => each.rejections);
   return {
     checked: keys.length,
     migratable: keys.length - rejections.length,
     rejections: groupedByReason(rejections),
+    changedEvents: groupedByChange(outcomes.flatMap((each) => each.changedEvents)),
     isIncomplete: selected.length > keys.length,
   };
 }
 
+export function migrationRequestOf(
+  key: string,
+  plan: Read<typeof automaticMigration>,
+): MigrateProcessInstance {
+  return {
+    processInstanceKey: givenKey(key),
+    targetProcessDefinitionKey: givenKey(plan.targetProcessDefinitionKey),
+    mappingInstructions: plan.mappingInstructions,
+    mapsEqualIds: true,
+    resubscribedIds: plan.resubscribeElementIds,
+  };
+}
+
+export function changedEventsOf(key: string, changes: readonly ChangedEventValue[]): readonly ChangedEvent[] {
+  return changes.map((change) => ({ ...change, count: 1, processInstanceKeys: [key] }));
+}
+
 /** More than the limit if the filter matches more. */
-async function selectedKeys({ filter }: Request, call: Call): Promise<readonly string[]> {
+async function selectedKeys({ filter }: Request, limit: number, call: Call): Promise<readonly string[]> {
   checkSelection('MIGRATE_PROCESS_INSTANCE', filter, call);
   const keys: string[] = [];
   const readModel = await call.currentReadModel();
   for await (const items of selectItems(readModel, 'MIGRATE_PROCESS_INSTANCE', filter, call.access)) {
     keys.push(...items.map(({ itemKey }) => keyToText(itemKey)));
-    if (keys.length > MAX_DRY_RUN_INSTANCES) break;
+    if (keys.length > limit) break;
   }
   return keys;
 }
 
-/** None or one. */
-async function rejectionsOf(
-  key: string,
-  request: Request,
-  call: Call,
-): Promise<readonly MigrationRejection[]> {
+async function check(key: string, request: Request, call: Call): Promise<Outcome> {
   try {
-    await call.send(checkMigration, {
-      processInstanceKey: givenKey(key),
-      targetProcessDefinitionKey: givenKey(request.targetProcessDefinitionKey),
-      mappingInstructions: request.mappingInstructions,
-      mapsEqualIds: true,
-    });
-    return [];
+    const changes = await call.send(checkMigration, migrationRequestOf(key, request));
+    return { rejections: [], changedEvents: changedEventsOf(key, changes) };
   } catch (error) {
     if (!(error instanceof RejectionError)) throw error;
-    return [{ reason: withoutInstance(error.reason, key), count: 1, processInstanceKeys: [key] }];
+    const rejection = { reason: withoutInstance(error.reason, key), count: 1, processInstanceKeys: [key] };
+    return { rejections: [rejection], changedEvents: [] };
   }
 }
 

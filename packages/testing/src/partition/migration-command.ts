@@ -10,13 +10,15 @@ export interface MigrationOptions {
   readonly version?: number;
   /** The ids that have changed, as `{ source: 'target' }`. `null` leaves an element unmapped although its id is equal. */
   readonly mapping?: Readonly<Record<string, string | null>>;
+  /** Catch events of the target that are to wait for its message, signal, timer or condition instead of the old one. */
+  readonly resubscribe?: readonly string[];
 }
 
 /** @throws Error if the instance has ended, or there is no such version */
 export function migrationCommand(
   states: readonly EngineState[],
   instanceKey: string,
-  { processId, version, mapping = {} }: MigrationOptions,
+  { processId, version, mapping = {}, resubscribe = [] }: MigrationOptions,
 ): LogCommand<'PROCESS_INSTANCE_MIGRATION'> {
   const key = keyFromText(instanceKey) ?? NO_KEY;
   const state = states.find(({ elementInstances }) => elementInstances.has(key));
@@ -40,6 +42,7 @@ export function migrationCommand(
       targetElementId: id ?? '',
     })),
     mapsEqualIds: true,
+    resubscribedIds: resubscribe,
   };
   return { valueType: 'PROCESS_INSTANCE_MIGRATION', intent: 'MIGRATE', key, value };
 }

@@ -55,13 +55,19 @@ function cancellation(key: Key): ItemCommand {
 
 function migration(
   key: Key,
-  { targetProcessDefinitionKey, mappingInstructions, mapsEqualIds }: BatchOperationCreationValue,
+  {
+    targetProcessDefinitionKey,
+    mappingInstructions,
+    mapsEqualIds,
+    resubscribedIds,
+  }: BatchOperationCreationValue,
 ): ItemCommand {
   const value = VALUE_TYPES.PROCESS_INSTANCE_MIGRATION.value.create({
     processInstanceKey: key,
     targetProcessDefinitionKey,
     mappingInstructions,
     mapsEqualIds,
+    resubscribedIds,
   });
   return {
     command: { valueType: 'PROCESS_INSTANCE_MIGRATION', intent: 'MIGRATE', key, value },

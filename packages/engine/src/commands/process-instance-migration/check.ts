@@ -4,6 +4,7 @@
  *
  * The key of the command names the instance and its value does not: that command would be dropped if the instance is banned.
  */
+import type { ChangedEventValue } from '@grevy/protocol';
 import { guarded } from '../../permissions/guarded.js';
 import { migrateOrReject, rejectIfTooLarge } from './migrate.js';
 import { findMigrationSubject, type MigrationSubject, toMigrate } from './migration-plan.js';
@@ -11,6 +12,10 @@ import { findMigrationSubject, type MigrationSubject, toMigrate } from './migrat
 /** The migration has succeeded; the whole command is taken back. */
 class DryRunSucceeded extends Error {
   override readonly name = 'DryRunSucceeded';
+
+  constructor(readonly changedEvents: readonly ChangedEventValue[]) {
+    super();
+  }
 }
 
 export const checkMigration = guarded<'PROCESS_INSTANCE_MIGRATION', MigrationSubject>({
@@ -19,13 +24,15 @@ export const checkMigration = guarded<'PROCESS_INSTANCE_MIGRATION', MigrationSub
   needs: toMigrate,
   process(processing, subject, { value }) {
     const migration = { ...value, processInstanceKey: subject.instance.key };
-    if (migrateOrReject(processing, subject, migration)) throw new DryRunSucceeded();
+    const migrated = migrateOrReject(processing, subject, migration);
+    if (migrated !== undefined) throw new DryRunSucceeded(migrated.changedEvents);
   },
 
   onError(processing, { key, value }, error) {
     if (!(error instanceof DryRunSucceeded)) return rejectIfTooLarge(processing, key, error);
-    processing.event('PROCESS_INSTANCE_MIGRATION', 'CHECKED', key, value);
-    processing.respond('PROCESS_INSTANCE_MIGRATION', 'CHECKED', key, value);
+    const checked = { ...value, changedEvents: error.changedEvents };
+    processing.event('PROCESS_INSTANCE_MIGRATION', 'CHECKED', key, checked);
+    processing.respond('PROCESS_INSTANCE_MIGRATION', 'CHECKED', key, checked);
     return true;
   },
 });

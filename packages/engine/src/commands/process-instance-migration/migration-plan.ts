@@ -4,10 +4,10 @@ import type { Processing } from '../../kernel/processing.js';
 import { notFound, Rejection } from '../../kernel/rejection.js';
 import { type NeededPermission, onProcess } from '../../permissions/guarded.js';
 import type { ElementInstance } from '../../state/element-instance.js';
-import { planElement, type ElementPlan } from './element-migration.js';
+import { planElement, type ElementPlan } from './element-plan.js';
 import { mapInstance } from './element-rules.js';
 import { isViolation, type Migration, type Violation } from './migration.js';
-import { duplicateSources, unknownElements } from './migration-rules.js';
+import { duplicateSources, unknownCatchEvent, unknownElements } from './migration-rules.js';
 import { partThatNeedsUpgrade } from './upgrade-rules.js';
 
 export interface MigrationPlan {
@@ -49,7 +49,7 @@ export function toMigrate({ instance, targetDefinition }: MigrationSubject): rea
 export function planMigration(
   processing: Processing,
   { instance, targetDefinition }: MigrationSubject,
-  { mappingInstructions, mapsEqualIds }: ValueOf<'PROCESS_INSTANCE_MIGRATION'>,
+  { mappingInstructions, mapsEqualIds, resubscribedIds }: ValueOf<'PROCESS_INSTANCE_MIGRATION'>,
 ): MigrationPlan | Rejection {
   const { state } = processing;
   const migration: Migration = {
@@ -62,9 +62,10 @@ export function planMigration(
       mappingInstructions.map(({ sourceElementId, targetElementId }) => [sourceElementId, targetElementId]),
     ),
     mapsEqualIds,
+    resubscribedIds: new Set(resubscribedIds),
     isUpgraded: state.featureLevel.has('ENGINE_OF_8_9'),
   };
-  return unknownElements(migration) ?? planInstance(migration, instance);
+  return unknownElements(migration) ?? unknownCatchEvent(migration) ?? planInstance(migration, instance);
 }
 
 function findProcessInstance(processing: Processing, key: Key): ElementInstance | undefined {

@@ -1,6 +1,7 @@
 /** Which migrations are legal, whatever is active in the process instance (checks 2 and 4 of spec 11 §11.21.1). */
 import type { ExecutableProcess } from '@grevy/bpmn';
 import { keyToText, type ValueOf } from '@grevy/protocol';
+import { catchEventsOf } from '../../behaviours/event-subscriptions.js';
 import { Rejection } from '../../kernel/rejection.js';
 import { elementById, type Migration } from './migration.js';
 
@@ -28,6 +29,23 @@ export function unknownElements(migration: Migration): Rejection | undefined {
   return (
     unknownElement(migration, 'source', source, [...targetIds.keys()]) ??
     unknownElement(migration, 'target', target, named)
+  );
+}
+
+export function unknownCatchEvent({
+  processInstanceKey,
+  target,
+  resubscribedIds,
+}: Migration): Rejection | undefined {
+  if (resubscribedIds.size === 0) return undefined;
+  const nodes = target.elements.filter((element) => element.elementType !== 'SEQUENCE_FLOW');
+  const eventIds = new Set([target, ...nodes].flatMap(catchEventsOf).map(({ id }) => id));
+  const unknown = [...resubscribedIds].find((id) => !eventIds.has(id));
+  if (unknown === undefined) return undefined;
+  return new Rejection(
+    'INVALID_ARGUMENT',
+    `Expected to migrate process instance '${keyToText(processInstanceKey)}' but the element with id '${unknown}' ` +
+      `cannot be resubscribed. It must be a message, timer, signal or conditional catch event of the target process definition.`,
   );
 }
 

@@ -15,6 +15,8 @@ export interface Migration {
   readonly targetIds: ReadonlyMap<string, string>;
   /** Whether an element without an instruction is mapped to the element with the same id. */
   readonly mapsEqualIds: boolean;
+  /** Catch events of the target whose subscriptions are opened anew if they wait for something else (spec 30 §8.6). */
+  readonly resubscribedIds: ReadonlySet<string>;
   /** False while some broker can only replay the migrations of spec 11 §11.21 (upgrade-rules.ts). */
   readonly isUpgraded: boolean;
 }

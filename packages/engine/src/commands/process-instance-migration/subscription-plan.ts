@@ -3,6 +3,7 @@
  * events that they are mapped to, the others are closed, and events that nothing is mapped to are subscribed to.
  */
 import type { CatchEvent } from '@grevy/bpmn';
+import type { ChangedEventValue } from '@grevy/protocol';
 import {
   catchEventsOf,
   evaluateAwaited,
@@ -14,13 +15,16 @@ import { isFailure } from '../../failure.js';
 import { isActive, type ElementInstance } from '../../state/element-instance.js';
 import type { EngineState } from '../../state/engine-state.js';
 import type { CatchEventMapping } from './catch-event-mapping.js';
-import type { Migration, Violation } from './migration.js';
+import type { EventChange } from './changed-events.js';
+import { isViolation, type MappedInstance, type Migration, type Violation } from './migration.js';
 import { subscriptionsOf, type Subscription } from './subscriptions.js';
 
 export interface SubscriptionPlan {
   readonly opened: readonly Awaited[];
   readonly closed: readonly Subscription[];
   readonly kept: readonly KeptSubscription[];
+  /** What the kept subscriptions wait for, although the target says otherwise. */
+  readonly changedEvents: readonly ChangedEventValue[];
 }
 
 interface KeptSubscription {
@@ -31,18 +35,28 @@ interface KeptSubscription {
 /** @param context the element instance as it is going to be */
 export function planSubscriptions(
   migration: Migration,
-  instance: ElementInstance,
+  mapped: MappedInstance,
   context: ElementContext,
-  mapping: CatchEventMapping,
+  catchEvents: CatchEventMapping,
 ): SubscriptionPlan | Violation {
   const { state } = migration.processing;
+  const { instance } = mapped;
   const { elementId } = instance.value;
+  const mapping = new Map(catchEvents);
   const kept: KeptSubscription[] = [];
   const closed: Subscription[] = [];
+  const changedEvents: ChangedEventValue[] = [];
   for (const subscription of subscriptionsOf(context)) {
     const event = mapping.get(subscription.eventId);
-    if (event === undefined) closed.push(subscription);
-    else kept.push({ subscription, event });
+    const changes = event === undefined ? undefined : changesIfKept(migration, mapped, subscription, event);
+    if (isViolation(changes)) return changes;
+    if (event === undefined || changes === undefined) {
+      closed.push(subscription);
+      mapping.delete(subscription.eventId);
+    } else {
+      kept.push({ subscription, event });
+      changedEvents.push(...changes.map((change) => ({ elementId: event.id, ...change })));
+    }
   }
 
   const opened: Awaited[] = [];
@@ -61,7 +75,7 @@ export function planSubscriptions(
   }
 
   const pending = kept.find(({ subscription }) => state.pendingDistributions.has(subscription.key));
-  if (pending === undefined) return failure ?? { opened, closed, kept };
+  if (pending === undefined) return failure ?? { opened, closed, kept, changedEvents };
   return (
     `active element with id '${elementId}' has a pending message subscription migration distribution ` +
     `for event with id '${pending.subscription.eventId}'.`
@@ -77,6 +91,29 @@ export function migrateSubscriptions(
   openSubscriptions(context, opened);
   for (const subscription of closed) if (subscription.kind === 'message') subscription.close();
   for (const { subscription, event } of kept) subscription.keepFor(event);
+}
+
+/** How a mapped event differs from its subscription; undefined if the client has that replaced by a new one (spec 30 §8.6). */
+function changesIfKept(
+  migration: Migration,
+  { instance, source }: MappedInstance,
+  subscription: Subscription,
+  target: CatchEvent,
+): readonly EventChange[] | Violation | undefined {
+  const event = catchEventsOf(source).find(({ id }) => id === subscription.eventId);
+  // Earlier releases let an event change its type. An element that has stopped waiting would open no new subscription.
+  if (event?.eventType !== target.eventType || !waitsForEvents(migration, instance)) return [];
+  const changes = subscription.changes({ source: event, target });
+  if (!migration.resubscribedIds.has(target.id)) return changes;
+  // An earlier migration may have kept the timer, and the models would not show that.
+  if (subscription.kind === 'timer') return undefined;
+  if (changes.length === 0) return changes;
+  if (changes.some(({ property }) => property !== 'CORRELATION_KEY')) return undefined;
+  return (
+    `the catch event with id '${target.id}' cannot be resubscribed, because only its correlation key has changed, and an ` +
+    `element has one subscription for each message name. Please migrate without resubscribing it, and then start the ` +
+    `element again by moving its token to itself.`
+  );
 }
 
 /** A mapped event that has no subscription any more, such as a timer that has fired, gets no new one. */

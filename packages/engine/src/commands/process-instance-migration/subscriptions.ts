@@ -8,12 +8,22 @@ import {
 } from '../../behaviours/message-subscriptions.js';
 import { cancelTimer } from '../../behaviours/timers.js';
 import type { ElementContext } from '../../elements/element.js';
+import {
+  conditionChanges,
+  messageChanges,
+  signalChanges,
+  timerChanges,
+  type EventChange,
+  type MappedEvent,
+} from './changed-events.js';
 
 export interface Subscription {
   readonly kind: Awaited['kind'];
   readonly key: Key;
   /** Of the source process. */
   readonly eventId: string;
+  /** How the target event differs from what the subscription waits for. */
+  changes(events: MappedEvent): readonly EventChange[];
   close(): void;
   /** What it waits for stays: due date and repetitions, name, correlation key and condition. */
   keepFor(event: CatchEvent): void;
@@ -37,6 +47,7 @@ function messageSubscriptionsOf(context: ElementContext): readonly Subscription[
       kind: 'message',
       key: subscription.key,
       eventId: subscription.value.elementId,
+      changes: (events) => messageChanges(context, subscription.value, events),
       close: () => closeMessageSubscription(processing, subscription),
       keepFor: (event) => migrateMessageSubscription(context, subscription, event),
     }));
@@ -51,6 +62,7 @@ function timersOf({
     kind: 'timer',
     key: timer.key,
     eventId: timer.value.targetElementId,
+    changes: timerChanges,
     close: () => cancelTimer(processing, timer),
     keepFor: ({ id: targetElementId }) =>
       processing.event('TIMER', 'MIGRATED', timer.key, {
@@ -68,6 +80,7 @@ function signalSubscriptionsOf(context: ElementContext): readonly Subscription[]
     kind: 'signal',
     key,
     eventId: value.catchEventId,
+    changes: (events) => signalChanges(context, value, events),
     close: () => processing.event('SIGNAL_SUBSCRIPTION', 'DELETED', key, value),
     keepFor: ({ id: catchEventId }) =>
       processing.event('SIGNAL_SUBSCRIPTION', 'MIGRATED', key, {
@@ -86,6 +99,7 @@ function conditionalSubscriptionsOf(context: ElementContext): readonly Subscript
     kind: 'condition',
     key,
     eventId: value.catchEventId,
+    changes: (events) => conditionChanges(value, events),
     close: () => processing.event('CONDITIONAL_SUBSCRIPTION', 'DELETED', key, value),
     keepFor: (event) =>
       processing.event('CONDITIONAL_SUBSCRIPTION', 'MIGRATED', key, {

@@ -1,7 +1,7 @@
 /** During a rolling upgrade only what the brokers of earlier releases can replay is migrated (spec 11 §11.21.1, ADR 107). */
 import type { ExecutableProcess } from '@grevy/bpmn';
 import type { ExecutableElement } from '../../elements/element.js';
-import type { ElementPlan } from './element-migration.js';
+import type { ElementPlan } from './element-plan.js';
 import type { Migration } from './migration.js';
 
 const EARLIER_TYPES: ReadonlySet<string> = new Set([

@@ -3,13 +3,12 @@ import type { NativeUserTask } from '@grevy/bpmn';
 import type { UserTaskValue } from '@grevy/protocol';
 import { cancelJobOf } from '../../behaviours/jobs.js';
 import { userTaskValue } from '../../behaviours/user-task-lifecycle.js';
-import { evaluateAssigneeAndPriority, evaluateForm } from '../../behaviours/user-task-properties.js';
+import { evaluateAssigneeAndPriority } from '../../behaviours/user-task-properties.js';
 import type { ElementContext } from '../../elements/element.js';
 import { isFailure } from '../../failure.js';
 import { jobBasedUserTask } from '../user-task/requested-changes.js';
-import type { MappedInstance, Violation } from './migration.js';
-
-const EMBEDDED_FORM_PREFIX = 'camunda-forms:bpmn:';
+import { formInTarget } from './form-plan.js';
+import { isViolation, type MappedInstance, type Violation } from './migration.js';
 
 export interface UserTaskPlan {
   /** The task with the values that it is going to have, and the key that it has now. */
@@ -81,13 +80,10 @@ function replaceJob(
   target: NativeUserTask,
   task: UserTaskValue,
 ): UserTaskPlan | Violation {
-  const cannotEvaluate = (message: string) =>
-    `the user task with id '${target.id}' cannot be created: ${message}`;
   const assignment = evaluateAssigneeAndPriority(context, target.task);
-  if (isFailure(assignment)) return cannotEvaluate(assignment.message);
-  const form = task.externalFormReference.startsWith(EMBEDDED_FORM_PREFIX)
-    ? evaluateForm(context, target.task.form)
-    : {};
-  if (isFailure(form)) return cannotEvaluate(form.message);
+  if (isFailure(assignment))
+    return `the user task with id '${target.id}' cannot be created: ${assignment.message}`;
+  const form = formInTarget(context, task, target.task.form);
+  if (isViolation(form)) return form;
   return { task: { ...task, ...assignment, ...form }, replacesJob: true };
 }

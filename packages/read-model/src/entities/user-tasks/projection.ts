@@ -85,13 +85,28 @@ export function followJob(tables: Tables, jobKey: number, value: JobValue): void
   const known = stored ?? taskColumns(userTaskOfHeaders(value.customHeaders));
   if (stored === undefined && known.assignee !== null)
     noteAssignment(tables, value.tenantId, known.assignee, createdMs);
-  tables.userTasks.put({ ...known, key, instance, elementInstance, element, createdMs, state, endedMs });
+  // A migration replaces an embedded form.
+  const form = JOB_STATES[job.state] === 'MIGRATED' && formColumns(userTaskOfHeaders(value.customHeaders));
+  tables.userTasks.put({
+    ...known,
+    ...form,
+    key,
+    instance,
+    elementInstance,
+    element,
+    createdMs,
+    state,
+    endedMs,
+  });
+}
+
+function formColumns({ formKey, externalFormReference }: UserTaskOfJob) {
+  return { form: keyOrNull(formKey), externalForm: externalFormReference || null };
 }
 
 function taskColumns(task: UserTaskOfJob) {
   return {
-    form: keyOrNull(task.formKey),
-    externalForm: task.externalFormReference || null,
+    ...formColumns(task),
     headers: task.customHeaders === EMPTY_DOCUMENT ? null : task.customHeaders,
     ...attributeColumns(task),
   };

@@ -2,37 +2,43 @@
 import {
   automaticBatchMigration,
   automaticMigration,
-  batchOperationCreatedResult,
+  batchMigrationResult,
   migrationDryRun,
+  migrationResult,
 } from '@grevy/api';
-import { givenKey } from '@grevy/gateway';
 import { migrateProcessInstance } from '@grevy/gateway/commands/migrate-process-instance';
 import { perResource } from '@grevy/protocol';
 import { permissionToCreate } from '@grevy/gateway/commands/create-batch-operation';
 import { startBatchOperation } from '../../batch-operation-requests.js';
 import { jsonBody } from '../../http/request-body.js';
+import { MAX_DRY_RUN_INSTANCES, SAMPLED_INSTANCES_OF_MIGRATION } from '../../limits.js';
 import { operation } from '../../operation.js';
-import { dryRunMigration } from '../../process-instances/migration-dry-run.js';
-import { NO_CONTENT, ok } from '../../response.js';
+import {
+  changedEventsOf,
+  dryRunMigration,
+  migrationRequestOf,
+} from '../../process-instances/migration-dry-run.js';
+import { ok } from '../../response.js';
 import { migrationOf } from '../process-instance-batches.js';
 
 export const MIGRATION_OPERATIONS = [
   operation({
     method: 'POST',
     path: '/grevy/process-instances/{processInstanceKey}/migration',
-    summary: 'Migrate a running process instance, and map the elements with equal ids',
+    summary:
+      'Migrate a running process instance, and map the elements with equal ids; 204 unless an event keeps what the target has changed',
     writes: true,
     permission: migrateProcessInstance.permission,
     body: jsonBody(automaticMigration),
-    response: NO_CONTENT,
+    response: ok(migrationResult),
     handle: async ({ path, body }, call) => {
-      await call.send(migrateProcessInstance, {
-        processInstanceKey: givenKey(path.processInstanceKey),
-        targetProcessDefinitionKey: givenKey(body.targetProcessDefinitionKey),
-        mappingInstructions: body.mappingInstructions,
-        mapsEqualIds: true,
-      });
-      return undefined;
+      const changes = await call.send(
+        migrateProcessInstance,
+        migrationRequestOf(path.processInstanceKey, body),
+      );
+      return changes.length === 0
+        ? undefined
+        : { changedEvents: changedEventsOf(path.processInstanceKey, changes) };
     },
   }),
   operation({
@@ -42,8 +48,12 @@ export const MIGRATION_OPERATIONS = [
     writes: true,
     permission: permissionToCreate('MIGRATE_PROCESS_INSTANCE'),
     body: jsonBody(automaticBatchMigration),
-    response: ok(batchOperationCreatedResult),
-    handle: ({ body }, call) => startBatchOperation(call, { ...migrationOf(body), mapsEqualIds: true }, body),
+    response: ok(batchMigrationResult),
+    handle: async ({ body }, call) => {
+      const plan = { ...migrationOf(body), mapsEqualIds: true, resubscribedIds: body.resubscribeElementIds };
+      const { changedEvents } = await dryRunMigration(body, SAMPLED_INSTANCES_OF_MIGRATION, call);
+      return { ...(await startBatchOperation(call, plan, body)), changedEvents };
+    },
   }),
   operation({
     method: 'POST',
@@ -54,6 +64,6 @@ export const MIGRATION_OPERATIONS = [
     permission: perResource('PROCESS_DEFINITION.UPDATE_PROCESS_INSTANCE'),
     body: jsonBody(automaticBatchMigration),
     response: ok(migrationDryRun),
-    handle: ({ body }, call) => dryRunMigration(body, call),
+    handle: ({ body }, call) => dryRunMigration(body, MAX_DRY_RUN_INSTANCES, call),
   }),
 ];

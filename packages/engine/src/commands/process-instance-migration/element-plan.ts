@@ -1,0 +1,86 @@
+/** The plan for one element instance: all that is checked and evaluated before the first record is written. */
+import type { JsonDocument, MappingInstruction, ValueOf } from '@grevy/protocol';
+import type { ElementContext } from '../../elements/element.js';
+import { ELEMENTS } from '../../elements/registry.js';
+import type { TakenSequenceFlow } from '../../state/element-instance.js';
+import type { MessageStartLock } from '../../state/message-start-event-subscriptions.js';
+import { mapCatchEvents } from './catch-event-mapping.js';
+import { planCompensations, type CompensationChange } from './compensation-plan.js';
+import { CONCURRENT_COMMAND, hasCommandInFlight } from './concurrent-commands.js';
+import { planJobHeaders } from './form-plan.js';
+import { planInputCollection } from './input-collection-plan.js';
+import {
+  definitionFields,
+  isViolation,
+  type MappedInstance,
+  type Migration,
+  type Violation,
+} from './migration.js';
+import { planReferences } from './reference-plan.js';
+import { planStartLock } from './start-lock-plan.js';
+import { planSubscriptions, type SubscriptionPlan } from './subscription-plan.js';
+import { planTokens } from './token-plan.js';
+import { planUserTask, type UserTaskPlan } from './user-task-plan.js';
+
+export interface ElementPlan extends MappedInstance {
+  /** The element instance as it is going to be. */
+  readonly context: ElementContext;
+  readonly references: readonly MappingInstruction[];
+  readonly inputCollection: ValueOf<'MULTI_INSTANCE'> | undefined;
+  readonly subscriptions: SubscriptionPlan;
+  readonly tokens: readonly TakenSequenceFlow[];
+  readonly compensations: readonly CompensationChange[];
+  readonly startLock: MessageStartLock | undefined;
+  readonly userTask: UserTaskPlan | undefined;
+  readonly jobHeaders: { readonly customHeaders: JsonDocument } | undefined;
+}
+
+export function planElement(migration: Migration, mapped: MappedInstance): ElementPlan | Violation {
+  if (hasCommandInFlight(migration, mapped)) return CONCURRENT_COMMAND;
+  const catchEvents = mapCatchEvents(migration, mapped);
+  if (isViolation(catchEvents)) return catchEvents;
+  const references = planReferences(migration, mapped, catchEvents);
+  if (isViolation(references)) return references;
+  const inputCollection = planInputCollection(migration, mapped);
+  if (isViolation(inputCollection)) return inputCollection;
+  const tokens = planTokens(migration, mapped);
+  if (isViolation(tokens)) return tokens;
+  const compensations = planCompensations(migration, mapped.instance.key);
+  if (isViolation(compensations)) return compensations;
+  const startLock = planStartLock(migration, mapped);
+  if (isViolation(startLock)) return startLock;
+  const context = contextInTarget(migration, mapped);
+  const subscriptions = planSubscriptions(migration, mapped, context, catchEvents);
+  if (isViolation(subscriptions)) return subscriptions;
+  const userTask = planUserTask(mapped, context);
+  if (isViolation(userTask)) return userTask;
+  const jobHeaders = planJobHeaders(mapped, context);
+  if (isViolation(jobHeaders)) return jobHeaders;
+  return {
+    ...mapped,
+    context,
+    references,
+    inputCollection,
+    subscriptions,
+    tokens,
+    compensations,
+    startLock,
+    userTask,
+    jobHeaders,
+  };
+}
+
+function contextInTarget(
+  migration: Migration,
+  { instance: { key, value }, target: element }: MappedInstance,
+): ElementContext {
+  const { processing, target, targetDefinition } = migration;
+  const migrated = {
+    ...value,
+    ...definitionFields(migration),
+    version: targetDefinition.version,
+    elementId: element.id,
+    bpmnEventType: element.eventType,
+  };
+  return { processing, process: target, element, key, value: migrated, elements: ELEMENTS };
+}

@@ -1,0 +1,92 @@
+/** The records that move an element instance and what it owns to the target process (spec 11 §11.21.2, spec 30 §8.2). */
+import { NO_JSON } from '@grevy/protocol';
+import { compareStoredText } from '../../state/storage-order.js';
+import type { ElementPlan } from './element-plan.js';
+import { definitionFields, eventValue, type Migration } from './migration.js';
+import { migrateStartLock } from './start-lock-plan.js';
+import { migrateSubscriptions } from './subscription-plan.js';
+import { migrateTokens } from './token-plan.js';
+import { migrateUserTask } from './user-task-plan.js';
+
+/** The steps run in this order for each element instance. table-rules.ts says which tables each one moves. */
+const STEPS = {
+  element: ({ processing }, { context }) =>
+    processing.event('PROCESS_INSTANCE', 'ELEMENT_MIGRATED', context.key, context.value),
+  references: migrateReferences,
+  userTask: (_, { context, userTask }) => userTask && migrateUserTask(context, userTask),
+  job: migrateJob,
+  incidents: migrateIncidents,
+  variables: migrateVariables,
+  inputCollection: ({ processing }, { context, inputCollection }) =>
+    inputCollection &&
+    processing.event('MULTI_INSTANCE', 'INPUT_COLLECTION_EVALUATED', context.key, inputCollection),
+  subscriptions: (_, { context, subscriptions }) => migrateSubscriptions(context, subscriptions),
+  tokens: (_, { context, instance, tokens }) => migrateTokens(context, instance, tokens),
+  compensations: migrateCompensations,
+  startLock: (_, { context, startLock }) => startLock && migrateStartLock(context, startLock),
+} satisfies Readonly<Record<string, (migration: Migration, plan: ElementPlan) => void>>;
+
+export type MigrationStep = keyof typeof STEPS;
+
+export function migrateElement(migration: Migration, plan: ElementPlan): void {
+  for (const step of Object.values(STEPS)) step(migration, plan);
+}
+
+function migrateReferences({ processing }: Migration, { context, references }: ElementPlan): void {
+  if (references.length === 0) return;
+  processing.event('PROCESS_INSTANCE_MIGRATION', 'REFERENCES_MIGRATED', context.key, {
+    ...eventValue(context),
+    mappingInstructions: references,
+  });
+}
+
+/** What the job was created with, its type and headers, stays; only the header of an embedded form changes. */
+function migrateJob(migration: Migration, { instance: { jobKey }, context, jobHeaders }: ElementPlan): void {
+  const { processing } = migration;
+  const job = processing.state.jobs.get(jobKey);
+  if (job === undefined) return;
+  processing.event('JOB', 'MIGRATED', jobKey, {
+    ...job.value,
+    ...jobHeaders,
+    ...definitionFields(migration),
+    processDefinitionVersion: context.value.version,
+    elementId: context.element.id,
+  });
+}
+
+function migrateIncidents(migration: Migration, { instance, context }: ElementPlan): void {
+  const { processing } = migration;
+  const { state } = processing;
+  for (const key of [state.incidentOfElement(instance.key), state.incidentOfJob(instance.jobKey)]) {
+    const incident = key === undefined ? undefined : state.incidents.get(key);
+    if (key === undefined || incident === undefined) continue;
+    processing.event('INCIDENT', 'MIGRATED', key, {
+      ...incident.value,
+      ...definitionFields(migration),
+      elementId: context.element.id,
+    });
+  }
+}
+
+/** The variables of the element's own scope; their values would only make the records large. */
+function migrateVariables(migration: Migration, { instance: { key }, context }: ElementPlan): void {
+  const { processing } = migration;
+  const variables = [...processing.state.localVariables(key)];
+  for (const variable of variables.sort((a, b) => compareStoredText(a.name, b.name))) {
+    processing.event('VARIABLE', 'MIGRATED', variable.key, {
+      itemIndex: 0,
+      basePosition: 0,
+      name: variable.name,
+      value: NO_JSON,
+      scopeKey: key,
+      processInstanceKey: context.value.processInstanceKey,
+      ...definitionFields(migration),
+      tenantId: context.value.tenantId,
+    });
+  }
+}
+
+function migrateCompensations({ processing }: Migration, { compensations }: ElementPlan): void {
+  for (const { intent, key, value } of compensations)
+    processing.event('COMPENSATION_SUBSCRIPTION', intent, key, value);
+}

@@ -1,0 +1,75 @@
+/** What a migration does to each table of the state (ADR 196). A table that is missing here does not compile. */
+import type { TableName } from '../../state/table-scopes.js';
+import type { MigrationStep } from './element-records.js';
+
+/**
+ * The step that moves the rows of a table, or why the table needs none:
+ *  - `rejected`: the migration is rejected while such a row stands in its way.
+ *  - `under way`: a command or a response that was sent before the migration. Its receiver goes by the migrated subscription.
+ *  - `keys only`: a row belongs to an instance, and names neither a process nor an element.
+ *  - `no instance`: no row belongs to a process instance.
+ */
+type MigrationRule = MigrationStep | 'rejected' | 'under way' | 'keys only' | 'no instance';
+
+export const MIGRATION_RULES = {
+  'element-instances': 'element',
+  'business-ids': 'element',
+  'process-start-triggers': 'references',
+  'runtime-instructions': 'references',
+  'user-tasks': 'userTask',
+  jobs: 'job',
+  incidents: 'incidents',
+  variables: 'variables',
+  'input-collections': 'inputCollection',
+  'process-message-subscriptions': 'subscriptions',
+  'message-subscriptions': 'subscriptions',
+  // A buffered message knows the processes that have received it. The step of the start lock moves those marks too.
+  messages: 'subscriptions',
+  timers: 'subscriptions',
+  'signal-subscriptions': 'subscriptions',
+  'conditional-subscriptions': 'subscriptions',
+  'compensation-subscriptions': 'compensations',
+  'message-start-locks': 'startLock',
+
+  'banned-instances': 'rejected',
+  'pending-distributions': 'rejected',
+
+  'message-correlations': 'under way',
+  'outbox-entries': 'under way',
+
+  'batch-operation-chunks': 'keys only',
+  'history-deletions': 'keys only',
+  'user-task-job-attributes': 'keys only',
+
+  'batch-operations': 'no instance',
+  clock: 'no instance',
+  'cluster-variables': 'no instance',
+  'cluster-variables-last-change': 'no instance',
+  'decision-requirements': 'no instance',
+  'decision-requirements-versions': 'no instance',
+  'decision-versions': 'no instance',
+  decisions: 'no instance',
+  'deleted-resources': 'no instance',
+  'feature-level': 'no instance',
+  'form-versions': 'no instance',
+  forms: 'no instance',
+  'global-listeners': 'no instance',
+  'group-names': 'no instance',
+  'group-names-status': 'no instance',
+  'history-deletion-count': 'no instance',
+  'identity-entries': 'no instance',
+  'identity-summary': 'no instance',
+  inbox: 'no instance',
+  'initial-entries': 'no instance',
+  'lowest-key': 'no instance',
+  'message-start-event-subscriptions': 'no instance',
+  'outbox-queues': 'no instance',
+  'process-definitions': 'no instance',
+  'process-versions': 'no instance',
+  purges: 'no instance',
+  'resource-versions': 'no instance',
+  resources: 'no instance',
+  scaling: 'no instance',
+  'sign-outs': 'no instance',
+  'tagged-versions': 'no instance',
+} as const satisfies Readonly<Record<TableName, MigrationRule>>;
