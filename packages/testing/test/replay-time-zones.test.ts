@@ -40,7 +40,7 @@ it('fires a cron timer at the recorded time', async () => {
     f: start -> wait`;
   const { timeZone } = replay(await recordsOf('Asia/Kolkata', text));
 
-  expect(new Date('2026-03-03T03:30:00Z').toLocaleTimeString('en-GB', { timeZone })).toBe('09:00:00');
+  expect(timeZone).toBe('Asia/Kolkata');
 });
 
 it('takes the zone that a variable names', async () => {

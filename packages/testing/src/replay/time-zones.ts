@@ -6,6 +6,27 @@ import type { RecordLine } from './record-lines.js';
 /** As FEEL writes the zone of `now()`: `…+09:00[Asia/Tokyo]` or `…@Asia/Tokyo`. */
 const ZONE_IN_VALUE = /\d[[@]([A-Z][\w+-]*(?:\/[\w+-]+)+)/g;
 
+/** Tried before the rest of the database, so that a test names `Asia/Tokyo` rather than a research station with its offset. */
+const COMMON_ZONES = [
+  ...[
+    'Europe/Berlin',
+    'Europe/London',
+    'Europe/Athens',
+    'Europe/Istanbul',
+    'America/New_York',
+    'America/Chicago',
+  ],
+  ...[
+    'America/Denver',
+    'America/Los_Angeles',
+    'America/Sao_Paulo',
+    'Asia/Dubai',
+    'Asia/Kolkata',
+    'Asia/Bangkok',
+  ],
+  ...['Asia/Shanghai', 'Asia/Tokyo', 'Australia/Sydney', 'Pacific/Auckland'],
+];
+
 /** The likely ones first. Of the others, one zone stands for all that have the same offsets during the instance. */
 export function* candidateZones(records: readonly RecordLine[]): Generator<string> {
   const named = records.flatMap((record) =>
@@ -15,7 +36,7 @@ export function* candidateZones(records: readonly RecordLine[]): Generator<strin
   yield* likely;
   const instants = instantsOf(records);
   const tried = new Set(likely.map((zone) => offsetsOf(zone, instants)));
-  for (const zone of Intl.supportedValuesOf('timeZone')) {
+  for (const zone of [...COMMON_ZONES, ...Intl.supportedValuesOf('timeZone')]) {
     const offsets = offsetsOf(zone, instants);
     if (!tried.has(offsets)) yield zone;
     tried.add(offsets);
