@@ -61,6 +61,7 @@ const ALLOWED_IMPORTS = {
   simulator: [
     'protocol',
     'runtime',
+    'xml',
     'bpmn',
     'engine',
     'log',

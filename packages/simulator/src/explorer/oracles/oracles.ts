@@ -4,6 +4,7 @@ import { accessOracle } from './access/access-oracle.js';
 import { deadEndsOracle } from './dead-ends.js';
 import { errorsOracle } from './errors.js';
 import { replayOracle } from './replay.js';
+import { searchesOracle } from './searches/searches-oracle.js';
 
 export const ORACLES: readonly CreateOracle[] = [
   // The first, because an internal error explains what the others would report.
@@ -11,4 +12,5 @@ export const ORACLES: readonly CreateOracle[] = [
   replayOracle,
   accessOracle,
   deadEndsOracle,
+  searchesOracle,
 ];

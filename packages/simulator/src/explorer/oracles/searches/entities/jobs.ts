@@ -1,0 +1,96 @@
+/** Jobs. */
+import { keyToText, NO_CATCH_EVENT_FOUND, type RecordOf } from '@grevy/protocol';
+import type { Json } from '../../../product.js';
+import type { Entity } from '../entity.js';
+import type { History } from '../history.js';
+import { dateOf, type Group, type Item, lastOf, textOrNull } from '../item.js';
+import { placeFields } from './incidents.js';
+
+type JobEvent = RecordOf<'JOB'>;
+
+export const JOBS: Entity = {
+  id: ['jobKey'],
+  key: 'jobKey',
+  itemsOf: (history) => jobLifeCycles(history).map((events) => jobOf(history, events)),
+};
+
+export function jobLifeCycles(history: History): readonly Group<JobEvent>[] {
+  return history.lifeCyclesOf('JOB').filter(([{ value }]) => !history.isDeleted(value.processInstanceKey));
+}
+
+/** An error that nothing catches leaves the job open, with an incident. */
+export function endOf(events: readonly JobEvent[]): JobEvent | undefined {
+  return events.findLast(
+    ({ intent, value }) =>
+      intent === 'COMPLETED' ||
+      intent === 'CANCELED' ||
+      (intent === 'ERROR_THROWN' && value.elementId !== NO_CATCH_EVENT_FOUND),
+  );
+}
+
+function jobOf(history: History, events: Group<JobEvent>): Item {
+  const [created] = events;
+  const { key, value, ...last } = lastOf(events);
+  const end = endOf(events);
+  const { state, phase, changedMs } = stateOf(history, events);
+  const activation = activationsOf(history, created).findLast(({ position }) => position > last.position);
+  const { worker, deadline } = activation ?? value;
+  const isListenerResult = value.jobKind === 'TASK_LISTENER' && state === 'COMPLETED';
+  return {
+    ...placeFields(history, value),
+    jobKey: keyToText(key),
+    type: value.type,
+    kind: value.jobKind,
+    listenerEventType: value.jobListenerEventType,
+    customHeaders: JSON.parse(created.value.customHeaders) as Json,
+    priority: 0,
+    state,
+    phase,
+    isBackingOff: state === 'FAILED' && phase === 'WAITING' && value.retryBackoff > 0,
+    retries: value.retries,
+    worker,
+    deadline: deadline > 0 ? dateOf(deadline) : null,
+    hasFailedWithRetriesLeft: state === 'FAILED' && value.retries > 0,
+    failedAttempts: events.filter(({ intent }) => intent === 'FAILED').length,
+    errorCode: textOrNull(value.errorCode),
+    errorMessage: textOrNull(value.errorMessage),
+    isDenied: isListenerResult ? value.result.denied : null,
+    deniedReason: isListenerResult && value.result.denied ? textOrNull(value.result.deniedReason) : null,
+    creationTime: dateOf(created.timestamp),
+    lastUpdateTime: dateOf(changedMs),
+    endTime: dateOf(end?.timestamp),
+  };
+}
+
+/** Activating a job writes no event of the job itself. */
+function activationsOf(history: History, { key }: JobEvent) {
+  return history.eventsOf('JOB_BATCH').flatMap(({ value, position, timestamp }) => {
+    const job = value.jobs[value.jobKeys.indexOf(key)];
+    return job === undefined ? [] : [{ ...job, intent: 'ACTIVATED', position, timestamp } as const];
+  });
+}
+
+type Phase = 'WAITING' | 'ACTIVATED' | 'BLOCKED' | 'ENDED';
+
+/** The state is the name of the last event, or CREATED for a job that can be activated again (spec 20 §5). */
+function stateOf(history: History, events: Group<JobEvent>) {
+  const end = endOf(events);
+  const incidents = history
+    .eventsOf('INCIDENT')
+    .filter(({ intent, value }) => value.jobKey === events[0].key && intent !== 'MIGRATED')
+    .filter(({ position }) => end === undefined || position < end.position)
+    .map(({ intent, position, timestamp }) => ({ intent: `INCIDENT_${intent}`, position, timestamp }));
+  const changes = [...events, ...activationsOf(history, events[0]), ...incidents];
+  let [state, changedMs] = ['CREATED', 0];
+  let phase: Phase = 'WAITING';
+  for (const { intent, timestamp } of changes.sort((one, other) => one.position - other.position)) {
+    changedMs = timestamp;
+    if (intent === 'INCIDENT_CREATED') phase = 'BLOCKED';
+    else if (intent === 'ACTIVATED') phase = 'ACTIVATED';
+    else if (intent === 'TIMED_OUT' || intent === 'FAILED') [state, phase] = [intent, 'WAITING'];
+    else if (['RECURRED_AFTER_BACKOFF', 'YIELDED', 'INCIDENT_RESOLVED'].includes(intent)) {
+      [state, phase] = ['CREATED', 'WAITING'];
+    } else if (intent !== 'TIMEOUT_UPDATED' && intent !== 'UPDATED') state = intent;
+  }
+  return { state, phase: end === undefined ? phase : 'ENDED', changedMs };
+}

@@ -1,0 +1,120 @@
+/** Variables, and which of them a filter for process instances goes by (docs/reference/search.md, "Values"). */
+import { type Key, keyToText, type RecordOf } from '@grevy/protocol';
+import type { Json } from '../../../product.js';
+import { meets } from '../comparison.js';
+import type { Entity } from '../entity.js';
+import type { History } from '../history.js';
+import { type Group, type Item, itemIn, listIn } from '../item.js';
+import { isSameJson } from '../variable-filters.js';
+import { instanceFields, type Scope, scopeOf, scopesOf } from './scopes.js';
+
+/** A search returns this many characters of a value. */
+const SHOWN_LENGTH = 8191;
+
+interface Variable {
+  readonly key: Key;
+  readonly name: string;
+  readonly value: string;
+  readonly scopeKey: Key;
+  readonly processInstanceKey: Key;
+  readonly tenantId: string;
+  readonly everyValue: readonly string[];
+}
+
+export const VARIABLES: Entity = {
+  id: ['variableKey'],
+  key: 'variableKey',
+  conditions: { value: ({ whole }, operand) => meets(itemIn(whole)['value'] ?? null, operand, isSameJson) },
+  itemsOf: (history) =>
+    history
+      .computed(variablesOf)
+      .map(({ key, name, value, scopeKey, processInstanceKey, tenantId, everyValue }) => ({
+        ...instanceFields(history, processInstanceKey),
+        ...valueFields(value),
+        variableKey: keyToText(key),
+        name,
+        scopeKey: keyToText(scopeKey),
+        tenantId,
+        everyValue,
+      })),
+};
+
+/** `whole` has the fields that differ in the response to a request by key. */
+export function valueFields(value: string): Item {
+  return { value: value.slice(0, SHOWN_LENGTH), isTruncated: value.length > SHOWN_LENGTH, whole: { value } };
+}
+
+function variablesOf(history: History): readonly Variable[] {
+  return history
+    .lifeCyclesOf('VARIABLE')
+    .filter(([{ value }]) => !history.isDeleted(value.processInstanceKey))
+    .map((events) => {
+      const everyValue = valuesOf(events);
+      return { ...events[0].value, key: events[0].key, value: everyValue.at(-1) ?? '', everyValue };
+    });
+}
+
+function valuesOf(events: Group<RecordOf<'VARIABLE'>>): readonly string[] {
+  const values: string[] = [];
+  for (const { intent, value } of events) {
+    if (intent === 'ITEM_UPDATED') {
+      const list = listIn(JSON.parse(values.at(-1) ?? '[]') as Json).map((item) => JSON.stringify(item));
+      values.push(`[${list.with(value.itemIndex - 1, value.value).join(',')}]`);
+    } else if (intent !== 'MIGRATED') values.push(value.value);
+  }
+  return values;
+}
+
+function ofInstance(history: History, key: Key): readonly Variable[] {
+  return history.computed(variablesOf).filter(({ processInstanceKey }) => processInstanceKey === key);
+}
+
+function nameAndValue({ name, value }: Variable): Item {
+  return { name, value };
+}
+
+export function variablesOfScope(history: History, key: Key): readonly Item[] {
+  return history
+    .computed(variablesOf)
+    .filter(({ scopeKey }) => scopeKey === key)
+    .map(nameAndValue);
+}
+
+/**
+ * The variables that the process instance has now, or had at its end.
+ * @param scopes limits the local variables to those of these scopes
+ */
+export function currentVariables(
+  history: History,
+  processInstanceKey: Key,
+  scopes?: readonly Scope[],
+): readonly Item[] {
+  const all = ofInstance(history, processInstanceKey);
+  const own = all.filter(({ scopeKey }) => scopeKey === processInstanceKey);
+  const local = all.filter(({ name, scopeKey }) => {
+    // A modification creates local variables first, and their element is not activated if the instance is terminated meanwhile.
+    const scope = (scopes ?? scopesOf(history)).find(({ key }) => key === scopeKey);
+    if (scope === undefined || own.some((each) => each.name === name)) return false;
+    return scope.state === 'ACTIVE' || wasTerminatedWithInstance(history, scope);
+  });
+  return [...own, ...local].map(nameAndValue);
+}
+
+function wasTerminatedWithInstance(history: History, { state, end, value }: Scope): boolean {
+  const instance = scopeOf(history, value.processInstanceKey);
+  const termination = instance.events.find(({ intent }) => intent === 'ELEMENT_TERMINATING');
+  if (state !== 'TERMINATED' || end === undefined || termination === undefined) return false;
+  if (end.position > termination.position) return true;
+  // A modification that leaves no token terminates the elements first, and then the instance.
+  const hasGoneOn = scopesOf(history).some(
+    ({ events: [start] }) => start.value.flowScopeKey === instance.key && start.position > end.position,
+  );
+  return end.sourceRecordPosition === termination.sourceRecordPosition && !hasGoneOn;
+}
+
+/** Every value that a variable of the instance has had in any scope. Filters are drawn from these. */
+export function knownVariables(history: History, processInstanceKey: Key): readonly Item[] {
+  return ofInstance(history, processInstanceKey).flatMap(({ name, everyValue }) =>
+    everyValue.map((value) => ({ name, value })),
+  );
+}

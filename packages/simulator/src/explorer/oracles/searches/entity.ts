@@ -1,0 +1,27 @@
+/** What the oracle knows about one kind of entity. */
+import type { Json } from '../../product.js';
+import type { History } from './history.js';
+import type { Item } from './item.js';
+
+/** @param filter the whole filter object, for fields that have to match one and the same related entity */
+export type Condition = (item: Item, operand: Json, filter: Item) => boolean;
+
+/** How the items of a search are identified, filtered and sorted. */
+export interface SearchRules {
+  /** Together, these fields identify an item. */
+  readonly id: readonly string[];
+  /** The key by which items are sorted last. Without it, any stable order is accepted among equal items. */
+  readonly key?: string;
+  /** The filter fields that do more than compare the item's field of the same name. */
+  readonly conditions?: Readonly<Record<string, Condition>>;
+  /** The sort fields whose null comes last in both directions. Otherwise null is the lowest value. */
+  readonly nullsLast?: readonly string[];
+}
+
+export interface Entity extends SearchRules {
+  readonly itemsOf: (history: History) => readonly Item[];
+}
+
+export function itemsOf(entity: Entity, history: History): readonly Item[] {
+  return history.computed(entity.itemsOf);
+}

@@ -1,0 +1,58 @@
+/** The searches and lists below one process instance, element instance or user task. */
+import { isDeepStrictEqual } from 'node:util';
+import { INCIDENTS } from './entities/incidents.js';
+import { PROCESS_INSTANCES } from './entities/process-instances.js';
+import { USER_TASKS } from './entities/user-tasks.js';
+import { VARIABLES } from './entities/variables.js';
+import { type Entity, itemsOf } from './entity.js';
+import { type Check, pick, read, violation } from './inspection.js';
+import { groupsOf, type Item, itemsIn, listIn } from './item.js';
+import { checkSearch, pathOf } from './search-check.js';
+
+/** The incidents of a process instance or an element instance, including those of what it has called. */
+export function incidentsWithin(scopes: Entity): Check {
+  return async (operation, inspection) => {
+    const all = itemsOf(scopes, inspection.history);
+    const withIncident = all.filter(({ hasIncident }) => hasIncident === true);
+    const scope = pick(inspection.random() < 0.5 ? withIncident : all, inspection);
+    if (scope === undefined) return;
+    const path = pathOf(operation, scope);
+    const items = itemsOf(INCIDENTS, inspection.history).filter(({ ancestorKeys }) =>
+      Object.values(path).every((key) => listIn(ancestorKeys).includes(key)),
+    );
+    await checkSearch({ operation, path, items, rules: INCIDENTS }, inspection);
+  };
+}
+
+/** @param select chooses among the variables of one name, the innermost first */
+function variablesOfTask(select: (variables: readonly Item[]) => readonly Item[]): Check {
+  return async (operation, inspection) => {
+    const task = pick(itemsOf(USER_TASKS, inspection.history), inspection);
+    if (task === undefined) return;
+    const visible = listIn(task['scopeKeys']).flatMap((key) =>
+      itemsOf(VARIABLES, inspection.history).filter(({ scopeKey }) => scopeKey === key),
+    );
+    const items = groupsOf(visible, ({ name }) => name).flatMap(select);
+    await checkSearch({ operation, path: pathOf(operation, task), items, rules: VARIABLES }, inspection);
+  };
+}
+
+export const visibleVariables = variablesOfTask((variables) => variables);
+export const effectiveVariables = variablesOfTask((variables) => variables.slice(0, 1));
+
+export const callHierarchy: Check = async (operation, inspection) => {
+  const instances = itemsOf(PROCESS_INSTANCES, inspection.history);
+  const instance = pick(instances, inspection);
+  if (instance === undefined) return;
+  const expected: Item[] = [];
+  // The hierarchy begins below a caller whose history was deleted.
+  for (let caller: Item | undefined = instance; caller !== undefined;) {
+    const { processInstanceKey = null, processDefinitionKey = null, parentProcessInstanceKey }: Item = caller;
+    const processDefinitionName = caller['processDefinitionName'] ?? caller['processDefinitionId'] ?? null;
+    expected.unshift({ processInstanceKey, processDefinitionKey, processDefinitionName });
+    caller = instances.find((each) => each['processInstanceKey'] === parentProcessInstanceKey);
+  }
+  const query = { operation, path: pathOf(operation, instance) };
+  const actual = itemsIn(await read(query, inspection)).map(({ hasIncident: _, ...entry }) => entry);
+  if (!isDeepStrictEqual(actual, expected)) throw violation(query, 'has wrong callers', { expected, actual });
+};

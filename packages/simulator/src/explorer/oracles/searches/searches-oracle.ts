@@ -1,0 +1,17 @@
+/** Every search, filter, count and statistic equals a naive evaluation over the records and the engine's state. */
+import type { CreateOracle } from '../../oracle.js';
+import { checkSelection } from './batch-selection.js';
+import { CHECKS } from './checks.js';
+import { checkEngineState } from './engine-state.js';
+import { History } from './history.js';
+
+export const searchesOracle: CreateOracle = (product, random) => ({
+  afterCall(exchange) {
+    checkSelection(exchange, product);
+  },
+  async inspect() {
+    const inspection = { product, history: new History(product.records), random };
+    checkEngineState(inspection);
+    for (const [operation, check] of Object.entries(CHECKS)) await check(operation, inspection);
+  },
+});

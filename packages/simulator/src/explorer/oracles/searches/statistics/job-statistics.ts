@@ -1,0 +1,123 @@
+/** The statistics of the jobs that were created in a period (docs/reference/rest.md, "Statistics"). */
+import { keyToText } from '@grevy/protocol';
+import { JOBS, jobLifeCycles } from '../entities/jobs.js';
+import { itemsOf } from '../entity.js';
+import {
+  type Check,
+  expectCounts,
+  expectFields,
+  type Inspection,
+  pick,
+  read,
+  readItems,
+} from '../inspection.js';
+import {
+  countDistinct,
+  dateOf,
+  type Group,
+  groupsOf,
+  type Item,
+  itemIn,
+  textIn,
+  withFields,
+} from '../item.js';
+import { checkSearch } from '../search-check.js';
+import { MINUTE_MS } from './periods.js';
+
+const STATUS_OF: Readonly<Record<string, string>> = {
+  CREATED: 'created',
+  COMPLETED: 'completed',
+  FAILED: 'failed',
+  ERROR_THROWN: 'failed',
+};
+
+/** Draws a period and a job type, and gives the counted events of the jobs of that period. */
+function drawSelection(inspection: Inspection) {
+  const { history, product } = inspection;
+  const jobs = itemsOf(JOBS, history);
+  const bound = (widest: number) =>
+    textIn(
+      (inspection.random() < 0.3 ? pick(jobs, inspection)?.['creationTime'] : undefined) ?? dateOf(widest),
+    );
+  const [from = '', to = ''] = [bound(0), bound(product.nowMs + MINUTE_MS)].sort();
+  const events = jobLifeCycles(history).flatMap((lifeCycle) => {
+    const created = dateOf(lifeCycle[0].timestamp) ?? '';
+    if (created < from || created >= to) return [];
+    const job = jobs.find(({ jobKey }) => jobKey === keyToText(lifeCycle[0].key));
+    return lifeCycle.flatMap(({ intent, value, timestamp }): readonly Item[] => {
+      const status = STATUS_OF[intent];
+      if (status === undefined) return [];
+      const item = {
+        status,
+        timestamp,
+        jobType: value.type,
+        time: dateOf(Math.floor(lifeCycle[0].timestamp / MINUTE_MS) * MINUTE_MS),
+        // A job is created without a worker, so its creation counts for the worker that had it last.
+        worker: intent === 'CREATED' ? (job?.['worker'] ?? '') : value.worker,
+        errorCode: intent === 'ERROR_THROWN' ? value.errorCode : '',
+        errorMessage: value.errorMessage,
+      };
+      return [item];
+    });
+  });
+  const jobType = textIn(pick(jobs, inspection)?.['type'] ?? 'unknown');
+  return {
+    period: { from, to },
+    jobType,
+    events,
+    ofType: events.filter((each) => each['jobType'] === jobType),
+  };
+}
+
+function metricsOf(events: readonly Item[]): Item {
+  const metric = (wanted: string) => {
+    const times = events.filter(({ status }) => status === wanted).map(({ timestamp }) => Number(timestamp));
+    return { count: times.length, lastUpdatedAt: times.length > 0 ? dateOf(Math.max(...times)) : null };
+  };
+  const workers = countDistinct(events.filter(hasWorker), 'worker');
+  return { created: metric('created'), completed: metric('completed'), failed: metric('failed'), workers };
+}
+
+function hasWorker({ worker }: Item): boolean {
+  return worker !== '';
+}
+
+export const allJobs: Check = async (operation, inspection) => {
+  const { period, jobType, events, ofType } = drawSelection(inspection);
+  const hasType = inspection.random() < 0.5;
+  const query = { operation, query: { ...period, ...(hasType && { jobType }) } };
+  const expected = { ...metricsOf(hasType ? ofType : events), isIncomplete: false };
+  expectFields(query, itemIn(await read(query, inspection)), expected);
+};
+
+/** @param id the fields by which the events are grouped */
+function jobsBy(id: Group<string>, isCounted: (event: Item) => boolean = () => true): Check {
+  return (operation, inspection) => {
+    const { period, jobType, events, ofType } = drawSelection(inspection);
+    const isByType = id[0] === 'jobType';
+    const items = groupsOf((isByType ? events : ofType).filter(isCounted), (event) =>
+      withFields(event, id),
+    ).map((group) => ({ ...group[0], ...metricsOf(group) }));
+    const requiredFilter = isByType ? period : { ...period, jobType };
+    return checkSearch({ operation, requiredFilter, items, rules: { id } }, inspection);
+  };
+}
+
+export const jobsByType = jobsBy(['jobType']);
+export const jobsByWorker = jobsBy(['worker'], hasWorker);
+export const jobsByMinute = jobsBy(['time']);
+export const jobsByError = jobsBy(
+  ['errorCode', 'errorMessage'],
+  ({ status, errorCode, errorMessage }) => status === 'failed' && (errorCode !== '' || errorMessage !== ''),
+);
+
+/** Compares the counts. The other fields describe the workers that poll, which no record shows. */
+export const openJobsByType: Check = async (operation, inspection) => {
+  const open = itemsOf(JOBS, inspection.history).filter(({ phase }) => phase !== 'ENDED');
+  const expected = groupsOf(open, ({ type }) => type).map((jobs) => {
+    const count = (wanted: string) => jobs.filter(({ phase }) => phase === wanted).length;
+    return { ...jobs[0], waiting: count('WAITING'), activated: count('ACTIVATED'), failed: count('BLOCKED') };
+  });
+  const actual = await readItems({ operation }, inspection);
+  expectCounts({ operation }, actual, expected, ['type'], ['waiting', 'activated', 'failed']);
+};
