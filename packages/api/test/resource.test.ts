@@ -43,3 +43,8 @@ it('describes what a search returns, and what a request by key returns', () => {
   expect(notes.searchResult.shape(new Map())['required']).toEqual(['noteKey', 'title', 'isTruncated']);
   expect(notes.getResult.shape(new Map())['required']).toEqual(['noteKey', 'title', 'content']);
 });
+
+it.each(['constructor', '__proto__'])('rejects the filter field %s like any unknown one', (name) => {
+  const { errors } = read({ filter: { [name]: 'a' } });
+  expect(errors).toEqual([expect.stringContaining(`[filter.${name}] is unknown`)]);
+});

@@ -26,7 +26,8 @@ export function filter(fields: Fields): Schema<Filter> {
       if (properties === undefined) return undefined;
       checkProperties(properties, fields, 'refused', place);
       const filters = [...properties].flatMap(([name, each]) => {
-        const value = each === 'null' ? undefined : fields[name]?.read(each, place.property(name));
+        if (each === 'null' || !Object.hasOwn(fields, name)) return [];
+        const value = fields[name]?.read(each, place.property(name));
         return value === undefined ? [] : filtersOf(name, value);
       });
       return { kind: 'all', filters };
