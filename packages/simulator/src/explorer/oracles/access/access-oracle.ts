@@ -9,12 +9,13 @@ import { Entities } from './entities.js';
 import { fieldsOf, isDenial, isUnauthenticated, keysIn, listOf, textOf } from './exchange.js';
 import { checkLooksUnknown } from './hidden-keys.js';
 import { checkNarrowed, NARROWED_SEARCHES } from './narrowed-searches.js';
+import { anyOf, drawProbe } from './probes.js';
 import { READ_RULES } from './read-rules.js';
 import type { Verdict } from './request-rule.js';
 import { isDefaultRole, type Rights } from './rights.js';
 import { checkSummary } from './summaries.js';
 
-const SEARCHES_PER_INSPECTION = 6;
+const PROBES_PER_INSPECTION = 25;
 
 export function accessOracle(product: Product, random: () => number): Oracle {
   return product.installation.hasAuthorizations ? new AccessOracle(product, random) : {};
@@ -56,13 +57,12 @@ class AccessOracle implements Oracle {
   }
 
   async inspect(): Promise<void> {
-    this.#applyUpTo(undefined);
-    const callers = [...this.#callers];
-    for (let count = 0; count < SEARCHES_PER_INSPECTION; count++) {
-      const caller = callers[Math.floor(this.#random() * callers.length)];
-      const operation = NARROWED_SEARCHES[Math.floor(this.#random() * NARROWED_SEARCHES.length)];
-      if (caller === undefined || operation === undefined) return;
-      await this.#checkNarrowed({ api: 'rest', operation }, this.#directory.rightsOf(caller));
+    for (let count = 0; count < PROBES_PER_INSPECTION; count++) {
+      const caller = anyOf([...this.#callers], this.#random);
+      const request = drawProbe(this.#product.records, this.#random);
+      if (caller === undefined || request === undefined) continue;
+      const response = await this.#product.call(caller, request);
+      await this.afterCall({ caller, request, response, records: [] });
     }
   }
 

@@ -6,6 +6,9 @@ export type JsonObject = Readonly<Record<string, Json | undefined>>;
 /** No other number in a request or a response has as many digits as a key. */
 const KEYS = /(?<![\d.])\d{16,19}(?!\d)/g;
 
+/** The key of an audit entry is made of a position, so it may equal the key of any entity. */
+const AUDIT_LOG_KEYS = /"auditLogKey":"\d+"/g;
+
 const BUSINESS_DATA = /^(variables|values|tags|businessId|waitingJobType)$|error|cause|failure/i;
 
 export function isDenial({ status }: Response): boolean {
@@ -53,7 +56,7 @@ export function filtersByBusinessData({ filter }: JsonObject): boolean {
 
 /** The keys anywhere in the value, also within texts. */
 export function keysIn(value: Request | Json): readonly string[] {
-  return [...new Set(JSON.stringify(value).match(KEYS))];
+  return [...new Set(JSON.stringify(value).replace(AUDIT_LOG_KEYS, '').match(KEYS))];
 }
 
 export function withKeysReplaced<Value extends Request | Json>(

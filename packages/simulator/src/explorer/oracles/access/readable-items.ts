@@ -20,6 +20,12 @@ const ITEM_RULES: readonly (readonly [field: string, ItemRule])[] = [
   ['decisionEvaluationKey', byId('DECISION_DEFINITION', 'READ_DECISION_INSTANCE', 'decisionDefinitionId')],
   ['decisionDefinitionKey', byId('DECISION_DEFINITION', 'READ_DECISION_DEFINITION', 'decisionDefinitionId')],
   ['decisionRequirementsKey', byId('DECISION_REQUIREMENTS_DEFINITION', 'READ', 'decisionRequirementsId')],
+  // The waiting reasons repeat each requested key, also one that stands for nothing.
+  [
+    'moreReasons',
+    (item, ...rest) => item['place'] === null || readsPartOfInstance('processInstanceKey')(item, ...rest),
+  ],
+  ['sentBy', readsPartOfInstance('processInstanceKey')],
   ['publishDate', byId('MESSAGE', 'READ', 'messageName')],
   ...[
     'variableKey',
@@ -31,7 +37,7 @@ const ITEM_RULES: readonly (readonly [field: string, ItemRule])[] = [
   ].map((field) => [field, readsPartOfInstance(field)] as const),
   ['resourceName', readsDefinition],
   ['processDefinitionId', byId('PROCESS_DEFINITION', READ, 'processDefinitionId')],
-  ['isTruncated', byId('CLUSTER_VARIABLE', 'READ', 'name')],
+  ['scope', byId('CLUSTER_VARIABLE', 'READ', 'name')],
   ['afterNonGlobal', (_item, rights) => rights.has('GLOBAL_LISTENER', 'READ_TASK_LISTENER')],
 ];
 

@@ -1,0 +1,60 @@
+/** Draws the reads that the oracle sends itself. The steps of a scenario mostly change things, and would leave most reads untried. */
+import { type AnyRecord, keyToText, type ValueType } from '@grevy/protocol';
+import type { RestRequest } from '../../product.js';
+import { READ_RULES } from './read-rules.js';
+
+type Fits = (event: AnyRecord) => boolean;
+
+const isInstance: Fits = (event) =>
+  event.valueType === 'PROCESS_INSTANCE' && event.key === event.value.processInstanceKey;
+
+/** By the parameter of a path, the events whose key it takes. */
+const KEY_SOURCES: Readonly<Record<string, Fits>> = {
+  processInstanceKey: isInstance,
+  processDefinitionKey: ofType('PROCESS'),
+  elementInstanceKey: ofType('PROCESS_INSTANCE'),
+  scopeKey: ofType('PROCESS_INSTANCE'),
+  variableKey: ofType('VARIABLE'),
+  incidentKey: ofType('INCIDENT'),
+  jobKey: ofType('JOB'),
+  userTaskKey: (event) =>
+    event.valueType === 'USER_TASK' || (event.valueType === 'JOB' && event.value.type.endsWith(':userTask')),
+  decisionDefinitionKey: ofType('DECISION'),
+  decisionRequirementsKey: ofType('DECISION_REQUIREMENTS'),
+  resourceKey: ofType('RESOURCE'),
+  batchOperationKey: ofType('BATCH_OPERATION_CREATION'),
+  entityKey: ({ key }) => key >= 0,
+};
+
+/** Identity data is the same in every scenario, and the other reads are about the server. */
+const PROBED = Object.keys(READ_RULES).filter(
+  (operation) =>
+    /\{\w+Key\}|^POST .*\/search$|\/statistics\/|^GET \/grevy\/(incidents|job-types|commands|audit-groups|process-definitions)/.test(
+      operation,
+    ) && parametersOf(operation).every((name) => name in KEY_SOURCES),
+);
+
+/** @returns undefined if the scenario has no entity for the drawn operation */
+export function drawProbe(records: readonly AnyRecord[], random: () => number): RestRequest | undefined {
+  const operation = anyOf(PROBED, random);
+  if (operation === undefined) return undefined;
+  const [name] = parametersOf(operation);
+  if (name === undefined) return { api: 'rest', operation };
+  const event = anyOf(
+    records.filter((each) => each.recordType === 'EVENT' && KEY_SOURCES[name]?.(each) === true),
+    random,
+  );
+  return event && { api: 'rest', operation, path: { [name]: keyToText(event.key) } };
+}
+
+export function anyOf<Item>(items: readonly Item[], random: () => number): Item | undefined {
+  return items[Math.floor(random() * items.length)];
+}
+
+function parametersOf(operation: string): readonly string[] {
+  return operation.match(/(?<=\{)\w+/g) ?? [];
+}
+
+function ofType(valueType: ValueType): Fits {
+  return (event) => event.valueType === valueType;
+}
