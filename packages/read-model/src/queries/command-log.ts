@@ -2,9 +2,9 @@
 import type { CommandLogEntry } from '@grevy/api';
 import { type Access, keyFromText } from '@grevy/protocol';
 import { COMMAND_RESULTS } from '../entities/commands/row.js';
-import { ofInstance, PROCESS_ID } from '../entities/shared-fields.js';
+import { PROCESS_ID } from '../entities/shared-fields.js';
 import { compareTexts } from '../merging/combined-rows.js';
-import type { Condition } from '../search/field.js';
+import { type Condition, referOptionally } from '../search/field.js';
 import { permissionCondition, READ_INSTANCES } from '../search/permissions.js';
 import type { Database, SqlRow, SqlValue } from '../storage/sqlite.js';
 import { ACTOR_COLUMNS, actorOf, JOIN_ACTOR } from './actor.js';
@@ -84,9 +84,10 @@ export function commandLog(
     .map(entryOf);
 }
 
-/** A command without an instance is shown only to those who may read every process. */
+/** A command without an instance is shown only with the permission for `*`, and not to a reader of each existing process. */
 export function readableCommands(database: Database, access: Access): Condition {
-  return permissionCondition(database, { name: READ_INSTANCES, resourceId: ofInstance(PROCESS_ID) }, access);
+  const resourceId = referOptionally('instance', 'processInstances', 'key', PROCESS_ID);
+  return permissionCondition(database, { name: READ_INSTANCES, resourceId }, access);
 }
 
 export function commandAt(database: Database, partitionId: number, position: number): CommandLogEntry | null {

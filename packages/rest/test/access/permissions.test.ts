@@ -333,6 +333,16 @@ describe('reads', () => {
     expect((await get(owner, '/process-instances/2251799813999999')).status).toBe(404);
   });
 
+  it('show a deployment among the commands only with the permission for *', async () => {
+    const deploymentsFor = async (headers) =>
+      (await get(headers, '/grevy/commands?limit=1000')).body.items.filter(
+        ({ valueType }) => valueType === 'DEPLOYMENT',
+      );
+
+    await expect.poll(() => deploymentsFor(ownerOf('*'))).not.toEqual([]);
+    expect(await deploymentsFor(ownerOf(...Object.keys(STEPS), 'retired'))).toEqual([]);
+  });
+
   it('tell the reader of a calling instance nothing of the called one', async () => {
     const { processInstanceKey } = await start('calling-broken');
     const path = `/grevy/process-instances/${processInstanceKey}`;
