@@ -46,5 +46,5 @@ it('describes what a search returns, and what a request by key returns', () => {
 
 it.each(['constructor', '__proto__'])('rejects the filter field %s like any unknown one', (name) => {
   const { errors } = read({ filter: { [name]: 'a' } });
-  expect(errors).toEqual([expect.stringContaining(`[filter.${name}] is unknown`)]);
+  expect(errors).toEqual([{ kind: 'invalid', text: expect.stringContaining(`[filter.${name}] is unknown`) }]);
 });
