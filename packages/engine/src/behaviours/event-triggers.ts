@@ -45,9 +45,9 @@ export function canTriggerElement(
   if (!isActive(instance) || !processing.state.acceptsTrigger(instance, targetId)) return false;
   const flowScope = processing.state.elementInstances.get(instance.value.flowScopeKey);
   if (flowScope === undefined) return true;
-  return (
-    flowScope.interruptingElementId === '' && !wouldOutliveScope(processing, instance, targetId, flowScope)
-  );
+  // The event sub-process that has interrupted the scope goes on, and may have event sub-processes of its own.
+  const goesOn = ['', instance.value.elementId].includes(flowScope.interruptingElementId);
+  return goesOn && !wouldOutliveScope(processing, instance, targetId, flowScope);
 }
 
 /**
