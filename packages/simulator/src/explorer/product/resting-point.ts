@@ -6,7 +6,9 @@ import {
   dueTimers,
   expiredMessages,
   pendingSubscriptions,
+  type EngineState,
 } from '@grevy/engine';
+import { EndlessScenario } from '../product.js';
 
 const DUE_CHECKS = Object.entries({
   'a timer': dueTimers,
@@ -25,7 +27,7 @@ export interface PartitionView {
   readonly nowMs: number;
 }
 
-/** @returns undefined for a partition at rest */
+/** @returns undefined for a partition at rest @throws EndlessScenario if the partition cannot come to rest */
 export function pendingWork(view: PartitionView): string | undefined {
   const { leader, readPosition, partitionIds, lastSequenceAt, nowMs } = view;
   if (leader === undefined) return 'there is no leader';
@@ -42,6 +44,16 @@ export function pendingWork(view: PartitionView): string | undefined {
     return 'a distribution is pending';
   if (pendingSubscriptions(state).next().done !== true) return 'a message subscription is pending';
   if (state.batchOperations.hasAny('execute')) return 'a batch operation is running';
+  if (hasRejectedTimer(state, nowMs)) throw new EndlessScenario();
   const due = DUE_CHECKS.find(([, check]) => check(state, nowMs, 1, () => false).commands.length > 0);
   return due && `${due[0]} is due`;
+}
+
+/** While an incident holds up the completion of an element, its due timer is triggered and rejected repeatedly (spec 11 §11.17). */
+function hasRejectedTimer(state: EngineState, nowMs: number): boolean {
+  return [...state.timers.table.entries()].some(
+    ([, { value }]) =>
+      value.dueDate <= nowMs &&
+      state.elementInstances.get(value.elementInstanceKey)?.state === 'ELEMENT_COMPLETING',
+  );
 }
