@@ -342,6 +342,12 @@ const house = {
   rules: { 'house/purpose': 'error', 'house/private-members': 'error' },
 };
 
+/** A statement of the read model declares the type of its rows (ADR 199). */
+const typedRows = {
+  files: ['packages/read-model/src/**/*.ts'],
+  rules: { 'dot-notation': 'error' },
+};
+
 export default tseslint.config(
   {
     ignores: [
@@ -389,6 +395,7 @@ export default tseslint.config(
     },
   },
   house,
+  typedRows,
   testImports,
   ...direction,
   coreDirection,

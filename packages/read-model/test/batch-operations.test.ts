@@ -160,3 +160,19 @@ it('a gateway of 194e4764 cannot write into the read model of an upgraded broker
   const request = { kind: 'batchOperations', method: 'deleteHistory', arguments: [['7']] };
   expect(() => executeRequest(undefined, request)).toThrow('Finish the upgrade');
 });
+
+it('audits the items of an operation in the name of its creator, also after a restart', () => {
+  const { coordinator, instances, start, finish } = batchOperationScene(1, 1);
+  coordinator.sender = { kind: 'user', name: 'ann' };
+  start('CANCEL_PROCESS_INSTANCE', instances);
+  coordinator.sender = undefined;
+  const database = openDatabase(':memory:');
+  project(database, coordinator);
+
+  finish();
+  project(database, coordinator);
+
+  expect(rowsOf(database, 'audit-logs').filter((entry) => entry.operationType === 'CANCEL')).toMatchObject([
+    { actorType: 'USER', actorId: 'ann' },
+  ]);
+});

@@ -78,13 +78,15 @@ function hasHistoryOf(database: Database, processInstanceKey: number): boolean {
 
 /** The rows of each table as text. A counter that has gone back to zero is like one that was never written. */
 export function tablesOf(database: Database): ReadonlyMap<string, string> {
-  const names = database.prepare("SELECT name FROM sqlite_schema WHERE type = 'table'").all();
-  const compared = names.map(({ name }) => String(name)).filter((name) => !UNCOMPARED_TABLES.includes(name));
+  const names = database
+    .prepare<{ name: string }>("SELECT name FROM sqlite_schema WHERE type = 'table'")
+    .all();
+  const compared = names.map(({ name }) => name).filter((name) => !UNCOMPARED_TABLES.includes(name));
   const withoutUncompared = (column: string, value: unknown) =>
     UNCOMPARED_COLUMNS.includes(column) ? undefined : value;
   return new Map(
     compared.map((name) => {
-      const rows = database.prepare(`SELECT * FROM ${name}`).all();
+      const rows = database.prepare<{ n?: number }>(`SELECT * FROM ${name}`).all();
       const texts = rows.filter(({ n }) => n !== 0).map((row) => JSON.stringify(row, withoutUncompared));
       return [name, texts.sort().join('\n')];
     }),

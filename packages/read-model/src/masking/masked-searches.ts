@@ -114,19 +114,19 @@ async function keysMatchedByHiddenText(
     sort: [],
     page: { kind: 'offset', from: 0, limit: MAX_PAGE_SIZE },
   });
-  const shown = await masking.ofEach(items, (row) => row['processInstanceKey']);
+  const shown = await masking.ofEach(items, (row) => row.processInstanceKey);
   // A condition on a list is met by any of its items.
   const shownField = ENTITIES[kind].lists?.[field] ?? field;
   const textsOf = (row: Row | undefined) => [row?.[shownField] ?? null].flat();
   // The rest of a truncated value is searched too, and may repeat a masked one.
   const stillMatches = (row: Row, index: number): boolean =>
-    (items[index]?.['isTruncated'] !== true && String(textsOf(row)) === String(textsOf(items[index]))) ||
+    (items[index]?.isTruncated !== true && String(textsOf(row)) === String(textsOf(items[index]))) ||
     textsOf(row).some((text) => holds(text, comparison));
   const keys = new Set(shown.map((row) => String(row[keyField])));
   for (const row of shown.filter(stillMatches)) keys.delete(String(row[keyField]));
   // A local copy that visibly matches must not reveal that the variable of the process instance matches by hidden text.
   const isHiddenOwn = (row: Row, index: number) =>
-    row['scopeKey'] === row[keyField] && !stillMatches(row, index);
+    row.scopeKey === row[keyField] && !stillMatches(row, index);
   if (prefersOwnVariable) for (const row of shown.filter(isHiddenOwn)) keys.add(String(row[keyField]));
   return [...keys];
 }

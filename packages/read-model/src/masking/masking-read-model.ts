@@ -64,7 +64,7 @@ export abstract class MaskingReadModel implements Pick<ReadModel, 'search' | 'fi
     const items = await ENTITIES[kind].masking.maskRows(page.items, masking);
     // A cursor holds the value that the list is sorted by, here that of a copy of a masked variable.
     const hasTellingCursors =
-      query.sort.some(({ field }) => field === 'value') && items.some((row) => row['value'] === HIDDEN);
+      query.sort.some(({ field }) => field === 'value') && items.some((row) => row.value === HIDDEN);
     return { ...page, items, ...(hasTellingCursors && { startCursor: null, endCursor: null }) };
   }
 

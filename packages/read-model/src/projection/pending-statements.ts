@@ -22,13 +22,14 @@ export class PendingStatements {
   }
 
   /** For a statement that is run at once. @param sql one of few texts: each is prepared once */
-  prepared(sql: string): Statement {
+  prepared<Row = unknown>(sql: string): Statement<Row> {
     let statement = this.#prepared.get(sql);
     if (statement === undefined) {
       statement = this.database.prepare(sql);
       this.#prepared.set(sql, statement);
     }
-    return statement;
+    // The same text selects the same columns.
+    return statement as Statement<Row>;
   }
 
   write(): void {

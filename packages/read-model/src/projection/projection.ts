@@ -11,6 +11,7 @@ import { MAX_CACHED_ROWS } from '../limits.js';
 import type { Change, Progress } from '../progress.js';
 import type { Purge } from '../restoring/running-state.js';
 import { addGap, readGaps } from '../storage/history-gaps.js';
+import type { PartitionRow } from '../storage/shared-rows.js';
 import type { Database } from '../storage/sqlite.js';
 import { inTransaction, inTransactionOfSmallStatements } from '../storage/transaction.js';
 import { needsWriteBefore } from './history-deletion.js';
@@ -40,14 +41,13 @@ export class Projection {
     private readonly database: Database,
     readonly partitionId: number,
   ) {
-    const row = database.prepare('SELECT * FROM partitions WHERE id = ?').get(partitionId);
-    this.#position = Number(row?.['position'] ?? 0);
+    const row = database.prepare<PartitionRow>('SELECT * FROM partitions WHERE id = ?').get(partitionId);
+    this.#position = row?.position ?? 0;
     this.#writtenPosition = this.#position;
-    this.#recordTimeMs = Number(row?.['recordTimeMs'] ?? 0);
-    const completeSinceMs = row?.['completeSinceMs'] ?? null;
-    this.#completeSinceMs = completeSinceMs === null ? null : Number(completeSinceMs);
-    this.#isRestoring = row?.['isRestoring'] === 1;
-    this.#purgeId = Number(row?.['purgeId'] ?? 0);
+    this.#recordTimeMs = row?.recordTimeMs ?? 0;
+    this.#completeSinceMs = row?.completeSinceMs ?? null;
+    this.#isRestoring = row?.isRestoring === 1;
+    this.#purgeId = row?.purgeId ?? 0;
     this.#isBehindPurge = latestPurgeId(database) > this.#purgeId;
     this.#writers = this.#newWriters();
   }

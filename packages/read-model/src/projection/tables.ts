@@ -19,6 +19,7 @@ import {
   type MessageSubscriptionRow,
 } from '../entities/message-subscriptions/row.js';
 import { type MessageRow, MESSAGES_TABLE } from '../entities/messages/row.js';
+import type { ElementRow } from '../entities/process-definitions/row.js';
 import { FinishedCounts } from '../entities/process-instances/finished-counts.js';
 import { PROCESS_INSTANCES_TABLE, type ProcessInstanceRow } from '../entities/process-instances/row.js';
 import { StartOrder } from '../entities/process-instances/start-order.js';
@@ -72,7 +73,7 @@ export class Tables {
   /** What writes rows together. */
   readonly #written;
 
-  readonly #elementId: Statement;
+  readonly #elementId: Statement<Pick<ElementRow, 'elementId'>>;
 
   constructor(
     readonly database: Database,
@@ -183,8 +184,7 @@ export class Tables {
   }
 
   elementIdOf(element: number): string | undefined {
-    const elementId = this.#elementId.get(element)?.['elementId'];
-    return typeof elementId === 'string' ? elementId : undefined;
+    return this.#elementId.get(element)?.elementId;
   }
 
   /** Inside a transaction. */

@@ -50,6 +50,16 @@ interface ChangeRows {
   readonly reason: string;
 }
 
+/** Also has the columns of `time` and `order`, whose names depend on the table. */
+interface ChangeRow extends Readonly<SqlRow> {
+  readonly changeKey: Key;
+  readonly instance: Key | null;
+  readonly process: string | null;
+  readonly likeness: string;
+  readonly reason: string | null;
+  readonly actorName: string | null;
+}
+
 const ADMINISTERED = [...AUDITED_IDENTITIES, 'RESOURCE', 'VARIABLE'] as const;
 const IS_ADMINISTRATION = `result = ${AuditResult.SUCCESS} AND coalesce(instance, resource, deployment) IS NULL
   AND entityType IN (${ADMINISTERED.map((type) => AUDITED_ENTITIES.indexOf(type)).join(', ')})`;
@@ -162,7 +172,7 @@ function* newestFirst(
   for (;;) {
     const condition = join([...visible, isEarlier], 'AND');
     const page = database
-      .prepare(
+      .prepare<ChangeRow>(
         `SELECT ${columns.join(', ')}, ${key} AS changeKey, instance, ${process} AS process, ${likeness} AS likeness,
          ${reason} AS reason, (SELECT kind || name FROM actors WHERE actors.id = actor) AS actorName
          FROM ${table} WHERE ${condition.sql} ORDER BY ${columns.join(' DESC, ')} DESC LIMIT ${GROUPED_CHANGES_PER_READ}`,
@@ -192,19 +202,19 @@ function filterOf({ time, process }: ChangeRows, query: AuditGroupsQuery): Condi
 }
 
 function changeOf(
-  { changeKey, instance, process, likeness, reason, actorName }: SqlRow,
+  { changeKey, instance, process, likeness, reason, actorName }: ChangeRow,
   ms: number,
 ): ChangeGroup {
   // The reason of a rejection names the key of its instance.
   const reasonWithoutKeys = String(reason).replaceAll(/\d+/g, '');
   return {
     likeness: JSON.stringify([likeness, actorName, process, reasonWithoutKeys]),
-    key: Number(changeKey) as Key,
-    processDefinitionId: typeof process === 'string' ? process : null,
+    key: changeKey,
+    processDefinitionId: process,
     newestMs: ms,
     oldestMs: ms,
     count: 1,
-    instanceKeys: typeof instance === 'number' ? [instance as Key] : [],
+    instanceKeys: instance === null ? [] : [instance],
   };
 }
 

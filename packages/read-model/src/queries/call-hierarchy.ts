@@ -1,10 +1,11 @@
 /** The instances that have called an instance, from the root down to itself. */
 import { type Access, isPermitted } from '@grevy/protocol';
+import type { ProcessInstanceRow } from '../entities/process-instances/row.js';
 import { MAX_CALL_DEPTH } from '../limits.js';
+import { READ_INSTANCES } from '../search/permissions.js';
+import type { Database } from '../storage/sqlite.js';
 import { askOwnerOfInstance, hasNoValues, type QueryDefinition } from './query-definition.js';
 import { isVisible, keyOf, keyTextOf } from './result-rows.js';
-import type { Database } from '../storage/sqlite.js';
-import { READ_INSTANCES } from '../search/permissions.js';
 
 export interface CallHierarchyQuery {
   readonly processInstanceKey: string;
@@ -32,7 +33,9 @@ export function callHierarchy(
 ): readonly CallHierarchyEntry[] | undefined {
   if (!isVisible(database, processInstanceKey, access)) return undefined;
   return database
-    .prepare(
+    .prepare<
+      Pick<ProcessInstanceRow, 'key' | 'definition' | 'incidents'> & { processId: string; name: string }
+    >(
       `WITH RECURSIVE callers (key, depth) AS (
          VALUES (?, 0) UNION ALL
          SELECT i.parent, depth + 1 FROM callers JOIN processInstances i ON i.key = callers.key
@@ -42,11 +45,11 @@ export function callHierarchy(
        LEFT JOIN definitions d ON d.key = i.definition ORDER BY depth DESC`,
     )
     .all(keyOf(processInstanceKey))
-    .filter((row) => isPermitted(access.permissions, READ_INSTANCES, String(row['processId'])))
+    .filter((row) => isPermitted(access.permissions, READ_INSTANCES, row.processId))
     .map((row) => ({
-      processInstanceKey: keyTextOf(row['key']) ?? '',
-      processDefinitionKey: keyTextOf(row['definition']) ?? '',
-      processDefinitionName: String(row['name']),
-      hasIncident: Number(row['incidents']) > 0,
+      processInstanceKey: keyTextOf(row.key),
+      processDefinitionKey: keyTextOf(row.definition),
+      processDefinitionName: row.name,
+      hasIncident: row.incidents > 0,
     }));
 }

@@ -1,6 +1,8 @@
 /** The incident for which a call activity waits, however deep in the call hierarchy it is, if the caller may see it. */
-import type { WaitState, WaitingReason } from '@grevy/api';
+import type { WaitingReason, WaitState } from '@grevy/api';
 import { type Access, ERROR_TYPES } from '@grevy/protocol';
+import type { IncidentRow } from '../entities/incidents/row.js';
+import type { ElementRow } from '../entities/process-definitions/row.js';
 import { MAX_CALL_DEPTH } from '../limits.js';
 import type { Database } from '../storage/sqlite.js';
 import { isVisible, keyTextOf } from './result-rows.js';
@@ -13,7 +15,9 @@ export function calledIncident(
   access: Access,
 ): Pick<CalledProcess, 'incident'> {
   const row = database
-    .prepare(
+    .prepare<
+      Pick<IncidentRow, 'instance' | 'errorType' | 'message'> & Pick<ElementRow, 'elementId' | 'name'>
+    >(
       `WITH RECURSIVE calls (key, depth) AS (
          SELECT ?, 0
          UNION ALL SELECT (
@@ -25,14 +29,14 @@ export function calledIncident(
        JOIN elements e ON e.id = x.element ORDER BY depth, x.key LIMIT 1`,
     )
     .get(calledInstance);
-  if (row === undefined || !isVisible(database, keyTextOf(row['instance']) ?? '', access)) return {};
+  if (row === undefined || !isVisible(database, keyTextOf(row.instance), access)) return {};
   return {
     incident: {
-      processInstanceKey: keyTextOf(row['instance']) ?? '',
-      elementId: String(row['elementId']),
-      elementName: String(row['name'] ?? row['elementId']),
-      errorType: ERROR_TYPES[Number(row['errorType'])] ?? 'UNKNOWN',
-      errorMessage: String(row['message']),
+      processInstanceKey: keyTextOf(row.instance),
+      elementId: row.elementId,
+      elementName: row.name ?? row.elementId,
+      errorType: ERROR_TYPES[row.errorType] ?? 'UNKNOWN',
+      errorMessage: row.message,
     },
   };
 }

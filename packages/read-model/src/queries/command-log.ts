@@ -1,13 +1,13 @@
 /** The commands that clients sent to change what runs, with their outcome; the newest first. */
 import type { CommandLogEntry } from '@grevy/api';
 import { type Access, keyFromText } from '@grevy/protocol';
-import { COMMAND_RESULTS } from '../entities/commands/row.js';
+import { COMMAND_RESULTS, type CommandRow } from '../entities/commands/row.js';
 import { PROCESS_ID } from '../entities/shared-fields.js';
 import { compareTexts } from '../merging/combined-rows.js';
 import { type Condition, referOptionally } from '../search/field.js';
 import { permissionCondition, READ_INSTANCES } from '../search/permissions.js';
-import type { Database, SqlRow, SqlValue } from '../storage/sqlite.js';
-import { ACTOR_COLUMNS, actorOf, JOIN_ACTOR } from './actor.js';
+import type { Database, SqlValue } from '../storage/sqlite.js';
+import { ACTOR_COLUMNS, type ActorColumns, actorOf, JOIN_ACTOR } from './actor.js';
 import { hasNoValues, maskEachEntry, type QueryDefinition, type QueryShards } from './query-definition.js';
 import { dateOf, keyOf, keyTextOf } from './result-rows.js';
 
@@ -25,6 +25,8 @@ export interface CommandPlace {
   /** Its date; needed where another read model knows the entry. */
   readonly date?: string | undefined;
 }
+
+type CommandWithActor = CommandRow & ActorColumns;
 
 export const COMMAND_DATE: QueryDefinition<CommandPlace, string | undefined> = {
   permission: READ_INSTANCES,
@@ -60,7 +62,7 @@ export function commandLog(
   }
   const newest = (condition: string, ...tenantId: string[]) =>
     database
-      .prepare(
+      .prepare<CommandWithActor>(
         `SELECT commands.*, ${ACTOR_COLUMNS} FROM commands ${JOIN_ACTOR}
          WHERE ${[...conditions, condition].join(' AND ')}
          ORDER BY sentMs DESC, partition DESC, position DESC LIMIT ?`,
@@ -76,9 +78,7 @@ export function commandLog(
   return found
     .sort(
       (one, other) =>
-        Number(other['sentMs']) - Number(one['sentMs']) ||
-        Number(other['partition']) - Number(one['partition']) ||
-        Number(other['position']) - Number(one['position']),
+        other.sentMs - one.sentMs || other.partition - one.partition || other.position - one.position,
     )
     .slice(0, limit)
     .map(entryOf);
@@ -92,39 +92,35 @@ export function readableCommands(database: Database, access: Access): Condition 
 
 export function commandAt(database: Database, partitionId: number, position: number): CommandLogEntry | null {
   const row = database
-    .prepare(
+    .prepare<CommandWithActor>(
       `SELECT commands.*, ${ACTOR_COLUMNS} FROM commands ${JOIN_ACTOR} WHERE partition = ? AND position = ?`,
     )
     .get(partitionId, position);
   return row === undefined ? null : entryOf(row);
 }
 
-function entryOf(row: SqlRow): CommandLogEntry {
+function entryOf(row: CommandWithActor): CommandLogEntry {
   return {
-    partitionId: Number(row['partition']),
-    position: Number(row['position']),
-    date: dateOf(row['sentMs']) ?? '',
-    valueType: String(row['valueType']),
-    intent: String(row['intent']),
-    key: keyTextOf(row['target']),
-    processInstanceKey: keyTextOf(row['instance']),
+    partitionId: row.partition,
+    position: row.position,
+    date: dateOf(row.sentMs),
+    valueType: row.valueType,
+    intent: row.intent,
+    key: keyTextOf(row.target),
+    processInstanceKey: keyTextOf(row.instance),
     sentBy: actorOf(row),
-    result: COMMAND_RESULTS[Number(row['result'])] ?? 'PENDING',
-    rejectionType: textOf(row['rejectionType']),
-    rejectionReason: textOf(row['rejectionReason']),
+    result: COMMAND_RESULTS[row.result] ?? 'PENDING',
+    rejectionType: row.rejectionType,
+    rejectionReason: row.rejectionReason,
   };
 }
 
 /** When the command at a place was sent; undefined if there is none. */
 export function commandDate(database: Database, { partitionId, position }: CommandPlace): string | undefined {
   const row = database
-    .prepare('SELECT sentMs FROM commands WHERE partition = ? AND position = ?')
+    .prepare<Pick<CommandRow, 'sentMs'>>('SELECT sentMs FROM commands WHERE partition = ? AND position = ?')
     .get(partitionId, position);
-  return dateOf(row?.['sentMs']) ?? undefined;
-}
-
-function textOf(value: unknown): string | null {
-  return typeof value === 'string' ? value : null;
+  return row && dateOf(row.sentMs);
 }
 
 /** The newest entries of all shards, behind one that perhaps only one of them knows. */

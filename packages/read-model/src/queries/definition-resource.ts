@@ -2,9 +2,10 @@
 import { inflateRawSync } from 'node:zlib';
 import { type Access, hasAccessToTenant, isPermitted, type Permission } from '@grevy/protocol';
 import { xmlText } from '@grevy/xml';
+import type { ResourceRow } from '../entities/resources/row.js';
+import type { Database } from '../storage/sqlite.js';
 import { hasNoValues, type QueryDefinition } from './query-definition.js';
 import { keyOf, keyTextOf } from './result-rows.js';
-import type { Database } from '../storage/sqlite.js';
 
 export interface DefinitionResourceQuery {
   /** `any` for whatever has the key, forms and RPA scripts included. */
@@ -28,6 +29,16 @@ export interface DefinitionResource {
   readonly tenantId: string;
   /** XML of BPMN and DMN, JSON of forms and RPA scripts. */
   readonly content: string;
+}
+
+interface DeployedRow {
+  readonly key: number;
+  readonly resource: number;
+  readonly id: string;
+  readonly version: number;
+  readonly resourceName: string;
+  readonly tenantId: string;
+  readonly versionTag?: string | null;
 }
 
 /** `resource` is the key of the file: decisions share that of their graph. */
@@ -71,25 +82,29 @@ export function definitionResource(
 ): DefinitionResource | undefined {
   const places = kind === 'any' ? Object.values(TABLES) : [TABLES[kind]];
   for (const place of places) {
-    const row = database.prepare(place).get(keyOf(key));
-    if (row === undefined || !hasAccessToTenant(access, String(row['tenantId']))) continue;
-    if (!isPermitted(access.permissions, PERMISSIONS[kind], String(row['id']))) continue;
-    const stored = database
-      .prepare('SELECT content FROM resources WHERE key = ?')
-      .get(row['resource'] ?? null);
-    const content = stored?.['content'];
-    if (!(content instanceof Uint8Array)) continue;
-    const file = inflateRawSync(content);
+    const row = database.prepare<DeployedRow>(place).get(keyOf(key));
+    if (row === undefined || !hasAccessToTenant(access, row.tenantId)) continue;
+    if (!isPermitted(access.permissions, PERMISSIONS[kind], row.id)) continue;
+    const file = fileOf(database, row.resource);
+    if (file === undefined) continue;
     return {
-      resourceId: String(row['id']),
-      resourceKey: keyTextOf(row['key']) ?? '',
-      resourceName: String(row['resourceName']),
-      version: Number(row['version']),
-      versionTag: typeof row['versionTag'] === 'string' ? row['versionTag'] : null,
-      tenantId: String(row['tenantId']),
+      resourceId: row.id,
+      resourceKey: keyTextOf(row.key),
+      resourceName: row.resourceName,
+      version: row.version,
+      versionTag: row.versionTag ?? null,
+      tenantId: row.tenantId,
       content:
         place === TABLES.forms || place === TABLES['linked-resources'] ? file.toString() : xmlText(file),
     };
   }
   return undefined;
+}
+
+/** The file of a deployed resource; undefined if it was deleted with its history. */
+export function fileOf(database: Database, key: number): Buffer | undefined {
+  const row = database
+    .prepare<Pick<ResourceRow, 'content'>>('SELECT content FROM resources WHERE key = ?')
+    .get(key);
+  return row && inflateRawSync(row.content);
 }

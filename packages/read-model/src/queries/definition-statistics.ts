@@ -87,7 +87,7 @@ async function mergeStatistics(
   if (query.by === 'version')
     return mergedStatistics([{ items: versions }], ['processDefinitionKey'], query, addCounts);
   const latestFirst = versions.toSorted(
-    (one, other) => Number(other['processDefinitionVersion']) - Number(one['processDefinitionVersion']),
+    (one, other) => Number(other.processDefinitionVersion) - Number(one.processDefinitionVersion),
   );
   return mergedStatistics(
     [{ items: latestFirst.map(processOf) }],
@@ -102,16 +102,14 @@ function keyOfVersion({ processDefinitionKey }: Row): string {
 }
 
 function hasInstances(version: Row): boolean {
-  return (
-    version['activeInstancesWithoutIncidentCount'] !== 0 || version['activeInstancesWithIncidentCount'] !== 0
-  );
+  return version.activeInstancesWithoutIncidentCount !== 0 || version.activeInstancesWithIncidentCount !== 0;
 }
 
 function processOf(version: Row): Row {
   const shared = Object.entries(version).filter(([field]) => field in BY_PROCESS);
   return {
     ...Object.fromEntries(shared),
-    latestProcessDefinitionName: version['processDefinitionName'] ?? null,
+    latestProcessDefinitionName: version.processDefinitionName ?? null,
     hasMultipleVersions: false,
   };
 }
@@ -139,8 +137,8 @@ export function definitionStatistics(
     (row) => ({
       ...row,
       ...(by === 'process'
-        ? { hasMultipleVersions: row['hasMultipleVersions'] === 1 }
-        : { processDefinitionKey: toJson(Number(row['processDefinitionKey'])) }),
+        ? { hasMultipleVersions: row.hasMultipleVersions === 1 }
+        : { processDefinitionKey: toJson(Number(row.processDefinitionKey)) }),
     }),
   );
 }

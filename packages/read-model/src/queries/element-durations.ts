@@ -49,16 +49,12 @@ export function elementDurationCounts(
 ): readonly DurationCounts[] {
   if (!isDefinitionVisible(database, processDefinitionKey, access)) return [];
   return database
-    .prepare(
+    .prepare<DurationCounts>(
       `SELECT elementId, bucket, n FROM elements e JOIN durationCounts c ON c.element = e.id
        WHERE definition = ? AND n > 0`,
     )
     .all(keyOf(processDefinitionKey))
-    .map(({ elementId, bucket, n }) => ({
-      elementId: String(elementId),
-      bucket: Number(bucket),
-      n: Number(n),
-    }));
+    .map((row) => ({ ...row }));
 }
 
 export function durationsOf(all: readonly DurationCounts[]): readonly ElementDurations[] {

@@ -1,12 +1,11 @@
 /** A form that stands inside a BPMN file (spec 31 §7). It has the key and the version of its process definition. */
-import { inflateRawSync } from 'node:zlib';
 import type { Access } from '@grevy/protocol';
 import { embeddedFormOf } from '../entities/process-definitions/model-description.js';
+import { READ_DEFINITIONS } from '../search/permissions.js';
 import type { Database } from '../storage/sqlite.js';
-import { definitionResource, type DefinitionResource } from './definition-resource.js';
+import { definitionResource, type DefinitionResource, fileOf } from './definition-resource.js';
 import { hasNoValues, type QueryDefinition } from './query-definition.js';
 import { keyOf } from './result-rows.js';
-import { READ_DEFINITIONS } from '../search/permissions.js';
 
 export interface EmbeddedFormQuery {
   readonly processDefinitionKey: string;
@@ -27,8 +26,8 @@ export function embeddedForm(
   access: Access,
 ): DefinitionResource | undefined {
   const definition = definitionResource(database, { kind: 'process-definitions', key }, access);
-  const file = database.prepare('SELECT content FROM resources WHERE key = ?').get(keyOf(key))?.['content'];
-  if (definition === undefined || !(file instanceof Uint8Array)) return undefined;
-  const form = embeddedFormOf(inflateRawSync(file), reference);
+  const file = fileOf(database, keyOf(key));
+  if (definition === undefined || file === undefined) return undefined;
+  const form = embeddedFormOf(file, reference);
   return form && { ...definition, resourceId: form.id, content: form.schema };
 }

@@ -42,15 +42,20 @@ export function finishedInstances(
   const columns = { processId: 'processId', tenantId: 'tenantId', last: 'hour', counts: 'counts' };
   const rest = `FROM processes CROSS JOIN finishedCounts ON process = id
     WHERE hour > ? AND ${visible.sql} ORDER BY id`;
-  const rows = manyRows(database, columns, rest, [hour - FINISHED_HOURS, ...visible.parameters]);
+  const rows = manyRows<{ processId: string; tenantId: string; last: number; counts: string }>(
+    database,
+    columns,
+    rest,
+    [hour - FINISHED_HOURS, ...visible.parameters],
+  );
   // One text is read sooner than thousands.
   const counts = JSON.parse(`[${rows.map((row) => row.counts).join(',')}]`) as readonly (readonly number[])[];
   return rows
     .map((row, index) => {
-      const byHour = countsUntil(hour, Number(row.last), counts[index] ?? []);
+      const byHour = countsUntil(hour, row.last, counts[index] ?? []);
       return {
-        processDefinitionId: String(row.processId),
-        tenantId: String(row.tenantId),
+        processDefinitionId: row.processId,
+        tenantId: row.tenantId,
         finished: sumOf(byHour),
         byHour,
       };

@@ -2,13 +2,14 @@
 import type { IncidentGroup } from '@grevy/api';
 import { type Access, DEFAULT_TENANT_ID, ERROR_TYPES } from '@grevy/protocol';
 import { causeOf } from '@grevy/protocol/error-messages';
+import type { CauseRow, IncidentRow } from '../entities/incidents/row.js';
 import { ofProcess } from '../entities/shared-fields.js';
 import { HIDDEN_TEXT } from '../masking/masked-names.js';
 import { combined, EVERY_ROW } from '../merging/combined-rows.js';
+import { processCondition, READ_INSTANCES } from '../search/permissions.js';
+import type { Database } from '../storage/sqlite.js';
 import { maskEachEntry, type QueryDefinition } from './query-definition.js';
 import { dateOf, keyOf, keyTextOf } from './result-rows.js';
-import type { Database } from '../storage/sqlite.js';
-import { processCondition, READ_INSTANCES } from '../search/permissions.js';
 
 export interface IncidentGroupsQuery {
   readonly processDefinitionKey: string | undefined;
@@ -38,6 +39,21 @@ export const INCIDENT_GROUPS: QueryDefinition<IncidentGroupsQuery, readonly Inci
     ),
 };
 
+/** A cause with its newest incident. */
+interface GroupRow extends CauseRow, Pick<IncidentRow, 'instance' | 'message' | 'createdMs'> {
+  readonly processId: string;
+  readonly version: number;
+  readonly processName: string | null;
+  readonly elementId: string;
+  readonly elementName: string | null;
+  readonly tenantId: string;
+  readonly active: number;
+  readonly instances: number;
+  readonly recent: number;
+  readonly firstMs: number;
+  readonly hasOneMessage: number;
+}
+
 export function incidentGroups(
   database: Database,
   { processDefinitionKey, recentSince, limit }: IncidentGroupsQuery,
@@ -46,7 +62,7 @@ export function incidentGroups(
   const visible = processCondition(database, ofProcess, access);
   const only = processDefinitionKey === undefined ? '' : `AND c.definition = ${keyOf(processDefinitionKey)}`;
   return database
-    .prepare(
+    .prepare<GroupRow>(
       `SELECT c.*, definitions.key AS definition, processId, version, definitions.name AS processName, elementId,
          e.name AS elementName, tenantId, active, instances, recent, firstMs, hasOneMessage, message, createdMs, x.instance
        FROM (
@@ -60,24 +76,24 @@ export function incidentGroups(
     )
     .all(Date.parse(recentSince), ...visible.parameters, limit)
     .map((row) => ({
-      processDefinitionKey: keyTextOf(row['definition']) ?? '',
-      processDefinitionId: String(row['processId']),
-      processDefinitionName: typeof row['processName'] === 'string' ? row['processName'] : null,
-      processDefinitionVersion: Number(row['version']),
-      tenantId: String(row['tenantId']),
-      elementId: String(row['elementId']),
-      elementName: String(row['elementName'] ?? row['elementId']),
-      errorType: ERROR_TYPES[Number(row['errorType'])] ?? 'UNKNOWN',
-      cause: String(row['cause']),
-      causeId: typeof row['causeId'] === 'string' ? row['causeId'] : null,
-      errorMessage: String(row['message']),
-      hasOneMessage: row['hasOneMessage'] === 1,
-      activeIncidents: Number(row['active']),
-      activeInstances: Number(row['instances']),
-      recentIncidents: Number(row['recent']),
-      firstDate: dateOf(row['firstMs']) ?? '',
-      lastDate: dateOf(row['createdMs']) ?? '',
-      processInstanceKey: keyTextOf(row['instance']) ?? '',
+      processDefinitionKey: keyTextOf(row.definition),
+      processDefinitionId: row.processId,
+      processDefinitionName: row.processName,
+      processDefinitionVersion: row.version,
+      tenantId: row.tenantId,
+      elementId: row.elementId,
+      elementName: row.elementName ?? row.elementId,
+      errorType: ERROR_TYPES[row.errorType] ?? 'UNKNOWN',
+      cause: row.cause,
+      causeId: row.causeId,
+      errorMessage: row.message,
+      hasOneMessage: row.hasOneMessage === 1,
+      activeIncidents: row.active,
+      activeInstances: row.instances,
+      recentIncidents: row.recent,
+      firstDate: dateOf(row.firstMs),
+      lastDate: dateOf(row.createdMs),
+      processInstanceKey: keyTextOf(row.instance),
     }));
 }
 

@@ -49,7 +49,7 @@ export const INCIDENT_STATISTICS: QueryDefinition<IncidentStatisticsQuery, Incid
     if (by !== 'error') return page;
     const instances = new Map<Row, unknown>();
     for (const row of page.items)
-      instances.set(row, await instanceWithError(Number(row['errorHashCode']), masking));
+      instances.set(row, await instanceWithError(Number(row.errorHashCode), masking));
     return { ...page, items: await masking.ofEach(page.items, (row) => instances.get(row)) };
   },
 };
@@ -76,7 +76,7 @@ export function incidentStatistics(
   const query = { columns: BY_DEFINITION, rest, parameters };
   return pageOf(database, query, { ...page, last: 'processDefinitionKey' }, (row) => ({
     ...row,
-    processDefinitionKey: toJson(Number(row['processDefinitionKey'])),
+    processDefinitionKey: toJson(Number(row.processDefinitionKey)),
   }));
 }
 

@@ -1,13 +1,14 @@
 /** How many incidents came up, by hour. */
 import type { IncidentTrendEntry } from '@grevy/api';
 import type { Access } from '@grevy/protocol';
+import type { IncidentCountRow } from '../entities/incidents/row.js';
 import { ofProcess } from '../entities/shared-fields.js';
 import { added, combined, compareTexts } from '../merging/combined-rows.js';
+import { processCondition, READ_INSTANCES, seesEveryProcess } from '../search/permissions.js';
 import { HOUR_MS } from '../storage/column-values.js';
+import type { Database } from '../storage/sqlite.js';
 import { hasNoValues, type QueryDefinition } from './query-definition.js';
 import { dateOf, hoursOf, keyOf } from './result-rows.js';
-import type { Database } from '../storage/sqlite.js';
-import { processCondition, READ_INSTANCES, seesEveryProcess } from '../search/permissions.js';
 
 export interface IncidentTrendQuery {
   readonly processDefinitionKey: string | undefined;
@@ -38,10 +39,10 @@ export function incidentTrend(
     : `AND definition IN (SELECT key FROM definitions WHERE ${visible.sql})`;
   const only = processDefinitionKey === undefined ? '' : `AND definition = ${keyOf(processDefinitionKey)}`;
   return database
-    .prepare(
+    .prepare<Pick<IncidentCountRow, 'hour' | 'n'>>(
       `SELECT hour, sum(n) AS n FROM incidentCounts
        WHERE hour BETWEEN ? AND ? ${only} ${ofVisible} GROUP BY hour ORDER BY hour`,
     )
     .all(...hoursOf(from, to), ...visible.parameters)
-    .map((row) => ({ hour: dateOf(Number(row['hour']) * HOUR_MS) ?? '', created: Number(row['n']) }));
+    .map((row) => ({ hour: dateOf(row.hour * HOUR_MS), created: row.n }));
 }

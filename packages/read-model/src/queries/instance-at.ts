@@ -2,13 +2,13 @@
 import type { InstanceAt } from '@grevy/api';
 import { type Access, BPMN_ELEMENT_TYPES } from '@grevy/protocol';
 import { MAX_POINT_IN_TIME_ENTRIES } from '../limits.js';
+import { READ_INSTANCES } from '../search/permissions.js';
+import { type Columns, rowsOfText, textOfManyRows } from '../storage/many-rows.js';
+import type { Database, SqlRow } from '../storage/sqlite.js';
 import { LIFE_STATES } from '../storage/states.js';
 import { positionsOf } from './instance-positions.js';
 import { askOwnerOfInstance, maskForInstance, type QueryDefinition } from './query-definition.js';
 import { isVisible, keyOf, keyTextOf } from './result-rows.js';
-import { rowsOfText, textOfManyRows } from '../storage/many-rows.js';
-import type { Database } from '../storage/sqlite.js';
-import { READ_INSTANCES } from '../search/permissions.js';
 
 export interface InstanceAtQuery {
   readonly processInstanceKey: string;
@@ -19,17 +19,17 @@ export interface InstanceAtQuery {
 /** Whether a row with `since` and `until` was so after the record `:position`. */
 const ENDED = 'until IS NOT NULL AND until <= :position';
 
-interface Rows<Name extends string> {
-  readonly columns: Readonly<Record<Name, string>>;
+interface Rows<Row> {
+  readonly columns: Columns<Row>;
   readonly rest: string;
 }
 
-const INSTANCE = {
+const INSTANCE: Rows<{ state: number }> = {
   columns: { state: `CASE WHEN ${ENDED} THEN state ELSE 0 END` },
   rest: 'FROM processInstances WHERE key = :instance AND since <= :position',
 };
 
-const ELEMENTS = {
+const ELEMENTS: Rows<{ key: number; elementId: string; type: number; state: number; hasIncident: number }> = {
   columns: {
     key: 'i.key',
     elementId: 'elementId',
@@ -46,13 +46,13 @@ const ELEMENTS = {
     CROSS JOIN elementInstances i ON i.key = shown JOIN elements e ON e.id = i.element`,
 };
 
-const FLOWS = {
+const FLOWS: Rows<{ elementId: string }> = {
   columns: { elementId: 'elementId' },
   rest: `FROM takenFlows f JOIN elements e ON e.id = f.element
     WHERE instance = :instance AND since <= :position GROUP BY elementId ORDER BY min(since)`,
 };
 
-const VARIABLES = {
+const VARIABLES: Rows<{ key: number; scope: number; name: string; value: string }> = {
   columns: { key: 'v.key', scope: 'coalesce(scope, instance)', name: 'n.name', value: 'value' },
   rest: `FROM (
     SELECT key, instance, scope, name, value FROM variables WHERE instance = :instance AND since <= :position
@@ -91,7 +91,7 @@ export function findPointInTimeState(
   // Both are numbers, so they can stand in the text in as many places as it has them.
   const filled = (sql: string) =>
     sql.replaceAll(':instance', String(key)).replaceAll(':position', String(Math.floor(position)));
-  const textOf = ({ columns, rest }: Rows<string>) => {
+  const textOf = ({ columns, rest }: Rows<SqlRow>) => {
     const filledColumns = Object.entries(columns).map(([name, sql]) => [name, filled(sql)]);
     return textOfManyRows(
       database,
@@ -103,7 +103,7 @@ export function findPointInTimeState(
   const [instance] = rowsOfText(INSTANCE.columns, textOf(INSTANCE));
   if (instance === undefined) return undefined;
   return {
-    state: Number(instance.state),
+    state: instance.state,
     elements: textOf(ELEMENTS),
     flows: textOf(FLOWS),
     variables: textOf(VARIABLES),
@@ -121,18 +121,18 @@ export function decodeState(found: PointInTimeState | undefined): InstanceAt | u
   return {
     state: LIFE_STATES[found.state] ?? 'ACTIVE',
     elements: limited(rowsOfText(ELEMENTS.columns, found.elements)).map((row) => ({
-      elementInstanceKey: keyTextOf(row.key) ?? '',
-      elementId: String(row.elementId),
-      type: BPMN_ELEMENT_TYPES[Number(row.type)] ?? 'UNSPECIFIED',
-      state: LIFE_STATES[Number(row.state)] ?? 'ACTIVE',
+      elementInstanceKey: keyTextOf(row.key),
+      elementId: row.elementId,
+      type: BPMN_ELEMENT_TYPES[row.type] ?? 'UNSPECIFIED',
+      state: LIFE_STATES[row.state] ?? 'ACTIVE',
       hasIncident: row.hasIncident === 1,
     })),
-    takenFlowIds: limited(rowsOfText(FLOWS.columns, found.flows)).map((row) => String(row.elementId)),
+    takenFlowIds: limited(rowsOfText(FLOWS.columns, found.flows)).map((row) => row.elementId),
     variables: limited(rowsOfText(VARIABLES.columns, found.variables)).map((row) => ({
-      variableKey: keyTextOf(row.key) ?? '',
-      scopeKey: keyTextOf(row.scope) ?? '',
-      name: String(row.name),
-      value: String(row.value),
+      variableKey: keyTextOf(row.key),
+      scopeKey: keyTextOf(row.scope),
+      name: row.name,
+      value: row.value,
     })),
     positions: limited(found.positions),
     isIncomplete,

@@ -1,11 +1,13 @@
 /** The history tree of an instance: level by level, or all of it in the order in which it began. */
 import type { HistoryPage } from '@grevy/api';
 import { type Access, BPMN_ELEMENT_TYPES } from '@grevy/protocol';
-import { LIFE_STATES } from '../storage/states.js';
+import type { ElementInstanceRow } from '../entities/element-instances/row.js';
+import type { ElementRow } from '../entities/process-definitions/row.js';
+import { READ_INSTANCES } from '../search/permissions.js';
+import type { Database } from '../storage/sqlite.js';
+import { LIFE_STATES, type UnknownOutcome } from '../storage/states.js';
 import { hasNoValues, type QueryDefinition } from './query-definition.js';
 import { dateOf, isVisible, keyOf, keyTextOf } from './result-rows.js';
-import type { Database } from '../storage/sqlite.js';
-import { READ_INSTANCES } from '../search/permissions.js';
 
 export interface InstanceHistoryQuery {
   /** A process instance or an element instance. */
@@ -24,19 +26,23 @@ export const INSTANCE_HISTORY: QueryDefinition<InstanceHistoryQuery, HistoryPage
   mask: hasNoValues,
 };
 
+interface HistoryRow extends ElementInstanceRow, UnknownOutcome, Pick<ElementRow, 'elementId' | 'name'> {
+  readonly hasChildren: number;
+}
+
 export function instanceHistory(
   database: Database,
   { scopeKey, isWhole = false, afterKey, limit }: InstanceHistoryQuery,
   access: Access,
 ): HistoryPage {
   const scope = keyOf(scopeKey);
-  const around = database.prepare('SELECT instance FROM elementInstances WHERE key = ?').get(scope)?.[
-    'instance'
-  ];
+  const around = database
+    .prepare<Pick<ElementInstanceRow, 'instance'>>('SELECT instance FROM elementInstances WHERE key = ?')
+    .get(scope)?.instance;
   const instance = around ?? scope;
-  if (!isVisible(database, keyTextOf(instance) ?? '', access)) return { entries: [], hasMore: false };
+  if (!isVisible(database, keyTextOf(instance), access)) return { entries: [], hasMore: false };
   const rows = database
-    .prepare(
+    .prepare<HistoryRow>(
       `SELECT i.*, elementId, name, EXISTS (
          SELECT 1 FROM elementInstances child WHERE child.instance = i.instance AND child.scope = i.key) AS hasChildren
        FROM elementInstances i JOIN elements e ON e.id = i.element
@@ -51,18 +57,18 @@ export function instanceHistory(
     );
   return {
     entries: rows.slice(0, limit).map((row) => ({
-      elementInstanceKey: keyTextOf(row['key']) ?? '',
-      scopeKey: keyTextOf(row['scope']),
-      elementId: String(row['elementId']),
-      elementName: String(row['name'] ?? row['elementId']),
-      type: BPMN_ELEMENT_TYPES[Number(row['type'])] ?? 'UNSPECIFIED',
-      state: LIFE_STATES[Number(row['state'])] ?? 'ACTIVE',
-      isOutcomeUnknown: row['isOutcomeUnknown'] === 1,
-      hasIncident: Number(row['incidents']) > 0,
-      startDate: row['startedMs'] === 0 ? null : dateOf(row['startedMs']),
-      endDate: dateOf(row['endedMs']),
-      hasChildren: row['hasChildren'] === 1,
-      calledProcessInstanceKey: keyTextOf(row['called']),
+      elementInstanceKey: keyTextOf(row.key),
+      scopeKey: keyTextOf(row.scope),
+      elementId: row.elementId,
+      elementName: row.name ?? row.elementId,
+      type: BPMN_ELEMENT_TYPES[row.type] ?? 'UNSPECIFIED',
+      state: LIFE_STATES[row.state] ?? 'ACTIVE',
+      isOutcomeUnknown: row.isOutcomeUnknown === 1,
+      hasIncident: row.incidents > 0,
+      startDate: row.startedMs === 0 ? null : dateOf(row.startedMs),
+      endDate: dateOf(row.endedMs),
+      hasChildren: row.hasChildren === 1,
+      calledProcessInstanceKey: keyTextOf(row.called),
     })),
     hasMore: rows.length > limit,
   };

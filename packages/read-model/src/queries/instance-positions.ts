@@ -18,13 +18,15 @@ const POSITIONS = `
 
 /** @returns different ones, ascending, at most so many */
 export function positionsOf(database: Database, instance: number, limit: number): readonly number[] {
-  const found = database.prepare(POSITIONS).get(instance);
-  const [since, until] = [found?.['since'], found?.['until']].map(
-    (text) => JSON.parse(String(text)) as readonly number[],
+  const found = database
+    .prepare<{ first: number | null; since: string; until: string }>(POSITIONS)
+    .get(instance);
+  const [since, until] = [found?.since, found?.until].map(
+    (text) => JSON.parse(text ?? '[]') as readonly number[],
   );
   const all = Float64Array.from([...(since ?? []), ...(until ?? [])]).sort();
   // Variables of its creation are older than the instance itself: there is nothing to show then.
-  const first = Math.max(Number(found?.['first']), 1);
+  const first = Math.max(found?.first ?? 0, 1);
   const positions: number[] = [];
   for (const position of all) {
     if (positions.length === limit) break;

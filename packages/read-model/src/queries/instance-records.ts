@@ -3,7 +3,6 @@
  * The log is compacted soon; this makes them anew of what is kept, also for an instance that ended long ago.
  */
 import { inflateRawSync } from 'node:zlib';
-import { xmlText } from '@grevy/xml';
 import {
   type Access,
   type AnyRecord,
@@ -13,13 +12,18 @@ import {
   partitionOfKey,
   type Permission,
 } from '@grevy/protocol';
+import { xmlText } from '@grevy/xml';
+import type { ProcessRow } from '../entities/process-definitions/row.js';
+import type { ProcessInstanceRow } from '../entities/process-instances/row.js';
+import type { FormRow, LinkedResourceRow } from '../entities/resources/row.js';
 import { type AwaitedEvent, awaitedEvents } from '../records/awaited-events.js';
+import { type InstanceProcess, InstanceRecordBuilder } from '../records/instance-record-builder.js';
 import { Order, RecordList } from '../records/record-list.js';
-import { InstanceRecordBuilder, type InstanceProcess } from '../records/instance-record-builder.js';
-import type { Database, SqlRow } from '../storage/sqlite.js';
+import { READ_DEFINITIONS, READ_INSTANCES } from '../search/permissions.js';
+import type { Database } from '../storage/sqlite.js';
+import type { UnknownOutcome } from '../storage/states.js';
 import { askOwnerOfInstance, type QueryDefinition } from './query-definition.js';
 import { isVisible, keyOf } from './result-rows.js';
-import { READ_DEFINITIONS, READ_INSTANCES } from '../search/permissions.js';
 
 export interface InstanceRecordsQuery {
   readonly processInstanceKey: string;
@@ -32,6 +36,24 @@ export interface InstanceRecords {
   /** What the caller lacks for a called instance or for a file. There are no records then. */
   readonly missingPermission?: Permission;
 }
+
+/** A deployed file. Its content is null if it is missing in the history, or was deleted with it. */
+interface FileRow {
+  readonly key: Key;
+  readonly resourceName: string | null;
+  readonly content: Uint8Array | null;
+}
+
+interface ProcessFileRow extends FileRow {
+  readonly processId: string;
+  readonly version: number | null;
+}
+
+interface GraphFileRow extends FileRow {
+  readonly requirementsId: string;
+}
+
+type InstanceRow = ProcessInstanceRow & UnknownOutcome & ProcessFileRow & Pick<ProcessRow, 'tenantId'>;
 
 const INSTANCES = `
   WITH RECURSIVE called (key) AS (VALUES (?) UNION SELECT i.key FROM called JOIN processInstances i ON i.parent = called.key)
@@ -85,18 +107,17 @@ export function instanceRecords(
   const list = new RecordList(partitionOfKey(root as Key));
   const files = new Files(database, list);
   const gaps: (string | undefined)[] = [];
-  for (const row of database.prepare(INSTANCES).all(root)) {
-    if (!isPermitted(access.permissions, READ_INSTANCES, String(row['processId'])))
-      return refused(READ_INSTANCES);
+  for (const row of database.prepare<InstanceRow>(INSTANCES).all(root)) {
+    if (!isPermitted(access.permissions, READ_INSTANCES, row.processId)) return refused(READ_INSTANCES);
     const process = {
-      bpmnProcessId: String(row['processId']),
-      version: Number(row['version']),
-      processDefinitionKey: Number(row['definition']) as Key,
+      bpmnProcessId: row.processId,
+      version: row.version ?? 0,
+      processDefinitionKey: row.definition as Key,
     };
     const instance = new InstanceRecordBuilder(database, list, row, process, files.ofInstance(row, process));
-    instance.tell(row['key'] === root);
+    instance.addRecords(row.key === root);
     gaps.push(
-      row['isOutcomeUnknown'] === 1
+      row.isOutcomeUnknown === 1
         ? 'Its outcome is unknown, because its last records are missing.'
         : instance.gap,
     );
@@ -125,7 +146,7 @@ function permissionForFile({ valueType, value }: AnyRecord): readonly (readonly 
 /** The files with which instances ran, each once. */
 class Files {
   readonly #events = new Map<Key, ReadonlyMap<string, AwaitedEvent>>();
-  readonly #included = new Set<unknown>();
+  readonly #included = new Set<Key>();
 
   constructor(
     private readonly database: Database,
@@ -133,69 +154,72 @@ class Files {
   ) {}
 
   /** Answers what the events of its process wait for. */
-  ofInstance(row: SqlRow, process: InstanceProcess): ReadonlyMap<string, AwaitedEvent> {
+  ofInstance(row: InstanceRow, process: InstanceProcess): ReadonlyMap<string, AwaitedEvent> {
     const { processDefinitionKey } = process;
-    this.#tellDecisions(row);
+    this.#addDecisions(row);
     const known = this.#events.get(processDefinitionKey);
     if (known !== undefined) return known;
-    this.#addProcess({ ...row, key: processDefinitionKey }, String(row['tenantId']));
+    this.#addProcess({ ...row, key: processDefinitionKey }, row.tenantId);
     const events = awaitedEvents(contentOf(row));
     this.#events.set(processDefinitionKey, events);
     return events;
   }
 
-  #addProcess(row: SqlRow, tenantId: string): void {
+  #addProcess(row: ProcessFileRow, tenantId: string): void {
     if (this.#isIncluded(row)) return;
-    const key = Number(row['key']) as Key;
+    const { key } = row;
     const value = {
-      bpmnProcessId: String(row['processId']),
-      version: Number(row['version']),
+      bpmnProcessId: row.processId,
+      version: row.version ?? 0,
       processDefinitionKey: key,
-      resourceName: String(row['resourceName']),
+      resourceName: row.resourceName ?? '',
       resource: contentOf(row),
     };
     this.list.add({ ...FILE, key, valueType: 'PROCESS', intent: 'CREATED', value });
     const xml = xmlText(value.resource);
-    this.#tellForms(xml, tenantId);
+    this.#addForms(xml, tenantId);
     this.#addScripts(xml, tenantId);
     if (!DEPLOYMENT_BINDING.test(xml)) return;
     // Such a process can only be deployed with its targets, whether or not the instance has reached them.
-    for (const other of this.database.prepare(DEPLOYED_TOGETHER).all(key, key)) {
-      if (other['processId'] === null) this.#addGraph(other);
+    for (const other of this.database
+      .prepare<ProcessFileRow | (GraphFileRow & { processId: null })>(DEPLOYED_TOGETHER)
+      .all(key, key)) {
+      if (other.processId === null) this.#addGraph(other);
       else this.#addProcess(other, tenantId);
     }
   }
 
-  #tellDecisions({ key: instance }: SqlRow): void {
-    const processInstanceKey = Number(instance) as Key;
-    for (const row of this.database.prepare(DECISIONS).all(processInstanceKey)) {
-      const used = { processInstanceKey, decisionRequirementsKey: Number(row['key']) as Key };
+  #addDecisions({ key: processInstanceKey }: InstanceRow): void {
+    for (const row of this.database.prepare<GraphFileRow>(DECISIONS).all(processInstanceKey)) {
+      const used = { processInstanceKey, decisionRequirementsKey: row.key };
       this.list.add({ ...FILE, valueType: 'DECISION_EVALUATION', intent: 'EVALUATED', value: used });
       this.#addGraph(row);
     }
   }
 
-  #addGraph(row: SqlRow): void {
+  #addGraph(row: GraphFileRow): void {
     if (this.#isIncluded(row)) return;
     const value = {
-      decisionRequirementsId: String(row['requirementsId']),
-      decisionRequirementsKey: Number(row['key']) as Key,
-      resourceName: String(row['resourceName']),
+      decisionRequirementsId: row.requirementsId,
+      decisionRequirementsKey: row.key,
+      resourceName: row.resourceName ?? '',
       resource: contentOf(row),
     };
     this.list.add({ ...FILE, valueType: 'DECISION_REQUIREMENTS', intent: 'CREATED', value });
   }
 
   /** Those that the process names. Other tenants may have forms with the same ids. */
-  #tellForms(xml: string, tenantId: string): void {
-    for (const row of this.database.prepare(FORMS).all(tenantId)) {
-      const formId = String(row['formId']);
+  #addForms(xml: string, tenantId: string): void {
+    for (const row of this.database
+      .prepare<FileRow & Pick<FormRow, 'formId' | 'version' | 'resourceName'>>(FORMS)
+      .all(tenantId)) {
+      const { formId } = row;
       if (!xml.includes(`"${formId}"`) || this.#isIncluded(row)) continue;
       const value = {
         formId,
-        version: Number(row['version']),
-        formKey: Number(row['key']) as Key,
-        resourceName: String(row['resourceName']),
+        version: row.version,
+        formKey: row.key,
+        resourceName: row.resourceName,
         resource: contentOf(row),
       };
       this.list.add({ ...FILE, valueType: 'FORM', intent: 'CREATED', value });
@@ -204,21 +228,23 @@ class Files {
 
   /** The newest version of each RPA script that the process links to. */
   #addScripts(xml: string, tenantId: string): void {
-    for (const row of this.database.prepare(SCRIPTS).all(tenantId)) {
-      const resourceId = String(row['resourceId']);
+    for (const row of this.database
+      .prepare<FileRow & Pick<LinkedResourceRow, 'resourceId' | 'version' | 'resourceName'>>(SCRIPTS)
+      .all(tenantId)) {
+      const { resourceId } = row;
       if (!xml.includes(`"${resourceId}"`) || this.#isIncluded(row)) continue;
       const value = {
         resourceId,
-        version: Number(row['version']),
-        resourceKey: Number(row['key']) as Key,
-        resourceName: String(row['resourceName']),
+        version: row.version,
+        resourceKey: row.key,
+        resourceName: row.resourceName,
         resource: contentOf(row),
       };
       this.list.add({ ...FILE, valueType: 'RESOURCE', intent: 'CREATED', value });
     }
   }
 
-  #isIncluded({ key }: SqlRow): boolean {
+  #isIncluded({ key }: FileRow): boolean {
     const isIncluded = this.#included.has(key);
     this.#included.add(key);
     return isIncluded;
@@ -228,6 +254,6 @@ class Files {
 /** They were there before everything else. */
 const FILE = { at: 0, order: Order.CAUSE, timestamp: 0 } as const;
 
-function contentOf({ content }: SqlRow): Uint8Array {
+function contentOf({ content }: FileRow): Uint8Array {
   return content instanceof Uint8Array ? inflateRawSync(content) : new Uint8Array();
 }

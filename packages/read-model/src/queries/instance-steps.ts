@@ -2,20 +2,30 @@
 import type { InstanceSteps, StepKind } from '@grevy/api';
 import type { Access } from '@grevy/protocol';
 import { MAX_POINT_IN_TIME_ENTRIES } from '../limits.js';
-import { rowsOfText, textOfManyRows } from '../storage/many-rows.js';
+import { READ_INSTANCES } from '../search/permissions.js';
+import { type Columns, rowsOfText, textOfManyRows } from '../storage/many-rows.js';
 import type { Database } from '../storage/sqlite.js';
 import { askOwnerOfInstance, maskForInstance, type QueryDefinition } from './query-definition.js';
 import { dateOf, isVisible, keyOf, keyTextOf } from './result-rows.js';
-import { READ_INSTANCES } from '../search/permissions.js';
 
 export interface InstanceStepsQuery {
   readonly processInstanceKey: string;
 }
 
+interface StepRow {
+  readonly position: number;
+  readonly ms: number | null;
+  readonly kind: StepKind;
+  readonly key: number | null;
+  readonly elementId: string | null;
+  readonly text: string;
+  readonly retries: number | null;
+}
+
 const OF_INSTANCE = 'WHERE instance = ?1';
 
 /** Elements, variables and their names are looked up for the steps that are shown only. */
-const COLUMNS = {
+const COLUMNS: Columns<StepRow> = {
   position: 'position',
   ms: 'ms',
   kind: 'kind',
@@ -65,13 +75,13 @@ export function decodeSteps(found: string): InstanceSteps {
   const rows = rowsOfText(COLUMNS, found);
   return {
     steps: rows.slice(0, MAX_POINT_IN_TIME_ENTRIES).map((row) => ({
-      position: Number(row.position),
+      position: row.position,
       date: row.ms === 0 ? null : dateOf(row.ms),
-      kind: row.kind as StepKind,
+      kind: row.kind,
       elementInstanceKey: keyTextOf(row.key),
-      elementId: typeof row.elementId === 'string' ? row.elementId : null,
-      text: String(row.text),
-      retriesLeft: row.retries === null ? null : Number(row.retries),
+      elementId: row.elementId,
+      text: row.text,
+      retriesLeft: row.retries,
     })),
     isIncomplete: rows.length > MAX_POINT_IN_TIME_ENTRIES,
   };

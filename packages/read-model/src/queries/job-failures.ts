@@ -1,10 +1,11 @@
 /** The tries of a job that have failed, those that left retries included; the newest first. */
 import type { JobFailure } from '@grevy/api';
 import type { Access } from '@grevy/protocol';
+import type { JobFailureRow, JobRow } from '../entities/jobs/row.js';
+import { READ_INSTANCES } from '../search/permissions.js';
+import type { Database } from '../storage/sqlite.js';
 import type { QueryDefinition } from './query-definition.js';
 import { dateOf, isVisible, keyOf, keyTextOf } from './result-rows.js';
-import type { Database } from '../storage/sqlite.js';
-import { READ_INSTANCES } from '../search/permissions.js';
 
 export interface JobFailuresQuery {
   readonly jobKey: string;
@@ -27,16 +28,16 @@ export function jobFailures(
   access: Access,
 ): readonly JobFailure[] {
   const key = keyOf(jobKey);
-  const job = database.prepare('SELECT instance FROM jobs WHERE key = ?').get(key);
-  if (job === undefined || !isVisible(database, keyTextOf(job['instance']) ?? '', access)) return [];
+  const job = database.prepare<Pick<JobRow, 'instance'>>('SELECT instance FROM jobs WHERE key = ?').get(key);
+  if (job === undefined || !isVisible(database, keyTextOf(job.instance), access)) return [];
   return database
-    .prepare('SELECT * FROM jobFailures WHERE job = ? ORDER BY since DESC LIMIT ?')
+    .prepare<JobFailureRow>('SELECT * FROM jobFailures WHERE job = ? ORDER BY since DESC LIMIT ?')
     .all(key, limit)
     .map((row) => ({
-      date: dateOf(row['failedMs']) ?? '',
-      position: Number(row['since']),
-      worker: row['worker'] === '' ? null : String(row['worker']),
-      retriesLeft: Number(row['retries']),
-      errorMessage: String(row['message']),
+      date: dateOf(row.failedMs),
+      position: row.since,
+      worker: row.worker === '' ? null : row.worker,
+      retriesLeft: row.retries,
+      errorMessage: row.message,
     }));
 }

@@ -72,6 +72,17 @@ const EVENTS = `
   UNION ALL SELECT 'failed', type, createdMs, instance, thrownMs, e.worker, e.code, e.message
     FROM found CROSS JOIN uncaughtErrors e ON e.job = found.key`;
 
+interface EventCountRow {
+  readonly name: string | number;
+  readonly errorCode: string;
+  readonly errorMessage: string;
+  readonly owner: number | null;
+  readonly status: JobStatus;
+  readonly n: number;
+  readonly lastMs: number;
+  readonly workers: string;
+}
+
 function jobStatistics(
   database: Database,
   query: JobStatisticsQuery,
@@ -86,7 +97,7 @@ function jobStatistics(
     only = 'true',
   } = columnsOf(query.grouping);
   return database
-    .prepare(
+    .prepare<EventCountRow>(
       `WITH found AS MATERIALIZED (
          SELECT key, type, instance, state, worker, createdMs, updatedMs, endedMs, errorCode, errorMessage FROM jobs WHERE ${sql})
        SELECT ${group} AS name, ${code} AS errorCode, ${message} AS errorMessage, ${instance} AS owner, status,
@@ -95,15 +106,14 @@ function jobStatistics(
     )
     .all(...parameters)
     .map((row) => ({
-      group: typeof row['name'] === 'number' ? row['name'] : String(row['name']),
-      errorCode: String(row['errorCode']),
-      errorMessage: String(row['errorMessage']),
-      processInstanceKey: keyTextOf(row['owner']),
-      // The query has only these.
-      status: row['status'] as JobStatus,
-      count: Number(row['n']),
-      lastMs: Number(row['lastMs']),
-      workers: JSON.parse(String(row['workers'])) as readonly string[],
+      group: row.name,
+      errorCode: row.errorCode,
+      errorMessage: row.errorMessage,
+      processInstanceKey: keyTextOf(row.owner),
+      status: row.status,
+      count: row.n,
+      lastMs: row.lastMs,
+      workers: JSON.parse(row.workers) as readonly string[],
     }));
 }
 

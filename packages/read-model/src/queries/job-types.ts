@@ -21,6 +21,18 @@ export const JOB_TYPES: QueryDefinition<JobTypesQuery, readonly JobTypeStatus[]>
   mask: hasNoValues,
 };
 
+interface JobTypeRow {
+  readonly name: string;
+  readonly waiting: number;
+  readonly activated: number;
+  readonly failed: number;
+  readonly oldestMs: number | null;
+  readonly elementId: string;
+  readonly elementName: string | null;
+  readonly processId: string;
+  readonly processName: string | null;
+}
+
 export function jobTypes(
   database: Database,
   _query: JobTypesQuery,
@@ -28,7 +40,7 @@ export function jobTypes(
 ): readonly JobTypeStatus[] {
   const visible = processCondition(database, (column) => ofInstance(ofProcess(column)), access);
   return database
-    .prepare(
+    .prepare<JobTypeRow>(
       // What is counted stands in an index; only one job of each type is looked at.
       `SELECT n.name, t.*, elementId, e.name AS elementName, processId, d.name AS processName
        FROM (
@@ -44,16 +56,16 @@ export function jobTypes(
     )
     .all(...visible.parameters, ...visible.parameters)
     .map((row) => ({
-      type: String(row['name']),
-      waiting: Number(row['waiting']),
-      activated: Number(row['activated']),
-      failed: Number(row['failed']),
-      oldestWaitingDate: dateOf(row['oldestMs']),
-      lastActivationDate: lastActivationDate(database, String(row['name']), access),
-      processDefinitionId: String(row['processId']),
-      processDefinitionName: typeof row['processName'] === 'string' ? row['processName'] : null,
-      elementId: String(row['elementId']),
-      elementName: String(row['elementName'] ?? row['elementId']),
+      type: row.name,
+      waiting: row.waiting,
+      activated: row.activated,
+      failed: row.failed,
+      oldestWaitingDate: dateOf(row.oldestMs),
+      lastActivationDate: lastActivationDate(database, row.name, access),
+      processDefinitionId: row.processId,
+      processDefinitionName: row.processName,
+      elementId: row.elementId,
+      elementName: row.elementName ?? row.elementId,
     }));
 }
 
@@ -63,12 +75,12 @@ function lastActivationDate(database: Database, type: string, access: Access): s
       ? [type]
       : access.tenants.tenantIds.map((tenantId) => typeWithinTenant(type, tenantId));
   const latest = database
-    .prepare(
+    .prepare<{ ms: number | null }>(
       `SELECT max(activatedMs) AS ms FROM names n JOIN jobActivations a ON a.type = n.id
        WHERE n.name IN (SELECT value FROM json_each(?))`,
     )
     .get(JSON.stringify(names));
-  return dateOf(latest?.['ms']);
+  return dateOf(latest?.ms ?? null);
 }
 
 function joinJobTypes(one: JobTypeStatus, other: JobTypeStatus): JobTypeStatus {

@@ -36,7 +36,7 @@ export function lookUp(database: Database, { key }: LookUpQuery, access: Access)
   for (const kind of KINDS) {
     const row = find(database, ENTITIES[kind], key, access);
     if (row === undefined) continue;
-    const processInstanceKey = row['processInstanceKey'];
+    const { processInstanceKey } = row;
     return {
       kind,
       key,

@@ -3,11 +3,12 @@ import { isOnCalendar } from '@grevy/api';
 import { type Access, type Key, keyFromText, keyToText } from '@grevy/protocol';
 import { PROCESS_DEFINITION_FIELDS } from '../entities/process-definitions/fields.js';
 import { PROCESS_INSTANCE_FIELDS } from '../entities/process-instances/fields.js';
-import { HOUR_MS } from '../storage/column-values.js';
-import { QueryError, type Page, type Row, type SortField } from '../query.js';
-import type { Searchable } from '../search/searchable.js';
+import { type Page, QueryError, type Row, type SortField } from '../query.js';
+import { countOf } from '../search/count.js';
 import { dateText } from '../search/field.js';
 import { matchingCondition } from '../search/matching.js';
+import type { Searchable } from '../search/searchable.js';
+import { HOUR_MS } from '../storage/column-values.js';
 import { manyRows } from '../storage/many-rows.js';
 import type { Database, SqlValue } from '../storage/sqlite.js';
 
@@ -16,12 +17,16 @@ export function keyOf(text: string): number {
   return keyFromText(text) ?? -1;
 }
 
-export function keyTextOf(value: unknown): string | null {
-  return typeof value === 'number' ? keyToText(value as Key) : null;
+export function keyTextOf(key: number): string;
+export function keyTextOf(key: number | null): string | null;
+export function keyTextOf(key: number | null): string | null {
+  return key === null ? null : keyToText(key as Key);
 }
 
-export function dateOf(value: unknown): string | null {
-  return typeof value === 'number' ? dateText(value) : null;
+export function dateOf(epochMs: number): string;
+export function dateOf(epochMs: number | null): string | null;
+export function dateOf(epochMs: number | null): string | null {
+  return epochMs === null ? null : dateText(epochMs);
 }
 
 /** @throws {QueryError} unless the text is a date that exists */
@@ -93,7 +98,7 @@ export function pageOf(
   const shown = Object.entries(columns).map(([name, expression]) => `${expression} AS ${name}`);
   const sql = `SELECT ${shown.join(', ')} ${rest}`;
   const names = Object.fromEntries(Object.keys(columns).map((name) => [name, name]));
-  const items = manyRows(
+  const items = manyRows<Row>(
     database,
     names,
     `FROM (${sql}) ORDER BY ${[...order, last].join(', ')} LIMIT ? OFFSET ?`,
@@ -101,10 +106,9 @@ export function pageOf(
   );
   // A page that is not full is the last one; one behind the last row does not tell how many there are.
   const isLast = items.length < limit && (items.length > 0 || from === 0);
-  const counted = () => database.prepare(`SELECT count(*) AS n FROM (${sql})`).get(...parameters)?.['n'];
   return {
     items: items.map(toRow),
-    totalItems: isLast ? from + items.length : Number(counted()),
+    totalItems: isLast ? from + items.length : countOf(database, { sql, parameters }),
     hasMoreTotalItems: false,
     startCursor: null,
     endCursor: null,

@@ -31,13 +31,13 @@ export function sequenceFlows(
   access: Access,
 ): readonly TakenFlow[] {
   const rows = 'processInstanceKey' in of ? ofInstance(of.processInstanceKey) : ofDefinition();
-  return rows.map((row) => ({ sequenceFlowId: String(row['elementId']), taken: Number(row['taken']) }));
+  return rows.map((row) => ({ sequenceFlowId: row.elementId, taken: row.taken }));
 
   function ofInstance(processInstanceKey: string) {
     if (!isVisible(database, processInstanceKey, access)) return [];
     // A migrated instance may have taken a flow in several versions.
     return database
-      .prepare(
+      .prepare<{ elementId: string; taken: number }>(
         `SELECT elementId, sum(taken) AS taken FROM takenFlows f JOIN elements e ON e.id = f.element
          WHERE instance = ? AND f.taken > 0 GROUP BY elementId ORDER BY min(f.element)`,
       )
@@ -48,7 +48,7 @@ export function sequenceFlows(
     if (!('processDefinitionKey' in of)) return [];
     if (!isDefinitionVisible(database, of.processDefinitionKey, access)) return [];
     return database
-      .prepare(
+      .prepare<{ elementId: string; taken: number }>(
         'SELECT elementId, n AS taken FROM elements e JOIN flowCounts c ON c.element = e.id WHERE definition = ? AND n > 0',
       )
       .all(keyOf(of.processDefinitionKey));

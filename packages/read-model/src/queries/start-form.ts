@@ -28,15 +28,15 @@ export function startForm(
 ): StartForm {
   if (!isDefinitionVisible(database, processDefinitionKey, access)) return undefined;
   const form = database
-    .prepare(
+    .prepare<{ key: number | null; startFormId: string | null }>(
       `SELECT f.key, startFormId FROM definitions d JOIN processes p ON p.id = d.process
        LEFT JOIN forms f ON f.formId = d.startFormId AND f.tenantId = p.tenantId AND f.isDeleted = 0
        WHERE d.key = ? ORDER BY f.version DESC LIMIT 1`,
     )
     .get(keyOf(processDefinitionKey));
-  const key = keyTextOf(form?.['key']);
+  const key = keyTextOf(form?.key ?? null);
   if (key !== null) return definitionResource(database, { kind: 'forms', key }, withAllPermissions(access));
-  const reference = form?.['startFormId'];
+  const reference = form?.startFormId;
   return typeof reference === 'string'
     ? embeddedForm(database, { processDefinitionKey, reference }, access)
     : undefined;

@@ -1,10 +1,11 @@
 /** When the timer start events of a definition run next. */
 import type { StartTimer } from '@grevy/api';
 import type { Access } from '@grevy/protocol';
+import type { TimerRow } from '../entities/event-subscriptions/row.js';
 import { READ_DEFINITIONS } from '../search/permissions.js';
 import type { Database } from '../storage/sqlite.js';
 import { hasNoValues, type QueryDefinition } from './query-definition.js';
-import { isDefinitionVisible, keyOf, keyTextOf } from './result-rows.js';
+import { dateOf, isDefinitionVisible, keyOf, keyTextOf } from './result-rows.js';
 
 export interface StartTimersQuery {
   readonly processDefinitionKey: string;
@@ -24,15 +25,15 @@ function startTimers(
 ): readonly StartTimer[] {
   if (!isDefinitionVisible(database, processDefinitionKey, access)) return [];
   return database
-    .prepare(
+    .prepare<Pick<TimerRow, 'key' | 'targetElementId' | 'dueMs' | 'repetitions'>>(
       `SELECT key, targetElementId, dueMs, repetitions FROM timers
        WHERE definition = ? AND instance IS NULL ORDER BY dueMs`,
     )
     .all(keyOf(processDefinitionKey))
     .map(({ key, targetElementId, dueMs, repetitions }) => ({
-      timerKey: keyTextOf(key) ?? '',
-      elementId: String(targetElementId),
-      dueDate: new Date(Number(dueMs)).toISOString(),
-      repetitions: Number(repetitions),
+      timerKey: keyTextOf(key),
+      elementId: targetElementId,
+      dueDate: dateOf(dueMs),
+      repetitions,
     }));
 }

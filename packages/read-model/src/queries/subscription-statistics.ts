@@ -1,14 +1,15 @@
 /** How many message subscriptions are open in each process definition, and in how many of its instances. */
 import type { Access } from '@grevy/protocol';
 import { MESSAGE_SUBSCRIPTION_FIELDS } from '../entities/message-subscriptions/fields.js';
+import type { ProcessRow } from '../entities/process-definitions/row.js';
 import { maskedFilter } from '../masking/masked-searches.js';
 import { added, combined, compareTexts } from '../merging/combined-rows.js';
 import type { Filter } from '../query.js';
 import { matchingCondition } from '../search/matching.js';
+import { READ_INSTANCES } from '../search/permissions.js';
 import type { Database } from '../storage/sqlite.js';
 import { hasNoValues, type QueryDefinition } from './query-definition.js';
 import { keyTextOf } from './result-rows.js';
-import { READ_INSTANCES } from '../search/permissions.js';
 
 export interface SubscriptionStatisticsQuery {
   readonly filter: Filter;
@@ -50,7 +51,12 @@ function subscriptionStatistics(
 ): readonly SubscriptionStatistics[] {
   const { sql, parameters } = matchingCondition(database, MESSAGE_SUBSCRIPTION_FIELDS, filter, access);
   return database
-    .prepare(
+    .prepare<
+      { definition: number; subscriptions: number; instances: number } & Pick<
+        ProcessRow,
+        'processId' | 'tenantId'
+      >
+    >(
       `SELECT counted.*, processId, tenantId FROM (
          SELECT definition, count(*) AS subscriptions, count(DISTINCT instance) AS instances
          FROM messageSubscriptions WHERE isOpen = 1 AND ${sql} GROUP BY definition) counted
@@ -58,10 +64,10 @@ function subscriptionStatistics(
     )
     .all(...parameters)
     .map((row) => ({
-      processDefinitionKey: keyTextOf(row['definition']) ?? '',
-      processDefinitionId: String(row['processId']),
-      tenantId: String(row['tenantId']),
-      processInstancesWithActiveSubscriptions: Number(row['instances']),
-      activeSubscriptions: Number(row['subscriptions']),
+      processDefinitionKey: keyTextOf(row.definition),
+      processDefinitionId: row.processId,
+      tenantId: row.tenantId,
+      processInstancesWithActiveSubscriptions: row.instances,
+      activeSubscriptions: row.subscriptions,
     }));
 }

@@ -1,18 +1,23 @@
 /** Whom a user task waits for. */
 import type { UserTaskReason } from '@grevy/api';
-import type { SqlRow } from '../storage/sqlite.js';
+import type { UserTaskRow } from '../entities/user-tasks/row.js';
 import { dateOf, keyTextOf } from './result-rows.js';
 
-/** @param row with the columns of the task, and its key as `task` */
-export function userTaskReason(row: SqlRow): UserTaskReason {
-  const text = (column: string) => (row[column] === null ? null : String(row[column]));
-  const list = (column: string) => JSON.parse(text(column) ?? '[]') as readonly string[];
+export interface TaskColumns extends Pick<
+  UserTaskRow,
+  'assignee' | 'candidateGroups' | 'candidateUsers' | 'dueMs'
+> {
+  readonly task: number;
+}
+
+export function userTaskReason(row: TaskColumns): UserTaskReason {
+  const list = (json: string | null) => JSON.parse(json ?? '[]') as readonly string[];
   return {
     kind: 'USER_TASK',
-    jobKey: keyTextOf(row['task']) ?? '',
-    assignee: text('assignee'),
-    candidateGroups: list('candidateGroups'),
-    candidateUsers: list('candidateUsers'),
-    dueDate: dateOf(row['dueMs']),
+    jobKey: keyTextOf(row.task),
+    assignee: row.assignee,
+    candidateGroups: list(row.candidateGroups),
+    candidateUsers: list(row.candidateUsers),
+    dueDate: dateOf(row.dueMs),
   };
 }

@@ -1,12 +1,13 @@
 /** What a variable was, and since when; the newest value first. */
 import type { VariableChange } from '@grevy/api';
 import type { Access } from '@grevy/protocol';
+import type { FormerValueRow, VariableRow } from '../entities/variables/row.js';
 import { HIDDEN } from '../masking/masked-names.js';
-import { ACTOR_COLUMNS, actorOf, JOIN_ACTOR } from './actor.js';
+import { READ_INSTANCES } from '../search/permissions.js';
+import type { Database } from '../storage/sqlite.js';
+import { ACTOR_COLUMNS, type ActorColumns, actorOf, JOIN_ACTOR } from './actor.js';
 import type { QueryDefinition } from './query-definition.js';
 import { dateOf, isVisible, keyOf, keyTextOf } from './result-rows.js';
-import type { Database } from '../storage/sqlite.js';
-import { READ_INSTANCES } from '../search/permissions.js';
 
 export interface VariableChangesQuery {
   readonly variableKey: string;
@@ -33,11 +34,12 @@ export function variableChanges(
   access: Access,
 ): readonly VariableChange[] {
   const key = keyOf(variableKey);
-  const variable = database.prepare('SELECT instance FROM variables WHERE key = ?').get(key);
-  if (variable === undefined || !isVisible(database, keyTextOf(variable['instance']) ?? '', access))
-    return [];
+  const variable = database
+    .prepare<Pick<VariableRow, 'instance'>>('SELECT instance FROM variables WHERE key = ?')
+    .get(key);
+  if (variable === undefined || !isVisible(database, keyTextOf(variable.instance), access)) return [];
   return database
-    .prepare(
+    .prepare<Omit<FormerValueRow, 'variable'> & ActorColumns & { jobType: string | null }>(
       `SELECT changes.*, n.name AS jobType, ${ACTOR_COLUMNS} FROM (
          SELECT ${CHANGE} FROM variables WHERE key = ? UNION ALL SELECT ${CHANGE} FROM formerValues WHERE variable = ?
          ORDER BY since DESC LIMIT ?) changes
@@ -45,12 +47,12 @@ export function variableChanges(
     )
     .all(key, key, limit)
     .map((row) => ({
-      value: String(row['value']),
-      isTruncated: row['isTruncated'] === 1,
-      date: dateOf(row['changedMs']) ?? '',
-      position: Number(row['since']),
+      value: row.value,
+      isTruncated: row.isTruncated === 1,
+      date: dateOf(row.changedMs),
+      position: row.since,
       changedBy: actorOf(row),
-      jobKey: keyTextOf(row['job']),
-      jobType: typeof row['jobType'] === 'string' ? row['jobType'] : null,
+      jobKey: keyTextOf(row.job),
+      jobType: row.jobType,
     }));
 }

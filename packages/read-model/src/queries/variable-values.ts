@@ -54,11 +54,11 @@ export function variableValues(
   return processInstanceKeys.flatMap((processInstanceKey) => {
     if (!isVisible(database, processInstanceKey, access)) return [];
     const values = database
-      .prepare(VARIABLES)
+      .prepare<{ key: number; name: string }>(VARIABLES)
       .all(keyOf(processInstanceKey))
-      .filter(({ name }) => names.test(String(name)))
-      .flatMap(({ key = null }) => database.prepare(VALUES).all(key, key))
-      .map(({ value }) => String(value));
+      .filter(({ name }) => names.test(name))
+      .flatMap(({ key }) => database.prepare<{ value: string }>(VALUES).all(key, key))
+      .map(({ value }) => value);
     return values.length === 0 ? [] : [{ processInstanceKey, values: [...new Set(values)] }];
   });
 }

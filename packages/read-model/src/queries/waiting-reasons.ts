@@ -7,16 +7,23 @@ import {
   JOB_KINDS,
   JOB_LISTENER_EVENT_TYPES,
 } from '@grevy/protocol';
-import { JobPhase } from '../entities/jobs/row.js';
+import type {
+  ConditionalSubscriptionRow,
+  SignalSubscriptionRow,
+  TimerRow,
+} from '../entities/event-subscriptions/row.js';
+import type { IncidentRow } from '../entities/incidents/row.js';
+import { JobPhase, type JobRow } from '../entities/jobs/row.js';
+import type { BannedInstanceRow } from '../entities/process-instances/row.js';
 import { JoinModels } from '../entities/sequence-flows/join-models.js';
 import { waitingTokens } from '../entities/sequence-flows/joins.js';
 import { USER_TASK_STATES } from '../entities/user-tasks/row.js';
 import { READ_INSTANCES } from '../search/permissions.js';
-import type { Database, SqlRow } from '../storage/sqlite.js';
+import type { Database } from '../storage/sqlite.js';
 import { calledIncident, failedInstanceOf } from './called-incident.js';
 import { askOwnerOfInstance, type QueryDefinition } from './query-definition.js';
 import { dateOf, isVisible, keyOf, keyTextOf } from './result-rows.js';
-import { userTaskReason } from './user-task-reason.js';
+import { type TaskColumns, userTaskReason } from './user-task-reason.js';
 
 export interface WaitingReasonsQuery {
   readonly processInstanceKey: string;
@@ -38,24 +45,9 @@ export function waitingReasons(
 ): readonly WaitState[] {
   if (!isVisible(database, processInstanceKey, access)) return [];
   const instance = keyOf(processInstanceKey);
-  const place = (row: SqlRow, reason: WaitingReason): WaitState => ({
-    elementInstanceKey: keyTextOf(row['elementInstance']),
-    elementId: String(row['elementId']),
-    elementName: String(row['name'] ?? row['elementId']),
-    elementType: BPMN_ELEMENT_TYPES[Number(row['type'])] ?? 'UNSPECIFIED',
-    sinceDate: dateOf(row['waitsMs'] ?? (row['startedMs'] === 0 ? null : row['startedMs'])),
-    reason,
-  });
-  return [
-    ...banned(database, instance, place),
-    ...REASONS.flatMap(({ query, reasonOf }) =>
-      database
-        .prepare(query)
-        .all(instance)
-        .map((row) => place(row, reasonOf(row, database, access))),
-    ),
-    ...joins(database, instance, place),
-  ].sort((one, other) => rankOf(one) - rankOf(other));
+  return REASONS.flatMap((waitStatesOf) => waitStatesOf(database, instance, access)).sort(
+    (one, other) => rankOf(one) - rankOf(other),
+  );
 }
 
 function rankOf(waitState: WaitState): number {
@@ -66,7 +58,27 @@ function rankOf(waitState: WaitState): number {
   return isOwnEvent || elementType === 'EVENT_BASED_GATEWAY' ? 2 : 3;
 }
 
-type Place = (row: SqlRow, reason: WaitingReason) => WaitState;
+/** The element that waits. A token at a join has no element instance, and so no start. */
+interface PlaceColumns {
+  readonly elementInstance: number | null;
+  readonly elementId: string;
+  readonly name: string | null;
+  readonly type: number;
+  readonly startedMs: number | null;
+  /** When the wait began, if that was later than the start of the element. */
+  readonly waitsMs?: number;
+}
+
+function waitStateOf(row: PlaceColumns, reason: WaitingReason): WaitState {
+  return {
+    elementInstanceKey: keyTextOf(row.elementInstance),
+    elementId: row.elementId,
+    elementName: row.name ?? row.elementId,
+    elementType: BPMN_ELEMENT_TYPES[row.type] ?? 'UNSPECIFIED',
+    sinceDate: dateOf(row.waitsMs ?? (row.startedMs === 0 ? null : row.startedMs)),
+    reason,
+  };
+}
 
 /** What every place needs of its element instance `i`. */
 const PLACE = 'i.key AS elementInstance, e.elementId, e.name, i.type, i.startedMs';
@@ -90,16 +102,34 @@ function eventQuery(columns: string, table: string, join: string): string {
     UNION ALL ${OF_PROCESS}, ${columns} FROM processInstances i JOIN ${table} s ON ${join} ${PROCESS_WAITING}`;
 }
 
-interface FoundReason {
+interface ReasonQuery<Columns> {
+  /** Takes the key of the process instance, and selects `PlaceColumns` and `Columns`. */
   readonly query: string;
-  reasonOf(row: SqlRow, database: Database, access: Access): WaitingReason;
+  reasonOf(row: Columns, database: Database, access: Access): WaitingReason;
 }
+
+type WaitStateFinder = (database: Database, instance: number, access: Access) => readonly WaitState[];
+
+function finder<Columns>({ query, reasonOf }: ReasonQuery<Columns>): WaitStateFinder {
+  return (database, instance, access) =>
+    database
+      .prepare<PlaceColumns & Columns>(query)
+      .all(instance)
+      .map((row) => waitStateOf(row, reasonOf(row, database, access)));
+}
+
+const BANNED = finder<Pick<BannedInstanceRow, 'position' | 'message'>>({
+  query: `${OF_PROCESS}, b.position, b.message FROM processInstances i JOIN bannedInstances b ON b.key = i.key ${PROCESS_WAITING}`,
+  reasonOf: ({ message, position }) => ({ kind: 'BANNED', message, position }),
+});
 
 const OF_CAUSE = '(SELECT count(*) FROM incidents other WHERE other.cause = x.cause AND other.state = 0)';
 
 const failuresOf = (job: string) => `(SELECT count(*) FROM jobFailures f WHERE f.job = ${job})`;
 
-const INCIDENT: FoundReason = {
+const INCIDENT = finder<
+  Pick<IncidentRow, 'errorType' | 'message' | 'job'> & { incident: number; failures: number; ofCause: number }
+>({
   query: `
     SELECT ${PLACE}, x.key AS incident, x.errorType, x.message, x.job, x.createdMs AS waitsMs, ${OF_CAUSE} AS ofCause,
       ${failuresOf('x.job')} AS failures
@@ -110,14 +140,23 @@ const INCIDENT: FoundReason = {
     ${PROCESS_WAITING}`,
   reasonOf: (row) => ({
     kind: 'INCIDENT',
-    incidentKey: keyTextOf(row['incident']) ?? '',
-    errorType: ERROR_TYPES[Number(row['errorType'])] ?? 'UNKNOWN',
-    errorMessage: String(row['message']),
-    jobKey: keyTextOf(row['job']),
-    failures: Number(row['failures']),
-    incidentsOfCause: Number(row['ofCause']),
+    incidentKey: keyTextOf(row.incident),
+    errorType: ERROR_TYPES[row.errorType] ?? 'UNKNOWN',
+    errorMessage: row.message,
+    jobKey: keyTextOf(row.job),
+    failures: row.failures,
+    incidentsOfCause: row.ofCause,
   }),
-};
+});
+
+interface JobColumns extends Pick<
+  JobRow,
+  'kind' | 'listenerEventType' | 'phase' | 'retries' | 'worker' | 'deadlineMs' | 'retryMs' | 'errorMessage'
+> {
+  readonly job: number;
+  readonly jobType: string;
+  readonly failures: number;
+}
 
 const OF_JOB = `j.key AS job, n.name AS jobType, j.kind, j.listenerEventType, phase, retries, worker, deadlineMs, retryMs,
   errorMessage, ${failuresOf('j.key')} AS failures`;
@@ -126,7 +165,7 @@ const OPEN_JOB = `j.instance = ?1 AND phase < ${JobPhase.BLOCKED}
   AND (phase = ${JobPhase.BACKING_OFF} OR NOT EXISTS (SELECT 1 FROM userTasks t WHERE t.key = j.key))`;
 
 /** The process instance itself has the jobs of its execution listeners. */
-const JOB: FoundReason = {
+const JOB = finder<JobColumns>({
   query: `
     SELECT ${PLACE}, ${OF_JOB}
     FROM jobs j JOIN elementInstances i ON i.key = j.elementInstance JOIN elements e ON e.id = i.element
@@ -135,19 +174,19 @@ const JOB: FoundReason = {
     FROM processInstances i JOIN jobs j ON j.elementInstance = i.key AND ${OPEN_JOB} JOIN names n ON n.id = j.type
     ${PROCESS_WAITING}`,
   reasonOf: jobReason,
-};
+});
 
 /** While a change of the task waits for a listener, the job of that listener is the reason. */
-const USER_TASK: FoundReason = {
+const USER_TASK = finder<TaskColumns>({
   query: `
     SELECT ${PLACE}, t.key AS task, assignee, candidateGroups, candidateUsers, dueMs
     FROM userTasks t JOIN elementInstances i ON i.key = t.elementInstance JOIN elements e ON e.id = i.element
     WHERE t.instance = ?1 AND t.state = ${USER_TASK_STATES.indexOf('CREATED')}
     AND NOT EXISTS (SELECT 1 FROM jobs j WHERE j.key = t.key AND phase >= ${JobPhase.BACKING_OFF})`,
   reasonOf: userTaskReason,
-};
+});
 
-const TIMER: FoundReason = {
+const TIMER = finder<Pick<TimerRow, 'targetElementId' | 'dueMs' | 'repetitions'> & { timer: number }>({
   query: eventQuery(
     's.key AS timer, s.targetElementId, s.dueMs, s.repetitions',
     'timers',
@@ -155,14 +194,14 @@ const TIMER: FoundReason = {
   ),
   reasonOf: (row) => ({
     kind: 'TIMER',
-    timerKey: keyTextOf(row['timer']) ?? '',
-    targetElementId: String(row['targetElementId']),
-    dueDate: dateOf(row['dueMs']) ?? '',
-    repetitions: Number(row['repetitions']),
+    timerKey: keyTextOf(row.timer),
+    targetElementId: row.targetElementId,
+    dueDate: dateOf(row.dueMs),
+    repetitions: row.repetitions,
   }),
-};
+});
 
-const MESSAGE: FoundReason = {
+const MESSAGE = finder<Record<'targetElementId' | 'messageName' | 'correlationKey', string>>({
   query: eventQuery(
     's.elementId AS targetElementId, s.messageName, s.correlationKey',
     'messageSubscriptions',
@@ -170,22 +209,24 @@ const MESSAGE: FoundReason = {
   ),
   reasonOf: (row) => ({
     kind: 'MESSAGE',
-    targetElementId: String(row['targetElementId']),
-    messageName: String(row['messageName']),
-    correlationKey: String(row['correlationKey']),
+    targetElementId: row.targetElementId,
+    messageName: row.messageName,
+    correlationKey: row.correlationKey,
   }),
-};
+});
 
-const SIGNAL: FoundReason = {
+const SIGNAL = finder<Pick<SignalSubscriptionRow, 'targetElementId' | 'signalName'>>({
   query: eventQuery('s.targetElementId, s.signalName', 'signalSubscriptions', 's.elementInstance = i.key'),
   reasonOf: (row) => ({
     kind: 'SIGNAL',
-    targetElementId: String(row['targetElementId']),
-    signalName: String(row['signalName']),
+    targetElementId: row.targetElementId,
+    signalName: row.signalName,
   }),
-};
+});
 
-const CONDITION: FoundReason = {
+const CONDITION = finder<
+  Pick<ConditionalSubscriptionRow, 'targetElementId' | 'condition' | 'variableEvents'>
+>({
   query: eventQuery(
     's.targetElementId, s.condition, s.variableEvents',
     'conditionalSubscriptions',
@@ -193,25 +234,27 @@ const CONDITION: FoundReason = {
   ),
   reasonOf: (row) => ({
     kind: 'CONDITION',
-    targetElementId: String(row['targetElementId']),
-    condition: String(row['condition']),
-    variableEvents: (String(row['variableEvents']) || 'create,update').split(','),
+    targetElementId: row.targetElementId,
+    condition: row.condition,
+    variableEvents: (row.variableEvents || 'create,update').split(','),
   }),
-};
+});
 
 /** A call activity outlives its process while its end listeners run. */
-const CALLED_PROCESS: FoundReason = {
+const CALLED_PROCESS = finder<{ called: number; incidents: number }>({
   query: `
     SELECT ${PLACE}, called, i.incidents FROM elementInstances i ${WAITING} AND called IS NOT NULL
     AND NOT EXISTS (SELECT 1 FROM processInstances c WHERE c.key = i.called AND c.state <> 0)`,
   reasonOf: (row, database, access) => ({
     kind: 'CALLED_PROCESS',
-    calledProcessInstanceKey: keyTextOf(row['called']) ?? '',
-    ...(row['incidents'] !== 0 && calledIncident(database, Number(row['called']), access)),
+    calledProcessInstanceKey: keyTextOf(row.called),
+    ...(row.incidents !== 0 && calledIncident(database, row.called, access)),
   }),
-};
+});
 
-const MULTI_INSTANCE: FoundReason = {
+const MULTI_INSTANCE = finder<
+  { cardinality: number } & Record<'done' | 'active' | 'withIncident', number | null>
+>({
   query: `
     SELECT ${PLACE}, i.cardinality, sum(part.state <> 0) AS done, sum(part.state = 0) AS active,
       sum(part.state = 0 AND part.incidents > 0) AS withIncident
@@ -219,25 +262,25 @@ const MULTI_INSTANCE: FoundReason = {
     ${WAITING} AND i.type = ${BODY} GROUP BY i.key`,
   reasonOf: (row) => ({
     kind: 'MULTI_INSTANCE',
-    done: Number(row['done']),
-    active: Number(row['active']),
-    withIncident: Number(row['withIncident']),
-    total: Number(row['cardinality']),
+    done: row.done ?? 0,
+    active: row.active ?? 0,
+    withIncident: row.withIncident ?? 0,
+    total: row.cardinality,
   }),
-};
+});
 
 const WITHOUT_JOB_OR_INCIDENT = `
   i.key NOT IN (SELECT j.elementInstance FROM jobs j WHERE ${OPEN_JOB})
   AND i.key NOT IN (SELECT elementInstance FROM incidents WHERE instance = ?1 AND state = 0)`;
 
-const AD_HOC_ACTIVATION: FoundReason = {
+const AD_HOC_ACTIVATION = finder({
   query: `
     SELECT ${PLACE} FROM elementInstances i JOIN elements e ON e.id = i.element
     WHERE i.state = 0 AND i.instance = ?1 AND i.type = ${BPMN_ELEMENT_TYPES.indexOf('AD_HOC_SUB_PROCESS')}
     AND i.key NOT IN (SELECT scope FROM elementInstances WHERE instance = ?1 AND state = 0 AND scope IS NOT NULL)
     AND ${WITHOUT_JOB_OR_INCIDENT}`,
   reasonOf: () => ({ kind: 'AD_HOC_ACTIVATION' }),
-};
+});
 
 const THROW_EVENTS = [
   BPMN_ELEMENT_TYPES.indexOf('INTERMEDIATE_THROW_EVENT'),
@@ -245,7 +288,7 @@ const THROW_EVENTS = [
 ];
 
 /** No other throw event rests without a job or an incident. Its handlers run in its scope, and were started after it. */
-const COMPENSATION: FoundReason = {
+const COMPENSATION = finder({
   query: `
     SELECT ${PLACE} FROM elementInstances i JOIN elements e ON e.id = i.element
     WHERE i.state = 0 AND i.instance = ?1 AND i.type IN (${THROW_EVENTS.join(', ')}) AND ${WITHOUT_JOB_OR_INCIDENT}
@@ -253,9 +296,10 @@ const COMPENSATION: FoundReason = {
       SELECT 1 FROM elementInstances h WHERE h.instance = ?1 AND h.scope IS i.scope AND h.state = 0 AND h.key > i.key
     )`,
   reasonOf: () => ({ kind: 'COMPENSATION' }),
-};
+});
 
-const REASONS = [
+const REASONS: readonly WaitStateFinder[] = [
+  BANNED,
   INCIDENT,
   JOB,
   USER_TASK,
@@ -267,68 +311,61 @@ const REASONS = [
   CALLED_PROCESS,
   MULTI_INSTANCE,
   COMPENSATION,
+  joins,
 ];
 
-function jobReason(row: SqlRow): WaitingReason {
-  const jobKey = keyTextOf(row['job']) ?? '';
-  const jobType = String(row['jobType']);
+function jobReason(row: JobColumns): WaitingReason {
+  const jobKey = keyTextOf(row.job);
+  const { jobType } = row;
   const job = {
     jobKey,
     jobType,
-    jobKind: JOB_KINDS[Number(row['kind'])] ?? 'BPMN_ELEMENT',
-    listenerEventType: JOB_LISTENER_EVENT_TYPES[Number(row['listenerEventType'])] ?? 'UNSPECIFIED',
-    retries: Number(row['retries']),
-    failures: Number(row['failures']),
-    errorMessage: String(row['errorMessage'] ?? ''),
+    jobKind: JOB_KINDS[row.kind] ?? 'BPMN_ELEMENT',
+    listenerEventType: JOB_LISTENER_EVENT_TYPES[row.listenerEventType] ?? 'UNSPECIFIED',
+    retries: row.retries,
+    failures: row.failures,
+    errorMessage: row.errorMessage ?? '',
   };
-  if (row['phase'] === JobPhase.BACKING_OFF) {
-    return { kind: 'JOB_BACKOFF', ...job, retryDate: dateOf(row['retryMs']) ?? '' };
+  if (row.phase === JobPhase.BACKING_OFF) {
+    return { kind: 'JOB_BACKOFF', ...job, retryDate: dateOf(row.retryMs) ?? '' };
   }
-  if (row['phase'] !== JobPhase.ACTIVATED) return { kind: 'JOB', ...job };
+  if (row.phase !== JobPhase.ACTIVATED) return { kind: 'JOB', ...job };
   return {
     kind: 'JOB_ACTIVATED',
     ...job,
-    worker: String(row['worker']),
-    deadline: dateOf(row['deadlineMs']) ?? '',
+    worker: row.worker,
+    deadline: dateOf(row.deadlineMs) ?? '',
   };
 }
 
-function banned(database: Database, instance: number, place: Place): readonly WaitState[] {
-  return database
-    .prepare(
-      `${OF_PROCESS}, b.position, b.message FROM processInstances i JOIN bannedInstances b ON b.key = i.key ${PROCESS_WAITING}`,
-    )
-    .all(instance)
-    .map((row) =>
-      place(row, { kind: 'BANNED', message: String(row['message']), position: Number(row['position']) }),
-    );
-}
-
 /** Tokens that have come to a gateway have no element instance; the scope around it knows them. */
-function joins(database: Database, instance: number, place: Place): readonly WaitState[] {
+function joins(database: Database, instance: number): readonly WaitState[] {
   const scopes = database
-    .prepare(
+    .prepare<{ tokens: string; definition: number }>(
       `SELECT tokens, definition FROM processInstances WHERE key = ?1 AND tokens IS NOT NULL
        UNION ALL SELECT tokens, e.definition FROM elementInstances i JOIN elements e ON e.id = i.element
        WHERE instance = ?1 AND state = 0 AND tokens IS NOT NULL`,
     )
     .all(instance);
-  const element = database.prepare(`
-    SELECT elementId, name, iif(type = 'inclusiveGateway', ${INCLUSIVE_GATEWAY}, ${PARALLEL_GATEWAY}) AS type
+  const element = database.prepare<PlaceColumns>(`
+    SELECT NULL AS elementInstance, NULL AS startedMs, elementId, name,
+      iif(type = 'inclusiveGateway', ${INCLUSIVE_GATEWAY}, ${PARALLEL_GATEWAY}) AS type
     FROM elements WHERE id = ?`);
-  const idsOf = (flows: readonly number[]) => flows.map((flow) => String(element.get(flow)?.['elementId']));
+  const idsOf = (flows: readonly number[]) => flows.flatMap((flow) => element.get(flow)?.elementId ?? []);
   const models = new JoinModels(database);
   return scopes.flatMap(({ tokens, definition }) => {
-    const arrived = waitingTokens(String(tokens));
-    const waiting = [...models.of(Number(definition)).flowsInto].filter(([, flows]) =>
+    const arrived = waitingTokens(tokens);
+    const waiting = [...models.of(definition).flowsInto].filter(([, flows]) =>
       flows.some((flow) => arrived.has(flow)),
     );
-    return waiting.map(([gateway, flows]) =>
-      place(element.get(gateway) ?? {}, {
-        kind: 'JOIN',
-        arrivedFlowIds: idsOf(flows.filter((flow) => arrived.has(flow))),
-        missingFlowIds: idsOf(flows.filter((flow) => !arrived.has(flow))),
-      }),
+    return waiting.flatMap(([gateway, flows]) =>
+      element.all(gateway).map((row) =>
+        waitStateOf(row, {
+          kind: 'JOIN',
+          arrivedFlowIds: idsOf(flows.filter((flow) => arrived.has(flow))),
+          missingFlowIds: idsOf(flows.filter((flow) => !arrived.has(flow))),
+        }),
+      ),
     );
   });
 }

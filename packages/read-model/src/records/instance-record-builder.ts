@@ -1,8 +1,13 @@
 /** One process instance as its history tells it: what it went through, and what reached it from outside. */
 import { BPMN_ELEMENT_TYPES, counterOfKey, JOB_KINDS, type Key, NO_KEY } from '@grevy/protocol';
-import { JOB_STATES } from '../entities/jobs/row.js';
-import { USER_TASK_STATES } from '../entities/user-tasks/row.js';
-import type { Database, SqlRow } from '../storage/sqlite.js';
+import type { CommandRow } from '../entities/commands/row.js';
+import type { CorrelationRow } from '../entities/correlated-message-subscriptions/row.js';
+import type { ElementInstanceRow } from '../entities/element-instances/row.js';
+import type { IncidentRow } from '../entities/incidents/row.js';
+import { JOB_STATES, type JobFailureRow, type JobRow } from '../entities/jobs/row.js';
+import type { ProcessInstanceRow } from '../entities/process-instances/row.js';
+import { USER_TASK_STATES, type UserTaskRow } from '../entities/user-tasks/row.js';
+import type { Database } from '../storage/sqlite.js';
 import { COMPLETED, TERMINATED } from '../storage/states.js';
 import type { AwaitedEvent } from './awaited-events.js';
 import { Order, type RecordList } from './record-list.js';
@@ -16,7 +21,7 @@ export interface InstanceProcess {
   readonly processDefinitionKey: Key;
 }
 
-interface ElementRow {
+interface RunElement {
   readonly key: Key;
   readonly scope: Key;
   readonly elementId: string;
@@ -29,36 +34,39 @@ interface ElementRow {
   readonly until: number;
 }
 
+/** A job or a user task with the positions at which its element instance began and ended. */
+type Work<Row> = Row & Pick<ElementInstanceRow, 'since' | 'until'> & { readonly elementId: string };
+type JobWork = Work<JobRow> & { readonly jobType: string };
+type SentCommand = Pick<CommandRow, 'position' | 'sentMs'>;
+
 export class InstanceRecordBuilder {
   readonly #key: Key;
   readonly #place;
-  readonly #elements: readonly ElementRow[];
+  readonly #elements: readonly RunElement[];
   readonly #values: VariableWrites;
   #gap: string | undefined;
 
   constructor(
     private readonly database: Database,
     private readonly list: RecordList,
-    private readonly instance: SqlRow,
+    private readonly instance: ProcessInstanceRow,
     process: InstanceProcess,
     private readonly awaited: ReadonlyMap<string, AwaitedEvent>,
   ) {
-    this.#key = Number(instance['key']) as Key;
+    this.#key = instance.key as Key;
     this.#place = { ...process, processInstanceKey: this.#key };
     this.#values = new VariableWrites(database, this.#key);
-    this.#elements = this.#rows(
+    this.#elements = this.#rows<
+      Pick<ElementInstanceRow, 'type' | 'state' | 'startedMs' | 'since' | 'endedMs' | 'until'> &
+        Pick<RunElement, 'key' | 'scope' | 'elementId'>
+    >(
       `SELECT i.key, coalesce(scope, instance) AS scope, elementId, i.type, state, startedMs, since, endedMs, until
        FROM elementInstances i JOIN elements e ON e.id = i.element WHERE instance = ? ORDER BY i.key`,
     ).map((row) => ({
-      key: Number(row['key']) as Key,
-      scope: Number(row['scope']) as Key,
-      elementId: String(row['elementId']),
-      type: BPMN_ELEMENT_TYPES[Number(row['type'])] ?? 'UNSPECIFIED',
-      state: Number(row['state']),
-      startedMs: Number(row['startedMs']),
-      since: Number(row['since']),
-      endedMs: Number(row['endedMs']),
-      until: Number(row['until']),
+      ...row,
+      type: BPMN_ELEMENT_TYPES[row.type] ?? 'UNSPECIFIED',
+      endedMs: row.endedMs ?? 0,
+      until: row.until ?? 0,
     }));
   }
 
@@ -68,12 +76,12 @@ export class InstanceRecordBuilder {
   }
 
   /** @param isRoot whether to tell how it began, and not that another instance has called it */
-  tell(isRoot: boolean): void {
+  addRecords(isRoot: boolean): void {
     const { since } = this.#times;
     if (since === 0) this.#gap = 'It began before the history that is kept.';
-    const source = isRoot ? this.#tellStart() : undefined;
-    this.#tellLife(isRoot, source);
-    this.#tellElements();
+    const source = isRoot ? this.#addStart() : undefined;
+    this.#addLife(isRoot, source);
+    this.#addElements();
     if (this.#elements.some(({ type }) => type === 'AD_HOC_SUB_PROCESS')) {
       this.#gap ??=
         'It has run an ad-hoc sub-process, and the history does not record who activated its elements.';
@@ -85,9 +93,9 @@ export class InstanceRecordBuilder {
     ) {
       this.#gap ??= 'Somebody has fired or rescheduled one of its timers, which a test cannot repeat.';
     }
-    this.#tellMessages();
-    this.#tellJobs();
-    this.#tellIncidents();
+    this.#addMessages();
+    this.#addJobs();
+    this.#addIncidents();
     for (const { scope, at, timestamp, variables } of this.#values.ofClients()) {
       const updateSemantics = scope === this.#key ? 'PROPAGATE' : 'LOCAL';
       const value = { scopeKey: scope as Key, updateSemantics, variables } as const;
@@ -97,17 +105,11 @@ export class InstanceRecordBuilder {
 
   get #times() {
     const { since, startedMs, until, endedMs, state } = this.instance;
-    return {
-      since: Number(since),
-      startedMs: Number(startedMs),
-      until: Number(until),
-      endedMs: Number(endedMs),
-      state: Number(state),
-    };
+    return { since, startedMs, until: until ?? 0, endedMs: endedMs ?? 0, state };
   }
 
   /** Answers the command that has caused the start, if others hear of it too. */
-  #tellStart(): object | undefined {
+  #addStart(): object | undefined {
     const { since: at, startedMs: timestamp } = this.#times;
     const [first] = this.#elements;
     const event = first?.type === 'START_EVENT' ? this.awaited.get(first.elementId) : undefined;
@@ -134,21 +136,21 @@ export class InstanceRecordBuilder {
     if (isByMessage.length > 0) return undefined;
     const startInstructions =
       first === undefined || first.type === 'START_EVENT' ? [] : [{ elementId: first.elementId }];
-    const businessId = String(this.instance['businessId'] ?? '');
+    const businessId = this.instance.businessId ?? '';
     const value = { ...this.#place, variables: this.#values.atStart(at), startInstructions, businessId };
     this.list.add({ ...cause, valueType: 'PROCESS_INSTANCE_CREATION', intent: 'CREATED', value });
     return undefined;
   }
 
-  #tellLife(isRoot: boolean, source: object | undefined): void {
+  #addLife(isRoot: boolean, source: object | undefined): void {
     const { since, startedMs, until, endedMs, state } = this.#times;
     const { parent, parentElement } = this.instance;
     const value = {
       ...this.#place,
       elementId: this.#place.bpmnProcessId,
       bpmnElementType: 'PROCESS',
-      parentProcessInstanceKey: isRoot ? NO_KEY : (Number(parent) as Key),
-      parentElementInstanceKey: isRoot ? NO_KEY : (Number(parentElement) as Key),
+      parentProcessInstanceKey: isRoot ? NO_KEY : ((parent ?? NO_KEY) as Key),
+      parentElementInstanceKey: isRoot ? NO_KEY : ((parentElement ?? NO_KEY) as Key),
     } as const;
     const life = { key: this.#key, valueType: 'PROCESS_INSTANCE', value } as const;
     this.list.add({
@@ -158,11 +160,11 @@ export class InstanceRecordBuilder {
       intent: 'ELEMENT_ACTIVATING',
       ...(source && { source }),
     });
-    const cancelled = this.#rows(
+    const cancelled = this.#rows<SentCommand>(
       "SELECT position, sentMs FROM commands WHERE instance = ? AND valueType = 'PROCESS_INSTANCE' AND result = 1",
     );
     for (const { position, sentMs } of cancelled) {
-      const command = { at: Number(position), timestamp: Number(sentMs), recordType: 'COMMAND' } as const;
+      const command = { at: position, timestamp: sentMs, recordType: 'COMMAND' } as const;
       this.list.add({ ...life, ...command, intent: 'CANCEL' });
     }
     if (state === COMPLETED)
@@ -171,7 +173,7 @@ export class InstanceRecordBuilder {
       this.list.add({ ...life, at: until, timestamp: endedMs, intent: 'ELEMENT_TERMINATED' });
   }
 
-  #tellElements(): void {
+  #addElements(): void {
     for (const element of this.#elements) {
       const { key, elementId, scope, type, since, startedMs, until, endedMs, state } = element;
       const value = { ...this.#place, elementId, flowScopeKey: scope, bpmnElementType: type as 'PROCESS' };
@@ -186,11 +188,11 @@ export class InstanceRecordBuilder {
     for (const element of [...this.#elements].reverse()) {
       const event = this.awaited.get(element.elementId);
       // A condition follows from the variables.
-      if (event !== undefined && event.kind !== 'condition') this.#tellEvent(element, event);
+      if (event !== undefined && event.kind !== 'condition') this.#addEvent(element, event);
     }
   }
 
-  #tellEvent(element: ElementRow, event: AwaitedEvent): void {
+  #addEvent(element: RunElement, event: AwaitedEvent): void {
     const wait = this.#waitOf(element, event);
     if (wait === undefined) return;
     const { host, fromMs, from, toMs, to } = wait;
@@ -224,9 +226,9 @@ export class InstanceRecordBuilder {
   }
 
   /** From when to when an event was waited for, and where; undefined if it has not happened. */
-  #waitOf(element: ElementRow, { waitsAt }: AwaitedEvent) {
+  #waitOf(element: RunElement, { waitsAt }: AwaitedEvent) {
     const { key, scope, since, startedMs } = element;
-    const from = (host: ElementRow) => ({ host: host.key, from: host.since, fromMs: host.startedMs });
+    const from = (host: RunElement) => ({ host: host.key, from: host.since, fromMs: host.startedMs });
     if (element.type === 'START_EVENT') {
       // Of an event sub-process, which waits in the scope around it.
       const process = this.#elements.find((each) => each.key === scope);
@@ -246,38 +248,40 @@ export class InstanceRecordBuilder {
     return { host: key, from: since, fromMs: startedMs, to: element.until, toMs: element.endedMs };
   }
 
-  #tellMessages(): void {
-    const rows = this.#rows('SELECT * FROM correlations WHERE instance = ? ORDER BY key DESC');
+  #addMessages(): void {
+    const rows = this.#rows<CorrelationRow>(
+      'SELECT * FROM correlations WHERE instance = ? ORDER BY key DESC',
+    );
     for (const row of rows) {
-      const messageName = String(row['messageName']);
-      const at = counterOfKey(Number(row['key']) as Key);
+      const { messageName } = row;
+      const at = counterOfKey(row.key as Key);
       const value = {
         ...this.#place,
         messageName,
-        messageKey: Number(row['message']) as Key,
-        correlationKey: String(row['correlationKey'] ?? ''),
+        messageKey: row.message as Key,
+        correlationKey: row.correlationKey ?? '',
         variables: this.#values.ofEvent('MESSAGE', messageName, at),
       };
-      const draft = { at, timestamp: Number(row['correlatedMs']), intent: 'CORRELATED' } as const;
-      const elementId = String(row['elementId']);
-      if (row['elementInstance'] === null) {
+      const draft = { at, timestamp: row.correlatedMs, intent: 'CORRELATED' } as const;
+      const { elementId } = row;
+      if (row.elementInstance === null) {
         const start = { ...value, startEventId: elementId };
         this.list.add({ ...draft, valueType: 'MESSAGE_START_EVENT_SUBSCRIPTION', value: start });
       } else {
-        const waiting = { ...value, elementId, elementInstanceKey: Number(row['elementInstance']) as Key };
+        const waiting = { ...value, elementId, elementInstanceKey: row.elementInstance as Key };
         this.list.add({ ...draft, valueType: 'PROCESS_MESSAGE_SUBSCRIPTION', value: waiting });
       }
     }
   }
 
-  #tellJobs(): void {
-    const jobs = this.#rows(
+  #addJobs(): void {
+    const jobs = this.#rows<JobWork>(
       `SELECT j.*, n.name AS jobType, i.since, i.until, elementId FROM jobs j JOIN names n ON n.id = j.type
        JOIN elementInstances i ON i.key = j.elementInstance JOIN elements e ON e.id = i.element
        WHERE j.instance = ? ORDER BY j.key`,
     );
-    for (const row of jobs) this.#tellJob(row);
-    this.#tellUserTasks();
+    for (const row of jobs) this.#addJob(row);
+    this.#addUserTasks();
     const taskListener = JOB_KINDS.indexOf('TASK_LISTENER');
     if (jobs.some(({ kind }) => kind === taskListener)) {
       this.#gap ??= 'It has run task listeners, and the history does not record what they decided.';
@@ -290,97 +294,102 @@ export class InstanceRecordBuilder {
   }
 
   /** The native ones. Assignments and updates do not move a token, so they are left out. */
-  #tellUserTasks(): void {
-    const tasks = this.#rows(
+  #addUserTasks(): void {
+    const tasks = this.#rows<Work<UserTaskRow>>(
       `SELECT t.*, i.since, i.until, elementId FROM userTasks t
        JOIN elementInstances i ON i.key = t.elementInstance JOIN elements e ON e.id = i.element
        WHERE t.instance = ? AND NOT EXISTS (SELECT 1 FROM jobs j WHERE j.key = t.key) ORDER BY t.key`,
     );
     for (const row of tasks) {
-      const task = { key: Number(row['key']) as Key, valueType: 'USER_TASK' } as const;
-      const elementInstanceKey = Number(row['elementInstance']) as Key;
-      const value = { ...this.#place, elementId: String(row['elementId']), elementInstanceKey };
+      const task = { key: row.key as Key, valueType: 'USER_TASK' } as const;
+      const elementInstanceKey = row.elementInstance as Key;
+      const value = { ...this.#place, elementId: row.elementId, elementInstanceKey };
       const created = {
-        at: Number(row['since']),
+        at: row.since,
         order: Order.FOLLOWING,
-        timestamp: Number(row['createdMs']),
+        timestamp: row.createdMs,
       };
       this.list.add({ ...task, ...created, intent: 'CREATED', value });
-      if (row['endedMs'] === null) continue;
-      const timestamp = Number(row['endedMs']);
-      const at = this.#endOfJob(elementInstanceKey, Number(row['until']), timestamp);
-      const intent = USER_TASK_STATES[Number(row['state'])] === 'COMPLETED' ? 'COMPLETING' : 'CANCELING';
+      if (row.endedMs === null) continue;
+      const timestamp = row.endedMs;
+      const at = this.#endOfJob(elementInstanceKey, row.until, timestamp);
+      const intent = USER_TASK_STATES[row.state] === 'COMPLETED' ? 'COMPLETING' : 'CANCELING';
       const variables = this.#values.ofJob(task.key);
       this.list.add({ ...task, at, order: Order.CAUSE, timestamp, intent, value: { ...value, variables } });
     }
   }
 
-  #tellJob(row: SqlRow): void {
-    const key = Number(row['key']) as Key;
-    const elementInstanceKey = Number(row['elementInstance']) as Key;
-    const elementId = String(row['elementId']);
-    const place = { ...this.#place, type: String(row['jobType']), elementId, elementInstanceKey };
+  #addJob(row: JobWork): void {
+    const key = row.key as Key;
+    const elementInstanceKey = row.elementInstance as Key;
+    const { elementId } = row;
+    const place = { ...this.#place, type: row.jobType, elementId, elementInstanceKey };
     const job = { key, valueType: 'JOB' } as const;
-    const since = Number(row['since']);
-    const timestamp = Number(row['createdMs']);
+    const { since } = row;
+    const timestamp = row.createdMs;
     this.list.add({ ...job, at: since, order: Order.FOLLOWING, timestamp, intent: 'CREATED', value: place });
 
-    const failures = this.database.prepare('SELECT * FROM jobFailures WHERE job = ? ORDER BY since').all(key);
+    const failures = this.database
+      .prepare<JobFailureRow>('SELECT * FROM jobFailures WHERE job = ? ORDER BY since')
+      .all(key);
     for (const failure of failures) {
       const value = {
         ...place,
-        retries: Number(failure['retries']),
-        errorMessage: String(failure['message']),
+        retries: failure.retries,
+        errorMessage: failure.message,
       };
-      const draft = { at: Number(failure['since']), timestamp: Number(failure['failedMs']) };
+      const draft = { at: failure.since, timestamp: failure.failedMs };
       this.list.add({ ...job, ...draft, intent: 'FAILED', value });
     }
     const updates = this.database
-      .prepare(
+      .prepare<SentCommand>(
         "SELECT position, sentMs FROM commands WHERE instance = ? AND target = ? AND intent = 'UPDATE_RETRIES' AND result = 1",
       )
       .all(this.#key, key);
     for (const update of updates) {
-      const at = Number(update['position']);
+      const at = update.position;
       // Each failure takes one.
-      const next = failures.find((failure) => Number(failure['since']) > at)?.['retries'];
-      const retries = Math.max(1, next === undefined ? Number(row['retries']) : Number(next) + 1);
-      const draft = { at, timestamp: Number(update['sentMs']) };
+      const next = failures.find((failure) => failure.since > at)?.retries;
+      const retries = Math.max(1, next === undefined ? row.retries : next + 1);
+      const draft = { at, timestamp: update.sentMs };
       this.list.add({ ...job, ...draft, intent: 'RETRIES_UPDATED', value: { ...place, retries } });
     }
 
-    const state = JOB_STATES[Number(row['state'])];
-    if (row['endedMs'] === null) return;
+    const state = JOB_STATES[row.state];
+    if (row.endedMs === null) return;
     const variables = this.#values.ofJob(key);
     const ended = {
       ...job,
-      at: this.#endOfJob(elementInstanceKey, Number(row['until']), Number(row['endedMs'])),
+      at: this.#endOfJob(elementInstanceKey, row.until, row.endedMs),
       order: Order.CAUSE,
-      timestamp: Number(row['endedMs']),
+      timestamp: row.endedMs,
     };
     if (state === 'COMPLETED') {
       this.list.add({ ...ended, intent: 'COMPLETED', value: { ...place, variables } });
     } else if (state === 'ERROR_THROWN') {
-      const errorCode = String(row['errorCode'] ?? '');
-      const errorMessage = String(row['errorMessage'] ?? '');
+      const errorCode = row.errorCode ?? '';
+      const errorMessage = row.errorMessage ?? '';
       const value = { ...place, variables, errorCode, errorMessage };
       this.list.add({ ...ended, intent: 'ERROR_THROWN', value });
     } else if (state === 'CANCELED') this.list.add({ ...ended, intent: 'CANCELED', value: place });
   }
 
   /** The element ends with its job, unless its outputs have made an incident first. */
-  #endOfJob(elementInstance: number, until: number, endedMs: number): number {
+  #endOfJob(elementInstance: number, until: number | null, endedMs: number): number {
     const incident = this.database
-      .prepare(
+      .prepare<{ since: number | null }>(
         `SELECT min(since) AS since FROM incidents
          WHERE instance = ? AND elementInstance = ? AND job IS NULL AND createdMs >= ?`,
       )
-      .get(this.#key, elementInstance, endedMs)?.['since'];
-    return Math.min(until || Infinity, Number(incident ?? Infinity), Number.MAX_SAFE_INTEGER);
+      .get(this.#key, elementInstance, endedMs)?.since;
+    return Math.min(until || Infinity, incident ?? Infinity, Number.MAX_SAFE_INTEGER);
   }
 
-  #tellIncidents(): void {
-    const resolved = this.#rows(
+  #addIncidents(): void {
+    const resolved = this.#rows<
+      Pick<IncidentRow, 'key' | 'job' | 'elementInstance'> &
+        SentCommand & { until: number; elementId: string }
+    >(
       `SELECT x.key, x.job, x.elementInstance, x.until, e.elementId, c.position, c.sentMs
        FROM incidents x JOIN elements e ON e.id = x.element JOIN commands c ON c.instance = x.instance AND c.target = x.key
        WHERE x.instance = ? AND x.until IS NOT NULL AND c.valueType = 'INCIDENT' AND c.result = 1`,
@@ -388,18 +397,18 @@ export class InstanceRecordBuilder {
     for (const row of resolved) {
       const value = {
         ...this.#place,
-        elementId: String(row['elementId']),
-        elementInstanceKey: Number(row['elementInstance'] ?? NO_KEY) as Key,
-        jobKey: Number(row['job'] ?? NO_KEY) as Key,
+        elementId: row.elementId,
+        elementInstanceKey: (row.elementInstance ?? NO_KEY) as Key,
+        jobKey: (row.job ?? NO_KEY) as Key,
       };
       const incident = {
-        key: Number(row['key']) as Key,
-        timestamp: Number(row['sentMs']),
+        key: row.key as Key,
+        timestamp: row.sentMs,
         valueType: 'INCIDENT',
       } as const;
-      const at = Number(row['position']);
+      const at = row.position;
       const source = this.list.add({ ...incident, at, recordType: 'COMMAND', intent: 'RESOLVE', value });
-      this.list.add({ ...incident, at: Number(row['until']), intent: 'RESOLVED', value, source });
+      this.list.add({ ...incident, at: row.until, intent: 'RESOLVED', value, source });
     }
     const changed = this.#rows(
       `SELECT 1 FROM commands WHERE instance = ? AND result = 1
@@ -408,7 +417,7 @@ export class InstanceRecordBuilder {
     if (changed.length > 0) this.#gap ??= 'Somebody has moved its tokens or migrated it.';
   }
 
-  #rows(sql: string): readonly SqlRow[] {
-    return this.database.prepare(sql).all(this.#key);
+  #rows<Row>(sql: string): readonly Row[] {
+    return this.database.prepare<Row>(sql).all(this.#key);
   }
 }

@@ -1,9 +1,9 @@
 /** The values of an instance's variables by who has brought them: jobs, messages, signals and clients. */
 import type { Actor } from '@grevy/api';
 import { documentFromEntries, type JsonDocument, type JsonText } from '@grevy/protocol';
-import { ACTOR_COLUMNS, actorOf, JOIN_ACTOR } from '../queries/actor.js';
-import type { Database } from '../storage/sqlite.js';
+import { ACTOR_COLUMNS, type ActorColumns, actorOf, JOIN_ACTOR } from '../queries/actor.js';
 import { WHOLE_VALUE } from '../search/variable-value.js';
+import type { Database } from '../storage/sqlite.js';
 
 interface VariableWrite {
   readonly name: string;
@@ -42,17 +42,17 @@ export class VariableWrites {
 
   constructor(database: Database, instance: number) {
     this.#values = database
-      .prepare(VALUES)
+      .prepare<Omit<VariableWrite, 'by' | 'isCut'> & ActorColumns & { isCut: number }>(VALUES)
       .all(instance)
       .map((row) => ({
-        name: String(row['name']),
-        value: String(row['value']),
-        scope: Number(row['scope']),
-        since: Number(row['since']),
-        changedMs: Number(row['changedMs']),
-        job: row['job'] === null ? null : Number(row['job']),
+        name: row.name,
+        value: row.value,
+        scope: row.scope,
+        since: row.since,
+        changedMs: row.changedMs,
+        job: row.job,
         by: actorOf(row),
-        isCut: row['isCut'] === 1,
+        isCut: row.isCut === 1,
       }));
     for (const value of this.#values) {
       if (value.job === null) continue;

@@ -1,5 +1,6 @@
 /** Removes what has been finished for long enough, in steps that are short enough for records to be written between them. */
 import { makeKey, MAX_KEY_COUNTER } from '@grevy/protocol';
+import type { ProcessRow } from '../entities/process-definitions/row.js';
 import { TABLE_RULES } from '../entities/table-rules.js';
 import { INSTANCES_PER_CLEANUP, ROWS_PER_CLEANUP } from '../limits.js';
 import type { Projection } from '../projection/projection.js';
@@ -37,7 +38,7 @@ function removeExpiredInstances(
   maxInstances: number,
 ): number {
   // A called instance stays as long as the one at the root of the calls is kept.
-  const select = tables.statements.prepared(
+  const select = tables.statements.prepared<{ key: number }>(
     `SELECT key FROM processInstances INDEXED BY instancesByProcessAndEnd
      WHERE process = ? AND endedMs < ? AND key BETWEEN ? AND ?
        AND NOT EXISTS (SELECT 1 FROM processInstances top WHERE top.key = processInstances.root)
@@ -46,14 +47,14 @@ function removeExpiredInstances(
   const keys = [makeKey(partitionId, 0), makeKey(partitionId, MAX_KEY_COUNTER)];
   const retentionByProcess = new Map(Object.entries(ofProcess));
   let removed = 0;
-  for (const { id = null, processId } of tables.statements
-    .prepared('SELECT id, processId FROM processes')
+  for (const { id, processId } of tables.statements
+    .prepared<Pick<ProcessRow, 'id' | 'processId'>>('SELECT id, processId FROM processes')
     .all()) {
-    const own = retentionByProcess.get(String(processId));
+    const own = retentionByProcess.get(processId);
     const retentionMs = own === undefined ? afterEndMs : own;
     if (retentionMs === null) continue;
     for (const { key } of select.all(id, nowMs - retentionMs, ...keys, maxInstances - removed)) {
-      if (removeInstance(tables, Number(key))) removed += 1;
+      if (removeInstance(tables, key)) removed += 1;
     }
     if (removed === maxInstances) break;
   }

@@ -25,8 +25,7 @@ export function removeInstance(tables: Tables, key: number): boolean {
   if (instance === undefined || instance.state === ACTIVE) return false;
   const { statements } = tables;
   countInstance(tables, instance, -1);
-  // The rows have the columns that were selected.
-  const elements = statements.prepared(ELEMENTS).all(key) as CountedElement[];
+  const elements = statements.prepared<CountedElement>(ELEMENTS).all(key);
   for (const element of elements) {
     countElement(tables, element, -1);
     tables.elementInstances.forget(element.key);

@@ -5,13 +5,14 @@ import { INDEXED_VALUE_LENGTH } from '../limits.js';
 import { type Comparison, QueryError } from '../query.js';
 import { IS_READ } from '../storage/long-search.js';
 import { AFTER_NUMBERS, FIRST_OF_NUMBERS, IS_NUMERIC, NUMERIC_VALUE } from '../storage/numeric-value.js';
+import type { NameRow } from '../storage/shared-rows.js';
 import type { Database } from '../storage/sqlite.js';
 import type { Condition } from './field.js';
 import { globOf } from './pattern.js';
 import { ALWAYS, isAmong, join, NEVER } from './sql-conditions.js';
 import { type ValueMatch, withExactNumber } from './value-match.js';
 import { NUMBER, storedText } from './value-spellings.js';
-import { beginsWith, INDEXED_VALUE, valueCondition, WHOLE_VALUE } from './variable-value.js';
+import { beginsWith, idOfName, INDEXED_VALUE, valueCondition, WHOLE_VALUE } from './variable-value.js';
 
 const ORDER = { $gt: '>', $gte: '>=', $lt: '<', $lte: '<=' } as const;
 
@@ -37,9 +38,9 @@ export function variablesWithValue(database: Database, filter: ValueFilter): rea
     return named(anyName, [...scalars(comparison), ...within]);
   }
   return variablesOfPath(path).flatMap(({ name, fields }) => {
-    const id = database.prepare('SELECT id FROM names WHERE name = ?').get(name)?.['id'];
+    const id = idOfName(database, name);
     if (id === undefined) return [];
-    return named({ sql: `name = ${Number(id)}`, parameters: [] }, [
+    return named({ sql: `name = ${id}`, parameters: [] }, [
       ...(fields.length === 0 ? scalars(comparison) : []),
       ...['[', '{'].map((bracket) => inStructure(bracket, fields, comparison)),
     ]);
@@ -178,8 +179,8 @@ function longestLiteral(pattern: string): string {
 function unmasked(database: Database, { maskedNames }: ValueFilter): Condition {
   if (maskedNames === undefined) return ALWAYS;
   const pattern = new RegExp(maskedNames, 'i');
-  const names = database.prepare('SELECT id, name FROM names').all();
-  const ids = names.filter(({ name }) => pattern.test(String(name))).map(({ id }) => Number(id));
+  const names = database.prepare<NameRow>('SELECT id, name FROM names').all();
+  const ids = names.filter(({ name }) => pattern.test(name)).map(({ id }) => id);
   if (ids.length === 0) return ALWAYS;
   const isMasked = `m.instance = variables.instance AND +m.name IN (${ids.join(', ')})`;
   const values = `SELECT m.value FROM variables m WHERE ${isMasked}

@@ -3,7 +3,7 @@ import type { ValueFilter } from '@grevy/api';
 import { like } from '@grevy/api/compared-values';
 import { keyFromText } from '@grevy/protocol';
 import { MAX_TRIED_ROWS } from '../limits.js';
-import { QueryError, type Comparison, type Filter, type Json } from '../query.js';
+import { type Comparison, type Filter, type Json, QueryError } from '../query.js';
 import { IS_PASSED, IS_READ, isReadFrom, LongSearch, readingAtMost } from '../storage/long-search.js';
 import type { Database, SqlValue } from '../storage/sqlite.js';
 import { indexedVariables, labelsWithValue, variablesWithValue } from './business-value.js';
@@ -14,11 +14,11 @@ import {
   isListedOwner,
   taskHasCurrentVariable,
 } from './current-variables.js';
-import type { Condition, Searchable, RelatedField } from './searchable.js';
-import { text, valueOf, type Field, type Reference, type Source } from './field.js';
+import { type Field, type Reference, type Source, text, valueOf } from './field.js';
 import { globOf } from './pattern.js';
+import type { Condition, RelatedField, Searchable } from './searchable.js';
 import { ALWAYS, isAmong, join, NEVER, not, TRIED } from './sql-conditions.js';
-import { isInIndexOfValues, valueCondition } from './variable-value.js';
+import { idOfName, isInIndexOfValues, valueCondition } from './variable-value.js';
 
 /** Rows of another table that stand in the condition one by one; of more, the other table is asked. */
 const MAX_LISTED = 50;
@@ -175,10 +175,10 @@ export function within(
   const inner = within(database, source.of, condition);
   if (inner.sql === ALWAYS.sql || holdsForAll(database, source, inner)) return ALWAYS;
   const sql = `SELECT ${source.key} AS key FROM ${source.table} WHERE ${IS_READ} AND ${inner.sql}`;
-  const keys = database.prepare(`${sql} LIMIT ${MAX_LISTED + 1}`).all(...inner.parameters);
+  const keys = database.prepare<{ key: number }>(`${sql} LIMIT ${MAX_LISTED + 1}`).all(...inner.parameters);
   const [first] = keys;
   if (first === undefined) return NEVER;
-  if (keys.length === 1) return { sql: `${source.column} = ${Number(first['key'])}`, parameters: [] };
+  if (keys.length === 1) return { sql: `${source.column} = ${first.key}`, parameters: [] };
   if (keys.length > MAX_LISTED) {
     // A list of all that it holds for would be made anew for each search: too long for very many instances.
     return source.table === 'processInstances' && !areFew(database, source.table, inner)
@@ -188,7 +188,7 @@ export function within(
         }
       : { sql: `${source.column} IN (${sql})`, parameters: inner.parameters };
   }
-  return { sql: `${source.column} IN (${keys.map((row) => Number(row['key'])).join(', ')})`, parameters: [] };
+  return { sql: `${source.column} IN (${keys.map((row) => row.key).join(', ')})`, parameters: [] };
 }
 
 function withinOptional(
@@ -214,9 +214,9 @@ function holdsForMost(
   if (table !== 'processes') return false;
   const { sql, parameters } = condition(of);
   const row = database
-    .prepare(`SELECT sum(${sql}) AS n, count(*) AS total FROM processes`)
+    .prepare<{ n: number | null; total: number }>(`SELECT sum(${sql}) AS n, count(*) AS total FROM processes`)
     .get(...parameters);
-  const [n, total] = [Number(row?.['n']), Number(row?.['total'])];
+  const [n, total] = [row?.n ?? 0, row?.total ?? 0];
   return n < total && 2 * n > total;
 }
 
@@ -405,10 +405,10 @@ function asksForAbsence({ comparison }: VariableFilter): boolean {
 export function variablesLike(database: Database, filter: VariableFilter): Condition | undefined {
   if (asksForAbsence(filter)) return undefined;
   const { name, comparison } = filter;
-  const id = database.prepare('SELECT id FROM names WHERE name = ?').get(name)?.['id'];
+  const id = idOfName(database, name);
   if (id === undefined) return undefined;
   const { sql, parameters } = valueCondition(comparison);
-  return { sql: `name = ${Number(id)} AND ${sql}`, parameters };
+  return { sql: `name = ${id} AND ${sql}`, parameters };
 }
 
 /** Those who have the variables are looked up first if they are few; else each candidate is tried. */
@@ -500,9 +500,11 @@ export function triedValue(database: Database, filter: ValueFilter): Condition {
 function fewVariables(database: Database, variable: Condition): readonly number[] | undefined {
   if (!isInIndexOfValues(variable)) return undefined;
   const found = database
-    .prepare(`SELECT key FROM ${indexedVariables(variable)} WHERE ${IS_PASSED} AND ${variable.sql} LIMIT ?`)
+    .prepare<{ key: number }>(
+      `SELECT key FROM ${indexedVariables(variable)} WHERE ${IS_PASSED} AND ${variable.sql} LIMIT ?`,
+    )
     .all(...variable.parameters, MAX_TRIED_ROWS + 1);
-  return found.length > MAX_TRIED_ROWS ? undefined : found.map(({ key }) => Number(key));
+  return found.length > MAX_TRIED_ROWS ? undefined : found.map(({ key }) => key);
 }
 
 /** A key from a special filter, as a number that can stand in SQL. */

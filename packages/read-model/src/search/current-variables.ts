@@ -58,9 +58,9 @@ export function currentOwners(variable: Condition, from = 'variables'): Conditio
  */
 export function isListedOwner(database: Database, { sql, parameters }: Condition): Condition {
   const keys = database
-    .prepare(sql)
+    .prepare<{ instance: number }>(sql)
     .all(...parameters)
-    .map(({ instance }) => Number(instance));
+    .map(({ instance }) => instance);
   if (keys.length === 0) return NEVER;
   return {
     sql: 'processInstances.key IN (SELECT value FROM json_each(?))',

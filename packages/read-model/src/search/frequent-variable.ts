@@ -3,15 +3,16 @@ import { type Access, makeKey, MAX_KEY_COUNTER } from '@grevy/protocol';
 import { MAX_LISTED_OWNERS, SAMPLES_PER_OWNER } from '../limits.js';
 import type { Filter } from '../query.js';
 import { IS_PASSED } from '../storage/long-search.js';
-import type { Database, SqlRow, SqlValue } from '../storage/sqlite.js';
+import type { PartitionRow } from '../storage/shared-rows.js';
+import type { Database, SqlValue } from '../storage/sqlite.js';
 import { areFew, variablesLike } from './condition.js';
-import { ALWAYS, join } from './sql-conditions.js';
-import { INDEXED_VALUE, isInIndexOfValues } from './variable-value.js';
 import { hasCurrentVariable } from './current-variables.js';
 import { behind, type Criterion } from './cursor.js';
-import type { Condition, Searchable } from './searchable.js';
-import type { KeyPage } from './keys.js';
+import type { KeyPage, SortedKey } from './keys.js';
 import { matchingCondition } from './matching.js';
+import type { Condition, Searchable } from './searchable.js';
+import { ALWAYS, join } from './sql-conditions.js';
+import { INDEXED_VALUE, isInIndexOfValues } from './variable-value.js';
 
 export interface FrequentVariable {
   /** Of the table `variables`. It leads to candidates: a variable that meets it may be an outdated copy. */
@@ -48,7 +49,7 @@ export function keysByVariable(
   frequent: FrequentVariable,
   order: readonly Criterion[],
   { start, from = 0, limit }: KeyPage,
-): SqlRow[] | undefined {
+): SortedKey[] | undefined {
   if (!isInIndexOfValues(frequent.variable)) return undefined;
   const [first, second] = order;
   const isByKey = second === undefined || first?.value === 'key';
@@ -109,16 +110,17 @@ function read(list: InstanceList, range: KeyRange, count: number): Part {
     WHERE ${IS_PASSED} AND ${variable.sql} AND instance BETWEEN ? AND ?
     ORDER BY name ${way}, ${INDEXED_VALUE} ${way} LIMIT -1`;
   const owners = database
-    .prepare(`SELECT instance FROM (${inOrderOfValues}) ORDER BY instance ${direction} LIMIT ?`)
+    .prepare<{ instance: number }>(
+      `SELECT instance FROM (${inOrderOfValues}) ORDER BY instance ${direction} LIMIT ?`,
+    )
     .all(...variable.parameters, lowest, highest, count)
-    .map(({ instance }) => Number(instance));
+    .map(({ instance }) => instance);
   const instances = database
-    .prepare(
+    .prepare<Instance>(
       `SELECT key, startedMs FROM processInstances WHERE key IN (SELECT value FROM json_each(?)) AND ${matching.sql}
        ORDER BY key ${direction}`,
     )
-    .all(JSON.stringify(owners), ...matching.parameters)
-    .map((row) => ({ key: Number(row['key']), startedMs: Number(row['startedMs']) }));
+    .all(JSON.stringify(owners), ...matching.parameters);
   return { instances, isWhole: owners.length < count };
 }
 
@@ -135,11 +137,11 @@ function boundOf(
   const first = `SELECT instance FROM variables INDEXED BY variablesByValue WHERE ${variable.sql}
     ORDER BY name ${direction}, ${INDEXED_VALUE} ${direction} LIMIT ?`;
   const bound = database
-    .prepare(
+    .prepare<{ instance: number }>(
       `SELECT instance FROM (${first}) WHERE instance BETWEEN ? AND ? ORDER BY instance ${direction} LIMIT 1 OFFSET ?`,
     )
     .get(...variable.parameters, SAMPLES_PER_OWNER * count, lowest, highest, count - 1);
-  return bound === undefined ? undefined : Number(bound['instance']);
+  return bound?.instance;
 }
 
 function firstByKey(
@@ -166,19 +168,18 @@ function newest(
   if (database.prepare('SELECT 1 FROM processInstances WHERE startedMs = 0 LIMIT 1').get() !== undefined) {
     return undefined;
   }
-  const later = database.prepare(
+  const later = database.prepare<{ key: number }>(
     'SELECT key FROM processInstances WHERE startedMs > ? AND key BETWEEN ? AND ? ORDER BY startedMs LIMIT 1',
   );
   const parts = database
-    .prepare('SELECT id, startsBackMs FROM partitions')
+    .prepare<Pick<PartitionRow, 'id' | 'startsBackMs'>>('SELECT id, startsBackMs FROM partitions')
     .all()
-    .map((row) => {
-      const [id, backMs] = [Number(row['id']), Number(row['startsBackMs'])];
+    .map(({ id, startsBackMs: backMs }) => {
       const range = [makeKey(id, 0), makeKey(id, MAX_KEY_COUNTER)] as [number, number];
       // From this key on all have begun later.
       if (startMs !== undefined) {
-        const end = later.get(Number(startMs) + backMs, ...range)?.['key'];
-        if (end !== undefined) range[1] = Number(end);
+        const end = later.get(Number(startMs) + backMs, ...range)?.key;
+        if (end !== undefined) range[1] = end;
       }
       const part = read(list, range, count);
       const oldestMs = Math.min(...part.instances.map(({ startedMs }) => startedMs));

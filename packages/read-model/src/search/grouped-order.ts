@@ -3,12 +3,12 @@
  * with the same process have an index, so processes are sorted, and their rows follow one after the other.
  */
 import { manyRows } from '../storage/many-rows.js';
-import type { Database, SqlRow, SqlValue } from '../storage/sqlite.js';
-import { ALWAYS, join } from './sql-conditions.js';
+import type { Database, SqlValue } from '../storage/sqlite.js';
 import { behind, type Criterion } from './cursor.js';
-import type { Condition, Searchable } from './searchable.js';
 import { valueOf } from './field.js';
-import type { KeyPage } from './keys.js';
+import type { KeyPage, SortedKey } from './keys.js';
+import type { Condition, Searchable } from './searchable.js';
+import { ALWAYS, join } from './sql-conditions.js';
 import { compareValues } from './value-order.js';
 
 /** Whether the list can be put together so; few rows are sorted sooner. */
@@ -22,7 +22,7 @@ export function keysByGroups(
   matching: Condition,
   [first, ...others]: readonly Criterion[],
   { start, from = 0, limit }: KeyPage,
-): SqlRow[] {
+): SortedKey[] {
   if (first?.of === undefined) return [];
   const column = first.of.column;
   const values = others.map(({ value }, index) => `${value} AS s${index + 1}`).join(', ');
@@ -34,7 +34,7 @@ export function keysByGroups(
   const reader = (place: Condition): Read => {
     const { sql, parameters } = join([matching, place], 'AND');
     const select = (group: string) =>
-      database.prepare(
+      database.prepare<SortedKey>(
         `SELECT key, ${values} FROM ${table} WHERE ${column} = ${group} AND ${sql} ORDER BY ${sorting} LIMIT ?`,
       );
     if (first.isEnumeration === true) return (group, rows) => select(String(group)).all(...parameters, rows);
@@ -44,7 +44,7 @@ export function keysByGroups(
   const readAll = reader(ALWAYS);
   const [startValue = null, ...otherValues] = start ?? [];
   const readBehind = start === undefined ? readAll : reader(behind(others, otherValues));
-  const found: SqlRow[] = [];
+  const found: SortedKey[] = [];
   for (const { value, groups } of valuesOf(database, first)) {
     const distance =
       start === undefined ? 1 : compareValues(value, startValue) * (first.isDescending ? -1 : 1);
@@ -59,7 +59,7 @@ export function keysByGroups(
   return found.slice(from);
 }
 
-type Read = (group: SqlValue, rows: number) => SqlRow[];
+type Read = (group: SqlValue, rows: number) => SortedKey[];
 
 /** Of many groups, those whose first rows come first: the others have none of the wanted rows. */
 function firstGroups(
@@ -82,7 +82,7 @@ function firstRows(
   wanted: number,
   read: Read,
   order: readonly Criterion[],
-): SqlRow[] {
+): SortedKey[] {
   const few = Math.ceil((2 * wanted) / groups.length);
   if (few >= wanted) return groups.flatMap((group) => read(group, wanted));
   const begins = groups.map((group) => ({ group, rows: read(group, few) }));
@@ -108,7 +108,7 @@ function valuesOf(database: Database, { of, isDescending }: Criterion): readonly
   const direction = isDescending ? 'DESC' : 'ASC';
   const sorted: ValueOfGroups[] = [];
   const columns = { id: of.key, value: valueOf(of.of, of.table) };
-  for (const { id, value } of manyRows(
+  for (const { id, value } of manyRows<{ id: SqlValue; value: SqlValue }>(
     database,
     columns,
     `FROM ${of.table} ORDER BY value ${direction}`,
@@ -121,9 +121,9 @@ function valuesOf(database: Database, { of, isDescending }: Criterion): readonly
   return sorted;
 }
 
-function compareRows(one: SqlRow, other: SqlRow, order: readonly Criterion[]): number {
+function compareRows(one: SortedKey, other: SortedKey, order: readonly Criterion[]): number {
   for (const [index, { isDescending }] of order.entries()) {
-    const name = `s${index + 1}`;
+    const name = `s${index + 1}` as const;
     const difference = compareValues(one[name] ?? null, other[name] ?? null);
     if (difference !== 0) return isDescending ? -difference : difference;
   }

@@ -1,9 +1,15 @@
 /** The keys of a page, with the values that it is sorted by as `s0`, `s1`, …: SQLite sorts them. */
 import { manyRows } from '../storage/many-rows.js';
-import type { Database, SqlRow, SqlValue } from '../storage/sqlite.js';
+import type { Database, SqlValue } from '../storage/sqlite.js';
 import { ALWAYS, join } from './sql-conditions.js';
 import { behind, type Criterion } from './cursor.js';
 import type { Condition, Searchable } from './searchable.js';
+
+/** The key of a row, with the values that the list is sorted by as `s0`, `s1` and so on. */
+export interface SortedKey {
+  readonly key: SqlValue;
+  readonly [criterion: `s${number}`]: SqlValue;
+}
 
 export interface KeyPage {
   /** Values of the row before the page; undefined to begin with the first one. */
@@ -21,7 +27,7 @@ export function keysOf(
   matching: Condition,
   order: readonly Criterion[],
   { start, from = 0, limit, isSorted = false }: KeyPage,
-): SqlRow[] {
+): SortedKey[] {
   const { sql, parameters } = join([matching, start === undefined ? ALWAYS : behind(order, start)], 'AND');
   const values = Object.fromEntries(order.map(({ value }, index) => [`s${index}`, value]));
   // No index has what follows a plus.
@@ -30,7 +36,7 @@ export function keysOf(
     .map(({ value, isDescending }) => `${sign}${value}${isDescending ? ' DESC' : ''}`)
     .join(', ');
   const rest = `FROM ${table} WHERE ${sql} ORDER BY ${sorting} LIMIT ? OFFSET ?`;
-  return manyRows(database, { key: 'key', ...values }, rest, [...parameters, limit, from]);
+  return manyRows<SortedKey>(database, { key: 'key', ...values }, rest, [...parameters, limit, from]);
 }
 
 /** For an order whose index lacks the rows without a value: those with one and those without are read as two lists. */
@@ -40,7 +46,7 @@ export function keysByPartialIndex(
   matching: Condition,
   order: readonly Criterion[],
   { start, from = 0, limit }: KeyPage,
-): SqlRow[] {
+): SortedKey[] {
   const [first, ...others] = order;
   if (first === undefined) return [];
   const rowsWhere = (presence: string, criteria: readonly Criterion[], begin: KeyPage['start']) => {
@@ -51,7 +57,7 @@ export function keysByPartialIndex(
     rowsWhere('IS NOT NULL', [{ ...first, isRequired: true }, ...others], begin);
   const withoutValue = (begin?: KeyPage['start']) =>
     rowsWhere('IS NULL', others, begin?.slice(1)).map((row) => ({
-      key: row['key'] ?? null,
+      key: row.key,
       s0: null,
       ...Object.fromEntries(others.map((_, index) => [`s${index + 1}`, row[`s${index}`] ?? null])),
     }));

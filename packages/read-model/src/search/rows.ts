@@ -27,12 +27,12 @@ export function textOfRows(
 ): string {
   const columns = Object.values(fields).map((field) => valueOf(field.shown ?? field.source, table));
   const found = database
-    .prepare(
+    .prepare<{ found: string }>(
       `SELECT json_group_array(json_array(${columns.join(', ')})) AS found
        FROM (SELECT value AS wanted FROM json_each(?)) CROSS JOIN ${table} ON ${table}.key = wanted`,
     )
     .get(JSON.stringify(keys));
-  return String(found?.['found']);
+  return found?.found ?? '[]';
 }
 
 export function rowsIn(text: string, { constants }: Searchable, fields: Fields): readonly Row[] {

@@ -1,21 +1,21 @@
 /** Finds the page of a search: first the keys, by indexes as far as possible, then the rows of these keys. */
 import type { Access } from '@grevy/protocol';
 import { FEW_TRIED_ROWS, MAX_QUICKLY_READ_ROWS, MIN_GROUPED_ROWS } from '../limits.js';
-import { QueryError, type Query, type Row } from '../query.js';
+import { type Query, QueryError, type Row } from '../query.js';
 import { soonerOf, withinRows } from '../storage/long-search.js';
-import type { Database, SqlRow } from '../storage/sqlite.js';
+import type { Database } from '../storage/sqlite.js';
 import { triesRows } from './condition.js';
-import { cursorText, cursorValues, type Criterion } from './cursor.js';
-import type { Searchable } from './searchable.js';
+import { type Criterion, cursorText, cursorValues } from './cursor.js';
+import { type Field, valueOf } from './field.js';
 import { frequentVariable, keysByVariable } from './frequent-variable.js';
 import { isGrouped, keysByGroups } from './grouped-order.js';
-import { keysByPartialIndex, keysOf } from './keys.js';
+import { keysByPartialIndex, keysOf, type SortedKey } from './keys.js';
 import { refuseLimit } from './limit.js';
-import { valueOf, type Field } from './field.js';
 import { matchingCondition } from './matching.js';
-import { rowsIn, textOfRows, type FoundPage } from './rows.js';
+import { type FoundPage, rowsIn, textOfRows } from './rows.js';
+import type { Searchable } from './searchable.js';
 import { soleValue } from './sole-value.js';
-import { cappedTotal, totalOf, type Total } from './total.js';
+import { cappedTotal, type Total, totalOf } from './total.js';
 
 /**
  * @throws {QueryError}
@@ -49,8 +49,8 @@ export function search(database: Database, entity: Searchable, query: Query, acc
   if (page.kind === 'offset' && found.length < page.limit && (found.length > 0 || page.from === 0)) {
     total = { totalItems: page.from + found.length, hasMoreTotalItems: false };
   }
-  const keys = found.map((row) => row['key'] ?? null);
-  const placeOf = (row: SqlRow) => cursorText(order.map((_, index) => row[`s${index}`] ?? null));
+  const keys = found.map((row) => row.key);
+  const placeOf = (row: SortedKey) => cursorText(order.map((_, index) => row[`s${index}`] ?? null));
   const [first, last] = [found[0], found.at(-1)];
   return {
     rows: textOfRows(database, entity, entity.fields, keys),
@@ -78,9 +78,9 @@ function readerOf(entity: Searchable, order: readonly Criterion[], counted: () =
 
 /** The first rows of the list have it all, or the index of values leads to the page; else undefined. */
 function soonest(
-  keysInOrder: () => SqlRow[],
-  keysByFrequent: () => SqlRow[] | undefined,
-): SqlRow[] | undefined {
+  keysInOrder: () => SortedKey[],
+  keysByFrequent: () => SortedKey[] | undefined,
+): SortedKey[] | undefined {
   return withinRows(FEW_TRIED_ROWS, keysInOrder) ?? withinRows(MAX_QUICKLY_READ_ROWS, keysByFrequent);
 }
 
@@ -89,10 +89,12 @@ export function find(database: Database, entity: Searchable, key: string, access
   const comparison = { operator: '$eq', value: key } as const;
   const filter = { kind: 'field', field: entity.keyField, comparison } as const;
   const { sql, parameters } = matchingCondition(database, entity, filter, access);
-  const found = database.prepare(`SELECT key FROM ${entity.table} WHERE ${sql} LIMIT 1`).get(...parameters);
+  const found = database
+    .prepare<{ key: number }>(`SELECT key FROM ${entity.table} WHERE ${sql} LIMIT 1`)
+    .get(...parameters);
   if (found === undefined) return undefined;
   const fields = { ...entity.fields, ...entity.whole };
-  return rowsIn(textOfRows(database, entity, fields, [found['key'] ?? null]), entity, fields)[0];
+  return rowsIn(textOfRows(database, entity, fields, [found.key]), entity, fields)[0];
 }
 
 function orderOf(

@@ -10,10 +10,11 @@ import { IS_PASSED, IS_READ } from '../storage/long-search.js';
 import type { Database } from '../storage/sqlite.js';
 import { indexedVariables, labelsWithValue, variablesWithValue } from './business-value.js';
 import { triedValue } from './condition.js';
+import { countOf } from './count.js';
 import { currentOwners } from './current-variables.js';
-import type { Condition, Searchable } from './searchable.js';
 import { matchingCondition } from './matching.js';
 import { withProcessWords } from './process-words.js';
+import type { Condition, Searchable } from './searchable.js';
 import { join, NEVER } from './sql-conditions.js';
 import { hasTag } from './tags.js';
 
@@ -84,9 +85,11 @@ function listed(
     const select = `SELECT DISTINCT instance FROM (${sql}) LIMIT ${MAX_COUNTED_ROWS + 1}`;
     // One text is read many times faster than ten thousand rows.
     const found = database
-      .prepare(`WITH owners (key) AS (${select}) SELECT json_group_array(key) AS keys FROM owners`)
+      .prepare<{ keys: string }>(
+        `WITH owners (key) AS (${select}) SELECT json_group_array(key) AS keys FROM owners`,
+      )
       .get(...parameters);
-    for (const key of JSON.parse(String(found?.['keys'])) as readonly number[]) keys.add(key);
+    for (const key of JSON.parse(found?.keys ?? '[]') as readonly number[]) keys.add(key);
     if (keys.size <= MAX_COUNTED_ROWS) continue;
     const atLeast = visible.sql === IS_READ ? keys.size : countOfInstances(database, hasListedKey());
     return { matching: join([visible, tried()], 'AND'), atLeast };
@@ -95,6 +98,5 @@ function listed(
 }
 
 function countOfInstances(database: Database, { sql, parameters }: Condition): number {
-  const count = database.prepare(`SELECT count(*) AS n FROM processInstances WHERE ${sql}`);
-  return Number(count.get(...parameters)?.['n']);
+  return countOf(database, { sql: `SELECT 1 FROM processInstances WHERE ${sql}`, parameters });
 }

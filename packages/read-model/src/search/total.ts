@@ -4,6 +4,7 @@ import { MAX_COUNTED_ROWS, MAX_ROWS_COUNTED_BY_VARIABLE } from '../limits.js';
 import type { Filter, Page, Query } from '../query.js';
 import { IS_PASSED, IS_READ, soonerOf, withinRows } from '../storage/long-search.js';
 import type { Database } from '../storage/sqlite.js';
+import { countOf } from './count.js';
 import { currentOwners } from './current-variables.js';
 import type { Field } from './field.js';
 import { frequentVariable, type FrequentVariable } from './frequent-variable.js';
@@ -89,10 +90,6 @@ function countBeyond(database: Database, { sql, parameters }: Condition, limit: 
   return countOf(database, { sql: `${sql} LIMIT ${limit + 1}`, parameters });
 }
 
-function countOf(database: Database, { sql, parameters }: Condition): number {
-  return Number(database.prepare(`SELECT count(*) AS n FROM (${sql})`).get(...parameters)?.['n']);
-}
-
 /** The same rows as the whole query finds, beginning with the variable's value. */
 function rowsByVariable({ variable, others }: FrequentVariable): Condition {
   const owners = currentOwners(variable);
@@ -112,18 +109,20 @@ function countedTotal(
 ): number | undefined {
   if (counters === undefined || !usesOnly(filter, counters.fields)) return undefined;
   // The counters lead to a tenant and a process by another way than the rows do.
-  const tenantId = counters.fields['tenantId']?.source;
+  const tenantId = counters.fields.tenantId?.source;
   const counts: Searchable = {
     ...counters,
     tenantId,
-    permission: { ...permission, resourceId: counters.fields['processDefinitionId']?.source },
+    permission: { ...permission, resourceId: counters.fields.processDefinitionId?.source },
     keyField: '',
     constants: {},
     isReplicated: false,
   };
   const { sql, parameters } = matchingCondition(database, counts, filter, access);
-  const sum = database.prepare(`SELECT sum(n) AS n FROM ${counters.table} WHERE ${sql}`).get(...parameters);
-  return Number(sum?.['n'] ?? 0);
+  const sum = database
+    .prepare<{ n: number | null }>(`SELECT sum(n) AS n FROM ${counters.table} WHERE ${sql}`)
+    .get(...parameters);
+  return sum?.n ?? 0;
 }
 
 function usesOnly(filter: Filter, fields: Readonly<Record<string, Field>>): boolean {

@@ -1,6 +1,8 @@
 /** Conditions on the values of variables. They compare whole values, however these are spelled and however long they are. */
 import { INDEXED_VALUE_LENGTH } from '../limits.js';
-import { QueryError, type Comparison } from '../query.js';
+import { type Comparison, QueryError } from '../query.js';
+import type { NameRow } from '../storage/shared-rows.js';
+import type { Database } from '../storage/sqlite.js';
 import type { Condition } from './field.js';
 import { globOf } from './pattern.js';
 import { isAmong, join, not } from './sql-conditions.js';
@@ -73,4 +75,9 @@ function beginningOf(pattern: string): { readonly begin: string; readonly isAll:
     begin: text.slice(0, INDEXED_VALUE_LENGTH),
     isAll: pattern === `${text}*` && text.length <= INDEXED_VALUE_LENGTH,
   };
+}
+
+/** The number that the column `name` has for a variable name; undefined if no variable has ever had that name. */
+export function idOfName(database: Database, name: string): number | undefined {
+  return database.prepare<Pick<NameRow, 'id'>>('SELECT id FROM names WHERE name = ?').get(name)?.id;
 }

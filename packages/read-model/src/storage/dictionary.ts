@@ -7,7 +7,7 @@ import { TupleMap } from './tuple-map.js';
 
 export class Dictionary<Key extends readonly SqlValue[]> {
   readonly #ids = new TupleMap<Key, number>();
-  readonly #select: Statement;
+  readonly #select: Statement<{ id: number }>;
   readonly #insert: Statement;
 
   /** @param columns of a unique key; the number is `id` */
@@ -36,8 +36,7 @@ export class Dictionary<Key extends readonly SqlValue[]> {
   }
 
   #stored(key: Key): number | undefined {
-    const id = this.#select.get(...key)?.['id'];
-    return id === undefined ? undefined : Number(id);
+    return this.#select.get(...key)?.id;
   }
 
   #keep(key: Key, id: number): number {

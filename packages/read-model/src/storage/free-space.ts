@@ -2,6 +2,7 @@
 import { closeSync, fsyncSync, openSync, renameSync, rmSync } from 'node:fs';
 import { LOCK_TIMEOUT_MS, MAX_FREE_PAGE_SHARE, MIN_RELEASED_PAGES, PAGES_PER_CLEANUP } from '../limits.js';
 import { openDatabase } from './open-database.js';
+import { pragma } from './pragma.js';
 import type { Database } from './sqlite.js';
 
 /** The value of SQLite's `auto_vacuum` with which a file can shrink step by step. */
@@ -35,8 +36,8 @@ export function makeShrinkable(file: string): void {
   const database = openDatabase(file);
   try {
     if (pragma(database, 'auto_vacuum') === INCREMENTAL) return;
-    const checkpoint = database.prepare('PRAGMA wal_checkpoint(TRUNCATE)').get();
-    if (checkpoint?.['busy'] !== 0) throw new Error('Another program is reading the file.');
+    const checkpoint = database.prepare<{ busy: number }>('PRAGMA wal_checkpoint(TRUNCATE)').get();
+    if (checkpoint?.busy !== 0) throw new Error('Another program is reading the file.');
     database.exec('PRAGMA auto_vacuum = INCREMENTAL');
     database.prepare('VACUUM INTO ?').run(copy);
     syncFile(copy);
@@ -56,10 +57,6 @@ export function makeShrinkable(file: string): void {
 function hasManyFreePages(database: Database): boolean {
   const allowed = Math.max(MIN_RELEASED_PAGES, pragma(database, 'page_count') * MAX_FREE_PAGE_SHARE);
   return pragma(database, 'freelist_count') > allowed;
-}
-
-function pragma(database: Database, name: string): number {
-  return Number(database.prepare(`PRAGMA ${name}`).get()?.[name]);
 }
 
 function syncFile(file: string): void {

@@ -6,6 +6,7 @@
  */
 import type { HistoryGap } from '../progress.js';
 import { KEYS_PER_PARTITION } from './column-values.js';
+import type { HistoryGapRow } from './shared-rows.js';
 import type { Database } from './sqlite.js';
 
 const PURGE_ID = 'coalesce((SELECT purgeId FROM partitions WHERE id = ?1), 0)';
@@ -13,14 +14,16 @@ const PURGE_ID = 'coalesce((SELECT purgeId FROM partitions WHERE id = ?1), 0)';
 /** The oldest first. */
 export function readGaps(database: Database, partitionId: number): readonly HistoryGap[] {
   return database
-    .prepare(`SELECT * FROM historyGaps WHERE partition = ?1 AND purgeId = ${PURGE_ID} ORDER BY fromPosition`)
+    .prepare<HistoryGapRow>(
+      `SELECT * FROM historyGaps WHERE partition = ?1 AND purgeId = ${PURGE_ID} ORDER BY fromPosition`,
+    )
     .all(partitionId)
     .map((row) => ({
-      fromPosition: Number(row['fromPosition']),
-      fromMs: Number(row['fromMs']),
-      untilPosition: Number(row['untilPosition']),
-      untilMs: Number(row['untilMs']),
-      isAccepted: row['isAccepted'] === 1,
+      fromPosition: row.fromPosition,
+      fromMs: row.fromMs,
+      untilPosition: row.untilPosition,
+      untilMs: row.untilMs,
+      isAccepted: row.isAccepted === 1,
     }));
 }
 
@@ -50,7 +53,7 @@ export function acceptGaps(database: Database, partitionId: number): void {
  * has started since.
  */
 export function adoptGapsOfOlderReleases(database: Database): void {
-  const unknown = database.prepare(
+  const unknown = database.prepare<{ id: number; completeSinceMs: number; untilPosition: number }>(
     `SELECT id, completeSinceMs, coalesce((
        SELECT min(since) - 1 FROM processInstances
        WHERE key / ${KEYS_PER_PARTITION} = p.id AND startedMs >= completeSinceMs AND since > 0), position) AS untilPosition
@@ -58,7 +61,7 @@ export function adoptGapsOfOlderReleases(database: Database): void {
        AND NOT EXISTS (SELECT 1 FROM historyGaps WHERE partition = p.id AND untilMs = completeSinceMs)`,
   );
   for (const { id, completeSinceMs, untilPosition } of unknown.all()) {
-    const until = { untilPosition: Number(untilPosition), untilMs: Number(completeSinceMs) };
-    replaceGaps(database, Number(id), [{ fromPosition: 0, fromMs: 0, ...until, isAccepted: false }]);
+    const until = { untilPosition, untilMs: completeSinceMs };
+    replaceGaps(database, id, [{ fromPosition: 0, fromMs: 0, ...until, isAccepted: false }]);
   }
 }

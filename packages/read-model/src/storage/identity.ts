@@ -1,11 +1,12 @@
 /** What tells one file from another that was at the same place before. */
 import type { Runtime } from '@grevy/protocol';
+import { pragma } from './pragma.js';
 import type { Database } from './sqlite.js';
 
 const IDENTITIES = 2 ** 31;
 
 export function identityOf(database: Database, runtime: Runtime): number {
-  const stored = () => Number(database.prepare('PRAGMA application_id').get()?.['application_id']);
+  const stored = () => pragma(database, 'application_id');
   if (stored() === 0) {
     database.exec(`PRAGMA application_id = ${1 + Math.floor(runtime.random() * (IDENTITIES - 1))}`);
   }

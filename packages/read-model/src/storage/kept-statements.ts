@@ -5,7 +5,7 @@ import type { Database, Statement } from './sqlite.js';
 /** Wraps a connection that runs the same queries again and again. */
 export function keepingStatements(database: Database): Database {
   /** By their text, the latest ones last. */
-  const kept = new Map<string, Statement<unknown>>();
+  const kept = new Map<string, Statement>();
   return {
     exec: (sql) => database.exec(sql),
     function: (name, call) => {

@@ -1,46 +1,42 @@
-/** Thousands of rows, read as one JSON text: that takes a third of the time that it takes value by value. */
-import type { Database, SqlValue } from './sqlite.js';
+/** Reads thousands of rows as one JSON text, which takes a third of the time of reading them value by value. */
+import type { Database, SqlRow, SqlValue } from './sqlite.js';
 
-type Columns<Name extends string> = Readonly<Record<Name, string>>;
+/** The SQL expression of each property of a row. None of them may give a blob. */
+export type Columns<Row> = Readonly<Record<keyof Row, string>>;
 
-/** @param columns names and their expressions, none of which gives a blob */
-export function manyRows<Name extends string>(
+/** @param rest the query from its FROM clause on */
+export function manyRows<Row>(
   database: Database,
-  columns: Columns<Name>,
-  /** The query from its FROM on. */
+  columns: Columns<Row>,
   rest: string,
   parameters: readonly SqlValue[],
-): Record<Name, null | number | string>[] {
+): Row[] {
   return rowsOfText(columns, textOfManyRows(database, columns, rest, parameters));
 }
 
-/** The same for `rowsOfText`, which another thread can call. */
-export function textOfManyRows<Name extends string>(
+/** The first half of `manyRows`. Another thread can turn the text into rows with `rowsOfText`. */
+export function textOfManyRows(
   database: Database,
-  columns: Columns<Name>,
+  columns: Readonly<Record<string, string>>,
   rest: string,
   parameters: readonly SqlValue[],
 ): string {
-  const names = Object.keys(columns) as Name[];
-  const shown = names.map((name) => `${columns[name]} AS ${name}`);
+  const shown = Object.entries(columns).map(([name, sql]) => `${sql} AS ${name}`);
   const text = database
-    .prepare(
-      `SELECT json_group_array(json_array(${names.join(', ')})) AS found FROM (SELECT ${shown.join(', ')} ${rest})`,
+    .prepare<{ found: string }>(
+      `SELECT json_group_array(json_array(${Object.keys(columns).join(', ')})) AS found FROM (SELECT ${shown.join(', ')} ${rest})`,
     )
-    .get(...parameters)?.['found'];
-  return String(text);
+    .get(...parameters)?.found;
+  return text ?? '[]';
 }
 
-export function rowsOfText<Name extends string>(
-  columns: Columns<Name>,
-  text: string,
-): Record<Name, null | number | string>[] {
-  const names = Object.keys(columns) as Name[];
-  return (JSON.parse(text) as (null | number | string)[][]).map((values) => {
-    const row = {} as Record<Name, null | number | string>;
+export function rowsOfText<Row>(columns: Columns<Row>, text: string): Row[] {
+  const names = Object.keys(columns);
+  return (JSON.parse(text) as SqlValue[][]).map((values) => {
+    const row: SqlRow = {};
     names.forEach((name, index) => {
       row[name] = values[index] ?? null;
     });
-    return row;
+    return row as Row;
   });
 }

@@ -1,13 +1,14 @@
 /** Opens the file of the read model, and brings it to the version of this software. */
 import { causeOf } from '@grevy/protocol/error-messages';
 import { messageOf } from '@grevy/protocol/message-of';
-import { LOCK_TIMEOUT_MS, MAX_LOG_PAGES, PAGE_CACHE_KIB } from '../limits.js';
 import { causeIdOf } from '../entities/incidents/cause.js';
+import { LOCK_TIMEOUT_MS, MAX_LOG_PAGES, PAGE_CACHE_KIB } from '../limits.js';
 import { addValueMatching } from '../search/value-match.js';
 import { addValueFunctions } from '../search/value-spellings.js';
 import { durationBucket } from './duration-buckets.js';
 import { keepingStatements } from './kept-statements.js';
 import { countReadRows } from './long-search.js';
+import { pragma } from './pragma.js';
 import { SCHEMA_ADDITIONS } from './schema-additions.js';
 import { SCHEMA_STEPS } from './schema.js';
 import { connect, type Database } from './sqlite.js';
@@ -89,7 +90,7 @@ function migrate(database: Database, steps: readonly string[]): void {
 }
 
 export function versionOf(database: Database): number {
-  return Number(database.prepare('PRAGMA user_version').get()?.['user_version']);
+  return pragma(database, 'user_version');
 }
 
 function readable(file: string, error: unknown): Error {

@@ -3,8 +3,8 @@ import type { Database } from './sqlite.js';
 
 export function primaryKeyOf(database: Database, table: string): readonly string[] {
   const columns = database
-    .prepare('SELECT name FROM pragma_table_info(?) WHERE pk > 0 ORDER BY pk')
+    .prepare<{ name: string }>('SELECT name FROM pragma_table_info(?) WHERE pk > 0 ORDER BY pk')
     .all(table)
-    .map(({ name }) => String(name));
+    .map(({ name }) => name);
   return columns.length > 0 ? columns : ['rowid'];
 }

@@ -32,7 +32,7 @@ export class RowTable<Row extends StoredRow<Row> & { readonly key: number }> {
   #unwritten = new Map<number, UnwrittenRow<Row>>();
   readonly #firstKey: number;
   readonly #removed = new Set<number>();
-  readonly #select: Statement;
+  readonly #select: Statement<Row>;
   readonly #insert: Insertion<Row>;
   readonly #replace: Insertion<Row>;
   readonly #update: Statement;
@@ -59,9 +59,9 @@ export class RowTable<Row extends StoredRow<Row> & { readonly key: number }> {
     );
     this.#delete = database.prepare(`DELETE FROM ${name} WHERE key = ?`);
     const highest = database
-      .prepare(`SELECT max(key) AS key FROM ${name} WHERE key BETWEEN ? AND ?`)
+      .prepare<{ key: number | null }>(`SELECT max(key) AS key FROM ${name} WHERE key BETWEEN ? AND ?`)
       .get(this.#firstKey, makeKey(partitionId, MAX_KEY_COUNTER));
-    this.#highestKey = Number(highest?.['key'] ?? 0);
+    this.#highestKey = highest?.key ?? 0;
   }
 
   get unwritten(): number {
@@ -78,8 +78,7 @@ export class RowTable<Row extends StoredRow<Row> & { readonly key: number }> {
     const place = key - this.#firstKey;
     const known = this.#unwritten.get(place)?.row ?? this.#cached.get(place);
     if (known !== undefined || this.#removed.has(key)) return known;
-    // The columns are those of the description, and their types those that were written.
-    const row = this.#select.get(key) as Row | undefined;
+    const row = this.#select.get(key);
     if (row !== undefined) this.#cached.set(place, row);
     return row;
   }

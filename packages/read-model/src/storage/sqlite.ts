@@ -6,10 +6,12 @@ import { createRequire } from 'node:module';
 import { withPlainParameters } from './numbered-parameters.js';
 
 export type SqlValue = null | number | bigint | string | Uint8Array;
+
+/** A row of a table that is known only at run time. */
 export type SqlRow = Record<string, SqlValue>;
 
 /** `Row` declares the columns that the statement selects. Nothing checks it against the SQL. */
-export interface Statement<Row = SqlRow> {
+export interface Statement<Row = unknown> {
   run(...parameters: readonly SqlValue[]): { readonly changes: number | bigint };
   get(...parameters: readonly SqlValue[]): Row | undefined;
   all(...parameters: readonly SqlValue[]): Row[];
@@ -18,7 +20,7 @@ export interface Statement<Row = SqlRow> {
 /** All keys and times are below 2^53, so integers come back as exact numbers. */
 export interface Database {
   exec(sql: string): void;
-  prepare<Row = SqlRow>(sql: string): Statement<Row>;
+  prepare<Row = unknown>(sql: string): Statement<Row>;
   /** A function for queries of this connection; it takes as many arguments as `call` names, and what it throws ends the query. */
   function(name: string, call: (...values: readonly SqlValue[]) => SqlValue): void;
   close(): void;

@@ -9,6 +9,7 @@ import { copyInto } from '../storage/copy.js';
 import { readGaps } from '../storage/history-gaps.js';
 import { quickly } from '../storage/long-search.js';
 import { openForReading } from '../storage/open-database.js';
+import type { PartitionRow } from '../storage/shared-rows.js';
 import type { Database } from '../storage/sqlite.js';
 import { isStorageFailure } from '../storage/storage-failure.js';
 import type { ThreadRequest } from './messages.js';
@@ -71,14 +72,14 @@ export class RequestHandler {
         return runQuery(this.#database, request.name, request.query, request.access);
       case 'progress':
         return this.#database
-          .prepare('SELECT * FROM partitions')
+          .prepare<PartitionRow>('SELECT * FROM partitions')
           .all()
           .map((row): Progress => ({
-            partitionId: Number(row['id']),
-            position: Number(row['position']),
-            recordTimeMs: Number(row['recordTimeMs']),
-            completeSinceMs: row['completeSinceMs'] === null ? undefined : Number(row['completeSinceMs']),
-            gaps: readGaps(this.#database, Number(row['id'])),
+            partitionId: row.id,
+            position: row.position,
+            recordTimeMs: row.recordTimeMs,
+            completeSinceMs: row.completeSinceMs ?? undefined,
+            gaps: readGaps(this.#database, row.id),
           }));
     }
   }

@@ -12,6 +12,7 @@ import {
 } from '@grevy/protocol';
 import { MAX_CACHED_BATCH_OPERATIONS } from '../../limits.js';
 import type { Tables } from '../../projection/tables.js';
+import type { BatchOperationRow } from '../batch-operations/row.js';
 import { tenantOfInstance } from '../commands/command-place.js';
 import { senderOf } from '../variables/authors.js';
 import { AuditResult } from './row.js';
@@ -71,15 +72,17 @@ export class AuditedBatchItems {
 
   #stored(key: Key): Operation | undefined {
     const row = this.tables.statements
-      .prepared('SELECT type, actorType, actorId, tenantIds FROM batchOperations WHERE batchOperationKey = ?')
+      .prepared<Pick<BatchOperationRow, 'type' | 'actorType' | 'actorId' | 'tenantIds'>>(
+        'SELECT type, actorType, actorId, tenantIds FROM batchOperations WHERE batchOperationKey = ?',
+      )
       .get(keyToText(key));
     if (row === undefined) return undefined;
     // The columns were written from these fields.
     const operation = {
-      batchOperationType: row['type'],
-      senderKind: String(row['actorType'] ?? 'none').toLowerCase(),
-      senderName: row['actorId'] ?? '',
-      tenantIds: JSON.parse(String(row['tenantIds'] ?? '[]')) as unknown,
+      batchOperationType: row.type,
+      senderKind: (row.actorType ?? 'none').toLowerCase(),
+      senderName: row.actorId ?? '',
+      tenantIds: JSON.parse(row.tenantIds ?? '[]') as unknown,
     } as Operation;
     this.remember(key, operation);
     return operation;

@@ -70,12 +70,12 @@ export class AuditLog {
     this.#notFoundLimit = new NotFoundLimit(tables);
     const firstKey = makeKey(partitionId, 0);
     const open = tables.database
-      .prepare(
+      .prepare<{ key: number }>(
         'SELECT key FROM auditLog INDEXED BY auditLogWithoutResult WHERE result IS NULL AND key BETWEEN ? AND ?',
       )
       .all(firstKey, makeKey(partitionId, MAX_KEY_COUNTER));
     for (const { key } of open) {
-      const row = tables.auditLog.find(Number(key));
+      const row = tables.auditLog.find(key);
       if (row === undefined) continue;
       const entry = { row, position: row.key - firstKey, parts: [] };
       this.#open.set(entry.position, entry);

@@ -72,8 +72,10 @@ function ofDefinition(
   condition: string,
   ...parameters: readonly (number | string)[]
 ): Subject {
-  const found = statements.prepared(`${DEFINITIONS} WHERE ${condition}`).get(...parameters);
+  const found = statements
+    .prepared<{ key: number; tenantId: string }>(`${DEFINITIONS} WHERE ${condition}`)
+    .get(...parameters);
   if (found === undefined) return {};
-  const tenantId = String(found['tenantId']);
-  return authorizedTenants.includes(tenantId) ? { definition: Number(found['key']), tenantId } : {};
+  const tenantId = found.tenantId;
+  return authorizedTenants.includes(tenantId) ? { definition: found.key, tenantId } : {};
 }

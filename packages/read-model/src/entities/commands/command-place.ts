@@ -78,6 +78,5 @@ export function instanceOfKey(tables: Tables, named: number): number | null {
 }
 
 function tenantBy({ statements }: Tables, query: string, key: number): string | null {
-  const tenantId = statements.prepared(query).get(key)?.['tenantId'];
-  return typeof tenantId === 'string' ? tenantId : null;
+  return statements.prepared<{ tenantId: string }>(query).get(key)?.tenantId ?? null;
 }

@@ -4,7 +4,7 @@ import type { ProjectionStart, Projector } from '../../projection/projector.js';
 import { keyOrNull, type Tables } from '../../projection/tables.js';
 import { senderOf } from '../variables/authors.js';
 import { instanceOf, placeOf } from './command-place.js';
-import { COMMAND_RESULTS } from './row.js';
+import { COMMAND_RESULTS, type CommandRow } from './row.js';
 
 const COMMANDS_OF_PEOPLE = new Map<ValueType, readonly string[]>([
   ['DEPLOYMENT', ['CREATE']],
@@ -68,9 +68,11 @@ export class CommandLog {
     partitionId: number,
   ) {
     const rows = tables.database
-      .prepare('SELECT position FROM commands WHERE partition = ? AND result = 0')
+      .prepare<Pick<CommandRow, 'position'>>(
+        'SELECT position FROM commands WHERE partition = ? AND result = 0',
+      )
       .all(partitionId);
-    this.#pending = new Set(rows.map(({ position }) => Number(position)));
+    this.#pending = new Set(rows.map(({ position }) => position));
   }
 
   apply(record: AnyRecord): void {

@@ -26,7 +26,7 @@ export const MESSAGE_SUBSCRIPTION_FIELDS = searchableOf('message-subscriptions',
     messageSubscriptionState: enumeration(STATE, SUBSCRIPTION_STATES),
     messageSubscriptionType: {
       ...enumeration('(instance IS NULL)', ['PROCESS_EVENT', 'START_EVENT']),
-      whenMissing: (row) => (row['processInstanceKey'] === null ? 'START_EVENT' : 'PROCESS_EVENT'),
+      whenMissing: (row) => (row.processInstanceKey === null ? 'START_EVENT' : 'PROCESS_EVENT'),
     },
     lastUpdatedDate: { ...date('updatedMs'), isRequired: true },
     messageName: text('messageName'),

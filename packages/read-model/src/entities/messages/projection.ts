@@ -39,6 +39,6 @@ export function applyMessageReceiver(tables: Tables, event: ReceiverEvent): void
   tables.messages.change(message, { receivers: after.length === 0 ? null : JSON.stringify(after) });
 }
 
-export function receiversIn(column: unknown): readonly MessageReceiver[] {
-  return typeof column === 'string' ? (JSON.parse(column) as MessageReceiver[]) : [];
+export function receiversIn(column: string | null): readonly MessageReceiver[] {
+  return column === null ? [] : (JSON.parse(column) as MessageReceiver[]);
 }

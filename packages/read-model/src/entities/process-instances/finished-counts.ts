@@ -4,11 +4,12 @@
  */
 import { FINISHED_HOURS } from '../../limits.js';
 import type { Database, Statement } from '../../storage/sqlite.js';
+import type { FinishedCountRow } from './row.js';
 
 export class FinishedCounts {
   /** By process and hour. */
   readonly #added = new Map<number, Map<number, number>>();
-  readonly #select: Statement;
+  readonly #select: Statement<Pick<FinishedCountRow, 'hour' | 'counts'>>;
   readonly #replace: Statement;
 
   constructor(database: Database) {
@@ -28,13 +29,9 @@ export class FinishedCounts {
   write(): void {
     for (const [process, added] of this.#added) {
       const row = this.#select.get(process);
-      const known = Number(row?.['hour'] ?? 0);
+      const known = row?.hour ?? 0;
       const hour = Math.max(known, ...added.keys());
-      const counts = countsUntil(
-        hour,
-        known,
-        JSON.parse(String(row?.['counts'] ?? '[]')) as readonly number[],
-      );
+      const counts = countsUntil(hour, known, JSON.parse(row?.counts ?? '[]') as readonly number[]);
       this.#replace.run(
         process,
         hour,

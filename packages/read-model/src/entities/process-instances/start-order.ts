@@ -6,6 +6,7 @@
  * start is unknown (0) do not count.
  */
 import { makeKey, MAX_KEY_COUNTER } from '@grevy/protocol';
+import type { PartitionRow } from '../../storage/shared-rows.js';
 import type { Database, Statement } from '../../storage/sqlite.js';
 import type { ProcessInstanceRow } from './row.js';
 
@@ -15,19 +16,25 @@ export class StartOrder {
   /** The latest start; others may have it from another partition, which only makes `backMs` too high. */
   #latestMs: number;
   readonly #range: readonly [number, number];
-  readonly #before: Statement;
-  readonly #behind: Statement;
+  readonly #before: Statement<Pick<ProcessInstanceRow, 'startedMs'>>;
+  readonly #behind: Statement<Pick<ProcessInstanceRow, 'startedMs'>>;
 
   constructor(database: Database, partitionId: number) {
     this.#range = [makeKey(partitionId, 0), makeKey(partitionId, MAX_KEY_COUNTER)];
-    const known = database.prepare('SELECT startsBackMs FROM partitions WHERE id = ?').get(partitionId);
-    this.#backMs = Number(known?.['startsBackMs'] ?? 0);
+    const known = database
+      .prepare<Pick<PartitionRow, 'startsBackMs'>>('SELECT startsBackMs FROM partitions WHERE id = ?')
+      .get(partitionId);
+    this.#backMs = known?.startsBackMs ?? 0;
     const highest = database
-      .prepare('SELECT max(key) AS key FROM processInstances WHERE key BETWEEN ? AND ?')
+      .prepare<{ key: number | null }>(
+        'SELECT max(key) AS key FROM processInstances WHERE key BETWEEN ? AND ?',
+      )
       .get(...this.#range);
-    this.#highestKey = Number(highest?.['key'] ?? 0);
-    const latest = database.prepare('SELECT max(startedMs) AS startedMs FROM processInstances').get();
-    this.#latestMs = Number(latest?.['startedMs'] ?? 0);
+    this.#highestKey = highest?.key ?? 0;
+    const latest = database
+      .prepare<{ startedMs: number | null }>('SELECT max(startedMs) AS startedMs FROM processInstances')
+      .get();
+    this.#latestMs = latest?.startedMs ?? 0;
     const neighbour = 'SELECT startedMs FROM processInstances WHERE startedMs > 0 AND key';
     this.#before = database.prepare(`${neighbour} < ? AND key >= ? ORDER BY key DESC LIMIT 1`);
     this.#behind = database.prepare(`${neighbour} > ? AND key <= ? ORDER BY key LIMIT 1`);
@@ -46,8 +53,8 @@ export class StartOrder {
         this.#highestKey = key;
       } else {
         // Each step back between neighbours may add to what lies around them.
-        const before = Number(this.#before.get(key, this.#range[0])?.['startedMs'] ?? startedMs);
-        const behind = Number(this.#behind.get(key, this.#range[1])?.['startedMs'] ?? startedMs);
+        const before = this.#before.get(key, this.#range[0])?.startedMs ?? startedMs;
+        const behind = this.#behind.get(key, this.#range[1])?.startedMs ?? startedMs;
         this.#backMs += Math.max(0, before - startedMs) + Math.max(0, startedMs - behind);
       }
       this.#latestMs = Math.max(this.#latestMs, startedMs);

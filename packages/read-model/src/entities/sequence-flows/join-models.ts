@@ -11,7 +11,7 @@ export interface JoinModel {
 
 export class JoinModels {
   readonly #models = new Map<number, JoinModel>();
-  readonly #select: Statement;
+  readonly #select: Statement<{ flow: number; gateway: number }>;
 
   constructor(database: Database) {
     this.#select = database.prepare(`
@@ -24,9 +24,8 @@ export class JoinModels {
     const known = this.#models.get(definition);
     if (known !== undefined) return known;
     const flowsInto = new Map<number, number[]>();
-    for (const row of this.#select.all(definition)) {
-      const gateway = Number(row['gateway']);
-      flowsInto.set(gateway, [...(flowsInto.get(gateway) ?? []), Number(row['flow'])]);
+    for (const { flow, gateway } of this.#select.all(definition)) {
+      flowsInto.set(gateway, [...(flowsInto.get(gateway) ?? []), flow]);
     }
     for (const [gateway, flows] of flowsInto) if (flows.length < 2) flowsInto.delete(gateway);
     const gatewayBehind = new Map(

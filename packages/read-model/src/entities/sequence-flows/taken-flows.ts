@@ -7,7 +7,7 @@ import type { TakenFlowRow } from './row.js';
 export class TakenFlows {
   #taken: TakenFlowRow[] = [];
   readonly #add: Insertion<TakenFlowRow>;
-  readonly #stored: Statement;
+  readonly #stored: Statement<Pick<TakenFlowRow, 'element' | 'taken'>>;
   readonly #totals: CounterTable<[number]>;
 
   constructor(database: Database) {
@@ -28,7 +28,7 @@ export class TakenFlows {
   /** Takes what a process instance has stored from the totals. */
   forget(instance: number): void {
     for (const { element, taken } of this.#stored.all(instance)) {
-      this.#totals.add(-Number(taken), Number(element));
+      this.#totals.add(-taken, element);
     }
   }
 

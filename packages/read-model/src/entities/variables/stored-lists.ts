@@ -29,10 +29,10 @@ export class StoredLists {
   }
 
   load(key: Key): StoredList | undefined {
-    const row = this.statements.prepared(LOAD).get(key);
-    const text = row?.['text'];
-    const list = typeof text === 'string' ? JsonList.of(text as JsonText) : undefined;
-    return list && { list, isSplit: row?.['isSplit'] === 1 };
+    const row = this.statements.prepared<{ text: JsonText | null; isSplit: number }>(LOAD).get(key);
+    const text = row?.text;
+    const list = typeof text === 'string' ? JsonList.of(text) : undefined;
+    return list && { list, isSplit: row?.isSplit === 1 };
   }
 
   set(key: Key, stored: StoredList): void {

@@ -3,9 +3,11 @@ import type { ListedMessage, MessageState } from '@grevy/api';
 import { type Access, isInScope, isPermitted, scopeOfPermission } from '@grevy/protocol';
 import type { SentMessage, Subscription } from '@grevy/protocol/near-misses';
 import { MESSAGE_SUBSCRIPTION_FIELDS } from '../../entities/message-subscriptions/fields.js';
-import { ofDefinition, PROCESS_ID, TENANT_ID } from '../../entities/shared-fields.js';
+import type { MessageSubscriptionRow } from '../../entities/message-subscriptions/row.js';
 import { receiversIn } from '../../entities/messages/projection.js';
-import { dateOf, keyTextOf } from '../result-rows.js';
+import type { MessageRow } from '../../entities/messages/row.js';
+import type { ProcessRow } from '../../entities/process-definitions/row.js';
+import { ofDefinition, PROCESS_ID, TENANT_ID } from '../../entities/shared-fields.js';
 import { type Condition, dateText, type Source, valueOf } from '../../search/field.js';
 import { matchingCondition } from '../../search/matching.js';
 import { READ_INSTANCES } from '../../search/permissions.js';
@@ -13,7 +15,8 @@ import { isAmong, join, NEVER } from '../../search/sql-conditions.js';
 import { tenantCondition } from '../../search/tenants.js';
 import { IS_PASSED } from '../../storage/long-search.js';
 import { looseKey } from '../../storage/loose-key.js';
-import type { Database, SqlRow } from '../../storage/sqlite.js';
+import type { Database } from '../../storage/sqlite.js';
+import { dateOf, keyTextOf } from '../result-rows.js';
 
 interface Selection {
   /** Without statistics, SQLite would often choose an index that has to read every row. */
@@ -21,6 +24,8 @@ interface Selection {
   readonly where: readonly Condition[];
   readonly limit: number;
 }
+
+type SubscriptionWithProcess = MessageSubscriptionRow & Pick<ProcessRow, 'processId' | 'tenantId'>;
 
 const ofProcess = (source: Source) => valueOf(ofDefinition('definition', source), 'messageSubscriptions');
 
@@ -43,7 +48,9 @@ export class MessageRows {
     const tenants = tenantCondition(this.database, 'tenantId', this.access);
     const { sql, parameters } = join([holds(IS_PASSED), ...where, tenants], 'AND');
     return this.database
-      .prepare(`SELECT * FROM messages INDEXED BY ${index} WHERE ${sql} ORDER BY publishedMs DESC LIMIT ?`)
+      .prepare<MessageRow>(
+        `SELECT * FROM messages INDEXED BY ${index} WHERE ${sql} ORDER BY publishedMs DESC LIMIT ?`,
+      )
       .all(...parameters, limit)
       .map((row) => this.#messageOf(row));
   }
@@ -53,7 +60,7 @@ export class MessageRows {
     const { sql, parameters } = join([this.#visibleSubscriptions, ...where], 'AND');
     if (sql === NEVER.sql) return [];
     return this.database
-      .prepare(
+      .prepare<SubscriptionWithProcess>(
         `SELECT *, ${ofProcess(PROCESS_ID)} AS processId, ${ofProcess(TENANT_ID)} AS tenantId
          FROM messageSubscriptions INDEXED BY ${index} WHERE ${sql} ORDER BY ${newestBy} DESC LIMIT ?`,
       )
@@ -68,38 +75,38 @@ export class MessageRows {
     return { sql, parameters: [this.nowMs] };
   }
 
-  #messageOf(row: SqlRow): ListedMessage {
-    const rejection = row['rejection'] as SentMessage['rejection'];
+  #messageOf(row: MessageRow): ListedMessage {
+    const rejection = row.rejection as SentMessage['rejection'];
     const readable = scopeOfPermission(this.access.permissions, READ_INSTANCES);
-    const unreceived = Number(row['expiryMs']) > this.nowMs ? 'BUFFERED' : 'EXPIRED';
+    const unreceived = row.expiryMs > this.nowMs ? 'BUFFERED' : 'EXPIRED';
     return {
-      messageKey: rejection === null ? keyTextOf(row['key']) : null,
-      messageName: String(row['messageName']),
-      correlationKey: String(row['correlationKey']),
-      messageId: String(row['messageId']),
-      tenantId: String(row['tenantId']),
-      state: rejection !== null ? 'REJECTED' : row['receivers'] !== null ? 'CORRELATED' : unreceived,
-      publishDate: dateText(Number(row['publishedMs'])),
-      expiryDate: dateText(Number(row['expiryMs'])),
+      messageKey: rejection === null ? keyTextOf(row.key) : null,
+      messageName: row.messageName,
+      correlationKey: row.correlationKey,
+      messageId: row.messageId,
+      tenantId: row.tenantId,
+      state: rejection !== null ? 'REJECTED' : row.receivers !== null ? 'CORRELATED' : unreceived,
+      publishDate: dateText(row.publishedMs),
+      expiryDate: dateText(row.expiryMs),
       rejection,
-      receivers: receiversIn(row['receivers']).filter(({ processDefinitionId }) =>
+      receivers: receiversIn(row.receivers).filter(({ processDefinitionId }) =>
         isInScope(readable, processDefinitionId),
       ),
     };
   }
 }
 
-function subscriptionOf(row: SqlRow): Subscription {
+function subscriptionOf(row: SubscriptionWithProcess): Subscription {
   return {
-    messageName: String(row['messageName']),
-    correlationKey: row['correlationKey'] === null ? null : String(row['correlationKey']),
-    tenantId: String(row['tenantId']),
-    processDefinitionId: String(row['processId']),
-    processInstanceKey: keyTextOf(row['instance']),
-    elementInstanceKey: keyTextOf(row['elementInstance']),
-    elementId: String(row['elementId']),
-    openDate: dateText(Number(row['openedMs'] ?? row['updatedMs'])),
-    closeDate: row['isOpen'] === 1 ? null : dateOf(row['updatedMs']),
+    messageName: row.messageName,
+    correlationKey: row.correlationKey,
+    tenantId: row.tenantId,
+    processDefinitionId: row.processId,
+    processInstanceKey: keyTextOf(row.instance),
+    elementInstanceKey: keyTextOf(row.elementInstance),
+    elementId: row.elementId,
+    openDate: dateText(row.openedMs ?? row.updatedMs),
+    closeDate: row.isOpen === 1 ? null : dateOf(row.updatedMs),
   };
 }
 

@@ -1,5 +1,6 @@
 /** For a heat map: how long instances have stayed at each element, and how long those that still wait there have waited. */
 import { type Access, BPMN_ELEMENT_TYPES } from '@grevy/protocol';
+import type { ElementRow } from '../../entities/process-definitions/row.js';
 import { MAX_SAMPLED_ROWS } from '../../limits.js';
 import { combined } from '../../merging/combined-rows.js';
 import { READ_INSTANCES } from '../../search/permissions.js';
@@ -8,13 +9,13 @@ import { durationBucket } from '../../storage/duration-buckets.js';
 import type { Database } from '../../storage/sqlite.js';
 import { ACTIVE, Measure, WITH_INCIDENT } from '../../storage/states.js';
 import { hasNoValues, type QueryDefinition } from '../query-definition.js';
-import { addTo, sumOfHistograms, type Histogram } from './histogram.js';
+import { addTo, type Histogram, sumOfHistograms } from './histogram.js';
 import { BOUND_NUMBER, IS_IN_SHARE, sampleOf } from './sample.js';
 import {
   hourlyCountsOf,
   numbersIn,
-  selectedVersions,
   type Period,
+  selectedVersions,
   type Version,
   type VersionSelection,
 } from './selection.js';
@@ -63,6 +64,14 @@ function elementTimes(database: Database, query: ElementTimesQuery, access: Acce
   return { isSampled, elements: byElementId(elements) };
 }
 
+interface CountersOfElement {
+  readonly id: number;
+  readonly elementId: string;
+  readonly buckets: string | null;
+  readonly counts: string | null;
+  readonly waiting: number;
+}
+
 const COUNTERS_OF_ELEMENTS = `
   SELECT id, elementId, group_concat(bucket) AS buckets, group_concat(c.n) AS counts,
     (SELECT total(n) FROM elementCounts WHERE element = e.id AND state IN (${ACTIVE}, ${WITH_INCIDENT})) AS waiting
@@ -75,25 +84,25 @@ const STARTS_OF_WAITING = `
 
 /** Counters have what is finished. A waiting time grows by itself, so it has to be read from the rows. */
 function ofAllInstances(database: Database, versions: readonly Version[], nowMs: number): ElementTimes {
-  const selectCounters = database.prepare(COUNTERS_OF_ELEMENTS);
-  const selectStarts = database.prepare(STARTS_OF_WAITING);
+  const selectCounters = database.prepare<CountersOfElement>(COUNTERS_OF_ELEMENTS);
+  const selectStarts = database.prepare<{ starts: string | null }>(STARTS_OF_WAITING);
   const rows = versions.flatMap(({ key }) => selectCounters.all(key));
-  const rowsPerElement = MAX_SAMPLED_ROWS / rows.filter(({ waiting }) => Number(waiting) > 0).length;
+  const rowsPerElement = MAX_SAMPLED_ROWS / rows.filter(({ waiting }) => waiting > 0).length;
   const elements = rows.map((row) => {
     const finished: number[] = [];
-    const counts = numbersIn(row['counts']);
-    numbersIn(row['buckets']).forEach((bucket, index) => addTo(finished, bucket, counts[index] ?? 0));
+    const counts = numbersIn(row.counts);
+    numbersIn(row.buckets).forEach((bucket, index) => addTo(finished, bucket, counts[index] ?? 0));
     const waiting: number[] = [];
-    const count = Number(row['waiting']);
+    const count = row.waiting;
     if (count > 0) {
       const share = Math.min(1, rowsPerElement / count);
-      const starts = numbersIn(selectStarts.get(Number(row['id']), share)?.['starts']);
+      const starts = numbersIn(selectStarts.get(row.id, share)?.starts);
       for (const startedMs of starts)
         addTo(waiting, durationBucket(nowMs - startedMs), count / starts.length);
     }
-    return { elementId: String(row['elementId']), finished, waiting };
+    return { elementId: row.elementId, finished, waiting };
   });
-  return { isSampled: rows.some(({ waiting }) => Number(waiting) > rowsPerElement), elements };
+  return { isSampled: rows.some(({ waiting }) => waiting > rowsPerElement), elements };
 }
 
 const STARTED_IN_HOUR = `
@@ -114,21 +123,22 @@ function ofPeriod(
   period: Period,
   nowMs: number,
 ): ElementTimes {
-  const selectStarted = database.prepare(STARTED_IN_HOUR);
+  const selectStarted = database.prepare<{ keys: string | null }>(STARTED_IN_HOUR);
   // Those in the middle of an hour are taken, because scheduled instances start at its beginning.
   const { total, instances } = sampleOf(
     hourlyCountsOf(database, versions, period, `measure = ${Measure.STARTED}`),
     ({ definition, hour, n }, size) =>
-      selectStarted.get(definition, hour * HOUR_MS, size, Math.floor((n - size) / 2))?.['keys'],
+      selectStarted.get(definition, hour * HOUR_MS, size, Math.floor((n - size) / 2))?.keys,
   );
-  const selectElements = database.prepare(ELEMENTS_OF_INSTANCE);
+  const selectElements =
+    database.prepare<Record<'elements' | 'durations' | 'waits', string | null>>(ELEMENTS_OF_INSTANCE);
   const byElement = new Map<number, Record<'finished' | 'waiting', number[]>>();
   let sampled = 0;
   let rows = 0;
   for (const { key } of instances) {
     const row = selectElements.get(nowMs, key);
-    const [durations, waits] = [numbersIn(row?.['durations']), numbersIn(row?.['waits'])];
-    numbersIn(row?.['elements']).forEach((element, index) => {
+    const [durations, waits] = [numbersIn(row?.durations), numbersIn(row?.waits)];
+    numbersIn(row?.elements).forEach((element, index) => {
       const histograms = byElement.get(element) ?? { finished: [], waiting: [] };
       byElement.set(element, histograms);
       addTo(
@@ -141,12 +151,14 @@ function ofPeriod(
     rows += durations.length;
     if (rows >= MAX_SAMPLED_ROWS) break;
   }
-  const selectId = database.prepare('SELECT elementId FROM elements WHERE id = ?');
+  const selectId = database.prepare<Pick<ElementRow, 'elementId'>>(
+    'SELECT elementId FROM elements WHERE id = ?',
+  );
   const weighted = (histogram: Histogram) => histogram.map((count) => (count * total) / sampled);
   return {
     isSampled: sampled < total || rows >= MAX_SAMPLED_ROWS,
     elements: [...byElement].map(([element, { finished, waiting }]) => ({
-      elementId: String(selectId.get(element)?.['elementId']),
+      elementId: String(selectId.get(element)?.elementId),
       finished: weighted(finished),
       waiting: weighted(waiting),
     })),

@@ -66,15 +66,14 @@ const FLOWS_OF_INSTANCE = `
 
 function processPaths(database: Database, query: ProcessPathsQuery, access: Access): ProcessPaths {
   const counts = hourlyCountsOf(database, selectedVersions(database, query, access), query, HAS_DURATION);
-  const select = database.prepare(
+  const select = database.prepare<{ keys: string | null }>(
     `SELECT group_concat(key) AS keys FROM (SELECT key FROM ${COMPLETED_IN_HOUR} ORDER BY endedMs - startedMs LIMIT ${BOUND_NUMBER})`,
   );
   const { total, instances } = sampleOf(
     counts,
-    ({ definition, hour, measure }, size) =>
-      select.get(definition, hour, shortestOf(measure), size)?.['keys'],
+    ({ definition, hour, measure }, size) => select.get(definition, hour, shortestOf(measure), size)?.keys,
   );
-  const selectFlows = database.prepare(FLOWS_OF_INSTANCE);
+  const selectFlows = database.prepare<{ durationMs: number; flows: string }>(FLOWS_OF_INSTANCE);
   const paths = new Map<string, PathDurations & { readonly durations: number[] }>();
   let sampledInstances = 0;
   let rows = 0;
@@ -82,7 +81,7 @@ function processPaths(database: Database, query: ProcessPathsQuery, access: Acce
     const row = selectFlows.get(key);
     if (row === undefined) continue;
     // A migrated instance may have taken a flow in several versions.
-    const sequenceFlowIds = [...new Set(JSON.parse(String(row['flows'])) as readonly string[])];
+    const sequenceFlowIds = [...new Set(JSON.parse(row.flows) as readonly string[])];
     const identity = identityOf(sequenceFlowIds);
     const path = paths.get(identity) ?? {
       sequenceFlowIds,
@@ -91,7 +90,7 @@ function processPaths(database: Database, query: ProcessPathsQuery, access: Acce
       durations: [],
     };
     paths.set(identity, path);
-    addTo(path.durations, durationBucket(Number(row['durationMs'])), 1);
+    addTo(path.durations, durationBucket(row.durationMs), 1);
     sampledInstances += 1;
     rows += sequenceFlowIds.length;
     if (rows >= MAX_SAMPLED_ROWS) break;

@@ -14,7 +14,7 @@ export interface Sample {
  */
 export function sampleOf(
   counts: readonly HourlyCount[],
-  select: (count: HourlyCount, size: number) => unknown,
+  select: (count: HourlyCount, size: number) => string | null | undefined,
 ): Sample {
   const total = counts.reduce((sum, { n }) => sum + n, 0);
   const wanted = Math.min(total, MAX_SAMPLED_INSTANCES);

@@ -30,9 +30,9 @@ export function selectedVersions(
   if (!isDefinitionVisible(database, processDefinitionKey, access)) return [];
   const selected = allVersions ? 'process = (SELECT process FROM definitions WHERE key = ?)' : 'key = ?';
   return database
-    .prepare(`SELECT key, version FROM definitions WHERE ${selected} ORDER BY version`)
+    .prepare<Version>(`SELECT key, version FROM definitions WHERE ${selected} ORDER BY version`)
     .all(keyOf(processDefinitionKey))
-    .map(({ key, version }) => ({ key: Number(key), version: Number(version) }));
+    .map(({ key, version }) => ({ key, version }));
 }
 
 /** A row of `hourlyCounts`. */
@@ -51,15 +51,15 @@ export function hourlyCountsOf(
   measures = 'true',
 ): readonly HourlyCount[] {
   // Three texts are read many times faster than a hundred thousand rows.
-  const select = database.prepare(
+  const select = database.prepare<Record<'hours' | 'measures' | 'counts', string | null>>(
     `SELECT group_concat(hour) AS hours, group_concat(measure) AS measures, group_concat(n) AS counts
      FROM hourlyCounts WHERE definition = ? AND hour >= ? AND hour < ? AND n > 0 AND ${measures}`,
   );
   const found: HourlyCount[] = [];
   for (const { key: definition } of versions) {
     const row = select.get(definition, fromHour, toHour);
-    const [measures, counts] = [numbersIn(row?.['measures']), numbersIn(row?.['counts'])];
-    numbersIn(row?.['hours']).forEach((hour, index) => {
+    const [measures, counts] = [numbersIn(row?.measures), numbersIn(row?.counts)];
+    numbersIn(row?.hours).forEach((hour, index) => {
       found.push({ definition, hour, measure: measures[index] ?? 0, n: counts[index] ?? 0 });
     });
   }
@@ -67,7 +67,7 @@ export function hourlyCountsOf(
 }
 
 /** Reads a result of `group_concat`. */
-export function numbersIn(list: unknown): readonly number[] {
+export function numbersIn(list: string | null | undefined): readonly number[] {
   return typeof list === 'string' ? (JSON.parse(`[${list}]`) as readonly number[]) : [];
 }
 

@@ -1,19 +1,21 @@
 /** The instances that took longest and those that have been running longest, with the elements where their time went. */
-import type { SlowInstance, SlowestInstances } from '@grevy/api';
+import type { SlowestInstances, SlowInstance } from '@grevy/api';
 import { type Access, BPMN_ELEMENT_TYPES, type Key, keyToText } from '@grevy/protocol';
+import type { ElementRow } from '../../entities/process-definitions/row.js';
+import type { ProcessInstanceRow } from '../../entities/process-instances/row.js';
 import { MAX_ELEMENTS_OF_SLOW_INSTANCE, SLOWEST_ELEMENTS, SLOWEST_INSTANCES } from '../../limits.js';
 import { compareTexts } from '../../merging/combined-rows.js';
 import { dateText } from '../../search/field.js';
 import { READ_INSTANCES } from '../../search/permissions.js';
 import { shortestOf } from '../../storage/duration-buckets.js';
-import type { Database, SqlRow } from '../../storage/sqlite.js';
+import type { Database } from '../../storage/sqlite.js';
 import { hasNoValues, type QueryDefinition } from '../query-definition.js';
 import {
   COMPLETED_IN_HOUR,
   HAS_DURATION,
   hourlyCountsOf,
-  selectedVersions,
   type Period,
+  selectedVersions,
   type Version,
   type VersionSelection,
 } from './selection.js';
@@ -74,7 +76,7 @@ function slowestCompleted(
       return next?.hour !== hour || next.definition !== definition;
     })
     .sort((one, other) => other.measure - one.measure);
-  const select = database.prepare(
+  const select = database.prepare<Candidate>(
     `SELECT key, endedMs - startedMs AS durationMs FROM ${COMPLETED_IN_HOUR}
      ORDER BY endedMs - startedMs DESC LIMIT ${SLOWEST_INSTANCES}`,
   );
@@ -92,7 +94,7 @@ function longestRunning(
   versions: readonly Version[],
   nowMs: number,
 ): readonly Candidate[] {
-  const select = database.prepare(
+  const select = database.prepare<Candidate>(
     `SELECT key, ? - startedMs AS durationMs FROM processInstances INDEXED BY runningInstancesByDefinition
      WHERE state = 0 AND definition = ? AND startedMs > 0 ORDER BY startedMs LIMIT ${SLOWEST_INSTANCES}`,
   );
@@ -102,8 +104,10 @@ function longestRunning(
   );
 }
 
-function withCandidates(slowest: readonly Candidate[], rows: readonly SqlRow[]): readonly Candidate[] {
-  const candidates = rows.map((row) => ({ key: Number(row['key']), durationMs: Number(row['durationMs']) }));
+function withCandidates(
+  slowest: readonly Candidate[],
+  candidates: readonly Candidate[],
+): readonly Candidate[] {
   return [...slowest, ...candidates]
     .sort((one, other) => other.durationMs - one.durationMs || one.key - other.key)
     .slice(0, SLOWEST_INSTANCES);
@@ -125,27 +129,25 @@ const TIME_BY_ELEMENT = `
 
 function slowInstance(database: Database, { key, durationMs }: Candidate, nowMs: number): SlowInstance[] {
   const row = database
-    .prepare(
+    .prepare<{ version: number } & Pick<ProcessInstanceRow, 'businessId' | 'startedMs'>>(
       'SELECT version, businessId, startedMs FROM processInstances i JOIN definitions d ON d.key = definition WHERE i.key = ?',
     )
     .get(key);
   if (row === undefined) return [];
-  const elements = database.prepare(TIME_BY_ELEMENT).all(nowMs, key);
+  const elements = database
+    .prepare<Pick<ElementRow, 'elementId' | 'name'> & { n: number; durationMs: number }>(TIME_BY_ELEMENT)
+    .all(nowMs, key);
   const instance = {
     processInstanceKey: keyToText(key as Key),
-    version: Number(row['version']),
-    businessId: row['businessId'] === null ? null : String(row['businessId']),
-    startDate: dateText(Number(row['startedMs'])),
+    version: row.version,
+    businessId: row.businessId,
+    startDate: dateText(row.startedMs),
     durationMs: Math.max(0, durationMs),
     elements: elements
-      .filter((element) => Number(element['durationMs']) > 0)
+      .filter((element) => element.durationMs > 0)
       .slice(0, SLOWEST_ELEMENTS)
-      .map(({ elementId, name, durationMs }) => ({
-        elementId: String(elementId),
-        name: name === null ? null : String(name),
-        durationMs: Number(durationMs),
-      })),
-    hasUnreadElements: elements.reduce((sum, { n }) => sum + Number(n), 0) > MAX_ELEMENTS_OF_SLOW_INSTANCE,
+      .map(({ elementId, name, durationMs }) => ({ elementId, name, durationMs })),
+    hasUnreadElements: elements.reduce((sum, { n }) => sum + n, 0) > MAX_ELEMENTS_OF_SLOW_INSTANCE,
   };
   return [instance];
 }

@@ -11,6 +11,7 @@ import type { HistoryGap, Progress } from '../../progress.js';
 import { Projection } from '../../projection/projection.js';
 import { adoptGapsOfOlderReleases, readGaps, replaceGaps } from '../../storage/history-gaps.js';
 import { ReadModelError, withDatabase } from '../../storage/open-database.js';
+import type { PartitionRow } from '../../storage/shared-rows.js';
 import type { Database } from '../../storage/sqlite.js';
 import { inTransaction } from '../../storage/transaction.js';
 import { keepOnlyPartition } from '../partition-copy.js';
@@ -60,9 +61,9 @@ export function mergeOlderFile(file: string, olderFile: string, options: MergeOp
 
 function partitionIdsOf(database: Database): readonly number[] {
   return database
-    .prepare('SELECT id FROM main.partitions')
+    .prepare<Pick<PartitionRow, 'id'>>('SELECT id FROM main.partitions')
     .all()
-    .map(({ id }) => Number(id));
+    .map(({ id }) => id);
 }
 
 /** Keys and positions are unique only within one installation, and only until its engine is restored from a backup. */

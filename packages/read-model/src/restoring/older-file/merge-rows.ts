@@ -33,21 +33,21 @@ export function mergeRows(database: Database, nowMs: number): MergeResult {
   recount(database);
   raiseSums(database);
   const counts = database
-    .prepare(
+    .prepare<{ added: number; unknown: number }>(
       `SELECT count(*) AS added, total(isOutcomeUnknown) AS unknown
        FROM main.processInstances WHERE key IN addedInstances`,
     )
     .get();
-  return { addedInstances: Number(counts?.['added']), unknownOutcomes: Number(counts?.['unknown']) };
+  return { addedInstances: counts?.added ?? 0, unknownOutcomes: counts?.unknown ?? 0 };
 }
 
 function insertMissingRows(database: Database, table: string): void {
   const rule = MERGE_RULES[table];
   const only = rule?.kind === 'history' ? rule.only : undefined;
   const columns = database
-    .prepare("SELECT name FROM pragma_table_info(?, 'main')")
+    .prepare<{ name: string }>("SELECT name FROM pragma_table_info(?, 'main')")
     .all(table)
-    .map(({ name }) => String(name))
+    .map(({ name }) => name)
     .filter((column) => !isOwnNumber(table, column));
   database.exec(`INSERT OR IGNORE INTO main.${table} (${columns.join(', ')})
     SELECT ${columns.map((column) => valueOf(table, column)).join(', ')}

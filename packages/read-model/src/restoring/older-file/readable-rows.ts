@@ -26,7 +26,7 @@ export function forReadableRows(
   const query = `SELECT * FROM ${table} WHERE (${key}) > (${primaryKey.map(() => '?').join(', ')}) ORDER BY ${key} LIMIT ?`;
   const read: Read = (cursor, limit) => {
     try {
-      const rows = damaged.prepare(query).all(...cursor, limit);
+      const rows = damaged.prepare<SqlRow>(query).all(...cursor, limit);
       return rows.every(isSound) ? rows : undefined;
     } catch {
       return undefined;
@@ -55,10 +55,14 @@ export function forReadableRows(
 
 /** Pages have no checksums. SQLite reads garbled bytes as a row, but its values rarely have the types of their columns. */
 function rowCheck(database: Database, table: string): (row: SqlRow) => boolean {
-  const columns = database.prepare('SELECT name, type, "notnull" FROM pragma_table_info(?)').all(table);
+  const columns = database
+    .prepare<{ name: string; type: string; notnull: number }>(
+      'SELECT name, type, "notnull" FROM pragma_table_info(?)',
+    )
+    .all(table);
   return (row) =>
     columns.every(({ name, type, notnull }) => {
-      const value = row[String(name)];
+      const value = row[name];
       if (value === null) return notnull === 0;
       if (type === 'INTEGER') return typeof value === 'number';
       return type !== 'TEXT' || typeof value === 'string';

@@ -6,6 +6,7 @@ import { removeDatabase } from '../../storage/damage.js';
 import { replaceGaps } from '../../storage/history-gaps.js';
 import { openDatabase, versionOf, withDatabase } from '../../storage/open-database.js';
 import { SCHEMA_STEPS } from '../../storage/schema.js';
+import type { PartitionRow } from '../../storage/shared-rows.js';
 import { connect, type Database, type SqlRow } from '../../storage/sqlite.js';
 import { inTransaction } from '../../storage/transaction.js';
 import { HISTORY_TABLES, NUMBERED_TABLES, SUM_TABLES } from './merged-tables.js';
@@ -33,12 +34,14 @@ export function salvage(damagedFile: string, target: string, purgeId: number): S
     return withDatabase(target, (database) => {
       if (damagedTables.includes('partitions')) estimatePartitions(database, purgeId);
       const positions = new Map<number, number>();
-      for (const { id, position, recordTimeMs } of database.prepare('SELECT * FROM partitions').all()) {
-        positions.set(Number(id), Number(position));
+      for (const { id, position, recordTimeMs } of database
+        .prepare<PartitionRow>('SELECT * FROM partitions')
+        .all()) {
+        positions.set(id, position);
         if (damagedTables.length === 0) continue;
         // Nobody knows which period the lost rows were from.
-        const until = { untilPosition: Number(position), untilMs: Number(recordTimeMs) };
-        replaceGaps(database, Number(id), [{ fromPosition: 0, fromMs: 0, ...until, isAccepted: false }]);
+        const until = { untilPosition: position, untilMs: recordTimeMs };
+        replaceGaps(database, id, [{ fromPosition: 0, fromMs: 0, ...until, isAccepted: false }]);
       }
       return { damagedTables, positions };
     });
@@ -121,7 +124,11 @@ function copyTable(damaged: Database, database: Database, table: string): boolea
   // One page of a dictionary would cost all rows that refer to it. Its unique index has the numbers once more.
   const uniqueKey = numbered.uniqueKey.join(', ');
   try {
-    insert(damaged.prepare(`SELECT ${numbered.id}, ${uniqueKey} FROM ${table} ORDER BY ${uniqueKey}`).all());
+    insert(
+      damaged
+        .prepare<SqlRow>(`SELECT ${numbered.id}, ${uniqueKey} FROM ${table} ORDER BY ${uniqueKey}`)
+        .all(),
+    );
     return table !== 'batchOperations';
   } catch {
     return false;

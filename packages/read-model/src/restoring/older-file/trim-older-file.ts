@@ -37,7 +37,7 @@ export function trimOlderFile(
     if (deletion.resourceType === 'PROCESS_INSTANCE') removeInstance(deletion.resourceKey);
   }
   for (const query of [ENDED_OUTSIDE_GAPS, WITHOUT_INSTANCE]) {
-    for (const { key } of older.prepare(query).all()) removeInstance(Number(key));
+    for (const { key } of older.prepare<{ key: number }>(query).all()) removeInstance(key);
   }
   for (const { restoring } of ALL_ENTITIES.toReversed()) restoring.trimOlderFile?.(older, nowMs);
 }

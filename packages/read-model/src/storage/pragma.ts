@@ -1,0 +1,6 @@
+/** Reads the numeric settings of a file. */
+import type { Database } from './sqlite.js';
+
+export function pragma(database: Database, name: string): number {
+  return Number(database.prepare<Record<string, number>>(`PRAGMA ${name}`).get()?.[name]);
+}
