@@ -1,7 +1,6 @@
 // After random work, filters by variable find the instances that a naive evaluation of the records finds.
 // GREVY_RANDOM_RUNS sets how many processes are tried.
 import { type AnyRecord, FULL_ACCESS, type Key, keyToText, NO_KEY } from '@grevy/protocol';
-import fc from 'fast-check';
 import { expect, it } from 'vitest';
 import type { EngineDriver } from '@grevy/test-support/engine/engine-driver';
 import { processArbitrary } from '@grevy/test-support/models/random-block';
@@ -12,13 +11,14 @@ import { PROCESS_INSTANCE_FIELDS } from '../src/entities/process-instances/field
 import { Projection } from '../src/projection/projection.js';
 import type { Comparison, Filter } from '../src/query.js';
 import { variablesWithValue } from '../src/search/business-value.js';
-import { variablesLike } from '../src/search/condition.js';
+import { variablesLike } from '../src/search/variable-filters.js';
 import { hasCurrentVariable } from '../src/search/current-variables.js';
 import { join, NEVER } from '../src/search/sql-conditions.js';
 import { countAll } from '../src/search/total.js';
 import { openDatabase } from '../src/storage/open-database.js';
 import type { Database } from '../src/storage/sqlite.js';
 import { search } from '@grevy/test-support/read-model/search';
+import fc from 'fast-check';
 
 const RUNS = Number(process.env['GREVY_RANDOM_RUNS'] ?? 12);
 const STEPS = 40;

@@ -1,7 +1,18 @@
 /** Where rows of several kinds have the same things. */
 import type { Json } from '../query.js';
+import {
+  boolean,
+  type Condition,
+  enumeration,
+  type Field,
+  key,
+  newer,
+  refer,
+  type Source,
+  text,
+} from '../search/field.js';
 import { hasTag } from '../search/tags.js';
-import { key, newer, refer, text, type Condition, type Field, type Source } from '../search/field.js';
+import { ACTIVE } from '../storage/states.js';
 
 /** Of the definition that a column names. */
 export function ofDefinition(column: string, source: Source): Source {
@@ -86,3 +97,11 @@ export const PLACE = {
 
 /** Of a row of `incidents`. */
 export const CAUSE_ID = text({ column: 'cause', table: 'causes', key: 'id', of: 'causeId' });
+
+/** The column `state` of a table whose first state is the active one, and has partial indexes. */
+export function stateAmong(names: readonly string[]): Field {
+  return { ...enumeration('state', names), subsetOf: (state) => (state === ACTIVE ? 'active' : undefined) };
+}
+
+/** For a process instance or an element instance. */
+export const HAS_INCIDENT: Field = { ...boolean('incidents > 0'), subsetOf: () => 'with incident' };

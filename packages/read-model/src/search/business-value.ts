@@ -12,7 +12,14 @@ import { globOf } from './pattern.js';
 import { ALWAYS, isAmong, join, NEVER } from './sql-conditions.js';
 import { type ValueMatch, withExactNumber } from './value-match.js';
 import { NUMBER, storedText } from './value-spellings.js';
-import { beginsWith, idOfName, INDEXED_VALUE, valueCondition, WHOLE_VALUE } from './variable-value.js';
+import {
+  beginsWith,
+  idOfName,
+  INDEXED_VALUE,
+  readingValue,
+  valueCondition,
+  WHOLE_VALUE,
+} from './variable-value.js';
 
 const ORDER = { $gt: '>', $gte: '>=', $lt: '<', $lte: '<=' } as const;
 
@@ -48,8 +55,8 @@ export function variablesWithValue(database: Database, filter: ValueFilter): rea
 }
 
 /** The variables of one of these alternatives, by the index that has them. */
-export function indexedVariables({ sql }: Condition): string {
-  return `variables INDEXED BY ${sql.includes(IS_NUMERIC) ? 'numericVariables' : 'variablesByValue'}`;
+export function indexedVariables({ isNumericRange }: Condition): string {
+  return `variables INDEXED BY ${isNumericRange === true ? 'numericVariables' : 'variablesByValue'}`;
 }
 
 /** The name of a variable may contain dots, so a path can be divided at each of them. */
@@ -132,7 +139,7 @@ function ordered(operator: string, bound: string, isMet: Condition): readonly Co
   });
   const inStrings = between(`"${FIRST_OF_NUMBERS}`, `"${AFTER_NUMBERS}`);
   return [
-    join([{ sql: IS_NUMERIC, parameters: [] }, compared(NUMERIC_VALUE)], 'AND'),
+    join([{ sql: IS_NUMERIC, parameters: [], isNumericRange: true }, compared(NUMERIC_VALUE)], 'AND'),
     join([inStrings, compared(`CAST(substr(${INDEXED_VALUE}, 2) AS NUMERIC)`), isMet], 'AND'),
   ];
 }
@@ -148,7 +155,10 @@ function inStructure(bracket: string, fields: ValueMatch['fields'], comparison: 
 
 /** Counts as a row that is read. As a condition of its own, the counting would come before all others. */
 function hasValue(json: string, match: ValueMatch): Condition {
-  return { sql: `iif(${IS_READ}, hasValue(${json}, ?), 0)`, parameters: [JSON.stringify(match)] };
+  return readingValue({
+    sql: `iif(${IS_READ}, hasValue(${json}, ?), 0)`,
+    parameters: [JSON.stringify(match)],
+  });
 }
 
 /** Rules out most JSON texts many times faster than parsing them does. */
@@ -166,7 +176,7 @@ function mentions(json: string, comparison: Comparison): Condition {
   }
   const stored = texts.map((text) => storedText(JSON.stringify(text)).slice(1, -1));
   return join(
-    stored.map((text) => ({ sql: `instr(${json}, ?) > 0`, parameters: [text] })),
+    stored.map((text) => readingValue({ sql: `instr(${json}, ?) > 0`, parameters: [text] })),
     'OR',
   );
 }
@@ -189,5 +199,6 @@ function unmasked(database: Database, { maskedNames }: ValueFilter): Condition {
     sql: `name NOT IN (${ids.join(', ')})
       AND NOT repeatsOneOf(${WHOLE_VALUE}, (SELECT json_group_array(value) FROM (${values})))`,
     parameters: [],
+    readsValue: true,
   };
 }

@@ -1,7 +1,21 @@
-/** Counts the rows of a query. */
+/** Counts rows, either all of them or only far enough to know that they are few. */
+import { MAX_TRIED_ROWS } from '../limits.js';
+import { IS_READ, LongSearch, readingAtMost } from '../storage/long-search.js';
 import type { Database } from '../storage/sqlite.js';
 import type { Condition } from './field.js';
 
 export function countOf(database: Database, { sql, parameters }: Condition): number {
   return database.prepare<{ n: number }>(`SELECT count(*) AS n FROM (${sql})`).get(...parameters)?.n ?? 0;
+}
+
+/** Whether all of them are found in few rows. */
+export function areFew(database: Database, table: string, { sql, parameters }: Condition): boolean {
+  const count = database.prepare(`SELECT count(*) FROM ${table} WHERE ${IS_READ} AND ${sql}`);
+  try {
+    readingAtMost(MAX_TRIED_ROWS, () => count.get(...parameters));
+    return true;
+  } catch (error) {
+    if (!(error instanceof LongSearch)) throw error;
+    return false;
+  }
 }

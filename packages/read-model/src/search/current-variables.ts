@@ -7,7 +7,7 @@ import { IS_READ, isReadFrom } from '../storage/long-search.js';
 import type { Database } from '../storage/sqlite.js';
 import { ACTIVE, TERMINATED } from '../storage/states.js';
 import type { Condition } from './field.js';
-import { NEVER, TRIED } from './sql-conditions.js';
+import { NEVER, tried } from './sql-conditions.js';
 
 /** The position of the command that has canceled the process instance `ended` or its root; null if there was none. */
 const CANCEL_POSITION = `(
@@ -73,7 +73,7 @@ export function hasCurrentVariable({ sql, parameters }: Condition): Condition {
   if (sql === NEVER.sql) return NEVER;
   const ofInstance = `${isReadFrom('variables')} AND instance = processInstances.key AND ${sql}`;
   const owners = currentOwners({ sql: ofInstance, parameters }, 'variables INDEXED BY variablesByInstance');
-  return { sql: `${TRIED} (${owners.sql}))`, parameters };
+  return tried(`(${owners.sql})`, parameters);
 }
 
 /** The current variables that meet a condition, with the columns that `isSeenBy` needs. */
@@ -102,5 +102,5 @@ export function isAmongTasksWith({ sql, parameters }: Condition): Condition {
 export function taskHasCurrentVariable({ sql, parameters }: Condition): Condition {
   const ofInstance = `${isReadFrom('variables')} AND instance = userTasks.instance AND ${sql}`;
   const found = currentVariables(ofInstance, 'variables INDEXED BY variablesByInstance');
-  return { sql: `${TRIED} ${found} WHERE ${isSeenBy('userTasks')})`, parameters };
+  return tried(`${found} WHERE ${isSeenBy('userTasks')}`, parameters);
 }

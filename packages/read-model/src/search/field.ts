@@ -19,11 +19,22 @@ export interface Reference {
   readonly isOptional?: true;
 }
 
-/** Of a WHERE clause. */
+/** A part of a WHERE clause. The optional properties are what the choice of a query plan needs to know about it. */
 export interface Condition {
   readonly sql: string;
   readonly parameters: readonly SqlValue[];
+  /** Set if only rows of this small subset can meet the condition. */
+  readonly subset?: Subset | undefined;
+  /** Whether the condition tries each row against its related rows, instead of looking those up first. */
+  readonly triesRows?: boolean;
+  /** Whether a condition on `variables` needs more of a value than the beginning that `variablesByValue` has. */
+  readonly readsValue?: boolean;
+  /** Whether a condition on `variables` is a range of the index `numericVariables`. */
+  readonly isNumericRange?: boolean;
 }
+
+/** Rows that stay few however long the history grows, and that have partial indexes. */
+export type Subset = 'active' | 'with incident';
 
 export interface Field {
   readonly source: Source;
@@ -35,6 +46,8 @@ export interface Field {
   readonly isRequired?: true;
   /** What else holds where it has this value: partial indexes are found by it. */
   readonly implied?: (value: SqlValue) => string | undefined;
+  /** The small subset that all rows with this value belong to, if there is one. */
+  readonly subsetOf?: (value: SqlValue) => Subset | undefined;
   /** A quicker condition for rows with exactly this value, if there is one. */
   readonly equals?: (value: SqlValue) => Condition;
   /** All conditions on it, if its column cannot be compared as it is. */
@@ -164,4 +177,9 @@ export function valueOf(source: Source, table: string): string {
   if (typeof source === 'string') return source;
   const { column, of } = source;
   return `(SELECT ${valueOf(of, source.table)} FROM ${source.table} WHERE ${source.table}.${source.key} = ${table}.${column})`;
+}
+
+/** A key from a special filter, as a number that can stand in SQL. */
+export function keyLiteral(value: Json): string {
+  return String(keyFromText(String(value)) ?? -1);
 }

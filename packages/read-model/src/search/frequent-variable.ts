@@ -5,14 +5,15 @@ import type { Filter } from '../query.js';
 import { IS_PASSED } from '../storage/long-search.js';
 import type { PartitionRow } from '../storage/shared-rows.js';
 import type { Database, SqlValue } from '../storage/sqlite.js';
-import { areFew, variablesLike } from './condition.js';
+import { areFew } from './count.js';
 import { hasCurrentVariable } from './current-variables.js';
 import { behind, type Criterion } from './cursor.js';
 import type { KeyPage, SortedKey } from './keys.js';
 import { matchingCondition } from './matching.js';
 import type { Condition, Searchable } from './searchable.js';
 import { ALWAYS, join } from './sql-conditions.js';
-import { INDEXED_VALUE, isInIndexOfValues } from './variable-value.js';
+import { variablesLike } from './variable-filters.js';
+import { INDEXED_VALUE } from './variable-value.js';
 
 export interface FrequentVariable {
   /** Of the table `variables`. It leads to candidates: a variable that meets it may be an outdated copy. */
@@ -50,7 +51,7 @@ export function keysByVariable(
   order: readonly Criterion[],
   { start, from = 0, limit }: KeyPage,
 ): SortedKey[] | undefined {
-  if (!isInIndexOfValues(frequent.variable)) return undefined;
+  if (frequent.variable.readsValue === true) return undefined;
   const [first, second] = order;
   const isByKey = second === undefined || first?.value === 'key';
   const isNewestFirst = first?.value === 'startedMs' && first.isDescending && second?.isDescending === true;

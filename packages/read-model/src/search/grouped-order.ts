@@ -27,7 +27,7 @@ export function keysByGroups(
   const column = first.of.column;
   const values = others.map(({ value }, index) => `${value} AS s${index + 1}`).join(', ');
   // Few run, so their index is quicker than one with the right order, which SQLite would choose; the plus forbids that.
-  const sign = /\bstate = 0\b/.test(matching.sql) ? '+' : '';
+  const sign = matching.subset === 'active' ? '+' : '';
   const sorting = others
     .map(({ value, isDescending }) => `${sign}${value}${isDescending ? ' DESC' : ''}`)
     .join(', ');

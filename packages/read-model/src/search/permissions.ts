@@ -8,9 +8,9 @@ import {
   withScopes,
 } from '@grevy/protocol';
 import type { Database } from '../storage/sqlite.js';
-import { within } from './condition.js';
-import type { RowPermission } from './searchable.js';
 import type { Condition, Source } from './field.js';
+import { within } from './referred-rows.js';
+import type { RowPermission } from './searchable.js';
 import { ALWAYS, isAmong, join, NEVER } from './sql-conditions.js';
 import { tenantCondition } from './tenants.js';
 

@@ -4,7 +4,6 @@ import { FEW_TRIED_ROWS, MAX_QUICKLY_READ_ROWS, MIN_GROUPED_ROWS } from '../limi
 import { type Query, QueryError, type Row } from '../query.js';
 import { soonerOf, withinRows } from '../storage/long-search.js';
 import type { Database } from '../storage/sqlite.js';
-import { triesRows } from './condition.js';
 import { type Criterion, cursorText, cursorValues } from './cursor.js';
 import { type Field, valueOf } from './field.js';
 import { frequentVariable, keysByVariable } from './frequent-variable.js';
@@ -30,7 +29,8 @@ export function search(database: Database, entity: Searchable, query: Query, acc
   const order = orderOf(entity, query, isBackwards);
   const start = page.kind === 'offset' ? undefined : cursorValues(page.cursor, order.length);
   let total = cappedTotal(query, sole?.atLeast ?? 0);
-  const frequent = triesRows(matching) ? frequentVariable(database, entity, query.filter, access) : undefined;
+  const frequent =
+    matching.triesRows === true ? frequentVariable(database, entity, query.filter, access) : undefined;
   const counted = () => (total ??= totalOf(database, entity, query, access, matching, frequent));
   const keysInOrder = () =>
     readerOf(entity, order, counted)(database, entity, matching, order, { start, ...page });
@@ -41,9 +41,10 @@ export function search(database: Database, entity: Searchable, query: Query, acc
   const keysByFrequent = () =>
     frequent === undefined ? undefined : keysByVariable(database, frequent, order, { start, ...page });
   // Nobody knows where in the order the matching rows are.
-  const found = triesRows(matching)
-    ? (soonest(keysInOrder, keysByFrequent) ?? soonerOf(keysInOrder, keysLookedUp))
-    : keysInOrder();
+  const found =
+    matching.triesRows === true
+      ? (soonest(keysInOrder, keysByFrequent) ?? soonerOf(keysInOrder, keysLookedUp))
+      : keysInOrder();
   if (isBackwards) found.reverse();
   // A page that is not full is the last one.
   if (page.kind === 'offset' && found.length < page.limit && (found.length > 0 || page.from === 0)) {

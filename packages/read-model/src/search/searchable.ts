@@ -82,7 +82,7 @@ export interface RelatedField {
   /** The index of that column, if there is one. */
   readonly index?: string;
   /** A condition that always holds for those that count. */
-  readonly only?: string;
+  readonly only?: Condition;
   readonly field: Field;
   /** Every related row has this field, so even a negative comparison of it asks for a related row that meets it. */
   readonly isQualifier?: true;

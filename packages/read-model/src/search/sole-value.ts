@@ -9,7 +9,6 @@ import type { Filter } from '../query.js';
 import { IS_PASSED, IS_READ } from '../storage/long-search.js';
 import type { Database } from '../storage/sqlite.js';
 import { indexedVariables, labelsWithValue, variablesWithValue } from './business-value.js';
-import { triedValue } from './condition.js';
 import { countOf } from './count.js';
 import { currentOwners } from './current-variables.js';
 import { matchingCondition } from './matching.js';
@@ -17,6 +16,7 @@ import { withProcessWords } from './process-words.js';
 import type { Condition, Searchable } from './searchable.js';
 import { join, NEVER } from './sql-conditions.js';
 import { hasTag } from './tags.js';
+import { triedValue } from './variable-filters.js';
 
 export interface SoleValue {
   /** What the search finds. */

@@ -1,13 +1,10 @@
 /** Conditions of a WHERE clause, combined so that even very many stay within the limits of SQLite. */
 import { MAX_CHAINED_CONDITIONS, MAX_LISTED_VALUES } from '../limits.js';
 import type { SqlValue } from '../storage/sqlite.js';
-import type { Condition } from './field.js';
+import type { Condition, Subset } from './field.js';
 
 export const ALWAYS: Condition = { sql: '1', parameters: [] };
 export const NEVER: Condition = { sql: '0', parameters: [] };
-
-/** How a condition begins that tries each row by its related rows, instead of looking those up first. */
-export const TRIED = 'EXISTS (SELECT 1 AS tried FROM';
 
 export function join(conditions: readonly Condition[], word: 'AND' | 'OR'): Condition {
   const decisive = word === 'AND' ? NEVER : ALWAYS;
@@ -23,12 +20,28 @@ export function join(conditions: readonly Condition[], word: 'AND' | 'OR'): Cond
   return {
     sql: `(${parts.map(({ sql }) => sql).join(` ${word} `)})`,
     parameters: parts.flatMap(({ parameters }) => parameters),
+    subset: subsetOfJoined(parts, word),
+    triesRows: parts.some(({ triesRows }) => triesRows),
+    readsValue: parts.some(({ readsValue }) => readsValue),
+    isNumericRange: word === 'AND' && parts.some(({ isNumericRange }) => isNumericRange),
   };
 }
 
-export function not({ sql, parameters }: Condition): Condition {
+function subsetOfJoined(parts: readonly Condition[], word: 'AND' | 'OR'): Subset | undefined {
+  const isWithin = (subset: Subset) => (part: Condition) => part.subset === subset;
+  return (['active', 'with incident'] as const).find((subset) =>
+    word === 'AND' ? parts.some(isWithin(subset)) : parts.every(isWithin(subset)),
+  );
+}
+
+export function not({ sql, parameters, triesRows = false, readsValue = false }: Condition): Condition {
   if (sql === ALWAYS.sql) return NEVER;
-  return sql === NEVER.sql ? ALWAYS : { sql: `NOT (${sql})`, parameters };
+  return sql === NEVER.sql ? ALWAYS : { sql: `NOT (${sql})`, parameters, triesRows, readsValue };
+}
+
+/** Tries each row of the outer query. @param from the inner query after the word FROM */
+export function tried(from: string, parameters: readonly SqlValue[]): Condition {
+  return { sql: `EXISTS (SELECT 1 FROM ${from})`, parameters, triesRows: true };
 }
 
 /** @param values texts or numbers */

@@ -1,10 +1,10 @@
 /** Only what belongs to the tenants of the one who asks. */
 import type { Access } from '@grevy/protocol';
 import type { Database } from '../storage/sqlite.js';
-import type { Condition } from './searchable.js';
-import { within } from './condition.js';
-import { ALWAYS } from './sql-conditions.js';
 import type { Source } from './field.js';
+import { within } from './referred-rows.js';
+import type { Condition } from './searchable.js';
+import { ALWAYS } from './sql-conditions.js';
 
 /**
  * @param source of the tenant in the rows of a table

@@ -10,7 +10,6 @@ import type { Field } from './field.js';
 import { frequentVariable, type FrequentVariable } from './frequent-variable.js';
 import { matchingCondition } from './matching.js';
 import type { Condition, Searchable } from './searchable.js';
-import { isInIndexOfValues } from './variable-value.js';
 
 export type Total = Pick<Page, 'totalItems' | 'hasMoreTotalItems'>;
 
@@ -79,7 +78,7 @@ export function countAll(database: Database, entity: Searchable, filter: Filter,
  * variables name some instances whose rows are still to be written, so this is for large numbers.
  */
 function ownersOf({ variable, others }: FrequentVariable): Condition | undefined {
-  if (others.sql !== IS_READ || !isInIndexOfValues(variable)) return undefined;
+  if (others.sql !== IS_READ || variable.readsValue === true) return undefined;
   const passed = { ...variable, sql: `${IS_PASSED} AND ${variable.sql}` };
   const { sql, parameters } = currentOwners(passed, 'variables INDEXED BY variablesByValue');
   return { sql: `SELECT DISTINCT instance FROM (${sql})`, parameters };

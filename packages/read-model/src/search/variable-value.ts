@@ -17,16 +17,16 @@ export const WHOLE_VALUE = `iif(isTruncated, coalesce(
   (SELECT '[' || group_concat(item, ',') || ']'
    FROM (SELECT item FROM listItems WHERE variable = variables.key ORDER BY place))), value)`;
 
-/** Whether the condition needs nothing else of a variable. */
-export function isInIndexOfValues({ sql }: Condition): boolean {
-  return !sql.replaceAll(INDEXED_VALUE, '').includes('value');
+/** Marks a condition that needs more of a value than the index has. */
+export function readingValue(condition: Condition): Condition {
+  return { ...condition, readsValue: true };
 }
 
 /** For rows of the table `variables`; the operands are JSON texts. */
 export function valueCondition(comparison: Comparison): Condition {
   switch (comparison.operator) {
     case '$exists':
-      return { sql: `value IS ${comparison.value ? 'NOT NULL' : 'NULL'}`, parameters: [] };
+      return readingValue({ sql: `value IS ${comparison.value ? 'NOT NULL' : 'NULL'}`, parameters: [] });
     case '$eq':
       return equalsOneOf([comparison.value]);
     case '$neq':
@@ -46,10 +46,13 @@ function equalsOneOf(values: readonly (string | number | boolean)[]): Condition 
   const texts = values.map((value) => storedText(String(value)));
   const scalars = texts.filter((text) => !/^[[{]/.test(text)).flatMap(spellingsOf);
   const beginnings = scalars.map((text) => text.slice(0, INDEXED_VALUE_LENGTH));
-  const isScalar = join([isAmong(INDEXED_VALUE, beginnings), isAmong(WHOLE_VALUE, scalars)], 'AND');
+  const isScalar = join(
+    [isAmong(INDEXED_VALUE, beginnings), readingValue(isAmong(WHOLE_VALUE, scalars))],
+    'AND',
+  );
   const areStructures = ['[', '{'].map((bracket) => {
     const forms = texts.filter((text) => text.startsWith(bracket)).map(normalForm);
-    return join([beginsWith(bracket), isAmong(`normalForm(${WHOLE_VALUE})`, forms)], 'AND');
+    return join([beginsWith(bracket), readingValue(isAmong(`normalForm(${WHOLE_VALUE})`, forms))], 'AND');
   });
   return join([isScalar, ...areStructures], 'OR');
 }
@@ -60,7 +63,10 @@ function isLike(pattern: string): Condition {
   if (isAll && begin !== '') return beginsWith(begin);
   const glob = globOf(pattern);
   const isLikeUnescaped = `instr(${WHOLE_VALUE}, '\\uD') AND withoutSurrogateEscapes(${WHOLE_VALUE}) GLOB ?`;
-  const matches = { sql: `(${WHOLE_VALUE} GLOB ? OR ${isLikeUnescaped})`, parameters: [glob, glob] };
+  const matches = readingValue({
+    sql: `(${WHOLE_VALUE} GLOB ? OR ${isLikeUnescaped})`,
+    parameters: [glob, glob],
+  });
   return begin === '' ? matches : join([beginsWith(begin), matches], 'AND');
 }
 

@@ -11,7 +11,6 @@ import {
   type Permission,
   permittedIds,
 } from '@grevy/protocol';
-import { within } from '../../search/condition.js';
 import {
   type Condition,
   date,
@@ -23,6 +22,7 @@ import {
   text,
 } from '../../search/field.js';
 import { READ_INSTANCES } from '../../search/permissions.js';
+import { within } from '../../search/referred-rows.js';
 import { searchableOf } from '../../search/searchable-of.js';
 import { ALWAYS, isAmong, join, NEVER } from '../../search/sql-conditions.js';
 import type { Database } from '../../storage/sqlite.js';

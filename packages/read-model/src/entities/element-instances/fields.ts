@@ -1,11 +1,17 @@
 /** The searchable fields of element instances. */
 import { BPMN_ELEMENT_TYPES } from '@grevy/protocol';
-import { keyLiteral } from '../../search/condition.js';
-import { boolean, date, enumeration, key, text } from '../../search/field.js';
+import { boolean, date, enumeration, key, keyLiteral, text } from '../../search/field.js';
 import { READ_INSTANCES } from '../../search/permissions.js';
 import { searchableOf } from '../../search/searchable-of.js';
 import { LIFE_STATES } from '../../storage/states.js';
-import { ofElement, PLACE, PROCESS_OF_ELEMENT, TENANT_OF_ELEMENT } from '../shared-fields.js';
+import {
+  HAS_INCIDENT,
+  ofElement,
+  PLACE,
+  PROCESS_OF_ELEMENT,
+  stateAmong,
+  TENANT_OF_ELEMENT,
+} from '../shared-fields.js';
 
 const COMPLETE_SINCE = `(SELECT completeSinceMs FROM partitions WHERE id = elementInstances.key / ${2 ** 45})`;
 
@@ -26,9 +32,9 @@ export const ELEMENT_INSTANCE_FIELDS = searchableOf('element-instances', {
     endDate: date('endedMs'),
     elementName: text(ofElement('coalesce(name, elementId)')),
     type: enumeration('type', BPMN_ELEMENT_TYPES),
-    state: enumeration('state', LIFE_STATES),
+    state: stateAmong(LIFE_STATES),
     isOutcomeUnknown: boolean('isOutcomeUnknown = 1'),
-    hasIncident: boolean('incidents > 0'),
+    hasIncident: HAS_INCIDENT,
     incidentKey: key('incident'),
   },
   groupedBy: ['element'],

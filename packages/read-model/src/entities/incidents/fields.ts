@@ -1,7 +1,6 @@
 /** The searchable fields of incidents. */
 import { ERROR_TYPES } from '@grevy/protocol';
-import { keyLiteral } from '../../search/condition.js';
-import { date, enumeration, integer, key, text } from '../../search/field.js';
+import { date, enumeration, integer, key, keyLiteral, text } from '../../search/field.js';
 import { READ_INSTANCES } from '../../search/permissions.js';
 import { searchableOf } from '../../search/searchable-of.js';
 import {
@@ -10,6 +9,7 @@ import {
   PLACE,
   PROCESS_OF_ELEMENT,
   scopeKey,
+  stateAmong,
   TENANT_OF_ELEMENT,
 } from '../shared-fields.js';
 import { INCIDENT_STATES } from './row.js';
@@ -26,7 +26,7 @@ export const INCIDENT_FIELDS = searchableOf('incidents', {
     errorType: enumeration('errorType', ERROR_TYPES),
     errorMessage: text('message'),
     creationTime: { ...date('createdMs'), isRequired: true },
-    state: enumeration('state', INCIDENT_STATES),
+    state: stateAmong(INCIDENT_STATES),
     elementInstanceKey: scopeKey('elementInstance'),
     jobKey: key('job'),
   },

@@ -8,9 +8,10 @@ import {
   PLACE,
   PROCESS_OF_ELEMENT,
   scopeKey,
+  stateAmong,
   TENANT_OF_ELEMENT,
 } from '../shared-fields.js';
-import { JOB_STATES } from './row.js';
+import { IS_OPEN_JOB, JOB_STATES } from './row.js';
 
 /** A job in one of these has not ended. */
 const OPEN_STATES: ReadonlySet<string | undefined> = new Set([
@@ -39,8 +40,8 @@ export const JOB_FIELDS = searchableOf('jobs', {
     kind: enumeration('kind', JOB_KINDS),
     listenerEventType: enumeration('listenerEventType', JOB_LISTENER_EVENT_TYPES),
     state: {
-      ...enumeration('state', JOB_STATES),
-      implied: (state) => (OPEN_STATES.has(JOB_STATES[Number(state)]) ? 'phase < 4' : undefined),
+      ...stateAmong(JOB_STATES),
+      implied: (state) => (OPEN_STATES.has(JOB_STATES[Number(state)]) ? IS_OPEN_JOB : undefined),
     },
     retries: { ...integer('retries'), isRequired: true },
     worker: text('worker'),

@@ -1,13 +1,30 @@
 /** The searchable fields of process instances. */
 import type { Filter } from '../../query.js';
-import { keyLiteral } from '../../search/condition.js';
-import { boolean, date, enumeration, type Field, integer, json, key, text } from '../../search/field.js';
+import {
+  boolean,
+  date,
+  enumeration,
+  type Field,
+  integer,
+  json,
+  key,
+  keyLiteral,
+  text,
+} from '../../search/field.js';
 import { READ_INSTANCES } from '../../search/permissions.js';
 import { searchableOf } from '../../search/searchable-of.js';
 import { hasTag } from '../../search/tags.js';
-import { LIFE_STATES } from '../../storage/states.js';
-import { JobPhase } from '../jobs/row.js';
-import { CAUSE_ID, ofDefinition, PROCESS_ID, ROOT, TENANT_ID } from '../shared-fields.js';
+import { ACTIVE, LIFE_STATES } from '../../storage/states.js';
+import { IS_OPEN_JOB, JOB_STATES, JobPhase } from '../jobs/row.js';
+import {
+  CAUSE_ID,
+  HAS_INCIDENT,
+  ofDefinition,
+  PROCESS_ID,
+  ROOT,
+  stateAmong,
+  TENANT_ID,
+} from '../shared-fields.js';
 
 /** The partition of a key, and since when its history is complete. */
 const COMPLETE_SINCE = `(SELECT completeSinceMs FROM partitions WHERE id = processInstances.key / ${2 ** 45})`;
@@ -27,7 +44,12 @@ function elementIdWithinDefinition(filters: readonly Filter[]): Field | undefine
 }
 
 const OF_ELEMENTS = { table: 'elementInstances', owner: 'instance', index: 'elementInstancesByScope' };
-const OF_INCIDENTS = { table: 'incidents', owner: 'instance', index: 'incidentsByInstance' };
+const OF_ACTIVE_INCIDENTS = {
+  table: 'incidents',
+  owner: 'instance',
+  index: 'incidentsByInstance',
+  only: { sql: `state = ${ACTIVE}`, parameters: [], subset: 'active' },
+} as const;
 const OF_JOBS = { table: 'jobs', owner: 'instance', index: 'jobsByInstance' };
 
 export const PROCESS_INSTANCE_FIELDS = searchableOf('process-instances', {
@@ -51,9 +73,9 @@ export const PROCESS_INSTANCE_FIELDS = searchableOf('process-instances', {
     /** False: it started before `startDate`. */
     isStartDateExact: boolean('startedMs > 0'),
     endDate: date('endedMs'),
-    state: enumeration('state', LIFE_STATES),
+    state: stateAmong(LIFE_STATES),
     isOutcomeUnknown: boolean('isOutcomeUnknown = 1'),
-    hasIncident: boolean('incidents > 0'),
+    hasIncident: HAS_INCIDENT,
     tenantId: text(TENANT_ID),
     parentProcessInstanceKey: key('parent'),
     parentElementInstanceKey: key('parentElement'),
@@ -72,31 +94,33 @@ export const PROCESS_INSTANCE_FIELDS = searchableOf('process-instances', {
     },
     elementInstanceState: {
       ...OF_ELEMENTS,
-      field: enumeration('state', LIFE_STATES),
+      field: stateAmong(LIFE_STATES),
       isQualifier: true,
     },
     hasElementInstanceIncident: {
       ...OF_ELEMENTS,
-      field: boolean('incidents > 0'),
+      field: HAS_INCIDENT,
     },
-    errorMessage: { ...OF_INCIDENTS, only: 'state = 0', field: text('message') },
+    errorMessage: { ...OF_ACTIVE_INCIDENTS, field: text('message') },
     incidentErrorHashCode: {
-      ...OF_INCIDENTS,
-      only: 'state = 0',
+      ...OF_ACTIVE_INCIDENTS,
       field: integer('messageHash'),
     },
-    incidentCauseId: { ...OF_INCIDENTS, only: 'state = 0', field: CAUSE_ID },
+    incidentCauseId: { ...OF_ACTIVE_INCIDENTS, field: CAUSE_ID },
     waitingJobType: {
       ...OF_JOBS,
       // The first condition is that of the index of open jobs.
-      only: `phase < ${JobPhase.ENDED} AND phase IN (${JobPhase.WAITING}, ${JobPhase.BACKING_OFF})`,
+      only: {
+        sql: `${IS_OPEN_JOB} AND phase IN (${JobPhase.WAITING}, ${JobPhase.BACKING_OFF})`,
+        parameters: [],
+      },
       field: text({ column: 'type', table: 'names', key: 'id', of: 'name' }),
     },
     hasRetriesLeft: {
       ...OF_JOBS,
-      only: 'phase < 4',
+      only: { sql: IS_OPEN_JOB, parameters: [] },
       // A job has failed and will be tried again.
-      field: boolean('state = 4 AND retries > 0'),
+      field: boolean(`state = ${JOB_STATES.indexOf('FAILED')} AND retries > 0`),
     },
     batchOperationKey: {
       table: 'batchOperationItems',

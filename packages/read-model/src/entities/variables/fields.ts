@@ -1,7 +1,6 @@
 /** The searchable fields of variables. */
 import type { Comparison, Json } from '../../query.js';
-import { keyLiteral } from '../../search/condition.js';
-import { boolean, key, text } from '../../search/field.js';
+import { boolean, key, keyLiteral, text } from '../../search/field.js';
 import { READ_INSTANCES } from '../../search/permissions.js';
 import { searchableOf } from '../../search/searchable-of.js';
 import type { Condition } from '../../search/searchable.js';

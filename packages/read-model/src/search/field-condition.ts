@@ -1,0 +1,174 @@
+/** Turns the comparison of one field into SQL. Values are parameters, except for the numbers that a partial index must see. */
+import { like } from '@grevy/api/compared-values';
+import { type Comparison, type Json, QueryError } from '../query.js';
+import type { Database, SqlValue } from '../storage/sqlite.js';
+import { type Condition, type Field, text } from './field.js';
+import { globOf } from './pattern.js';
+import { MAX_LISTED, within } from './referred-rows.js';
+import type { Searchable } from './searchable.js';
+import { ALWAYS, isAmong, join, NEVER, not } from './sql-conditions.js';
+
+export function fieldCondition(
+  database: Database,
+  entity: Searchable,
+  name: string,
+  comparison: Comparison,
+): Condition {
+  const special = entity.special?.[name];
+  if (special !== undefined) {
+    if (comparison.operator !== '$eq') throw new QueryError(`The filter '${name}' takes one value only.`);
+    return special(comparison.value);
+  }
+  const list = entity.lists?.[name];
+  if (list !== undefined) return listCondition(list, name, comparison);
+  const field = entity.fields[name] ?? entity.hidden?.[name];
+  if (field !== undefined) return compare(database, field, name, comparison, entity.table);
+  if (name in entity.constants) return compareConstant(entity.constants[name] ?? null, comparison);
+  throw new QueryError(`There is no filter field '${name}'.`);
+}
+
+export function compare(
+  database: Database,
+  field: Field,
+  name: string,
+  comparison: Comparison,
+  table?: string,
+): Condition {
+  const condition = (expression: string) => compareValue(expression, field, name, comparison);
+  return within(database, field.source, condition, table);
+}
+
+function compareValue(expression: string, field: Field, name: string, comparison: Comparison): Condition {
+  if (field.compared !== undefined) return field.compared(comparison);
+  const convert = (value: string | number | boolean) => field.toSql(value, name);
+  switch (comparison.operator) {
+    case '$exists':
+      return { sql: `${expression} IS ${comparison.value ? 'NOT NULL' : 'NULL'}`, parameters: [] };
+    case '$like':
+      return likeCondition(expression, field, comparison.value);
+    case '$in':
+    case '$notIn': {
+      const values = comparison.value.map(convert).filter((value) => value !== undefined);
+      // The numbers of an enumeration stand in the query, so that partial indexes are found.
+      const isIn =
+        field.names === undefined
+          ? isAmong(expression, values)
+          : { sql: `${expression} IN (${[...new Set(values)].join(', ')})`, parameters: [] };
+      if (comparison.operator === '$in') return withImplied(isIn, field, values);
+      return join([{ sql: `${expression} IS NULL`, parameters: [] }, not(isIn)], 'OR');
+    }
+    default: {
+      const value = convert(comparison.value);
+      if (value === undefined) return comparison.operator === '$neq' ? ALWAYS : NEVER;
+      // The planner finds a partial index only by the very condition of the index.
+      if (field.isBoolean === true) {
+        const isWanted = (value === 1) === (comparison.operator === '$eq');
+        return isWanted
+          ? { sql: expression, parameters: [], subset: field.subsetOf?.(1) }
+          : { sql: `NOT (${expression})`, parameters: [] };
+      }
+      if (comparison.operator === '$eq' && field.equals !== undefined) return field.equals(value);
+      const { sql, parameters } = literal(field, value);
+      const implied = comparison.operator === '$eq' ? field.implied?.(value) : undefined;
+      const subset = comparison.operator === '$eq' ? field.subsetOf?.(value) : undefined;
+      if (implied !== undefined)
+        return { sql: `(${expression} = ${sql} AND ${implied})`, parameters, subset };
+      return { sql: `${expression} ${OPERATORS[comparison.operator]} ${sql}`, parameters, subset };
+    }
+  }
+}
+
+/** Adds what all of the values imply. */
+function withImplied(condition: Condition, { implied }: Field, values: readonly SqlValue[]): Condition {
+  const [sql, ...others] = new Set(implied === undefined ? [] : values.map(implied));
+  return sql === undefined || others.length > 0
+    ? condition
+    : join([condition, { sql, parameters: [] }], 'AND');
+}
+
+const OPERATORS = { $eq: '=', $neq: 'IS NOT', $gt: '>', $gte: '>=', $lt: '<', $lte: '<=' } as const;
+
+function literal(field: Field, value: SqlValue): Condition {
+  return field.names !== undefined && typeof value === 'number'
+    ? { sql: String(value), parameters: [] }
+    : { sql: '?', parameters: [value] };
+}
+
+function likeCondition(expression: string, field: Field, pattern: string): Condition {
+  if (field.names === undefined) return { sql: `${expression} GLOB ?`, parameters: [globOf(pattern)] };
+  const matches = like(pattern);
+  const numbers = field.names.flatMap((name, index) => (matches(name) ? [index] : []));
+  return { sql: `${expression} IN (${numbers.join(', ')})`, parameters: [] };
+}
+
+/** Holds for one of the texts of a JSON list, or for all where they must not be something. */
+function listCondition(list: string, name: string, comparison: Comparison): Condition {
+  const some = (wanted?: Comparison): Condition => {
+    const { sql, parameters } =
+      wanted === undefined ? ALWAYS : compareValue('value', text('value'), name, wanted);
+    return { sql: `EXISTS (SELECT 1 FROM json_each(${list}) WHERE ${sql})`, parameters };
+  };
+  const none = (wanted?: Comparison): Condition => {
+    const { sql, parameters } = some(wanted);
+    return { sql: `NOT ${sql}`, parameters };
+  };
+  switch (comparison.operator) {
+    case '$exists':
+      return comparison.value ? some() : none();
+    case '$neq':
+      return none({ operator: '$eq', value: comparison.value });
+    case '$notIn':
+      return none({ operator: '$in', value: comparison.value });
+    case '$eq':
+      return join([mentions(list, comparison.value), some(comparison)], 'AND');
+    case '$in': {
+      const { value: values } = comparison;
+      if (values.length > MAX_LISTED) return some(comparison);
+      return join(
+        [
+          join(
+            values.map((value) => mentions(list, value)),
+            'OR',
+          ),
+          some(comparison),
+        ],
+        'AND',
+      );
+    }
+    default:
+      return some(comparison);
+  }
+}
+
+/** Rules out most lists several times faster than reading them as JSON does. */
+function mentions(list: string, item: Json): Condition {
+  return { sql: `instr(${list}, ?) > 0`, parameters: [JSON.stringify(String(item))] };
+}
+
+/** What all rows have is compared here. */
+function compareConstant(constant: Json, comparison: Comparison): Condition {
+  switch (comparison.operator) {
+    case '$exists':
+      return (constant !== null) === comparison.value ? ALWAYS : NEVER;
+    case '$eq':
+      return constant === comparison.value ? ALWAYS : NEVER;
+    case '$neq':
+      return constant === comparison.value ? NEVER : ALWAYS;
+    case '$in':
+      return comparison.value.some((value) => value === constant) ? ALWAYS : NEVER;
+    case '$notIn':
+      return comparison.value.some((value) => value === constant) ? NEVER : ALWAYS;
+    case '$like':
+      return typeof constant === 'string' && like(comparison.value)(constant) ? ALWAYS : NEVER;
+    default: {
+      const difference = typeof constant === 'number' ? constant - Number(comparison.value) : NaN;
+      const holds = {
+        $gt: difference > 0,
+        $gte: difference >= 0,
+        $lt: difference < 0,
+        $lte: difference <= 0,
+      };
+      return holds[comparison.operator] ? ALWAYS : NEVER;
+    }
+  }
+}

@@ -1,0 +1,80 @@
+/** Turns a condition on a referred table, such as the process of an instance, into a condition on the column that refers to it. */
+import { IS_READ } from '../storage/long-search.js';
+import type { Database } from '../storage/sqlite.js';
+import { areFew } from './count.js';
+import { type Condition, type Reference, type Source, valueOf } from './field.js';
+import { ALWAYS, join, NEVER } from './sql-conditions.js';
+
+/** Up to this many keys are written into a condition. For more, the condition has a subquery. */
+export const MAX_LISTED = 50;
+
+/**
+ * A condition on a referred table becomes one on the column that refers to it, with as few numbers as possible.
+ * Columns refer to rows that are there.
+ * @param table whose rows it is for, if these may be tried one after the other
+ */
+export function within(
+  database: Database,
+  source: Source,
+  condition: (expression: string) => Condition,
+  table?: string,
+): Condition {
+  if (typeof source === 'string') return condition(source);
+  if (source.isOptional === true) return withinOptional(database, source, condition);
+  if (table !== undefined && holdsForMost(database, source, condition))
+    return condition(valueOf(source, table));
+  const inner = within(database, source.of, condition);
+  if (inner.sql === ALWAYS.sql || holdsForAll(database, source, inner)) return ALWAYS;
+  const sql = `SELECT ${source.key} AS key FROM ${source.table} WHERE ${IS_READ} AND ${inner.sql}`;
+  const keys = database.prepare<{ key: number }>(`${sql} LIMIT ${MAX_LISTED + 1}`).all(...inner.parameters);
+  const [first] = keys;
+  if (first === undefined) return NEVER;
+  if (keys.length === 1) return { sql: `${source.column} = ${first.key}`, parameters: [] };
+  if (keys.length > MAX_LISTED) {
+    // A list of all that it holds for would be made anew for each search: too long for very many instances.
+    return source.table === 'processInstances' && !areFew(database, source.table, inner)
+      ? {
+          sql: `EXISTS (${sql} AND ${source.table}.${source.key} = ${source.column})`,
+          parameters: inner.parameters,
+        }
+      : { sql: `${source.column} IN (${sql})`, parameters: inner.parameters };
+  }
+  return { sql: `${source.column} IN (${keys.map((row) => row.key).join(', ')})`, parameters: [] };
+}
+
+function withinOptional(
+  database: Database,
+  { isOptional: _isOptional, ...source }: Reference,
+  condition: (expression: string) => Condition,
+): Condition {
+  const ofReferred = within(database, source, condition);
+  const { sql, parameters } = condition('NULL');
+  const holdsForNull = database.prepare(`SELECT 1 WHERE ${sql}`).get(...parameters) !== undefined;
+  return holdsForNull
+    ? join([{ sql: `${source.column} IS NULL`, parameters: [] }, ofReferred], 'OR')
+    : join([{ sql: `${source.column} IS NOT NULL`, parameters: [] }, ofReferred], 'AND');
+}
+
+/** What holds for most processes holds for most rows, too: a page is found sooner in the order of the list than by an index. */
+function holdsForMost(
+  database: Database,
+  { table, of }: Reference,
+  condition: (expression: string) => Condition,
+): boolean {
+  if (typeof of !== 'string') return holdsForMost(database, of, condition);
+  if (table !== 'processes') return false;
+  const { sql, parameters } = condition(of);
+  const row = database
+    .prepare<{ n: number | null; total: number }>(`SELECT sum(${sql}) AS n, count(*) AS total FROM processes`)
+    .get(...parameters);
+  const [n, total] = [row?.n ?? 0, row?.total ?? 0];
+  return n < total && 2 * n > total;
+}
+
+/** Mostly there is one tenant, or one process: then no row has to be looked at. */
+function holdsForAll(database: Database, { table }: Reference, { sql, parameters }: Condition): boolean {
+  if (table !== 'processes') return false;
+  return (
+    database.prepare(`SELECT 1 FROM ${table} WHERE NOT (${sql}) LIMIT 1`).get(...parameters) === undefined
+  );
+}

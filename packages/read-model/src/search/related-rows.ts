@@ -1,0 +1,77 @@
+/** Filters rows by the rows that belong to them, such as process instances by their incidents. */
+import type { Comparison } from '../query.js';
+import { IS_READ, isReadFrom } from '../storage/long-search.js';
+import type { Database } from '../storage/sqlite.js';
+import { areFew } from './count.js';
+import { compare } from './field-condition.js';
+import type { Condition, Field } from './field.js';
+import type { RelatedField, Searchable } from './searchable.js';
+import { ALWAYS, join, not, tried } from './sql-conditions.js';
+
+export interface RelatedComparison {
+  readonly to: RelatedField;
+  readonly field: Field;
+  readonly name: string;
+  readonly comparison: Comparison;
+}
+
+/**
+ * The comparisons of one related table hold for one and the same of its rows. If all of them are negative, no related row may
+ * have any of the values, which is also true where there is no related row at all.
+ */
+export function relatedConditions(
+  database: Database,
+  entity: Searchable,
+  group: readonly RelatedComparison[],
+  areLookedUp: boolean,
+): readonly Condition[] {
+  const conditionOn = ({ field, name, comparison }: RelatedComparison) =>
+    compare(database, field, name, comparison);
+  const excluded = group.flatMap((each) => {
+    const comparison = each.to.isQualifier === true ? undefined : excludedBy(each.comparison);
+    return comparison === undefined ? [] : [{ ...each, comparison }];
+  });
+  if (excluded.length === group.length) {
+    // Every candidate has to be read in any case, so a list of very many owners would save nothing.
+    return excluded.map((each) =>
+      not(relatedCondition(database, entity, each.to, [conditionOn(each)], false)),
+    );
+  }
+  const [first] = group;
+  return first === undefined
+    ? []
+    : [relatedCondition(database, entity, first.to, group.map(conditionOn), areLookedUp)];
+}
+
+/** The values that a negative comparison excludes; undefined for a positive one. */
+function excludedBy({ operator, value }: Comparison): Comparison | undefined {
+  if (operator === '$neq') return { operator: '$eq', value };
+  if (operator === '$notIn') return { operator: '$in', value };
+  return value === false && (operator === '$exists' || operator === '$eq')
+    ? { operator, value: true }
+    : undefined;
+}
+
+/** Few rows are running or have an incident, so those are looked up first, as few of others are; else each candidate is tried. */
+function relatedCondition(
+  database: Database,
+  entity: Searchable,
+  to: RelatedField,
+  conditions: readonly Condition[],
+  areLookedUp: boolean,
+): Condition {
+  const { table, owner, only = ALWAYS, index } = to;
+  const all = join([only, ...conditions], 'AND');
+  // Another index would lead to the rows of all others, too.
+  const byOwner = index === undefined ? '' : ` INDEXED BY ${index}`;
+  if (!areLookedUp && all.subset === undefined && !areFew(database, table, all)) {
+    const ofCandidate = `${isReadFrom(table)} AND ${table}.${owner} = ${entity.table}.key`;
+    return tried(`${table}${byOwner} WHERE ${ofCandidate} AND ${all.sql}`, all.parameters);
+  }
+  return {
+    sql: `${entity.table}.key IN (SELECT ${owner} FROM ${table} WHERE ${IS_READ} AND ${all.sql})`,
+    parameters: all.parameters,
+    // The owner of an active row is active too.
+    subset: all.subset === 'active' ? 'active' : undefined,
+  };
+}
