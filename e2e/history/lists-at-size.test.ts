@@ -14,6 +14,7 @@ import {
   MIN_GROUPED_ROWS,
 } from '../../packages/read-model/src/limits.js';
 import type { Filter, Row, SortField } from '../../packages/read-model/src/query.js';
+import { recount } from '../../packages/read-model/src/restoring/recount.js';
 import { find } from '../../packages/read-model/src/search/search.js';
 import { LongSearch, quickly } from '../../packages/read-model/src/storage/long-search.js';
 import { openDatabase } from '../../packages/read-model/src/storage/open-database.js';
@@ -48,6 +49,8 @@ beforeAll(() => {
     instance.run(10 + 2 * n, definition, [1, 1, 2, 2, 3, 3, 3][definition - 1] ?? 1, (n * 31) % 997, n % 2);
     variable.run(11 + 2 * n, 10 + 2 * n, n % 3 === 0 ? '"LU"' : '"DE"');
   }
+  // A search takes its total from the counters, and reads a list by groups only if that total is high.
+  recount(database);
   database.exec('COMMIT');
 });
 afterAll(() => {
