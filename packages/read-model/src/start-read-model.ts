@@ -1,4 +1,4 @@
-/** Starts the read model of a server: who writes into it, and who answers from it. */
+/** Starts the read model of a server, with the exporter that writes it and the thread that answers queries. */
 import { mkdir } from 'node:fs/promises';
 import { join } from 'node:path';
 import type { ConfigurationShape } from '@grevy/exporter-api';
@@ -17,7 +17,10 @@ import { QueryThread } from './thread/query-thread.js';
 import { RemoteReadModel } from './thread/remote-read-model.js';
 
 export interface ReadModelOptions extends FileOptions {
-  /** Holds `read-model.db`; undefined for one that ends with the process, as an engine without a data directory does. */
+  /**
+   * The directory of `read-model.db`. Undefined for a read model that ends with the process, like an engine without a data
+   * directory.
+   */
   readonly directory: string | undefined;
   /** Default: 30 days after the end. */
   readonly retention?: Retention;
@@ -33,8 +36,8 @@ export interface StartedReadModel extends Gaps {
   /** Why a file of an older release could not be converted to the format that gives disk space back. */
   readonly shrinkFailure: string | undefined;
   /**
-   * The exporter that every partition of this node must have, as its configuration names exporters. Its id belongs to the
-   * file: if the file was lost, the new one gets the log from its beginning.
+   * The configuration of the exporter that every partition of this node must have. The exporter's id belongs to the file, so if
+   * the file was lost, the new file gets the log from its beginning.
    */
   readonly exporter: {
     readonly id: string;
@@ -43,22 +46,22 @@ export interface StartedReadModel extends Gaps {
     /** Partitions take turns at writing the file anyway. */
     readonly mayShareThread: true;
     readonly isProjection: true;
-    /** The engine never waits for it: what it misses is restored at the next start. */
+    /** The engine never waits for this exporter. The records that the exporter misses are restored at the next start. */
     readonly lag: { readonly maxRecords: number; readonly then: 'give-up-exporter' };
   };
-  /** How far it was in a partition when it was last written. */
+  /** The progress of a partition at its last write. */
   progressOf(partitionId: number): Progress;
-  /** Reads the progress from the file, after somebody else than the exporter has written it. */
+  /** Reads the progress from the file, after something other than the exporter has written the file. */
   refreshProgress(): Promise<void>;
   /** Whether anybody has found the file to be damaged. */
   isDamaged(): boolean;
-  /** Why it cannot be written or read at present; undefined while it works. */
+  /** The reason why the read model cannot be written or read at present. Undefined while it works. */
   failure(): string | undefined;
-  /** Gives it the state of its exporters, which only the broker knows. While they fail, queries are rejected. */
+  /** Gives the read model the state of its exporters, which only the broker knows. While they fail, queries are rejected. */
   watchWriting(writeFailure: () => string | undefined): void;
-  /** Copies the file as it is now; the target must not exist. A new read model may begin with it. */
+  /** Copies the file as it is now. The target must not exist. A new read model may start from the copy. */
   copyInto(target: string): Promise<void>;
-  /** Calls when incidents have come up, a moment later; there is one listener. */
+  /** Sets the one listener that is called shortly after incidents were created. */
   onIncidents(listener: (incidents: NewIncidents) => void): void;
   /** Stops answering queries. Close the partitions first: their exporters write until then. */
   close(): Promise<void>;
@@ -71,7 +74,7 @@ const DAY_MS = 86_400_000;
 const DEFAULT_RETENTION: Retention = { afterEndMs: 30 * DAY_MS, ofProcess: {} };
 
 /**
- * Opens the read model, a new one if there is none, and brings an older one to this version.
+ * Opens or creates the read model, and upgrades an older file to this version.
  * @throws {ReadModelError} when the file belongs to a newer version, or cannot be read
  */
 export async function startReadModel(options: ReadModelOptions): Promise<StartedReadModel> {
@@ -118,7 +121,7 @@ export async function startReadModel(options: ReadModelOptions): Promise<Started
       readModel.watchWriting(writeFailure);
     },
     async copyInto(target) {
-      // Searches do not wait for it.
+      // The copy has a thread of its own, so that searches do not wait for it.
       const thread = new QueryThread(file);
       copying.add(thread);
       try {

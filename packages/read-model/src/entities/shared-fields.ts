@@ -1,4 +1,4 @@
-/** Where rows of several kinds have the same things. */
+/** The sources and fields that several entities share. */
 import type { Json } from '../query.js';
 import {
   boolean,
@@ -14,12 +14,12 @@ import {
 import { hasTag } from '../search/tags.js';
 import { ACTIVE } from '../storage/states.js';
 
-/** Of the definition that a column names. */
+/** A value of the process definition that a column refers to. */
 export function ofDefinition(column: string, source: Source): Source {
   return refer(column, 'definitions', 'key', source);
 }
 
-/** Of the process that the column `process` names. */
+/** A value of the process that the column `process` refers to. */
 export function ofProcess(source: Source): Source {
   return refer('process', 'processes', 'id', source);
 }
@@ -27,7 +27,7 @@ export function ofProcess(source: Source): Source {
 export const PROCESS_ID = ofProcess('processId');
 export const TENANT_ID = ofProcess('tenantId');
 
-/** Of the process instance that a row belongs to. */
+/** A value of the process instance that a row belongs to. */
 export function ofInstance(source: Source): Source {
   return refer('instance', 'processInstances', 'key', source);
 }
@@ -37,13 +37,16 @@ export function ofElement(source: Source): Source {
 }
 
 /**
- * The tenant of a row with the column `element`. There are fewer elements than instances, so it is found sooner than through
- * the instance.
+ * The tenant of a row with the column `element`. There are fewer elements than instances, so this is faster than going through the
+ * instance.
  */
 export const TENANT_OF_ELEMENT = ofElement(ofDefinition('definition', TENANT_ID));
 export const PROCESS_OF_ELEMENT = ofElement(ofDefinition('definition', PROCESS_ID));
 
-/** A key of an element instance, or of the process instance itself; the index has the process instances of rows. */
+/**
+ * A field with the key of an element instance or a process instance. Its condition also names the process instance, which is
+ * indexed.
+ */
 export function scopeKey(expression: string): Field {
   return {
     ...key(expression),
@@ -54,7 +57,7 @@ export function scopeKey(expression: string): Field {
   };
 }
 
-/** Root of the call tree. A root instance has none stored, and only the columns themselves have an index. */
+/** The root of the call tree. A root instance stores null, and the indexes cover only the plain columns. */
 export const ROOT = rootKey('coalesce(root, key)');
 export const ROOT_OF_INSTANCE = rootKey(ofInstance(ROOT.source));
 
@@ -65,10 +68,10 @@ function rootKey(source: Source): Field {
   };
 }
 
-/** An instance cannot change its business id, so this is also the one that it had when the row was created. */
+/** An instance cannot change its business id, so the current id is also the one that it had when the row was created. */
 export const BUSINESS_ID_OF_INSTANCE = newer(text(ofInstance('businessId')));
 
-/** For rows with the column `instance`. */
+/** A condition for rows with the column `instance`. */
 export function instanceHasTag(tag: Json): Condition {
   const { sql, parameters } = hasTag(tag);
   return {
@@ -77,7 +80,7 @@ export function instanceHasTag(tag: Json): Condition {
   };
 }
 
-/** All instances that were called from one, directly or not, and itself. */
+/** Selects a process instance and all instances that it has called, directly or indirectly. */
 export function callTree(processInstanceKey: string): string {
   return `WITH RECURSIVE tree (key) AS (
     VALUES (${processInstanceKey})
@@ -85,7 +88,7 @@ export function callTree(processInstanceKey: string): string {
   ) SELECT key FROM tree`;
 }
 
-/** Where a row with the columns `element` and `instance` belongs. */
+/** The fields that locate a row with the columns `element` and `instance`. */
 export const PLACE = {
   elementId: text(ofElement('elementId')),
   processInstanceKey: { ...key('instance'), isRequired: true },
@@ -95,7 +98,7 @@ export const PLACE = {
   tenantId: text(TENANT_OF_ELEMENT),
 } satisfies Readonly<Record<string, Field>>;
 
-/** Of a row of `incidents`. */
+/** The id of the cause of a row of `incidents`. */
 export const CAUSE_ID = text({ column: 'cause', table: 'causes', key: 'id', of: 'causeId' });
 
 /** The column `state` of a table whose first state is the active one, and has partial indexes. */

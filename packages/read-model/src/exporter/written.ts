@@ -1,4 +1,4 @@
-/** What the writing threads tell everybody in the process after each transaction, and what others tell them. */
+/** The messages that the writing threads publish after each transaction, and the messages that they receive from other threads. */
 import { BroadcastChannel } from 'node:worker_threads';
 import type { NewIncidents } from '../entities/incidents/new-incidents.js';
 import type { Change, Progress } from '../progress.js';
@@ -9,7 +9,7 @@ export interface Written {
   readonly incidents: NewIncidents;
 }
 
-/** Somebody waits until the read model shows this record. */
+/** Says that a caller waits until the read model shows this record. */
 export interface Awaited {
   readonly partitionId: number;
   readonly position: number;
@@ -24,7 +24,7 @@ export function awaitedChannel(file: string): BroadcastChannel {
   return channel(`grevy-read-model awaited ${file}`);
 }
 
-/** Reaches all threads; it does not keep the process alive. */
+/** The channel reaches all threads, and does not keep the process alive. */
 function channel(name: string): BroadcastChannel {
   const opened = new BroadcastChannel(name);
   opened.unref();

@@ -1,4 +1,7 @@
-/** Filters and sorts that tell nothing about masked values: whoever may search often enough could spell one out. */
+/**
+ * Changes or rejects filters and sorts so that they reveal nothing about masked values. A caller could otherwise spell out a value
+ * with many searches.
+ */
 import { holds } from '@grevy/api/compared-values';
 import { ENTITIES } from '../entities/entities.js';
 import { MAX_PAGE_SIZE } from '../limits.js';
@@ -16,17 +19,17 @@ import type { EntityMasking } from './entity-masking.js';
 import type { MaskedNames } from './masked-names.js';
 import type { Masking } from './masking.js';
 
-/** Where the texts are that a condition searches. */
+/** Describes the rows that have the texts which a condition searches. */
 interface SearchedTexts {
   /** Identifies the rows that a condition must skip. */
   readonly keyField: string;
   readonly within: EntityMasking['textsWithin'];
-  /** Whether the texts are variables of which only the process instance's own counts, if it has one. */
+  /** Whether the texts are variables, of which the process instance's own variable hides the local ones. */
   readonly prefersOwnVariable?: boolean;
 }
 
 /**
- * The filter, changed so that a text is found only by what is shown of it.
+ * Changes a filter so that a text is found only by its visible part.
  * @throws QueryError for a condition on a masked variable
  */
 export async function maskedFilter(kind: EntityKind, filter: Filter, masking: Masking): Promise<Filter> {
@@ -68,7 +71,7 @@ function maskedVariable(name: string): QueryError {
   return new QueryError(`The variable ${name} is masked, so instances cannot be searched by its value.`);
 }
 
-/** The filter without the rows that meet its condition only by a part of their text that is hidden. */
+/** Changes a filter so that it skips the rows that match only by a hidden part of their text. */
 async function withoutHiddenMatches(
   kind: EntityKind,
   filter: Filter,
@@ -101,7 +104,7 @@ export function checkQuery(kind: EntityKind, { filter, sort }: Query, masked: Ma
   }
 }
 
-/** One page is enough: a guess that more rows match is too vague to say anything about one of them. */
+/** Reads only one page. A guess that matches more rows is too vague to reveal anything about one of them. */
 async function keysMatchedByHiddenText(
   kind: EntityKind,
   { keyField, within, prefersOwnVariable = false }: SearchedTexts,

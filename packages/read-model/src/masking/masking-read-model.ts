@@ -62,7 +62,7 @@ export abstract class MaskingReadModel implements Pick<ReadModel, 'search' | 'fi
     const filter = await maskedFilter(kind, query.filter, masking);
     const page = await this.searchUnmasked(kind, { ...query, filter }, withoutMasks(access));
     const items = await ENTITIES[kind].masking.maskRows(page.items, masking);
-    // A cursor holds the value that the list is sorted by, here that of a copy of a masked variable.
+    // A cursor contains the value that the list is sorted by, which here may be a copy of a masked variable.
     const hasTellingCursors =
       query.sort.some(({ field }) => field === 'value') && items.some((row) => row.value === HIDDEN);
     return { ...page, items, ...(hasTellingCursors && { startCursor: null, endCursor: null }) };

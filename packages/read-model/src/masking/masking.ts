@@ -1,11 +1,11 @@
-/** Hides the values of masked variables in what the read model returns for one query. */
+/** Hides the values of masked variables in the result of one query. */
 import type { RowOf, WholeRowOf } from '@grevy/api';
 import { documentEntries, documentFromEntries, type JsonDocument, type JsonText } from '@grevy/protocol';
 import type { EntityKind, Page, Query } from '../query.js';
 import { HIDDEN, type MaskedNames } from './masked-names.js';
 import { MaskedValues } from './masked-values.js';
 
-/** Fields whose text a worker or an expression may have made from variables, wherever they stand in a result. */
+/** The fields whose text a worker or an expression may have made from variables, at any depth of a result. */
 const TEXT_FIELDS: ReadonlySet<string> = new Set([
   ...[
     'errorMessage',
@@ -21,12 +21,12 @@ const TEXT_FIELDS: ReadonlySet<string> = new Set([
   ...['customHeaders', 'assignee', 'candidateUsers', 'candidateGroups', 'relatedEntityKey'],
 ]);
 
-/** Fields that hold JSON text. A placeholder within it would make it invalid, so they are hidden as a whole. */
+/** The fields with JSON text. A placeholder inside the text would make it invalid, so these fields are hidden as a whole. */
 const JSON_FIELDS: ReadonlySet<string> = new Set(['value', 'result', 'inputValue', 'outputValue']);
 
 const NO_VALUES = new MaskedValues([]);
 
-/** What masking reads, from the tenants of the caller. None of it may reach the caller. */
+/** Reads unmasked data of the caller's tenants. None of that data may reach the caller. */
 export interface UnmaskedReader {
   search<Kind extends EntityKind>(kind: Kind, query: Query): Promise<Page<RowOf<Kind>>>;
   find<Kind extends EntityKind>(kind: Kind, key: string): Promise<WholeRowOf<Kind> | undefined>;

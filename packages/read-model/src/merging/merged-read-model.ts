@@ -1,4 +1,4 @@
-/** Several read models as one: what brokers know of their partitions is what the gateway of a cluster answers. */
+/** Combines the read models of several brokers into one, from which the gateway of a cluster answers queries. */
 import type { Change } from '@grevy/api';
 import type { Access } from '@grevy/protocol';
 import { ENTITIES } from '../entities/entities.js';

@@ -46,8 +46,8 @@ export function statementsOf({
 }
 
 /**
- * Whether the instance has ended since the last write, as happens when a read model catches up with the log. The counters
- * are corrected by what the file has, so rows that only memory has would stay counted.
+ * Whether the instance has ended since the last write, as happens when a read model catches up with the log. A deletion corrects
+ * the counters by the rows in the file, so rows that are only in memory would stay counted.
  */
 export function needsWriteBefore(
   tables: Tables,

@@ -1,4 +1,4 @@
-/** Changes that are written as they are, together with the rows. */
+/** Collects SQL statements that are run in the same transaction as the rows are written. */
 import { CHARACTERS_PER_ROW } from '../limits.js';
 import type { Database, SqlValue, Statement } from '../storage/sqlite.js';
 
@@ -9,19 +9,25 @@ export class PendingStatements {
 
   constructor(private readonly database: Database) {}
 
-  /** In rows. Long texts count as several, so that large variables are written before they fill the memory. */
+  /**
+   * The size of the waiting statements in rows. A long text counts as several rows, so that large variables are written before
+   * they fill the memory.
+   */
   get unwritten(): number {
     return this.#waiting.length + Math.floor(this.#characters / CHARACTERS_PER_ROW);
   }
 
-  /** @param sql one of few texts: each is prepared once */
+  /** @param sql one of a small set of texts, because each text stays prepared */
   add(sql: string, ...parameters: readonly SqlValue[]): void {
     this.#waiting.push({ sql, parameters });
     for (const parameter of parameters)
       if (typeof parameter === 'string') this.#characters += parameter.length;
   }
 
-  /** For a statement that is run at once. @param sql one of few texts: each is prepared once */
+  /**
+   * Gives a statement that the caller runs at once.
+   * @param sql one of a small set of texts, because each text stays prepared
+   */
   prepared<Row = unknown>(sql: string): Statement<Row> {
     let statement = this.#prepared.get(sql);
     if (statement === undefined) {

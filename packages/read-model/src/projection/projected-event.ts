@@ -1,4 +1,4 @@
-/** What the tables need of an event. The engine's state can tell it as well when the event itself is gone. */
+/** The parts of an event that the tables need. Restoring makes them up from the engine's state when the event itself is gone. */
 import type { RecordOf, ValueType } from '@grevy/protocol';
 import { COMPLETED, TERMINATED } from '../storage/states.js';
 

@@ -1,10 +1,10 @@
 /**
- * Turns the records of one partition into rows, and writes them with its position in one transaction.
+ * Turns the records of one partition into rows, and writes the rows and the position of the last record in one transaction.
  *
  * Invariants:
- *  1. What is stored is what the records up to the stored position say: after a crash it goes on there, and a record that
- *     comes again changes nothing.
- *  2. Each counter equals what counting the rows would give.
+ *  1. The tables reflect exactly the records up to the stored position. After a crash the projection continues there, and a record
+ *     that comes again changes nothing.
+ *  2. Each counter equals the number of rows that it counts.
  */
 import type { AnyRecord } from '@grevy/protocol';
 import { MAX_CACHED_ROWS } from '../limits.js';
@@ -19,7 +19,7 @@ import { Projectors } from './projectors.js';
 import { latestPurgeId, removePurgedRows } from './purge.js';
 import { Tables } from './tables.js';
 
-/** Everything that keeps rows in memory. A purge replaces it. */
+/** Everything that keeps rows in memory. A purge replaces all of it. */
 interface Writers {
   readonly tables: Tables;
   readonly projectors: Projectors;
@@ -28,13 +28,13 @@ interface Writers {
 export class Projection {
   #writers: Writers;
   #purgeId: number;
-  /** Another partition has purged the file, and this one has not come to that purge yet. */
+  /** Whether another partition has purged the file, and this partition has not reached that purge yet. */
   #isBehindPurge: boolean;
   #position: number;
   #recordTimeMs: number;
   #writtenPosition: number;
   #completeSinceMs: number | null;
-  /** Records are missing, and what they have changed is not yet restored. */
+  /** Whether records are missing, and their changes are not restored yet. */
   #isRestoring: boolean;
 
   constructor(
@@ -72,7 +72,7 @@ export class Projection {
     return this.tables.unwritten;
   }
 
-  /** Of what was written. */
+  /** The progress of the records that were written. */
   get progress(): Progress {
     return {
       partitionId: this.partitionId,
@@ -87,15 +87,15 @@ export class Projection {
     return this.#writers.tables;
   }
 
-  /** Whether records up to one that the log still has are missing, or were when it was last interrupted. */
+  /** Whether records before the oldest record of the log are missing, or restoring them was interrupted. */
   lacks(firstPosition: number): boolean {
     return this.#isRestoring || firstPosition > this.#position + 1;
   }
 
   /**
-   * From now on records follow a gap: history is complete since then only, and what runs must be restored.
+   * Records a gap. The history is complete only from the next record on, and the running instances must be restored.
    * @param next the oldest record that the log still has
-   * @param purgePosition of the command of the last purge; nothing is missing from before it
+   * @param purgePosition the position of the last purge's command; no history from before it is missing
    */
   beginRestoring(next: Pick<AnyRecord, 'position' | 'timestamp'>, purgePosition = 0): void {
     const fromPosition = Math.max(this.#position, purgePosition);
@@ -108,13 +108,13 @@ export class Projection {
     this.#isRestoring = true;
   }
 
-  /** What runs after this record has been restored. */
+  /** Says that everything that was running after the record at this position has been restored. */
   endRestoring(position: number): void {
     this.#isRestoring = false;
     this.#position = Math.max(position, this.#position);
   }
 
-  /** Takes the next record; one that it has had already is ignored. */
+  /** Takes the next record. A record that was applied before is ignored. */
   apply(record: AnyRecord): void {
     if (record.position <= this.#position) return;
     if (record.valueType === 'PURGE' && record.intent === 'PURGED') {
@@ -128,9 +128,9 @@ export class Projection {
 
   /**
    * Writes everything that was applied.
-   * @param cachedRows how many of each table stay in memory
-   * @returns what it has touched
-   * @throws {Error} of SQLite; nothing is lost, and it may be called again
+   * @param cachedRows how many rows of each table stay in memory
+   * @returns the instances and definitions that have changed
+   * @throws {Error} of SQLite; nothing is lost, and the call may be repeated
    */
   write(cachedRows = MAX_CACHED_ROWS): Change {
     this.#store(cachedRows);
@@ -138,12 +138,12 @@ export class Projection {
   }
 
   /**
-   * Removes all rows at once, unless the partition has come to this purge already.
-   * @throws {Error} of SQLite; nothing has changed, and it may be called again
+   * Removes all rows at once, unless the partition has reached this purge already.
+   * @throws {Error} of SQLite; nothing has changed, and the call may be repeated
    */
   purge(purge: Purge): void {
     if (purge.changeId <= this.#purgeId) return;
-    // The purge removes what a gap has lost, too.
+    // The purge also removes the history that a gap has lost, so the gap no longer matters.
     this.#completeSinceMs = null;
     inTransaction(this.database, () => {
       removePurgedRows(this.database, purge);

@@ -1,6 +1,7 @@
 /**
- * PURGE PURGED: all rows are removed (ADR 154). Partitions that share a file come to the event one after the other. The first one
- * empties the file. What the others have before their own event is obsolete then, and they write none of it.
+ * Removes all rows for the event PURGE PURGED (ADR 154). Partitions that share a file reach the event one after the other. The
+ * first partition empties the file. The earlier records of the other partitions are then obsolete, and those partitions write none
+ * of them.
  */
 import { TABLE_RULES } from '../entities/table-rules.js';
 import type { Purge } from '../restoring/running-state.js';
@@ -11,7 +12,7 @@ export function latestPurgeId(database: Database): number {
   return database.prepare<{ id: number }>(`SELECT ${LATEST_PURGE_ID} AS id`).get()?.id ?? 0;
 }
 
-/** Inside a transaction, which also stores the change id for the partition. */
+/** Must run inside the transaction that also stores the change id for the partition. */
 export function removePurgedRows(database: Database, { changeId, key }: Purge): void {
   if (changeId > latestPurgeId(database)) {
     for (const table of Object.keys(TABLE_RULES)) {

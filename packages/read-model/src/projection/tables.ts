@@ -51,9 +51,9 @@ export class Tables {
   readonly auditLog;
   readonly takenFlows;
   readonly jobActivations;
-  /** Instances by definition and state; running ones with an incident are `WITH_INCIDENT`. */
+  /** Counts process instances by definition and state. Running instances with an incident have the state `WITH_INCIDENT`. */
   readonly instanceCounts;
-  /** The same by element, without multi-instance bodies. */
+  /** Counts element instances by element and state in the same way, without multi-instance bodies. */
   readonly elementCounts;
   readonly durationCounts;
   readonly hourlyCounts;
@@ -70,7 +70,7 @@ export class Tables {
   readonly changes = new Changes();
   readonly incidentNotifications = new IncidentNotifications();
   readonly startOrder: StartOrder;
-  /** What writes rows together. */
+  /** The parts that collect changes in memory, in the order in which they are written. */
   readonly #written;
 
   readonly #elementId: Statement<Pick<ElementRow, 'elementId'>>;
@@ -82,7 +82,7 @@ export class Tables {
     this.#elementId = database.prepare('SELECT elementId FROM elements WHERE id = ?');
     this.processInstances = new RowTable<ProcessInstanceRow>(database, PROCESS_INSTANCES_TABLE, partitionId);
     this.elementInstances = new RowTable<ElementInstanceRow>(database, ELEMENT_INSTANCES_TABLE, partitionId);
-    // The instances come first in `written`, and those that have ended are gone by then.
+    // `written` handles the process instances first, so the instances that have ended are no longer cached at this point.
     const isFinished = ({ instance, value }: VariableRow): boolean =>
       value.length > MAX_CACHED_VALUE_LENGTH || !this.processInstances.isCached(instance);
     this.variables = new RowTable<VariableRow>(database, { ...VARIABLES_TABLE, isFinished }, partitionId);
@@ -187,15 +187,15 @@ export class Tables {
     return this.#elementId.get(element)?.elementId;
   }
 
-  /** Inside a transaction. */
+  /** Must run inside a transaction. */
   write(): void {
     for (const table of this.#written) table.write();
     this.startOrder.add(this.processInstances.unwrittenRows());
   }
 
   /**
-   * The transaction has been committed.
-   * @param cachedRows how many of each table stay in memory
+   * Says that the transaction has been committed.
+   * @param cachedRows how many rows of each table stay in memory
    */
   written(cachedRows: number): void {
     for (const table of this.#written) table.written(cachedRows);
@@ -203,7 +203,7 @@ export class Tables {
   }
 }
 
-/** The columns of a key that may be missing. */
+/** The column value of a key that may be missing. */
 export function keyOrNull(key: Key): number | null {
   return key > 0 ? key : null;
 }

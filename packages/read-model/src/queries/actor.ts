@@ -1,4 +1,4 @@
-/** Who has done something. */
+/** Reads the actor that has sent a command or set a variable. */
 import type { Actor } from '@grevy/api';
 import { ACTOR_KINDS } from '../storage/states.js';
 

@@ -1,4 +1,4 @@
-/** The commands that clients sent to change what runs, with their outcome; the newest first. */
+/** Lists the commands that clients have sent to change running instances, with their outcome. The newest command comes first. */
 import type { CommandLogEntry } from '@grevy/api';
 import { type Access, keyFromText } from '@grevy/protocol';
 import { COMMAND_RESULTS, type CommandRow } from '../entities/commands/row.js';
@@ -12,9 +12,9 @@ import { hasNoValues, maskEachEntry, type QueryDefinition, type QueryShards } fr
 import { dateOf, keyOf, keyTextOf } from './result-rows.js';
 
 export interface CommandLogQuery {
-  /** Only what concerns this instance. */
+  /** Lists only the commands that concern this process instance. */
   readonly processInstanceKey: string | undefined;
-  /** The last entry that is known; undefined for the newest. */
+  /** The last entry that the caller has. Undefined for the first page. */
   readonly before: CommandPlace | undefined;
   readonly limit: number;
 }
@@ -22,7 +22,7 @@ export interface CommandLogQuery {
 export interface CommandPlace {
   readonly partitionId: number;
   readonly position: number;
-  /** Its date; needed where another read model knows the entry. */
+  /** The date of the entry, which the shards that do not have the entry need. */
   readonly date?: string | undefined;
 }
 
@@ -68,8 +68,8 @@ export function commandLog(
          ORDER BY sentMs DESC, partition DESC, position DESC LIMIT ?`,
       )
       .all(...parameters, ...tenantId, limit);
-  // Those of each tenant have an index in this order, those of several together have none. The plus keeps the index of the
-  // instance in use: it has fewer.
+  // An index has the commands of one tenant in this order, so each tenant is read by itself. The plus makes SQLite prefer the
+  // index of the instance, which has fewer rows.
   const ofTenant = processInstanceKey === undefined ? 'tenantId = ?' : '+tenantId = ?';
   const found =
     access.tenants.kind === 'all'
@@ -115,7 +115,7 @@ function entryOf(row: CommandWithActor): CommandLogEntry {
   };
 }
 
-/** When the command at a place was sent; undefined if there is none. */
+/** The date of the command at a position. Undefined if there is no such command. */
 export function commandDate(database: Database, { partitionId, position }: CommandPlace): string | undefined {
   const row = database
     .prepare<Pick<CommandRow, 'sentMs'>>('SELECT sentMs FROM commands WHERE partition = ? AND position = ?')
@@ -123,7 +123,7 @@ export function commandDate(database: Database, { partitionId, position }: Comma
   return row && dateOf(row.sentMs);
 }
 
-/** The newest entries of all shards, behind one that perhaps only one of them knows. */
+/** Merges the newest entries of all shards. The page starts after an entry that only one of the shards may have. */
 async function mergeCommandLog(
   query: CommandLogQuery,
   shards: QueryShards<CommandLogQuery, readonly CommandLogEntry[]>,

@@ -24,7 +24,7 @@ export interface DefinitionResource {
   readonly resourceKey: string;
   readonly resourceName: string;
   readonly version: number;
-  /** Of processes and RPA scripts. */
+  /** Only processes and RPA scripts have a version tag. */
   readonly versionTag: string | null;
   readonly tenantId: string;
   /** XML of BPMN and DMN, JSON of forms and RPA scripts. */
@@ -41,7 +41,7 @@ interface DeployedRow {
   readonly versionTag?: string | null;
 }
 
-/** `resource` is the key of the file: decisions share that of their graph. */
+/** The column `resource` is the key of the file. A decision has the file of its graph. */
 const TABLES: Readonly<Record<Exclude<DefinitionResourceQuery['kind'], 'any'>, string>> = {
   'process-definitions': `
     SELECT d.key, d.key AS resource, processId AS id, version, versionTag, resourceName, tenantId

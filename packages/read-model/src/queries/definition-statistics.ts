@@ -13,7 +13,7 @@ import { processCondition, READ_INSTANCES } from '../search/permissions.js';
 export interface DefinitionStatisticsQuery {
   /** Items are the contract's ProcessDefinitionInstanceStatisticsResult, or …VersionStatisticsResult. */
   readonly by: 'process' | 'version';
-  /** Only this process. */
+  /** Lists only this process. */
   readonly processDefinitionId: string | undefined;
   readonly sort: readonly SortField[];
   readonly from: number;
@@ -25,7 +25,7 @@ export type DefinitionStatistics = Page;
 const BY_PROCESS = {
   processDefinitionId: 'processId',
   tenantId: 'tenantId',
-  // SQLite takes what stands beside a maximum from the row that has it.
+  // With `max`, SQLite takes the other columns from the row that has the maximum.
   latestProcessDefinitionName: 'iif(max(version), name, NULL)',
   hasMultipleVersions: 'count(*) > 1',
   activeInstancesWithoutIncidentCount: 'coalesce(sum(fine.n), 0)',
@@ -42,7 +42,7 @@ const BY_VERSION = {
   activeInstancesWithIncidentCount: 'coalesce(troubled.n, 0)',
 };
 
-/** One row for each definition; in this order nothing has to be sorted to bring those of a process together. */
+/** Gives one row for each definition. In this join order, the definitions of a process are together without sorting. */
 const DEFINITIONS = `FROM processes p CROSS JOIN definitions ON process = p.id
   LEFT JOIN instanceCounts fine ON fine.definition = definitions.key AND fine.state = ${ACTIVE}
   LEFT JOIN instanceCounts troubled ON troubled.definition = definitions.key AND troubled.state = ${WITH_INCIDENT}`;

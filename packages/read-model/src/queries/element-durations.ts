@@ -11,10 +11,10 @@ export interface ElementDurationsQuery {
   readonly processDefinitionKey: string;
 }
 
-/** How many instances of an element took about as long; those of several partitions can be added. */
+/** The number of instances of an element whose duration is in one bucket. The counts of several partitions can be added. */
 export interface DurationCounts {
   readonly elementId: string;
-  /** What `durationOf` makes milliseconds of. */
+  /** `durationOf` converts a bucket to milliseconds. */
   readonly bucket: number;
   readonly n: number;
 }

@@ -1,4 +1,4 @@
-/** A form that stands inside a BPMN file (spec 31 §7). It has the key and the version of its process definition. */
+/** Finds a form that is embedded in a BPMN file (spec 31 §7). The form has the key and the version of its process definition. */
 import type { Access } from '@grevy/protocol';
 import { embeddedFormOf } from '../entities/process-definitions/model-description.js';
 import { READ_DEFINITIONS } from '../search/permissions.js';

@@ -11,7 +11,7 @@ import { hoursOf } from './result-rows.js';
 import { processCondition, READ_INSTANCES } from '../search/permissions.js';
 
 export interface FinishedInstancesQuery {
-  /** ISO 8601; its hour is the last one. */
+  /** An ISO 8601 date in the last hour that is counted. */
   readonly until: string;
 }
 
@@ -31,7 +31,7 @@ export const FINISHED_INSTANCES: QueryDefinition<FinishedInstancesQuery, readonl
   mask: hasNoValues,
 };
 
-/** Processes without any are left out; the others come in the order in which they were deployed first. */
+/** Processes without finished instances are left out. The others come in the order of their first deployment. */
 export function finishedInstances(
   database: Database,
   { until }: FinishedInstancesQuery,
@@ -48,7 +48,7 @@ export function finishedInstances(
     rest,
     [hour - FINISHED_HOURS, ...visible.parameters],
   );
-  // One text is read sooner than thousands.
+  // Parsing one JSON text is faster than parsing thousands.
   const counts = JSON.parse(`[${rows.map((row) => row.counts).join(',')}]`) as readonly (readonly number[])[];
   return rows
     .map((row, index) => {

@@ -13,7 +13,7 @@ import { dateOf, keyOf, keyTextOf } from './result-rows.js';
 
 export interface IncidentGroupsQuery {
   readonly processDefinitionKey: string | undefined;
-  /** ISO 8601: what came up since then is recent. */
+  /** An ISO 8601 date. The incidents that were created since then count as recent. */
   readonly recentSince: string;
   readonly limit: number;
 }

@@ -1,4 +1,4 @@
-/** How many incidents came up, by hour. */
+/** Counts the created incidents by hour. */
 import type { IncidentTrendEntry } from '@grevy/api';
 import type { Access } from '@grevy/protocol';
 import type { IncidentCountRow } from '../entities/incidents/row.js';
@@ -33,7 +33,7 @@ export function incidentTrend(
   access: Access,
 ): readonly IncidentTrendEntry[] {
   const visible = processCondition(database, ofProcess, access);
-  // Who may see everything needs no look at the definitions.
+  // A caller who may see every process needs no condition on the definitions.
   const ofVisible = seesEveryProcess(access)
     ? ''
     : `AND definition IN (SELECT key FROM definitions WHERE ${visible.sql})`;

@@ -16,7 +16,7 @@ export interface InstanceAtQuery {
   readonly position: number;
 }
 
-/** Whether a row with `since` and `until` was so after the record `:position`. */
+/** Whether a row with `until` had ended after the record at `:position`. */
 const ENDED = 'until IS NOT NULL AND until <= :position';
 
 interface Rows<Row> {
@@ -39,7 +39,7 @@ const ELEMENTS: Rows<{ key: number; elementId: string; type: number; state: numb
       SELECT elementInstance FROM incidents
       WHERE instance = :instance AND since <= :position AND (until IS NULL OR until > :position))`,
   },
-  // Of those that are not shown only the keys are sorted.
+  // The subquery sorts only the keys, so that the rows beyond the limit are not read.
   rest: `FROM (
       SELECT key AS shown FROM elementInstances WHERE instance = :instance AND since <= :position
       ORDER BY key LIMIT ${MAX_POINT_IN_TIME_ENTRIES + 1})
@@ -63,13 +63,13 @@ const VARIABLES: Rows<{ key: number; scope: number; name: string; value: string 
   ) v JOIN names n ON n.id = v.name`,
 };
 
-/** A moment whose rows are still text: so they go from the thread that has found them to the one that shows them. */
+/** The state of an instance with its rows as JSON text, which is the form in which they leave the query thread. */
 export interface PointInTimeState {
   readonly state: number;
   readonly elements: string;
   readonly flows: string;
   readonly variables: string;
-  /** One more than a result holds if there are more. */
+  /** Has one position more than a result may have, if there are more. */
   readonly positions: readonly number[];
 }
 
@@ -88,7 +88,7 @@ export function findPointInTimeState(
 ): PointInTimeState | undefined {
   if (!isVisible(database, processInstanceKey, access)) return undefined;
   const key = keyOf(processInstanceKey);
-  // Both are numbers, so they can stand in the text in as many places as it has them.
+  // The key and the position are numbers, so they can be written into the SQL wherever it needs them.
   const filled = (sql: string) =>
     sql.replaceAll(':instance', String(key)).replaceAll(':position', String(Math.floor(position)));
   const textOf = ({ columns, rest }: Rows<SqlRow>) => {

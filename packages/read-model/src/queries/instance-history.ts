@@ -1,4 +1,4 @@
-/** The history tree of an instance: level by level, or all of it in the order in which it began. */
+/** Reads the history tree of a process instance, either level by level or as a whole in the order in which its elements started. */
 import type { HistoryPage } from '@grevy/api';
 import { type Access, BPMN_ELEMENT_TYPES } from '@grevy/protocol';
 import type { ElementInstanceRow } from '../entities/element-instances/row.js';
@@ -12,9 +12,9 @@ import { dateOf, isVisible, keyOf, keyTextOf } from './result-rows.js';
 export interface InstanceHistoryQuery {
   /** A process instance or an element instance. */
   readonly scopeKey: string;
-  /** Also what is inside of the entries; only for a process instance. */
+  /** Whether the nested entries are listed too. This works only for a process instance. */
   readonly isWhole?: boolean;
-  /** Key of the last entry that is known; undefined for the first page. */
+  /** The key of the last entry that the caller has. Undefined for the first page. */
   readonly afterKey: string | undefined;
   readonly limit: number;
 }

@@ -1,7 +1,7 @@
 /** The positions at which something in an instance has changed: the steps of a time slider. */
 import type { Database } from '../storage/sqlite.js';
 
-/** When each thing in the instance `?1` came, and when it was over. */
+/** Selects the positions at which each part of the process instance `?1` began and ended. */
 const CHANGES = `
   SELECT since, until FROM elementInstances WHERE instance = ?1
   UNION ALL SELECT since, NULL FROM variables WHERE instance = ?1
@@ -10,13 +10,13 @@ const CHANGES = `
   UNION ALL SELECT since, until FROM incidents WHERE instance = ?1
   UNION ALL SELECT since, until FROM processInstances WHERE key = ?1`;
 
-/** Two lists that are sorted here: SQLite would take longer for that than to read the rows. */
+/** Selects two unsorted lists. SQLite would take longer to sort the positions than to read the rows. */
 const POSITIONS = `
   SELECT (SELECT since FROM processInstances WHERE key = ?1) AS first, json_group_array(since) AS since,
     json_group_array(until) FILTER (WHERE until IS NOT NULL) AS until
   FROM (${CHANGES})`;
 
-/** @returns different ones, ascending, at most so many */
+/** @returns at most `limit` distinct positions in ascending order */
 export function positionsOf(database: Database, instance: number, limit: number): readonly number[] {
   const found = database
     .prepare<{ first: number | null; since: string; until: string }>(POSITIONS)
@@ -25,7 +25,7 @@ export function positionsOf(database: Database, instance: number, limit: number)
     (text) => JSON.parse(text ?? '[]') as readonly number[],
   );
   const all = Float64Array.from([...(since ?? []), ...(until ?? [])]).sort();
-  // Variables of its creation are older than the instance itself: there is nothing to show then.
+  // The variables of the creation are older than the instance itself, and there is nothing to show at their positions.
   const first = Math.max(found?.first ?? 0, 1);
   const positions: number[] = [];
   for (const position of all) {

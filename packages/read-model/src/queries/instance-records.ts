@@ -1,6 +1,6 @@
 /**
- * The records of a process instance and of those that it has called, as far as a test needs them that goes the same way.
- * The log is compacted soon; this makes them anew of what is kept, also for an instance that ended long ago.
+ * Rebuilds the records of a process instance and of the instances that it has called, as far as a test needs them to take the same
+ * path. The log is compacted soon, so the records are made from the history. That also works for an instance that ended long ago.
  */
 import { inflateRawSync } from 'node:zlib';
 import {
@@ -31,9 +31,9 @@ export interface InstanceRecordsQuery {
 
 export interface InstanceRecords {
   readonly records: readonly AnyRecord[];
-  /** Why no test can be made of them; null if one can. */
+  /** The reason why no test can be made from the records. Null if a test can be made. */
   readonly gap: string | null;
-  /** What the caller lacks for a called instance or for a file. There are no records then. */
+  /** The permission that the caller lacks for a called instance or for a file. There are no records then. */
   readonly missingPermission?: Permission;
 }
 
@@ -70,7 +70,7 @@ const FORMS = `
   WHERE f.tenantId = ? AND NOT EXISTS (
     SELECT 1 FROM forms newer WHERE newer.formId = f.formId AND newer.tenantId = f.tenantId AND newer.version > f.version)`;
 
-/** A deployment takes its key after those of its files. */
+/** The key of a deployment is higher than the keys of its files. */
 const DEPLOYED_TOGETHER = `
   SELECT f.key, processId, d.version, requirementsId, coalesce(d.resourceName, g.resourceName) AS resourceName, content
   FROM deployedFiles f JOIN resources r ON r.key = f.key LEFT JOIN decisionRequirements g ON g.key = f.key
@@ -135,7 +135,7 @@ function refused(missingPermission: Permission): InstanceRecords {
   return { records: [], gap: null, missingPermission };
 }
 
-/** With the id that it is needed for. Forms count as a part of their process. */
+/** The permission to read a file, with the id that it is needed for. Forms count as a part of their process. */
 function permissionForFile({ valueType, value }: AnyRecord): readonly (readonly [Permission, string])[] {
   if (valueType === 'PROCESS') return [[READ_DEFINITIONS, value.bpmnProcessId]];
   if (valueType === 'DECISION_REQUIREMENTS')
@@ -143,7 +143,7 @@ function permissionForFile({ valueType, value }: AnyRecord): readonly (readonly 
   return valueType === 'RESOURCE' ? [['RESOURCE.READ', value.resourceId]] : [];
 }
 
-/** The files with which instances ran, each once. */
+/** Adds a record for each file with which the instances ran. Each file is added once. */
 class Files {
   readonly #events = new Map<Key, ReadonlyMap<string, AwaitedEvent>>();
   readonly #included = new Set<Key>();
@@ -153,7 +153,10 @@ class Files {
     private readonly list: RecordList,
   ) {}
 
-  /** Answers what the events of its process wait for. */
+  /**
+   * Adds the files of an instance.
+   * @returns the timers, signals and conditions that the events of its process wait for
+   */
   ofInstance(row: InstanceRow, process: InstanceProcess): ReadonlyMap<string, AwaitedEvent> {
     const { processDefinitionKey } = process;
     this.#addDecisions(row);
@@ -208,7 +211,7 @@ class Files {
     this.list.add({ ...FILE, valueType: 'DECISION_REQUIREMENTS', intent: 'CREATED', value });
   }
 
-  /** Those that the process names. Other tenants may have forms with the same ids. */
+  /** Adds the forms that the process names. Other tenants may have forms with the same ids. */
   #addForms(xml: string, tenantId: string): void {
     for (const row of this.database
       .prepare<FileRow & Pick<FormRow, 'formId' | 'version' | 'resourceName'>>(FORMS)
@@ -251,7 +254,7 @@ class Files {
   }
 }
 
-/** They were there before everything else. */
+/** The records of files come before all other records. */
 const FILE = { at: 0, order: Order.CAUSE, timestamp: 0 } as const;
 
 function contentOf({ content }: FileRow): Uint8Array {

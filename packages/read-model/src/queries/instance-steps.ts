@@ -1,4 +1,4 @@
-/** What has happened in an instance, change by change: the steps of a time slider. */
+/** Lists the changes of a process instance one by one, as the steps of a time slider. */
 import type { InstanceSteps, StepKind } from '@grevy/api';
 import type { Access } from '@grevy/protocol';
 import { MAX_POINT_IN_TIME_ENTRIES } from '../limits.js';
@@ -24,7 +24,7 @@ interface StepRow {
 
 const OF_INSTANCE = 'WHERE instance = ?1';
 
-/** Elements, variables and their names are looked up for the steps that are shown only. */
+/** The names of elements and variables are looked up only for the steps that are shown. */
 const COLUMNS: Columns<StepRow> = {
   position: 'position',
   ms: 'ms',
@@ -61,7 +61,7 @@ export const INSTANCE_STEPS: QueryDefinition<InstanceStepsQuery, InstanceSteps> 
   mask: maskForInstance,
 };
 
-/** The rows as text: so they go from the thread that has found them to the one that shows them. */
+/** Gives the rows as JSON text, which is the form in which they leave the query thread. */
 export function findSteps(
   database: Database,
   { processInstanceKey }: InstanceStepsQuery,

@@ -1,4 +1,4 @@
-/** The tries of a job that have failed, those that left retries included; the newest first. */
+/** Lists the failed attempts of a job, including the attempts that left retries. The newest comes first. */
 import type { JobFailure } from '@grevy/api';
 import type { Access } from '@grevy/protocol';
 import type { JobFailureRow, JobRow } from '../entities/jobs/row.js';

@@ -12,7 +12,7 @@ import { keyTextOf } from './result-rows.js';
 
 export type JobGrouping =
   | { readonly by: 'nothing' | 'type' | 'worker' }
-  /** By when the job was created. */
+  /** Groups the jobs by the time of their creation. */
   | { readonly by: 'time'; readonly resolutionMs: number }
   /** Only failures. Errors are masked with the values of their instance, so a masked query keeps instances apart. */
   | { readonly by: 'error'; readonly separatesInstances?: true };
@@ -57,7 +57,8 @@ export const JOB_STATISTICS: QueryDefinition<JobStatisticsQuery, readonly JobEve
 const hasState = (state: (typeof JOB_STATES)[number]): string => `state = ${JOB_STATES.indexOf(state)}`;
 
 /**
- * Only the job has a long message in full. Older versions did not record each failure, so the state alone may tell of one.
+ * Only the row of the job has a long message in full. Older releases did not record each failure, so the state of a job may be the
+ * only trace of a failure.
  */
 const EVENTS = `
   SELECT 'created' AS status, type, createdMs, instance, createdMs AS atMs, worker, '' AS code, '' AS message FROM found

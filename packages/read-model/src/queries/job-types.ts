@@ -1,4 +1,4 @@
-/** Job types with the jobs that wait for a worker or are with one. */
+/** Lists the job types with the number of their waiting, activated and failed jobs. */
 import type { JobTypeStatus } from '@grevy/api';
 import type { Access } from '@grevy/protocol';
 import { ofInstance, ofProcess } from '../entities/shared-fields.js';
@@ -41,7 +41,7 @@ export function jobTypes(
   const visible = processCondition(database, (column) => ofInstance(ofProcess(column)), access);
   return database
     .prepare<JobTypeRow>(
-      // What is counted stands in an index; only one job of each type is looked at.
+      // The counts come from an index, and only one job of each type is read.
       `SELECT n.name, t.*, elementId, e.name AS elementName, processId, d.name AS processName
        FROM (
          SELECT type, sum(phase IN (0, 2)) AS waiting, sum(phase = 1) AS activated, sum(phase = 3) AS failed,

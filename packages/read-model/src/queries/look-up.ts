@@ -1,4 +1,4 @@
-/** What has a key. */
+/** Finds the entity that has a key. */
 import type { FoundEntity } from '@grevy/api';
 import type { Access } from '@grevy/protocol';
 import { ENTITIES } from '../entities/entities.js';

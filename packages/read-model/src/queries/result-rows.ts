@@ -1,4 +1,4 @@
-/** What answers have in common. */
+/** Conversions, visibility checks and paging that several queries share. */
 import { isOnCalendar } from '@grevy/api';
 import { type Access, type Key, keyFromText, keyToText } from '@grevy/protocol';
 import { PROCESS_DEFINITION_FIELDS } from '../entities/process-definitions/fields.js';
@@ -12,7 +12,7 @@ import { HOUR_MS } from '../storage/column-values.js';
 import { manyRows } from '../storage/many-rows.js';
 import type { Database, SqlValue } from '../storage/sqlite.js';
 
-/** The stored form of a key; -1, which nothing has, for what is none. */
+/** The stored form of a key. A text that is no key gives -1, which no row has. */
 export function keyOf(text: string): number {
   return keyFromText(text) ?? -1;
 }
@@ -79,12 +79,12 @@ interface SortedPage {
 export interface RowsQuery {
   /** The fields of the result, and where they come from. */
   readonly columns: Readonly<Record<string, string>>;
-  /** From its FROM on. */
+  /** The query from its FROM clause on. */
   readonly rest: string;
   readonly parameters: readonly SqlValue[];
 }
 
-/** A page of a query that is counted to the end. */
+/** Reads one page of a query, and counts all of the query's rows. */
 export function pageOf(
   database: Database,
   { columns, rest, parameters }: RowsQuery,
@@ -104,7 +104,7 @@ export function pageOf(
     `FROM (${sql}) ORDER BY ${[...order, last].join(', ')} LIMIT ? OFFSET ?`,
     [...parameters, limit, from],
   );
-  // A page that is not full is the last one; one behind the last row does not tell how many there are.
+  // A page that is not full is the last one. An empty page beyond the last row does not show how many rows there are.
   const isLast = items.length < limit && (items.length > 0 || from === 0);
   return {
     items: items.map(toRow),

@@ -87,8 +87,8 @@ export const QUERY_DEFINITIONS: { readonly [Name in keyof Queries]: DefinitionOf
 };
 
 /**
- * @param query of the type that the name has in `Queries`
- * @returns what `decodeQueryResult` makes the result of
+ * @param query a value of the query type that the name has in `Queries`
+ * @returns the input of `decodeQueryResult`
  */
 export function runQuery(database: Database, name: keyof Queries, query: object, access: Access): unknown {
   const { permission, run } = QUERY_DEFINITIONS[name];

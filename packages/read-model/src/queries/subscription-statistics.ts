@@ -15,7 +15,7 @@ export interface SubscriptionStatisticsQuery {
   readonly filter: Filter;
 }
 
-/** A type, because only those are rows of JSON for the compiler. */
+/** This is a type alias, because the compiler does not accept an interface as a JSON row. */
 export type SubscriptionStatistics = {
   readonly processDefinitionKey: string;
   readonly processDefinitionId: string;

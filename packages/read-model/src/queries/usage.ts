@@ -14,7 +14,7 @@ export interface UsageQuery {
   readonly to: string;
 }
 
-/** One entry for each tenant that has any. */
+/** The result has one entry for each tenant with any usage. */
 export interface TenantUsage {
   readonly tenantId: string;
   readonly processInstances: number;

@@ -1,4 +1,4 @@
-/** Whom a user task waits for. */
+/** Describes the wait state of a user task. */
 import type { UserTaskReason } from '@grevy/api';
 import type { UserTaskRow } from '../entities/user-tasks/row.js';
 import { dateOf, keyTextOf } from './result-rows.js';

@@ -1,4 +1,4 @@
-/** What a variable was, and since when; the newest value first. */
+/** Lists the values that a variable has had, each with its date. The newest value comes first. */
 import type { VariableChange } from '@grevy/api';
 import type { Access } from '@grevy/protocol';
 import type { FormerValueRow, VariableRow } from '../entities/variables/row.js';

@@ -16,7 +16,7 @@ export interface VariableValuesQuery {
 /** Instances without such variables are left out. */
 export interface VariableValues {
   readonly processInstanceKey: string;
-  /** JSON texts. Of a large value that was overwritten, only the beginning is kept. */
+  /** The values as JSON text. Only the beginning of an overwritten large value is kept. */
   readonly values: readonly string[];
 }
 

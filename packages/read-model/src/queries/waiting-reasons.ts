@@ -1,4 +1,4 @@
-/** Why each place of an instance waits: what it waits for, and what would move it. */
+/** Finds the wait states of a process instance, each with the reason for which it waits. */
 import type { WaitingReason, WaitState } from '@grevy/api';
 import {
   type Access,
@@ -37,7 +37,7 @@ export const WAITING_REASONS: QueryDefinition<WaitingReasonsQuery, readonly Wait
     masking.ofInstances(waitStates, [processInstanceKey, ...waitStates.map(failedInstanceOf)]),
 };
 
-/** Incidents first, also those of called instances. Boundary events and event sub-processes come last. */
+/** Incidents come first, including those of called instances. Boundary events and event sub-processes come last. */
 export function waitingReasons(
   database: Database,
   { processInstanceKey }: WaitingReasonsQuery,
@@ -80,7 +80,7 @@ function waitStateOf(row: PlaceColumns, reason: WaitingReason): WaitState {
   };
 }
 
-/** What every place needs of its element instance `i`. */
+/** Selects the `PlaceColumns` of the element instance `i`. */
 const PLACE = 'i.key AS elementInstance, e.elementId, e.name, i.type, i.startedMs';
 const WAITING = 'JOIN elements e ON e.id = i.element WHERE i.state = 0 AND i.instance = ?';
 const PARALLEL_GATEWAY = BPMN_ELEMENT_TYPES.indexOf('PARALLEL_GATEWAY');
@@ -287,7 +287,7 @@ const THROW_EVENTS = [
   BPMN_ELEMENT_TYPES.indexOf('END_EVENT'),
 ];
 
-/** No other throw event rests without a job or an incident. Its handlers run in its scope, and were started after it. */
+/** Only a compensation throw event waits without a job or an incident. Its handlers run in the same scope, and started after it. */
 const COMPENSATION = finder({
   query: `
     SELECT ${PLACE} FROM elementInstances i JOIN elements e ON e.id = i.element
@@ -338,7 +338,7 @@ function jobReason(row: JobColumns): WaitingReason {
   };
 }
 
-/** Tokens that have come to a gateway have no element instance; the scope around it knows them. */
+/** A token that waits at a gateway has no element instance, so it is read from the scope around the gateway. */
 function joins(database: Database, instance: number): readonly WaitState[] {
   const scopes = database
     .prepare<{ tokens: string; definition: number }>(

@@ -1,4 +1,6 @@
-/** One process instance as its history tells it: what it went through, and what reached it from outside. */
+/**
+ * Rebuilds the records of one process instance from its history: the elements that it ran, and the input that it got from outside.
+ */
 import { BPMN_ELEMENT_TYPES, counterOfKey, JOB_KINDS, type Key, NO_KEY } from '@grevy/protocol';
 import type { CommandRow } from '../entities/commands/row.js';
 import type { CorrelationRow } from '../entities/correlated-message-subscriptions/row.js';
@@ -29,7 +31,7 @@ interface RunElement {
   readonly state: number;
   readonly startedMs: number;
   readonly since: number;
-  /** 0, as `until`, while it is active. */
+  /** This and `until` are 0 while the element instance is active. */
   readonly endedMs: number;
   readonly until: number;
 }
@@ -70,12 +72,12 @@ export class InstanceRecordBuilder {
     }));
   }
 
-  /** Why a test cannot be made of it; undefined if it can. */
+  /** The reason why no test can be made from the instance. Undefined if a test can be made. */
   get gap(): string | undefined {
     return this.#gap ?? this.#values.gap;
   }
 
-  /** @param isRoot whether to tell how it began, and not that another instance has called it */
+  /** @param isRoot whether the records show the instance as started from outside, and not as called by another instance */
   addRecords(isRoot: boolean): void {
     const { since } = this.#times;
     if (since === 0) this.#gap = 'It began before the history that is kept.';
@@ -108,7 +110,7 @@ export class InstanceRecordBuilder {
     return { since, startedMs, until: until ?? 0, endedMs: endedMs ?? 0, state };
   }
 
-  /** Answers the command that has caused the start, if others hear of it too. */
+  /** @returns the command that has started the instance, if that command may have reached other instances too */
   #addStart(): object | undefined {
     const { since: at, startedMs: timestamp } = this.#times;
     const [first] = this.#elements;
@@ -184,7 +186,7 @@ export class InstanceRecordBuilder {
       if (state === TERMINATED)
         this.list.add({ ...life, at: until, timestamp: endedMs, intent: 'ELEMENT_TERMINATED' });
     }
-    // Later ones first: what a signal has brought is looked for behind its position.
+    // Later events come first, because each signal takes the variables that were written after its position.
     for (const element of [...this.#elements].reverse()) {
       const event = this.awaited.get(element.elementId);
       // A condition follows from the variables.
@@ -225,12 +227,12 @@ export class InstanceRecordBuilder {
     }
   }
 
-  /** From when to when an event was waited for, and where; undefined if it has not happened. */
+  /** The time span and the element instance in which an event was awaited. Undefined if the event has not occurred. */
   #waitOf(element: RunElement, { waitsAt }: AwaitedEvent) {
     const { key, scope, since, startedMs } = element;
     const from = (host: RunElement) => ({ host: host.key, from: host.since, fromMs: host.startedMs });
     if (element.type === 'START_EVENT') {
-      // Of an event sub-process, which waits in the scope around it.
+      // This start event belongs to an event sub-process, which waits in the scope around it.
       const process = this.#elements.find((each) => each.key === scope);
       if (process === undefined) return undefined;
       const around = this.#elements.find((each) => each.key === process.scope);
@@ -293,7 +295,7 @@ export class InstanceRecordBuilder {
     }
   }
 
-  /** The native ones. Assignments and updates do not move a token, so they are left out. */
+  /** Adds the native user tasks. Assignments and updates do not move a token, so they are left out. */
   #addUserTasks(): void {
     const tasks = this.#rows<Work<UserTaskRow>>(
       `SELECT t.*, i.since, i.until, elementId FROM userTasks t
@@ -348,7 +350,7 @@ export class InstanceRecordBuilder {
       .all(this.#key, key);
     for (const update of updates) {
       const at = update.position;
-      // Each failure takes one.
+      // Each failure has used up one retry.
       const next = failures.find((failure) => failure.since > at)?.retries;
       const retries = Math.max(1, next === undefined ? row.retries : next + 1);
       const draft = { at, timestamp: update.sentMs };
@@ -374,7 +376,7 @@ export class InstanceRecordBuilder {
     } else if (state === 'CANCELED') this.list.add({ ...ended, intent: 'CANCELED', value: place });
   }
 
-  /** The element ends with its job, unless its outputs have made an incident first. */
+  /** The position at which a job ended. That is the end of its element, unless the output mappings raised an incident first. */
   #endOfJob(elementInstance: number, until: number | null, endedMs: number): number {
     const incident = this.database
       .prepare<{ since: number | null }>(

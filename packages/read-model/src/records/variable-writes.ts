@@ -1,4 +1,4 @@
-/** The values of an instance's variables by who has brought them: jobs, messages, signals and clients. */
+/** Groups the values that were written to an instance's variables by their origin: jobs, messages, signals and clients. */
 import type { Actor } from '@grevy/api';
 import { documentFromEntries, type JsonDocument, type JsonText } from '@grevy/protocol';
 import { ACTOR_COLUMNS, type ActorColumns, actorOf, JOIN_ACTOR } from '../queries/actor.js';
@@ -8,9 +8,9 @@ import type { Database } from '../storage/sqlite.js';
 interface VariableWrite {
   readonly name: string;
   readonly value: string;
-  /** Its element instance, or the process instance. */
+  /** The key of the variable's element instance or process instance. */
   readonly scope: number;
-  /** Of the record that has set it. */
+  /** The position of the record that has set the value. */
   readonly since: number;
   readonly changedMs: number;
   readonly job: number | null;
@@ -62,7 +62,7 @@ export class VariableWrites {
     }
   }
 
-  /** Why they do not tell enough; undefined if they do. */
+  /** The reason why the stored values are not enough for a test. Undefined if they are enough. */
   get gap(): string | undefined {
     if (this.#values.some(({ by }) => by === null)) {
       return 'An older version has written a part of its history, without where values came from.';
@@ -71,7 +71,7 @@ export class VariableWrites {
     return cut && `The variable ‘${cut.name}’ had a large value before, of which only the beginning is kept.`;
   }
 
-  /** What was there before the instance began. */
+  /** The variables with which the instance was created. */
   atStart(since: number): JsonDocument {
     return this.#take((value) => value.since < since);
   }
@@ -80,12 +80,12 @@ export class VariableWrites {
     return documentOf(this.#ofJobs.get(job) ?? []);
   }
 
-  /** What a message or signal has brought at this position; later ones of the same name have to be asked for first. */
+  /** The variables of a message or a signal at this position. Later events of the same name must be requested first. */
   ofEvent(kind: 'MESSAGE' | 'SIGNAL', name: string, at: number): JsonDocument {
     return this.#take(({ by, since }) => by?.kind === kind && by.name === name && since >= at);
   }
 
-  /** What clients have set while the instance ran; to be asked for last. */
+  /** The variables that clients have set while the instance ran. This method must be called last. */
   ofClients(): readonly SetVariables[] {
     const isSet = ({ by, job }: VariableWrite) =>
       job === null && (by?.kind === 'USER' || by?.kind === 'CLIENT');

@@ -7,7 +7,10 @@ import { withDatabase } from '../storage/open-database.js';
 import { inTransaction } from '../storage/transaction.js';
 import { recount } from './recount.js';
 
-/** Nobody else may have the file open. @param target must not exist; it takes only the space that the partition needs */
+/**
+ * Nobody else may have the file open.
+ * @param target must not exist; the copy takes only the space that the partition needs
+ */
 export function copyPartition(file: string, partitionId: number, target: string): void {
   const whole = `${target}.whole`;
   copyFile(file, whole);

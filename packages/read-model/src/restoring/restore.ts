@@ -8,7 +8,7 @@ import { Restoration } from './restoration.js';
 import type { RunningState } from './running-state.js';
 
 export interface Past {
-  /** What the log still has, up to the position of `running`. */
+  /** The records that the log still has, up to the position of `running`. */
   readonly records: AsyncIterable<readonly AnyRecord[]>;
   readonly running: RunningState;
 }
@@ -36,7 +36,7 @@ export async function restore(
   const next = { position: running.position + 1, timestamp: nowMs };
   if (!isBegun) projection.beginRestoring(next, running.purge?.commandPosition);
   restoreEntities(restoration, { areDeployed: false });
-  // Instances that have ended in the gap are in the file then, and can be deleted.
+  // After this write, the instances that have ended in the gap are in the file and can be deleted.
   projection.write();
   for (const deletion of running.historyDeletions) {
     deleteHistory(projection.tables, deletion);

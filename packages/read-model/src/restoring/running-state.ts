@@ -1,6 +1,6 @@
 /**
- * Everything that is there in a partition after one of its records, as the engine knows it. It stands in for the records
- * that have been compacted: what they had started, and what of it still runs.
+ * The engine's state of a partition after one of its records. It replaces the records that have been compacted, because it has
+ * everything that those records started and that is still running.
  */
 import type { BatchOperationItem, Key, UserTaskAttributes, ValueOf, ValueType } from '@grevy/protocol';
 
@@ -10,9 +10,9 @@ export interface StateEntry<V extends ValueType> {
 }
 
 export interface RunningElement extends StateEntry<'PROCESS_INSTANCE'> {
-  /** Epoch milliseconds; 0 if nobody knows any more. */
+  /** Epoch milliseconds, or 0 if the start is unknown. */
   readonly startedMs: number;
-  /** Of a multi-instance body: how many inner instances it will have. */
+  /** The number of inner instances that a multi-instance body will have. */
   readonly cardinality: number;
   /** Tokens that wait in front of joining gateways, by the flow that they came over. */
   readonly waitingTokens: readonly { readonly sequenceFlowId: string; readonly count: number }[];
@@ -21,7 +21,7 @@ export interface RunningElement extends StateEntry<'PROCESS_INSTANCE'> {
 export interface RunningJob extends StateEntry<'JOB'> {
   readonly phase: 'WAITING' | 'ACTIVATED' | 'BACKING_OFF' | 'BLOCKED';
   readonly createdMs: number;
-  /** Of a job-based user task that has been assigned or updated. */
+  /** The attributes of a job-based user task that has been assigned or updated. */
   readonly taskAttributes?: UserTaskAttributes | undefined;
 }
 
@@ -32,30 +32,30 @@ export interface RunningUserTask extends StateEntry<'USER_TASK'> {
 export interface RunningBatchOperation {
   readonly value: ValueOf<'BATCH_OPERATION_CREATION'>;
   readonly state: 'CREATED' | 'ACTIVE' | 'SUSPENDED';
-  /** What the partition has yet to execute. */
+  /** The items that the partition has yet to execute. */
   readonly openItems: Iterable<BatchOperationItem>;
 }
 
 export interface Purge {
-  /** 0 if there was none. */
+  /** The change id of the purge, or 0 if there was no purge. */
   readonly changeId: number;
-  /** Higher than the key of anything that was deployed before, and lower than any later one. */
+  /** This key is higher than the key of any resource that was deployed before the purge, and lower than any later key. */
   readonly key: number;
 }
 
 export interface RunningState {
   readonly position: number;
-  /** The last one, with the position of the command that has deleted the state; absent if there was none. */
+  /** The last purge, with the position of the command that has deleted the state. Absent if there was no purge. */
   readonly purge?: Purge & { readonly commandPosition: number };
   readonly processes: readonly StateEntry<'PROCESS'>[];
   readonly decisionRequirements: readonly StateEntry<'DECISION_REQUIREMENTS'>[];
   readonly decisions: readonly StateEntry<'DECISION'>[];
   readonly forms: readonly StateEntry<'FORM'>[];
   readonly resources: readonly StateEntry<'RESOURCE'>[];
-  /** Process instances and what is in them, ascending by key. */
+  /** The process instances and their element instances, in ascending order of their keys. */
   readonly elements: Iterable<RunningElement>;
   readonly jobs: Iterable<RunningJob>;
-  /** The native ones. */
+  /** The native user tasks. */
   readonly userTasks: Iterable<RunningUserTask>;
   readonly globalListeners: readonly ValueOf<'GLOBAL_LISTENER'>[];
   readonly incidents: Iterable<StateEntry<'INCIDENT'> & { readonly createdMs: number }>;
@@ -64,10 +64,10 @@ export interface RunningState {
   readonly timers: Iterable<StateEntry<'TIMER'>>;
   readonly signalSubscriptions: Iterable<StateEntry<'SIGNAL_SUBSCRIPTION'>>;
   readonly conditionalSubscriptions: Iterable<StateEntry<'CONDITIONAL_SUBSCRIPTION'>>;
-  /** Those that a message would still correlate with. */
+  /** The subscriptions that a message would still correlate with. */
   readonly messageSubscriptions: Iterable<StateEntry<'PROCESS_MESSAGE_SUBSCRIPTION'>>;
   readonly messageStartEventSubscriptions: Iterable<StateEntry<'MESSAGE_START_EVENT_SUBSCRIPTION'>>;
   readonly batchOperations: Iterable<RunningBatchOperation>;
-  /** The latest ones, whether the read model has seen them or not. */
+  /** The latest deletions, whether the read model has seen them or not. */
   readonly historyDeletions: Iterable<ValueOf<'HISTORY_DELETION'>>;
 }

@@ -1,4 +1,4 @@
-/** Removes what has been finished for long enough, in steps that are short enough for records to be written between them. */
+/** Removes the history whose retention has passed. The steps are short, so that records can be written between them. */
 import { makeKey, MAX_KEY_COUNTER } from '@grevy/protocol';
 import type { ProcessRow } from '../entities/process-definitions/row.js';
 import { TABLE_RULES } from '../entities/table-rules.js';
@@ -8,15 +8,16 @@ import { primaryKeyOf } from '../storage/primary-key.js';
 import type { Database } from '../storage/sqlite.js';
 import { removeInstance } from './remove-instances.js';
 
-/** Milliseconds after the end; null for ever. */
+/** How long history is kept after its end, in milliseconds. Null means for ever. */
 export interface Retention {
   readonly afterEndMs: number | null;
-  /** By process id, for those that differ. */
+  /** The retention of the processes that differ from the default, by process id. */
   readonly ofProcess: Readonly<Record<string, number | null>>;
 }
 
 /**
- * Does one step. Everything that the projection has applied must be written before it, and written again after it.
+ * Does one step. Everything that the projection has applied must be written before the step, and the projection must write again
+ * after the step.
  * @returns whether there may be more to remove
  */
 export function removeExpired(
@@ -30,14 +31,14 @@ export function removeExpired(
   return removeExpiredRows(projection.tables.database, retention, nowMs);
 }
 
-/** @returns how many it has removed */
+/** @returns the number of removed instances */
 function removeExpiredInstances(
   { tables, partitionId }: Projection,
   { afterEndMs, ofProcess }: Retention,
   nowMs: number,
   maxInstances: number,
 ): number {
-  // A called instance stays as long as the one at the root of the calls is kept.
+  // A called instance stays as long as its root instance is kept.
   const select = tables.statements.prepared<{ key: number }>(
     `SELECT key FROM processInstances INDEXED BY instancesByProcessAndEnd
      WHERE process = ? AND endedMs < ? AND key BETWEEN ? AND ?

@@ -1,4 +1,4 @@
-/** Removes finished process instances with all that belongs to them; the counters follow. */
+/** Removes finished process instances with all of their rows, and corrects the counters. */
 import { type CountedElement, countElement } from '../entities/element-instances/counters.js';
 import { countInstance } from '../entities/process-instances/counters.js';
 import { TABLE_RULES } from '../entities/table-rules.js';
@@ -17,7 +17,7 @@ const ELEMENTS =
   'SELECT key, element, type, state, incidents, startedMs, endedMs FROM elementInstances WHERE instance = ?';
 
 /**
- * Plans the removal; it is done when the tables are written.
+ * Plans the removal, which happens when the tables are written.
  * @returns whether the instance is finished and was not removed before
  */
 export function removeInstance(tables: Tables, key: number): boolean {

@@ -1,4 +1,7 @@
-/** Where a process instance may have a business value (`ValueFilter`): conditions on its variables, and on its own row. */
+/**
+ * Conditions for the places where a process instance may have a business value (`ValueFilter`): its variables, its business id and
+ * its tags.
+ */
 import type { ValueFilter } from '@grevy/api';
 import { like } from '@grevy/api/compared-values';
 import { INDEXED_VALUE_LENGTH } from '../limits.js';
@@ -29,7 +32,7 @@ const LITERALS = ['true', 'false', 'null'];
 const SEARCHED_VALUE = `CASE WHEN length(${INDEXED_VALUE}) < ${INDEXED_VALUE_LENGTH} THEN ${INDEXED_VALUE}
   WHEN ${IS_READ} THEN ${WHOLE_VALUE} END`;
 
-/** Alternatives for rows of `variables`. Each is a range of the index of values, so each is looked up on its own. */
+/** Gives alternative conditions on `variables`. Each alternative is a range of an index, so each is looked up on its own. */
 export function variablesWithValue(database: Database, filter: ValueFilter): readonly Condition[] {
   const { path, isDeep = false, comparison } = filter;
   if (comparison.operator === '$exists' && !comparison.value) {
@@ -39,7 +42,7 @@ export function variablesWithValue(database: Database, filter: ValueFilter): rea
   const named = (name: Condition, values: readonly Condition[]) =>
     values.map((value) => join([name, value, isShown], 'AND'));
   if (path === undefined) {
-    // The index begins with the name, so it is searched once for each.
+    // The index begins with the name, so it is searched once for each name.
     const anyName = { sql: 'name IN (SELECT id FROM names)', parameters: [] };
     const within = isDeep ? ['[', '{'].map((bracket) => inStructure(bracket, null, comparison)) : [];
     return named(anyName, [...scalars(comparison), ...within]);
@@ -54,7 +57,7 @@ export function variablesWithValue(database: Database, filter: ValueFilter): rea
   });
 }
 
-/** The variables of one of these alternatives, by the index that has them. */
+/** The table `variables` with the index that suits one of these alternatives. */
 export function indexedVariables({ isNumericRange }: Condition): string {
   return `variables INDEXED BY ${isNumericRange === true ? 'numericVariables' : 'variablesByValue'}`;
 }
@@ -153,7 +156,10 @@ function inStructure(bracket: string, fields: ValueMatch['fields'], comparison: 
   return join([beginsWith(bracket), mentions(SEARCHED_VALUE, comparison), isMet], 'AND');
 }
 
-/** Counts as a row that is read. As a condition of its own, the counting would come before all others. */
+/**
+ * The call counts as a row that is read. The counting is inside the call, because SQLite would evaluate a separate condition
+ * first.
+ */
 function hasValue(json: string, match: ValueMatch): Condition {
   return readingValue({
     sql: `iif(${IS_READ}, hasValue(${json}, ?), 0)`,
@@ -185,7 +191,7 @@ function longestLiteral(pattern: string): string {
   return pattern.split(/[*?]|\\./su).reduce((one, other) => (other.length > one.length ? other : one));
 }
 
-/** Neither a masked variable, nor one that repeats a value which a masked variable of its instance has had. */
+/** Excludes masked variables, and variables that repeat a value which a masked variable of the same instance has had. */
 function unmasked(database: Database, { maskedNames }: ValueFilter): Condition {
   if (maskedNames === undefined) return ALWAYS;
   const pattern = new RegExp(maskedNames, 'i');

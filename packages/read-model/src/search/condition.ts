@@ -8,8 +8,8 @@ import { join } from './sql-conditions.js';
 import { businessValueCondition, variableCondition } from './variable-filters.js';
 
 /**
- * @param areLookedUp whether variables and other related rows are found first, and by them those who have them, however many
- *   they are. Else that is so where they are few; where they are many, each row is tried.
+ * @param areLookedUp whether variables and other related rows are always looked up first, to find their owners. Otherwise they are
+ *   looked up only if they are few, and each row is tried if they are many.
  */
 export function conditionOf(
   database: Database,

@@ -8,7 +8,7 @@ export function countOf(database: Database, { sql, parameters }: Condition): num
   return database.prepare<{ n: number }>(`SELECT count(*) AS n FROM (${sql})`).get(...parameters)?.n ?? 0;
 }
 
-/** Whether all of them are found in few rows. */
+/** Whether finding all rows that meet a condition takes reading only a few rows. */
 export function areFew(database: Database, table: string, { sql, parameters }: Condition): boolean {
   const count = database.prepare(`SELECT count(*) FROM ${table} WHERE ${IS_READ} AND ${sql}`);
   try {

@@ -1,4 +1,4 @@
-/** The place of a row in a sorted list: its sort values and its key, as opaque text. */
+/** A cursor is the place of a row in a sorted list. It consists of the row's sort values and its key, as opaque text. */
 import { QueryError } from '../query.js';
 import type { SqlValue } from '../storage/sqlite.js';
 import type { Condition } from './searchable.js';
@@ -11,9 +11,9 @@ export interface Criterion {
   readonly isDescending: boolean;
   readonly isRequired: boolean;
   readonly isIndexedWherePresent?: boolean;
-  /** What the value belongs to, if rows only refer to it. */
+  /** The reference to the table that has the value, if the sorted rows only refer to it. */
   readonly of?: Reference;
-  /** The numbers of an enumeration stand in the query: only so partial indexes are found. */
+  /** The numbers of an enumeration are written into the SQL, because SQLite finds a partial index only then. */
   readonly isEnumeration?: boolean;
 }
 
@@ -21,7 +21,10 @@ export function cursorText(values: readonly SqlValue[]): string {
   return Buffer.from(JSON.stringify(values)).toString('base64');
 }
 
-/** @param count undefined for any number @throws {QueryError} */
+/**
+ * @param count the number of values that the cursor must have, or undefined for any number
+ * @throws {QueryError}
+ */
 export function cursorValues(cursor: string, count: number | undefined): readonly SqlValue[] {
   const values = parsed(Buffer.from(cursor, 'base64').toString());
   if (
@@ -46,7 +49,7 @@ function isSqlValue(value: unknown): value is SqlValue {
   return value === null || typeof value === 'string' || typeof value === 'number';
 }
 
-/** What comes behind a place. Null comes first in ascending order, as SQLite sorts. */
+/** A condition for the rows after a cursor. Null comes first in ascending order, as SQLite sorts it. */
 export function behind(order: readonly Criterion[], values: readonly SqlValue[]): Condition {
   const [criterion, ...others] = order;
   const [value = null, ...otherValues] = values;
@@ -64,6 +67,6 @@ export function behind(order: readonly Criterion[], values: readonly SqlValue[])
   const after = `(${expression} ${operator} ?${orNull} OR (${expression} = ? AND ${rest.sql}))`;
   const parameters = [value, value, ...rest.parameters];
   if (orNull !== '') return { sql: after, parameters };
-  // The range says nothing new, but lets an index begin at the right place.
+  // The range is redundant, but it lets an index scan start at the cursor.
   return { sql: `(${expression} ${operator}= ? AND ${after})`, parameters: [value, ...parameters] };
 }

@@ -49,7 +49,7 @@ function compareValue(expression: string, field: Field, name: string, comparison
     case '$in':
     case '$notIn': {
       const values = comparison.value.map(convert).filter((value) => value !== undefined);
-      // The numbers of an enumeration stand in the query, so that partial indexes are found.
+      // The numbers of an enumeration are written into the SQL, so that SQLite finds partial indexes.
       const isIn =
         field.names === undefined
           ? isAmong(expression, values)
@@ -60,7 +60,7 @@ function compareValue(expression: string, field: Field, name: string, comparison
     default: {
       const value = convert(comparison.value);
       if (value === undefined) return comparison.operator === '$neq' ? ALWAYS : NEVER;
-      // The planner finds a partial index only by the very condition of the index.
+      // SQLite uses a partial index only if the query has the exact condition of that index.
       if (field.isBoolean === true) {
         const isWanted = (value === 1) === (comparison.operator === '$eq');
         return isWanted
@@ -78,7 +78,7 @@ function compareValue(expression: string, field: Field, name: string, comparison
   }
 }
 
-/** Adds what all of the values imply. */
+/** Adds the condition that all of the values imply, if they imply the same one. */
 function withImplied(condition: Condition, { implied }: Field, values: readonly SqlValue[]): Condition {
   const [sql, ...others] = new Set(implied === undefined ? [] : values.map(implied));
   return sql === undefined || others.length > 0
@@ -101,7 +101,7 @@ function likeCondition(expression: string, field: Field, pattern: string): Condi
   return { sql: `${expression} IN (${numbers.join(', ')})`, parameters: [] };
 }
 
-/** Holds for one of the texts of a JSON list, or for all where they must not be something. */
+/** A positive comparison must match one string of a JSON list, and a negative comparison must hold for all of its strings. */
 function listCondition(list: string, name: string, comparison: Comparison): Condition {
   const some = (wanted?: Comparison): Condition => {
     const { sql, parameters } =
@@ -145,7 +145,7 @@ function mentions(list: string, item: Json): Condition {
   return { sql: `instr(${list}, ?) > 0`, parameters: [JSON.stringify(String(item))] };
 }
 
-/** What all rows have is compared here. */
+/** A constant field has the same value in all rows, so it is compared without SQL. */
 function compareConstant(constant: Json, comparison: Comparison): Condition {
   switch (comparison.operator) {
     case '$exists':

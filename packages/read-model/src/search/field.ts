@@ -1,6 +1,4 @@
-/**
- * Fields of the API's rows, and where the tables have them. One description serves the row, its filters and its sorting.
- */
+/** Describes the fields of the API and where the tables have them. One description serves results, filters and sorting. */
 import { isOnCalendar } from '@grevy/api';
 import { keyFromText, keyToText, type Key } from '@grevy/protocol';
 import { QueryError, type Comparison, type Json, type Row } from '../query.js';
@@ -12,7 +10,7 @@ export type Source = string | Reference;
 export interface Reference {
   readonly column: string;
   readonly table: string;
-  /** What the column holds of the other table. */
+  /** The column of the other table that `column` refers to. */
   readonly key: string;
   readonly of: Source;
   /** The column may be null; the value is null then. */
@@ -38,29 +36,29 @@ export type Subset = 'active' | 'with incident';
 
 export interface Field {
   readonly source: Source;
-  /** Numbers that stand for texts: the index is stored. */
+  /** The names of an enumeration. The column stores the index of a name. */
   readonly names?: readonly string[];
-  /** A condition: true or false. */
+  /** Whether the source is a condition, so that the field is true or false. */
   readonly isBoolean?: true;
-  /** It is never null, which helps sorting. */
+  /** Whether the field is never null, which simplifies sorting. */
   readonly isRequired?: true;
-  /** What else holds where it has this value: partial indexes are found by it. */
+  /** A further condition that holds wherever the field has this value. SQLite needs it to find a partial index. */
   readonly implied?: (value: SqlValue) => string | undefined;
   /** The small subset that all rows with this value belong to, if there is one. */
   readonly subsetOf?: (value: SqlValue) => Subset | undefined;
   /** A quicker condition for rows with exactly this value, if there is one. */
   readonly equals?: (value: SqlValue) => Condition;
-  /** All conditions on it, if its column cannot be compared as it is. */
+  /** Builds all conditions on the field, if its column cannot be compared directly. */
   readonly compared?: (comparison: Comparison) => Condition;
-  /** Whether a partial index has the rows with a value in its order. */
+  /** Whether a partial index has the rows that have a value, sorted by that value. */
   readonly isIndexedWherePresent?: boolean;
-  /** What an ascending order sorts by, if rows without a value are to come last there too. */
+  /** The expression for an ascending order, if rows without a value must come last there too. */
   readonly ascending?: string;
-  /** What the row shows, if that is something else than what filters and sorting use. */
+  /** The source of the value in results, if it differs from the source for filters and sorting. */
   readonly shown?: Source;
   /** The value for a row that lacks the field, because an older broker has sent the row. */
   readonly whenMissing?: (row: Row) => Json;
-  /** The value of the API as the tables have it; undefined if no row can have it. */
+  /** Converts a value of the API to its stored form. Undefined if no row can have the value. */
   toSql(value: string | number | boolean, name: string): SqlValue | undefined;
   toJson(value: SqlValue): Json;
 }
@@ -134,7 +132,7 @@ export function optionalBoolean(condition: Source): Field {
   return { ...boolean(condition), toJson: (value) => (value === null ? null : value === 1) };
 }
 
-/** @param names what the numbers of the column stand for */
+/** @param names the names that the numbers of the column stand for */
 export function enumeration(source: Source, names: readonly string[]): Field {
   return {
     source,
@@ -147,7 +145,7 @@ export function enumeration(source: Source, names: readonly string[]): Field {
   };
 }
 
-/** JSON text that the row shows as what it says. */
+/** A field whose column has JSON text, and whose result is the parsed value. */
 export function json(source: Source, absent: Json): Field {
   return {
     ...text(source),
@@ -170,8 +168,8 @@ function mismatch(name: string, expected: string, value: unknown): QueryError {
 }
 
 /**
- * SQL for the value of a field in a row of `table`.
- * Inner queries name the outer column with its table: both may have a column of that name.
+ * SQL for the value of a field in a row of `table`. A subquery qualifies the outer column with its table, because both tables may
+ * have a column of that name.
  */
 export function valueOf(source: Source, table: string): string {
   if (typeof source === 'string') return source;
@@ -179,7 +177,7 @@ export function valueOf(source: Source, table: string): string {
   return `(SELECT ${valueOf(of, source.table)} FROM ${source.table} WHERE ${source.table}.${source.key} = ${table}.${column})`;
 }
 
-/** A key from a special filter, as a number that can stand in SQL. */
+/** Converts the key of a special filter to a number that is safe to write into SQL. */
 export function keyLiteral(value: Json): string {
   return String(keyFromText(String(value)) ?? -1);
 }

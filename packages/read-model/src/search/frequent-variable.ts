@@ -1,4 +1,4 @@
-/** Searches for instances by a variable that very many have, such as one whose value begins with a text. */
+/** Searches for process instances by a variable condition that very many instances meet, such as a common prefix. */
 import { type Access, makeKey, MAX_KEY_COUNTER } from '@grevy/protocol';
 import { MAX_LISTED_OWNERS, SAMPLES_PER_OWNER } from '../limits.js';
 import type { Filter } from '../query.js';
@@ -16,13 +16,13 @@ import { variablesLike } from './variable-filters.js';
 import { INDEXED_VALUE } from './variable-value.js';
 
 export interface FrequentVariable {
-  /** Of the table `variables`. It leads to candidates: a variable that meets it may be an outdated copy. */
+  /** A condition on the table `variables`. It only finds candidates, because a matching variable may be an outdated copy. */
   readonly variable: Condition;
-  /** What else the instances must be like. */
+  /** The other conditions on the process instances. */
   readonly others: Condition;
 }
 
-/** Undefined if the filter asks for none, or for one that few have. */
+/** Undefined if the filter asks for no variable, or only for variables that few instances have. */
 export function frequentVariable(
   database: Database,
   entity: Searchable,
@@ -41,9 +41,9 @@ export function frequentVariable(
 }
 
 /**
- * The keys of a page that is sorted by them, or has the newest instances first. The index of values has the keys of their
- * instances. They grow with time, but for a clock that was set back: `partitions` says how far that can lead astray.
- * @returns undefined if the list has another order, or it is not certain that these are the first ones
+ * Finds the keys of a page that is sorted by key, or that has the newest instances first. The index of values has the keys of the
+ * instances. Keys grow with time unless the clock was set back, and `partitions` has a bound for that difference.
+ * @returns undefined if the list has another order, or if it is not certain that the found instances are the first ones
  */
 export function keysByVariable(
   database: Database,
@@ -93,19 +93,20 @@ interface Instance {
 
 interface Part {
   readonly instances: readonly Instance[];
-  /** Whether it has all that match. */
+  /** Whether the part has all matching instances of its range. */
   readonly isWhole: boolean;
 }
 
-/** Looks at so many variables of instances with keys in this range, from the end where the list begins. */
+/** Reads `count` variables of the instances in a range of keys, starting at the end of the range where the list begins. */
 function read(list: InstanceList, range: KeyRange, count: number): Part {
   const { database, variable, matching, isDescending } = list;
   const direction = isDescending ? 'DESC' : 'ASC';
   const bound = boundOf(list, range, count);
   const [lowest, highest] =
     bound === undefined ? range : isDescending ? [bound, range[1]] : [range[0], bound];
-  // With a bound few are sorted, and the index is read forwards: from a disk that is several times as fast. Without one it
-  // begins where the wanted ones are if values grow with time, so that the others are left out at once.
+  // With a bound, few entries have to be sorted, so the index is read forwards, which is several times faster from a disk. Without
+  // a bound, reading starts at the end that has the wanted instances if values grow with time. The sorter can then drop the other
+  // entries at once.
   const way = bound === undefined ? direction : 'ASC';
   const inOrderOfValues = `SELECT instance FROM variables INDEXED BY variablesByValue
     WHERE ${IS_PASSED} AND ${variable.sql} AND instance BETWEEN ? AND ?
@@ -126,8 +127,8 @@ function read(list: InstanceList, range: KeyRange, count: number): Part {
 }
 
 /**
- * A key that so many variables reach, as the first ones in the order of values show: the wanted ones reach it, too. Order
- * numbers grow with time, so theirs is close.
+ * Samples the first variables in the order of their values, and gives an instance key that `count` of them reach. The wanted
+ * instances reach that key too. The bound is tight for values that grow with time, such as order numbers.
  */
 function boundOf(
   { database, variable, isDescending }: InstanceList,
@@ -157,7 +158,7 @@ function firstByKey(
   return isWhole || instances.length >= wanted ? instances : undefined;
 }
 
-/** @param startMs of the instance before the page */
+/** @param startMs the start of the instance before the page */
 function newest(
   list: InstanceList,
   startMs: SqlValue | undefined,
@@ -177,14 +178,14 @@ function newest(
     .all()
     .map(({ id, startsBackMs: backMs }) => {
       const range = [makeKey(id, 0), makeKey(id, MAX_KEY_COUNTER)] as [number, number];
-      // From this key on all have begun later.
+      // All instances from this key on have started after the instance before the page.
       if (startMs !== undefined) {
         const end = later.get(Number(startMs) + backMs, ...range)?.key;
         if (end !== undefined) range[1] = end;
       }
       const part = read(list, range, count);
       const oldestMs = Math.min(...part.instances.map(({ startedMs }) => startedMs));
-      // The others have lower keys.
+      // The instances that were not read have lower keys, which limits how late they can have started.
       return { ...part, othersUntilMs: part.isWhole ? -Infinity : oldestMs + backMs };
     });
   const found = parts

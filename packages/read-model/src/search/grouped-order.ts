@@ -1,6 +1,6 @@
 /**
- * Lists sorted by something that rows only refer to, such as the name of their process. SQLite would sort all rows; but those
- * with the same process have an index, so processes are sorted, and their rows follow one after the other.
+ * Reads lists that are sorted by a value of a referred table, such as the name of the process. SQLite would sort all rows. An
+ * index has the rows of each process, so this sorts the processes instead and reads their rows one group after the other.
  */
 import { manyRows } from '../storage/many-rows.js';
 import type { Database, SqlValue } from '../storage/sqlite.js';
@@ -11,7 +11,7 @@ import type { Condition, Searchable } from './searchable.js';
 import { ALWAYS, join } from './sql-conditions.js';
 import { compareValues } from './value-order.js';
 
-/** Whether the list can be put together so; few rows are sorted sooner. */
+/** Whether the list can be read group by group. */
 export function isGrouped({ groupedBy }: Searchable, [first]: readonly Criterion[]): boolean {
   return first?.of !== undefined && groupedBy?.includes(first.of.column) === true;
 }
@@ -26,7 +26,8 @@ export function keysByGroups(
   if (first?.of === undefined) return [];
   const column = first.of.column;
   const values = others.map(({ value }, index) => `${value} AS s${index + 1}`).join(', ');
-  // Few run, so their index is quicker than one with the right order, which SQLite would choose; the plus forbids that.
+  // Few rows are active, so their partial index is faster than an index with the right order. The plus keeps SQLite from choosing
+  // the latter.
   const sign = matching.subset === 'active' ? '+' : '';
   const sorting = others
     .map(({ value, isDescending }) => `${sign}${value}${isDescending ? ' DESC' : ''}`)
@@ -61,7 +62,7 @@ export function keysByGroups(
 
 type Read = (group: SqlValue, rows: number) => SortedKey[];
 
-/** Of many groups, those whose first rows come first: the others have none of the wanted rows. */
+/** Selects the groups whose first rows come first. The other groups cannot have any of the wanted rows. */
 function firstGroups(
   groups: readonly SqlValue[],
   wanted: number,
@@ -76,7 +77,10 @@ function firstGroups(
     .map(({ group }) => group);
 }
 
-/** All of the first rows are among them: of many groups few rows are read, and more only of those that have more. */
+/**
+ * Reads a superset of the first rows. It reads a few rows of each group, and more only from the groups that may have more wanted
+ * rows.
+ */
 function firstRows(
   groups: readonly SqlValue[],
   wanted: number,
@@ -98,11 +102,11 @@ function firstRows(
 
 interface ValueOfGroups {
   readonly value: SqlValue;
-  /** What the column holds where rows have this value. */
+  /** The values of the referring column in the rows that have this sort value. */
   readonly groups: SqlValue[];
 }
 
-/** In their order. */
+/** Lists the sort values with their groups, in the order of the list. */
 function valuesOf(database: Database, { of, isDescending }: Criterion): readonly ValueOfGroups[] {
   if (of === undefined) return [];
   const direction = isDescending ? 'DESC' : 'ASC';

@@ -1,4 +1,4 @@
-/** The keys of a page, with the values that it is sorted by as `s0`, `s1`, …: SQLite sorts them. */
+/** Lets SQLite sort the matching rows, and reads the keys of one page with their sort values. */
 import { manyRows } from '../storage/many-rows.js';
 import type { Database, SqlValue } from '../storage/sqlite.js';
 import { ALWAYS, join } from './sql-conditions.js';
@@ -12,9 +12,9 @@ export interface SortedKey {
 }
 
 export interface KeyPage {
-  /** Values of the row before the page; undefined to begin with the first one. */
+  /** The sort values of the row before the page. Undefined for the first page. */
   readonly start: readonly SqlValue[] | undefined;
-  /** Rows to leave out. */
+  /** The number of rows to skip. */
   readonly from?: number;
   readonly limit: number;
   /** Whether the matching rows are to be found first and then sorted, whatever index has the order. */
@@ -30,7 +30,7 @@ export function keysOf(
 ): SortedKey[] {
   const { sql, parameters } = join([matching, start === undefined ? ALWAYS : behind(order, start)], 'AND');
   const values = Object.fromEntries(order.map(({ value }, index) => [`s${index}`, value]));
-  // No index has what follows a plus.
+  // SQLite uses no index for an expression that starts with a plus.
   const sign = isSorted ? '+' : '';
   const sorting = order
     .map(({ value, isDescending }) => `${sign}${value}${isDescending ? ' DESC' : ''}`)
@@ -39,7 +39,10 @@ export function keysOf(
   return manyRows<SortedKey>(database, { key: 'key', ...values }, rest, [...parameters, limit, from]);
 }
 
-/** For an order whose index lacks the rows without a value: those with one and those without are read as two lists. */
+/**
+ * Serves an order whose index lacks the rows without a value. The rows with a value and the rows without one are read as two
+ * lists.
+ */
 export function keysByPartialIndex(
   database: Database,
   entity: Searchable,

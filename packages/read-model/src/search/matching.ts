@@ -1,4 +1,4 @@
-/** Which rows a search finds: those of the filter that the caller may see. */
+/** Combines the filter of a search with the conditions for the rows that the caller may see. */
 import type { Access } from '@grevy/protocol';
 import type { Filter } from '../query.js';
 import { IS_READ } from '../storage/long-search.js';
@@ -10,7 +10,7 @@ import type { Condition, Searchable } from './searchable.js';
 import { allTenantsCondition, tenantCondition } from './tenants.js';
 import { permissionCondition } from './permissions.js';
 
-/** @param areLookedUp whether it begins with what the rows have to do with, as `conditionOf` explains */
+/** @param areLookedUp whether related rows are always looked up first, as `conditionOf` explains */
 export function matchingCondition(
   database: Database,
   entity: Searchable,

@@ -1,4 +1,4 @@
-/** Only what the caller has the permission to read (spec 32 §4). */
+/** Conditions for the rows that the caller has the permission to read (spec 32 §4). */
 import {
   type Access,
   isPermitted,
@@ -17,7 +17,7 @@ import { tenantCondition } from './tenants.js';
 export const READ_DEFINITIONS = 'PROCESS_DEFINITION.READ_PROCESS_DEFINITION';
 export const READ_INSTANCES = 'PROCESS_DEFINITION.READ_PROCESS_INSTANCE';
 
-/** @param table its name, if the rows may be tried one after the other */
+/** @param table the name of the table, if its rows may be tried one after the other */
 export function permissionCondition(
   database: Database,
   { name, resourceId, otherwise }: RowPermission,
@@ -34,7 +34,7 @@ export function permissionCondition(
 }
 
 /**
- * For a query over many rows: those of the processes whose instances the caller may read, by tenant and by permission.
+ * A condition for the rows of the processes whose instances the caller may read, by tenant and by permission.
  * @param ofProcess the way from a row to a column of the table `processes`
  */
 export function processCondition(

@@ -9,9 +9,9 @@ import { ALWAYS, join, NEVER } from './sql-conditions.js';
 export const MAX_LISTED = 50;
 
 /**
- * A condition on a referred table becomes one on the column that refers to it, with as few numbers as possible.
- * Columns refer to rows that are there.
- * @param table whose rows it is for, if these may be tried one after the other
+ * Looks up the referred rows that meet a condition, and lists their keys if they are few. Every column must refer to an existing
+ * row.
+ * @param table the name of the referring table, if its rows may be tried one after the other
  */
 export function within(
   database: Database,
@@ -31,7 +31,7 @@ export function within(
   if (first === undefined) return NEVER;
   if (keys.length === 1) return { sql: `${source.column} = ${first.key}`, parameters: [] };
   if (keys.length > MAX_LISTED) {
-    // A list of all that it holds for would be made anew for each search: too long for very many instances.
+    // SQLite would build the list of all matching keys for each search, which takes too long for very many instances.
     return source.table === 'processInstances' && !areFew(database, source.table, inner)
       ? {
           sql: `EXISTS (${sql} AND ${source.table}.${source.key} = ${source.column})`,
@@ -55,7 +55,10 @@ function withinOptional(
     : join([{ sql: `${source.column} IS NOT NULL`, parameters: [] }, ofReferred], 'AND');
 }
 
-/** What holds for most processes holds for most rows, too: a page is found sooner in the order of the list than by an index. */
+/**
+ * A condition that most processes meet is also met by most rows. Reading in the order of the list then fills a page faster than an
+ * index does.
+ */
 function holdsForMost(
   database: Database,
   { table, of }: Reference,
@@ -71,7 +74,7 @@ function holdsForMost(
   return n < total && 2 * n > total;
 }
 
-/** Mostly there is one tenant, or one process: then no row has to be looked at. */
+/** Most installations have one tenant or one process. A condition that every process meets needs no check of the rows. */
 function holdsForAll(database: Database, { table }: Reference, { sql, parameters }: Condition): boolean {
   if (table !== 'processes') return false;
   return (

@@ -52,7 +52,10 @@ function excludedBy({ operator, value }: Comparison): Comparison | undefined {
     : undefined;
 }
 
-/** Few rows are running or have an incident, so those are looked up first, as few of others are; else each candidate is tried. */
+/**
+ * Looks up the related rows first if they are few, as active rows and rows with an incident always are. Otherwise each candidate
+ * is tried.
+ */
 function relatedCondition(
   database: Database,
   entity: Searchable,
@@ -62,7 +65,7 @@ function relatedCondition(
 ): Condition {
   const { table, owner, only = ALWAYS, index } = to;
   const all = join([only, ...conditions], 'AND');
-  // Another index would lead to the rows of all others, too.
+  // Any other index would also read the related rows of all other owners.
   const byOwner = index === undefined ? '' : ` INDEXED BY ${index}`;
   if (!areLookedUp && all.subset === undefined && !areFew(database, table, all)) {
     const ofCandidate = `${isReadFrom(table)} AND ${table}.${owner} = ${entity.table}.key`;

@@ -1,6 +1,6 @@
 /**
- * The rows of a page. SQLite writes them as one JSON text, which is quicker than value by value; and as that text they go from
- * the thread that has found them to the one that shows them.
+ * Reads the rows of a page. SQLite writes them as one JSON text, which is faster than reading them value by value. The rows also
+ * leave the query thread as that text.
  */
 import type { Json, Page, Row } from '../query.js';
 import type { Database, SqlValue } from '../storage/sqlite.js';
@@ -18,7 +18,7 @@ export function decodePage(entity: Searchable, { rows, ...page }: FoundPage): Pa
   return { items: rowsIn(rows, entity, entity.fields), ...page };
 }
 
-/** @param keys of the table; the rows have their order */
+/** @param keys values of the table's column `key`; the rows come in the same order */
 export function textOfRows(
   database: Database,
   { table }: Searchable,

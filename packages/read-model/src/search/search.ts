@@ -18,7 +18,7 @@ import { cappedTotal, type Total, totalOf } from './total.js';
 
 /**
  * @throws {QueryError}
- * @throws {LongSearch} for one that takes long and must not (`readingAtMost`)
+ * @throws {LongSearch} if the search reads more rows than `readingAtMost` allows
  */
 export function search(database: Database, entity: Searchable, query: Query, access: Access): FoundPage {
   const { page } = query;
@@ -40,7 +40,7 @@ export function search(database: Database, entity: Searchable, query: Query, acc
   };
   const keysByFrequent = () =>
     frequent === undefined ? undefined : keysByVariable(database, frequent, order, { start, ...page });
-  // Nobody knows where in the order the matching rows are.
+  // If rows are tried, it is unknown where in the order the matching rows are, so several plans compete.
   const found =
     matching.triesRows === true
       ? (soonest(keysInOrder, keysByFrequent) ?? soonerOf(keysInOrder, keysLookedUp))
@@ -69,7 +69,7 @@ export function search(database: Database, entity: Searchable, query: Query, acc
   };
 }
 
-/** Few rows are sorted sooner than they are found in the order of an index. */
+/** Chooses how the keys are read. Sorting a few rows is faster than finding them in the order of an index. */
 function readerOf(entity: Searchable, order: readonly Criterion[], counted: () => Total): typeof keysOf {
   if (isGrouped(entity, order) && counted().totalItems >= MIN_GROUPED_ROWS) return keysByGroups;
   return order[0]?.isIndexedWherePresent === true && counted().totalItems >= MAX_QUICKLY_READ_ROWS
@@ -77,7 +77,7 @@ function readerOf(entity: Searchable, order: readonly Criterion[], counted: () =
     : keysOf;
 }
 
-/** The first rows of the list have it all, or the index of values leads to the page; else undefined. */
+/** Tries the first rows of the list, and then the index of values. Undefined if neither finds the page quickly. */
 function soonest(
   keysInOrder: () => SortedKey[],
   keysByFrequent: () => SortedKey[] | undefined,
@@ -106,7 +106,7 @@ function orderOf(
   const criteria = sort.flatMap(({ field: name, order }): Criterion[] => {
     const field = entity.fields[name] ?? entity.hidden?.[name];
     if (field === undefined) {
-      // All rows have the same.
+      // All rows have the same value, so the field does not affect the order.
       if (name in entity.constants) return [];
       throw new QueryError(`There is no field '${name}' to sort by.`);
     }
@@ -114,7 +114,7 @@ function orderOf(
     const value = ascending ?? valueOf(field.source, entity.table);
     return [
       {
-        // A condition would be torn apart by what it is compared with.
+        // Without parentheses, a comparison with the cursor would bind to a part of the condition.
         value: field.isBoolean === true ? `(${value})` : value,
         isDescending: (order === 'DESC') !== isBackwards,
         isRequired: field.isRequired === true || ascending !== undefined,
@@ -127,7 +127,7 @@ function orderOf(
   return [...criteria, { value: `${entity.table}.key`, isDescending, isRequired: true }];
 }
 
-/** What rows with the same value have in common, if it is known to lead to them. */
+/** The reference through which the rows with the same sort value can be found, if there is one. */
 function groupsOf(
   { groupedBy }: Searchable,
   { source, names }: Field,

@@ -1,4 +1,7 @@
-/** Ties an entity to its resource in `@grevy/api`: it does not compile until it has every field that the API describes. */
+/**
+ * Ties the fields of an entity to its resource in `@grevy/api`. They do not compile until they have every field that the API
+ * describes.
+ */
 import type { ComparedFields, FieldsWith, ResourceKind, RESOURCES, ResultFields } from '@grevy/api';
 import type { Searchable } from './searchable.js';
 

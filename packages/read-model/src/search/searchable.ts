@@ -1,4 +1,4 @@
-/** What can be searched: a table with the fields of its rows, of its filters and of its sorting. */
+/** Describes a table that can be searched, with the fields of its results, its filters and its sorting. */
 import type { GrantedPermissions, Permission } from '@grevy/protocol';
 import type { Comparison, Filter, Json } from '../query.js';
 import type { Database } from '../storage/sqlite.js';
@@ -6,10 +6,10 @@ import type { Condition, Field, Source } from './field.js';
 
 export type { Condition } from './field.js';
 
-/** What a caller needs to read a row. */
+/** The permission that a caller needs to read a row. */
 export interface RowPermission {
   readonly name: Permission;
-  /** Where a row has the id that the permission is granted for; undefined if it can only be granted for all rows. */
+  /** The source of the id that the permission is granted for. Undefined if the permission can only be granted for all rows. */
   readonly resourceId: Source | undefined;
   /** Rows that the caller may read without that permission. */
   readonly otherwise?: (permissions: GrantedPermissions, database: Database) => Condition;
@@ -17,49 +17,51 @@ export interface RowPermission {
 
 export interface Searchable {
   readonly table: string;
-  /** Where the tenant of a row stands; undefined if rows belong to none. */
+  /** The source of a row's tenant. Undefined if rows belong to no single tenant. */
   readonly tenantId: Source | undefined;
-  /** For rows that may belong to several: where the JSON list of them stands, null for all tenants. */
+  /** For rows that may belong to several tenants, the source of the JSON list of those tenants. Null there means all tenants. */
   readonly tenantIds?: Source;
   readonly permission: RowPermission;
-  /** A condition that all rows fulfil, if the table has others as well. */
+  /** A condition for the rows that can be found, if the table has other rows too. */
   readonly only?: string;
-  /** What rows show; also for filters and sorting. */
+  /** The fields of results, which also serve filters and sorting. */
   readonly fields: Readonly<Record<string, Field>>;
-  /** What `find` looks for; `key` column unless the API's key is another one. */
+  /** The field that `find` compares with the key that it is given. */
   readonly keyField: string;
-  /** Whether every partition has all rows, as of definitions. A search then asks one shard and merges nothing. */
+  /** Whether every partition has all rows, as it has all definitions. A search then queries one shard and merges nothing. */
   readonly isReplicated: boolean;
-  /** Whether a search counts all that it finds before it answers, however many there are. */
+  /** Whether a search counts all matching rows, however many there are. */
   readonly hasExactTotal?: true;
-  /** Shown with every row. */
+  /** The fields that have the same value in every row. */
   readonly constants: Readonly<Record<string, Json>>;
-  /** Only for filters and sorting. */
+  /** The fields that serve only filters and sorting. */
   readonly hidden?: Readonly<Record<string, Field>>;
-  /** Fields of rows that belong to this one: those of one filter hold for the same of them. */
+  /** The fields of the rows that belong to a row. The comparisons of one table hold for one and the same related row. */
   readonly related?: Readonly<Record<string, RelatedField>>;
-  /** Filters by one of several texts: the JSON lists of them, null for none. What is not equal must be so for all of them. */
+  /**
+   * The filter fields that search a JSON list of strings, each with the column of its list. That column is null for an empty list.
+   */
   readonly lists?: Readonly<Record<string, string>>;
   /** Quicker conditions for some of those lists. */
   readonly lookUps?: Readonly<Record<string, LookUp>>;
-  /** Filters that are conditions of their own, by the value they are equal to. */
+  /** The filter fields that take one value and build their own condition from it. */
   readonly special?: Readonly<Record<string, (value: Json) => Condition>>;
   /** The process instance of a row, for filters by variable. */
   readonly variablesOf?: VariablesOf;
   /** The element instance of a row, for filters by local variable. */
   readonly localVariablesOf?: VariablesOf;
-  /** A table of counters with some of the fields: exact totals for filters that use no others. */
+  /** A table of counters that has some of the fields. It gives exact totals for the filters that use no other fields. */
   readonly counters?: { readonly table: string; readonly fields: Readonly<Record<string, Field>> };
   /**
-   * Columns that refer to other tables and have an index: lists are sorted by what they refer to (`grouped-order.ts`). And
-   * enumerations of which each value has many rows, or an index.
+   * The columns by which `grouped-order.ts` can read a list. Each is an indexed reference to another table, or an enumeration
+   * whose values have many rows or an index.
    */
   readonly groupedBy?: readonly string[];
-  /** Only `find` shows them. */
+  /** The fields that only `find` returns. */
   readonly whole?: Readonly<Record<string, Field>>;
 }
 
-/** Undefined if the comparison, or the filters that must hold beside it, do not allow it. */
+/** Gives a faster condition. Undefined if the comparison, or the filters that must hold beside it, do not allow one. */
 export type LookUp = (
   database: Database,
   comparison: Comparison,
@@ -67,7 +69,7 @@ export type LookUp = (
 ) => Condition | undefined;
 
 export interface VariablesOf {
-  /** Column with the key of the process instance or element instance that has them. */
+  /** The column with the key of the row whose variables are searched. */
   readonly column: string;
   /** `scope` means all variables of one scope. The other two mean current variables, as `current-variables.ts` defines them. */
   readonly in: 'instance' | 'scopes around a task' | 'scope';
@@ -77,15 +79,15 @@ export interface VariablesOf {
 
 export interface RelatedField {
   readonly table: string;
-  /** Column with the key of the row that it belongs to. */
+  /** The column with the key of the row that a related row belongs to. */
   readonly owner: string;
   /** The index of that column, if there is one. */
   readonly index?: string;
-  /** A condition that always holds for those that count. */
+  /** A condition for the related rows that count. */
   readonly only?: Condition;
   readonly field: Field;
   /** Every related row has this field, so even a negative comparison of it asks for a related row that meets it. */
   readonly isQualifier?: true;
-  /** The same field with fewer rows to look at, if the filters beside it allow that. */
+  /** Gives a field that has fewer rows to read, if the filters beside the comparison allow that. */
   readonly narrowed?: (filters: readonly Filter[]) => Field | undefined;
 }

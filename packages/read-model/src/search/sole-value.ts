@@ -1,6 +1,6 @@
 /**
- * Searches for instances by nothing but a business value or a tag. Their total needs one pass through the candidates in any
- * case, so that pass also lists the keys, and the page is taken from these.
+ * Searches for process instances by nothing but a business value or a tag. The total needs one pass through the candidates in any
+ * case, so that pass also lists their keys, and the page is taken from that list.
  */
 import type { ValueFilter } from '@grevy/api';
 import type { Access } from '@grevy/protocol';
@@ -19,9 +19,9 @@ import { hasTag } from './tags.js';
 import { triedValue } from './variable-filters.js';
 
 export interface SoleValue {
-  /** What the search finds. */
+  /** The condition for the instances that the search finds. */
   readonly matching: Condition;
-  /** How many it finds at least, if more match than are listed. */
+  /** A lower bound for the total, if more instances match than were listed. */
   readonly atLeast?: number;
 }
 

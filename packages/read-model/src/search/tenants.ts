@@ -1,4 +1,4 @@
-/** Only what belongs to the tenants of the one who asks. */
+/** Conditions for the rows that belong to the caller's tenants. */
 import type { Access } from '@grevy/protocol';
 import type { Database } from '../storage/sqlite.js';
 import type { Source } from './field.js';
@@ -7,8 +7,8 @@ import type { Condition } from './searchable.js';
 import { ALWAYS } from './sql-conditions.js';
 
 /**
- * @param source of the tenant in the rows of a table
- * @param table its name, if the rows may be tried one after the other
+ * @param source the source of a row's tenant
+ * @param table the name of the table, if its rows may be tried one after the other
  */
 export function tenantCondition(
   database: Database,
@@ -24,8 +24,9 @@ export function tenantCondition(
 }
 
 /**
- * For rows of several tenants: who may not see all of them sees nothing, for the row's numbers would tell of the others.
- * @param source of the JSON list, null for all tenants
+ * A row of several tenants is shown only to a caller who may see all of them, because its counts would reveal something about the
+ * others.
+ * @param source the source of the JSON list of tenants, which is null for all tenants
  */
 export function allTenantsCondition(source: Source | undefined, access: Access): Condition {
   if (access.tenants.kind === 'all' || source === undefined) return ALWAYS;

@@ -1,4 +1,6 @@
-/** How many rows a search finds: by counters where they know it, else by counting up to a limit. */
+/**
+ * Counts the rows that a search finds. Counters give the total where they can, and otherwise the rows are counted up to a limit.
+ */
 import type { Access } from '@grevy/protocol';
 import { MAX_COUNTED_ROWS, MAX_ROWS_COUNTED_BY_VARIABLE } from '../limits.js';
 import type { Filter, Page, Query } from '../query.js';
@@ -14,8 +16,8 @@ import type { Condition, Searchable } from './searchable.js';
 export type Total = Pick<Page, 'totalItems' | 'hasMoreTotalItems'>;
 
 /**
- * @param matching what the whole query finds
- * @param frequent a variable that it asks for
+ * @param matching the condition of the whole query
+ * @param frequent a frequent variable that the query asks for
  */
 export function totalOf(
   database: Database,
@@ -59,12 +61,12 @@ function countWithVariable(
   return withinRows(MAX_ROWS_COUNTED_BY_VARIABLE, byVariable) ?? soonerOf(byInstance, byVariable);
 }
 
-/** The total of a search that is known to find so many rows, if that is more than it counts. */
+/** The capped total of a search that finds at least this many rows. Undefined if that number is within the cap. */
 export function cappedTotal({ maxTotal = MAX_COUNTED_ROWS }: Query, atLeast: number): Total | undefined {
   return atLeast > maxTotal ? { totalItems: maxTotal, hasMoreTotalItems: true } : undefined;
 }
 
-/** How many rows the filter lets through, however long that takes. */
+/** Counts all rows that match the filter, however long that takes. */
 export function countAll(database: Database, entity: Searchable, filter: Filter, access: Access): number {
   const frequent = frequentVariable(database, entity, filter, access);
   const owners = frequent === undefined ? undefined : ownersOf(frequent);
@@ -74,8 +76,8 @@ export function countAll(database: Database, entity: Searchable, filter: Filter,
 }
 
 /**
- * The instances with the variable, if nothing else is asked for: their own rows do not have to be read. For a moment the
- * variables name some instances whose rows are still to be written, so this is for large numbers.
+ * Selects the instances with the variable without reading their own rows, if the filter asks for nothing else. The variables may
+ * briefly name instances whose rows are not written yet, so this is only for large totals.
  */
 function ownersOf({ variable, others }: FrequentVariable): Condition | undefined {
   if (others.sql !== IS_READ || variable.readsValue === true) return undefined;
@@ -99,7 +101,7 @@ function rowsByVariable({ variable, others }: FrequentVariable): Condition {
   };
 }
 
-/** The sum of the counters, if they know all that the filter asks for. */
+/** The sum of the counters, if they have every field that the filter uses. */
 function countedTotal(
   database: Database,
   { counters, permission }: Searchable,
@@ -107,7 +109,7 @@ function countedTotal(
   access: Access,
 ): number | undefined {
   if (counters === undefined || !usesOnly(filter, counters.fields)) return undefined;
-  // The counters lead to a tenant and a process by another way than the rows do.
+  // The counters reach the tenant and the process through other columns than the rows do.
   const tenantId = counters.fields.tenantId?.source;
   const counts: Searchable = {
     ...counters,

@@ -26,7 +26,7 @@ function asksForAbsence({ comparison }: VariableFilter): boolean {
   return comparison.operator === '$exists' && !comparison.value;
 }
 
-/** The variables of that name and value in any scope, behind `FROM variables WHERE`; undefined if there can be none. */
+/** A condition on `variables` for the variables of that name and value in any scope. Undefined if no variable can match. */
 export function variablesLike(database: Database, filter: VariableFilter): Condition | undefined {
   if (asksForAbsence(filter)) return undefined;
   const { name, comparison } = filter;
@@ -36,7 +36,7 @@ export function variablesLike(database: Database, filter: VariableFilter): Condi
   return { ...value, sql: `name = ${id} AND ${value.sql}` };
 }
 
-/** Those who have the variables are looked up first if they are few; else each candidate is tried. */
+/** Looks up the owners of the variables first if the variables are few. Otherwise each candidate is tried. */
 export function variableCondition(
   database: Database,
   entity: Searchable,
@@ -121,7 +121,10 @@ export function triedValue(database: Database, filter: ValueFilter): Condition {
   return join([businessId, tags, hasCurrentVariable(join(variablesWithValue(database, filter), 'OR'))], 'OR');
 }
 
-/** The keys of such variables, if the index alone finds them and they are few: one pass is quicker than trying rows. */
+/**
+ * The keys of the matching variables, if the index alone finds them and they are few. One pass over the index is faster than
+ * trying rows.
+ */
 function fewVariables(database: Database, variable: Condition): readonly number[] | undefined {
   if (variable.readsValue === true) return undefined;
   const found = database

@@ -8,10 +8,13 @@ import { globOf } from './pattern.js';
 import { isAmong, join, not } from './sql-conditions.js';
 import { normalForm, spellingsOf, storedText } from './value-spellings.js';
 
-/** What the index of values has of each. */
+/** The beginning of a value, which is the part that the index of values has. */
 export const INDEXED_VALUE = `substr(value, 1, ${INDEXED_VALUE_LENGTH})`;
 
-/** The row of a long value has only its beginning. The whole of it is one row elsewhere, or one for each item of a list. */
+/**
+ * The row of a long value has only its beginning. The whole value is one row of `largeValues`, or one row of `listItems` for each
+ * item.
+ */
 export const WHOLE_VALUE = `iif(isTruncated, coalesce(
   (SELECT l.value FROM largeValues l WHERE l.key = variables.key),
   (SELECT '[' || group_concat(item, ',') || ']'
@@ -74,7 +77,7 @@ export function beginsWith(begin: string): Condition {
   return { sql: `${INDEXED_VALUE} >= ? AND ${INDEXED_VALUE} < ?`, parameters: [begin, `${begin}\u{10ffff}`] };
 }
 
-/** The text at the beginning of a pattern that the index has unescaped, and whether any text may follow. */
+/** The literal prefix of a pattern that the index can look up, and whether the pattern allows any text after that prefix. */
 function beginningOf(pattern: string): { readonly begin: string; readonly isAll: boolean } {
   const [text = ''] = /^[^*?\\\ud800-\udfff]*/.exec(pattern) ?? [];
   return {

@@ -1,4 +1,7 @@
-/** What a process definition has started, or what the decisions of a graph have decided: for deleting it with the resource. */
+/**
+ * Finds the instances of a process definition or the evaluations of a decision graph, so that they can be deleted with the
+ * resource.
+ */
 import type { Access, BatchOperationItem, ResourceHistory, Runtime } from '@grevy/protocol';
 import { SELECTION_WAIT_MS } from '../limits.js';
 import type { EntityKind, Filter } from '../query.js';
@@ -37,7 +40,7 @@ export function resourceHistoryOf(
       await catchUp(readModel, await logEnds());
       const { ofProcess, ofGraph } = filtersOf(resourceKey);
       const items: BatchOperationItem[] = [];
-      // A key is that of one resource, so one of the two is empty.
+      // A key belongs to only one resource, so one of the two selections is empty.
       for (const selection of [
         selectItems(readModel, 'DELETE_PROCESS_INSTANCE', ofProcess, access),
         selectItems(readModel, 'DELETE_DECISION_INSTANCE', ofGraph, access),

@@ -1,6 +1,6 @@
 /**
- * Texts that many rows share, as small numbers. A new one is written at once: if what needed it is lost, it is there when
- * the record comes again.
+ * Gives small numbers to texts that many rows share. A new text is written at once. If the row that needed it is lost, the text is
+ * already there when the record comes again.
  */
 import type { Database, SqlValue, Statement } from './sqlite.js';
 import { TupleMap } from './tuple-map.js';
@@ -10,7 +10,7 @@ export class Dictionary<Key extends readonly SqlValue[]> {
   readonly #select: Statement<{ id: number }>;
   readonly #insert: Statement;
 
-  /** @param columns of a unique key; the number is `id` */
+  /** @param columns the columns of a unique key; the number is in the column `id` */
   constructor(
     database: Database,
     name: string,

@@ -47,10 +47,10 @@ export function makeShrinkable(file: string): void {
   } finally {
     database.close();
   }
-  // A closed connection may keep them until it is garbage collected. The log is empty.
+  // A closed connection may keep these files until it is garbage collected. The write-ahead log is empty.
   for (const part of ['-wal', '-shm']) rmSync(file + part, { force: true });
   renameSync(copy, file);
-  // The copy has no write-ahead log yet, and only a writer can give it one.
+  // The copy has no write-ahead log yet, and only a writing connection can create one.
   openDatabase(file).close();
 }
 

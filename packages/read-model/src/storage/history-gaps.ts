@@ -1,5 +1,6 @@
 /**
- * The table of the periods that a partition's history lacks (ADR 187). It is part of the file, so every copy says what it lacks.
+ * The table of the periods that a partition's history lacks (ADR 187). The table is part of the file, so every copy knows its own
+ * gaps.
  *
  * Invariant: `partitions.completeSinceMs` is the end of one of the partition's gaps, and null if there is none. Older releases
  * know only that column.
@@ -11,7 +12,7 @@ import type { Database } from './sqlite.js';
 
 const PURGE_ID = 'coalesce((SELECT purgeId FROM partitions WHERE id = ?1), 0)';
 
-/** The oldest first. */
+/** The oldest gap comes first. */
 export function readGaps(database: Database, partitionId: number): readonly HistoryGap[] {
   return database
     .prepare<HistoryGapRow>(

@@ -1,4 +1,4 @@
-/** The rows of `hourlyCounts`, counted from the instances; `projection/hourly-counts.ts` keeps them up to date. */
+/** Counts the rows of `hourlyCounts` from the instances. `entities/process-instances/hourly-counts.ts` keeps them up to date. */
 import { HOUR_MS } from './column-values.js';
 import { COMPLETED, Measure } from './states.js';
 

@@ -1,4 +1,4 @@
-/** What tells one file from another that was at the same place before. */
+/** Gives each file a random identity, which distinguishes it from an earlier file at the same path. */
 import type { Runtime } from '@grevy/protocol';
 import { pragma } from './pragma.js';
 import type { Database } from './sqlite.js';
@@ -13,7 +13,7 @@ export function identityOf(database: Database, runtime: Runtime): number {
   return stored();
 }
 
-/** The next call of `identityOf` gives the file a new one. */
+/** The next call of `identityOf` gives the file a new identity. */
 export function forgetIdentity(database: Database): void {
   database.exec('PRAGMA application_id = 0');
 }

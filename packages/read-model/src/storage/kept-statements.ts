@@ -4,7 +4,7 @@ import type { Database, Statement } from './sqlite.js';
 
 /** Wraps a connection that runs the same queries again and again. */
 export function keepingStatements(database: Database): Database {
-  /** By their text, the latest ones last. */
+  /** The statements by their SQL text, the most recently used last. */
   const kept = new Map<string, Statement>();
   return {
     exec: (sql) => database.exec(sql),

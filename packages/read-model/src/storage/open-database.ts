@@ -18,21 +18,21 @@ export class ReadModelError extends Error {
   override readonly name = 'ReadModelError';
 }
 
-/** It cannot answer at present: its file cannot be read or written, or the broker that has it is unreachable. */
+/** The read model cannot answer at present. Its file cannot be read or written, or the broker that has the file is unreachable. */
 export class ReadModelUnavailableError extends ReadModelError {}
 
 /**
- * Opens the file for writing; a missing one is made.
- * @throws {ReadModelError} when it belongs to a newer version, or is no read model
+ * Opens the file for writing, and creates it if it is missing.
+ * @throws {ReadModelError} when the file belongs to a newer version, or is no read model
  */
 export function openDatabase(file: string, steps: readonly string[] = SCHEMA_STEPS): Database {
   const database = opened(file, false);
   try {
-    // The steps of the schema call these.
+    // The steps of the schema call these functions.
     database.function('causeOf', (message) => causeOf(String(message)));
     database.function('causeIdOf', (description) => causeIdOf(String(description)));
     database.function('durationBucket', (durationMs) => durationBucket(Number(durationMs)));
-    // It can only be chosen before anything is written to a new file.
+    // The vacuum mode can only be chosen before anything is written to a new file.
     if (versionOf(database) === 0) database.exec('PRAGMA auto_vacuum = INCREMENTAL');
     database.exec(
       `PRAGMA journal_mode = WAL; PRAGMA synchronous = NORMAL; PRAGMA wal_autocheckpoint = ${MAX_LOG_PAGES}`,

@@ -1,8 +1,8 @@
 /**
- * A table whose rows are changed in memory and written together: a row that is made, changed and ended between two writes
- * costs one insertion.
+ * A table whose rows are changed in memory and written together. A row that is created, changed and ended between two writes costs
+ * one insertion.
  *
- * Invariant: rows of a table belong to partitions by their keys, so what is in memory here changes nowhere else.
+ * Invariant: a row belongs to one partition by its key, so nobody else changes the rows that are in memory here.
  */
 import { makeKey, MAX_KEY_COUNTER } from '@grevy/protocol';
 import { Insertion } from './insertion.js';
@@ -12,10 +12,10 @@ export type StoredRow<Row> = { [Column in keyof Row]: Row[Column] & SqlValue };
 
 export interface TableDescription<Row> {
   readonly name: string;
-  /** Columns that no `change` changes: their indexes are left alone. */
+  /** The columns that `change` never changes. An update leaves their indexes alone. */
   readonly fixed: readonly (keyof Row & string)[];
   readonly changing: readonly (keyof Row & string)[];
-  /** Whether records will hardly ask for the row again, so that it leaves the memory when it has been written. */
+  /** Whether later records are unlikely to need the row, so that it leaves the memory once it is written. */
   readonly isFinished?: (row: Row) => boolean;
 }
 
@@ -26,9 +26,15 @@ interface UnwrittenRow<Row> {
 }
 
 export class RowTable<Row extends StoredRow<Row> & { readonly key: number }> {
-  /** Rows as they are stored, by the distance of their keys from the first one: a `Map` finds small integers several times faster. */
+  /**
+   * The stored rows, by the distance of their key from the partition's first key. A `Map` finds small integers several times
+   * faster.
+   */
   readonly #cached = new Map<number, Row>();
-  /** By the same distance. Each transaction has a new map, so that it dies young together with its finished rows. */
+  /**
+   * The changed rows, by the same distance. Each transaction has a new map, which the garbage collector frees early with its
+   * finished rows.
+   */
   #unwritten = new Map<number, UnwrittenRow<Row>>();
   readonly #firstKey: number;
   readonly #removed = new Set<number>();
@@ -37,7 +43,7 @@ export class RowTable<Row extends StoredRow<Row> & { readonly key: number }> {
   readonly #replace: Insertion<Row>;
   readonly #update: Statement;
   readonly #delete: Statement;
-  /** Keys of a partition only grow, so there is no need to look for a higher one. */
+  /** The keys of a partition only grow, so `find` need not look for a higher key. */
   #highestKey: number;
 
   constructor(
@@ -99,7 +105,7 @@ export class RowTable<Row extends StoredRow<Row> & { readonly key: number }> {
     this.changed(Object.assign(row, changes));
   }
 
-  /** The same for a caller that has assigned the columns itself, which is several times faster. */
+  /** Does the same as `change` for a caller that has assigned the columns itself, which is several times faster. */
   changed(row: Row): void {
     const place = row.key - this.#firstKey;
     if (this.#unwritten.has(place) || !this.#cached.has(place)) return;
@@ -111,7 +117,7 @@ export class RowTable<Row extends StoredRow<Row> & { readonly key: number }> {
     this.#removed.add(key);
   }
 
-  /** Writes what has changed, inside a transaction; `written` says that it has been committed. */
+  /** Writes the changed rows. Must run inside a transaction, after whose commit the caller calls `written`. */
   write(): void {
     const { changing } = this.description;
     for (const key of this.#removed) this.#delete.run(key);
@@ -120,11 +126,12 @@ export class RowTable<Row extends StoredRow<Row> & { readonly key: number }> {
       if (isWhole) wholeRows.push(row);
       else this.#update.run(...changing.map((column) => row[column]), row.key);
     }
-    // Nearly all are new. For a statement that can fail, SQLite copies each page that it changes, in case it has to undo it.
+    // Nearly all rows are new, so an insertion that cannot fail is tried first. For a statement that can fail, SQLite copies each
+    // page that it changes, in case it has to undo the statement.
     this.#insert.run(wholeRows, (rows) => this.#replace.run(rows));
   }
 
-  /** @param cachedRows how many stay in memory */
+  /** @param cachedRows how many rows stay in memory */
   written(cachedRows: number): void {
     if (this.#removed.size > 0) this.#removed.clear();
     if (this.#unwritten.size > 0) this.#cacheWrittenRows();
@@ -134,7 +141,7 @@ export class RowTable<Row extends StoredRow<Row> & { readonly key: number }> {
     }
   }
 
-  /** Drops what is in memory about rows that were removed from the table by other means. */
+  /** Drops a row from memory that was removed from the table by other means. */
   forget(key: number): void {
     this.#unwritten.delete(key - this.#firstKey);
     this.#cached.delete(key - this.#firstKey);

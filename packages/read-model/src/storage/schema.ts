@@ -1,13 +1,13 @@
 /**
- * The tables, by version. A read model of an older version gets the steps that it lacks: it holds history that is nowhere
- * else, so it is never built anew. Steps of released versions do not change, and version 8 is the last one: a broker that is
- * rolled back could not open a later one. What is new goes into `schema-additions.ts` (ADR 186).
+ * The tables, by version. A file of an older version gets the steps that it lacks. The file is never rebuilt, because its history
+ * exists nowhere else. The steps of released versions do not change, and version 8 is the last one, because a broker that is
+ * rolled back could not open a later version. New tables go into `schema-additions.ts` (ADR 186).
  *
  * In all tables:
  *  - keys have the in-memory form of the protocol package, which SQLite stores in 6 bytes;
- *  - columns that end in `Ms` are epoch milliseconds; a start before the history that is kept is 0;
- *  - `since` and `until` are the positions of the records between which a row was so; `since` 0: before the history that
- *    is kept, `until` null: still;
+ *  - columns that end in `Ms` are epoch milliseconds, and a start before the kept history is 0;
+ *  - `since` and `until` are the positions of the records that began and ended a row. `since` is 0 for a row from before the kept
+ *    history, and `until` is null for a row that has not ended;
  *  - a `scope` or `root` that is the process instance itself is null.
  */
 import { FINISHED_HOURS, INDEXED_VALUE_LENGTH } from '../limits.js';
@@ -189,8 +189,8 @@ CREATE TABLE batchOperationItems (
 `;
 
 /**
- * Whose entities an operation touches, as a JSON list, null for all, which stood only in its plan; and indexes for lists
- * that were searched from one end to the other.
+ * Adds the tenants of a batch operation, which only its plan had, as a JSON list that is null for all tenants. Also adds indexes
+ * for searches that scanned whole tables.
  */
 const VERSION_2 = `
 ALTER TABLE batchOperations ADD COLUMN tenantIds TEXT;
@@ -220,8 +220,8 @@ CREATE INDEX jobsWithError ON jobs (state) WHERE state = 3;
 `;
 
 /**
- * Who has set a variable and sent a command: null where an older version did not note it. Each failure of a job. And how
- * many instances of a process have ended in each hour, for the last `FINISHED_HOURS`; no row goes when an instance does.
+ * Adds the actor of variables and commands, which is null in older rows, and a row for each failure of a job. Also adds the number
+ * of instances that have ended in each of the last `FINISHED_HOURS` hours. Removing an instance does not change that number.
  */
 const VERSION_3 = `
 CREATE TABLE actors (id INTEGER PRIMARY KEY, kind INTEGER NOT NULL, name TEXT NOT NULL, UNIQUE (kind, name));
@@ -242,7 +242,7 @@ INSERT INTO finishedCounts
   WHERE endedMs >= (SELECT max(recordTimeMs) FROM partitions) - ${FINISHED_HOURS} * 3600000 GROUP BY 1, 2;
 `;
 
-/** Counters by process first, as they are read; and indexes for lists that took long where much is finished. */
+/** Orders the counters by process first, as they are read. Also adds indexes for searches that were slow in a long history. */
 const VERSION_4 = `
 ALTER TABLE finishedCounts RENAME TO finishedCountsByHour;
 CREATE TABLE finishedCounts (process INTEGER, hour INTEGER, n INTEGER NOT NULL, PRIMARY KEY (process, hour)) WITHOUT ROWID;
@@ -252,12 +252,12 @@ CREATE INDEX correlationsByDate ON correlations (correlatedMs);
 CREATE INDEX openJobsByTypeAndKey ON jobs (type) WHERE phase < 4;
 `;
 
-/** Who listens for a message, where many listen for others. */
+/** Adds an index for the open subscriptions of one message name. */
 const VERSION_5 = `
 CREATE INDEX openMessageSubscriptionsByName ON messageSubscriptions (messageName) WHERE isOpen = 1;
 `;
 
-/** Commands belong to the tenant of their instance, which stood only there. */
+/** Gives each command the tenant of its process instance. */
 const VERSION_6 = `
 UPDATE commands SET tenantId = coalesce(
   (SELECT p.tenantId FROM processInstances i JOIN processes p ON p.id = i.process WHERE i.key = commands.instance), tenantId)
@@ -266,9 +266,8 @@ CREATE INDEX commandsByTenant ON commands (tenantId, sentMs);
 `;
 
 /**
- * Indexes that answer without the rows: what happens in the elements of many instances, and which instances have a variable.
- * What has ended in the last hours, in one row for each process (`finished-counts.ts`). And by how much instances
- * began before others with lower keys (`start-order.ts`).
+ * Adds covering indexes for the elements of many instances, and for the instances that have a variable. Puts the counts of finished
+ * instances into one row for each process (`finished-counts.ts`), and adds the bound of `start-order.ts`.
  */
 const VERSION_7 = `
 DROP INDEX elementInstancesByScope;
@@ -289,7 +288,7 @@ UPDATE partitions SET startsBackMs = coalesce((
     WHERE key BETWEEN partitions.id * ${KEYS_PER_PARTITION} AND (partitions.id + 1) * ${KEYS_PER_PARTITION} - 1 AND startedMs > 0)), 0);
 `;
 
-/** What leads to version 1, 2, …: index 0 makes an empty database version 1. */
+/** The steps that lead to version 1, 2 and so on. The first step turns an empty database into version 1. */
 export const SCHEMA_STEPS: readonly string[] = [
   VERSION_1,
   VERSION_2,

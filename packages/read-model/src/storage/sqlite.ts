@@ -1,6 +1,6 @@
 /**
- * SQLite: the one that is built into Node.js where there is one, else the same interface from a package (ADR 48).
- * The only file that knows which.
+ * Connects to SQLite, through the module of Node.js if there is one and otherwise through a package with the same interface (ADR
+ * 48). No other file knows which of the two is used.
  */
 import { createRequire } from 'node:module';
 import { withPlainParameters } from './numbered-parameters.js';
@@ -21,7 +21,10 @@ export interface Statement<Row = unknown> {
 export interface Database {
   exec(sql: string): void;
   prepare<Row = unknown>(sql: string): Statement<Row>;
-  /** A function for queries of this connection; it takes as many arguments as `call` names, and what it throws ends the query. */
+  /**
+   * Defines an SQL function for this connection. The function takes as many arguments as `call` declares, and an error that it
+   * throws ends the query.
+   */
   function(name: string, call: (...values: readonly SqlValue[]) => SqlValue): void;
   close(): void;
 }
@@ -55,7 +58,7 @@ function prepare<Row>(database: Database, sql: string): Statement<Row> {
   };
 }
 
-/** Node.js warns that its module is experimental; that tells the people who run a server nothing. */
+/** Node.js warns that its SQLite module is experimental. That warning is of no use to the operator of a server. */
 function load(): SqliteModule {
   const requireModule = createRequire(import.meta.url);
   const { emitWarning } = process;

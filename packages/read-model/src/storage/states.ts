@@ -1,16 +1,18 @@
-/** Numbers that stand for states in the tables. Stored: append only. */
+/**
+ * The numbers that stand for states in the tables of several entities. The numbers are stored, so lists may only be appended to.
+ */
 import type { ActorKind } from '@grevy/api';
 
 export const ACTIVE = 0;
 export const COMPLETED = 1;
 export const TERMINATED = 2;
-/** Of process and element instances. */
+/** The states of process instances and element instances. */
 export const LIFE_STATES = ['ACTIVE', 'COMPLETED', 'TERMINATED'] as const;
 
-/** In the counters, running instances with an incident are apart. */
+/** The counters have this extra state for running instances with an incident. */
 export const WITH_INCIDENT = 3;
 
-/** Who changes something: the process itself, or what came from outside. Index 0 is the process. */
+/** The kinds of actors that change something. Index 0 is the process itself, and the others act from outside. */
 export const ACTOR_KINDS = [
   'PROCESS',
   'USER',
@@ -21,7 +23,7 @@ export const ACTOR_KINDS = [
 ] as const satisfies readonly ActorKind[];
 export type { ActorKind };
 
-/** What `hourlyCounts` counts. A measure from 0 up counts the completed instances with that bucket of durations. */
+/** The measures of `hourlyCounts`. A measure of 0 or more counts the completed instances in that bucket of durations. */
 export const Measure = { STARTED: -1, HAD_INCIDENT: -2, CANCELED: -3, COMPLETED_WITHOUT_START: -4 } as const;
 
 /** Restoring sets this column of process and element instances with a statement of its own, so rows in memory do not have it. */
@@ -30,7 +32,7 @@ export interface UnknownOutcome {
   readonly isOutcomeUnknown: number;
 }
 
-/** The state that the counters know. */
+/** The state under which the counters count a process instance or an element instance. */
 export function countedState({
   state,
   incidents,

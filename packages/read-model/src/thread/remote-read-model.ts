@@ -1,4 +1,7 @@
-/** The read model as the rest of the process has it: asks the answering thread, and hears what was written. */
+/**
+ * The read model as the rest of the process uses it. It sends queries to the query thread, and receives the notifications of the
+ * writing threads.
+ */
 import type { BroadcastChannel } from 'node:worker_threads';
 import type { Access, Runtime } from '@grevy/protocol';
 import { awaitedChannel, writtenChannel, type Awaited, type Written } from '../exporter/written.js';
@@ -20,7 +23,7 @@ import { decodeResult } from './decode-result.js';
 import { Totals } from './totals.js';
 
 export class RemoteReadModel extends RequestingReadModel implements ReadModel {
-  /** Started by the first query: the read model of a replica that is not asked needs none. */
+  /** The first query starts the thread, so a replica that gets no queries has none. */
   #thread: QueryThread | undefined;
   readonly #longSearches: OccasionalThread;
   readonly #totals: Totals;
@@ -29,7 +32,7 @@ export class RemoteReadModel extends RequestingReadModel implements ReadModel {
   readonly #listeners = new Set<(change: Change) => void>();
   #onIncidents: (incidents: NewIncidents) => void = () => undefined;
   readonly #progress = new Map<number, Progress>();
-  /** Who waits for a position. */
+  /** The callers that wait for a position. */
   readonly #awaited = new Set<() => void>();
   readonly #reading: ReadingHealth;
   #writeFailure: () => string | undefined = () => undefined;
@@ -51,12 +54,15 @@ export class RemoteReadModel extends RequestingReadModel implements ReadModel {
     };
   }
 
-  /** Why it cannot be written or read at present; undefined while it works. */
+  /** The reason why the read model cannot be written or read at present. Undefined while it works. */
   get failure(): string | undefined {
     return this.#writeFailure() ?? this.#reading.failure;
   }
 
-  /** While `writeFailure` gives a reason, queries are rejected with it: their results would silently lack what has happened. */
+  /**
+   * While `writeFailure` gives a reason, queries are rejected with that reason, because their results would silently lack recent
+   * records.
+   */
   watchWriting(writeFailure: () => string | undefined): void {
     this.#writeFailure = writeFailure;
   }
@@ -65,7 +71,7 @@ export class RemoteReadModel extends RequestingReadModel implements ReadModel {
     const isReached = () => this.progressOf(partitionId).position >= position;
     if (isReached()) return true;
     this.#awaitedChannel.postMessage({ partitionId, position } satisfies Awaited);
-    // What was written before anybody listened.
+    // The file has the progress that was written before this object listened.
     for (const progress of await this.progress()) this.reach(progress);
     if (isReached()) return true;
     return new Promise((resolve) => {
@@ -89,7 +95,7 @@ export class RemoteReadModel extends RequestingReadModel implements ReadModel {
     return all.map((progress) => withoutExpiredGaps(progress, this.retention, this.runtime.now()));
   }
 
-  /** The newest progress that it has heard of. */
+  /** The newest known progress of a partition. */
   progressOf(partitionId: number): Progress {
     const progress = this.#progress.get(partitionId);
     return progress === undefined
@@ -108,7 +114,7 @@ export class RemoteReadModel extends RequestingReadModel implements ReadModel {
     return () => this.#listeners.delete(listener);
   }
 
-  /** Calls when incidents have come up; there is one listener. */
+  /** Sets the one listener that is called when incidents were created. */
   onIncidents(listener: (incidents: NewIncidents) => void): void {
     this.#onIncidents = listener;
   }

@@ -1,4 +1,4 @@
-/** Answers requests from the file, each from one state of it. */
+/** Answers requests from the file. Each request reads one consistent state. */
 import { ENTITIES } from '../entities/entities.js';
 import type { Progress } from '../progress.js';
 import { runQuery } from '../queries/run-query.js';
@@ -22,7 +22,10 @@ export class RequestHandler {
     private readonly open: (file: string) => Database = openForReading,
   ) {}
 
-  /** @throws {QueryError} for a request that makes no sense, {LongSearch} for one that others would wait for */
+  /**
+   * @throws {QueryError} for an invalid request
+   * @throws {LongSearch} for a request that would keep other requests waiting
+   */
   to(request: ThreadRequest): unknown {
     try {
       return this.#execute(request);

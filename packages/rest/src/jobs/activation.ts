@@ -1,4 +1,4 @@
-/** Gives jobs to a worker. Those that it does not get, because it has gone away, are given back at once. */
+/** Activates jobs for a worker. If the worker has disconnected, the jobs are yielded at once. */
 import type { jobActivationRequest, Read } from '@grevy/api';
 import type { PollClient, PolledJob } from '@grevy/gateway';
 import { activateJobs as activate } from '@grevy/gateway/commands/activate-jobs';
@@ -121,7 +121,7 @@ function userTaskOf(headers: JsonDocument): object {
   };
 }
 
-/** With the retries that they had; if that fails as well, they are free again when their time is up. */
+/** Yields the jobs with the retries that they had. If that fails too, the jobs become available when they time out. */
 function yieldJobs(jobs: readonly PolledJob[], call: Call): void {
   const { gateway } = call.services;
   for (const { key, job } of jobs) {

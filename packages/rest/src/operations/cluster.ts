@@ -1,4 +1,4 @@
-/** The cluster, and what the server says about itself. Clients call these first. */
+/** The operations that describe the cluster and the server. Clients call these first. */
 import {
   camundaUserResult,
   date,
@@ -154,7 +154,7 @@ export const CLUSTER_OPERATIONS = [
   }),
 ];
 
-/** A partition that was shut down after an error takes part in nothing any more. */
+/** A partition that was shut down after an error has no role any more. */
 function roleOf({ leader, health }: PartitionTopology): 'leader' | 'follower' | 'inactive' {
   if (leader) return 'leader';
   return health === 'DEAD' ? 'inactive' : 'follower';

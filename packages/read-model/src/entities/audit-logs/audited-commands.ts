@@ -14,9 +14,9 @@ export interface AuditRule<V extends ValueType> {
   /** The operation of each command that is audited. */
   readonly operations: { readonly [Intent in CommandIntentOf<V>]?: AuditedOperation };
   readonly entityType: AuditedEntity;
-  /** What the entity is, if the published entity types have none for it. */
+  /** The kind of the entity, if the published entity types have none for it. */
   readonly kind?: AuditedKind;
-  /** Whether the command is audited; all are by default. Other partitions get a copy of some commands, which is not. */
+  /** Whether the command is audited, which is the default. The copies of a command that other partitions get are not audited. */
   readonly isAudited?: (command: RecordOf<V>) => boolean;
   /** Whether workers send the command all the time. It is then audited only if it names an entity of a foreign tenant. */
   readonly isRoutine?: (command: RecordOf<V>) => boolean;
@@ -27,11 +27,11 @@ export interface AuditRule<V extends ValueType> {
   readonly awaitsOwnEvent?: true;
 }
 
-/** No client sends its commands. */
+/** No client sends the commands of this value type. */
 const INTERNAL = 'internal';
-/** Its command is a complete entry. */
+/** The command of this value type is a complete entry. */
 const REPORTED = 'reported';
-/** Only its refusals are audited, which the gateway reports. */
+/** Only refused commands of this value type are audited, and the gateway reports those. */
 const NOT_AUDITED = 'not audited';
 
 const CHANGES = { CREATE: 'CREATE', UPDATE: 'UPDATE', DELETE: 'DELETE' } as const;

@@ -33,7 +33,7 @@ const ITEMS: Readonly<Record<BatchOperationType, readonly [AuditedEntity, Audite
 };
 
 export class AuditedBatchItems {
-  /** The row of an operation is not in the file before the next write. */
+  /** The latest operations, because the row of a new operation is not in the file before the next write. */
   readonly #operations = new Map<Key, Operation>();
 
   constructor(private readonly tables: Tables) {}

@@ -36,7 +36,7 @@ const ACTOR_TYPE = `CASE WHEN name = '' THEN 'ANONYMOUS' WHEN kind = ${ACTOR_KIN
 
 const ofActor = (source: Source): Source => referOptionally('actor', 'actors', 'id', source);
 
-/** The API has it as text: a filter may name anything, and a rejected command may have none. */
+/** The API has the entity key as a string, because a filter may name anything and a rejected command may have no key. */
 const ENTITY_KEY: Field = {
   source: 'entityKey',
   toSql: (value) => storedEntityKey(String(value)),
@@ -48,7 +48,9 @@ const CATEGORY = `(CASE WHEN ${isAbout('USER_TASK')} THEN 'USER_TASKS'
   WHEN ${AUDITED_IDENTITIES.map(isAbout).join(' OR ')} THEN 'ADMIN' ELSE 'DEPLOYED_RESOURCES' END)`;
 const IS_EVALUATION = `${isAbout('DECISION')} AND operationType <> ${AUDITED_OPERATIONS.indexOf('CREATE')}`;
 
-/** The entries about an operation's suspension, resumption and cancellation do not have its type. */
+/**
+ * The entries about the suspension, resumption and cancellation of a batch operation take its type from the entry of its creation.
+ */
 const BATCH_TYPE = `coalesce(batchType, CASE WHEN batch IS NOT NULL THEN (
   SELECT created.batchType FROM auditLog created WHERE created.batch = auditLog.batch AND created.batchType IS NOT NULL) END)`;
 

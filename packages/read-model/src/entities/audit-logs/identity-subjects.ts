@@ -1,4 +1,4 @@
-/** What an entry of the audit log says about a change of the identity data. */
+/** Describes a change of the identity data in an entry of the audit log. */
 import {
   DEFAULT_TENANT_ID,
   entityOfValue,
@@ -9,7 +9,7 @@ import {
 import { keyOrNull } from '../../projection/tables.js';
 import type { AuditRow } from './row.js';
 
-/** The data concerns all tenants, so its entries are for those who have access to the default one. */
+/** Identity data concerns all tenants, so its entries are shown to the callers who have access to the default tenant. */
 export function subjectOfIdentity(identity: IdentityValue): Partial<AuditRow> {
   const { type, value } = entityOfValue(identity);
   const about = (id: string) => ({ tenantId: DEFAULT_TENANT_ID, entityKey: storedEntityKey(id) });
@@ -25,7 +25,7 @@ export function subjectOfIdentity(identity: IdentityValue): Partial<AuditRow> {
     case 'AUTHORIZATION': {
       const { ownerId, ownerType, permissionTypes, resourceType, resourceId, resourcePropertyName } = value;
       const key = { tenantId: DEFAULT_TENANT_ID, entityKey: keyOrNull(value.authorizationKey) };
-      // The command that deletes one has only its key.
+      // The command that deletes an authorization has only its key.
       if (ownerId === '') return key;
       const description = `${permissionTypes.join(', ')} on ${resourceType} ${resourceId || resourcePropertyName}`;
       return { ...key, assignee: ownerId, assigneeType: ownerType, description };

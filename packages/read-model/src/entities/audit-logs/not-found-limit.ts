@@ -1,6 +1,7 @@
 /**
- * Limits the entries of commands that have found nothing. Such a command needs no permission, and one that names an entity of
- * another tenant looks the same, so any caller could otherwise fill the disk with them. Time is that of the records.
+ * Limits the entries of commands that have found nothing. Such a command needs no permission, and a command that names an entity
+ * of another tenant looks the same, so any caller could otherwise fill the disk with entries. Periods are measured by the
+ * timestamps of the records.
  */
 import { omittedEntriesDescription } from '@grevy/protocol';
 import { NOT_FOUND_ENTRIES_PER_ACTOR, NOT_FOUND_PERIOD_MS } from '../../limits.js';

@@ -1,6 +1,7 @@
 /**
- * Writes the audit log of a partition. A command of a client opens an entry, and the records that follow from it give the
- * entry its result; those of a user task may follow from the jobs of its listeners. The key of an entry is made of the position of its record.
+ * Writes the audit log of a partition. A command of a client opens an entry, and the records that follow from the command give the
+ * entry its result. The result of a user task's command may follow from the jobs of its listeners. The key of an entry is made of
+ * the position of its record.
  */
 import {
   type AnyRecord,
@@ -28,9 +29,9 @@ import { type Subject, subjectOfCommand, subjectOfOutcome, subjectOfPart } from 
 /** The entry of a command that has no result yet. */
 interface OpenEntry {
   readonly row: AuditRow;
-  /** Of the command that its next records follow from. */
+  /** The position of the command that the entry's next records follow from. */
   position: number;
-  /** The entries that take its place, one for each thing that the command has changed. */
+  /** The entries that replace this entry, one for each thing that the command has changed. */
   readonly parts: AuditRow[];
   /** Undefined after a restart between the command and its result. */
   readonly command?: AnyRecord;
@@ -38,7 +39,7 @@ interface OpenEntry {
 
 const USER_TASK = AUDITED_ENTITIES.indexOf('USER_TASK');
 
-/** The events that begin a change which a client has asked for, and the records that come before its outcome. */
+/** The events that begin a client's change of a user task, and the records that come before the outcome of that change. */
 const BEGINS_TASK_CHANGE: ReadonlySet<string> = new Set(['ASSIGNING', 'CLAIMING', 'UPDATING', 'COMPLETING']);
 const CONTINUES_TASK_CHANGE: ReadonlySet<string> = new Set([
   'COMPLETE_TASK_LISTENER',
@@ -53,9 +54,9 @@ export function projectAuditLog(tables: Tables, { partitionId }: ProjectionStart
 }
 
 export class AuditLog {
-  /** By the position of their commands. */
+  /** The entries without a result, by the position of their command. */
   readonly #open = new Map<number, OpenEntry>();
-  /** Those that wait for task listeners, by the key of the user task. */
+  /** The entries that wait for task listeners, by the key of the user task. */
   readonly #waiting = new Map<number, OpenEntry>();
   /** Commands of workers without a result, by their positions. */
   readonly #routine = new Map<number, AnyRecord>();
@@ -83,10 +84,10 @@ export class AuditLog {
     }
   }
 
-  /** Takes every record, before it is applied to the other tables. */
+  /** Takes every record before the record is applied to the other tables. */
   apply(record: AnyRecord): void {
     const { recordType, sourceRecordPosition } = record;
-    // What follows from another command has its position as source.
+    // A follow-up command has the position of another command as its source.
     if (recordType === 'COMMAND' && sourceRecordPosition <= 0) return this.#begin(record);
     if (this.#routine.size > 0) this.#endRoutine(record);
     if (record.valueType === 'USER_TASK' && recordType !== 'COMMAND_REJECTION') this.#resume(record);
@@ -114,7 +115,7 @@ export class AuditLog {
     }
   }
 
-  /** Commands are processed in the order of the log, so those before the source of this record get no result any more. */
+  /** Commands are processed in the order of the log, so the commands before the source of this record will get no result. */
   #endRoutine(record: AnyRecord): void {
     for (const [position, command] of this.#routine) {
       if (position > record.sourceRecordPosition) return;
@@ -150,7 +151,7 @@ export class AuditLog {
   #continue(entry: OpenEntry, record: AnyRecord): void {
     const { row, parts } = entry;
     const { recordType, valueType } = record;
-    // The rejection of the command comes after it.
+    // The rejection of the command follows the ERROR event.
     if (valueType === 'ERROR') return;
     if (valueType === 'VARIABLE_DOCUMENT' && record.intent === 'UPDATING') return;
     if (valueType === 'USER_TASK' && recordType !== 'COMMAND_REJECTION') {

@@ -1,4 +1,4 @@
-/** What an entry is about that a gateway has reported with AUDIT_ENTRY (ADR 184). The gateway knows only what the request named. */
+/** Describes an entry that a gateway has reported with AUDIT_ENTRY (ADR 184). The gateway knows only what the request named. */
 import {
   AUDITED_ENTITIES,
   AUDITED_OPERATIONS,

@@ -8,18 +8,18 @@ export interface AuditLogTables {
 export const AuditResult = { FAIL: 0, SUCCESS: 1 } as const;
 
 export interface AuditRow {
-  /** Made of the partition and the position of its record. */
+  /** The key is made of the partition and the position of the entry's record. */
   readonly key: number;
   readonly timestampMs: number;
   readonly entityType: number;
   readonly operationType: number;
-  /** Null until the command has one. */
+  /** Null until the command has a result. */
   readonly result: number | null;
-  /** Until then: the value type of the record that will give it; null for the next one. */
+  /** The value type of the record that will give the result. Null if the next record gives it. */
   readonly awaitedType: string | null;
   readonly actor: number | null;
   readonly tenantId: string | null;
-  /** A text for the identity data that has an id instead of a key. */
+  /** A string for identity data, which has ids instead of keys. */
   readonly entityKey: number | string | null;
   readonly instance: number | null;
   /** Null for an instance that is not known. */
@@ -35,7 +35,7 @@ export interface AuditRow {
   /** The name of a variable or a resource, or why the command has failed. */
   readonly description: string | null;
   readonly userTask: number | null;
-  /** Whom a user task is assigned to; the member of a group, a role or a tenant; the owner of an authorization. */
+  /** The assignee of a user task, the member of a group, role or tenant, or the owner of an authorization. */
   readonly assignee: string | null;
   /** Null for a user task. */
   readonly assigneeType: string | null;

@@ -1,4 +1,4 @@
-/** What an entry of the audit log is about: the columns that searches find it by. */
+/** Finds the subject of an audit entry, which is the set of columns that searches find the entry by. */
 import {
   type AnyRecord,
   AUDITED_ENTITIES,
@@ -17,7 +17,10 @@ export type Subject = Partial<AuditRow>;
 
 const DECISION = AUDITED_ENTITIES.indexOf('DECISION');
 
-/** From the command alone, while the tables still show what it changes. Nothing of a foreign tenant is named. */
+/**
+ * Finds the subject from the command alone, while the tables still show the entity that it changes. Nothing of a foreign tenant is
+ * named.
+ */
 export function subjectOfCommand(tables: Tables, command: AnyRecord): Subject {
   const { valueType, value, key, authorizedTenants } = command;
   switch (valueType) {
@@ -38,7 +41,7 @@ export function subjectOfCommand(tables: Tables, command: AnyRecord): Subject {
       };
     }
     case 'HISTORY_DELETION': {
-      // It names no instance, because it has to outlast the rows of that instance.
+      // The entry names no process instance, because it has to outlast the rows of that instance.
       const deletion = { tenantId: value.tenantId, entityKey: value.resourceKey };
       if (value.resourceType === 'DECISION_INSTANCE') return { ...deletion, entityType: DECISION };
       return { ...deletion, definition: tables.processInstances.find(value.resourceKey)?.definition ?? null };
@@ -102,7 +105,7 @@ export function withinInstance(tables: Tables, instance: number | null, entityKe
   return { instance, definition, elementInstance };
 }
 
-/** What the event of a command's own value type adds to its entry. */
+/** The columns that the event of a command's own value type adds to the command's entry. */
 export function subjectOfOutcome({ valueType, intent, key, value }: AnyRecord): Subject {
   switch (valueType) {
     case 'DEPLOYMENT':
@@ -144,7 +147,10 @@ export function subjectOfOutcome({ valueType, intent, key, value }: AnyRecord): 
   }
 }
 
-/** A deployment has an entry for each new resource, and setting variables one for each that changes. Undefined for other events. */
+/**
+ * A deployment has an entry for each new resource, and an update of variables has one for each changed variable. Undefined for
+ * other events.
+ */
 export function subjectOfPart({ valueType, intent, key, value }: AnyRecord): Subject | undefined {
   const resource = (description: string): Subject => ({ entityKey: key, resource: key, description });
   switch (valueType) {

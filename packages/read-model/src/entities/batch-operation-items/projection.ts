@@ -79,7 +79,7 @@ export function endItem(
   );
 }
 
-/** A decision of an evaluation has its number behind a dash. */
+/** The item key of a single decision has the number of that decision after a dash. */
 function itemKeyText({ itemKey, decisionNumber }: ItemName): string {
   return decisionNumber === 0 ? keyToText(itemKey) : `${keyToText(itemKey)}-${decisionNumber}`;
 }

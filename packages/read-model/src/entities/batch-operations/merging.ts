@@ -1,4 +1,4 @@
-/** Batch operations over several read models: each has a row with the counts and the state of its own partitions. */
+/** Merges batch operations from several shards. Each shard has a row with the counts and the state of its own partitions. */
 import type { RowOf } from '@grevy/api';
 import type { Access } from '@grevy/protocol';
 import { added, combined, pageOfCombined } from '../../merging/combined-rows.js';
@@ -30,7 +30,7 @@ export async function findBatchOperation(
   return rows.length === 0 ? undefined : rows.reduce(join);
 }
 
-/** A filter by state may match an operation in one read model alone. It is found if that one decides its state. */
+/** A filter by state may match an operation in only one shard. The operation is found if that shard decides its merged state. */
 export async function searchBatchOperations(shards: Shards, query: Query, access: Access): Promise<Page> {
   const matching = await Promise.all(shards.all.map((shard) => everyRow(shard, query.filter, access)));
   const keys = new Set(matching.flat().map(keyOf));
@@ -81,7 +81,7 @@ async function rowsWithKeys(
   return rows;
 }
 
-/** People start them one by one, so there are few. */
+/** People start batch operations one by one, so there are few enough to read all of them. */
 async function everyRow({ readModel }: Shard, filter: Filter, access: Access): Promise<readonly Operation[]> {
   const rows: Operation[] = [];
   for (let from = 0; from === rows.length; from += PAGE_SIZE) {

@@ -7,7 +7,7 @@ import type { Database } from '../../storage/sqlite.js';
 import { END_STATES, type PartitionState, STATES_BY_PRECEDENCE } from './states.js';
 
 type LifecycleEvent = ProjectedEvent<'BATCH_OPERATION_LIFECYCLE_MANAGEMENT'>;
-/** Which partition says something about which operation, and when. */
+/** The key of a batch operation, the partition that reports on it, and the time of the report. */
 export type OperationEvent = Pick<LifecycleEvent, 'key' | 'partitionId' | 'timestamp'>;
 
 const STATE_AFTER: Partial<Record<LifecycleEvent['intent'], PartitionState>> = {
@@ -25,7 +25,7 @@ export const OPERATION = '(SELECT key FROM batchOperations WHERE batchOperationK
 const COMBINED_STATE = `(
   SELECT value FROM json_each(partitionStates) ORDER BY instr('${STATES_BY_PRECEDENCE.join(' ')}', value) LIMIT 1)`;
 
-/** Sets what follows from `partitionStates`, for the rows of a WHERE clause that is to be appended. */
+/** Sets the columns that follow from `partitionStates`. The caller appends a WHERE clause. */
 export const UPDATE_COMBINED_STATE = `UPDATE batchOperations SET state = ${COMBINED_STATE},
   endedMs = CASE WHEN ${COMBINED_STATE} IN ('${END_STATES.join("', '")}') THEN changedMs END`;
 
@@ -92,7 +92,10 @@ export function setPartitionState(
   statements.add(`${UPDATE_COMBINED_STATE} WHERE batchOperationKey = ?`, keyToText(key));
 }
 
-/** For a file from which the items of all other partitions have been removed. Operations of older versions keep their state. */
+/**
+ * Corrects the operations of a file from which the items of all other partitions were removed. Operations of older releases keep
+ * their state.
+ */
 export function keepOnlyOwnShare(database: Database, partitionId: number): void {
   const countOf = (condition: string) =>
     `(SELECT count(*) FROM batchOperationItems i WHERE i.operation = batchOperations.key AND ${condition})`;

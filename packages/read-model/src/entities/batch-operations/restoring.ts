@@ -1,6 +1,6 @@
 /**
- * Brings the batch operations of a partition over a gap in its records. The outcomes of items in the gap are unknown, and
- * so is the end of an operation that has ended there: these rows are removed, since any state would be a guess.
+ * Restores the batch operations of a partition. The outcomes of items in a gap are unknown, and so is the end of an operation that
+ * has ended there. Those rows are removed, because any state would be a guess.
  */
 import { Restoration } from '../../restoring/restoration.js';
 import type { Restoring } from '../../restoring/restoring.js';

@@ -1,8 +1,8 @@
-/** Each partition has a state of its own for a batch operation. One of them is shown for the whole (ADR 124). */
+/** Each partition has its own state for a batch operation. One of those states is shown for the whole operation (ADR 124). */
 
 /**
- * The first of these that any partition has is shown. So an operation is SUSPENDED, CANCELED or COMPLETED only when no
- * partition works on it any more, and when all that it has done can be searched.
+ * The first of these states that any partition has is shown. An operation is therefore SUSPENDED, CANCELED or COMPLETED only when
+ * no partition works on it any more, and all of its effects can be searched.
  */
 export const STATES_BY_PRECEDENCE = [
   'ACTIVE',

@@ -3,7 +3,7 @@ import { MAX_INLINE_VALUE_LENGTH } from '../../limits.js';
 import { boolean, enumeration, text } from '../../search/field.js';
 import { searchableOf } from '../../search/searchable-of.js';
 
-/** The API has no key for them, so `find` looks for this. A name has no slash. */
+/** The API has no key for a cluster variable, so `find` looks for this id. The name of a variable cannot contain a slash. */
 export function clusterVariableId(tenantId: string | null, name: string): string {
   return `${name}/${tenantId ?? ''}`;
 }

@@ -1,11 +1,11 @@
-/** Whose history a command belongs to. */
+/** Finds the process instance and the tenant in whose history a command is listed. */
 import type { AnyRecord } from '@grevy/protocol';
 import type { Tables } from '../../projection/tables.js';
 
 export interface CommandPlace {
   readonly instance: number | null;
   readonly tenantId: string | null;
-  /** Whether what the command names exists, and its sender may know that. */
+  /** Whether the target of the command exists, and the sender may know that. */
   readonly isKnown: boolean;
 }
 
@@ -17,8 +17,8 @@ const TENANT_OF_RESOURCE = `
     UNION ALL SELECT key, tenantId FROM linkedResources) WHERE key = ?`;
 
 /**
- * A command that names something of a foreign tenant, or nothing that exists, stays with its sender: that tenant must not
- * learn the sender's name, nor the sender which instance a key belongs to.
+ * A command whose target belongs to a foreign tenant, or does not exist, is listed under the tenant of its sender. The foreign
+ * tenant must not learn the sender's name, and the sender must not learn which instance a key belongs to.
  */
 export function placeOf(tables: Tables, command: AnyRecord): CommandPlace {
   const { authorizedTenants } = command;
@@ -63,7 +63,7 @@ export function instanceOf(tables: Tables, { key, value }: AnyRecord): number | 
   return instanceOfKey(tables, 'scopeKey' in value ? value.scopeKey : key);
 }
 
-/** The process instance with this key, or the one that has a part with it. */
+/** The process instance that has this key, or that has a part with this key. */
 export function instanceOfKey(tables: Tables, named: number): number | null {
   const { incidents, jobs, userTasks, processInstances, elementInstances } = tables;
   if (named <= 0) return null;

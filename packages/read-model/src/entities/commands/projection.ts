@@ -1,4 +1,6 @@
-/** The commands with which people change what runs. What workers and applications send all the time is left out. */
+/**
+ * Projects the commands with which people change running instances. The routine commands of workers and applications are left out.
+ */
 import { type AnyRecord, partitionOfKey, type ValueType } from '@grevy/protocol';
 import type { ProjectionStart, Projector } from '../../projection/projector.js';
 import { keyOrNull, type Tables } from '../../projection/tables.js';
@@ -22,7 +24,7 @@ const COMMANDS_OF_PEOPLE = new Map<ValueType, readonly string[]>([
 
 const DISTRIBUTED: ReadonlySet<string> = new Set(['DEPLOYMENT', 'RESOURCE_DELETION', 'SIGNAL']);
 
-/** Of these commands, only a batch operation writes follow-up commands. It processes each at once. */
+/** Only a batch operation writes follow-up commands with these intents, and it processes each of them at once. */
 const INTENTS_OF_BATCH_ITEMS: ReadonlySet<string> = new Set([
   'CANCEL',
   'MODIFY',
@@ -31,11 +33,11 @@ const INTENTS_OF_BATCH_ITEMS: ReadonlySet<string> = new Set([
   'UPDATE_RETRIES',
 ]);
 
-/** Many commands do not name the tenant; null if the instance is not known. */
+/** SQL for the tenant of a process instance, which many commands do not name. It gives null for an unknown instance. */
 const tenantOfInstance = (key: string) =>
   `(SELECT p.tenantId FROM processInstances i JOIN processes p ON p.id = i.process WHERE i.key = ${key})`;
 
-/** A job update is listed by what it changes, whether it came over REST or over gRPC. */
+/** A job update is listed by the attribute that it changes, whether it came over REST or over gRPC. */
 function intentOf(command: AnyRecord): string {
   if (command.valueType !== 'JOB' || command.intent !== 'UPDATE') return command.intent;
   return command.value.changedAttributes.includes('retries') ? 'UPDATE_RETRIES' : 'UPDATE_TIMEOUT';
@@ -85,7 +87,7 @@ export class CommandLog {
   }
 
   #sent(command: AnyRecord): void {
-    // What follows from another command has its position as source.
+    // A follow-up command has the position of another command as its source.
     const isProcessed = command.sourceRecordPosition > 0;
     if (!(isProcessed ? isOfBatchItem(command) : isOfPeople(command)) || isCopy(command)) return;
     if (!isProcessed) this.#pending.add(command.position);

@@ -38,7 +38,7 @@ function addCorrelation(
     `INSERT OR REPLACE INTO correlations
      (key, subscription, message, instance, elementInstance, definition, elementId, messageName, correlationKey, correlatedMs)
      VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?, ?)`,
-    // A correlation has no key of its own; its record's position is as unique within the partition.
+    // A correlation has no key of its own, but the position of its record is unique within the partition.
     makeKey(event.partitionId, event.position),
     event.key,
     value.messageKey,

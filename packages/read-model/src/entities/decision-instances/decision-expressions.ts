@@ -1,18 +1,20 @@
-/** The expressions in a DMN file. An evaluation records labels and values, but not which variables these came from. */
+/**
+ * Reads the expressions in a DMN file. An evaluation records labels and values, but not the variables that the values came from.
+ */
 import { parseXml, type XmlElement } from '@grevy/xml';
 
-/** Of a decision or a business knowledge model. */
+/** The expressions of a decision or a business knowledge model. */
 export interface DecisionExpressions {
   readonly id: string;
-  /** By which other decisions refer to its result. */
+  /** The names by which other decisions refer to the result. */
   readonly names: readonly string[];
-  /** The names and labels of its output columns. */
+  /** The names and labels of the output columns. */
   readonly outputNames: readonly string[];
   /** One expression for each input column, in their order. */
   readonly inputs: readonly string[];
-  /** The conditions of its rules. */
+  /** The conditions of the rules. */
   readonly conditions: readonly string[];
-  /** The expressions from which its result is made. */
+  /** The expressions that make the result. */
   readonly results: readonly string[];
 }
 

@@ -5,7 +5,7 @@ import { searchableOf } from '../../search/searchable-of.js';
 import { BUSINESS_ID_OF_INSTANCE, ROOT_OF_INSTANCE, scopeKey } from '../shared-fields.js';
 import { DECISION_STATES } from './row.js';
 
-/** Key of the evaluation and, behind a dash, the number of the decision in it. */
+/** The key of a decision instance is the key of its evaluation, a dash, and the number of the decision in that evaluation. */
 const INSTANCE_KEY: Field = {
   source: "evaluation || '-' || number",
   isRequired: true,

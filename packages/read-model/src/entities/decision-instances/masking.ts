@@ -1,6 +1,6 @@
 /**
- * Evaluations of decisions without what comes from masked variables. The DMN file tells what that is: a column is recorded
- * by its label, and the variables of a decision that a client has evaluated directly are stored nowhere.
+ * Hides the parts of an evaluated decision that come from masked variables. Only the DMN file shows which parts those are: a
+ * column is recorded by its label, and the variables of a decision that a client has evaluated directly are stored nowhere.
  */
 import type { RowOf, WholeRowOf } from '@grevy/api';
 import { maskByInstance, type MaskingOf } from '../../masking/entity-masking.js';
@@ -54,11 +54,11 @@ export async function maskedDecisions(
   return masked;
 }
 
-/** What is masked in one DMN file. */
+/** The decisions of one DMN file, and the results among them that are hidden. */
 interface MaskedFile {
   readonly decisions: readonly DecisionExpressions[];
   readonly hiddenResults: ReadonlySet<DecisionExpressions>;
-  /** By which expressions refer to those results. */
+  /** The names by which expressions refer to the hidden results. */
   readonly hiddenNames: ReadonlySet<string>;
 }
 
@@ -79,7 +79,7 @@ function maskedFileOf(xml: string, masked: MaskedNames): MaskedFile {
     for (const name of used) usersOfName.set(name, (usersOfName.get(name) ?? new Set()).add(decision));
   }
   const hiddenNames = new Set<string>();
-  // A set also visits what is added while it is iterated.
+  // The loop also visits the decisions that it adds to the set.
   for (const { names } of hiddenResults) {
     for (const name of names) {
       if (hiddenNames.has(name)) continue;

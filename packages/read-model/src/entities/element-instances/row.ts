@@ -20,13 +20,16 @@ export interface ElementInstanceRow {
   state: number;
   endedMs: number | null;
   until: number | null;
-  /** Active incidents in it and in what it contains or has called. */
+  /**
+   * The number of active incidents in the element instance, in the element instances inside it, and in the instances that it has
+   * called.
+   */
   incidents: number;
-  /** Its own incident. */
+  /** The key of the element instance's own incident. */
   incident: number | null;
   /** The process instance that a call activity has started. */
   called: number | null;
-  /** Of a multi-instance body: how many inner instances it will have. */
+  /** The number of inner instances that a multi-instance body will have. */
   cardinality: number;
   tokens: string | null;
 }

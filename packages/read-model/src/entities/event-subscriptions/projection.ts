@@ -43,7 +43,7 @@ export function applySignalSubscription(tables: Tables, event: ProjectedEvent<'S
   }
 }
 
-/** Those of start events are left out: nothing waits there. */
+/** The subscriptions of start events are left out, because no element waits for them. */
 export function applyConditionalSubscription(
   tables: Tables,
   event: ProjectedEvent<'CONDITIONAL_SUBSCRIPTION'>,

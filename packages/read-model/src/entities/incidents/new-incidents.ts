@@ -1,4 +1,4 @@
-/** Incidents that came up since the last time somebody asked, for the log of the server. */
+/** Collects the incidents that were created since the last call of `take`, for the log of the server. */
 import { keyToText } from '@grevy/protocol';
 import { MAX_LOGGED_MESSAGE_LENGTH, MAX_NAMED_INCIDENTS } from '../../limits.js';
 import type { ProjectedEvent } from '../../projection/projected-event.js';
@@ -9,13 +9,13 @@ export interface NewIncident {
   readonly processDefinitionId: string;
   readonly elementId: string;
   readonly errorType: string;
-  /** Its beginning. */
+  /** The beginning of the error message. */
   readonly errorMessage: string;
   readonly createdMs: number;
 }
 
 export interface NewIncidents {
-  /** The first ones. */
+  /** The first of the new incidents. */
   readonly named: readonly NewIncident[];
   readonly count: number;
 }

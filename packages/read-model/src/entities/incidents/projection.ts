@@ -72,7 +72,7 @@ function resolved(tables: Tables, event: ProjectedEvent<'INCIDENT'>): void {
   countAround(tables, value.elementInstanceKey, value.processInstanceKey, -1);
   const element = tables.elementInstances.find(value.elementInstanceKey);
   if (element !== undefined) tables.elementInstances.change(element, { incident: null });
-  // The job can be handed out again; no event of its own says so.
+  // The job can be activated again, although no JOB event says so.
   const job = tables.jobs.find(value.jobKey);
   if (job !== undefined && job.phase !== JobPhase.ENDED) {
     const state = JOB_STATES.indexOf('CREATED');

@@ -13,7 +13,7 @@ import {
 } from '../shared-fields.js';
 import { IS_OPEN_JOB, JOB_STATES } from './row.js';
 
-/** A job in one of these has not ended. */
+/** A job in one of these states has not ended. */
 const OPEN_STATES: ReadonlySet<string | undefined> = new Set([
   'CREATED',
   'FAILED',

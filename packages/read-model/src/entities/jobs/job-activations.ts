@@ -1,7 +1,7 @@
-/** When a job of each type was last handed to a worker. */
+/** Records when a job of each type was last activated. */
 import type { Database, Statement } from '../../storage/sqlite.js';
 
-/** Most activations have the type and the tenant of the one before. */
+/** Caches the last name, because most activations have the same job type and tenant as the previous activation. */
 let last: { readonly type: string; readonly tenantId: string; readonly name: string } | undefined;
 
 /** Activations are noted twice: under the job type for all tenants, and under this name for the tenant of the job. */
@@ -22,7 +22,7 @@ export class JobActivations {
     );
   }
 
-  /** @param type number in the table `names` */
+  /** @param type the id of the job type in the table `names` */
   add(type: number, activatedMs: number): void {
     this.#latestMs.set(type, Math.max(activatedMs, this.#latestMs.get(type) ?? 0));
   }

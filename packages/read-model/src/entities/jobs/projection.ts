@@ -110,7 +110,7 @@ function phaseAfterFailure({ retries, retryBackoff }: ValueOf<'JOB'>): number {
   return retryBackoff > 0 ? JobPhase.BACKING_OFF : JobPhase.WAITING;
 }
 
-/** Handing out jobs writes no JOB events. */
+/** An activation writes no JOB events, so the jobs are updated from their batch. */
 export function applyJobBatch(tables: Tables, event: ProjectedEvent<'JOB_BATCH'>): void {
   if (event.intent !== 'ACTIVATED' || event.value.jobs.length === 0) return;
   const { value, timestamp } = event;
@@ -156,7 +156,7 @@ function createJob(tables: Tables, { key, value, timestamp }: ProjectedEvent<'JO
   return job;
 }
 
-/** An error that nothing caught has put something else in its place. */
+/** The element id of a job or an incident. After an uncaught error, the record has a placeholder instead of the id. */
 export function elementIdOf(
   tables: Tables,
   { elementId, elementInstanceKey }: ValueOf<'JOB' | 'INCIDENT'>,

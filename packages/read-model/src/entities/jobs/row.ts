@@ -22,7 +22,7 @@ export const JOB_STATES = [
 
 export type JobState = (typeof JOB_STATES)[number];
 
-/** What a job waits for, besides its last event. */
+/** The phase says what a job waits for. The state of a job only names its last event. */
 export const JobPhase = { WAITING: 0, ACTIVATED: 1, BACKING_OFF: 2, BLOCKED: 3, ENDED: 4 } as const;
 
 /** The condition of the partial indexes of open jobs. */

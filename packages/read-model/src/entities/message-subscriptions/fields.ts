@@ -42,7 +42,7 @@ export const MESSAGE_SUBSCRIPTION_FIELDS = searchableOf('message-subscriptions',
     processDefinitionVersion: newer(integer(ofDefinition('definition', 'version'))),
     tenantId: text(ofDefinition('definition', TENANT_ID)),
   },
-  /** The state tells of the last event only: an event that hears many messages stays open when it is correlated. */
+  /** The state names only the last event. The subscription of a non-interrupting event stays open after it is correlated. */
   hidden: { isOpen: boolean('isOpen = 1') },
   constants: { toolName: null, toolProperties: {}, inboundConnectorType: null },
 });

@@ -9,7 +9,7 @@ export const SUBSCRIPTION_STATES = ['CREATED', 'CORRELATED', 'DELETED', 'MIGRATE
 
 export interface MessageSubscriptionRow {
   readonly key: number;
-  /** As `elementInstance` null for start events. */
+  /** This and `elementInstance` are null for a start event. */
   readonly instance: number | null;
   readonly elementInstance: number | null;
   readonly definition: number;

@@ -1,6 +1,7 @@
 /**
- * A message belongs to no instance, so nothing says whether its key repeats a masked variable. Its key and id are therefore
- * shown only if it has reached or nearly reached an instance that masks neither. A key that the caller has typed is shown too.
+ * A message belongs to no instance, so nothing says whether its correlation key repeats a masked variable. The key and the id of a
+ * message are therefore shown only if the message has reached or nearly reached an instance that masks neither. A key that the
+ * caller has typed is shown too.
  */
 import type { ListedMessage, MessageOverview } from '@grevy/api';
 import type { NearMiss, Subscription } from '@grevy/protocol/near-misses';
@@ -51,7 +52,10 @@ export async function maskMessageOverview(
   };
 }
 
-/** The correlation keys of the messages that have met an instance, and of those that repeat a masked value of one. */
+/**
+ * `known` has the correlation keys of the messages that have met an instance. `secret` has the keys that repeat a masked value
+ * there.
+ */
 async function classifyKeys(messages: readonly ListedMessage[], misses: readonly Miss[], masking: Masking) {
   const meetings = [
     ...[...messages, ...misses.map(({ message }) => message)].flatMap((message) =>

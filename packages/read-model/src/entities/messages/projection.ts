@@ -20,11 +20,11 @@ export function projectMessages(tables: Tables): Projector<MessageEvents> {
   };
 }
 
-/** Takes any record, since rejections count too. The end of a time to live needs no write: the row has its date. */
+/** Takes every record, because rejected messages are listed too. An expiry needs no write, because the row has the expiry date. */
 export function applyMessageAttempt(tables: Tables, record: AnyRecord): void {
   const attempt = messageAttemptOf(record);
   if (attempt === undefined) return;
-  // A rejected message has no key. The negated position of its record cannot collide with one.
+  // A rejected message has no key. The negated position of its record cannot collide with a real key.
   const position: number = makeKey(record.partitionId, record.position);
   const key = attempt.rejection === null ? record.key : -position;
   tables.messages.put({ key, ...attempt, receivers: null });

@@ -1,4 +1,4 @@
-/** What a BPMN file says about a process besides how to execute it: names, version tag, start form, and its flows. */
+/** Reads the parts of a BPMN process that searches show: its names, its version tag, its start form and its sequence flows. */
 import { parseXml, type XmlElement } from '@grevy/xml';
 
 const BPMN = 'http://www.omg.org/spec/BPMN/20100524/MODEL';
@@ -8,9 +8,9 @@ const EMBEDDED_FORM_PREFIX = 'camunda-forms:bpmn:';
 export interface ModelElement {
   readonly elementId: string;
   readonly name: string | null;
-  /** Its name in BPMN, such as `parallelGateway`. */
+  /** The name of the element type in BPMN, such as `parallelGateway`. */
   readonly type: string;
-  /** Of sequence flows. */
+  /** Only sequence flows have a source and a target. */
   readonly source: string | null;
   readonly target: string | null;
 }
@@ -52,7 +52,7 @@ function elementsIn(scope: XmlElement): readonly ModelElement[] {
       source: element.attribute('sourceRef') ?? null,
       target: element.attribute('targetRef') ?? null,
     };
-    // The scope of an activation is not drawn, so people know it by the name of its sub-process.
+    // The inner instance of an ad-hoc sub-process is not drawn, so it gets the name of the sub-process.
     const inner = isBpmn(element, 'adHocSubProcess')
       ? [{ ...described, elementId: `${elementId}#innerInstance` }]
       : [];
@@ -66,7 +66,7 @@ function formIdOf(startEvent: XmlElement): string | null {
   return form?.attribute('formId') ?? (formKey?.startsWith(EMBEDDED_FORM_PREFIX) === true ? formKey : null);
 }
 
-/** The id and the JSON of the form in a BPMN file that a form key refers to; undefined if it refers to something else. */
+/** The id and the JSON of the embedded form that a form key refers to. Undefined if the key refers to something else. */
 export function embeddedFormOf(
   file: Uint8Array,
   formKey: string,

@@ -22,7 +22,7 @@ export function applyProcess(tables: Tables, { value, intent }: ProjectedEvent<'
     database
       .prepare('INSERT OR IGNORE INTO definitions VALUES (?, ?, ?, ?, ?, ?, ?, 0)')
       .run(key, process, value.version, model.name, model.versionTag, value.resourceName, model.startFormId);
-    // An element instance may have come before, from another partition.
+    // The row of an element may exist already, because another partition has projected an instance of that element.
     const insert = database.prepare(
       `INSERT INTO elements (definition, elementId, name, type, source, target) VALUES (?, ?, ?, ?, ?, ?)
        ON CONFLICT DO UPDATE SET name = excluded.name, type = excluded.type, source = excluded.source, target = excluded.target`,

@@ -26,10 +26,13 @@ import {
   TENANT_ID,
 } from '../shared-fields.js';
 
-/** The partition of a key, and since when its history is complete. */
+/** SQL for the time since which the history of an instance's partition is complete. */
 const COMPLETE_SINCE = `(SELECT completeSinceMs FROM partitions WHERE id = processInstances.key / ${2 ** 45})`;
 
-/** Elements of running instances belong to the definition that these have; ended ones may be from before a migration. */
+/**
+ * Looks up an element id within one definition, if the filters ask for active elements of that definition. Ended elements may
+ * belong to the definition from before a migration.
+ */
 function elementIdWithinDefinition(filters: readonly Filter[]): Field | undefined {
   const valueOf = (name: string) =>
     filters.flatMap((filter) =>
@@ -70,7 +73,7 @@ export const PROCESS_INSTANCE_FIELDS = searchableOf('process-instances', {
       isRequired: true,
       shown: `CASE startedMs WHEN 0 THEN coalesce(${COMPLETE_SINCE}, 0) ELSE startedMs END`,
     },
-    /** False: it started before `startDate`. */
+    /** False if the instance started at an unknown time before `startDate`. */
     isStartDateExact: boolean('startedMs > 0'),
     endDate: date('endedMs'),
     state: stateAmong(LIFE_STATES),

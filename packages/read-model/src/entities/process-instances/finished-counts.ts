@@ -1,13 +1,13 @@
 /**
- * How many instances of each process have ended in each of the last hours. All hours of a process stand in one row, as a JSON
- * list with the oldest first: they are read together, of thousands of processes.
+ * Counts how many instances of each process have ended in each of the last hours. One row has all hours of a process as a JSON
+ * list with the oldest first, because the hours of thousands of processes are read together.
  */
 import { FINISHED_HOURS } from '../../limits.js';
 import type { Database, Statement } from '../../storage/sqlite.js';
 import type { FinishedCountRow } from './row.js';
 
 export class FinishedCounts {
-  /** By process and hour. */
+  /** The counts that are not written yet, by process and hour. */
   readonly #added = new Map<number, Map<number, number>>();
   readonly #select: Statement<Pick<FinishedCountRow, 'hour' | 'counts'>>;
   readonly #replace: Statement;
@@ -45,7 +45,7 @@ export class FinishedCounts {
   }
 }
 
-/** @param counts of the hours until `last`; the result has those until `hour`, and 0 for what is not known */
+/** Shifts the counts of the hours until `last` to the hours until `hour`. An unknown hour gets 0. */
 export function countsUntil(hour: number, last: number, counts: readonly number[]): readonly number[] {
   if (hour === last && counts.length === FINISHED_HOURS) return counts;
   return Array.from({ length: FINISHED_HOURS }, (_, index) => counts[index + hour - last] ?? 0);

@@ -1,6 +1,7 @@
 /**
- * What the instances of each definition have done in each hour (ADR 153). An instance counts once in the hour of its start, and
- * once in the hour of its end: a completed one by its duration, so that the same rows give throughput and percentiles.
+ * Counts the instances of each definition by hour (ADR 153). An instance counts once in the hour of its start, and once in the
+ * hour of its end. A completed instance counts in the bucket of its duration, so that the same rows give throughput and
+ * percentiles.
  */
 import { HOUR_MS } from '../../storage/column-values.js';
 import type { CounterTable } from '../../storage/counter-table.js';

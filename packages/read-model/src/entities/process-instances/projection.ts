@@ -37,12 +37,12 @@ function applyProcessInstance(tables: Tables, event: Event): void {
   }
 }
 
-/** The row of an event's process instance; one that began before the history that is kept gets a row. */
+/** The row of an event's process instance. An instance that began before the kept history gets its row here. */
 export function instanceOf(tables: Tables, event: Event): ProcessInstanceRow {
   return tables.processInstances.find(event.key) ?? startInstance(tables, event, 0);
 }
 
-/** @param since position of the record, 0 if it began before */
+/** @param since the position of the record that started the instance, or 0 if that is before the kept history */
 function startInstance(tables: Tables, event: Event, since: number): ProcessInstanceRow {
   const { key, value, timestamp } = event;
   const known = tables.processInstances.find(key);

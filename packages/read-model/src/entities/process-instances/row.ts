@@ -22,11 +22,11 @@ export interface ProcessInstanceRow {
   state: number;
   endedMs: number | null;
   until: number | null;
-  /** Active incidents in it and in what it has called. */
+  /** The number of active incidents in the process instance and in the instances that it has called. */
   incidents: number;
   /** 1 if `incidents` has ever been above 0. */
   hadIncident: number;
-  /** See `joins.ts`. */
+  /** The tokens that wait at joins, as `sequence-flows/joins.ts` describes them. */
   tokens: string | null;
   /** A JSON list; null for none. */
   readonly tags: string | null;

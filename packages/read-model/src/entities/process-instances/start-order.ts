@@ -1,9 +1,9 @@
 /**
- * How far the order in which instances have begun differs from that of their keys. Both grow with time, unless somebody sets
- * the clock back; searches find the newest instances by their keys, and have to know how far that can lead astray.
+ * Measures how far the order in which instances started differs from the order of their keys. Both grow with time, unless somebody
+ * sets the clock back. Searches find the newest instances by their keys, so they need a bound for that difference.
  *
- * Invariant: where one of two instances has the lower key, it has begun at most `backMs` after the other one. Instances whose
- * start is unknown (0) do not count.
+ * Invariant: of two instances, the one with the lower key started at most `backMs` after the other one. Instances whose start is
+ * unknown (0) do not count.
  */
 import { makeKey, MAX_KEY_COUNTER } from '@grevy/protocol';
 import type { PartitionRow } from '../../storage/shared-rows.js';
@@ -13,7 +13,7 @@ import type { ProcessInstanceRow } from './row.js';
 export class StartOrder {
   #backMs: number;
   #highestKey: number;
-  /** The latest start; others may have it from another partition, which only makes `backMs` too high. */
+  /** The latest start in the file. It may be from another partition, which only makes `backMs` higher than necessary. */
   #latestMs: number;
   readonly #range: readonly [number, number];
   readonly #before: Statement<Pick<ProcessInstanceRow, 'startedMs'>>;
@@ -52,7 +52,7 @@ export class StartOrder {
         this.#backMs = Math.max(this.#backMs, this.#latestMs - startedMs);
         this.#highestKey = key;
       } else {
-        // Each step back between neighbours may add to what lies around them.
+        // A step back in time between two neighbours may add to the distance between the instances around them.
         const before = this.#before.get(key, this.#range[0])?.startedMs ?? startedMs;
         const behind = this.#behind.get(key, this.#range[1])?.startedMs ?? startedMs;
         this.#backMs += Math.max(0, before - startedMs) + Math.max(0, startedMs - behind);

@@ -15,7 +15,7 @@ export function markDeleted({ database }: Tables, table: DefinitionTable, key: n
   database.prepare(`UPDATE ${table} SET isDeleted = 1 WHERE key = ?`).run(key);
 }
 
-/** Versions of older releases have no deployment key. */
+/** Records which deployment has created a file. A file that an older release has deployed has no deployment key. */
 export function keepDeployment({ database }: Tables, key: number, deploymentKey: number): void {
   if (deploymentKey > 0)
     database.prepare('INSERT OR IGNORE INTO deployedFiles VALUES (?, ?)').run(deploymentKey, key);

@@ -1,9 +1,11 @@
-/** Which flows lead into the parallel and inclusive gateways that join them: tokens wait there without an element instance. */
+/**
+ * Finds the sequence flows that lead into joining parallel and inclusive gateways. Tokens wait there without an element instance.
+ */
 import { MAX_CACHED_DEFINITIONS } from '../../limits.js';
 import type { Database, Statement } from '../../storage/sqlite.js';
 
 export interface JoinModel {
-  /** Numbers of all flows into a gateway, by the number of the gateway. */
+  /** The ids of all flows into a gateway, by the id of the gateway. Both are ids in the table `elements`. */
   readonly flowsInto: ReadonlyMap<number, readonly number[]>;
   /** The gateway that a flow leads to. */
   readonly gatewayBehind: ReadonlyMap<number, number>;

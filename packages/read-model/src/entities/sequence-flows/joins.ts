@@ -1,6 +1,6 @@
 /**
- * Tokens that wait in front of joining gateways. A scope holds them as JSON text: how many have come over each flow, by
- * the number of the flow; null for none.
+ * Keeps track of the tokens that wait at joining gateways. The column `tokens` of their scope is a JSON object with the number of
+ * tokens by the id of their flow, or null if no token waits.
  */
 import type { Tables } from '../../projection/tables.js';
 import type { ElementInstanceRow } from '../element-instances/row.js';
@@ -12,7 +12,7 @@ export function waitingTokens(tokens: string | null): ReadonlyMap<number, number
   return new Map(Object.entries(counts).map(([flow, count]) => [Number(flow), count]));
 }
 
-/** What a scope holds; null for no tokens. */
+/** The value of the column `tokens`. */
 export function textOf(tokens: ReadonlyMap<number, number>): string | null {
   return tokens.size === 0 ? null : JSON.stringify(Object.fromEntries(tokens));
 }
@@ -28,8 +28,8 @@ export function tokenDeleted(tables: Tables, scopeKey: number, flow: number): vo
 }
 
 /**
- * The gateway takes one token of each flow that has any. A parallel gateway that a client has started at takes none: then
- * some flow has none, as a gateway with tokens on all flows does not wait.
+ * The gateway takes one token from each flow that has any. A parallel gateway at which a client has started a token takes none.
+ * That case is recognized by a flow without a token, because a gateway with tokens on all flows would not have waited.
  */
 export function gatewayActivated(
   tables: Tables,

@@ -1,4 +1,4 @@
-/** How often each instance has taken each sequence flow, with the totals of the definitions. */
+/** Counts how often each process instance has taken each sequence flow, and keeps the totals of the definitions. */
 import { CounterTable } from '../../storage/counter-table.js';
 import { Insertion } from '../../storage/insertion.js';
 import type { Database, Statement } from '../../storage/sqlite.js';
@@ -25,7 +25,7 @@ export class TakenFlows {
     this.#taken.push({ instance, element, taken: change, since: position });
   }
 
-  /** Takes what a process instance has stored from the totals. */
+  /** Subtracts the stored flows of a process instance from the totals. */
   forget(instance: number): void {
     for (const { element, taken } of this.#stored.all(instance)) {
       this.#totals.add(-taken, element);

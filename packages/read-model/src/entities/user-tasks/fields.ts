@@ -83,7 +83,7 @@ export const USER_TASK_FIELDS = searchableOf('user-tasks', {
   localVariablesOf: { column: 'elementInstance', in: 'scope', instance: 'instance' },
 });
 
-/** The tasks that name the caller in a property for which they may read tasks (spec 32 §4). */
+/** A condition for the user tasks that name the caller in a property for which the caller may read tasks (spec 32 §4). */
 export function namesCaller(permissions: GrantedPermissions): Condition {
   if (isPermitted(permissions, 'USER_TASK.READ')) return ALWAYS;
   const usernames = permissions.username === undefined ? [] : [permissions.username];
@@ -98,7 +98,7 @@ export function namesCaller(permissions: GrantedPermissions): Condition {
   return join(conditions, 'OR');
 }
 
-/** The rows that an older version has left have all headers of their jobs. */
+/** The rows that an older release has written have all headers of their jobs, including the reserved ones. */
 function withoutReserved(headers: string): Json {
   const all = Object.entries(JSON.parse(headers) as Record<string, string>);
   return Object.fromEntries(all.filter(([name]) => !name.startsWith(RESERVED_HEADER_PREFIX)));

@@ -15,7 +15,7 @@ import { JOB_STATES } from '../jobs/row.js';
 import { noteAssignment } from '../usage/projection.js';
 import { hasEnded, USER_TASK_STATES, type UserTaskRow, type UserTaskState } from './row.js';
 
-/** As `@grevy/bpmn` has it, whose readers would take 16 MB of the thread that answers. */
+/** This repeats a constant of `@grevy/bpmn`, because loading that package would take 16 MB in the query thread. */
 export const USER_TASK_JOB_TYPE = 'io.camunda.zeebe:userTask';
 
 /** The state after each event. Only a final event changes the other columns. */
@@ -68,7 +68,7 @@ export function applyUserTask(
     elementInstance: value.elementInstanceKey,
     element: tables.elements.idOf(value.processDefinitionKey, value.elementId),
     createdMs: value.creationTimestamp,
-    // The assignee of the model gets the task only after it is created.
+    // The model's assignee is assigned only after the task has been created.
     ...taskColumns(state === 'CREATING' ? { ...value, assignee: '' } : value),
     ...columns,
   });

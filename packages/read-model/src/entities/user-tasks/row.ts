@@ -38,7 +38,7 @@ export interface UserTaskRow {
   readonly candidateGroups: string | null;
   readonly candidateUsers: string | null;
   readonly priority: number;
-  /** As it was given, with its offset. */
+  /** The due date as it was given, with its offset. */
   readonly dueDate: string | null;
   readonly dueMs: number | null;
   readonly followUpMs: number | null;

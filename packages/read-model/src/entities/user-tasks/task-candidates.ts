@@ -1,4 +1,4 @@
-/** Finds the open user tasks of candidate users or groups by the index that triggers keep of them. */
+/** Finds the open user tasks of candidate users or groups through the table `openTaskCandidates`. */
 import { MAX_LOOKED_UP_TASKS } from '../../limits.js';
 import type { Comparison, Filter, Json } from '../../query.js';
 import type { LookUp } from '../../search/searchable.js';
@@ -22,7 +22,7 @@ function asksForOpenTasks(filter: Filter): boolean {
   return states !== undefined && !USER_TASK_STATES.some((state) => hasEnded(state) && states.includes(state));
 }
 
-/** Undefined unless the comparison names the values that it wants. */
+/** The values that a comparison asks for. Undefined if the comparison does not list them. */
 function valuesOf({ operator, value }: Comparison): readonly Json[] | undefined {
   if (operator === '$in') return value;
   return operator === '$eq' ? [value] : undefined;

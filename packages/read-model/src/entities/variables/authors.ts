@@ -1,8 +1,9 @@
 /**
- * Who has set a variable. The record does not say it, but names the command whose processing wrote it: a variable that
- * this command brings, with this value, was set by its sender. All others the process has made itself.
+ * Finds out who has set a variable. A VARIABLE record does not say that, but it names the command whose processing wrote it. If
+ * that command carries the variable with the same value, its sender has set the variable. The process has set all other variables
+ * itself.
  *
- * Invariant: only commands are kept that are not yet processed. Processing follows the order of the log.
+ * Invariant: only the commands that are not yet processed are kept. Processing follows the order of the log.
  */
 import {
   documentEntries,
@@ -15,7 +16,7 @@ import { ACTOR_KINDS, type ActorKind } from '../../storage/states.js';
 import type { Tables } from '../../projection/tables.js';
 
 export interface Author {
-  /** Number in the table `actors`; null if nobody knows. */
+  /** An id in the table `actors`. Null if the author is unknown. */
   readonly actor: number | null;
   /** The job or the user task with which the value came. */
   readonly job: number | null;
@@ -23,7 +24,7 @@ export interface Author {
 
 export const UNKNOWN_AUTHOR: Author = { actor: null, job: null };
 
-/** A command with the variables that it brings. */
+/** A command with the variables that it carries. */
 interface Bringer {
   readonly position: number;
   readonly author: Author;
@@ -32,17 +33,17 @@ interface Bringer {
 
 export class Authors {
   readonly #commands = new Map<number, AnyRecord>();
-  /** The first of them; `Infinity` if there is none. */
+  /** The position of the first kept command, or `Infinity` if there is none. */
   #firstPosition = Infinity;
   #bringer: Bringer | undefined;
 
-  /** @param position of the last record before; commands up to there are not known */
+  /** @param position the position of the last record that the tables have; the commands up to there are unknown */
   constructor(
     private readonly tables: Tables,
     private readonly position: number,
   ) {}
 
-  /** Takes every record, before anybody asks about it. */
+  /** Takes every record, before `of` is called with that record. */
   apply(record: AnyRecord): void {
     const { position, sourceRecordPosition } = record;
     if (sourceRecordPosition > this.#firstPosition) this.#forgetBefore(sourceRecordPosition);
@@ -117,7 +118,7 @@ function authorOf(tables: Tables, command: AnyRecord): Author {
   }
 }
 
-/** The number of a command's sender; one that has not signed in is a client without a name. */
+/** The id of a command's sender in the table `actors`. A sender that has not signed in is a client without a name. */
 export function senderOf(tables: Tables, { sender }: Pick<AnyRecord, 'sender'>): number {
   return actorOf(tables, sender?.kind === 'user' ? 'USER' : 'CLIENT', sender?.name);
 }

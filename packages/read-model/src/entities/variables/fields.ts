@@ -7,7 +7,7 @@ import type { Condition } from '../../search/searchable.js';
 import { valueCondition, WHOLE_VALUE } from '../../search/variable-value.js';
 import { ofInstance, PROCESS_ID, ROOT_OF_INSTANCE, scopeKey, TENANT_ID } from '../shared-fields.js';
 
-/** The index has the values by name, so it helps to find one value only if the names are listed. */
+/** The index of values begins with the name, so it can find a value only if the condition lists the names. */
 function ofAnyName(comparison: Comparison): Condition {
   const { sql, parameters } = valueCondition(comparison);
   return {
@@ -24,12 +24,15 @@ function scopesAround(elementInstanceKey: Json): string {
   ) SELECT key FROM around`;
 }
 
-/** Beside a filter for the process instance: the variables of an element instance and of all scopes around it. */
+/** The variables of an element instance and of all scopes around it. The search must also filter by the process instance. */
 function visibleFrom(elementInstanceKey: Json): Condition {
   return { sql: `(scope IS NULL OR scope IN (${scopesAround(elementInstanceKey)}))`, parameters: [] };
 }
 
-/** Those of them that no inner one hides. An inner scope is younger than those around it, so it has the higher key. */
+/**
+ * The visible variables that no variable of an inner scope hides. An inner scope is younger than the scopes around it, so it has
+ * the higher key.
+ */
 function effectiveIn(elementInstanceKey: Json): Condition {
   const hiding = `SELECT 1 FROM variables nearer INDEXED BY variablesByInstance
     WHERE nearer.instance = variables.instance AND nearer.name = variables.name
@@ -54,7 +57,7 @@ export const VARIABLE_FIELDS = searchableOf('variables', {
     tenantId: text(ofInstance(TENANT_ID)),
   },
   hidden: {
-    // For searches within a few instances. Given `name`, SQLite prefers to read all variables that have it.
+    // A field for searches within a few instances. With `name`, SQLite would prefer to read all variables that have that name.
     unindexedName: text({ column: '+name', table: 'names', key: 'id', of: 'name' }),
   },
   whole: {

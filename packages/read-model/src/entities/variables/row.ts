@@ -17,9 +17,9 @@ export interface VariableRow {
   isTruncated: number;
   changedMs: number;
   since: number;
-  /** Who has set the value; null if nobody knows. */
+  /** The id of the actor that has set the value. Null if the actor is unknown. */
   actor: number | null;
-  /** The job with which it came. */
+  /** The job or the user task with which the value came. */
   job: number | null;
 }
 
@@ -27,7 +27,7 @@ export const VARIABLES_TABLE: TableDescription<VariableRow> = {
   name: 'variables',
   fixed: ['instance', 'scope', 'name'],
   changing: ['value', 'isTruncated', 'changedMs', 'since', 'actor', 'job'],
-  // Thousands of rows with the beginning of a large value would take tens of megabytes.
+  // A truncated row leaves the memory, because thousands of them would take tens of megabytes.
   isFinished: ({ isTruncated }) => isTruncated === 1,
 };
 

@@ -1,6 +1,6 @@
 /**
- * The output collections that are being filled (ADR 171). A long one has a row of `listItems` for each item, so that an update
- * writes one row.
+ * Caches the output collections that are being filled (ADR 171). A long collection has a row of `listItems` for each item, so that
+ * an update writes one row.
  *
  * Invariant: a list leaves the memory only when the database has all of its updates.
  */
@@ -11,7 +11,7 @@ import type { PendingStatements } from '../../projection/pending-statements.js';
 
 export interface StoredList {
   readonly list: JsonList;
-  /** Whether its items are rows of `listItems`. */
+  /** Whether the items are rows of `listItems`. */
   readonly isSplit: boolean;
 }
 
@@ -19,7 +19,7 @@ const LOAD = `
   SELECT ${WHOLE_VALUE} AS text, EXISTS (SELECT 1 FROM listItems WHERE variable = ?1) AS isSplit FROM variables WHERE key = ?1`;
 
 export class StoredLists {
-  /** By the key of the variable, the least recently updated first. */
+  /** The lists by the key of their variable, the least recently updated first. */
   readonly #cached = new Map<Key, StoredList>();
 
   constructor(private readonly statements: PendingStatements) {}

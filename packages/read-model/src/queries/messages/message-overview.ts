@@ -23,7 +23,7 @@ export interface MessageOverviewQuery {
   readonly messageName?: string | undefined;
   /** Also finds the other spellings of the key. */
   readonly correlationKey?: string | undefined;
-  /** Narrows the messages alone. */
+  /** Filters only the messages, and not the subscriptions. */
   readonly state?: MessageState | undefined;
   /** Lists only the subscriptions of this instance, also those that were closed without a message. */
   readonly processInstanceKey?: string | undefined;

@@ -42,7 +42,7 @@ export class MessageRows {
     this.#visibleSubscriptions = matchingCondition(database, MESSAGE_SUBSCRIPTION_FIELDS, everything, access);
   }
 
-  /** The newest first. */
+  /** The newest message comes first. */
   messages({ index, where, limit }: Selection): readonly ListedMessage[] {
     if (!isPermitted(this.access.permissions, 'MESSAGE.READ')) return [];
     const tenants = tenantCondition(this.database, 'tenantId', this.access);
@@ -55,7 +55,7 @@ export class MessageRows {
       .map((row) => this.#messageOf(row));
   }
 
-  /** @param newestBy the column by which the index has them in order */
+  /** @param newestBy the column by which the index sorts the subscriptions */
   subscriptions({ index, where, limit }: Selection, newestBy = 'key'): readonly Subscription[] {
     const { sql, parameters } = join([this.#visibleSubscriptions, ...where], 'AND');
     if (sql === NEVER.sql) return [];
@@ -118,7 +118,10 @@ export function hasName(messageName: string): Condition {
   return isAmong('messageName', [messageName]);
 }
 
-/** Also the other spellings of the key. SQLite knows the case of ASCII letters only, so the others are given in both. */
+/**
+ * Also matches the other spellings of the key. SQLite knows the case of ASCII letters only, so other letters are given in both
+ * cases.
+ */
 export function hasLooseKey(key: string): Condition {
   const spellings = /^[ -~]*$/.test(key) ? [key] : [key, key.toLowerCase(), key.toUpperCase()];
   return {

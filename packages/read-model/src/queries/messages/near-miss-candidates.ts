@@ -1,4 +1,7 @@
-/** What messages and subscriptions are compared with. A message and its subscription are often on different partitions. */
+/**
+ * Finds the candidates for the near misses of messages and subscriptions. A message and its subscription are often on different
+ * partitions.
+ */
 import type { ListedMessage } from '@grevy/api';
 import type { Access } from '@grevy/protocol';
 import type { Subscription } from '@grevy/protocol/near-misses';
@@ -18,14 +21,16 @@ export interface CandidatesQuery {
   readonly nowMs: number;
 }
 
-/** The first two have one list for each address of the query. */
+/** `ofMessages` and `ofSubscriptions` have one list for each address of the query. */
 export interface Candidates {
   readonly ofMessages: readonly (readonly Subscription[])[];
   readonly ofSubscriptions: readonly (readonly ListedMessage[])[];
   readonly startEvents: readonly Subscription[];
 }
 
-/** A step of `message-overview`, which masks its own result. On its own it tells a caller with masks nothing. */
+/**
+ * This query is a step of `message-overview`, which masks its own result. A caller with masks who runs it directly gets nothing.
+ */
 export const NEAR_MISS_CANDIDATES: QueryDefinition<CandidatesQuery, Candidates> = {
   permission: 'of-each-kind',
   run: candidates,

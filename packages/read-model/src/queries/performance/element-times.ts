@@ -21,13 +21,13 @@ import {
 } from './selection.js';
 
 export interface ElementTimesQuery extends VersionSelection {
-  /** In which the process instances have started; undefined for all of them. */
+  /** The period in which the process instances have started. Undefined for all instances. */
   readonly period: Period | undefined;
-  /** Up to when the waiting ones have waited. */
+  /** The time up to which waiting times are measured. */
   readonly nowMs: number;
 }
 
-/** Each instance of a sample counts for as many as it stands for. */
+/** The counts of a sample are scaled up to all instances. */
 export interface ElementHistograms {
   readonly elementId: string;
   readonly finished: Histogram;
@@ -52,7 +52,7 @@ export const ELEMENT_TIMES: QueryDefinition<ElementTimesQuery, ElementTimes> = {
   mask: hasNoValues,
 };
 
-/** Its inner instances count instead. */
+/** A multi-instance body is not counted, because its inner instances are. */
 const BODY = BPMN_ELEMENT_TYPES.indexOf('MULTI_INSTANCE_BODY');
 
 function elementTimes(database: Database, query: ElementTimesQuery, access: Access): ElementTimes {
@@ -82,7 +82,7 @@ const STARTS_OF_WAITING = `
   SELECT group_concat(startedMs) AS starts FROM elementInstances INDEXED BY runningElementInstancesByElement
   WHERE state = 0 AND element = ? AND ${IS_IN_SHARE} AND type <> ${BODY} AND startedMs > 0`;
 
-/** Counters have what is finished. A waiting time grows by itself, so it has to be read from the rows. */
+/** The counters have the finished element instances. A waiting time keeps growing, so it has to be read from the rows. */
 function ofAllInstances(database: Database, versions: readonly Version[], nowMs: number): ElementTimes {
   const selectCounters = database.prepare<CountersOfElement>(COUNTERS_OF_ELEMENTS);
   const selectStarts = database.prepare<{ starts: string | null }>(STARTS_OF_WAITING);
@@ -124,7 +124,7 @@ function ofPeriod(
   nowMs: number,
 ): ElementTimes {
   const selectStarted = database.prepare<{ keys: string | null }>(STARTED_IN_HOUR);
-  // Those in the middle of an hour are taken, because scheduled instances start at its beginning.
+  // The sample takes the instances from the middle of an hour, because scheduled instances start at its beginning.
   const { total, instances } = sampleOf(
     hourlyCountsOf(database, versions, period, `measure = ${Measure.STARTED}`),
     ({ definition, hour, n }, size) =>

@@ -23,18 +23,18 @@ import {
 export type ProcessPathsQuery = VersionSelection & Period;
 
 export interface PathDurations {
-  /** In the order in which the example took them first. */
+  /** The flows in the order in which the example instance first took them. */
   readonly sequenceFlowIds: readonly string[];
   /** An instance that took the path, and its definition. */
   readonly processInstanceKey: string;
   readonly processDefinitionKey: string;
-  /** Each instance of a sample counts for as many as it stands for. */
+  /** The counts of a sample are scaled up to all instances. */
   readonly durations: Histogram;
 }
 
 export interface ProcessPaths {
   readonly instances: number;
-  /** How many of them were read. */
+  /** The number of instances that were read. */
   readonly sampledInstances: number;
   readonly paths: readonly PathDurations[];
 }

@@ -1,16 +1,16 @@
-/** Chooses the instances that stand for all, where reading every one would take too long. */
+/** Chooses a sample of instances when reading all of them would take too long. */
 import { MAX_SAMPLED_INSTANCES } from '../../limits.js';
 import { numbersIn, type HourlyCount } from './selection.js';
 
 export interface Sample {
   readonly total: number;
-  /** All instances if there are few. Their order is mixed, so that any first part of them is a sample too. */
+  /** The sample, which has all instances if there are few. The order is shuffled, so that any prefix is a sample too. */
   readonly instances: readonly { readonly key: number; readonly definition: number }[];
 }
 
 /**
  * Each count contributes in proportion to its size. The same rows always give the same sample.
- * @param select returns the keys of so many of the counted instances, as `group_concat` does
+ * @param select returns the keys of `size` of the counted instances, in the format of `group_concat`
  */
 export function sampleOf(
   counts: readonly HourlyCount[],
@@ -32,7 +32,7 @@ export function sampleOf(
   return { total, instances: instances.sort((one, other) => hashOf(one.key) - hashOf(other.key)) };
 }
 
-/** A prime, and its golden section: keys at equal distances are spread evenly. */
+/** The range is a prime and the factor is its golden section, so that keys at equal distances are spread evenly. */
 const HASH_RANGE = 1_048_573;
 const HASH_FACTOR = 648_054;
 

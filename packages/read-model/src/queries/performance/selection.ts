@@ -1,4 +1,4 @@
-/** Which instances a query about performance is about, and their hourly counts. */
+/** Selects the versions and the period of a query about performance, and reads their hourly counts. */
 import type { Access } from '@grevy/protocol';
 import { HOUR_MS } from '../../storage/column-values.js';
 import type { Database } from '../../storage/sqlite.js';
@@ -6,7 +6,7 @@ import { isDefinitionVisible, keyOf } from '../result-rows.js';
 
 export interface VersionSelection {
   readonly processDefinitionKey: string;
-  /** Whether the other versions of its process, in the same tenant, count too. */
+  /** Whether the other versions of the process in the same tenant count too. */
   readonly allVersions: boolean;
 }
 
@@ -21,7 +21,7 @@ export interface Version {
   readonly version: number;
 }
 
-/** Whoever may see one version may see all: tenants and permissions belong to the process. */
+/** A caller who may see one version may see all, because tenants and permissions belong to the process. */
 export function selectedVersions(
   database: Database,
   { processDefinitionKey, allVersions }: VersionSelection,

@@ -21,7 +21,7 @@ import {
 } from './selection.js';
 
 export interface SlowestInstancesQuery extends VersionSelection, Period {
-  /** Up to when running instances have waited. */
+  /** The time up to which the durations of running instances are measured. */
   readonly nowMs: number;
 }
 
@@ -62,7 +62,7 @@ function slowestInstances(
   };
 }
 
-/** The counters tell which hours have the longest durations, so only those are looked at. */
+/** The counters show which hours have the longest durations, so only those hours are read. */
 function slowestCompleted(
   database: Database,
   versions: readonly Version[],
@@ -113,12 +113,12 @@ function withCandidates(
     .slice(0, SLOWEST_INSTANCES);
 }
 
-/** Their time is that of the elements inside them. */
+/** Scopes are left out, because their time is the time of the elements inside them. */
 const SCOPES = BPMN_ELEMENT_TYPES.flatMap((type, index) =>
   /SUB_PROCESS|MULTI_INSTANCE_BODY/.test(type) ? [index] : [],
 );
 
-/** Instances of an element that ran side by side took no longer than from the first start to the last end. */
+/** If instances of an element ran in parallel, their time is limited to the span from the first start to the last end. */
 const TIME_BY_ELEMENT = `
   SELECT elementId, max(name) AS name, count(*) AS n,
     min(sum(endedMs - startedMs), max(endedMs) - min(startedMs)) AS durationMs

@@ -1,9 +1,9 @@
 /**
- * Fills the gaps of a read model from an older file of the same partitions: that of a backup, or what was saved from a damaged
- * one (ADR 187).
+ * Fills the gaps of a read model from an older file of the same partitions, which is a backup or the salvaged part of a damaged
+ * file (ADR 187).
  *
  * Invariants:
- *  1. The current file alone says what is running. Whatever else is open in the older file has ended in a gap.
+ *  1. Only the current file says which instances are running. Any other open row of the older file has ended in a gap.
  *  2. The current file changes in one transaction, and merging the same file again changes nothing.
  */
 import type { HistoryDeletionValue } from '@grevy/protocol';
@@ -21,7 +21,7 @@ import { trimOlderFile } from './trim-older-file.js';
 export interface MergeOptions {
   /** The partitions of the current file. */
   readonly partitionIds: readonly number[];
-  /** What was deleted on purpose, as far as the engine remembers it. */
+  /** The deletions of history that the engine remembers. */
   readonly deletions: readonly HistoryDeletionValue[];
   readonly nowMs: number;
 }

@@ -1,6 +1,6 @@
 /**
- * Adds the rows of the file that is attached as `older`. Where both files have a row, the current one stays and gets the beginning
- * that it has missed, unless its end is a guess and the older file has the real one.
+ * Adds the rows of the file that is attached as `older`. If both files have a row, the current row stays and gets the start that
+ * it has missed. The older row replaces it only if the current end is a guess and the older file has the real end.
  */
 import { ALL_ENTITIES } from '../../entities/entities.js';
 import { MERGE_RULES } from '../../entities/table-rules.js';
@@ -12,11 +12,11 @@ import { HISTORY_TABLES, isOwnNumber, NUMBERED_TABLES, referencedTable } from '.
 export interface MergeResult {
   /** The process instances that the current file did not have. */
   readonly addedInstances: number;
-  /** Those of them whose end the older file does not have either. */
+  /** The added instances whose end the older file does not have either. */
   readonly unknownOutcomes: number;
 }
 
-/** Inside a transaction. It leaves the keys of the added instances in `temp.addedInstances`. */
+/** Must run inside a transaction. The keys of the added instances are in `temp.addedInstances` for the entities' `completeRows`. */
 export function mergeRows(database: Database, nowMs: number): MergeResult {
   database.exec(`CREATE TEMP TABLE addedInstances AS
     SELECT key FROM older.processInstances WHERE key NOT IN (SELECT key FROM main.processInstances)`);
@@ -54,7 +54,7 @@ function insertMissingRows(database: Database, table: string): void {
     FROM older.${table} o WHERE ${only ?? 'true'}`);
 }
 
-/** SQL for what a column of the older row `o` is in the current file. */
+/** SQL for the value that a column of the older row `o` gets in the current file. */
 function valueOf(table: string, column: string): string {
   // The current file has every resource that is still deployed.
   if (column === 'isDeleted') return '1';

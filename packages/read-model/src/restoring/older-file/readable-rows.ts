@@ -12,7 +12,7 @@ type Read = (cursor: Cursor, limit: number) => readonly SqlRow[] | undefined;
 const LOWEST = -(2 ** 52);
 
 /**
- * A damaged page is skipped by those columns of the primary key that hold integers.
+ * A damaged page is skipped by raising the integer columns of the primary key.
  * @returns whether every row could be read
  */
 export function forReadableRows(

@@ -121,7 +121,7 @@ function copyTable(damaged: Database, database: Database, table: string): boolea
   if (forReadableRows(damaged, table, insert)) return true;
   const numbered = NUMBERED_TABLES[table];
   if (numbered === undefined) return false;
-  // One page of a dictionary would cost all rows that refer to it. Its unique index has the numbers once more.
+  // Losing one page of a dictionary would lose all rows that refer to it. The unique index has a second copy of the ids.
   const uniqueKey = numbered.uniqueKey.join(', ');
   try {
     insert(

@@ -1,6 +1,6 @@
 /**
- * Prepares an older file for the merge: removes what must not come back, and ends what is no longer running. The current file is
- * attached as `newer`.
+ * Prepares an older file for the merge. Rows that must not come back are removed, and rows that are no longer running are ended.
+ * The current file is attached as `newer`.
  */
 import type { HistoryDeletionValue } from '@grevy/protocol';
 import { ALL_ENTITIES } from '../../entities/entities.js';
@@ -17,14 +17,14 @@ const ENDED_OUTSIDE_GAPS = `
       WHEN i.until IS NULL THEN g.untilPosition > p.position
       ELSE g.untilPosition >= i.until AND g.fromPosition < i.until OR i.isOutcomeUnknown END)`;
 
-/** A damaged file may have the parts of an instance without its row. Nothing would ever remove them. */
+/** A damaged file may have the parts of an instance without the row of the instance. Nothing would ever remove those parts. */
 const WITHOUT_INSTANCE = `
   ${['elementInstances', 'variables', 'jobs', 'userTasks', 'incidents', 'takenFlows']
     .map((table) => `SELECT instance AS key FROM ${table}`)
     .join(' UNION ')}
   EXCEPT SELECT key FROM processInstances EXCEPT SELECT key FROM newer.processInstances`;
 
-/** Inside a transaction. */
+/** Must run inside a transaction. */
 export function trimOlderFile(
   older: Database,
   deletions: readonly HistoryDeletionValue[],

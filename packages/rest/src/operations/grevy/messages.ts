@@ -1,4 +1,4 @@
-/** Why a message has not arrived. */
+/** The operation that explains why a message has not arrived. */
 import {
   choice,
   DEFAULT_LISTED_MESSAGES,
