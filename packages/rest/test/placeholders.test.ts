@@ -53,6 +53,7 @@ const EMPTY_LITERALS = {
   'operations/job-statistics.ts': { isIncomplete: EXACT_COUNT },
   'operations/process-instances.ts': { items: EMPTY_CASE },
   'operations/variables.ts': { isTruncated: WHOLE_VALUE },
+  'process-instances/migration-dry-run.ts': { 'changedEvents rejections': EMPTY_CASE },
   'process-instances/modification.ts': { elementId: NO_RESPONSE },
   'rows.ts': { hasMoreTotalItems: EXACT_COUNT },
 };
