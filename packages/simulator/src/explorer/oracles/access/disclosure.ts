@@ -13,8 +13,10 @@ const THROUGH_TASK = /\{userTaskKey\}\/.*search$/;
 export function checkTenantsShown({ request, response }: Exchange, rights: Rights, entities: Entities): void {
   const named = JSON.stringify(request);
   const objects = objectsIn(response.body);
-  // The audit log repeats the key that a rejected request has named, in the tenant of its caller.
-  const repeated = objects.filter(({ result }) => result === 'FAIL').flatMap(keysOfAttempt);
+  // The audit log and the command log repeat the key that a rejected request has named, in the tenant of its caller.
+  const repeated = objects
+    .filter(({ result }) => result === 'FAIL' || result === 'REJECTED')
+    .flatMap(keysOfAttempt);
   const foreignKey = keysIn(response.body).find((key) => {
     const entity = entities.get(key);
     return (
@@ -53,6 +55,8 @@ function isHistoryOfReadableInstance(item: JsonObject, rights: Rights, entities:
   return part?.hasMoved === true && rights.onProcess('READ_PROCESS_INSTANCE', part.resourceId);
 }
 
-function keysOfAttempt({ entityKey = null, entityDescription = null }: JsonObject): readonly string[] {
-  return keysIn([entityKey, entityDescription]);
+function keysOfAttempt(attempt: JsonObject): readonly string[] {
+  return keysIn(
+    ['entityKey', 'entityDescription', 'key', 'rejectionReason'].map((field) => attempt[field] ?? null),
+  );
 }
