@@ -1,0 +1,106 @@
+/// <reference lib="dom" />
+// An operator migrates more instances than the audit log loads, takes a changed condition, and finds the change again.
+import type { Page } from 'playwright-core';
+import { afterAll, beforeAll, describe, expect, it } from 'vitest';
+import { seriousFindings } from '@grevy/test-support/browser/accessibility';
+import {
+  CHROMIUM,
+  MonitorBrowser,
+  NARROW,
+  skipUndo,
+  WIDE,
+  widerThanScreen,
+} from '@grevy/test-support/browser/browser';
+import { deployed, send } from '@grevy/test-support/rest/rest-calls';
+import { startServer, type RunningServer } from '@grevy/test-support/server/running-server';
+import { drawProcess } from '@grevy/test-support/untidy-data/draw.mjs';
+
+const WAIT = { timeout: 25_000 };
+const INSTANCES = 106;
+
+const release = (condition: string) =>
+  drawProcess({
+    id: 'release',
+    name: 'Release',
+    nodes: [
+      { type: 'startEvent', id: 'start', name: 'Start', at: [0, 0] },
+      {
+        type: 'intermediateCatchEvent',
+        id: 'approved',
+        name: 'Approved',
+        at: [1, 0],
+        body: `<bpmn:conditionalEventDefinition><bpmn:condition xsi:type="bpmn:tFormalExpression">${condition}</bpmn:condition></bpmn:conditionalEventDefinition>`,
+      },
+    ],
+    flows: [['start', 'approved']],
+  });
+
+let server: RunningServer;
+let browser: MonitorBrowser;
+
+const post = async (path: string, body: object) => (await send(server, 'POST', path, { body })).body;
+const totalOf = async (state: string) =>
+  (await post('/process-instances/search', { filter: { state } })).page.totalItems;
+
+async function expectUsable(page: Page): Promise<void> {
+  expect(await seriousFindings(page)).toEqual([]);
+  await page.setViewportSize(NARROW);
+  await expect.poll(() => widerThanScreen(page), WAIT).toEqual([]);
+  await page.setViewportSize(WIDE);
+}
+
+describe.skipIf(CHROMIUM === undefined)('an operator who migrates', { timeout: 120_000 }, () => {
+  beforeAll(async () => {
+    server = await startServer(['--ephemeral'], { ZEEBE_BROKER_CLUSTER_PARTITIONSCOUNT: '3' });
+    await deployed(server, release('=isAproved = true'));
+    for (let count = 0; count < INSTANCES; count += 1)
+      await post('/process-instances', { processDefinitionId: 'release', variables: { isApproved: true } });
+    await deployed(server, release('=isApproved = true'));
+    browser = await MonitorBrowser.start(server.restAddress);
+  }, 120_000);
+  afterAll(async () => {
+    await browser.close();
+    await server.stop();
+  });
+
+  it('is told of a changed condition, and takes the new one', async () => {
+    await expect.poll(() => totalOf('ACTIVE'), WAIT).toBe(INSTANCES);
+    const page = await browser.open('/processes?process=release');
+    await page.getByRole('button', { name: 'Migrate…' }).click();
+
+    await page
+      .getByText(`In ${INSTANCES} instances, 'approved' keeps the condition '=isAproved = true'`)
+      .waitFor();
+    await expectUsable(page);
+    await page.getByLabel('Use the new one').check();
+    await page.getByRole('button', { name: `Migrate ${INSTANCES} instances` }).click();
+    await skipUndo(page);
+
+    await expect.poll(() => totalOf('COMPLETED'), WAIT).toBe(INSTANCES);
+    expect(browser.takeProblems()).toEqual([]);
+  });
+
+  it('reads the true count in the audit log, and filters it', async () => {
+    const page = await browser.open('/operations');
+    const migrations = page.getByRole('cell', { name: `Migrate instance ${INSTANCES} times` });
+    const deployments = page.getByRole('cell', { name: /^Deploy/ });
+    const nothing = page.getByText('No entry matches the filter.');
+    await migrations.waitFor();
+    await deployments.first().waitFor();
+    await expectUsable(page);
+
+    await page.getByRole('combobox', { name: 'Process', exact: true }).selectOption('Release');
+    await deployments.first().waitFor({ state: 'detached' });
+    await migrations.waitFor();
+
+    await page.getByLabel('To', { exact: true }).fill('2020-01-01T12:00');
+    await nothing.waitFor();
+    await page.getByRole('button', { name: 'Clear' }).click();
+    await migrations.waitFor();
+
+    await page.getByLabel('User', { exact: true }).fill('nobody');
+    await page.keyboard.press('Enter');
+    await nothing.waitFor();
+    expect(browser.takeProblems()).toEqual([]);
+  });
+});
