@@ -1,7 +1,7 @@
 /** What every folder of `entities/` has to provide (ADR 199). `Rows` has the row type of each table that the entity owns. */
 import type { MaskingOf } from '../masking/entity-masking.js';
 import type { ProjectedType, ProjectionStart, Projector } from '../projection/projector.js';
-import { Tables } from '../projection/tables.js';
+import type { Tables } from '../projection/tables.js';
 import type { EntityKind } from '../query.js';
 import type { Restoring } from '../restoring/restoring.js';
 import type { TableRules } from '../retention/table-rule.js';

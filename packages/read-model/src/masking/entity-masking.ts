@@ -1,7 +1,7 @@
 /** Says where the rows of an entity may repeat the value of a masked variable. */
 import type { RESOURCES, RowOf } from '@grevy/api';
 import type { EntityKind, Filter, Row } from '../query.js';
-import { Masking } from './masking.js';
+import type { Masking } from './masking.js';
 
 export interface EntityMasking<Item = Row, Name extends string = string> {
   /** Removes the values of masked variables from rows. */

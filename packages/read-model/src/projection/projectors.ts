@@ -3,7 +3,7 @@ import type { AnyRecord } from '@grevy/protocol';
 import { ALL_ENTITIES, type UnprojectedType } from '../entities/entities.js';
 import { applyHistoryDeletion } from './history-deletion.js';
 import type { ProjectionStart, Projector } from './projector.js';
-import { Tables } from './tables.js';
+import type { Tables } from './tables.js';
 
 type Handler = (record: AnyRecord) => void;
 

@@ -7,7 +7,7 @@
 import { type IntentOf, makeKey, MAX_KEY_COUNTER, type ValueType } from '@grevy/protocol';
 import { MAX_UNWRITTEN_ROWS } from '../limits.js';
 import type { ProjectedEvent } from '../projection/projected-event.js';
-import { Tables } from '../projection/tables.js';
+import type { Tables } from '../projection/tables.js';
 import type { RunningState, StateEntry } from './running-state.js';
 
 /** The part of a `Projection` that restoring needs. */

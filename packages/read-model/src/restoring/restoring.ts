@@ -3,7 +3,7 @@
  * (ADR 126, ADR 187).
  */
 import type { Database } from '../storage/sqlite.js';
-import { Restoration } from './restoration.js';
+import type { Restoration } from './restoration.js';
 
 export interface Restoring<Rows> {
   /** Makes the rows agree with the engine's state. A string says why the entity needs no such step. */

@@ -2,7 +2,7 @@
 import { type BatchOperationItem, type Key, keyToText } from '@grevy/protocol';
 import type { ProjectedEvent } from '../../projection/projected-event.js';
 import type { Projector } from '../../projection/projector.js';
-import { Tables } from '../../projection/tables.js';
+import type { Tables } from '../../projection/tables.js';
 import { OPERATION, type OperationEvent } from '../batch-operations/projection.js';
 
 export type BatchItemEvents =

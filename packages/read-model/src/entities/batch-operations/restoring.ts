@@ -2,7 +2,7 @@
  * Restores the batch operations of a partition. The outcomes of items in a gap are unknown, and so is the end of an operation that
  * has ended there. Those rows are removed, because any state would be a guess.
  */
-import { Restoration } from '../../restoring/restoration.js';
+import type { Restoration } from '../../restoring/restoration.js';
 import type { Restoring } from '../../restoring/restoring.js';
 import type { Database } from '../../storage/sqlite.js';
 import { addItems } from '../batch-operation-items/projection.js';

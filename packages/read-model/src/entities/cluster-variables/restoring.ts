@@ -1,5 +1,5 @@
 /** Replaces the cluster variables with those of the engine's state. */
-import { Restoration } from '../../restoring/restoration.js';
+import type { Restoration } from '../../restoring/restoration.js';
 import { PRESENT, type Restoring } from '../../restoring/restoring.js';
 import { KEYS_PER_PARTITION } from '../../storage/column-values.js';
 import { applyClusterVariable } from './projection.js';

@@ -1,7 +1,7 @@
 /** Projects DECISION events. */
 import type { ProjectedEvent } from '../../projection/projected-event.js';
 import type { Projector } from '../../projection/projector.js';
-import { Tables } from '../../projection/tables.js';
+import type { Tables } from '../../projection/tables.js';
 import { isKnown, keepDeployment, markDeleted } from '../resources/deployed-rows.js';
 
 export function projectDecisionDefinitions(tables: Tables): Projector<'DECISION'> {

@@ -1,7 +1,7 @@
 /** Projects DECISION_REQUIREMENTS events. */
 import type { ProjectedEvent } from '../../projection/projected-event.js';
 import type { Projector } from '../../projection/projector.js';
-import { Tables } from '../../projection/tables.js';
+import type { Tables } from '../../projection/tables.js';
 import { inTransaction } from '../../storage/transaction.js';
 import { isKnown, keepResource, markDeleted } from '../resources/deployed-rows.js';
 

@@ -1,7 +1,7 @@
 /** Changes element instances together with the counters that follow them. */
 import { BPMN_ELEMENT_TYPES } from '@grevy/protocol';
 import type { End } from '../../projection/projected-event.js';
-import { Tables } from '../../projection/tables.js';
+import type { Tables } from '../../projection/tables.js';
 import { durationBucket } from '../../storage/duration-buckets.js';
 import { countedState } from '../../storage/states.js';
 import type { ElementInstanceRow } from './row.js';

@@ -2,7 +2,8 @@
 import { BPMN_ELEMENT_TYPES, type ValueOf } from '@grevy/protocol';
 import { endOf, type ProjectedEvent } from '../../projection/projected-event.js';
 import type { Projector } from '../../projection/projector.js';
-import { keyOrNull, Tables } from '../../projection/tables.js';
+import type { Tables } from '../../projection/tables.js';
+import { keyOrNull } from '../../projection/tables.js';
 import { ACTIVE } from '../../storage/states.js';
 import { gatewayActivated } from '../sequence-flows/joins.js';
 import { countElement, endElement } from './counters.js';

@@ -7,7 +7,7 @@ import {
   terminatedUnseen,
   updateFromOlder,
 } from '../../restoring/older-file/merge-statements.js';
-import { Restoration } from '../../restoring/restoration.js';
+import type { Restoration } from '../../restoring/restoration.js';
 import { HISTORY, type Restoring } from '../../restoring/restoring.js';
 import type { RunningElement } from '../../restoring/running-state.js';
 import { ACTIVE, COUNTED_STATE } from '../../storage/states.js';

@@ -2,7 +2,8 @@
 import { NO_KEY } from '@grevy/protocol';
 import type { ProjectedEvent } from '../../projection/projected-event.js';
 import type { Projector } from '../../projection/projector.js';
-import { keyOrNull, Tables } from '../../projection/tables.js';
+import type { Tables } from '../../projection/tables.js';
+import { keyOrNull } from '../../projection/tables.js';
 
 export type EventSubscriptionEvents = 'TIMER' | 'SIGNAL_SUBSCRIPTION' | 'CONDITIONAL_SUBSCRIPTION';
 

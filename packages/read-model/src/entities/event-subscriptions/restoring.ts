@@ -1,5 +1,5 @@
 /** Replaces the timers, signal subscriptions and conditional subscriptions with those of the engine's state. */
-import { Restoration } from '../../restoring/restoration.js';
+import type { Restoration } from '../../restoring/restoration.js';
 import { PRESENT, type Restoring } from '../../restoring/restoring.js';
 import { applyConditionalSubscription, applySignalSubscription, applyTimer } from './projection.js';
 import type { EventSubscriptionTables } from './row.js';

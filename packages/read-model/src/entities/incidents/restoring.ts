@@ -1,6 +1,6 @@
 /** Restores active incidents. An incident that the engine no longer has is resolved. */
 import { endOlderRows, UNTIL_NOW, updateFromOlder } from '../../restoring/older-file/merge-statements.js';
-import { Restoration } from '../../restoring/restoration.js';
+import type { Restoration } from '../../restoring/restoration.js';
 import type { Restoring } from '../../restoring/restoring.js';
 import { HOUR_MS } from '../../storage/column-values.js';
 import { ACTIVE } from '../../storage/states.js';

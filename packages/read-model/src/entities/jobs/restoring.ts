@@ -4,7 +4,7 @@ import {
   removeGuessedWork,
   updateFromOlder,
 } from '../../restoring/older-file/merge-statements.js';
-import { Restoration } from '../../restoring/restoration.js';
+import type { Restoration } from '../../restoring/restoration.js';
 import { HISTORY, PRESENT, type Restoring } from '../../restoring/restoring.js';
 import type { RunningJob } from '../../restoring/running-state.js';
 import { restoreJobBasedTask } from '../user-tasks/restoring.js';

@@ -1,6 +1,6 @@
 /** Restores open message subscriptions. A subscription that the engine no longer has is deleted. */
 import { endOlderRows } from '../../restoring/older-file/merge-statements.js';
-import { Restoration } from '../../restoring/restoration.js';
+import type { Restoration } from '../../restoring/restoration.js';
 import { HISTORY, type Restoring } from '../../restoring/restoring.js';
 import { applyMessageStartEventSubscription, applyProcessMessageSubscription } from './projection.js';
 import { type MessageSubscriptionTables, SUBSCRIPTION_STATES } from './row.js';

@@ -7,7 +7,7 @@ import {
   terminatedUnseen,
   updateFromOlder,
 } from '../../restoring/older-file/merge-statements.js';
-import { Restoration } from '../../restoring/restoration.js';
+import type { Restoration } from '../../restoring/restoration.js';
 import { HISTORY, type Restoring } from '../../restoring/restoring.js';
 import type { RunningElement } from '../../restoring/running-state.js';
 import { HOUR_MS, KEYS_PER_PARTITION } from '../../storage/column-values.js';

@@ -3,7 +3,7 @@
  * partitions then find the same row, whichever of them comes first.
  */
 import { deflateRawSync } from 'node:zlib';
-import { Tables } from '../../projection/tables.js';
+import type { Tables } from '../../projection/tables.js';
 
 type DefinitionTable = 'definitions' | 'decisionRequirements' | 'decisions' | 'forms' | 'linkedResources';
 

@@ -1,7 +1,7 @@
 /** Projects the PROCESS_INSTANCE events of sequence flows. */
 import type { ProjectedEvent } from '../../projection/projected-event.js';
 import type { Projector } from '../../projection/projector.js';
-import { Tables } from '../../projection/tables.js';
+import type { Tables } from '../../projection/tables.js';
 import { tokenArrived, tokenDeleted } from './joins.js';
 
 export function projectSequenceFlows(tables: Tables): Projector<'PROCESS_INSTANCE'> {

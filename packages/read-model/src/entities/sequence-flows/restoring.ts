@@ -1,5 +1,5 @@
 /** Restores the tokens that wait at joins, and adds up the flows that two files have seen. */
-import { Tables } from '../../projection/tables.js';
+import type { Tables } from '../../projection/tables.js';
 import { currentId } from '../../restoring/older-file/merge-statements.js';
 import { HISTORY, type Restoring } from '../../restoring/restoring.js';
 import type { RunningElement } from '../../restoring/running-state.js';

@@ -1,11 +1,11 @@
 /** Restores open user tasks. A task that the engine no longer has is canceled. */
-import { Tables } from '../../projection/tables.js';
+import type { Tables } from '../../projection/tables.js';
 import {
   endOlderRows,
   removeGuessedWork,
   updateFromOlder,
 } from '../../restoring/older-file/merge-statements.js';
-import { Restoration } from '../../restoring/restoration.js';
+import type { Restoration } from '../../restoring/restoration.js';
 import { HISTORY, PRESENT, type Restoring } from '../../restoring/restoring.js';
 import type { RunningJob } from '../../restoring/running-state.js';
 import { IS_OPEN_JOB } from '../jobs/row.js';

@@ -1,6 +1,6 @@
 /** Restores the current values of variables, and takes their origins and former values from an older file. */
 import { currentId } from '../../restoring/older-file/merge-statements.js';
-import { Restoration } from '../../restoring/restoration.js';
+import type { Restoration } from '../../restoring/restoration.js';
 import { HISTORY, type Restoring } from '../../restoring/restoring.js';
 import type { Database } from '../../storage/sqlite.js';
 import { applyVariable } from './projection.js';
