@@ -1,31 +1,39 @@
 /** The explorer under fixed seeds. `npm run explore` runs new ones (docs/contributing/explorer.md). */
 import { createHash } from 'node:crypto';
 import { expect, test } from 'vitest';
-import { explore } from '../src/explorer/exploration.js';
+import { explore, repeatScenario } from '../src/explorer/exploration.js';
 import type { CreateOracle } from '../src/explorer/oracle.js';
 
 const SEEDS = Array.from({ length: 50 }, (_, index) => index + 1);
+
+// These come first, so that the first run is the one in which the product imports what it loads on demand.
+test.each([21, 22, 14])(
+  'given the scenario of seed %i, when it is repeated, then the logs are the same',
+  async (seed) => {
+    const digests: string[] = [];
+    const reader: CreateOracle = (product) => ({
+      conclude() {
+        const payloads = product.partitionIds
+          .flatMap((id) => product.batchesOf(id))
+          .map(({ payload }) => payload);
+        digests.push(createHash('sha256').update(Buffer.concat(payloads)).digest('hex'));
+      },
+    });
+
+    const { scenario } = await explore(seed, [reader]);
+    await repeatScenario(scenario, [reader]);
+
+    expect(digests).toEqual([expect.any(String), digests[0]]);
+  },
+);
+
+test('given a seed twice, then it draws the same scenario', async () => {
+  expect(await explore(5, [])).toEqual(await explore(5, []));
+});
 
 test.each(SEEDS)('given seed %i, then the product keeps every rule', async (seed) => {
   const { finding, recordCount } = await explore(seed);
 
   expect(finding?.message, `npm run explore -- --first ${seed} --seeds 1`).toBeUndefined();
   expect(recordCount).toBeGreaterThan(0);
-});
-
-test.each([1, 14])('given seed %i twice, then the steps and the logs are the same', async (seed) => {
-  const run = async () => {
-    const logs = createHash('sha256');
-    const reader: CreateOracle = (product) => ({
-      conclude() {
-        for (const { payload } of product.partitionIds.flatMap((id) => product.batchesOf(id)))
-          logs.update(payload);
-      },
-    });
-    const { scenario, finding } = await explore(seed, [reader]);
-    expect(finding).toBeUndefined();
-    return { scenario, logs: logs.digest('hex') };
-  };
-
-  expect(await run()).toEqual(await run());
 });

@@ -5,8 +5,18 @@ import type { Product } from './product.js';
 
 export type TableOf<Row> = (state: EngineState) => { entries(): Iterable<readonly [number, Row]> };
 
-export function rowsOf<Row>(product: Product, tableOf: TableOf<Row>): (Row & { readonly key: Key })[] {
-  return product.partitionIds.flatMap((partitionId) =>
-    [...tableOf(product.stateOf(partitionId)).entries()].map(([key, row]) => ({ ...row, key: key as Key })),
-  );
+type KeyedRow<Row> = Row & { readonly key: Key };
+
+/** From the leaders, for oracles. */
+export function rowsOf<Row>(product: Product, tableOf: TableOf<Row>): KeyedRow<Row>[] {
+  return product.partitionIds.flatMap((id) => rowsIn(product.stateOf(id), tableOf));
+}
+
+/** For drawing steps, which must not read the leaders (`Product.replayedStateOf`). */
+export function replayedRowsOf<Row>(product: Product, tableOf: TableOf<Row>): KeyedRow<Row>[] {
+  return product.partitionIds.flatMap((id) => rowsIn(product.replayedStateOf(id), tableOf));
+}
+
+function rowsIn<Row>(state: EngineState, tableOf: TableOf<Row>): KeyedRow<Row>[] {
+  return [...tableOf(state).entries()].map(([key, row]) => ({ ...row, key: key as Key }));
 }

@@ -1,6 +1,6 @@
 /** The whole product as the explorer uses it: through its APIs, with its faults, and with the facts that oracles compare. */
 import type { ReplayedBatch } from '@grevy/broker';
-import type { EngineEnvironment, EngineState } from '@grevy/engine';
+import type { EngineState } from '@grevy/engine';
 import type { AnyRecord } from '@grevy/protocol';
 
 /** JSON as a client reads it. Keys are strings. */
@@ -87,7 +87,11 @@ export interface Product {
   disturb(disturbance: Disturbance): Promise<void>;
   /** The state of the partition's leader, for reading only. */
   stateOf(partitionId: number): EngineState;
-  environmentOf(partitionId: number): EngineEnvironment;
+  /**
+   * The state that the log gives, for reading only. Steps are drawn from this one, because reading the leader's state fills its
+   * cache and so causes checkpoints. A scenario would then run differently when it is repeated without being drawn.
+   */
+  replayedStateOf(partitionId: number): EngineState;
   /** The whole log of a partition, including what has been compacted. */
   batchesOf(partitionId: number): readonly ReplayedBatch[];
   close(): Promise<void>;

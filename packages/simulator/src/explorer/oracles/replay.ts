@@ -1,23 +1,12 @@
 /** Applying the events of a log from its beginning gives the state that the leader has reached by processing commands. */
-import { Replay } from '@grevy/broker';
-import { Engine, EngineState } from '@grevy/engine';
+import type { EngineState } from '@grevy/engine';
 import { type Oracle, Violation } from '../oracle.js';
 import type { Product } from '../product.js';
 
 export function replayOracle(product: Product): Oracle {
-  const replays = new Map<number, Replay>();
   return {
     inspect() {
-      for (const partitionId of product.partitionIds) {
-        const replay =
-          replays.get(partitionId) ??
-          new Replay(new Engine(new EngineState(partitionId), product.environmentOf(partitionId)));
-        replays.set(partitionId, replay);
-        for (const batch of product.batchesOf(partitionId)) {
-          if (batch.firstPosition > replay.position) replay.apply(batch);
-        }
-        compare(product.stateOf(partitionId), replay.engine.state);
-      }
+      for (const id of product.partitionIds) compare(product.stateOf(id), product.replayedStateOf(id));
     },
   };
 }

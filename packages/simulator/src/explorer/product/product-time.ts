@@ -8,6 +8,7 @@ import { SYSTEM_RUNTIME, VirtualRuntime } from '@grevy/runtime';
 const START_MS = Date.UTC(2026, 0, 5, 9);
 /** Before a longer pause is skipped, the event loop gets a turn, in which the streams of `node:http` come to an end. */
 const SHORT_PAUSE_MS = 5;
+const FILE_REQUESTS = new Set(['FSReqPromise', 'CloseReq']);
 
 export class ProductTime implements Runtime {
   readonly random: () => number;
@@ -48,10 +49,12 @@ export class ProductTime implements Runtime {
     const deadlineMs = this.monotonicMs() + timeoutMs;
     for (;;) {
       await new Promise((resolve) => process.nextTick(resolve));
+      // The product imports some modules at their first use. How long the disk takes must not decide what happens meanwhile.
+      while (isReadingFiles()) await turnOfEventLoop();
       this.checkLimits();
       if (isMet()) return true;
       if ((this.#virtual.nextInMs ?? Infinity) > SHORT_PAUSE_MS) {
-        await new Promise<void>((resolve) => SYSTEM_RUNTIME.defer(resolve));
+        await turnOfEventLoop();
         if (isMet()) return true;
       }
       if (!this.#virtual.runNext(deadlineMs - this.monotonicMs())) return false;
@@ -72,4 +75,12 @@ export class ProductTime implements Runtime {
     if (await this.runUntil(() => isSettled, timeoutMs)) return promise;
     throw timedOut();
   }
+}
+
+function turnOfEventLoop(): Promise<void> {
+  return new Promise((resolve) => SYSTEM_RUNTIME.defer(resolve));
+}
+
+function isReadingFiles(): boolean {
+  return process.getActiveResourcesInfo().some((name) => FILE_REQUESTS.has(name));
 }

@@ -1,7 +1,7 @@
 /** The whole product in one thread under one seed. docs/contributing/explorer.md says what is real and what is simulated. */
 import { inspect } from 'node:util';
 import type { Partition, ReplayedBatch } from '@grevy/broker';
-import type { EngineEnvironment, EngineState } from '@grevy/engine';
+import type { EngineState } from '@grevy/engine';
 import type { AnyRecord } from '@grevy/protocol';
 import { messageOf } from '@grevy/protocol/message-of';
 import { isChanging } from '@grevy/scaling';
@@ -22,6 +22,7 @@ import {
 import { CommittedLogs } from './committed-logs.js';
 import { InstalledBrokers, type RunningServer } from './installed-brokers.js';
 import { ProductTime } from './product-time.js';
+import { ReplayedStates } from './replayed-states.js';
 import { pendingWork } from './resting-point.js';
 
 /** Longer than a message between two brokers takes, so none is on its way after such a silence. */
@@ -40,6 +41,7 @@ class SimulatedProduct implements Product {
   readonly #time: ProductTime;
   readonly #brokers: InstalledBrokers;
   readonly #logs = new CommittedLogs((record) => this.#brokers.project(record));
+  readonly #replayed = new ReplayedStates();
   /** How many records there were at the last resting point. */
   #restingCount = 0;
 
@@ -124,8 +126,8 @@ class SimulatedProduct implements Product {
     return this.#leaderOf(partitionId).engine.state;
   }
 
-  environmentOf(partitionId: number): EngineEnvironment {
-    return this.#leaderOf(partitionId).engine.environment;
+  replayedStateOf(partitionId: number): EngineState {
+    return this.#replayed.after(this.batchesOf(partitionId), this.#leaderOf(partitionId).engine.environment);
   }
 
   batchesOf(partitionId: number): readonly ReplayedBatch[] {

@@ -3,7 +3,7 @@ import type { ExecutableProcess } from '@grevy/bpmn';
 import type { Key, ValueOf } from '@grevy/protocol';
 import type { Dice } from '../dice.js';
 import type { KeyKind, Keys } from '../keys.js';
-import { rowsOf } from '../engine-rows.js';
+import { replayedRowsOf } from '../engine-rows.js';
 import type { Product } from '../product.js';
 import { tenantIdsOf } from './identity-names.js';
 
@@ -23,7 +23,7 @@ export class Situation {
   ) {}
 
   get elementInstances(): readonly ElementInstance[] {
-    return rowsOf(this.product, (state) => state.elementInstances);
+    return replayedRowsOf(this.product, (state) => state.elementInstances);
   }
 
   get processInstances(): readonly ElementInstance[] {
@@ -31,7 +31,7 @@ export class Situation {
   }
 
   get definitions(): readonly ValueOf<'PROCESS'>[] {
-    const rows = rowsOf(this.product, (state) => state.processDefinitions);
+    const rows = replayedRowsOf(this.product, (state) => state.processDefinitions);
     return [...new Map(rows.map(({ key, value }) => [key, value])).values()];
   }
 
@@ -44,9 +44,9 @@ export class Situation {
     const { product } = this;
     // A deleted definition stays on each partition on which its instances run.
     const partitionId = product.partitionIds.find((id) =>
-      product.stateOf(id).processDefinitions.has(processDefinitionKey),
+      product.replayedStateOf(id).processDefinitions.has(processDefinitionKey),
     );
-    return product.stateOf(partitionId ?? 1).processModel(processDefinitionKey);
+    return product.replayedStateOf(partitionId ?? 1).processModel(processDefinitionKey);
   }
 
   placeholder(kind: KeyKind, key: Key): string {

@@ -1,6 +1,6 @@
 /** Triggering the events for which processes wait: messages, signals, conditions and timers. */
 import { CORRELATION_KEYS, drawVariables, MESSAGE_NAMES, SIGNAL_NAMES } from '../../models/names.js';
-import { rowsOf } from '../../engine-rows.js';
+import { replayedRowsOf } from '../../engine-rows.js';
 import type { Fields, Intention } from '../intention.js';
 import type { Situation } from '../situation.js';
 
@@ -27,14 +27,16 @@ function message({ dice }: Situation, name: string, correlationKey: string, tena
 
 function awaitedMessage(situation: Situation): Fields | undefined {
   const awaited = situation.dice.anyOf(
-    rowsOf(situation.product, (state) => state.messageSubscriptions.table),
+    replayedRowsOf(situation.product, (state) => state.messageSubscriptions.table),
   )?.value;
   return awaited && message(situation, awaited.messageName, awaited.correlationKey, awaited.tenantId);
 }
 
 function startMessage(situation: Situation): Fields | undefined {
   const { dice, product } = situation;
-  const start = dice.anyOf(rowsOf(product, (state) => state.messageStartEventSubscriptions.table))?.value;
+  const start = dice.anyOf(
+    replayedRowsOf(product, (state) => state.messageStartEventSubscriptions.table),
+  )?.value;
   return (
     start && message(situation, start.messageName, dice.oneOf([...CORRELATION_KEYS, '']), start.tenantId)
   );
@@ -46,21 +48,21 @@ function anyMessage(situation: Situation): Fields {
 }
 
 function signal({ dice, product }: Situation): Fields | undefined {
-  const awaited = dice.anyOf(rowsOf(product, (state) => state.signalSubscriptions.table))?.value;
+  const awaited = dice.anyOf(replayedRowsOf(product, (state) => state.signalSubscriptions.table))?.value;
   if (awaited === undefined) return undefined;
   const signalName = dice.chance(0.9) ? awaited.signalName : dice.oneOf(SIGNAL_NAMES);
   return { signalName, tenantId: awaited.tenantId, variables: drawVariables(dice, 0.7) };
 }
 
 function conditionalStart({ dice, product }: Situation): Fields | undefined {
-  const subscriptions = rowsOf(product, (state) => state.conditionalSubscriptions.table);
+  const subscriptions = replayedRowsOf(product, (state) => state.conditionalSubscriptions.table);
   const start = dice.anyOf(subscriptions.filter(({ value }) => value.elementInstanceKey < 0))?.value;
   return start && { tenantId: start.tenantId, variables: drawVariables(dice, 0.9) };
 }
 
 function timer(situation: Situation): Fields | undefined {
   const { dice, product } = situation;
-  const drawn = dice.anyOf(rowsOf(product, (state) => state.timers.table));
+  const drawn = dice.anyOf(replayedRowsOf(product, (state) => state.timers.table));
   return (
     drawn && {
       timerKey: situation.placeholder('timer', drawn.key),

@@ -1,7 +1,7 @@
 /** Creating, changing, canceling and deleting process instances, one at a time or in a batch operation. */
 import type { ExecutableProcess } from '@grevy/bpmn';
 import { drawValue, drawVariables, VARIABLE_NAMES } from '../../models/names.js';
-import { rowsOf } from '../../engine-rows.js';
+import { replayedRowsOf } from '../../engine-rows.js';
 import type { Fields, Intention } from '../intention.js';
 import type { ElementInstance, Situation } from '../situation.js';
 
@@ -132,7 +132,7 @@ function setVariables(situation: Situation): Fields | undefined {
 }
 
 function resolve(situation: Situation): Fields | undefined {
-  const incident = situation.dice.anyOf(rowsOf(situation.product, (state) => state.incidents));
+  const incident = situation.dice.anyOf(replayedRowsOf(situation.product, (state) => state.incidents));
   return incident && { incidentKey: situation.placeholder('incident', incident.key) };
 }
 

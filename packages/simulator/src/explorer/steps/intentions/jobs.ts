@@ -1,7 +1,7 @@
 /** What workers do with jobs, including the jobs of listeners and of ad-hoc sub-processes. */
 import type { ValueOf } from '@grevy/protocol';
 import { drawVariables, ERROR_CODES } from '../../models/names.js';
-import { rowsOf } from '../../engine-rows.js';
+import { replayedRowsOf } from '../../engine-rows.js';
 import type { Fields, Intention } from '../intention.js';
 import type { Situation } from '../situation.js';
 import { drawAdHocElements, REQUEST_TIMEOUT_MS } from './instances.js';
@@ -35,7 +35,7 @@ export const JOB_INTENTIONS: readonly Intention[] = [
 function onJob(draw: (situation: Situation, job: Job) => Fields, states = /ACTIVAT/): Intention['draw'] {
   return (situation) => {
     const { dice, product } = situation;
-    const jobs = rowsOf(product, (state) => state.jobs);
+    const jobs = replayedRowsOf(product, (state) => state.jobs);
     const job = dice.anyOf(dice.chance(0.95) ? jobs.filter(({ state }) => states.test(state)) : jobs);
     return job && { jobKey: situation.placeholder('job', job.key), ...draw(situation, job.value) };
   };

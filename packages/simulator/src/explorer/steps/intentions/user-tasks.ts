@@ -1,7 +1,7 @@
 /** What people do with user tasks, both native ones and those that run as jobs. */
 import { USER_TASK_JOB_TYPE } from '@grevy/bpmn';
 import { drawVariables } from '../../models/names.js';
-import { rowsOf } from '../../engine-rows.js';
+import { replayedRowsOf } from '../../engine-rows.js';
 import { drawFieldValue } from '../field-values.js';
 import { CANDIDATE_GROUPS, USERNAMES } from '../identity-names.js';
 import type { Fields, Intention } from '../intention.js';
@@ -47,10 +47,10 @@ function drawTaskKey(situation: Situation): string | undefined {
   const { dice, product } = situation;
   // A task whose listeners run rejects most requests.
   const isBusyIncluded = dice.chance(0.15);
-  const native = rowsOf(product, (state) => state.userTasks.native).filter(
+  const native = replayedRowsOf(product, (state) => state.userTasks.native).filter(
     ({ state }) => state === 'CREATED' || isBusyIncluded,
   );
-  const jobs = rowsOf(product, (state) => state.jobs).filter(
+  const jobs = replayedRowsOf(product, (state) => state.jobs).filter(
     ({ value }) => value.type === USER_TASK_JOB_TYPE,
   );
   return dice.anyOf([
