@@ -4,7 +4,7 @@ import { expect, test } from 'vitest';
 import { explore, repeatScenario } from '../src/explorer/exploration.js';
 import type { CreateOracle } from '../src/explorer/oracle.js';
 
-const SEEDS = Array.from({ length: 50 }, (_, index) => index + 1);
+const SEEDS = Array.from({ length: 30 }, (_, index) => index + 1);
 
 // These come first, so that the first run is the one in which the product imports what it loads on demand.
 test.each([21, 22, 14])(

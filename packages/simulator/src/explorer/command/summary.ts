@@ -35,7 +35,7 @@ export class Summary {
     return `Seeds: ${seeds}, failed: ${failed}, broken rules: ${this.#seedsByRule.size}`;
   }
 
-  /** @param cpuMs of the whole run, including the shrinking */
+  /** @param cpuMs of the whole run */
   format(cpuMs: number): string {
     const { seeds, abandoned, steps, records } = this.#counts;
     const failing = [...this.#operations].flatMap(([name, isSuccess]) => (isSuccess ? [] : [name])).sort();
@@ -44,7 +44,7 @@ export class Summary {
       .map(([rule, all]) => `  ${all.length} × ${rule} (seeds ${all.slice(0, LISTED_SEEDS).join(', ')})`);
     return [
       `Steps: ${steps}, records: ${records}, scenarios abandoned in an endless loop: ${abandoned}`,
-      `Processor time: ${(cpuMs / seeds / 1000).toFixed(2)} s for each seed`,
+      `Processor time: ${(cpuMs / seeds / 1000).toFixed(2)} s for each seed, including the shrinking`,
       `Operations called: ${this.#operations.size}, never with success: ${failing.join(', ') || 'none'}`,
       this.formatProgress(),
       ...findings,
