@@ -1,4 +1,4 @@
-/** One request while it is answered: who makes it, and what operations work with. */
+/** One request while it is being answered, with its caller and the services that operations use. */
 import {
   type AccessLifetime,
   authorize,
@@ -21,18 +21,18 @@ import { notShownInTime, Positions } from './positions.js';
 import { type Problem, unavailable } from './problem.js';
 import type { PartitionState, RestServices } from './rest-services.js';
 
-/** How the caller has proved who it is. */
+/** The result of the caller's authentication. */
 export interface SignIn {
   readonly userName: string | undefined;
-  /** What the candidate groups of a task are compared with. */
+  /** The caller's groups, which are compared with the candidate groups of a task. */
   readonly groups: readonly string[];
   /** Undefined if the token gives none of the roles of this server. */
   readonly role: Role | undefined;
   /** The bearer token, which was verified; undefined with a password. */
   readonly token: string | undefined;
-  /** What the token says. */
+  /** The claims of the token. */
   readonly claims: object;
-  /** With the methods `basic` and `oidc`. */
+  /** Only the authentication methods `basic` and `oidc` give a profile. */
   readonly profile: Profile | undefined;
 }
 
@@ -42,18 +42,18 @@ export interface CallOrigin extends AccessLifetime {
   readonly checkRole: (needed: Role) => void;
   /** Undefined if the caller has not signed in. */
   readonly signIn: SignIn | undefined;
-  /** What the request wants to see. */
+  /** The positions of the records that the request wants the read model to show. */
   readonly asked: Positions;
-  /** How far the commands of the same client before it have come. */
+  /** The positions that the earlier commands of the same client have reached. */
   readonly followed: Positions;
-  /** The last event that the client has heard; undefined unless the request names it. */
+  /** The last change notification that the client has received. Undefined unless the request names one. */
   readonly heard: number | undefined;
-  /** What the request's own commands reach. */
+  /** The positions that the request's own commands reach. */
   readonly reached: Positions;
-  /** Under which URL the caller reaches this server, without a slash at its end. */
+  /** The URL at which the caller reaches this server, without a trailing slash. */
   readonly serverUrl: () => string;
   readonly isFromThisMachine: () => boolean;
-  /** The cookies that keep this token in the caller's browser; an empty one deletes them. */
+  /** The cookies that keep this token in the caller's browser; an empty token deletes them. */
   readonly tokenCookies: (token: string) => string[];
   readonly isGone: () => boolean;
   readonly onGone: (listener: () => void) => void;
@@ -81,7 +81,7 @@ export class Call implements Caller {
     return this.origin.signIn;
   }
 
-  /** What the caller is called; undefined without sign-in. */
+  /** The name of the caller. Undefined without sign-in. */
   get userName(): string | undefined {
     return this.origin.signIn?.userName;
   }
@@ -90,7 +90,7 @@ export class Call implements Caller {
     return this.origin.serverUrl();
   }
 
-  /** For reading what belongs to something that the caller was found to be allowed. Tenants and masks stay. */
+  /** For reading the parts of an entity that the caller is already known to have access to. Tenants and masks still apply. */
   withAllPermissions(): Call {
     const access = withAllPermissions(this.access);
     return access === this.access ? this : new Call(this.services, { ...this.origin, access });
@@ -116,11 +116,11 @@ export class Call implements Caller {
     this.origin.reached.reach(partitionId, position);
   }
 
-  /** A response that was made for others, if the client has heard of nothing since; else that of `answered`. */
+  /** Reuses a cached response if it is as new as the client's last change notification. Otherwise `answered` makes a new one. */
   shared(query: readonly unknown[], answered: () => Promise<RestResponse>): Promise<RestResponse> {
     const { heard, asked } = this.origin;
     const { responseCache } = this.services;
-    // Who names a record wants to see that, whether an event has told of it or not.
+    // A request that names a position must see that record, even if no notification has announced it, so it bypasses the cache.
     if (heard === undefined || !asked.isEmpty || responseCache === undefined) return answered();
     const { tenants, permissions, maskedVariables } = this.access;
     const name = JSON.stringify([query, tenants, permissions, maskedVariables], (_name, value: unknown) =>
@@ -142,8 +142,8 @@ export class Call implements Caller {
   }
 
   /**
-   * The read model, when it shows what the request wants to see.
-   * @throws Problem if there is none, or if it does not come so far in time
+   * Waits until the read model shows the positions that the request names.
+   * @throws Problem if there is no read model, or if it does not reach those positions in time
    */
   async readModel(): Promise<ReadModel> {
     const { readModel } = this.services;
@@ -155,9 +155,9 @@ export class Call implements Caller {
   }
 
   /**
-   * The read model when it shows everything that has happened up to now, through whichever gateway or protocol.
+   * Waits until the read model shows everything that has happened up to now, through whichever gateway or protocol.
    * @param processInstanceKey limits the wait to the partition of this instance
-   * @throws Problem if it does not come so far in time, or if a partition cannot tell how far it is
+   * @throws Problem if the read model does not catch up in time, or if a partition cannot report its position
    */
   async currentReadModel(processInstanceKey?: string): Promise<ReadModel> {
     const readModel = await this.readModel();
