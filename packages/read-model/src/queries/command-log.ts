@@ -2,9 +2,9 @@
 import type { CommandLogEntry } from '@grevy/api';
 import { type Access, keyFromText } from '@grevy/protocol';
 import { COMMAND_RESULTS, type CommandRow } from '../entities/commands/row.js';
-import { PROCESS_ID } from '../entities/shared-fields.js';
+import { ofInstance, PROCESS_ID } from '../entities/shared-fields.js';
 import { compareTexts } from '../merging/combined-rows.js';
-import { type Condition, referOptionally } from '../search/field.js';
+import { type Condition, valueOf } from '../search/field.js';
 import { permissionCondition, READ_INSTANCES } from '../search/permissions.js';
 import type { Database, SqlValue } from '../storage/sqlite.js';
 import { ACTOR_COLUMNS, type ActorColumns, actorOf, JOIN_ACTOR } from './actor.js';
@@ -86,7 +86,8 @@ export function commandLog(
 
 /** A command without an instance is shown only with the permission for `*`, and not to a reader of each existing process. */
 export function readableCommands(database: Database, access: Access): Condition {
-  const resourceId = referOptionally('instance', 'processInstances', 'key', PROCESS_ID);
+  // The process is looked up for each row, because a rejected command may name an instance that does not exist.
+  const resourceId = valueOf(ofInstance(PROCESS_ID), 'commands');
   return permissionCondition(database, { name: READ_INSTANCES, resourceId }, access);
 }
 
