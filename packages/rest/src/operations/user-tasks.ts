@@ -129,14 +129,26 @@ export const USER_TASK_OPERATIONS = [
     body: optionalJsonBody(searchRequest(userTaskAuditLogFilter, ...auditLogResource.sortFields)),
     response: ok(pageOf(auditLogResource.searchResult)),
     handle: async ({ path: { userTaskKey }, body }, call) => {
-      if (!isPermitted(call.access.permissions, 'PROCESS_DEFINITION.READ_USER_TASK'))
-        await entity('user-tasks', userTaskKey, call);
+      const reader = await readerOfAuditEntries(userTaskKey, call);
       await call.catchUp();
       const filters = [is('userTaskKey', userTaskKey), is('entityType', 'USER_TASK'), body.filter];
-      return found('audit-logs', { ...body, filter: { kind: 'all', filters } }, call.withAllPermissions());
+      return found('audit-logs', { ...body, filter: { kind: 'all', filters } }, reader);
     },
   }),
 ];
+
+/**
+ * Whoever may read a task reads all of its entries. A task that does not exist is denied to nobody.
+ * @throws Problem (NOT_FOUND) if the task is hidden from the caller
+ */
+async function readerOfAuditEntries(userTaskKey: string, call: Call): Promise<Call> {
+  const unrestricted = call.withAllPermissions();
+  if (isPermitted(call.access.permissions, 'PROCESS_DEFINITION.READ_USER_TASK')) return unrestricted;
+  const readModel = await call.readModel();
+  if ((await readModel.find('user-tasks', userTaskKey, unrestricted.access)) === undefined) return call;
+  await entity('user-tasks', userTaskKey, call);
+  return unrestricted;
+}
 
 async function formOfTask(userTaskKey: string, call: Call) {
   const { formKey, externalFormReference, processDefinitionKey } = await entity(

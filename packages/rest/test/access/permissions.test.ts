@@ -343,6 +343,24 @@ describe('reads', () => {
     expect(await deploymentsFor(ownerOf(...Object.keys(STEPS), 'retired'))).toEqual([]);
   });
 
+  it('show a command for an unknown instance only with the permission for *', async () => {
+    const processInstanceKey = '2251799813999998';
+    const commandsFor = async (headers) =>
+      (await get(headers, `/grevy/commands?processInstanceKey=${processInstanceKey}`)).body.items;
+    const activateInstructions = [{ elementId: 'step' }];
+    await post(ADMIN, `/process-instances/${processInstanceKey}/modification`, { activateInstructions });
+
+    await expect.poll(() => commandsFor(ownerOf('*'))).toHaveLength(1);
+    expect(await commandsFor(ownerOf(...Object.keys(STEPS), 'retired'))).toEqual([]);
+  });
+
+  it('give the same empty audit log of an unknown task, whatever the permissions', async () => {
+    for (const headers of [ADMIN, ownerOf('native')]) {
+      const { status, body } = await post(headers, '/user-tasks/2251799813999999/audit-logs/search', {});
+      expect([status, body.items]).toEqual([200, []]);
+    }
+  });
+
   it('tell the reader of a calling instance nothing of the called one', async () => {
     const { processInstanceKey } = await start('calling-broken');
     const path = `/grevy/process-instances/${processInstanceKey}`;
