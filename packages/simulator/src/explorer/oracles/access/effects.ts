@@ -13,13 +13,6 @@ const EXCUSED_COMMANDS: Readonly<Partial<Record<ValueType, string>>> = {
   SIGN_OUT: 'Everybody may end their own session.',
 };
 
-/** These events stand for their command although others with a rule come before them. */
-const LATE_EVENTS = [
-  'PROCESS_INSTANCE_MODIFICATION MODIFIED',
-  'PROCESS_INSTANCE_MIGRATION MIGRATED',
-  'MESSAGE_CORRELATION CORRELATING',
-];
-
 /** The steps with which the gateway completes the creation of a batch operation. */
 const CONTINUING_COMMANDS = [
   'BATCH_OPERATION_LIFECYCLE_MANAGEMENT START',
@@ -41,7 +34,7 @@ export function checkEffects(exchange: Exchange, rights: Rights, entities: Entit
     if (isDenial(response))
       throw new Violation(`access: a denied ${request.operation} has changed something`, listOf(caused));
     checkTenants(caused, rights, request.operation);
-    const event = eventThatStandsFor(caused);
+    const event = eventThatStandsFor(command, caused);
     if (event === undefined)
       throw new Violation(`access: no rule for the effects of ${kindOf(command)}`, listOf(caused));
     if (ruleOf(event)?.(event, { rights, entities, events, fields: fieldsOf(request) }) !== true) {
@@ -64,12 +57,13 @@ export function commandsOfCaller({ caller, records }: Exchange): readonly AnyRec
   );
 }
 
-/** What follows from that event, such as the next task or a called process, needs no permission. */
-function eventThatStandsFor(caused: readonly AnyRecord[]): AnyRecord | undefined {
-  return (
-    caused.find((each) => LATE_EVENTS.includes(kindOf(each))) ??
-    caused.find((each) => ruleOf(each) !== undefined)
-  );
+/**
+ * An event of the command's own value type, or else the first that has a rule. The other events are consequences, such as the next
+ * task or the timer that a deployment replaces, and need no permission.
+ */
+function eventThatStandsFor(command: AnyRecord, caused: readonly AnyRecord[]): AnyRecord | undefined {
+  const ruled = caused.filter((each) => ruleOf(each) !== undefined);
+  return ruled.find(({ valueType }) => valueType === command.valueType) ?? ruled[0];
 }
 
 function checkTenants(caused: readonly AnyRecord[], rights: Rights, operation: string): void {
