@@ -276,3 +276,20 @@ it('still counts an error that nothing has caught after its job was canceled', a
 
   await expectOneError();
 });
+
+it('does not take the job of a worker for a waiting one when the filter also asks for retries', async () => {
+  const model = modelToXml(
+    'process labeling\n  start: startEvent\n  print: serviceTask type=print\n  f1: start -> print',
+  );
+  expect((await deployed(api, model)).status).toBe(200);
+  await start('labeling');
+  const filter = { hasRetriesLeft: false, waitingJobType: 'print' };
+  expect(await search('process-instances', filter)).toHaveLength(1);
+
+  await nextJob('print');
+  await expect.poll(() => search('process-instances', { waitingJobType: 'print' })).toEqual([]);
+
+  expect(await search('process-instances', filter)).toEqual([]);
+  const withoutWaitingJob = { waitingJobType: { $exists: false }, processDefinitionId: 'labeling' };
+  expect(await search('process-instances', { hasRetriesLeft: false, ...withoutWaitingJob })).toHaveLength(1);
+});

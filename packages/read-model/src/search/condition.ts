@@ -54,7 +54,9 @@ function allOf(
       conditions.push(lookedUp ?? fieldCondition(database, entity, name, comparison));
     } else {
       const field = to.narrowed?.(filters) ?? to.field;
-      related.set(to.table, [...(related.get(to.table) ?? []), { to, field, name, comparison }]);
+      // Fields that count different rows of one table, such as open jobs and waiting jobs, are separate conditions.
+      const rows = `${to.table} ${to.only?.sql ?? ''}`;
+      related.set(rows, [...(related.get(rows) ?? []), { to, field, name, comparison }]);
     }
   }
   for (const group of related.values())
