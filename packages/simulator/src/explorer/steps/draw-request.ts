@@ -73,7 +73,9 @@ function drawValue(
     return drawObject(situation, schema, { values: decided });
   if (schema.properties !== undefined || schema.oneOf !== undefined)
     return drawObject(situation, schema, isFields(decided) ? decided : {});
-  const named = schema.enum === undefined ? drawFieldValue(situation, name) : undefined;
+  // `from` is a date in a filter, but an offset in a page.
+  const isOffset = name === 'from' && schema.type === 'integer';
+  const named = schema.enum === undefined && !isOffset ? drawFieldValue(situation, name) : undefined;
   const value = decided ?? named ?? drawScalar(situation, schema);
   const text = JSON.stringify(value);
   // gRPC takes variables as JSON text.

@@ -25,6 +25,9 @@ type Draw = () => Action | undefined;
 const FEWEST_STEPS = 50;
 const MOST_STEPS = 150;
 const SHARE_OF_WRONG_KEYS = 0.08;
+/** An opening may create one entity of each of these kinds, so that the operations on such an entity can succeed. */
+const CREATIONS =
+  /^POST \/(documents|mapping-rules|global-task-listeners|cluster-variables\/(global|tenants\/.*))$/;
 const DURATIONS_MS = [1000, 6000, 11_000, 61_000, 86_400_000];
 
 export function drawSteps(product: Product, keys: Keys, random: () => number): StepSource {
@@ -55,6 +58,10 @@ class StepDrawing {
       for (const processId of this.#deployments.processIds.toReversed())
         yield this.#deployments.draw(ADMINISTRATOR, processId, tenantId);
     }
+    for (const operation of DRAWN_OPERATIONS) {
+      if (CREATIONS.test(operation.name) && dice.uses(operation.name, 0.6))
+        yield this.#operation(operation, ADMINISTRATOR);
+    }
     const draws = this.#enabledDraws();
     for (let left = dice.integer(FEWEST_STEPS, MOST_STEPS); left > 0;) {
       const action = dice.weighted(draws)();
@@ -79,7 +86,7 @@ class StepDrawing {
         intention.isEssential ? intention.weight : ifEnabled(`intention ${index}`, intention.weight),
         () => this.#intended(intention),
       ]),
-      [12, () => this.#anyOperation()],
+      [12, () => this.#operation(dice.oneOf(DRAWN_OPERATIONS))],
       [3, deploy],
       [product.installation.hasAuthorizations ? 3 : 0, () => this.#identities.change()],
       [2, () => ({ kind: 'advance', durationMs: dice.oneOf(DURATIONS_MS) })],
@@ -98,16 +105,15 @@ class StepDrawing {
     return fields && this.#call(this.situation.dice.oneOf(operations), fields);
   }
 
-  #anyOperation(): Action {
-    const operation = this.situation.dice.oneOf(DRAWN_OPERATIONS);
+  #operation(operation: DrawnOperation, caller?: string): Action {
     const intention = INTENTIONS.find(({ operations }) => operations.test(operation.name));
-    return this.#call(operation, intention?.draw(this.situation) ?? {});
+    return this.#call(operation, intention?.draw(this.situation) ?? {}, caller);
   }
 
-  #call(operation: DrawnOperation, fields: Fields): Action {
+  #call(operation: DrawnOperation, fields: Fields, caller = this.#identities.caller()): Action {
     const { situation } = this;
     const right = drawRequest(situation, operation, fields);
     const request = situation.dice.chance(SHARE_OF_WRONG_KEYS) ? withWrongKey(situation, right) : right;
-    return { kind: 'call', caller: this.#identities.caller(), request };
+    return { kind: 'call', caller, request };
   }
 }

@@ -79,6 +79,7 @@ const VALUES: readonly (readonly [RegExp, Value])[] = [
   [/^(candidateGroups|groups)$/, oneOf(CANDIDATE_GROUPS)],
   [/^groupId$/, oneOf(GROUPS.map(({ groupId }) => groupId))],
   [/^roleId$/, oneOf(ROLE_IDS)],
+  [/^mappingRuleId$/, () => 'staff'],
   [/^email$/, () => 'someone@example.com'],
 
   [/^(from|startTime)$/, dateIn(-DAY_MS, -60_000)],
