@@ -3,13 +3,16 @@ import type { SearchRequest } from '@grevy/api';
 import { compared, type Filter, holds, type Json, type Page, type Row } from '@grevy/read-model';
 import { badRequest } from './problem.js';
 
+/** The digits of the largest key. */
+export const KEY_LENGTH = 19;
+
 /** `key` names the field that tells rows apart. Without an order, the rows keep theirs. */
 export function pageOfRows(rows: readonly Row[], key: string, { filter, sort, page }: SearchRequest): Page {
   const found = rows.filter((row) => matches(row, filter));
   if (sort.length > 0) {
     found.sort((one, other) => {
       for (const { field, order } of sort) {
-        const difference = compared(one[field] ?? null, other[field] ?? null);
+        const difference = compared(sortValueOf(one, field), sortValueOf(other, field));
         if (difference !== 0) return order === 'ASC' ? difference : -difference;
       }
       return 0;
@@ -36,6 +39,12 @@ export function pageOfRows(rows: readonly Row[], key: string, { filter, sort, pa
     startCursor: cursors[start] ?? null,
     endCursor: items.length === 0 ? null : (cursors[start + items.length - 1] ?? null),
   };
+}
+
+/** Keys are sorted as numbers. From the fifth partition on they have more digits. */
+function sortValueOf(row: Row, field: string): Json {
+  const value = row[field] ?? null;
+  return field.endsWith('Key') && typeof value === 'string' ? value.padStart(KEY_LENGTH, '0') : value;
 }
 
 /** A row by its key and its number among those with the same one, as places where one element waits have it. */

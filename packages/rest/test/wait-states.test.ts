@@ -1,8 +1,9 @@
-// The filters and the dates of the search for wait states.
+// The filters, the order and the dates of the search for wait states.
 import { afterAll, beforeAll, expect, it } from 'vitest';
 import { modelToXml } from '@grevy/test-support/models/model-language';
 import { deployed, send } from '@grevy/test-support/rest/rest-calls';
 import { startEmbeddedApi } from '@grevy/test-support/server/embedded-api';
+import { pageOfRows } from '../src/rows.js';
 
 const MODEL = modelToXml(`process approval
   start: startEvent
@@ -41,4 +42,18 @@ it('gives the due date of a user task in UTC, as the search for user tasks does'
   expect(await detailsOf({ processInstanceKey: keys[0], waitStateType: 'USER_TASK' })).toMatchObject([
     { dueDate: '2030-01-02T03:04:05.000Z' },
   ]);
+});
+
+it('sorts the keys of the fifth partition after those of the third', () => {
+  const rows = ['6755399441055749', '11258999068426243'].map((elementInstanceKey) => ({
+    elementInstanceKey,
+  }));
+
+  const { items } = pageOfRows(rows.toReversed(), 'elementInstanceKey', {
+    filter: { kind: 'all', filters: [] },
+    sort: [{ field: 'elementInstanceKey', order: 'ASC' }],
+    page: { kind: 'offset', from: 0, limit: 9 },
+  });
+
+  expect(items).toEqual(rows);
 });

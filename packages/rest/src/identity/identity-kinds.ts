@@ -20,6 +20,7 @@ import {
   isInScope,
   scopeOf,
 } from '@grevy/protocol';
+import { KEY_LENGTH } from '../rows.js';
 import type { Row } from './search-in-memory.js';
 
 export interface IdentityRow extends Row {
@@ -33,9 +34,6 @@ interface IdentityKind {
   readonly resource: Resource;
   rowsOf(data: IdentityData): readonly IdentityRow[];
 }
-
-/** The digits of the largest key. */
-const KEY_LENGTH = 19;
 
 export const IDENTITY_KINDS: Readonly<Record<IdentityValueType, IdentityKind>> = {
   USER: {
