@@ -1,10 +1,20 @@
 /** The filters, orders and pages of the audit log. The oracle takes the entries themselves from a search without a filter. */
+import { meets } from './comparison.js';
+import type { SearchRules } from './entity.js';
 import { type Check, expectFields, type Inspection, pick, read, readItems } from './inspection.js';
 import { type Item, itemIn } from './item.js';
 import { checkSearch, LARGEST_PAGE, pathOf } from './search-check.js';
 
+const RULES: SearchRules = {
+  id: ['auditLogKey'],
+  // The contract requires this field, so an entry without an entity has an empty string.
+  conditions: {
+    entityKey: ({ entityKey = null }, operand) => meets(entityKey === '' ? null : entityKey, operand),
+  },
+};
+
 export const auditLog: Check = async (operation, inspection) =>
-  checkSearch({ operation, items: await entriesOf(inspection), rules: { id: ['auditLogKey'] } }, inspection);
+  checkSearch({ operation, items: await entriesOf(inspection), rules: RULES }, inspection);
 
 export const auditEntry: Check = async (operation, inspection) => {
   const entry = pick(await entriesOf(inspection, 10), inspection);
