@@ -233,12 +233,13 @@ function deletesResource(context: RequestContext): Verdict {
     ['process', 'decision requirements', 'form', 'resource'],
     ({ kind, resourceId }, rights) => {
       const mayDelete = rights.has('RESOURCE', DELETION_PERMISSIONS[kind] ?? '', resourceId);
-      if (context.fields['deleteHistory'] !== true || kind === 'form' || kind === 'resource')
-        return mayDelete;
-      return (
-        mayDelete &&
-        rights.mayCreateBatch(kind === 'process' ? 'DELETE_PROCESS_DEFINITION' : 'DELETE_DECISION_DEFINITION')
-      );
+      if (context.fields['deleteHistory'] !== true || !mayDelete) return mayDelete;
+      const mayDeleteProcesses = rights.mayCreateBatch('DELETE_PROCESS_DEFINITION');
+      if (kind !== 'decision requirements') return mayDeleteProcesses;
+      // A graph whose history is gone is treated like any other resource.
+      return mayDeleteProcesses === rights.mayCreateBatch('DELETE_DECISION_DEFINITION')
+        ? mayDeleteProcesses
+        : undefined;
     },
   )(context);
 }

@@ -1,7 +1,7 @@
 /** Judges what a response shows: nothing of another tenant, and only items that the caller may read. */
 import { type Exchange, Violation } from '../../oracle.js';
 import type { Entities } from './entities.js';
-import { type JsonObject, keysIn, objectsIn, textOf } from './exchange.js';
+import { type JsonObject, keysIn, objectsIn, rejectedAttemptsIn, textOf } from './exchange.js';
 import { mayRead } from './readable-items.js';
 import type { Rights } from './rights.js';
 
@@ -13,10 +13,7 @@ const THROUGH_TASK = /\{userTaskKey\}\/.*search$/;
 export function checkTenantsShown({ request, response }: Exchange, rights: Rights, entities: Entities): void {
   const named = JSON.stringify(request);
   const objects = objectsIn(response.body);
-  // The audit log and the command log repeat the key that a rejected request has named, in the tenant of its caller.
-  const repeated = objects
-    .filter(({ result }) => result === 'FAIL' || result === 'REJECTED')
-    .flatMap(keysOfAttempt);
+  const repeated = rejectedAttemptsIn(response).flatMap(keysOfAttempt);
   const foreignKey = keysIn(response.body).find((key) => {
     const entity = entities.get(key);
     return (

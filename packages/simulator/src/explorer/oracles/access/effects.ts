@@ -63,6 +63,8 @@ export function commandsOfCaller({ caller, records }: Exchange): readonly AnyRec
  */
 function eventThatStandsFor(command: AnyRecord, caused: readonly AnyRecord[]): AnyRecord | undefined {
   const ruled = caused.filter((each) => ruleOf(each) !== undefined);
+  // A job-based task has the events of a job, and those of the next user task may follow them.
+  if (command.valueType === 'USER_TASK') return ruled[0];
   return ruled.find(({ valueType }) => valueType === command.valueType) ?? ruled[0];
 }
 

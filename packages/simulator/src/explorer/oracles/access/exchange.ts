@@ -15,6 +15,11 @@ export function isDenial({ status }: Response): boolean {
   return status === 403 || status === 'PERMISSION_DENIED';
 }
 
+/** The audit log and the command log repeat the key that a rejected request has named, in the tenant of its caller. */
+export function rejectedAttemptsIn({ body }: Response): readonly JsonObject[] {
+  return objectsIn(body).filter(({ result }) => result === 'FAIL' || result === 'REJECTED');
+}
+
 export function isUnauthenticated({ status }: Response): boolean {
   return status === 401 || status === 'UNAUTHENTICATED';
 }

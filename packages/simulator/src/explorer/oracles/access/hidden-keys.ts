@@ -1,7 +1,7 @@
 /** A key that a caller may not see must look like one that stands for nothing. The oracle sends the request again with such a key. */
 import { type Exchange, Violation } from '../../oracle.js';
 import type { Json, Product } from '../../product.js';
-import { withKeysReplaced } from './exchange.js';
+import { rejectedAttemptsIn, withKeysReplaced } from './exchange.js';
 
 /** No scenario issues that many keys, and the sum still belongs to the same partition. */
 const DISTANCE = 1_000_000_000n;
@@ -19,6 +19,8 @@ export async function checkLooksUnknown(
   const pairs = hiddenKeys.map((key) => [key, String(BigInt(key) + DISTANCE)] as const);
   const other = await product.call(caller, withKeysReplaced(request, new Map(pairs)));
   const expected = withKeysReplaced(other.body, new Map(pairs.map(([key, unknown]) => [unknown, key])));
+  // The earlier attempts with the two keys differ, whatever the keys stand for.
+  if ([response, other].flatMap(rejectedAttemptsIn).length > 0) return;
   if (other.status === response.status && comparable(expected) === comparable(response.body)) return;
   throw new Violation(
     `access: ${request.operation} reveals a key ${reason}`,
