@@ -19,6 +19,6 @@ export async function entity<Kind extends EntityKind>(
 export function noSuch(kind: string, key: string): Problem {
   const words = kind.replace(/-/g, ' ').replace(/ies$/, 'y').replace(/s$/, '');
   return notFound(
-    `Expected to find ${/^[aeiou]/.test(words) ? 'an' : 'a'} ${words} with key '${key}', but there is none`,
+    `Expected to find ${/^(?!us)[aeiou]/.test(words) ? 'an' : 'a'} ${words} with key '${key}', but there is none`,
   );
 }
