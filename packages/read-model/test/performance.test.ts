@@ -82,6 +82,16 @@ it('counts starts, ends and incidents by hour and by version', () => {
   expect(runQuery(scenario.database, 'process-trend', query, stranger)).toMatchObject({ versions: [] });
 });
 
+it('counts all versions of a process on a partition that lacks the version that was asked for', () => {
+  const { scenario, query } = orders();
+  const process = { processDefinitionId: 'order', tenantId: '<default>' };
+  const unknown = { ...query, processDefinitionKey: '2251799813689999', process };
+  const stranger = { ...FULL_ACCESS, tenants: { kind: 'listed', tenantIds: ['other'] } };
+
+  expect(scenario.ask('process-trend', unknown).total.started).toBe(4);
+  expect(runQuery(scenario.database, 'process-trend', unknown, stranger)).toMatchObject({ versions: [] });
+});
+
 it('finds the paths, the slowest instances, and where they lost time', () => {
   const { scenario, query, paying, waiting } = orders();
   const { paths } = scenario.ask('process-paths', query);

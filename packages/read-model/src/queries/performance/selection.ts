@@ -2,12 +2,14 @@
 import type { Access } from '@grevy/protocol';
 import { HOUR_MS } from '../../storage/column-values.js';
 import type { Database } from '../../storage/sqlite.js';
-import { isDefinitionVisible, keyOf } from '../result-rows.js';
+import { isDefinitionVisible, keyOf, keyTextOf } from '../result-rows.js';
 
 export interface VersionSelection {
   readonly processDefinitionKey: string;
   /** Whether the other versions of the process in the same tenant count too. */
   readonly allVersions: boolean;
+  /** The process of the definition. A partition that was added after the definition's deletion does not know the key. */
+  readonly process?: { readonly processDefinitionId: string; readonly tenantId: string };
 }
 
 /** In hours since 1970; `toHour` is not included. */
@@ -24,15 +26,28 @@ export interface Version {
 /** A caller who may see one version may see all, because tenants and permissions belong to the process. */
 export function selectedVersions(
   database: Database,
-  { processDefinitionKey, allVersions }: VersionSelection,
+  selection: VersionSelection,
   access: Access,
 ): readonly Version[] {
+  const { allVersions } = selection;
+  const processDefinitionKey =
+    (allVersions ? anyVersionOf(database, selection) : undefined) ?? selection.processDefinitionKey;
   if (!isDefinitionVisible(database, processDefinitionKey, access)) return [];
   const selected = allVersions ? 'process = (SELECT process FROM definitions WHERE key = ?)' : 'key = ?';
   return database
     .prepare<Version>(`SELECT key, version FROM definitions WHERE ${selected} ORDER BY version`)
     .all(keyOf(processDefinitionKey))
     .map(({ key, version }) => ({ key, version }));
+}
+
+function anyVersionOf(database: Database, { process }: VersionSelection): string | undefined {
+  if (process === undefined) return undefined;
+  const version = database
+    .prepare<Pick<Version, 'key'>>(
+      'SELECT key FROM definitions WHERE process = (SELECT id FROM processes WHERE processId = ? AND tenantId = ?) LIMIT 1',
+    )
+    .get(process.processDefinitionId, process.tenantId);
+  return version && keyTextOf(version.key);
 }
 
 /** A row of `hourlyCounts`. */

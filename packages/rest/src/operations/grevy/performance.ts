@@ -10,6 +10,7 @@ import {
   processPerformance,
   slowestInstances,
 } from '@grevy/api';
+import { withAllPermissions } from '@grevy/protocol';
 import {
   countIn,
   HOUR_MS,
@@ -42,9 +43,9 @@ export const PERFORMANCE_OPERATIONS = [
     query: { ...SELECTION, intervalHours: optional(integer, 1) },
     response: ok(processPerformance),
     handle: async ({ path, query }, call) => {
-      const { allVersions, intervalHours } = query;
+      const { intervalHours } = query;
       if (intervalHours < 1) throw badRequest(`intervalHours must be at least 1, but is ${intervalHours}.`);
-      const asked = { ...path, allVersions, intervalHours, ...periodOf(query, call) };
+      const asked = { ...(await versionsOf(path, query, call)), intervalHours, ...periodOf(query, call) };
       const readModel = await call.readModel();
       const { total, intervals, versions } = await readModel.ask('process-trend', asked, call.access);
       return {
@@ -68,7 +69,7 @@ export const PERFORMANCE_OPERATIONS = [
     query: SELECTION,
     response: ok(commonPaths),
     handle: async ({ path, query }, call) => {
-      const asked = { ...path, allVersions: query.allVersions, ...periodOf(query, call) };
+      const asked = { ...(await versionsOf(path, query, call)), ...periodOf(query, call) };
       const readModel = await call.readModel();
       const { paths, ...counts } = await readModel.ask('process-paths', asked, call.access);
       const counted = paths.map(({ durations, ...each }) => ({
@@ -92,7 +93,7 @@ export const PERFORMANCE_OPERATIONS = [
     response: ok(slowestInstances),
     handle: async ({ path, query }, call) => {
       const nowMs = call.services.runtime.now();
-      const asked = { ...path, allVersions: query.allVersions, nowMs, ...periodOf(query, call) };
+      const asked = { ...(await versionsOf(path, query, call)), nowMs, ...periodOf(query, call) };
       return (await call.readModel()).ask('slowest-instances', asked, call.access);
     },
   }),
@@ -108,7 +109,7 @@ export const PERFORMANCE_OPERATIONS = [
     response: ok(heatMap),
     handle: async ({ path, query }, call) => {
       const period = (query.from ?? query.to) === undefined ? undefined : periodOf(query, call);
-      const asked = { ...path, allVersions: query.allVersions, period, nowMs: call.services.runtime.now() };
+      const asked = { ...(await versionsOf(path, query, call)), period, nowMs: call.services.runtime.now() };
       const readModel = await call.readModel();
       const { isSampled, elements } = await readModel.ask('element-times', asked, call.access);
       return {
@@ -128,6 +129,20 @@ export const PERFORMANCE_OPERATIONS = [
     },
   }),
 ];
+
+async function versionsOf(
+  { processDefinitionKey }: { readonly processDefinitionKey: string },
+  { allVersions }: { readonly allVersions: boolean },
+  call: Call,
+) {
+  const readModel = await call.readModel();
+  const definition = allVersions
+    ? await readModel.find('process-definitions', processDefinitionKey, withAllPermissions(call.access))
+    : undefined;
+  if (definition === undefined) return { processDefinitionKey, allVersions };
+  const { processDefinitionId, tenantId } = definition;
+  return { processDefinitionKey, allVersions, process: { processDefinitionId, tenantId } };
+}
 
 /** The whole hours that cover the period. It ends with the current hour and is a day long, unless the request says otherwise. */
 function periodOf({ from, to }: Record<'from' | 'to', string | undefined>, call: Call): Period {
