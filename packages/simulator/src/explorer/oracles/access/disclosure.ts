@@ -13,7 +13,11 @@ const THROUGH_TASK = /\{userTaskKey\}\/.*search$/;
 export function checkTenantsShown({ request, response }: Exchange, rights: Rights, entities: Entities): void {
   const named = JSON.stringify(request);
   const objects = objectsIn(response.body);
-  const repeated = rejectedAttemptsIn(response).flatMap(keysOfAttempt);
+  // The error of a batch operation's item repeats the target that the request has named.
+  const errorsOfItems = objects
+    .filter((each) => 'itemKey' in each)
+    .map(({ errorMessage = null }) => errorMessage);
+  const repeated = [...rejectedAttemptsIn(response).flatMap(keysOfAttempt), ...keysIn(errorsOfItems)];
   const foreignKey = keysIn(response.body).find((key) => {
     const entity = entities.get(key);
     return (
