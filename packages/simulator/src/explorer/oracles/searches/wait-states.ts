@@ -1,4 +1,4 @@
-/** What elements wait for: the jobs, user tasks, subscriptions and timers that are open (spec 20, "Clients of 8.10"). */
+/** What elements wait for: the jobs, user tasks, subscriptions and timers that are open. */
 import type { EngineState } from '@grevy/engine';
 import { type Key, keyToText } from '@grevy/protocol';
 import { entriesOf } from './engine-state.js';
