@@ -1,7 +1,7 @@
 /** Selects the versions and the period of a query about performance, and reads their hourly counts. */
 import type { Access } from '@grevy/protocol';
 import { HOUR_MS } from '../../storage/column-values.js';
-import type { Database } from '../../storage/sqlite.js';
+import type { Database, SqlValue } from '../../storage/sqlite.js';
 import { isDefinitionVisible, keyOf, keyTextOf } from '../result-rows.js';
 
 export interface VersionSelection {
@@ -29,25 +29,31 @@ export function selectedVersions(
   selection: VersionSelection,
   access: Access,
 ): readonly Version[] {
-  const { allVersions } = selection;
-  const processDefinitionKey =
-    (allVersions ? anyVersionOf(database, selection) : undefined) ?? selection.processDefinitionKey;
-  if (!isDefinitionVisible(database, processDefinitionKey, access)) return [];
-  const selected = allVersions ? 'process = (SELECT process FROM definitions WHERE key = ?)' : 'key = ?';
-  return database
-    .prepare<Version>(`SELECT key, version FROM definitions WHERE ${selected} ORDER BY version`)
-    .all(keyOf(processDefinitionKey))
+  const [condition, ...parameters] = conditionOf(selection);
+  const versions = database
+    .prepare<Version>(`SELECT key, version FROM definitions WHERE ${condition} ORDER BY version`)
+    .all(...parameters)
     .map(({ key, version }) => ({ key, version }));
+  const keys = selection.process
+    ? versions.map(({ key }) => keyTextOf(key))
+    : [selection.processDefinitionKey];
+  return keys.some((key) => isDefinitionVisible(database, key, access)) ? versions : [];
 }
 
-function anyVersionOf(database: Database, { process }: VersionSelection): string | undefined {
-  if (process === undefined) return undefined;
-  const version = database
-    .prepare<Pick<Version, 'key'>>(
-      'SELECT key FROM definitions WHERE process = (SELECT id FROM processes WHERE processId = ? AND tenantId = ?) LIMIT 1',
-    )
-    .get(process.processDefinitionId, process.tenantId);
-  return version && keyTextOf(version.key);
+function conditionOf({
+  processDefinitionKey,
+  allVersions,
+  process,
+}: VersionSelection): readonly [string, ...SqlValue[]] {
+  const key = keyOf(processDefinitionKey);
+  if (!allVersions) return ['key = ?', key];
+  if (process === undefined) return ['process = (SELECT process FROM definitions WHERE key = ?)', key];
+  const { processDefinitionId, tenantId } = process;
+  return [
+    'process = (SELECT id FROM processes WHERE processId = ? AND tenantId = ?)',
+    processDefinitionId,
+    tenantId,
+  ];
 }
 
 /** A row of `hourlyCounts`. */
