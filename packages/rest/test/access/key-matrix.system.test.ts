@@ -297,7 +297,7 @@ function keyedRequests(tenantId: string) {
   return [...new Map(requests.map((request) => [JSON.stringify(request), request])).values()];
 }
 
-/** A filter only narrows what `permission-matrix.test.ts` finds empty without one. */
+/** A filter only narrows what `permission-matrix.system.test.ts` finds empty without one. */
 const isPlainSearch = ({ path, body }: RouteRequest) =>
   !/\d{16}/.test(path) && body?.['filter'] !== undefined;
 
