@@ -2,10 +2,11 @@
 import { mkdtemp, rm, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { fileURLToPath, pathToFileURL } from 'node:url';
+import { pathToFileURL } from 'node:url';
 import { chromium } from 'playwright-core';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { CHROMIUM, expectMarkIsVisible } from '@grevy/test-support/browser/browser';
+import { ORDER_FILE } from '@grevy/test-support/models/order-file';
 import { run } from '@grevy/test-support/processes/run-program';
 
 const PACKAGE = new URL('../../testing/dist/index.js', import.meta.url).href;
@@ -20,7 +21,6 @@ beforeAll(async () => {
     program,
     `import { readFile } from 'node:fs/promises';
 import { TestEngine } from ${JSON.stringify(PACKAGE)};
-import { ORDER_FILE } from '@grevy/test-support/models/order-file';
 const engine = await TestEngine.start();
 const content = await readFile(${JSON.stringify(ORDER_FILE)});
 await engine.deploy({ name: ${JSON.stringify(`${SCRIPT}.bpmn`)}, content });
