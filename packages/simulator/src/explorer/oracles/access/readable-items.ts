@@ -25,7 +25,7 @@ const ITEM_RULES: readonly (readonly [field: string, ItemRule])[] = [
     'moreReasons',
     (item, ...rest) => item['place'] === null || readsPartOfInstance('processInstanceKey')(item, ...rest),
   ],
-  ['sentBy', readsPartOfInstance('processInstanceKey')],
+  ['sentBy', readsCommand],
   ['publishDate', byId('MESSAGE', 'READ', 'messageName')],
   ...[
     'variableKey',
@@ -60,6 +60,14 @@ function readsPartOfInstance(field: string): ItemRule {
     if (entity !== undefined && !rights.hasTenant(entity.tenantId)) return false;
     return rights.onProcess(READ, textOf(item['processDefinitionId'] ?? entity?.resourceId));
   };
+}
+
+/** A rejected command may name any key as its instance. Unless that is one, the command belongs to no process and no tenant. */
+function readsCommand(item: JsonObject, rights: Rights, entities: Entities): boolean {
+  const isOfInstance = entities.get(textOf(item['processInstanceKey']))?.kind === 'instance';
+  return isOfInstance
+    ? readsPartOfInstance('processInstanceKey')(item, rights, entities)
+    : rights.onProcess(READ, '*');
 }
 
 function readsDefinition(item: JsonObject, rights: Rights): boolean {
