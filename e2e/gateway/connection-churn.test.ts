@@ -13,7 +13,7 @@ const SECONDS = Number(process.env['GREVY_CHURN_SECONDS'] ?? 3);
 const CONNECTIONS = 200;
 /** Of what is reachable; how much the process keeps beyond that differs from version to version. */
 const GROWTH_BYTES = 16 * 1024 * 1024;
-const folder = join(import.meta.dirname, 'churn');
+const folder = import.meta.dirname;
 const run = promisify(execFile);
 
 const VERSIONS = [process.versions.node, NEWEST_NODE[22], NEWEST_NODE[24]];

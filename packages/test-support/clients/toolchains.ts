@@ -13,16 +13,12 @@ const REPOSITORY = fileURLToPath(new URL('../../../', import.meta.url));
 const BUNDLE_SERVER = `await (await import('./scripts/bundle-server.mjs')).bundleServer();
   await (await import('./scripts/bundle-monitor.mjs')).bundleMonitor();`;
 
-/** The released commits, and the commands that build each in a directory with its source. */
-const RELEASE_BUILDS = {
-  '194e4764': [['npm', 'ci', '--no-audit', '--no-fund']],
-  // Only the server with its pages, and without checking types: the whole build takes several times as long.
-  '6cc835fd': [
-    ['npm', 'ci', '--no-audit', '--no-fund', '--ignore-scripts'],
-    [process.execPath, 'node_modules/tsc-native/bin/tsc', '-b', '--noCheck', 'packages/grevy'],
-    [process.execPath, '--input-type=module', '-e', BUNDLE_SERVER],
-  ],
-} as const;
+/** Builds only the server of a release with its pages, and checks no types: the whole build takes several times as long. */
+const RELEASE_BUILD = [
+  ['npm', 'ci', '--no-audit', '--no-fund', '--ignore-scripts', '--prefer-offline'],
+  [process.execPath, 'node_modules/tsc-native/bin/tsc', '-b', '--noCheck', 'packages/grevy'],
+  [process.execPath, '--input-type=module', '-e', BUNDLE_SERVER],
+] as const;
 
 /** The driver of the Go client, which go.mod names. */
 export function goDriver(): Promise<Program | undefined> {
@@ -89,7 +85,7 @@ export async function c8ctl(): Promise<Program | undefined> {
 
 /** `main.js` of a release, built from the history of this repository; undefined in a clone without that history. */
 export async function releasedServer(
-  commit: keyof typeof RELEASE_BUILDS = '194e4764',
+  commit: '194e4764' | '6cc835fd' = '194e4764',
 ): Promise<string | undefined> {
   const hasHistory = await execute('git', ['cat-file', '-e', commit], REPOSITORY).then(
     () => true,
@@ -100,7 +96,7 @@ export async function releasedServer(
     const archive = join(directory, 'source.tar');
     await execute('git', ['archive', '--output', archive, commit], REPOSITORY);
     await execute('tar', ['-xf', archive], directory);
-    for (const [command, ...args] of RELEASE_BUILDS[commit]) await execute(command, args, directory);
+    for (const [command, ...args] of RELEASE_BUILD) await execute(command, args, directory);
   });
   return join(built, 'packages', 'grevy', 'dist', 'main.js');
 }

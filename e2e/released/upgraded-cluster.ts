@@ -1,0 +1,94 @@
+// A cluster of a release under load, whose brokers a test restarts as another version.
+import { join } from 'node:path';
+import { expect, onTestFinished } from 'vitest';
+import { connect } from '../../packages/read-model/src/storage/sqlite.js';
+import { ManagementCalls } from '@grevy/test-support/server/management-calls';
+import { startServer, type RunningServer } from '@grevy/test-support/server/running-server';
+import { GatewayCalls } from '@grevy/test-support/gateway/gateway-calls';
+import { CheckedDeliveries } from '@grevy/test-support/cluster/checked-deliveries';
+import { LISTENER, untilAllKnow } from '@grevy/test-support/cluster/checked-processes';
+import { exportedNotes, notingExporter } from '@grevy/test-support/cluster/exported-notes';
+import { freePorts, RunningCluster } from '@grevy/test-support/cluster/running-cluster';
+import { topologyOf } from '@grevy/test-support/cluster/seen-topology';
+
+export const PARTITIONS = 3;
+export const EVENTUALLY = { timeout: 60_000, interval: 250 };
+/** What a broker logs when it meets data that it cannot read. */
+const UNREADABLE = /newer version|unknown (table|value type|intent)/i;
+
+export async function deployListener({ address }: RunningServer): Promise<void> {
+  const calls = new GatewayCalls(address);
+  await calls.call('DeployResource', { resources: [{ name: 'listener.bpmn', content: LISTENER }] });
+  await untilAllKnow(calls, 'listener', PARTITIONS);
+  calls.close();
+}
+
+export const managementOf = ({ managementAddress }: RunningServer) => new ManagementCalls(managementAddress);
+
+/** A cluster of a release with a standalone gateway, through which messages and signals are sent from now on. */
+export async function clusterUnderLoad(release: string | undefined, pauseMs?: number) {
+  const exported = (nodeId: number, directory: string) => join(directory, `exported-${nodeId}.jsonl`);
+  const cluster = await RunningCluster.start({
+    size: 3,
+    partitionsCount: PARTITIONS,
+    firstEntry: release,
+    env: { MANAGEMENT_ENDPOINTS_ENABLEDBYDEFAULT: 'true' },
+    envOf: (nodeId, directory) => notingExporter(exported(nodeId, directory)),
+  });
+  onTestFinished(() => cluster.destroy());
+  const [port] = await freePorts(1);
+  const environment = { ...CLUSTER_ENVIRONMENT, ZEEBE_GATEWAY_CLUSTER_PORT: String(port) };
+  const gateway = await startServer(
+    ['--contact-points', cluster.contactPoints],
+    environment,
+    'gateway',
+    release,
+  );
+  onTestFinished(async () => void (await gateway.stop()));
+  await deployListener(gateway);
+  const deliveries = new CheckedDeliveries(gateway.address, PARTITIONS, pauseMs);
+  await deliveries.start();
+  const notes = () =>
+    exportedNotes([...cluster.ports.keys()].map((nodeId) => exported(nodeId, cluster.directory)));
+  return { cluster, gateway, deliveries, notes };
+}
+
+/** Restarts a broker as this version or as a release. It leads again, and the others have to read what it writes. */
+export async function restart(
+  cluster: RunningCluster,
+  nodeId: number,
+  release?: string,
+  meanwhile?: () => Promise<void>,
+) {
+  expect(await cluster.stopBroker(nodeId)).toBe(0);
+  await meanwhile?.();
+  const broker = await cluster.startBroker(nodeId, release);
+  const calls = new GatewayCalls(broker.address);
+  const leader = async () => {
+    await managementOf(broker).post('/actuator/rebalance');
+    return (await topologyOf(calls)).leaders.get(nodeId + 1);
+  };
+  await expect.poll(leader, { ...EVENTUALLY, interval: 1000 }).toBe(nodeId);
+  calls.close();
+  return broker;
+}
+
+export function expectAllReadable(cluster: RunningCluster): void {
+  for (const nodeId of cluster.running) expect(cluster.broker(nodeId).output()).not.toMatch(UNREADABLE);
+}
+
+export const readModelsOf = (cluster: RunningCluster, nodeId: number) =>
+  join(cluster.directory, String(nodeId), 'read-model');
+
+/** The ended instances in a broker's own files, whoever would answer a search. */
+export function endedInstancesOn(cluster: RunningCluster, nodeId: number): number {
+  let count = 0;
+  for (let partitionId = 1; partitionId <= PARTITIONS; partitionId += 1) {
+    const database = connect(join(readModelsOf(cluster, nodeId), String(partitionId), 'read-model.db'), true);
+    count += Number(
+      database.prepare('SELECT count(*) AS n FROM processInstances WHERE state > 0').get()?.['n'],
+    );
+    database.close();
+  }
+  return count;
+}
