@@ -1,5 +1,5 @@
 # Unit tests for `promtool test rules`. Each alert is silent at the first time and fires at the second.
-rule_files: [../../../../container/chart/monitoring/alerts.yaml]
+rule_files: [../../container/chart/monitoring/alerts.yaml]
 tests:
   - interval: 1m
     input_series:
