@@ -9,7 +9,7 @@ import { dateText } from '../search/field.js';
 import { matchingCondition } from '../search/matching.js';
 import type { Searchable } from '../search/searchable.js';
 import { HOUR_MS } from '../storage/column-values.js';
-import { manyRows } from '../storage/many-rows.js';
+import { pageOfRows } from '../storage/many-rows.js';
 import type { Database, SqlValue } from '../storage/sqlite.js';
 
 /** The stored form of a key. A text that is no key gives -1, which no row has. */
@@ -98,11 +98,12 @@ export function pageOf(
   const shown = Object.entries(columns).map(([name, expression]) => `${expression} AS ${name}`);
   const sql = `SELECT ${shown.join(', ')} ${rest}`;
   const names = Object.fromEntries(Object.keys(columns).map((name) => [name, name]));
-  const items = manyRows<Row>(
+  const items = pageOfRows<Row>(
     database,
     names,
-    `FROM (${sql}) ORDER BY ${[...order, last].join(', ')} LIMIT ? OFFSET ?`,
-    [...parameters, limit, from],
+    `FROM (${sql}) ORDER BY ${[...order, last].join(', ')}`,
+    parameters,
+    { from, limit },
   );
   // A page that is not full is the last one. An empty page beyond the last row does not show how many rows there are.
   const isLast = items.length < limit && (items.length > 0 || from === 0);

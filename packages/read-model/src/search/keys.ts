@@ -1,5 +1,5 @@
 /** Lets SQLite sort the matching rows, and reads the keys of one page with their sort values. */
-import { manyRows } from '../storage/many-rows.js';
+import { pageOfRows } from '../storage/many-rows.js';
 import type { Database, SqlValue } from '../storage/sqlite.js';
 import { ALWAYS, join } from './sql-conditions.js';
 import { behind, type Criterion } from './cursor.js';
@@ -35,8 +35,8 @@ export function keysOf(
   const sorting = order
     .map(({ value, isDescending }) => `${sign}${value}${isDescending ? ' DESC' : ''}`)
     .join(', ');
-  const rest = `FROM ${table} WHERE ${sql} ORDER BY ${sorting} LIMIT ? OFFSET ?`;
-  return manyRows<SortedKey>(database, { key: 'key', ...values }, rest, [...parameters, limit, from]);
+  const rest = `FROM ${table} WHERE ${sql} ORDER BY ${sorting}`;
+  return pageOfRows<SortedKey>(database, { key: 'key', ...values }, rest, parameters, { from, limit });
 }
 
 /**

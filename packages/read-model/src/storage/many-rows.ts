@@ -2,7 +2,7 @@
 import type { Database, SqlRow, SqlValue } from './sqlite.js';
 
 /** The SQL expression of each property of a row. None of them may give a blob. */
-export type Columns<Row> = Readonly<Record<keyof Row, string>>;
+export type Columns<Row> = { readonly [Name in keyof Row]: string };
 
 /** @param rest the query from its FROM clause on */
 export function manyRows<Row>(
@@ -14,6 +14,32 @@ export function manyRows<Row>(
   return rowsOfText(columns, textOfManyRows(database, columns, rest, parameters));
 }
 
+/**
+ * One page of the rows. SQLite 3.53 turns EXISTS into a join, and then counts a row towards OFFSET once for each of its matches.
+ * So an outer query skips the rows.
+ */
+export function pageOfRows<Row>(
+  database: Database,
+  columns: Columns<Row>,
+  rest: string,
+  parameters: readonly SqlValue[],
+  { from, limit }: { readonly from: number; readonly limit: number },
+): Row[] {
+  if (from === 0) return manyRows(database, columns, `${rest} LIMIT ?`, [...parameters, limit]);
+  const names = Object.fromEntries(Object.keys(columns).map((name) => [name, name]));
+  const page = `FROM (SELECT ${selected(columns)} ${rest} LIMIT ?) LIMIT ? OFFSET ?`;
+  return rowsOfText(
+    columns,
+    textOfManyRows(database, names, page, [...parameters, from + limit, limit, from]),
+  );
+}
+
+function selected(columns: Readonly<Record<string, string>>): string {
+  return Object.entries(columns)
+    .map(([name, sql]) => `${sql} AS ${name}`)
+    .join(', ');
+}
+
 /** The first half of `manyRows`. Another thread can turn the text into rows with `rowsOfText`. */
 export function textOfManyRows(
   database: Database,
@@ -21,10 +47,9 @@ export function textOfManyRows(
   rest: string,
   parameters: readonly SqlValue[],
 ): string {
-  const shown = Object.entries(columns).map(([name, sql]) => `${sql} AS ${name}`);
   const text = database
     .prepare<{ found: string }>(
-      `SELECT json_group_array(json_array(${Object.keys(columns).join(', ')})) AS found FROM (SELECT ${shown.join(', ')} ${rest})`,
+      `SELECT json_group_array(json_array(${Object.keys(columns).join(', ')})) AS found FROM (SELECT ${selected(columns)} ${rest})`,
     )
     .get(...parameters)?.found;
   return text ?? '[]';
