@@ -54,6 +54,8 @@ export interface Field {
   readonly isIndexedWherePresent?: boolean;
   /** The expression for an ascending order, if rows without a value must come last there too. */
   readonly ascending?: string;
+  /** The expression for sorting, if the values of `source` have another order. */
+  readonly sortedBy?: string;
   /** The source of the value in results, if it differs from the source for filters and sorting. */
   readonly shown?: Source;
   /** The value for a row that lacks the field, because an older broker has sent the row. */

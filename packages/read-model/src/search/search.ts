@@ -111,7 +111,7 @@ function orderOf(
       throw new QueryError(`There is no field '${name}' to sort by.`);
     }
     const ascending = order === 'ASC' ? field.ascending : undefined;
-    const value = ascending ?? valueOf(field.source, entity.table);
+    const value = ascending ?? field.sortedBy ?? valueOf(field.source, entity.table);
     return [
       {
         // Without parentheses, a comparison with the cursor would bind to a part of the condition.

@@ -8,6 +8,7 @@ import { DECISION_STATES } from './row.js';
 /** The key of a decision instance is the key of its evaluation, a dash, and the number of the decision in that evaluation. */
 const INSTANCE_KEY: Field = {
   source: "evaluation || '-' || number",
+  sortedBy: "printf('%020d-%010d', evaluation, number)",
   isRequired: true,
   toSql(value) {
     const [evaluation = '', number = ''] = String(value).split('-');
