@@ -1,11 +1,11 @@
 /** The searchable fields of variables. */
 import type { Comparison, Json } from '../../query.js';
-import { boolean, key, keyLiteral, text } from '../../search/field.js';
+import { boolean, type Field, key, keyLiteral, text } from '../../search/field.js';
 import { READ_INSTANCES } from '../../search/permissions.js';
 import { searchableOf } from '../../search/searchable-of.js';
 import type { Condition } from '../../search/searchable.js';
 import { valueCondition, WHOLE_VALUE } from '../../search/variable-value.js';
-import { ofInstance, PROCESS_ID, ROOT_OF_INSTANCE, scopeKey, TENANT_ID } from '../shared-fields.js';
+import { ofInstance, PROCESS_ID, ROOT_OF_INSTANCE, TENANT_ID } from '../shared-fields.js';
 
 /** The index of values begins with the name, so it can find a value only if the condition lists the names. */
 function ofAnyName(comparison: Comparison): Condition {
@@ -15,6 +15,19 @@ function ofAnyName(comparison: Comparison): Condition {
     parameters,
   };
 }
+
+/**
+ * A modification creates the variables of an element before the element, which never comes to be if the instance ends meanwhile.
+ * The first of these variables has the key after that of its scope, and names the instance then.
+ */
+const SCOPE_KEY: Field = {
+  ...key('coalesce(scope, instance)'),
+  equals: (scope) => ({
+    sql: `(instance IN (?, (SELECT e.instance FROM elementInstances e WHERE e.key = ?),
+      (SELECT v.instance FROM variables v WHERE v.key = ? + 1)) AND coalesce(scope, instance) = ?)`,
+    parameters: [scope, scope, scope, scope],
+  }),
+};
 
 /** An element instance and the scopes around it, without the process instance. */
 function scopesAround(elementInstanceKey: Json): string {
@@ -51,7 +64,7 @@ export const VARIABLE_FIELDS = searchableOf('variables', {
     name: text({ column: 'name', table: 'names', key: 'id', of: 'name' }),
     value: { ...text('value'), compared: ofAnyName },
     isTruncated: boolean('isTruncated = 1'),
-    scopeKey: scopeKey('coalesce(scope, instance)'),
+    scopeKey: SCOPE_KEY,
     processInstanceKey: { ...key('instance'), isRequired: true },
     rootProcessInstanceKey: ROOT_OF_INSTANCE,
     tenantId: text(ofInstance(TENANT_ID)),
