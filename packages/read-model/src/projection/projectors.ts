@@ -22,8 +22,8 @@ export class Projectors {
       const { everyRecord, ...ofEvents } = projector;
       if (everyRecord !== undefined) this.#ofEveryRecord.push(everyRecord);
       // A handler is called only with events of its own value type.
-      for (const [valueType, handler] of Object.entries(ofEvents as Record<string, Handler>)) {
-        this.#ofEvents.set(valueType, [...(this.#ofEvents.get(valueType) ?? []), handler]);
+      for (const [valueType, handler] of Object.entries<unknown>(ofEvents)) {
+        this.#ofEvents.set(valueType, [...(this.#ofEvents.get(valueType) ?? []), handler as Handler]);
       }
     }
   }

@@ -84,10 +84,9 @@ function drawInstallation(random: () => number): Installation {
 
 /** Each purpose has its own random numbers, so that a new oracle changes neither the steps nor the other oracles. */
 function sequenceOf(seed: number, purpose: string): () => number {
-  const mixed = [...purpose].reduce(
-    (hash, letter) => Math.imul(hash ^ letter.charCodeAt(0), 0x01000193),
-    seed,
-  );
+  const mixed = purpose
+    .split('')
+    .reduce((hash, letter) => Math.imul(hash ^ letter.charCodeAt(0), 0x01000193), seed);
   return seededRandom(seededRandom(mixed)() * 2 ** 32);
 }
 

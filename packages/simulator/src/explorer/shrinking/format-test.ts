@@ -26,7 +26,7 @@ function formatValue(value: unknown, indent: string): string {
   const items = Object.entries(value)
     .filter(([, item]) => item !== undefined)
     .map(([name, item]) => (isList ? '' : `${formatName(name)}: `) + formatValue(item, inner));
-  const [open, close] = isList ? '[]' : '{}';
+  const [open, close] = isList ? (['[', ']'] as const) : (['{', '}'] as const);
   const space = isList || items.length === 0 ? '' : ' ';
   const line = `${open}${space}${items.join(', ')}${space}${close}`;
   if (!line.includes('\n') && inner.length + line.length < LINE_WIDTH) return line;

@@ -37,9 +37,17 @@ export function placeFields(history: History, value: ValueOf<'INCIDENT' | 'JOB' 
     ...definitionFields(history, value.processDefinitionKey),
     ...instanceFields(history, value.processInstanceKey),
     elementInstanceKey: keyToText(elementInstanceKey),
-    elementId:
-      elementId === NO_CATCH_EVENT_FOUND ? scopeOf(history, elementInstanceKey).value.elementId : elementId,
+    elementId: elementId === NO_CATCH_EVENT_FOUND ? elementIdOf(history, value) : elementId,
   };
+}
+
+/** The element may have been migrated since, so its ID is the one that it had in the definition which the value names. */
+function elementIdOf(history: History, value: ValueOf<'INCIDENT' | 'JOB' | 'USER_TASK'>): string {
+  const scope = scopeOf(history, value.elementInstanceKey);
+  const then = scope.events.findLast(
+    (event) => event.value.processDefinitionKey === value.processDefinitionKey,
+  );
+  return (then ?? scope).value.elementId;
 }
 
 export function activeIncidents(history: History): readonly Item[] {
@@ -50,6 +58,13 @@ export function activeIncidents(history: History): readonly Item[] {
 export function activeIncidentsWithin(history: History, scopeKey: Key): readonly Item[] {
   const key = keyToText(scopeKey);
   return history.computed(activeIncidents).filter(({ ancestorKeys }) => listIn(ancestorKeys).includes(key));
+}
+
+/** Deleting the history of a called instance does not undo that its callers have had an incident. */
+export function hadIncidentWithin(history: History, scopeKey: Key): boolean {
+  return history
+    .eventsOf('INCIDENT')
+    .some(({ value }) => ancestorsOf(history, value.elementInstanceKey).some(({ key }) => key === scopeKey));
 }
 
 /** Java's hash code of a string. */

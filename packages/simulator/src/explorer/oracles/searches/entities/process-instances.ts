@@ -3,11 +3,11 @@ import { keyToText } from '@grevy/protocol';
 import { type Entity, itemsOf } from '../entity.js';
 import { meetsEach, onOneOf } from '../filter.js';
 import type { History } from '../history.js';
-import { type Item, keyOrNull, listIn } from '../item.js';
+import { type Item, keyOrNull } from '../item.js';
 import { hasValues, hasVariables } from '../variable-filters.js';
 import { BATCH_OPERATION_ITEMS } from './batch-operations.js';
 import { ELEMENT_INSTANCES } from './element-instances.js';
-import { activeIncidentsWithin, INCIDENTS } from './incidents.js';
+import { activeIncidentsWithin, hadIncidentWithin, INCIDENTS } from './incidents.js';
 import { JOBS } from './jobs.js';
 import { definitionFields } from './process-definitions.js';
 import { ancestorsOf, instanceFields, lifeCycleFields, type Scope, scopesOf } from './scopes.js';
@@ -46,9 +46,7 @@ function instanceOf(history: History, instance: Scope): Item {
     parentProcessInstanceKey: keyOrNull(value.parentProcessInstanceKey),
     parentElementInstanceKey: keyOrNull(value.parentElementInstanceKey),
     hasIncident: activeIncidentsWithin(history, key).length > 0,
-    hadIncident: itemsOf(INCIDENTS, history).some(({ ancestorKeys }) =>
-      listIn(ancestorKeys).includes(keyToText(key)),
-    ),
+    hadIncident: hadIncidentWithin(history, key),
     isStartDateExact: true,
     suspendedDate: null,
     ancestorKeys: ancestorsOf(history, key).map((scope) => keyToText(scope.key)),
