@@ -8,7 +8,7 @@ import { GatewayCalls } from '@grevy/test-support/gateway/gateway-calls';
 import { CheckedDeliveries } from '@grevy/test-support/cluster/checked-deliveries';
 import { LISTENER, untilAllKnow } from '@grevy/test-support/cluster/checked-processes';
 import { exportedNotes, notingExporter } from '@grevy/test-support/cluster/exported-notes';
-import { freePorts, RunningCluster } from '@grevy/test-support/cluster/running-cluster';
+import { CLUSTER_ENVIRONMENT, freePorts, RunningCluster } from '@grevy/test-support/cluster/running-cluster';
 import { topologyOf } from '@grevy/test-support/cluster/seen-topology';
 
 export const PARTITIONS = 3;
