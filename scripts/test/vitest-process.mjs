@@ -4,24 +4,27 @@ import { once } from 'node:events';
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
+import { setTimeout as delay } from 'node:timers/promises';
 import { ROOT } from '../workspace.mjs';
 import { readReport } from './test-report.mjs';
 
 /** Tests with real servers wait for timeouts and elections, which leaves room for a third file on two cores. */
 export const WORKERS = { check: 2, unit: 2, system: 3, e2e: 3 };
+/** A broker needs this time to stop its NATS server, which has a process group of its own. */
+const STOP_GRACE_MS = 8_000;
 const HAS_PROCESS_GROUPS = process.platform !== 'win32';
 
 /** The servers that tests have started are in the process group of Vitest, and end with it. */
-function kill(child) {
+function kill(child, signal) {
   try {
-    process.kill(HAS_PROCESS_GROUPS ? -child.pid : child.pid, 'SIGKILL');
+    process.kill(HAS_PROCESS_GROUPS ? -child.pid : child.pid, signal);
   } catch (error) {
     if (error.code !== 'ESRCH') throw error;
   }
 }
 
 const running = new Set();
-process.on('exit', () => running.forEach(kill));
+process.on('exit', () => running.forEach((child) => kill(child, 'SIGTERM')));
 for (const signal of ['SIGINT', 'SIGTERM', 'SIGHUP']) process.on(signal, () => process.exit(1));
 
 /**
@@ -47,11 +50,17 @@ export async function runVitest({ tier, files, env }, { slot, timeoutMs } = {}) 
   const output = [];
   for (const stream of [child.stdout, child.stderr]) stream?.on('data', (chunk) => output.push(chunk));
   let isLate = false;
-  const timer = timeoutMs && setTimeout(() => ((isLate = true), kill(child)), timeoutMs);
+  const stop = async () => {
+    isLate = true;
+    kill(child, 'SIGTERM');
+    await delay(STOP_GRACE_MS);
+    kill(child, 'SIGKILL');
+  };
+  const timer = timeoutMs && setTimeout(stop, timeoutMs);
   const closed = once(child, 'close');
   const [status] = await once(child, 'exit');
   clearTimeout(timer);
-  kill(child);
+  if (!isLate) kill(child, 'SIGKILL');
   await closed;
   running.delete(child);
 
