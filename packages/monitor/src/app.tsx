@@ -19,6 +19,7 @@ import { closeDialog, useShown } from './parts/stage.js';
 import { CanWrite } from './parts/write-button.js';
 import { PerformancePage } from './performance/performance-page.js';
 import { Process } from './process/process.js';
+import { CurrentUser } from './sign-in/permissions.js';
 import { NoAccess, SignIn } from './sign-in/sign-in.js';
 import { useSignedOut } from './sign-in/signed-in.js';
 
@@ -38,14 +39,16 @@ export function App() {
   const isOfProcess = screen === 'performance' || (screen === 'processes' && query.has('process'));
   return (
     <CanWrite.Provider value={health.canWrite}>
-      <TopBar screen={isOfProcess ? '' : screen} health={health} />
-      <Banner health={health} />
-      <div class="work">
-        <Screen screen={screen} id={key} query={query} />
-        {dialog !== null && <Fragment key={number}>{dialog}</Fragment>}
-      </div>
-      {pending !== undefined && <PendingBar key={pending.number} action={pending} />}
-      {notice !== undefined && <NoticeBar key={notice.text} notice={notice} />}
+      <CurrentUser.Provider value={health.response?.user ?? null}>
+        <TopBar screen={isOfProcess ? '' : screen} health={health} />
+        <Banner health={health} />
+        <div class="work">
+          <Screen screen={screen} id={key} query={query} />
+          {dialog !== null && <Fragment key={number}>{dialog}</Fragment>}
+        </div>
+        {pending !== undefined && <PendingBar key={pending.number} action={pending} />}
+        {notice !== undefined && <NoticeBar key={notice.text} notice={notice} />}
+      </CurrentUser.Provider>
     </CanWrite.Provider>
   );
 }

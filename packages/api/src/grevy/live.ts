@@ -1,4 +1,5 @@
 /** What a page that stays open needs: the health of the server, its changes, and several queries in one request. */
+import type { PermissionType, ResourceType, UserTaskProperty } from '@grevy/protocol';
 import { listOf, object } from '../schema/composites.js';
 import { type Result, typedAs } from '../schema/result.js';
 import { choice, date, document, flag, int64, integer, text } from '../schema/scalars.js';
@@ -22,6 +23,14 @@ const updatePermissions = object({
   instancesOf: listOf(text),
 });
 
+/** Where one permission holds: for these IDs or `*`, and for the user tasks that name the user in one of these properties. */
+const grantedPermission = object({
+  resourceType: typedAs<ResourceType>(text),
+  permissionType: typedAs<PermissionType>(text),
+  resourceIds: listOf(text),
+  properties: listOf(typedAs<UserTaskProperty>(text)),
+});
+
 export const serverHealth = object({
   /** Those that have a leader. */
   partitions: listOf(partitionStatus),
@@ -34,9 +43,13 @@ export const serverHealth = object({
   user: nullable(
     object({
       name: text,
+      /** The stored name of the user, or the one in the token; else the same as `name`. */
+      displayName: text,
       role: typedAs<'viewer' | 'operator' | 'admin'>(text),
       groups: listOf(text),
       mayUpdate: updatePermissions,
+      /** Null where permissions are not checked. */
+      permissions: nullable(listOf(grantedPermission)),
     }),
   ),
 });

@@ -12,6 +12,7 @@ import { closeDialog, openDialog, useShown } from '../parts/stage.js';
 import { Logo, ThemeAndHelp, UserButton } from '../parts/top-bar-parts.js';
 import { CanWrite } from '../parts/write-button.js';
 import { Account } from '../sign-in/account.js';
+import { CurrentUser } from '../sign-in/permissions.js';
 import { NoAccess, SignIn } from '../sign-in/sign-in.js';
 import { useSignedOut } from '../sign-in/signed-in.js';
 import { ADMIN, AUTHORIZATIONS, toList } from './address.js';
@@ -38,49 +39,51 @@ export function App() {
     : (rejection?.message ?? (security && whyPermissionsAreUnchecked(security)));
   return (
     <CanWrite.Provider value={health.canWrite}>
-      <header class="top">
-        <a class="brand" href={ADMIN}>
-          <Logo />
-          <b>Grevy</b> <span class="soft">Admin</span>
-        </a>
-        <nav aria-label="Screens">
-          {STORED_TYPES.map((type) => (
-            <a
-              key={type}
-              href={toList(type)}
-              aria-current={IDENTITY_KINDS[type].plural === screen ? 'page' : undefined}
-            >
-              {titleOf(type)}
-            </a>
-          ))}
-          <a
-            href={`${ADMIN}/${AUTHORIZATIONS}`}
-            aria-current={screen === AUTHORIZATIONS ? 'page' : undefined}
-          >
-            Authorizations
+      <CurrentUser.Provider value={user}>
+        <header class="top">
+          <a class="brand" href={ADMIN}>
+            <Logo />
+            <b>Grevy</b> <span class="soft">Admin</span>
           </a>
-          <a href={HOME}>Monitor</a>
-        </nav>
-        <div class="top-end">
-          {user !== null && (
-            <UserButton name={user.name} onClick={() => openDialog(<Account user={user} />)} />
-          )}
-          <ThemeAndHelp onHelp={() => openDialog(<Help />)} />
-        </div>
-      </header>
-      {warning !== undefined && (
-        <div class="banner b-idle" role="status">
-          <State name="idle" size={14} label="" />
-          <p>{warning}</p>
-        </div>
-      )}
-      <div class="work">
-        {security !== undefined && (
-          <Screen key={path.join('/')} screen={screen} id={id} security={security} />
+          <nav aria-label="Screens">
+            {STORED_TYPES.map((type) => (
+              <a
+                key={type}
+                href={toList(type)}
+                aria-current={IDENTITY_KINDS[type].plural === screen ? 'page' : undefined}
+              >
+                {titleOf(type)}
+              </a>
+            ))}
+            <a
+              href={`${ADMIN}/${AUTHORIZATIONS}`}
+              aria-current={screen === AUTHORIZATIONS ? 'page' : undefined}
+            >
+              Authorizations
+            </a>
+            <a href={HOME}>Monitor</a>
+          </nav>
+          <div class="top-end">
+            {user !== null && (
+              <UserButton name={user.name} onClick={() => openDialog(<Account user={user} />)} />
+            )}
+            <ThemeAndHelp onHelp={() => openDialog(<Help />)} />
+          </div>
+        </header>
+        {warning !== undefined && (
+          <div class="banner b-idle" role="status">
+            <State name="idle" size={14} label="" />
+            <p>{warning}</p>
+          </div>
         )}
-        {dialog !== null && <Fragment key={number}>{dialog}</Fragment>}
-      </div>
-      {notice !== undefined && <NoticeBar key={notice.text} notice={notice} />}
+        <div class="work">
+          {security !== undefined && (
+            <Screen key={path.join('/')} screen={screen} id={id} security={security} />
+          )}
+          {dialog !== null && <Fragment key={number}>{dialog}</Fragment>}
+        </div>
+        {notice !== undefined && <NoticeBar key={notice.text} notice={notice} />}
+      </CurrentUser.Provider>
     </CanWrite.Provider>
   );
 }

@@ -7,13 +7,13 @@ import { NoticeBar } from '../parts/notice.js';
 import { closeDialog, openDialog, useShown } from '../parts/stage.js';
 import { Logo, ThemeAndHelp, UserButton } from '../parts/top-bar-parts.js';
 import { CanWrite } from '../parts/write-button.js';
+import { CurrentUser } from '../sign-in/permissions.js';
 import { NoAccess, SignIn } from '../sign-in/sign-in.js';
 import { useSignedOut } from '../sign-in/signed-in.js';
 import { texts } from '../texts/texts.js';
 import { PROCESSES, TASKLIST, toProcesses } from './address.js';
 import { InboxPage } from './inbox.js';
 import { showKeys } from './keyboard.js';
-import { CurrentUser } from './permissions.js';
 import { AskName, PersonDialog, usePerson } from './person.js';
 import { StartPage } from './start.js';
 

@@ -1,9 +1,5 @@
 /** What the person may do to a task besides working on it, so that the page offers nothing that would be rejected (spec 32 §4). */
 import type { SignedInUser, UserTask } from '@grevy/api';
-import { createContext } from 'preact';
-
-/** Null where nobody needs to sign in, and everybody may do everything. */
-export const CurrentUser = createContext<SignedInUser | null>(null);
 
 /** Handing over, snoozing, planning, and taking a task away from somebody else. */
 export function mayUpdate(user: SignedInUser | null, task: UserTask): boolean {

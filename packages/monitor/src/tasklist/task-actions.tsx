@@ -6,12 +6,13 @@ import { ActionFoot } from '../dialogs/action-foot.js';
 import { Dialog } from '../parts/dialog.js';
 import { openDialog, tell } from '../parts/stage.js';
 import { WriteButton } from '../parts/write-button.js';
+import { CurrentUser } from '../sign-in/permissions.js';
 import { texts } from '../texts/texts.js';
 import { addNote, assign, changeEach, claim, unassign, update } from './commands.js';
 import { fieldValueOf } from '../format/times.js';
 import { isAhead, morningIn } from './dates.js';
 import { Field } from '../parts/field.js';
-import { CurrentUser, mayAddNote, mayUpdate } from './permissions.js';
+import { mayAddNote, mayUpdate } from './permissions.js';
 import { formatProblem } from './problems.js';
 import { nameOf } from './task-facts.js';
 

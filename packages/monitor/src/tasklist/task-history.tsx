@@ -5,12 +5,13 @@ import { isData } from '../forms/schema.js';
 import { WriteButton } from '../parts/write-button.js';
 import { post } from '../server/request.js';
 import { ofInstance, useQuery } from '../server/use-query.js';
+import { CurrentUser } from '../sign-in/permissions.js';
 import { texts } from '../texts/texts.js';
 import { addNote, NOTE_PREFIX } from './commands.js';
 import { formatDate } from './dates.js';
 import { Field } from '../parts/field.js';
 import { Problem } from './messages.js';
-import { CurrentUser, mayAddNote } from './permissions.js';
+import { mayAddNote } from './permissions.js';
 import { formatProblem } from './problems.js';
 import { hasEnded } from './task-facts.js';
 

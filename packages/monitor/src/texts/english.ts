@@ -5,6 +5,8 @@ const ownMessagesOfForms: Readonly<Record<string, string>> = {};
 
 export const ENGLISH = {
   language: 'en',
+  missingPermission: (type: string, permission: string, id?: string) =>
+    `This needs the permission ${permission} on ${type}${id === undefined ? '' : ` ${id}`}.`,
   languageName: 'English',
   close: 'Close',
   refused: 'refused',

@@ -5,6 +5,8 @@ const tasks = (count: number) => (count === 1 ? '1 Aufgabe' : `${count} Aufgaben
 
 export const GERMAN: Texts = {
   language: 'de',
+  missingPermission: (type, permission, id) =>
+    `Dafür fehlt die Berechtigung ${permission} auf ${type}${id === undefined ? '' : ` ${id}`}.`,
   languageName: 'Deutsch',
   close: 'Schließen',
   refused: 'abgelehnt',

@@ -1,6 +1,13 @@
 /** What a page that stays open needs: news, the state of the server, and a sign-in that browsers send by themselves. */
 import { serverHealth, type SignedInUser, text } from '@grevy/api';
-import { ANY_RESOURCE, isInScope, type Permissions, scopeOf } from '@grevy/protocol';
+import {
+  ANY_RESOURCE,
+  isInScope,
+  type Permissions,
+  RESOURCE_PERMISSIONS,
+  type ResourceType,
+  scopeOf,
+} from '@grevy/protocol';
 import { missingHistoryOf, seesEveryProcess } from '@grevy/read-model';
 import { CookieResponse, EventsResponse, NO_CONTENT, ok } from '../../response.js';
 import { operation } from '../../operation.js';
@@ -48,9 +55,11 @@ export const LIVE_OPERATIONS = [
       });
       const user = signIn && {
         name: signIn.userName ?? '',
+        displayName: signIn.profile?.displayName || (signIn.userName ?? ''),
         role: signIn.role ?? '',
         groups: signIn.groups,
         mayUpdate: updatePermissionsOf(access.permissions),
+        permissions: grantedPermissionsOf(access.permissions),
       };
       const partitionsCount = services.gateway.bus.topology()?.partitionsCount ?? partitions.length;
       const missing = missingHistoryOf(progress);
@@ -98,4 +107,17 @@ function updatePermissionsOf(permissions: Permissions): SignedInUser['mayUpdate'
     tasksNamingUserIn: onTasks.properties,
     instancesOf: scopeOf(permissions, 'PROCESS_DEFINITION', 'UPDATE_PROCESS_INSTANCE').resourceIds,
   };
+}
+
+function grantedPermissionsOf(permissions: Permissions): SignedInUser['permissions'] {
+  if (permissions.kind === 'all') return null;
+  return (Object.keys(RESOURCE_PERMISSIONS) as ResourceType[])
+    .flatMap((resourceType) =>
+      RESOURCE_PERMISSIONS[resourceType].map((permissionType) => ({
+        resourceType,
+        permissionType,
+        ...scopeOf(permissions, resourceType, permissionType),
+      })),
+    )
+    .filter(({ resourceIds, properties }) => resourceIds.length + properties.length > 0);
 }
