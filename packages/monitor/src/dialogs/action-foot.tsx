@@ -2,7 +2,8 @@
 import { useState } from 'preact/hooks';
 import { State } from '../parts/icon.js';
 import { closeDialog, type Notice, tell } from '../parts/stage.js';
-import { formatRejection } from '../format/rejections.js';
+import { formatMissingPermission, formatRejection } from '../format/rejections.js';
+import { type Needs, useMissingPermission } from '../sign-in/permissions.js';
 import { texts } from '../texts/texts.js';
 
 const SLOW_MS = 5_000;
@@ -14,15 +15,20 @@ interface ActionFootProps {
   readonly close?: string;
   readonly isDangerous?: boolean;
   readonly isReady?: boolean;
+  /** For a dialog that a link can open, or whose fields decide which permissions are needed. */
+  readonly needs?: Needs;
   /** Answers what is told when it is done; undefined leaves the dialog open. */
   readonly send: () => Promise<Notice | undefined>;
 }
 
 type Sending = 'no' | 'sending' | 'slow';
 
-export function ActionFoot({ effect, action, close, isDangerous, isReady = true, send }: ActionFootProps) {
+export function ActionFoot(props: ActionFootProps) {
+  const { effect, action, close, isDangerous, isReady = true, needs = [], send } = props;
+  const missing = useMissingPermission(...needs);
   const [sending, setSending] = useState<Sending>('no');
   const [rejection, setRejection] = useState<string>();
+  const problem = missing === undefined ? rejection : formatMissingPermission(missing);
   const start = async () => {
     if (sending !== 'no') return;
     setRejection(undefined);
@@ -43,10 +49,10 @@ export function ActionFoot({ effect, action, close, isDangerous, isReady = true,
   };
   return (
     <>
-      {rejection !== undefined ? (
+      {problem !== undefined ? (
         <p class="effect red" role="alert">
           <State name="cancelled" size={12} label={texts.refused} />
-          <span>{rejection}</span>
+          <span>{problem}</span>
         </p>
       ) : sending === 'slow' ? (
         <p class="effect">{texts.stillWaiting}</p>
@@ -60,7 +66,7 @@ export function ActionFoot({ effect, action, close, isDangerous, isReady = true,
         type="button"
         class={isDangerous === true ? 'danger' : 'primary'}
         aria-busy={sending !== 'no'}
-        disabled={!isReady}
+        disabled={!isReady || missing !== undefined}
         onClick={() => void start()}
       >
         {action}

@@ -1,11 +1,12 @@
 /** How a process instance or an element instance has ended. */
+import { STATE_WORDS } from './states.js';
 
 export type Outcome = 'done' | 'cancelled' | 'unknown';
 
 export const OUTCOME_WORDS: Readonly<Record<Outcome, string>> = {
-  done: 'Finished',
-  cancelled: 'Cancelled',
-  unknown: 'Outcome unknown',
+  done: STATE_WORDS.completed,
+  cancelled: STATE_WORDS.canceled,
+  unknown: STATE_WORDS.unknown,
 };
 
 /** Undefined while it is active. */

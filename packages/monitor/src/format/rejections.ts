@@ -2,6 +2,8 @@
 import { messageOf } from '@grevy/protocol/message-of';
 import { inPlainWords } from '@grevy/protocol/plain-words';
 import { Rejection } from '../server/request.js';
+import type { Need } from '../sign-in/permissions.js';
+import { texts } from '../texts/texts.js';
 import { alreadyDoneText } from './already-done.js';
 
 export function formatRejection(error: unknown): string {
@@ -9,4 +11,8 @@ export function formatRejection(error: unknown): string {
   if (error.status === 503 || error.status === 429) return 'The server is busy. Try again in a moment.';
   if (error.status === 403) return `You are not allowed to do this. ${error.message}`;
   return alreadyDoneText(error.message) ?? inPlainWords(error.message);
+}
+
+export function formatMissingPermission([type, permission, id]: Need): string {
+  return texts.missingPermission(type, permission, id);
 }

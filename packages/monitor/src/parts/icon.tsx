@@ -1,5 +1,6 @@
 /** Signs. Every state has a shape of its own, besides its colour, and a text for screen readers. */
 import type { ComponentChildren } from 'preact';
+import { STATE_WORDS } from '../format/states.js';
 
 export type StateName = 'incident' | 'active' | 'idle' | 'wait' | 'done' | 'cancelled' | 'unknown';
 
@@ -55,13 +56,13 @@ export function Icon({ name, size = 14, label }: { name: IconName; size?: number
 }
 
 const STATE_TEXTS: Readonly<Record<StateName, string>> = {
-  incident: 'incident',
-  active: 'active',
-  idle: 'no worker',
-  wait: 'waiting',
-  done: 'finished',
-  cancelled: 'cancelled',
-  unknown: 'outcome unknown',
+  incident: STATE_WORDS.incident,
+  active: STATE_WORDS.active,
+  idle: STATE_WORDS.noWorker,
+  wait: STATE_WORDS.waiting,
+  done: STATE_WORDS.completed,
+  cancelled: STATE_WORDS.canceled,
+  unknown: STATE_WORDS.unknown,
 };
 
 export function State({ name, size = 12, label }: { name: StateName; size?: number; label?: string }) {

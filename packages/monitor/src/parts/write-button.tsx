@@ -4,19 +4,20 @@
  */
 import { type ComponentProps, createContext } from 'preact';
 import { useContext } from 'preact/hooks';
-import { type Need, useMissingPermission } from '../sign-in/permissions.js';
-import { texts } from '../texts/texts.js';
+import { formatMissingPermission } from '../format/rejections.js';
+import { type Needs, useMissingPermission } from '../sign-in/permissions.js';
+import { tell } from './stage.js';
 
 export const CanWrite = createContext(true);
 
-type WriteButtonProps = ComponentProps<'button'> & { readonly needs?: readonly Need[] };
+type WriteButtonProps = ComponentProps<'button'> & { readonly needs?: Needs };
 
 export function WriteButton({ disabled, needs = [], ...rest }: WriteButtonProps) {
   const canWrite = useContext(CanWrite);
   const missing = useMissingPermission(...needs);
-  if (missing !== undefined) {
-    const [type, permission, id] = missing;
-    return <button type="button" {...rest} disabled title={texts.missingPermission(type, permission, id)} />;
-  }
-  return <button type="button" {...rest} disabled={!canWrite || disabled === true} />;
+  if (missing === undefined)
+    return <button type="button" {...rest} disabled={!canWrite || disabled === true} />;
+  // With `disabled`, the button could be neither focused nor tapped, and only a mouse would find the reason.
+  const text = formatMissingPermission(missing);
+  return <button {...rest} type="button" aria-disabled="true" title={text} onClick={() => tell({ text })} />;
 }

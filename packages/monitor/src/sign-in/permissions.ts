@@ -1,6 +1,6 @@
 /** What the signed-in person may do, so that a page offers nothing that the server would reject. */
-import type { SignedInUser } from '@grevy/api';
-import type { PermissionOn, ResourceType } from '@grevy/protocol';
+import type { SignedInUser, UserTask } from '@grevy/api';
+import type { PermissionOn, ResourceType, UserTaskProperty } from '@grevy/protocol';
 import { createContext } from 'preact';
 import { useContext } from 'preact/hooks';
 
@@ -9,19 +9,50 @@ export const CurrentUser = createContext<SignedInUser | null>(null);
 
 /** A permission on the resource with this ID. Without an ID, the permission on any one resource is enough. */
 export type Need = {
-  readonly [Type in ResourceType]: readonly [type: Type, permission: PermissionOn<Type>, id?: string];
+  readonly [Type in ResourceType]: readonly [
+    type: Type,
+    permission: PermissionOn<Type>,
+    id?: string | undefined,
+  ];
 }[ResourceType];
 
-export function may(user: SignedInUser | null, [type, permission, id]: Need): boolean {
+export type TaskPeople = Pick<UserTask, UserTaskProperty>;
+
+/** One of the permissions is enough. A person who has none is told the first. */
+export interface Alternatives {
+  readonly anyOf: readonly [Need, ...Need[]];
+  /** A permission on `USER_TASK` also counts if it is granted for a property in which this task names the person. */
+  readonly task?: TaskPeople;
+}
+
+/** An action needs all of these. */
+export type Needs = readonly (Need | Alternatives)[];
+
+export function may(user: SignedInUser | null, [type, permission, id]: Need, task?: TaskPeople): boolean {
   if (user === null || user.permissions === null) return true;
   const granted = user.permissions.find(
     ({ resourceType, permissionType }) => resourceType === type && permissionType === permission,
   );
-  return granted?.resourceIds.some((each) => id === undefined || each === '*' || each === id) === true;
+  if (granted === undefined) return false;
+  return (
+    granted.resourceIds.some((each) => id === undefined || each === '*' || each === id) ||
+    (task !== undefined && granted.properties.some((property) => namesUser(task, property, user)))
+  );
+}
+
+function namesUser(task: TaskPeople, property: UserTaskProperty, { name, groups }: SignedInUser): boolean {
+  if (property === 'assignee') return task.assignee === name;
+  if (property === 'candidateUsers') return task.candidateUsers.includes(name);
+  return task.candidateGroups.some((group) => groups.includes(group));
 }
 
 /** The first of the permissions that the person lacks; undefined if they have all. */
-export function useMissingPermission(...needs: readonly Need[]): Need | undefined {
-  const user = useContext(CurrentUser);
-  return needs.find((need) => !may(user, need));
+export function missingPermissionOf(user: SignedInUser | null, needs: Needs): Need | undefined {
+  return needs
+    .map((need): Alternatives => ('anyOf' in need ? need : { anyOf: [need] }))
+    .find(({ anyOf, task }) => !anyOf.some((need) => may(user, need, task)))?.anyOf[0];
+}
+
+export function useMissingPermission(...needs: Needs): Need | undefined {
+  return missingPermissionOf(useContext(CurrentUser), needs);
 }

@@ -40,7 +40,7 @@ describe.skipIf(CHROMIUM === undefined)('an empty server', () => {
         .not.toBe(why);
     }
     await finished.waitFor();
-    await page.getByText('Finished', { exact: true }).waitFor();
+    await page.getByText('Completed', { exact: true }).waitFor();
     expect(browser.takeProblems()).toEqual([]);
   });
 });

@@ -1,0 +1,15 @@
+/** The one word for each state of an instance, an element, a batch operation or its items. "Canceled" is spelled as in the API. */
+
+export const STATE_WORDS = {
+  active: 'Active',
+  incident: 'Incident',
+  completed: 'Completed',
+  canceled: 'Canceled',
+  unknown: 'Outcome unknown',
+  waiting: 'Waiting',
+  noWorker: 'No worker',
+  pending: 'Pending',
+  suspended: 'Suspended',
+  failed: 'Failed',
+  skipped: 'Skipped',
+} as const;

@@ -1,0 +1,96 @@
+/**
+ * The permissions that each action and screen of the monitor needs. A test compares them with the responses of the server.
+ * Where the process is not known, as in a list of all instances, the permission on any one process is enough.
+ */
+import type { BatchOperationType, PermissionOn } from '@grevy/protocol';
+import type { Needs, TaskPeople } from './permissions.js';
+
+type OfProcess = (processId: string | undefined) => Needs;
+
+const onProcess =
+  (permission: PermissionOn<'PROCESS_DEFINITION'>): OfProcess =>
+  (processId) => [['PROCESS_DEFINITION', permission, processId]];
+
+const readDefinition = onProcess('READ_PROCESS_DEFINITION');
+const readInstances = onProcess('READ_PROCESS_INSTANCE');
+const startInstance = onProcess('CREATE_PROCESS_INSTANCE');
+const updateInstance = onProcess('UPDATE_PROCESS_INSTANCE');
+const cancelInstance = onProcess('CANCEL_PROCESS_INSTANCE');
+
+/** The dialogs for moving and migrating take their elements from the definition. */
+const moveTokens: OfProcess = (id) => [...onProcess('MODIFY_PROCESS_INSTANCE')(id), ...readDefinition(id)];
+
+/** @param targetId of another process, once it is chosen */
+function migrateInstance(sourceId: string | undefined, targetId = sourceId): Needs {
+  return [sourceId, targetId].flatMap((id) => [...updateInstance(id), ...readDefinition(id)]);
+}
+
+function createBatch(type: BatchOperationType): Needs {
+  return [
+    {
+      anyOf: [
+        ['BATCH', `CREATE_BATCH_OPERATION_${type}`, '*'],
+        ['BATCH', 'CREATE', '*'],
+      ],
+    },
+  ];
+}
+
+/** The task is read first, for its form. */
+function completeTask(processId: string | undefined, task: TaskPeople): Needs {
+  return [
+    {
+      anyOf: [
+        ['PROCESS_DEFINITION', 'COMPLETE_USER_TASK', processId],
+        ['PROCESS_DEFINITION', 'UPDATE_USER_TASK', processId],
+        ['USER_TASK', 'COMPLETE', '*'],
+        ['USER_TASK', 'UPDATE', '*'],
+      ],
+      task,
+    },
+    {
+      anyOf: [
+        ['PROCESS_DEFINITION', 'READ_USER_TASK', processId],
+        ['USER_TASK', 'READ', '*'],
+      ],
+      task,
+    },
+  ];
+}
+
+export const NEEDS = {
+  deploy: () => [['RESOURCE', 'CREATE', '*']],
+  /** Also for firing the timer of a start event. */
+  startInstance,
+  /** Setting variables, retrying incidents, every change of a job or a timer, ad-hoc activation, and broadcasting a signal. */
+  updateInstance,
+  cancelInstance,
+  moveTokens,
+  migrateInstance,
+  completeTask,
+  /** Without a name, the permission for any one message is enough. */
+  publishMessage: (name: string | undefined) => [['MESSAGE', 'CREATE', name]],
+
+  batchRetry: (id: string | undefined) => [...updateInstance(id), ...createBatch('RESOLVE_INCIDENT')],
+  batchCancel: (id: string | undefined) => [...cancelInstance(id), ...createBatch('CANCEL_PROCESS_INSTANCE')],
+  batchMove: (id: string | undefined) => [...moveTokens(id), ...createBatch('MODIFY_PROCESS_INSTANCE')],
+  batchMigrate: (sourceId: string | undefined, targetId?: string) => [
+    ...migrateInstance(sourceId, targetId),
+    ...createBatch('MIGRATE_PROCESS_INSTANCE'),
+  ],
+  batchDelete: (id: string | undefined) => [
+    ...onProcess('DELETE_PROCESS_INSTANCE')(id),
+    ...createBatch('DELETE_PROCESS_INSTANCE'),
+  ],
+  /** Suspending, resuming and canceling a batch operation. */
+  controlBatch: () => [['BATCH', 'UPDATE', '*']],
+
+  readDefinition,
+  readInstances,
+  readBatches: () => [['BATCH', 'READ', '*']],
+  readPublishedMessages: () => [['MESSAGE', 'READ', '*']],
+  readDecisions: () => [['DECISION_DEFINITION', 'READ_DECISION_DEFINITION']],
+  readEvaluations: () => [['DECISION_DEFINITION', 'READ_DECISION_INSTANCE']],
+  /** Also for the backups. */
+  readCluster: () => [['SYSTEM', 'READ', '*']],
+} satisfies Readonly<Record<string, (...subjects: never[]) => Needs>>;
