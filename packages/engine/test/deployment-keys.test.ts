@@ -36,6 +36,30 @@ it('records the key of the deployment in every new version, and keeps it in dupl
   expect(second.value.processesMetadata).toMatchObject([{ duplicate: true, deploymentKey: first.key }]);
 });
 
+it.each([
+  ['models/', 4],
+  ['C:\\Users\\Zoë\\claims\\', 4],
+  ['', 4],
+  ['/home/ann/claims/old-', 8],
+])(
+  'finds the duplicates of files that are sent again as %s…, and answers with these names',
+  (prefix, versions) => {
+    const driver = new EngineDriver();
+    const filesAs = (start) =>
+      [TIMERS, dmn(''), FORM, SCRIPT].map((each) => ({ ...each, resourceName: start + each.resourceName }));
+    driver.deploy(filesAs('/home/ann/claims/'));
+
+    const { value } = driver.deploy(filesAs(prefix)).record;
+
+    expect(createdVersions(driver)).toHaveLength(versions);
+    const { processesMetadata, decisionRequirementsMetadata, formMetadata, resourceMetadata } = value;
+    const answered = [processesMetadata, decisionRequirementsMetadata, formMetadata, resourceMetadata].flat();
+    expect(answered.map(({ resourceName }) => resourceName)).toEqual(
+      filesAs(prefix).map(({ resourceName }) => resourceName),
+    );
+  },
+);
+
 it('records no key during an upgrade, and takes those versions as duplicates afterwards', () => {
   const driver = olderCluster();
   driver.deploy([TIMERS, dmn(''), FORM]);

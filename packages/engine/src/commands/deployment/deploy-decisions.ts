@@ -83,5 +83,5 @@ export function findDuplicateDecisions(
     if (lacksVersionTag(processing, decision.value.versionTag, versionTag)) return undefined;
     decisions.push({ ...decision.value, duplicate: true });
   }
-  return { requirements: { ...requirements, duplicate: true }, decisions };
+  return { requirements: { ...requirements, resourceName: file.resourceName, duplicate: true }, decisions };
 }

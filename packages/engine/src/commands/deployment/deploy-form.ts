@@ -13,12 +13,12 @@ export function findDuplicateForm(
   const latest = processing.state.latestForm(file.id, tenantId)?.value;
   if (latest === undefined || !isSameFile(file, latest.resourceName, latest.checksum)) return undefined;
   if (lacksVersionTag(processing, latest.versionTag, file.versionTag)) return undefined;
-  const { formId, version, formKey, resourceName, checksum, versionTag, deploymentKey } = latest;
+  const { formId, version, formKey, checksum, versionTag, deploymentKey } = latest;
   return {
     formId,
     version,
     formKey,
-    resourceName,
+    resourceName: file.resourceName,
     checksum,
     duplicate: true,
     tenantId,

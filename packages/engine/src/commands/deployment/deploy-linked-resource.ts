@@ -15,7 +15,7 @@ export function findDuplicateResource(
   const latest = versions && state.resources.get(versions.latestKey)?.value;
   if (latest === undefined || !isSameFile(file, latest.resourceName, latest.checksum)) return undefined;
   const { resource: _, ...metadata } = latest;
-  return { ...metadata, duplicate: true };
+  return { ...metadata, resourceName: file.resourceName, duplicate: true };
 }
 
 export function createResource(

@@ -72,7 +72,7 @@ function highestSemanticsLevel({ state }: Processing): number {
 }
 
 /**
- * The latest version, if it came from the same bytes under the same name. It is none if the file can have a newer meaning:
+ * The latest version, if it came from the same bytes under the same file name. It is none if the file can have a newer meaning:
  * deploying it again is how a user gets that.
  */
 export function findDuplicateProcess(
@@ -90,12 +90,12 @@ export function findDuplicateProcess(
   const hasNativeTasks = latest.value.semanticsLevel > SEMANTICS_LEVELS.ZEEBE_8_3 && !runsUserTasksAsJobs;
   if (resource.semantics.hasDeclinedUserTasks ? hasNativeTasks : runsUserTasksAsJobs) return undefined;
   if (!isSameFile(resource, latest.value.resourceName, versions.latestChecksum)) return undefined;
-  const { version, processDefinitionKey, resourceName, checksum, versionTag, deploymentKey } = latest.value;
+  const { version, processDefinitionKey, checksum, versionTag, deploymentKey } = latest.value;
   return {
     bpmnProcessId,
     version,
     processDefinitionKey,
-    resourceName,
+    resourceName: resource.resourceName,
     checksum,
     duplicate: true,
     tenantId,

@@ -47,9 +47,18 @@ export interface NewVersions {
   readonly deploymentKey: Key;
 }
 
-/** Whether a deployed resource came from the same bytes under the same name (spec 14 §3). */
+/**
+ * Whether a deployed resource came from the same bytes under the same file name (spec 14 §3). The folders in a name do not
+ * count: clients send the path that they were given, which differs from one checkout to the next.
+ */
 export function isSameFile(file: DeployedResource, resourceName: string, checksum: Uint8Array): boolean {
-  return file.resourceName === resourceName && isSameChecksum(file.checksum, checksum);
+  return (
+    fileNameOf(file.resourceName) === fileNameOf(resourceName) && isSameChecksum(file.checksum, checksum)
+  );
+}
+
+function fileNameOf(path: string): string {
+  return path.slice(Math.max(path.lastIndexOf('/'), path.lastIndexOf('\\')) + 1);
 }
 
 /** A deleted version has an empty checksum, which is that of no file. */
