@@ -63,6 +63,7 @@ export function valueFor(
     elementInstancePath: EMPTY_LIST,
     processDefinitionPath: EMPTY_LIST,
     callingElementPath: EMPTY_LIST,
+    startedBy: '',
   };
 }
 
@@ -90,6 +91,7 @@ export function valueForProcess(
     elementInstancePath: EMPTY_LIST,
     processDefinitionPath: EMPTY_LIST,
     callingElementPath: EMPTY_LIST,
+    startedBy: '',
   };
 }
 

@@ -4,7 +4,7 @@ import { NO_KEY } from '../key.js';
 import type { Infer } from '../schema/description.js';
 import { banningCommand, command, event } from '../schema/intents.js';
 import { object } from '../schema/object.js';
-import { SINCE_8_9, STORED_ONLY } from '../schema/since.js';
+import { SINCE_8_9, STORED_ONLY, STORED_ONLY_SINCE_HARDENING } from '../schema/since.js';
 import { elementPathFields } from './element-paths.js';
 
 export const processInstance = object((field) => ({
@@ -31,6 +31,8 @@ export const processInstance = object((field) => ({
   businessId: field.identifier('', SINCE_8_9),
   /** Only in ELEMENT_ACTIVATING and ELEMENT_MIGRATED. */
   ...elementPathFields(field),
+  /** Only in the records of a root process itself: the username of the person who has started it, else empty (ADR 203). */
+  startedBy: field.identifier('', STORED_ONLY_SINCE_HARDENING),
 }));
 export type ProcessInstanceValue = Infer<typeof processInstance>;
 

@@ -32,6 +32,7 @@ export const cancel = guarded<'PROCESS_INSTANCE', ElementInstance>({
     } else {
       processing.followUp('PROCESS_INSTANCE', 'TERMINATE_ELEMENT', key, value);
     }
-    processing.respond('PROCESS_INSTANCE', 'ELEMENT_TERMINATING', key, value);
+    // Standalone gateways are upgraded last, and an older one cannot read who has started the instance.
+    processing.respond('PROCESS_INSTANCE', 'ELEMENT_TERMINATING', key, { ...value, startedBy: '' });
   },
 });
