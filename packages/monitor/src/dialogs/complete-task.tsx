@@ -43,6 +43,7 @@ function CompleteTask({ userTaskKey, elementName, form }: CompleteTaskProps) {
   const [shownForm, setShownForm] = useState(form);
   const [text, setText] = useState('{}');
   const viewer = useRef<FormViewer>(null);
+  const [isFormOpen, setFormOpen] = useState(false);
   const path = completionOf(userTaskKey);
   const typed = new JsonText(text.trim() === '' ? '{}' : text);
   return (
@@ -53,7 +54,7 @@ function CompleteTask({ userTaskKey, elementName, form }: CompleteTaskProps) {
         <ActionFoot
           effect="The instance continues as if the person had finished."
           action="Complete task"
-          isReady={validationErrorOfVariables(text) === undefined}
+          isReady={shownForm === undefined ? validationErrorOfVariables(text) === undefined : isFormOpen}
           send={async () => {
             await post(path, { variables: shownForm === undefined ? typed : await collectFrom(viewer) });
             return { text: 'Completed. The instance has continued.' };
@@ -67,7 +68,12 @@ function CompleteTask({ userTaskKey, elementName, form }: CompleteTaskProps) {
           <SameAs command={undefined} call={callText('POST', path, jsonOf({ variables: typed }))} />
         </>
       ) : (
-        <DialogForm content={shownForm} viewer={viewer} onLeave={() => setShownForm(undefined)} />
+        <DialogForm
+          content={shownForm}
+          viewer={viewer}
+          onOpenChange={setFormOpen}
+          onLeave={() => setShownForm(undefined)}
+        />
       )}
     </Dialog>
   );

@@ -6,18 +6,25 @@ import type { FormContent, FormViewer } from '../forms/form-viewer.js';
 interface DialogFormProps {
   readonly content: FormContent;
   readonly viewer: RefObject<FormViewer | null>;
+  readonly onOpenChange: (isOpen: boolean) => void;
   /** For those who want to send what the form does not allow. */
   readonly onLeave: () => void;
 }
 
-export function DialogForm({ content, viewer, onLeave }: DialogFormProps) {
+export function DialogForm({ content, viewer, onOpenChange, onLeave }: DialogFormProps) {
   const submit = () => document.querySelector<HTMLElement>('.sheet footer .primary')?.click();
   return (
     <>
-      <FormView content={content} viewer={viewer} onSubmit={submit} />
-      <button type="button" class="link" onClick={onLeave}>
-        Enter variables as JSON
-      </button>
+      <FormView content={content} viewer={viewer} onOpenChange={onOpenChange} onSubmit={submit} />
+      <LeaveForm onLeave={onLeave} />
     </>
+  );
+}
+
+export function LeaveForm({ onLeave }: Pick<DialogFormProps, 'onLeave'>) {
+  return (
+    <button type="button" class="link" onClick={onLeave}>
+      Enter variables as JSON
+    </button>
   );
 }

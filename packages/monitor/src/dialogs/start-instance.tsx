@@ -8,13 +8,15 @@ import { JsonText, jsonOf } from '../server/json-text.js';
 import { get, post } from '../server/request.js';
 import { callText, commandLine } from '../format/commands.js';
 import { validationErrorOf, validationErrorOfVariables, HIDDEN } from '../format/json.js';
+import { formatRejection } from '../format/rejections.js';
 import { startFormOf } from '../forms/form-content.js';
 import { collectFrom } from '../forms/form-view.js';
 import type { FormViewer } from '../forms/form-viewer.js';
 import type { Notice } from '../parts/stage.js';
 import { never, useQuery } from '../server/use-query.js';
+import { texts } from '../texts/texts.js';
 import { ActionFoot } from './action-foot.js';
-import { DialogForm } from './dialog-form.js';
+import { DialogForm, LeaveForm } from './dialog-form.js';
 import { VariablesField } from './variables-field.js';
 
 interface Field {
@@ -38,18 +40,34 @@ export function StartInstance(props: StartInstanceProps) {
   const { processDefinitionKey, hasStartForm } = definition;
   const [wantsForm, setWantsForm] = useState(hasStartForm);
   const viewer = useRef<FormViewer>(null);
+  const [isFormOpen, setFormOpen] = useState(false);
   const { value, rejection } = useQuery(
     hasStartForm ? processDefinitionKey : undefined,
-    async () => ({ form: await startFormOf(processDefinitionKey) }),
+    async () => ({ form: await startFormOf(definition) }),
     never,
   );
-  const isMissing = rejection !== undefined || (value !== undefined && value.form === undefined);
-  if (!wantsForm || isMissing) return <StartWithVariables {...props} />;
+  if (!wantsForm) return <StartWithVariables {...props} />;
   const send = async () => start({ processDefinitionKey, variables: await collectFrom(viewer) }, opensIt);
   return (
-    <Dialog {...titlesOf(definition)} foot={<ActionFoot action="Start instance" send={send} />}>
+    <Dialog
+      {...titlesOf(definition)}
+      foot={<ActionFoot action="Start instance" isReady={isFormOpen} send={send} />}
+    >
+      {rejection !== undefined && (
+        <>
+          <p class="red" role="alert">
+            {texts.form.broken(formatRejection(rejection))}
+          </p>
+          <LeaveForm onLeave={() => setWantsForm(false)} />
+        </>
+      )}
       {value?.form !== undefined && (
-        <DialogForm content={value.form} viewer={viewer} onLeave={() => setWantsForm(false)} />
+        <DialogForm
+          content={value.form}
+          viewer={viewer}
+          onOpenChange={setFormOpen}
+          onLeave={() => setWantsForm(false)}
+        />
       )}
     </Dialog>
   );

@@ -1,5 +1,12 @@
 /** Loads forms with the variables that they read. */
-import type { InstanceAt, InstanceSteps, SearchPage, UserTask, Variable } from '@grevy/api';
+import type {
+  InstanceAt,
+  InstanceSteps,
+  ProcessDefinition,
+  SearchPage,
+  UserTask,
+  Variable,
+} from '@grevy/api';
 import { validationErrorOf } from '../format/json.js';
 import { get, post, Rejection } from '../server/request.js';
 import type { FormContent } from './form-viewer.js';
@@ -7,19 +14,26 @@ import type { FormContent } from './form-viewer.js';
 /** The largest page of a search. */
 const MAX_VARIABLES = 10_000;
 
+const EMBEDDED_FORM = 'camunda-forms:bpmn:';
+const MISSING_FORM: FormContent = { schema: undefined, variables: new Map() };
+
 /** A response without a body is an empty text. */
 type FormResponse = { readonly schema: string } | '';
 
 export interface TaskContent {
-  /** Undefined for a task without a deployed form. */
+  /** Undefined for a task that has no form, or an external one. */
   readonly form: FormContent | undefined;
   /** All that the task sees; long values are cut. */
   readonly variables: readonly Variable[];
 }
 
-export async function startFormOf(processDefinitionKey: string): Promise<FormContent | undefined> {
+export async function startFormOf({
+  processDefinitionKey,
+  hasStartForm,
+}: Pick<ProcessDefinition, 'processDefinitionKey' | 'hasStartForm'>): Promise<FormContent | undefined> {
+  if (!hasStartForm) return undefined;
   const form = await get<FormResponse>(`/process-definitions/${processDefinitionKey}/form`);
-  return form === '' ? undefined : { schema: form.schema, variables: new Map() };
+  return form === '' ? MISSING_FORM : { schema: form.schema, variables: new Map() };
 }
 
 export async function contentOf(task: UserTask): Promise<TaskContent> {
@@ -29,7 +43,10 @@ export async function contentOf(task: UserTask): Promise<TaskContent> {
     post<SearchPage<Variable>>(`${path}/effective-variables/search`, { page: { limit: MAX_VARIABLES } }),
   ]);
   const variables = task.state === 'COMPLETED' ? await atCompletion(task, items) : items;
-  if (form === '') return { form: undefined, variables };
+  if (form === '') {
+    const namesForm = task.formKey !== null || task.externalFormReference?.startsWith(EMBEDDED_FORM) === true;
+    return { form: namesForm ? MISSING_FORM : undefined, variables };
+  }
   // A form cannot read a variable without naming it, so large values that it does not need are never loaded.
   const { schema } = form;
   const unescaped = schema.replace(/\\u([\da-f]{4})/gi, (_escape, code: string) =>

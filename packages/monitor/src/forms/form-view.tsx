@@ -1,6 +1,6 @@
 /** A deployed form, for the task list and the monitor. Once it is open, nothing that the server reports resets it. */
 import type { RefObject } from 'preact';
-import { useEffect, useRef, useState } from 'preact/hooks';
+import { useEffect, useLayoutEffect, useRef, useState } from 'preact/hooks';
 import { messageOf } from '@grevy/protocol/message-of';
 import { BASE_PATH } from '../base-path.js';
 import { texts } from '../texts/texts.js';
@@ -13,9 +13,12 @@ interface FormViewProps extends Partial<Pick<FormListeners, 'onEdit' | 'onSubmit
   /** Read when the form opens. */
   readonly draft?: Draft | undefined;
   readonly isReadOnly?: boolean;
+  /** Whether the form is on the page. Until it is, the button that submits it has to be disabled. */
+  readonly onOpenChange: (isOpen: boolean) => void;
 }
 
-export function FormView({ content, viewer, draft, isReadOnly = false, onEdit, onSubmit }: FormViewProps) {
+export function FormView(props: FormViewProps) {
+  const { content, viewer, draft, isReadOnly = false, onEdit, onSubmit, onOpenChange } = props;
   const box = useRef<HTMLDivElement>(null);
   const latest = useRef({ onEdit, onSubmit });
   latest.current = { onEdit, onSubmit };
@@ -28,7 +31,9 @@ export function FormView({ content, viewer, draft, isReadOnly = false, onEdit, o
     let isGone = false;
     let opened: FormViewer | undefined;
     const open = async () => {
-      const [{ FormViewer }] = await Promise.all([import('./form-viewer.js'), loadStyles()]);
+      const [{ FormViewer }] = await Promise.all([import('./form-viewer.js'), loadStyles()]).catch(() => {
+        throw new Error(texts.form.notLoaded);
+      });
       if (isGone || box.current === null) return;
       opened = new FormViewer(box.current, content);
       await opened.open(draft, {
@@ -46,6 +51,10 @@ export function FormView({ content, viewer, draft, isReadOnly = false, onEdit, o
       opened?.close();
     };
   }, []);
+  useLayoutEffect(() => {
+    onOpenChange(isOpen);
+    return () => onOpenChange(false);
+  }, [isOpen]);
   useEffect(() => viewer.current?.setReadOnly(isReadOnly), [isOpen, isReadOnly]);
 
   return (

@@ -11,8 +11,8 @@ import { withMaskedFields } from './masked-fields.js';
 import type { Component, Data } from './schema.js';
 
 export interface FormContent {
-  /** JSON text. */
-  readonly schema: string;
+  /** JSON text. Undefined if the model names a form that is not deployed. */
+  readonly schema: string | undefined;
   /** The JSON text of each variable. */
   readonly variables: ReadonlyMap<string, string>;
 }
@@ -51,11 +51,12 @@ export class FormViewer {
   #initial: Data = {};
   #isCollecting = false;
 
-  /** @throws Error for a schema or a variable that is no JSON */
+  /** @throws Error for a missing schema, and for a schema or a variable that is no JSON */
   constructor(
     private readonly container: HTMLElement,
     { schema, variables }: FormContent,
   ) {
+    if (schema === undefined) throw new Error(texts.form.missing);
     const entries = [...variables];
     this.#maskedNames = new Set(entries.filter(([, value]) => value === HIDDEN).map(([name]) => name));
     // With null as the original, an untouched field counts as unchanged and is not submitted.

@@ -88,12 +88,10 @@ export function StartPage({
 
 function StartForm({ definition, username }: { definition: ProcessDefinition; username: string }) {
   const { processDefinitionKey, processDefinitionId, tenantId } = definition;
-  const { value, rejection } = useQuery(
-    'form',
-    async () => ({ form: await startFormOf(processDefinitionKey) }),
-    never,
-  );
+  const { value, rejection } = useQuery('form', async () => ({ form: await startFormOf(definition) }), never);
   const viewer = useRef<FormViewer>(null);
+  const [isFormOpen, setFormOpen] = useState(false);
+  const isReady = value !== undefined && (value.form === undefined || isFormOpen);
   const draft = useDraft(username, `start ${tenantId} ${processDefinitionId}`);
   const isSending = useRef(false);
   const [isPending, setPending] = useState(false);
@@ -123,7 +121,12 @@ function StartForm({ definition, username }: { definition: ProcessDefinition; us
       back={toProcesses()}
       button={
         value !== undefined && (
-          <WriteButton class="primary" data-submit disabled={isPending} onClick={() => void start()}>
+          <WriteButton
+            class="primary"
+            data-submit
+            disabled={isPending || !isReady}
+            onClick={() => void start()}
+          >
             {texts.start.start}
           </WriteButton>
         )
@@ -138,6 +141,7 @@ function StartForm({ definition, username }: { definition: ProcessDefinition; us
           key={draft.generation}
           content={value.form}
           viewer={viewer}
+          onOpenChange={setFormOpen}
           draft={draft.restored}
           onEdit={draft.save}
           onSubmit={() => void start()}

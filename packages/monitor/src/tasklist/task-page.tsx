@@ -54,6 +54,7 @@ function Task({
     never,
   );
   const viewer = useRef<FormViewer>(null);
+  const [isFormOpen, setFormOpen] = useState(false);
   const draft = useDraft(username, `${task.userTaskKey} ${task.creationDate}`);
   const canWrite = useContext(CanWrite);
   const isShown = useRef(true);
@@ -69,9 +70,11 @@ function Task({
   const [showsDraft] = useState(task.state !== 'COMPLETED');
   const isOthers = task.assignee !== null && task.assignee !== username;
   const isChecked = completion.isPending || task.state === 'COMPLETING';
-  const canComplete = isOpen && canWrite && !isOthers && !isChecked && content !== undefined;
+  const isReady = content !== undefined && (content.form === undefined || isFormOpen);
+  const canComplete = isOpen && canWrite && !isOthers && !isChecked && isReady;
   const submit = () => {
-    if (canComplete) void completion.submit(() => (content.form ? collectFrom(viewer) : Promise.resolve({})));
+    if (canComplete)
+      void completion.submit(() => (content?.form ? collectFrom(viewer) : Promise.resolve({})));
   };
   const instructions = model?.elements.get(task.elementId)?.documentation ?? '';
   const buttonText = content?.form === undefined ? texts.task.done : texts.task.complete;
@@ -115,6 +118,7 @@ function Task({
           key={draft.generation}
           content={content.form}
           viewer={viewer}
+          onOpenChange={setFormOpen}
           draft={showsDraft ? draft.restored : undefined}
           isReadOnly={!isOpen}
           onEdit={(edited) => {

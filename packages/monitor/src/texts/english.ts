@@ -48,6 +48,8 @@ export const ENGLISH = {
   form: {
     label: 'Form',
     broken: (reason: string) => `This form cannot be shown: ${reason}`,
+    missing: 'It is not deployed. Tell the person who looks after this process.',
+    notLoaded: 'It could not be loaded. Reload the page.',
     blocked: (hosts: string) =>
       `Content from ${hosts} is not shown, because this server does not allow it. You can still fill in the form.`,
     masked: 'The present value is hidden. It stays unless you enter a new one.',

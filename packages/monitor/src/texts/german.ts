@@ -48,6 +48,8 @@ export const GERMAN: Texts = {
   form: {
     label: 'Formular',
     broken: (reason) => `Dieses Formular kann nicht angezeigt werden: ${reason}`,
+    missing: 'Es wurde nicht bereitgestellt. Wenden Sie sich an die Person, die diesen Prozess betreut.',
+    notLoaded: 'Es konnte nicht geladen werden. Laden Sie die Seite neu.',
     blocked: (hosts) =>
       `Inhalte von ${hosts} werden nicht angezeigt, weil dieser Server sie nicht erlaubt. Sie können das Formular trotzdem ausfüllen.`,
     masked: 'Der bisherige Wert ist verborgen. Er bleibt, wenn Sie keinen neuen eingeben.',
