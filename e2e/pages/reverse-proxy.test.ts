@@ -251,10 +251,10 @@ describe.skipIf(!hasNginx || !hasOpenssl || CHROMIUM === undefined)(
       onTestFinished(site.stop);
       await issuer.know(`${site.address}/grevy`, 'https');
 
-      const page = await site.browser.openAddress('/tasklist/processes');
+      const page = await site.browser.openAddress('/tasklist/start');
       await signIn(page, 'ada');
       await page.getByRole('button', { name: 'Signed in as ada' }).click();
-      expect(page.url()).toBe(`${site.url}/tasklist/processes`);
+      expect(page.url()).toBe(`${site.url}/tasklist/start`);
       await button(page, 'Sign out').click();
       await confirmSignOut(page);
       await page.getByRole('link', { name: 'Sign in' }).waitFor();

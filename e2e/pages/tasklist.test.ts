@@ -72,7 +72,7 @@ describe.skipIf(CHROMIUM === undefined)('the task list', { timeout: 240_000 }, (
   });
 
   it('takes an expense claim from its start form to payment, as three people', async () => {
-    await mara.getByRole('link', { name: 'Start a process' }).click();
+    await mara.getByRole('link', { name: 'Start', exact: true }).click();
     const loaded = () =>
       mara.evaluate(() =>
         performance

@@ -17,6 +17,7 @@ export type { MissingHistory } from './grevy/missing-history.js';
 export * from './grevy/messages.js';
 export * from './grevy/migration.js';
 export * from './grevy/modification.js';
+export * from './grevy/requests.js';
 export * from './grevy/timers.js';
 export * from './grevy/wait-states.js';
 export * from './limits.js';

@@ -45,6 +45,12 @@ export function go(to: string): void {
   address.value = current();
 }
 
+/** Like `go`, but the Back button skips the present address. */
+export function redirect(to: string): void {
+  history.replaceState(null, '', to);
+  address.value = current();
+}
+
 /** Empty values are taken out. */
 export function setQuery(changes: Readonly<Record<string, string>>): void {
   const query = new URLSearchParams(location.search);

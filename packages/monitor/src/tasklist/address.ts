@@ -1,14 +1,19 @@
-/** The addresses of the task list: `/tasklist?view=…&q=…`, `/tasklist/KEY` and `/tasklist/processes/KEY`. */
-import { withQuery } from '../address.js';
+/** The addresses of the task list: `/tasklist?view=…&q=…`, `/tasklist/KEY` and `/tasklist/start/ID?tenant=…`. */
+import type { StartableProcess } from '@grevy/api';
+import { DEFAULT_TENANT, withQuery } from '../address.js';
 import { BASE_PATH } from '../base-path.js';
 
 export const TASKLIST = `${BASE_PATH}/tasklist`;
-export const PROCESSES = 'processes';
+export const START = `${TASKLIST}/start`;
 
 /** The view and the search stay while one goes from task to task. */
 export const toInbox = () => TASKLIST + location.search;
 export const toTask = (key: string) => `${TASKLIST}/${key}${location.search}`;
-export const toProcesses = (key?: string) => [TASKLIST, PROCESSES, key].filter(Boolean).join('/');
+
+export function toStartForm({ processDefinitionId, tenantId }: StartableProcess): string {
+  const query = new URLSearchParams(tenantId === DEFAULT_TENANT ? {} : { tenant: tenantId });
+  return withQuery(`${START}/${encodeURIComponent(processDefinitionId)}`, query);
+}
 
 export function toView(view: string): string {
   const query = new URLSearchParams(location.search);

@@ -1,7 +1,7 @@
 /** Which screen of the task list an address shows, and the places of dialogs and notices. */
-import { Fragment } from 'preact';
+import { type ComponentChildren, Fragment } from 'preact';
 import { useEffect } from 'preact/hooks';
-import { onLeave, useAddress } from '../address.js';
+import { type Address, onLeave, redirect, useAddress } from '../address.js';
 import { useHealth } from '../frame/health.js';
 import { NoticeBar } from '../parts/notice.js';
 import { closeDialog, openDialog, useShown } from '../parts/stage.js';
@@ -11,14 +11,15 @@ import { CurrentUser } from '../sign-in/permissions.js';
 import { NoAccess, SignIn } from '../sign-in/sign-in.js';
 import { useSignedOut } from '../sign-in/signed-in.js';
 import { texts } from '../texts/texts.js';
-import { PROCESSES, TASKLIST, toProcesses } from './address.js';
+import { START, TASKLIST } from './address.js';
 import { InboxPage } from './inbox.js';
 import { showKeys } from './keyboard.js';
-import { AskName, PersonDialog, usePerson } from './person.js';
-import { StartPage } from './start.js';
+import { mayReadTasks, mayStart, Navigation, OtherApplications } from './navigation.js';
+import { AskName, type Person, PersonDialog, usePerson } from './person.js';
+import { FormerStartAddress, StartPage } from './start.js';
 
 export function App() {
-  const { path, query } = useAddress();
+  const address = useAddress();
   const { dialog, notice, number } = useShown();
   const health = useHealth();
   const isSignedOut = useSignedOut();
@@ -27,12 +28,12 @@ export function App() {
     document.title = `${texts.inbox.title} · Grevy`;
     onLeave(closeDialog);
   }, []);
-  if (isSignedOut) return <SignIn screen="" problem={query.get('sign-in')} />;
+  if (isSignedOut) return <SignIn screen="" problem={address.query.get('sign-in')} />;
   if (health.rejection !== undefined) return <NoAccess reason={health.rejection} />;
   if (person === 'loading') return null;
   if (person === 'unknown') return <AskName />;
-  const [first, definitionKey] = path;
-  const isStart = first === PROCESSES;
+  const user = person.user ?? null;
+  const [current, screen] = screenAt(address, person);
   return (
     <CanWrite.Provider value={health.canWrite}>
       <header class="top">
@@ -40,16 +41,13 @@ export function App() {
           <Logo />
           <b>Grevy</b>
         </a>
-        <nav aria-label={texts.inbox.screens}>
-          <a href={TASKLIST} aria-current={isStart ? undefined : 'page'}>
-            {texts.inbox.title}
-          </a>
-          <a href={toProcesses()} aria-current={isStart ? 'page' : undefined}>
-            {texts.start.title}
-          </a>
-        </nav>
+        <Navigation user={user} current={current} />
         <div class="top-end">
-          <UserButton name={person.username} onClick={() => openDialog(<PersonDialog person={person} />)} />
+          <OtherApplications user={user} />
+          <UserButton
+            name={user?.displayName ?? person.username}
+            onClick={() => openDialog(<PersonDialog person={person} />)}
+          />
           <ThemeAndHelp onHelp={showKeys} />
         </div>
       </header>
@@ -58,17 +56,36 @@ export function App() {
           {texts.inbox.offline}
         </p>
       )}
-      <CurrentUser.Provider value={person.user ?? null}>
+      <CurrentUser.Provider value={user}>
         <div class="work">
-          {isStart ? (
-            <StartPage username={person.username} definitionKey={definitionKey} />
-          ) : (
-            <InboxPage person={person} taskKey={first} query={query} />
-          )}
+          {screen}
           {dialog !== null && <Fragment key={number}>{dialog}</Fragment>}
         </div>
       </CurrentUser.Provider>
       {notice !== undefined && <NoticeBar key={notice.text} notice={notice} />}
     </CanWrite.Provider>
   );
+}
+
+/** The screen of an address, with the link of the navigation that it belongs to. */
+function screenAt(
+  { path: [first, second], query }: Address,
+  person: Person,
+): readonly [link: string, screen: ComponentChildren] {
+  const { username, user = null } = person;
+  switch (first) {
+    case 'start':
+      return [START, <StartPage username={username} processId={second} tenantId={query.get('tenant')} />];
+    case 'processes':
+      return [START, <FormerStartAddress definitionKey={second} />];
+    default:
+      if (first === undefined && !mayReadTasks(user) && mayStart(user))
+        return [START, <Redirect to={START} />];
+      return [TASKLIST, <InboxPage person={person} taskKey={first} query={query} />];
+  }
+}
+
+function Redirect({ to }: { to: string }) {
+  useEffect(() => redirect(to), [to]);
+  return null;
 }

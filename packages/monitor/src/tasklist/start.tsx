@@ -1,38 +1,28 @@
-/** The processes that can be started, and the start form of one. */
-import type { ProcessDefinition, ProcessInstance, SearchPage, UserTask } from '@grevy/api';
-import { useRef, useState } from 'preact/hooks';
-import { go } from '../address.js';
-import { startFormOf } from '../forms/form-content.js';
-import { collectFrom, FormView } from '../forms/form-view.js';
-import type { FormViewer } from '../forms/form-viewer.js';
-import { tell } from '../parts/stage.js';
-import { WriteButton } from '../parts/write-button.js';
-import { post } from '../server/request.js';
+/** The processes that a person may start, beside the start form of one. */
+import type { ProcessDefinition, StartableProcess } from '@grevy/api';
+import { useEffect, useRef, useState } from 'preact/hooks';
+import { DEFAULT_TENANT, redirect } from '../address.js';
+import { get } from '../server/request.js';
 import { never, useNewDefinitions, useQuery } from '../server/use-query.js';
 import { texts } from '../texts/texts.js';
-import { TASKLIST, toProcesses, toTask } from './address.js';
-import { useDraft } from './drafts.js';
-import { DraftMessage, Problem } from './messages.js';
+import { START, toStartForm } from './address.js';
 import { Page } from './page.js';
 import { formatProblem } from './problems.js';
+import { processNameOf, StartForm } from './start-form.js';
 
-const MAX_PROCESSES = 10_000;
+interface StartPageProps {
+  readonly username: string;
+  readonly processId: string | undefined;
+  /** Null if the address names no tenant. */
+  readonly tenantId: string | null;
+}
 
-const nameOf = ({ name, processDefinitionId }: ProcessDefinition) => name || processDefinitionId;
-
-export function StartPage({
-  username,
-  definitionKey,
-}: {
-  username: string;
-  definitionKey: string | undefined;
-}) {
+export function StartPage({ username, processId, tenantId }: StartPageProps) {
   const definitions = useNewDefinitions();
-  const request = { filter: { isLatestVersion: true, state: 'ACTIVE' }, page: { limit: MAX_PROCESSES } };
   const { value, rejection } = useQuery(
     'processes',
     (signal) =>
-      post<SearchPage<ProcessDefinition>>('/process-definitions/search', request, signal).then(
+      get<{ items: readonly StartableProcess[] }>('/grevy/startable-processes', signal).then(
         definitions.list,
       ),
     definitions.concerns,
@@ -40,16 +30,29 @@ export function StartPage({
   const [search, setSearch] = useState('');
   const all = value?.items ?? [];
   const found = all
-    .filter((each) => nameOf(each).toLowerCase().includes(search.trim().toLowerCase()))
-    .sort((one, other) => nameOf(one).localeCompare(nameOf(other)));
-  const hasTenants = new Set(all.map(({ tenantId }) => tenantId)).size > 1;
-  // A version that is deployed meanwhile must not take the form away.
-  const chosen = useRef<ProcessDefinition | undefined>(undefined);
-  chosen.current = [...all, chosen.current].find((each) => each?.processDefinitionKey === definitionKey);
+    .filter((each) => processNameOf(each).toLowerCase().includes(search.trim().toLowerCase()))
+    .sort((one, other) => processNameOf(one).localeCompare(processNameOf(other)));
+  const hasTenants = new Set(all.map((each) => each.tenantId)).size > 1;
+  const addressed = addressedAmong(all, processId, tenantId);
+  // An open form keeps its version, whatever is deployed or deleted meanwhile.
+  const address = JSON.stringify([processId, tenantId]);
+  const opened = useRef<{ address: string; process: StartableProcess | undefined }>(undefined);
+  if (opened.current?.address !== address || opened.current.process === undefined)
+    opened.current = { address, process: addressed.length === 1 ? addressed[0] : undefined };
+  const { process } = opened.current;
+
+  const page = () => {
+    if (processId === undefined) return <p class="no-page">{found.length > 0 && texts.start.choose}</p>;
+    if (process !== undefined) return <StartForm key={address} process={process} username={username} />;
+    if (rejection !== undefined) return <Page title={formatProblem(rejection)} back={START} />;
+    if (value === undefined) return <p class="no-page">{texts.loading}</p>;
+    return addressed.length === 0 ? <NotStartable id={processId} /> : <TenantChoice processes={addressed} />;
+  };
+
   return (
-    <main class={`panes${chosen.current === undefined ? '' : ' has-page'}`}>
+    <main class={`panes${processId === undefined ? '' : ' has-page'}`}>
       <section class="list-pane" aria-label={texts.start.title}>
-        {chosen.current === undefined && <h1 class="unseen">{texts.start.title}</h1>}
+        {processId === undefined && <h1 class="unseen">{texts.start.title}</h1>}
         <input
           id="search"
           role="searchbox"
@@ -60,16 +63,18 @@ export function StartPage({
         />
         <div class="list-rows">
           {rejection !== undefined && <p class="nothing red">{formatProblem(rejection)}</p>}
-          {value !== undefined && found.length === 0 && <p class="nothing">{texts.start.none}</p>}
+          {value !== undefined && found.length === 0 && (
+            <p class="nothing">{all.length === 0 ? texts.start.none : texts.start.nothingFound}</p>
+          )}
           <ul>
             {found.map((each) => (
-              <li key={each.processDefinitionKey}>
+              <li key={toStartForm(each)}>
                 <a
                   data-row
-                  href={toProcesses(each.processDefinitionKey)}
-                  aria-current={each.processDefinitionKey === definitionKey ? 'true' : undefined}
+                  href={toStartForm(each)}
+                  aria-current={process && toStartForm(process) === toStartForm(each) ? 'true' : undefined}
                 >
-                  <b class="cut">{nameOf(each)}</b>
+                  <b class="cut">{processNameOf(each)}</b>
                   {hasTenants && <span class="cut soft">{each.tenantId}</span>}
                 </a>
               </li>
@@ -77,83 +82,65 @@ export function StartPage({
           </ul>
         </div>
       </section>
-      {chosen.current === undefined ? (
-        <p class="no-page">{found.length > 0 && texts.start.choose}</p>
-      ) : (
-        <StartForm key={definitionKey} definition={chosen.current} username={username} />
-      )}
+      {page()}
     </main>
   );
 }
 
-function StartForm({ definition, username }: { definition: ProcessDefinition; username: string }) {
-  const { processDefinitionKey, processDefinitionId, tenantId } = definition;
-  const { value, rejection } = useQuery('form', async () => ({ form: await startFormOf(definition) }), never);
-  const viewer = useRef<FormViewer>(null);
-  const [isFormOpen, setFormOpen] = useState(false);
-  const isReady = value !== undefined && (value.form === undefined || isFormOpen);
-  const draft = useDraft(username, `start ${tenantId} ${processDefinitionId}`);
-  const isSending = useRef(false);
-  const [isPending, setPending] = useState(false);
-  const [problem, setProblem] = useState<string>();
-  const start = async () => {
-    if (isSending.current) return;
-    isSending.current = true;
-    setPending(true);
-    setProblem(undefined);
-    try {
-      const variables = value?.form === undefined ? {} : await collectFrom(viewer);
-      const body = { processDefinitionKey, tenantId, variables };
-      const { processInstanceKey } = await post<ProcessInstance>('/process-instances', body);
-      draft.remove();
-      tell({ text: texts.start.started(nameOf(definition)) });
-      const task = await ownTaskOf(processInstanceKey, username);
-      go(task === undefined ? TASKLIST : toTask(task.userTaskKey));
-    } catch (error) {
-      isSending.current = false;
-      setPending(false);
-      setProblem(formatProblem(error));
-    }
-  };
+/** An address without a tenant means the default tenant, or else any tenant that has the process. */
+function addressedAmong(
+  processes: readonly StartableProcess[],
+  processId: string | undefined,
+  tenantId: string | null,
+): readonly StartableProcess[] {
+  const withId = processes.filter((each) => each.processDefinitionId === processId);
+  const inTenant = withId.filter((each) => each.tenantId === (tenantId ?? DEFAULT_TENANT));
+  return inTenant.length > 0 || tenantId !== null ? inTenant : withId;
+}
+
+/** The page is the same for an unknown and a forbidden process, so that it does not reveal which ones exist. */
+function NotStartable({ id }: { id: string }) {
   return (
-    <Page
-      title={nameOf(definition)}
-      back={toProcesses()}
-      button={
-        value !== undefined && (
-          <WriteButton
-            class="primary"
-            data-submit
-            disabled={isPending || !isReady}
-            onClick={() => void start()}
-          >
-            {texts.start.start}
-          </WriteButton>
-        )
-      }
-    >
-      {rejection !== undefined && <Problem text={formatProblem(rejection)} />}
-      {problem !== undefined && <Problem text={problem} />}
-      <DraftMessage draft={draft} />
-      {value !== undefined && value.form === undefined && <p class="soft">{texts.start.noForm}</p>}
-      {value?.form !== undefined && (
-        <FormView
-          key={draft.generation}
-          content={value.form}
-          viewer={viewer}
-          onOpenChange={setFormOpen}
-          draft={draft.restored}
-          onEdit={draft.save}
-          onSubmit={() => void start()}
-        />
-      )}
+    <Page title={texts.start.notStartable} back={START}>
+      <p class="instructions">{texts.start.whyNotStartable(id)}</p>
     </Page>
   );
 }
 
-/** A search shows what the commands before it have done. The instance has started even if the search fails. */
-async function ownTaskOf(processInstanceKey: string, assignee: string): Promise<UserTask | undefined> {
-  const filter = { processInstanceKey, assignee, state: 'CREATED' };
-  const found = await post<SearchPage<UserTask>>('/user-tasks/search', { filter }).catch(() => undefined);
-  return found?.items[0];
+function TenantChoice({ processes }: { processes: readonly StartableProcess[] }) {
+  return (
+    <Page title={texts.start.chooseTenant} back={START}>
+      {processes.map((each) => (
+        <p key={each.tenantId}>
+          <a class="link" href={toStartForm(each)}>
+            {processNameOf(each)} ({each.tenantId})
+          </a>
+        </p>
+      ))}
+    </Page>
+  );
+}
+
+/** Leads from the address of one version, `/tasklist/processes/KEY`, to the start form of its process. */
+export function FormerStartAddress({ definitionKey }: { definitionKey: string | undefined }) {
+  const { value, rejection } = useQuery(
+    definitionKey,
+    (signal) =>
+      get<ProcessDefinition>(`/process-definitions/${encodeURIComponent(definitionKey ?? '')}`, signal),
+    never,
+  );
+  const target = definitionKey === undefined ? START : value && toStartForm(value);
+  useEffect(() => {
+    if (target !== undefined) redirect(target);
+  }, [target]);
+  if (rejection === undefined) return <main class="panes" />;
+  return (
+    <main class="panes has-page">
+      {rejection.status < 500 ? (
+        <NotStartable id={definitionKey ?? ''} />
+      ) : (
+        <Page title={formatProblem(rejection)} back={START} />
+      )}
+    </main>
+  );
 }

@@ -193,10 +193,17 @@ export const ENGLISH = {
     completed: 'Completed',
     canceled: 'Cancelled',
   },
+  navigation: { start: 'Start', monitor: 'Monitor', admin: 'Admin' },
   start: {
     title: 'Start a process',
     search: 'Search process',
-    none: 'There is no such process.',
+    none: 'There is no process that you may start.',
+    nothingFound: 'No process matches your search.',
+    notStartable: 'You cannot start this process.',
+    whyNotStartable: (id: string) =>
+      `“${id}” does not exist, only starts automatically, or you lack the permission for it. Check the link, or ask your administrator.`,
+    chooseTenant: 'Choose the tenant',
+    versionDeleted: 'This version of the process was removed. Reload the page; what you typed is kept.',
     choose: 'Choose a process from the list.',
     noForm: 'This process needs no input.',
     start: 'Start',

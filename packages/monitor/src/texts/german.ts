@@ -237,10 +237,18 @@ export const GERMAN: Texts = {
     completed: 'Erledigt',
     canceled: 'Abgebrochen',
   },
+  navigation: { start: 'Starten', monitor: 'Monitor', admin: 'Verwaltung' },
   start: {
     title: 'Prozess starten',
     search: 'Prozess suchen',
-    none: 'Es gibt keinen solchen Prozess.',
+    none: 'Es gibt keinen Prozess, den Sie starten dürfen.',
+    nothingFound: 'Kein Prozess passt zu Ihrer Suche.',
+    notStartable: 'Sie können diesen Prozess nicht starten.',
+    whyNotStartable: (id) =>
+      `„${id}“ gibt es nicht, startet nur automatisch, oder Ihnen fehlt die Berechtigung dafür. Prüfen Sie den Link, oder fragen Sie Ihre Administration.`,
+    chooseTenant: 'Wählen Sie den Mandanten',
+    versionDeleted:
+      'Diese Version des Prozesses wurde entfernt. Laden Sie die Seite neu; Ihre Eingaben bleiben erhalten.',
     choose: 'Wählen Sie einen Prozess aus der Liste.',
     noForm: 'Dieser Prozess braucht keine Eingaben.',
     start: 'Starten',

@@ -204,7 +204,7 @@ describe.skipIf(CHROMIUM === undefined)('the monitor of a server with sign-in', 
     const headers = { authorization: `Basic ${btoa('ines:secret')}` };
     expect((await fetch(`${root}/v2/deployments`, { method: 'POST', headers, body })).status).toBe(200);
     await signInAs('ines', '/tasklist');
-    await page.getByRole('link', { name: 'Start a process' }).click();
+    await page.getByRole('link', { name: 'Start', exact: true }).click();
     await page.getByRole('link', { name: 'Expense claim' }).click();
     await page.getByLabel('Purpose').fill('Surgery');
     const form = new URL(page.url()).pathname;

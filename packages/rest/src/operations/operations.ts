@@ -24,6 +24,7 @@ import { MIGRATION_OPERATIONS } from './grevy/migration.js';
 import { BATCH_COUNT_OPERATIONS } from './grevy/batch-counts.js';
 import { AUDIT_GROUP_OPERATIONS } from './grevy/audit-groups.js';
 import { INCIDENT_JOB_AND_COMMAND_OPERATIONS } from './grevy/incidents-jobs-commands.js';
+import { REQUEST_OPERATIONS } from './grevy/requests.js';
 import { TIMER_OPERATIONS } from './grevy/timers.js';
 import { AUTHORIZATION_OPERATIONS } from './identity/authorizations.js';
 import { CONTAINER_OPERATIONS } from './identity/containers.js';
@@ -79,6 +80,7 @@ const SINGLE: readonly Operation[] = [
   ...INBOX_OPERATIONS,
   ...INSTANCE_OPERATIONS,
   ...MIGRATION_OPERATIONS,
+  ...REQUEST_OPERATIONS,
   ...TIMER_OPERATIONS,
   MESSAGE_OVERVIEW_OPERATION,
   ...DEFINITION_OPERATIONS,

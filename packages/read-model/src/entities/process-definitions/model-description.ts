@@ -26,11 +26,7 @@ export interface ModelDescription {
 const NOTHING: ModelDescription = { name: null, versionTag: null, startFormId: null, elements: [] };
 
 export function describeProcess(file: Uint8Array, processId: string): ModelDescription {
-  const parsed = parseXml(file);
-  if (!parsed.ok) return NOTHING;
-  const process = parsed.document.root.children.find(
-    (element) => isBpmn(element, 'process') && element.attribute('id') === processId,
-  );
+  const process = processIn(file, processId);
   if (process === undefined) return NOTHING;
   const startEvents = process.children.filter((element) => isBpmn(element, 'startEvent'));
   return {
@@ -39,6 +35,22 @@ export function describeProcess(file: Uint8Array, processId: string): ModelDescr
     startFormId: startEvents.map(formIdOf).find((formId) => formId !== null) ?? null,
     elements: elementsIn(process),
   };
+}
+
+/** Whether a client can start the process, and not only a message, a timer or another event. */
+export function hasNoneStartEvent(xml: string, processId: string): boolean {
+  const isDefinition = ({ namespace, localName }: XmlElement) =>
+    namespace === BPMN && /EventDefinition$|^eventDefinitionRef$/.test(localName);
+  const elements = processIn(Buffer.from(xml), processId)?.children ?? [];
+  return elements.some((element) => isBpmn(element, 'startEvent') && !element.children.some(isDefinition));
+}
+
+function processIn(file: Uint8Array, processId: string): XmlElement | undefined {
+  const parsed = parseXml(file);
+  if (!parsed.ok) return undefined;
+  return parsed.document.root.children.find(
+    (element) => isBpmn(element, 'process') && element.attribute('id') === processId,
+  );
 }
 
 function elementsIn(scope: XmlElement): readonly ModelElement[] {

@@ -3,6 +3,7 @@ import { type Exchange, Violation } from '../../oracle.js';
 import type { Entities } from './entities.js';
 import { type JsonObject, keysIn, objectsIn, rejectedAttemptsIn, textOf } from './exchange.js';
 import { mayRead } from './readable-items.js';
+import { RULES_OF_REQUESTERS } from './requesters.js';
 import type { Rights } from './rights.js';
 
 /** With authorizations, reading a tenant or its members needs a permission and no membership. */
@@ -40,9 +41,11 @@ export function checkTenantsShown({ request, response }: Exchange, rights: Right
 /** For reads. The response to a change describes that change, which the effects have judged. */
 export function checkItemsShown({ request, response }: Exchange, rights: Rights, entities: Entities): void {
   if (THROUGH_TASK.test(request.operation) || request.operation === 'GET /openapi.json') return;
-  const hidden = objectsIn(response.body).find(
-    (item) =>
-      mayRead(item, rights, entities) === false && !isHistoryOfReadableInstance(item, rights, entities),
+  const ownRule = RULES_OF_REQUESTERS[request.operation];
+  const hidden = objectsIn(response.body).find((item) =>
+    ownRule === undefined
+      ? mayRead(item, rights, entities) === false && !isHistoryOfReadableInstance(item, rights, entities)
+      : !ownRule(item, rights, entities),
   );
   if (hidden !== undefined) {
     const detail = `${rights.username} is shown ${JSON.stringify(hidden)}`;

@@ -67,6 +67,7 @@ export const READ_RULES: Rules = {
     narrowed,
     ...below('POST /grevy', '/process-instances/search', '/inbox/search', '/messages/search'),
     'GET /grevy/waiting-reasons',
+    'GET /grevy/startable-processes',
     'GET /grevy/audit-groups',
   ),
   ...each(

@@ -3,7 +3,7 @@ import type { Entities } from './entities.js';
 import { type JsonObject, listOf, textOf } from './exchange.js';
 import type { Rights, TaskPeople } from './rights.js';
 
-type ItemRule = (item: JsonObject, rights: Rights, entities: Entities) => boolean;
+export type ItemRule = (item: JsonObject, rights: Rights, entities: Entities) => boolean;
 
 const READ = 'READ_PROCESS_INSTANCE';
 

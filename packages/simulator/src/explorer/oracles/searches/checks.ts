@@ -17,6 +17,7 @@ import { IDENTITY_CHECKS } from './identity-searches.js';
 import { inbox } from './inbox.js';
 import type { Check } from './inspection.js';
 import * as histories from './instance-history.js';
+import * as requests from './requests.js';
 import { callHierarchy, effectiveVariables, incidentsWithin, visibleVariables } from './scoped-searches.js';
 import { getOf, searchOf } from './search-check.js';
 import * as definitions from './statistics/definition-statistics.js';
@@ -49,6 +50,8 @@ export const CHECKS: Readonly<Record<string, Check>> = {
   'POST /grevy/inbox/search': inbox,
   'POST /audit-logs/search': auditLog,
   ...IDENTITY_CHECKS,
+
+  'GET /grevy/startable-processes': requests.startableProcesses,
 
   'GET /process-definitions/{processDefinitionKey}': getOf(PROCESS_DEFINITIONS),
   'GET /process-instances/{processInstanceKey}': getOf(PROCESS_INSTANCES),

@@ -69,6 +69,7 @@ function definitionsOf(history: History): ReadonlyMap<Key, Definition> {
         version: value.version,
         versionTag: textOrNull(extensionOf(process, 'versionTag')?.attribute('value')),
         tenantId: value.tenantId,
+        hasNoneStartEvent: process.children.some(isNoneStartEvent),
         hasStartForm: startForms.some(isFormOfGrevy),
         state: events.some(({ intent }) => intent === 'DELETED') ? 'DELETED' : 'ACTIVE',
       };
@@ -98,4 +99,8 @@ function isFormOfGrevy(form: XmlElement | undefined): boolean {
   return (
     form?.attribute('formId') !== undefined || /^camunda-forms:bpmn:/.test(form?.attribute('formKey') ?? '')
   );
+}
+
+function isNoneStartEvent({ localName, children }: XmlElement): boolean {
+  return localName === 'startEvent' && !children.some((child) => child.localName.endsWith('EventDefinition'));
 }

@@ -1,0 +1,63 @@
+/** The links of the task list's top bar. Each is shown only to those who can use its page. */
+import type { SignedInUser } from '@grevy/api';
+import { ROOT } from '../address.js';
+import { BASE_PATH } from '../base-path.js';
+import { may } from '../sign-in/permissions.js';
+import { texts } from '../texts/texts.js';
+import { START, TASKLIST } from './address.js';
+
+/** Null on a server without a sign-in. */
+type User = SignedInUser | null;
+
+export function mayStart(user: User): boolean {
+  return user?.role !== 'viewer' && may(user, ['PROCESS_DEFINITION', 'CREATE_PROCESS_INSTANCE']);
+}
+
+/** A permission on `USER_TASK` usually names no ID, but the property that has to name the person. */
+export function mayReadTasks(user: User): boolean {
+  return (
+    may(user, ['PROCESS_DEFINITION', 'READ_USER_TASK']) ||
+    user?.permissions?.some((each) => each.resourceType === 'USER_TASK' && each.permissionType === 'READ') ===
+      true
+  );
+}
+
+/** @param current the address of the open screen, which is listed even if the person cannot use it */
+export function Navigation({ user, current }: { user: User; current: string }) {
+  const screens: readonly (readonly [address: string, title: string, isUsable: boolean])[] = [
+    [TASKLIST, texts.inbox.title, mayReadTasks(user)],
+    [START, texts.navigation.start, mayStart(user)],
+  ];
+  return (
+    <nav aria-label={texts.inbox.screens}>
+      {screens
+        .filter(([address, , isUsable]) => isUsable || address === current)
+        .map(([address, title]) => (
+          <a key={address} href={address} aria-current={address === current ? 'page' : undefined}>
+            {title}
+          </a>
+        ))}
+    </nav>
+  );
+}
+
+export function OtherApplications({ user }: { user: User }) {
+  const mayOpen = (component: string) => may(user, ['COMPONENT', 'ACCESS', component]);
+  // Without permissions, the role decides who may manage users. `identity` is the older name of `admin`.
+  const mayOpenAdmin =
+    user?.permissions === null ? user.role === 'admin' : mayOpen('admin') || mayOpen('identity');
+  return (
+    <>
+      {mayOpen('operate') && (
+        <a class="application" href={ROOT}>
+          {texts.navigation.monitor}
+        </a>
+      )}
+      {mayOpenAdmin && (
+        <a class="application" href={`${BASE_PATH}/admin`}>
+          {texts.navigation.admin}
+        </a>
+      )}
+    </>
+  );
+}

@@ -1,0 +1,97 @@
+/** The start form of one version of a process, and where the person goes after starting it. */
+import type { ProcessInstance, SearchPage, StartableProcess, UserTask } from '@grevy/api';
+import { useRef, useState } from 'preact/hooks';
+import { go } from '../address.js';
+import { startFormOf } from '../forms/form-content.js';
+import { collectFrom, FormView } from '../forms/form-view.js';
+import type { FormViewer } from '../forms/form-viewer.js';
+import { tell } from '../parts/stage.js';
+import { WriteButton } from '../parts/write-button.js';
+import { post, Rejection } from '../server/request.js';
+import { never, useQuery } from '../server/use-query.js';
+import { texts } from '../texts/texts.js';
+import { START, TASKLIST, toTask } from './address.js';
+import { useDraft } from './drafts.js';
+import { DraftMessage, Problem } from './messages.js';
+import { Page } from './page.js';
+import { formatProblem } from './problems.js';
+
+export const processNameOf = ({ name, processDefinitionId }: StartableProcess) => name || processDefinitionId;
+
+export function StartForm({ process, username }: { process: StartableProcess; username: string }) {
+  const { processDefinitionKey, processDefinitionId, tenantId } = process;
+  const { value, rejection } = useQuery('form', async () => ({ form: await startFormOf(process) }), never);
+  const viewer = useRef<FormViewer>(null);
+  const [isFormOpen, setFormOpen] = useState(false);
+  const isReady = value !== undefined && (value.form === undefined || isFormOpen);
+  const draft = useDraft(username, `start ${tenantId} ${processDefinitionId}`);
+  const isSending = useRef(false);
+  const [isPending, setPending] = useState(false);
+  const [problem, setProblem] = useState<string>();
+  const start = async () => {
+    if (isSending.current) return;
+    isSending.current = true;
+    setPending(true);
+    setProblem(undefined);
+    try {
+      const variables = value?.form === undefined ? {} : await collectFrom(viewer);
+      const body = { processDefinitionKey, tenantId, variables };
+      const { processInstanceKey } = await post<ProcessInstance>('/process-instances', body);
+      draft.remove();
+      tell({ text: texts.start.started(processNameOf(process)) });
+      const task = await ownTaskOf(processInstanceKey, username);
+      go(task === undefined ? TASKLIST : toTask(task.userTaskKey));
+    } catch (error) {
+      isSending.current = false;
+      setPending(false);
+      setProblem(formatStartProblem(error));
+    }
+  };
+  return (
+    <Page
+      title={processNameOf(process)}
+      back={START}
+      button={
+        value !== undefined && (
+          <WriteButton
+            class="primary"
+            data-submit
+            disabled={isPending || !isReady}
+            onClick={() => void start()}
+          >
+            {texts.start.start}
+          </WriteButton>
+        )
+      }
+    >
+      {rejection !== undefined && <Problem text={formatProblem(rejection)} />}
+      {problem !== undefined && <Problem text={problem} />}
+      <DraftMessage draft={draft} />
+      {value !== undefined && value.form === undefined && <p class="soft">{texts.start.noForm}</p>}
+      {value?.form !== undefined && (
+        <FormView
+          key={draft.generation}
+          content={value.form}
+          viewer={viewer}
+          onOpenChange={setFormOpen}
+          draft={draft.restored}
+          onEdit={draft.save}
+          onSubmit={() => void start()}
+        />
+      )}
+    </Page>
+  );
+}
+
+function formatStartProblem(error: unknown): string {
+  if (error instanceof Rejection && error.status === 404) return texts.start.versionDeleted;
+  if (error instanceof Rejection && error.status === 403) return texts.start.notStartable;
+  return formatProblem(error);
+}
+
+/** A search shows what the commands before it have done. The instance has started even if the search fails. */
+async function ownTaskOf(processInstanceKey: string, assignee: string): Promise<UserTask | undefined> {
+  const filter = { processInstanceKey, assignee, state: 'CREATED' };
+  const found = await post<SearchPage<UserTask>>('/user-tasks/search', { filter }).catch(() => undefined);
+  return found?.items[0];
+}

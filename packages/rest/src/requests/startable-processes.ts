@@ -1,0 +1,56 @@
+/**
+ * Finds the processes that a caller may start by hand. It uses only queries that released brokers know, so people can start
+ * processes during a rolling upgrade.
+ */
+import { MAX_PAGE_ITEMS, type StartableProcess } from '@grevy/api';
+import { type Access, isPermitted } from '@grevy/protocol';
+import { hasNoneStartEvent, type Query, type ReadModel } from '@grevy/read-model';
+
+export const CREATES_INSTANCES = 'PROCESS_DEFINITION.CREATE_PROCESS_INSTANCE';
+
+const LATEST_VERSIONS: Query = {
+  filter: { kind: 'field', field: 'isLatestVersion', comparison: { operator: '$eq', value: true } },
+  sort: [],
+  maxTotal: 0,
+  page: { kind: 'offset', from: 0, limit: MAX_PAGE_ITEMS },
+};
+
+interface CheckedVersion {
+  readonly processDefinitionKey: string;
+  readonly hasNoneStart: boolean;
+}
+
+/** The version of each process whose file was read last. A file never changes, and open pages repeat their query often. */
+const checkedVersions = new WeakMap<ReadModel, Map<string, CheckedVersion>>();
+
+export async function startableProcesses(
+  readModel: ReadModel,
+  access: Access,
+): Promise<readonly StartableProcess[]> {
+  const { items } = await readModel.search('process-definitions', LATEST_VERSIONS, access);
+  const startable: StartableProcess[] = [];
+  for (const { processDefinitionKey, processDefinitionId, name, tenantId, hasStartForm } of items) {
+    if (!isPermitted(access.permissions, CREATES_INSTANCES, processDefinitionId)) continue;
+    const process = { processDefinitionKey, processDefinitionId, name, tenantId, hasStartForm };
+    if (await canStartByHand(process, readModel, access)) startable.push(process);
+  }
+  return startable;
+}
+
+async function canStartByHand(
+  { processDefinitionKey, processDefinitionId, tenantId }: StartableProcess,
+  readModel: ReadModel,
+  access: Access,
+): Promise<boolean> {
+  const checked = checkedVersions.get(readModel) ?? new Map<string, CheckedVersion>();
+  checkedVersions.set(readModel, checked);
+  const process = `${tenantId} ${processDefinitionId}`;
+  const known = checked.get(process);
+  if (known?.processDefinitionKey === processDefinitionKey) return known.hasNoneStart;
+  const query = { kind: 'process-definitions', key: processDefinitionKey } as const;
+  const file = await readModel.ask('definition-resource', query, access);
+  if (file === undefined) return false;
+  const hasNoneStart = hasNoneStartEvent(file.content, processDefinitionId);
+  checked.set(process, { processDefinitionKey, hasNoneStart });
+  return hasNoneStart;
+}
