@@ -9,6 +9,7 @@ export * from './grevy/performance.js';
 export * from './grevy/found-entity.js';
 export * from './grevy/identity.js';
 export * from './grevy/inbox.js';
+export * from './grevy/people.js';
 export * from './grevy/incidents.js';
 export * from './grevy/instance-history.js';
 export * from './grevy/jobs.js';

@@ -18,3 +18,9 @@ export const DEFAULT_INBOX_ITEMS = 50;
 /** Messages and subscriptions of one overview, each of which is compared with its candidates: by default, and at most. */
 export const DEFAULT_LISTED_MESSAGES = 50;
 export const MAX_LISTED_MESSAGES = 500;
+
+/** Usernames, and IDs of groups, in one request for their names. */
+export const MAX_DIRECTORY_IDS = 200;
+
+/** Tasks for which one request finds the recipients. */
+export const MAX_HANDED_OVER_TASKS = 1_000;

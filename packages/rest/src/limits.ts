@@ -148,6 +148,12 @@ export const MAX_SEARCHED_CASES = 1_000;
 /** Characters of `taskContextDisplayName` that an inbox shows. */
 export const MAX_CASE_NAME_LENGTH = 300;
 
+/** Users and groups that one search for recipients returns. */
+export const MAX_RECIPIENTS = 20;
+
+/** The newest tasks whose assignees and candidates are offered as recipients where users are not stored. */
+export const MAX_TASKS_FOR_RECIPIENTS = 500;
+
 /** Days in the period of one request about the performance of a process. */
 export const MAX_PERFORMANCE_DAYS = 400;
 

@@ -17,6 +17,7 @@ import { DEFINITION_OPERATIONS } from './grevy/definitions.js';
 import { PERFORMANCE_OPERATIONS } from './grevy/performance.js';
 import { IDENTITY_OVERVIEW_OPERATIONS } from './grevy/identity.js';
 import { INBOX_OPERATIONS } from './grevy/inbox.js';
+import { PEOPLE_OPERATIONS } from './grevy/people.js';
 import { INSTANCE_OPERATIONS } from './grevy/instances.js';
 import { LIVE_OPERATIONS } from './grevy/live.js';
 import { MESSAGE_OVERVIEW_OPERATION } from './grevy/messages.js';
@@ -78,6 +79,7 @@ const SINGLE: readonly Operation[] = [
   ...LIVE_OPERATIONS,
   ...CLUSTER_STATUS_OPERATIONS,
   ...INBOX_OPERATIONS,
+  ...PEOPLE_OPERATIONS,
   ...INSTANCE_OPERATIONS,
   ...MIGRATION_OPERATIONS,
   ...REQUEST_OPERATIONS,

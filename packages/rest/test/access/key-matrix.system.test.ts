@@ -246,6 +246,7 @@ function valuesWith(key: string, tenantId: string): readonly Known[] {
   const everywhere = {
     ...Object.fromEntries(KEY_NAMES.map((name) => [name, key])),
     decisionEvaluationInstanceKey: `${key}-1`,
+    userTaskKeys: [key],
     ...{
       elementId: 'step',
       sourceElementId: 'step',

@@ -224,6 +224,7 @@ export async function plant(server: { restAddress: string }, { tenantId, marker,
     correlationKey: secret,
     tenantId,
     tenantIds: [tenantId],
+    userTaskKeys: [userTaskKey],
   };
   return { known, keys: Object.values(keys) as string[] };
 }

@@ -1,5 +1,5 @@
 /** The rule of each operation that only reads. */
-import { textOf } from './exchange.js';
+import { listOf, textOf } from './exchange.js';
 import { NARROWED_SEARCHES } from './narrowed-searches.js';
 import { SUMMARIES } from './summaries.js';
 import {
@@ -52,6 +52,7 @@ export const READ_RULES: Rules = {
     everybody,
     ...below('GET /grevy', '/health', '/events', '/identity/security'),
     'POST /grevy/answers',
+    'POST /grevy/people/names/search',
   ),
   ...each(needs('SYSTEM', 'READ'), 'GET /grevy/cluster', 'GET /grevy/backups'),
   'GET /system/usage-metrics': needs('SYSTEM', 'READ_USAGE_METRIC'),
@@ -139,6 +140,7 @@ export const READ_RULES: Rules = {
     'GET /grevy/inbox/{userTaskKey}',
     'POST /user-tasks/{userTaskKey}/audit-logs/search',
   ),
+  'POST /grevy/people/recipients/search': updatesEveryTask,
   ...each(
     any(onTask('READ'), onKey('userTaskKey', ['native task', 'job'], onProcess(READ))),
     ...below('POST /user-tasks/{userTaskKey}', '/variables/search', '/effective-variables/search'),
@@ -198,6 +200,13 @@ function containerRules([plural, resourceType, idField, members]: (typeof CONTAI
       ] as const,
   );
   return { [`GET ${path}`]: readsContainer, ...Object.fromEntries(searches) };
+}
+
+function updatesEveryTask(context: RequestContext): Verdict {
+  const verdicts = listOf(context.fields['userTaskKeys']).map((userTaskKey) =>
+    onTask('UPDATE')({ ...context, fields: { userTaskKey } }),
+  );
+  return verdicts.length === 0 || verdicts.includes(undefined) ? undefined : verdicts.every(Boolean);
 }
 
 function readsPart(field: string): Rule {

@@ -1,0 +1,54 @@
+/** The directory of people: the stored names of users and groups, and those to whom a task can be handed over (ADR 209). */
+import { MAX_DIRECTORY_IDS, MAX_HANDED_OVER_TASKS } from '../limits.js';
+import { listOf, object } from '../schema/composites.js';
+import type { Result } from '../schema/result.js';
+import { choice, flag, key, text } from '../schema/scalars.js';
+import { nullable, optional, type Read } from '../schema/schema.js';
+
+export const namesRequest = object(
+  {
+    usernames: optional(listOf(text, MAX_DIRECTORY_IDS), []),
+    groupIds: optional(listOf(text, MAX_DIRECTORY_IDS), []),
+  },
+  'refused',
+);
+
+export type NamesRequest = Read<typeof namesRequest>;
+
+const storedName = object({ id: text, name: text });
+
+/** An ID without a stored name is left out, and so is one that the caller may not know. */
+export const storedNames = object({ users: listOf(storedName), groups: listOf(storedName) });
+
+export type StoredNames = Result<typeof storedNames>;
+
+export const recipientsRequest = object(
+  {
+    /** The tasks that are to be handed over. */
+    userTaskKeys: listOf(key, MAX_HANDED_OVER_TASKS),
+    /** Words that occur in the name or in the ID. */
+    search: optional(text, ''),
+  },
+  'refused',
+);
+
+export type RecipientsRequest = Read<typeof recipientsRequest>;
+
+const recipient = object({
+  type: choice('USER', 'GROUP'),
+  id: text,
+  name: nullable(text),
+  /** Whether the user, or a member of the group, could open each of the tasks afterwards. Null if the server cannot tell. */
+  canOpen: nullable(flag),
+});
+
+export type Recipient = Result<typeof recipient>;
+
+export const recipients = object({
+  items: listOf(recipient),
+  hasMore: flag,
+  /** Whether the server knows everybody who can sign in. */
+  isComplete: flag,
+});
+
+export type Recipients = Result<typeof recipients>;

@@ -1,0 +1,107 @@
+/** The directory of people, for callers who may not read users and groups themselves (ADR 209). */
+import { namesRequest, recipients, recipientsRequest, storedNames, type UserTask } from '@grevy/api';
+import { type Access, perResource, scopeOfPermission, withScopes } from '@grevy/protocol';
+import type { Call } from '../../call.js';
+import { noSuch } from '../../entity.js';
+import { jsonBody } from '../../http/request-body.js';
+import { allOf, isIn } from '../../inbox/views.js';
+import { MAX_RECIPIENTS, MAX_TASKS_FOR_RECIPIENTS } from '../../limits.js';
+import { operation } from '../../operation.js';
+import { directoryFor, type PersonType } from '../../people/directory.js';
+import { knownPeople, matching, storedPeople } from '../../people/recipients.js';
+import { TaskReaders } from '../../people/task-readers.js';
+import { READS_USER_TASKS } from '../../permissions.js';
+import { invalidArgument } from '../../problem.js';
+import { ok } from '../../response.js';
+import { identityDataFor } from '../identity/reading.js';
+
+export const PEOPLE_OPERATIONS = [
+  operation({
+    method: 'POST',
+    path: '/grevy/people/names/search',
+    summary: 'The stored names of users and groups',
+    writes: false,
+    permission: 'none',
+    body: jsonBody(namesRequest),
+    response: ok(storedNames),
+    handle: async ({ body }, call) => {
+      const directory = directoryFor(await identityDataFor(call), call.access, call.signIn?.groups ?? []);
+      const namesOf = (type: PersonType, ids: readonly string[]) =>
+        [...new Set(ids)].flatMap((id) => {
+          const name = directory[type].get(id) ?? null;
+          return name === null ? [] : [{ id, name }];
+        });
+      return { users: namesOf('USER', body.usernames), groups: namesOf('GROUP', body.groupIds) };
+    },
+  }),
+  operation({
+    method: 'POST',
+    path: '/grevy/people/recipients/search',
+    summary: 'Search the users and groups to whom the caller can hand these user tasks over',
+    writes: false,
+    permission: perResource(
+      'PROCESS_DEFINITION.UPDATE_USER_TASK',
+      'USER_TASK.UPDATE',
+      ...READS_USER_TASKS.perResource,
+    ),
+    body: jsonBody(recipientsRequest),
+    response: ok(recipients),
+    handle: async ({ body }, call) => {
+      call.checkRole('operator');
+      const { access, signIn, services } = call;
+      const tasks = await updatableTasks(body.userTaskKeys, call);
+      const data = await identityDataFor(call);
+      const directory = directoryFor(data, access, signIn?.groups ?? []);
+      const { authentication, multiTenancyEnabled } = services.gateway.settings;
+      const isComplete = authentication.mode === 'basic';
+      const people = isComplete
+        ? storedPeople(directory, data)
+        : knownPeople(directory, await newestTasks(call));
+      const found = matching(people, body.search);
+      const readers = new TaskReaders(data, {
+        checksPermissions: access.permissions.kind === 'granted',
+        checksTenants: multiTenancyEnabled,
+      });
+      const items = found.slice(0, MAX_RECIPIENTS).map((person) => ({
+        ...person,
+        canOpen: isComplete ? readers.canOpenAll(person.type, person.id, tasks) : null,
+      }));
+      return { items, hasMore: found.length > MAX_RECIPIENTS, isComplete };
+    },
+  }),
+];
+
+/** @throws Problem unless the caller may update each of these tasks, and there is at least one */
+async function updatableTasks(keys: readonly string[], call: Call): Promise<readonly UserTask[]> {
+  if (keys.length === 0) throw invalidArgument('No userTaskKeys provided.');
+  const readModel = await call.readModel();
+  const page = { kind: 'offset', from: 0, limit: keys.length } as const;
+  const query = { filter: isIn('userTaskKey', keys), sort: [], maxTotal: 0, page };
+  const { items } = await readModel.search('user-tasks', query, readingWhatItUpdates(call.access));
+  const found = new Set(items.map(({ userTaskKey }) => userTaskKey));
+  const missing = keys.find((key) => !found.has(key));
+  if (missing !== undefined) throw noSuch('user-tasks', missing);
+  return items;
+}
+
+/** With this access, a search finds exactly the tasks that the caller may update. */
+function readingWhatItUpdates(access: Access): Access {
+  const { permissions } = access;
+  if (permissions.kind === 'all') return access;
+  const onProcesses = scopeOfPermission(permissions, 'PROCESS_DEFINITION.UPDATE_USER_TASK');
+  return {
+    ...access,
+    permissions: withScopes(permissions, [
+      ['PROCESS_DEFINITION.READ_USER_TASK', onProcesses],
+      ['USER_TASK.READ', scopeOfPermission(permissions, 'USER_TASK.UPDATE')],
+    ]),
+  };
+}
+
+async function newestTasks(call: Call): Promise<readonly UserTask[]> {
+  const readModel = await call.readModel();
+  const page = { kind: 'offset', from: 0, limit: MAX_TASKS_FOR_RECIPIENTS } as const;
+  const sort = [{ field: 'creationDate', order: 'DESC' }] as const;
+  const query = { filter: allOf(), sort, maxTotal: 0, page };
+  return (await readModel.search('user-tasks', query, call.access)).items;
+}
