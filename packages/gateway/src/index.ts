@@ -54,6 +54,7 @@ export { CONTAINER_LISTS } from './identity/identity-data.js';
 export type * from './identity/identity-settings.js';
 export type { PasswordHashing } from './identity/passwords.js';
 export { compileIdPattern } from './identity/identity-values.js';
+export { violationsOfReadyRole } from './identity/ready-role-values.js';
 export { problemsOfInitialData } from './identity/initial-data.js';
 export { areUsersStored, isConfinedToOwnTenants, requireStoredUsers } from './identity/management-rules.js';
 export type { UserTaskRow, UserTaskSearch } from './user-task-calls.js';

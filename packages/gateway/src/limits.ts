@@ -308,6 +308,9 @@ export const MAX_IDENTITY_ID_LENGTH = 256;
 /** Characters in every other text of the identity data, and in a password. */
 export const MAX_IDENTITY_TEXT_LENGTH = 4_000;
 
+/** Processes, decisions or messages that one request may name for a ready role. */
+export const MAX_READY_ROLE_SCOPES = 500;
+
 /** How often a gateway asks partition 1 whether the identity data has changed, in ms. */
 export const IDENTITY_POLL_MS = 500;
 

@@ -14,6 +14,8 @@ export const AUDITED_KINDS = [
   'Job error',
   'Job failure',
   'Message',
+  'Password',
+  'Ready role',
   'Signal',
   'Timer',
 ] as const;

@@ -1,5 +1,6 @@
 /** Users, groups, roles, tenants, mapping rules and authorizations, as plain data (spec 32 §3). */
 import type { PermissionType, ResourceType, UserTaskProperty } from './permissions.js';
+import type { ReadyRoleId, RoleScope } from './ready-roles.js';
 
 export interface User {
   readonly username: string;
@@ -44,6 +45,14 @@ export interface Authorization {
   readonly permissionTypes: readonly PermissionType[];
 }
 
+/** An owner was granted a ready role. It allows nothing by itself: the owner also got the role's authorizations. */
+export interface RoleAssignment {
+  readonly ownerType: OwnerType;
+  readonly ownerId: string;
+  readonly role: ReadyRoleId;
+  readonly scope: RoleScope;
+}
+
 /** One version of all identity data, including the default roles and the default tenant. It is replaced, never changed. */
 export interface IdentityData {
   readonly users: readonly User[];
@@ -53,4 +62,5 @@ export interface IdentityData {
   readonly mappingRules: readonly MappingRule[];
   readonly memberships: readonly Membership[];
   readonly authorizations: readonly (Authorization & { readonly authorizationKey: string })[];
+  readonly roleAssignments: readonly RoleAssignment[];
 }

@@ -109,6 +109,7 @@ import {
 } from './values/process-message-subscription.js';
 import { resourceDeletion, resourceDeletionIntents } from './values/resource-deletion.js';
 import { purge, purgeIntents } from './values/purge.js';
+import { readyRole, readyRoleIntents } from './values/ready-role.js';
 import { signOut, signOutIntents } from './values/sign-out.js';
 import { resource, resourceIntents } from './values/resource.js';
 import { runtimeInstruction, runtimeInstructionIntents } from './values/runtime-instruction.js';
@@ -647,6 +648,14 @@ export const VALUE_TYPES = {
     id: 235,
     value: lowestKey,
     intents: lowestKeyIntents,
+    since: STORED_ONLY_SINCE_HARDENING,
+    owner: 'none',
+    consumers: [],
+  },
+  READY_ROLE: {
+    id: 240,
+    value: readyRole,
+    intents: readyRoleIntents,
     since: STORED_ONLY_SINCE_HARDENING,
     owner: 'none',
     consumers: [],

@@ -66,7 +66,7 @@ async function start(initialData: object, isDuringUpgrade = false) {
       .map((each) => `${each.memberId} in ${each.containerId}`),
     ...authorizations.map(({ ownerId }) => `reading by ${ownerId}`),
   ];
-  return { lines, entries, authorizations };
+  return { lines, entries, authorizations, roles: data.roleAssignments };
 }
 
 async function auditLog() {
@@ -113,4 +113,41 @@ it('brings nothing back during a rolling upgrade', async () => {
   const { entries, lines } = await start(INITIAL, true);
   expect(entries).not.toContain('ann');
   expect(lines).toEqual([expect.stringContaining('when every broker is upgraded')]);
+});
+
+const readyRole = (role: string, ...processes: string[]) => ({
+  role,
+  ownerType: 'CLIENT',
+  ownerId: 'one',
+  processes,
+});
+const onProcesses = ({ authorizations }: Awaited<ReturnType<typeof start>>) =>
+  authorizations
+    .filter(({ resourceType }) => resourceType === 'PROCESS_DEFINITION')
+    .map(({ resource, permissionTypes }) => `${resource.id}: ${permissionTypes.join(' ')}`);
+
+it('adds a new ready role to the authorizations that exist, and leaves a deleted one out', async () => {
+  const first = await start({ readyRoles: [readyRole('clerk', 'claim', 'order')] });
+  expect(onProcesses(first)).toEqual(['claim: READ_PROCESS_DEFINITION', 'order: READ_PROCESS_DEFINITION']);
+  const ofOrder = first.authorizations.find(({ resource }) => resource.id === 'order');
+  await remove(`/authorizations/${ofOrder.authorizationKey}`);
+
+  const readyRoles = [readyRole('clerk', 'claim', 'order'), readyRole('requester', 'claim')];
+  const claim = 'claim: READ_PROCESS_DEFINITION CREATE_PROCESS_INSTANCE';
+  expect(onProcesses(await start({ readyRoles }))).toEqual([claim]);
+  await expect
+    .poll(auditLog)
+    .toEqual(expect.arrayContaining(['CREATE AUTHORIZATION requester by initial data']));
+  await start({ readyRoles, restoreToken: 'monday' });
+  await expect
+    .poll(async () => onProcesses(await start({})))
+    .toEqual([claim, 'order: READ_PROCESS_DEFINITION']);
+});
+
+it('gives an older broker the authorizations of ready roles', async () => {
+  const readyRoles = [readyRole('clerk', 'claim'), readyRole('requester', 'claim')];
+  const older = await start({ readyRoles }, true);
+  expect(onProcesses(older)).toEqual(['claim: READ_PROCESS_DEFINITION CREATE_PROCESS_INSTANCE']);
+  expect(older.roles).toEqual([]);
+  expect((await start({ readyRoles })).roles.map(({ role }) => role)).toEqual(['clerk', 'requester']);
 });

@@ -89,3 +89,46 @@ it.each([
 ])('stops the start for %o', (variables, problem) => {
   expect(() => load(variables)).toThrow(problem);
 });
+
+const loadReadyRoles = (yaml: string, environment: Record<string, string> = {}) => {
+  const file = join(directory, 'ready-roles.yaml');
+  writeFileSync(file, yaml === '' ? '' : `grevy.security.readyRoles: [${yaml}]`);
+  return loadConfiguration({ file, environment }).server.gateway.settings.identityData.initialData
+    ?.readyRoles;
+};
+
+it('reads ready roles from a file and from variables', () => {
+  const expected = [
+    { role: 'clerk', ownerType: 'USER', ownerId: 'ann', processes: ['claim', 'order'] },
+    { role: 'clerk', ownerType: 'GROUP', ownerId: 'managers', processes: ['claim', 'order'] },
+    { role: 'deployer', ownerType: 'MAPPING_RULE', ownerId: 'ci' },
+  ];
+  expect(
+    loadReadyRoles(
+      '{ role: clerk, processes: [claim, order], groups: [managers], users: [ann] }, { role: deployer, mappingRules: [ci], users: [] }',
+    ),
+  ).toEqual(expected);
+  expect(
+    loadReadyRoles('', {
+      GREVY_SECURITY_READYROLES_0_ROLE: 'clerk',
+      GREVY_SECURITY_READYROLES_0_PROCESSES: 'claim, order',
+      GREVY_SECURITY_READY_ROLES_0_GROUPS_0: 'managers',
+      GREVY_SECURITY_READYROLES_0_USERS: 'ann',
+      GREVY_SECURITY_READYROLES_1_ROLE: 'deployer',
+      GREVY_SECURITY_READYROLES_1_MAPPING_RULES: 'ci',
+    }),
+  ).toEqual(expected);
+});
+
+it.each([
+  ['{ role: clerc, users: [ann] }', "readyRoles.0: There is no ready role 'clerc'"],
+  ['{ role: clerk }', 'Name who gets the role'],
+  ['{ role: clerk, users: [ann], process: [claim] }', 'readyRoles.0.process is about security'],
+  ['{ role: clerk, users: [ann], processes: [] }', 'The list of processes is empty'],
+  ['{ role: clerk, users: [ann], processes: "" }', 'The list of processes is empty'],
+  ['{ role: clerk, users: [ann], processes: ["*"] }', "'*' is no process ID"],
+  ['{ role: deployer, users: [ann], processes: [claim] }', 'cannot be limited to chosen processes'],
+  ['clerk', 'readyRoles'],
+])('stops the start for the ready role %s', (yaml, problem) => {
+  expect(() => loadReadyRoles(yaml)).toThrow(problem);
+});

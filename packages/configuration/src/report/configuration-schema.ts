@@ -42,7 +42,7 @@ function schemaOf(node: Branch | AnySetting): JsonSchema {
     return { type: 'object', properties };
   }
   const description = descriptionOf(node);
-  if (isTreeSetting(node)) return { type: 'object', description };
+  if (isTreeSetting(node)) return { type: node.isList ? 'array' : 'object', description };
   const standard = node.defaultText === '' ? {} : { default: node.defaultText };
   return { ...node.schema, description, ...standard };
 }

@@ -7,9 +7,14 @@ export const IDENTITY_SETTINGS = {
     documentation:
       'The lists `users`, `groups`, `roles`, `tenants`, `mapping-rules` and `authorizations`, and the members of `default-roles`. A start creates the entries that are new. It changes nothing that exists, and what was deleted stays deleted.',
   }),
+  'grevy.security.readyRoles': tree({
+    isList: true,
+    documentation:
+      'A list of ready roles to grant. Each entry has a `role` (`requester`, `clerk`, `operator`, `worker` or `deployer`) and who gets it: `users`, `groups`, `clients`, `roles` or `mappingRules`. It is for all processes unless it names `processes`, `decisions` or `messages`. A start grants what is new, and what was revoked stays revoked.',
+  }),
   'grevy.security.restoreInitialData': optionalText({
     documentation:
-      'Any text, such as today’s date. The first start with each new text also creates the entries of `camunda.security.initialization` that were deleted.',
+      'Any text, such as today’s date. The first start with each new text also creates the entries of `camunda.security.initialization` and `grevy.security.readyRoles` that were deleted.',
   }),
   'camunda.security.id-validation-pattern': optionalText({
     documentation:

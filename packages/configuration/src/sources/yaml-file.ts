@@ -10,6 +10,8 @@ import { MAX_FILE_DEPTH, MAX_YAML_ALIASES } from '../limits.js';
 import type { SettingsDocument } from './profiles.js';
 import { MissingVariable, withPlaceholders } from './placeholders.js';
 import type { Environment } from './environment-variables.js';
+import { locate } from '../known-paths.js';
+import { isTreeSetting } from '../settings/settings.js';
 import type { GivenSetting } from './given-setting.js';
 import { withJoinedLists } from './list-items.js';
 import { namesOf } from './spelling.js';
@@ -73,7 +75,7 @@ class YamlSettings {
       }
     } else if (isSeq(node)) {
       // Nothing is given by an empty list: it is what every list is by default.
-      if (node.items.length === 0) return;
+      if (node.items.length === 0 && !isInEntryOfList(path)) return;
       const items = node.items.map(asNode);
       if (items.every((item) => isScalar(item))) {
         this.#give(
@@ -166,6 +168,17 @@ function hiddenCause(text: string): string {
 
 function nameOf({ key }: Pair): unknown {
   return isScalar(key) ? key.value : key;
+}
+
+/** There, a missing list can mean "all", so an empty one must not be taken for a missing one. */
+function isInEntryOfList(path: readonly string[]): boolean {
+  const located = locate(path);
+  return (
+    located.kind === 'setting' &&
+    isTreeSetting(located.setting) &&
+    located.setting.isList &&
+    located.below.length > 0
+  );
 }
 
 /** Values that the parser has made are nodes or nothing. */

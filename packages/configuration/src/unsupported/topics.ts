@@ -27,6 +27,7 @@ const SUPPORTED: NamesByTopic = [
       'management.server.address',
       'management.endpoints.web.exposure',
       'camunda.security',
+      'grevy.security.readyRoles',
       'grevy.monitor.signIn',
       'grevy.cluster',
     ],

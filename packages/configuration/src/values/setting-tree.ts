@@ -19,13 +19,15 @@ export interface TreeSetting {
   readonly effect: Effect;
   /** How many names a leaf has at most. Further underscores in a variable belong to the last name. */
   readonly depth: number;
+  /** Whether its first names are the indexes of a list. An empty list in one of its entries then counts as given. */
+  readonly isList: boolean;
 }
 
 export function tree(
-  entry: Pick<TreeSetting, 'documentation'> & Partial<Pick<TreeSetting, 'effect' | 'depth'>>,
+  entry: Pick<TreeSetting, 'documentation'> & Partial<Pick<TreeSetting, 'effect' | 'depth' | 'isList'>>,
 ): TreeSetting {
-  const { documentation, effect = APPLIED, depth = Infinity } = entry;
-  return { type: 'map', documentation, effect, depth };
+  const { documentation, effect = APPLIED, depth = Infinity, isList = false } = entry;
+  return { type: 'map', documentation, effect, depth, isList };
 }
 
 export function isTree(value: RawValue | SettingTree | undefined): value is SettingTree {

@@ -28,6 +28,7 @@ import { deleteDefinitionHistory } from './history-deletion/delete-definition.js
 import { deleteHistory } from './history-deletion/delete.js';
 import { containerHandlers, createInitialAdmin, identityHandlers } from './identity/change.js';
 import { initializeIdentities } from './identity/initialize.js';
+import { grantReadyRole, revokeReadyRole } from './identity/ready-roles.js';
 import { changeGroupNames } from './group-names/change.js';
 import { publishGroupNames } from './group-names/publish.js';
 import { resolveOpenTasks } from './group-names/resolve-open-tasks.js';
@@ -148,6 +149,7 @@ const HANDLERS: { readonly [V in WithCommands]: HandlersByIntent<V> } = {
   TENANT: containerHandlers<'TENANT'>(),
   GROUP_NAMES: { CHANGE: changeGroupNames, PUBLISH: publishGroupNames, RESOLVE: resolveOpenTasks },
   LOWEST_KEY: { RAISE: raiseLowestKey },
+  READY_ROLE: { GRANT: grantReadyRole, REVOKE: revokeReadyRole },
   IDENTITY_SETUP: { INITIALIZE: initializeIdentities, APPLY: initializeIdentities },
   // The partition answers it without a record: see identity/query.ts.
   IDENTITY_QUERY: { QUERY: SKIPPED },

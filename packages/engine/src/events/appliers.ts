@@ -103,7 +103,13 @@ import { instanceInterrupted } from './runtime-instruction.js';
 import { clusterVariableDeleted, clusterVariableSet } from './cluster-variable.js';
 import { globalListenerDeleted, globalListenersConfigured, globalListenerSet } from './global-listener.js';
 import { changingTaskResolved, groupNamesChanged, groupNamesCopied } from './group-names.js';
-import { CONTAINER_APPLIERS, IDENTITY_APPLIERS, initialEntriesRemembered } from './identity.js';
+import {
+  CONTAINER_APPLIERS,
+  IDENTITY_APPLIERS,
+  initialEntriesRemembered,
+  readyRoleAssigned,
+  readyRoleUnassigned,
+} from './identity.js';
 import { lowestKeyRaised } from './lowest-key.js';
 import { inputCollectionEvaluated } from './multi-instance.js';
 import {
@@ -312,6 +318,12 @@ const APPLIERS: { readonly [V in WithEvents]: AppliersByIntent<V> } = {
   },
   LOWEST_KEY: { RAISED: [lowestKeyRaised] },
   IDENTITY_SETUP: { INITIALIZED: [noChange], REMEMBERED: [initialEntriesRemembered], ADDED: [noChange] },
+  READY_ROLE: {
+    GRANTED: [noChange],
+    REVOKED: [noChange],
+    ASSIGNED: [readyRoleAssigned],
+    UNASSIGNED: [readyRoleUnassigned],
+  },
   IDENTITY_QUERY: { QUERIED: [noChange] },
   PURGE: {
     CLEARED: [cleared],

@@ -1,5 +1,5 @@
 /** The events of users, groups, roles, tenants, mapping rules and authorizations (spec 32 §6). */
-import { entityOfValue, idOfEntity, type IdentityValue, type Key } from '@grevy/protocol';
+import { entityOfAssignment, entityOfValue, idOfEntity, type IdentityValue, type Key } from '@grevy/protocol';
 import type { EngineState } from '../state/engine-state.js';
 import type { Applier } from './applier.js';
 
@@ -13,6 +13,15 @@ function identityDeleted(state: EngineState, key: Key, value: IdentityValue): vo
 
 export const initialEntriesRemembered: Applier<'IDENTITY_SETUP'> = (state, _key, { rememberedIds }) => {
   state.initialEntries.remember(rememberedIds);
+};
+
+/** The event has one scope, because an entry is stored under the key of its event. */
+export const readyRoleAssigned: Applier<'READY_ROLE'> = (state, key, { scopes: [scope], ...value }) => {
+  if (scope !== undefined) state.identities.put(key, entityOfAssignment({ ...value, scope }));
+};
+
+export const readyRoleUnassigned: Applier<'READY_ROLE'> = (state, key, { scopes: [scope], ...value }) => {
+  if (scope !== undefined) state.identities.delete(key, idOfEntity(entityOfAssignment({ ...value, scope })));
 };
 
 export const IDENTITY_APPLIERS = {

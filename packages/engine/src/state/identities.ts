@@ -6,6 +6,7 @@ import {
   isKey,
   NO_KEY,
   qualifiedId,
+  subjectOfAuthorization,
   type IdentityEntity,
   type IdentityEntry,
   type Key,
@@ -71,6 +72,11 @@ export class Identities {
     return subject === undefined ? undefined : this.#entityAt(this.#bySubject.first(subject));
   }
 
+  /** The memberships, authorizations and ready roles of an owner, in the order of their last changes. */
+  ownedBy(id: string): readonly IdentityEntity[] {
+    return [...this.#byOwner.keysOf(id)].sort((a, b) => a - b).flatMap((key) => this.#entityAt(key) ?? []);
+  }
+
   /** The entries that have changed after an event, oldest first. */
   *changedAfter(lastKey: Key): Generator<readonly [Key, IdentityEntry]> {
     if (this.summary.lastChangeKey <= lastKey) return;
@@ -115,9 +121,7 @@ function indexBy(groupOf: (entity: IdentityEntity) => string | undefined): Group
 /** What no two mapping rules, and no two authorizations, may have in common. */
 export function subjectOf({ type, value }: IdentityEntity): string | undefined {
   if (type === 'MAPPING_RULE') return JSON.stringify([value.claimName, value.claimValue]);
-  if (type !== 'AUTHORIZATION') return undefined;
-  const { ownerType, ownerId, resourceType, resourceId, resourcePropertyName } = value;
-  return JSON.stringify([ownerType, ownerId, resourceType, resourceId, resourcePropertyName]);
+  return type === 'AUTHORIZATION' ? subjectOfAuthorization(value) : undefined;
 }
 
 function ownerOf({ type, value }: IdentityEntity): string | undefined {

@@ -87,6 +87,7 @@ export const DEFAULT_IDENTITY_DATA: IdentityData = {
   roles: DEFAULT_ROLE_IDS.map((id) => ({ id, name: DEFAULT_ROLES[id][0], description: '' })),
   tenants: [{ id: DEFAULT_TENANT_ID, name: 'Default', description: '' }],
   mappingRules: [],
+  roleAssignments: [],
   memberships: DEFAULT_ROLE_IDS.map((memberId) => ({
     containerType: 'TENANT',
     containerId: DEFAULT_TENANT_ID,

@@ -1,5 +1,6 @@
 /** Makes one version of the identity data from the stored entities and the defaults. */
 import {
+  assignmentOfEntity,
   type AuthorizationValue,
   type ContainerType,
   type IdentityData,
@@ -29,6 +30,7 @@ export function identityDataOf(entities: readonly IdentityEntity[]): IdentityDat
     mappingRules: [...defaults.mappingRules],
     memberships: [...defaults.memberships],
     authorizations: [...defaults.authorizations],
+    roleAssignments: entities.flatMap((entity) => assignmentOfEntity(entity) ?? []),
   };
   for (const { type, value } of entities) {
     if (type === 'USER') data.users.push(value);

@@ -29,7 +29,7 @@ import { IdentityCopy } from './identity-copy.js';
 import { identityDataOf } from './identity-data.js';
 import type { IdentityDirectory } from './identity-directory.js';
 import type { InitialIdentityData } from './identity-settings.js';
-import { InitialData, labelOf } from './initial-data.js';
+import { InitialData, labelOf, withoutReadyRoles } from './initial-data.js';
 import type { PasswordHashing } from './passwords.js';
 
 export interface IdentityFollowerOptions {
@@ -189,7 +189,8 @@ export class IdentityFollower implements IdentityDirectory {
     if (this.#initialData === undefined || !isDue) return [];
     const entities = await this.#initialData.entities((id) => this.#copy.has(id));
     if (entities.length === 0) return [];
-    const entries = entities.map((entity) => ({ entity, creationKey: NO_KEY }));
+    const entryOf = (entity: IdentityEntity) => ({ entity, creationKey: NO_KEY });
+    const entries = entities.map(entryOf);
     const { restoreToken } = this.#initialData;
     if (entities.every((entity) => this.#copy.has(idOfEntity(entity)))) {
       // The partition only has to remember the entries. Callers do not wait for that, because it may be paused.
@@ -204,9 +205,10 @@ export class IdentityFollower implements IdentityDirectory {
     if (isUpgrading) {
       // An older broker would also create the entries that were deleted. The next poll tries again.
       if (!this.#copy.isUnwritten) return this.#postpone();
-      outcome = await this.#setUp('INITIALIZE', { entries });
+      const olderEntities = withoutReadyRoles(entities);
+      outcome = await this.#setUp('INITIALIZE', { entries: olderEntities.map(entryOf) });
       // The oldest brokers cannot store identity data at all, so the settings are all there is.
-      if (isDuringUpgrade(outcome)) return entities;
+      if (isDuringUpgrade(outcome)) return olderEntities;
     }
     // A partition that is paused or out of disk space must not lock out those who are stored already.
     if (!this.#report(outcome)) return this.#copy.isUnwritten ? undefined : [];

@@ -1,5 +1,5 @@
 /** The settings of the stored identity data (spec 32 §1). */
-import type { Container, MappingRule, Membership, OwnerType } from '@grevy/protocol';
+import type { ChosenScopes, Container, MappingRule, Membership, OwnerType } from '@grevy/protocol';
 
 export interface InitialUser {
   readonly username: string;
@@ -18,6 +18,13 @@ export interface RequestedAuthorization {
   readonly permissionTypes: readonly string[];
 }
 
+/** A ready role as people write it: for all processes, or for chosen processes, decisions and messages. */
+export interface RequestedReadyRole extends ChosenScopes {
+  readonly role: string;
+  readonly ownerType: OwnerType;
+  readonly ownerId: string;
+}
+
 /** A start creates the entries that are new. What exists is not changed, and what was deleted stays deleted. */
 export interface InitialIdentityData {
   readonly users?: readonly InitialUser[];
@@ -27,6 +34,7 @@ export interface InitialIdentityData {
   readonly mappingRules?: readonly MappingRule[];
   readonly memberships?: readonly Membership[];
   readonly authorizations?: readonly RequestedAuthorization[];
+  readonly readyRoles?: readonly RequestedReadyRole[];
   /** Any text. The first start with each new one also creates the entries that were deleted. */
   readonly restoreToken?: string | undefined;
 }

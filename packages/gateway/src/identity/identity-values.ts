@@ -35,7 +35,7 @@ export function* violationsOfNewId(
   const [name, id] = ownIdOf(entity) ?? [];
   if (name === undefined || id === undefined) return;
   if (id.trim() === '' || id.length > MAX_IDENTITY_ID_LENGTH)
-    yield* required(name, id, MAX_IDENTITY_ID_LENGTH);
+    yield* violationsOfRequiredText(name, id, MAX_IDENTITY_ID_LENGTH);
   // No URL can name these, so they could never be deleted.
   else if (id === '.' || id === '..') yield `The provided ${name} must not be '${id}'`;
   else if (!compileIdPattern(pattern).test(id))
@@ -58,28 +58,29 @@ export function* violationsOfFields({ type, value }: IdentityEntity): Generator<
         yield 'The provided email is not valid';
       return;
     case 'CONTAINER':
-      yield* required('name', value.name);
+      yield* violationsOfRequiredText('name', value.name);
       return yield* limited('description', value.description);
     case 'MAPPING_RULE':
-      for (const name of ['name', 'claimName', 'claimValue'] as const) yield* required(name, value[name]);
+      for (const name of ['name', 'claimName', 'claimValue'] as const)
+        yield* violationsOfRequiredText(name, value[name]);
       return;
     case 'MEMBERSHIP':
-      return yield* required('id of the member', value.memberId, MAX_IDENTITY_ID_LENGTH);
+      return yield* violationsOfRequiredText('id of the member', value.memberId, MAX_IDENTITY_ID_LENGTH);
     case 'AUTHORIZATION':
       return yield* violationsOfAuthorization(value);
   }
 }
 
 export function violationsOfPassword(password: string): Generator<string, void, void> {
-  return required('password', password);
+  return violationsOfRequiredText('password', password);
 }
 
 function* violationsOfAuthorization(authorization: AuthorizationValue): Generator<string, void, void> {
   const { ownerId, resourceId, resourcePropertyName: property, permissionTypes } = authorization;
-  yield* required('ownerId', ownerId, MAX_IDENTITY_ID_LENGTH);
+  yield* violationsOfRequiredText('ownerId', ownerId, MAX_IDENTITY_ID_LENGTH);
   const resourceType = RESOURCE_TYPES.find((each) => each === authorization.resourceType);
   if (resourceType === undefined) return yield `The resourceType must be one of ${RESOURCE_TYPES.join(', ')}`;
-  if (property === '') yield* required('resourceId', resourceId);
+  if (property === '') yield* violationsOfRequiredText('resourceId', resourceId);
   else if (resourceId !== '') yield 'Only one of [resourceId, resourcePropertyName] is allowed';
   else if (resourceType !== 'USER_TASK' || !USER_TASK_PROPERTIES.some((each) => each === property))
     yield `A resourcePropertyName needs the resourceType USER_TASK, and must be one of ${USER_TASK_PROPERTIES.join(', ')}`;
@@ -90,7 +91,11 @@ function* violationsOfAuthorization(authorization: AuthorizationValue): Generato
     yield `The resource type ${resourceType} has no permission ${others.join(', ')}. It has ${supported.join(', ')}`;
 }
 
-function* required(name: string, text: string, maxLength?: number): Generator<string, void, void> {
+export function* violationsOfRequiredText(
+  name: string,
+  text: string,
+  maxLength?: number,
+): Generator<string, void, void> {
   if (text.trim() === '') yield `No ${name} provided`;
   yield* limited(name, text, maxLength);
 }

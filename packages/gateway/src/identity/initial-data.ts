@@ -1,5 +1,11 @@
 /** The initial data of the settings as entities (spec 32 §3.2). */
 import {
+  assignmentOfEntity,
+  authorizationsOfAssignment,
+  entityOfAssignment,
+  formatScopes,
+  mergedAuthorizations,
+  scopesOf,
   type Container,
   type ContainerType,
   type IdentityEntity,
@@ -14,6 +20,7 @@ import {
   violationsOfPassword,
 } from './identity-values.js';
 import { type PasswordHashing, SCRYPT } from './passwords.js';
+import { violationsOfReadyRole } from './ready-role-values.js';
 
 export class InitialData {
   /** A command that has to be sent again does not cost the hashes again. */
@@ -41,8 +48,26 @@ export class InitialData {
       this.#hashes.set(user, passwordHash);
       users.push(userEntity(user, passwordHash));
     }
-    return [...users, ...entitiesBesidesUsers(this.data)];
+    const assignments = (this.data.readyRoles ?? []).flatMap((request) =>
+      scopesOf(request).map((scope) => entityOfAssignment({ ...request, scope })),
+    );
+    return [...users, ...entitiesBesidesUsers(this.data), ...assignments];
   }
+}
+
+/** For an older broker, which knows no ready roles: their authorizations take their place. */
+export function withoutReadyRoles(entities: readonly IdentityEntity[]): readonly IdentityEntity[] {
+  const authorizations = entities.flatMap((entity) => {
+    if (entity.type !== 'AUTHORIZATION') return [];
+    const assignment = assignmentOfEntity(entity);
+    return assignment === undefined ? entity.value : authorizationsOfAssignment(assignment);
+  });
+  return [
+    ...entities.filter(({ type }) => type !== 'AUTHORIZATION'),
+    ...[...mergedAuthorizations(authorizations).values()].map(
+      (value) => ({ type: 'AUTHORIZATION', value }) as const,
+    ),
+  ];
 }
 
 /** What keeps the initial data from being stored. No problem repeats a password. */
@@ -59,11 +84,19 @@ export function problemsOfInitialData({
       problemsOf(userEntity(user, ''), violationsOfPassword(user.password)),
     ),
     ...entitiesBesidesUsers(initialData).flatMap((entity) => problemsOf(entity)),
+    ...(initialData.readyRoles ?? []).flatMap((request) =>
+      [...violationsOfReadyRole(request)].map((violation) => `ready role: ${violation}.`),
+    ),
   ];
 }
 
 /** How messages about the initial data name an entry. */
 export function labelOf(entity: IdentityEntity): string {
+  const assignment = assignmentOfEntity(entity);
+  if (assignment !== undefined) {
+    const { role, scope, ownerType, ownerId } = assignment;
+    return `ready role ${role} of ${ownerType}:${ownerId} for ${formatScopes([scope])}`;
+  }
   const { type, value } = entity;
   if (type === 'AUTHORIZATION') return `authorization of ${value.ownerType}:${value.ownerId}`;
   return type === 'MEMBERSHIP' ? `member of ${value.containerType}:${value.containerId}` : idOfEntity(entity);

@@ -7,7 +7,14 @@ import type { Infer, VariantOf } from '../schema/description.js';
 import { command, event } from '../schema/intents.js';
 import { object } from '../schema/object.js';
 import { STORED_ONLY_SINCE_HARDENING } from '../schema/since.js';
-import { authorization, CONTAINER_TYPES, mappingRule, OWNER_TYPES, user } from './identity.js';
+import {
+  authorization,
+  CONTAINER_TYPES,
+  mappingRule,
+  OWNER_TYPES,
+  user,
+  type AuthorizationValue,
+} from './identity.js';
 
 const container = object((field) => ({
   containerType: field.enumeration(CONTAINER_TYPES),
@@ -45,6 +52,15 @@ export function qualifiedId(type: string, id: string): string {
   return `${type}:${id}`;
 }
 
+/** The resource type of the entries that `role-assignments.ts` describes. */
+export const ROLE_ASSIGNMENT_TYPE = 'READY_ROLE';
+
+/** What no two authorizations may have in common. */
+export function subjectOfAuthorization(value: AuthorizationValue): string {
+  const { ownerType, ownerId, resourceType, resourceId, resourcePropertyName } = value;
+  return JSON.stringify([ownerType, ownerId, resourceType, resourceId, resourcePropertyName]);
+}
+
 /** Two entities with the same id are versions of one. */
 export function idOfEntity({ type, value }: IdentityEntity): string {
   switch (type) {
@@ -57,7 +73,9 @@ export function idOfEntity({ type, value }: IdentityEntity): string {
     case 'MEMBERSHIP':
       return JSON.stringify([value.containerType, value.containerId, value.memberType, value.memberId]);
     case 'AUTHORIZATION':
-      return qualifiedId(type, String(value.authorizationKey));
+      return value.resourceType === ROLE_ASSIGNMENT_TYPE
+        ? qualifiedId(ROLE_ASSIGNMENT_TYPE, subjectOfAuthorization(value))
+        : qualifiedId(type, String(value.authorizationKey));
   }
 }
 

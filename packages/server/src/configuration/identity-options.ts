@@ -15,27 +15,28 @@ import {
   DEFAULT_ROLE_IDS,
   type Membership,
   OWNER_TYPES,
-  type OwnerType,
 } from '@grevy/protocol';
 import { messageOf } from '@grevy/protocol/message-of';
-import { type Entry, type Field, INITIALIZATION, initializationEntries } from './initialization-entries.js';
+import {
+  type Entry,
+  type Field,
+  INITIALIZATION,
+  initializationEntries,
+  MEMBER_FIELDS,
+  READY_ROLES,
+} from './initialization-entries.js';
+import { readyRolesOf } from './ready-role-options.js';
 
 const ID_PATTERN = 'camunda.security.id-validation-pattern';
-
-const MEMBER_FIELDS: Readonly<Record<OwnerType, Field>> = {
-  USER: 'users',
-  CLIENT: 'clients',
-  MAPPING_RULE: 'mapping-rules',
-  GROUP: 'groups',
-  ROLE: 'roles',
-};
 
 /** @throws ConfigurationError */
 export function identityDataSettings(
   configuration: Configuration,
   authentication: AuthenticationSettings,
 ): IdentityDataSettings {
-  const isGiven = configuration.givenLeaves(SETTINGS[INITIALIZATION]).length > 0;
+  const isGiven = [SETTINGS[INITIALIZATION], SETTINGS[READY_ROLES]].some(
+    (setting) => configuration.givenLeaves(setting).length > 0,
+  );
   const settings = {
     initialData: isGiven ? initialDataOf(configuration, areUsersStored(authentication)) : undefined,
     idPattern: idPatternOf(configuration),
@@ -91,6 +92,7 @@ function initialDataOf(configuration: Configuration, hasUsers: boolean): Initial
     })),
     memberships: [...ofDefaultRoles, ...groups.memberships, ...roles.memberships, ...tenants.memberships],
     authorizations: entries.of('authorizations').map(authorizationOf),
+    readyRoles: readyRolesOf(configuration),
     restoreToken: configuration.value(SETTINGS['grevy.security.restoreInitialData']),
   };
 }

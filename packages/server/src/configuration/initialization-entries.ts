@@ -1,7 +1,9 @@
-/** Gathers the settings below `camunda.security.initialization` into the entries of its lists, whatever their spelling (spec 32 §3.2). */
+/** Gathers the settings below `camunda.security.initialization` and `grevy.security.readyRoles` into entries, whatever their spelling (spec 32 §3.2). */
 import { relaxed, SETTINGS, type Configuration } from '@grevy/configuration';
+import type { OwnerType } from '@grevy/protocol';
 
 export const INITIALIZATION = 'camunda.security.initialization';
+export const READY_ROLES = 'grevy.security.readyRoles';
 
 const MEMBERS = ['users', 'clients', 'mapping-rules'] as const;
 const FIELDS = {
@@ -19,10 +21,19 @@ const FIELDS = {
     'permissions',
   ],
   'default-roles': [...MEMBERS, 'groups'],
+  'ready-roles': ['role', 'processes', 'decisions', 'messages', ...MEMBERS, 'groups', 'roles'],
 } as const;
 
 type List = keyof typeof FIELDS;
 export type Field = (typeof FIELDS)[List][number];
+
+export const MEMBER_FIELDS: Readonly<Record<OwnerType, Field>> = {
+  USER: 'users',
+  CLIENT: 'clients',
+  MAPPING_RULE: 'mapping-rules',
+  GROUP: 'groups',
+  ROLE: 'roles',
+};
 
 // The keys of that table are the lists.
 const LISTS = Object.keys(FIELDS) as readonly List[];
@@ -48,6 +59,10 @@ export class Entry {
     });
   }
 
+  has(field: Field): boolean {
+    return this.#fields.has(field);
+  }
+
   /** As it is written, since spaces may be part of a password. */
   exactText(field: Field): string {
     return this.#fields.get(field)?.texts.at(-1) ?? '';
@@ -69,16 +84,31 @@ export interface InitializationEntries {
 }
 
 export function initializationEntries(configuration: Configuration): InitializationEntries {
-  const lists = new Map(LISTS.map((list) => [list, new Map<string, Entry>()]));
+  const lists = LISTS.filter((list) => list !== 'ready-roles');
+  return entriesOf(configuration.givenLeaves(SETTINGS[INITIALIZATION]), lists, '');
+}
+
+export function readyRoleEntries(configuration: Configuration): InitializationEntries {
+  return entriesOf(configuration.givenLeaves(SETTINGS[READY_ROLES]), ['ready-roles'], 'ready-roles.');
+}
+
+/** @param prefix names the list, if the setting is a single list */
+function entriesOf(
+  given: ReturnType<Configuration['givenLeaves']>,
+  known: readonly List[],
+  prefix: string,
+): InitializationEntries {
+  const lists = new Map(known.map((list) => [list, new Map<string, Entry>()]));
   const unknownNames: string[] = [];
-  const leaves = configuration
-    .givenLeaves(SETTINGS[INITIALIZATION])
-    .toSorted((a, b) => Number(a.origin.kind !== 'file') - Number(b.origin.kind !== 'file'));
+  const leaves = given.toSorted(
+    (a, b) => Number(a.origin.kind !== 'file') - Number(b.origin.kind !== 'file'),
+  );
   for (const { name, raw, origin } of leaves) {
-    const place = placeOf(name);
+    const place = placeOf(prefix + name);
     const entries = place && lists.get(place.list);
     if (place === undefined || entries === undefined) {
-      if (raw !== '') unknownNames.push(name);
+      // A misspelled `processes` would grant a ready role for all of them, even if it is empty.
+      if (raw !== '' || prefix !== '') unknownNames.push(name);
       continue;
     }
     const entry = entries.get(relaxed(place.label)) ?? new Entry(place.label);

@@ -3,6 +3,7 @@
  * leave out what has been deleted (spec 32 §3.2, ADR 181).
  */
 import {
+  assignmentOfEntity,
   NO_KEY,
   VALUE_TYPES,
   type IdentityEntity,
@@ -10,18 +11,20 @@ import {
   type NamedGroup,
 } from '@grevy/protocol';
 import type { Processing } from '../../kernel/processing.js';
+import { Rejection } from '../../kernel/rejection.js';
 import { idOfRestoreToken, initialIdOf } from '../../state/initial-entries.js';
 import { distributeGroupNames } from '../group-names/change.js';
 import { changedGroup } from '../group-names/named-groups.js';
 import type { CommandHandler } from '../handler.js';
 import { writeChange } from './change.js';
 import { hasUntrackedDeletions, rememberEntries, wasDeleted } from './deleted-entries.js';
+import { planToGrant, writeRolePlan } from './ready-roles.js';
 import { formatChange, violationOf } from './rules.js';
 
 const { value: setupValue } = VALUE_TYPES.IDENTITY_SETUP;
 
 const WAY_BACK =
-  'Remove it from camunda.security.initialization, or give grevy.security.restoreInitialData a new value to create it again';
+  'Remove it from the settings, or give grevy.security.restoreInitialData a new value to create it again';
 const DELETED = `it has been deleted, and stays deleted. ${WAY_BACK}`;
 const PERHAPS_DELETED = `it may have been deleted before the upgrade, and so is left out. ${WAY_BACK}`;
 
@@ -46,10 +49,21 @@ export const initializeIdentities: CommandHandler<'IDENTITY_SETUP'> = {
     for (const entity of entries.flatMap((entry) => entry.entity ?? [])) {
       // Settings may name members and owners that only the issuer of tokens knows.
       const violation = violationOf(state.identities, 'CREATE', entity, true);
-      if (violation?.rejectionType !== 'ALREADY_EXISTS') {
+      const assignment = assignmentOfEntity(entity);
+      // A ready role that exists may have lost single authorizations, which are restored like other entries.
+      if (violation?.rejectionType !== 'ALREADY_EXISTS' || (isRestoring && assignment !== undefined)) {
         const deletion = deletionOf(entity);
         if (deletion !== undefined) {
           problems.push(`Expected to ${formatChange('CREATE', entity)}, but ${deletion}`);
+        } else if (assignment !== undefined) {
+          const plan = planToGrant(state.identities, [assignment]);
+          if (plan instanceof Rejection) {
+            problems.push(plan.reason);
+            continue;
+          }
+          writeRolePlan(processing, plan);
+          if (plan.scopes.length > 0)
+            created.push({ entity, creationKey: state.identities.summary.lastChangeKey });
         } else if (violation === undefined) {
           created.push(create(processing, entity));
         } else {

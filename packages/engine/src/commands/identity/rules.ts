@@ -1,7 +1,9 @@
 /** Which changes of the identity data are rejected (spec 32 §3). The gateway has checked the form of their values. */
 import {
+  assignmentOfEntity,
   CONTAINER_TYPES,
   formatIdentity,
+  formatScopes,
   idOfEntity,
   isDefaultContainer,
   keyToText,
@@ -12,6 +14,8 @@ import {
 } from '@grevy/protocol';
 import { MAX_IDENTITY_ENTRIES } from '../../limits.js';
 import type { Identities } from '../../state/identities.js';
+
+export const TOO_MANY_ENTRIES = `the limit of ${MAX_IDENTITY_ENTRIES} entries of identity data is reached`;
 
 export interface Violation {
   readonly rejectionType: RejectionType;
@@ -38,7 +42,7 @@ function obstacleOf(
   isExternal: boolean,
 ): readonly [RejectionType, string] | undefined {
   const { type, value } = entity;
-  if (type === 'MEMBERSHIP' && !exists(identities, value.containerType, value.containerId))
+  if (type === 'MEMBERSHIP' && !identityExists(identities, value.containerType, value.containerId))
     return missing(value.containerType, value.containerId);
   const isStored = identities.get(idOfEntity(entity)) !== undefined;
   if (change !== 'CREATE' && !isStored)
@@ -48,9 +52,9 @@ function obstacleOf(
   if (change === 'CREATE' && (isStored || isDefault))
     return ['ALREADY_EXISTS', type === 'MEMBERSHIP' ? 'it is already a member' : 'it already exists'];
 
-  if (type === 'MEMBERSHIP' && !isExternal && !exists(identities, value.memberType, value.memberId))
+  if (type === 'MEMBERSHIP' && !isExternal && !identityExists(identities, value.memberType, value.memberId))
     return missing(value.memberType, value.memberId);
-  if (type === 'AUTHORIZATION' && !isExternal && !exists(identities, value.ownerType, value.ownerId))
+  if (type === 'AUTHORIZATION' && !isExternal && !identityExists(identities, value.ownerType, value.ownerId))
     return missing(value.ownerType, value.ownerId);
   const other = identities.withSameSubject(entity);
   if (other !== undefined && idOfEntity(other) !== idOfEntity(entity)) {
@@ -58,11 +62,11 @@ function obstacleOf(
     return ['ALREADY_EXISTS', `the ${formatEntity(other)} has the same ${subject}`];
   }
   if (change === 'CREATE' && identities.size >= MAX_IDENTITY_ENTRIES)
-    return ['INVALID_STATE', `the limit of ${MAX_IDENTITY_ENTRIES} entries of identity data is reached`];
+    return ['INVALID_STATE', TOO_MANY_ENTRIES];
   return undefined;
 }
 
-function exists(identities: Identities, type: string, id: string): boolean {
+export function identityExists(identities: Identities, type: string, id: string): boolean {
   if (CONTAINER_TYPES.some((each) => each === type && isDefaultContainer(each, id))) return true;
   return identities.get(qualifiedId(type, id)) !== undefined;
 }
@@ -73,6 +77,11 @@ function missing(type: string, id: string): readonly [RejectionType, string] {
 
 /** It follows "Expected to". */
 export function formatChange(change: IdentityChange, entity: IdentityEntity): string {
+  const assignment = assignmentOfEntity(entity);
+  if (assignment !== undefined) {
+    const { role, scope, ownerType, ownerId } = assignment;
+    return `grant the ready role '${role}' for ${formatScopes([scope])} to the ${formatIdentity(ownerType, ownerId)}`;
+  }
   const { type, value } = entity;
   if (type === 'AUTHORIZATION' && change === 'CREATE')
     return `create an authorization for the ${formatIdentity(value.ownerType, value.ownerId)}`;

@@ -99,6 +99,12 @@ export const AUDIT_RULES: {
   USER: { entityType: 'USER', operations: { ...CHANGES, CREATE_INITIAL_ADMIN: 'CREATE' } },
   MAPPING_RULE: { entityType: 'MAPPING_RULE', operations: CHANGES },
   AUTHORIZATION: { entityType: 'AUTHORIZATION', operations: CHANGES },
+  READY_ROLE: {
+    entityType: 'AUTHORIZATION',
+    kind: 'Ready role',
+    operations: { GRANT: 'CREATE', REVOKE: 'DELETE' },
+    awaitsOwnEvent: true,
+  },
   GROUP: { entityType: 'GROUP', operations: CONTAINER_CHANGES },
   ROLE: { entityType: 'ROLE', operations: CONTAINER_CHANGES },
   TENANT: { entityType: 'TENANT', operations: CONTAINER_CHANGES },

@@ -2,9 +2,12 @@
 import {
   DEFAULT_TENANT_ID,
   entityOfValue,
+  formatAuditDescription,
+  formatScopes,
   type IdentityValue,
   keyFromText,
   keyToText,
+  type ReadyRoleValue,
 } from '@grevy/protocol';
 import { keyOrNull } from '../../projection/tables.js';
 import type { AuditRow } from './row.js';
@@ -31,6 +34,20 @@ export function subjectOfIdentity(identity: IdentityValue): Partial<AuditRow> {
       return { ...key, assignee: ownerId, assigneeType: ownerType, description };
     }
   }
+}
+
+export function subjectOfReadyRole(value: Omit<ReadyRoleValue, 'isExternal'>): Partial<AuditRow> {
+  const { ownerType, ownerId, role, scopes } = value;
+  return {
+    tenantId: DEFAULT_TENANT_ID,
+    entityKey: role,
+    assignee: ownerId,
+    assigneeType: ownerType,
+    description: formatAuditDescription({
+      kind: 'Ready role',
+      detail: `${role} for ${formatScopes(scopes)}`,
+    }),
+  };
 }
 
 /** A filter does not say whether it names a key or an id, so an id that reads like a key is stored as that key. */

@@ -1,5 +1,6 @@
 /** The entry of the audit log for something that the settings have added to existing identity data (ADR 181). */
 import {
+  assignmentOfEntity,
   AUDITED_ENTITIES,
   AUDITED_OPERATIONS,
   type IdentitySetupValue,
@@ -7,7 +8,7 @@ import {
 } from '@grevy/protocol';
 import type { Tables } from '../../projection/tables.js';
 import { senderOf } from '../variables/authors.js';
-import { subjectOfIdentity } from './identity-subjects.js';
+import { subjectOfIdentity, subjectOfReadyRole } from './identity-subjects.js';
 import { AuditResult } from './row.js';
 import type { Subject } from './subjects.js';
 
@@ -19,11 +20,14 @@ export function subjectOfInitialEntry(tables: Tables, { entries }: IdentitySetup
   const entity = entries[0]?.entity ?? undefined;
   if (entity === undefined) return undefined;
   const { valueType, value } = recordOfEntity(entity);
+  const assignment = assignmentOfEntity(entity);
   return {
     entityType: AUDITED_ENTITIES.indexOf(valueType),
     operationType: AUDITED_OPERATIONS.indexOf(entity.type === 'MEMBERSHIP' ? 'ASSIGN' : 'CREATE'),
     actor: senderOf(tables, { sender: SETTINGS }),
     result: AuditResult.SUCCESS,
-    ...subjectOfIdentity(value),
+    ...(assignment === undefined
+      ? subjectOfIdentity(value)
+      : subjectOfReadyRole({ ...assignment, scopes: [assignment.scope] })),
   };
 }

@@ -10,7 +10,7 @@ import {
 } from '@grevy/protocol';
 import { keyOrNull, type Tables } from '../../projection/tables.js';
 import { placeOf, tenantOfSender } from '../commands/command-place.js';
-import { storedEntityKey, subjectOfIdentity } from './identity-subjects.js';
+import { storedEntityKey, subjectOfIdentity, subjectOfReadyRole } from './identity-subjects.js';
 import { AuditResult, type AuditRow } from './row.js';
 
 export type Subject = Partial<AuditRow>;
@@ -70,6 +70,8 @@ export function subjectOfCommand(tables: Tables, command: AnyRecord): Subject {
       return named('Cluster variable', value.name, value.tenantId || DEFAULT_TENANT_ID);
     case 'GLOBAL_LISTENER':
       return named('Global task listener', value.id, DEFAULT_TENANT_ID);
+    case 'READY_ROLE':
+      return subjectOfReadyRole(value);
     case 'USER':
     case 'GROUP':
     case 'ROLE':

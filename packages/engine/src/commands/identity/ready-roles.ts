@@ -1,0 +1,152 @@
+/** READY_ROLE GRANT and REVOKE: change the authorizations of an owner, and remember which ready roles it has (spec 32 §5, ADR 205). */
+import {
+  ANY_RESOURCE,
+  assignmentOfEntity,
+  authorizationsOfAssignment,
+  type AuthorizationValue,
+  entityOfAssignment,
+  formatIdentity,
+  formatScopes,
+  type IdentityChange,
+  idOfEntity,
+  isReadyRoleId,
+  mergedAuthorizations,
+  NO_KEY,
+  qualifiedId,
+  type ReadyRoleId,
+  type ReadyRoleValue,
+  type RoleAssignment,
+  type RoleScope,
+  VALUE_TYPES,
+} from '@grevy/protocol';
+import type { Processing } from '../../kernel/processing.js';
+import { Rejection } from '../../kernel/rejection.js';
+import { MAX_IDENTITY_ENTRIES } from '../../limits.js';
+import { guarded } from '../../permissions/guarded.js';
+import type { Identities } from '../../state/identities.js';
+import type { CommandHandler } from '../handler.js';
+import { writeChange } from './change.js';
+import { trackDeletions } from './deleted-entries.js';
+import { identityExists, TOO_MANY_ENTRIES } from './rules.js';
+
+export interface RolePlan {
+  readonly event: 'ASSIGNED' | 'UNASSIGNED';
+  readonly assignments: readonly RoleAssignment[];
+  readonly changes: readonly (readonly [IdentityChange, AuthorizationValue])[];
+  /** The scopes for which anything changes. */
+  readonly scopes: readonly RoleScope[];
+}
+
+type Request = ReadyRoleValue & { readonly role: ReadyRoleId };
+
+export const grantReadyRole = changeReadyRole('GRANTED', (identities, request) => {
+  const { ownerType, ownerId, role, scopes, isExternal } = request;
+  if (!isExternal && !identityExists(identities, ownerType, ownerId)) {
+    const obstacle = `the ${formatIdentity(ownerType, ownerId)} does not exist`;
+    return new Rejection('NOT_FOUND', `Expected to grant the ready role '${role}', but ${obstacle}`);
+  }
+  return planToGrant(
+    identities,
+    scopes.map((scope) => ({ ownerType, ownerId, role, scope })),
+  );
+});
+
+export const revokeReadyRole = changeReadyRole('REVOKED', planToRevoke);
+
+function changeReadyRole(
+  intent: 'GRANTED' | 'REVOKED',
+  planOf: (identities: Identities, request: Request) => RolePlan | Rejection,
+): CommandHandler<'READY_ROLE'> {
+  return guarded<'READY_ROLE', RolePlan>({
+    find: ({ state }, { value }) => {
+      const { role } = value;
+      return isReadyRoleId(role)
+        ? planOf(state.identities, { ...value, role })
+        : new Rejection('INVALID_ARGUMENT', `Expected a ready role, but there is none named '${role}'`);
+    },
+    needs: ({ changes }) =>
+      changes.map(([change]) => ({ permission: `AUTHORIZATION.${change}`, resourceId: ANY_RESOURCE })),
+    process(processing, plan, { value }) {
+      writeRolePlan(processing, plan);
+      const result = { ...value, scopes: plan.scopes };
+      processing.event('READY_ROLE', intent, NO_KEY, result);
+      processing.respond('READY_ROLE', intent, NO_KEY, result);
+    },
+  });
+}
+
+/** Adds what is missing, so granting a role again restores the permissions that were taken from it one by one. */
+export function planToGrant(identities: Identities, wanted: readonly RoleAssignment[]): RolePlan | Rejection {
+  const isNew = (assignment: RoleAssignment): boolean =>
+    identities.get(idOfEntity(entityOfAssignment(assignment))) === undefined;
+  const changesFor = (assignments: readonly RoleAssignment[]): RolePlan['changes'] =>
+    [...authorizationsOf(assignments).values()].flatMap((needed): RolePlan['changes'] => {
+      const stored = storedFor(identities, needed);
+      if (stored === undefined) return [['CREATE', needed]];
+      const missing = needed.permissionTypes.filter((each) => !stored.permissionTypes.includes(each));
+      const permissionTypes = [...stored.permissionTypes, ...missing];
+      return missing.length === 0 ? [] : [['UPDATE', { ...stored, permissionTypes }]];
+    });
+  const assignments = wanted.filter(isNew);
+  const changes = changesFor(wanted);
+  const newEntries = assignments.length + changes.filter(([change]) => change === 'CREATE').length;
+  if (identities.size + newEntries > MAX_IDENTITY_ENTRIES)
+    return new Rejection('INVALID_STATE', `Expected to grant a ready role, but ${TOO_MANY_ENTRIES}`);
+  const changed = wanted.filter((each) => isNew(each) || changesFor([each]).length > 0);
+  return { event: 'ASSIGNED', assignments, changes, scopes: changed.map(({ scope }) => scope) };
+}
+
+function planToRevoke(identities: Identities, request: Request): RolePlan | Rejection {
+  const { ownerType, ownerId, role, scopes } = request;
+  const all = identities
+    .ownedBy(qualifiedId(ownerType, ownerId))
+    .flatMap((entity) => assignmentOfEntity(entity) ?? []);
+  const ofRole = all.filter((each) => each.role === role);
+  const isWhole = scopes.some(({ kind }) => kind === 'all');
+  const named = ofRole.filter(({ scope }) =>
+    scopes.some(({ kind, id }) => kind === scope.kind && id === scope.id),
+  );
+  // Without this, the caller would believe that the owner has lost the role for a process for which it still has it.
+  if (!isWhole && named.length < scopes.length && ofRole.some(({ scope }) => scope.kind === 'all')) {
+    return new Rejection(
+      'INVALID_STATE',
+      `Expected to revoke the ready role '${role}' for ${formatScopes(scopes)}, but the ${formatIdentity(ownerType, ownerId)} has it for all processes. Revoke it without naming any, and grant it for those that remain`,
+    );
+  }
+  // The decisions and messages of a role belong to its processes, and go with the last of them.
+  const isForProcess = ({ scope }: RoleAssignment): boolean => ['all', 'process'].includes(scope.kind);
+  const losesLastProcess =
+    named.some(isForProcess) && !ofRole.some((each) => isForProcess(each) && !named.includes(each));
+  const assignments = isWhole || losesLastProcess ? ofRole : named;
+
+  const stillNeeded = authorizationsOf(all.filter((each) => !assignments.includes(each)));
+  const changes = [...authorizationsOf(assignments)].flatMap(([subject, given]): RolePlan['changes'] => {
+    const stored = storedFor(identities, given);
+    if (stored === undefined) return [];
+    const kept = stillNeeded.get(subject)?.permissionTypes ?? [];
+    const permissionTypes = stored.permissionTypes.filter(
+      (each) => kept.includes(each) || !given.permissionTypes.includes(each),
+    );
+    if (permissionTypes.length === stored.permissionTypes.length) return [];
+    return [permissionTypes.length === 0 ? ['DELETE', stored] : ['UPDATE', { ...stored, permissionTypes }]];
+  });
+  return { event: 'UNASSIGNED', assignments, changes, scopes: assignments.map(({ scope }) => scope) };
+}
+
+export function writeRolePlan(processing: Processing, { event, assignments, changes }: RolePlan): void {
+  for (const [change, value] of changes) writeChange(processing, change, { type: 'AUTHORIZATION', value });
+  for (const { scope, ...assignment } of assignments) {
+    const value = VALUE_TYPES.READY_ROLE.value.create({ ...assignment, scopes: [scope] });
+    processing.newEvent('READY_ROLE', event, value);
+  }
+  if (event === 'UNASSIGNED' && assignments.length > 0) trackDeletions(processing);
+}
+
+function authorizationsOf(assignments: readonly RoleAssignment[]): ReadonlyMap<string, AuthorizationValue> {
+  return mergedAuthorizations(assignments.flatMap(authorizationsOfAssignment));
+}
+
+function storedFor(identities: Identities, value: AuthorizationValue): AuthorizationValue | undefined {
+  const stored = identities.withSameSubject({ type: 'AUTHORIZATION', value });
+  return stored?.type === 'AUTHORIZATION' ? stored.value : undefined;
+}

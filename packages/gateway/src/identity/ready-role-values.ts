@@ -1,0 +1,24 @@
+/** The form of a ready role that is granted or revoked, whether through the API or in the settings (spec 32 §5). */
+import { ANY_RESOURCE, isReadyRoleId, READY_ROLE_IDS, SCOPE_LISTS, takesScope } from '@grevy/protocol';
+import { MAX_IDENTITY_ID_LENGTH, MAX_READY_ROLE_SCOPES } from '../limits.js';
+import type { RequestedReadyRole } from './identity-settings.js';
+import { violationsOfRequiredText } from './identity-values.js';
+
+export function* violationsOfReadyRole(request: RequestedReadyRole): Generator<string, void, void> {
+  const { role, ownerId, processes } = request;
+  yield* violationsOfRequiredText('ownerId', ownerId, MAX_IDENTITY_ID_LENGTH);
+  if (!isReadyRoleId(role))
+    return yield `There is no ready role '${role}'. The ready roles are ${READY_ROLE_IDS.join(', ')}`;
+  for (const [kind, list] of SCOPE_LISTS) {
+    const ids = request[list];
+    if (ids === undefined) continue;
+    if (!takesScope(role, kind)) yield `The ready role '${role}' cannot be limited to chosen ${list}`;
+    // A script whose list has turned out empty must not grant the role for everything.
+    else if (ids.length === 0) yield `The list of ${list} is empty. Name some, or leave the list out`;
+    else if (ids.length > MAX_READY_ROLE_SCOPES)
+      yield `The list of ${list} exceeds the limit of ${MAX_READY_ROLE_SCOPES} items`;
+    else for (const id of ids) yield* violationsOfRequiredText(kind, id, MAX_IDENTITY_ID_LENGTH);
+  }
+  if (processes?.includes(ANY_RESOURCE) === true)
+    yield `'${ANY_RESOURCE}' is no process ID. For all processes, name none`;
+}

@@ -1,0 +1,217 @@
+/** The ready roles: what each is for, and the authorizations into which it expands (spec 32 §5, ADR 205). */
+import { ANY_RESOURCE, type PermissionOn, type ResourceType, USER_TASK_PROPERTIES } from './permissions.js';
+
+export const READY_ROLE_IDS = ['requester', 'clerk', 'operator', 'worker', 'deployer'] as const;
+export type ReadyRoleId = (typeof READY_ROLE_IDS)[number];
+
+/** The order is stored: append only. */
+export const ROLE_SCOPE_KINDS = ['all', 'process', 'decision', 'message'] as const;
+export type RoleScopeKind = (typeof ROLE_SCOPE_KINDS)[number];
+
+/** What a ready role is given for: everything, or one process, decision or message name. */
+export interface RoleScope {
+  readonly kind: RoleScopeKind;
+  readonly id: string;
+}
+
+export const ALL_SCOPE: RoleScope = { kind: 'all', id: ANY_RESOURCE };
+
+/** Permissions on one resource, which is an ID, `*`, or for `USER_TASK` a property. */
+export interface RoleGrant {
+  readonly resourceType: ResourceType;
+  readonly resource: string;
+  readonly permissions: readonly string[];
+}
+
+/** A row of a role's table. A role for everything has every row. */
+export interface RoleRow extends RoleGrant {
+  /** `always`: with every scope. A kind: with a scope of that kind, whose ID then replaces the resource `*`. */
+  readonly when: 'always' | RoleScopeKind;
+  /** What the row is for, as a sentence. */
+  readonly purpose: string;
+}
+
+export interface ReadyRole {
+  readonly name: string;
+  /** What its owner can do, as a sentence. */
+  readonly summary: string;
+  readonly rows: readonly RoleRow[];
+}
+
+function row<Type extends ResourceType>(
+  when: RoleRow['when'],
+  resourceType: Type,
+  permissions: readonly PermissionOn<Type>[],
+  purpose: string,
+  resource: string = ANY_RESOURCE,
+): RoleRow {
+  return { when, resourceType, resource, permissions, purpose };
+}
+
+const TASK_LIST = row('always', 'COMPONENT', ['ACCESS'], 'Open the task list.', 'tasklist');
+const DOCUMENTS = row(
+  'always',
+  'DOCUMENT',
+  ['CREATE', 'READ'],
+  'Upload documents, and download those whose reference they have seen.',
+);
+const PUBLISHING = row('message', 'MESSAGE', ['CREATE'], 'Publish messages.');
+
+export const READY_ROLES: Readonly<Record<ReadyRoleId, ReadyRole>> = {
+  requester: {
+    name: 'Requester',
+    summary: 'Starts processes, follows their own requests, and does the tasks that are assigned to them.',
+    rows: [
+      TASK_LIST,
+      row(
+        'process',
+        'PROCESS_DEFINITION',
+        ['READ_PROCESS_DEFINITION', 'CREATE_PROCESS_INSTANCE'],
+        'Start the process with its form, and read the instructions of its tasks.',
+      ),
+      row(
+        'always',
+        'USER_TASK',
+        ['READ', 'COMPLETE'],
+        'Complete the tasks that are assigned to them, and upload and open documents.',
+        'assignee',
+      ),
+    ],
+  },
+  clerk: {
+    name: 'Clerk',
+    summary: 'Claims, hands over and completes the tasks that name them or one of their groups.',
+    rows: [
+      TASK_LIST,
+      row('process', 'PROCESS_DEFINITION', ['READ_PROCESS_DEFINITION'], 'Read the instructions of tasks.'),
+      ...USER_TASK_PROPERTIES.map((property) =>
+        row(
+          'always',
+          'USER_TASK',
+          ['READ', 'CLAIM', 'COMPLETE', 'UPDATE'],
+          'Claim, give back, hand over, snooze and complete these tasks, and upload and open documents.',
+          property,
+        ),
+      ),
+    ],
+  },
+  operator: {
+    name: 'Operator',
+    summary: 'Watches, repairs and migrates instances in the monitor, and manages all of their tasks.',
+    rows: [
+      row('always', 'COMPONENT', ['ACCESS'], 'Open the monitor.', 'operate'),
+      TASK_LIST,
+      row(
+        'process',
+        'PROCESS_DEFINITION',
+        [
+          'READ_PROCESS_DEFINITION',
+          'READ_PROCESS_INSTANCE',
+          'CREATE_PROCESS_INSTANCE',
+          'UPDATE_PROCESS_INSTANCE',
+          'MODIFY_PROCESS_INSTANCE',
+          'CANCEL_PROCESS_INSTANCE',
+          'DELETE_PROCESS_INSTANCE',
+          'READ_USER_TASK',
+          'CLAIM_USER_TASK',
+          'COMPLETE_USER_TASK',
+          'UPDATE_USER_TASK',
+        ],
+        'Do everything with the instances and the user tasks of the process.',
+      ),
+      row(
+        'always',
+        'BATCH',
+        [
+          'READ',
+          'CREATE_BATCH_OPERATION_RESOLVE_INCIDENT',
+          'CREATE_BATCH_OPERATION_CANCEL_PROCESS_INSTANCE',
+          'CREATE_BATCH_OPERATION_MIGRATE_PROCESS_INSTANCE',
+          'CREATE_BATCH_OPERATION_MODIFY_PROCESS_INSTANCE',
+          'CREATE_BATCH_OPERATION_DELETE_PROCESS_INSTANCE',
+        ],
+        'Start batch operations on the instances that they may change, and follow all batch operations.',
+      ),
+      DOCUMENTS,
+      row('always', 'SYSTEM', ['READ'], 'See the state of the cluster and its backups.'),
+      row(
+        'decision',
+        'DECISION_DEFINITION',
+        ['READ_DECISION_DEFINITION', 'READ_DECISION_INSTANCE', 'CREATE_DECISION_INSTANCE'],
+        'See the decision and its evaluations, and try it.',
+      ),
+      PUBLISHING,
+      row('all', 'MESSAGE', ['READ'], 'See the messages that were published.'),
+      row('all', 'BATCH', ['UPDATE'], 'Suspend, resume and cancel batch operations.'),
+      row('all', 'DECISION_REQUIREMENTS_DEFINITION', ['READ'], 'Read decision requirements diagrams.'),
+      row('all', 'RESOURCE', ['READ'], 'Read deployed forms and other resources.'),
+    ],
+  },
+  worker: {
+    name: 'Worker',
+    summary: 'Activates and completes jobs, sends messages, and uploads and downloads documents.',
+    rows: [
+      row(
+        'process',
+        'PROCESS_DEFINITION',
+        ['UPDATE_PROCESS_INSTANCE'],
+        'Work on the jobs of the process, set its variables, and correlate messages to its instances.',
+      ),
+      DOCUMENTS,
+      PUBLISHING,
+    ],
+  },
+  deployer: {
+    name: 'Deployer',
+    summary: 'Deploys processes, decisions and forms.',
+    rows: [row('all', 'RESOURCE', ['CREATE'], 'Deploy any file.')],
+  },
+};
+
+export function isReadyRoleId(text: string): text is ReadyRoleId {
+  return READY_ROLE_IDS.some((id) => id === text);
+}
+
+/** Whether the role can be given for chosen processes, decisions or messages. */
+export function takesScope(role: ReadyRoleId, kind: RoleScopeKind): boolean {
+  return kind === 'all' || READY_ROLES[role].rows.some(({ when }) => when === kind);
+}
+
+export function grantsOfReadyRole(role: ReadyRoleId, { kind, id }: RoleScope): readonly RoleGrant[] {
+  return READY_ROLES[role].rows
+    .filter(({ when }) => kind === 'all' || when === 'always' || when === kind)
+    .map(({ when, resourceType, resource, permissions }) => ({
+      resourceType,
+      resource: when === kind ? id : resource,
+      permissions,
+    }));
+}
+
+/** Scopes as people write them. Without any of the lists, they mean everything. */
+export interface ChosenScopes {
+  readonly processes?: readonly string[] | undefined;
+  readonly decisions?: readonly string[] | undefined;
+  readonly messages?: readonly string[] | undefined;
+}
+
+export const SCOPE_LISTS = [
+  ['process', 'processes'],
+  ['decision', 'decisions'],
+  ['message', 'messages'],
+] as const satisfies readonly (readonly [RoleScopeKind, keyof ChosenScopes])[];
+
+export function scopesOf(chosen: ChosenScopes): readonly RoleScope[] {
+  if (SCOPE_LISTS.every(([, list]) => chosen[list] === undefined)) return [ALL_SCOPE];
+  return SCOPE_LISTS.flatMap(([kind, list]) => [...new Set(chosen[list])].map((id) => ({ kind, id })));
+}
+
+/** As in `all processes`, or `the processes 'order', 'refund' and the message 'paid'`. */
+export function formatScopes(scopes: readonly RoleScope[]): string {
+  const parts = SCOPE_LISTS.flatMap(([kind, plural]) => {
+    const ids = scopes.filter((scope) => scope.kind === kind).map(({ id }) => id);
+    if (ids.includes(ANY_RESOURCE)) return `all ${plural}`;
+    const names = ids.map((id) => `'${id}'`).join(', ');
+    return ids.length === 0 ? [] : `the ${ids.length === 1 ? kind : plural} ${names}`;
+  });
+  return [...(scopes.some(({ kind }) => kind === 'all') ? ['all processes'] : []), ...parts].join(' and ');
+}

@@ -1,0 +1,64 @@
+/**
+ * How partition 1 remembers that an owner has a ready role (ADR 205). The entry has the form of an authorization with a resource
+ * type of its own: an older gateway ignores such an entry, but could not read one of a new kind.
+ */
+import type { RoleAssignment } from './identity.js';
+import { grantsOfReadyRole, isReadyRoleId, ROLE_SCOPE_KINDS } from './ready-roles.js';
+import {
+  type IdentityEntity,
+  ROLE_ASSIGNMENT_TYPE,
+  subjectOfAuthorization,
+} from './values/identity-entries.js';
+import { authorization, type AuthorizationValue } from './values/identity.js';
+
+/** A log may name a role that only a newer version knows. */
+type AnyAssignment = Omit<RoleAssignment, 'role'> & { readonly role: string };
+
+export function entityOfAssignment({ ownerType, ownerId, role, scope }: AnyAssignment): IdentityEntity {
+  const value = authorization.create({
+    ownerType,
+    ownerId,
+    resourceType: ROLE_ASSIGNMENT_TYPE,
+    resourceId: scope.id,
+    resourcePropertyName: `${role} ${scope.kind}`,
+  });
+  return { type: 'AUTHORIZATION', value };
+}
+
+/** Undefined for every other entity, and for a role that this version does not know. */
+export function assignmentOfEntity({ type, value }: IdentityEntity): RoleAssignment | undefined {
+  if (type !== 'AUTHORIZATION' || value.resourceType !== ROLE_ASSIGNMENT_TYPE) return undefined;
+  const { ownerType, ownerId, resourceId: id, resourcePropertyName } = value;
+  const [role = '', kindName] = resourcePropertyName.split(' ');
+  const kind = ROLE_SCOPE_KINDS.find((each) => each === kindName);
+  if (kind === undefined || !isReadyRoleId(role)) return undefined;
+  return { ownerType, ownerId, role, scope: { kind, id } };
+}
+
+/** The ordinary authorizations for which an assignment stands. Several of them may be for the same resource. */
+export function authorizationsOfAssignment(assignment: RoleAssignment): readonly AuthorizationValue[] {
+  const { ownerType, ownerId, role, scope } = assignment;
+  return grantsOfReadyRole(role, scope).map(({ resourceType, resource, permissions }) =>
+    authorization.create({
+      ownerType,
+      ownerId,
+      resourceType,
+      ...(resourceType === 'USER_TASK' ? { resourcePropertyName: resource } : { resourceId: resource }),
+      permissionTypes: permissions,
+    }),
+  );
+}
+
+/** One authorization for each owner and resource, with all their permissions, by its subject. */
+export function mergedAuthorizations(
+  authorizations: readonly AuthorizationValue[],
+): ReadonlyMap<string, AuthorizationValue> {
+  const merged = new Map<string, AuthorizationValue>();
+  for (const value of authorizations) {
+    const subject = subjectOfAuthorization(value);
+    const earlier = merged.get(subject) ?? value;
+    const permissionTypes = [...new Set([...earlier.permissionTypes, ...value.permissionTypes])];
+    merged.set(subject, { ...earlier, permissionTypes });
+  }
+  return merged;
+}

@@ -1,0 +1,30 @@
+/** READY_ROLE (ADR 205): gives a ready role to an owner, or takes it away. Only partition 1 has these records. */
+import { ROLE_SCOPE_KINDS } from '../ready-roles.js';
+import type { Infer } from '../schema/description.js';
+import { command, event } from '../schema/intents.js';
+import { object } from '../schema/object.js';
+import { OWNER_TYPES } from './identity.js';
+
+const scope = object((field) => ({ kind: field.enumeration(ROLE_SCOPE_KINDS), id: field.identifier() }));
+
+export const readyRole = object((field) => ({
+  ownerType: field.enumeration(OWNER_TYPES, 'USER'),
+  ownerId: field.identifier(''),
+  role: field.identifier(''),
+  /** REVOKE with the scope `all` takes the role away wherever the owner has it. In an event: the scopes that have changed. */
+  scopes: field.listOf(scope),
+  /** The owner is not stored here, so it need not exist. */
+  isExternal: field.boolean(false),
+}));
+export type ReadyRoleValue = Infer<typeof readyRole>;
+
+export const readyRoleIntents = {
+  GRANT: command(0),
+  /** It ends the events of its command, and changes nothing itself. So does REVOKED. */
+  GRANTED: event(1),
+  REVOKE: command(2),
+  REVOKED: event(3),
+  /** The owner has the role for one more scope. */
+  ASSIGNED: event(4),
+  UNASSIGNED: event(5),
+} as const;
