@@ -5,6 +5,7 @@ import { FULL_ACCESS, makeKey } from '../../packages/protocol/dist/index.js';
 import { ENTITIES } from '../../packages/read-model/dist/entities/entities.js';
 import { rowsIn } from '../../packages/read-model/dist/search/rows.js';
 import { search } from '../../packages/read-model/dist/search/search.js';
+import { TASK_WORKLOAD } from '../../packages/read-model/dist/queries/task-workload.js';
 import { openDatabase } from '../../packages/read-model/dist/storage/open-database.js';
 import { readInbox } from '../../packages/rest/dist/inbox/inbox.js';
 import { machine, print } from '../machine.mjs';
@@ -65,12 +66,12 @@ for (const [name, filters] of Object.entries(FILTERS)) {
 }
 
 // All searches behind one request of the task list: the rows of a view, their cases, and three counts.
-async function searchRows(kind, filter, limit, sort = [], maxTotal = 0) {
+async function searchRows(kind, filter, limit, sort = [], maxTotal = 0, from = 0) {
   const entity = ENTITIES[kind];
   const page = search(
     database,
     entity,
-    { filter, sort, maxTotal, page: { kind: 'offset', from: 0, limit } },
+    { filter, sort, maxTotal, page: { kind: 'offset', from, limit } },
     FULL_ACCESS,
   );
   return { ...page, items: rowsIn(page.rows, entity, entity.fields) };
@@ -78,18 +79,26 @@ async function searchRows(kind, filter, limit, sort = [], maxTotal = 0) {
 const INBOXES = [['team-1', 'team-2'], ['site-1'], ['staff']].flatMap((groups) =>
   ['mine', 'groups', 'all'].map((view) => ({ view, groups, search: '' })),
 );
-for (const inbox of [...INBOXES, { view: 'groups', groups: ['site-1'], search: 'meier 1234' }]) {
-  const request = { ...inbox, username: 'person-17', limit: 50 };
+const SORTED = ['dueDate', 'newest', 'oldest'].flatMap((sort) =>
+  ['groups', 'all'].map((view) => ({ view, groups: ['site-1'], search: '', sort })),
+);
+for (const inbox of [...INBOXES, ...SORTED, { view: 'groups', groups: ['site-1'], search: 'meier 1234' }]) {
+  const request = { ...inbox, username: 'person-17', from: 0, limit: 50 };
   const run = () => readInbox(request, new Date(100_000).toISOString(), searchRows);
   const { items } = await run();
   const before = process.cpuUsage();
   for (let round = 0; round < ROUNDS; round += 1) await run();
   const { user, system } = process.cpuUsage(before);
   const searched = inbox.search === '' ? '' : `, searching "${inbox.search}"`;
-  results[`task list: ${inbox.view} in ${inbox.groups.join(', ')}${searched}`] = {
-    cases: items.filter(({ caseName }) => caseName !== null).length,
-    cpuMs: Math.round((user + system) / ROUNDS / 100) / 10,
-  };
+  results[`task list: ${inbox.view} in ${inbox.groups.join(', ')}${searched} by ${inbox.sort ?? 'urgency'}`] =
+    {
+      cases: items.filter(({ caseName }) => caseName !== null).length,
+      cpuMs: Math.round((user + system) / ROUNDS / 100) / 10,
+    };
 }
+const beforeWorkload = process.cpuUsage();
+const { shares } = TASK_WORKLOAD.run(database, { now: new Date(100_000).toISOString() }, FULL_ACCESS);
+const { user, system } = process.cpuUsage(beforeWorkload);
+results.workload = { shares: shares.length, cpuMs: Math.round((user + system) / 1000) };
 database.close();
 print({ benchmark: 'inbox of user tasks', tasks, results, ...machine() });

@@ -167,6 +167,7 @@ export type * from './values/user-task.js';
 export {
   epochMsOfTaskDate,
   givenAttributes,
+  HAND_OVER_ACTION,
   USER_TASK_ATTRIBUTES,
   USER_TASK_PRIORITY,
   userTaskAttributes,

@@ -68,6 +68,9 @@ export type * from './queries/instance-steps.js';
 export type * from './queries/job-failures.js';
 export type * from './queries/job-statistics.js';
 export type * from './queries/job-types.js';
+export type * from './queries/task-workload.js';
+export { joinShares } from './queries/task-workload.js';
+export { WORKABLE_STATES } from './entities/user-tasks/row.js';
 export type * from './queries/look-up.js';
 export {
   countIn,

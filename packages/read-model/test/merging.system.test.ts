@@ -220,6 +220,14 @@ it('queries about a definition are answered for all partitions, those about an i
       );
     }
     await same((model) => model.ask('incident-statistics', { by: 'error', ...page }, FULL_ACCESS));
+    await sameSet(async (model) => {
+      const { shares, tasks } = await model.ask('task-workload', { now: day.to }, FULL_ACCESS);
+      // Of tasks that were created in the same millisecond, either may be named as the oldest.
+      return [
+        ...shares.map((each) => ({ ...each, oldestUserTaskKey: '', processInstanceKey: '' })),
+        ...tasks,
+      ];
+    });
     await same((model) => model.ask('finished-instances', { until: day.to }, FULL_ACCESS));
     await same(async (model) => {
       const types = await model.ask('job-types', {}, FULL_ACCESS);

@@ -136,7 +136,7 @@ export const MAX_DOWNLOAD_NAME_LENGTH = 255;
 /** A download of which no byte moves for so long is closed, in ms. */
 export const DOWNLOAD_SILENCE_TIMEOUT_MS = 60_000;
 
-/** Tasks of one inbox; a search finds the others. */
+/** Tasks on one page of an inbox. */
 export const MAX_INBOX_ITEMS = 1_000;
 
 /** Tasks that an inbox counts for each of its views; it says if there are more. */
@@ -147,6 +147,9 @@ export const MAX_SEARCHED_CASES = 1_000;
 
 /** Characters of `taskContextDisplayName` that an inbox shows. */
 export const MAX_CASE_NAME_LENGTH = 300;
+
+/** Groups, assignees of each group, and names of tasks in the workload. It has those with the most open tasks. */
+export const MAX_WORKLOAD_ROWS = 200;
 
 /** Users and groups that one search for recipients returns. */
 export const MAX_RECIPIENTS = 20;

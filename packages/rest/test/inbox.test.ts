@@ -73,6 +73,62 @@ it('finds tasks by a part of their case, name or process, but not by a masked va
   expect(await cases({ view: 'all', search: 'top-s' })).toEqual([]);
 });
 
+it('sorts by the due date, the age or the priority', async () => {
+  expect((await cases({ sort: 'dueDate' })).slice(0, 3)).toEqual(['overdue', 'soon', 'far']);
+  expect(await cases({ sort: 'priority' })).toEqual(['urgent', 'soon', 'far', 'undated', 'overdue']);
+  const dates = async (sort) => (await inbox({ sort })).body.items.map(({ task }) => task.creationDate);
+  const oldestFirst = (await dates('urgency')).sort();
+  expect(await dates('oldest')).toEqual(oldestFirst);
+  expect(await dates('newest')).toEqual(oldestFirst.reverse());
+});
+
+it('has every task on exactly one page, also behind the overdue ones', async () => {
+  const pages = await Promise.all([0, 1, 2, 3, 4, 5].map((from) => inbox({ from, limit: 1 })));
+  expect(pages.flatMap(({ body }) => body.items.map(({ caseName }) => caseName))).toEqual(await cases({}));
+  expect(pages.map(({ body }) => body.total.totalItems)).toEqual(Array(6).fill(5));
+  expect(await inbox({ from: -1 })).toMatchObject({ status: 400 });
+});
+
+it.each([
+  [{ processDefinitionId: 'claim', taskName: 'Check the claim', minPriority: 75 }, ['urgent']],
+  [{ processDefinitionId: 'other' }, []],
+  [{ taskName: 'check' }, []],
+  [{ candidateGroup: 'sales', hasAssignee: true }, ['taken']],
+  [{ hasCandidateGroup: false, hasAssignee: false, maxPriority: 2 }, ['anybody']],
+  [{ assignee: 'ines' }, ['taken']],
+  [{ isOverdue: true }, ['overdue']],
+  [{ isOverdue: false, dueBefore: FAR }, ['soon']],
+])('filters by %j', async (filter, expected) => {
+  expect(await cases({ view: 'all', filter })).toEqual(expected);
+});
+
+it('counts the open tasks of each group and of its assignees', async () => {
+  const { groups, tasks } = (await send(api, 'GET', '/grevy/workload')).body;
+  expect(groups).toMatchObject([
+    {
+      candidateGroup: null,
+      open: 8,
+      unassigned: 2,
+      overdue: 1,
+      assignees: [{ assignee: 'mara', open: 6, overdue: 1 }],
+    },
+    {
+      candidateGroup: 'sales',
+      open: 3,
+      unassigned: 2,
+      overdue: 0,
+      assignees: [{ assignee: 'ines', open: 1 }],
+    },
+    { candidateGroup: 'support', open: 1, unassigned: 1, assignees: [] },
+  ]);
+  const [oldest] = (await inbox({ view: 'all', sort: 'oldest', filter: { candidateGroup: 'sales' } })).body
+    .items;
+  expect(groups[1].oldestCreationDate).toBe(oldest.task.creationDate);
+  expect(tasks).toEqual([
+    { processDefinitionId: 'claim', processName: 'Expense claim', taskName: 'Check the claim', open: 12 },
+  ]);
+});
+
 it('moves a completed task to the view done', async () => {
   const [{ task }] = (await inbox({ view: 'later' })).body.items;
   await send(api, 'POST', `/user-tasks/${task.userTaskKey}/completion`);
@@ -82,4 +138,17 @@ it('moves a completed task to the view done', async () => {
 
 it('rejects a limit that is too large', async () => {
   expect(await inbox({ limit: 1_001 })).toMatchObject({ status: 400 });
+});
+
+it('counts a task once for each of its groups, hides a masked one, and leaves out the ended tasks', async () => {
+  const variables = { ...DEFAULTS, secretId: 'top-secret', groups: ['top-secret', 'support', 'support'] };
+  await send(api, 'POST', '/process-instances', { body: { processDefinitionId: 'claim', variables } });
+  const counts = async () =>
+    (await send(api, 'GET', '/grevy/workload')).body.groups.map((each) => [each.candidateGroup, each.open]);
+  await expect.poll(counts).toEqual([
+    [null, 7],
+    ['sales', 3],
+    ['support', 2],
+    ['(hidden)', 1],
+  ]);
 });

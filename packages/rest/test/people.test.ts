@@ -137,3 +137,26 @@ it('offers members and earlier assignees where users do not sign in with a passw
   });
   expect(await search('member')).toMatchObject({ items: { length: 20 }, hasMore: true });
 });
+
+it('hands a task over to a group for a clerk who may update it only as its candidate', async () => {
+  const task = `/user-tasks/${userTaskKeys[0]}`;
+  const handOver = async (username: string, groupId: string) =>
+    (await call(username, 'POST', `/grevy${task}/hand-over`, { groupId })).status;
+  const groupsOf = async (username: string) =>
+    (await call(username, 'GET', '/grevy/workload')).body.groups.map(({ candidateGroup }) => candidateGroup);
+  expect([await groupsOf('clerk'), await groupsOf('guest')]).toEqual([['sales'], []]);
+  expect(await handOver('jm', 'empty')).toBe(403);
+  expect([await handOver('clerk', 'typo'), await handOver('clerk', 'abroad')]).toEqual([400, 400]);
+  expect((await call('clerk', 'PATCH', task, { action: 'grevy:hand-over' })).status).toBe(400);
+
+  expect(await handOver('clerk', 'empty')).toBe(204);
+
+  await expect
+    .poll(async () => (await call('ann', 'GET', task)).body)
+    .toMatchObject({ assignee: null, candidateGroups: ['empty'] });
+  expect([await groupsOf('clerk'), await groupsOf('ann')]).toEqual([[], ['empty']]);
+  const filter = { result: 'SUCCESS' };
+  expect((await call('ann', 'POST', `${task}/audit-logs/search`, { filter })).body.items).toMatchObject([
+    { operationType: 'ASSIGN', actorId: 'clerk', relatedEntityType: 'GROUP', relatedEntityKey: 'empty' },
+  ]);
+});

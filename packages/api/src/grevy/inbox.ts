@@ -3,12 +3,36 @@ import { DEFAULT_INBOX_ITEMS, MAX_FILTER_CONDITIONS } from '../limits.js';
 import { userTaskResource } from '../resources/user-tasks.js';
 import { listOf, object } from '../schema/composites.js';
 import type { Result } from '../schema/result.js';
-import { choice, flag, integer, text } from '../schema/scalars.js';
+import { choice, date, flag, integer, text } from '../schema/scalars.js';
 import { nullable, optional, type Read } from '../schema/schema.js';
 
 const inboxView = choice('mine', 'groups', 'later', 'done', 'all');
 
 export type InboxView = Read<typeof inboxView>;
+
+/** By `urgency`, overdue tasks come first, and then the order is that of `priority`. */
+const inboxSort = choice('urgency', 'dueDate', 'newest', 'oldest', 'priority');
+
+export type InboxSort = Read<typeof inboxSort>;
+
+const inboxFilter = object(
+  {
+    processDefinitionId: optional(text),
+    /** The ID of the element for a task without a name. */
+    taskName: optional(text),
+    candidateGroup: optional(text),
+    hasCandidateGroup: optional(flag),
+    assignee: optional(text),
+    hasAssignee: optional(flag),
+    isOverdue: optional(flag),
+    dueBefore: optional(date),
+    minPriority: optional(integer),
+    maxPriority: optional(integer),
+  },
+  'refused',
+);
+
+export type InboxFilter = Partial<Read<typeof inboxFilter>>;
 
 export const inboxRequest = object(
   {
@@ -18,6 +42,11 @@ export const inboxRequest = object(
     groups: optional(listOf(text, MAX_FILTER_CONDITIONS), []),
     /** A part of the name of the task, of its process or of its case. */
     search: optional(text, ''),
+    filter: optional(inboxFilter),
+    /** Without it, `later` is in the order of follow-up dates, `done` has the last completed first, and the others go by urgency. */
+    sort: optional(inboxSort),
+    /** How many tasks to skip. */
+    from: optional(integer, 0),
     limit: optional(integer, DEFAULT_INBOX_ITEMS),
   },
   'refused',
@@ -36,7 +65,9 @@ export type InboxCount = Result<typeof inboxCount>;
 export const inbox = object({
   items: listOf(inboxItem),
   hasMore: flag,
-  /** Of all tasks in these views, whatever is searched for. */
+  /** Of the tasks on all pages of this request. */
+  total: inboxCount,
+  /** Of all tasks in these views, whatever is searched or filtered for. */
   counts: object({ mine: inboxCount, groups: inboxCount, later: inboxCount }),
 });
 

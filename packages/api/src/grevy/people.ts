@@ -52,3 +52,5 @@ export const recipients = object({
 });
 
 export type Recipients = Result<typeof recipients>;
+
+export const handOverRequest = object({ groupId: text }, 'refused');

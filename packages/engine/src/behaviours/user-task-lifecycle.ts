@@ -4,6 +4,7 @@
  */
 import {
   EMPTY_DOCUMENT,
+  HAND_OVER_ACTION,
   keyToText,
   NO_KEY,
   VALUE_TYPES,
@@ -160,8 +161,12 @@ const FINAL_STEPS: Readonly<Record<ChangingState, (context: ElementContext, task
 
   ASSIGNING: ({ processing }, { change }) => writeAndRespond(processing, 'ASSIGNED', change.value),
 
-  UPDATING({ processing, value: owner }, task) {
+  UPDATING(context, task) {
+    const { processing, value: owner } = context;
     const { value, variableDocumentKey } = task.change;
+    // A hand-over goes on as an assignment. The stored task stays as it was, so a listener of either kind denies all of it.
+    if (value.action === HAND_OVER_ACTION && value.assignee !== task.value.assignee)
+      return void beginChange(context, 'ASSIGNING', value);
     if (!setsVariables(task)) return writeAndRespond(processing, 'UPDATED', value);
     const document = variableDocumentOf(task);
     mergeDocument(processing, owner, document);

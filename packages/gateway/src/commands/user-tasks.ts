@@ -2,6 +2,7 @@
 import { USER_TASK_JOB_TYPE } from '@grevy/bpmn';
 import {
   givenAttributes,
+  HAND_OVER_ACTION,
   type GivenUserTaskAttributes,
   type InputOf,
   perResource,
@@ -29,6 +30,11 @@ export interface UpdateUserTask extends UserTaskRequest {
   readonly changeset: Omit<GivenUserTaskAttributes, 'assignee'>;
 }
 
+export interface HandOverUserTask {
+  readonly userTaskKey: GivenKey;
+  readonly groupId: string;
+}
+
 export interface CompleteUserTask extends UserTaskRequest {
   readonly variables: string;
 }
@@ -47,6 +53,17 @@ export const updateUserTask = userTaskCommand(({ changeset, action }: UpdateUser
       'No update data provided. Provide at least an "action" or a non-null value for a supported attribute in the "changeset".',
     );
   return { intent: 'UPDATE', value: { ...attributes, changedAttributes: names } };
+});
+
+/** The group becomes the only candidate and the assignee is removed, both or neither. */
+export const handOverUserTask = userTaskCommand(({ groupId }: HandOverUserTask) => {
+  if (groupId.trim() === '') throw invalidArgument('No groupId provided.');
+  const { attributes, names } = givenAttributes({
+    assignee: '',
+    candidateGroups: [groupId],
+    candidateUsers: [],
+  });
+  return { intent: 'UPDATE', value: { ...attributes, changedAttributes: names, action: HAND_OVER_ACTION } };
 });
 
 const complete = userTaskCommand(({ variables }: CompleteUserTask) => ({
@@ -82,7 +99,9 @@ function userTaskCommand<Request extends UserTaskRequest>(
     permission: perResource('PROCESS_DEFINITION.UPDATE_USER_TASK', 'USER_TASK.UPDATE'),
     execute: (request, caller, { commands }) => {
       const { intent, value } = commandOf(request);
-      const action = request.action ?? '';
+      if (request.action === HAND_OVER_ACTION)
+        throw invalidArgument(`The action '${HAND_OVER_ACTION}' is reserved. Use another word.`);
+      const action = value.action ?? request.action ?? '';
       return commands.sendByKey(
         {
           valueType: 'USER_TASK',

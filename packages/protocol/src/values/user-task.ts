@@ -8,6 +8,9 @@ import { object } from '../schema/object.js';
 
 export const USER_TASK_PRIORITY = { min: 0, default: 50, max: 100 } as const;
 
+/** The reserved action of an UPDATE that also removes the assignee, so that `assigning` listeners run too (ADR 209). */
+export const HAND_OVER_ACTION = 'grevy:hand-over';
+
 /** What people and listeners can change. Empty strings and lists stand for none. Records store them in the middle: never append. */
 export const userTaskAttributes = object((field) => ({
   assignee: field.identifier(''),

@@ -18,7 +18,7 @@ const TEXT_FIELDS: ReadonlySet<string> = new Set([
     'entityDescription',
   ],
   ...['correlationKey', 'messageName', 'signalName'],
-  ...['customHeaders', 'assignee', 'candidateUsers', 'candidateGroups', 'relatedEntityKey'],
+  ...['customHeaders', 'assignee', 'candidateUsers', 'candidateGroups', 'candidateGroup', 'relatedEntityKey'],
 ]);
 
 /** The fields with JSON text. A placeholder inside the text would make it invalid, so these fields are hidden as a whole. */

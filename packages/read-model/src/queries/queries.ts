@@ -51,6 +51,7 @@ import type { SequenceFlowsQuery } from './sequence-flows.js';
 import type { StartForm, StartFormQuery } from './start-form.js';
 import type { StartTimersQuery } from './start-timers.js';
 import type { SubscriptionStatistics, SubscriptionStatisticsQuery } from './subscription-statistics.js';
+import type { TaskWorkloadQuery, WorkloadCounts } from './task-workload.js';
 import type { TenantUsage, UsageQuery } from './usage.js';
 import type { VariableChangesQuery } from './variable-changes.js';
 import type { VariableValues, VariableValuesQuery } from './variable-values.js';
@@ -85,6 +86,7 @@ export interface Queries {
   readonly 'instance-steps': QueryType<InstanceStepsQuery, InstanceSteps>;
   readonly 'job-failures': QueryType<JobFailuresQuery, readonly JobFailure[]>;
   readonly 'job-statistics': QueryType<JobStatisticsQuery, readonly JobEventCount[]>;
+  readonly 'task-workload': QueryType<TaskWorkloadQuery, WorkloadCounts>;
   readonly 'job-types': QueryType<JobTypesQuery, readonly JobTypeStatus[]>;
   readonly 'look-up': QueryType<LookUpQuery, FoundEntity | undefined>;
   readonly 'message-overview': QueryType<MessageOverviewQuery, MessageOverview>;

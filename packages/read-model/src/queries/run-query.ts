@@ -23,6 +23,7 @@ import { INSTANCE_RECORDS } from './instance-records.js';
 import { INSTANCE_STEPS } from './instance-steps.js';
 import { JOB_FAILURES } from './job-failures.js';
 import { JOB_STATISTICS } from './job-statistics.js';
+import { TASK_WORKLOAD } from './task-workload.js';
 import { JOB_TYPES } from './job-types.js';
 import { LOOK_UP } from './look-up.js';
 import { ELEMENT_TIMES } from './performance/element-times.js';
@@ -69,6 +70,7 @@ export const QUERY_DEFINITIONS: { readonly [Name in keyof Queries]: DefinitionOf
   'instance-steps': INSTANCE_STEPS,
   'job-failures': JOB_FAILURES,
   'job-statistics': JOB_STATISTICS,
+  'task-workload': TASK_WORKLOAD,
   'job-types': JOB_TYPES,
   'look-up': LOOK_UP,
   'message-overview': MESSAGE_OVERVIEW,

@@ -30,6 +30,9 @@ CREATE TABLE IF NOT EXISTS usageAssignees (
   PRIMARY KEY (hour, tenantId, assigneeHash, purgeId)
 ) WITHOUT ROWID;
 
+-- For an inbox with the oldest or the newest tasks first. SQLite maintains the index under every release.
+CREATE INDEX IF NOT EXISTS openUserTasksByCreation ON userTasks (createdMs, key, state, endedMs, assignee) WHERE endedMs IS NULL;
+
 -- For the deletion of a process instance. SQLite maintains the index under every release.
 CREATE INDEX IF NOT EXISTS batchOperationItemsByInstance ON batchOperationItems (instance);
 `;

@@ -12,6 +12,7 @@ export type Search = <Kind extends EntityKind>(
   limit: number,
   sort?: readonly SortField[],
   maxTotal?: number,
+  from?: number,
 ) => Promise<Page<RowOf<Kind>>>;
 
 export interface TaskWithCase {

@@ -1,5 +1,6 @@
-/** Which user tasks each view of an inbox has. */
-import type { Comparison, Filter, InboxRequest, InboxView } from '@grevy/api';
+/** Which user tasks each view and each filter of an inbox has. */
+import type { Comparison, Filter, InboxFilter, InboxRequest, InboxView } from '@grevy/api';
+import { WORKABLE_STATES } from '@grevy/read-model';
 
 export const where = (field: string, comparison: Comparison): Filter => ({
   kind: 'field',
@@ -13,12 +14,13 @@ export const is = (field: string, value: string): Filter => where(field, { opera
 export const isIn = (field: string, value: readonly string[]): Filter =>
   where(field, { operator: '$in', value });
 
-/** A task stays in the inbox while listeners check a change of it. */
-const OPEN_STATES = ['CREATED', 'ASSIGNING', 'UPDATING', 'COMPLETING'];
+export const isOverdue = (now: string): Filter => where('dueDate', { operator: '$lt', value: now });
+export const isInTime = (now: string): Filter =>
+  anyOf(lacks('dueDate'), where('dueDate', { operator: '$gte', value: now }));
 
 /** The read model uses its indexes of open tasks only where both conditions stand beside the others. */
 const open = (...filters: readonly Filter[]) =>
-  allOf(lacks('completionDate'), isIn('state', OPEN_STATES), ...filters);
+  allOf(lacks('completionDate'), isIn('state', WORKABLE_STATES), ...filters);
 
 export function viewFilters(
   { username, groups }: Pick<InboxRequest, 'username' | 'groups'>,
@@ -41,4 +43,26 @@ export function viewFilters(
     done: allOf(is('state', 'COMPLETED'), isMine),
     all: open(),
   };
+}
+
+export function conditionsOf(filter: InboxFilter = {}, now: string): readonly Filter[] {
+  const has = (field: string) => (value: boolean) => where(field, { operator: '$exists', value });
+  const given = <Value>(value: Value | undefined, condition: (value: Value) => Filter) =>
+    value === undefined ? [] : [condition(value)];
+  const isUnnamed = anyOf(lacks('name'), is('name', ''));
+  const byField: Readonly<Record<keyof InboxFilter, readonly Filter[]>> = {
+    processDefinitionId: given(filter.processDefinitionId, (id) => is('processDefinitionId', id)),
+    taskName: given(filter.taskName, (name) =>
+      anyOf(is('name', name), allOf(isUnnamed, is('elementId', name))),
+    ),
+    candidateGroup: given(filter.candidateGroup, (id) => is('candidateGroup', id)),
+    hasCandidateGroup: given(filter.hasCandidateGroup, has('candidateGroups')),
+    assignee: given(filter.assignee, (username) => is('assignee', username)),
+    hasAssignee: given(filter.hasAssignee, has('assignee')),
+    isOverdue: given(filter.isOverdue, (wanted) => (wanted ? isOverdue(now) : isInTime(now))),
+    dueBefore: given(filter.dueBefore, isOverdue),
+    minPriority: given(filter.minPriority, (value) => where('priority', { operator: '$gte', value })),
+    maxPriority: given(filter.maxPriority, (value) => where('priority', { operator: '$lte', value })),
+  };
+  return Object.values(byField).flat();
 }

@@ -6,7 +6,9 @@ import {
   type AuditedKind,
   DEFAULT_TENANT_ID,
   formatAuditDescription,
+  HAND_OVER_ACTION,
   type Key,
+  type UserTaskValue,
 } from '@grevy/protocol';
 import { keyOrNull, type Tables } from '../../projection/tables.js';
 import { placeOf, tenantOfSender } from '../commands/command-place.js';
@@ -63,6 +65,7 @@ export function subjectOfCommand(tables: Tables, command: AnyRecord): Subject {
         userTask: key,
         assignee: value.assignee || null,
         ...(isUnassignment && { operationType: AUDITED_OPERATIONS.indexOf('UNASSIGN') }),
+        ...subjectOfHandOver(value),
         ...withinInstance(tables, instance, key),
       };
     }
@@ -132,6 +135,7 @@ export function subjectOfOutcome({ valueType, intent, key, value }: AnyRecord): 
       return {
         description: value.action,
         ...(intent === 'ASSIGNED' && { assignee: value.assignee || null }),
+        ...subjectOfHandOver(value),
       };
     case 'AUTHORIZATION':
       return subjectOfIdentity(value);
@@ -189,4 +193,13 @@ function kindOfResource({ statements }: Tables, key: Key): Subject {
   if (isIn('definitions')) return { definition: key };
   if (isIn('decisionRequirements')) return { requirements: key };
   return isIn('forms') ? { form: key } : {};
+}
+
+/** A hand-over is an assignment to a group, unless a listener has given the task to a user instead. */
+function subjectOfHandOver({ action, assignee, candidateGroupsList: [groupId] }: UserTaskValue): Subject {
+  if (action !== HAND_OVER_ACTION) return {};
+  const operationType = AUDITED_OPERATIONS.indexOf('ASSIGN');
+  return assignee === ''
+    ? { operationType, assignee: groupId ?? null, assigneeType: 'GROUP' }
+    : { operationType, assignee, assigneeType: null };
 }

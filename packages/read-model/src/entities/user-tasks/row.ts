@@ -19,6 +19,9 @@ export const USER_TASK_STATES = [
 
 export type UserTaskState = (typeof USER_TASK_STATES)[number];
 
+/** The tasks of inboxes. A task stays there while listeners check a change of it. */
+export const WORKABLE_STATES: readonly UserTaskState[] = ['CREATED', 'ASSIGNING', 'UPDATING', 'COMPLETING'];
+
 export function hasEnded(state: UserTaskState | undefined): boolean {
   return state === 'COMPLETED' || state === 'CANCELED';
 }

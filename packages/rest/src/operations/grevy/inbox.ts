@@ -1,11 +1,12 @@
-/** What a task list needs besides the published API: "mine or my groups'" in one search, and the case of each task. */
-import { inbox, inboxItem, inboxRequest } from '@grevy/api';
+/** What a task list needs besides the published API: "mine or my groups'" in one search, the case of each task, and the workload. */
+import { inbox, inboxItem, inboxRequest, workload } from '@grevy/api';
 import { withAllPermissions } from '@grevy/protocol';
 import type { Call } from '../../call.js';
 import { entity } from '../../entity.js';
 import { jsonBody } from '../../http/request-body.js';
 import { type Search, withCases } from '../../inbox/cases.js';
 import { readInbox } from '../../inbox/inbox.js';
+import { workloadOf } from '../../inbox/workload.js';
 import { MAX_INBOX_ITEMS } from '../../limits.js';
 import { operation } from '../../operation.js';
 import { invalidArgument } from '../../problem.js';
@@ -28,7 +29,9 @@ export const INBOX_OPERATIONS = [
           `The value for limit is '${body.limit}' but must be from 1 to ${MAX_INBOX_ITEMS}.`,
         );
       }
-      return readInbox(body, new Date(call.services.runtime.now()).toISOString(), await searchOf(call));
+      if (body.from < 0)
+        throw invalidArgument(`The value for from is '${body.from}' but must not be negative.`);
+      return readInbox(body, nowOf(call), await searchOf(call));
     },
   }),
   operation({
@@ -45,15 +48,32 @@ export const INBOX_OPERATIONS = [
       return { task, caseName: found?.caseName ?? null };
     },
   }),
+  operation({
+    method: 'GET',
+    path: '/grevy/workload',
+    summary: 'The open and overdue user tasks of each candidate group and of its assignees',
+    writes: false,
+    permission: READS_USER_TASKS,
+    response: ok(workload),
+    isShared: true,
+    handle: async (_request, call) => {
+      const readModel = await call.readModel();
+      return workloadOf(await readModel.ask('task-workload', { now: nowOf(call) }, call.access));
+    },
+  }),
 ];
+
+function nowOf({ services }: Call): string {
+  return new Date(services.runtime.now()).toISOString();
+}
 
 /** Whoever may read a task may read the name of its case, which comes from its instance. */
 async function searchOf(call: Call): Promise<Search> {
   const readModel = await call.readModel();
-  return (kind, filter, limit, sort = [], maxTotal = 0) =>
+  return (kind, filter, limit, sort = [], maxTotal = 0, from = 0) =>
     readModel.search(
       kind,
-      { filter, sort, maxTotal, page: { kind: 'offset', from: 0, limit } },
+      { filter, sort, maxTotal, page: { kind: 'offset', from, limit } },
       kind === 'user-tasks' ? call.access : withAllPermissions(call.access),
     );
 }

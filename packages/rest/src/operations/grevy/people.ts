@@ -1,5 +1,14 @@
-/** The directory of people, for callers who may not read users and groups themselves (ADR 209). */
-import { namesRequest, recipients, recipientsRequest, storedNames, type UserTask } from '@grevy/api';
+/** The directory of people, for callers who may not read users and groups themselves, and handing a task over to a group (ADR 209). */
+import {
+  handOverRequest,
+  namesRequest,
+  recipients,
+  recipientsRequest,
+  storedNames,
+  type UserTask,
+} from '@grevy/api';
+import { givenKey } from '@grevy/gateway';
+import { handOverUserTask } from '@grevy/gateway/commands/user-tasks';
 import { type Access, perResource, scopeOfPermission, withScopes } from '@grevy/protocol';
 import type { Call } from '../../call.js';
 import { noSuch } from '../../entity.js';
@@ -12,7 +21,7 @@ import { knownPeople, matching, storedPeople } from '../../people/recipients.js'
 import { TaskReaders } from '../../people/task-readers.js';
 import { READS_USER_TASKS } from '../../permissions.js';
 import { invalidArgument } from '../../problem.js';
-import { ok } from '../../response.js';
+import { NO_CONTENT, ok } from '../../response.js';
 import { identityDataFor } from '../identity/reading.js';
 
 export const PEOPLE_OPERATIONS = [
@@ -52,8 +61,8 @@ export const PEOPLE_OPERATIONS = [
       const tasks = await updatableTasks(body.userTaskKeys, call);
       const data = await identityDataFor(call);
       const directory = directoryFor(data, access, signIn?.groups ?? []);
-      const { authentication, multiTenancyEnabled } = services.gateway.settings;
-      const isComplete = authentication.mode === 'basic';
+      const { multiTenancyEnabled } = services.gateway.settings;
+      const isComplete = knowsEverybody(call);
       const people = isComplete
         ? storedPeople(directory, data)
         : knownPeople(directory, await newestTasks(call));
@@ -69,7 +78,36 @@ export const PEOPLE_OPERATIONS = [
       return { items, hasMore: found.length > MAX_RECIPIENTS, isComplete };
     },
   }),
+  operation({
+    method: 'POST',
+    path: '/grevy/user-tasks/{userTaskKey}/hand-over',
+    summary: 'Make a group the only candidate of a user task and remove its assignee, in one step',
+    writes: true,
+    permission: handOverUserTask.permission,
+    body: jsonBody(handOverRequest),
+    response: NO_CONTENT,
+    handle: async ({ path: { userTaskKey }, body: { groupId } }, call) => {
+      if (knowsEverybody(call)) await checkGroupExists(groupId, call);
+      await call.send(handOverUserTask, { userTaskKey: givenKey(userTaskKey), groupId });
+      return undefined;
+    },
+  }),
 ];
+
+/** Only with passwords does everybody who can sign in have to be stored. */
+function knowsEverybody({ services }: Call): boolean {
+  return services.gateway.settings.authentication.mode === 'basic';
+}
+
+/** @throws Problem, in the same words for a group of another tenant */
+async function checkGroupExists(groupId: string, call: Call): Promise<void> {
+  const data = await identityDataFor(call);
+  const known = storedPeople(directoryFor(data, call.withAllPermissions().access, []), data);
+  if (!known.some(({ type, id }) => type === 'GROUP' && id === groupId))
+    throw invalidArgument(
+      `Expected to hand the task over to the group '${groupId}', but there is no such group.`,
+    );
+}
 
 /** @throws Problem unless the caller may update each of these tasks, and there is at least one */
 async function updatableTasks(keys: readonly string[], call: Call): Promise<readonly UserTask[]> {

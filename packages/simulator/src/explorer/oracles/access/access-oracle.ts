@@ -14,6 +14,7 @@ import { READ_RULES } from './read-rules.js';
 import type { Verdict } from './request-rule.js';
 import { isDefaultRole, type Rights } from './rights.js';
 import { checkSummary } from './summaries.js';
+import { checkWorkload, WORKLOAD } from './workload.js';
 
 const PROBES_PER_INSPECTION = 25;
 
@@ -69,6 +70,7 @@ class AccessOracle implements Oracle {
   async #checkRead(exchange: Exchange, rights: Rights, verdict: Verdict): Promise<void> {
     const { request, response } = exchange;
     if (!response.isSuccess) return;
+    if (request.operation === WORKLOAD) return checkWorkload(this.#product, exchange);
     checkItemsShown(exchange, rights, this.#entities);
     if (NARROWED_SEARCHES.includes(request.operation)) await this.#checkNarrowed(request, rights);
     const administrator = this.#directory.rightsOf(ADMINISTRATOR);

@@ -17,6 +17,7 @@ import { IDENTITY_CHECKS } from './identity-searches.js';
 import { inbox } from './inbox.js';
 import type { Check } from './inspection.js';
 import * as histories from './instance-history.js';
+import * as people from './people.js';
 import * as requests from './requests.js';
 import { callHierarchy, effectiveVariables, incidentsWithin, visibleVariables } from './scoped-searches.js';
 import { getOf, searchOf } from './search-check.js';
@@ -27,6 +28,7 @@ import * as jobs from './statistics/job-statistics.js';
 import * as performance from './statistics/performance.js';
 import { usageMetrics } from './statistics/usage-metrics.js';
 import { waitStates, waitStatesByElement } from './wait-states.js';
+import { workload } from './workload.js';
 
 export const CHECKS: Readonly<Record<string, Check>> = {
   'POST /process-definitions/search': searchOf(PROCESS_DEFINITIONS),
@@ -48,6 +50,9 @@ export const CHECKS: Readonly<Record<string, Check>> = {
   'POST /global-task-listeners/search': searchOf(GLOBAL_TASK_LISTENERS),
   'POST /element-instances/wait-states/search': waitStates,
   'POST /grevy/inbox/search': inbox,
+  'GET /grevy/workload': workload,
+  'POST /grevy/people/names/search': people.storedNames,
+  'POST /grevy/people/recipients/search': people.recipients,
   'POST /audit-logs/search': auditLog,
   ...IDENTITY_CHECKS,
 

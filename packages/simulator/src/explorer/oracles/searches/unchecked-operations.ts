@@ -13,8 +13,6 @@ export const UNCHECKED_OPERATIONS: Readonly<Record<string, readonly string[]>> =
     'GET /grevy/events',
     'GET /grevy/identity/security',
     'GET /grevy/identity/access',
-    'POST /grevy/people/names/search',
-    'POST /grevy/people/recipients/search',
     'POST /grevy/sign-in',
     'POST /grevy/sign-out',
   ],

@@ -24,6 +24,7 @@ export const USER_TASK_INTENTIONS: readonly Intention[] = [
     weight: 3,
     draw: onTask((situation) => ({ changeset: drawTaskChanges(situation) })),
   },
+  { operations: /\{userTaskKey\}\/hand-over$/, weight: 3, draw: onTask(() => ({})) },
   { operations: /^GET .*\{userTaskKey\}|\{userTaskKey\}.*\/search$/, weight: 3, draw: onTask(() => ({})) },
   // Clients of Zeebe 8.3 treat every user task as a job.
   { operations: /^(CompleteJob|FailJob|ThrowError)$|^(POST|PATCH) \/jobs\/\{/, weight: 2, draw: asJob },

@@ -1,0 +1,44 @@
+/** The open user tasks that the caller may read, counted by candidate group and assignee. */
+import { listOf, object } from '../schema/composites.js';
+import type { Result } from '../schema/result.js';
+import { date, flag, integer, key, text } from '../schema/scalars.js';
+import { nullable } from '../schema/schema.js';
+
+const figures = { open: integer, overdue: integer, oldestUserTaskKey: key, oldestCreationDate: date };
+
+const assigneeWorkload = object({ assignee: text, ...figures });
+
+export type AssigneeWorkload = Result<typeof assigneeWorkload>;
+
+/** A task with several candidate groups counts for each of them. */
+const groupWorkload = object({
+  /** Null for the tasks without a candidate group. */
+  candidateGroup: nullable(text),
+  ...figures,
+  unassigned: integer,
+  /** Those with the most open tasks first. */
+  assignees: listOf(assigneeWorkload),
+  hasMoreAssignees: flag,
+});
+
+export type GroupWorkload = Result<typeof groupWorkload>;
+
+const taskWorkload = object({
+  processDefinitionId: text,
+  processName: nullable(text),
+  /** The ID of the element if the task has no name. */
+  taskName: text,
+  open: integer,
+});
+
+export type TaskWorkload = Result<typeof taskWorkload>;
+
+/** Both lists have those with the most open tasks first. */
+export const workload = object({
+  groups: listOf(groupWorkload),
+  hasMoreGroups: flag,
+  tasks: listOf(taskWorkload),
+  hasMoreTasks: flag,
+});
+
+export type Workload = Result<typeof workload>;

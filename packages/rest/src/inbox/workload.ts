@@ -1,0 +1,57 @@
+/** Adds the counts of the read model up for each group, and puts the busiest first. */
+import type { GroupWorkload, Workload } from '@grevy/api';
+import { joinShares, type WorkloadCounts, type WorkloadShare } from '@grevy/read-model';
+import { MAX_WORKLOAD_ROWS } from '../limits.js';
+
+type Shares = readonly [WorkloadShare, ...WorkloadShare[]];
+
+export function workloadOf({ shares, tasks }: WorkloadCounts): Workload {
+  const groups = grouped(shares, ({ candidateGroup }) => candidateGroup).map(workloadOfGroup);
+  return {
+    groups: busiest(groups, ({ candidateGroup }) => candidateGroup ?? ''),
+    hasMoreGroups: groups.length > MAX_WORKLOAD_ROWS,
+    tasks: busiest(tasks, ({ processDefinitionId, taskName }) => `${processDefinitionId} ${taskName}`),
+    hasMoreTasks: tasks.length > MAX_WORKLOAD_ROWS,
+  };
+}
+
+function workloadOfGroup(shares: Shares): GroupWorkload {
+  // Masking gives several assignees the same placeholder.
+  const byAssignee = grouped(shares, ({ assignee }) => assignee).map((each) => each.reduce(joinShares));
+  const assignees = byAssignee.flatMap((share) =>
+    share.assignee === null ? [] : [{ assignee: share.assignee, ...figuresOf(share) }],
+  );
+  return {
+    candidateGroup: shares[0].candidateGroup,
+    ...figuresOf(shares.reduce(joinShares)),
+    unassigned: byAssignee.find(({ assignee }) => assignee === null)?.open ?? 0,
+    assignees: busiest(assignees, ({ assignee }) => assignee),
+    hasMoreAssignees: assignees.length > MAX_WORKLOAD_ROWS,
+  };
+}
+
+function figuresOf({ open, overdue, oldestUserTaskKey, oldestCreationDate }: WorkloadShare) {
+  return { open, overdue, oldestUserTaskKey, oldestCreationDate };
+}
+
+function grouped(
+  shares: readonly WorkloadShare[],
+  nameOf: (share: WorkloadShare) => string | null,
+): readonly Shares[] {
+  const groups = new Map<string | null, [WorkloadShare, ...WorkloadShare[]]>();
+  for (const share of shares) {
+    const group = groups.get(nameOf(share));
+    if (group === undefined) groups.set(nameOf(share), [share]);
+    else group.push(share);
+  }
+  return [...groups.values()];
+}
+
+function busiest<Row extends { readonly open: number }>(
+  rows: readonly Row[],
+  nameOf: (row: Row) => string,
+): readonly Row[] {
+  return [...rows]
+    .sort((one, other) => other.open - one.open || (nameOf(one) < nameOf(other) ? -1 : 1))
+    .slice(0, MAX_WORKLOAD_ROWS);
+}
