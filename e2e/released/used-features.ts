@@ -38,9 +38,10 @@ export async function useFeatures(server: RunningServer, name: string): Promise<
   const poll = { type: 'unused', timeout: 1_000, maxJobsToActivate: 1, requestTimeout: -1 };
   await call('POST', '/jobs/activation', poll);
 
+  // An older partition cannot store who has completed a task.
   const model = modelToXml(`process ${name}
     start: startEvent
-    approve: userTask native=true candidateGroups="Name of ${group}"
+    approve: userTask native=true candidateGroups="Name of ${group}" out.approver="=completed by()"
     f1: start -> approve`);
   await expect.poll(async () => (await deployed(server, model)).status, EVENTUALLY).toBe(200);
   // One more than is ended, so that checkpoints have an open task.

@@ -54,5 +54,6 @@ export type {
 } from './worker/job-context.js';
 export type { JobGateway, JobResultInput } from './worker/job-gateway.js';
 export type { JobHandler, JobWorkerOptions } from './worker/job-worker-options.js';
+export type { WorkerJob } from './worker/worker-job.js';
 export { JobWorker, type CloseOptions } from './worker/job-worker.js';
 export { traceContextOf } from './worker/trace-context.js';

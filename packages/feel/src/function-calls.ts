@@ -1,6 +1,27 @@
-/** The calls of one function in a syntax tree, and their arguments. */
+/** The calls of functions in an expression, and their arguments. */
 import type { CallNode, Node } from './ast.js';
+import { COMPLETED_BY, STARTED_BY } from './builtins/actors.js';
 import { freeCallsOf } from './compiler/free-names.js';
+import { readExpression, readUnaryTests } from './parser/grammar.js';
+
+export type TextKind = 'expression' | 'unary tests';
+
+/** A text that cannot be parsed has none. Calls of a function that the text defines are left out. */
+export function callsInText(text: string, kind: TextKind): readonly CallNode[] {
+  if (!text.includes('(')) return [];
+  if (kind === 'expression') {
+    const parsed = readExpression(text);
+    return parsed.ok ? freeCallsOf([parsed.node]) : [];
+  }
+  const parsed = readUnaryTests(text);
+  return parsed.ok && parsed.node.kind === 'tests' ? freeCallsOf(parsed.node.tests) : [];
+}
+
+/** The calls of `started by` and `completed by`, which have a value only in a process instance. */
+export function actorCalls(text: string, kind: TextKind): readonly CallNode[] {
+  const names = [STARTED_BY, COMPLETED_BY].filter((name) => text.includes(name));
+  return names.length === 0 ? [] : callsInText(text, kind).filter(({ name }) => names.includes(name));
+}
 
 /** At any depth, an outer call before those in its arguments. Calls of a function that the expression defines are left out. */
 export function callsOf(tree: Node, functionName: string): readonly CallNode[] {

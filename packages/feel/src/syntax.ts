@@ -2,5 +2,6 @@
 export type * from './ast.js';
 export { readExpression, readUnaryTests, type ParseFailure, type ParseResult } from './parser/grammar.js';
 export { missingFunctions } from './missing-functions.js';
-export { argumentsOf, callsOf } from './function-calls.js';
+export { actorCalls, argumentsOf, callsOf, type TextKind } from './function-calls.js';
+export { COMPLETED_BY, STARTED_BY } from './builtins/actors.js';
 export { FROM_AI_PARAMETERS } from './builtins/from-ai.js';

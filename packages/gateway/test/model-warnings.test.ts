@@ -115,6 +115,43 @@ describe('a BPMN file', () => {
   });
 });
 
+describe('a call of started by or completed by', () => {
+  const mapped = (direction: string, source: string) =>
+    bpmn(
+      extended(
+        'userTask',
+        `<zeebe:ioMapping><zeebe:${direction} source='=${source}' target="a"/></zeebe:ioMapping>`,
+      ),
+    );
+
+  test.each([
+    mapped('output', '[started by(), completed by(), completed by("pay"), completed by(task)]'),
+    mapped('input', 'completed by(elementId: "pay")'),
+    bpmn(extended('userTask', '<zeebe:assignmentDefinition candidateUsers="=[started by()]"/>')),
+    script('{completed by: function(x) x, r: completed by("nothing")}.r'),
+  ])('has none where it can work: %#', (model) => {
+    expect(messages(model)).toEqual([]);
+  });
+
+  test.each([
+    [mapped('output', 'completed by("py")'), 'completed by("py") gives null: the process has no user task'],
+    [script('completed by("pay")'), 'the process has no user task with that ID'],
+    [mapped('input', 'completed by()'), 'completed by() gives null here'],
+    [script('started by("pay")'), "'started by' with 1 argument does not exist"],
+  ])('is named where it always gives null: %#', (model, words) => {
+    expect(messages(model)).toEqual(one(words));
+  });
+
+  test('is named in a decision and in a form', () => {
+    const decision = dmn(
+      '<decision id="d"><literalExpression><text>started by()</text></literalExpression></decision>',
+    );
+    const form = JSON.stringify({ id: 'f', components: [{ type: 'text', text: 'By {{started by()}}' }] });
+    expect(messages(decision, 'd.dmn')).toEqual(one("'started by' gives null in a decision"));
+    expect(messages(form, 'f.form')).toEqual(one("calls 'started by' in text, which gives null in a form"));
+  });
+});
+
 describe('a call of a FEEL function', () => {
   test.each([
     ['shout(name)', "the FEEL function 'shout' does not exist: the call gives null"],

@@ -87,6 +87,12 @@ export {
 export { JsonDemand, StoredRecords } from './stored-records.js';
 export { subscriptionPartition } from './subscription-partition.js';
 export { listenerHeadersOf, userTaskOfHeaders, type UserTaskOfJob } from './user-task-headers.js';
+export {
+  ACTOR_SOURCES,
+  taskCompletion,
+  type TaskCompletion,
+  type UserTaskActorValue,
+} from './values/user-task-actor.js';
 export * from './value-types.js';
 export {
   DISTRIBUTED_VALUE_TYPES,

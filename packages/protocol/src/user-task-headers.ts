@@ -3,9 +3,11 @@ import { documentEntries, documentFromEntries, type DocumentEntry } from './docu
 import { jsonString } from './json-string.js';
 import type { JsonDocument } from './json-text.js';
 import { keyFromText, keyToText, NO_KEY } from './key.js';
+import { ACTOR_HEADERS, type TaskActors } from './task-actors.js';
 import { USER_TASK_PRIORITY, type UserTaskAttributes, type UserTaskValue } from './values/user-task.js';
 
 const PREFIX = 'io.camunda.zeebe:';
+const ACTOR_NAMES: readonly string[] = Object.values(ACTOR_HEADERS);
 
 /** What the headers say about the task. */
 export type UserTaskOfJob = UserTaskAttributes &
@@ -15,7 +17,10 @@ export type UserTaskOfJob = UserTaskAttributes &
   >;
 
 /** The headers of the model, followed by the reserved ones that have a value. */
-export function listenerHeadersOf(task: UserTaskOfJob): JsonDocument {
+export function listenerHeadersOf(
+  task: UserTaskOfJob,
+  { actor = '', startedBy = '' }: TaskActors = {},
+): JsonDocument {
   const list = (items: readonly string[]) => (items.length === 0 ? '' : JSON.stringify(items));
   const reserved = Object.entries({
     action: task.action,
@@ -28,10 +33,14 @@ export function listenerHeadersOf(task: UserTaskOfJob): JsonDocument {
     formKey: task.formKey === NO_KEY ? '' : keyToText(task.formKey),
     priority: String(task.priority),
     userTaskKey: keyToText(task.userTaskKey),
-  })
+  }).map(([name, text]) => [PREFIX + name, text] as const);
+  const actors = Object.entries({ [ACTOR_HEADERS.actor]: actor, [ACTOR_HEADERS.startedBy]: startedBy });
+  const given = [...reserved, ...actors]
     .filter(([, text]) => text !== '')
-    .map(([name, text]): DocumentEntry => [PREFIX + name, jsonString(text)]);
-  return documentFromEntries([...documentEntries(task.customHeaders), ...reserved]);
+    .map(([name, text]): DocumentEntry => [name, jsonString(text)]);
+  // A listener trusts the names of the actors, so a header of the model must not stand in for a missing one.
+  const ofModel = documentEntries(task.customHeaders).filter(([name]) => !ACTOR_NAMES.includes(name));
+  return documentFromEntries([...ofModel, ...given]);
 }
 
 /** A form key that is no key, such as that of an embedded form, becomes the external reference. */

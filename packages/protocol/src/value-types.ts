@@ -117,6 +117,7 @@ import { scale, scaleIntents } from './values/scale.js';
 import { signal, signalIntents } from './values/signal.js';
 import { signalSubscription, signalSubscriptionIntents } from './values/signal-subscription.js';
 import { timer, timerIntents } from './values/timer.js';
+import { userTaskActor, userTaskActorIntents } from './values/user-task-actor.js';
 import { userTask, userTaskIntents } from './values/user-task.js';
 import { variable, variableIntents } from './values/variable.js';
 import { variableDocument, variableDocumentIntents } from './values/variable-document.js';
@@ -658,6 +659,14 @@ export const VALUE_TYPES = {
     intents: readyRoleIntents,
     since: STORED_ONLY_SINCE_HARDENING,
     owner: 'none',
+    consumers: [],
+  },
+  USER_TASK_ACTOR: {
+    id: 243,
+    value: userTaskActor,
+    intents: userTaskActorIntents,
+    since: STORED_ONLY_SINCE_HARDENING,
+    owner: 'instance',
     consumers: [],
   },
   CHECKPOINT: {

@@ -14,6 +14,7 @@
  * `writeElement`; what is not known there is a mistake of the test. `definition=cancel` gives an event a definition of a
  * kind that the engine does not know. `listeners=start:prepare,end:audit:5` has event type, job type and retries of each.
  * `embeddedForm=f` on a process gives it the form that a task names by `formKey=camunda-forms:bpmn:f`.
+ * A value that has double quotes stands in single quotes.
  */
 
 export interface ModelElement {
@@ -75,13 +76,16 @@ function linesOf(node: Node, indent: string): string[] {
     const condition = node.condition === undefined ? '' : ` if "${node.condition}"`;
     return [`${indent}${node.id}: ${node.source} -> ${node.target}${condition}`];
   }
-  const attributes = [...node.attributes]
-    .map(([name, value]) => (/^\w[^\s{}]*$/.test(value) ? ` ${name}=${value}` : ` ${name}="${value}"`))
-    .join('');
+  const attributes = [...node.attributes].map(([name, value]) => ` ${name}=${quoted(value)}`).join('');
   const children = node.children.flatMap((child) => linesOf(child, `${indent}  `));
   if (node.type === 'process') return [`process ${node.id}${attributes}`, ...children];
   const line = `${indent}${node.id}: ${node.type}${attributes}`;
   return children.length === 0 ? [line] : [`${line} {`, ...children, `${indent}}`];
+}
+
+function quoted(value: string): string {
+  if (/^\w[^\s{}]*$/.test(value)) return value;
+  return value.includes('"') ? `'${value}'` : `"${value}"`;
 }
 
 function readNode(line: string): Node {
@@ -98,8 +102,8 @@ function readNode(line: string): Node {
 
 function attributesOf(text: string): Map<string, string> {
   const attributes = new Map<string, string>();
-  for (const match of text.matchAll(/([\w.:-]+)=(?:"([^"]*)"|(\S+))/g)) {
-    attributes.set(match[1] ?? '', match[2] ?? match[3] ?? '');
+  for (const match of text.matchAll(/([\w.:-]+)=(?:"([^"]*)"|'([^']*)'|(\S+))/g)) {
+    attributes.set(match[1] ?? '', match[2] ?? match[3] ?? match[4] ?? '');
   }
   return attributes;
 }

@@ -78,6 +78,7 @@ function elementFields(value: ProcessInstanceValue): string[] {
       : '',
     value.tags.length > 0 ? `tags=${fieldText(value.tags)}` : '',
     value.businessId === '' ? '' : `businessId=${fieldText(value.businessId)}`,
+    value.startedBy === '' ? '' : `startedBy=${fieldText(value.startedBy)}`,
   ];
 }
 

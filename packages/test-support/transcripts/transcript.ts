@@ -25,7 +25,7 @@ import {
 import { replayedState } from '../engine/replay.js';
 import { TestCluster } from '../engine/test-cluster.js';
 import { recordLine, responseLine } from './transcript-lines.js';
-import { completeListenerJob, sendTaskCommand } from './user-task-steps.js';
+import { completeListenerJob, senderNamed, sendTaskCommand } from './user-task-steps.js';
 
 export interface Transcript {
   readonly title: string;
@@ -124,6 +124,9 @@ export class TranscriptPlayer {
     switch (verb) {
       case 'limit':
       case 'partitions':
+        return undefined;
+      case 'as':
+        driver.sender = senderNamed(words);
         return undefined;
       case 'hold':
         cluster.hold();

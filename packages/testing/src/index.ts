@@ -1,4 +1,5 @@
 /** `@grevy/testing`: an engine inside unit tests, with a clock that the test moves. */
+export type { ActorOption } from './actor.js';
 export type { PerJob, StandIn } from './jobs/stand-in.js';
 export type { JobsOfType } from './jobs/jobs-of-type.js';
 export type { TestJob } from './jobs/test-job.js';
@@ -19,4 +20,4 @@ export type { ExpectedIncident } from './matchers/checks.js';
 export { processMatchers, type ProcessMatchers } from './matchers/matchers.js';
 export type { MigrationOptions } from './partition/migration-command.js';
 export type { TestUserTask } from './user-tasks/test-user-task.js';
-export type { UserTaskChanges, UserTasks } from './user-tasks/user-tasks.js';
+export type { UserTaskChanges, UserTaskOptions, UserTasks } from './user-tasks/user-tasks.js';

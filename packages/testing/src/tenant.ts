@@ -1,5 +1,7 @@
 /** What an application does in a test engine: for one tenant, whose application sees nothing of the others. */
-import { GrevyClient, type ClientOptions, type Transport, type Variables } from '@grevy/client';
+import { GrevyClient, type ClientOptions, type Variables } from '@grevy/client';
+import type { Sender } from '@grevy/protocol';
+import { senderOf, type ActorOption } from './actor.js';
 import { readResources, type ReadResource, type TestResource } from './resources.js';
 import type { ProcessInstance } from './process/process-instance.js';
 
@@ -17,7 +19,7 @@ export interface PublishedMessage {
   readonly messageId?: string;
 }
 
-export interface StartOptions {
+export interface StartOptions extends ActorOption {
   /** Elements to begin at, instead of the start event, to test only what follows. */
   readonly at?: readonly string[];
   /** The instance is terminated when one of these elements has ended, to test only what comes before. */
@@ -32,6 +34,8 @@ export interface StartOptions {
 export interface TenantEngine {
   /** Resolves when the process instances have done all that they can do. */
   idle(): Promise<void>;
+  /** A client of the same tenant that has signed in. */
+  clientOf(sender: Sender): GrevyClient;
   deployed(resources: readonly ReadResource[]): void;
   instanceOf(processInstanceKey: string, processId: string): ProcessInstance;
 }
@@ -72,9 +76,11 @@ export class Tenant {
   async start(
     processId: string,
     variables?: Variables,
-    { at = [], until = [], tags = [], businessId }: StartOptions = {},
+    { at = [], until = [], tags = [], businessId, as }: StartOptions = {},
   ): Promise<ProcessInstance> {
-    const { processInstanceKey } = await this.client.createProcessInstance({
+    const sender = senderOf({ as });
+    const client = sender === undefined ? this.client : this.engine.clientOf(sender);
+    const { processInstanceKey } = await client.createProcessInstance({
       bpmnProcessId: processId,
       startInstructions: at.map((elementId) => ({ elementId })),
       runtimeInstructions: until.map((afterElementId) => ({ terminate: { afterElementId } })),
@@ -101,25 +107,4 @@ export class Tenant {
     await this.client.evaluateConditional({ variables });
     await this.engine.idle();
   }
-}
-
-/** The same transport, whose calls say who makes them. */
-export function callsOf(caller: string, transport: Transport): Transport {
-  const { userTask } = transport;
-  const named = <A extends { readonly headers: ReadonlyMap<string, string> }>(attempt: A): A => ({
-    ...attempt,
-    headers: new Map([...attempt.headers, ['authorization', caller]]),
-  });
-  return {
-    unary: (name, request) => {
-      const call = transport.unary(name, request);
-      return (attempt) => call(named(attempt));
-    },
-    stream: (name, request) => {
-      const call = transport.stream(name, request);
-      return (attempt) => call(named(attempt));
-    },
-    userTask: userTask && ((name, request, attempt) => userTask(name, request, named(attempt))),
-    close: () => transport.close(),
-  };
 }

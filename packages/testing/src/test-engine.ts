@@ -7,7 +7,7 @@
  *  2. No port, file or thread, unless a test asks for a port, or `grevy coverage` for what was passed.
  */
 import { OpenJobStreams } from '@grevy/broker/core';
-import { inProcess, type GrevyClient, type Variables } from '@grevy/client';
+import { GrevyClient, inProcess, type Variables } from '@grevy/client';
 import { openGateway, type GatewayCore } from '@grevy/gateway';
 import {
   DEFAULT_TENANT_ID,
@@ -15,10 +15,12 @@ import {
   type AnyRecord,
   type CommandRequest,
   type Key,
+  type Sender,
   type ValueType,
 } from '@grevy/protocol';
 import { seededRandom, SYSTEM_RUNTIME, systemZone } from '@grevy/runtime';
 import { ApplicationWork } from './application/application-work.js';
+import { callerOf, callsOf } from './callers.js';
 import { COVERAGE_VARIABLE, writeCoverage } from './coverage/coverage-files.js';
 import { jobEndRequest } from './jobs/job-end-request.js';
 import { JobsOfType } from './jobs/jobs-of-type.js';
@@ -42,7 +44,7 @@ import { adHocSubProcessesAt } from './process/active-elements.js';
 import { incidentAt } from './process/incident-at.js';
 import { ProcessInstance } from './process/process-instance.js';
 import type { ReadResource, TestResource } from './resources.js';
-import { callsOf, Tenant, type Connection, type PublishedMessage, type StartOptions } from './tenant.js';
+import { Tenant, type Connection, type PublishedMessage, type StartOptions } from './tenant.js';
 import { engineLimits, epochMsOf, type TestEngineOptions } from './test-engine-options.js';
 import { searchUserTasks } from './user-tasks/search-user-tasks.js';
 import { openUserTasks } from './user-tasks/test-user-task.js';
@@ -104,12 +106,11 @@ export class TestEngine {
     this.#gateway = openGateway({
       bus,
       searchUserTasks: (request, access) => Promise.resolve(searchUserTasks(this.records, request, access)),
-      ...(tenants === undefined
-        ? {}
-        : {
-            settings: { multiTenancyEnabled: true },
-            authenticate: (caller) => ({ tenants: caller === undefined ? this.#tenantIds : [caller] }),
-          }),
+      settings: { multiTenancyEnabled: tenants !== undefined },
+      authenticate: (authorization) => {
+        const { tenantId, sender } = callerOf(authorization);
+        return { sender, tenants: tenantId === undefined ? this.#tenantIds : [tenantId] };
+      },
     });
     this.#everybody = this.#newTenant(tenants === undefined ? {} : { tenantId: DEFAULT_TENANT_ID });
   }
@@ -354,21 +355,22 @@ export class TestEngine {
     if (directory !== undefined) writeCoverage(directory, this.records, this.#deployed);
   }
 
-  /** @param caller whom the gateway takes for the maker of the calls; undefined: somebody who may do everything */
-  #newTenant(settings: Pick<Connection, 'tenantId'>, caller?: string): Tenant {
-    const transport = inProcess(this.#gateway);
-    const engine = {
-      idle: () => this.idle(),
-      deployed: (files: readonly ReadResource[]) => void this.#deployed.push(...files),
-      instanceOf: (key: string, processId: string) => this.#instance(keyOf(key), processId),
-    };
-    return new Tenant(engine, {
+  /** @param tenantId the only tenant that the maker of the calls has; undefined for somebody who has all */
+  #newTenant(settings: Pick<Connection, 'tenantId'>, tenantId?: string): Tenant {
+    const connectionOf = (sender?: Sender): Connection => ({
       ...settings,
-      transport: this.#work.follow(caller === undefined ? transport : callsOf(caller, transport)),
+      transport: this.#work.follow(callsOf({ tenantId, sender }, inProcess(this.#gateway))),
       tracing: this.#work.tracing,
       environment: {},
       requestTimeoutMs: REQUEST_TIMEOUT_MS,
     });
+    const engine = {
+      idle: () => this.idle(),
+      clientOf: (sender: Sender) => new GrevyClient(connectionOf(sender)),
+      deployed: (files: readonly ReadResource[]) => void this.#deployed.push(...files),
+      instanceOf: (key: string, processId: string) => this.#instance(keyOf(key), processId),
+    };
+    return new Tenant(engine, connectionOf());
   }
 
   #instance(key: Key, processId: string): ProcessInstance {

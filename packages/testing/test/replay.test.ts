@@ -1,4 +1,4 @@
-import { recordToJson } from '@grevy/protocol';
+import { recordInFormat, recordToJson, recordToJsonIn } from '@grevy/protocol';
 import { describe, expect, it } from 'vitest';
 import { TestEngine } from '../src/index.js';
 import { replay, type ReplayedInstance } from '../src/replay/index.js';
@@ -271,4 +271,71 @@ it('makes a test of an instance with an inclusive join and a compensation', asyn
 
   expect(test).toContain("engine.jobAt('cancelHotel').complete()");
   await runTest(test, resources);
+});
+
+describe('an instance whose path depends on who has acted', () => {
+  const claim = (attributes: string) => `process claim
+    start: startEvent
+    approve: userTask ${attributes}
+    who: exclusiveGateway default=f4
+    pay: serviceTask type=pay
+    again: serviceTask type=again
+    f1: start -> approve
+    f2: approve -> who
+    f3: who -> pay if "=completed by("approve") != null and completed by("approve") != started by()"
+    f4: who -> again`;
+
+  const exported = ({ records }: Pick<TestEngine, 'records'>) =>
+    records
+      .flatMap((record) => recordInFormat('8.9', record) ?? [])
+      .map((record) => recordToJsonIn('8.9', record))
+      .join('\n');
+
+  it('is repeated with the same people, and with the denial of a listener', async () => {
+    await using engine = await TestEngine.start();
+    await engine.deploy(model(claim('native=true taskListeners=completing:check')));
+    engine.jobs('check').complete({}, { denied: true, deniedReason: 'own' }).complete();
+    await engine.start('claim', {}, { as: 'ann' });
+    await expect(engine.userTasks.complete('approve', {}, { as: 'ann' })).rejects.toThrow('own');
+    await engine.userTasks.complete('approve', {}, { as: 'bob' });
+
+    const { test, resources } = replay(exported(engine));
+
+    await runTest(test, resources);
+    expect(test).toContain("engine.start('claim', {}, { as: 'ann' })");
+    expect(test).toContain("complete({}, { denied: true, deniedReason: 'own' })");
+    expect(test).toContain("complete({}, { as: 'bob' })");
+  });
+
+  it.each([
+    ['native=true assignee=cy', undefined, "{ as: 'bob' }"],
+    ['assignee=cy', undefined, "{ as: 'bob' }"],
+    ['assignee=cy', null, '{ as: null }'],
+  ])(
+    'has the completer of a task with %s that bob has got and %s completes',
+    async (attributes, as, option) => {
+      await using engine = await TestEngine.start();
+      await engine.deploy(model(claim(attributes)));
+      await engine.start('claim');
+      await engine.userTasks.assign('approve', 'bob');
+      await engine.userTasks.complete('approve', {}, { as });
+
+      const { test, resources } = replay(exported(engine));
+
+      await runTest(test, resources);
+      expect(test).toContain(`complete({}, ${option})`);
+    },
+  );
+
+  it('is refused by name if the records do not say who has acted', async () => {
+    await using engine = await TestEngine.start();
+    await engine.deploy(model(claim('native=true')));
+    await engine.start('claim', {}, { as: 'ann' });
+    await engine.userTasks.complete('approve', {}, { as: 'bob' });
+    const records = engine.records.map((record) => ({ ...record, sender: undefined }));
+
+    expect(() => replay(exported({ records }))).toThrow(
+      'calls started by() or completed by(), and these records do not',
+    );
+  });
 });

@@ -74,3 +74,20 @@ it.each(['total > 1 and total < 1.001', 'name > "a" and name < "ab"'])(
     expect(simulated(condition).findings).toEqual([]);
   },
 );
+
+it('lets the starter and other people complete tasks, if the model asks who has acted', () => {
+  const content = Buffer.from(
+    modelToXml(`process p
+    start: startEvent
+    approve: userTask assignee="=started by()"
+    who: exclusiveGateway default=f4
+    own: endEvent
+    other: endEvent
+    f1: start -> approve
+    f2: approve -> who
+    f3: who -> own if "=completed by("approve") = started by()"
+    f4: who -> other`),
+  );
+
+  expect(simulate([{ name: 'p.bpmn', content }], { paths: 25 })).toMatchObject(ALL_REACHED);
+});

@@ -329,7 +329,7 @@ export class FlowNodeFactory {
   ): Base<Type> {
     const id = idOf(xml);
     if (id === undefined) throw missingId(xml);
-    const { compiler } = this.expressions;
+    const { expressions } = this;
     return {
       id,
       elementType,
@@ -338,9 +338,10 @@ export class FlowNodeFactory {
       flowScope: place.scope,
       incoming: place.connections.incoming,
       outgoing: place.connections.outgoing,
-      inputMappings: mappings === 'both' ? variableMapping(xml, 'input', compiler, this.document) : undefined,
+      inputMappings:
+        mappings === 'both' ? variableMapping(xml, 'input', expressions, this.document) : undefined,
       outputMappings:
-        mappings === 'none' ? undefined : variableMapping(xml, 'output', compiler, this.document),
+        mappings === 'none' ? undefined : variableMapping(xml, 'output', expressions, this.document),
       listeners:
         elementType === 'MULTI_INSTANCE_BODY'
           ? NO_LISTENERS

@@ -1,14 +1,25 @@
 /** Expressions of a model that the rules have accepted. */
+import { COMPLETED_BY } from '@grevy/feel/syntax';
 import type { XmlElement } from '@grevy/xml';
-import type { ExpressionCompiler } from '../expression/expression-compiler.js';
+import type { ExpressionCompiler, ExpressionResult } from '../expression/expression-compiler.js';
 import type { CompiledExpression, Expression } from '../model/expression.js';
 import { BuildFailure } from './build-failure.js';
 
 export class ModelExpressions {
-  constructor(readonly compiler: ExpressionCompiler) {}
+  /** Whether an expression that has been read may call `completed by`. */
+  readsCompleters = false;
+
+  constructor(private readonly compiler: ExpressionCompiler) {}
+
+  /** For a caller that reports a failure itself. */
+  tryRead(text: string): ExpressionResult {
+    const result = this.compiler.read(text);
+    this.readsCompleters ||= result.ok && result.expression.kind === 'feel' && text.includes(COMPLETED_BY);
+    return result;
+  }
 
   read(text: string): Expression {
-    const result = this.compiler.read(text);
+    const result = this.tryRead(text);
     if (!result.ok) throw new BuildFailure(result.message);
     return result.expression;
   }

@@ -87,6 +87,7 @@ class ProcessBuilder {
       elementsById: this.#elementsById,
       elements: this.#elements,
       hasInclusiveJoin: false,
+      readsCompleters: false,
       listeners: executionListeners(xml, this.document.semantics, this.expressions),
       catchEvents,
     };
@@ -98,6 +99,7 @@ class ProcessBuilder {
     this.#connectLinks();
     this.#connectCompensationHandlers();
     this.#connectInclusiveJoins(process);
+    process.readsCompleters = this.expressions.readsCompleters;
     return process;
   }
 

@@ -8,11 +8,12 @@ import { readExpression } from '@grevy/feel/syntax';
 import type { XmlElement } from '@grevy/xml';
 import { extensionOf, isZeebe, type BpmnDocument } from '../document/bpmn-document.js';
 import { featureOf8_9 } from '../document/semantics.js';
-import { isFeel, type ExpressionCompiler } from '../expression/expression-compiler.js';
+import { isFeel } from '../expression/expression-compiler.js';
 import { feelTextOf } from '../expression/feel-text.js';
 import { BPMN_LIMIT_MESSAGES, BPMN_LIMITS } from '../limits.js';
 import type { VariableMapping } from '../model/variable-mapping.js';
 import { BuildFailure } from './build-failure.js';
+import type { ModelExpressions } from './model-expressions.js';
 
 const INPUTS_WITHOUT_SOURCE = featureOf8_9('input mappings without a source');
 const TRAILING_COMMENTS = featureOf8_9('mappings that end in a comment');
@@ -22,7 +23,7 @@ export type Direction = 'input' | 'output';
 export function variableMapping(
   element: XmlElement,
   direction: Direction,
-  compiler: ExpressionCompiler,
+  expressions: ModelExpressions,
   document: BpmnDocument,
 ): VariableMapping | undefined {
   const mappings =
@@ -34,7 +35,7 @@ export function variableMapping(
     addTarget(targets, path, sourceText(mapping.attribute('source'), document));
   }
   const text = contextText(targets, direction, []);
-  const result = compiler.feel(text);
+  const result = expressions.tryRead(`=${text}`);
   if (!result.ok || result.expression.kind !== 'feel') {
     throw new BuildFailure(result.ok ? `Malformed variable mapping '${text}'` : result.message, element);
   }

@@ -1,5 +1,5 @@
 /** Finds what keeps a task list from showing a form. The engine stores a form without reading its fields. */
-import { readExpression, readUnaryTests } from '@grevy/feel/syntax';
+import { actorCalls, readExpression, readUnaryTests } from '@grevy/feel/syntax';
 import { BPMN_LIMITS } from '../limits.js';
 import { fieldsOfForm, FORM_FIELD_TYPES, parseForm, propertyOf, type FormField } from './form-fields.js';
 
@@ -65,8 +65,12 @@ class FieldChecker {
     for (const name of [...TEMPLATES, ...CONDITIONS, ...EXPRESSIONS]) {
       for (const expression of expressionsIn(name, propertyOf(field, name))) {
         this.#charactersLeft -= expression.length;
-        const error = this.isExhausted ? undefined : syntaxErrorOf(name, expression);
+        if (this.isExhausted) return;
+        const error = syntaxErrorOf(name, expression);
         if (error !== undefined) yield `has a syntax error in ${name}: ${error}`;
+        const [call] = actorCalls(expression, 'expression');
+        if (call !== undefined)
+          yield `calls '${call.name}' in ${name}, which gives null in a form: give the task its result with an input mapping`;
       }
     }
   }

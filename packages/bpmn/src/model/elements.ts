@@ -69,6 +69,8 @@ export interface ExecutableProcess extends ElementBase<'PROCESS'>, FlowContainer
   /** `elements[e.elementIndex] === e` */
   readonly elements: readonly ProcessElement[];
   readonly hasInclusiveJoin: boolean;
+  /** Whether an expression may call `completed by`. */
+  readonly readsCompleters: boolean;
   readonly listeners: ExecutionListeners;
   /** Message, timer, signal and conditional start events of the event sub-processes, in document order of these. */
   readonly catchEvents: readonly CatchEvent[];

@@ -1,5 +1,5 @@
 /** Finds the parts of a BPMN file that deploy but are not executed, or cannot work. */
-import { missingFunctions } from '@grevy/feel/syntax';
+import { COMPLETED_BY, missingFunctions } from '@grevy/feel/syntax';
 import { descendantsOf, type XmlAttribute, type XmlDocument, type XmlElement } from '@grevy/xml';
 import { BpmnDocument, childOf, isBpmn, textOf } from '../document/bpmn-document.js';
 import { ACTIVITIES } from '../document/element-kinds.js';
@@ -11,13 +11,14 @@ import { EXECUTED_EXTENSIONS, type ExecutedExtension } from './executed-extensio
 import { failureOfConstant, type ExpectedResult } from './failing-constants.js';
 import { IGNORED_ACTIVITY_ATTRIBUTES, IGNORED_ELEMENTS, MODELER_ATTRIBUTES } from './ignored-features.js';
 import { loopWithoutWaiting } from './loops-without-waiting.js';
+import { unknownCompleters } from './unknown-completers.js';
 
 export interface IgnoredPart {
   readonly element: XmlElement;
   /** What is ignored, and what happens instead. */
   readonly text: string;
   /** Absent for a part that has no effect. */
-  readonly kind?: 'unknown-function' | 'loop' | 'failing-constant' | 'broken-form';
+  readonly kind?: 'unknown-function' | 'loop' | 'failing-constant' | 'broken-form' | 'missing-reference';
 }
 
 const UNKNOWN = 'this server does not know it';
@@ -54,13 +55,14 @@ function* ignoredPartsOf(element: XmlElement, document: BpmnDocument): Generator
   const consequence = entryOf(IGNORED_ELEMENTS, localName)?.(element, document);
   const expected = entryOf(EXPRESSION_ELEMENTS, localName);
   if (consequence !== undefined) yield withoutEffect(element, element.name, consequence);
-  else if (expected !== undefined) yield* faultsOfExpression(element, localName, textOf(element), expected);
+  else if (expected !== undefined)
+    yield* faultsOfExpression(element, localName, textOf(element), expected, document);
   const loop = childOf(element, 'sequenceFlow') && loopWithoutWaiting(element);
   if (loop !== undefined) yield { ...loop, kind: 'loop' };
   if (localName === 'adHocSubProcess') yield* joinsOfSeparateActivations(element, document);
   const expression = entryOf(EXPRESSION_ATTRIBUTES, localName);
   if (expression !== undefined) {
-    yield* faultsOfExpression(element, expression, element.attribute(expression) ?? '', 'string');
+    yield* faultsOfExpression(element, expression, element.attribute(expression) ?? '', 'string', document);
   }
   for (const attribute of element.attributes) {
     const ignored = consequenceOfAttribute(attribute, element, document);
@@ -96,7 +98,7 @@ function* ignoredPartsOfExtension(
   } else if (executed.appliesTo?.(owner, document) === false) {
     yield withoutEffect(extension, extension.name, `it is not applied to this ${owner.localName}`);
   } else {
-    yield* ignoredAttributesOfExtension(extension, executed);
+    yield* ignoredAttributesOfExtension(extension, executed, document);
     if (extension.localName === 'userTaskForm') yield* faultsOfEmbeddedForm(extension);
     for (const child of extension.children) {
       yield* ignoredPartsOfExtension(child, executed.children ?? {}, owner, document);
@@ -107,12 +109,13 @@ function* ignoredPartsOfExtension(
 function* ignoredAttributesOfExtension(
   extension: XmlElement,
   { expressions = {}, literals = [] }: ExecutedExtension,
+  document: BpmnDocument,
 ): Generator<IgnoredPart> {
   for (const { name, localName, namespace, value } of extension.attributes) {
     const isForeign = namespace !== '' && namespace !== ZEEBE_NAMESPACE;
     if (isForeign || value === '' || literals.includes(name) || MODELER_ATTRIBUTES.has(localName)) continue;
     const expected = entryOf(expressions, name);
-    if (expected !== undefined) yield* faultsOfExpression(extension, name, value, expected);
+    if (expected !== undefined) yield* faultsOfExpression(extension, name, value, expected, document);
     else yield withoutEffect(extension, `${name} of ${extension.name}`, UNKNOWN);
   }
 }
@@ -129,7 +132,12 @@ function* faultsOfExpression(
   name: string,
   text: string,
   expected: ExpectedResult,
+  document: BpmnDocument,
 ): Generator<IgnoredPart> {
+  if (isFeel(text) && !isMappedFunction(COMPLETED_BY, element)) {
+    for (const fault of unknownCompleters(element, text.slice(1), document))
+      yield { element, text: fault, kind: 'missing-reference' };
+  }
   const missing = [...missingCalls(element, text)];
   yield* missing;
   const failure = missing.length === 0 ? failureOfConstant(text, expected) : undefined;

@@ -15,6 +15,7 @@ import type { JobWorkerSettings } from './job-worker-options.js';
 import { LazyAbort } from './lazy-abort.js';
 import { renewLease } from './lease-renewal.js';
 import type { WorkerCapacity } from './worker-capacity.js';
+import { workerJob } from './worker-job.js';
 
 /** A job, and what ends when it does. */
 interface HeldJob {
@@ -133,7 +134,7 @@ export class JobRunner {
   async #runHandler(job: ActivatedJob, context: JobContext, useless: LazyAbort): Promise<void> {
     let result: unknown;
     try {
-      result = await this.settings.handler(job, context);
+      result = await this.settings.handler(workerJob(job), context);
     } catch (error) {
       // A handler that throws after its report, or for nobody's good, has nothing to say about the job.
       if (context.outcome !== 'unreported' || useless.aborted) throw error;

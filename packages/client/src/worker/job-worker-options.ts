@@ -12,13 +12,14 @@ import {
 } from '../limits.js';
 import type { ActivatedJob, TenantFilter } from '@grevy/protocol/gateway-messages/client';
 import type { JobContext } from './job-context.js';
+import type { WorkerJob } from './worker-job.js';
 
 /**
  * Handles a job: completes or fails it, through the context or a client. With `autoComplete`, the job is completed with
  * what the promise resolves to, an object or the JSON text of one, as its variables. A rejection fails the job with one
  * retry less.
  */
-export type JobHandler = (job: ActivatedJob, context: JobContext) => Promise<unknown>;
+export type JobHandler = (job: WorkerJob, context: JobContext) => Promise<unknown>;
 
 export interface JobWorkerOptions {
   readonly type: string;

@@ -3,14 +3,14 @@
  *
  * All conditions are evaluated in the step that changes the variables, so each sees the values of that moment.
  */
-import { compile, type FeelExpression, type Lookup } from '@grevy/feel';
+import { compile, type FeelExpression } from '@grevy/feel';
 import { NO_KEY, VALUE_TYPES, type Key } from '@grevy/protocol';
 import { invariant } from '../failure.js';
 import type { Processing } from '../kernel/processing.js';
 import { MAX_TRIGGERS_PER_COMMAND } from '../limits.js';
 import type { ConditionalSubscription } from '../state/conditional-subscriptions.js';
 import type { EngineState } from '../state/engine-state.js';
-import { variablesOf } from './expressions.js';
+import { evaluationContextOf, type EvaluationContext } from './expressions.js';
 
 export interface VariableChange {
   readonly scopeKey: Key;
@@ -58,7 +58,7 @@ export function evaluateConditions(
     const { value, scopeKeys } = subscription;
     if (scopeKeys.some((key) => interruptedScopes.has(key)) || !isWaiting(state, subscription)) continue;
     const condition = conditionOf(state, subscription);
-    if (!isConditionMet(processing, condition, variablesOf(processing, value.scopeKey))) continue;
+    if (!isConditionMet(condition, evaluationContextOf(processing, value.scopeKey))) continue;
     met.push(subscription);
     if (value.interrupting) interruptedScopes.add(value.scopeKey);
   }
@@ -92,12 +92,8 @@ function conditionOf(state: EngineState, { value }: ConditionalSubscription): Fe
 }
 
 /** Anything but `true` counts as false, a failed evaluation too. */
-export function isConditionMet(
-  processing: Processing,
-  condition: FeelExpression,
-  variables: Lookup,
-): boolean {
-  const evaluation = condition.evaluate(variables, processing.feelRuntime);
+export function isConditionMet(condition: FeelExpression, { lookup, runtime }: EvaluationContext): boolean {
+  const evaluation = condition.evaluate(lookup, runtime);
   return evaluation.ok && evaluation.value === true;
 }
 

@@ -10,6 +10,7 @@ import {
   type FeelList,
   type FeelRuntime,
   type FeelValue,
+  type FunctionTable,
   type Lookup,
   type ResultType,
   type Warning,
@@ -18,6 +19,7 @@ import type { JsonText, Key } from '@grevy/protocol';
 import { Failure, isFailure } from '../failure.js';
 import type { Processing } from '../kernel/processing.js';
 import { variableOf } from '../state/variable-scopes.js';
+import { actorFunction } from './actor-functions.js';
 import { camundaOfScope } from './camunda-variable.js';
 
 /**
@@ -45,11 +47,18 @@ export interface EvaluationContext {
 }
 
 export function evaluationContextOf(processing: Processing, scopeKey: Key): EvaluationContext {
-  return { lookup: variablesOf(processing, scopeKey), runtime: processing.feelRuntime };
+  return { lookup: variablesOf(processing, scopeKey), runtime: runtimeOf(processing, scopeKey) };
+}
+
+/** The runtime of the batch, with the functions whose results depend on the scope. */
+function runtimeOf({ state, feelRuntime }: Processing, scopeKey: Key): FeelRuntime {
+  const { nowMs, zone, random, functions } = feelRuntime;
+  const get = (name: string) => actorFunction(state, scopeKey, name) ?? functions?.get(name);
+  return { nowMs, zone, random, functions: { get } };
 }
 
 export function evaluateFeel(processing: Processing, expression: FeelExpression, scopeKey: Key): Evaluation {
-  return expression.evaluate(variablesOf(processing, scopeKey), processing.feelRuntime);
+  return expression.evaluate(variablesOf(processing, scopeKey), runtimeOf(processing, scopeKey));
 }
 
 /** Appends the warnings of an evaluation to a failure message (spec 10 §5.6). */
@@ -134,7 +143,7 @@ export function evaluateBoolean(
 
 export interface ListResult {
   readonly items: FeelList;
-  /** The variables that alone decide the items; undefined if the clock, randomness or `camunda` has a part in them. */
+  /** The variables that alone decide the items; undefined if the clock, randomness, an actor or `camunda` has a part in them. */
   readonly sourceVariables: ReadonlyMap<string, JsonText | undefined> | undefined;
 }
 
@@ -154,7 +163,7 @@ export function evaluateList(
   if (known !== undefined) return { items: known.items, sourceVariables: known.reads };
 
   const reads = new Map<string, JsonText | undefined>();
-  const runtime = new ObservedRuntime(processing.feelRuntime);
+  const runtime = new ObservedRuntime(runtimeOf(processing, scopeKey));
   const lookup = (name: string) => {
     const text = variable(name);
     reads.set(name, text);
@@ -170,9 +179,16 @@ export function evaluateList(
   return { items, sourceVariables: reads };
 }
 
-/** Notes whether an evaluation asked for what may be different the next time: the clock or a random number. */
+/** Notes whether an evaluation asked for what may be different the next time: the clock, a random number or an actor. */
 class ObservedRuntime implements FeelRuntime {
   wasAsked = false;
+  readonly functions: FunctionTable = {
+    get: (name) => {
+      const found = this.runtime.functions?.get(name);
+      this.wasAsked ||= found !== undefined;
+      return found;
+    },
+  };
 
   constructor(private readonly runtime: FeelRuntime) {}
 

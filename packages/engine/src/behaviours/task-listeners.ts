@@ -1,8 +1,9 @@
 /** Task listeners (spec 31 §5, §6): jobs that run one after the other while a change of a native user task waits. */
-import { listenerHeadersOf, type TaskListenerEvent } from '@grevy/protocol';
+import { listenerHeadersOf, type JsonDocument, type TaskListenerEvent } from '@grevy/protocol';
 import type { ElementContext } from '../elements/element.js';
 import { isFailure, type Failure } from '../failure.js';
 import type { ChangingState, UserTask } from '../state/user-tasks.js';
+import { starterOf } from './actors.js';
 import { raiseIncident } from './incidents.js';
 import { createJob, evaluateJob, type EvaluatedJob } from './job-creation.js';
 
@@ -18,14 +19,16 @@ export function startNextTaskListener(
   const job = nextListener(context, state.toLowerCase() as TaskListenerEvent, task);
   if (job === undefined) return false;
   if (isFailure(job)) raiseIncident(context, job);
-  else
-    createJob(
-      context,
-      { ...job, customHeaders: listenerHeadersOf(task.change.value) },
-      'TASK_LISTENER',
-      state,
-    );
+  else createJob(context, { ...job, customHeaders: headersOf(context, task) }, 'TASK_LISTENER', state);
   return true;
+}
+
+/** Only a sender is named as the actor: a listener must not take an assignee for a verified person. */
+function headersOf({ processing, value }: ElementContext, { change }: UserTask): JsonDocument {
+  return listenerHeadersOf(change.value, {
+    actor: change.actorSource === 'SENDER' ? change.actor : '',
+    startedBy: starterOf(processing.state, value.processInstanceKey),
+  });
 }
 
 /** The listeners of the model run between the two kinds of global ones. */

@@ -20,6 +20,7 @@ import type { Processing } from '../kernel/processing.js';
 import { isActive } from '../state/element-instance.js';
 import type { EngineState } from '../state/engine-state.js';
 import type { ChangingState, UserTask } from '../state/user-tasks.js';
+import { NO_ACTOR, writeActor, type Actor } from './actors.js';
 import { storeResult } from './event-triggers.js';
 import { startNextTaskListener } from './task-listeners.js';
 import { differingAttributes } from './user-task-attributes.js';
@@ -100,8 +101,10 @@ export function beginChange(
   context: ElementContext,
   intent: ChangingState | 'CLAIMING',
   value: UserTaskValue,
+  actor: Actor = NO_ACTOR,
 ): boolean {
   context.processing.event('USER_TASK', intent, value.userTaskKey, value);
+  writeActor(context, 'CHANGE_REQUESTED', actor);
   return proceed(context);
 }
 
@@ -177,9 +180,10 @@ const FINAL_STEPS: Readonly<Record<ChangingState, (context: ElementContext, task
       processing.respondTo(request.requestId, 'VARIABLE_DOCUMENT', 'UPDATED', variableDocumentKey, document);
   },
 
-  COMPLETING(context, { change: { value } }) {
+  COMPLETING(context, { change: { value, actor, actorSource } }) {
     const { processing } = context;
     writeAndRespond(processing, 'COMPLETED', value);
+    writeActor(context, 'COMPLETED', { username: actor, source: actorSource });
     if (!isActive(processing.state.instanceOf(context.value.flowScopeKey))) return;
     storeResult(context, value.variables);
     requestCompletion(context);

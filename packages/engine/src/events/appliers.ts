@@ -121,6 +121,7 @@ import {
   userTaskRemoved,
   variablesOfTaskUpdating,
 } from './user-task.js';
+import { changeRequested, completionsMigrated, taskCompletedBy } from './user-task-actor.js';
 import { itemUpdated, listUpdated, variableSet } from './variable.js';
 
 /** The appliers of one intent: index 0 is version 1. Undefined: a version that this engine never wrote. */
@@ -296,6 +297,11 @@ const APPLIERS: { readonly [V in WithEvents]: AppliersByIntent<V> } = {
     CANCELED: [userTaskRemoved],
     CORRECTED: [userTaskCorrected],
     MIGRATED: [userTaskChanged, changingTaskMigrated],
+  },
+  USER_TASK_ACTOR: {
+    CHANGE_REQUESTED: [changeRequested],
+    COMPLETED: [taskCompletedBy],
+    MIGRATED: [completionsMigrated],
   },
   GLOBAL_LISTENER: {
     CREATED: [globalListenerSet],

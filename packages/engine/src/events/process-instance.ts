@@ -316,7 +316,7 @@ function awaitNoLonger(state: EngineState, key: Key, processInstanceKey: Key): v
 
 /**
  * The instance goes, and with it its event scope, its variables, those of elements that will not come any more, the
- * lock of the message that started it, and its runtime instructions.
+ * lock of the message that started it, its runtime instructions, and the completions that it knows.
  */
 function remove(state: EngineState, key: Key): void {
   removeVariables(state, key);
@@ -326,6 +326,7 @@ function remove(state: EngineState, key: Key): void {
   const { locks } = state.messageStartEventSubscriptions;
   if (locks.size > 0) locks.delete(key);
   if (state.runtimeInstructions.size > 0) state.runtimeInstructions.delete(key);
+  if (state.taskCompletions.size > 0) state.taskCompletions.delete(key);
   if (state.inputCollections.size > 0) state.inputCollections.delete(key);
   const compensations = state.compensationSubscriptions;
   if (!compensations.isEmpty) {

@@ -96,7 +96,7 @@ export function restartTaskListeners(state: EngineState, elementInstanceKey: Key
 
 type Amendment = (change: UserTaskChange) => Partial<UserTaskChange>;
 
-function amendChangeOfElement(state: EngineState, elementInstanceKey: Key, amend: Amendment): void {
+export function amendChangeOfElement(state: EngineState, elementInstanceKey: Key, amend: Amendment): void {
   const task = state.userTasks.ofElement(elementInstanceKey);
   if (task !== undefined) amendChange(state, task.value.userTaskKey, amend);
 }

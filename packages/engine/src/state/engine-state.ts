@@ -68,6 +68,7 @@ import { IndexesOfPart } from './table/indexes-of-part.js';
 import { TableSet, type TableSetOptions } from './table/table-set.js';
 import { UniqueIndex } from './table/unique-index.js';
 import { TaggedVersions } from './tagged-versions.js';
+import { taskCompletions } from './task-completions.js';
 import { Timers } from './timers.js';
 import { UserTasks } from './user-tasks.js';
 import { valueLengthOf, variable, type Variable } from './variable.js';
@@ -119,6 +120,7 @@ export class EngineState {
   readonly inputCollections;
   readonly jobs;
   readonly userTasks: UserTasks;
+  readonly taskCompletions;
   readonly globalListeners: GlobalListeners;
   readonly identities: Identities;
   readonly initialEntries: InitialEntries;
@@ -239,6 +241,7 @@ export class EngineState {
     this.lowestKey = new LowestKey(tables);
     this.purges = new Purges(tables);
     this.scaling = new Scaling(tables);
+    this.taskCompletions = tables.table('task-completions', entityCodec(taskCompletions));
     this.processModels = new ProcessModels((key) => this.processDefinitions.get(key)?.value);
     this.decisionModels = new DecisionModels(
       (key) => this.decisionRequirements.get(key)?.value.resource,

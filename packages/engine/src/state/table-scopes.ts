@@ -71,6 +71,7 @@ export const TABLE_SCOPES = {
   'process-message-subscriptions': 'local',
   'process-start-triggers': 'local',
   'runtime-instructions': 'local',
+  'task-completions': 'local',
   'user-task-job-attributes': 'local',
   'user-tasks': 'local',
   variables: 'local',

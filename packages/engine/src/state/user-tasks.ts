@@ -1,5 +1,6 @@
 /** The user tasks that have not ended (spec 31 §3). */
 import {
+  ACTOR_SOURCES,
   NO_KEY,
   userTaskAttributes,
   VALUE_TYPES,
@@ -31,6 +32,9 @@ const change = object((field) => ({
   /** These two if variables are being set on the task. */
   variableDocumentKey: field.key(NO_KEY),
   updateSemantics: field.enumeration(VARIABLE_UPDATE_SEMANTICS, 'PROPAGATE'),
+  /** These two say who has asked for the change (ADR 203). */
+  actor: field.identifier(''),
+  actorSource: field.enumeration(ACTOR_SOURCES, 'NONE'),
 }));
 export type UserTaskChange = Infer<typeof change>;
 

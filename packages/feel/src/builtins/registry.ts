@@ -1,6 +1,7 @@
 /** All built-in functions by name. */
 import type { FeelFunctionDefinition } from '../values/value.js';
 import type { Builtin } from './builtin.js';
+import { ACTOR_FUNCTIONS } from './actors.js';
 import { BASE64_FUNCTIONS } from './base64.js';
 import { BOOLEAN_FUNCTIONS } from './boolean.js';
 import { CONTEXT_FUNCTIONS } from './context.js';
@@ -30,6 +31,7 @@ export const BUILTINS: readonly Builtin[] = [
   ...RANGE_FUNCTIONS,
   ...TEMPORAL_FUNCTIONS,
   ...FROM_AI_FUNCTIONS,
+  ...ACTOR_FUNCTIONS,
 ];
 
 const BY_NAME = new Map<string, Builtin[]>();

@@ -1,12 +1,12 @@
 /** Finds the parts of a DMN file that deploy but are not executed. */
 import { type IgnoredPart, ZEEBE_NAMESPACE } from '@grevy/bpmn';
-import { missingFunctions } from '@grevy/feel/syntax';
+import { actorCalls, missingFunctions, type TextKind } from '@grevy/feel/syntax';
 import { descendantsOf, type XmlDocument, type XmlElement } from '@grevy/xml';
 
 const UNKNOWN = 'this server does not know it';
 
 /** The elements whose `text` is evaluated. */
-const FEEL_TEXTS = new Map<string, 'expression' | 'unary tests'>([
+const FEEL_TEXTS = new Map<string, TextKind>([
   ['literalExpression', 'expression'],
   ['inputExpression', 'expression'],
   ['outputEntry', 'expression'],
@@ -32,6 +32,11 @@ export function* ignoredDmnParts({ root }: XmlDocument): Generator<IgnoredPart> 
     if (kind === undefined) continue;
     for (const missing of missingFunctions(element.text().trim(), kind, (name) => definedNames.has(name))) {
       yield { element, text: `${missing} does not exist: the call gives null`, kind: 'unknown-function' };
+    }
+    for (const name of new Set(actorCalls(element.text().trim(), kind).map((call) => call.name))) {
+      if (definedNames.has(name)) continue;
+      const text = `the FEEL function '${name}' gives null in a decision: pass its result with an input mapping`;
+      yield { element, text, kind: 'unknown-function' };
     }
   }
 }

@@ -1,5 +1,6 @@
 /** The command with which a job ends. */
 import { VALUE_TYPES, type CommandRequest, type Key } from '@grevy/protocol';
+import { senderOf } from '../actor.js';
 import { jobResultOf } from '../partition/ad-hoc-requests.js';
 import { documentOf, requestOf } from '../partition/command-requests.js';
 import type { JobEnd } from './test-job.js';
@@ -11,13 +12,10 @@ import type { JobEnd } from './test-job.js';
 export function jobEndRequest(key: Key, retriesLeft: number, end: JobEnd): CommandRequest<'JOB'> | undefined {
   const { create } = VALUE_TYPES.JOB.value;
   switch (end.kind) {
-    case 'complete':
-      return requestOf(
-        'JOB',
-        'COMPLETE',
-        key,
-        create({ variables: documentOf(end.variables), result: jobResultOf(end.result) }),
-      );
+    case 'complete': {
+      const value = create({ variables: documentOf(end.variables), result: jobResultOf(end.result) });
+      return { ...requestOf('JOB', 'COMPLETE', key, value), sender: senderOf(end) };
+    }
     case 'fail': {
       const { errorMessage = '', retries = Math.max(retriesLeft - 1, 0), retryBackOffMs = 0 } = end;
       const variables = documentOf(end.variables);

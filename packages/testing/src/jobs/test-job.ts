@@ -9,6 +9,7 @@ import {
   type Variables,
 } from '@grevy/client';
 import { keyToText, type JobKind, type JobListenerEventType, type Key, type ValueOf } from '@grevy/protocol';
+import type { ActorOption } from '../actor.js';
 
 export interface TestJob {
   readonly key: string;
@@ -31,11 +32,11 @@ export interface TestJob {
 }
 
 export type JobEnd =
-  | {
+  | ({
       readonly kind: 'complete';
       readonly variables: Variables | undefined;
       readonly result?: (AdHocResult & TaskListenerResult) | undefined;
-    }
+    } & ActorOption)
   | ({ readonly kind: 'fail' } & Partial<JobFailure>)
   | ({ readonly kind: 'throwError' } & JobError)
   /** The job is taken and never answered: it times out. */

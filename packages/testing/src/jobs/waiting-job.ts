@@ -2,6 +2,7 @@
 import type { AdHocResult, JobError, JobFailure, TaskListenerResult, Variables } from '@grevy/client';
 import type { EngineState } from '@grevy/engine';
 import type { Key, ValueOf } from '@grevy/protocol';
+import type { ActorOption } from '../actor.js';
 import { userTasksAsJobs } from '../user-tasks/user-tasks-as-jobs.js';
 import type { JobEnd } from './test-job.js';
 
@@ -15,9 +16,17 @@ export class WaitingJob {
     private readonly setRetries: (retries: number) => Promise<void>,
   ) {}
 
-  /** @param result for the job of an ad-hoc sub-process or of a task listener */
-  complete(variables?: Variables, result?: AdHocResult & TaskListenerResult): Promise<void> {
-    return this.end({ kind: 'complete', variables, result });
+  /** @param result for the job of an ad-hoc sub-process or of a task listener; for a user task, who completes it */
+  complete(
+    variables?: Variables,
+    { as, ...result }: AdHocResult & TaskListenerResult & ActorOption = {},
+  ): Promise<void> {
+    return this.end({
+      kind: 'complete',
+      variables,
+      result: Object.keys(result).length > 0 ? result : undefined,
+      as,
+    });
   }
 
   /** One retry less, unless `retries` says otherwise. */

@@ -30,6 +30,12 @@ export class RecordLine {
     return String(this.record['key']);
   }
 
+  /** Of a command: the username of its sender, null for a program, and undefined if nobody has signed in. */
+  get sendingUser(): string | null | undefined {
+    const sender = new RecordLine({ value: this.record['authorizations'] ?? null });
+    return sender.text('authorized_username') || (sender.text('authorized_client_id') ? null : undefined);
+  }
+
   /** A field of the value as text; '' if it is not there. */
   text(name: string): string {
     const value = this.#value[name];

@@ -1,5 +1,6 @@
 /** Makes a test of the records of a process instance, and tries whether it goes the same way. */
 import { recordToJson } from '@grevy/protocol';
+import { readsActors } from '../actor.js';
 import { MAX_RECORDS_WITHOUT_REST } from '../limits.js';
 import type { ProcessInstance } from '../process/process-instance.js';
 import { RefusedStep, ScenarioEngine, type ScenarioResource } from '../scenario/scenario-engine.js';
@@ -7,6 +8,7 @@ import { observed, scenarioTest } from '../scenario/scenario-test.js';
 import type { Step } from '../scenario/step.js';
 import { countMissingValues, firstDifference } from './comparison.js';
 import { readRecordLines, type RecordLine } from './record-lines.js';
+import { UNKNOWN_ACTORS_HINT } from './recorded-actors.js';
 import { recordedInstances, type RecordedInstance } from './recorded-instance.js';
 import { recordedResources } from './recorded-resources.js';
 import { stepsOfRecords } from './steps-of-records.js';
@@ -59,7 +61,7 @@ export function replay(text: string, options: ReplayOptions = {}): ReplayedInsta
     );
   }
   checkClusterVariables(resources);
-  const { startMs, steps } = stepsOfRecords(records, instance);
+  const { startMs, steps } = stepsOfRecords(records, instance, readsActors(resources));
   const recording = {
     records,
     instance,
@@ -117,7 +119,10 @@ function bestReplay(recording: Recording, { timeZone, resources }: ReplayOptions
   }
   const { records, instance } = recording;
   const own = records.filter((record) => instance.keys.has(record.text('processInstanceKey')));
-  const hint = resources === undefined ? '' : ' The files may not be those with which it ran.';
+  const lacksActors = readsActors(recording.resources) && !recording.steps.some((step) => 'as' in step);
+  const hint =
+    (resources === undefined ? '' : ' The files may not be those with which it ran.') +
+    (lacksActors ? UNKNOWN_ACTORS_HINT : '');
   let best: { readonly replay: Replay; readonly missing: number } | undefined;
   let refusal: RefusedStep | undefined;
   for (const zone of timeZone === undefined ? candidateZones(own) : [timeZone]) {

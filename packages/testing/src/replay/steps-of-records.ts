@@ -4,9 +4,11 @@
  * Time: on a server things take milliseconds, in a test none. So time passes only where the instance waited for it, and the
  * order of events decides, not the clock.
  */
+import type { ActorOption } from '../actor.js';
 import { RefusedStep } from '../scenario/scenario-engine.js';
 import type { AdHocDecision, ElementPlace, Modification, Step } from '../scenario/step.js';
 import type { RecordLine } from './record-lines.js';
+import { recordedActor } from './recorded-actors.js';
 import { recordedModification } from './recorded-modification.js';
 import type { RecordedInstance } from './recorded-instance.js';
 
@@ -16,9 +18,16 @@ export interface RecordedSteps {
   readonly steps: readonly Step[];
 }
 
-/** @throws RefusedStep for what a test cannot repeat */
-export function stepsOfRecords(records: readonly RecordLine[], instance: RecordedInstance): RecordedSteps {
-  const reader = new StepReader(records, instance);
+/**
+ * @param namesActors whether the steps say who has taken them
+ * @throws RefusedStep for what a test cannot repeat
+ */
+export function stepsOfRecords(
+  records: readonly RecordLine[],
+  instance: RecordedInstance,
+  namesActors: boolean,
+): RecordedSteps {
+  const reader = new StepReader(records, instance, namesActors);
   for (const record of records) reader.read(record);
   return { startMs: reader.startMs, steps: reader.steps };
 }
@@ -48,6 +57,7 @@ class StepReader {
   constructor(
     private readonly records: readonly RecordLine[],
     private readonly instance: RecordedInstance,
+    private readonly namesActors: boolean,
   ) {
     this.startMs = this.#startTimer()?.timestamp ?? instance.startedMs;
     this.#nowMs = this.startMs;
@@ -87,7 +97,7 @@ class StepReader {
         ...(until.length > 0 && { until }),
         ...(businessId !== '' && { businessId }),
       };
-      this.#start(record, { kind: 'start', processId, variables, ...options });
+      this.#start(record, { kind: 'start', processId, variables, ...options, ...this.#actor(record) });
     } else if (isOwn && record.kind === 'EVENT MESSAGE_START_EVENT_SUBSCRIPTION CORRELATED') {
       this.#start(record, this.#message(record));
     } else if (isOwn && record.kind === 'EVENT TIMER TRIGGERED') {
@@ -127,25 +137,22 @@ class StepReader {
         this.#jobsAt(record).push(record.key);
         return;
       case 'EVENT USER_TASK COMPLETING':
-        this.#add(record, { kind: 'complete', ...this.#place(record), variables: record.variables() });
+        this.#add(record, {
+          kind: 'complete',
+          ...this.#place(record),
+          variables: record.variables(),
+          ...this.#actor(record),
+        });
         this.#removeJob(record);
         return;
       case 'EVENT USER_TASK CANCELING':
       case 'EVENT JOB CANCELED':
         this.#removeJob(record);
         return;
-      case 'EVENT JOB COMPLETED': {
-        const isAdHoc = record.text('jobKind') === 'AD_HOC_SUB_PROCESS';
-        const result = isAdHoc ? { result: decisionOf(record.object('result')) } : {};
-        this.#add(record, {
-          kind: 'complete',
-          ...this.#place(record),
-          variables: record.variables(),
-          ...result,
-        });
+      case 'EVENT JOB COMPLETED':
+        this.#add(record, this.#completion(record));
         this.#removeJob(record);
         return;
-      }
       case 'EVENT JOB ERROR_THROWN': {
         const errorCode = record.text('errorCode');
         const errorMessage = record.text('errorMessage');
@@ -218,6 +225,20 @@ class StepReader {
       case 'EVENT PROCESS_INSTANCE_MIGRATION MIGRATED':
         throw new RefusedStep('Somebody has migrated this instance, which a test cannot repeat.');
     }
+  }
+
+  #completion(job: RecordLine): Step {
+    const place = this.#place(job);
+    const result = job.object('result');
+    if (job.text('jobKind') === 'TASK_LISTENER' && result.text('denied') === 'true')
+      return { kind: 'deny', ...place, deniedReason: result.text('deniedReason') };
+    const details =
+      job.text('jobKind') === 'AD_HOC_SUB_PROCESS' ? { result: decisionOf(result) } : this.#actor(job);
+    return { kind: 'complete', ...place, variables: job.variables(), ...details };
+  }
+
+  #actor(event: RecordLine): ActorOption {
+    return this.namesActors ? recordedActor(event, this.records) : {};
   }
 
   #checkNotByOperator(timer: RecordLine): void {

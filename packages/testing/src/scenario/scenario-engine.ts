@@ -12,6 +12,7 @@ import {
 } from '@grevy/protocol';
 import { resourceNameOf } from '@grevy/protocol/resource-name';
 import { seededRandom } from '@grevy/runtime';
+import { senderOf } from '../actor.js';
 import { jobEndRequest } from '../jobs/job-end-request.js';
 import { jobsAt } from '../jobs/waiting-job.js';
 import { incidentAt } from '../process/incident-at.js';
@@ -121,12 +122,19 @@ export class ScenarioEngine {
           businessId: step.businessId ?? '',
           variables,
         });
-        return this.#submit(requestOf('PROCESS_INSTANCE_CREATION', 'CREATE', NO_KEY, value));
+        return this.#submit({
+          ...requestOf('PROCESS_INSTANCE_CREATION', 'CREATE', NO_KEY, value),
+          sender: senderOf(step),
+        });
       }
       case 'complete':
       case 'fail':
       case 'throwError':
         return this.#endJob(step, step);
+      case 'deny': {
+        const result = { denied: true, deniedReason: step.deniedReason };
+        return this.#endJob(step, { kind: 'complete', variables: undefined, result });
+      }
       case 'activateElements': {
         const key = adHocSubProcessesAt(this.partition.state, step.elementId)[step.number - 1];
         if (key === undefined) throw new RefusedStep(`'${step.elementId}' is not active.`);

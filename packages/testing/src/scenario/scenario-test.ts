@@ -62,6 +62,8 @@ function stepLine(step: Step, name: string): string {
       return `const ${name} = await engine.start(${startArguments(step)});`;
     case 'complete':
       return `await engine.jobAt(${placeOf(step)}).complete(${completeArguments(step)});`;
+    case 'deny':
+      return `await engine.jobAt(${placeOf(step)}).complete({}, { denied: true, deniedReason: ${text(step.deniedReason)} });`;
     case 'activateElements': {
       const options = object([
         step.isCancelRemainingInstances ? 'cancelRemainingInstances: true' : undefined,
@@ -111,7 +113,8 @@ function stepLine(step: Step, name: string): string {
 }
 
 function completeArguments(step: Extract<Step, { readonly kind: 'complete' }>): string {
-  const { result } = step;
+  const { result, as } = step;
+  if (as !== undefined) return `${variablesOf(step) ?? '{}'}, { as: ${literal(as)} }`;
   if (result === undefined) return variablesOf(step) ?? '';
   const fields = [
     result.activateElements.length === 0 ? undefined : `activateElements: ${activations(result)}`,
@@ -126,11 +129,12 @@ function activations({ activateElements }: Pick<AdHocDecision, 'activateElements
 }
 
 function startArguments(step: Extract<Step, { readonly kind: 'start' }>): string {
-  const { processId, at = [], until = [], businessId } = step;
+  const { processId, at = [], until = [], businessId, as } = step;
   const options = Object.entries({ at, until })
     .filter(([, elementIds]) => elementIds.length > 0)
     .map(([name, elementIds]) => `${name}: ${literal(elementIds)}`);
   if (businessId !== undefined) options.push(`businessId: ${text(businessId)}`);
+  if (as !== undefined) options.push(`as: ${literal(as)}`);
   if (options.length === 0) return listed(text(processId), variablesOf(step));
   return `${text(processId)}, ${variablesOf(step) ?? '{}'}, { ${options.join(', ')} }`;
 }

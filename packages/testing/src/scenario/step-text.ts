@@ -1,4 +1,5 @@
 /** Steps in words, for the story of a path. */
+import type { ActorOption } from '../actor.js';
 import type { AdHocDecision, Step } from './step.js';
 
 /** Characters of variables in a story. */
@@ -7,11 +8,13 @@ const MAX_VARIABLES = 160;
 export function stepText(step: Step): string {
   switch (step.kind) {
     case 'start':
-      return `'${step.processId}' starts${startPlace(step.at)}${withVariables(step)}`;
+      return `'${step.processId}' starts${startPlace(step.at)}${byActor(step, 'for')}${withVariables(step)}`;
     case 'complete':
       if (step.result !== undefined)
         return `the worker of '${step.elementId}' ${decisionText(step.result)}${withVariables(step)}`;
-      return `'${step.elementId}' is done${withVariables(step)}`;
+      return `'${step.elementId}' is done${byActor(step, 'by')}${withVariables(step)}`;
+    case 'deny':
+      return `a listener of '${step.elementId}' denies the change`;
     case 'activateElements':
       return `in '${step.elementId}', a client ${decisionText({ ...step, isCompletionConditionFulfilled: false })}`;
     case 'fail':
@@ -57,6 +60,10 @@ function decisionText(decision: AdHocDecision): string {
 
 function startPlace(at: readonly string[] = []): string {
   return at.length === 0 ? '' : ` at ${at.map((id) => `'${id}'`).join(', ')}`;
+}
+
+function byActor({ as }: ActorOption, preposition: string): string {
+  return as === undefined ? '' : ` ${preposition} ${as ?? 'a program'}`;
 }
 
 function withVariables({ variables }: { readonly variables: string }): string {

@@ -1,10 +1,11 @@
 /** What reaches a process from outside, one thing after the other: what a simulation does, and a replay repeats. */
+import type { ActorOption } from '../actor.js';
 
 /** A JSON object as text: numbers keep their digits. */
 export type VariablesText = string;
 
 export type Step =
-  | {
+  | ({
       readonly kind: 'start';
       readonly processId: string;
       readonly variables: VariablesText;
@@ -14,12 +15,15 @@ export type Step =
       readonly until?: readonly string[];
       /** Expressions can read it. */
       readonly businessId?: string;
-    }
+    } & ActorOption)
   | ({
       readonly kind: 'complete';
       readonly variables: VariablesText;
       readonly result?: AdHocDecision;
-    } & JobPlace)
+    } & JobPlace &
+      ActorOption)
+  /** A task listener denies the change of its task. */
+  | ({ readonly kind: 'deny'; readonly deniedReason: string } & JobPlace)
   /** A client activates elements in an ad-hoc sub-process. */
   | ({ readonly kind: 'activateElements' } & ElementPlace &
       Omit<AdHocDecision, 'isCompletionConditionFulfilled'>)

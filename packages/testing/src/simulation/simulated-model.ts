@@ -2,6 +2,7 @@
 import { readBpmn, type ExecutableProcess, type FlowNode, type SequenceFlow } from '@grevy/bpmn';
 import { resourceNameOf } from '@grevy/protocol/resource-name';
 import { parseXml } from '@grevy/xml';
+import { readsActors } from '../actor.js';
 import { SIMULATED_RECORDS_WITHOUT_REST, SIMULATION_START_MS } from '../limits.js';
 import {
   ScenarioEngine,
@@ -21,6 +22,8 @@ export class SimulatedModel {
   readonly clusterVariables: readonly ScenarioClusterVariable[];
   readonly values: ModelValues;
   readonly errors: ThrownErrors;
+  /** Whether people have to be named. */
+  readonly readsActors: boolean;
   readonly #engine = new ScenarioEngine({
     startMs: SIMULATION_START_MS,
     zone: 'UTC',
@@ -50,6 +53,7 @@ export class SimulatedModel {
       .filter(({ name }) => resourceNameOf(name).endsWith('.form'))
       .map(({ content }) => new TextDecoder().decode(content));
     this.values = new ModelValues(this.processes, trees, forms);
+    this.readsActors = readsActors(files);
     this.errors = new ThrownErrors(this.processes, trees);
   }
 

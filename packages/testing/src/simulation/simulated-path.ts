@@ -1,15 +1,17 @@
 /** One way through a process: what workers, senders of messages and the time do is decided by a seed. */
-import type {
-  AdHocSubProcess,
-  ExecutableProcess,
-  Expression,
-  FlowNode,
-  MessageDefinition,
+import {
+  USER_TASK_JOB_TYPE,
+  type AdHocSubProcess,
+  type ExecutableProcess,
+  type Expression,
+  type FlowNode,
+  type MessageDefinition,
 } from '@grevy/bpmn';
 import { EXACT_JSON, type JsonObject } from '@grevy/client';
 import { fromJson } from '@grevy/feel';
 import type { AnyRecord, Key, ValueOf } from '@grevy/protocol';
 import { seededRandom } from '@grevy/runtime';
+import type { ActorOption } from '../actor.js';
 import { jobsAt } from '../jobs/waiting-job.js';
 import { MAX_SIMULATED_STEPS } from '../limits.js';
 import { nextDueDate } from '../partition/due-dates.js';
@@ -31,6 +33,8 @@ const MAX_IDLE_ADVANCES = 5;
 /** How often a client tries to meet the condition of one subscription: a non-interrupting one could be met forever. */
 const MAX_CONDITION_CHANGES = 2;
 const MINUTE_MS = 60_000;
+/** The first one starts each instance. */
+const PEOPLE = ['ann', 'bob', 'cy'];
 
 export interface SentMessage {
   readonly name: string;
@@ -140,7 +144,13 @@ export class SimulatedPath {
     } else if (event?.type === 'TIMER') {
       const next = nextDueDate(this.state, this.engine.nowMs);
       if (next !== undefined) this.#play({ kind: 'advance', durationMs: next - this.engine.nowMs });
-    } else this.#play({ kind: 'start', processId: this.process.id, variables });
+    } else
+      this.#play({
+        kind: 'start',
+        processId: this.process.id,
+        variables,
+        ...this.#actor(PEOPLE.slice(0, 1)),
+      });
   }
 
   /** The message or signal that a start event waits for. Its name may be an expression, which the deployment has evaluated. */
@@ -276,8 +286,14 @@ export class SimulatedPath {
       const isSilent =
         job.jobKind === 'TASK_LISTENER' ||
         (job.jobListenerEventType === 'START' && element?.elementType.endsWith('_GATEWAY') !== true);
-      this.#play({ kind: 'complete', variables: isSilent ? '{}' : this.#variablesFrom(elementId), ...place });
+      const variables = isSilent ? '{}' : this.#variablesFrom(elementId);
+      const actor = job.type === USER_TASK_JOB_TYPE ? this.#actor(PEOPLE) : {};
+      this.#play({ kind: 'complete', variables, ...place, ...actor });
     }
+  }
+
+  #actor(people: readonly string[]): ActorOption {
+    return this.model.readsActors ? { as: pick(people, this.#random) } : {};
   }
 
   #arrivalOf(messageName: string): Arrival {

@@ -8,11 +8,17 @@ import {
   type CommandRequest,
   type InputOf,
 } from '@grevy/protocol';
+import { senderOf, type ActorOption } from '../actor.js';
 import { documentOf, requestOf } from '../partition/command-requests.js';
 import type { TestUserTask } from './test-user-task.js';
 
 /** An attribute that is left out stays as it is; an empty string or list clears it. */
 export type UserTaskChanges = Omit<NonNullable<TaskListenerResult['corrections']>, 'assignee'>;
+
+export interface UserTaskOptions extends ActorOption {
+  /** Any word for what the person does. Task listeners get it. */
+  readonly action?: string;
+}
 
 /**
  * A task is named by the id of its element, which means the oldest open one there, or is one that `open` has given. Each
@@ -43,33 +49,51 @@ export class UserTasks {
   }
 
   /** It is rejected if somebody else has the task. */
-  claim(task: string | TestUserTask, assignee: string): Promise<void> {
-    return this.#send('CLAIM', task, { assignee });
+  claim(task: string | TestUserTask, assignee: string, options: UserTaskOptions = {}): Promise<void> {
+    return this.#send('CLAIM', task, { assignee }, options);
   }
 
-  assign(task: string | TestUserTask, assignee: string): Promise<void> {
-    return this.#send('ASSIGN', task, { assignee });
+  assign(task: string | TestUserTask, assignee: string, options: UserTaskOptions = {}): Promise<void> {
+    return this.#send('ASSIGN', task, { assignee }, options);
   }
 
-  unassign(task: string | TestUserTask): Promise<void> {
-    return this.#send('ASSIGN', task, {});
+  unassign(task: string | TestUserTask, options: UserTaskOptions = {}): Promise<void> {
+    return this.#send('ASSIGN', task, {}, options);
   }
 
-  update(task: string | TestUserTask, changes: UserTaskChanges, action = ''): Promise<void> {
+  /** @param options a string is the action */
+  update(
+    task: string | TestUserTask,
+    changes: UserTaskChanges,
+    options: string | UserTaskOptions = {},
+  ): Promise<void> {
     const { attributes, names } = givenAttributes(changes);
-    return this.#send('UPDATE', task, { ...attributes, changedAttributes: names, action });
+    return this.#send('UPDATE', task, { ...attributes, changedAttributes: names }, options);
   }
 
-  complete(task: string | TestUserTask, variables?: Variables, action = ''): Promise<void> {
-    return this.#send('COMPLETE', task, { variables: documentOf(variables), action });
+  /** @param options a string is the action */
+  complete(
+    task: string | TestUserTask,
+    variables?: Variables,
+    options: string | UserTaskOptions = {},
+  ): Promise<void> {
+    return this.#send('COMPLETE', task, { variables: documentOf(variables) }, options);
   }
 
   async #send(
     intent: 'ASSIGN' | 'CLAIM' | 'UPDATE' | 'COMPLETE',
     task: string | TestUserTask,
     value: InputOf<'USER_TASK'>,
+    options: string | UserTaskOptions,
   ): Promise<void> {
     const key = keyFromText((typeof task === 'string' ? this.at(task) : task).key) ?? NO_KEY;
-    await this.write(requestOf('USER_TASK', intent, key, VALUE_TYPES.USER_TASK.value.create(value)));
+    const { action = '', as }: UserTaskOptions = typeof options === 'string' ? { action: options } : options;
+    const request = requestOf(
+      'USER_TASK',
+      intent,
+      key,
+      VALUE_TYPES.USER_TASK.value.create({ ...value, action }),
+    );
+    await this.write({ ...request, sender: senderOf({ as }) });
   }
 }

@@ -64,7 +64,8 @@ function startInstances(
   return inDocumentOrder
     .filter(
       ({ event }) =>
-        event.type === 'CONDITIONAL' && isConditionMet(processing, event.condition.compiled, lookup),
+        event.type === 'CONDITIONAL' &&
+        isConditionMet(event.condition.compiled, { lookup, runtime: processing.feelRuntime }),
     )
     .map(({ id }) => {
       const processInstanceKey = processing.newKey();

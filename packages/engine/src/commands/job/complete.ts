@@ -1,5 +1,7 @@
 /** JOB COMPLETE: a worker has done the job (spec 13 §3.1). */
+import { USER_TASK_JOB_TYPE } from '@grevy/bpmn';
 import { VALUE_TYPES, type JobValue, type UserTaskValue } from '@grevy/protocol';
+import { completerOf, writeActor } from '../../behaviours/actors.js';
 import { storeResult } from '../../behaviours/event-triggers.js';
 import { completeListener } from '../../behaviours/execution-listeners.js';
 import { ELEMENTS } from '../../elements/registry.js';
@@ -9,7 +11,7 @@ import { Rejection } from '../../kernel/rejection.js';
 import { guarded, toUpdateInstance } from '../../permissions/guarded.js';
 import { toChangeUserTask } from '../../permissions/user-task-permissions.js';
 import { isActive } from '../../state/element-instance.js';
-import { completeNativeUserTask, findUserTask } from '../user-task/requested-changes.js';
+import { completeNativeUserTask, findUserTask, jobBasedUserTask } from '../user-task/requested-changes.js';
 import { completeAdHocJob } from './complete-ad-hoc-job.js';
 import { completeTaskListenerJob } from './complete-task-listener-job.js';
 import { checkState, findJob, noSuchJob, REPORTABLE_STATES, type KeyedJob } from './job-precondition.js';
@@ -52,6 +54,7 @@ export function completeCheckedJob(
     return completeAdHocJob(processing, key, { ...job.value, variables, result });
   if (job.value.jobKind === 'TASK_LISTENER')
     return completeTaskListenerJob(processing, key, { ...job.value, variables, result });
+  const task = job.value.type === USER_TASK_JOB_TYPE ? jobBasedUserTask(processing, key) : undefined;
   const completed = VALUE_TYPES.JOB.value.with(job.value, { variables });
   processing.event('JOB', 'COMPLETED', key, completed);
   processing.respond('JOB', 'COMPLETED', key, completed);
@@ -61,6 +64,7 @@ export function completeCheckedJob(
   if (instance === undefined) return;
   const context = contextOf(processing, ELEMENTS, instance.key, instance.value);
   if (completed.jobKind === 'EXECUTION_LISTENER') return completeListener(context, completed);
+  if (task !== undefined) writeActor(context, 'COMPLETED', completerOf(context, task.assignee));
   const scope = state.elementInstances.get(instance.value.flowScopeKey);
   if (scope === undefined || !isActive(scope)) return;
   storeResult(context, variables);

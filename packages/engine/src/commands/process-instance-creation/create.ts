@@ -2,7 +2,7 @@
  * PROCESS_INSTANCE_CREATION CREATE and CREATE_WITH_AWAITING_RESULT: a client starts a process (spec 10 §3.1, §3.2, §3.3).
  */
 import { keyToText, VALUE_TYPES, type Key, type ValueOf } from '@grevy/protocol';
-import { sendingUser } from '../../behaviours/actors.js';
+import { senderOf } from '../../behaviours/actors.js';
 import { ScopeSubscriptionError } from '../../behaviours/element-activation.js';
 import { mergeLocal } from '../../behaviours/variables.js';
 import { ELEMENTS } from '../../elements/registry.js';
@@ -86,7 +86,7 @@ function create(
   const processInstanceKey = processing.newKey();
   const processValue = VALUE_TYPES.PROCESS_INSTANCE.value.with(
     valueForProcess(definition.value, processInstanceKey),
-    { tags, businessId, startedBy: sendingUser(processing) },
+    { tags, businessId, startedBy: senderOf(processing).username },
   );
   mergeLocal(processing, processInstanceKey, processValue, value.variables);
   if (value.startInstructions.length === 0) {

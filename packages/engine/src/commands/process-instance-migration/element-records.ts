@@ -5,6 +5,7 @@ import type { ElementPlan } from './element-plan.js';
 import { definitionFields, eventValue, type Migration } from './migration.js';
 import { migrateStartLock } from './start-lock-plan.js';
 import { migrateSubscriptions } from './subscription-plan.js';
+import { migrateCompletions } from './task-completions.js';
 import { migrateTokens } from './token-plan.js';
 import { migrateUserTask } from './user-task-plan.js';
 
@@ -13,6 +14,7 @@ const STEPS = {
   element: ({ processing }, { context }) =>
     processing.event('PROCESS_INSTANCE', 'ELEMENT_MIGRATED', context.key, context.value),
   references: migrateReferences,
+  completions: (migration, { context }) => migrateCompletions(migration, context),
   userTask: (_, { context, userTask }) => userTask && migrateUserTask(context, userTask),
   job: migrateJob,
   incidents: migrateIncidents,

@@ -17,6 +17,7 @@ export const MIGRATION_RULES = {
   'process-start-triggers': 'references',
   'runtime-instructions': 'references',
   'user-tasks': 'userTask',
+  'task-completions': 'completions',
   jobs: 'job',
   incidents: 'incidents',
   variables: 'variables',

@@ -8,6 +8,7 @@ import {
   type Key,
   type UserTaskValue,
 } from '@grevy/protocol';
+import { completerOf, senderOf } from '../../behaviours/actors.js';
 import { differingAttributes } from '../../behaviours/user-task-attributes.js';
 import { beginChange, userTaskValue } from '../../behaviours/user-task-lifecycle.js';
 import { ELEMENTS } from '../../elements/registry.js';
@@ -82,7 +83,9 @@ export function requestChange(
   processing.batch.requireCapacityFor(3 * VALUE_TYPES.USER_TASK.value.measureSize(value));
   if (processing.hasRequest) processing.awaitResult(value.userTaskKey, []);
   const instance = processing.state.instanceOf(value.elementInstanceKey);
-  beginChange(contextOf(processing, ELEMENTS, instance.key, instance.value), intent, value);
+  const context = contextOf(processing, ELEMENTS, instance.key, instance.value);
+  const actor = intent === 'COMPLETING' ? completerOf(context, value.assignee) : senderOf(processing);
+  beginChange(context, intent, value, actor);
 }
 
 export function completeNativeUserTask(

@@ -1,0 +1,23 @@
+/** What a migration does to the completions of user tasks that a scope knows (spec 31 §11). */
+import { VALUE_TYPES } from '@grevy/protocol';
+import type { ElementContext } from '../../elements/element.js';
+import { targetIdOf, type Migration } from './migration.js';
+
+export function migrateCompletions(migration: Migration, { processing, key, value }: ElementContext): void {
+  const known = processing.state.taskCompletions.get(key)?.completions ?? [];
+  if (known.every(({ elementId }) => successorOf(migration, elementId) === elementId)) return;
+  const completions = known.flatMap(({ elementId, username }) => {
+    const successor = successorOf(migration, elementId);
+    return successor === undefined ? [] : [{ elementId: successor, username }];
+  });
+  const { processInstanceKey } = value;
+  const migrated = VALUE_TYPES.USER_TASK_ACTOR.value.create({ processInstanceKey, completions });
+  processing.event('USER_TASK_ACTOR', 'MIGRATED', key, migrated);
+}
+
+/** Clients rarely map a task that has ended, so it keeps its id, unless it is excluded or another element takes that id. */
+function successorOf(migration: Migration, elementId: string): string | undefined {
+  const { targetIds } = migration;
+  const isDropped = targetIds.has(elementId) || [...targetIds.values()].includes(elementId);
+  return targetIdOf(migration, elementId) ?? (isDropped ? undefined : elementId);
+}

@@ -1,0 +1,18 @@
+/**
+ * `started by` and `completed by` name the people who have acted in a process instance (spec 31 §11). Only an engine knows them,
+ * so it supplies its own definitions as functions of the host. Everywhere else a call gives null and says why.
+ */
+import { FeelError } from '../values/error.js';
+import { builtin, type Builtin } from './builtin.js';
+
+export const STARTED_BY = 'started by';
+export const COMPLETED_BY = 'completed by';
+
+const outsideOfInstance = (): FeelError =>
+  new FeelError('it has a value only in the expressions of a BPMN process instance');
+
+export const ACTOR_FUNCTIONS: readonly Builtin[] = [
+  builtin(STARTED_BY, [], outsideOfInstance),
+  builtin(COMPLETED_BY, [], outsideOfInstance),
+  builtin(COMPLETED_BY, ['elementId'], outsideOfInstance),
+];
