@@ -39,7 +39,7 @@ describe.skipIf(CHROMIUM === undefined)('the dialogs of the monitor', { timeout:
   ] as const)('%s', (_size, viewport, theme) => {
     it.each([
       ['home', ['Retry 3…', 'Server: Healthy']],
-      ['incident', ['Fix and retry…', 'Complete task…', 'Change…']],
+      ['incident', ['Fix and retry…', 'Complete task…', 'Edit…']],
       ['job', ['Complete job…', 'Fail job…', 'Throw error…', 'Move tokens…', 'Cancel…', 'Make a test…']],
       ['message', ['Publish message…']],
       ['signal', ['Broadcast signal…']],

@@ -51,7 +51,7 @@ describe.skipIf(CHROMIUM === undefined)('lists of the monitor', () => {
       const line = page.getByRole('textbox', { name: 'Filter instances' });
       await drawn(page);
       await page.locator('.djs-shape[data-element-id=remind] .djs-hit').click();
-      await page.getByText('No instance matches this filter.').waitFor();
+      await page.getByText('No instances match this filter.').waitFor();
       await page.getByRole('button', { name: 'Remove the filter' }).click();
       await line.fill('state:running');
       await line.press('Enter');
@@ -75,7 +75,7 @@ describe.skipIf(CHROMIUM === undefined)('lists of the monitor', () => {
       await dialog.getByText(/^grevy cancel key:\d+,\d+,\d+$/).waitFor();
       await dialog.getByRole('button', { name: 'Cancel 3 instances' }).click();
       await skipUndo(page);
-      await page.getByText('No instance runs.').waitFor();
+      await page.getByText('There are no active instances.').waitFor();
       await closed(page);
     });
 
@@ -88,7 +88,7 @@ describe.skipIf(CHROMIUM === undefined)('lists of the monitor', () => {
       await dialog.getByText('Not JSON. Strings need quotes: "B-4"').waitFor();
       await dialog.getByLabel('orderId').fill('"B-4"');
       await dialog.getByRole('button', { name: 'Start instance' }).click();
-      await page.getByRole('link', { name: 'Open it' }).click();
+      await page.getByRole('link', { name: 'Open called instance' }).click();
       await page.getByText('"B-4"').waitFor();
       await page.getByRole('button', { name: 'Cancel…' }).click();
       await page.getByRole('button', { name: 'Cancel instance' }).click();

@@ -112,7 +112,7 @@ describe.skipIf(CHROMIUM === undefined)('an operator of the monitor', { timeout:
     await details.getByText('=total < 5000 taken').waitFor();
     await details.getByText('=total >= 5000', { exact: true }).waitFor();
     await shape('ship').click();
-    await details.locator('.run', { hasText: 'Run 2 of 2' }).getByRole('link').click();
+    await details.locator('.run', { hasText: 'Execution 2 of 2' }).getByRole('link').click();
     await page.getByText('called by Order').waitFor();
   });
 
@@ -156,7 +156,7 @@ describe.skipIf(CHROMIUM === undefined)('an operator of the monitor', { timeout:
     await button('Set variables…').click();
     await page.getByRole('dialog').getByRole('textbox').fill('{"isApproved": true}');
     await button('Set').click();
-    await page.getByText('It has ended.').waitFor();
+    await page.getByText('This instance has completed.').waitFor();
   });
 
   it('migrates a version, and reads why some instances stayed', async () => {
@@ -192,7 +192,7 @@ describe.skipIf(CHROMIUM === undefined)('an operator of the monitor', { timeout:
     await shape('charge', '.sheet').click();
     await shape('collect', '.sheet').click();
     await confirm('Migrate 1 instance');
-    await page.getByText('version 3 · 3.0').waitFor();
+    await page.getByText('v3 · 3.0').waitFor();
   });
 
   it('moves the tokens of those selected instances that are at an element', async () => {

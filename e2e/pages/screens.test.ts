@@ -38,7 +38,7 @@ const SCREENS: readonly Screen[] = [
   },
   { name: 'flows', path: () => '/processes?process=order&view=flows', shows: 'Flows', hasDiagram: true },
   { name: 'instances', path: () => '/processes', shows: '4 instances', hasDiagram: false },
-  { name: 'instance', path: () => `/processes/${keys.order}`, shows: 'Waits for 4 things', hasDiagram: true },
+  { name: 'instance', path: () => `/processes/${keys.order}`, shows: 'Wait states (4)', hasDiagram: true },
   {
     name: 'fix and retry',
     path: () => `/processes/${keys.order}?do=fix`,

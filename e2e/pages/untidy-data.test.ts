@@ -210,9 +210,9 @@ describe.skipIf(CHROMIUM === undefined)('the monitor on untidy data', { timeout:
       await expectListOf(tokens, id);
     }
     await page.locator('.djs-shape[data-element-id=ship] .djs-hit').click();
-    await page.getByText('4 instances with 8 tokens here').waitFor();
+    await page.getByText('4 instances with 8 tokens at this element').waitFor();
     await visit('/operate/processes?process=order&version=3');
-    await page.getByText('No instance runs.').waitFor();
+    await page.getByText('There are no active instances.').waitFor();
     await visit('/operate/processes?process=order&version=9');
     await page.getByText('There is no version 9').waitFor();
   });
@@ -240,7 +240,7 @@ describe.skipIf(CHROMIUM === undefined)('the monitor on untidy data', { timeout:
       .first()
       .waitFor();
     await visit(`/operate/processes/${orderThat('completed')}?element=ship`);
-    await page.getByText('It ran 2 times.').waitFor();
+    await page.getByText('Executed 2 times.').waitFor();
   });
 
   it('opens an uncaught error at the task that threw it', async () => {
@@ -264,10 +264,10 @@ describe.skipIf(CHROMIUM === undefined)('the monitor on untidy data', { timeout:
     const dialog = page.getByRole('dialog');
     await dialog.getByRole('button', { name: 'Add variable' }).click();
     await dialog.getByLabel('Name').fill('理由');
-    await dialog.getByText('There is a variable with this name already.').waitFor();
+    await dialog.getByText('A variable with this name already exists.').waitFor();
     await dialog.getByLabel('Name').first().fill('iban');
     await dialog.getByLabel('Value').fill('"DE02"');
-    await dialog.getByText('Adds iban, then retries once more.').waitFor();
+    await dialog.getByText('Adds iban, then retries once.').waitFor();
     await dialog.getByRole('button', { name: 'Retry', exact: true }).click();
     await page.locator('.djs-shape.m-done[data-element-id="счёт-известен"]').waitFor();
   });
@@ -289,7 +289,7 @@ describe.skipIf(CHROMIUM === undefined)('the monitor on untidy data', { timeout:
     };
 
     await page.locator('#search').fill('A-10008');
-    await page.getByRole('option', { name: 'Instances with the value A-10008' }).click();
+    await page.getByRole('option', { name: 'Instances matching A-10008' }).click();
     await shownKeys().toEqual([orders[8].key]);
 
     await filter('var.total=1..9');
@@ -306,9 +306,9 @@ describe.skipIf(CHROMIUM === undefined)('the monitor on untidy data', { timeout:
     await page.getByLabel('Value', { exact: true }).fill('5000');
     await page.getByRole('button', { name: 'Add', exact: true }).click();
     const large = orders.filter(({ fate }) => fate === 'waitsForApproval').map(({ key }) => key);
-    await page.getByRole('button', { name: 'Business id' }).click();
+    await page.getByRole('button', { name: /^Case/ }).click();
     await shownKeys().toEqual(large);
-    await page.getByRole('button', { name: 'Business id' }).click();
+    await page.getByRole('button', { name: /^Case/ }).click();
     await shownKeys().toEqual(large.toReversed());
 
     await page.getByRole('button', { name: 'Views…' }).click();
@@ -328,7 +328,7 @@ describe.skipIf(CHROMIUM === undefined)('the monitor on untidy data', { timeout:
       .getByText(`waits for the key '${orderId}', but the message has '${orderId.toLowerCase()}'`)
       .waitFor();
 
-    await page.getByRole('link', { name: 'Sent messages' }).click();
+    await page.getByRole('link', { name: 'Published messages' }).click();
     const sent = page.getByRole('region', { name: 'Sent' });
     await page.getByLabel('Outcome').selectOption('Expired');
     await sent.getByText('before the instance began to wait').first().waitFor();
@@ -363,7 +363,7 @@ describe.skipIf(CHROMIUM === undefined)('the monitor on untidy data', { timeout:
     await row.getByText('It needs the REST connector. Run "grevy connectors"').waitFor();
     expect(numberIn(await row.locator('.need-count').innerText())).toBe(3);
     await visit(`/operate/processes/${key}`);
-    await page.getByText('Waits for 3 things').waitFor();
+    await page.getByText('Wait states (3)').waitFor();
     await page.getByText('The REST connector is not running').first().waitFor();
   });
 

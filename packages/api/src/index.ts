@@ -11,6 +11,7 @@ export * from './grevy/identity.js';
 export * from './grevy/inbox.js';
 export * from './grevy/people.js';
 export * from './grevy/workload.js';
+export * from './grevy/instance-list.js';
 export * from './grevy/incidents.js';
 export * from './grevy/instance-history.js';
 export * from './grevy/jobs.js';

@@ -24,3 +24,9 @@ export const MAX_DIRECTORY_IDS = 200;
 
 /** Tasks for which one request finds the recipients. */
 export const MAX_HANDED_OVER_TASKS = 1_000;
+
+/** Characters of `taskContextDisplayName` that name a case. */
+export const MAX_CASE_NAME_LENGTH = 300;
+
+/** Characters of a value such as `orderId`. A longer value does not name a case. */
+export const MAX_IDENTIFIER_LENGTH = 60;

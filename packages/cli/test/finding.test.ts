@@ -62,6 +62,8 @@ describe('grevy instances', () => {
     ['express', 'a'],
     ['Jane Doe', 'c'],
     ['order', 'abc'],
+    ['case:ord', 'a'],
+    ['case:quokka', ''],
     ['anywhere:order', 'b'],
     ['anywhere:Köln', 'a'],
     ['var.total=150', 'c'],
@@ -98,6 +100,12 @@ describe('grevy instances', () => {
 
   it('names a wider search when it finds nothing', async () => {
     expect((await grevy('instances', 'Köln')).stderr).toContain('anywhere:Köln');
+  });
+
+  it('suggests cases with a value that nothing equals, but not in the output for programs', async () => {
+    const { stdout, stderr } = await grevy('instances', 'ord-');
+    expect(stdout).toBe('');
+    expect(stderr).toMatch(/case:ord- finds 1:\nCASE .*\nORD-1 /);
   });
 
   it('sorts', async () => {

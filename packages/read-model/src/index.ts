@@ -37,6 +37,7 @@ export {
 } from './requests/broker-request.js';
 export type { PositionRequest, Request as ReadModelRequest } from './requests/request.js';
 export { hasNoneStartEvent } from './entities/process-definitions/model-description.js';
+export { casesBySearching } from './requests/cases-by-searching.js';
 export { variableValuesBySearching } from './requests/variable-values-by-searching.js';
 export { RequestingReadModel } from './requests/requesting-read-model.js';
 export { decodeResult } from './thread/decode-result.js';
@@ -51,6 +52,7 @@ export type * from './restoring/running-state.js';
 export type { Retention } from './retention/remove-expired.js';
 export type { Queries } from './queries/queries.js';
 export type * from './queries/call-hierarchy.js';
+export type * from './queries/cases/cases.js';
 export type * from './queries/command-log.js';
 export type * from './queries/definition-resource.js';
 export type * from './queries/definition-statistics.js';

@@ -211,3 +211,10 @@ export const MAX_GROUPED_CHANGES = 50_000;
 
 /** Rows that are read at once for those groups. */
 export const GROUPED_CHANGES_PER_READ = 1_000;
+
+/** Process instances or user tasks in which one read model searches the names of cases, and how many of them it reads at a time. */
+export const MAX_SEARCHED_CASES = 100_000;
+export const CASES_PER_READ = 2_000;
+
+/** The same for an older broker, which sends the variables of these rows to the gateway. */
+export const MAX_CASES_SEARCHED_BY_TRANSFER = 1_000;

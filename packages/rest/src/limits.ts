@@ -142,11 +142,11 @@ export const MAX_INBOX_ITEMS = 1_000;
 /** Tasks that an inbox counts for each of its views; it says if there are more. */
 export const MAX_INBOX_COUNT = 999;
 
-/** Cases that the search line of an inbox finds by each variable, the newest first. */
-export const MAX_SEARCHED_CASES = 1_000;
+/** Process instances that a search by the name of their case finds, the newest first. */
+export const MAX_FOUND_CASES = 1_000;
 
-/** Characters of `taskContextDisplayName` that an inbox shows. */
-export const MAX_CASE_NAME_LENGTH = 300;
+/** User tasks that the search line of an inbox finds. */
+export const MAX_FOUND_TASKS = 10_000;
 
 /** Groups, assignees of each group, and names of tasks in the workload. It has those with the most open tasks. */
 export const MAX_WORKLOAD_ROWS = 200;

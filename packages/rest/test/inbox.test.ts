@@ -66,6 +66,7 @@ it('offers the free tasks of own groups, of oneself and of nobody, each with its
 
 it('finds tasks by a part of their case, name or process, but not by a masked value', async () => {
   expect(await cases({ view: 'all', search: 'jörg müll' })).toEqual(['Jörg Müller']);
+  expect(await cases({ view: 'all', search: 'mÜLLer CHECK' })).toEqual(['Jörg Müller']);
   expect(await cases({ view: 'all', search: 'b-17' })).toEqual(['B-17']);
   expect(await cases({ view: 'all', search: 'URG' })).toEqual(['urgent']);
   expect(await cases({ view: 'mine', search: 'expense' })).toHaveLength(5);
@@ -127,6 +128,23 @@ it('counts the open tasks of each group and of its assignees', async () => {
   expect(tasks).toEqual([
     { processDefinitionId: 'claim', processName: 'Expense claim', taskName: 'Check the claim', open: 12 },
   ]);
+});
+
+it('names and finds the cases of process instances by the same rule', async () => {
+  const list = async (body) => (await send(api, 'POST', '/grevy/process-instances/search', { body })).body;
+  const namesIn = ({ items }) => items.map(({ caseName }) => caseName).sort();
+  const all = await list({});
+  expect(namesIn(all)).toEqual((await cases({ view: 'all' })).sort());
+  expect(all.caseSearch).toBeNull();
+
+  const found = await list({ caseName: 'MÜLLER jörg' });
+  expect(namesIn(found)).toEqual(['Jörg Müller']);
+  expect(found.caseSearch).toEqual({
+    processInstanceKeys: [found.items[0].processInstanceKey],
+    isComplete: true,
+  });
+  expect(namesIn(await list({ caseName: 'müller', filter: { state: 'COMPLETED' } }))).toEqual([]);
+  expect(namesIn(await list({ caseName: 'secret' }))).toEqual([]);
 });
 
 it('moves a completed task to the view done', async () => {

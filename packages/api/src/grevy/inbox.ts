@@ -40,7 +40,7 @@ export const inboxRequest = object(
     /** Whose inbox it is. Like every filter, it does not decide what the caller may see. */
     username: text,
     groups: optional(listOf(text, MAX_FILTER_CONDITIONS), []),
-    /** A part of the name of the task, of its process or of its case. */
+    /** Words in the name of the task, of its process or of its case. */
     search: optional(text, ''),
     filter: optional(inboxFilter),
     /** Without it, `later` is in the order of follow-up dates, `done` has the last completed first, and the others go by urgency. */
@@ -65,6 +65,8 @@ export type InboxCount = Result<typeof inboxCount>;
 export const inbox = object({
   items: listOf(inboxItem),
   hasMore: flag,
+  /** False if `search` has not read all tasks of the view. */
+  isSearchComplete: flag,
   /** Of the tasks on all pages of this request. */
   total: inboxCount,
   /** Of all tasks in these views, whatever is searched or filtered for. */

@@ -39,6 +39,8 @@ export interface Resource<F extends ResourceFields = ResourceFields> {
   readonly sortFields: readonly string[];
   readonly searchRequest: Schema<SearchRequest>;
   readonly searchResult: Schema<ResultOf<F, 'search'>>;
+  /** The fields of `searchResult`, for a response that adds others. */
+  readonly searchResultFields: Fields;
   readonly getResult: Schema<ResultOf<F, 'get'>>;
 }
 
@@ -72,11 +74,11 @@ export function resource<const F extends ResourceFields>(names: SchemaNames, fie
         return schema === undefined ? [] : [[name, schema]];
       }),
     );
-  const resultOf = <Of extends Operation>(operation: Of, name: string | undefined) => {
-    const returned = schemas(({ result, only = operation }) => (only === operation ? result : undefined));
-    // `ResultOf` selects the same fields.
-    return withName(name, object(returned)) as Schema<ResultOf<F, Of>>;
-  };
+  const returnedBy = (operation: Operation) =>
+    schemas(({ result, only = operation }) => (only === operation ? result : undefined));
+  // `ResultOf` selects the same fields.
+  const resultOf = <Of extends Operation>(operation: Of, name: string | undefined) =>
+    withName(name, object(returnedBy(operation))) as Schema<ResultOf<F, Of>>;
   const filterFields = schemas((field) => field.filter);
   const or = names.alternative !== undefined && {
     $or: alternatives(named(names.alternative, filter(filterFields))),
@@ -90,6 +92,7 @@ export function resource<const F extends ResourceFields>(names: SchemaNames, fie
     sortFields,
     searchRequest: searchRequest(wholeFilter, ...sortFields),
     searchResult: resultOf('search', names.searchResult),
+    searchResultFields: returnedBy('search'),
     getResult: resultOf('get', names.getResult ?? names.searchResult),
   };
 }

@@ -18,6 +18,9 @@ export const INSTANCE_STATE_NAMES = Object.keys(STATES);
 /** The variable that `business:` searches. */
 export const BUSINESS_KEY = 'businessKey';
 
+/** The term for words in the name of a case. `instanceSearchOf` takes it out of the filter, which has no such field. */
+export const CASE = 'case';
+
 export const INSTANCE_TERMS: Terms = {
   named: {
     [FIND]: {
@@ -25,6 +28,14 @@ export const INSTANCE_TERMS: Terms = {
       meaning: 'id of a process, or else a business id, a tag or the value of any variable',
       isCommonWord: true,
       filter: (value) => anyValueFilter(value, false),
+    },
+    [CASE]: {
+      value: 'WORDS',
+      meaning: 'words or parts of words in the name of the case, in any letter case',
+      isText: true,
+      isCommonWord: true,
+      isOnlyForLists: true,
+      filter: (value) => ({ [CASE]: [value] }),
     },
     anywhere: {
       value: 'VALUE',

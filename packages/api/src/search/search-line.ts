@@ -24,7 +24,16 @@ export function selectionOf(words: readonly string[], terms: Terms): Filter {
   if (words.every((word) => word.trim() === '')) {
     throw new SearchError('Name a key or what to search for; process:* stands for all');
   }
-  return filterOf(words, { ...terms, ...terms.forChanges });
+  const forChanges = { ...terms, ...terms.forChanges };
+  const inexact = words
+    .flatMap((word) => termsOf(word, forChanges))
+    .find(({ name }) => definitionOf(name, terms)?.isOnlyForLists === true);
+  if (inexact !== undefined) {
+    throw new SearchError(
+      `${inexact.name}: cannot select what is changed; list the matches, and name their keys`,
+    );
+  }
+  return filterOf(words, forChanges);
 }
 
 function termFilter({ name, operator, value }: Term, terms: Terms): Filter {

@@ -22,6 +22,8 @@ export interface TermDefinition {
   readonly isText?: true;
   /** Messages contain this word, as in `failed at: line 3`. Within a text it begins a term only if no space follows. */
   readonly isCommonWord?: true;
+  /** The term may miss some of the matches, so it cannot select what is to be changed. */
+  readonly isOnlyForLists?: true;
   /** @throws SearchError for a value that cannot be meant */
   readonly filter: (value: string, term: string) => Filter;
 }

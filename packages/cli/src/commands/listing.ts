@@ -4,7 +4,6 @@ import type { Filter } from '@grevy/api/search';
 import type { RestClient } from '../rest/rest-client.js';
 import { DEFAULT_LISTED_ROWS, MAX_LISTED_ROWS } from '../limits.js';
 import { UsageFailure } from '../terminal/failure.js';
-import { formatLines } from '../terminal/format-text.js';
 import { lineWidth, printResult, type OutputOptions } from '../terminal/output.js';
 import { tableText, type Column } from '../terminal/table.js';
 
@@ -22,21 +21,16 @@ export interface Listing<Row> {
   readonly columns: readonly Column<Row>[];
   /** Prints the rows in place of the table. */
   readonly format?: (rows: readonly Row[]) => string;
-  /** What to try if nothing is found. */
-  readonly advice?: string;
 }
 
 export async function printListing<Row>(
   rest: RestClient,
-  { path, filter, sort, plural, columns, format, advice }: Listing<Row>,
+  { path, filter, sort, plural, columns, format }: Listing<Row>,
   options: ListingOptions,
 ): Promise<void> {
   const page = { limit: limitOf(options.limit) };
   const found = await rest.send<SearchPage<Row>>('POST', path, { filter, sort, page });
   printRows(found, plural, columns, options, format);
-  if (advice !== undefined && found.items.length === 0 && options.json !== true) {
-    process.stderr.write(`${formatLines(advice)}\n`);
-  }
 }
 
 export function printRows<Row>(

@@ -13,7 +13,9 @@ import { callText, commandLine } from '../format/commands.js';
 import { validationErrorOf, HIDDEN } from '../format/json.js';
 import { counted } from '../format/numbers.js';
 import { formatRejection } from '../format/rejections.js';
+import { NEEDS } from '../sign-in/needs.js';
 import { ActionFoot } from './action-foot.js';
+import { missingVariablesIn, type NamedVariable, rangeOfField, variableNamedBy } from './named-variable.js';
 import { isBlank, nameErrorOf, type NewVariable, NewVariableFields } from './new-variable.js';
 
 type Incident = Extract<WaitingReason, { kind: 'INCIDENT' }>;
@@ -24,6 +26,8 @@ interface Field {
   readonly scopeKey: string;
   readonly isMissing: boolean;
   readonly isHidden: boolean;
+  /** Set for the variable that the error names. */
+  readonly named?: NamedVariable;
   readonly old: string;
   readonly value: string;
 }
@@ -36,10 +40,12 @@ interface Step {
 }
 
 const MAX_FIELDS = 500;
-const MISSING = /variable found (?:with|for) name '([^']+)'/i;
 
 interface FixProps {
   readonly processInstanceKey: string;
+  readonly processId: string | undefined;
+  /** The FEEL expressions of the element with the incident. */
+  readonly expressions: readonly string[];
   /** Names of scopes by their key. */
   readonly scopes: ReadonlyMap<string, string>;
   /** Undefined only changes variables. */
@@ -48,22 +54,29 @@ interface FixProps {
   readonly isAdding: boolean;
 }
 
-export function Fix({ processInstanceKey, scopes, place, isAdding }: FixProps) {
+export function Fix({ processInstanceKey, processId, expressions, scopes, place, isAdding }: FixProps) {
   const blank = { name: '', value: '', scopeKey: processInstanceKey };
   const [newVariables, setNewVariables] = useState<readonly NewVariable[]>(isAdding ? [blank] : []);
   const [fields, setFields] = useState<readonly Field[]>();
   const [problem, setProblem] = useState<string>();
   const [tries, setTries] = useState(1);
-  const missing = MISSING.exec(place?.reason.errorMessage ?? '')?.[1];
   useEffect(() => {
-    fieldsOf(processInstanceKey, scopes, missing).then(setFields, (error: unknown) =>
-      setProblem(formatRejection(error)),
+    fieldsOf(processInstanceKey, scopes).then(
+      (known) =>
+        setFields(
+          place === undefined ? known : withNamedFirst(known, place.reason, expressions, processInstanceKey),
+        ),
+      (error: unknown) => setProblem(formatRejection(error)),
     );
   }, []);
   // They come after the dialog, which has nothing better to begin with until then.
   useEffect(() => {
-    if (fields !== undefined && !isAdding)
-      document.querySelector<HTMLElement>('.sheet-body [data-first]')?.focus({ preventScroll: true });
+    const [first] = fields ?? [];
+    if (first === undefined || isAdding) return;
+    const input = document.querySelector<HTMLInputElement | HTMLTextAreaElement>('.sheet-body [data-first]');
+    const range = first.named && rangeOfField(first.value, first.named.fields);
+    if (range !== undefined) input?.setSelectionRange(...range);
+    input?.focus();
   }, [fields === undefined]);
 
   const changed = (fields ?? []).filter(({ value, old }) => value !== old);
@@ -77,19 +90,20 @@ export function Fix({ processInstanceKey, scopes, place, isAdding }: FixProps) {
   const steps = stepsOf(isWrong ? [] : written, place?.reason, tries);
   const name = place?.elementName ?? '';
   const title =
-    place !== undefined ? `Fix and retry ${name}` : isAdding ? 'Add a variable' : 'Change variables';
+    place !== undefined ? `Fix and retry ${name}` : isAdding ? 'Add a variable' : 'Edit variables';
   return (
     <Dialog
       title={title}
       foot={
         <ActionFoot
           effect={effectOf(place === undefined ? undefined : tries, changed, added, fields?.length ?? 0)}
-          action={place !== undefined ? 'Retry' : isAdding ? 'Save' : 'Change'}
+          action={place !== undefined ? 'Retry' : 'Save'}
+          needs={NEEDS.updateInstance(processId)}
           isReady={!isWrong && (place !== undefined || written.length > 0)}
           send={async () => {
             if (isWrong) return undefined;
             for (const { method, path, body } of steps) await send(method, path, body);
-            return { text: place === undefined ? 'Variables are changed.' : `${name} runs again.` };
+            return { text: place === undefined ? 'Variables saved.' : `Retrying ${name}.` };
           }}
         />
       }
@@ -134,7 +148,7 @@ export function Fix({ processInstanceKey, scopes, place, isAdding }: FixProps) {
       <button type="button" class="add-variable" onClick={() => setNewVariables([...newVariables, blank])}>
         Add variable
       </button>
-      {isMissing && <p class="soft">Without a value for it, the same will happen again.</p>}
+      {isMissing && <p class="soft">Without a value for the missing variable, the retry will fail again.</p>}
       {place?.reason.jobKey !== undefined && place.reason.jobKey !== null && (
         <Tries tries={tries} onChange={setTries} />
       )}
@@ -183,7 +197,10 @@ function VariableField({
   isFirst: boolean;
   onChange: (value: string) => void;
 }) {
-  const { name, old, value, isMissing, isHidden } = field;
+  const { name, old, value, isMissing, isHidden, named } = field;
+  const hint = isMissing
+    ? 'Missing variable'
+    : named && `The error refers to ${[name, ...named.fields].join('.')}`;
   const isChanged = value !== old;
   const validationError = isChanged ? validationErrorOf(value) : undefined;
   const isLong = old.length > 60;
@@ -197,18 +214,25 @@ function VariableField({
     <label class={`field${validationError === undefined ? '' : ' wrong'}`}>
       <span>{name}</span>
       {isLong ? (
-        <textarea {...shared} rows={4} onInput={({ currentTarget }) => onChange(currentTarget.value)} />
+        <textarea
+          {...shared}
+          class="variable"
+          rows={4}
+          onInput={({ currentTarget }) => onChange(currentTarget.value)}
+        />
       ) : (
         <input
           {...shared}
-          placeholder={isMissing ? 'missing: enter a JSON value' : isHidden ? 'hidden' : ''}
+          placeholder={isMissing ? 'Enter a JSON value' : isHidden ? 'hidden' : ''}
           onInput={({ currentTarget }) => onChange(currentTarget.value)}
         />
       )}
       {validationError !== undefined ? (
         <em>{validationError}</em>
+      ) : isChanged && !isMissing && !isHidden && !isLong ? (
+        <em class="was">was {old}</em>
       ) : (
-        isChanged && !isMissing && !isHidden && !isLong && <em class="was">was {old}</em>
+        hint !== undefined && <em class="hint">{hint}</em>
       )}
     </label>
   );
@@ -237,11 +261,10 @@ function Tries({ tries, onChange }: { tries: number; onChange: (tries: number) =
   );
 }
 
-/** The missing one first, then those of the innermost scope: there the cause is most often. */
+/** The variables of the innermost scope come first, because the cause is most often there. */
 async function fieldsOf(
   processInstanceKey: string,
   scopes: ReadonlyMap<string, string>,
-  missing: string | undefined,
 ): Promise<readonly Field[]> {
   const order = [...scopes.keys()].reverse();
   const filter = { processInstanceKey, scopeKey: { $in: order } };
@@ -256,7 +279,7 @@ async function fieldsOf(
       each.isTruncated ? get<Variable>(`/variables/${each.variableKey}`) : Promise.resolve(each),
     ),
   );
-  const known = whole
+  return whole
     .sort((a, b) => order.indexOf(a.scopeKey) - order.indexOf(b.scopeKey))
     .map(({ name, scopeKey, value: text }): Field => {
       // A hidden value stays as it is unless somebody types another one.
@@ -264,13 +287,23 @@ async function fieldsOf(
       const value = isHidden ? '' : text;
       return { name, scopeKey, isMissing: false, isHidden, old: value, value };
     });
-  const isKnown = known.some(({ name }) => name === missing);
-  return missing === undefined || isKnown
-    ? known
-    : [
-        { name: missing, scopeKey: processInstanceKey, isMissing: true, isHidden: false, old: '', value: '' },
-        ...known,
-      ];
+}
+
+/** Adds the variables that the error calls missing, and puts them first; without any, the variable that the error names. */
+function withNamedFirst(
+  known: readonly Field[],
+  incident: Incident,
+  expressions: readonly string[],
+  scopeKey: string,
+): readonly Field[] {
+  const missing = missingVariablesIn(incident.errorMessage)
+    .filter((name) => !known.some((field) => field.name === name))
+    .map((name): Field => ({ name, scopeKey, isMissing: true, isHidden: false, old: '', value: '' }));
+  if (missing.length > 0) return [...missing, ...known];
+  const named = variableNamedBy(incident, known, expressions);
+  const first = known.find(({ name }) => name === named?.name);
+  if (named === undefined || first === undefined) return known;
+  return [{ ...first, named }, ...known.filter((field) => field !== first)];
 }
 
 function stepsOf(
@@ -321,7 +354,7 @@ function effectOf(
     ...(changed.length === 0 ? [] : [`changes ${changes}`]),
     ...(added.length === 0 ? [] : [`adds ${namesOf(added)}`]),
   ].join(' and ');
-  const retries = tries === undefined ? '' : `retries ${tries === 1 ? 'once more' : `up to ${tries} times`}`;
+  const retries = tries === undefined ? '' : `retries ${tries === 1 ? 'once' : `up to ${tries} times`}`;
   const effect = [writes, retries].filter((part) => part !== '').join(', then ');
-  return effect === '' ? 'Nothing is changed yet.' : `${effect.charAt(0).toUpperCase()}${effect.slice(1)}.`;
+  return effect === '' ? 'No changes yet.' : `${effect.charAt(0).toUpperCase()}${effect.slice(1)}.`;
 }

@@ -18,9 +18,9 @@ export function isBlank({ name, value }: NewVariable): boolean {
 /** @param all every variable of the dialog, this one included */
 export function nameErrorOf(variable: NewVariable, all: readonly NewVariable[]): string | undefined {
   const name = variable.name.trim();
-  if (name === '') return 'Needs a name.';
+  if (name === '') return 'Enter a name.';
   const namesakes = all.filter((each) => each.scopeKey === variable.scopeKey && each.name.trim() === name);
-  return namesakes.length > 1 ? 'There is a variable with this name already.' : undefined;
+  return namesakes.length > 1 ? 'A variable with this name already exists.' : undefined;
 }
 
 interface NewVariableFieldsProps {
@@ -58,7 +58,7 @@ export function NewVariableFields({ variable, nameError, scopes, onChange }: New
           >
             {[...scopes].map(([key, name], index) => (
               <option key={key} value={key}>
-                {index === 0 ? 'Whole instance' : `Only in ${name}`}
+                {index === 0 ? 'Process instance' : `Local to ${name}`}
               </option>
             ))}
           </select>

@@ -6,12 +6,14 @@ import { useState } from 'preact/hooks';
 import { toInstance } from '../address.js';
 import type { Model } from '../diagram/model.js';
 import { counted, numberText } from '../format/numbers.js';
+import { STATE_WORDS } from '../format/states.js';
 import { between, durationText } from '../format/times.js';
 import type { InstanceFacts } from '../instance/instance-facts.js';
 import { Key } from '../parts/key.js';
 import { Time } from '../parts/time.js';
 import { post } from '../server/request.js';
 import { ofInstance, useQuery } from '../server/use-query.js';
+import { JsonValue } from '../values/json-value.js';
 import { ElementDefinition } from './element-definition.js';
 
 const RUNS_PER_PAGE = 5;
@@ -47,7 +49,7 @@ export function ElementDetails({ facts, model, elementId }: ElementDetailsProps)
   const tasks = useRows<UserTask>('user-tasks', { elementId }, runs[0]?.type === 'USER_TASK');
   return (
     <section class="element-details" aria-label="Element details">
-      <h2>As modelled</h2>
+      <h2>Properties</h2>
       <ElementDefinition
         model={model}
         elementId={elementId}
@@ -56,7 +58,7 @@ export function ElementDetails({ facts, model, elementId }: ElementDetailsProps)
       />
       {runs.map((run, index) => (
         <div key={run.elementInstanceKey} class="run">
-          <h2>{all.length === 1 ? 'In this instance' : `Run ${all.length - index} of ${all.length}`}</h2>
+          <h2>{all.length === 1 ? 'Execution' : `Execution ${all.length - index} of ${all.length}`}</h2>
           <Run
             run={run}
             jobs={jobs.filter((job) => job.elementInstanceKey === run.elementInstanceKey)}
@@ -67,7 +69,7 @@ export function ElementDetails({ facts, model, elementId }: ElementDetailsProps)
       ))}
       {all.length > limit && (
         <button type="button" class="link add-variable" onClick={() => setLimit(limit + RUNS_PER_PAGE)}>
-          Show earlier runs ({numberText(all.length - limit)})
+          Show earlier executions ({numberText(all.length - limit)})
         </button>
       )}
     </section>
@@ -97,7 +99,7 @@ function Run({ run, jobs, task, variables }: RunProps) {
         </Fact>
       )}
       {endDate !== null && !run.isOutcomeUnknown && (
-        <Fact label={state === 'TERMINATED' ? 'Terminated' : 'Completed'}>
+        <Fact label={state === 'TERMINATED' ? STATE_WORDS.canceled : STATE_WORDS.completed}>
           <Time date={endDate} />
           {startDate !== null && `, after ${durationText(between(startDate, endDate))}`}
         </Fact>
@@ -116,7 +118,7 @@ function Run({ run, jobs, task, variables }: RunProps) {
       {variables.map(({ variableKey, name, value, isTruncated }) => (
         <Fact key={variableKey} label="Local variable">
           <span class="mono">
-            {name} = {value}
+            {name} = <JsonValue json={value} />
             {isTruncated && '…'}
           </span>
         </Fact>

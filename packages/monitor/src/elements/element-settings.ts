@@ -24,16 +24,16 @@ const ATTRIBUTES: Readonly<Record<string, Readonly<Record<string, string>>>> = {
     candidateGroups: 'Candidate groups',
     candidateUsers: 'Candidate users',
   },
-  taskSchedule: { dueDate: 'Due', followUpDate: 'Follow-up' },
+  taskSchedule: { dueDate: 'Due date', followUpDate: 'Follow-up date' },
   priorityDefinition: { priority: 'Priority' },
   formDefinition: { formId: 'Form', formKey: 'Form', externalReference: 'Form' },
   loopCharacteristics: {
-    inputCollection: 'For each of',
-    inputElement: 'Item',
-    outputCollection: 'Collects into',
-    outputElement: 'Collects',
+    inputCollection: 'Input collection',
+    inputElement: 'Input element',
+    outputCollection: 'Output collection',
+    outputElement: 'Output element',
   },
-  adHoc: { activeElementsCollection: 'Activates' },
+  adHoc: { activeElementsCollection: 'Active elements' },
   message: { name: 'Message' },
   subscription: { correlationKey: 'Correlation key' },
   signal: { name: 'Signal' },
@@ -48,7 +48,7 @@ const TEXTS: Readonly<Record<string, string>> = {
   timeDate: 'Date',
   timeCycle: 'Cycle',
   condition: 'Condition',
-  completionCondition: 'Completes when',
+  completionCondition: 'Completion condition',
 };
 
 /** The label, and the two attributes of a pair. */
@@ -80,10 +80,17 @@ export function settingsOf(model: Model, elementId: string): readonly Setting[] 
     .filter(([, { source }]) => source === elementId)
     .flatMap(([flowId, { target }]) => {
       const isDefault = element.getAttribute('default') === flowId;
-      const value = isDefault ? 'otherwise' : textOf(byId.get(flowId)?.querySelector('conditionExpression'));
+      const value = isDefault
+        ? 'default flow'
+        : textOf(byId.get(flowId)?.querySelector('conditionExpression'));
       return [{ label: `To ${nameIn(model, target)}`, value, flowId }];
     });
   return [...partsOf(element).flatMap(settingsIn), ...conditions].filter(({ value }) => value !== '');
+}
+
+/** The FEEL expressions of the element, with the conditions of its outgoing flows. */
+export function expressionsOf(model: Model, elementId: string): readonly string[] {
+  return settingsOf(model, elementId).flatMap(({ value }) => /(?:^|← )=([^]*)/.exec(value)?.[1] ?? []);
 }
 
 function settingsIn(node: Element): readonly Setting[] {

@@ -33,7 +33,7 @@ export function prettyJson(text: string): string {
     lines.push(line);
     line = '  '.repeat(indent);
   };
-  const tokens = text.match(/"(?:[^"\\]|\\.)*"|[{}[\],:]|[^\s{}[\],:"]+/g) ?? [text];
+  const tokens = text.match(/"[^"\\]*(?:\\.[^"\\]*)*"|[{}[\],:]|[^\s{}[\],:"]+/g) ?? [text];
   for (const [index, token] of tokens.entries()) {
     const isEmpty = /^[}\]]$/.test(tokens[index + 1] ?? '');
     if ((token === '{' || token === '[') && !isEmpty) {

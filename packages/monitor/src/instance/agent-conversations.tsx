@@ -27,7 +27,7 @@ export function AgentConversations({ variables, model }: AgentConversationsProps
   const sources = conversationSources(variables);
   if (sources.length === 0) return null;
   return (
-    <section class="conversations" aria-label="Conversations of agents">
+    <section class="conversations" aria-label="Agent conversations">
       {sources.slice(0, shown).map((source) => (
         <AgentConversation key={source.id} source={source} model={model} />
       ))}

@@ -100,10 +100,8 @@ export function History({ rows, hasMore, timeline, at, isPast, selected, idleEle
           ))}
           <div class={`shown-time${isPast ? ' past' : ''}`} />
         </div>
-        {found.length === 0 && wanted !== '' && (
-          <p class="nothing">Nothing in this history is called ‘{text.trim()}’.</p>
-        )}
-        {hasMore && <p class="nothing">There is more than can be shown here.</p>}
+        {found.length === 0 && wanted !== '' && <p class="nothing">No element matches ‘{text.trim()}’.</p>}
+        {hasMore && <p class="nothing">The history is too long to show in full.</p>}
       </div>
     </section>
   );

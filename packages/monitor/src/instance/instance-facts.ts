@@ -6,17 +6,20 @@ import type {
   InstanceSteps,
   Items,
   JobType,
+  ListedInstance,
   ProcessInstance,
+  SearchPage,
   WaitState,
 } from '@grevy/api';
 import { modelOf } from '../diagram/model.js';
 import type { MovedElement } from '../dialogs/move-tokens.js';
-import { get } from '../server/request.js';
+import { get, post } from '../server/request.js';
 import { isThere } from '../format/reasons.js';
 import type { HistoryRows } from './history-rows.js';
 
 export interface InstanceFacts {
   readonly instance: ProcessInstance;
+  readonly caseName: string | null;
   /** From the root down to the one that has called this instance. */
   readonly callers: readonly CallingInstance[];
   readonly places: readonly WaitState[];
@@ -52,18 +55,26 @@ export async function instanceFacts(key: string, signal: AbortSignal): Promise<F
   const found = get<ProcessInstance>(`/process-instances/${of}`, signal);
   // The diagram takes longest, so its model is asked for as soon as anybody knows which one it is.
   found.then(({ processDefinitionKey }) => modelOf(processDefinitionKey)).catch(() => undefined);
-  const [instance, callers, places, now, steps] = await Promise.all([
+  const [instance, callers, places, now, steps, listed] = await Promise.all([
     found,
     get<readonly CallingInstance[]>(`/process-instances/${of}/call-hierarchy`, signal),
     get<Items<WaitState>>(`/grevy/process-instances/${of}/waiting-reasons`, signal),
     momentAt(key, undefined, signal),
     get<InstanceSteps>(`/grevy/process-instances/${of}/steps`, signal),
+    found.then(({ processInstanceKey }) =>
+      post<SearchPage<ListedInstance>>(
+        '/grevy/process-instances/search',
+        { filter: { processInstanceKey } },
+        signal,
+      ),
+    ),
   ]);
   const counts = now.isIncomplete
     ? await get<Items<ElementStatistics>>(`/process-instances/${of}/statistics/element-instances`, signal)
     : undefined;
   return {
     instance,
+    caseName: listed.items[0]?.caseName ?? null,
     callers: callers.filter(({ processInstanceKey }) => processInstanceKey !== key),
     places: places.items,
     now,

@@ -1,5 +1,5 @@
 /** One instance: the way it took, why it waits, what happened, and its variables. */
-import type { InstanceAt, InstanceStep, ProcessInstance, WaitState } from '@grevy/api';
+import type { InstanceAt, InstanceStep, WaitState } from '@grevy/api';
 import { useContext, useEffect, useMemo, useRef } from 'preact/hooks';
 import { setQuery } from '../address.js';
 import { Fix } from '../dialogs/fix.js';
@@ -7,12 +7,14 @@ import { canStart, MoveTokens } from '../dialogs/move-tokens.js';
 import { Diagram } from '../diagram/diagram.js';
 import { isScope, type Model, modelOf, nameIn } from '../diagram/model.js';
 import { ElementDetails } from '../elements/element-details.js';
+import { expressionsOf } from '../elements/element-settings.js';
 import { Key } from '../parts/key.js';
 import { openDialog } from '../parts/stage.js';
 import { CanWrite } from '../parts/write-button.js';
 import { never, ofInstance, useQuery } from '../server/use-query.js';
 import { useJobTypes } from '../server/use-job-types.js';
-import { BUSINESS_ID, type Identifier, identifierOf } from '@grevy/api/search';
+import { NEEDS } from '../sign-in/needs.js';
+import { useMissingPermission } from '../sign-in/permissions.js';
 import { AgentConversations } from './agent-conversations.js';
 import { History, showMoment } from './history.js';
 import { type HistoryRow, useHistoryRows } from './history-rows.js';
@@ -57,7 +59,7 @@ export function InstancePage({ instanceKey, query }: { instanceKey: string; quer
         </div>
         <p class="nothing">
           {rejection.status === 404
-            ? 'There is no instance with this key, or it was removed.'
+            ? 'There is no instance with this key. It may have been deleted.'
             : rejection.message}
         </p>
       </main>
@@ -105,13 +107,25 @@ function Loaded({ instanceKey, query, facts, model, isModelForbidden }: LoadedPr
   const allRows = useMemo(() => withJoins(rows, waiting, model), [rows, waiting, model]);
   const places = isPast ? NO_PLACES : withArrivals(waiting, rows, model);
   const { marks, badges } = pictureOf(moment, places, idle, isPast ? [] : (facts?.counts ?? []), selected);
-  const scopes = scopesOf(instanceKey, facts, model);
+  const scopes = scopesOf(instanceKey, facts, moment, model);
+  const processId = facts?.instance.processDefinitionId;
 
   const fix = (place?: WaitState, isAdding = false) => {
     const { reason } = place ?? {};
     const incident = place !== undefined && reason?.kind === 'INCIDENT' ? { ...place, reason } : undefined;
     const around = incident === undefined ? scopes : scopesAround(instanceKey, incident, facts, scopes);
-    openDialog(<Fix processInstanceKey={instanceKey} scopes={around} place={incident} isAdding={isAdding} />);
+    const expressions =
+      model === undefined || place === undefined ? [] : expressionsOf(model, place.elementId);
+    openDialog(
+      <Fix
+        processInstanceKey={instanceKey}
+        processId={processId}
+        scopes={around}
+        place={incident}
+        expressions={expressions}
+        isAdding={isAdding}
+      />,
+    );
   };
   useEffect(() => {
     if (query.get('do') !== 'fix' || facts === undefined || (model === undefined && !isModelForbidden))
@@ -125,6 +139,8 @@ function Loaded({ instanceKey, query, facts, model, isModelForbidden }: LoadedPr
   }, [facts === undefined, model === undefined, isModelForbidden]);
   useInstanceKeys(timeline, at, facts?.places ?? []);
   const canWrite = useContext(CanWrite);
+  const mayMove = useMissingPermission(...NEEDS.moveTokens(processId)) === undefined;
+  const isFullView = query.get('view') === 'variables';
   const isPlaying = canWrite && query.get('play') === 'on' && facts?.instance.state === 'ACTIVE';
 
   const name = facts?.instance.processDefinitionName ?? facts?.instance.processDefinitionId ?? '';
@@ -138,9 +154,8 @@ function Loaded({ instanceKey, query, facts, model, isModelForbidden }: LoadedPr
         at={at}
         isPast={isPast}
         isPlaying={isPlaying}
-        identifier={identifierIn(moment, facts?.instance)}
       />
-      <div class="board">
+      <div class={isFullView ? 'board variables-only' : 'board'}>
         <Diagram
           model={model}
           isForbidden={isModelForbidden}
@@ -150,7 +165,7 @@ function Loaded({ instanceKey, query, facts, model, isModelForbidden }: LoadedPr
           focus={selected ?? facts?.places[0]?.elementId}
           onPick={(id) => setQuery({ element: id === undefined || id === selected ? '' : id })}
           moves={
-            isPast || model === undefined || facts?.instance.state !== 'ACTIVE' || !canWrite
+            isPast || model === undefined || facts?.instance.state !== 'ACTIVE' || !canWrite || !mayMove
               ? undefined
               : {
                   canStart: (elementId) => canStart(model, elementId),
@@ -186,16 +201,6 @@ function Loaded({ instanceKey, query, facts, model, isModelForbidden }: LoadedPr
             <ElementDetails key={selected} facts={facts} model={model} elementId={selected} />
           )}
           <AgentConversations variables={moment?.variables ?? []} model={model} />
-          <Variables
-            processInstanceKey={instanceKey}
-            startDate={facts?.instance.startDate ?? ''}
-            variables={moment?.variables ?? []}
-            scopes={scopes}
-            isPast={isPast || facts?.instance.state !== 'ACTIVE'}
-            changed={changedVariables(instanceKey, moment, facts?.steps.steps ?? [], position)}
-            onAdd={() => fix(undefined, true)}
-            onChange={() => fix()}
-          />
         </aside>
         <History
           rows={allRows}
@@ -206,19 +211,30 @@ function Loaded({ instanceKey, query, facts, model, isModelForbidden }: LoadedPr
           selected={selected}
           idleElementIds={idle}
         />
+        <Variables
+          processInstanceKey={instanceKey}
+          variables={moment?.variables}
+          scopes={scopes}
+          context={{
+            startDate: facts?.instance.startDate ?? '',
+            position,
+            concerns: ofInstance(instanceKey, facts?.instance.processDefinitionKey),
+            isFullView,
+          }}
+          changed={changedVariables(instanceKey, moment, facts?.steps.steps ?? [], position)}
+          editing={
+            isPast || facts?.instance.state !== 'ACTIVE'
+              ? undefined
+              : {
+                  needs: NEEDS.updateInstance(processId),
+                  onAdd: () => fix(undefined, true),
+                  onEdit: () => fix(),
+                }
+          }
+        />
       </div>
     </main>
   );
-}
-
-function identifierIn(
-  moment: InstanceAt | undefined,
-  instance: ProcessInstance | undefined,
-): Identifier | undefined {
-  if (instance !== undefined && instance.businessId !== null)
-    return { name: BUSINESS_ID, text: instance.businessId };
-  const own = moment?.variables.filter(({ scopeKey }) => scopeKey === instance?.processInstanceKey) ?? [];
-  return identifierOf(own, instance?.processDefinitionId ?? '');
 }
 
 /** @param until position up to which changes count; undefined for now */
@@ -245,13 +261,14 @@ function changedVariables(
 function scopesOf(
   instanceKey: string,
   facts: InstanceFacts | undefined,
+  moment: InstanceAt | undefined,
   model: Model | undefined,
 ): ReadonlyMap<string, string> {
-  const { instance, now } = facts ?? {};
-  const owners = new Set(now?.variables.map(({ scopeKey }) => scopeKey));
+  const instance = facts?.instance;
+  const owners = new Set(moment?.variables.map(({ scopeKey }) => scopeKey));
   return new Map([
     [instanceKey, instance?.processDefinitionName ?? instance?.processDefinitionId ?? ''],
-    ...(now?.elements ?? [])
+    ...(moment?.elements ?? [])
       .filter(({ elementInstanceKey }) => owners.has(elementInstanceKey))
       .map(({ elementInstanceKey, elementId }): [string, string] => [
         elementInstanceKey,

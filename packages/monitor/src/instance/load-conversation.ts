@@ -16,7 +16,7 @@ export async function loadConversation(
     parsed((await get<Variable>(`/variables/${variable.variableKey}`, signal)).value);
   const context = valueAt(value, ['context']) ?? value;
   if (valueAt(context, ['agentConversationId']) !== id || valueAt(context, ['revision']) !== revision)
-    throw new Rejection(404, 'Of a long conversation, only the latest state is kept.');
+    throw new Rejection(404, 'Only the latest state of a long conversation is stored.');
   const stored = valueAt(context, ['conversation']);
   const document = valueAt(stored, ['document']);
   const count = (...path: string[]) => Number(valueAt(context, ['metrics', ...path])) || 0;
@@ -33,7 +33,7 @@ async function download(document: Data, signal: AbortSignal): Promise<unknown> {
   if (response.ok) return parsed(await response.text());
   throw new Rejection(
     response.status,
-    'The document with this conversation has expired, or you may not read it.',
+    'The document with this conversation has expired, or you lack the permission to read it.',
   );
 }
 

@@ -16,6 +16,8 @@ import { Time } from '../parts/time.js';
 import { toCause } from '../format/causes.js';
 import { numberText } from '../format/numbers.js';
 import type { ActionName, ReasonMessages } from '../format/reasons.js';
+import { NEEDS } from '../sign-in/needs.js';
+import type { Needs } from '../sign-in/permissions.js';
 import { play, resultOfCompletion, stepOf } from './play.js';
 import { WriteButton } from '../parts/write-button.js';
 
@@ -35,6 +37,7 @@ const LABELS: Readonly<Record<ActionName, string>> = {
 
 interface ReasonProps {
   readonly instanceKey: string | undefined;
+  readonly processId: string | undefined;
   readonly place: WaitState;
   readonly words: ReasonMessages;
   readonly model: Model | undefined;
@@ -49,6 +52,7 @@ interface ReasonProps {
 
 export function Reason({
   instanceKey,
+  processId,
   place,
   words,
   model,
@@ -60,6 +64,7 @@ export function Reason({
 }: ReasonProps) {
   const step = isPlaying ? stepOf(place) : undefined;
   const { reason, elementId, sinceDate } = place;
+  const needs = needsOf(reason, processId);
   const group = groups.find((each) => isInGroup(place, each));
   return (
     <li class={`wait w-${words.state}`}>
@@ -95,13 +100,14 @@ export function Reason({
         )}
         <div class="act">
           {step !== undefined && (
-            <WriteButton class="primary" data-step onClick={() => void play(step)}>
+            <WriteButton class="primary" data-step needs={needs} onClick={() => void play(step)}>
               {step.text}
             </WriteButton>
           )}
           {words.actions.map((action) => (
             <WriteButton
               key={action}
+              needs={action === 'fail' || action === 'throw' ? NEEDS.updateInstance(processId) : needs}
               class={action === 'fix' ? 'primary' : ''}
               {...(action === 'fix' && { 'data-retry': '' })}
               onClick={() => (action === 'fix' ? onFix(place) : openAction(action, place, tenantId, model))}
@@ -123,7 +129,7 @@ export function Reason({
           )}
           {reason.kind === 'MESSAGE' && (
             <a class="link" href={toMessages({ name: reason.messageName })}>
-              Sent messages
+              Published messages
             </a>
           )}
           {reason.kind === 'CALLED_PROCESS' && (
@@ -131,7 +137,7 @@ export function Reason({
               class="link"
               href={toInstance(reason.calledProcessInstanceKey, isPlaying ? { play: 'on' } : {})}
             >
-              Open it
+              Open called instance
             </a>
           )}
           {group !== undefined && group.causeId !== null && group.activeInstances > 1 && (
@@ -143,6 +149,14 @@ export function Reason({
       </div>
     </li>
   );
+}
+
+/** The permissions for ending this wait by hand. */
+function needsOf(reason: WaitState['reason'], processId: string | undefined): Needs {
+  if (reason.kind === 'MESSAGE') return NEEDS.publishMessage(reason.messageName);
+  return reason.kind === 'USER_TASK'
+    ? NEEDS.completeTask(processId, reason)
+    : NEEDS.updateInstance(processId);
 }
 
 function isInGroup({ elementId, reason }: WaitState, group: IncidentGroup): boolean {

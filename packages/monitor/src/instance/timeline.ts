@@ -98,15 +98,15 @@ function messageOf(
     case 'ELEMENT_STARTED':
       return `${name} started`;
     case 'ELEMENT_COMPLETED':
-      return `${name} finished`;
+      return `${name} completed`;
     case 'ELEMENT_TERMINATED':
-      return `${name} was ended`;
+      return `${name} was canceled`;
     case 'JOB_FAILED':
       return `${name} failed, ${retriesLeft === 1 ? '1 retry' : `${retriesLeft ?? 0} retries`} left`;
     case 'INCIDENT_CREATED':
       return `${name}: ${summaryOf(text)}`;
     case 'INCIDENT_RESOLVED':
-      return `${name} tried again`;
+      return `${name}: incident resolved`;
     case 'VARIABLE_SET':
       return `${text} was set`;
   }

@@ -1,5 +1,4 @@
 /** The bar above an instance: what it is, who called it, and what can be done to all of it. */
-import type { ProcessInstance } from '@grevy/api';
 import { OUTCOME_WORDS, outcomeOf } from '../format/outcome.js';
 import { setQuery, toInstance, toProcess } from '../address.js';
 import { CancelInstance } from '../dialogs/cancel.js';
@@ -11,7 +10,9 @@ import { State } from '../parts/icon.js';
 import { Key } from '../parts/key.js';
 import { openDialog } from '../parts/stage.js';
 import { WriteButton } from '../parts/write-button.js';
-import type { Identifier } from '@grevy/api/search';
+import { NEEDS } from '../sign-in/needs.js';
+import { CopyButton } from '../values/copy-button.js';
+import { STATE_WORDS } from '../format/states.js';
 import { between, durationText, timeText } from '../format/times.js';
 import type { InstanceFacts } from './instance-facts.js';
 import type { Timeline } from './timeline.js';
@@ -24,49 +25,35 @@ interface TitleBarProps {
   readonly at: number;
   readonly isPast: boolean;
   readonly isPlaying: boolean;
-  /** By what people know this instance; undefined if nothing looks like it. */
-  readonly identifier: Identifier | undefined;
 }
 
-export function TitleBar({
-  instanceKey,
-  facts,
-  model,
-  timeline,
-  at,
-  isPast,
-  isPlaying,
-  identifier,
-}: TitleBarProps) {
+export function TitleBar({ instanceKey, facts, model, timeline, at, isPast, isPlaying }: TitleBarProps) {
   const instance = facts?.instance;
+  const caseName = facts?.caseName ?? null;
+  const processId = instance?.processDefinitionId;
+  const copyKey = <CopyButton label="Copy the key of the instance" text={() => instanceKey} />;
   const moment = timeline.moments[at];
   const running = facts?.runningElements ?? [];
   return (
     <div class="title-bar">
-      {instance !== undefined && (
-        <nav class="crumbs" aria-label="Called by">
-          <a
-            href={toProcess(
-              instance.processDefinitionId,
-              '',
-              instance.processDefinitionVersion,
-              instance.tenantId,
-            )}
-          >
-            <span>{instance.processDefinitionName ?? instance.processDefinitionId}</span>
-          </a>
-          {facts?.callers.map((caller) => (
-            <a key={caller.processInstanceKey} href={toInstance(caller.processInstanceKey)}>
-              <span>called by {caller.processDefinitionName}&nbsp;</span>
-              <Key value={caller.processInstanceKey} />
-            </a>
-          ))}
-        </nav>
-      )}
-      <h1>
-        <Key value={instanceKey} />
-      </h1>
-      {instance !== undefined && <Life instance={instance} identifier={identifier} />}
+      <div class="instance-title">
+        <div class="instance-name">
+          <h1 title={caseName ?? undefined}>
+            {caseName === null ? <Key value={instanceKey} /> : <bdi>{caseName}</bdi>}
+          </h1>
+          {caseName === null && copyKey}
+        </div>
+        <p class="counts num">
+          {facts !== undefined && <Facts facts={facts} />}
+          {caseName !== null && (
+            <span class="instance-key">
+              <Key value={instanceKey} />
+              {copyKey}
+            </span>
+          )}
+          {facts !== undefined && <Labels facts={facts} />}
+        </p>
+      </div>
       <div class="end">
         {isPast ? (
           <p class="as-of" role="status">
@@ -80,7 +67,7 @@ export function TitleBar({
             {instance !== undefined && (
               <button
                 type="button"
-                title="Download what happened, and make a test of it"
+                title="Create a test from the history of this instance"
                 onClick={() => openDialog(<MakeTest processInstanceKey={instanceKey} />)}
               >
                 Make a test…
@@ -89,13 +76,15 @@ export function TitleBar({
             {instance?.state === 'ACTIVE' && (
               <>
                 <WriteButton
+                  needs={isPlaying ? [] : NEEDS.updateInstance(processId)}
                   aria-pressed={isPlaying}
-                  title="Do its work by hand, without any worker"
+                  title="Step through the instance by hand, without workers"
                   onClick={() => setQuery({ play: isPlaying ? '' : 'on' })}
                 >
                   {isPlaying ? 'Stop playing' : 'Play'}
                 </WriteButton>
                 <WriteButton
+                  needs={NEEDS.moveTokens(processId)}
                   disabled={model === undefined || running.length === 0}
                   onClick={() =>
                     model &&
@@ -107,11 +96,13 @@ export function TitleBar({
                   Move tokens…
                 </WriteButton>
                 <WriteButton
+                  needs={NEEDS.migrateInstance(processId)}
                   onClick={() => openDialog(<Migrate scope={instance} processInstanceKey={instanceKey} />)}
                 >
                   Migrate…
                 </WriteButton>
                 <WriteButton
+                  needs={NEEDS.cancelInstance(processId)}
                   onClick={() =>
                     openDialog(
                       <CancelInstance
@@ -135,44 +126,50 @@ export function TitleBar({
   );
 }
 
-interface LifeProps {
-  readonly instance: ProcessInstance;
-  readonly identifier: Identifier | undefined;
-}
-
-function Life({ instance, identifier }: LifeProps) {
-  const { state, hasIncident, startDate, endDate, processDefinitionVersion, tags } = instance;
-  const versionTag = instance.processDefinitionVersionTag;
+/** The state of the instance, its process, and the instances that have called it. */
+function Facts({ facts: { instance, callers } }: { facts: InstanceFacts }) {
+  const { state, hasIncident, startDate, endDate, processDefinitionId, tenantId } = instance;
+  const { processDefinitionVersion: version, processDefinitionVersionTag: versionTag } = instance;
   const sign = outcomeOf(instance) ?? (hasIncident ? 'incident' : 'active');
-  const word = { ...OUTCOME_WORDS, incident: 'Incident', active: 'Active' }[sign];
+  const word = { ...OUTCOME_WORDS, incident: STATE_WORDS.incident, active: STATE_WORDS.active }[sign];
   const colour = sign === 'incident' ? 'red' : sign === 'active' ? 'blue' : '';
+  const duration = durationText(between(startDate, endDate));
   return (
-    <p class="counts num">
+    <>
       <span class={colour}>
         <State name={sign} size={11} label="" />
         <b>{word}</b>
       </span>
-      {sign === 'unknown' ? (
-        <span>it ended in a gap of the history</span>
-      ) : (
-        <span>
-          {state === 'ACTIVE' ? 'runs for' : 'ran for'} {durationText(between(startDate, endDate))}
-        </span>
+      {sign !== 'unknown' && (
+        <span>{state === 'ACTIVE' ? `Started ${duration} ago` : `Took ${duration}`}</span>
       )}
-      <span class="wide-only">
-        version {processDefinitionVersion}
+      <a class="link" href={toProcess(processDefinitionId, '', version, tenantId)}>
+        {instance.processDefinitionName ?? processDefinitionId} v{version}
         {versionTag === null ? '' : ` · ${versionTag}`}
-      </span>
-      {identifier !== undefined && (
-        <span class="identifier" title={identifier.text}>
-          {identifier.name} {identifier.text}
-        </span>
+      </a>
+      {callers.map((caller) => (
+        <a key={caller.processInstanceKey} class="link" href={toInstance(caller.processInstanceKey)}>
+          Called by {caller.processDefinitionName} <Key value={caller.processInstanceKey} />
+        </a>
+      ))}
+    </>
+  );
+}
+
+function Labels({
+  facts: {
+    instance: { businessId, tags },
+    caseName,
+  },
+}: {
+  facts: InstanceFacts;
+}) {
+  return (
+    <>
+      {businessId !== null && businessId !== caseName && (
+        <span title={businessId}>Business ID {businessId}</span>
       )}
-      {tags.length > 0 && (
-        <span class="identifier wide-only" title={tags.join(', ')}>
-          tags {tags.join(', ')}
-        </span>
-      )}
-    </p>
+      {tags.length > 0 && <span title={tags.join(', ')}>Tags {tags.join(', ')}</span>}
+    </>
   );
 }

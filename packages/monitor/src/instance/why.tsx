@@ -10,8 +10,11 @@ import { Time } from '../parts/time.js';
 import { WriteButton } from '../parts/write-button.js';
 import { get } from '../server/request.js';
 import { ofDefinition, useQuery } from '../server/use-query.js';
+import { NEEDS } from '../sign-in/needs.js';
+import { outcomeOf } from '../format/outcome.js';
 import { counted, numberText } from '../format/numbers.js';
 import { messageOf } from '../format/reasons.js';
+import { STATE_WORDS } from '../format/states.js';
 import { between, durationText, timeText } from '../format/times.js';
 import type { InstanceFacts } from './instance-facts.js';
 import { DecisionLink } from './decision-link.js';
@@ -84,25 +87,23 @@ export function Why({
     selected !== undefined
       ? nameIn(model, selected)
       : isPast
-        ? `What ran at ${timeText(pastDate)}`
+        ? `Active at ${timeText(pastDate)}`
         : reasons.length === 0
-          ? 'Waits for nothing'
-          : count <= 1
-            ? 'Why it waits'
-            : `Waits for ${numberText(count)} things`;
+          ? 'Status'
+          : `Wait states (${numberText(Math.max(1, count))})`;
   return (
-    <section class="why" aria-label="Why it waits">
+    <section class="why" aria-label="Status">
       <div class="head">
         <h2>{title}</h2>
         {selected !== undefined && (
           <button type="button" class="link" onClick={() => setQuery({ element: '' })}>
-            Show all reasons
+            Show all
           </button>
         )}
       </div>
       {isPlaying && (
         <p class="soft playing">
-          Each click completes one step without changing variables. <kbd>n</kbd> does the next one.
+          Each click completes one step without changing variables. Press <kbd>n</kbd> for the next step.
         </p>
       )}
       <ul>
@@ -110,6 +111,7 @@ export function Why({
           <Reason
             key={`${place.elementInstanceKey} ${place.elementId} ${place.reason.kind} ${targetOf(place.reason)}`}
             instanceKey={facts?.instance.processInstanceKey}
+            processId={facts?.instance.processDefinitionId}
             place={place}
             words={words}
             model={model}
@@ -142,7 +144,7 @@ export function Why({
       </ul>
       {more > 0 && (
         <button type="button" class="link" onClick={() => setLimit(limit + SHOWN_REASONS)}>
-          Show {numberText(Math.min(more, SHOWN_REASONS))} of {numberText(more)} more
+          Show more ({numberText(more)})
         </button>
       )}
       {facts !== undefined && reasons.length === 0 && past.length === 0 && (
@@ -153,6 +155,7 @@ export function Why({
       )}
       {adHocKey !== undefined && selected !== undefined && (
         <WriteButton
+          needs={NEEDS.updateInstance(facts?.instance.processDefinitionId)}
           onClick={() =>
             openDialog(<ActivateElement model={model} subProcessId={selected} subProcessKey={adHocKey} />)
           }
@@ -182,26 +185,33 @@ function targetOf(reason: WaitState['reason']): string | undefined {
   return 'targetElementId' in reason ? reason.targetElementId : undefined;
 }
 
+const INSTANCE_TEXTS = {
+  active: 'The instance is moving on to its next element.',
+  done: 'This instance has completed.',
+  cancelled: 'This instance was canceled.',
+  unknown: 'This instance has ended. Its outcome is unknown, because part of the history is missing.',
+} as const;
+
 function nothingText(
   { instance, history }: InstanceFacts,
   selected: string | undefined,
   isPast: boolean,
 ): string {
   if (selected === undefined) {
-    if (isPast) return 'Nothing. The engine was processing it.';
-    return instance.state === 'ACTIVE' ? 'The engine is processing it.' : 'It has ended.';
+    if (isPast) return 'No element was active at this moment.';
+    return INSTANCE_TEXTS[outcomeOf(instance) ?? 'active'];
   }
   const entries = history.rows.filter(({ entry }) => entry.elementId === selected).map(({ entry }) => entry);
   const last = entries.at(-1);
-  if (last === undefined) return instance.state === 'ACTIVE' ? 'Not reached yet.' : 'It was not reached.';
-  if (last.isOutcomeUnknown) return 'It ended in a gap of the history, so its outcome is unknown.';
-  if (entries.some(({ state }) => state === 'ACTIVE')) return 'Waits for what is inside it.';
+  if (last === undefined) return instance.state === 'ACTIVE' ? 'Not reached yet.' : 'Not reached.';
+  if (last.isOutcomeUnknown) return 'The outcome is unknown, because part of the history is missing.';
+  if (entries.some(({ state }) => state === 'ACTIVE')) return 'Active. Elements inside it are still running.';
   const took = last.startDate === null ? '' : ` after ${durationText(between(last.startDate, last.endDate))}`;
   // The body of a multi-instance element is a frame around its runs, and has the same id.
   const runs = entries.filter(({ type }) => type !== 'MULTI_INSTANCE_BODY').length;
-  if (runs === 0) return 'It ended without running for any item.';
-  const outcome = `${last.state === 'TERMINATED' ? 'Ended' : 'Finished'}${took}`;
+  if (runs === 0) return 'Ended without processing any item.';
+  const outcome = `${last.state === 'TERMINATED' ? STATE_WORDS.canceled : STATE_WORDS.completed}${took}`;
   return runs === 1
     ? `${outcome}.`
-    : `It ran ${counted(runs, 'time')}. The last run ${outcome.toLowerCase()}.`;
+    : `Executed ${counted(runs, 'time')}. Last execution: ${outcome.toLowerCase()}.`;
 }

@@ -5,6 +5,7 @@ import type { ProcessScope } from '../migration/definitions.js';
 import { Migrate } from '../migration/migrate.js';
 import { openDialog } from '../parts/stage.js';
 import { WriteButton } from '../parts/write-button.js';
+import { NEEDS } from '../sign-in/needs.js';
 import type { Selection } from './selection.js';
 
 interface BatchActionsProps {
@@ -20,15 +21,24 @@ export function BatchActions({ count, selection, within }: BatchActionsProps) {
     <>
       {scope !== undefined && (
         <>
-          <WriteButton onClick={() => openDialog(<MoveInstances scope={scope} selection={selection} />)}>
+          <WriteButton
+            needs={NEEDS.batchMove(processDefinitionId)}
+            onClick={() => openDialog(<MoveInstances scope={scope} selection={selection} />)}
+          >
             Move…
           </WriteButton>
-          <WriteButton onClick={() => openDialog(<Migrate scope={scope} selection={selection} />)}>
+          <WriteButton
+            needs={NEEDS.batchMigrate(processDefinitionId)}
+            onClick={() => openDialog(<Migrate scope={scope} selection={selection} />)}
+          >
             Migrate…
           </WriteButton>
         </>
       )}
-      <WriteButton onClick={() => openDialog(<DeleteInstances count={count} filter={selection.filter} />)}>
+      <WriteButton
+        needs={NEEDS.batchDelete(processDefinitionId)}
+        onClick={() => openDialog(<DeleteInstances count={count} filter={selection.filter} />)}
+      >
         Delete…
       </WriteButton>
     </>

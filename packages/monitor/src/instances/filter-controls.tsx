@@ -3,15 +3,16 @@ import { lineOf, literalValue, type Operator, type Term } from '@grevy/api/searc
 import { useState } from 'preact/hooks';
 import { setQuery, useAddress } from '../address.js';
 import { TextField } from '../dialogs/variables-field.js';
+import { STATE_WORDS } from '../format/states.js';
 import { Dialog } from '../parts/dialog.js';
 import { closeDialog, openDialog } from '../parts/stage.js';
 import { DEFAULT_FILTER, filterTextOf, parsedFilter, queryOf, valueOfTerm, withoutTerms } from './filter.js';
 
 const STATES: Readonly<Record<string, string>> = {
-  active: 'Running',
-  incident: 'With incident',
-  completed: 'Completed',
-  canceled: 'Canceled',
+  active: STATE_WORDS.active,
+  incident: STATE_WORDS.incident,
+  completed: STATE_WORDS.completed,
+  canceled: STATE_WORDS.canceled,
   any: 'Any state',
 };
 
@@ -57,8 +58,9 @@ const VARIABLE: Field = {
 /** By the name of their term. */
 const FIELDS: Readonly<Record<string, Field>> = {
   var: VARIABLE,
+  case: { label: 'Case name', comparisons: { _: 'contains' } },
   anywhere: { label: 'Any value', comparisons: MATCHES },
-  businessId: { label: 'Business id', comparisons: MATCHES },
+  businessId: { label: 'Business ID', comparisons: MATCHES },
   tag: { label: 'Tag', comparisons: { _: 'is' } },
   error: { label: 'Error message', comparisons: { _: 'contains' } },
   started: { label: 'Started', comparisons: DAYS, isDate: true },

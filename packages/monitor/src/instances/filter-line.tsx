@@ -18,7 +18,7 @@ export function FilterLine({ text = '' }: { text: string | undefined }) {
         onKeyDown={(event) => {
           if (event.key === 'Enter') setQuery({ q: queryOf(typed) });
         }}
-        placeholder={isNarrow() ? 'Filter' : 'Filter: A-10008, or var.total>100 at:charge'}
+        placeholder={isNarrow() ? 'Filter' : 'Filter by case name, value or terms such as var.total>100'}
         aria-label="Filter instances"
         spellcheck={false}
       />

@@ -1,8 +1,8 @@
 /** The filter line of a list of instances, and how it stands in the address. `@grevy/api/search` has its language. */
 import {
   type Filter,
-  filterOf,
   INSTANCE_TERMS,
+  instanceSearchOf,
   lineOf,
   SearchError,
   type Term,
@@ -11,6 +11,7 @@ import {
 
 export interface ParsedFilter {
   readonly terms: readonly Term[];
+  /** Without the words of `case:`, which are no part of a filter. */
   readonly filter: Filter;
   /** What cannot be understood, in words. */
   readonly validationError: string | undefined;
@@ -64,7 +65,7 @@ export function withElement(text: string, elementId: string | undefined): string
 export function parsedFilter(text: string): ParsedFilter {
   const terms = termsOf(text, INSTANCE_TERMS);
   try {
-    return { terms, filter: filterOf([text], INSTANCE_TERMS), validationError: undefined };
+    return { terms, filter: instanceSearchOf([text]).filter, validationError: undefined };
   } catch (error) {
     if (!(error instanceof SearchError)) throw error;
     return { terms, filter: {}, validationError: error.message };

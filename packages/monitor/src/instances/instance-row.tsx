@@ -1,5 +1,5 @@
-/** One instance in a list: where it stands, and what it waits for. */
-import type { JobType, ProcessInstance, WaitState } from '@grevy/api';
+/** One instance in a list: its case, its current element, and what it waits for. */
+import type { JobType, ListedInstance, ProcessInstance, WaitState } from '@grevy/api';
 import { OUTCOME_WORDS, outcomeOf } from '../format/outcome.js';
 import { toInstance } from '../address.js';
 import { State } from '../parts/icon.js';
@@ -9,7 +9,7 @@ import { messageOf } from '../format/reasons.js';
 import { between, durationText } from '../format/times.js';
 
 interface InstanceRowProps {
-  readonly instance: ProcessInstance;
+  readonly instance: ListedInstance;
   /** What it waits for; undefined until that is known, null for nothing. */
   readonly place: WaitState | null | undefined;
   /** From 1, the head of the table included. */
@@ -18,8 +18,8 @@ interface InstanceRowProps {
   readonly showsProcess: boolean;
   /** Whether its time is that of its end. */
   readonly showsEnd: boolean;
-  /** By what people know it; undefined where the list has no such column. */
-  readonly identifier: string | undefined;
+  /** Whether the key has a column of its own, because names of cases are in the first one. */
+  readonly showsKey: boolean;
   readonly isChosen: boolean;
   readonly onToggle: (key: string) => void;
 }
@@ -31,11 +31,11 @@ export function InstanceRow({
   jobTypes,
   showsProcess,
   showsEnd,
-  identifier,
+  showsKey,
   isChosen,
   onToggle,
 }: InstanceRowProps) {
-  const { processInstanceKey: key } = instance;
+  const { processInstanceKey: key, caseName } = instance;
   const to = toInstance(key);
   const words =
     place === null || place === undefined
@@ -51,30 +51,31 @@ export function InstanceRow({
       <td class="tick">
         <input
           type="checkbox"
-          aria-label={`Select ${key}`}
+          aria-label={`Select ${caseName ?? key}`}
           checked={isChosen}
           onChange={() => onToggle(key)}
         />
       </td>
-      <td class="c-key">
+      <td class="c-case" title={caseName ?? undefined}>
         <State name={sign} size={11} />
-        <a href={to}>
-          <Key value={key} />
-        </a>
+        <a href={to}>{caseName === null ? <Key value={key} /> : <bdi>{caseName}</bdi>}</a>
       </td>
       {showsProcess && <td class="c-process">{processNameOf(instance)}</td>}
+      <td class="num c-version" title={instance.processDefinitionVersionTag ?? undefined}>
+        v{instance.processDefinitionVersion}
+      </td>
       <td class="num c-time">
         <Time date={(showsEnd ? instance.endDate : null) ?? instance.startDate} />
       </td>
-      {identifier !== undefined && (
-        <td class="c-name" title={identifier}>
-          {identifier}
-        </td>
-      )}
       <td class="c-at">{place?.elementName}</td>
       <td class="reason" title={why}>
         {why}
       </td>
+      {showsKey && (
+        <td class="c-key">
+          <Key value={key} />
+        </td>
+      )}
     </tr>
   );
 }

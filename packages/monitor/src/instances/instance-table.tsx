@@ -1,6 +1,6 @@
 /** Instances that match a filter, with what each waits for. New rows do not jump in: they wait until somebody wants them. */
-import type { FirstWaitingReason, JobType, ProcessInstance, SearchPage, WaitState } from '@grevy/api';
-import { BUSINESS_ID, type InstanceOrder, type Term } from '@grevy/api/search';
+import type { FirstWaitingReason, JobType, ListedInstance, WaitState } from '@grevy/api';
+import type { InstanceOrder, Term } from '@grevy/api/search';
 import { useEffect, useRef, useState } from 'preact/hooks';
 import { setQuery, useAddress } from '../address.js';
 import { CancelInstances } from '../dialogs/cancel.js';
@@ -9,8 +9,8 @@ import { isNarrow } from '../parts/narrow.js';
 import { openDialog } from '../parts/stage.js';
 import { useVisibleRows } from '../parts/visible-rows.js';
 import { WriteButton } from '../parts/write-button.js';
-import { post } from '../server/request.js';
 import { type Concerns, useQuery } from '../server/use-query.js';
+import { NEEDS } from '../sign-in/needs.js';
 import { resolveCommand } from '../format/commands.js';
 import { numberText } from '../format/numbers.js';
 import { timeText } from '../format/times.js';
@@ -18,10 +18,12 @@ import { BatchActions } from './batch-actions.js';
 import { DEFAULT_FILTER, EVERYTHING, parsedFilter } from './filter.js';
 import { FilterControls } from './filter-controls.js';
 import { FilterLine } from './filter-line.js';
-import { type Identifiers, useIdentifiers } from './identifiers.js';
+import { findInstances, selectionOfKeys } from './find-instances.js';
 import { InstanceRow, processNameOf } from './instance-row.js';
 import { NoInstances } from './no-instances.js';
 import { SavedViews } from './saved-views.js';
+import { SearchNote } from './search-note.js';
+import type { Selection } from './selection.js';
 import { chosenOrder, SortableHead, SortChoice } from './sorting.js';
 import { useStableRows } from './stable-rows.js';
 import { reasonsFor, useWaitStates } from './wait-states.js';
@@ -34,14 +36,6 @@ const NARROW_ROW_HEIGHT = 60;
 const USUAL_ROWS = 24;
 const USUAL_ROWS_BELOW_DIAGRAM = 12;
 const NO_REASONS: readonly FirstWaitingReason[] = [];
-
-interface List {
-  /** What the rows that are in sight first wait for. */
-  readonly reasons: readonly FirstWaitingReason[];
-  readonly rows: readonly ProcessInstance[];
-  readonly total: number;
-  readonly isTotalExact: boolean;
-}
 
 interface InstanceTableProps {
   /** As it stands in the address; undefined for what runs. */
@@ -74,41 +68,51 @@ export function InstanceTable({
   concerns,
   tokens = 0,
 }: InstanceTableProps) {
-  const { terms, filter, validationError } = parsedFilter(text ?? DEFAULT_FILTER);
+  const line = text ?? DEFAULT_FILTER;
+  const { terms, filter, validationError } = parsedFilter(line);
   const whole: Readonly<Record<string, unknown>> = { ...filter, ...within };
   const address = useAddress();
   const order = chosenOrder(address.query) ?? orderOf(whole['state'] ?? whole['$or'], showsProcess);
   const [limit, setLimit] = useState(ROWS_PER_PAGE);
   const reasonsOf = useRef(reasonsFor(showsProcess ? USUAL_ROWS : USUAL_ROWS_BELOW_DIAGRAM));
-  const query = validationError === undefined ? JSON.stringify([whole, order, limit]) : undefined;
+  const search = JSON.stringify([line, within]);
+  const query = validationError === undefined ? JSON.stringify([search, order, limit]) : undefined;
   const { value, rejection } = useQuery(
     query,
-    (signal) => found({ filter: whole, limit, order, reasonsOf: reasonsOf.current }, signal),
+    (signal) => findInstances({ line, terms, within, limit, order, reasonsOf: reasonsOf.current }, signal),
     concerns,
   );
-  const shown = useStableRows(JSON.stringify([whole, order]), value?.rows);
+  const shown = useStableRows(JSON.stringify([search, order]), value?.rows);
   const list = useRef<HTMLDivElement>(null);
   const rowHeight = isNarrow() ? NARROW_ROW_HEIGHT : ROW_HEIGHT;
   const visible = useVisibleRows(list, shown.rows.length, rowHeight);
   reasonsOf.current =
     visible.first === 0 && visible.seenEnd > 0 ? reasonsFor(visible.seenEnd) : reasonsOf.current;
   const places = useWaitStates(shown.rows, visible, value?.reasons ?? NO_REASONS);
-  const identifiers = useIdentifiers(within.processDefinitionId, shown.rows, visible);
+  const hasCases = shown.rows.some(({ caseName }) => caseName !== null);
+  // The server cannot sort by the names of cases, but it can where they are business IDs.
+  const isSortableByCase =
+    order.field === 'businessId' || shown.rows.every(({ caseName, businessId }) => caseName === businessId);
   const [picked, setChosen] = useState<ReadonlySet<string> | 'all'>(new Set());
   useEffect(() => {
     setChosen(new Set());
     setLimit(ROWS_PER_PAGE);
-  }, [JSON.stringify(whole)]);
+  }, [search]);
 
   // What is no longer in the list is no longer selected.
   const isShown = new Set(shown.rows.map(({ processInstanceKey }) => processInstanceKey));
   const chosen = picked === 'all' ? picked : new Set([...picked].filter((key) => isShown.has(key)));
   const total = value?.total ?? 0;
   const count = chosen === 'all' ? total : chosen.size;
-  const allTerms = [...withinTerms, ...terms];
-  const chosenTerms = chosen === 'all' ? allTerms : [{ name: 'key', value: [...chosen].join(',') }];
-  const chosenFilter = chosen === 'all' ? whole : { processInstanceKey: { $in: [...chosen] } };
-  const retry = (count: number, filter: object, terms: readonly Term[]) => {
+  const processId = within.processDefinitionId;
+  // No filter describes the result of a search in the names of cases, so an operation gets the keys that were found.
+  const foundKeys = value?.caseSearch?.processInstanceKeys;
+  const all =
+    foundKeys === undefined
+      ? { filter: whole, terms: [...withinTerms, ...terms] }
+      : selectionOfKeys(foundKeys);
+  const selection = chosen === 'all' ? all : selectionOfKeys([...chosen]);
+  const retry = (count: number, { filter, terms }: Selection) => {
     const command = resolveCommand(terms, within.processDefinitionKey);
     openDialog(<RetryInstances count={count} filter={filter} where={where} command={command} />);
   };
@@ -136,21 +140,20 @@ export function InstanceTable({
                 Select all {numberText(total)}
               </button>
             )}
-            <WriteButton class="primary" onClick={() => retry(count, chosenFilter, chosenTerms)}>
+            <WriteButton
+              class="primary"
+              needs={NEEDS.batchRetry(processId)}
+              onClick={() => retry(count, selection)}
+            >
               Retry…
             </WriteButton>
             <WriteButton
-              onClick={() =>
-                openDialog(<CancelInstances count={count} filter={chosenFilter} terms={chosenTerms} />)
-              }
+              needs={NEEDS.batchCancel(processId)}
+              onClick={() => openDialog(<CancelInstances count={count} {...selection} />)}
             >
               Cancel…
             </WriteButton>
-            <BatchActions
-              count={count}
-              selection={{ filter: chosenFilter, terms: chosenTerms }}
-              within={within}
-            />
+            <BatchActions count={count} selection={selection} within={within} />
           </div>
         ) : (
           <div class="chosen">
@@ -164,12 +167,12 @@ export function InstanceTable({
                 {value.isTotalExact &&
                   total > 0 &&
                   tokens > total &&
-                  ` with ${numberText(tokens)} tokens here`}
+                  ` with ${numberText(tokens)} tokens at this element`}
               </span>
             )}
             {text === undefined && (
               <button type="button" class="link" onClick={() => setQuery({ q: EVERYTHING })}>
-                Show ended ones too
+                Include finished instances
               </button>
             )}
             {shown.newCount > 0 && (
@@ -178,7 +181,7 @@ export function InstanceTable({
               </button>
             )}
             {whole['hasIncident'] === true && total > 0 && (
-              <WriteButton data-retry onClick={() => retry(total, whole, allTerms)}>
+              <WriteButton data-retry needs={NEEDS.batchRetry(processId)} onClick={() => retry(total, all)}>
                 Retry all…
               </WriteButton>
             )}
@@ -190,6 +193,7 @@ export function InstanceTable({
           {validationError ?? rejection?.message}
         </p>
       )}
+      {value !== undefined && <SearchNote list={value} terms={terms} />}
       <div class="rows" tabIndex={-1} ref={list}>
         <table class="list" aria-rowcount={total + 1}>
           <thead>
@@ -202,14 +206,19 @@ export function InstanceTable({
                   onChange={() => setChosen(chosen === 'all' ? new Set() : 'all')}
                 />
               </th>
-              <SortableHead class="c-key" name="key" order={order}>
-                Instance
-              </SortableHead>
+              {hasCases && !isSortableByCase ? (
+                <th class="c-case">Case</th>
+              ) : (
+                <SortableHead class="c-case" name={hasCases ? 'businessId' : 'key'} order={order}>
+                  {hasCases ? 'Case' : 'Instance'}
+                </SortableHead>
+              )}
               {showsProcess && (
                 <SortableHead class="c-process" name="process" order={order}>
                   Process
                 </SortableHead>
               )}
+              <th class="c-version">Version</th>
               <SortableHead
                 class="c-time"
                 name={order.field === 'endDate' ? 'ended' : 'started'}
@@ -217,19 +226,17 @@ export function InstanceTable({
               >
                 {order.field === 'endDate' ? 'Ended' : 'Started'}
               </SortableHead>
-              {identifiers.name === BUSINESS_ID ? (
-                <SortableHead class="c-name" name="businessId" order={order}>
-                  {BUSINESS_ID}
-                </SortableHead>
-              ) : (
-                identifiers.name !== undefined && <th class="c-name">{identifiers.name}</th>
-              )}
               <th class="c-at">Current element</th>
-              <th>Waits for</th>
+              <th>Status</th>
+              {hasCases && (
+                <SortableHead class="c-key" name="key" order={order}>
+                  Key
+                </SortableHead>
+              )}
             </tr>
           </thead>
           <tbody>
-            <Widest rows={shown.rows} places={places} showsProcess={showsProcess} identifiers={identifiers} />
+            <Widest rows={shown.rows} places={places} showsProcess={showsProcess} />
             <Space height={visible.first * rowHeight} />
             {shown.rows.slice(visible.first, visible.end).map((instance, index) => (
               <InstanceRow
@@ -238,7 +245,7 @@ export function InstanceTable({
                 place={places.get(instance.processInstanceKey)}
                 number={visible.first + index + 2}
                 jobTypes={jobTypes}
-                identifier={identifiers.name && (identifiers.texts.get(instance.processInstanceKey) ?? '')}
+                showsKey={hasCases}
                 showsProcess={showsProcess}
                 showsEnd={order.field === 'endDate'}
                 isChosen={chosen === 'all' || chosen.has(instance.processInstanceKey)}
@@ -263,23 +270,22 @@ function Space({ height }: { height: number }) {
 }
 
 interface WidestProps {
-  readonly identifiers: Identifiers;
-  readonly rows: readonly ProcessInstance[];
+  readonly rows: readonly ListedInstance[];
   readonly places: ReadonlyMap<string, WaitState | null>;
   readonly showsProcess: boolean;
 }
 
 /** Holds the longest texts, so that columns keep their width while rows come and go. */
-function Widest({ rows, places, showsProcess, identifiers }: WidestProps) {
+function Widest({ rows, places, showsProcess }: WidestProps) {
   const process = showsProcess && longest(rows.map(processNameOf));
   const at = longest([...places.values()].map((place) => place?.elementName ?? ''));
   return (
     <tr class="space" aria-hidden="true">
       <td />
-      <td />
+      <td class="c-case">{longest(rows.map(({ caseName }) => caseName ?? ''))}</td>
       {showsProcess && <td class="c-process">{process}</td>}
+      <td />
       <td>{longest(rows.map(({ startDate }) => timeText(startDate)))}</td>
-      {identifiers.name !== undefined && <td class="c-name">{longest([...identifiers.texts.values()])}</td>}
       <td class="c-at">{at}</td>
       <td class="reason" />
     </tr>
@@ -302,7 +308,7 @@ function MoreRows({ onReached }: { onReached: () => void }) {
   }, []);
   return (
     <p ref={end} class="nothing late">
-      Loading more
+      Loading more…
     </p>
   );
 }
@@ -317,21 +323,4 @@ function orderOf(state: unknown, isOfAll: boolean): InstanceOrder {
   const states = JSON.stringify(state ?? 'ACTIVE');
   const isByEnd = isOfAll && states.includes('COMPLETED') && !states.includes('ACTIVE');
   return { field: isByEnd ? 'endDate' : 'startDate', order: 'DESC' };
-}
-
-interface Wanted {
-  readonly filter: object;
-  readonly limit: number;
-  readonly order: InstanceOrder;
-  /** Rows that may be in sight. */
-  readonly reasonsOf: number;
-}
-
-async function found({ filter, limit, order, reasonsOf }: Wanted, signal: AbortSignal): Promise<List> {
-  const { items, page, reasons } = await post<SearchPage<ProcessInstance> & Pick<List, 'reasons'>>(
-    '/grevy/process-instances/search',
-    { filter, sort: [order], page: { limit }, reasonsOf },
-    signal,
-  );
-  return { reasons, rows: items, total: page.totalItems, isTotalExact: !page.hasMoreTotalItems };
 }

@@ -5,20 +5,20 @@ import { EVERYTHING } from './filter.js';
 
 /** @param text as it stands in the address; undefined for what runs */
 export function NoInstances({ text, terms }: { text: string | undefined; terms: readonly Term[] }) {
-  if (text === EVERYTHING) return <p class="nothing">There is no instance yet.</p>;
-  if (text === undefined) return <p class="nothing">No instance runs.</p>;
+  if (text === EVERYTHING) return <p class="nothing">There are no instances yet.</p>;
+  if (text === undefined) return <p class="nothing">There are no active instances.</p>;
   const wider = widerSearch(terms);
   return (
     <div class="nothing">
       <p>
-        No instance matches this filter.{' '}
+        No instances match this filter.{' '}
         <button type="button" class="link" onClick={() => setQuery({ q: '' })}>
           Remove the filter
         </button>
       </p>
       {wider !== undefined && (
         <p>
-          Values match as a whole and by case; * is a wildcard.{' '}
+          A value must match exactly, including upper and lower case; * is a wildcard.{' '}
           <button type="button" class="link" onClick={() => setQuery({ q: lineOf(wider) })}>
             Search within objects and lists too
           </button>

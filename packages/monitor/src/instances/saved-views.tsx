@@ -21,7 +21,11 @@ export function SavedViews() {
   const [problem, setProblem] = useState<string>();
   const without = (removed: string) => savedViews().filter((view) => view.name !== removed);
   const keep = (changed: readonly SavedView[]) => {
-    setProblem(store(VIEWS_KEY, changed) ? undefined : 'The browser has no space left to store it.');
+    setProblem(
+      store(VIEWS_KEY, changed)
+        ? undefined
+        : 'The view was not saved, because the browser’s storage is full.',
+    );
     setViews(savedViews());
     setName('');
   };
@@ -30,7 +34,7 @@ export function SavedViews() {
   return (
     <Dialog
       title="Saved views"
-      subtitle="They stay in this browser until you sign out. To share a view, send its address."
+      subtitle="Views are saved in this browser until you sign out. To share a view, send its link."
       foot={
         <button type="button" class="primary" disabled={name.trim() === ''} onClick={save}>
           {views.some((view) => view.name === name.trim()) ? 'Replace' : 'Save'}

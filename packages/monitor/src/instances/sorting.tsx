@@ -44,9 +44,9 @@ const ORDERS: Readonly<Record<string, string>> = {
   '': 'Sort',
   'started:desc': 'Newest',
   started: 'Oldest',
-  'ended:desc': 'Last ended',
+  'ended:desc': 'Recently ended',
   process: 'Process',
-  businessId: 'Business id',
+  businessId: 'Business ID',
 };
 
 /** A narrow screen has no column heads. */

@@ -1,12 +1,12 @@
 /** The rows of a list that changes under the eyes of its reader. */
-import type { ProcessInstance } from '@grevy/api';
+import type { ListedInstance } from '@grevy/api';
 import { useRef, useState } from 'preact/hooks';
 
 /**
  * Rows stay in their order while the list changes: those that no longer match leave it, those that come behind the last one
  * are added, and all others wait until somebody wants them.
  */
-export function useStableRows(query: string, rows: readonly ProcessInstance[] | undefined) {
+export function useStableRows(query: string, rows: readonly ListedInstance[] | undefined) {
   const shown = useRef<{ readonly query: string; keys: readonly string[] }>({ query, keys: [] });
   const [, draw] = useState(0);
   if (shown.current.query !== query) shown.current = { query, keys: [] };

@@ -28,6 +28,7 @@ const SHAPES = {
   unknown: line('M5 5.6a3 3 0 1 1 4.4 2.6C8.5 8.7 8 9.2 8 10.4M8 12.2V14', 1.8),
   search: line('M11 11l3.4 3.4M12.2 7.1a5.1 5.1 0 1 1-10.2 0 5.1 5.1 0 0 1 10.2 0z'),
   copy: line('M5.5 5.5h8v8h-8zM10.5 5.5v-3h-8v8h3', 1.3),
+  file: line('M3.5 1.5h6l3 3v10h-9zM9.5 1.5v3h3', 1.3),
   left: line('m10 3-5 5 5 5', 1.6),
   right: line('m6 3 5 5-5 5', 1.6),
   close: line('m3.5 3.5 9 9m0-9-9 9'),

@@ -79,7 +79,7 @@ export function Search() {
         id="search"
         ref={input}
         value={text}
-        placeholder={isNarrow() ? 'Search' : 'Search for a value, key or error'}
+        placeholder={isNarrow() ? 'Search' : 'Search for a case, key or error'}
         aria-label="Search"
         role="combobox"
         aria-expanded={isOpen}
@@ -124,14 +124,12 @@ export function Search() {
             </div>
           ))}
           {groups.length === 0 && text.trim() !== '' && (
-            <p class="nothing">
-              Nothing here has this name. Press Enter to search all instances for ‘{text.trim()}’.
-            </p>
+            <p class="nothing">No suggestions. Press Enter to search all instances for ‘{text.trim()}’.</p>
           )}
           <footer>
             <span>
               <kbd>↑</kbd>
-              <kbd>↓</kbd> choose
+              <kbd>↓</kbd> select
             </span>
             <span>
               <kbd>Tab</kbd> complete

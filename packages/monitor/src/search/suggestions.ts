@@ -15,7 +15,7 @@ import type { StateName } from '../parts/icon.js';
 import { modelOf } from '../diagram/model.js';
 import { get, post } from '../server/request.js';
 import { titleOf, toCause } from '../format/causes.js';
-import { numberText } from '../format/numbers.js';
+import { counted, numberText } from '../format/numbers.js';
 
 export interface Suggestion {
   readonly text: string;
@@ -94,17 +94,17 @@ export function targetOf(text: string): string {
   return toProcess(process, withoutTerms(line, 'process'));
 }
 
-/** Plain words may be a business value, or part of an error message. */
+/** Plain words may be a business value, part of the name of a case, or part of an error message. */
 function valueItems(text: string): readonly Suggestion[] {
   if (/[:=<>]/.test(text)) return [];
   const error = lineOf([{ name: 'error', value: text.replace(/^"(.*)"$/, '$1') }]);
   return [
     {
-      text: `Instances with the value ${text}`,
-      note: 'business id, tag or variable',
+      text: `Instances matching ${text}`,
+      note: 'case name, business ID, tag or variable',
       take: { to: toInstances(text) },
     },
-    { text: `Instances with ${text} in an error`, note: '', take: { to: toInstances(error) } },
+    { text: `Instances with ${text} in an error message`, note: '', take: { to: toInstances(error) } },
   ];
 }
 
@@ -172,7 +172,7 @@ function processItems(
         process;
       return {
         text: process.latestProcessDefinitionName ?? process.processDefinitionId,
-        note: `${numberText(incidents + others)} running`,
+        note: `${numberText(incidents + others)} active`,
         take: take(process.processDefinitionId),
         ...(incidents > 0 && { state: 'incident' as const }),
       };
@@ -185,7 +185,7 @@ function errorItems({ groups }: SearchIndex, text: string): readonly Suggestion[
     .slice(0, SHOWN)
     .map((group) => ({
       text: titleOf(group),
-      note: `${numberText(group.activeIncidents)} in v${group.processDefinitionVersion}`,
+      note: `${counted(group.activeIncidents, 'incident')} in v${group.processDefinitionVersion}`,
       state: 'incident' as const,
       take: { to: toCause(group) },
     }));

@@ -72,6 +72,7 @@ export function InboxPage({ person: { username, groups }, taskKey, query }: Inbo
             openKey={taskKey}
             emptyText={search === '' ? texts.inbox.empty[view] : texts.inbox.nothingFound}
           >
+            {!inbox.isSearchComplete && <p class="nothing">{texts.inbox.partlySearched}</p>}
             {inbox.hasMore && limit >= MAX_ROWS && <p class="nothing">{texts.inbox.searchForMore}</p>}
             {inbox.hasMore && limit < MAX_ROWS && (
               <button

@@ -1,11 +1,12 @@
 /** The variables of a task without a form, for people who do not read JSON. */
 import type { Variable } from '@grevy/api';
-import { HIDDEN } from '@grevy/api/search';
+import { DISPLAY_NAME, HIDDEN } from '@grevy/api/search';
 import type { ComponentChildren } from 'preact';
-import { addressOf, fileNameOf, isDocument } from '../forms/documents.js';
+import { isDocument } from '../forms/documents.js';
 import { isData, listOf } from '../forms/schema.js';
 import { JsonText, parseExactly } from '../server/json-text.js';
 import { texts } from '../texts/texts.js';
+import { DocumentLink } from '../values/document-link.js';
 import { NOTE_PREFIX } from './commands.js';
 
 const MAX_LISTED = 50;
@@ -14,7 +15,7 @@ const SHOWN_OF_LONG_TEXT = 500;
 
 export function VariableTable({ variables }: { variables: readonly Variable[] }) {
   const entries = variables
-    .filter(({ name }) => !name.startsWith(NOTE_PREFIX) && name !== 'taskContextDisplayName')
+    .filter(({ name }) => !name.startsWith(NOTE_PREFIX) && name !== DISPLAY_NAME)
     .sort((one, other) => one.name.localeCompare(other.name))
     .map((variable) => [variable.name, valueOf(variable)] as const);
   return entries.length === 0 ? null : (
@@ -57,13 +58,7 @@ function formatValue(value: unknown, depth: number): ComponentChildren {
   if (value === null || value === '' || (typeof value === 'object' && Object.keys(value).length === 0))
     return '–';
   if (typeof value !== 'object') return String(value);
-  if (isDocument(value)) {
-    return (
-      <a class="link" href={addressOf(value)} download={fileNameOf(value)}>
-        {fileNameOf(value)}
-      </a>
-    );
-  }
+  if (isDocument(value)) return <DocumentLink document={value} />;
   if (depth > MAX_DEPTH) return '…';
   if (isData(value)) return table(Object.entries(value), depth);
   const items = listOf(value);

@@ -5,6 +5,11 @@ const ownMessagesOfForms: Readonly<Record<string, string>> = {};
 
 export const ENGLISH = {
   language: 'en',
+  documents: {
+    expired: 'This document has expired.',
+    gone: 'This document has expired or was deleted.',
+    failed: 'The download failed.',
+  },
   missingPermission: (type: string, permission: string, id?: string) =>
     `This needs the permission ${permission} on ${type}${id === undefined ? '' : ` ${id}`}.`,
   languageName: 'English',
@@ -107,6 +112,7 @@ export const ENGLISH = {
     search: 'Search task, case or process',
     nothingFound: 'No task matches your search.',
     more: 'Show more',
+    partlySearched: 'Only the first tasks of this list were searched. Choose a shorter list or add a word.',
     searchForMore: 'There are more tasks. Search to find them.',
     choose: 'Choose a task from the list.',
     select: (name: string) => `Select ${name}`,

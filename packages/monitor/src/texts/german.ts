@@ -5,6 +5,11 @@ const tasks = (count: number) => (count === 1 ? '1 Aufgabe' : `${count} Aufgaben
 
 export const GERMAN: Texts = {
   language: 'de',
+  documents: {
+    expired: 'Dieses Dokument ist abgelaufen.',
+    gone: 'Dieses Dokument ist abgelaufen oder wurde gelöscht.',
+    failed: 'Das Herunterladen ist fehlgeschlagen.',
+  },
   missingPermission: (type, permission, id) =>
     `Dafür fehlt die Berechtigung ${permission} auf ${type}${id === undefined ? '' : ` ${id}`}.`,
   languageName: 'Deutsch',
@@ -149,6 +154,8 @@ export const GERMAN: Texts = {
     search: 'Aufgabe, Vorgang oder Prozess suchen',
     nothingFound: 'Keine Aufgabe passt zu Ihrer Suche.',
     more: 'Mehr anzeigen',
+    partlySearched:
+      'Nur die ersten Aufgaben dieser Liste wurden durchsucht. Wählen Sie eine kürzere Liste oder ergänzen Sie ein Wort.',
     searchForMore: 'Es gibt weitere Aufgaben. Sie finden sie mit der Suche.',
     choose: 'Wählen Sie eine Aufgabe aus der Liste.',
     select: (name) => `${name} auswählen`,

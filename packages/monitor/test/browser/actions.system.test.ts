@@ -96,7 +96,7 @@ describe.skipIf(CHROMIUM === undefined)('what people do to an instance', () => {
       await page.getByText('Waits for the signal ‘stock-counted’').waitFor();
       await page.getByRole('button', { name: 'Broadcast signal…' }).click();
       await page.getByRole('dialog').getByRole('button', { name: 'Broadcast', exact: true }).click();
-      await page.getByText('It has ended.').waitFor();
+      await page.getByText('This instance has completed.').waitFor();
       await closed(page);
     });
 
@@ -123,13 +123,13 @@ describe.skipIf(CHROMIUM === undefined)('what people do to an instance', () => {
 
     it('changes variables, and cancels the instance after five seconds', async () => {
       const [page, key] = await opened('order', { orderId: 'A-4', total: 10 });
-      await page.getByRole('button', { name: 'Change…' }).click();
-      const change = page.getByRole('dialog', { name: 'Change variables' });
+      await page.getByRole('button', { name: 'Edit…' }).click();
+      const change = page.getByRole('dialog', { name: 'Edit variables' });
       await change.getByLabel('total').fill('11');
       await change.getByText('Changes 1 of 2 variables.').waitFor();
-      await change.getByRole('button', { name: 'Change' }).click();
-      await page.getByText('Variables are changed.').waitFor();
-      await page.getByRole('button', { name: 'total' }).click();
+      await change.getByRole('button', { name: 'Save' }).click();
+      await page.getByText('Variables saved.').waitFor();
+      await page.getByRole('button', { name: /^total/ }).click();
       await page.locator('.var-more li').nth(1).waitFor();
 
       await page.getByRole('button', { name: 'Cancel…' }).click();

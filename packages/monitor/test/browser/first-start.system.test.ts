@@ -29,14 +29,14 @@ describe.skipIf(CHROMIUM === undefined)('an empty server', () => {
     await drawn(page);
 
     const step = page.locator('[data-step]').first();
-    const finished = page.getByText('It has ended.');
+    const finished = page.getByText('This instance has completed.');
     for (let steps = 0; steps < 10 && !(await finished.isVisible()); steps += 1) {
       await step.or(finished).first().waitFor();
       if (await finished.isVisible()) break;
-      const why = await page.getByRole('region', { name: 'Why it waits' }).innerText();
+      const why = await page.getByRole('region', { name: 'Status' }).innerText();
       await step.click();
       await expect
-        .poll(() => page.getByRole('region', { name: 'Why it waits' }).innerText(), { timeout: 20_000 })
+        .poll(() => page.getByRole('region', { name: 'Status' }).innerText(), { timeout: 20_000 })
         .not.toBe(why);
     }
     await finished.waitFor();

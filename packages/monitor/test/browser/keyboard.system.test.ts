@@ -44,7 +44,7 @@ describe.skipIf(CHROMIUM === undefined)('by keyboard alone', () => {
     await page.keyboard.type(keys.order);
     await suggestion('process instance').waitFor();
     await press('Enter');
-    await page.getByText('Waits for 4 things').waitFor();
+    await page.getByText('Wait states (4)').waitFor();
 
     await press('/');
     await page.keyboard.type('card serv');
@@ -95,7 +95,7 @@ describe.skipIf(CHROMIUM === undefined)('by keyboard alone', () => {
     await press('j', 'x', 'j', 'x', 'k');
     await page.getByText('2 selected').waitFor();
     await press('Enter');
-    await page.getByText('Waits for 4 things').waitFor();
+    await page.getByText('Wait states (4)').waitFor();
     await press('Escape');
     await page.getByText('3 instances').waitFor();
     await press('g', 'd');
@@ -146,17 +146,17 @@ describe.skipIf(CHROMIUM === undefined)('by keyboard alone', () => {
 
   it('shows an instance as it was, step by step', async () => {
     await page.goto(`http://${server.restAddress}/operate/processes/${keys.order}`);
-    await page.getByText('Waits for 4 things').waitFor();
+    await page.getByText('Wait states (4)').waitFor();
     await press('e');
     await page.getByRole('heading', { name: 'Charge card', level: 2 }).waitFor();
     await press('Escape');
-    await page.getByText('Waits for 4 things').waitFor();
+    await page.getByText('Wait states (4)').waitFor();
     await press('ArrowLeft');
     await page.getByText('Back to now').waitFor();
     const slider = page.getByRole('slider', { name: 'Show the instance as it was' });
     await slider.focus();
     await press('Home');
-    await page.getByText(/^What ran at/).waitFor();
+    await page.getByText(/^Active at/).waitFor();
     await expect.poll(() => page.getByRole('button', { name: 'Fix and retry…' }).count()).toBe(0);
     await page.locator('.diagram [data-element-id=charge].m-incident').waitFor({ state: 'detached' });
     await press('End');
@@ -174,12 +174,12 @@ describe.skipIf(CHROMIUM === undefined)('by keyboard alone', () => {
 
   it('repairs: r opens the dialog at its first field, Enter sends it', async () => {
     await page.goto(`http://${server.restAddress}/operate/processes/${keys.order}`);
-    await page.getByText('Waits for 4 things').waitFor();
+    await page.getByText('Wait states (4)').waitFor();
     await press('r');
     const field = page.getByRole('dialog', { name: 'Fix and retry Charge card' }).getByLabel('endpoint');
     await expect.poll(() => field.evaluate((element) => element === document.activeElement)).toBe(true);
     await press('Enter');
-    await page.getByText('Charge card runs again.').waitFor();
+    await page.getByText('Retrying Charge card.').waitFor();
   });
 });
 

@@ -41,13 +41,13 @@ describe.skipIf(CHROMIUM === undefined)('a broken order is repaired with the mou
     const dialog = page.getByRole('dialog', { name: 'Fix and retry Charge card' });
     await dialog.getByLabel('endpoint').waitFor();
     await dialog.getByRole('button', { name: 'Retry' }).click();
-    await page.getByText('Charge card runs again.').waitFor();
+    await page.getByText('Retrying Charge card.').waitFor();
     expect(page.url()).toContain(order);
 
     // A worker can take it again, and the page shows it without being asked.
     await shop.complete('charge-card');
-    await page.getByText(/^Finished after/).waitFor();
-    await page.getByRole('button', { name: 'Show all reasons' }).click();
+    await page.getByText(/^Completed after/).waitFor();
+    await page.getByRole('region', { name: 'Status' }).getByRole('button', { name: 'Show all' }).click();
     await page.getByText('book-payment').first().waitFor();
     await drawn(page);
     await expectMarkIsVisible(page);

@@ -10,7 +10,7 @@ export const HIDDEN = JSON.stringify(HIDDEN_TEXT);
 export class MaskedNames {
   readonly pattern: RegExp;
 
-  constructor(names: readonly string[]) {
+  constructor(readonly names: readonly string[]) {
     const alternatives = names.map((name) =>
       name
         .split('*')

@@ -23,6 +23,7 @@ import type {
 import type { MessageOverviewQuery } from './messages/message-overview.js';
 import type { Candidates, CandidatesQuery } from './messages/near-miss-candidates.js';
 import type { CallHierarchyEntry, CallHierarchyQuery } from './call-hierarchy.js';
+import type { Cases, CasesQuery } from './cases/cases.js';
 import type { AuditGroups, AuditGroupsQuery } from './audit-groups.js';
 import type { CommandLogQuery, CommandPlace } from './command-log.js';
 import type { DefinitionResource, DefinitionResourceQuery } from './definition-resource.js';
@@ -66,6 +67,7 @@ interface QueryType<Input, Result> {
 export interface Queries {
   readonly 'audit-groups': QueryType<AuditGroupsQuery, AuditGroups>;
   readonly 'call-hierarchy': QueryType<CallHierarchyQuery, readonly CallHierarchyEntry[] | undefined>;
+  readonly cases: QueryType<CasesQuery, Cases>;
   readonly 'command-date': QueryType<CommandPlace, string | undefined>;
   readonly 'command-log': QueryType<CommandLogQuery, readonly CommandLogEntry[]>;
   readonly 'definition-resource': QueryType<DefinitionResourceQuery, DefinitionResource | undefined>;

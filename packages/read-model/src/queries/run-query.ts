@@ -4,6 +4,7 @@ import { MESSAGE_OVERVIEW } from './messages/message-overview.js';
 import { NEAR_MISS_CANDIDATES } from './messages/near-miss-candidates.js';
 import type { Database } from '../storage/sqlite.js';
 import { CALL_HIERARCHY } from './call-hierarchy.js';
+import { CASES } from './cases/cases.js';
 import { AUDIT_GROUPS } from './audit-groups.js';
 import { COMMAND_DATE, COMMAND_LOG } from './command-log.js';
 import { DEFINITION_RESOURCE } from './definition-resource.js';
@@ -50,6 +51,7 @@ type DefinitionOf<Name extends keyof Queries> = QueryDefinition<
 export const QUERY_DEFINITIONS: { readonly [Name in keyof Queries]: DefinitionOf<Name> } = {
   'audit-groups': AUDIT_GROUPS,
   'call-hierarchy': CALL_HIERARCHY,
+  cases: CASES,
   'command-date': COMMAND_DATE,
   'command-log': COMMAND_LOG,
   'definition-resource': DEFINITION_RESOURCE,

@@ -35,8 +35,9 @@ export async function variableValuesBySearching(
   return found;
 }
 
-async function* variablesOf(
-  readModel: Reader,
+/** Every variable of these process instances, the oldest first. */
+export async function* variablesOf(
+  readModel: Pick<ReadModel, 'search'>,
   processInstanceKeys: readonly string[],
   access: Access,
 ): AsyncGenerator<RowOf<'variables'>> {

@@ -21,8 +21,48 @@ import { cappedTotal, type Total, totalOf } from './total.js';
  * @throws {LongSearch} if the search reads more rows than `readingAtMost` allows
  */
 export function search(database: Database, entity: Searchable, query: Query, access: Access): FoundPage {
+  refuseLimit(query.page.limit);
+  const { found, order, counted } = keysOfPage(database, entity, query, access);
+  const keys = found.map((row) => row.key);
+  const placeOf = (row: SortedKey) => cursorText(order.map((_, index) => row[`s${index}`] ?? null));
+  const [first, last] = [found[0], found.at(-1)];
+  return {
+    rows: textOfRows(database, entity, entity.fields, keys),
+    ...counted(),
+    startCursor: first === undefined ? null : placeOf(first),
+    endCursor: last === undefined ? null : placeOf(last),
+    ...(query.hasPlaces === true
+      ? {
+          places: {
+            cursors: found.map(placeOf),
+            isDescending: order.map(({ isDescending }) => isDescending),
+          },
+        }
+      : {}),
+  };
+}
+
+/** The keys of the first matching rows, which may be more than a page has. */
+export function firstKeys(
+  database: Database,
+  entity: Searchable,
+  query: Pick<Query, 'filter' | 'sort'>,
+  limit: number,
+  access: Access,
+): readonly number[] {
+  const page = { kind: 'offset', from: 0, limit } as const;
+  return keysOfPage(database, entity, { ...query, page }, access).found.map(({ key }) => Number(key));
+}
+
+interface KeysOfPage {
+  readonly found: readonly SortedKey[];
+  readonly order: readonly Criterion[];
+  /** Counts the matching rows, unless their number is known already. */
+  readonly counted: () => Total;
+}
+
+function keysOfPage(database: Database, entity: Searchable, query: Query, access: Access): KeysOfPage {
   const { page } = query;
-  refuseLimit(page.limit);
   const sole = soleValue(database, entity, query.filter, access);
   const matching = sole?.matching ?? matchingCondition(database, entity, query.filter, access);
   const isBackwards = page.kind === 'before';
@@ -50,23 +90,7 @@ export function search(database: Database, entity: Searchable, query: Query, acc
   if (page.kind === 'offset' && found.length < page.limit && (found.length > 0 || page.from === 0)) {
     total = { totalItems: page.from + found.length, hasMoreTotalItems: false };
   }
-  const keys = found.map((row) => row.key);
-  const placeOf = (row: SortedKey) => cursorText(order.map((_, index) => row[`s${index}`] ?? null));
-  const [first, last] = [found[0], found.at(-1)];
-  return {
-    rows: textOfRows(database, entity, entity.fields, keys),
-    ...counted(),
-    startCursor: first === undefined ? null : placeOf(first),
-    endCursor: last === undefined ? null : placeOf(last),
-    ...(query.hasPlaces === true
-      ? {
-          places: {
-            cursors: found.map(placeOf),
-            isDescending: order.map(({ isDescending }) => isDescending),
-          },
-        }
-      : {}),
-  };
+  return { found, order, counted };
 }
 
 /** Chooses how the keys are read. Sorting a few rows is faster than finding them in the order of an index. */

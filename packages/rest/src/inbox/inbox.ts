@@ -1,11 +1,16 @@
 /** Reads an inbox. It consists of ordinary searches, so tenants, masking and the merging of brokers apply as they do there. */
 import type { Filter, Inbox, InboxCount, InboxRequest, InboxView } from '@grevy/api';
 import { MAX_INBOX_COUNT } from '../limits.js';
-import { type Search, textFilter, withCases } from './cases.js';
+import { type Search, type SearchCases, textFilter, withCases } from './cases.js';
 import { indexedOrderOf, tasksInOrder } from './order.js';
 import { allOf, conditionsOf, viewFilters } from './views.js';
 
-export async function readInbox(request: InboxRequest, now: string, search: Search): Promise<Inbox> {
+export async function readInbox(
+  request: InboxRequest,
+  now: string,
+  search: Search,
+  searchCases: SearchCases,
+): Promise<Inbox> {
   const { view, from, limit } = request;
   const views = viewFilters(request, now);
   const count = async (counted: InboxView, filter = views[counted]): Promise<InboxCount> => {
@@ -16,21 +21,24 @@ export async function readInbox(request: InboxRequest, now: string, search: Sear
   const list = async (filter: Filter) =>
     withCases(await tasksInOrder({ ...request, limit: limit + 1 }, filter, now, search), search);
   const filtered = allOf(views[view], ...conditionsOf(request.filter, now));
-  const [unsearched, mine, groups, later] = await Promise.all([
-    list(filtered),
+  const text = request.search.trim();
+  const matching =
+    text === ''
+      ? undefined
+      : await textFilter(text, { filter: filtered, sort: indexedOrderOf(view) }, searchCases);
+  const searched = matching === undefined ? filtered : allOf(filtered, matching.filter);
+  const [found, mine, groups, later] = await Promise.all([
+    list(searched),
     count('mine'),
     count('groups'),
     count('later'),
   ]);
-  const text = request.search.trim();
-  const variableNames = unsearched.flatMap(({ variableName }) => variableName ?? []);
-  const searched = text === '' ? filtered : allOf(filtered, await textFilter(text, variableNames, search));
-  const found = text === '' ? unsearched : await list(searched);
   const hasMore = found.length > limit;
   const isLastPage = !hasMore && (found.length > 0 || from === 0);
   return {
-    items: found.slice(0, limit).map(({ task, caseName }) => ({ task, caseName })),
+    items: found.slice(0, limit),
     hasMore,
+    isSearchComplete: matching?.isComplete ?? true,
     total: isLastPage
       ? { totalItems: from + found.length, hasMoreTotalItems: false }
       : await count(view, searched),

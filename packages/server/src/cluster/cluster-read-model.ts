@@ -4,6 +4,8 @@
  */
 import type { BrokerRequests } from '@grevy/cluster';
 import {
+  casesBySearching,
+  type CasesQuery,
   type Change,
   MergedReadModel,
   type PositionRequest,
@@ -67,14 +69,20 @@ class PartReadModel extends RequestingReadModel {
   protected request(request: Request): Promise<unknown> {
     const partition = this.requests.partitions?.find(({ partitionId }) => partitionId === this.partitionId);
     const nodeIds = partition?.nodeIds ?? [];
-    if (request.kind === 'ask' && request.name === 'variable-values') {
-      return this.#askFirst(nodeIds, request).catch((error: unknown) => {
-        if (error instanceof ReadModelUnavailableError) throw error;
-        // A released broker fails on this query, because it does not know it.
-        return variableValuesBySearching(this, request.query as VariableValuesQuery, request.access);
-      });
-    }
-    return this.#askFirst(nodeIds, request);
+    const bySearching = this.#substituteFor(request);
+    return this.#askFirst(nodeIds, request).catch((error: unknown) => {
+      if (bySearching === undefined || error instanceof ReadModelUnavailableError) throw error;
+      return bySearching();
+    });
+  }
+
+  /** A released broker fails on a query that it does not know. Some of these queries can be made of searches. */
+  #substituteFor(request: Request): (() => Promise<unknown>) | undefined {
+    if (request.kind !== 'ask') return undefined;
+    const { name, query, access } = request;
+    if (name === 'cases') return () => casesBySearching(this, query as CasesQuery, access);
+    if (name !== 'variable-values') return undefined;
+    return () => variableValuesBySearching(this, query as VariableValuesQuery, access);
   }
 
   async #askFirst(nodeIds: readonly number[], request: Request): Promise<unknown> {

@@ -31,7 +31,10 @@ export const INBOX_OPERATIONS = [
       }
       if (body.from < 0)
         throw invalidArgument(`The value for from is '${body.from}' but must not be negative.`);
-      return readInbox(body, nowOf(call), await searchOf(call));
+      const readModel = await call.readModel();
+      return readInbox(body, nowOf(call), await searchOf(call), (query) =>
+        readModel.ask('cases', query, call.access),
+      );
     },
   }),
   operation({

@@ -1,5 +1,6 @@
 /** One process instance: why it waits, its history, how it was at any moment, and what a modification did. */
 import {
+  caseSearch,
   EVERYTHING,
   firstWaitingReason,
   foundEntity,
@@ -9,8 +10,10 @@ import {
   int64,
   integer,
   key,
+  listedInstance,
   listOf,
   modificationResult,
+  nullable,
   object,
   optional,
   page,
@@ -29,10 +32,10 @@ import { ok, TextResponse } from '../../response.js';
 import { entity, noSuch } from '../../entity.js';
 import { jsonBody } from '../../http/request-body.js';
 import { operation } from '../../operation.js';
+import { listWithCases } from '../../process-instances/list-with-cases.js';
 import { modificationOf } from '../../process-instances/modification.js';
 import { modifyInOwnRuns } from '../../process-instances/moves-in-own-runs.js';
 import { badRequest, conflict, forbidden } from '../../problem.js';
-import { found } from '../../search.js';
 import { queryItems } from './query-items.js';
 import { READS_INSTANCES } from '../../permissions.js';
 
@@ -65,7 +68,7 @@ export const INSTANCE_OPERATIONS = [
     method: 'POST',
     path: '/grevy/process-instances/search',
     summary:
-      'Search process instances, with the most important thing that each of the first running ones waits for',
+      'Search process instances, also by the names of their cases, with these names and with what the first running ones wait for',
     writes: false,
     permission: READS_INSTANCES,
     isShared: true,
@@ -73,6 +76,8 @@ export const INSTANCE_OPERATIONS = [
       object(
         {
           filter: optional(processInstanceResource.filter, EVERYTHING),
+          /** Words that the name of the case contains. */
+          caseName: optional(text, ''),
           sort: sortOf(...Object.values(INSTANCE_SORT_FIELDS)),
           page,
           reasonsOf: optional(integer, 0),
@@ -81,11 +86,15 @@ export const INSTANCE_OPERATIONS = [
       ),
     ),
     response: ok(
-      object({ items: listOf(processInstanceResource.searchResult), reasons: listOf(firstWaitingReason) }),
+      object({
+        items: listOf(listedInstance),
+        reasons: listOf(firstWaitingReason),
+        caseSearch: nullable(caseSearch),
+      }),
     ),
-    handle: async ({ body: { reasonsOf, ...request } }, call) => {
+    handle: async ({ body: { reasonsOf, caseName, ...request } }, call) => {
       if (reasonsOf > MAX_QUERIED_INSTANCES) throw tooMany(reasonsOf);
-      const result = await found('process-instances', request, call);
+      const result = await listWithCases(request, caseName.trim(), call);
       const running = result.items.filter(({ state }) => state === 'ACTIVE');
       const processInstanceKeys = running
         .slice(0, reasonsOf)

@@ -1,6 +1,7 @@
 /** The check of every operation that reads. An operation without one has to be named in `unchecked-operations.ts`. */
 import { auditEntry, auditLog } from './audit-log.js';
 import { countOf } from './batch-selection.js';
+import { listedInstances } from './cases.js';
 import { BATCH_OPERATION_ITEMS, BATCH_OPERATIONS } from './entities/batch-operations.js';
 import { CLUSTER_VARIABLES } from './entities/cluster-variables.js';
 import { DECISION_DEFINITIONS, DECISION_INSTANCES, DECISION_REQUIREMENTS } from './entities/decisions.js';
@@ -33,7 +34,7 @@ import { workload } from './workload.js';
 export const CHECKS: Readonly<Record<string, Check>> = {
   'POST /process-definitions/search': searchOf(PROCESS_DEFINITIONS),
   'POST /process-instances/search': searchOf(PROCESS_INSTANCES, 8),
-  'POST /grevy/process-instances/search': searchOf(PROCESS_INSTANCES),
+  'POST /grevy/process-instances/search': listedInstances,
   'POST /element-instances/search': searchOf(ELEMENT_INSTANCES),
   'POST /variables/search': searchOf(VARIABLES),
   'POST /incidents/search': searchOf(INCIDENTS),

@@ -1,4 +1,5 @@
 /** The views of a person's inbox with their filters, orders and pages, and their counts. */
+import { caseNameOf, drawWords, hasWords } from './cases.js';
 import { USER_TASKS } from './entities/user-tasks.js';
 import { itemsOf } from './entity.js';
 import { type Check, expectFields, expectItems, pick, read, violation } from './inspection.js';
@@ -22,9 +23,16 @@ export const inbox: Check = async (operation, inspection) => {
   const views = viewsOf(tasks, username, group, now);
   const [view = 'all', inView = []] = pick(Object.entries(views), inspection) ?? [];
   const [filter, isWanted] = pick(filtersLike(pick(tasks, inspection) ?? {}, now), inspection) ?? NO_FILTER;
-  const expected = inView.filter(isWanted);
+  const namesOf = (task: Item) =>
+    [task['name'], task['processName'], caseNameOf(task, inspection.history)].filter(
+      (name) => typeof name === 'string',
+    );
+  const search = inspection.random() < 0.7 ? '' : drawWords(tasks.flatMap(namesOf), inspection);
+  const expected = inView.filter(
+    (task) => isWanted(task) && (search === '' || hasWords(namesOf(task), search)),
+  );
   const [sort = 'urgency', placeOf = () => []] = pick(Object.entries(ordersAt(now)), inspection) ?? [];
-  const body = { view, username, groups: [group], filter, sort };
+  const body = { view, username, groups: [group], filter, search, sort };
   const query = { operation, body: { ...body, limit: LARGEST_INBOX } };
   const { items, counts, total } = itemIn(await read(query, inspection));
   const listed = expectItems(query, tasksIn(items), expected, USER_TASKS.id);

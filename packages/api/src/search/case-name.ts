@@ -1,0 +1,90 @@
+/**
+ * The name of a case, by which people tell a process instance from the others of its process. The task list, the monitor and
+ * their searches all follow this rule (ADR 208).
+ */
+import { MAX_CASE_NAME_LENGTH, MAX_IDENTIFIER_LENGTH } from '../limits.js';
+import { BUSINESS_KEY } from './instance-terms.js';
+
+/** The JSON text that the server writes instead of a masked value. */
+export const HIDDEN = '"(hidden)"';
+
+/** The variable with which a model names its cases. */
+export const DISPLAY_NAME = 'taskContextDisplayName';
+
+/** How the names of identifying variables end. */
+export const IDENTIFIER_ENDINGS = ['Id', 'ID', 'id', 'Key', 'key', 'Number', 'number', 'No'];
+
+const NAMED_LIKE_IDENTIFIER = new RegExp(`^(.+?)_?(?:${IDENTIFIER_ENDINGS.join('|')})$`);
+
+export interface CaseVariable {
+  readonly name: string;
+  /** JSON text. */
+  readonly value: string;
+}
+
+export interface CaseSources {
+  readonly processDefinitionId: string;
+  readonly businessId: string | null;
+  /** The variables of the process instance itself. */
+  readonly variables: readonly CaseVariable[];
+}
+
+/**
+ * The name of a process instance's case. Models often set the display name by an input mapping of a user task, so the first
+ * local one counts if the instance has none of its own.
+ * @param localVariables of all its elements, the oldest first
+ */
+export function instanceCaseName(
+  sources: CaseSources,
+  localVariables: readonly CaseVariable[],
+): string | null {
+  return caseNameOf(displayNameIn(sources.variables) ?? displayNameIn(localVariables), sources);
+}
+
+/** The name of a user task's case. A local display name of the task comes before that of the instance. */
+export function taskCaseName(sources: CaseSources, taskVariables: readonly CaseVariable[]): string | null {
+  return caseNameOf(displayNameIn(taskVariables) ?? displayNameIn(sources.variables), sources);
+}
+
+function caseNameOf(displayName: string | undefined, sources: CaseSources): string | null {
+  return displayName ?? sources.businessId ?? identifierOf(sources) ?? null;
+}
+
+function displayNameIn(variables: readonly CaseVariable[]): string | undefined {
+  const value = variables.find(({ name }) => name === DISPLAY_NAME)?.value;
+  return value === undefined ? undefined : namingText(value)?.slice(0, MAX_CASE_NAME_LENGTH);
+}
+
+/**
+ * The variable `businessKey`; else the one that is named like the process, such as `orderId` in `order`; else the first in the
+ * alphabet that is named like an ID or a number.
+ */
+function identifierOf({ variables, processDefinitionId }: CaseSources): string | undefined {
+  const process = processDefinitionId.toLowerCase();
+  const rankOf = (name: string) => {
+    const stem = NAMED_LIKE_IDENTIFIER.exec(name)?.[1]?.toLowerCase();
+    return name === BUSINESS_KEY ? 0 : stem === undefined ? undefined : process.includes(stem) ? 1 : 2;
+  };
+  const [best] = variables
+    .flatMap(({ name, value }) => {
+      const rank = rankOf(name);
+      const text = rank === undefined ? undefined : namingText(value);
+      return rank === undefined || text === undefined || text.length > MAX_IDENTIFIER_LENGTH
+        ? []
+        : [{ name, text, rank }];
+    })
+    .sort((one, other) => one.rank - other.rank || (one.name < other.name ? -1 : 1));
+  return best?.text;
+}
+
+/** The text of a string or an integer. Other values, empty strings and masked values name nothing. */
+export function namingText(json: string): string | undefined {
+  if (/^-?\d+$/.test(json)) return json;
+  if (json === HIDDEN || !json.startsWith('"')) return undefined;
+  try {
+    return String(JSON.parse(json)).trim() || undefined;
+  } catch {
+    // The value is truncated.
+    return undefined;
+  }
+}

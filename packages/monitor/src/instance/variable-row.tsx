@@ -1,0 +1,149 @@
+/** One variable: a preview of its value, or the whole value formatted, with its earlier values. */
+import type { Items, VariableChange } from '@grevy/api';
+import { useMemo, useState } from 'preact/hooks';
+import { authorText } from '../format/authors.js';
+import { HIDDEN, prettyJson } from '../format/json.js';
+import { Icon } from '../parts/icon.js';
+import { Time } from '../parts/time.js';
+import { get } from '../server/request.js';
+import { type Concerns, useQuery } from '../server/use-query.js';
+import { CopyButton } from '../values/copy-button.js';
+import { previewOf, splitAtDocuments } from '../values/document-parts.js';
+import { JsonParts, JsonValue } from '../values/json-value.js';
+import { isTruncated, type ShownVariable, textToCopy, wholeValueOf } from './whole-values.js';
+
+const SHOWN_CHANGES = 20;
+const PREVIEW_LENGTH = 200;
+
+export interface VariableContext {
+  /** Of the instance. */
+  readonly startDate: string;
+  /** Of the moment that is shown; undefined for now. */
+  readonly position: number | undefined;
+  readonly concerns: Concerns;
+  /** Whether every value is shown whole. */
+  readonly isFullView: boolean;
+}
+
+interface VariableRowProps {
+  readonly variable: ShownVariable;
+  /** Whether it has had other values before. */
+  readonly isChanged: boolean;
+  readonly context: VariableContext;
+}
+
+export function VariableRow({ variable, isChanged, context }: VariableRowProps) {
+  const [isOpen, setOpen] = useState(false);
+  const { name, value } = variable;
+  const isHidden = value === HIDDEN;
+  return (
+    <div class="var">
+      <button type="button" class="var-name" aria-expanded={isOpen} onClick={() => setOpen(!isOpen)}>
+        <Icon name="right" size={9} />
+        <span>
+          <bdi>{name}</bdi> {isChanged && <span class="changed">changed</span>}
+        </span>
+      </button>
+      <div class="var-value">
+        {isHidden ? (
+          <span class="soft">hidden</span>
+        ) : isOpen || context.isFullView ? (
+          <WholeValue variable={variable} context={context} />
+        ) : (
+          <Preview json={value} onMore={() => setOpen(true)} />
+        )}
+      </div>
+      {!isHidden && (
+        <CopyButton
+          label={`Copy the value of ${name}`}
+          text={async () => textToCopy(await wholeValueOf(variable, context.position))}
+        />
+      )}
+      {isOpen && (
+        <div class="var-more">
+          {isHidden ? (
+            <p class="soft">This variable is masked by the server’s configuration.</p>
+          ) : (
+            <Changes variable={variable} context={context} />
+          )}
+        </div>
+      )}
+    </div>
+  );
+}
+
+function Preview({ json, onMore }: { json: string; onMore: () => void }) {
+  const { parts, isCut } = useMemo(() => previewOf(json, PREVIEW_LENGTH), [json]);
+  return (
+    <>
+      <JsonParts parts={parts} />
+      {isCut && (
+        <>
+          {'… '}
+          <button type="button" class="link" onClick={onMore}>
+            Show all
+          </button>
+        </>
+      )}
+    </>
+  );
+}
+
+type PartProps = Pick<VariableRowProps, 'variable' | 'context'>;
+
+function WholeValue({ variable, context: { position, concerns } }: PartProps) {
+  const [showsJson, setShowsJson] = useState(false);
+  const isCut = useMemo(() => isTruncated(variable), [variable.value]);
+  const { value: loaded, rejection } = useQuery(
+    isCut ? `${variable.variableKey} ${position}` : undefined,
+    (signal) => wholeValueOf(variable, position, signal),
+    concerns,
+  );
+  const whole = isCut ? loaded : variable.value;
+  const json = useMemo(
+    () => (whole === undefined ? `${variable.value}…` : prettyJson(whole)),
+    [whole, variable.value],
+  );
+  const hasDocuments = useMemo(() => splitAtDocuments(json).some((part) => typeof part !== 'string'), [json]);
+  return (
+    <>
+      {whole === undefined && <p class="var-note soft">{rejection?.message ?? 'Loading the whole value…'}</p>}
+      <pre>{showsJson ? json : <JsonValue json={json} />}</pre>
+      {hasDocuments && (
+        <button type="button" class="link" onClick={() => setShowsJson(!showsJson)}>
+          {showsJson ? 'Show as links' : 'Show JSON'}
+        </button>
+      )}
+    </>
+  );
+}
+
+function Changes({ variable: { variableKey }, context: { startDate, concerns } }: PartProps) {
+  const changes = useQuery(
+    variableKey,
+    (signal) =>
+      get<Items<VariableChange>>(`/grevy/variables/${variableKey}/changes?limit=${SHOWN_CHANGES}`, signal),
+    concerns,
+  ).value?.items;
+  return (
+    <ol aria-label="Changes">
+      {changes?.map((change) => (
+        <li key={change.position}>
+          <p class="soft">
+            <Time date={change.date} /> {authorText(change, startDate)}
+          </p>
+          {changes.length > 1 && <ChangedValue json={change.value} />}
+        </li>
+      ))}
+    </ol>
+  );
+}
+
+function ChangedValue({ json }: { json: string }) {
+  const [isWhole, setWhole] = useState(false);
+  return (
+    <div class="var-value">
+      {isWhole ? <JsonValue json={json} /> : <Preview json={json} onMore={() => setWhole(true)} />}
+    </div>
+  );
+}

@@ -1,0 +1,56 @@
+/** A button that copies a text, which may have to be loaded first. */
+import { useState } from 'preact/hooks';
+import { formatRejection } from '../format/rejections.js';
+import { Icon } from '../parts/icon.js';
+import { tell } from '../parts/stage.js';
+
+const CONFIRMATION_MS = 1_500;
+
+interface CopyButtonProps {
+  /** Names the button for screen readers, and says what is copied. */
+  readonly label: string;
+  /** Without a caption, the button is an icon. */
+  readonly caption?: string;
+  readonly text: () => string | Promise<string>;
+}
+
+export function CopyButton({ label, caption, text }: CopyButtonProps) {
+  const [isCopied, setCopied] = useState(false);
+  const copy = async () => {
+    try {
+      await writeToClipboard(await text());
+      setCopied(true);
+      setTimeout(() => setCopied(false), CONFIRMATION_MS);
+    } catch (error) {
+      tell({ text: `Nothing was copied. ${formatRejection(error)}` });
+    }
+  };
+  return (
+    <button
+      type="button"
+      class={caption === undefined ? 'ghost square copy' : 'link copy'}
+      aria-label={label}
+      title={label}
+      onClick={() => void copy()}
+    >
+      {caption ?? <Icon name={isCopied ? 'done' : 'copy'} />}
+      {caption !== undefined && isCopied && <Icon name="done" size={12} />}
+      <span class="copied" role="status">
+        {isCopied && 'Copied'}
+      </span>
+    </button>
+  );
+}
+
+async function writeToClipboard(text: string): Promise<void> {
+  if (isSecureContext) return navigator.clipboard.writeText(text);
+  // Over plain HTTP from another machine, browsers offer only the older way.
+  const onCopy = (event: ClipboardEvent) => {
+    event.clipboardData?.setData('text/plain', text);
+    event.preventDefault();
+  };
+  document.addEventListener('copy', onCopy);
+  const isCopied = document.execCommand('copy');
+  document.removeEventListener('copy', onCopy);
+  if (!isCopied) throw new Error('The browser does not allow copying on this page.');
+}

@@ -1,0 +1,72 @@
+/** Finds the references to documents in a JSON text, and leaves everything else as it is written. */
+import type { Data } from '../forms/schema.js';
+
+const TOKEN = /"[^"\\]*(?:\\.[^"\\]*)*"(\s*:)?|[{}]/g;
+const TYPE_KEY = '"camunda.document.type"';
+const LINK_LENGTH = 25;
+
+/** An object that the text has opened, and not yet closed. */
+interface OpenObject {
+  readonly start: number;
+  hasType: boolean;
+}
+
+/** The text in pieces, with each outermost reference as an object. The text may be truncated. */
+export function splitAtDocuments(json: string): readonly (string | Data)[] {
+  if (!json.includes(TYPE_KEY)) return [json];
+  const parts: (string | Data)[] = [];
+  const open: OpenObject[] = [];
+  const found: { readonly start: number; readonly end: number; readonly document: Data }[] = [];
+  for (const { 0: token, 1: colon, index } of json.matchAll(TOKEN)) {
+    const innermost = open.at(-1);
+    if (token === '{') open.push({ start: index, hasType: false });
+    else if (innermost === undefined) continue;
+    else if (token === '}') {
+      open.pop();
+      const { start, hasType } = innermost;
+      const document = hasType ? documentIn(json.slice(start, index + 1)) : undefined;
+      if (document === undefined) continue;
+      while ((found.at(-1)?.start ?? -1) > start) found.pop();
+      found.push({ start, end: index + 1, document });
+    } else if (colon !== undefined && token.startsWith(TYPE_KEY)) innermost.hasType = true;
+  }
+  let copied = 0;
+  for (const { start, end, document } of found) {
+    parts.push(json.slice(copied, start), document);
+    copied = end;
+  }
+  return [...parts, json.slice(copied)].filter((part) => part !== '');
+}
+
+/** The beginning of the text. A link counts as a few characters, and is never cut. */
+export function previewOf(
+  json: string,
+  maxLength: number,
+): { readonly parts: readonly (string | Data)[]; readonly isCut: boolean } {
+  const parts: (string | Data)[] = [];
+  let left = maxLength;
+  for (const part of splitAtDocuments(json)) {
+    if (typeof part === 'string' && part.length > left) {
+      const start = part.slice(0, Math.max(0, left)).replace(/\p{Surrogate}$/u, '');
+      return { parts: [...parts, start], isCut: true };
+    }
+    parts.push(part);
+    left -= typeof part === 'string' ? part.length : LINK_LENGTH;
+  }
+  return { parts, isCut: false };
+}
+
+function documentIn(json: string): Data | undefined {
+  try {
+    const document = JSON.parse(json) as Data;
+    return hasAddress(document) ? document : undefined;
+  } catch {
+    // The braces stood in a string that is cut off.
+    return undefined;
+  }
+}
+
+/** A reference is user data. An ID that no URL can name, such as `..`, would lead a link elsewhere. */
+export function hasAddress({ documentId }: Data): boolean {
+  return typeof documentId === 'string' && !/^\.{0,2}$|\p{Surrogate}/u.test(documentId);
+}

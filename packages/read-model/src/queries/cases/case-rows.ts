@@ -1,0 +1,133 @@
+/** Reads what the name of a case can come from, for many process instances or user tasks at a time. */
+import {
+  type CaseSources,
+  type CaseVariable,
+  DISPLAY_NAME,
+  IDENTIFIER_ENDINGS,
+  instanceCaseName,
+  taskCaseName,
+} from '@grevy/api/search';
+import type { MaskedNames } from '../../masking/masked-names.js';
+import { isReadFrom } from '../../storage/long-search.js';
+import { type Columns, manyRows } from '../../storage/many-rows.js';
+import type { NameRow } from '../../storage/shared-rows.js';
+import type { Database } from '../../storage/sqlite.js';
+
+export type CaseKind = 'process-instances' | 'user-tasks';
+
+interface SubjectRow {
+  readonly key: number;
+  readonly instance: number;
+  /** The element instance of a user task. Like the two names, it is null for a process instance. */
+  readonly scope: number | null;
+  readonly taskName: string | null;
+  readonly processName: string | null;
+  readonly processDefinitionId: string;
+  readonly businessId: string | null;
+}
+
+export interface CaseRow extends SubjectRow, CaseSources {
+  /** The local display name of a user task, or the first one of a process instance. */
+  readonly localVariables: readonly CaseVariable[];
+}
+
+interface VariableRow {
+  readonly instance: number;
+  readonly scope: number | null;
+  readonly name: number;
+  readonly value: string;
+}
+
+/** The variables of one process instance that may name a case. */
+interface NamingVariables {
+  readonly own: CaseVariable[];
+  /** By their scope, the oldest first. */
+  readonly local: Map<number, CaseVariable>;
+}
+
+const OF_INSTANCE = { instance: 'i.key', processDefinitionId: 'p.processId', businessId: 'i.businessId' };
+
+const SUBJECTS: Readonly<Record<CaseKind, { readonly columns: Columns<SubjectRow>; readonly from: string }>> =
+  {
+    'process-instances': {
+      columns: { ...OF_INSTANCE, key: 'i.key', scope: 'NULL', taskName: 'NULL', processName: 'NULL' },
+      from: 'processInstances i ON i.key = listed.value',
+    },
+    'user-tasks': {
+      columns: {
+        ...OF_INSTANCE,
+        key: 't.key',
+        scope: 't.elementInstance',
+        taskName: 'e.name',
+        processName: 'd.name',
+      },
+      from: `userTasks t ON t.key = listed.value CROSS JOIN processInstances i ON i.key = t.instance
+        CROSS JOIN elements e ON e.id = t.element CROSS JOIN definitions d ON d.key = e.definition`,
+    },
+  };
+
+const NAMING_NAMES = `SELECT id, name FROM names
+  WHERE name = '${DISPLAY_NAME}' OR ${IDENTIFIER_ENDINGS.map((ending) => `name GLOB '*${ending}'`).join(' OR ')}`;
+
+export class CaseRows {
+  readonly #names: ReadonlyMap<number, string>;
+  /** By instance, because the tasks of a multi-instance activity would read the same variables again and again. */
+  readonly #variables = new Map<number, NamingVariables>();
+
+  constructor(
+    private readonly database: Database,
+    private readonly kind: CaseKind,
+    masked: MaskedNames | undefined,
+  ) {
+    const names = database.prepare<NameRow>(NAMING_NAMES).all();
+    this.#names = new Map(names.flatMap(({ id, name }) => (masked?.has(name) === true ? [] : [[id, name]])));
+  }
+
+  /** In the order of the keys. */
+  of(keys: readonly number[]): readonly CaseRow[] {
+    const { columns, from } = SUBJECTS[this.kind];
+    const subjects = manyRows<SubjectRow>(
+      this.database,
+      columns,
+      `FROM json_each(?) listed CROSS JOIN ${from} CROSS JOIN processes p ON p.id = i.process`,
+      [JSON.stringify(keys)],
+    );
+    this.#readVariables(new Set(subjects.map(({ instance }) => instance)));
+    return subjects.map((subject) => {
+      const { own = [], local } = this.#variables.get(subject.instance) ?? {};
+      const displayName = subject.scope === null ? local?.values().next().value : local?.get(subject.scope);
+      return { ...subject, variables: own, localVariables: displayName === undefined ? [] : [displayName] };
+    });
+  }
+
+  #readVariables(instances: ReadonlySet<number>): void {
+    const unread = [...instances].filter((instance) => !this.#variables.has(instance));
+    for (const instance of unread) this.#variables.set(instance, { own: [], local: new Map() });
+    const rows = manyRows<VariableRow>(
+      this.database,
+      { instance: 'v.instance', scope: 'v.scope', name: 'v.name', value: 'v.value' },
+      `FROM json_each(?) listed CROSS JOIN variables v INDEXED BY variablesByInstance ON v.instance = listed.value
+       WHERE ${isReadFrom('v')} AND v.name IN (SELECT value FROM json_each(?)) AND NOT v.isTruncated
+       AND (v.scope IS NULL OR v.name IN (SELECT id FROM names WHERE name = '${DISPLAY_NAME}'))`,
+      [JSON.stringify(unread), JSON.stringify([...this.#names.keys()])],
+    );
+    for (const { instance, scope, name, value } of rows) {
+      const variable = { name: this.#names.get(name) ?? '', value };
+      const known = this.#variables.get(instance);
+      if (scope === null) known?.own.push(variable);
+      else known?.local.set(scope, variable);
+    }
+  }
+}
+
+export function caseNameOf(
+  kind: CaseKind,
+  row: CaseSources & Pick<CaseRow, 'localVariables'>,
+): string | null {
+  return (kind === 'user-tasks' ? taskCaseName : instanceCaseName)(row, row.localVariables);
+}
+
+/** The names from the model by which a user task is found too. */
+export function labelsOf({ taskName, processName }: SubjectRow): readonly string[] {
+  return [taskName ?? '', processName ?? ''];
+}

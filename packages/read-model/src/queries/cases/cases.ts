@@ -1,0 +1,108 @@
+/**
+ * Names the cases of the process instances or user tasks that a filter selects, and keeps those with certain words (ADR 208). No
+ * index finds a part of a name, so the query reads the rows in the order of its sort, and stops at a limit.
+ */
+import { containsWords, namingText } from '@grevy/api/search';
+import { type Access, FULL_ACCESS } from '@grevy/protocol';
+import { ENTITIES } from '../../entities/entities.js';
+import { CASES_PER_READ, MAX_SEARCHED_CASES } from '../../limits.js';
+import { MaskedNames } from '../../masking/masked-names.js';
+import { maskedFilter } from '../../masking/masked-searches.js';
+import { MaskedValues } from '../../masking/masked-values.js';
+import type { Filter, SortField } from '../../query.js';
+import { firstKeys } from '../../search/search.js';
+import type { Database } from '../../storage/sqlite.js';
+import type { QueryDefinition } from '../query-definition.js';
+import { keyTextOf } from '../result-rows.js';
+import { variableValues } from '../variable-values.js';
+import { type CaseKind, type CaseRow, CaseRows, caseNameOf, labelsOf } from './case-rows.js';
+
+export interface CasesQuery {
+  readonly kind: CaseKind;
+  readonly filter: Filter;
+  readonly sort: readonly SortField[];
+  /** Words that the name must contain. For a user task they may also be in its own name or in that of its process. */
+  readonly text: string;
+  readonly limit: number;
+  /** Neither these variables nor copies of their values name a case. */
+  readonly maskedVariables?: readonly string[];
+}
+
+export interface NamedCase {
+  /** Of the process instance or the user task. */
+  readonly key: string;
+  readonly caseName: string | null;
+}
+
+export interface Cases {
+  readonly items: readonly NamedCase[];
+  /** False if rows that come later in the order were not searched. */
+  readonly isComplete: boolean;
+}
+
+export const CASES: QueryDefinition<CasesQuery, Cases> = {
+  permission: 'of-each-kind',
+  run: cases,
+  merge: async (query, shards) => {
+    const results = await shards.askAll(query);
+    // The shards take turns, so that the limit leaves the first matches of each.
+    const items = results
+      .flatMap((result) => result.items.map((item, rank) => ({ item, rank })))
+      .sort((one, other) => one.rank - other.rank)
+      .map(({ item }) => item);
+    return {
+      items: items.slice(0, query.limit),
+      isComplete: items.length <= query.limit && results.every(({ isComplete }) => isComplete),
+    };
+  },
+  // The masks apply before words are matched. Otherwise `isComplete` would reveal that many hidden values contain a word.
+  maskQuery: async (query, masking) => ({
+    ...query,
+    filter: await maskedFilter(query.kind, query.filter, masking),
+    maskedVariables: masking.names.names,
+  }),
+  mask: (result) => Promise.resolve(result),
+};
+
+/** @param maxSearched rows that are read at the most */
+export function cases(
+  database: Database,
+  { kind, filter, sort, text, limit, maskedVariables = [] }: CasesQuery,
+  access: Access,
+  maxSearched = MAX_SEARCHED_CASES,
+): Cases {
+  const keys = firstKeys(database, ENTITIES[kind], { filter, sort }, maxSearched + 1, access);
+  const masked = maskedVariables.length === 0 ? undefined : new MaskedNames(maskedVariables);
+  const rows = new CaseRows(database, kind, masked);
+  const matches = containsWords(text);
+  const items: NamedCase[] = [];
+  for (let from = 0; from < Math.min(keys.length, maxSearched); from += CASES_PER_READ) {
+    for (const row of rows.of(keys.slice(from, Math.min(from + CASES_PER_READ, maxSearched)))) {
+      // Most rows are ruled out here, before the masked values of their instances have to be read.
+      if (!matches(everyTextOf(row))) continue;
+      const caseName = caseNameOf(kind, masked === undefined ? row : withoutCopies(database, row, masked));
+      if (!matches([...labelsOf(row), caseName ?? ''].join(' '))) continue;
+      if (items.length === limit) return { items, isComplete: false };
+      items.push({ key: keyTextOf(row.key), caseName });
+    }
+  }
+  return { items, isComplete: keys.length <= maxSearched };
+}
+
+function everyTextOf(row: CaseRow): string {
+  const values = [...row.variables, ...row.localVariables].map(({ value }) => namingText(value) ?? '');
+  return [...labelsOf(row), row.businessId ?? '', ...values].join(' ');
+}
+
+/** Leaves out the variables that repeat the value of a masked one. */
+function withoutCopies(database: Database, row: CaseRow, masked: MaskedNames): CaseRow {
+  if (row.variables.length + row.localVariables.length === 0) return row;
+  const query = { processInstanceKeys: [keyTextOf(row.instance)], namePattern: masked.pattern.source };
+  const hidden = new MaskedValues(variableValues(database, query, FULL_ACCESS)[0]?.values ?? []);
+  const isShown = ({ value }: { readonly value: string }) => !hidden.areIn(value);
+  return {
+    ...row,
+    variables: row.variables.filter(isShown),
+    localVariables: row.localVariables.filter(isShown),
+  };
+}

@@ -1,0 +1,95 @@
+/** The names of cases, and the search for words in them (docs/reference/search.md, "Cases"). */
+import { PROCESS_INSTANCES } from './entities/process-instances.js';
+import { VARIABLES } from './entities/variables.js';
+import { type Entity, itemsOf } from './entity.js';
+import { matching } from './filter.js';
+import type { History } from './history.js';
+import { type Check, expectItems, type Inspection, pick, read, violation } from './inspection.js';
+import { type Item, itemIn, itemsIn, listIn, textIn } from './item.js';
+import { drawFilter, LARGEST_PAGE, searchOf } from './search-check.js';
+
+const IDENTIFIER = /^(.+?)_?(Id|ID|id|Key|key|Number|number|No)$/;
+
+const LISTED_INSTANCES: Entity = {
+  ...PROCESS_INSTANCES,
+  itemsOf: (history) =>
+    itemsOf(PROCESS_INSTANCES, history).map((each) => ({ ...each, caseName: caseNameOf(each, history) })),
+};
+
+/** The list of the monitor: an ordinary search with the names of the cases, and then one for words in these names. */
+export const listedInstances: Check = async (operation, inspection) => {
+  await searchOf(LISTED_INSTANCES)(operation, inspection);
+  const all = itemsOf(LISTED_INSTANCES, inspection.history);
+  if (all.length === 0) return;
+  const namesOf = ({ caseName = null }: Item) => [caseName].filter((name) => name !== null).map(textIn);
+  const caseName = drawWords(all.flatMap(namesOf), inspection);
+  const filter = inspection.random() < 0.5 ? drawFilter(operation, all, inspection.random) : {};
+  const expected = matching(all, filter, LISTED_INSTANCES).filter((each) =>
+    hasWords(namesOf(each), caseName),
+  );
+  const query = { operation, body: { filter, caseName, page: { limit: LARGEST_PAGE } } };
+  const { items, caseSearch = null } = itemIn(await read(query, inspection));
+  expectItems(query, itemsIn(items), expected, LISTED_INSTANCES.id);
+  const { isComplete, processInstanceKeys } = itemIn(caseSearch);
+  if (isComplete !== true || listIn(processInstanceKeys).length !== expected.length)
+    throw violation(query, 'has a wrong caseSearch', caseSearch);
+};
+
+/** @param subject a process instance or a user task */
+export function caseNameOf(subject: Item, history: History): string | null {
+  const { processInstanceKey, elementInstanceKey, processDefinitionId, businessId = null } = subject;
+  const variables = itemsOf(VARIABLES, history).filter(
+    (each) => each['processInstanceKey'] === processInstanceKey,
+  );
+  const own = variables.filter(({ scopeKey }) => scopeKey === processInstanceKey);
+  const displayNameIn = (some: readonly Item[]) =>
+    textOf(some.find(({ name }) => name === 'taskContextDisplayName'))?.slice(0, 300);
+  const displayName =
+    elementInstanceKey === undefined
+      ? (displayNameIn(own) ?? displayNameIn(variables.filter((each) => !own.includes(each))))
+      : (displayNameIn(variables.filter(({ scopeKey }) => scopeKey === elementInstanceKey)) ??
+        displayNameIn(own));
+  if (displayName !== undefined || businessId !== null) return displayName ?? textIn(businessId);
+
+  const stemOf = ({ name }: Item) => IDENTIFIER.exec(textIn(name))?.[1]?.toLowerCase();
+  const identifiers = own
+    .filter((each) => stemOf(each) !== undefined && (textOf(each)?.length ?? Infinity) <= 60)
+    .sort((one, other) => (textIn(one['name']) < textIn(other['name']) ? -1 : 1));
+  const identifier =
+    identifiers.find(({ name }) => name === 'businessKey') ??
+    identifiers.find((each) =>
+      textIn(processDefinitionId)
+        .toLowerCase()
+        .includes(stemOf(each) ?? ''),
+    ) ??
+    identifiers[0];
+  return textOf(identifier) ?? null;
+}
+
+function textOf(variable: Item | undefined): string | undefined {
+  if (variable === undefined || variable['isTruncated'] === true) return undefined;
+  const json = textIn(variable['value']);
+  const text = json.startsWith('"') ? String(JSON.parse(json)).trim() : /^-?\d+$/.test(json) ? json : '';
+  return text === '' ? undefined : text;
+}
+
+/** One or two parts of a name, each in a drawn letter case. */
+export function drawWords(names: readonly string[], inspection: Inspection): string {
+  const { random } = inspection;
+  const words = pick(names, inspection)?.match(/[\p{L}\p{N}-]+/gu) ?? ['nothing'];
+  const drawPart = () => {
+    const letters = Array.from(pick(words, inspection) ?? '');
+    const part = letters.slice(Math.floor(random() * letters.length)).join('');
+    return random() < 0.5 ? part.toUpperCase() : part.toLowerCase();
+  };
+  return random() < 0.5 ? drawPart() : `${drawPart()} ${drawPart()}`;
+}
+
+export function hasWords(names: readonly string[], text: string): boolean {
+  const plain = (each: string) =>
+    each
+      .toUpperCase()
+      .normalize('NFKD')
+      .replace(/[\u0300-\u036f]/g, '');
+  return text.split(' ').every((word) => names.some((name) => plain(name).includes(plain(word))));
+}
