@@ -19,7 +19,7 @@ import { button, heading, Office, PIXEL, view } from './office.js';
 
 const MARKUP = '<b>2026</b> *fair* [x](https://a.example) <img src=x onerror=alert(1)>';
 /** What the browser logs about rejected commands, a server that is down, and content of forms from other hosts. */
-const EXPECTED = /status of (409|50[34])|net::ERR_|(intranet|pictures)\.example|Applying inline style/;
+const EXPECTED = /status of (409|50[34])|net::ERR_|(intranet|pictures)\.example/;
 
 /** The browser's requests to it are answered by the test. */
 const FORM_ORIGIN = 'https://pictures.example';

@@ -3,6 +3,7 @@ import { cpSync, mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync } f
 import { basename, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { build } from 'esbuild';
+import { formJsTexts } from './form-js-texts.mjs';
 import { unicodeIds } from './unicode-ids.mjs';
 
 const root = fileURLToPath(new URL('../../', import.meta.url));
@@ -73,7 +74,7 @@ export async function bundleMonitor() {
     charset: 'utf8',
     // The licences of all that is in the bundle stand in a file of their own.
     legalComments: 'none',
-    plugins: [FORM_FEEL, FORM_PREACT, unicodeIds],
+    plugins: [FORM_FEEL, FORM_PREACT, formJsTexts, unicodeIds],
     metafile: true,
     logLevel: 'warning',
   });

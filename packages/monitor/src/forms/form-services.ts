@@ -9,16 +9,30 @@ import { texts } from '../texts/texts.js';
 import { addressOf } from './documents.js';
 import { DateTimeField } from './fields/date-time-field.js';
 import { INVALID_ENTRY } from './fields/field.js';
-import { localNumberText, NumberField } from './fields/number-field.js';
+import { HtmlField } from './fields/html-field.js';
+import { NumberField } from './fields/number-field.js';
 import { SelectField, TagListField } from './fields/option-fields.js';
+import { rootFieldOf } from './fields/root-field.js';
+import { FormFailure } from './form-failure.js';
+import { translate } from './form-texts.js';
 import { isInvalidEntry, isLongNumber, withLongNumbersAsText } from './form-values.js';
 import { escapeMarkdown } from './markdown.js';
-import { allComponents, type Component, type Data } from './schema.js';
+import { allComponents, type Component } from './schema.js';
 
-const FIELDS = { number: NumberField, datetime: DateTimeField, select: SelectField, taglist: TagListField };
+const FIELDS = {
+  number: NumberField,
+  datetime: DateTimeField,
+  html: HtmlField,
+  select: SelectField,
+  taglist: TagListField,
+};
 
 interface Validator {
   validateFieldInstance(field: unknown, value: unknown): readonly string[];
+}
+
+interface FieldFactory {
+  create(written: Component, isNew: boolean): { label?: string };
 }
 
 /** A module for the injector of form-js. */
@@ -34,14 +48,39 @@ export function servicesOf(schema: Component): object {
   };
 }
 
-/** Registers Grevy's fields, and teaches the validator their values. */
-export function replaceFields(form: Form): void {
-  for (const [type, field] of Object.entries(FIELDS))
-    form.get<FormFields>('formFields').register(type, field);
+/**
+ * Registers Grevy's fields, and teaches the validator their values.
+ * @param onFailure is told when drawing the form fails
+ */
+export function replaceFields(form: Form, onFailure: (error: unknown) => void): void {
+  const fields = form.get<FormFields>('formFields');
+  for (const [type, field] of Object.entries({ ...FIELDS, default: rootFieldOf(onFailure) }))
+    fields.register(type, field);
   const validator = form.get<Validator>('validator');
   const validate = validator.validateFieldInstance.bind(validator);
-  validator.validateFieldInstance = (field, value) =>
-    isInvalidEntry(value) ? [INVALID_ENTRY] : validate(field, isLongNumber(value) ? value.__digits : value);
+  validator.validateFieldInstance = (field, value) => {
+    if (isInvalidEntry(value)) return [INVALID_ENTRY];
+    try {
+      return validate(field, isLongNumber(value) ? value.__digits : value);
+    } catch (error) {
+      // The field's pattern is no regular expression.
+      if (error instanceof SyntaxError) return [texts.form.pattern.invalid];
+      throw error;
+    }
+  };
+}
+
+/** Translates what form-js says of an unknown component, and the label that it gives to a component without one. */
+export function translateImport(form: Form): void {
+  const factory = form.get<FieldFactory>('fieldFactory');
+  const create = factory.create.bind(factory);
+  factory.create = (written, isNew) => {
+    if (form.get<FormFields>('formFields').get(written.type) === undefined)
+      throw new FormFailure(texts.form.unknownComponent(written.type));
+    const field = create(written, isNew);
+    if (!('label' in written) && field.label !== undefined) field.label = translate(field.label);
+    return field;
+  };
 }
 
 /** The result of an expression field becomes a variable. Other results go to tables, options and limits, which need text. */
@@ -69,13 +108,4 @@ function templatingOf(schema: Component): FeelersTemplating {
   templating.evaluate = (template, context, options) =>
     evaluate(template, context, markdownTexts.has(template) ? { ...options, sanitizer } : options);
   return templating;
-}
-
-/** A limit in a message is written as the person would enter it. */
-function translate(template: string, values: Data = {}): string {
-  const text = texts.form.messages[template] ?? template;
-  return text.replace(/\{(\w+)\}/g, (placeholder, name: string) => {
-    const value = String(values[name] ?? placeholder);
-    return /^-?\d+\.\d+$/.test(value) ? localNumberText(value) : value;
-  });
 }

@@ -4,6 +4,7 @@ import { useEffect, useLayoutEffect, useRef, useState } from 'preact/hooks';
 import { messageOf } from '@grevy/protocol/message-of';
 import { BASE_PATH } from '../base-path.js';
 import { texts } from '../texts/texts.js';
+import { FormFailure } from './form-failure.js';
 import type { Draft, FormContent, FormListeners, FormViewer } from './form-viewer.js';
 
 interface FormViewProps extends Partial<Pick<FormListeners, 'onEdit' | 'onSubmit'>> {
@@ -23,7 +24,7 @@ export function FormView(props: FormViewProps) {
   const latest = useRef({ onEdit, onSubmit });
   latest.current = { onEdit, onSubmit };
   const [isOpen, setOpen] = useState(false);
-  const [problem, setProblem] = useState<string>();
+  const [failure, setFailure] = useState<{ readonly error: unknown }>();
   const [syntaxError, setSyntaxError] = useState<string>();
   const blockedHosts = useBlockedHosts();
 
@@ -32,7 +33,7 @@ export function FormView(props: FormViewProps) {
     let opened: FormViewer | undefined;
     const open = async () => {
       const [{ FormViewer }] = await Promise.all([import('./form-viewer.js'), loadStyles()]).catch(() => {
-        throw new Error(texts.form.notLoaded);
+        throw new FormFailure(texts.form.notLoaded);
       });
       if (isGone || box.current === null) return;
       opened = new FormViewer(box.current, content);
@@ -40,11 +41,12 @@ export function FormView(props: FormViewProps) {
         onEdit: (edited) => latest.current.onEdit?.(edited),
         onSubmit: () => latest.current.onSubmit?.(),
         onInvalidExpression: (message) => setSyntaxError((first) => first ?? message),
+        onFailure: (error) => setFailure({ error }),
       });
       viewer.current = opened;
       setOpen(true);
     };
-    open().catch((error: unknown) => setProblem(messageOf(error)));
+    open().catch((error: unknown) => setFailure({ error }));
     return () => {
       isGone = true;
       if (viewer.current === opened) viewer.current = null;
@@ -52,22 +54,43 @@ export function FormView(props: FormViewProps) {
     };
   }, []);
   useLayoutEffect(() => {
-    onOpenChange(isOpen);
+    onOpenChange(isOpen && failure === undefined);
     return () => onOpenChange(false);
-  }, [isOpen]);
+  }, [isOpen, failure]);
   useEffect(() => viewer.current?.setReadOnly(isReadOnly), [isOpen, isReadOnly]);
 
   return (
-    <div class="form" aria-busy={!isOpen && problem === undefined}>
-      {problem !== undefined && (
-        <p class="red" role="alert">
-          {texts.form.broken(problem)}
-        </p>
-      )}
+    <div class="form" aria-busy={!isOpen && failure === undefined}>
+      {failure !== undefined && <Failure error={failure.error} />}
       {blockedHosts.length > 0 && <p class="form-blocked">{texts.form.blocked(blockedHosts.join(', '))}</p>}
-      {syntaxError !== undefined && <p class="form-blocked">{texts.form.invalidExpression(syntaxError)}</p>}
-      <div ref={box} />
+      {syntaxError !== undefined && (
+        <div class="form-blocked">
+          <p>{texts.form.invalidExpression}</p>
+          <TechnicalDetails text={syntaxError} />
+        </div>
+      )}
+      <div ref={box} hidden={failure !== undefined} />
     </div>
+  );
+}
+
+function Failure({ error }: { readonly error: unknown }) {
+  const isTranslated = error instanceof FormFailure;
+  return (
+    <div class="form-failure" role="alert">
+      <p>{texts.form.broken(isTranslated ? error.message : texts.form.defective)}</p>
+      {!isTranslated && <TechnicalDetails text={messageOf(error)} />}
+    </div>
+  );
+}
+
+/** An English message of a library, for the author of the form. */
+function TechnicalDetails({ text }: { readonly text: string }) {
+  return (
+    <details>
+      <summary>{texts.form.technicalDetails}</summary>
+      <p lang="en">{text}</p>
+    </details>
   );
 }
 

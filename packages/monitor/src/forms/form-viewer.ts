@@ -5,8 +5,9 @@ import { parseExactly } from '../server/json-text.js';
 import { texts } from '../texts/texts.js';
 import { isUploaded, placeholderOf, referenceOf } from './documents.js';
 import { changedEntries, changedVariables, formInputOf } from './form-data.js';
+import { FormFailure } from './form-failure.js';
 import { namesIn } from './form-feel.js';
-import { replaceFields, servicesOf } from './form-services.js';
+import { replaceFields, servicesOf, translateImport } from './form-services.js';
 import { withMaskedFields } from './masked-fields.js';
 import type { Component, Data } from './schema.js';
 
@@ -30,6 +31,8 @@ export interface FormListeners {
   readonly onSubmit: () => void;
   /** An expression of the form has a syntax error. */
   readonly onInvalidExpression: (message: string) => void;
+  /** The form cannot be drawn, although it was imported. */
+  readonly onFailure: (error: unknown) => void;
 }
 
 interface FileRegistry {
@@ -56,7 +59,7 @@ export class FormViewer {
     private readonly container: HTMLElement,
     { schema, variables }: FormContent,
   ) {
-    if (schema === undefined) throw new Error(texts.form.missing);
+    if (schema === undefined) throw new FormFailure(texts.form.missing);
     const entries = [...variables];
     this.#maskedNames = new Set(entries.filter(([, value]) => value === HIDDEN).map(([name]) => name));
     // With null as the original, an untouched field counts as unchanged and is not submitted.
@@ -78,14 +81,15 @@ export class FormViewer {
       properties: { ariaLabel: texts.form.label, textLinkTarget: '_blank' },
     };
     this.#form = new Form(options);
-    replaceFields(this.#form);
+    translateImport(this.#form);
   }
 
   /** @throws Error for a schema that form-js cannot show */
   async open(
     draft: Draft | undefined,
-    { onEdit, onSubmit, onInvalidExpression }: FormListeners,
+    { onEdit, onSubmit, onInvalidExpression, onFailure }: FormListeners,
   ): Promise<void> {
+    replaceFields(this.#form, onFailure);
     this.#form.on('error', ({ error }: { error: Error }) => onInvalidExpression(error.message));
     const { data, documents } = formInputOf(this.#schema, this.#original);
     const files = this.#files;

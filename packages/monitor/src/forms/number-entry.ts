@@ -1,5 +1,5 @@
 /** Reads a number as people type or paste it. An entry that could mean two numbers is rejected, never guessed (ADR 188). */
-import { texts } from '../texts/texts.js';
+import { localeOfPage, texts } from '../texts/texts.js';
 import { invalidEntry, isLongNumber, losesDigits } from './form-values.js';
 
 export interface NumberRules {
@@ -63,6 +63,18 @@ export function decimalOf(value: unknown): string {
     /^(-?)(\d*)\.?(\d*)e([+-]?\d{1,3})$/i.exec(String(value)) ?? [];
   if (exponent === undefined) return String(value);
   return `${minus}${shifted([whole, fraction], Number(exponent)).filter(Boolean).join('.')}`;
+}
+
+export function localSeparators(): NumberRules['separators'] {
+  return [decimalSeparatorOf(localeOfPage()), decimalSeparatorOf(navigator.language)];
+}
+
+export function localNumberText(decimal: string): string {
+  return decimal.replace('.', localSeparators()[0]);
+}
+
+function decimalSeparatorOf(locale: string): string {
+  return new Intl.NumberFormat(locale).format(0.5).includes(',') ? ',' : '.';
 }
 
 function normalized(text: string): string {

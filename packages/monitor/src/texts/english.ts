@@ -1,4 +1,5 @@
 /** What the task list, forms, and the parts that they share with the monitor say. Every other language has the same type. */
+import { ENGLISH_PATTERN } from './pattern-texts.js';
 
 const tasks = (count: number) => (count === 1 ? '1 task' : `${count} tasks`);
 const ownMessagesOfForms: Readonly<Record<string, string>> = {};
@@ -61,8 +62,11 @@ export const ENGLISH = {
     invalid: 'Check the marked fields.',
     notOpen: 'The form has not opened, so nothing was sent.',
     notUploaded: (name: string, reason: string) => `${name} was not uploaded. ${reason}`,
-    invalidExpression: (reason: string) =>
-      `An expression of this form is not valid, so the form may not work as intended: ${reason}`,
+    invalidExpression: 'An expression of this form is not valid, so the form may not work as intended.',
+    defective: 'It has a mistake. Tell the person who looks after this process.',
+    unknownComponent: (type: string) => `It has a component of the unknown type “${type}”.`,
+    technicalDetails: 'Technical details',
+    pattern: ENGLISH_PATTERN,
     entry: {
       notANumber: (example: string) => `Enter a number such as ${example}, without a currency or a unit.`,
       ambiguousNumber: (whole: string, fraction: string) =>

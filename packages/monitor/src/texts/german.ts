@@ -1,5 +1,6 @@
 /** The catalogue in German. */
 import type { Texts } from './english.js';
+import { GERMAN_PATTERN } from './pattern-texts.js';
 
 const tasks = (count: number) => (count === 1 ? '1 Aufgabe' : `${count} Aufgaben`);
 
@@ -61,8 +62,12 @@ export const GERMAN: Texts = {
     invalid: 'Prüfen Sie die markierten Felder.',
     notOpen: 'Das Formular ist nicht geöffnet, deshalb wurde nichts gesendet.',
     notUploaded: (name, reason) => `${name} wurde nicht hochgeladen. ${reason}`,
-    invalidExpression: (reason) =>
-      `Ein Ausdruck in diesem Formular ist ungültig, deshalb verhält es sich vielleicht nicht wie vorgesehen: ${reason}`,
+    invalidExpression:
+      'Ein Ausdruck in diesem Formular ist ungültig, deshalb verhält es sich vielleicht nicht wie vorgesehen.',
+    defective: 'Es enthält einen Fehler. Wenden Sie sich an die Person, die diesen Prozess betreut.',
+    unknownComponent: (type) => `Es enthält eine Komponente des unbekannten Typs „${type}“.`,
+    technicalDetails: 'Technische Angaben',
+    pattern: GERMAN_PATTERN,
     entry: {
       notANumber: (example) => `Geben Sie eine Zahl wie ${example} ein, ohne Währung oder Einheit.`,
       ambiguousNumber: (whole, fraction) =>
@@ -86,10 +91,12 @@ export const GERMAN: Texts = {
     messages: {
       'Add new': 'Hinzufügen',
       'All values selected': 'Alle Werte sind ausgewählt',
+      Browse: 'Datei auswählen',
       'Click to remove sorting': 'Sortierung aufheben',
       'Click to sort by {value} ascending': 'Aufsteigend nach {value} sortieren',
       'Click to sort by {value} descending': 'Absteigend nach {value} sortieren',
       Collapse: 'Einklappen',
+      'Date and time must both be entered.': 'Geben Sie Datum und Uhrzeit ein.',
       Decrement: 'Verringern',
       'Document reference is not defined.': 'Es ist kein Dokument angegeben.',
       'Download {fileName}': '{fileName} herunterladen',
@@ -103,7 +110,6 @@ export const GERMAN: Texts = {
       'Field must have maximum value of {value}.': 'Der Wert darf höchstens {value} sein.',
       'Field must have minimum length of {value}.': 'Geben Sie mindestens {value} Zeichen ein.',
       'Field must have minimum value of {value}.': 'Der Wert muss mindestens {value} sein.',
-      'Field must match pattern {value}.': 'Die Eingabe muss zum Muster {value} passen.',
       Increment: 'Erhöhen',
       'Max validation value is not a valid number.': 'Der Höchstwert ist keine Zahl.',
       'Min validation value is not a valid number.': 'Der Mindestwert ist keine Zahl.',
@@ -115,8 +121,10 @@ export const GERMAN: Texts = {
       'Please select a valid value, the two nearest valid values are {previousValue} and {nextValue}.':
         'Die nächsten gültigen Werte sind {previousValue} und {nextValue}.',
       'Previous page': 'Vorige Seite',
+      'Remove list item {value}': 'Eintrag {value} entfernen',
       'Remove tag': 'Entfernen',
       Search: 'Suchen',
+      Select: 'Auswählen',
       'Skip to search': 'Zur Suche',
       'Unable to download document': 'Das Dokument wurde nicht geladen',
       'Value is expected to be an integer.': 'Geben Sie eine ganze Zahl ein.',
@@ -126,6 +134,22 @@ export const GERMAN: Texts = {
       'Value is not a number.': 'Geben Sie eine Zahl ein.',
       '{page} of {total}': '{page} von {total}',
       '{value} files selected': '{value} Dateien ausgewählt',
+      "binding path '{value}' is already claimed": 'Zwei Felder haben den Schlüssel „{value}“.',
+      // The labels of components that have none.
+      Button: 'Schaltfläche',
+      Checkbox: 'Kontrollkästchen',
+      'Checkbox group': 'Mehrfachauswahl',
+      'Document preview': 'Dokumentvorschau',
+      'Dynamic list': 'Liste',
+      'File picker': 'Datei',
+      Group: 'Gruppe',
+      iFrame: 'Eingebettete Seite',
+      Number: 'Zahl',
+      'Radio group': 'Auswahl',
+      Table: 'Tabelle',
+      'Tag list': 'Mehrfachauswahl',
+      'Text area': 'Text',
+      'Text field': 'Text',
     },
   },
   person: {

@@ -1,9 +1,15 @@
 /** The number field. That of form-js drops keystrokes, and takes every comma for a decimal point. */
 import { Label, Numberfield, useSingleLineTemplateEvaluation } from '@bpmn-io/form-js-viewer';
-import { localeOfPage, texts } from '../../texts/texts.js';
+import { texts } from '../../texts/texts.js';
 import { evaluate } from '../form-feel.js';
 import { isInvalidEntry, isLongNumber, losesDigits } from '../form-values.js';
-import { decimalOf, type NumberRules, readNumber } from '../number-entry.js';
+import {
+  decimalOf,
+  localNumberText,
+  localSeparators,
+  type NumberRules,
+  readNumber,
+} from '../number-entry.js';
 import { FieldFrame, type FieldProps, stateOf, useEntry } from './field.js';
 
 interface NumberSettings {
@@ -13,24 +19,17 @@ interface NumberSettings {
   readonly appearance?: { readonly prefixAdorner?: string; readonly suffixAdorner?: string };
 }
 
-/** This module is loaded when a form opens, which is after the language is chosen. */
-const SEPARATORS = [decimalSeparatorOf(localeOfPage()), decimalSeparatorOf(navigator.language)] as const;
-
 const STEPS = {
   up: { label: 'Increment', path: 'M1 6l3-4 3 4', expression: 'floor(number(from) / number(step)) + 1' },
   down: { label: 'Decrement', path: 'M1 2l3 4 3-4', expression: 'ceiling(number(from) / number(step)) - 1' },
 };
-
-export function localNumberText(decimal: string): string {
-  return decimal.replace('.', SEPARATORS[0]);
-}
 
 export function NumberField(props: FieldProps<NumberSettings>) {
   const { field, value, domId, disabled, readonly, onChange } = props;
   const { decimalDigits, serializeToString, increment, appearance } = field;
   const prefix = useAdornment(appearance?.prefixAdorner);
   const suffix = useAdornment(appearance?.suffixAdorner);
-  const rules = { separators: SEPARATORS, decimalDigits, serializeToString, units: [prefix, suffix] };
+  const rules = { separators: localSeparators(), decimalDigits, serializeToString, units: [prefix, suffix] };
   const entry = useEntry(props, {
     read: ([text = '']) => readNumber(text, rules),
     write: (number) => [localNumberText(decimalOf(number))],
@@ -105,8 +104,4 @@ function Adornment({ text, place }: { text: string; place: string }) {
       <span class="fjs-input-adornment-text">{text}</span>
     </span>
   );
-}
-
-function decimalSeparatorOf(locale: string): string {
-  return new Intl.NumberFormat(locale).format(0.5).includes(',') ? ',' : '.';
 }

@@ -1,0 +1,34 @@
+/** The HTML component. That of form-js needs style elements, which the content security policy forbids (ADR 211). */
+import { Html, useTemplateEvaluation } from '@bpmn-io/form-js-viewer';
+import { useLayoutEffect, useMemo, useRef } from 'preact/hooks';
+import textStyles from '../../style/form-text.css' with { type: 'text' };
+import { htmlContentOf } from '../html-content.js';
+import { encodeValue } from '../inserted-values.js';
+import type { FieldProps } from './field.js';
+
+/** The styles of Markdown texts. They are in a layer, so every rule of the author wins. */
+const TEXT_SHEET = new CSSStyleSheet();
+TEXT_SHEET.replaceSync(
+  `@layer { ${textStyles.replaceAll('.form .fjs-form .fjs-form-field-text', ':host')} }`,
+);
+
+export function HtmlField({ field }: FieldProps<{ readonly content?: string; readonly strict?: boolean }>) {
+  const { content = '', strict = false } = field;
+  const html: string = useTemplateEvaluation(content, { debug: true, strict, sanitizer: encodeValue });
+  const { elements, sheets, hasColours } = useMemo(() => htmlContentOf(html), [html]);
+  const host = useRef<HTMLDivElement>(null);
+  useLayoutEffect(() => {
+    if (host.current === null) return;
+    const root = host.current.shadowRoot ?? host.current.attachShadow({ mode: 'open' });
+    root.adoptedStyleSheets = [TEXT_SHEET, ...sheets];
+    root.replaceChildren(elements);
+  }, [elements]);
+  // The author can style the host of the shadow tree, so the element around the host does the clipping.
+  return (
+    <div class={`fjs-form-field form-html${hasColours ? ' on-white' : ''}`}>
+      <div ref={host} />
+    </div>
+  );
+}
+
+HtmlField.config = Html.config;

@@ -1,0 +1,29 @@
+/**
+ * Values that an HTML component inserts with `{{…}}`. They are encoded while the HTML is parsed and decoded afterwards, so no
+ * value can become an element, an attribute, a CSS rule or a CSS declaration.
+ */
+
+/** The delimiters are characters for private use. */
+const ENCODED = /\ue000([\w%]*)\ue001/g;
+/** Keywords, numbers, lengths and colours, which may stand for themselves in a style. */
+const PLAIN_CSS = /^(?:[\w #.,%+-]|\b(?:rgb|hsl)a?\([\w .,%/]*\))*$/;
+
+export function encodeValue(value: unknown): string {
+  const hex = (character: string) => `%${character.charCodeAt(0).toString(16).padStart(4, '0')}`;
+  return `\ue000${String(value ?? '').replace(/\W/g, hex)}\ue001`;
+}
+
+export function withValuesAsText(text: string): string {
+  return text.replace(ENCODED, (_encoded, value: string) => decoded(value));
+}
+
+export function withValuesAsCss(css: string): string {
+  return css.replace(ENCODED, (_encoded, encoded: string) => {
+    const value = decoded(encoded);
+    return PLAIN_CSS.test(value) ? value : CSS.escape(value);
+  });
+}
+
+function decoded(value: string): string {
+  return value.replace(/%(\w{4})/g, (_escape, hex: string) => String.fromCharCode(parseInt(hex, 16)));
+}
