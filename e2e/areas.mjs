@@ -49,7 +49,7 @@ export const AREAS = {
   journeys: ['packages'],
   manual: ['README.md', 'docs/guides', 'examples'],
   operations: ['packages/configuration', 'packages/operations', 'packages/runtime', 'packages/server'],
-  pages: ['packages/monitor', ...inPackage('rest', 'http', 'inbox', 'operations', 'sign-in')],
+  pages: ['packages/monitor', ...inPackage('rest', 'http', 'inbox', 'operations', 'requests', 'sign-in')],
   released: [
     'packages/cli',
     'packages/dmn',

@@ -1,6 +1,9 @@
 /// <reference lib="dom" />
 // People at the task list of an open server, and the processes that they work on.
 import { readdir } from 'node:fs/promises';
+import { expect } from 'vitest';
+import { seriousFindings } from '@grevy/test-support/browser/accessibility';
+import { NARROW, WIDE, widerThanScreen } from '@grevy/test-support/browser/browser';
 import { send } from '@grevy/test-support/rest/rest-calls';
 import { modelFile, Shop } from '@grevy/test-support/browser/shop';
 
@@ -74,3 +77,21 @@ export const button = (page, name) => page.getByRole('button', { name, exact: tr
 export const heading = (page, name) => page.getByRole('heading', { level: 1, name }).waitFor();
 export const view = (page, name) =>
   page.getByRole('navigation', { name: 'Views' }).getByRole('link', { name }).click();
+
+/** The screen is accessible, and fits a desk and a phone. `GREVY_SCREENSHOTS` names a folder for pictures of it. */
+export async function expectUsable(page, name) {
+  const folder = process.env['GREVY_SCREENSHOTS'];
+  for (const [viewport, colorScheme] of [
+    [NARROW, 'dark'],
+    [WIDE, 'light'],
+  ]) {
+    await page.setViewportSize(viewport);
+    await page.emulateMedia({ colorScheme });
+    await page.locator(`html[data-theme=${colorScheme}]`).waitFor();
+    await page.evaluate(() => Promise.allSettled(document.getAnimations().map(({ finished }) => finished)));
+    if (folder) await page.screenshot({ path: `${folder}/${name}-${viewport.width}.png` });
+    expect
+      .soft([...(await widerThanScreen(page)), ...(await seriousFindings(page))], `${name}, ${colorScheme}`)
+      .toEqual([]);
+  }
+}

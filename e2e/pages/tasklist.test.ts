@@ -5,17 +5,8 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, afterEach, beforeAll, describe, expect, it } from 'vitest';
 import { startServer } from '@grevy/test-support/server/running-server';
-import { seriousFindings } from '@grevy/test-support/browser/accessibility';
-import {
-  CHROMIUM,
-  drawn,
-  expectMarkIsVisible,
-  MonitorBrowser,
-  NARROW,
-  WIDE,
-  widerThanScreen,
-} from '@grevy/test-support/browser/browser';
-import { button, heading, Office, PIXEL, view } from './office.js';
+import { CHROMIUM, drawn, expectMarkIsVisible, MonitorBrowser } from '@grevy/test-support/browser/browser';
+import { button, expectUsable, heading, Office, PIXEL, view } from './office.js';
 
 const MARKUP = '<b>2026</b> *fair* [x](https://a.example) <img src=x onerror=alert(1)>';
 /** What the browser logs about rejected commands, a server that is down, and content of forms from other hosts. */
@@ -34,24 +25,6 @@ const GUARD =
 let directory, server, browser, office, mara, ben, ines;
 
 const text = (key, label) => ({ type: 'textfield', key, label });
-
-/** The screen is accessible, and fits a desk and a phone. `GREVY_SCREENSHOTS` names a folder for pictures of it. */
-async function expectUsable(page, name) {
-  const folder = process.env['GREVY_SCREENSHOTS'];
-  for (const [viewport, colorScheme] of [
-    [NARROW, 'dark'],
-    [WIDE, 'light'],
-  ]) {
-    await page.setViewportSize(viewport);
-    await page.emulateMedia({ colorScheme });
-    await page.locator(`html[data-theme=${colorScheme}]`).waitFor();
-    await page.evaluate(() => Promise.allSettled(document.getAnimations().map(({ finished }) => finished)));
-    if (folder) await page.screenshot({ path: `${folder}/${name}-${viewport.width}.png` });
-    expect
-      .soft([...(await widerThanScreen(page)), ...(await seriousFindings(page))], `${name}, ${colorScheme}`)
-      .toEqual([]);
-  }
-}
 
 describe.skipIf(CHROMIUM === undefined)('the task list', { timeout: 240_000 }, () => {
   beforeAll(async () => {

@@ -15,6 +15,12 @@ export const MAX_REPORTED_PROPERTIES = 10;
 /** Tasks of an inbox that names no limit. */
 export const DEFAULT_INBOX_ITEMS = 50;
 
+/** A person's own requests on a page that names no limit. */
+export const DEFAULT_REQUESTS = 50;
+
+/** Process instances that a search for requests may name. */
+export const MAX_REQUEST_KEYS = 1_000;
+
 /** Messages and subscriptions of one overview, each of which is compared with its candidates: by default, and at most. */
 export const DEFAULT_LISTED_MESSAGES = 50;
 export const MAX_LISTED_MESSAGES = 500;

@@ -57,6 +57,12 @@ describe('a search for process instances', () => {
     expect(filterOf([text], INSTANCE_TERMS)).toEqual(filter);
   });
 
+  it('takes a key in the groups of digits in which a reference is read out', () => {
+    expect(filterOf(['2251 7998 1368 5251'], INSTANCE_TERMS)).toEqual(
+      filterOf(['2251799813685251'], INSTANCE_TERMS),
+    );
+  });
+
   it('joins terms, whether a shell has split them or not', () => {
     const filter = {
       processDefinitionId: 'order',

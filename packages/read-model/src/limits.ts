@@ -203,6 +203,12 @@ export const MAX_LOOKED_UP_TASKS = 15_000;
 /** Characters of the output collections that stay in memory between transactions. Others are read back when they change. */
 export const MAX_CACHED_LISTS_LENGTH = 8 * 1024 * 1024;
 
+/** Current steps that a request lists; it says if there are more. */
+export const MAX_STEPS_OF_REQUEST = 20;
+
+/** Active element instances that are read to find those steps. */
+export const MAX_ELEMENTS_OF_REQUEST = 1_000;
+
 /** Rows of a damaged file that are read at once. After an error the number is halved, down to the single row that fails. */
 export const SALVAGED_ROWS_PER_READ = 256;
 

@@ -2,13 +2,14 @@
 import { copyFileSync, mkdtempSync, readFileSync, rmSync, truncateSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { keyFromText, NO_KEY } from '@grevy/protocol';
+import { FULL_ACCESS, keyFromText, NO_KEY } from '@grevy/protocol';
 import { SYSTEM_RUNTIME } from '@grevy/runtime';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import { runningState } from '@grevy/test-support/read-model/running-state';
 import { missingHistoryOf } from '../src/missing-history.js';
 import { prepareFile } from '../src/prepare-file.js';
 import { Projection } from '../src/projection/projection.js';
+import { REQUESTS } from '../src/queries/requests.js';
 import { gapsOf } from '../src/restoring/gaps.js';
 import { mergeDamagedFile } from '../src/restoring/older-file/merge-damaged-file.js';
 import { mergeOlderFile } from '../src/restoring/older-file/merge-older-file.js';
@@ -74,6 +75,27 @@ async function fileAfterLoss(droppedRecords = scenario.engine.records.length): P
 }
 
 describe('a gap', () => {
+  it('keeps who has started a running instance, and a backup brings back the ended requests', async () => {
+    scenario.engine.sender = { kind: 'user', name: 'ana' };
+    const [canceled] = ended(1);
+    const running = scenario.create('order');
+    const [backup, file] = [await wholeFile(), await fileAfterLoss()];
+    const query = { startedBy: 'ana', processInstanceKeys: undefined, after: undefined, limit: 10 };
+    const requestsIn = (each: string) =>
+      withDatabase(each, (database) => REQUESTS.run(database, query, FULL_ACCESS));
+
+    expect(requestsIn(file)).toMatchObject([{ processInstanceKey: running, state: 'ACTIVE' }]);
+    await merge(file, backup);
+
+    expect(requestsIn(file)).toMatchObject([
+      { processInstanceKey: running },
+      { processInstanceKey: canceled, state: 'CANCELED' },
+    ]);
+    const starts = (each: string) =>
+      withDatabase(each, (database) => database.prepare('SELECT * FROM instanceStarters').all());
+    expect(starts(file)).toEqual(starts(backup));
+  });
+
   it('is reported until its loss is accepted, or the longest retention has passed', async () => {
     ended(1);
     const file = await fileAfterLoss();

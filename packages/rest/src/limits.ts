@@ -151,6 +151,15 @@ export const MAX_FOUND_TASKS = 10_000;
 /** Groups, assignees of each group, and names of tasks in the workload. It has those with the most open tasks. */
 export const MAX_WORKLOAD_ROWS = 200;
 
+/** A person's own requests on one page. */
+export const MAX_REQUESTS_PER_PAGE = 200;
+
+/** Own requests that one search compares with its text; its cursor leads to the older ones. */
+export const MAX_SEARCHED_REQUESTS = 2_000;
+
+/** Own requests that such a search reads at once. */
+export const SEARCHED_REQUESTS_PER_QUERY = 250;
+
 /** Users and groups that one search for recipients returns. */
 export const MAX_RECIPIENTS = 20;
 

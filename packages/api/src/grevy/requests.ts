@@ -1,8 +1,9 @@
 /** What a requester sees: the processes that they may start, and the instances that they have started. */
-import { object } from '../schema/composites.js';
+import { DEFAULT_REQUESTS, MAX_REQUEST_KEYS } from '../limits.js';
+import { listOf, object } from '../schema/composites.js';
 import type { Result } from '../schema/result.js';
-import { flag, key, text } from '../schema/scalars.js';
-import { nullable } from '../schema/schema.js';
+import { choice, date, flag, integer, key, text } from '../schema/scalars.js';
+import { nullable, optional, type Read } from '../schema/schema.js';
 
 /** The latest version of a process that has a none start event. */
 export const startableProcess = object({
@@ -14,3 +15,61 @@ export const startableProcess = object({
 });
 
 export type StartableProcess = Result<typeof startableProcess>;
+
+export const requestSearch = object(
+  {
+    /** A part of the name of the process, of the case or of the key. */
+    search: optional(text, ''),
+    limit: optional(integer, DEFAULT_REQUESTS),
+    /** The `nextCursor` of the page before. */
+    after: optional(text),
+    /** Only these instances. A caller who has not signed in has no requests, and has to name them. */
+    processInstanceKeys: optional(listOf(key, MAX_REQUEST_KEYS)),
+  },
+  'refused',
+);
+
+export type RequestSearch = Read<typeof requestSearch>;
+
+/** An active element of the instance, or of an instance that it has called. */
+const requestStep = object({
+  /** Of the element, or else of the nearest sub-process or call activity around it that has one. */
+  name: nullable(text),
+  isUserTask: flag,
+  assignee: nullable(text),
+  /** Candidates are listed only while the task has no assignee. */
+  candidateUsers: listOf(text),
+  candidateGroups: listOf(text),
+  /** Null unless the task is assigned to the caller, or the caller has not signed in. */
+  userTaskKey: nullable(key),
+});
+
+export type RequestStep = Result<typeof requestStep>;
+
+/** A process instance as the person who has started it may see it. */
+export const ownRequest = object({
+  processInstanceKey: key,
+  processDefinitionId: text,
+  processName: nullable(text),
+  tenantId: text,
+  caseName: nullable(text),
+  /** Null if the start is in missing history. */
+  startDate: nullable(date),
+  endDate: nullable(date),
+  /** `DELAYED` stands for an incident, and `ENDED` for an end that is in missing history. */
+  state: choice('ACTIVE', 'DELAYED', 'COMPLETED', 'CANCELED', 'ENDED'),
+  steps: listOf(requestStep),
+  hasMoreSteps: flag,
+  /** The name of the end event at which the instance has completed. */
+  outcome: nullable(text),
+});
+
+export type OwnRequest = Result<typeof ownRequest>;
+
+export const requestPage = object({
+  items: listOf(ownRequest),
+  /** Null on the last page. A search may end a page early, so a page that is not full can have a cursor. */
+  nextCursor: nullable(text),
+});
+
+export type RequestPage = Result<typeof requestPage>;

@@ -38,6 +38,12 @@ export function looksLikeKey(text: string): boolean {
   return number >> 51n > 0n && BigInt.asUintN(51, number) >> 45n === 0n;
 }
 
+/** The key in a text that consists of one, also with the spaces with which a reference is read out. */
+export function keyInText(text: string): string | undefined {
+  const digits = text.replace(/\s/g, '');
+  return looksLikeKey(digits) ? digits : undefined;
+}
+
 export function keyCondition(value: string, term: string): Condition {
   const keys = valuesOf(value);
   const wrong = keys.find((key) => !isInt64(key));

@@ -1,5 +1,5 @@
 /** The syntax of a search line: how its text is split into terms, and how terms are written as text again. */
-import { isInt64, looksLikeKey } from './conditions.js';
+import { isInt64, keyInText, looksLikeKey } from './conditions.js';
 
 /** A filter of `/v2`: conditions by field. */
 export type Filter = Readonly<Record<string, unknown>>;
@@ -59,6 +59,8 @@ const SHORT_COMPARISON = /^[\p{L}_][\p{L}\p{N}_.[\]]*\s*(?:!=|[<>=])/u;
 
 /** The terms of a line, including those with unknown names or wrong values. */
 export function termsOf(line: string, terms: Terms): readonly Term[] {
+  const key = keyInText(line);
+  if (key !== undefined) return [termOf(key, terms)];
   const texts: string[] = [];
   let end = 0;
   for (const { 0: word, index } of line.matchAll(WORD)) {

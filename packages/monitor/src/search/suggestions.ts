@@ -7,7 +7,7 @@ import type {
   ProcessStatistics,
   SearchPage,
 } from '@grevy/api';
-import { INSTANCE_STATE_NAMES, INSTANCE_TERMS, lineOf } from '@grevy/api/search';
+import { INSTANCE_STATE_NAMES, INSTANCE_TERMS, lineOf, keyInText } from '@grevy/api/search';
 import { toInstance, toInstances, toProcess } from '../address.js';
 import { ELEMENT_TERMS, valueOfTerm, withoutTerms } from '../instances/filter.js';
 import { savedViews } from '../instances/saved-views.js';
@@ -48,7 +48,8 @@ export async function searchIndex(signal: AbortSignal): Promise<SearchIndex> {
   return { processes: processes.items, groups: groups.items };
 }
 
-export async function suggestionsFor(text: string, index: SearchIndex): Promise<readonly SuggestionGroup[]> {
+export async function suggestionsFor(typed: string, index: SearchIndex): Promise<readonly SuggestionGroup[]> {
+  const text = keyInText(typed) ?? typed;
   const last = /\S*$/.exec(text)?.[0] ?? '';
   const before = text.slice(0, text.length - last.length);
   if (/^\d{5,}$/.test(last) && before === '') {

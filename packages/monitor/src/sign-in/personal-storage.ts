@@ -9,10 +9,16 @@ export const DRAFT_PREFIX = `grevy-draft${BASE_PATH}:` as const;
 export const VIEWS_KEY = `grevy.monitor.views${BASE_PATH}` as const;
 /** The name that was typed on a server without a sign-in. */
 export const PERSON_KEY = 'grevy-person';
+/**
+ * With a typed name, for the keys of the instances that it has started on a server without a sign-in. They outlast a change of
+ * the name, because everybody may read those instances anyway, and people who try a process play several roles in turn.
+ */
+export const REQUESTS_PREFIX = `grevy-requests${BASE_PATH}:` as const;
 const OWNER_KEY = `grevy-owner${BASE_PATH}`;
 
-/** `removePersonalData` knows each of these. */
-type PersonalKey = `grevy-draft${string}` | `grevy.monitor.views${string}` | typeof PERSON_KEY;
+/** `removePersonalData` knows each of these but the requests. */
+type PersonalKey =
+  `grevy-draft${string}` | `grevy.monitor.views${string}` | `grevy-requests${string}` | typeof PERSON_KEY;
 
 const otherTabs = new BroadcastChannel(`grevy-sign-out${BASE_PATH}`);
 /** Whom this page was loaded for; undefined until the server has said so, and on a server without a sign-in. */

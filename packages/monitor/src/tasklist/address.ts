@@ -1,10 +1,11 @@
-/** The addresses of the task list: `/tasklist?view=…&q=…`, `/tasklist/KEY` and `/tasklist/start/ID?tenant=…`. */
+/** The addresses of the task list: `/tasklist?view=…&q=…`, `/tasklist/KEY`, `/tasklist/start/ID?tenant=…` and `/tasklist/requests/KEY`. */
 import type { StartableProcess } from '@grevy/api';
 import { DEFAULT_TENANT, withQuery } from '../address.js';
 import { BASE_PATH } from '../base-path.js';
 
 export const TASKLIST = `${BASE_PATH}/tasklist`;
 export const START = `${TASKLIST}/start`;
+export const REQUESTS = `${TASKLIST}/requests`;
 
 /** The view and the search stay while one goes from task to task. */
 export const toInbox = () => TASKLIST + location.search;

@@ -11,11 +11,12 @@ import { CurrentUser } from '../sign-in/permissions.js';
 import { NoAccess, SignIn } from '../sign-in/sign-in.js';
 import { useSignedOut } from '../sign-in/signed-in.js';
 import { texts } from '../texts/texts.js';
-import { START, TASKLIST } from './address.js';
+import { REQUESTS, START, TASKLIST } from './address.js';
 import { InboxPage } from './inbox.js';
 import { showKeys } from './keyboard.js';
 import { mayReadTasks, mayStart, Navigation, OtherApplications } from './navigation.js';
 import { AskName, type Person, PersonDialog, usePerson } from './person.js';
+import { RequestsPage } from './requests/requests-page.js';
 import { FormerStartAddress, StartPage } from './start.js';
 
 export function App() {
@@ -72,10 +73,12 @@ function screenAt(
   { path: [first, second], query }: Address,
   person: Person,
 ): readonly [link: string, screen: ComponentChildren] {
-  const { username, user = null } = person;
+  const { user = null } = person;
   switch (first) {
     case 'start':
-      return [START, <StartPage username={username} processId={second} tenantId={query.get('tenant')} />];
+      return [START, <StartPage person={person} processId={second} tenantId={query.get('tenant')} />];
+    case 'requests':
+      return [REQUESTS, <RequestsPage person={person} requestKey={second} query={query} />];
     case 'processes':
       return [START, <FormerStartAddress definitionKey={second} />];
     default:

@@ -8,6 +8,8 @@ import { texts } from '../texts/texts.js';
 import { toInbox, toTask, toView } from './address.js';
 import type { Person } from './person.js';
 import { formatProblem } from './problems.js';
+import { RequestInvitation } from './requests/invitation.js';
+import { SearchLine } from './search-line.js';
 import { TaskList } from './task-list.js';
 import { TaskPage } from './task-page.js';
 
@@ -17,7 +19,6 @@ const PAGE_SIZE = 50;
 const MAX_ROWS = 1_000;
 /** No event tells that a snooze has ended or a task has become overdue. */
 const REFRESH_MS = 60_000;
-const TYPING_PAUSE_MS = 250;
 
 interface InboxPageProps {
   readonly person: Person;
@@ -62,7 +63,7 @@ export function InboxPage({ person: { username, groups }, taskKey, query }: Inbo
             </a>
           ))}
         </nav>
-        <SearchLine search={search} />
+        <SearchLine label={texts.inbox.search} search={search} onSearch={(q) => setQuery({ q })} />
         {rejection !== undefined && <p class="nothing red">{formatProblem(rejection)}</p>}
         {inbox !== undefined && (
           <TaskList
@@ -73,6 +74,9 @@ export function InboxPage({ person: { username, groups }, taskKey, query }: Inbo
             emptyText={search === '' ? texts.inbox.empty[view] : texts.inbox.nothingFound}
           >
             {!inbox.isSearchComplete && <p class="nothing">{texts.inbox.partlySearched}</p>}
+            {view === 'mine' &&
+              search === '' &&
+              Object.values(counts).every(({ totalItems }) => totalItems === 0) && <RequestInvitation />}
             {inbox.hasMore && limit >= MAX_ROWS && <p class="nothing">{texts.inbox.searchForMore}</p>}
             {inbox.hasMore && limit < MAX_ROWS && (
               <button
@@ -102,25 +106,5 @@ function Count({ count }: { count: InboxCount | undefined }) {
       {count.totalItems.toLocaleString(texts.language)}
       {count.hasMoreTotalItems && '+'}
     </span>
-  );
-}
-
-function SearchLine({ search }: { search: string }) {
-  const [typed, setTyped] = useState(search);
-  useEffect(() => setTyped(search), [search]);
-  useEffect(() => {
-    if (typed === search) return undefined;
-    const timer = setTimeout(() => setQuery({ q: typed }), TYPING_PAUSE_MS);
-    return () => clearTimeout(timer);
-  }, [typed]);
-  return (
-    <input
-      id="search"
-      role="searchbox"
-      aria-label={texts.inbox.search}
-      placeholder={texts.inbox.search}
-      value={typed}
-      onInput={({ currentTarget }) => setTyped(currentTarget.value)}
-    />
   );
 }

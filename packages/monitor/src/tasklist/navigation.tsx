@@ -4,7 +4,7 @@ import { ROOT } from '../address.js';
 import { BASE_PATH } from '../base-path.js';
 import { may } from '../sign-in/permissions.js';
 import { texts } from '../texts/texts.js';
-import { START, TASKLIST } from './address.js';
+import { REQUESTS, START, TASKLIST } from './address.js';
 
 /** Null on a server without a sign-in. */
 type User = SignedInUser | null;
@@ -27,6 +27,7 @@ export function Navigation({ user, current }: { user: User; current: string }) {
   const screens: readonly (readonly [address: string, title: string, isUsable: boolean])[] = [
     [TASKLIST, texts.inbox.title, mayReadTasks(user)],
     [START, texts.navigation.start, mayStart(user)],
+    [REQUESTS, texts.requests.title, mayStart(user)],
   ];
   return (
     <nav aria-label={texts.inbox.screens}>

@@ -1,30 +1,30 @@
-/** The start form of one version of a process, and where the person goes after starting it. */
-import type { ProcessInstance, SearchPage, StartableProcess, UserTask } from '@grevy/api';
+/** The start form of one version of a process. */
+import type { ProcessInstance, StartableProcess } from '@grevy/api';
 import { useRef, useState } from 'preact/hooks';
-import { go } from '../address.js';
 import { startFormOf } from '../forms/form-content.js';
 import { collectFrom, FormView } from '../forms/form-view.js';
 import type { FormViewer } from '../forms/form-viewer.js';
-import { tell } from '../parts/stage.js';
 import { WriteButton } from '../parts/write-button.js';
 import { post, Rejection } from '../server/request.js';
 import { never, useQuery } from '../server/use-query.js';
 import { texts } from '../texts/texts.js';
-import { START, TASKLIST, toTask } from './address.js';
+import { START } from './address.js';
 import { useDraft } from './drafts.js';
 import { DraftMessage, Problem } from './messages.js';
 import { Page } from './page.js';
+import type { Person } from './person.js';
 import { formatProblem } from './problems.js';
+import { showStarted } from './requests/started.js';
 
 export const processNameOf = ({ name, processDefinitionId }: StartableProcess) => name || processDefinitionId;
 
-export function StartForm({ process, username }: { process: StartableProcess; username: string }) {
+export function StartForm({ process, person }: { process: StartableProcess; person: Person }) {
   const { processDefinitionKey, processDefinitionId, tenantId } = process;
   const { value, rejection } = useQuery('form', async () => ({ form: await startFormOf(process) }), never);
   const viewer = useRef<FormViewer>(null);
   const [isFormOpen, setFormOpen] = useState(false);
   const isReady = value !== undefined && (value.form === undefined || isFormOpen);
-  const draft = useDraft(username, `start ${tenantId} ${processDefinitionId}`);
+  const draft = useDraft(person.username, `start ${tenantId} ${processDefinitionId}`);
   const isSending = useRef(false);
   const [isPending, setPending] = useState(false);
   const [problem, setProblem] = useState<string>();
@@ -38,9 +38,7 @@ export function StartForm({ process, username }: { process: StartableProcess; us
       const body = { processDefinitionKey, tenantId, variables };
       const { processInstanceKey } = await post<ProcessInstance>('/process-instances', body);
       draft.remove();
-      tell({ text: texts.start.started(processNameOf(process)) });
-      const task = await ownTaskOf(processInstanceKey, username);
-      go(task === undefined ? TASKLIST : toTask(task.userTaskKey));
+      await showStarted(processInstanceKey, processNameOf(process), person);
     } catch (error) {
       isSending.current = false;
       setPending(false);
@@ -87,11 +85,4 @@ function formatStartProblem(error: unknown): string {
   if (error instanceof Rejection && error.status === 404) return texts.start.versionDeleted;
   if (error instanceof Rejection && error.status === 403) return texts.start.notStartable;
   return formatProblem(error);
-}
-
-/** A search shows what the commands before it have done. The instance has started even if the search fails. */
-async function ownTaskOf(processInstanceKey: string, assignee: string): Promise<UserTask | undefined> {
-  const filter = { processInstanceKey, assignee, state: 'CREATED' };
-  const found = await post<SearchPage<UserTask>>('/user-tasks/search', { filter }).catch(() => undefined);
-  return found?.items[0];
 }

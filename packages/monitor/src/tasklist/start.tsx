@@ -7,17 +7,18 @@ import { never, useNewDefinitions, useQuery } from '../server/use-query.js';
 import { texts } from '../texts/texts.js';
 import { START, toStartForm } from './address.js';
 import { Page } from './page.js';
+import type { Person } from './person.js';
 import { formatProblem } from './problems.js';
 import { processNameOf, StartForm } from './start-form.js';
 
 interface StartPageProps {
-  readonly username: string;
+  readonly person: Person;
   readonly processId: string | undefined;
   /** Null if the address names no tenant. */
   readonly tenantId: string | null;
 }
 
-export function StartPage({ username, processId, tenantId }: StartPageProps) {
+export function StartPage({ person, processId, tenantId }: StartPageProps) {
   const definitions = useNewDefinitions();
   const { value, rejection } = useQuery(
     'processes',
@@ -43,7 +44,7 @@ export function StartPage({ username, processId, tenantId }: StartPageProps) {
 
   const page = () => {
     if (processId === undefined) return <p class="no-page">{found.length > 0 && texts.start.choose}</p>;
-    if (process !== undefined) return <StartForm key={address} process={process} username={username} />;
+    if (process !== undefined) return <StartForm key={address} process={process} person={person} />;
     if (rejection !== undefined) return <Page title={formatProblem(rejection)} back={START} />;
     if (value === undefined) return <p class="no-page">{texts.loading}</p>;
     return addressed.length === 0 ? <NotStartable id={processId} /> : <TenantChoice processes={addressed} />;

@@ -48,6 +48,7 @@ import type { ElementTimes, ElementTimesQuery } from './performance/element-time
 import type { ProcessPaths, ProcessPathsQuery } from './performance/process-paths.js';
 import type { ProcessTrend, ProcessTrendQuery } from './performance/process-trend.js';
 import type { SlowestInstancesQuery } from './performance/slowest-instances.js';
+import type { FoundRequest, RequestsQuery } from './requests.js';
 import type { SequenceFlowsQuery } from './sequence-flows.js';
 import type { StartForm, StartFormQuery } from './start-form.js';
 import type { StartTimersQuery } from './start-timers.js';
@@ -95,6 +96,7 @@ export interface Queries {
   readonly 'near-miss-candidates': QueryType<CandidatesQuery, Candidates>;
   readonly 'process-paths': QueryType<ProcessPathsQuery, ProcessPaths>;
   readonly 'process-trend': QueryType<ProcessTrendQuery, ProcessTrend>;
+  readonly requests: QueryType<RequestsQuery, readonly FoundRequest[]>;
   readonly 'sequence-flows': QueryType<SequenceFlowsQuery, readonly TakenFlow[]>;
   readonly 'slowest-instances': QueryType<SlowestInstancesQuery, SlowestInstances>;
   readonly 'start-form': QueryType<StartFormQuery, StartForm>;

@@ -33,6 +33,7 @@ import { PROCESS_TREND } from './performance/process-trend.js';
 import { SLOWEST_INSTANCES_OF_PROCESS } from './performance/slowest-instances.js';
 import type { Queries } from './queries.js';
 import type { QueryDefinition } from './query-definition.js';
+import { REQUESTS } from './requests.js';
 import { SEQUENCE_FLOWS } from './sequence-flows.js';
 import { START_FORM } from './start-form.js';
 import { START_TIMERS } from './start-timers.js';
@@ -79,6 +80,7 @@ export const QUERY_DEFINITIONS: { readonly [Name in keyof Queries]: DefinitionOf
   'near-miss-candidates': NEAR_MISS_CANDIDATES,
   'process-paths': PROCESS_PATHS,
   'process-trend': PROCESS_TREND,
+  requests: REQUESTS,
   'sequence-flows': SEQUENCE_FLOWS,
   'slowest-instances': SLOWEST_INSTANCES_OF_PROCESS,
   'start-form': START_FORM,

@@ -33,6 +33,11 @@ CREATE TABLE IF NOT EXISTS usageAssignees (
 -- For an inbox with the oldest or the newest tasks first. SQLite maintains the index under every release.
 CREATE INDEX IF NOT EXISTS openUserTasksByCreation ON userTasks (createdMs, key, state, endedMs, assignee) WHERE endedMs IS NULL;
 
+-- The person who has started a root process instance, with a copy of its start time for the order of the index. Records name that
+-- person only from feature level 4 on, after which no older release writes the file.
+CREATE TABLE IF NOT EXISTS instanceStarters (instance INTEGER PRIMARY KEY, username TEXT NOT NULL, startedMs INTEGER NOT NULL);
+CREATE INDEX IF NOT EXISTS instancesByStarter ON instanceStarters (username, startedMs, instance);
+
 -- For the deletion of a process instance. SQLite maintains the index under every release.
 CREATE INDEX IF NOT EXISTS batchOperationItemsByInstance ON batchOperationItems (instance);
 `;

@@ -1,6 +1,6 @@
 /** The case of a task: what tells it from the other tasks with the same name. */
 import { MAX_PAGE_ITEMS, type Filter, type RowOf, type UserTask } from '@grevy/api';
-import { DISPLAY_NAME, IDENTIFIER_ENDINGS, taskCaseName } from '@grevy/api/search';
+import { DISPLAY_NAME, IDENTIFIER_ENDINGS, keyInText, taskCaseName } from '@grevy/api/search';
 import type { Cases, CasesQuery, EntityKind, Page, SortField } from '@grevy/read-model';
 import { MAX_FOUND_TASKS } from '../limits.js';
 import { allOf, anyOf, is, isIn, where } from './views.js';
@@ -53,7 +53,10 @@ export async function withCases(
   });
 }
 
-/** Finds the tasks that have every word of the text in their name, or in the name of their process or case. */
+/**
+ * Finds the tasks that have every word of the text in their name, or in the name of their process or case. The reference
+ * of a request finds its tasks, also in called processes.
+ */
 export async function textFilter(
   text: string,
   within: Pick<CasesQuery, 'filter' | 'sort'>,
@@ -65,11 +68,13 @@ export async function textFilter(
     text,
     limit: MAX_FOUND_TASKS,
   });
+  const byWords = isIn(
+    'userTaskKey',
+    items.map(({ key }) => key),
+  );
+  const reference = keyInText(text);
   return {
-    filter: isIn(
-      'userTaskKey',
-      items.map(({ key }) => key),
-    ),
+    filter: reference === undefined ? byWords : anyOf(byWords, is('rootProcessInstanceKey', reference)),
     isComplete,
   };
 }

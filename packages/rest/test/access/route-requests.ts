@@ -93,7 +93,7 @@ export function requestsFor(operation: Operation, tenantValues: Known): readonly
 
   const valueOf = (name: string, unresolved?: Shape): unknown => {
     const shape = resolved(unresolved);
-    if (name in known) return known[name];
+    if (name in known) return shape.type === 'array' ? [known[name]].flat() : known[name];
     if (['resourceType', 'permissionTypes'].includes(name) && shape.enum) return shape.enum[0];
     if (operation.path.startsWith('/authorizations') && /^resource(Id|PropertyName)$/.test(name))
       return 'any';

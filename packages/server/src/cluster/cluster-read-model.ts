@@ -3,6 +3,7 @@
  * nobody leads it, another replica answers.
  */
 import type { BrokerRequests } from '@grevy/cluster';
+import { upgradeNotFinishedMessage } from '@grevy/protocol';
 import {
   casesBySearching,
   type CasesQuery,
@@ -80,6 +81,8 @@ class PartReadModel extends RequestingReadModel {
   #substituteFor(request: Request): (() => Promise<unknown>) | undefined {
     if (request.kind !== 'ask') return undefined;
     const { name, query, access } = request;
+    if (name === 'requests')
+      return () => Promise.reject(new ReadModelUnavailableError(upgradeNotFinishedMessage('Own requests')));
     if (name === 'cases') return () => casesBySearching(this, query as CasesQuery, access);
     if (name !== 'variable-values') return undefined;
     return () => variableValuesBySearching(this, query as VariableValuesQuery, access);

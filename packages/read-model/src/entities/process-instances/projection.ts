@@ -67,11 +67,22 @@ function startInstance(tables: Tables, event: Event, since: number): ProcessInst
     businessId: value.businessId === '' ? null : value.businessId,
   };
   tables.processInstances.put(row);
+  keepStarter(tables, row, value.startedBy);
   countInstance(tables, row, 1);
   if (known === undefined && since > 0) countStart(tables, value.tenantId, timestamp);
   const caller = row.parentElement === null ? undefined : tables.elementInstances.find(row.parentElement);
   if (caller !== undefined) tables.elementInstances.change(caller, { called: key });
   return row;
+}
+
+/** @param username empty unless a person has started the instance */
+export function keepStarter(
+  { statements }: Tables,
+  { key, startedMs }: ProcessInstanceRow,
+  username: string,
+): void {
+  if (username !== '')
+    statements.add('INSERT OR REPLACE INTO instanceStarters VALUES (?, ?, ?)', key, username, startedMs);
 }
 
 function endInstance(tables: Tables, event: Event): void {

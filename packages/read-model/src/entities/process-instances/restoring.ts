@@ -18,7 +18,7 @@ import { endUnseenElementInstances, restoreElementInstance } from '../element-in
 import { tokensOf } from '../sequence-flows/restoring.js';
 import { changeInstance } from './counters.js';
 import { FinishedCounts } from './finished-counts.js';
-import { instanceOf } from './projection.js';
+import { instanceOf, keepStarter } from './projection.js';
 import type { ProcessInstanceTables } from './row.js';
 
 /** Establishes the invariant of `start-order.ts` again. */
@@ -27,10 +27,15 @@ const START_ORDER = `UPDATE main.partitions SET startsBackMs = coalesce((
     SELECT startedMs, max(startedMs) OVER (ORDER BY key) AS latestMs FROM main.processInstances
     WHERE key / ${KEYS_PER_PARTITION} = partitions.id AND startedMs > 0)), 0)`;
 
+/** An instance may have got its start time from the older file. */
+const STARTS_OF_STARTERS = `UPDATE main.instanceStarters AS s SET startedMs = i.startedMs
+  FROM main.processInstances i WHERE i.key = s.instance AND i.startedMs <> s.startedMs`;
+
 export const PROCESS_INSTANCE_RESTORING: Restoring<ProcessInstanceTables> = {
   fromState: restoreInstances,
   olderRows: {
     bannedInstances: HISTORY,
+    instanceStarters: HISTORY,
     processInstances: HISTORY,
     instanceCounts: {
       kind: 'counters',
@@ -52,6 +57,7 @@ export const PROCESS_INSTANCE_RESTORING: Restoring<ProcessInstanceTables> = {
     );
     updateFromOlder(database, 'processInstances', 'hadIncident = 1', 'o.hadIncident > n.hadIncident');
     database.exec(START_ORDER);
+    database.exec(STARTS_OF_STARTERS);
     countAddedInstances(database, nowMs);
   },
 };
@@ -81,6 +87,7 @@ function restoreInstance(restoration: Restoration, element: RunningElement): voi
   changeInstance(tables, row, { startedMs: element.startedMs });
   // The start is a fixed column, which is written only with the whole row.
   tables.processInstances.put(row);
+  keepStarter(tables, row, element.value.startedBy);
 }
 
 function countAddedInstances(database: Database, nowMs: number): void {

@@ -3,6 +3,7 @@ import { FINISHED_HOURS } from '../../limits.js';
 import {
   COUNTER,
   FIRST_PARTITION,
+  PART_OF_INSTANCE,
   partitionOf,
   type TableRule,
   type TableRules,
@@ -14,6 +15,7 @@ const BY_OWN_KEY: TableRule = { partition: partitionOf('key'), ofInstance: 'key 
 
 export const PROCESS_INSTANCE_RETENTION: TableRules<ProcessInstanceTables> = {
   bannedInstances: BY_OWN_KEY,
+  instanceStarters: PART_OF_INSTANCE,
   processInstances: BY_OWN_KEY,
   instanceCounts: COUNTER,
   hourlyCounts: { partition: null, expired: 'n = 0', retentionMs: 0 },

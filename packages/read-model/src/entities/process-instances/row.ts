@@ -4,6 +4,7 @@ import type { UnknownOutcome } from '../../storage/states.js';
 
 export interface ProcessInstanceTables {
   readonly bannedInstances: BannedInstanceRow;
+  readonly instanceStarters: InstanceStarterRow;
   readonly processInstances: ProcessInstanceRow & UnknownOutcome;
   readonly instanceCounts: InstanceCountRow;
   readonly hourlyCounts: HourlyCountRow;
@@ -54,6 +55,14 @@ export interface BannedInstanceRow {
   readonly key: number;
   readonly position: number;
   readonly message: string;
+}
+
+/** Only a root instance that a person has started has this row. */
+export interface InstanceStarterRow {
+  readonly instance: number;
+  readonly username: string;
+  /** The same as in the row of the instance. */
+  readonly startedMs: number;
 }
 
 export interface InstanceCountRow {

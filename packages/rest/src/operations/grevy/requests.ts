@@ -1,7 +1,10 @@
 /** What a requester needs: the processes that they may start, and the instances that they have started. */
-import { listOf, object, startableProcess } from '@grevy/api';
+import { listOf, object, ownRequest, requestPage, requestSearch, startableProcess } from '@grevy/api';
 import { perResource } from '@grevy/protocol';
+import { noSuch } from '../../entity.js';
+import { jsonBody } from '../../http/request-body.js';
 import { operation } from '../../operation.js';
+import { findOwnRequest, searchOwnRequests } from '../../requests/own-requests.js';
 import { CREATES_INSTANCES, startableProcesses } from '../../requests/startable-processes.js';
 import { ok } from '../../response.js';
 
@@ -17,5 +20,30 @@ export const REQUEST_OPERATIONS = [
     handle: async (_request, call) => ({
       items: await startableProcesses(await call.readModel(), call.access),
     }),
+  }),
+  // These two are not shared, because their responses depend on who the caller is.
+  operation({
+    method: 'POST',
+    path: '/grevy/requests/search',
+    summary:
+      'The process instances that the caller has started, the newest first, with state, steps and outcome',
+    writes: false,
+    permission: 'none',
+    body: jsonBody(requestSearch),
+    response: ok(requestPage),
+    handle: ({ body }, call) => searchOwnRequests(body, call),
+  }),
+  operation({
+    method: 'GET',
+    path: '/grevy/requests/{processInstanceKey}',
+    summary: 'A process instance that the caller has started',
+    writes: false,
+    permission: 'none',
+    response: ok(ownRequest),
+    handle: async ({ path: { processInstanceKey } }, call) => {
+      const request = await findOwnRequest(processInstanceKey, call);
+      if (request === undefined) throw noSuch('requests', processInstanceKey);
+      return request;
+    },
   }),
 ];

@@ -26,6 +26,8 @@ export interface Entity {
   readonly resourceId: string;
   /** The instance has moved to another process since the entity's last event, so the permissions of either may apply. */
   readonly hasMoved?: boolean;
+  /** Of a root instance that a user has started. */
+  readonly startedBy?: string;
   /** Of a user task of either kind. */
   readonly people?: TaskPeople;
   /** A change of the task waits for listeners, so its people are not settled. */
@@ -72,10 +74,12 @@ export class Entities {
     const { key } = event;
     switch (event.valueType) {
       case 'PROCESS_INSTANCE': {
-        const { processInstanceKey, bpmnProcessId } = event.value;
+        const { processInstanceKey, bpmnProcessId, startedBy } = event.value;
         const isInstance = key === processInstanceKey;
         if (isInstance) this.#processIdsOfInstances.set(key, bpmnProcessId);
-        return this.#addToInstance(key, isInstance ? 'instance' : 'part of instance', event.value);
+        return this.#addToInstance(key, isInstance ? 'instance' : 'part of instance', event.value, {
+          startedBy,
+        });
       }
       case 'VARIABLE':
         return this.#addToInstance(key, 'part of instance', { ...event.value, bpmnProcessId: '' });

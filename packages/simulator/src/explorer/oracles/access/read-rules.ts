@@ -82,6 +82,12 @@ export const READ_RULES: Rules = {
       '/deletion/count',
     ),
   ),
+  'POST /grevy/requests/search': narrowed,
+  'GET /grevy/requests/{processInstanceKey}': onKey(
+    'processInstanceKey',
+    ['instance'],
+    ({ startedBy }, { username }) => startedBy === username,
+  ),
   'POST /grevy/process-instances/migration-dry-run': all(selects(), sufficient(migratesToTarget)),
 
   ...each(

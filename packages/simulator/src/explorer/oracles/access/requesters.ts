@@ -8,7 +8,15 @@ const isStartable: ItemRule = ({ processDefinitionId }, rights) =>
     rights.onProcess(permission, textOf(processDefinitionId)),
   );
 
+/** A request is the caller's own, and a step has a key only for the caller's own task. */
+const isOwn: ItemRule = ({ processInstanceKey, userTaskKey = null, assignee }, { username }, entities) =>
+  processInstanceKey === undefined
+    ? userTaskKey === null || assignee === username
+    : entities.get(textOf(processInstanceKey))?.startedBy === username;
+
 /** By operation, the rule for every object in its response. */
 export const RULES_OF_REQUESTERS: Readonly<Record<string, ItemRule>> = {
   'GET /grevy/startable-processes': isStartable,
+  'POST /grevy/requests/search': isOwn,
+  'GET /grevy/requests/{processInstanceKey}': isOwn,
 };

@@ -58,6 +58,7 @@ export const CHECKS: Readonly<Record<string, Check>> = {
   ...IDENTITY_CHECKS,
 
   'GET /grevy/startable-processes': requests.startableProcesses,
+  'POST /grevy/requests/search': requests.ownRequests,
 
   'GET /process-definitions/{processDefinitionKey}': getOf(PROCESS_DEFINITIONS),
   'GET /process-instances/{processInstanceKey}': getOf(PROCESS_INSTANCES),

@@ -32,6 +32,7 @@ export const UNCHECKED_OPERATIONS: Readonly<Record<string, readonly string[]>> =
     'POST /grevy/answers',
     'GET /grevy/entities/{entityKey}',
     'GET /grevy/inbox/{userTaskKey}',
+    'GET /grevy/requests/{processInstanceKey}',
   ],
   'It explains one entity to a person, so its rules are a choice of presentation.': [
     'GET /grevy/process-instances/{processInstanceKey}/waiting-reasons',

@@ -1,0 +1,17 @@
+/** A server without a sign-in does not know who has started an instance, so the browser remembers that for each typed name. */
+import { readStored, REQUESTS_PREFIX, store } from '../../sign-in/personal-storage.js';
+import type { Person } from '../person.js';
+
+/** The most keys that a search may name. */
+const MAX_REMEMBERED = 1_000;
+
+/** Undefined for a person who is signed in. */
+export function rememberedRequests({ username, canLogout }: Person): readonly string[] | undefined {
+  return canLogout ? undefined : (readStored<readonly string[]>(`${REQUESTS_PREFIX}${username}`) ?? []);
+}
+
+export function rememberRequest(person: Person, processInstanceKey: string): void {
+  const keys = rememberedRequests(person);
+  if (keys !== undefined)
+    store(`${REQUESTS_PREFIX}${person.username}`, [processInstanceKey, ...keys].slice(0, MAX_REMEMBERED));
+}

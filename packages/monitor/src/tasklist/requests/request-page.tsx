@@ -1,0 +1,96 @@
+/** One request, as the person who has started it sees it: reference, state, current steps and outcome. */
+import type { OwnRequest } from '@grevy/api';
+import type { ComponentChildren } from 'preact';
+import { useNames } from '../../people/names.js';
+import { get } from '../../server/request.js';
+import { useQuery } from '../../server/use-query.js';
+import { texts } from '../../texts/texts.js';
+import { TASKLIST } from '../address.js';
+import { formatDate } from '../dates.js';
+import { Message } from '../messages.js';
+import { Page } from '../page.js';
+import { formatProblem } from '../problems.js';
+import { formatHolder, processOf, Reference, RequestState, stepNameOf } from './request-facts.js';
+
+interface RequestPageProps {
+  readonly requestKey: string;
+  readonly username: string;
+  readonly back: string;
+}
+
+export function RequestPage({ requestKey, username, back }: RequestPageProps) {
+  const { value: request, rejection } = useQuery(requestKey, (signal) =>
+    get<OwnRequest>(`/grevy/requests/${encodeURIComponent(requestKey)}`, signal),
+  );
+  if (rejection !== undefined) {
+    const isUnknown = rejection.status === 404 || rejection.status === 400;
+    return <Page title={isUnknown ? texts.requests.notFound : formatProblem(rejection)} back={back} />;
+  }
+  if (request === undefined) return <p class="no-page">{texts.loading}</p>;
+  const { caseName, state, steps, outcome, startDate, endDate } = request;
+  return (
+    <Page
+      title={caseName ?? processOf(request)}
+      back={back}
+      head={caseName !== null && <p class="soft">{processOf(request)}</p>}
+    >
+      {state === 'DELAYED' && <Message isWarning>{texts.requests.whyDelayed}</Message>}
+      <section class="values request">
+        <dl>
+          <Fact name={texts.requests.state}>
+            <span role="status">
+              <RequestState request={request} />
+            </span>
+          </Fact>
+          {outcome !== null && (
+            <Fact name={texts.requests.outcome}>
+              <b>{outcome}</b>
+            </Fact>
+          )}
+          {steps.length > 0 && (
+            <Fact name={texts.requests.steps(steps.length)}>
+              <Steps request={request} username={username} />
+            </Fact>
+          )}
+          {startDate !== null && <Fact name={texts.requests.started}>{formatDate(startDate)}</Fact>}
+          {endDate !== null && <Fact name={texts.requests.ended}>{formatDate(endDate)}</Fact>}
+          <Fact name={texts.requests.reference}>
+            <Reference request={request} />
+            <p class="soft">{texts.requests.referenceHint}</p>
+          </Fact>
+        </dl>
+      </section>
+    </Page>
+  );
+}
+
+function Fact({ name, children }: { name: string; children: ComponentChildren }) {
+  return (
+    <div>
+      <dt>{name}</dt>
+      <dd>{children}</dd>
+    </div>
+  );
+}
+
+function Steps({ request: { steps, hasMoreSteps }, username }: { request: OwnRequest; username: string }) {
+  const names = useNames();
+  return (
+    <ul class="request-steps">
+      {steps.map((step, index) => (
+        <li key={index}>
+          <div>
+            <b>{stepNameOf(step)}</b>
+            {step.isUserTask && <p class="soft">{formatHolder(step, username, names)}</p>}
+          </div>
+          {step.userTaskKey !== null && step.assignee === username && (
+            <a class="button primary" href={`${TASKLIST}/${step.userTaskKey}`}>
+              {texts.requests.openTask}
+            </a>
+          )}
+        </li>
+      ))}
+      {hasMoreSteps && <li class="soft">{texts.requests.moreSteps}</li>}
+    </ul>
+  );
+}

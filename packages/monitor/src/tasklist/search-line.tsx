@@ -1,0 +1,30 @@
+/** The search line above a list. It searches once the person pauses. */
+import { useEffect, useState } from 'preact/hooks';
+
+const TYPING_PAUSE_MS = 250;
+
+interface SearchLineProps {
+  readonly label: string;
+  readonly search: string;
+  readonly onSearch: (search: string) => void;
+}
+
+export function SearchLine({ label, search, onSearch }: SearchLineProps) {
+  const [typed, setTyped] = useState(search);
+  useEffect(() => setTyped(search), [search]);
+  useEffect(() => {
+    if (typed === search) return undefined;
+    const timer = setTimeout(() => onSearch(typed), TYPING_PAUSE_MS);
+    return () => clearTimeout(timer);
+  }, [typed]);
+  return (
+    <input
+      id="search"
+      role="searchbox"
+      aria-label={label}
+      placeholder={label}
+      value={typed}
+      onInput={({ currentTarget }) => setTyped(currentTarget.value)}
+    />
+  );
+}

@@ -1,0 +1,124 @@
+/** Reads the current steps of a request, its outcome, and the variables that may name its case. */
+import type { RequestStep } from '@grevy/api';
+import { type CaseVariable, DISPLAY_NAME } from '@grevy/api/search';
+import { BPMN_ELEMENT_TYPES } from '@grevy/protocol';
+import type { ProcessInstanceRow } from '../entities/process-instances/row.js';
+import type { UserTaskRow } from '../entities/user-tasks/row.js';
+import { MAX_ELEMENTS_OF_REQUEST, MAX_STEPS_OF_REQUEST } from '../limits.js';
+import type { Database, Statement } from '../storage/sqlite.js';
+import { ACTIVE, COMPLETED } from '../storage/states.js';
+import { keyTextOf } from './result-rows.js';
+
+export interface FoundStep extends RequestStep {
+  /** The instance that the element is in, which may be a called one. */
+  readonly processInstanceKey: string;
+}
+
+interface ActiveElement extends Pick<UserTaskRow, 'assignee' | 'candidateUsers' | 'candidateGroups'> {
+  readonly key: number;
+  readonly instance: number;
+  /** The scope of the element instance, or else the call activity that has started its process instance. */
+  readonly parent: number | null;
+  readonly name: string | null;
+  readonly task: number | null;
+}
+
+/** An element instance has a higher key than its parent, so the limit never separates it from that parent. */
+const ACTIVE_ELEMENTS = `
+  WITH tree AS (SELECT key, parentElement FROM processInstances WHERE (key = ?1 OR root = ?1) AND +state = ${ACTIVE}),
+  tasks AS MATERIALIZED (
+    SELECT t.* FROM tree CROSS JOIN userTasks t INDEXED BY userTasksByInstance ON t.instance = tree.key WHERE t.endedMs IS NULL)
+  SELECT e.key, e.instance, coalesce(e.scope, tree.parentElement) AS parent, nullif(trim(m.name), '') AS name,
+    tasks.key AS task, assignee, candidateUsers, candidateGroups
+  FROM tree CROSS JOIN elementInstances e INDEXED BY elementInstancesByScope ON e.instance = tree.key
+  CROSS JOIN elements m ON m.id = e.element LEFT JOIN tasks ON tasks.elementInstance = e.key
+  WHERE e.state = ${ACTIVE} ORDER BY e.key LIMIT ${MAX_ELEMENTS_OF_REQUEST}`;
+
+/**
+ * The last end event of the process itself. That of an event sub-process counts from the start of the sub-process, so it wins if
+ * the sub-process has interrupted the main flow, and loses if the main flow has gone on to its own end.
+ */
+const OUTCOME = `
+  SELECT nullif(trim(m.name), '') AS name FROM elementInstances e INDEXED BY elementInstancesByScope
+  CROSS JOIN elements m ON m.id = e.element LEFT JOIN elementInstances around ON around.key = e.scope
+  WHERE e.instance = ? AND e.type = ${BPMN_ELEMENT_TYPES.indexOf('END_EVENT')} AND e.state = ${COMPLETED}
+    AND (e.scope IS NULL OR around.scope IS NULL AND around.type = ${BPMN_ELEMENT_TYPES.indexOf('EVENT_SUB_PROCESS')})
+  ORDER BY coalesce(e.scope, e.key) DESC, e.key DESC LIMIT 1`;
+
+/**
+ * A variable that merely looks like an identifier counts only with the value that the instance was started with. Such values are
+ * written before the instance is activated. A later one, such as an `apiKey` of a worker, is none of the requester's business.
+ */
+const CASE_VARIABLES = `
+  SELECT n.name, v.value, v.scope FROM variables v INDEXED BY variablesByInstance CROSS JOIN names n ON n.id = v.name
+  WHERE v.instance = ? AND (n.name = '${DISPLAY_NAME}' OR v.scope IS NULL AND NOT v.isTruncated AND v.since > 0 AND v.since < ?)
+  ORDER BY v.key`;
+
+/** The variables that may name a case. */
+export interface CaseVariables {
+  readonly variables: readonly CaseVariable[];
+  readonly localVariables: readonly CaseVariable[];
+}
+
+export class RequestDetails {
+  readonly #activeElements: Statement<ActiveElement>;
+  readonly #outcome: Statement<{ name: string | null }>;
+  readonly #caseVariables: Statement<CaseVariable & { readonly scope: number | null }>;
+
+  constructor(database: Database) {
+    this.#activeElements = database.prepare(ACTIVE_ELEMENTS);
+    this.#outcome = database.prepare(OUTCOME);
+    this.#caseVariables = database.prepare(CASE_VARIABLES);
+  }
+
+  /** The innermost active elements. Those that look the same are one step, and the requester's own tasks come first. */
+  stepsOf(
+    root: number,
+    username: string | undefined,
+  ): { steps: readonly FoundStep[]; hasMoreSteps: boolean } {
+    const elements = this.#activeElements.all(root);
+    const names = new Map<number | null, string | null>();
+    for (const { key, parent, name } of elements) names.set(key, name ?? names.get(parent) ?? null);
+    const parents = new Set(elements.map(({ parent }) => parent));
+    const steps = new Map<string, FoundStep>();
+    for (const element of elements.filter(({ key, task }) => task !== null || !parents.has(key))) {
+      const step = stepOf(element, names.get(element.key) ?? null);
+      const look = JSON.stringify({ ...step, processInstanceKey: undefined, userTaskKey: undefined });
+      if (!steps.has(look) && (step.name !== null || step.isUserTask)) steps.set(look, step);
+    }
+    const isOwn = ({ assignee }: FoundStep) => Number(assignee === username);
+    return {
+      steps: [...steps.values()]
+        .sort((one, other) => isOwn(other) - isOwn(one))
+        .slice(0, MAX_STEPS_OF_REQUEST),
+      hasMoreSteps: steps.size > MAX_STEPS_OF_REQUEST || elements.length === MAX_ELEMENTS_OF_REQUEST,
+    };
+  }
+
+  outcomeOf(instance: number): string | null {
+    return this.#outcome.get(instance)?.name ?? null;
+  }
+
+  caseVariablesOf({ key, since }: Pick<ProcessInstanceRow, 'key' | 'since'>): CaseVariables {
+    const all = this.#caseVariables.all(key, since);
+    return {
+      variables: all.filter(({ scope }) => scope === null),
+      localVariables: all.filter(({ scope }) => scope !== null).slice(0, 1),
+    };
+  }
+}
+
+function stepOf(element: ActiveElement, name: string | null): FoundStep {
+  const { instance, task, assignee } = element;
+  const candidates = (list: string | null) =>
+    assignee !== null || list === null ? [] : (JSON.parse(list) as readonly string[]);
+  return {
+    processInstanceKey: keyTextOf(instance),
+    name,
+    isUserTask: task !== null,
+    assignee,
+    candidateUsers: candidates(element.candidateUsers),
+    candidateGroups: candidates(element.candidateGroups),
+    userTaskKey: keyTextOf(task),
+  };
+}

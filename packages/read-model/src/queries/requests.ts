@@ -1,0 +1,141 @@
+/** The process instances that one person has started, the newest first, with no more than that person may know (ADR 204). */
+import type { OwnRequest } from '@grevy/api';
+import type { Access } from '@grevy/protocol';
+import type { ProcessInstanceRow } from '../entities/process-instances/row.js';
+import { ofProcess } from '../entities/shared-fields.js';
+import type { Masking } from '../masking/masking.js';
+import type { Condition } from '../search/field.js';
+import { processCondition, READ_INSTANCES } from '../search/permissions.js';
+import { ALWAYS, isAmong, join } from '../search/sql-conditions.js';
+import type { Database } from '../storage/sqlite.js';
+import { ACTIVE, COMPLETED, type UnknownOutcome } from '../storage/states.js';
+import type { QueryDefinition } from './query-definition.js';
+import { type CaseVariables, type FoundStep, RequestDetails } from './request-details.js';
+import { dateOf, keyOf, keyTextOf } from './result-rows.js';
+
+/** The place of a request in the order. */
+export interface RequestPlace {
+  /** 0 if the start is unknown. */
+  readonly startedMs: number;
+  readonly processInstanceKey: string;
+}
+
+export interface RequestsQuery {
+  /** A username. Without one, the query finds only the instances that it names. */
+  readonly startedBy: string | undefined;
+  readonly processInstanceKeys: readonly string[] | undefined;
+  readonly after: RequestPlace | undefined;
+  readonly limit: number;
+}
+
+export interface FoundRequest
+  extends Omit<OwnRequest, 'caseName' | 'startDate' | 'steps'>, RequestPlace, CaseVariables {
+  readonly businessId: string | null;
+  readonly steps: readonly FoundStep[];
+}
+
+export const REQUESTS: QueryDefinition<RequestsQuery, readonly FoundRequest[]> = {
+  permission: READ_INSTANCES,
+  run: requests,
+  merge: async (query, shards) => {
+    const { processInstanceKeys, limit } = query;
+    const found = await (processInstanceKeys === undefined
+      ? shards.askAll(query)
+      : shards.askOwners(processInstanceKeys, (own) => ({ ...query, processInstanceKeys: own })));
+    return found.flat().sort(newestFirst).slice(0, limit);
+  },
+  mask: maskRequests,
+};
+
+type RequestRow = Omit<ProcessInstanceRow, 'process'> &
+  UnknownOutcome & {
+    readonly processId: string;
+    readonly tenantId: string;
+    readonly name: string | null;
+    readonly isBanned: number;
+  };
+
+function requests(database: Database, query: RequestsQuery, access: Access): readonly FoundRequest[] {
+  const { sql, parameters } = requestRows(database, query, access);
+  const details = new RequestDetails(database);
+  return database
+    .prepare<RequestRow>(sql)
+    .all(...parameters)
+    .map((row) => ({
+      processInstanceKey: keyTextOf(row.key),
+      processDefinitionId: row.processId,
+      processName: row.name,
+      tenantId: row.tenantId,
+      businessId: row.businessId,
+      ...details.caseVariablesOf(row),
+      startedMs: row.startedMs,
+      endDate: row.isOutcomeUnknown === 1 ? null : dateOf(row.endedMs),
+      state: stateOf(row),
+      ...(row.state === ACTIVE
+        ? details.stepsOf(row.key, query.startedBy)
+        : { steps: [], hasMoreSteps: false }),
+      outcome: row.state === COMPLETED ? details.outcomeOf(row.key) : null,
+    }));
+}
+
+/** The statement reads a person's entries of one index in their order, so its cost does not depend on other people's instances. */
+export function requestRows(
+  database: Database,
+  { startedBy, processInstanceKeys, after, limit }: RequestsQuery,
+  access: Access,
+): Condition {
+  const named = isAmong('i.key', (processInstanceKeys ?? []).map(keyOf));
+  const isByStarter = startedBy !== undefined && processInstanceKeys === undefined;
+  const place = isByStarter ? ['s.startedMs', 's.instance'] : ['i.startedMs', 'i.key'];
+  const { sql, parameters } = join(
+    [
+      isByStarter ? ALWAYS : named,
+      startedBy === undefined ? ALWAYS : { sql: 's.username = ?', parameters: [startedBy] },
+      after === undefined
+        ? ALWAYS
+        : {
+            sql: `(${place.join()}) < (?, ?)`,
+            parameters: [after.startedMs, keyOf(after.processInstanceKey)],
+          },
+      processCondition(database, ofProcess, access),
+    ],
+    'AND',
+  );
+  const tables = isByStarter
+    ? 'instanceStarters s CROSS JOIN processInstances i ON i.key = s.instance'
+    : 'processInstances i NOT INDEXED LEFT JOIN instanceStarters s ON s.instance = i.key';
+  return {
+    sql: `SELECT i.*, p.processId, p.tenantId, (SELECT name FROM definitions d WHERE d.key = i.definition) AS name,
+        EXISTS (SELECT 1 FROM bannedInstances b WHERE b.key = i.key) AS isBanned
+      FROM ${tables} CROSS JOIN processes p ON p.id = i.process
+      WHERE ${sql} ORDER BY ${place.map((column) => `${column} DESC`).join()} LIMIT ?`,
+    parameters: [...parameters, limit],
+  };
+}
+
+function stateOf({ state, incidents, isBanned, isOutcomeUnknown }: RequestRow): OwnRequest['state'] {
+  if (state === ACTIVE) return incidents > 0 || isBanned === 1 ? 'DELAYED' : 'ACTIVE';
+  if (isOutcomeUnknown === 1) return 'ENDED';
+  return state === COMPLETED ? 'COMPLETED' : 'CANCELED';
+}
+
+function newestFirst(one: RequestPlace, other: RequestPlace): number {
+  return other.startedMs - one.startedMs || keyOf(other.processInstanceKey) - keyOf(one.processInstanceKey);
+}
+
+/** A step in a called instance may repeat a masked variable of that instance, so steps are masked by their own instance. */
+async function maskRequests(
+  found: readonly FoundRequest[],
+  _query: RequestsQuery,
+  masking: Masking,
+): Promise<readonly FoundRequest[]> {
+  const instanceOf = ({ processInstanceKey }: FoundRequest | FoundStep) => processInstanceKey;
+  const masked = await masking.ofEach(found, instanceOf);
+  const steps = [
+    ...(await masking.ofEach(
+      found.flatMap((request) => request.steps),
+      instanceOf,
+    )),
+  ];
+  return masked.map((request) => ({ ...request, steps: steps.splice(0, request.steps.length) }));
+}
