@@ -98,7 +98,7 @@ describe.skipIf(CHROMIUM === undefined)('with authorizations', { timeout: 120_00
     await open(`/processes/${instanceKeys.salary}`);
     await page.getByText('READ_PROCESS_INSTANCE').waitFor();
     await open('/processes?process=salary');
-    await page.getByText('There is no process ‘salary’ that you may see.').waitFor();
+    await page.getByText('READ_PROCESS_INSTANCE on PROCESS_DEFINITION salary').waitFor();
 
     await grant('rita', 'PROCESS_DEFINITION', '*', 'READ_PROCESS_DEFINITION');
     await open('/processes?process=leave');
@@ -143,7 +143,7 @@ describe.skipIf(CHROMIUM === undefined)('with authorizations', { timeout: 120_00
     const may = page.getByRole('region', { name: 'What this user may do' });
     await may.getByRole('row', { name: 'The task list open group leave-team' }).waitFor();
     await page.setViewportSize(NARROW);
-    await button(page, 'Light or dark').click();
+    await button(page, 'Switch theme').click();
     // The colours of buttons fade into the other theme.
     await page.evaluate(() => Promise.allSettled(document.getAnimations().map(({ finished }) => finished)));
     expect([await seriousFindings(page), await widerThanScreen(page)]).toEqual([[], []]);

@@ -34,13 +34,14 @@ describe.skipIf(CHROMIUM === undefined)('lists of the monitor', () => {
       const page = await browser.open('', viewport);
       await page.getByRole('button', { name: 'Retry 3…' }).click();
       const dialog = page.getByRole('dialog', { name: 'Retry 3 incidents' });
-      await dialog.getByText('Same as command and API call').click();
+      await dialog.getByText('Show CLI command and API request').click();
       await dialog.getByText(/^grevy resolve definition:\d+ cause:[\da-f]{8}$/).waitFor();
       await dialog.getByRole('button', { name: 'Retry 3' }).click();
       // One action waits for the five seconds to pass.
       if (viewport === NARROW) await skipUndo(page);
-      await page.getByRole('link', { name: 'Show progress' }).click();
-      await page.getByRole('heading', { name: 'Finished' }).waitFor();
+      await page.getByText('Retried 3 incidents.').waitFor();
+      await page.getByRole('link', { name: 'Operations', exact: true }).click();
+      await page.getByRole('heading', { name: 'Past batch operations' }).waitFor();
       await page.getByText('Retry 3 incidents').first().waitFor();
       await page.getByText('Retry incident 3 times').first().waitFor();
       await closed(page);
@@ -71,7 +72,7 @@ describe.skipIf(CHROMIUM === undefined)('lists of the monitor', () => {
       await page.getByText('3 selected').waitFor();
       await page.getByRole('button', { name: 'Cancel…' }).click();
       const dialog = page.getByRole('dialog', { name: 'Cancel 3 instances' });
-      await dialog.getByText('Same as command and API call').click();
+      await dialog.getByText('Show CLI command and API request').click();
       await dialog.getByText(/^grevy cancel key:\d+,\d+,\d+$/).waitFor();
       await dialog.getByRole('button', { name: 'Cancel 3 instances' }).click();
       await skipUndo(page);
@@ -83,17 +84,17 @@ describe.skipIf(CHROMIUM === undefined)('lists of the monitor', () => {
       const page = await browser.open('/processes?process=order', viewport);
       await page.getByRole('button', { name: 'Start instance…' }).click();
       const dialog = page.getByRole('dialog', { name: 'Start Order' });
-      await dialog.getByText('The values of the last instance.').waitFor();
+      await dialog.getByText('Prefilled with the variables of the last instance.').waitFor();
       await dialog.getByLabel('orderId').fill('B-4');
-      await dialog.getByText('Not JSON. Strings need quotes: "B-4"').waitFor();
+      await dialog.getByText('Invalid JSON. Strings need quotes: "B-4"').waitFor();
       await dialog.getByLabel('orderId').fill('"B-4"');
       await dialog.getByRole('button', { name: 'Start instance' }).click();
-      await page.getByRole('link', { name: 'Open called instance' }).click();
+      await page.getByRole('link', { name: 'View instance' }).click();
       await page.getByText('"B-4"').waitFor();
       await page.getByRole('button', { name: 'Cancel…' }).click();
       await page.getByRole('button', { name: 'Cancel instance' }).click();
       await skipUndo(page);
-      await page.getByText('Cancelled.', { exact: true }).waitFor();
+      await page.getByText('Instance canceled.', { exact: true }).waitFor();
       await closed(page);
     });
 
@@ -107,11 +108,15 @@ describe.skipIf(CHROMIUM === undefined)('lists of the monitor', () => {
       await page.getByRole('radio', { name: 'Flows' }).click();
       await page.locator('.diagram .flow-5').first().waitFor({ state: 'attached' });
       const scale = () => page.locator('.diagram .viewport').getAttribute('transform');
+      const opened = await scale();
+      await page.getByRole('button', { name: 'Show whole diagram' }).click();
+      // On a phone, the diagram opens at a size that can be read.
+      if (viewport === NARROW) await expect.poll(scale).not.toBe(opened);
       const before = await scale();
-      await page.getByRole('button', { name: 'Larger' }).click();
+      await page.getByRole('button', { name: 'Zoom in' }).click();
       await expect.poll(scale).not.toBe(before);
-      await page.getByRole('button', { name: 'Smaller' }).click();
-      await page.getByRole('button', { name: 'Whole diagram' }).click();
+      await page.getByRole('button', { name: 'Zoom out' }).click();
+      await page.getByRole('button', { name: 'Show whole diagram' }).click();
       await expect.poll(scale).toBe(before);
       await closed(page);
     });
@@ -122,7 +127,7 @@ describe.skipIf(CHROMIUM === undefined)('lists of the monitor', () => {
     await page.getByRole('heading', { name: 'Order' }).waitFor();
     expect(await page.getByRole('textbox', { name: 'Filter instances' }).inputValue()).toBe('state:active');
     await page.goto(`http://${server.restAddress}/operate/decisions?name=unknown&version=1`);
-    await page.getByText('There is no evaluation to show.').waitFor();
+    await page.getByText('No evaluations found.').waitFor();
     await page.goto(`http://${server.restAddress}/`);
     await expect.poll(() => new URL(page.url()).pathname).toBe('/operate');
     await closed(page);
@@ -148,7 +153,7 @@ describe.skipIf(CHROMIUM === undefined)('lists of the monitor', () => {
   it('keeps the theme, and tells how the server is', async () => {
     const page = await browser.open('');
     const theme = () => page.evaluate(() => document.documentElement.dataset['theme']);
-    await page.getByRole('button', { name: 'Light or dark' }).click();
+    await page.getByRole('button', { name: 'Switch theme' }).click();
     expect(await theme()).toBe('dark');
     await page.reload();
     expect(await theme()).toBe('dark');
@@ -161,7 +166,7 @@ describe.skipIf(CHROMIUM === undefined)('lists of the monitor', () => {
     const key = await shop.start('order', { orderId: 'B-9' });
     const page = await browser.open(`/processes/${key}`);
     // Whether a worker still counts as there depends on how long the tests before this one took.
-    const known = page.getByText(/(asks?|polls) for ‘check-stock’/).first();
+    const known = page.getByText(/polling for ‘check-stock’/).first();
     await known.waitFor();
     await server.stop();
     await page.getByText(/^No connection to the server since/).waitFor();

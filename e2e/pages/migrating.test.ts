@@ -72,7 +72,7 @@ describe.skipIf(CHROMIUM === undefined)('an operator who migrates', { timeout: 1
       .getByText(`In ${INSTANCES} instances, 'approved' keeps the condition '=isAproved = true'`)
       .waitFor();
     await expectUsable(page);
-    await page.getByLabel('Use the new one').check();
+    await page.getByLabel('Use the target’s definition').check();
     await page.getByRole('button', { name: `Migrate ${INSTANCES} instances` }).click();
     await skipUndo(page);
 
@@ -84,7 +84,7 @@ describe.skipIf(CHROMIUM === undefined)('an operator who migrates', { timeout: 1
     const page = await browser.open('/operations');
     const migrations = page.getByRole('cell', { name: `Migrate instance ${INSTANCES} times` });
     const deployments = page.getByRole('cell', { name: /^Deploy/ });
-    const nothing = page.getByText('No entry matches the filter.');
+    const nothing = page.getByText('No entries match the filter.');
     await migrations.waitFor();
     await deployments.first().waitFor();
     await expectUsable(page);

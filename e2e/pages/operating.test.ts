@@ -120,7 +120,7 @@ describe.skipIf(CHROMIUM === undefined)('an operator of the monitor', { timeout:
     await visit('/decisions');
     await page.getByRole('combobox', { name: 'Decision' }).selectOption('customs');
     await page.getByRole('region', { name: 'Rules' }).getByText('"DE","GR"').waitFor();
-    await page.getByText('There is no evaluation to show.').waitFor();
+    await page.getByText('No evaluations found.').waitFor();
     await expectUsable();
   });
 
@@ -132,7 +132,7 @@ describe.skipIf(CHROMIUM === undefined)('an operator of the monitor', { timeout:
     await expectUsable();
     await button('Fire now…').click();
     await button('Fire').click();
-    await page.getByText('1 running').waitFor();
+    await page.getByText('1 active').waitFor();
   });
 
   it('reschedules a boundary timer, and then fires it', async () => {
@@ -140,7 +140,7 @@ describe.skipIf(CHROMIUM === undefined)('an operator of the monitor', { timeout:
     await visit(`/processes/${key}?element=overdue`);
     await page.locator('.settings').getByText('P14D').waitFor();
     await button('Reschedule…').click();
-    await page.getByLabel('Due, in the time zone').fill('2099-03-04T05:06');
+    await page.getByLabel('Due date').fill('2099-03-04T05:06');
     await button('Reschedule').click();
     await page.locator('.why').getByText('4 Mar 2099 05:06').first().waitFor();
     await button('Fire now…').click();
@@ -155,28 +155,31 @@ describe.skipIf(CHROMIUM === undefined)('an operator of the monitor', { timeout:
     await visit(`/processes/${key}`);
     await button('Set variables…').click();
     await page.getByRole('dialog').getByRole('textbox').fill('{"isApproved": true}');
-    await button('Set').click();
+    await button('Set variables').click();
     await page.getByText('This instance has completed.').waitFor();
   });
 
   it('migrates a version, and reads why some instances stayed', async () => {
     await visit('/processes?process=order');
     await button('Migrate…').click();
-    const charge = page.getByRole('combobox', { name: 'Charge card becomes' });
-    await page.getByText('10 of 10 instances would move.').waitFor();
+    const charge = page.getByRole('combobox', { name: 'Target of Charge card' });
+    await page.getByText('10 of 10 instances can be migrated.').waitFor();
     expect(await charge.inputValue()).toBe('collect');
     await page.locator('.side-by-side [data-container-id=collect] .badge', { hasText: '4' }).waitFor();
     await charge.selectOption('');
-    await page.getByText('6 of 10 instances would move.').waitFor();
+    await page.getByText('6 of 10 instances can be migrated.').waitFor();
     await expectUsable();
     await confirm('Migrate 6 of 10 instances');
-    await page.getByRole('link', { name: 'Show progress' }).click();
-    await page.locator('.figures').getByText('Finished').waitFor();
+    await page.getByRole('link', { name: 'View operation' }).click();
+    await page
+      .locator('.figures dd')
+      .getByText(/completed/i)
+      .waitFor();
 
     await visit('/operations');
     await page.getByRole('link', { name: 'Migrate 10 instances' }).click();
     await page.locator('.failures tbody tr', { hasText: /^4.*'charge'/ }).waitFor();
-    await page.getByRole('region', { name: 'Items' }).getByText('Done').first().waitFor();
+    await page.getByRole('region', { name: 'Items' }).getByText('Completed').first().waitFor();
     await expectUsable();
     await page.getByLabel('Failed only').check();
     await expect.poll(() => page.locator('.items tbody tr').count(), WAIT).toBe(4);
@@ -187,8 +190,8 @@ describe.skipIf(CHROMIUM === undefined)('an operator of the monitor', { timeout:
     const key = orderThat('declined');
     await visit(`/processes/${key}`);
     await button('Migrate…').click();
-    await page.getByRole('combobox', { name: 'Charge card becomes' }).selectOption('');
-    await page.getByText('0 of 1 instance would move.').waitFor();
+    await page.getByRole('combobox', { name: 'Target of Charge card' }).selectOption('');
+    await page.getByText('0 of 1 instance can be migrated.').waitFor();
     await shape('charge', '.sheet').click();
     await shape('collect', '.sheet').click();
     await confirm('Migrate 1 instance');
@@ -203,14 +206,14 @@ describe.skipIf(CHROMIUM === undefined)('an operator of the monitor', { timeout:
     await page.getByRole('combobox', { name: 'From' }).selectOption('charge');
     await page.getByRole('combobox', { name: 'To', exact: true }).selectOption('approve');
     await expectUsable();
-    await confirm('Move in 4 instances');
+    await confirm('Move tokens in 4 instances');
     await expect.poll(() => at('approve'), WAIT).toBe(5);
     expect(await at('charge')).toBe(0);
 
     await selectAll('/processes?process=order&version=2&q=at:approve', 5);
     await button('Move…').click();
     await page.getByRole('combobox', { name: 'From' }).selectOption('approve');
-    await button('Move in 5 instances').waitFor();
+    await button('Move tokens in 5 instances').waitFor();
     await page.keyboard.press('Escape');
   });
 
@@ -219,10 +222,13 @@ describe.skipIf(CHROMIUM === undefined)('an operator of the monitor', { timeout:
     const running = await totalOf({ processDefinitionId: 'order', state: 'ACTIVE' });
     await selectAll('/processes?q=process:order state:any', all);
     await button('Delete…').click();
-    await page.getByText(`Leaves out ${running} of the ${all} selected.`).waitFor();
+    await page.getByText(`Skips ${running} of the ${all} selected.`).waitFor();
     await confirm(`Delete ${all - running} instances`);
-    await page.getByRole('link', { name: 'Show progress' }).click();
-    await page.locator('.figures').getByText('Finished').waitFor();
+    await page.getByRole('link', { name: 'View operation' }).click();
+    await page
+      .locator('.figures dd')
+      .getByText(/completed/i)
+      .waitFor();
     await expect.poll(() => totalOf({ processDefinitionId: 'order' }), WAIT).toBe(running);
   });
 

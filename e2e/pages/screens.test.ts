@@ -29,7 +29,7 @@ interface Screen {
 
 const SCREENS: readonly Screen[] = [
   { name: 'start page', path: () => '', shows: '3 incidents', hasDiagram: false },
-  { name: 'process', path: () => '/processes?process=order', shows: '3 running', hasDiagram: true },
+  { name: 'process', path: () => '/processes?process=order', shows: '3 active', hasDiagram: true },
   {
     name: 'heat map',
     path: () => '/processes?process=order&view=heat',

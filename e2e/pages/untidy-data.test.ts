@@ -139,7 +139,9 @@ describe.skipIf(CHROMIUM === undefined)('the monitor on untidy data', { timeout:
     it('shows paths and slow instances on a phone, and exports them', async () => {
       page = await browser.open('/performance?process=order&version=1', NARROW, 'dark');
       const completed = withFate('completed').filter(({ version }) => version === 1);
-      await section('Most common paths').getByText(`Of ${completed.length} completed instances`).waitFor();
+      await section('Most common paths')
+        .getByText(`Based on ${completed.length} completed instances`)
+        .waitFor();
       await page.locator('.diagram .m-done').first().waitFor({ state: 'attached' });
       expect((await widerThanScreen(page)).filter((part) => part === 'the page')).toEqual([]);
 
@@ -151,7 +153,7 @@ describe.skipIf(CHROMIUM === undefined)('the monitor on untidy data', { timeout:
       const started = intervals.reduce((sum, line) => sum + Number(line.split(',')[2] ?? 0), 0);
       expect(started).toBe(orders.length / 2);
 
-      await section('Running longest').locator('ul a').first().click();
+      await section('Oldest active instances').locator('ul a').first().click();
       await page.locator('.instance .diagram .is-selected').waitFor({ state: 'attached' });
     });
   });
@@ -199,7 +201,7 @@ describe.skipIf(CHROMIUM === undefined)('the monitor on untidy data', { timeout:
   it('shows all versions of a process, and as many instances at an element as its badges say', async () => {
     page = await browser.open('/processes?process=order');
     const running = await totalOf('process-instances', { processDefinitionId: 'order', state: 'ACTIVE' });
-    await page.getByText(`${running} running`).waitFor();
+    await page.getByText(`${running} active`).waitFor();
     await expectListOf(running, 'running');
     await page.getByText('Diagram of version 2 with the tokens of all versions.').waitFor();
     for (const id of ['check-stock', 'approve', 'charge', 'payment', 'notify']) {
@@ -231,7 +233,7 @@ describe.skipIf(CHROMIUM === undefined)('the monitor on untidy data', { timeout:
 
   it('says what is so about boundary timers, called instances and multi-instance elements', async () => {
     page = await browser.open(`/processes/${orderThat('waitsForPayment')}`);
-    await page.getByText('It fires only if Await payment has not ended by then.').waitFor();
+    await page.getByText('The timer fires only if Await payment has not ended by then.').waitFor();
     expect(await page.locator('.wait .title').first().innerText()).toContain('payment-received');
     await visit(`/operate/processes/${orderThat('childFails')}`);
     await page
@@ -329,18 +331,18 @@ describe.skipIf(CHROMIUM === undefined)('the monitor on untidy data', { timeout:
       .waitFor();
 
     await page.getByRole('link', { name: 'Published messages' }).click();
-    const sent = page.getByRole('region', { name: 'Sent' });
-    await page.getByLabel('Outcome').selectOption('Expired');
+    const sent = page.getByRole('region', { name: 'Published' });
+    await page.getByLabel('State').selectOption('Expired');
     await sent.getByText('before the instance began to wait').first().waitFor();
     expect(await widerThanScreen(page)).toEqual([]);
     expect(await seriousFindings(page)).toEqual([]);
 
     await page.getByLabel('Correlation key').fill(orderId);
-    await page.getByLabel('Outcome').selectOption('Any outcome');
+    await page.getByLabel('State').selectOption('All states');
     await page.getByRole('button', { name: 'Publish…' }).click();
     await page.getByRole('dialog').getByRole('button', { name: 'Publish', exact: true }).click();
     await sent.getByText('Correlated').waitFor();
-    await page.getByText('No instance waits for such a message.').waitFor();
+    await page.getByText('No instances are waiting for a matching message.').waitFor();
   });
 
   it('lists a deployment once in the audit log, though every partition gets it', async () => {
@@ -406,6 +408,6 @@ describe.skipIf(CHROMIUM === undefined)('the monitor on untidy data', { timeout:
     await page.getByRole('checkbox', { name: 'Select all' }).check();
     await page.getByRole('button', { name: 'Cancel…' }).click();
     await page.getByRole('button', { name: `Cancel ${roots} instances` }).waitFor();
-    await page.getByText(/^Leaves out \d+ of the \d+ selected/).waitFor();
+    await page.getByText(/^Skips \d+ of the \d+ selected/).waitFor();
   });
 });

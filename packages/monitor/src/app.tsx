@@ -5,8 +5,10 @@ import { onLeave, useAddress } from './address.js';
 import { Cluster } from './cluster/cluster.js';
 import { DecisionPage } from './decisions/decision.js';
 import { Decisions } from './decisions/decisions.js';
+import { useDroppedFiles } from './deploy.js';
 import { Banner } from './frame/banner.js';
 import { useHealth } from './frame/health.js';
+import { screenOf, SCREENS } from './frame/screens.js';
 import { TopBar } from './frame/top-bar.js';
 import { Home } from './home/home.js';
 import { InstancePage } from './instance/instance.js';
@@ -19,7 +21,9 @@ import { closeDialog, useShown } from './parts/stage.js';
 import { CanWrite } from './parts/write-button.js';
 import { PerformancePage } from './performance/performance-page.js';
 import { Process } from './process/process.js';
-import { CurrentUser } from './sign-in/permissions.js';
+import { deniedText } from './sign-in/denial.js';
+import { NEEDS } from './sign-in/needs.js';
+import { CurrentUser, type Needs } from './sign-in/permissions.js';
 import { NoAccess, SignIn } from './sign-in/sign-in.js';
 import { useSignedOut } from './sign-in/signed-in.js';
 
@@ -31,19 +35,30 @@ export function App() {
   // A dialog belongs to the page that opened it.
   useEffect(() => onLeave(closeDialog), []);
   const [screen = '', key] = path;
+  const user = health.response?.user ?? null;
+  const denied = deniedText(user, needsOf(screen, key, query));
+  useDroppedFiles(
+    health.response?.isReadOnly === true ? 'This server is read-only.' : deniedText(user, NEEDS.deploy()),
+  );
   useEffect(() => {
     document.title = titleOf(screen, key ?? query.get('process') ?? undefined);
   });
   if (isSignedOut) return <SignIn screen={screen} problem={query.get('sign-in')} />;
   if (health.rejection !== undefined) return <NoAccess reason={health.rejection} />;
-  const isOfProcess = screen === 'performance' || (screen === 'processes' && query.has('process'));
   return (
     <CanWrite.Provider value={health.canWrite}>
-      <CurrentUser.Provider value={health.response?.user ?? null}>
-        <TopBar screen={isOfProcess ? '' : screen} health={health} />
+      <CurrentUser.Provider value={user}>
+        <TopBar screen={screenOf(screen)} health={health} />
         <Banner health={health} />
         <div class="work">
-          <Screen screen={screen} id={key} query={query} />
+          {denied === undefined ? (
+            <Screen screen={screen} id={key} query={query} />
+          ) : (
+            <main class="gate">
+              <h1>You cannot view this page</h1>
+              <p class="denied">{denied}</p>
+            </main>
+          )}
           {dialog !== null && <Fragment key={number}>{dialog}</Fragment>}
         </div>
         {pending !== undefined && <PendingBar key={pending.number} action={pending} />}
@@ -51,6 +66,17 @@ export function App() {
       </CurrentUser.Provider>
     </CanWrite.Provider>
   );
+}
+
+function needsOf(screen: string, id: string | undefined, query: URLSearchParams): Needs {
+  const process = query.get('process');
+  if (screen === 'processes' && id === undefined && process !== null) return NEEDS.openProcess(process);
+  if (screen === 'performance' && process !== null)
+    return [...NEEDS.readInstances(process), ...NEEDS.readDefinition(process)];
+  if (screen === 'decisions' && id !== undefined)
+    return [...NEEDS.readEvaluations(undefined), ...NEEDS.readRules(undefined)];
+  if (screen === 'operations' && id !== undefined) return NEEDS.readBatches();
+  return screenOf(screen).needs;
 }
 
 function Screen({ screen, id, query }: { screen: string; id: string | undefined; query: URLSearchParams }) {
@@ -72,13 +98,8 @@ function Screen({ screen, id, query }: { screen: string; id: string | undefined;
 }
 
 function titleOf(screen: string, id: string | undefined): string {
-  const names: Readonly<Record<string, string>> = {
-    processes: 'Instances',
-    decisions: 'Decisions',
-    messages: 'Messages',
-    operations: 'Operations',
-    cluster: 'Cluster',
-  };
-  const name = id === undefined ? names[screen] : /^\d{7,}$/.test(id) ? `…${id.slice(-6)}` : id;
+  const entry = screenOf(screen);
+  const own = entry === SCREENS.home ? undefined : entry.name;
+  const name = id === undefined ? own : /^\d{7,}$/.test(id) ? `…${id.slice(-6)}` : id;
   return name === undefined ? 'Grevy' : `${name} · Grevy`;
 }

@@ -1,6 +1,7 @@
 /** Deploys files: those that are dropped on a page, and the example. */
 import type { Deployment } from '@grevy/api';
 import { resourceNameOf } from '@grevy/protocol/resource-name';
+import { useLayoutEffect } from 'preact/hooks';
 import { go, toDecisions, toProcess } from './address.js';
 import { ModelWarnings } from './dialogs/model-warnings.js';
 import { openDialog, tell } from './parts/stage.js';
@@ -36,25 +37,39 @@ export async function deploy(files: readonly File[], next?: string): Promise<voi
   }
 }
 
-/** A file that is dropped anywhere is deployed, instead of replacing the page as browsers do. */
-export function takeDroppedFiles(): void {
-  const body = document.body.classList;
-  const hasFiles = (event: DragEvent) => event.dataTransfer?.types.includes('Files') === true;
-  document.addEventListener('dragover', (event) => {
-    if (!hasFiles(event)) return;
-    event.preventDefault();
-    body.add('is-dropping');
-  });
-  document.addEventListener('dragleave', (event) => {
-    if (event.relatedTarget === null) body.remove('is-dropping');
-  });
-  document.addEventListener('drop', (event) => {
-    body.remove('is-dropping');
-    if (!hasFiles(event)) return;
-    event.preventDefault();
-    const files = [...(event.dataTransfer?.files ?? [])];
-    const unknown = files.find(({ name }) => !DEPLOYED.test(name));
-    if (unknown !== undefined) tell({ text: `‘${unknown.name}’ is not a BPMN, DMN, form or RPA file.` });
-    else if (files.length > 0) void deploy(files);
-  });
+/**
+ * A file that is dropped anywhere is deployed, instead of replacing the page as browsers do.
+ * @param obstacle why nothing can be deployed; it is shown while the file is still being dragged
+ */
+export function useDroppedFiles(obstacle: string | undefined): void {
+  useLayoutEffect(() => {
+    const { dataset } = document.body;
+    const refusal = obstacle === undefined ? undefined : `You cannot deploy. ${obstacle}`;
+    const hasFiles = (event: DragEvent) => event.dataTransfer?.types.includes('Files') === true;
+    const onDragOver = (event: DragEvent) => {
+      if (!hasFiles(event)) return;
+      event.preventDefault();
+      dataset['dropHint'] = refusal ?? 'Drop to deploy';
+    };
+    const onDragLeave = (event: DragEvent) => {
+      if (event.relatedTarget === null) delete dataset['dropHint'];
+    };
+    const onDrop = (event: DragEvent) => {
+      delete dataset['dropHint'];
+      if (!hasFiles(event)) return;
+      event.preventDefault();
+      const files = [...(event.dataTransfer?.files ?? [])];
+      const unknown = files.find(({ name }) => !DEPLOYED.test(name));
+      if (refusal !== undefined) tell({ text: refusal });
+      else if (unknown !== undefined)
+        tell({ text: `‘${unknown.name}’ is not a BPMN, DMN, form or RPA file.` });
+      else if (files.length > 0) void deploy(files);
+    };
+    const listening = new AbortController();
+    const options = { signal: listening.signal };
+    document.addEventListener('dragover', onDragOver, options);
+    document.addEventListener('dragleave', onDragLeave, options);
+    document.addEventListener('drop', onDrop, options);
+    return () => listening.abort();
+  }, [obstacle]);
 }

@@ -2,7 +2,6 @@
 import { render } from 'preact';
 import { followLinks } from './address.js';
 import { App } from './app.js';
-import { takeDroppedFiles } from './deploy.js';
 import { followKeys } from './frame/keyboard.js';
 import { listenForChanges } from './server/changes.js';
 import { startTheme } from './theme.js';
@@ -10,7 +9,6 @@ import { startTheme } from './theme.js';
 startTheme();
 followLinks();
 followKeys();
-takeDroppedFiles();
 listenForChanges();
 const place = document.getElementById('app');
 if (place !== null) render(<App />, place);

@@ -4,7 +4,7 @@ import { alreadyDoneText } from '../src/format/already-done.js';
 
 it.each([
   ["Expected to cancel a process instance with key '1', but no such process was found", 'This instance has'],
-  ["Expected to complete job with key '1', but no such job was found", 'This job is already done.'],
+  ["Expected to complete job with key '1', but no such job was found", 'This job has already ended.'],
   ["Expected to resolve incident with key '1', but no such incident was found", 'This incident is already'],
 ])('%s', (message, words) => {
   expect(alreadyDoneText(message)).toContain(words);

@@ -57,6 +57,6 @@ it('names a blocked exporter, and the refused records that a former leader keeps
   ]);
   expect(problemsOf(cluster)).toEqual([
     expect.stringContaining('‘search’ of partition 1 is blocked'),
-    expect.stringContaining('has refused 2 records'),
+    expect.stringContaining('has rejected 2 records'),
   ]);
 });

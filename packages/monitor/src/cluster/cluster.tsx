@@ -88,8 +88,8 @@ function Brokers({ cluster: { brokers, partitions } }: { cluster: ClusterStatus 
             <th>Broker</th>
             <th>State</th>
             <th class="wide-only">Host</th>
-            <th>Leads</th>
-            <th>Follows</th>
+            <th>Leader of</th>
+            <th>Follower of</th>
             <th class="r">Free disk</th>
           </tr>
         </thead>
@@ -160,7 +160,7 @@ function Exporters({ partitions }: { partitions: readonly ClusterPartition[] }) 
     <section aria-label="Exporters">
       <h2>Exporters</h2>
       {rows.length === 0 ? (
-        <p class="soft">No leader reports an exporter.</p>
+        <p class="soft">No exporters are reported.</p>
       ) : (
         <table class="list">
           <thead>

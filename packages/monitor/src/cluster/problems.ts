@@ -3,7 +3,7 @@ import type { ClusterBroker, ClusterPartition, ClusterStatus } from '@grevy/api'
 import { counted } from '../format/numbers.js';
 
 export function problemsOf({ brokers, partitions }: ClusterStatus): readonly string[] {
-  if (brokers.length === 0) return ['This gateway knows no broker.'];
+  if (brokers.length === 0) return ['The gateway is not connected to any broker.'];
   const isPaused = partitions.some(({ exporters }) =>
     exporters.some(({ state }) => state.endsWith('PAUSED')),
   );
@@ -44,9 +44,11 @@ function exporterProblems({ partitionId, exporters }: ClusterPartition): readonl
     const exporter = `exporter ‘${exporterName(exporterId)}’ of partition ${partitionId}`;
     const isFailing = state === 'BLOCKED' || state === 'STOPPED';
     return [
-      ...(isFailing ? [`The ${exporter} is ${state.toLowerCase()}. The leader’s log says why.`] : []),
+      ...(isFailing
+        ? [`The ${exporter} is ${state.toLowerCase()}. Check the leader’s log for the cause.`]
+        : []),
       ...(refusedRecords > 0
-        ? [`The target of the ${exporter} has refused ${counted(refusedRecords, 'record')}.`]
+        ? [`The target of the ${exporter} has rejected ${counted(refusedRecords, 'record')}.`]
         : []),
     ];
   });

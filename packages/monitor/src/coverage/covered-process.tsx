@@ -15,7 +15,7 @@ export function CoveredProcess({ file }: { readonly file: CoveredFile }) {
     if (place === null) return;
     const xml = HAS_PICTURE.test(file.text) ? Promise.resolve(file.text) : laidOut(file.text);
     xml
-      .then((text) => Canvas.draw(place, text, undefined, () => undefined))
+      .then((text) => Canvas.draw(place, text, { focus: undefined, isWhole: false }, () => undefined))
       .then(
         (canvas) => {
           canvas.show(marksOf(file.parts), badgesOf(file.parts));

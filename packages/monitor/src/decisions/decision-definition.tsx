@@ -1,5 +1,6 @@
 /** A deployed decision as it is modelled, whether it was evaluated or not. */
 import type { DecisionDefinition, SearchPage } from '@grevy/api';
+import { formatRejection } from '../format/rejections.js';
 import { getText, post } from '../server/request.js';
 import { never, useQuery } from '../server/use-query.js';
 import { Logic } from './rules.js';
@@ -16,8 +17,9 @@ export function DecisionLogic({ decisionId, version }: { decisionId: string; ver
   ).value;
   const definition = found?.items[0];
   const key = definition?.decisionRequirementsKey;
-  const xml = useQuery(key, () => getText(`/decision-requirements/${key}/xml`), never).value;
-  if (found?.items.length === 0) return <p class="nothing">No such decision is deployed.</p>;
+  const { value: xml, rejection } = useQuery(key, () => getText(`/decision-requirements/${key}/xml`), never);
+  if (rejection !== undefined) return <p class="nothing">{formatRejection(rejection)}</p>;
+  if (found?.items.length === 0) return <p class="nothing">This decision is not deployed.</p>;
   if (definition === undefined || xml === undefined) return null;
   return (
     <div class="decision-logic">

@@ -4,10 +4,13 @@ import { useState } from 'preact/hooks';
 import { setQuery, toDecision, toInstance } from '../address.js';
 import { State } from '../parts/icon.js';
 import { Key } from '../parts/key.js';
+import { Permitted } from '../parts/permitted.js';
 import { Time } from '../parts/time.js';
 import { post } from '../server/request.js';
 import { anyChange, useQuery } from '../server/use-query.js';
 import { counted, numberText } from '../format/numbers.js';
+import { useDeniedText } from '../sign-in/denial.js';
+import { NEEDS } from '../sign-in/needs.js';
 import { DecisionLogic } from './decision-definition.js';
 import { valuesText } from './result.js';
 
@@ -26,6 +29,8 @@ export function Decisions({ query }: { query: URLSearchParams }) {
   const queryKey = JSON.stringify([filter, limit]);
   const { value } = useQuery(queryKey, (signal) => evaluations(filter, limit, signal), anyChange);
   const definitions = useQuery('decision definitions', latestDefinitions, anyChange).value?.items ?? [];
+  const toRead = NEEDS.readEvaluations(id === '' ? undefined : id);
+  const mayRead = useDeniedText(toRead) === undefined;
   const total = value?.page.totalItems ?? 0;
   return (
     <main class="process all decisions">
@@ -37,6 +42,7 @@ export function Decisions({ query }: { query: URLSearchParams }) {
           onChange={({ currentTarget }) => setQuery({ name: currentTarget.value, version: '' })}
         >
           <option value="">All decisions</option>
+{id !== '' && !definitions.some((each) => each.decisionDefinitionId === id) && <option value={id}>{id}</option>}
           {definitions.map(({ decisionDefinitionId, name }) => (
             <option key={decisionDefinitionId} value={decisionDefinitionId}>
               {name}
@@ -57,43 +63,49 @@ export function Decisions({ query }: { query: URLSearchParams }) {
           Failed only
         </label>
         <p class="counts num">
-          {value !== undefined && (
+          {value !== undefined && mayRead && (
             <span>
               <b>
                 {numberText(total)}
                 {value.page.hasMoreTotalItems ? '+' : ''}
               </b>{' '}
-              evaluated
+              {total === 1 ? 'evaluation' : 'evaluations'}
             </span>
           )}
         </p>
       </div>
-      {id !== '' && <DecisionLogic decisionId={id} version={filter.decisionDefinitionVersion} />}
-      <div class="rows">
-        <table class="list">
-          <thead>
-            <tr>
-              <th>Time</th>
-              <th>Decision</th>
-              <th>Result</th>
-              <th class="wide-only">Instance</th>
-            </tr>
-          </thead>
-          <tbody>
-            {value?.items.map((decision) => (
-              <DecisionRow key={decision.decisionEvaluationInstanceKey} decision={decision} />
-            ))}
-          </tbody>
-        </table>
-        {value?.items.length === 0 && <p class="nothing">There is no evaluation to show.</p>}
-        {value !== undefined && total > value.items.length && (
-          <p class="nothing">
-            <button type="button" class="link" onClick={() => setLimit(limit + ROWS_PER_PAGE)}>
-              Show {counted(Math.min(ROWS_PER_PAGE, total - value.items.length), 'more', 'more')}
-            </button>
-          </p>
-        )}
-      </div>
+      {id !== '' && (
+        <Permitted needs={NEEDS.readRules(id)} denial="You cannot view the rules.">
+          <DecisionLogic decisionId={id} version={filter.decisionDefinitionVersion} />
+        </Permitted>
+      )}
+      <Permitted needs={toRead} denial="You cannot view evaluations.">
+        <div class="rows">
+          <table class="list">
+            <thead>
+              <tr>
+                <th>Time</th>
+                <th>Decision</th>
+                <th>Result</th>
+                <th class="wide-only">Instance</th>
+              </tr>
+            </thead>
+            <tbody>
+              {value?.items.map((decision) => (
+                <DecisionRow key={decision.decisionEvaluationInstanceKey} decision={decision} />
+              ))}
+            </tbody>
+          </table>
+          {value?.items.length === 0 && <p class="nothing">No evaluations found.</p>}
+          {value !== undefined && total > value.items.length && (
+            <p class="nothing">
+              <button type="button" class="link" onClick={() => setLimit(limit + ROWS_PER_PAGE)}>
+                Show {counted(Math.min(ROWS_PER_PAGE, total - value.items.length), 'more', 'more')}
+              </button>
+            </p>
+          )}
+        </div>
+      </Permitted>
     </main>
   );
 }

@@ -32,7 +32,7 @@ export function Requirements({ xml, decisionId, results }: RequirementsProps) {
   return (
     <section
       class="diagram drd"
-      aria-label="What the decision depends on"
+      aria-label="Decision requirements diagram"
       data-drawing={isDrawn ? 'drawn' : 'drawing'}
     >
       <div class="canvas" ref={box} />

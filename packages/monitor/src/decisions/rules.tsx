@@ -4,7 +4,7 @@ import { State } from '../parts/icon.js';
 import { type Column, type DecisionTable, decisionTableOf, literalExpressionOf } from './decision-table.js';
 
 const HIT_POLICIES: Readonly<Record<string, string>> = {
-  UNIQUE: 'One rule matches at most.',
+  UNIQUE: 'At most one rule can match.',
   FIRST: 'The first matching rule applies.',
   ANY: 'All rules that match have the same result.',
   'RULE ORDER': 'All matching rules apply, in rule order.',
@@ -64,7 +64,7 @@ function Rules({
           </tr>
           {evaluation !== undefined && (
             <tr class="actual">
-              <th class="no">This time</th>
+              <th class="no">Values</th>
               {inputs.map((column) => (
                 <td key={column.id} data-label={column.label}>
                   {valueOf(column)}

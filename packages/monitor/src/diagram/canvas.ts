@@ -8,6 +8,12 @@ import type { CanvasService, EventBusService, OverlaysService, RegistryService }
 /** Style classes by element or flow. */
 export type Marks = Readonly<Record<string, readonly string[]>>;
 
+/** What a picture shows at first if it is too large to be read as a whole. */
+export interface Opening {
+  readonly focus: string | undefined;
+  readonly isWhole: boolean;
+}
+
 const COLOURS = {
   defaultFillColor: 'var(--d-fill)',
   defaultStrokeColor: 'var(--d-line)',
@@ -24,6 +30,7 @@ export class Canvas {
   /** What is at each element, and its text. */
   readonly #badges = new Map<string, { readonly text: string; readonly html: HTMLElement }>();
   #focus: string | undefined;
+  #isWhole = false;
 
   private constructor(
     private readonly box: HTMLElement,
@@ -46,11 +53,12 @@ export class Canvas {
   static async draw(
     box: HTMLElement,
     xml: string,
-    focus: string | undefined,
+    { focus, isWhole }: Opening,
     onPick: (elementId: string | undefined) => void,
   ): Promise<Canvas> {
     const canvas = new Canvas(box, onPick);
     canvas.#focus = focus;
+    canvas.#isWhole = isWhole;
     try {
       await canvas.#viewer.importXML(xml);
     } catch (error) {
@@ -75,7 +83,13 @@ export class Canvas {
   }
 
   fit(): void {
-    if (this.#canvas.getRootElement() !== undefined) fit(this.#canvas, this.#registry, this.box, this.#focus);
+    if (this.#canvas.getRootElement() !== undefined)
+      fit(this.#canvas, this.#registry, this.box, this.#focus, this.#isWhole);
+  }
+
+  showWhole(): void {
+    this.#isWhole = true;
+    this.fit();
   }
 
   zoom(direction: 'in' | 'out'): void {

@@ -3,7 +3,7 @@ import { useEffect, useRef, useState } from 'preact/hooks';
 import { Icon } from '../parts/icon.js';
 import { texts } from '../texts/texts.js';
 import type { Badge } from './badges.js';
-import type { Canvas, Marks } from './canvas.js';
+import type { Canvas, Marks, Opening } from './canvas.js';
 import { letTokensBeDragged, type Moves } from './drag.js';
 import type { Model } from './model.js';
 
@@ -17,6 +17,8 @@ interface DiagramProps {
   readonly badges: readonly Badge[];
   /** What has to be seen if the picture is too large. */
   readonly focus: string | undefined;
+  /** Shows all of a large picture at first, instead of the part around the focus. */
+  readonly opensWhole?: boolean;
   readonly onPick: (elementId: string | undefined) => void;
   /** Where tokens may be dragged; undefined where they stay. */
   readonly moves?: Moves | undefined;
@@ -36,6 +38,7 @@ export function Diagram({
   marks,
   badges,
   focus,
+  opensWhole = false,
   onPick,
   moves,
   label,
@@ -56,7 +59,7 @@ export function Diagram({
     if (model === undefined || place === null) return undefined;
     let isGone = false;
     setDrawing('drawing');
-    draw(model.xml, place, focus, (elementId) => pick.current(elementId)).then(
+    draw(model.xml, place, { focus, isWhole: opensWhole }, (elementId) => pick.current(elementId)).then(
       (drawn) => {
         if (isGone) {
           drawn.close();
@@ -120,7 +123,7 @@ export function Diagram({
         <button
           type="button"
           class="square"
-          onClick={() => canvas.current?.fit()}
+          onClick={() => canvas.current?.showWhole()}
           aria-label={texts.diagram.whole}
         >
           <Icon name="fit" size={12} />
@@ -133,11 +136,11 @@ export function Diagram({
 async function draw(
   xml: string,
   box: HTMLElement,
-  focus: string | undefined,
+  opening: Opening,
   onPick: (elementId: string | undefined) => void,
 ): Promise<Canvas> {
   const { Canvas } = await loadCanvas();
-  return Canvas.draw(box, HAS_PICTURE.test(xml) ? xml : await withPicture(xml), focus, onPick);
+  return Canvas.draw(box, HAS_PICTURE.test(xml) ? xml : await withPicture(xml), opening, onPick);
 }
 
 async function withPicture(xml: string): Promise<string> {

@@ -7,11 +7,13 @@ const MIN_SCALE = 0.55;
 const READABLE_SCALE = 0.62;
 const NARROW_PX = 500;
 
+/** @param isWhole shows all of the picture even if its names become too small to read */
 export function fit(
   canvas: CanvasService,
   registry: RegistryService,
   { clientWidth: width, clientHeight: height }: HTMLElement,
   focus: string | undefined,
+  isWhole: boolean,
 ): void {
   if (width === 0 || height === 0) return;
   canvas.resized();
@@ -19,11 +21,11 @@ export function fit(
   if (inner.width === 0 || inner.height === 0) return;
   const edge = width < NARROW_PX ? 12 : 28;
   const whole = Math.min((width - 2 * edge) / inner.width, (height - 36) / inner.height, MAX_SCALE);
-  const scale = whole < MIN_SCALE ? READABLE_SCALE : whole;
-  const center =
-    whole < MIN_SCALE
-      ? readableCenter(inner, { width: width / scale, height: height / scale }, edge / scale, focusOf())
-      : { x: inner.x + inner.width / 2, y: inner.y + inner.height / 2 };
+  const isCropped = !isWhole && whole < MIN_SCALE;
+  const scale = isCropped ? READABLE_SCALE : whole;
+  const center = isCropped
+    ? readableCenter(inner, { width: width / scale, height: height / scale }, edge / scale, focusOf())
+    : { x: inner.x + inner.width / 2, y: inner.y + inner.height / 2 };
   canvas.viewbox({
     x: center.x - width / scale / 2,
     y: center.y - height / scale / 2,

@@ -2,8 +2,9 @@
 import { useState } from 'preact/hooks';
 import { State } from '../parts/icon.js';
 import { closeDialog, type Notice, tell } from '../parts/stage.js';
-import { formatMissingPermission, formatRejection } from '../format/rejections.js';
-import { type Needs, useMissingPermission } from '../sign-in/permissions.js';
+import { formatRejection } from '../format/rejections.js';
+import { useDeniedText } from '../sign-in/denial.js';
+import type { Needs } from '../sign-in/permissions.js';
 import { texts } from '../texts/texts.js';
 
 const SLOW_MS = 5_000;
@@ -25,10 +26,10 @@ type Sending = 'no' | 'sending' | 'slow';
 
 export function ActionFoot(props: ActionFootProps) {
   const { effect, action, close, isDangerous, isReady = true, needs = [], send } = props;
-  const missing = useMissingPermission(...needs);
+  const denied = useDeniedText(needs);
   const [sending, setSending] = useState<Sending>('no');
   const [rejection, setRejection] = useState<string>();
-  const problem = missing === undefined ? rejection : formatMissingPermission(missing);
+  const problem = denied ?? rejection;
   const start = async () => {
     if (sending !== 'no') return;
     setRejection(undefined);
@@ -66,7 +67,7 @@ export function ActionFoot(props: ActionFootProps) {
         type="button"
         class={isDangerous === true ? 'danger' : 'primary'}
         aria-busy={sending !== 'no'}
-        disabled={!isReady || missing !== undefined}
+        disabled={!isReady || denied !== undefined}
         onClick={() => void start()}
       >
         {action}

@@ -28,12 +28,12 @@ export function ActivateElement({ model, subProcessId, subProcessKey }: Activate
       subtitle={nameIn(model, subProcessId)}
       foot={
         <ActionFoot
-          effect="It starts beside whatever already runs here. The variables are local to this activation."
+          effect="The element starts in addition to any active ones. The variables are local to it."
           action="Activate"
           isReady={elementId !== '' && validationErrorOfVariables(variables) === undefined}
           send={async () => {
             await post(path, body);
-            return { text: `${nameIn(model, elementId)} has started.` };
+            return { text: `${nameIn(model, elementId)} activated.` };
           }}
         />
       }

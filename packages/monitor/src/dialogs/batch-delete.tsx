@@ -21,12 +21,12 @@ export function DeleteInstances({ count, filter }: { count: number; filter: obje
       foot={
         <ActionFoot
           isDangerous
-          close="Keep"
+          close="Go back"
           action={`Delete ${instances}`}
           isReady={items !== undefined && items > 0}
           send={async () => ({
             text: `Deleting ${instances}`,
-            held: () => startBatchOperation(PATH, body, 'They are being deleted.'),
+            held: () => startBatchOperation(PATH, body),
           })}
         />
       }
@@ -34,14 +34,14 @@ export function DeleteInstances({ count, filter }: { count: number; filter: obje
       {items === undefined && <p>{status}</p>}
       {items !== undefined && items > 0 && (
         <p>
-          Removes {instances} from the history, with their variables and incidents. You have 5 seconds to undo
-          this, then it is final.
+          Permanently deletes {instances} from the history, including variables and incidents. You can undo
+          this for 5 seconds.
         </p>
       )}
       {items !== undefined && items < count && (
         <p class="soft">
-          Leaves out {numberText(count - items)} of the {numberText(count)} selected. Only instances that have
-          ended can be deleted.
+          Skips {numberText(count - items)} of the {numberText(count)} selected. You can delete only completed
+          and canceled instances, of processes on which you have the permission DELETE_PROCESS_INSTANCE.
         </p>
       )}
       <SameAs command={undefined} call={callText('POST', PATH, jsonOf(body, 2))} />

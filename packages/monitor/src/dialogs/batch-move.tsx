@@ -45,20 +45,20 @@ export function MoveInstances({ scope, selection }: { scope: ProcessScope; selec
         <ActionFoot
           {...(fromId !== undefined &&
             toId !== undefined && {
-              effect: `Ends ${nameIn(model, fromId)} and starts ${nameIn(model, toId)} in ${instances}.`,
+              effect: `Cancels ${nameIn(model, fromId)} and starts ${nameIn(model, toId)} in ${instances}.`,
             })}
-          action={`Move in ${instances}`}
+          action={`Move tokens in ${instances}`}
           isReady={toId !== undefined && count !== undefined && count > 0}
           send={async () => ({
-            text: `Moving the tokens of ${instances}`,
-            held: () => startBatchOperation(PATH, body, 'The tokens are being moved.'),
+            text: `Moving tokens in ${instances}`,
+            held: () => startBatchOperation(PATH, body),
           })}
         />
       }
     >
       {versions !== undefined && versions.length > 1 && (
         <DefinitionChoice
-          label="In"
+          label="Version"
           definitions={versions}
           chosen={version}
           ownId={ownId}

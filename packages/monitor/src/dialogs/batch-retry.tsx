@@ -1,12 +1,11 @@
 /** The dialog that retries the incidents of one cause, or those of the selected instances. */
 import type { IncidentGroup } from '@grevy/api';
 import { incidentInPlainWords } from '@grevy/protocol/plain-words';
-import { toOperations } from '../address.js';
+import { startBatchOperation } from '../operations/start-batch-operation.js';
 import { SameAs } from '../parts/copy.js';
 import { Dialog } from '../parts/dialog.js';
 import { ErrorMessage } from '../parts/error-message.js';
 import { jsonOf } from '../server/json-text.js';
-import { post } from '../server/request.js';
 import { callText, searchCommand } from '../format/commands.js';
 import { counted } from '../format/numbers.js';
 import { ActionFoot } from './action-foot.js';
@@ -54,13 +53,7 @@ export function RetryInstances({ count, filter, where, message, command }: Retry
           isReady={items !== undefined && items > 0}
           send={async () => ({
             text: `Retrying ${incidents}`,
-            held: async () => {
-              await post(path, body);
-              return {
-                text: `Retrying ${incidents}.`,
-                link: { to: toOperations(), text: 'Show progress' },
-              };
-            },
+            held: () => startBatchOperation(path, body),
           })}
         />
       }
@@ -74,12 +67,11 @@ export function RetryInstances({ count, filter, where, message, command }: Retry
         {items === undefined && <li>{status}</li>}
         {items !== undefined && items !== count && (
           <li>
-            The selection has {incidents} in {counted(count, 'instance')} and what they have called.
+            The selection has {incidents} in {counted(count, 'instance')}, including called instances.
           </li>
         )}
-        <li>Each failed job gets 1 more retry.</li>
-        <li>Only instances that are in the list when it starts, none that fail later.</li>
-        <li>You can pause or stop at any time.</li>
+        <li>Each failed job is retried once.</li>
+        <li>Incidents that occur after the operation starts are not included.</li>
       </ul>
       <SameAs command={command} call={callText('POST', path, jsonOf(body, 2))} />
     </Dialog>

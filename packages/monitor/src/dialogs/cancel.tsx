@@ -1,6 +1,6 @@
 /** The dialogs that cancel one process instance, or all that a search has found. */
 import type { Term } from '@grevy/api/search';
-import { toOperations } from '../address.js';
+import { startBatchOperation } from '../operations/start-batch-operation.js';
 import { SameAs } from '../parts/copy.js';
 import { Dialog } from '../parts/dialog.js';
 import { jsonOf } from '../server/json-text.js';
@@ -10,7 +10,7 @@ import { counted, numberText } from '../format/numbers.js';
 import { ActionFoot } from './action-foot.js';
 import { useItemCount } from './use-item-count.js';
 
-const UNDO = 'You have 5 seconds to undo this, then it is final.';
+const UNDO = 'You can undo this for 5 seconds.';
 
 interface CancelInstanceProps {
   readonly processInstanceKey: string;
@@ -23,28 +23,28 @@ export function CancelInstance({ processInstanceKey, running, calledCount }: Can
   const path = `/process-instances/${processInstanceKey}/cancellation`;
   const called =
     calledCount === 0
-      ? 'No other process was called.'
-      : `Ends ${counted(calledCount, 'called instance')} too, and any that they have called.`;
+      ? ''
+      : `Also cancels ${counted(calledCount, 'called instance')}, including nested calls.`;
   return (
     <Dialog
       title="Cancel this instance"
       foot={
         <ActionFoot
           isDangerous
-          close="Keep running"
+          close="Go back"
           action="Cancel instance"
           send={async () => ({
-            text: 'Cancelling the instance',
+            text: 'Canceling the instance',
             held: async () => {
               await post(path);
-              return { text: 'Cancelled.' };
+              return { text: 'Instance canceled.' };
             },
           })}
         />
       }
     >
       <p>
-        Ends {running.length === 0 ? 'the instance' : namesText(running)}. {called} {UNDO}
+        Cancels the instance{running.length > 0 && ` at ${namesText(running)}`}. {called} {UNDO}
       </p>
       <SameAs command={commandLine('cancel', processInstanceKey)} call={callText('POST', path)} />
     </Dialog>
@@ -78,18 +78,12 @@ export function CancelInstances({ count, filter, terms }: CancelInstancesProps) 
       foot={
         <ActionFoot
           isDangerous
-          close="Keep running"
+          close="Go back"
           action={`Cancel ${instances}`}
           isReady={items !== undefined && items > 0}
           send={async () => ({
-            text: `Cancelling ${instances}`,
-            held: async () => {
-              await post(path, body);
-              return {
-                text: 'They are being cancelled.',
-                link: { to: toOperations(), text: 'Show progress' },
-              };
-            },
+            text: `Canceling ${instances}`,
+            held: () => startBatchOperation(path, body),
           })}
         />
       }
@@ -97,13 +91,14 @@ export function CancelInstances({ count, filter, terms }: CancelInstancesProps) 
       {items === undefined && <p>{status}</p>}
       {items !== undefined && items > 0 && (
         <p>
-          Ends {instances} at their current elements, along with the instances that they called. {UNDO}
+          Cancels {instances}, including any called instances. {UNDO}
         </p>
       )}
       {items !== undefined && items < count && (
         <p class="soft">
-          Leaves out {numberText(count - items)} of the {numberText(count)} selected: those that have ended,
-          and called instances, which end only with their caller.
+          Skips {numberText(count - items)} of the {numberText(count)} selected. You can cancel only active
+          instances that have no parent, of processes on which you have the permission
+          CANCEL_PROCESS_INSTANCE.
         </p>
       )}
       <SameAs command={searchCommand('cancel', terms)} call={callText('POST', path, jsonOf(body, 2))} />

@@ -52,12 +52,12 @@ function CompleteTask({ userTaskKey, elementName, form }: CompleteTaskProps) {
       subtitle={elementName}
       foot={
         <ActionFoot
-          effect="The instance continues as if the person had finished."
+          effect="The instance continues as if the assignee had completed the task."
           action="Complete task"
           isReady={shownForm === undefined ? validationErrorOfVariables(text) === undefined : isFormOpen}
           send={async () => {
             await post(path, { variables: shownForm === undefined ? typed : await collectFrom(viewer) });
-            return { text: 'Completed. The instance has continued.' };
+            return { text: 'Task completed.' };
           }}
         />
       }

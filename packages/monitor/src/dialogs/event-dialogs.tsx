@@ -6,11 +6,12 @@ import { JsonText, jsonOf } from '../server/json-text.js';
 import { post, send } from '../server/request.js';
 import { callText, commandLine, quoted } from '../format/commands.js';
 import { validationErrorOfVariables } from '../format/json.js';
+import { NEEDS } from '../sign-in/needs.js';
 import { ActionFoot } from './action-foot.js';
 import { TextField, VariablesField } from './variables-field.js';
 
 const variablesOf = (text: string) => new JsonText(text.trim() === '' ? '{}' : text);
-const whyNot = (name: string) => (name.trim() === '' ? 'Needs a name.' : undefined);
+const whyNot = (name: string) => (name.trim() === '' ? 'Enter a name.' : undefined);
 
 export function PublishMessage({
   messageName,
@@ -29,8 +30,9 @@ export function PublishMessage({
       title="Publish message"
       foot={
         <ActionFoot
-          effect="Reaches one instance of each process that waits for this name and key."
+          effect="In each process, the message is correlated to one instance that is waiting for this name and key."
           action="Publish"
+          needs={NEEDS.publishMessage(name === '' ? undefined : name)}
           isReady={whyNot(name) === undefined && validationErrorOfVariables(variables) === undefined}
           send={async () => {
             await post(path, body);
@@ -40,7 +42,7 @@ export function PublishMessage({
       }
     >
       <TextField name="Name" value={name} onChange={setName} validationError={whyNot(name)} />
-      <TextField name="Key" value={key} onChange={setKey} />
+      <TextField name="Correlation key" value={key} onChange={setKey} />
       <VariablesField text={variables} onChange={setVariables} />
       <SameAs
         command={commandLine(
@@ -70,7 +72,7 @@ export function BroadcastSignal({ signalName, tenantId }: { signalName: string; 
       title="Broadcast signal"
       foot={
         <ActionFoot
-          effect="Reaches everything that waits for it, not only this instance, and starts processes that begin with it."
+          effect="The signal triggers every instance that is waiting for it, and every process that starts with it."
           action="Broadcast"
           isReady={whyNot(name) === undefined && validationErrorOfVariables(variables) === undefined}
           send={async () => {
@@ -99,8 +101,8 @@ export function MeetCondition({ condition, scopeKey }: { condition: string; scop
       title="Set variables"
       foot={
         <ActionFoot
-          effect={`The event is triggered if the change makes this true: ${condition}`}
-          action="Set"
+          effect={`The event is triggered if this condition becomes true: ${condition}`}
+          action="Set variables"
           isReady={validationErrorOfVariables(variables) === undefined}
           send={async () => {
             await send('PUT', path, body);

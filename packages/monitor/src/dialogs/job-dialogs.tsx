@@ -34,12 +34,12 @@ export function CompleteJob({ jobKey, elementName, result }: CompleteJobProps) {
         <ActionFoot
           effect={
             result === undefined
-              ? 'The instance continues as if a worker had done the work.'
-              : 'The ad-hoc sub-process completes when everything in it has ended.'
+              ? 'The instance continues as if a worker had completed the job.'
+              : 'The ad-hoc sub-process completes when all its active elements have ended.'
           }
           action="Complete job"
           isReady={validationErrorOfVariables(variables) === undefined}
-          send={() => sent(path, body, 'Completed. The instance has continued.')}
+          send={() => sent(path, body, 'Job completed.')}
         />
       }
     >
@@ -71,11 +71,11 @@ export function FailJob({ jobKey, elementName }: JobDialogProps) {
           effect={
             retries === 0
               ? 'Raises an incident, because no retries are left.'
-              : 'Another worker may take it at once.'
+              : 'The job is available to workers again immediately.'
           }
           action="Fail job"
           isReady={retries !== undefined}
-          send={() => sent(path, body, 'The job has failed.')}
+          send={() => sent(path, body, 'Job marked as failed.')}
         />
       }
     >
@@ -84,7 +84,7 @@ export function FailJob({ jobKey, elementName }: JobDialogProps) {
         name="Retries left"
         value={tries}
         onChange={setTries}
-        validationError={retries === undefined ? 'Needs a whole number, 0 or more.' : undefined}
+        validationError={retries === undefined ? 'Enter a whole number, 0 or more.' : undefined}
       />
       <SameAs
         command={commandLine(
@@ -113,14 +113,14 @@ export function ThrowError({ jobKey, elementName }: JobDialogProps) {
       subtitle={elementName}
       foot={
         <ActionFoot
-          effect="The error event with this code catches it. If there is none, an incident is raised."
+          effect="An error event with this code catches the error. Without one, an incident is raised."
           action="Throw error"
           isReady={errorCode !== ''}
           send={() => sent(path, body, 'Error thrown.')}
         />
       }
     >
-      <TextField name="Code" value={errorCode} onChange={setErrorCode} />
+      <TextField name="Error code" value={errorCode} onChange={setErrorCode} />
       <TextField name="Message" value={errorMessage} onChange={setErrorMessage} />
       <SameAs
         command={commandLine(

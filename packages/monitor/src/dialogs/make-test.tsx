@@ -18,7 +18,7 @@ export function MakeTest({ processInstanceKey }: { processInstanceKey: string })
       title="Make a test"
       foot={
         <ActionFoot
-          effect="Changes nothing on the server."
+          effect="This does not change the instance."
           action="Download"
           isReady={records !== undefined}
           send={() => {
@@ -35,17 +35,17 @@ export function MakeTest({ processInstanceKey }: { processInstanceKey: string })
         </p>
       ) : (
         <>
-          <h3>1. Download what happened</h3>
-          <p class="soft">Variables and the process are in the file.</p>
+          <h3>1. Download the history</h3>
+          <p class="soft">The file includes the process and the variables.</p>
           {records?.includes(HIDDEN) === true && (
-            <p class="soft">Values that the server hides are missing. The test may need them.</p>
+            <p class="soft">Masked values are not included. The test may need them.</p>
           )}
-          <h3>2. Make a test of it</h3>
+          <h3>2. Generate the test</h3>
           <Copy text={commandLine('replay', file, '--as-test')} />
           <details class="same">
             <summary>
               <Icon name="right" size={10} />
-              Same as API call
+              Show API request
             </summary>
             <Copy text={callText('GET', path)} />
           </details>

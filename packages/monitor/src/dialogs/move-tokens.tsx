@@ -63,7 +63,7 @@ export function MoveTokens({ processInstanceKey, running, model, fromId, toId }:
       title="Move tokens"
       foot={
         <ActionFoot
-          effect={`Ends ${source?.elementName ?? '…'} and starts ${target?.name ?? '…'}.`}
+          effect={`Cancels ${source?.elementName ?? '…'} and starts ${target?.name ?? '…'}.`}
           action={`Move ${tokens}`}
           isReady={source !== undefined && target !== undefined}
           send={async () => ({
@@ -71,8 +71,9 @@ export function MoveTokens({ processInstanceKey, running, model, fromId, toId }:
             held: async () => {
               // The standard operation does not say whether a token was there.
               const { activatedElements } = await post<ModificationResult>(`/grevy${path}`, body);
-              if (activatedElements === 0) return { text: 'Nothing has moved: no token is there any more.' };
-              return { text: `Moved. ${target?.name ?? to} has started.` };
+              if (activatedElements === 0)
+                return { text: 'Nothing was moved. The element is no longer active.' };
+              return { text: `Moved to ${target?.name ?? to}.` };
             },
           })}
         />

@@ -80,7 +80,7 @@ function titlesOf({ name, processDefinitionId, version }: ProcessDefinition) {
 async function start(body: object, opensIt: boolean): Promise<Notice> {
   const { processInstanceKey } = await post<ProcessInstance>('/process-instances', body);
   if (opensIt) go(toInstance(processInstanceKey, { play: 'on' }));
-  return { text: 'Started.', link: { to: toInstance(processInstanceKey), text: 'Open it' } };
+  return { text: 'Instance started.', link: { to: toInstance(processInstanceKey), text: 'View instance' } };
 }
 
 function StartWithVariables({ definition, example = '{}', opensIt = false }: StartInstanceProps) {
@@ -110,7 +110,7 @@ function StartWithVariables({ definition, example = '{}', opensIt = false }: Sta
     >
       {isForm ? (
         <>
-          <p class="soft">The values of the last instance.</p>
+          <p class="soft">Prefilled with the variables of the last instance.</p>
           {fields.map((field) => (
             <ValueField
               key={field.name}

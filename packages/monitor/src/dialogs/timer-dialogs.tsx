@@ -22,11 +22,11 @@ export function FireTimer({ timerKey, dueDate, repetitions }: TimerProps) {
       title="Fire timer"
       foot={
         <ActionFoot
-          effect={`It fires now instead of at ${timeText(dueDate)}.${rest}`}
+          effect={`The timer fires now instead of at ${timeText(dueDate)}.${rest}`}
           action="Fire"
           send={async () => {
             await post(path, {});
-            return { text: 'The timer has fired.' };
+            return { text: 'Timer fired.' };
           }}
         />
       }
@@ -49,18 +49,18 @@ export function RescheduleTimer({ timerKey, dueDate, repetitions }: TimerProps) 
       title="Reschedule timer"
       foot={
         <ActionFoot
-          effect={`A time in the past fires it at once.${rest}`}
+          effect={`A time in the past fires the timer immediately.${rest}`}
           action="Reschedule"
           isReady={isValid}
           send={async () => {
             await post(path, body);
-            return { text: `The timer is due at ${timeText(body.dueDate)}.` };
+            return { text: `Timer rescheduled to ${timeText(body.dueDate)}.` };
           }}
         />
       }
     >
       <label class={isValid ? 'field' : 'field wrong'}>
-        <span>Due, in the time zone of this browser</span>
+        <span>Due date (local time)</span>
         <input
           type="datetime-local"
           step={1}

@@ -8,6 +8,8 @@ import { Copy } from '../parts/copy.js';
 import { State } from '../parts/icon.js';
 import { openDialog } from '../parts/stage.js';
 import { WriteButton } from '../parts/write-button.js';
+import { useDeniedText } from '../sign-in/denial.js';
+import { NEEDS } from '../sign-in/needs.js';
 
 const EXAMPLE_FILE = `${BASE_PATH}/operate/files/order.bpmn`;
 
@@ -25,11 +27,11 @@ const STEPS: readonly Step[] = [
   },
   {
     title: 'Start an instance',
-    text: 'It appears here at once.',
+    text: 'The instance appears on this page immediately.',
     command: `grevy create order --variables '{"total": 10}'`,
   },
   {
-    title: 'Do its work',
+    title: 'Run a worker',
     text: 'A worker polls for jobs of one type. This one completes every job without changing variables.',
     command: 'grevy create worker charge-card --handler cat',
   },
@@ -37,14 +39,17 @@ const STEPS: readonly Step[] = [
 
 export function FirstStart({ definition }: { definition: ProcessDefinition | undefined }) {
   const done = definition === undefined ? 0 : 1;
+  const needs =
+    definition === undefined ? NEEDS.deploy() : NEEDS.startInstance(definition.processDefinitionId);
+  const denied = useDeniedText(needs);
   const deployExample = async () => {
     const file = await fetch(EXAMPLE_FILE);
     await deploy([new File([await file.blob()], 'order.bpmn')], HOME);
   };
   return (
     <main class="first-start">
-      <h1>{done === 0 ? 'No process yet' : 'No instance yet'}</h1>
-      <p class="lead">The server runs and waits for clients. Three commands show you how it works:</p>
+      <h1>{done === 0 ? 'No processes yet' : 'No instances yet'}</h1>
+      <p class="lead">The server is ready. Get started in three steps:</p>
       <ol>
         {STEPS.map(({ title, text, command }, index) => (
           <li key={title} class={index < done ? 'done' : index === done ? 'now' : ''}>
@@ -55,15 +60,16 @@ export function FirstStart({ definition }: { definition: ProcessDefinition | und
               <div class="act">
                 {definition === undefined ? (
                   <>
-                    <WriteButton class="primary" onClick={() => void deployExample()}>
+                    <WriteButton class="primary" needs={needs} onClick={() => void deployExample()}>
                       Deploy the example
                     </WriteButton>
                     <a class="link" href={EXAMPLE_FILE} download="order.bpmn">
-                      Save it as a file
+                      Download the example
                     </a>
                   </>
                 ) : (
                   <WriteButton
+                    needs={needs}
                     class="primary"
                     onClick={() =>
                       openDialog(<StartInstance definition={definition} example={'{"total": 10}'} opensIt />)
@@ -74,6 +80,7 @@ export function FirstStart({ definition }: { definition: ProcessDefinition | und
                 )}
               </div>
             )}
+            {index === done && denied !== undefined && <p class="denied">{denied}</p>}
           </li>
         ))}
       </ol>

@@ -1,7 +1,7 @@
 /** What people read when somebody else was quicker; the engine says that it finds no such thing. */
 const ALREADY_DONE: Readonly<Record<string, string>> = {
   process: 'This instance has already ended.',
-  job: 'This job is already done.',
+  job: 'This job has already ended.',
   incident: 'This incident is already resolved.',
 };
 

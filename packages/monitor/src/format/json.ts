@@ -4,15 +4,15 @@ export { HIDDEN } from '@grevy/api/search';
 
 /** What is wrong with a JSON value; undefined if nothing is. */
 export function validationErrorOf(text: string): string | undefined {
-  if (text.trim() === '') return 'Needs a value.';
+  if (text.trim() === '') return 'Enter a value.';
   try {
     JSON.parse(text);
     return undefined;
   } catch {
     const word = text.trim().replace(/^["'‘“]|["'’”]$/g, '');
     return word.length <= 40 && !/["{}[\]]/.test(word)
-      ? `Not JSON. Strings need quotes: ${JSON.stringify(word)}`
-      : 'Not JSON.';
+      ? `Invalid JSON. Strings need quotes: ${JSON.stringify(word)}`
+      : 'Invalid JSON.';
   }
 }
 
@@ -20,8 +20,8 @@ export function validationErrorOf(text: string): string | undefined {
 export function validationErrorOfVariables(text: string): string | undefined {
   if (text.trim() === '') return undefined;
   const validationError = validationErrorOf(text);
-  if (validationError !== undefined) return 'Not JSON. Variables look like this: {"total": 10}';
-  return text.trim().startsWith('{') ? undefined : 'Variables have names: {"total": 10}';
+  if (validationError !== undefined) return 'Invalid JSON. Enter an object, such as {"total": 10}';
+  return text.trim().startsWith('{') ? undefined : 'Enter an object, such as {"total": 10}';
 }
 
 /** Over several lines; numbers stay as they are written. */

@@ -61,7 +61,7 @@ export function messageOf(place: WaitState, around: MonitorContext): ReasonMessa
         state: 'incident',
         title: 'Engine error: this instance has stopped',
         short: 'Engine error: this instance has stopped',
-        detail: `At record ${numberText(reason.position)}. Nothing can move it. Start a new instance instead.`,
+        detail: `The error occurred at record ${numberText(reason.position)}. This instance cannot continue; start a new one.`,
         actions: [],
       };
     case 'INCIDENT':
@@ -71,16 +71,16 @@ export function messageOf(place: WaitState, around: MonitorContext): ReasonMessa
     case 'JOB_ACTIVATED':
       return {
         state: 'active',
-        title: `${elementName} is with worker ${reason.worker === '' ? 'without a name' : reason.worker}`,
-        short: `With ${reason.worker === '' ? 'a worker' : reason.worker} until ${timeText(reason.deadline)}`,
-        detail: `Until ${timeText(reason.deadline)}. Then another one may take it.`,
+        title: `${elementName} is being processed by ${reason.worker === '' ? 'a worker' : reason.worker}`,
+        short: `Being processed by ${reason.worker === '' ? 'a worker' : reason.worker}`,
+        detail: `The job times out at ${timeText(reason.deadline)}. Another worker can then activate it.`,
         actions: [],
       };
     case 'JOB_BACKOFF':
       return {
         state: 'active',
-        title: `${elementName} retries ${dueIn(reason.retryDate, around.now)}`,
-        short: `Retries ${dueIn(reason.retryDate, around.now)}`,
+        title: `${elementName} will be retried ${dueIn(reason.retryDate, around.now)}`,
+        short: `Next retry ${dueIn(reason.retryDate, around.now)}`,
         detail: triesText(reason),
         ...lastErrorOf(reason),
         actions: [],
@@ -88,41 +88,43 @@ export function messageOf(place: WaitState, around: MonitorContext): ReasonMessa
     case 'USER_TASK':
       return {
         state: 'active',
-        title: `${elementName} waits for a person`,
-        short: `For ${personText(reason)}`,
-        detail: whoHas(reason),
+        title: `${elementName} is waiting for a user`,
+        short: `Waiting for ${reason.assignee ?? (candidatesText(reason) || 'a user')}`,
+        detail: assignmentText(reason),
         actions: ['complete-task'],
       };
     case 'TIMER':
       return {
         state: 'active',
         title: `${around.nameOf(reason.targetElementId)} is due ${dueIn(reason.dueDate, around.now)} (${timeText(reason.dueDate)})`,
-        short: `Due ${dueIn(reason.dueDate, around.now)} (${timeText(reason.dueDate)})`,
-        detail: effectOf(place, 'It fires') ?? 'Continues automatically.',
+        short: `Timer due ${dueIn(reason.dueDate, around.now)} (${timeText(reason.dueDate)})`,
+        detail: effectOf(place, 'The timer fires') ?? 'The instance then continues automatically.',
         ...(reason.repetitions === -1 && { outlook: 'The timer fires repeatedly.' }),
         actions: ['fire', 'reschedule'],
       };
     case 'MESSAGE':
       return {
         state: 'active',
-        title: `Waits for the message ‘${reason.messageName}’`,
-        short: `For the message ‘${reason.messageName}’`,
-        detail: `With the key ${reason.correlationKey}. ${effectOf(place, 'It is received') ?? ''}`.trim(),
+        title: `Waiting for message ‘${reason.messageName}’`,
+        short: `Waiting for message ‘${reason.messageName}’`,
+        detail:
+          `Correlation key: ${reason.correlationKey}. ${effectOf(place, 'It is received') ?? ''}`.trim(),
         actions: ['publish'],
       };
     case 'SIGNAL':
       return {
         state: 'active',
-        title: `Waits for the signal ‘${reason.signalName}’`,
-        short: `For the signal ‘${reason.signalName}’`,
-        detail: effectOf(place, 'It is received') ?? 'It reaches everything that waits for it.',
+        title: `Waiting for signal ‘${reason.signalName}’`,
+        short: `Waiting for signal ‘${reason.signalName}’`,
+        detail:
+          effectOf(place, 'It is received') ?? 'A signal triggers every instance that is waiting for it.',
         actions: ['broadcast'],
       };
     case 'CONDITION':
       return {
         state: 'active',
-        title: `${around.nameOf(reason.targetElementId)} waits for a condition`,
-        short: `For the condition ${reason.condition}`,
+        title: `${around.nameOf(reason.targetElementId)} is waiting for a condition`,
+        short: `Waiting for condition ${reason.condition}`,
         detail: `${reason.condition} is evaluated whenever one of its variables is ${reason.variableEvents.map((kind) => `${kind}d`).join(' or ')}.`,
         actions: ['set-variables'],
       };
@@ -130,25 +132,25 @@ export function messageOf(place: WaitState, around: MonitorContext): ReasonMessa
       if (reason.incident !== undefined) return calledIncident(elementName, reason.incident);
       return {
         state: 'active',
-        title: `${elementName} waits for the process that it called`,
-        short: 'For the process that it called',
-        detail: 'Continues when that instance has ended.',
+        title: `${elementName} is waiting for the called process`,
+        short: 'Waiting for the called process',
+        detail: 'It continues when the called instance completes.',
         actions: [],
       };
     case 'AD_HOC_ACTIVATION':
       return {
         state: 'idle',
-        title: `${elementName} waits for an element to be activated`,
-        short: 'For an element to be activated',
-        detail: 'Nothing runs in this ad-hoc sub-process.',
+        title: `${elementName} is waiting for an element to be activated`,
+        short: 'Waiting for an element to be activated',
+        detail: 'This ad-hoc sub-process has no active elements.',
         actions: ['activate'],
       };
     case 'COMPENSATION':
       return {
         state: 'wait',
-        title: `${elementName} waits for its compensation handlers`,
-        short: 'For its compensation handlers',
-        detail: 'Continues when all of them have completed.',
+        title: `${elementName} is waiting for its compensation handlers`,
+        short: 'Waiting for compensation handlers',
+        detail: 'It continues when all of them have completed.',
         actions: [],
       };
     case 'JOIN':
@@ -156,12 +158,12 @@ export function messageOf(place: WaitState, around: MonitorContext): ReasonMessa
         state: 'wait',
         title: `${elementName}: ${branchesText(reason)} branches arrived`,
         short: `${branchesText(reason)} branches arrived`,
-        detail: `${elementType === 'INCLUSIVE_GATEWAY' ? 'It waits only for those that can still arrive' : 'Missing'}: ${around.sourcesOf(reason.missingFlowIds).join(', ')}.`,
+        detail: `${elementType === 'INCLUSIVE_GATEWAY' ? 'Waiting for the branches that can still arrive from' : 'Waiting for'}: ${around.sourcesOf(reason.missingFlowIds).join(', ')}.`,
         actions: [],
       };
     case 'MULTI_INSTANCE': {
       const total = Math.max(reason.total, reason.done + reason.active);
-      const done = `${numberText(reason.done)} of ${numberText(total)} done`;
+      const done = `${numberText(reason.done)} of ${numberText(total)} completed`;
       return {
         state: 'active',
         title: `${elementName}: ${done}`,
@@ -205,7 +207,7 @@ function calledIncident(
   const message = incidentInPlainWords(called.errorType, called.errorMessage);
   return {
     state: 'incident',
-    title: `${elementName} is blocked at ${called.elementName} in the process that it called`,
+    title: `${elementName} is blocked at ${called.elementName} in the called process`,
     short: `${called.elementName}: ${summaryOf(message)}`,
     detail: '',
     error: message,
@@ -245,8 +247,8 @@ function job(
     // Whether anybody asks for it is not known yet.
     return {
       state: 'active',
-      title: `${elementName} waits for a worker`,
-      short: `For a worker: ${type}`,
+      title: `${elementName} is waiting for a worker`,
+      short: `Waiting for a worker: ${type}`,
       detail: tries.join(' '),
       ...lastErrorOf(reason),
       actions,
@@ -257,10 +259,10 @@ function job(
   if (workers.length > 0) {
     return {
       state: 'active',
-      title: `${elementName} waits for a worker`,
-      short: `For a worker: ${type}`,
+      title: `${elementName} is waiting for a worker`,
+      short: `Waiting for a worker: ${type}`,
       detail: [
-        `${workers.length === 1 ? '1 worker asks' : `${workers.length} workers ask`} for ‘${type}’.`,
+        `${workers.length === 1 ? '1 worker is polling' : `${workers.length} workers are polling`} for ‘${type}’.`,
         ...tries,
       ].join(' '),
       ...lastErrorOf(reason),
@@ -269,7 +271,9 @@ function job(
   }
   const connector = CONNECTOR_NAMES.get(type);
   const title =
-    connector === undefined ? `No worker polls for ‘${type}’` : `The ${connector} connector is not running`;
+    connector === undefined
+      ? `No worker is polling for ‘${type}’`
+      : `The ${connector} connector is not running`;
   const advice = connector === undefined ? connectorAdvice(type) : HOW_TO_START_CONNECTORS;
   return {
     state: 'idle',
@@ -277,7 +281,7 @@ function job(
     short: title,
     detail: [advice ?? [], lastWorkerText(status), tries].flat().join(' '),
     ...lastErrorOf(reason),
-    outlook: `Continues when ${connector === undefined ? 'a worker starts' : 'the connectors start'}.`,
+    outlook: `The instance continues when ${connector === undefined ? 'a worker starts' : 'the connectors start'}.`,
     actions,
   };
 }
@@ -302,40 +306,29 @@ export function lastWorkerOf(status: JobType | undefined): Worker | undefined {
 function lastWorkerText(status: JobType | undefined): string {
   const last = lastWorkerOf(status);
   if (last !== undefined) {
-    const name = last.name === '' ? 'one without a name' : last.name;
-    return `The last one, ${name}, stopped polling at ${timeText(last.lastAskedDate)}.`;
+    const name = last.name === '' ? '' : `, ${last.name},`;
+    return `The last worker${name} stopped polling at ${timeText(last.lastAskedDate)}.`;
   }
   const { lastActivationDate = null } = status ?? {};
   return lastActivationDate === null
-    ? 'No worker has ever polled.'
-    : `The last one took a job at ${timeText(lastActivationDate)}.`;
+    ? 'No worker has polled yet.'
+    : `The last job was activated at ${timeText(lastActivationDate)}.`;
 }
 
-/** `mia.torres`, `a person: group warehouse` */
-function personText({
-  assignee,
-  candidateGroups,
-  candidateUsers,
-}: Extract<WaitingReason, { kind: 'USER_TASK' }>): string {
-  if (assignee !== null) return assignee;
-  const candidates = [...candidateGroups.map((group) => `group ${group}`), ...candidateUsers];
-  return candidates.length === 0 ? 'a person' : `a person: ${candidates.join(', ')}`;
+type UserTaskReason = Extract<WaitingReason, { kind: 'USER_TASK' }>;
+
+/** `group warehouse, mia.torres`; empty if the task names nobody. */
+function candidatesText({ candidateGroups, candidateUsers }: UserTaskReason): string {
+  return [...candidateGroups.map((group) => `group ${group}`), ...candidateUsers].join(', ');
 }
 
-function whoHas({
-  assignee,
-  candidateGroups,
-  candidateUsers,
-}: Extract<WaitingReason, { kind: 'USER_TASK' }>): string {
-  if (assignee !== null) return `${assignee} has it.`;
-  const candidates = [
-    ...(candidateGroups.length === 0 ? [] : [`Group ${candidateGroups.join(', ')}`]),
-    ...candidateUsers,
-  ];
-  return candidates.length === 0 ? 'Nobody has taken it.' : `${candidates.join(', ')}, nobody has taken it.`;
+function assignmentText(reason: UserTaskReason): string {
+  if (reason.assignee !== null) return `Assigned to ${reason.assignee}.`;
+  const candidates = candidatesText(reason);
+  return candidates === '' ? 'Unassigned.' : `Unassigned. Candidates: ${candidates}.`;
 }
 
-/** `Failed once, 2 tries left.` */
+/** `Failed once, 2 retries left.` */
 function triesText({ failures, retries }: { failures: number; retries: number }): string {
   const times = failures === 1 ? 'once' : `${numberText(failures)} times`;
   return `Failed ${times}, ${retries === 1 ? '1 retry' : `${retries} retries`} left.`;

@@ -14,5 +14,6 @@ export function formatRejection(error: unknown): string {
 }
 
 export function formatMissingPermission([type, permission, id]: Need): string {
-  return texts.missingPermission(type, permission, id);
+  // These two have no IDs, and are always granted for `*`.
+  return texts.missingPermission(type, permission, type === 'BATCH' || type === 'SYSTEM' ? undefined : id);
 }

@@ -11,5 +11,6 @@ export const STATE_WORDS = {
   pending: 'Pending',
   suspended: 'Suspended',
   failed: 'Failed',
+  rejected: 'Rejected',
   skipped: 'Skipped',
 } as const;

@@ -36,7 +36,7 @@ function notificationOf({
     return [
       'wait',
       `No connection to the server since ${since}.`,
-      'You see the last known state. Trying again.',
+      'Showing the last known state while reconnecting.',
     ];
   }
   if (state === 'warn') {
@@ -44,7 +44,7 @@ function notificationOf({
     return [
       'idle',
       `This page is ${durationText(behindMs)} behind.`,
-      `You see the state of ${shown}. Instances run normally; numbers catch up by themselves.`,
+      `Showing data as of ${shown}. Instances are not affected, and the page catches up automatically.`,
     ];
   }
   if (state === 'bad') return ['incident', `${word}.`, 'Its instances are blocked. Nothing is lost.'];

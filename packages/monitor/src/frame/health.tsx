@@ -1,12 +1,14 @@
 /** How the server is, as the page shows it on top of every screen. */
 import type { ServerHealth } from '@grevy/api';
-import { useEffect, useState } from 'preact/hooks';
+import { useLayoutEffect, useState } from 'preact/hooks';
 import { toCluster } from '../address.js';
 import { SameAs } from '../parts/copy.js';
 import { Dialog } from '../parts/dialog.js';
 import { Icon, type IconName } from '../parts/icon.js';
 import { onConnection } from '../server/changes.js';
 import { get, Rejection } from '../server/request.js';
+import { useDeniedText } from '../sign-in/denial.js';
+import { NEEDS } from '../sign-in/needs.js';
 import { noteSignedIn } from '../sign-in/personal-storage.js';
 import { gigabytes, numberText } from '../format/numbers.js';
 import { durationText, timeZoneText } from '../format/times.js';
@@ -36,7 +38,8 @@ export function useHealth(): Health {
   const [response, setQueryState] = useState<ServerHealth>();
   const [lostSince, setLostSince] = useState<Date>();
   const [rejection, setRejection] = useState<string>();
-  useEffect(() => {
+  // The navigation waits for the first response, which says what the person may use.
+  useLayoutEffect(() => {
     let lostTimer: ReturnType<typeof setTimeout> | undefined;
     const connected = () => {
       clearTimeout(lostTimer);
@@ -48,7 +51,6 @@ export function useHealth(): Health {
       lostTimer ??= setTimeout(() => setLostSince(since), LOST_AFTER_MS);
     };
     const ask = () => {
-      if (document.visibilityState !== 'visible') return;
       get<ServerHealth>('/grevy/health').then(
         (health) => {
           if (health.user?.name) noteSignedIn(health.user.name);
@@ -63,7 +65,7 @@ export function useHealth(): Health {
       );
     };
     ask();
-    const timer = setInterval(ask, POLL_INTERVAL_MS);
+    const timer = setInterval(() => document.visibilityState === 'visible' && ask(), POLL_INTERVAL_MS);
     const stop = onConnection((connection) => (connection === 'open' ? connected() : lost()));
     return () => {
       clearInterval(timer);
@@ -114,6 +116,7 @@ export function HealthSign({ state, label }: { state: HealthState; label?: strin
 
 export function HealthDialog({ health }: { health: Health }) {
   const { response, state, behindMs } = health;
+  const mayReadCluster = useDeniedText(NEEDS.readCluster()) === undefined;
   const partitions = response?.partitions ?? [];
   const inFlight = partitions.reduce((sum, { backPressure }) => sum + (backPressure?.inFlight ?? 0), 0);
   const limit = partitions.reduce((sum, { backPressure }) => sum + (backPressure?.limit ?? 0), 0);
@@ -171,20 +174,24 @@ export function HealthDialog({ health }: { health: Health }) {
           </>
         )}
         <dt>Times</dt>
-        <dd>Shown in {timeZoneText()}, the zone of this browser</dd>
-        <dt>Cluster</dt>
-        <dd>
-          <a class="link" href={toCluster()}>
-            Brokers, replicas, exporters and backups
-          </a>
-        </dd>
+        <dd>Shown in {timeZoneText()}, the time zone of this browser</dd>
+        {mayReadCluster && (
+          <>
+            <dt>Cluster</dt>
+            <dd>
+              <a class="link" href={toCluster()}>
+                Brokers, replicas, exporters and backups
+              </a>
+            </dd>
+          </>
+        )}
       </dl>
       {response?.missingHistory !== undefined && <MissingHistoryDetails periods={response.missingHistory} />}
       {state === 'bad' && (
         <>
           <h3 class="next">What to do</h3>
           <p>
-            The server’s log says why the partition stopped. After a restart, it resumes where it left off.
+            Check the server’s log for the cause. After a restart, the partition resumes where it left off.
           </p>
           <SameAs command="grevy status" call="GET /v2/topology" />
         </>
@@ -192,7 +199,10 @@ export function HealthDialog({ health }: { health: Health }) {
       {state === 'warn' && (
         <>
           <h3 class="next">What to do</h3>
-          <p>Nothing, if this number falls. It rises when the disk of the read model is too slow.</p>
+          <p>
+            No action is needed while the lag decreases. If it keeps growing, the disk of the read model is
+            too slow.
+          </p>
         </>
       )}
     </Dialog>

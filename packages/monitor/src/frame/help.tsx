@@ -9,14 +9,14 @@ const KEYS: KeyGroups = [
       ['g p', 'Processes'],
       ['g i', 'Incidents'],
       ['g d', 'Decisions'],
-      ['Esc', 'Back, or close'],
-      ['?', 'This list'],
+      ['Esc', 'Go back or close'],
+      ['?', 'Keyboard shortcuts'],
     ],
   ],
   [
     'In lists',
     [
-      ['j k', 'Next, previous'],
+      ['j k', 'Next or previous row'],
       ['Enter', 'Open'],
       ['x', 'Select'],
       ['r', 'Retry'],
@@ -27,8 +27,8 @@ const KEYS: KeyGroups = [
     [
       ['e', 'Next incident'],
       ['r', 'Fix and retry'],
-      ['← →', 'Earlier, later'],
-      ['n', 'Next step, while playing'],
+      ['← →', 'Previous or next step in the history'],
+      ['n', 'Next step in Play mode'],
     ],
   ],
 ];

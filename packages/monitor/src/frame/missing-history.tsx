@@ -12,15 +12,15 @@ export function MissingHistoryDetails({ periods }: { periods: readonly MissingHi
   return (
     <>
       <h3 class="next">The history is incomplete</h3>
-      <p>Searches and statistics lack some of what has happened in these periods:</p>
+      <p>Searches and statistics are missing data from these periods:</p>
       <ul>
         {periods.map(missingHistoryText).map((text) => (
           <li key={text}>{text}</li>
         ))}
       </ul>
       <p>
-        An administrator can add it from a backup with <code>grevy history restore</code>, or end this notice
-        with <code>grevy history accept-loss</code>. Running instances are not affected.
+        An administrator can restore it from a backup with <code>grevy history restore</code>, or dismiss this
+        notice with <code>grevy history accept-loss</code>. Active instances are not affected.
       </p>
     </>
   );

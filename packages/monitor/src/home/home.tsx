@@ -3,10 +3,13 @@ import type { FinishedInstances, ProcessDefinition, ProcessStatistics, SearchPag
 import { useEffect, useMemo, useState } from 'preact/hooks';
 import { DEFAULT_TENANT, toProcess } from '../address.js';
 import { FirstStart } from '../first-start/first-start.js';
+import { STATE_WORDS } from '../format/states.js';
 import { State } from '../parts/icon.js';
 import { get, post } from '../server/request.js';
 import { useQuery, useNewDefinitions } from '../server/use-query.js';
 import { counted, numberText } from '../format/numbers.js';
+import { NEEDS } from '../sign-in/needs.js';
+import { useMissingPermission } from '../sign-in/permissions.js';
 import { latestIncidentsAndIdleJobs, Needs } from './needs.js';
 import { Spark } from './spark.js';
 
@@ -29,11 +32,15 @@ export function Home() {
   ).value;
   const isUnused = processes?.every((process) => runningOf(process) === 0);
   const hasStarted = useQuery(isUnused === true ? 'instances' : undefined, hasInstances).value;
-  if (isUnused === true && hasStarted === false && definitions !== undefined) {
+  // To a person who sees only some processes, a server in use may look unused.
+  const seesAll =
+    useMissingPermission(...NEEDS.readInstances('*'), ...NEEDS.readDefinition('*')) === undefined;
+  if (seesAll && isUnused === true && hasStarted === false && definitions !== undefined) {
     return <FirstStart definition={definitions.items.at(-1)} />;
   }
   const hasFindings = findings !== undefined && findings.incidents.length + findings.idle.length > 0;
-  const isQuiet = findings !== undefined && !hasFindings && (isUnused === false || hasStarted === true);
+  const isQuiet =
+    findings !== undefined && !hasFindings && (isUnused === false || hasStarted === true || !seesAll);
   return (
     <main class="start">
       <div class={`columns${isQuiet ? ' quiet' : ''}`}>
@@ -96,7 +103,7 @@ const nameOf = (process: ProcessStatistics) =>
 function Loading() {
   return (
     <>
-      <h1>What needs you</h1>
+      <h1>Needs attention</h1>
       <ul class="group late" aria-label="Loading">
         {[60, 45, 52].map((width) => (
           <li class="need" key={width}>
@@ -116,9 +123,9 @@ function Quiet({ processes }: { processes: readonly ProcessStatistics[] }) {
   const running = processes.reduce((sum, process) => sum + runningOf(process), 0);
   return (
     <>
-      <h1>Nothing needs you</h1>
+      <h1>Nothing needs attention</h1>
       <p class="soft lead">
-        No incidents, and every job has a worker. {counted(running, 'instance runs', 'instances run')}.
+        No incidents, and every job has a worker. {counted(running, 'instance is', 'instances are')} active.
       </p>
     </>
   );
@@ -169,16 +176,16 @@ function Processes({ list, definitions }: ProcessesProps) {
             checked={isRunningOnly}
             onChange={({ currentTarget }) => setRunningOnly(currentTarget.checked)}
           />
-          Running only
+          Active only
         </label>
       </div>
       <table class="list">
         <thead>
           <tr>
             <th>Process</th>
-            <th class="r">Running</th>
+            <th class="r">{STATE_WORDS.active}</th>
             <th class="r">With incident</th>
-            <th class="r wide-only">Finished, last 24 h</th>
+            <th class="r wide-only">Ended in the last 24 h</th>
           </tr>
         </thead>
         <tbody>
@@ -193,10 +200,14 @@ function Processes({ list, definitions }: ProcessesProps) {
         </tbody>
       </table>
       {shown !== undefined && shown.length > SHOWN_PROCESSES && (
-        <p class="soft more">{numberText(shown.length - SHOWN_PROCESSES)} more. Type a part of the name.</p>
+        <p class="soft more">
+          {numberText(shown.length - SHOWN_PROCESSES)} more. Search by name to find them.
+        </p>
       )}
       {shown?.length === 0 && (
-        <p class="nothing">{wanted === '' ? 'No process runs.' : `No process is called ‘${text.trim()}’.`}</p>
+        <p class="nothing">
+          {wanted === '' ? 'No processes with active instances.' : `No process matches ‘${text.trim()}’.`}
+        </p>
       )}
     </section>
   );

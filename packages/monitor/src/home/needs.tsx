@@ -3,7 +3,7 @@ import type { IncidentGroup, Items, JobType, SearchPage } from '@grevy/api';
 import { lineOf } from '@grevy/api/search';
 import { connectorAdvice } from '@grevy/protocol/connector-types';
 import { isOutOfRetries } from '@grevy/protocol/plain-words';
-import { useEffect, useState } from 'preact/hooks';
+import { useContext, useEffect, useState } from 'preact/hooks';
 import { toInstance, toInstances } from '../address.js';
 import { BatchRetry } from '../dialogs/batch-retry.js';
 import { titleOf, toCause } from '../format/causes.js';
@@ -12,9 +12,11 @@ import { isIdle, lastWorkerOf } from '../format/reasons.js';
 import { agoText, between, clockText, durationText } from '../format/times.js';
 import { State } from '../parts/icon.js';
 import { openDialog } from '../parts/stage.js';
-import { WriteButton } from '../parts/write-button.js';
+import { CanWrite, WriteButton } from '../parts/write-button.js';
 import { get, post } from '../server/request.js';
 import { never, useQuery } from '../server/use-query.js';
+import { useDeniedText } from '../sign-in/denial.js';
+import { NEEDS } from '../sign-in/needs.js';
 
 const MAX_GROUPS = 200;
 /** The others are shown on request. */
@@ -112,6 +114,8 @@ function Incidents({ group }: { group: IncidentGroup }) {
   const to = toCause(group);
   const title = titleOf(group);
   const isRetried = causeId !== null && activeIncidents > 1 && helpsToRetry(group.errorType);
+  const canWrite = useContext(CanWrite);
+  const mayFix = useDeniedText(NEEDS.updateInstance(processDefinitionId)) === undefined && canWrite;
   return (
     <li class="need n-incident" data-row tabIndex={-1} data-open={to}>
       <span class="need-count num">
@@ -126,18 +130,26 @@ function Incidents({ group }: { group: IncidentGroup }) {
           {group.processDefinitionName ?? processDefinitionId} v{group.processDefinitionVersion} ›{' '}
           {group.elementName}
           {activeInstances !== activeIncidents && ` · in ${counted(activeInstances, 'instance')}`}
-          {!group.hasOneMessage && ' · details vary'}
+          {!group.hasOneMessage && ' · messages vary'}
         </p>
       </div>
       <div class="need-when">
-        <p>Since {clockText(group.firstDate)}</p>
+        <p>First seen {clockText(group.firstDate)}</p>
         {activeIncidents > 1 && <p>{trendText(group)}</p>}
       </div>
       <div class="need-act">
         {isRetried ? (
-          <WriteButton data-retry onClick={() => openDialog(<BatchRetry group={group} causeId={causeId} />)}>
+          <WriteButton
+            needs={NEEDS.batchRetry(processDefinitionId)}
+            data-retry
+            onClick={() => openDialog(<BatchRetry group={group} causeId={causeId} />)}
+          >
             Retry {numberText(activeIncidents)}…
           </WriteButton>
+        ) : !mayFix ? (
+          <a class="button" href={toInstance(processInstanceKey, { element: elementId })}>
+            View instance
+          </a>
         ) : (
           <a
             class="button"
@@ -152,10 +164,10 @@ function Incidents({ group }: { group: IncidentGroup }) {
   );
 }
 
-/** The first one is no further one. */
-function trendText({ recentIncidents, activeIncidents, lastDate }: IncidentGroup): string {
-  const more = Math.min(recentIncidents, activeIncidents - 1);
-  return more > 0 ? `${numberText(more)} more in 10 min` : `last one ${agoText(lastDate)}`;
+function trendText({ recentIncidents, lastDate }: IncidentGroup): string {
+  return recentIncidents > 0
+    ? `${numberText(recentIncidents)} in the last 10 min`
+    : `Last seen ${agoText(lastDate)}`;
 }
 
 function IdleJobs({ status }: { status: JobType }) {
@@ -176,7 +188,7 @@ function IdleJobs({ status }: { status: JobType }) {
       </span>
       <div class="need-text">
         <a class="title" href={to}>
-          Jobs <span class="code-word">{status.type}</span>
+          Job type <span class="code-word">{status.type}</span>
         </a>
         <p>
           {status.processDefinitionName ?? status.processDefinitionId} › {status.elementName}
@@ -212,15 +224,15 @@ function AskedLast({ status }: { status: JobType }) {
     <>
       <p>
         {date === null
-          ? 'No worker has ever polled'
+          ? 'No worker has polled yet'
           : `No worker has polled for ${durationText(between(date, null))}`}
       </p>
       <p>
         {similarType !== null
-          ? `‘${similarType}’ has ${counted(similarWorkers, 'worker')}. A typo?`
+          ? `Possible typo: ‘${similarType}’ has ${counted(similarWorkers, 'worker')}`
           : last === undefined || last.name === ''
             ? since
-            : `Last worker: ${last.name}, until ${clockText(last.lastAskedDate)}`}
+            : `Last worker: ${last.name}, at ${clockText(last.lastAskedDate)}`}
       </p>
     </>
   );

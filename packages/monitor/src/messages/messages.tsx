@@ -7,9 +7,11 @@ import { setQuery, toInstance } from '../address.js';
 import { PublishMessage } from '../dialogs/event-dialogs.js';
 import { State, type StateName } from '../parts/icon.js';
 import { Key } from '../parts/key.js';
+import { Permitted } from '../parts/permitted.js';
 import { openDialog } from '../parts/stage.js';
 import { Time } from '../parts/time.js';
 import { WriteButton } from '../parts/write-button.js';
+import { NEEDS } from '../sign-in/needs.js';
 import { NearMisses } from './near-misses.js';
 import { useMessages } from './use-messages.js';
 
@@ -41,7 +43,7 @@ export function Messages({ query }: { query: URLSearchParams }) {
           Show more
         </button>
       ) : (
-        `These are the newest ${MANY}. Search by name or key for older ones.`
+        `Showing the latest ${MANY}. Search by name or key for older ones.`
       )}
     </p>
   );
@@ -55,32 +57,36 @@ export function Messages({ query }: { query: URLSearchParams }) {
       )}
       <div class="message-lists">
         <section aria-labelledby="sent">
-          <h2 id="sent">Sent</h2>
-          <ul>
-            {value?.messages.map((message, index) => (
-              <Sent key={message.messageKey ?? index} {...message} />
-            ))}
-          </ul>
-          {value?.messages.length === 0 && (
-            <p class="nothing">
-              {isFiltered || filter.state !== undefined
-                ? 'No message matches this filter.'
-                : 'There is no message to show.'}
-            </p>
-          )}
-          {value?.hasMoreMessages === true && more}
+          <h2 id="sent">Published</h2>
+          <Permitted needs={NEEDS.readPublishedMessages()} denial="You cannot view published messages.">
+            <ul>
+              {value?.messages.map((message, index) => (
+                <Sent key={message.messageKey ?? index} {...message} />
+              ))}
+            </ul>
+            {value?.messages.length === 0 && (
+              <p class="nothing">
+                {isFiltered || filter.state !== undefined
+                  ? 'No messages match the filter.'
+                  : 'No messages yet.'}
+              </p>
+            )}
+            {value?.hasMoreMessages === true && more}
+          </Permitted>
         </section>
         <section aria-labelledby="waiting">
-          <h2 id="waiting">Waiting</h2>
-          <ul>
-            {value?.subscriptions.map((each) => (
-              <Waiting key={`${each.elementInstanceKey} ${each.messageName}`} {...each} />
-            ))}
-          </ul>
-          {value?.subscriptions.length === 0 && (
-            <p class="nothing">No instance waits for {isFiltered ? 'such a' : 'a'} message.</p>
-          )}
-          {value?.hasMoreSubscriptions === true && more}
+          <h2 id="waiting">Waiting instances</h2>
+          <Permitted needs={NEEDS.readInstances(undefined)} denial="You cannot view waiting instances.">
+            <ul>
+              {value?.subscriptions.map((each) => (
+                <Waiting key={`${each.elementInstanceKey} ${each.messageName}`} {...each} />
+              ))}
+            </ul>
+            {value?.subscriptions.length === 0 && (
+              <p class="nothing">No instances are waiting for {isFiltered ? 'a matching' : 'a'} message.</p>
+            )}
+            {value?.hasMoreSubscriptions === true && more}
+          </Permitted>
         </section>
       </div>
     </main>
@@ -113,11 +119,11 @@ function MessageFilter({ query }: { query: URLSearchParams }) {
       {field('name', 'Message name')}
       {field('key', 'Correlation key')}
       <select
-        aria-label="Outcome"
+        aria-label="State"
         value={query.get('state') ?? ''}
         onChange={({ currentTarget }) => setQuery({ ...typed, state: currentTarget.value })}
       >
-        <option value="">Any outcome</option>
+        <option value="">All states</option>
         {Object.entries(STATES).map(([state, { word }]) => (
           <option key={state} value={state.toLowerCase()}>
             {word}
@@ -127,6 +133,7 @@ function MessageFilter({ query }: { query: URLSearchParams }) {
       <button type="submit">Search</button>
       <div class="end">
         <WriteButton
+          needs={NEEDS.publishMessage(undefined)}
           onClick={() => openDialog(<PublishMessage messageName={typed.name} correlationKey={typed.key} />)}
         >
           Publish…
@@ -148,7 +155,7 @@ interface EntryProps {
 function Entry({ sign, messageName, correlationKey, tenantId, date, children }: EntryProps) {
   return (
     <li data-row tabIndex={-1}>
-      <State name={sign} size={11} />
+      <State name={sign} size={11} label="" />
       <div>
         <p class="address">
           <b>{messageName}</b>
@@ -198,7 +205,7 @@ function Outcome({ state, receivers, rejection, messageId, publishDate, expiryDa
       );
     case 'EXPIRED':
       return expiryDate === publishDate ? (
-        <>Expired at once: nothing waited for it, and it had no time to live</>
+        <>Expired immediately: no instance was waiting, and the time to live was 0</>
       ) : (
         <>
           Expired <Time date={expiryDate} /> without reaching an instance
@@ -208,7 +215,9 @@ function Outcome({ state, receivers, rejection, messageId, publishDate, expiryDa
       return (
         <>
           Rejected:{' '}
-          {rejection === 'DUPLICATE_ID' ? `the id ${quoted(messageId)} was in use` : 'nothing waited for it'}
+          {rejection === 'DUPLICATE_ID'
+            ? `duplicate message ID ${quoted(messageId)}`
+            : 'no instance was waiting'}
         </>
       );
   }

@@ -33,7 +33,7 @@ function MessageLink({ message: { messageName, correlationKey, publishDate } }: 
   const key = JSON.stringify(correlationKey) === HIDDEN ? '' : correlationKey;
   return (
     <a class="link" href={toMessages({ name: messageName, key })}>
-      Sent <Time date={publishDate} />
+      Published <Time date={publishDate} />
     </a>
   );
 }
@@ -41,7 +41,7 @@ function MessageLink({ message: { messageName, correlationKey, publishDate } }: 
 function ReceiverLink({ subscription: { processInstanceKey, processDefinitionId } }: NearMiss) {
   return processInstanceKey === null ? (
     <a class="link" href={toProcess(processDefinitionId)}>
-      Open the process
+      View process
     </a>
   ) : (
     <a class="link" href={toInstance(processInstanceKey)}>

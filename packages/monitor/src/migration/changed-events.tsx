@@ -31,7 +31,9 @@ export function ChangedEvents({ events, resubscribedIds, onChange }: ChangedEven
               </p>
             ))}
           {resubscribedIds.includes(id) && (
-            <p>'{id}' will wait for what the target says, counted from now if it is a timer.</p>
+            <p>
+              '{id}' will use the event definition of the target version. A timer restarts at the migration.
+            </p>
           )}
           {offeredIds.includes(id) ? (
             <label class="check">
@@ -40,7 +42,7 @@ export function ChangedEvents({ events, resubscribedIds, onChange }: ChangedEven
                 checked={resubscribedIds.includes(id)}
                 onChange={({ currentTarget }) => toggle(id, currentTarget.checked)}
               />
-              Use the new one
+              Use the target’s definition
             </label>
           ) : (
             <p class="soft">{CORRELATION_KEY_ADVICE}</p>

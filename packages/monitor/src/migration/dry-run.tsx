@@ -21,13 +21,13 @@ export function DryRun({ dryRun: { value, rejection } }: { dryRun: QueryState<Mi
       <p role="status">
         <b>
           {numberText(migratable)} of {isIncomplete ? 'the first ' : ''}
-          {counted(checked, 'instance')} would move.
+          {counted(checked, 'instance')} can be migrated.
         </b>
       </p>
       {rejections.map(({ reason, count, processInstanceKeys: [example = ''] }) => (
         <div key={reason} class="error-box">
           <p>
-            {numberText(count)} would not, such as{' '}
+            {numberText(count)} cannot be migrated, for example{' '}
             <a class="link" href={toInstance(example)}>
               <Key value={example} />
             </a>

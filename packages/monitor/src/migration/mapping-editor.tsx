@@ -3,7 +3,7 @@ import { useState } from 'preact/hooks';
 import type { Badge } from '../diagram/badges.js';
 import { Diagram } from '../diagram/diagram.js';
 import type { Model } from '../diagram/model.js';
-import { numberText } from '../format/numbers.js';
+import { counted, numberText } from '../format/numbers.js';
 import { mappableIn, type Proposal } from './proposal.js';
 
 /** Target ids by source id. An empty one leaves the element unmapped. */
@@ -25,7 +25,6 @@ export function SideBySide(props: MappingProps & { sourceName: string; targetNam
   const { source, target, mapping, tokens, selectedId, onSelect, onMap, sourceName, targetName } = props;
   const changed = [...source.elements.keys()].filter((id) => mapping.get(id) !== id);
   const targetIdOf = (id: string | undefined) => mapping.get(id ?? '') ?? '';
-  const focus = selectedId ?? changed.find((id) => tokens.has(id)) ?? changed[0] ?? [...tokens.keys()][0];
   const isLost = (id: string) => targetIdOf(id) === '' && tokens.has(id);
   const marksOf = (marks: readonly (readonly [string, string])[], pickedId: string | undefined) => ({
     ...Object.fromEntries(marks.map(([id, mark]) => [id, [mark]])),
@@ -44,31 +43,33 @@ export function SideBySide(props: MappingProps & { sourceName: string; targetNam
   return (
     <div class="side-by-side">
       <div>
-        <h3>{sourceName}, now</h3>
+        <h3>Source: {sourceName}</h3>
         <Diagram
           model={source}
           look="whole"
+          opensWhole
           marks={marksOf(
             changed.map((id) => [id, isLost(id) ? 'm-incident' : 'm-idle']),
             selectedId,
           )}
           badges={[...tokens.keys()].map((id) => badgeOf(id, id))}
-          focus={focus}
+          focus={undefined}
           onPick={(id) => onSelect(source.elements.has(id ?? '') ? id : undefined)}
           label={`Diagram of the source, ${sourceName}`}
         />
       </div>
       <div>
-        <h3>{targetName}, afterwards</h3>
+        <h3>Target: {targetName}</h3>
         <Diagram
           model={target}
           look="whole"
+          opensWhole
           marks={marksOf(
             changed.map((id) => [targetIdOf(id), 'm-idle']),
             targetIdOf(selectedId),
           )}
           badges={[...tokens.keys()].map((id) => badgeOf(id, targetIdOf(id)))}
-          focus={targetIdOf(focus) || undefined}
+          focus={undefined}
           onPick={mapTo}
           label={`Diagram of the target, ${targetName}`}
         />
@@ -90,17 +91,17 @@ export function MappingTable(props: MappingProps & { proposals: ReadonlyMap<stri
   const reasonOf = (id: string) => {
     const proposal = proposals.get(id);
     if (proposal === undefined && mapping.get(id) === '') return 'No match';
-    return proposal?.targetId === mapping.get(id) ? proposal?.reason : 'Your choice';
+    return proposal?.targetId === mapping.get(id) ? proposal?.reason : 'Manual';
   };
   return (
     <section aria-label="Mapping">
       <table class="list mapping">
         <thead>
           <tr>
-            <th>Element</th>
+            <th>Source element</th>
             <th class="r">Tokens</th>
-            <th>Becomes</th>
-            <th class="wide-only">Why</th>
+            <th>Target element</th>
+            <th class="wide-only">Match</th>
           </tr>
         </thead>
         <tbody>
@@ -114,7 +115,7 @@ export function MappingTable(props: MappingProps & { proposals: ReadonlyMap<stri
               </td>
               <td>
                 <select
-                  aria-label={`${name} becomes`}
+                  aria-label={`Target of ${name}`}
                   value={mapping.get(id)}
                   onFocus={() => onSelect(id)}
                   onChange={({ currentTarget }) => onMap(id, currentTarget.value)}
@@ -137,7 +138,7 @@ export function MappingTable(props: MappingProps & { proposals: ReadonlyMap<stri
       </table>
       {rows.length < all.length && (
         <button type="button" class="link add-variable" onClick={() => setShowsAll(true)}>
-          Show the {numberText(all.length - rows.length)} that keep their ID and have no token
+          Show {counted(all.length - rows.length, 'unchanged element')}
         </button>
       )}
     </section>

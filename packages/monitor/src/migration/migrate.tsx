@@ -16,6 +16,7 @@ import { useTokens } from '../process/use-tokens.js';
 import { jsonOf } from '../server/json-text.js';
 import { post } from '../server/request.js';
 import { never, useQuery } from '../server/use-query.js';
+import { NEEDS } from '../sign-in/needs.js';
 import { ChangedEvents } from './changed-events.js';
 import { DefinitionChoice, definitionName, definitionsOf, type ProcessScope } from './definitions.js';
 import { DryRun } from './dry-run.js';
@@ -44,6 +45,7 @@ export function Migrate({ scope, processInstanceKey, selection }: MigrateProps) 
   const resubscribedIds = resubscribed.pair === pair ? resubscribed.ids : NO_IDS;
 
   const isSingle = processInstanceKey !== undefined;
+  const needs = (isSingle ? NEEDS.migrateInstance : NEEDS.batchMigrate)(ownId, target?.processDefinitionId);
   const filter = isSingle
     ? { processInstanceKey }
     : { ...selection?.filter, processDefinitionKey: sourceKey };
@@ -86,11 +88,14 @@ export function Migrate({ scope, processInstanceKey, selection }: MigrateProps) 
         <ActionFoot
           action={`Migrate ${what}`}
           {...(migratable > 0 &&
-            checked > migratable && { effect: 'The others stay as they are, and are listed as failed.' })}
+            checked > migratable && {
+              effect: 'The other instances stay on their version and are reported as failed.',
+            })}
+          needs={needs}
           isReady={migratable > 0}
           send={async () => ({
             text: `Migrating ${what}`,
-            held: isSingle ? migrateOne : () => startBatchOperation(path, body, 'They are being migrated.'),
+            held: isSingle ? migrateOne : () => startBatchOperation(path, body),
           })}
         />
       }
@@ -153,7 +158,7 @@ function useVersionChoice(scope: ProcessScope): VersionChoice {
   const choice = (
     <div class="versions">
       {rejection !== undefined && <p class="red">{formatRejection(rejection)}</p>}
-      {value !== undefined && source === undefined && <p>No instance of this process runs.</p>}
+      {value !== undefined && source === undefined && <p>This process has no active instances.</p>}
       {source !== undefined && (
         <>
           <DefinitionChoice

@@ -2,6 +2,7 @@
 import { useLayoutEffect, useRef } from 'preact/hooks';
 import { setQuery, useAddress } from '../address.js';
 import { fieldValueOf } from '../format/times.js';
+import { useNames } from '../people/names.js';
 
 const FIELDS = ['actorId', 'processDefinitionId', 'from', 'to'] as const;
 
@@ -20,11 +21,12 @@ interface AuditFilterProps {
 }
 
 export function AuditFilter({ filter, actors, processNames }: AuditFilterProps) {
+  const names = useNames();
   const processId = filter.get('processDefinitionId') ?? '';
   const processes = new Map([['', 'All processes'], ...processNames]);
   if (!processes.has(processId)) processes.set(processId, processId);
   return (
-    <div class="audit-filter" role="search" aria-label="Filter of the audit log">
+    <div class="audit-filter" role="search" aria-label="Audit log filter">
       <label class="check">
         <span>User</span>
         <input
@@ -38,7 +40,7 @@ export function AuditFilter({ filter, actors, processNames }: AuditFilterProps) 
         />
         <datalist id="audit-actors">
           {actors.map((actor) => (
-            <option key={actor} value={actor} />
+            <option key={actor} value={actor} label={names.user(actor)} />
           ))}
         </datalist>
       </label>

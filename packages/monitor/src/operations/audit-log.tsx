@@ -4,16 +4,18 @@ import { useState } from 'preact/hooks';
 import { toInstance, toInstances, toProcess } from '../address.js';
 import { counted, numberText } from '../format/numbers.js';
 import { formatRejection } from '../format/rejections.js';
+import { STATE_WORDS } from '../format/states.js';
 import { State } from '../parts/icon.js';
 import { Key } from '../parts/key.js';
 import { Time } from '../parts/time.js';
+import { UserName } from '../people/names.js';
 import { get, post } from '../server/request.js';
 import { anyChange, useNewDefinitions, useQuery } from '../server/use-query.js';
 import { AuditFilter, useAuditFilter } from './audit-filter.js';
 import { type AuditLine, auditLinesOf } from './audit-lines.js';
 
 const SHOWN_ENTRIES = 100;
-/** "Show earlier ones" multiplies the limit by this. */
+/** "Show earlier entries" multiplies the limit by this. */
 const MORE = 5;
 const MAX_SHOWN_ENTRIES = 2_500;
 const MAX_PROCESSES = 1_000;
@@ -36,9 +38,9 @@ export function AuditLogSection() {
         <thead>
           <tr>
             <th>Time</th>
-            {hasPeople && <th>Who</th>}
-            <th>What</th>
-            <th class="wide-only">Where</th>
+            {hasPeople && <th>User</th>}
+            <th>Action</th>
+            <th class="wide-only">Target</th>
             <th>Result</th>
           </tr>
         </thead>
@@ -52,18 +54,16 @@ export function AuditLogSection() {
         <p class="nothing">
           {limit < MAX_SHOWN_ENTRIES ? (
             <button type="button" class="link" onClick={() => setLimit(limit * MORE)}>
-              Show earlier ones
+              Show earlier entries
             </button>
           ) : (
-            'To see earlier ones, set a time in the filter.'
+            'To see earlier entries, filter by time.'
           )}
         </p>
       )}
       {rejection !== undefined && <p class="nothing red">{formatRejection(rejection)}</p>}
       {value !== undefined && lines.length === 0 && (
-        <p class="nothing">
-          {filter.size > 0 ? 'No entry matches the filter.' : 'There is no entry to show.'}
-        </p>
+        <p class="nothing">{filter.size > 0 ? 'No entries match the filter.' : 'No entries yet.'}</p>
       )}
     </section>
   );
@@ -85,7 +85,7 @@ function Line({ line, hasPeople }: { line: AuditLine; hasPeople: boolean }) {
       <td class="num">
         <Time date={group.date} />
       </td>
-      {hasPeople && <td>{line.actor}</td>}
+      {hasPeople && <td class="c-user">{line.actor !== undefined && <UserName username={line.actor} />}</td>}
       <td class="c-what">
         <span class="change" title={line.change}>
           {line.change}
@@ -112,7 +112,11 @@ function Line({ line, hasPeople }: { line: AuditLine; hasPeople: boolean }) {
       </td>
       <td class={`reason${isRefused ? ' red' : ''}`} title={reason}>
         <State name={isRefused ? 'cancelled' : result === 'DONE' ? 'done' : 'active'} size={10} label="" />
-        {isRefused ? `Refused: ${reason}` : result === 'DONE' ? 'Done' : 'Running'}
+        {isRefused
+          ? `${STATE_WORDS.rejected}: ${reason}`
+          : result === 'DONE'
+            ? STATE_WORDS.completed
+            : STATE_WORDS.pending}
       </td>
     </tr>
   );

@@ -1,42 +1,79 @@
 /** Operations and commands as people call them. */
 import type { BatchOperation, CommandLogEntry } from '@grevy/api';
 import { inPlainWords } from '@grevy/protocol/plain-words';
-import { counted } from '../format/numbers.js';
+import { counted, numberText } from '../format/numbers.js';
+import { STATE_WORDS } from '../format/states.js';
 
-const OPERATIONS: Readonly<Record<string, string>> = {
-  CANCEL_PROCESS_INSTANCE: 'Cancel',
-  RESOLVE_INCIDENT: 'Retry',
-  DELETE_PROCESS_INSTANCE: 'Delete',
-  DELETE_DECISION_INSTANCE: 'Delete',
-  MODIFY_PROCESS_INSTANCE: 'Move tokens of',
-  MIGRATE_PROCESS_INSTANCE: 'Migrate',
-};
+interface OperationWords {
+  readonly command: string;
+  readonly ongoing: string;
+  readonly done: string;
+  readonly item: string;
+}
 
-const ITEM_NOUNS: Readonly<Record<string, string>> = {
-  RESOLVE_INCIDENT: 'incident',
-  DELETE_DECISION_INSTANCE: 'decision instance',
+const UPDATE = { command: 'Update', ongoing: 'Updating', done: 'Updated', item: 'variable' };
+const DELETION = { command: 'Delete', ongoing: 'Deleting', done: 'Deleted' };
+
+const OPERATIONS: Readonly<Record<BatchOperation['batchOperationType'], OperationWords>> = {
+  CANCEL_PROCESS_INSTANCE: { command: 'Cancel', ongoing: 'Canceling', done: 'Canceled', item: 'instance' },
+  RESOLVE_INCIDENT: { command: 'Retry', ongoing: 'Retrying', done: 'Retried', item: 'incident' },
+  DELETE_PROCESS_INSTANCE: { ...DELETION, item: 'instance' },
+  DELETE_DECISION_INSTANCE: { ...DELETION, item: 'decision instance' },
+  DELETE_PROCESS_DEFINITION: { ...DELETION, item: 'item' },
+  DELETE_DECISION_DEFINITION: { ...DELETION, item: 'item' },
+  ADD_VARIABLE: UPDATE,
+  UPDATE_VARIABLE: UPDATE,
+  MODIFY_PROCESS_INSTANCE: {
+    command: 'Move tokens in',
+    ongoing: 'Moving tokens in',
+    done: 'Moved tokens in',
+    item: 'instance',
+  },
+  MIGRATE_PROCESS_INSTANCE: { command: 'Migrate', ongoing: 'Migrating', done: 'Migrated', item: 'instance' },
 };
 
 export const STATE_LABELS: Readonly<Record<BatchOperation['state'], string>> = {
-  CREATED: 'Starts',
-  ACTIVE: 'Runs',
-  SUSPENDED: 'Paused',
-  COMPLETED: 'Finished',
-  PARTIALLY_COMPLETED: 'Finished',
-  CANCELED: 'Stopped',
-  FAILED: 'Failed',
+  CREATED: STATE_WORDS.pending,
+  ACTIVE: STATE_WORDS.active,
+  SUSPENDED: STATE_WORDS.suspended,
+  COMPLETED: STATE_WORDS.completed,
+  PARTIALLY_COMPLETED: 'Partially completed',
+  CANCELED: STATE_WORDS.canceled,
+  FAILED: STATE_WORDS.failed,
 };
 
+export function isUnfinished({ state }: BatchOperation): boolean {
+  return state === 'CREATED' || state === 'ACTIVE' || state === 'SUSPENDED';
+}
+
+/** `Cancel 12 instances` */
 export function formatOperation({ batchOperationType, operationsTotalCount }: BatchOperation): string {
-  const what = ITEM_NOUNS[batchOperationType] ?? 'instance';
-  return `${OPERATIONS[batchOperationType] ?? batchOperationType} ${counted(operationsTotalCount, what)}`;
+  const { command, item } = OPERATIONS[batchOperationType];
+  return `${command} ${counted(operationsTotalCount, item)}`;
+}
+
+/** `Canceling 12 instances…`, and then `Canceled 12 instances.` or `Canceled 10 of 12 instances; 2 failed.` */
+export function formatProgress(operation: BatchOperation): string {
+  const {
+    state,
+    operationsTotalCount: total,
+    operationsCompletedCount: completed,
+    operationsFailedCount: failed,
+  } = operation;
+  const { ongoing, done, item } = OPERATIONS[operation.batchOperationType];
+  const items = counted(total, item);
+  if (state === 'CREATED' || state === 'ACTIVE') return `${ongoing} ${items}…`;
+  const result = `${done} ${completed === total ? '' : `${numberText(completed)} of `}${items}`;
+  const failures = failed === 0 ? '' : `; ${numberText(failed)} failed`;
+  const end = state === 'COMPLETED' ? '' : ` Batch operation ${STATE_LABELS[state].toLowerCase()}.`;
+  return `${result}${failures}.${end}`;
 }
 
 const COMMANDS: Readonly<Record<string, string>> = {
   'DEPLOYMENT CREATE': 'Deploy',
   'RESOURCE_DELETION DELETE': 'Delete resource',
   'PROCESS_INSTANCE_CREATION CREATE': 'Start instance',
-  'PROCESS_INSTANCE_CREATION CREATE_WITH_AWAITING_RESULT': 'Start instance, wait for its result',
+  'PROCESS_INSTANCE_CREATION CREATE_WITH_AWAITING_RESULT': 'Start instance and await result',
   'PROCESS_INSTANCE CANCEL': 'Cancel instance',
   'PROCESS_INSTANCE_MODIFICATION MODIFY': 'Move tokens',
   'PROCESS_INSTANCE_MIGRATION MIGRATE': 'Migrate instance',
@@ -47,8 +84,8 @@ const COMMANDS: Readonly<Record<string, string>> = {
   'JOB COMPLETE': 'Complete job',
   'JOB FAIL': 'Fail job',
   'JOB THROW_ERROR': 'Throw error',
-  'JOB UPDATE_RETRIES': 'Change retries of job',
-  'JOB UPDATE_TIMEOUT': 'Change timeout of job',
+  'JOB UPDATE_RETRIES': 'Update job retries',
+  'JOB UPDATE_TIMEOUT': 'Update job timeout',
   'VARIABLE_DOCUMENT UPDATE': 'Set variables',
   'MESSAGE PUBLISH': 'Publish message',
   'SIGNAL BROADCAST': 'Broadcast signal',

@@ -3,6 +3,7 @@ import type { BatchOperation, BatchOperationItem, SearchPage } from '@grevy/api'
 import { useState } from 'preact/hooks';
 import { toInstance } from '../address.js';
 import { numberText } from '../format/numbers.js';
+import { STATE_WORDS } from '../format/states.js';
 import { Key } from '../parts/key.js';
 import { Time } from '../parts/time.js';
 import { post } from '../server/request.js';
@@ -13,11 +14,11 @@ import { Progress } from './progress.js';
 const ITEMS_PER_PAGE = 100;
 
 const ITEM_STATES: Readonly<Record<BatchOperationItem['state'], string>> = {
-  ACTIVE: 'To do',
-  COMPLETED: 'Done',
-  SKIPPED: 'Skipped',
-  CANCELED: 'Not done',
-  FAILED: 'Failed',
+  ACTIVE: STATE_WORDS.pending,
+  COMPLETED: STATE_WORDS.completed,
+  SKIPPED: STATE_WORDS.skipped,
+  CANCELED: 'Not processed',
+  FAILED: STATE_WORDS.failed,
 };
 
 export function OperationPage({ operationKey }: { operationKey: string }) {
@@ -33,7 +34,7 @@ export function OperationPage({ operationKey }: { operationKey: string }) {
     <main class="operations">
       {rejection !== undefined && <p class="nothing">{rejection.message}</p>}
       {value?.items.length === 0 && (
-        <p class="nothing">There is no batch operation with this key, or it was removed.</p>
+        <p class="nothing">This batch operation does not exist, or it was deleted.</p>
       )}
       {operation !== undefined && (
         <>

@@ -3,20 +3,36 @@ import type { BatchOperation, SearchPage } from '@grevy/api';
 import { useState } from 'preact/hooks';
 import { toOperation } from '../address.js';
 import { State } from '../parts/icon.js';
+import { Permitted } from '../parts/permitted.js';
 import { Time } from '../parts/time.js';
+import { UserName } from '../people/names.js';
 import { post } from '../server/request.js';
 import { anyChange, useQuery } from '../server/use-query.js';
 import { numberText } from '../format/numbers.js';
 import { between, durationText } from '../format/times.js';
+import { NEEDS } from '../sign-in/needs.js';
 import { AuditLogSection } from './audit-log.js';
-import { formatOperation, STATE_LABELS } from './format-operation.js';
-import { isUnfinished, Progress } from './progress.js';
+import { formatOperation, isUnfinished, STATE_LABELS } from './format-operation.js';
+import { Progress } from './progress.js';
 
 const SHOWN_OPERATIONS = 50;
 /** So many times as many are shown to who wants earlier ones. */
 const MORE = 5;
 
 export function Operations() {
+  return (
+    <main class="operations">
+      <Permitted needs={NEEDS.readBatches()} denial="You cannot view batch operations.">
+        <BatchOperations />
+      </Permitted>
+      <Permitted needs={NEEDS.readAuditLog()} denial="You cannot view the audit log.">
+        <AuditLogSection />
+      </Permitted>
+    </main>
+  );
+}
+
+function BatchOperations() {
   const [shownOperations, showOperations] = useState(SHOWN_OPERATIONS);
   const operations = useQuery(
     `operations ${shownOperations}`,
@@ -27,13 +43,13 @@ export function Operations() {
   const running = items.filter(isUnfinished);
   const finished = items.filter((operation) => !isUnfinished(operation));
   return (
-    <main class="operations">
+    <>
       {running.map((operation) => (
         <Progress key={operation.batchOperationKey} operation={operation} onChange={operations.reload} />
       ))}
-      {running.length === 0 && (
+      {operations.value !== undefined && running.length === 0 && (
         <section>
-          <h1>No operation runs</h1>
+          <h1>No active batch operations</h1>
           <p class="soft">
             Select instances in a list to retry, cancel, move, migrate or delete many at once.
           </p>
@@ -47,8 +63,7 @@ export function Operations() {
           </button>
         </p>
       )}
-      <AuditLogSection />
-    </main>
+    </>
   );
 }
 
@@ -56,17 +71,17 @@ function Finished({ operations }: { operations: readonly BatchOperation[] }) {
   const hasPeople = operations.some(({ actorId }) => actorId !== null);
   return (
     <section>
-      <h2>Finished</h2>
+      <h2>Past batch operations</h2>
       <table class="list">
         <thead>
           <tr>
             <th>Operation</th>
             <th class="wide-only">State</th>
-            {hasPeople && <th class="wide-only">By</th>}
-            <th class="r">Instances</th>
+            {hasPeople && <th class="wide-only">Started by</th>}
+            <th class="r">Items</th>
             <th class="r">Failed</th>
             <th class="r">Ended</th>
-            <th class="r wide-only">Took</th>
+            <th class="r wide-only">Duration</th>
           </tr>
         </thead>
         <tbody>
@@ -88,7 +103,11 @@ function Finished({ operations }: { operations: readonly BatchOperation[] }) {
                 ))}
               </td>
               <td class="wide-only">{STATE_LABELS[operation.state]}</td>
-              {hasPeople && <td class="wide-only">{operation.actorId}</td>}
+              {hasPeople && (
+                <td class="wide-only c-user">
+                  {operation.actorId !== null && <UserName username={operation.actorId} />}
+                </td>
+              )}
               <td class="r num">{numberText(operation.operationsTotalCount)}</td>
               <td class="r num">
                 {operation.operationsFailedCount === 0 ? (

@@ -3,20 +3,19 @@ import type { BatchOperation, BatchOperationItem, SearchPage } from '@grevy/api'
 import { toInstance, toOperation } from '../address.js';
 import { numberText } from '../format/numbers.js';
 import { formatRejection } from '../format/rejections.js';
+import { STATE_WORDS } from '../format/states.js';
 import { between, durationText } from '../format/times.js';
 import { Key } from '../parts/key.js';
 import { tell } from '../parts/stage.js';
 import { Time } from '../parts/time.js';
 import { WriteButton } from '../parts/write-button.js';
+import { UserName } from '../people/names.js';
 import { post } from '../server/request.js';
 import { anyChange, useQuery } from '../server/use-query.js';
-import { formatFailure, formatOperation, STATE_LABELS } from './format-operation.js';
+import { NEEDS } from '../sign-in/needs.js';
+import { formatFailure, formatOperation, isUnfinished, STATE_LABELS } from './format-operation.js';
 
 const SHOWN_FAILURES = 1_000;
-
-export function isUnfinished({ state }: BatchOperation): boolean {
-  return state === 'CREATED' || state === 'ACTIVE' || state === 'SUSPENDED';
-}
 
 export function Progress({ operation, onChange }: { operation: BatchOperation; onChange: () => void }) {
   const { batchOperationKey: key, state } = operation;
@@ -26,15 +25,14 @@ export function Progress({ operation, onChange }: { operation: BatchOperation; o
     operationsCompletedCount: done,
   } = operation;
   const left = Math.max(0, total - done - failed);
-  const isPaused = state === 'SUSPENDED';
+  const isSuspended = state === 'SUSPENDED';
   const elapsedMs = operation.startDate === null ? 0 : between(operation.startDate, null);
   const leftMs = done + failed === 0 ? undefined : (elapsedMs / (done + failed)) * left;
   const control = async (name: 'suspension' | 'resumption' | 'cancellation') => {
     try {
       await post(`/batch-operations/${key}/${name}`);
-      if (name === 'cancellation') {
-        tell({ text: `Stopped. ${numberText(done)} are done, ${numberText(left)} stay as they were.` });
-      }
+      if (name === 'cancellation')
+        tell({ text: 'Batch operation canceled. The remaining items are unchanged.' });
     } catch (error) {
       tell({ text: formatRejection(error) });
     }
@@ -47,15 +45,24 @@ export function Progress({ operation, onChange }: { operation: BatchOperation; o
         <a href={toOperation(key)}>{formatOperation(operation)}</a>
       </h1>
       <p class="soft">
-        {operation.actorId !== null && `by ${operation.actorId} · `}
+        {operation.actorId !== null && (
+          <>
+            Started by <UserName username={operation.actorId} /> ·{' '}
+          </>
+        )}
         {operation.startDate !== null && <Time date={operation.startDate} />}
       </p>
       {isUnfinished(operation) && (
         <div class="act">
-          <WriteButton onClick={() => void control(isPaused ? 'resumption' : 'suspension')}>
-            {isPaused ? 'Continue' : 'Pause'}
+          <WriteButton
+            needs={NEEDS.controlBatch()}
+            onClick={() => void control(isSuspended ? 'resumption' : 'suspension')}
+          >
+            {isSuspended ? 'Resume' : 'Suspend'}
           </WriteButton>
-          <WriteButton onClick={() => void control('cancellation')}>Stop</WriteButton>
+          <WriteButton needs={NEEDS.controlBatch()} onClick={() => void control('cancellation')}>
+            Cancel operation
+          </WriteButton>
         </div>
       )}
       <div
@@ -69,12 +76,15 @@ export function Progress({ operation, onChange }: { operation: BatchOperation; o
         <span class="bad" style={share(failed)} />
       </div>
       <dl class="figures num">
-        <Figure name="Done" value={numberText(done)} />
-        <Figure name="Failed" value={numberText(failed)} isBad={failed > 0} />
+        <Figure name={STATE_WORDS.completed} value={numberText(done)} />
+        <Figure name={STATE_WORDS.failed} value={numberText(failed)} isBad={failed > 0} />
         {(isUnfinished(operation) || left > 0) && (
-          <Figure name={isUnfinished(operation) ? 'To do' : 'Not done'} value={numberText(left)} />
+          <Figure
+            name={isUnfinished(operation) ? STATE_WORDS.pending : 'Not processed'}
+            value={numberText(left)}
+          />
         )}
-        {isPaused || !isUnfinished(operation) ? (
+        {isSuspended || !isUnfinished(operation) ? (
           <Figure name="State" value={STATE_LABELS[state]} />
         ) : (
           <Figure name="Time left" value={leftMs === undefined ? '–' : `about ${durationText(leftMs)}`} />
@@ -88,7 +98,7 @@ export function Progress({ operation, onChange }: { operation: BatchOperation; o
       {failed > 0 && <Failures operationKey={key} />}
       {failed > SHOWN_FAILURES && (
         <p class="failures-note soft">
-          These are the reasons of the first {numberText(SHOWN_FAILURES)} failures.
+          Showing the reasons for the first {numberText(SHOWN_FAILURES)} failures.
         </p>
       )}
     </section>
@@ -110,7 +120,7 @@ function Failures({ operationKey }: { operationKey: string }) {
     useQuery(operationKey, (signal) => failedItems(operationKey, signal), anyChange).value?.items ?? [];
   const groups = new Map<string, BatchOperationItem[]>();
   for (const item of items) {
-    const reason = formatFailure(item.errorMessage ?? 'No reason is known').replace(/\d{16,}/g, '…');
+    const reason = formatFailure(item.errorMessage ?? 'Unknown reason').replace(/\d{16,}/g, '…');
     groups.set(reason, [...(groups.get(reason) ?? []), item]);
   }
   return (
@@ -119,7 +129,7 @@ function Failures({ operationKey }: { operationKey: string }) {
         <tr>
           <th class="r">Failed</th>
           <th>Reason</th>
-          <th class="wide-only">Such as</th>
+          <th class="wide-only">Example</th>
         </tr>
       </thead>
       <tbody>

@@ -44,7 +44,7 @@ export function SameAs({
     <details class="same">
       <summary>
         <Icon name="right" size={10} />
-        {command === undefined ? 'Same as API call' : 'Same as command and API call'}
+        {command === undefined ? 'Show API request' : 'Show CLI command and API request'}
       </summary>
       {command !== undefined && <Copy text={command} />}
       <Copy text={call} />

@@ -12,7 +12,7 @@ export function ErrorMessage({ message }: { message: string }) {
         <details class="same trace">
           <summary>
             <Icon name="right" size={10} />
-            {lines.some(({ isFrame }) => isFrame) ? 'Stack trace' : 'Whole message'}
+            {lines.some(({ isFrame }) => isFrame) ? 'Stack trace' : 'Full message'}
           </summary>
           <pre tabIndex={0}>
             {lines.map(({ text, isFrame }, index) => (

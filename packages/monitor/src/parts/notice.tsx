@@ -13,13 +13,21 @@ export function NoticeBar({ notice }: { notice: Notice }) {
   }, [notice]);
   return (
     <div class="notice" role="status">
-      <span>{notice.text}</span>
-      {notice.link !== undefined && (
-        <a href={notice.link.to} onClick={() => tell(undefined)}>
-          {notice.link.text}
+      {notice.live ?? <NoticeContent {...notice} />}
+    </div>
+  );
+}
+
+export function NoticeContent({ text, link }: Pick<Notice, 'text' | 'link'>) {
+  return (
+    <>
+      <span>{text}</span>
+      {link !== undefined && (
+        <a href={link.to} onClick={() => tell(undefined)}>
+          {link.text}
         </a>
       )}
-    </div>
+    </>
   );
 }
 

@@ -1,14 +1,21 @@
-/** Names the permission that the person lacks, in place of what they may not see. */
+/** Names the permission that the person lacks, in place of what they may not see or do. */
 import type { ComponentChildren } from 'preact';
-import { formatMissingPermission } from '../format/rejections.js';
-import { type Needs, useMissingPermission } from '../sign-in/permissions.js';
+import { useDeniedText } from '../sign-in/denial.js';
+import type { Needs } from '../sign-in/permissions.js';
 
 interface PermittedProps {
   readonly needs: Needs;
+  /** A sentence that says what is left out, such as "You cannot view batch operations." */
+  readonly denial?: string;
   readonly children: ComponentChildren;
 }
 
-export function Permitted({ needs, children }: PermittedProps) {
-  const missing = useMissingPermission(...needs);
-  return missing === undefined ? <>{children}</> : <p class="nothing">{formatMissingPermission(missing)}</p>;
+export function Permitted({ needs, denial, children }: PermittedProps) {
+  const text = useDeniedText(needs);
+  if (text === undefined) return <>{children}</>;
+  return (
+    <p class="nothing denied">
+      {denial} {text}
+    </p>
+  );
 }

@@ -6,6 +6,8 @@ import { SharedValue, useSharedValue } from './shared-value.js';
 export interface Notice {
   readonly text: string;
   readonly link?: { readonly to: string; readonly text: string };
+  /** Shown instead of text and link, for something that goes on while the notice is shown. */
+  readonly live?: ComponentChildren;
   /** What happens after five seconds unless it is undone. It must send its request at once: the page may be closing. */
   readonly held?: () => Promise<Notice>;
 }
@@ -73,7 +75,7 @@ export function sendPending(): void {
 }
 
 export function undoPending(): void {
-  change({ pending: undefined, notice: { text: 'Undone. Nothing was sent.' } });
+  change({ pending: undefined, notice: { text: 'Undone. Nothing was changed.' } });
 }
 
 export function useShown(): Shown {

@@ -4,8 +4,8 @@
  */
 import { type ComponentProps, createContext } from 'preact';
 import { useContext } from 'preact/hooks';
-import { formatMissingPermission } from '../format/rejections.js';
-import { type Needs, useMissingPermission } from '../sign-in/permissions.js';
+import { useDeniedText } from '../sign-in/denial.js';
+import type { Needs } from '../sign-in/permissions.js';
 import { tell } from './stage.js';
 
 export const CanWrite = createContext(true);
@@ -14,10 +14,8 @@ type WriteButtonProps = ComponentProps<'button'> & { readonly needs?: Needs };
 
 export function WriteButton({ disabled, needs = [], ...rest }: WriteButtonProps) {
   const canWrite = useContext(CanWrite);
-  const missing = useMissingPermission(...needs);
-  if (missing === undefined)
-    return <button type="button" {...rest} disabled={!canWrite || disabled === true} />;
+  const text = useDeniedText([...needs, { role: 'operator' }]);
+  if (text === undefined) return <button type="button" {...rest} disabled={!canWrite || disabled === true} />;
   // With `disabled`, the button could be neither focused nor tapped, and only a mouse would find the reason.
-  const text = formatMissingPermission(missing);
   return <button {...rest} type="button" aria-disabled="true" title={text} onClick={() => tell({ text })} />;
 }

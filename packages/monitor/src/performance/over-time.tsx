@@ -42,7 +42,7 @@ export function OverTime({ processDefinitionId, period, ranges, intervals, toLis
         />
         <Chart
           {...axis}
-          title="Duration, approximately"
+          title="Duration (approximate)"
           kind="lines"
           series={durations}
           steps={ROUND_DURATIONS_MS}

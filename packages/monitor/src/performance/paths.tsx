@@ -38,13 +38,13 @@ export function Paths({ processDefinitionId, common }: PathsProps) {
   return (
     <Section title="Most common paths" processDefinitionId={processDefinitionId} csv={csv}>
       {chosen === undefined ? (
-        <p class="soft">No instance was completed in this period.</p>
+        <p class="soft">No completed instances in this period.</p>
       ) : (
         <>
           <p class="soft">
-            {isSampled ? `Estimated from ${numberText(sampledInstances)} of ` : 'Of '}
-            {counted(instances, 'completed instance')}. The order of parallel branches and the number of
-            rounds in a loop make no difference.
+            {isSampled ? `Estimated from ${numberText(sampledInstances)} of ` : 'Based on '}
+            {counted(instances, 'completed instance')}. The order of parallel branches and the number of loop
+            iterations are ignored.
             {others >= rows.length && ` ${about}${numberText(others)} took other paths.`}
           </p>
           <ol class="paths">
@@ -62,7 +62,7 @@ export function Paths({ processDefinitionId, common }: PathsProps) {
                   {about}
                   {counted(row.instances, 'instance')} · median {percentileText(row.p50Ms)} ·{' '}
                   <a class="link" href={toInstance(row.processInstanceKey)}>
-                    example
+                    View example
                   </a>
                 </span>
               </li>

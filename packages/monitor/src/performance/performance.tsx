@@ -109,9 +109,9 @@ function Report({ definition, allVersions, period, concerns }: ReportProps) {
           ))}
         </dl>
         <p class="soft">
-          Since {fullTime(range.from)}, as far as the history is kept. Percentiles are of the time from start
-          to completion, and accurate to about 10%. The incident rate is the share of started instances that
-          have had an incident.
+          Since {fullTime(range.from)}, within the retained history. Percentiles measure the time from start
+          to completion and are accurate to about 10%. The incident rate is the share of started instances
+          that have had an incident.
         </p>
       </section>
       <OverTime
@@ -143,16 +143,14 @@ function Report({ definition, allVersions, period, concerns }: ReportProps) {
           note={
             slowest.completed.length > 0
               ? 'Completed in this period.'
-              : 'No instance was completed in this period.'
+              : 'No completed instances in this period.'
           }
         />
         <SlowInstances
-          title="Running longest"
+          title="Oldest active instances"
           processDefinitionId={processDefinitionId}
           instances={slowest.running}
-          note={
-            slowest.running.length > 0 ? 'Still running, whenever they started.' : 'No instance is running.'
-          }
+          note={slowest.running.length > 0 ? 'Regardless of the selected period.' : 'No active instances.'}
         />
       </div>
     </div>

@@ -66,7 +66,7 @@ function SlowRow({ instance }: { instance: SlowInstance }) {
           </li>
         ))}
         {instance.hasUnreadElements && (
-          <li class="soft">It is too large for all its elements to be counted.</li>
+          <li class="soft">This instance is too large to include all its elements.</li>
         )}
       </ul>
     </li>

@@ -49,8 +49,8 @@ export function HeatLegend({ colouring, period, heat }: HeatLegendProps) {
 }
 
 function noteOf({ elements, isSampled }: Heat, colouring: Colouring, period: Period | undefined): string {
-  if (elements.length === 0) return 'No such instance has stayed at an element.';
+  if (elements.length === 0) return 'No data for these instances.';
   const times = colouring.id === 'count' ? '' : ' Times are accurate to about 10%.';
   const sampled = period === undefined ? 'Waiting times' : 'All numbers';
-  return `Includes the tokens that still wait, shown in blue.${times}${isSampled ? ` ${sampled} are estimated from a sample.` : ''}`;
+  return `Includes active tokens, shown in blue.${times}${isSampled ? ` ${sampled} are estimated from a sample.` : ''}`;
 }

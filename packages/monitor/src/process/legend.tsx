@@ -1,6 +1,7 @@
 /** What the colours and signs on a diagram mean, and the choice of what it shows. */
 import type { ComponentChildren } from 'preact';
 import { setQuery } from '../address.js';
+import { STATE_WORDS } from '../format/states.js';
 import { State, type StateName } from '../parts/icon.js';
 import type { View } from './picture.js';
 
@@ -10,9 +11,9 @@ const VIEWS: readonly (readonly [View, string])[] = [
   ['flows', 'Flows'],
 ];
 const SIGNS: readonly (readonly [StateName, string])[] = [
-  ['active', 'active'],
-  ['incident', 'incident'],
-  ['idle', 'no worker'],
+  ['active', STATE_WORDS.active],
+  ['incident', STATE_WORDS.incident],
+  ['idle', STATE_WORDS.noWorker],
 ];
 
 interface LegendProps {

@@ -16,6 +16,7 @@ import {
 import { InstanceTable } from '../instances/instance-table.js';
 import { Migrate } from '../migration/migrate.js';
 import { State } from '../parts/icon.js';
+import { Permitted } from '../parts/permitted.js';
 import { openDialog } from '../parts/stage.js';
 import { periodOf } from '../performance/periods.js';
 import { get } from '../server/request.js';
@@ -23,6 +24,8 @@ import { useJobTypes } from '../server/use-job-types.js';
 import { type Concerns, never, ofDefinition, useQuery, useNewDefinitions } from '../server/use-query.js';
 import { numberText } from '../format/numbers.js';
 import { isIdle } from '../format/reasons.js';
+import { useDeniedText } from '../sign-in/denial.js';
+import { NEEDS } from '../sign-in/needs.js';
 import { countsOf } from './counts.js';
 import { colouringOf, heatMapOf, heatOf } from './heat.js';
 import { HeatLegend } from './heat-legend.js';
@@ -80,6 +83,7 @@ export function Process({ processDefinitionId, query }: ProcessProps) {
   ).value;
   const jobTypes = useJobTypes(concerns);
   const now = Date.now();
+  const mayReadInstances = useDeniedText(NEEDS.readInstances(processDefinitionId)) === undefined;
   const numbers = counts && {
     ...counts,
     idleElementIds: (jobTypes ?? [])
@@ -123,9 +127,9 @@ export function Process({ processDefinitionId, query }: ProcessProps) {
           text={text}
         />
         <p class="counts num">
-          {numbers !== undefined && (
+          {numbers !== undefined && mayReadInstances && (
             <a href={toList('')}>
-              <b>{numberText(numbers.running)}</b> running
+              <b>{numberText(numbers.running)}</b> active
             </a>
           )}
           {numbers !== undefined && numbers.withIncident > 0 && (
@@ -137,16 +141,24 @@ export function Process({ processDefinitionId, query }: ProcessProps) {
           )}
         </p>
         <div class="end">
-          <a
-            class="button"
-            href={toPerformance(processDefinitionId, isAll ? undefined : newest?.version, newest?.tenantId)}
-          >
-            Performance
-          </a>
+          {mayReadInstances && (
+            <a
+              class="button"
+              href={toPerformance(processDefinitionId, isAll ? undefined : newest?.version, newest?.tenantId)}
+            >
+              Performance
+            </a>
+          )}
           {(counts?.running ?? 0) > 0 && (versions?.length ?? 0) > 1 && (
-            <WriteButton onClick={() => openDialog(<Migrate scope={within} />)}>Migrate…</WriteButton>
+            <WriteButton
+              needs={NEEDS.batchMigrate(processDefinitionId)}
+              onClick={() => openDialog(<Migrate scope={within} />)}
+            >
+              Migrate…
+            </WriteButton>
           )}
           <WriteButton
+            needs={NEEDS.startInstance(processDefinitionId)}
             disabled={newest === undefined}
             onClick={() => newest && openDialog(<StartInstance definition={newest} />)}
           >
@@ -154,9 +166,11 @@ export function Process({ processDefinitionId, query }: ProcessProps) {
           </WriteButton>
         </div>
       </div>
-      <Legend view={view}>
-        {view === 'heat' && <HeatLegend colouring={colouring} period={period} heat={heat} />}
-      </Legend>
+      {mayReadInstances && (
+        <Legend view={view}>
+          {view === 'heat' && <HeatLegend colouring={colouring} period={period} heat={heat} />}
+        </Legend>
+      )}
       <Diagram
         model={model}
         look={`whole v-${view}`}
@@ -174,19 +188,25 @@ export function Process({ processDefinitionId, query }: ProcessProps) {
       )}
       {newest !== undefined && <StartTimers definition={newest} />}
       {newest !== undefined && (
-        <InstanceTable
-          text={text}
-          within={within}
-          withinTerms={[
-            { name: 'process', value: processDefinitionId },
-            ...(isAll ? [] : [{ name: 'version', value: String(definition?.version) }]),
-          ]}
-          where={name}
-          showsProcess={false}
-          jobTypes={jobTypes}
-          concerns={concerns}
-          tokens={text === withElement(DEFAULT_FILTER, element) ? tokensAt(element, numbers) : undefined}
-        />
+        <Permitted
+          needs={NEEDS.readInstances(processDefinitionId)}
+          denial="You cannot view the instances of this process."
+        >
+          {' '}
+          <InstanceTable
+            text={text}
+            within={within}
+            withinTerms={[
+              { name: 'process', value: processDefinitionId },
+              ...(isAll ? [] : [{ name: 'version', value: String(definition?.version) }]),
+            ]}
+            where={name}
+            showsProcess={false}
+            jobTypes={jobTypes}
+            concerns={concerns}
+            tokens={text === withElement(DEFAULT_FILTER, element) ? tokensAt(element, numbers) : undefined}
+          />
+        </Permitted>
       )}
     </main>
   );

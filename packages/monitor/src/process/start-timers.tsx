@@ -9,9 +9,10 @@ import { Time } from '../parts/time.js';
 import { WriteButton } from '../parts/write-button.js';
 import { get } from '../server/request.js';
 import { never, ofDefinition, useQuery } from '../server/use-query.js';
+import { NEEDS } from '../sign-in/needs.js';
 
 export function StartTimers({
-  definition: { processDefinitionKey: key },
+  definition: { processDefinitionKey: key, processDefinitionId },
 }: {
   definition: ProcessDefinition;
 }) {
@@ -26,13 +27,17 @@ export function StartTimers({
       {timers?.items.map((timer) => (
         <p key={timer.timerKey} class="start-timer">
           <span>
-            <b>{nameIn(model, timer.elementId)}</b> next starts an instance at <Time date={timer.dueDate} />{' '}
+            <b>{nameIn(model, timer.elementId)}</b> starts the next instance at <Time date={timer.dueDate} />{' '}
             <span class="soft">
               {timeZoneText(new Date(timer.dueDate))}
               {timer.repetitions > 0 && `, ${counted(timer.repetitions, 'run')} left`}
             </span>
           </span>
-          <WriteButton class="link" onClick={() => openDialog(<FireTimer {...timer} />)}>
+          <WriteButton
+            class="link"
+            needs={NEEDS.startInstance(processDefinitionId)}
+            onClick={() => openDialog(<FireTimer {...timer} />)}
+          >
             Fire now…
           </WriteButton>
         </p>

@@ -27,7 +27,7 @@ export function VersionChoice({ versions, chosen, text }: VersionChoiceProps) {
         <option key={version} value={version}>
           Version {version}
           {versionTag === null ? '' : ` · ${versionTag}`}
-          {index === 0 ? ', newest' : ''}
+          {index === 0 ? ' (latest)' : ''}
         </option>
       ))}
     </select>

@@ -20,19 +20,19 @@ export function VersionsNote({ drawn, model, counts, view }: VersionsNoteProps) 
     .reduce((sum, { active, incidents }) => sum + active + incidents, 0);
   const versions =
     counts.runningVersions.length > MAX_SUMMED_VERSIONS
-      ? `the ${MAX_SUMMED_VERSIONS} newest versions that run`
+      ? `the ${MAX_SUMMED_VERSIONS} latest versions with active instances`
       : 'all versions';
   const notes: Readonly<Record<View, string>> = {
     tokens: `Diagram of version ${drawn.version} with the tokens of ${versions}.`,
-    heat: `Diagram of version ${drawn.version} with the numbers of all versions. Choose a version to see the elements that only it has.`,
-    flows: `The diagram and its numbers are those of version ${drawn.version}.`,
+    heat: `Diagram of version ${drawn.version} with the numbers of all versions. Choose a version to see its own elements.`,
+    flows: `Diagram and counts of version ${drawn.version}.`,
   };
   return (
     <p class="soft versions-note">
       {notes[view]}
       {view === 'tokens' &&
         elsewhere > 0 &&
-        ` ${counted(elsewhere, 'token is', 'tokens are')} at elements that it does not have.`}
+        ` ${counted(elsewhere, 'token is', 'tokens are')} at elements that are not in this version.`}
     </p>
   );
 }

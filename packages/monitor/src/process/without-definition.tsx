@@ -1,9 +1,9 @@
 /** The page of a process of which no definition is found: it does not exist, or this person may read only its instances. */
-import type { SearchPage } from '@grevy/api';
 import { InstanceTable } from '../instances/instance-table.js';
-import { get, post, Rejection } from '../server/request.js';
 import { useJobTypes } from '../server/use-job-types.js';
-import { anyChange, never, useQuery } from '../server/use-query.js';
+import { anyChange } from '../server/use-query.js';
+import { NEEDS } from '../sign-in/needs.js';
+import { useMissingPermission } from '../sign-in/permissions.js';
 import { texts } from '../texts/texts.js';
 
 interface WithoutDefinitionProps {
@@ -13,18 +13,12 @@ interface WithoutDefinitionProps {
 }
 
 export function WithoutDefinition({ processDefinitionId, text }: WithoutDefinitionProps) {
-  const isForbidden = useQuery(
-    processDefinitionId,
-    (signal) => isDefinitionForbidden(processDefinitionId, signal),
-    never,
-  ).value;
+  const mayReadDefinition = useMissingPermission(...NEEDS.readDefinition(processDefinitionId)) === undefined;
   const jobTypes = useJobTypes(anyChange);
-  if (isForbidden !== true) {
+  if (mayReadDefinition) {
     return (
       <main class="process">
-        {isForbidden === false && (
-          <p class="nothing">There is no process ‘{processDefinitionId}’ that you may see.</p>
-        )}
+        <p class="nothing">There is no process ‘{processDefinitionId}’.</p>
       </main>
     );
   }
@@ -44,20 +38,5 @@ export function WithoutDefinition({ processDefinitionId, text }: WithoutDefiniti
         concerns={anyChange}
       />
     </main>
-  );
-}
-
-/** A search leaves out what is forbidden. Only the request for the definition of an instance tells. */
-async function isDefinitionForbidden(processDefinitionId: string, signal: AbortSignal): Promise<boolean> {
-  const request = { filter: { processDefinitionId }, page: { limit: 1 } };
-  const { items } = await post<SearchPage<{ readonly processDefinitionKey: string }>>(
-    '/process-instances/search',
-    request,
-    signal,
-  );
-  if (items[0] === undefined) return false;
-  return get(`/process-definitions/${items[0].processDefinitionKey}`, signal).then(
-    () => false,
-    (error: unknown) => error instanceof Rejection && error.status === 403,
   );
 }

@@ -3,7 +3,7 @@
  * Where the process is not known, as in a list of all instances, the permission on any one process is enough.
  */
 import type { BatchOperationType, PermissionOn } from '@grevy/protocol';
-import type { Needs, TaskPeople } from './permissions.js';
+import type { Alternatives, Needs, TaskPeople } from './permissions.js';
 
 type OfProcess = (processId: string | undefined) => Needs;
 
@@ -58,8 +58,14 @@ function completeTask(processId: string | undefined, task: TaskPeople): Needs {
   ];
 }
 
+const READING_AUDIT_LOG: Alternatives['anyOf'] = [
+  ['AUDIT_LOG', 'READ'],
+  ['PROCESS_DEFINITION', 'READ_PROCESS_INSTANCE'],
+  ['PROCESS_DEFINITION', 'READ_USER_TASK'],
+];
+
 export const NEEDS = {
-  deploy: () => [['RESOURCE', 'CREATE', '*']],
+  deploy: () => [['RESOURCE', 'CREATE', '*'], { role: 'admin' }],
   /** Also for firing the timer of a start event. */
   startInstance,
   /** Setting variables, retrying incidents, every change of a job or a timer, ad-hoc activation, and broadcasting a signal. */
@@ -81,6 +87,7 @@ export const NEEDS = {
   batchDelete: (id: string | undefined) => [
     ...onProcess('DELETE_PROCESS_INSTANCE')(id),
     ...createBatch('DELETE_PROCESS_INSTANCE'),
+    { role: 'admin' },
   ],
   /** Suspending, resuming and canceling a batch operation. */
   controlBatch: () => [['BATCH', 'UPDATE', '*']],
@@ -89,8 +96,53 @@ export const NEEDS = {
   readInstances,
   readBatches: () => [['BATCH', 'READ', '*']],
   readPublishedMessages: () => [['MESSAGE', 'READ', '*']],
-  readDecisions: () => [['DECISION_DEFINITION', 'READ_DECISION_DEFINITION']],
-  readEvaluations: () => [['DECISION_DEFINITION', 'READ_DECISION_INSTANCE']],
+  /** The rules are in the file of the decision requirements. */
+  readRules: (decisionId: string | undefined) => [
+    ['DECISION_DEFINITION', 'READ_DECISION_DEFINITION', decisionId],
+    ['DECISION_REQUIREMENTS_DEFINITION', 'READ'],
+  ],
+  readEvaluations: (decisionId: string | undefined) => [
+    ['DECISION_DEFINITION', 'READ_DECISION_INSTANCE', decisionId],
+  ],
+  readAuditLog: () => [{ anyOf: READING_AUDIT_LOG }],
   /** Also for the backups. */
   readCluster: () => [['SYSTEM', 'READ', '*']],
+
+  // A screen with several parts is of use if one of them can be read.
+  openProcess: (id: string) => [
+    {
+      anyOf: [
+        ['PROCESS_DEFINITION', 'READ_PROCESS_INSTANCE', id],
+        ['PROCESS_DEFINITION', 'READ_PROCESS_DEFINITION', id],
+      ],
+    },
+  ],
+  openMessages: () => [
+    {
+      anyOf: [
+        ['MESSAGE', 'READ', '*'],
+        ['PROCESS_DEFINITION', 'READ_PROCESS_INSTANCE'],
+      ],
+    },
+  ],
+  openDecisions: () => [
+    {
+      anyOf: [
+        ['DECISION_DEFINITION', 'READ_DECISION_INSTANCE'],
+        ['DECISION_DEFINITION', 'READ_DECISION_DEFINITION'],
+      ],
+    },
+  ],
+  openOperations: () => [{ anyOf: [['BATCH', 'READ', '*'], ...READING_AUDIT_LOG] }],
+  openTasklist: () => [['COMPONENT', 'ACCESS', 'tasklist']],
+  /** `identity` is the older name of the admin page. */
+  openAdmin: () => [
+    {
+      anyOf: [
+        ['COMPONENT', 'ACCESS', 'admin'],
+        ['COMPONENT', 'ACCESS', 'identity'],
+      ],
+    },
+    { role: 'admin' },
+  ],
 } satisfies Readonly<Record<string, (...subjects: never[]) => Needs>>;

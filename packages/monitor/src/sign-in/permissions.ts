@@ -25,8 +25,16 @@ export interface Alternatives {
   readonly task?: TaskPeople;
 }
 
+/** Each role of a token may do what those before it may. */
+const ROLES: readonly SignedInUser['role'][] = ['viewer', 'operator', 'admin'];
+
+/** The least role, on a server that goes by the roles in tokens instead of by permissions. */
+export interface LeastRole {
+  readonly role: SignedInUser['role'];
+}
+
 /** An action needs all of these. */
-export type Needs = readonly (Need | Alternatives)[];
+export type Needs = readonly (Need | Alternatives | LeastRole)[];
 
 export function may(user: SignedInUser | null, [type, permission, id]: Need, task?: TaskPeople): boolean {
   if (user === null || user.permissions === null) return true;
@@ -49,8 +57,17 @@ function namesUser(task: TaskPeople, property: UserTaskProperty, { name, groups 
 /** The first of the permissions that the person lacks; undefined if they have all. */
 export function missingPermissionOf(user: SignedInUser | null, needs: Needs): Need | undefined {
   return needs
-    .map((need): Alternatives => ('anyOf' in need ? need : { anyOf: [need] }))
+    .flatMap((need): readonly Alternatives[] =>
+      'role' in need ? [] : ['anyOf' in need ? need : { anyOf: [need] }],
+    )
     .find(({ anyOf, task }) => !anyOf.some((need) => may(user, need, task)))?.anyOf[0];
+}
+
+export function missingRoleOf(user: SignedInUser | null, needs: Needs): LeastRole['role'] | undefined {
+  if (user === null || user.permissions !== null) return undefined;
+  return needs
+    .flatMap((need) => ('role' in need ? [need.role] : []))
+    .find((role) => ROLES.indexOf(role) > ROLES.indexOf(user.role));
 }
 
 export function useMissingPermission(...needs: Needs): Need | undefined {

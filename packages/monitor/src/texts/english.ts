@@ -13,15 +13,16 @@ export const ENGLISH = {
   },
   missingPermission: (type: string, permission: string, id?: string) =>
     `This needs the permission ${permission} on ${type}${id === undefined ? '' : ` ${id}`}.`,
+  missingRole: (role: string) => `This needs the role ${role}.`,
   languageName: 'English',
   close: 'Close',
   refused: 'refused',
   stillWaiting: 'Still waiting for the server.',
   loading: 'Loading…',
   retry: 'Try again',
-  theme: 'Light or dark',
-  help: 'Help and keys',
-  keys: 'Keys',
+  theme: 'Switch theme',
+  help: 'Keyboard shortcuts',
+  keys: 'Keyboard shortcuts',
   licences: 'Licences',
   signIn: {
     title: 'Sign in',
@@ -44,9 +45,9 @@ export const ENGLISH = {
   },
   diagram: {
     title: 'Diagram',
-    larger: 'Larger',
-    smaller: 'Smaller',
-    whole: 'Whole diagram',
+    larger: 'Zoom in',
+    smaller: 'Zoom out',
+    whole: 'Show whole diagram',
     none: 'This process was deployed without a diagram.',
     forbidden:
       'The diagram is not shown, because you lack the permission READ_PROCESS_DEFINITION on this process.',

@@ -13,6 +13,7 @@ export const GERMAN: Texts = {
   },
   missingPermission: (type, permission, id) =>
     `Dafür fehlt die Berechtigung ${permission} auf ${type}${id === undefined ? '' : ` ${id}`}.`,
+  missingRole: (role) => `Dafür fehlt die Rolle ${role}.`,
   languageName: 'Deutsch',
   close: 'Schließen',
   refused: 'abgelehnt',

@@ -49,13 +49,13 @@ describe.skipIf(CHROMIUM === undefined)('what people do to an instance', () => {
 
     it('activates an element in an ad-hoc sub-process', async () => {
       const [page] = await opened('research');
-      await page.getByText('steps waits for an element to be activated').waitFor();
+      await page.getByText('steps is waiting for an element to be activated').waitFor();
       await page.getByRole('button', { name: 'Activate element…' }).click();
       const dialog = page.getByRole('dialog');
       expect(await dialog.getByRole('option').allTextContents()).toEqual(['read', 'ask']);
       await dialog.getByLabel('Element').selectOption('ask');
       await dialog.getByRole('button', { name: 'Activate', exact: true }).click();
-      await page.getByText('No worker polls for ‘ask’').first().waitFor();
+      await page.getByText('No worker is polling for ‘ask’').first().waitFor();
       await closed(page);
     });
 
@@ -64,12 +64,12 @@ describe.skipIf(CHROMIUM === undefined)('what people do to an instance', () => {
       await page.getByRole('button', { name: 'Complete job…' }).click();
       const dialog = page.getByRole('dialog');
       await dialog.getByLabel('Variables').fill('{"total": tall}');
-      await dialog.getByText('Not JSON. Variables look like this: {"total": 10}').waitFor();
+      await dialog.getByText('Invalid JSON. Enter an object, such as {"total": 10}').waitFor();
       await dialog.getByLabel('Variables').fill('{"total": 12345678901234567890}');
-      await dialog.getByText('Same as command and API call').click();
+      await dialog.getByText('Show CLI command and API request').click();
       await dialog.getByText('grevy complete job').waitFor();
       await dialog.getByRole('button', { name: 'Complete job' }).click();
-      await page.getByText('Completed. The instance has continued.').waitFor();
+      await page.getByText('Job completed.').waitFor();
       await page.getByText('12345678901234567890').first().waitFor();
 
       await place(page, 'charge-card').getByRole('button', { name: 'Fail job…' }).click();
@@ -90,10 +90,10 @@ describe.skipIf(CHROMIUM === undefined)('what people do to an instance', () => {
 
     it('publishes the message and broadcasts the signal that an instance waits for', async () => {
       const [page] = await opened('waits', { orderId: 'A-2' });
-      await page.getByText('Waits for the message ‘paid’').waitFor();
+      await page.getByText('Waiting for message ‘paid’').waitFor();
       await page.getByRole('button', { name: 'Publish message…' }).click();
       await page.getByRole('dialog').getByRole('button', { name: 'Publish', exact: true }).click();
-      await page.getByText('Waits for the signal ‘stock-counted’').waitFor();
+      await page.getByText('Waiting for signal ‘stock-counted’').waitFor();
       await page.getByRole('button', { name: 'Broadcast signal…' }).click();
       await page.getByRole('dialog').getByRole('button', { name: 'Broadcast', exact: true }).click();
       await page.getByText('This instance has completed.').waitFor();
@@ -105,19 +105,19 @@ describe.skipIf(CHROMIUM === undefined)('what people do to an instance', () => {
       await drawn(page);
       await drag(page, 'check-stock', 'pack');
       const dialog = page.getByRole('dialog', { name: 'Move tokens' });
-      await dialog.getByText('Ends Check stock and starts Pick and pack.').waitFor();
+      await dialog.getByText('Cancels Check stock and starts Pick and pack.').waitFor();
       await dialog.getByRole('button', { name: 'Move 1 token' }).click();
       await page.getByRole('button', { name: 'Undo' }).click();
-      await page.getByText('Undone. Nothing was sent.').waitFor();
-      await page.getByText('No worker polls for ‘check-stock’').waitFor();
+      await page.getByText('Undone. Nothing was changed.').waitFor();
+      await page.getByText('No worker is polling for ‘check-stock’').waitFor();
 
       await page.getByRole('button', { name: 'Move tokens…' }).click();
       await dialog.getByLabel(/^To/).selectOption('Notify customer');
-      await dialog.getByText('Same as command and API call').click();
+      await dialog.getByText('Show CLI command and API request').click();
       await dialog.getByText(/^grevy move \d+ \d+ notify$/).waitFor();
       await dialog.getByRole('button', { name: 'Move 1 token' }).click();
-      await page.getByText('Moved. Notify customer has started.').waitFor();
-      await page.getByText('No worker polls for ‘send-mail’').waitFor();
+      await page.getByText('Moved to Notify customer.').waitFor();
+      await page.getByText('No worker is polling for ‘send-mail’').waitFor();
       await closed(page);
     });
 
@@ -135,12 +135,12 @@ describe.skipIf(CHROMIUM === undefined)('what people do to an instance', () => {
       await page.getByRole('button', { name: 'Cancel…' }).click();
       await page
         .getByRole('dialog')
-        .getByText(/^Ends Check stock\. No other process was called\./)
+        .getByText(/^Cancels the instance at Check stock\./)
         .waitFor();
       await page.getByRole('dialog').getByRole('button', { name: 'Cancel instance' }).click();
-      await page.getByText('Cancelling the instance').waitFor();
+      await page.getByText('Canceling the instance').waitFor();
       expect((await shop.instance(key)).state).toBe('ACTIVE');
-      await page.getByText('Cancelled.', { exact: true }).waitFor();
+      await page.getByText('Instance canceled.', { exact: true }).waitFor();
       expect((await shop.instance(key)).state).toBe('TERMINATED');
       await closed(page);
     });

@@ -21,9 +21,9 @@ describe.skipIf(CHROMIUM === undefined)('an empty server', () => {
     ['a narrow', NARROW],
   ])('leads to the first finished instance on %s screen', async (_name, viewport) => {
     const page = await browser.open('', viewport);
-    await page.getByRole('heading', { name: 'No process yet' }).waitFor();
+    await page.getByRole('heading', { name: 'No processes yet' }).waitFor();
     await page.getByRole('button', { name: 'Deploy the example' }).click();
-    await page.getByRole('heading', { name: 'No instance yet' }).waitFor();
+    await page.getByRole('heading', { name: 'No instances yet' }).waitFor();
     await page.getByRole('button', { name: 'Start an instance…' }).click();
     await page.getByRole('dialog').getByRole('button', { name: 'Start instance' }).click();
     await drawn(page);

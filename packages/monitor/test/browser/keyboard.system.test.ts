@@ -167,7 +167,7 @@ describe.skipIf(CHROMIUM === undefined)('by keyboard alone', () => {
     await press('g', 'p');
     await expect.poll(() => focused(page)).toContain('Order');
     await press('?');
-    await page.getByRole('dialog', { name: 'Keys' }).locator(':focus').waitFor();
+    await page.getByRole('dialog', { name: 'Keyboard shortcuts' }).locator(':focus').waitFor();
     await press('Escape');
     await expect.poll(() => focused(page)).toContain('Order');
   });

@@ -46,7 +46,7 @@ describe.skipIf(CHROMIUM === undefined)('the monitor of a server with sign-in', 
       await page.getByRole('heading', { name: 'Sign in' }).waitFor();
       expect(await seriousFindings(page)).toEqual([]);
       await signIn(page, 'admin.ada');
-      await page.getByText('No operation runs').waitFor();
+      await page.getByText('No active batch operations').waitFor();
       expect(new URL(page.url()).pathname).toBe('/operate/operations');
       const cookies = await page.context().cookies();
       expect(cookies.filter(({ domain }) => domain === '127.0.0.1')).toContainEqual(

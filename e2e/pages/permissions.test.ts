@@ -1,0 +1,154 @@
+/// <reference lib="dom" />
+// People with few permissions use the monitor: it offers what they may do, and names the permission that they lack.
+import type { Page } from 'playwright-core';
+import { afterAll, beforeAll, describe, expect, it } from 'vitest';
+import { seriousFindings } from '@grevy/test-support/browser/accessibility';
+import {
+  CHROMIUM,
+  MonitorBrowser,
+  NARROW,
+  skipUndo,
+  WIDE,
+  widerThanScreen,
+} from '@grevy/test-support/browser/browser';
+import { deployed, send } from '@grevy/test-support/rest/rest-calls';
+import { basic } from '@grevy/test-support/server/configured-api';
+import { type RunningServer, startServer } from '@grevy/test-support/server/running-server';
+import { wideProcess } from './large-models.js';
+import { button } from './office.js';
+
+const INITIAL = 'CAMUNDA_SECURITY_INITIALIZATION';
+const WAIT = { timeout: 25_000 };
+const READ = ['READ_PROCESS_DEFINITION', 'READ_PROCESS_INSTANCE'];
+const headers = basic('root', 'secret');
+
+let server: RunningServer;
+let browser: MonitorBrowser;
+
+async function manage(path: string, body: object): Promise<void> {
+  const reply = await send(server, 'POST', path, { headers, body });
+  expect(reply.status, JSON.stringify(reply.body)).toBeLessThan(300);
+}
+
+/** @param grants each with the type and the ID of a resource, and its permissions */
+async function signInWith(username: string, grants: readonly string[][], path: string, viewport = WIDE) {
+  await manage('/users', { username, name: `${username} Souza`, password: 'secret' });
+  for (const [resourceType, resourceId, ...permissionTypes] of [
+    ['COMPONENT', 'operate', 'ACCESS'],
+    ...grants,
+  ])
+    await manage('/authorizations', {
+      ownerType: 'USER',
+      ownerId: username,
+      resourceType,
+      resourceId,
+      permissionTypes,
+    });
+  const page = await browser.open(path, viewport);
+  await page.getByLabel('Username').fill(username);
+  await page.getByLabel('Password').fill('secret');
+  await button(page, 'Sign in').click();
+  await button(page, `Signed in as ${username} Souza`).waitFor();
+  return page;
+}
+
+const open = (page: Page, path: string) => page.goto(`http://${server.restAddress}/operate${path}`);
+const navigation = (page: Page) => page.getByRole('navigation', { name: 'Screens' });
+const entriesOf = (page: Page) => navigation(page).getByRole('link').allInnerTexts();
+const markedOf = (page: Page) => navigation(page).locator('[aria-current=page]').innerText();
+
+/** Whether each diagram lies within its frame. */
+const areWhole = (page: Page) =>
+  page.locator('.side-by-side [data-drawing=drawn]').evaluateAll((frames) =>
+    frames.map((frame) => {
+      const outer = frame.getBoundingClientRect();
+      const inner = frame.querySelector('.viewport')?.getBoundingClientRect();
+      return inner !== undefined && inner.width > 0 && inner.left >= outer.left && inner.right <= outer.right;
+    }),
+  );
+
+describe.skipIf(CHROMIUM === undefined)('the monitor with few permissions', { timeout: 120_000 }, () => {
+  beforeAll(async () => {
+    server = await startServer(['--ephemeral'], {
+      [`${INITIAL}_USERS_0_USERNAME`]: 'root',
+      [`${INITIAL}_USERS_0_PASSWORD`]: 'secret',
+      [`${INITIAL}_DEFAULTROLES_ADMIN_USERS_0`]: 'root',
+    });
+    await deployed(server, wideProcess('claim', 'Claim', 20), 'claim.bpmn', headers);
+    for (let count = 0; count < 2; count += 1)
+      await manage('/process-instances', { processDefinitionId: 'claim' });
+    await deployed(server, wideProcess('claim', 'Claim', 21), 'claim.bpmn', headers);
+    browser = await MonitorBrowser.start(server.restAddress);
+  }, 120_000);
+  afterAll(async () => {
+    await browser.close();
+    await server.stop();
+  });
+
+  it('names the missing permission on a phone, before anything is confirmed', async () => {
+    const grants = [['PROCESS_DEFINITION', 'claim', ...READ, 'UPDATE_PROCESS_INSTANCE']];
+    const page = await signInWith('Ana', grants, '/processes?process=claim', NARROW);
+    expect(await entriesOf(page)).toEqual(['Home', 'Instances', 'Messages', 'Operations']);
+    expect(await markedOf(page)).toBe('Instances');
+
+    expect(await button(page, 'Migrate…').isDisabled()).toBe(true);
+    await button(page, 'Migrate…').tap({ force: true });
+    await page.getByText('CREATE_BATCH_OPERATION_MIGRATE_PROCESS_INSTANCE on BATCH').waitFor();
+    expect(await page.getByRole('dialog').count()).toBe(0);
+    expect(await seriousFindings(page)).toEqual([]);
+    expect(await widerThanScreen(page)).toEqual([]);
+
+    await page.evaluate(() => {
+      const dataTransfer = new DataTransfer();
+      dataTransfer.items.add(new File([''], 'claim.bpmn'));
+      document.dispatchEvent(new DragEvent('drop', { dataTransfer }));
+    });
+    await page.getByText('You cannot deploy. This needs the permission CREATE on RESOURCE').waitFor();
+
+    for (const [path, permission] of [
+      ['/operations', 'READ on BATCH'],
+      ['/messages', 'READ on MESSAGE'],
+      ['/decisions', 'READ_DECISION_INSTANCE on DECISION_DEFINITION'],
+      ['/cluster', 'READ on SYSTEM'],
+    ]) {
+      await open(page, path);
+      await page.getByText(`This needs the permission ${permission}`).waitFor();
+    }
+    await page.close();
+  });
+
+  it('shows no first start to a person who sees nothing, or only an unused process', async () => {
+    const page = await signInWith('Bo', [], '');
+    await page.getByText('READ_PROCESS_INSTANCE on PROCESS_DEFINITION').waitFor();
+    expect(await entriesOf(page)).toEqual([]);
+    await page.close();
+
+    const other = await signInWith('Cy', [['PROCESS_DEFINITION', 'unused', ...READ]], '');
+    await other.getByRole('heading', { name: 'Nothing needs attention' }).waitFor();
+    await other.close();
+  });
+
+  it('opens large diagrams of a migration whole, and says when the migration has ended', async () => {
+    const grants = [
+      ['PROCESS_DEFINITION', 'claim', ...READ, 'UPDATE_PROCESS_INSTANCE'],
+      ['BATCH', '*', 'CREATE', 'READ'],
+      ['COMPONENT', 'admin', 'ACCESS'],
+    ];
+    const page = await signInWith('Di', grants, '/performance?process=claim');
+    expect(await entriesOf(page)).toEqual(['Home', 'Instances', 'Messages', 'Operations', 'Admin']);
+    expect(await markedOf(page)).toBe('Instances');
+
+    await open(page, '/processes?process=claim');
+    await button(page, 'Migrate…').click();
+    for (const viewport of [NARROW, WIDE]) {
+      await page.setViewportSize(viewport);
+      await expect.poll(() => areWhole(page), WAIT).toEqual([true, true]);
+    }
+    await button(page, 'Migrate 2 instances').click();
+    await skipUndo(page);
+    await page.getByText('Migrated 2 instances.').waitFor();
+    await open(page, '/operations');
+    await page.getByRole('row', { name: /Di Souza Migrate instance/ }).waitFor();
+    await page.close();
+  });
+});

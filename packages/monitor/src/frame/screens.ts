@@ -1,0 +1,32 @@
+/** The entries of the navigation, and what a person needs in order to use each. */
+import { HOME, toCluster, toDecisions, toInstances, toMessages, toOperations } from '../address.js';
+import { BASE_PATH } from '../base-path.js';
+import { NEEDS } from '../sign-in/needs.js';
+import type { Needs } from '../sign-in/permissions.js';
+
+export interface Screen {
+  readonly name: string;
+  readonly to: string;
+  readonly needs: Needs;
+}
+
+/** By the first segment of the address. */
+export const SCREENS = {
+  home: { name: 'Home', to: HOME, needs: NEEDS.readInstances(undefined) },
+  processes: { name: 'Instances', to: toInstances(), needs: NEEDS.readInstances(undefined) },
+  messages: { name: 'Messages', to: toMessages(), needs: NEEDS.openMessages() },
+  decisions: { name: 'Decisions', to: toDecisions(), needs: NEEDS.openDecisions() },
+  operations: { name: 'Operations', to: toOperations(), needs: NEEDS.openOperations() },
+  cluster: { name: 'Cluster', to: toCluster(), needs: NEEDS.readCluster() },
+} satisfies Readonly<Record<string, Screen>>;
+
+export const OTHER_PAGES: readonly Screen[] = [
+  { name: 'Tasks', to: `${BASE_PATH}/tasklist`, needs: NEEDS.openTasklist() },
+  { name: 'Admin', to: `${BASE_PATH}/admin`, needs: NEEDS.openAdmin() },
+];
+
+/** The entry that is marked for an address. The performance page belongs to a process, and unknown addresses show the home page. */
+export function screenOf(segment: string): Screen {
+  if (segment === 'performance') return SCREENS.processes;
+  return Object.entries(SCREENS).find(([id]) => id === segment)?.[1] ?? SCREENS.home;
+}

@@ -1,0 +1,35 @@
+/** Starts a batch operation, and gives a notice that follows its state. */
+import type { BatchOperation } from '@grevy/api';
+import { toOperation } from '../address.js';
+import { NoticeContent } from '../parts/notice.js';
+import type { Notice } from '../parts/stage.js';
+import { get, post } from '../server/request.js';
+import { useQuery } from '../server/use-query.js';
+import { NEEDS } from '../sign-in/needs.js';
+import { useMissingPermission } from '../sign-in/permissions.js';
+import { formatProgress } from './format-operation.js';
+
+/** Stays true whatever becomes of the operation, so it is what a person reads who may not follow it. */
+const STARTED = 'Batch operation started.';
+
+export async function startBatchOperation(path: string, body: object): Promise<Notice> {
+  const { batchOperationKey } = await post<{ batchOperationKey: string }>(path, body);
+  return {
+    text: STARTED,
+    live: <OperationNotice key={batchOperationKey} operationKey={batchOperationKey} />,
+  };
+}
+
+function OperationNotice({ operationKey }: { operationKey: string }) {
+  const mayRead = useMissingPermission(...NEEDS.readBatches()) === undefined;
+  const operation = useQuery(mayRead ? operationKey : undefined, (signal) =>
+    get<BatchOperation>(`/batch-operations/${operationKey}`, signal),
+  ).value;
+  const link = { to: toOperation(operationKey), text: 'View operation' };
+  return (
+    <NoticeContent
+      text={operation === undefined ? STARTED : formatProgress(operation)}
+      {...(mayRead && { link })}
+    />
+  );
+}
