@@ -42,6 +42,8 @@ const ALLOWED_IMPORTS = {
   'exporters/opentelemetry': ['protocol', 'exporter-api'],
   'exporters/redis': ['protocol', 'exporter-api'],
   'exporters/webhook': ['protocol', 'exporter-api'],
+  /** Of `api` the types. */
+  notifications: ['protocol', 'runtime', 'api', 'exporter-api', 'exporter-webhook'],
   'connector-kafka': ['connectors', 'exporter-kafka'],
   connectors: ['protocol', 'runtime', 'xml', 'feel', 'bpmn', 'api', 'client'],
   testing: [
@@ -89,8 +91,10 @@ const ALLOWED_IMPORTS = {
     'operations',
     'gateway',
     'cluster',
+    'api',
     'read-model',
     'rest',
+    'notifications',
     'exporter-jsonl',
     'exporter-debug',
     'exporter-elasticsearch',

@@ -22,15 +22,17 @@ export const AREAS = {
   exporters: [
     'packages/exporter-api',
     'packages/exporters',
+    'packages/notifications',
     ...inPackage('broker', 'exporting'),
     ...inPackage('protocol', 'record-format'),
-    ...inPackage('server', 'exporters'),
+    ...inPackage('server', 'exporters', 'notifications'),
   ],
   failover: [
     ...inPackage('broker', 'core', 'local-replica', 'replicas'),
     ...inPackage('cluster', 'bus', 'jetstream', 'replicas', 'roles', 'snapshots'),
     ...inPackage('gateway', 'routing'),
     ...inPackage('log', 'stream'),
+    ...inPackage('notifications', 'delivery'),
   ],
   gateway: [
     'packages/gateway',

@@ -13,7 +13,9 @@ const MANIFESTS = new Map(
     .filter((folder) => existsSync(join(ROOT, folder, 'package.json')))
     .map((folder) => [folder, JSON.parse(readFileSync(join(ROOT, folder, 'package.json'), 'utf8'))]),
 );
-const FOLDERS = new Map([...MANIFESTS].map(([folder, { name }]) => [name, folder]));
+
+/** The folder of each package by its name. */
+export const FOLDERS = new Map([...MANIFESTS].map(([folder, { name }]) => [name, folder]));
 
 /** The folder of the package that contains a path of the repository. */
 export const packageOfPath = (path) =>

@@ -11,6 +11,11 @@ export interface ExporterController {
    * @param metadata stored with the position and read back after a restart; without it the stored one stays
    */
   updateLastExportedRecordPosition(position: number, metadata?: Uint8Array): void;
+  /**
+   * Stores metadata with the position as it is, for an exporter whose state also changes with time and not only with records.
+   * It takes effect after the current callback. Servers always have it; a controller of a test need not.
+   */
+  replaceMetadata?(metadata: Uint8Array): void;
   /** The last position that was stored; -1 if none. */
   getLastExportedRecordPosition(): number;
   /** The metadata stored last. */

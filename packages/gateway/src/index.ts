@@ -19,7 +19,6 @@ export { onAccessEnd } from './auth/open-calls.js';
 export { holdingsOf, holdingsOfCaller, resolveCaller } from './auth/resolve-caller.js';
 export { refusalOfRole, type Role, roleOf, type RoleSettings } from './auth/roles.js';
 export { authorize } from './authorize.js';
-export { BoundedMap } from './bounded-map.js';
 export type { AccessLifetime, Authenticate, Caller, Identified, Peer, Profile } from './caller.js';
 export type { GatewayCommand } from './command.js';
 export { type ConnectionSettings, DEFAULT_CONNECTION_SETTINGS } from './connection-settings.js';

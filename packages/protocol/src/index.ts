@@ -86,13 +86,18 @@ export {
 } from './schema/since.js';
 export { JsonDemand, StoredRecords } from './stored-records.js';
 export { subscriptionPartition } from './subscription-partition.js';
-export { listenerHeadersOf, userTaskOfHeaders, type UserTaskOfJob } from './user-task-headers.js';
 export {
   ACTOR_SOURCES,
   taskCompletion,
   type TaskCompletion,
   type UserTaskActorValue,
 } from './values/user-task-actor.js';
+export {
+  listenerHeadersOf,
+  USER_TASK_JOB_TYPE,
+  userTaskOfHeaders,
+  type UserTaskOfJob,
+} from './user-task-headers.js';
 export * from './value-types.js';
 export {
   DISTRIBUTED_VALUE_TYPES,
@@ -174,6 +179,7 @@ export {
   epochMsOfTaskDate,
   givenAttributes,
   HAND_OVER_ACTION,
+  RESOLVE_GROUP_NAMES_ACTION,
   USER_TASK_ATTRIBUTES,
   USER_TASK_PRIORITY,
   userTaskAttributes,

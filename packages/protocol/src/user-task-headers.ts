@@ -9,6 +9,9 @@ import { USER_TASK_PRIORITY, type UserTaskAttributes, type UserTaskValue } from 
 const PREFIX = 'io.camunda.zeebe:';
 const ACTOR_NAMES: readonly string[] = Object.values(ACTOR_HEADERS);
 
+/** The type of the job of a job-based user task. `@grevy/bpmn` repeats it, because it does not depend on this package. */
+export const USER_TASK_JOB_TYPE = `${PREFIX}userTask`;
+
 /** What the headers say about the task. */
 export type UserTaskOfJob = UserTaskAttributes &
   Pick<

@@ -15,4 +15,5 @@ export {
 export { MemoryStorage } from './documents/memory-storage.js';
 export * from './documents/object-storage.js';
 export type { PublicAddressSettings } from './http/public-address.js';
+export { caseNameOf } from './inbox/case-name.js';
 export { OPERATIONS } from './operations/operations.js';

@@ -131,3 +131,12 @@ export const IMPORTED_HISTORY_READ_BYTES = 512 * 1024;
 
 /** How long a search for user tasks in the same process waits for the read model. It then answers with what is there. */
 export const USER_TASK_SEARCH_CATCH_UP_MS = 5_000;
+
+/** How long a notification waits for the read model to show its task. It is retried after that. */
+export const NOTIFICATION_CATCH_UP_MS = 10_000;
+
+/**
+ * Records that the log keeps for an exporter of notifications before it is disabled. The exporter gives up its oldest
+ * notifications long before, so this only applies to one that has stopped.
+ */
+export const MAX_NOTIFICATION_EXPORTER_LAG = 100_000_000;

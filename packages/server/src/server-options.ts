@@ -12,6 +12,7 @@ import type { ConfiguredGateway } from './configuration/gateway-options.js';
 import type { ReadModelSettings } from './configuration/read-model-options.js';
 import type { DocumentSettings } from './documents/document-settings.js';
 import type { EmbeddedServer } from './embedded-options.js';
+import type { NotificationSettings } from './notifications/notification-settings.js';
 
 export interface ServerOptions {
   readonly host: string;
@@ -51,6 +52,8 @@ export interface ServerOptions {
   readonly documents?: DocumentSettings | undefined;
   /** Where backups go; undefined for none. It needs a data directory. */
   readonly backups?: BackupSettings | undefined;
+  /** Notifications of user tasks; undefined for none. They need a read model. */
+  readonly notifications?: NotificationSettings | undefined;
   /** Whether a management endpoint answers; all do by default. */
   readonly isEndpointEnabled?: (id: string) => boolean;
   /** The start fails if one of these variables asks for a protection that the options lack; `process.env` by default. */

@@ -89,7 +89,7 @@ export class ExporterProgress {
     this.#acknowledge(this.#exportedPosition, metadata, deliveredPosition);
   }
 
-  /** A retry of refused records changes the metadata, such as counters, but not the position. */
+  /** Changes the metadata but not the position, as a retry of refused records does. */
   replaceMetadata(metadata: Uint8Array | undefined): void {
     if (metadata === undefined) return;
     this.#acknowledged = { ...this.#acknowledged, metadata };

@@ -126,15 +126,15 @@ export class RecordDelivery implements Delivery {
     const { id, progress, onReported } = this.#options;
     return {
       updateLastExportedRecordPosition: (position, metadata) => {
-        const metadataBytes = metadata?.length ?? 0;
-        if (metadataBytes > MAX_METADATA_BYTES) {
-          throw new RangeError(
-            `Expected at most ${MAX_METADATA_BYTES} bytes of metadata (MAX_METADATA_BYTES) from exporter '${id}', but were ${metadataBytes}`,
-          );
-        }
-        const copy = metadata === undefined ? undefined : Uint8Array.from(metadata);
+        const copy = metadata && checkedCopy(metadata, id);
         this.#executor.afterCurrent(() => {
           progress.acknowledge(position, copy);
+        });
+      },
+      replaceMetadata: (metadata) => {
+        const copy = checkedCopy(metadata, id);
+        this.#executor.afterCurrent(() => {
+          progress.replaceMetadata(copy);
         });
       },
       getLastExportedRecordPosition: () => progress.effective.position,
@@ -167,4 +167,11 @@ export class RecordDelivery implements Delivery {
       },
     };
   }
+}
+
+function checkedCopy(metadata: Uint8Array, exporterId: string): Uint8Array {
+  if (metadata.length <= MAX_METADATA_BYTES) return Uint8Array.from(metadata);
+  throw new RangeError(
+    `Expected at most ${MAX_METADATA_BYTES} bytes of metadata (MAX_METADATA_BYTES) from exporter '${exporterId}', but were ${metadata.length}`,
+  );
 }

@@ -16,6 +16,7 @@ const SECTIONS: readonly (readonly [title: string, paths: RegExp])[] = [
   ['Gateway security', /^zeebe\.broker\.gateway\.(security|multiTenancy|interceptors)/],
   ['Gateway', /^(zeebe\.broker|zeebe\.standalone|grevy)\.gateway/],
   ['REST API and monitor', /^(grevy\.(rest|monitor)|server\.ssl)\./],
+  ['Notifications', /^grevy\.notifications\./],
   ['Management and logging', /^/],
 ];
 

@@ -7,6 +7,7 @@ import { DOCUMENT_SETTINGS } from './document-settings.js';
 import { GATEWAY_SETTINGS } from './gateway-settings.js';
 import { IDENTITY_SETTINGS } from './identity-settings.js';
 import { NETWORK_SETTINGS } from './network-settings.js';
+import { NOTIFICATION_SETTINGS } from './notification-settings.js';
 import { PROCESSING_SETTINGS } from './processing-settings.js';
 import { REST_SETTINGS } from './rest-settings.js';
 import { READ_MODEL_SETTINGS } from './read-model-settings.js';
@@ -24,6 +25,7 @@ export const SETTINGS = {
   ...REST_SETTINGS,
   ...READ_MODEL_SETTINGS,
   ...DOCUMENT_SETTINGS,
+  ...NOTIFICATION_SETTINGS,
   ...SERVER_SETTINGS,
 };
 

@@ -5,7 +5,7 @@ import { isTreeSetting, SETTING_ENTRIES } from '../settings/settings.js';
 import { UNIFIED_NAMES } from '../settings/unified-names.js';
 import { flatName, startsWithAny } from '../sources/spelling.js';
 
-export type Topic = 'security' | 'the cluster configuration' | 'where data is stored';
+export type Topic = 'security' | 'the cluster configuration' | 'where data is stored' | 'notifications';
 
 type NamesByTopic = readonly (readonly [Topic, readonly string[]])[];
 
@@ -54,6 +54,7 @@ const SUPPORTED: NamesByTopic = [
       'document.defaultStoreId',
     ],
   ],
+  ['notifications', ['grevy.notifications']],
 ];
 
 /** Sections in which every name that is not supported belongs to the topic. */
@@ -78,6 +79,7 @@ const SECTIONS: NamesByTopic = [
     ],
   ],
   ['where data is stored', ['camunda.data', `${BROKER}.data`, 'grevy.data']],
+  ['notifications', ['grevy.notifications']],
 ];
 
 /** Words that make a name one about security, also when it is misplaced or they are misspelled. */

@@ -196,6 +196,19 @@ export function choice<Word extends string, Field extends string = never>(
   );
 }
 
+/** A list of one or more of several words, whatever their case; all of them by default. */
+export function choices<Word extends string, Field extends string = never>(
+  words: readonly [Word, ...Word[]],
+  entry: Entry<Field>,
+): Setting<readonly Word[], Field> {
+  const { parse } = choice(words, { ...entry, default: words[0] });
+  return setting<readonly Word[], Field>(entry, 'list', words, words.join(', '), LIST_SCHEMA, (raw) => {
+    const items = itemsOf(raw);
+    if (items.length === 0) throw new ValueFailure(`expected at least one of ${words.join(', ')}`);
+    return items.map(parse);
+  });
+}
+
 /** A list; one text is split at commas. */
 export function list<Field extends string = never>(entry: Entry<Field>): Setting<readonly string[], Field> {
   return setting<readonly string[], Field>(entry, 'list', [], '', LIST_SCHEMA, itemsOf);

@@ -137,6 +137,9 @@ export class PlayedExporter {
         if (position > this.#last.position)
           this.#last = { position, metadata: metadata ?? this.#last.metadata };
       },
+      replaceMetadata: (metadata) => {
+        this.#last = { ...this.#last, metadata };
+      },
       getLastExportedRecordPosition: () => this.#last.position,
       readMetadata: () => this.#last.metadata,
       scheduleCancellableTask: (delayMs, task) =>

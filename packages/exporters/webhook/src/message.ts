@@ -1,8 +1,4 @@
-/**
- * The message that is posted. `text` is for people, and where chats look; `groups` is for programs. The signature is that
- * of https://www.standardwebhooks.com, so receivers check it with a library of theirs.
- */
-import { createHmac } from 'node:crypto';
+/** The message that is posted. `text` is for people, and where chats look; `groups` is for programs. */
 import type { EventGroup, EventGroups } from './event-groups.js';
 
 export function messageBody({ groups, others }: EventGroups, partitionId: number, nowMs: number): string {
@@ -19,19 +15,6 @@ export function messageBody({ groups, others }: EventGroups, partitionId: number
     ({ first, ...group }) => `${JSON.stringify(group).slice(0, -1)},"first":${first.toJson()}}`,
   );
   return `${head.slice(0, -1)},"groups":[${members.join(',')}]}`;
-}
-
-export function signatureHeaders(
-  id: string,
-  body: string,
-  key: Buffer | undefined,
-  nowMs: number,
-): Record<string, string> {
-  const timestamp = String(Math.floor(nowMs / 1_000));
-  const headers = { 'webhook-id': id, 'webhook-timestamp': timestamp };
-  if (key === undefined) return headers;
-  const signature = createHmac('sha256', key).update(`${id}.${timestamp}.${body}`).digest('base64');
-  return { ...headers, 'webhook-signature': `v1,${signature}` };
 }
 
 /** `3 × INCIDENT CREATED in order, element charge: JOB_NO_RETRIES: no such card` */

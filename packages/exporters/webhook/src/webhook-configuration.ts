@@ -7,6 +7,7 @@ import {
   type RecordFormat,
   type ValueType,
 } from '@grevy/protocol';
+import { type Receiver, receiverOf } from './receiver.js';
 
 const DEFAULTS = {
   /** Where messages are posted. Required. */
@@ -23,13 +24,10 @@ const DEFAULTS = {
 };
 
 export interface WebhookConfiguration {
-  readonly url: URL;
+  readonly receiver: Receiver;
   /** Intents that are reported of each value type. */
   readonly events: ReadonlyMap<ValueType, ReadonlySet<string>>;
   readonly groupingMs: number;
-  readonly key: Buffer | undefined;
-  readonly authorization: string;
-  readonly requestTimeoutMs: number;
 }
 
 /** @throws {Error} when a value makes no sense */
@@ -43,22 +41,11 @@ export function readWebhookConfiguration(configuration: ExporterConfiguration): 
   }
   if (given.groupingMs < 0)
     throw new Error(`Expected argument 'groupingMs' to be at least 0, but was ${given.groupingMs}.`);
-  const authorization = given.authorization || basicAuthorization(url);
-  url.username = url.password = '';
   return {
-    ...given,
-    url,
-    authorization,
+    receiver: receiverOf(given),
     events: readEvents(given.events, configuration.recordFormat),
-    key: readKey(given.secret),
+    groupingMs: given.groupingMs,
   };
-}
-
-/** Of an address such as `https://user:password@example.org`. */
-function basicAuthorization({ username, password }: URL): string {
-  if (username === '' && password === '') return '';
-  const credentials = `${decodeURIComponent(username)}:${decodeURIComponent(password)}`;
-  return `Basic ${Buffer.from(credentials).toString('base64')}`;
 }
 
 function readEvents(text: string, recordFormat: RecordFormat): ReadonlyMap<ValueType, ReadonlySet<string>> {
@@ -79,10 +66,4 @@ function readEvents(text: string, recordFormat: RecordFormat): ReadonlyMap<Value
     events.set(valueType, (events.get(valueType) ?? new Set()).add(intent));
   }
   return events;
-}
-
-function readKey(secret: string): Buffer | undefined {
-  if (secret === '') return undefined;
-  const prefix = 'whsec_';
-  return secret.startsWith(prefix) ? Buffer.from(secret.slice(prefix.length), 'base64') : Buffer.from(secret);
 }

@@ -3,20 +3,20 @@
  *
  * What happened before the broker was first started with the exporter is not reported.
  */
-import {
-  httpRequest,
-  type BatchExporter,
-  type BatchExporterContext,
-  type BatchResult,
-  type ExportedPosition,
-  type ExportedRecord,
-  type RecordBatch,
-  type RefusedRecord,
+import type {
+  BatchExporter,
+  BatchExporterContext,
+  BatchResult,
+  ExportedPosition,
+  ExportedRecord,
+  RecordBatch,
+  RefusedRecord,
 } from '@grevy/exporter-api';
 import type { Runtime } from '@grevy/protocol';
 import { groupEvents, splitByGroup } from './event-groups.js';
-import { messageBody, signatureHeaders } from './message.js';
+import { messageBody } from './message.js';
 import { isMessageFault } from './message-faults.js';
+import { postMessage } from './receiver.js';
 import { readWebhookConfiguration, type WebhookConfiguration } from './webhook-configuration.js';
 
 /** Gathered at most: enough for a burst of incidents, whose records are small. */
@@ -80,22 +80,11 @@ export class WebhookExporter implements BatchExporter {
   }
 
   async #post(records: readonly ExportedRecord[], signal: AbortSignal): Promise<void> {
-    const { url, key, authorization, requestTimeoutMs, partitionId, runtime } = this.#configured();
-    const now = runtime.now();
-    const body = messageBody(groupEvents(records), partitionId, now);
-    // The same when the message is sent again, so that receivers can tell.
+    const { receiver, partitionId, runtime } = this.#configured();
+    const nowMs = runtime.now();
+    const body = messageBody(groupEvents(records), partitionId, nowMs);
     const id = [partitionId, records[0]?.position, records.length].join('-');
-    await httpRequest(url, {
-      method: 'POST',
-      headers: {
-        'content-type': 'application/json',
-        ...(authorization === '' ? {} : { authorization }),
-        ...signatureHeaders(id, body, key, now),
-      },
-      body,
-      timeoutMs: requestTimeoutMs,
-      signal,
-    });
+    await postMessage(receiver, { id, body, nowMs }, signal);
   }
 
   #configured(): Running {

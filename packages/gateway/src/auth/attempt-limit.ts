@@ -1,6 +1,6 @@
 /** Limits failed attempts for each key: a burst is free, and then one more is allowed in each interval. */
 import type { Runtime } from '@grevy/protocol';
-import { BoundedMap } from '../bounded-map.js';
+import { BoundedMap } from '@grevy/runtime';
 import { MAX_REMEMBERED_LOGINS } from '../limits.js';
 import { TooManyAttemptsError } from './errors.js';
 

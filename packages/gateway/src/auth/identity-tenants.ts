@@ -7,7 +7,7 @@
  */
 import type { Runtime } from '@grevy/protocol';
 import { fetchWithin } from '@grevy/runtime/memory';
-import { BoundedMap } from '../bounded-map.js';
+import { BoundedMap } from '@grevy/runtime';
 import {
   IDENTITY_RETRY_MS,
   MAX_ISSUER_RESPONSE_BYTES,

@@ -7,7 +7,7 @@
  */
 import { createHmac, randomBytes } from 'node:crypto';
 import type { Runtime } from '@grevy/protocol';
-import { BoundedMap } from '../bounded-map.js';
+import { BoundedMap } from '@grevy/runtime';
 import type { Peer } from '../caller.js';
 import { type PasswordHashing, SCRYPT } from '../identity/passwords.js';
 import { GUESSES_OF_ADDRESS, GUESSES_OF_USER, MAX_REMEMBERED_LOGINS } from '../limits.js';

@@ -15,7 +15,7 @@ import {
   type Runtime,
   type Timer,
 } from '@grevy/protocol';
-import { BoundedMap } from '../bounded-map.js';
+import { BoundedMap } from '@grevy/runtime';
 import type { GrpcError } from '../grpc/status.js';
 import {
   IDENTITY_POLL_MS,

@@ -7,7 +7,7 @@
 import { createHash } from 'node:crypto';
 import type { Runtime } from '@grevy/protocol';
 import type { JWTPayload } from 'jose';
-import { BoundedMap } from '../bounded-map.js';
+import { BoundedMap } from '@grevy/runtime';
 import type { AccessLifetime } from '../caller.js';
 import { MAX_VERIFIED_TOKENS } from '../limits.js';
 import type { IssuerKeys } from './issuer-keys.js';

@@ -6,7 +6,7 @@
  */
 import type { Bus, JobStreamHandle, JobStreamSpec, PushedJob, Runtime } from '@grevy/protocol';
 import { messageOf } from '@grevy/protocol/message-of';
-import { BoundedMap } from '../bounded-map.js';
+import { BoundedMap } from '@grevy/runtime';
 import { shuttingDown, streamRegistrationFailed, tooManyJobStreams } from '../errors.js';
 import type { GivenKey } from '../given-key.js';
 import type { GatewayObserver } from '../observer.js';

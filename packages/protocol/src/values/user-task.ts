@@ -11,6 +11,9 @@ export const USER_TASK_PRIORITY = { min: 0, default: 50, max: 100 } as const;
 /** The reserved action of an UPDATE that also removes the assignee, so that `assigning` listeners run too (ADR 209). */
 export const HAND_OVER_ACTION = 'grevy:hand-over';
 
+/** The action of the USER_TASK UPDATED with which an upgraded partition replaces the names of groups by their IDs (ADR 180). */
+export const RESOLVE_GROUP_NAMES_ACTION = 'resolveGroupNames';
+
 /** What people and listeners can change. Empty strings and lists stand for none. Records store them in the middle: never append. */
 export const userTaskAttributes = object((field) => ({
   assignee: field.identifier(''),

@@ -4,8 +4,8 @@
  * Invariants: for one session one renewal is under way at most, and a request with an older cookie gets the newest tokens,
  * because many issuers take a refresh token only once. An issuer that is busy or down ends no session.
  */
-import { BoundedMap } from '@grevy/gateway';
 import type { Runtime } from '@grevy/protocol';
+import { BoundedMap } from '@grevy/runtime';
 import { MAX_SESSIONS, TOKEN_RENEWAL_MS } from '../limits.js';
 import { unavailable } from '../problem.js';
 import type { Renewal, Tokens } from './issuer.js';

@@ -21,6 +21,7 @@ import { registerClusterMetrics } from '../metrics/cluster-metrics.js';
 import { registerMissingHistoryMetrics } from '../metrics/missing-history-metrics.js';
 import { registerReadModelMetrics } from '../metrics/read-model-metrics.js';
 import type { StepTimes } from '../metrics/step-times.js';
+import type { ServerNotifications } from '../notifications/server-notifications.js';
 import { fillReplicaReadModel } from '../read-model/fill-gap.js';
 import { historyOfCluster, historyOfSingleBroker } from '../read-model/history-of-brokers.js';
 import { startReplicaReadModels } from '../read-model/replica-read-models.js';
@@ -63,6 +64,7 @@ export class BrokerBackend implements ServedBackend {
   #cluster: JoinedCluster | undefined;
   #backups: ServerBackups | undefined;
   #documents: ServerDocuments | undefined;
+  #notifications: ServerNotifications | undefined;
   #scaling: BrokerScaling | undefined;
   #sharedSecret: SharedSecret | undefined;
 
@@ -95,7 +97,11 @@ export class BrokerBackend implements ServedBackend {
       scaling: new ScalingClient({ bus, requests: this.#cluster?.requests, own: this.#scaling }),
       clock: broker.adjustableClock ?? SYSTEM_RUNTIME,
       registry: metrics.registry,
-      observeGateways: (gateways) => metrics.include(() => gateways.metrics()),
+      observeGateways: (gateways) => {
+        metrics.include(() => gateways.metrics());
+        if (history !== undefined)
+          this.#notifications?.start({ broker, history, gateway: gateways.services });
+      },
     };
   }
 
@@ -105,6 +111,7 @@ export class BrokerBackend implements ServedBackend {
     this.#documents?.close();
     await this.#sharedSecret?.close();
     await this.#engine.close();
+    this.#notifications?.close();
     await this.#refusedRecords.close();
   }
 
@@ -115,6 +122,7 @@ export class BrokerBackend implements ServedBackend {
   async #startBroker(): Promise<StartedBroker> {
     const { dataDirectory, gateway, logger } = this.options;
     const { host: advertisedHost, port: advertisedPort, version } = this.#identity;
+    this.#notifications = await this.#openNotifications();
     const cluster = (this.#cluster = await this.#joinCluster());
     const clusterId = gateway?.settings?.clusterId;
     const { broker } = await this.#engine.start(
@@ -211,10 +219,19 @@ export class BrokerBackend implements ServedBackend {
     return joinWithData({ dataDirectory, settings, documents, logger, stopped }, broker);
   }
 
+  async #openNotifications(): Promise<ServerNotifications | undefined> {
+    const { notifications, readModel } = this.options;
+    if (notifications === undefined) return undefined;
+    if (readModel === undefined) throw new Error('Notifications need the read model.');
+    const { ServerNotifications } = await import('../notifications/server-notifications.js');
+    return new ServerNotifications(notifications);
+  }
+
   #exporters(): readonly ExporterSpec[] {
     const { exporters = [], recordsFile, recordsFileFormat } = this.options;
     return this.#refusedRecords.register([
       ...exporters,
+      ...(this.#notifications?.exporters ?? []),
       ...(recordsFile === undefined ? [] : [recordsExporter(recordsFile, recordsFileFormat)]),
     ]);
   }

@@ -12,7 +12,7 @@ export interface RunningServedBackend extends RestBackend {
   readonly scaling: ScalingClient;
   /** Where the gateway registers its metrics. */
   readonly registry: Registry;
-  /** The management endpoints show the metrics and job streams of these gateways from now on. */
+  /** The management endpoints show the metrics and job streams of these gateways from now on, and notifications use their identity data. */
   observeGateways(gateways: RunningGateways): void;
 }
 

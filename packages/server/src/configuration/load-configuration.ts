@@ -28,6 +28,7 @@ import { configuredGlobalListeners } from './global-listeners.js';
 import { hostFlag } from './listen-hosts.js';
 import { isEndpointEnabled, managementBasePath } from './management-options.js';
 import { logSettings } from './log-options.js';
+import { notificationOptions } from './notification-options.js';
 import { restOptions } from './rest-options.js';
 import { readModelOptions } from './read-model-options.js';
 import { withTracing } from './tracing-options.js';
@@ -143,6 +144,7 @@ function serverOptions(
     readModel: readModelOptions(configuration),
     documents: documentOptions(configuration),
     backups: backupOptions(configuration),
+    notifications: notificationOptions(configuration),
     isEndpointEnabled: isEndpointEnabled(configuration),
     // The variables have been judged, together with the file and the flags that may override them.
     environment: {},

@@ -5,6 +5,7 @@ const BUILT_IN = {
   jsonl: './jsonl-exporter.js',
   debug: './debug-exporter.js',
   elasticsearch: './elasticsearch-exporter.js',
+  notifications: './notification-exporter.js',
   opensearch: './opensearch-exporter.js',
   opentelemetry: './opentelemetry-exporter.js',
   webhook: './webhook-exporter.js',

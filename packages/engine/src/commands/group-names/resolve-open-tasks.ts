@@ -2,7 +2,14 @@
  * GROUP_NAMES RESOLVE: once after an upgrade, a partition replaces the names of groups in the open tasks that an older version
  * has created (ADR 180). No listener runs, because the task is offered to the same people as before.
  */
-import { isKey, NO_KEY, VALUE_TYPES, type Key, type NamedGroup } from '@grevy/protocol';
+import {
+  isKey,
+  NO_KEY,
+  VALUE_TYPES,
+  type Key,
+  type NamedGroup,
+  RESOLVE_GROUP_NAMES_ACTION,
+} from '@grevy/protocol';
 import { resolveGroupNames } from '../../behaviours/candidate-groups.js';
 import type { Processing } from '../../kernel/processing.js';
 import { GROUP_NAMES_PAGE_BATCH_SHARE, GROUP_NAMES_PAGE_KEYS } from '../../limits.js';
@@ -11,9 +18,6 @@ import type { CommandHandler } from '../handler.js';
 import { jobBasedUserTask } from '../user-task/requested-changes.js';
 
 const { value: groupNamesValue } = VALUE_TYPES.GROUP_NAMES;
-
-/** Exporters see it in USER_TASK UPDATED. */
-const ACTION = 'resolveGroupNames';
 
 export function beginResolvingOpenTasks(processing: Processing): void {
   const value = groupNamesValue.create({ endKey: processing.state.keys.peek(0) });
@@ -59,7 +63,11 @@ function resolveTask(processing: Processing, key: Key): void {
   if (task === undefined) return;
   const candidateGroupsList = resolveGroupNames(processing, task.candidateGroupsList);
   if (candidateGroupsList === task.candidateGroupsList) return;
-  const changes = { candidateGroupsList, changedAttributes: ['candidateGroupsList'], action: ACTION };
+  const changes = {
+    candidateGroupsList,
+    changedAttributes: ['candidateGroupsList'],
+    action: RESOLVE_GROUP_NAMES_ACTION,
+  };
   processing.event('USER_TASK', 'UPDATED', key, { ...task, ...changes });
 }
 

@@ -4,6 +4,7 @@ import {
   epochMsOfTaskDate,
   type EventIntentOf,
   type JobValue,
+  USER_TASK_JOB_TYPE,
   type UserTaskAttributes,
   userTaskOfHeaders,
   type UserTaskOfJob,
@@ -14,9 +15,6 @@ import { keyOrNull, type Tables } from '../../projection/tables.js';
 import { JOB_STATES } from '../jobs/row.js';
 import { noteAssignment } from '../usage/projection.js';
 import { hasEnded, USER_TASK_STATES, type UserTaskRow, type UserTaskState } from './row.js';
-
-/** This repeats a constant of `@grevy/bpmn`, because loading that package would take 16 MB in the query thread. */
-export const USER_TASK_JOB_TYPE = 'io.camunda.zeebe:userTask';
 
 /** The state after each event. Only a final event changes the other columns. */
 const STATES: Readonly<Record<Exclude<EventIntentOf<'USER_TASK'>, 'CORRECTED'>, UserTaskState>> = {

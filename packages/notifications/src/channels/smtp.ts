@@ -1,0 +1,92 @@
+/** Hands one e-mail to the mail server, and tells a failure of that e-mail from a failure of the server (RFC 5321 §4.2). */
+import { once } from 'node:events';
+import { connect } from 'node:net';
+import { createTransport, type SendMailOptions, type SMTPTransportOptions } from 'nodemailer';
+import { messageOf } from '@grevy/protocol/message-of';
+import { SEND_TIMEOUT_MS } from '../limits.js';
+import type { MailServer } from '../settings.js';
+import type { SendOutcome } from './channel.js';
+
+const TLS_OPTIONS: Readonly<Record<MailServer['tls'], SMTPTransportOptions>> = {
+  implicit: { secure: true },
+  required: { secure: false, requireTLS: true },
+  // A connection without TLS would be accepted too, so any certificate is better than none (RFC 7435 §3).
+  opportunistic: { secure: false, tls: { rejectUnauthorized: false } },
+};
+
+const SHUTTING_DOWN = 421;
+
+/** Many servers reject a sender who has not signed in, or may not relay, only when the recipient is named. */
+const SETUP_REPLY =
+  /^530|\brelay(ing)? (access )?(is )?(denied|not|prohibited)|\bto relay\b|authenticat|(client host|sender address) rejected/i;
+
+/** @throws {Error} when the server is unreachable, or refuses the connection, the credentials or the sender */
+export async function sendMail(
+  mail: SendMailOptions,
+  server: MailServer,
+  signal: AbortSignal,
+): Promise<SendOutcome> {
+  try {
+    await transmit(mail, server, signal);
+    return { kind: 'sent' };
+  } catch (error) {
+    const reason = withoutPassword(messageOf(error), server);
+    const kind = outcomeOfReply(error);
+    if (kind !== undefined) return { kind, reason };
+    // eslint-disable-next-line preserve-caught-error -- the cause may repeat the password
+    throw new Error(`The mail server ${server.host}:${server.port} has failed: ${reason}`);
+  }
+}
+
+/** The library gets a connected socket, because it has no other way to abort a message. */
+async function transmit(
+  mail: SendMailOptions,
+  { host, port, tls, credentials }: MailServer,
+  signal: AbortSignal,
+): Promise<void> {
+  signal.throwIfAborted();
+  const connection = connect({ host, port, noDelay: true, timeout: SEND_TIMEOUT_MS });
+  const abort = () => void connection.destroy(new Error('The exporter has stopped'));
+  const timeOut = () => void connection.destroy(new Error(`no connection within ${SEND_TIMEOUT_MS} ms`));
+  // The library reports errors through its result, but it does not listen for them all the time.
+  connection.on('error', () => undefined).once('timeout', timeOut);
+  signal.addEventListener('abort', abort);
+  try {
+    await once(connection, 'connect');
+    connection.off('timeout', timeOut);
+    await createTransport({
+      host,
+      port,
+      ...TLS_OPTIONS[tls],
+      ...(credentials && { auth: { user: credentials.username, pass: credentials.password } }),
+      connection,
+      connectionTimeout: SEND_TIMEOUT_MS,
+      greetingTimeout: SEND_TIMEOUT_MS,
+      socketTimeout: SEND_TIMEOUT_MS,
+      disableFileAccess: true,
+      disableUrlAccess: true,
+    }).sendMail(mail);
+  } finally {
+    signal.removeEventListener('abort', abort);
+    connection.destroySoon();
+  }
+}
+
+/** Undefined unless the error is the server's reply to the recipient or to the content. */
+function outcomeOfReply(error: unknown): 'rejected' | 'deferred' | undefined {
+  if (!(error instanceof Error && 'command' in error && 'responseCode' in error && 'response' in error))
+    return undefined;
+  const { command, responseCode, response } = error;
+  if ((command !== 'RCPT TO' && command !== 'DATA') || responseCode === SHUTTING_DOWN) return undefined;
+  return Number(responseCode) >= 500 && !SETUP_REPLY.test(String(response)) ? 'rejected' : 'deferred';
+}
+
+/** A server may quote the line that it rejects, in which the password is plain or in base64. */
+function withoutPassword(text: string, { credentials }: MailServer): string {
+  if (credentials === undefined) return text;
+  const { username, password } = credentials;
+  const encoded = [`\0${username}\0${password}`, password].map((each) =>
+    Buffer.from(each).toString('base64'),
+  );
+  return [...encoded, password].reduce((rest, secret) => rest.replaceAll(secret, '***'), text);
+}

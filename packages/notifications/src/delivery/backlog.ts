@@ -1,0 +1,98 @@
+/**
+ * The notifications that one channel of a partition has yet to send: events that are still in the log, and the outbox.
+ *
+ * Invariant: a position is acknowledged only together with the outbox and the watermark that its records have led to. Whoever
+ * continues from there loses nothing.
+ */
+import type { ExporterController } from '@grevy/exporter-api';
+import { BoundedMap } from '@grevy/runtime';
+import { MAX_REMEMBERED } from '../limits.js';
+import { idOfEvent, type TaskEvent } from '../tasks/task-event.js';
+import type { DueTask, PartitionReading } from '../tasks/task-source.js';
+import type { EventQueue } from './event-queue.js';
+import { Outbox, type OutboxEntry } from './outbox.js';
+import { OverdueWatermark } from './overdue-watermark.js';
+import { encodeState, type History, type StoredState } from './stored-state.js';
+
+export class Backlog {
+  readonly outbox: Outbox;
+  readonly watermark: OverdueWatermark;
+  readonly #history: History;
+  /** The read model may be ahead of the queue, so a query may find an overdue task before the record of its due date is taken. */
+  readonly #reportedOverdue = new BoundedMap<string, true>(MAX_REMEMBERED);
+
+  constructor(
+    { history, watermark, outbox }: StoredState,
+    private readonly queue: EventQueue,
+    private readonly controller: ExporterController,
+  ) {
+    this.#history = history;
+    this.watermark = new OverdueWatermark(watermark);
+    this.outbox = new Outbox(outbox);
+  }
+
+  /** Moves the notifications of the oldest record that has any into the outbox. */
+  takeFromQueue(nowMs: number): void {
+    if (this.queue.length === 0) return;
+    let events: readonly TaskEvent[] = [];
+    while (events.length === 0 && this.queue.length > 0) events = this.#shift(nowMs);
+    for (const event of events) this.outbox.add(event);
+    this.save();
+  }
+
+  /** Puts the result of a query into the outbox. A result without tasks is not stored, so an idle partition writes nothing. */
+  takeDueTasks(
+    tasks: readonly DueTask[],
+    { nowMs: atMs, position }: PartitionReading,
+    isComplete: boolean,
+  ): void {
+    this.watermark.advance(tasks, atMs, isComplete);
+    for (const task of tasks) {
+      const event = { kind: 'overdue', ...task, position, atMs } as const;
+      if (!this.#reportedOverdue.has(idOfEvent(event))) this.outbox.add(event);
+    }
+    if (tasks.length > 0) this.save();
+  }
+
+  /** Removes an entry whose recipients have all been dealt with. */
+  finish(entry: OutboxEntry): void {
+    if (entry.event.kind === 'overdue') this.#reportedOverdue.set(idOfEvent(entry.event), true);
+    this.discard(entry);
+  }
+
+  discard(entry: OutboxEntry): void {
+    this.outbox.remove(entry);
+    this.save();
+  }
+
+  /** Removes the events from the beginning of the queue that are too old, and returns those that were to be sent. */
+  discardQueued(isTooOld: (event: TaskEvent) => boolean, nowMs: number): readonly TaskEvent[] {
+    const { queue } = this;
+    const lengthBefore = queue.length;
+    const events: TaskEvent[] = [];
+    while (queue.oldest !== undefined && isTooOld(queue.oldest)) events.push(...this.#shift(nowMs));
+    if (queue.length < lengthBefore) this.save();
+    return events;
+  }
+
+  save(): void {
+    const { controller } = this;
+    const metadata = encodeState({
+      history: this.#history,
+      watermark: this.watermark.place,
+      outbox: this.outbox.entries,
+    });
+    controller.updateLastExportedRecordPosition(this.queue.takenPosition, metadata);
+    // A task becomes overdue without a record, so the position may be the same as before.
+    controller.replaceMetadata?.(metadata);
+  }
+
+  #shift(nowMs: number): readonly TaskEvent[] {
+    const { position, beforeMs } = this.#history;
+    return this.queue.shift().filter((event) => {
+      if (event.position <= position && event.atMs < beforeMs) return false;
+      if (event.kind !== 'overdue') return true;
+      return this.watermark.observe(event, nowMs) && !this.#reportedOverdue.has(idOfEvent(event));
+    });
+  }
+}

@@ -1,0 +1,72 @@
+/** The metrics and log lines of one channel. The server limits how often it logs similar lines. */
+import type { ExporterLogger, ExporterMetrics } from '@grevy/exporter-api';
+import type { SendOutcome } from '../channels/channel.js';
+import type { ChannelSettings } from '../settings.js';
+import { idOfEvent, type TaskEvent } from '../tasks/task-event.js';
+import type { Recipients } from '../tasks/task-source.js';
+
+const COUNTERS = {
+  sent: 'Messages that the mail server or the webhook has accepted',
+  rejected: 'Messages that the mail server or the webhook has rejected for good',
+  failed: 'Attempts that have failed and are retried',
+  given_up: 'Notifications that were given up because they had waited too long',
+  unreachable: 'Users and groups that could not be notified, for instance for lack of an address',
+} as const;
+
+export class DeliveryReport {
+  readonly #prefix: string;
+
+  constructor(
+    channel: ChannelSettings['kind'],
+    private readonly metrics: ExporterMetrics,
+    private readonly logger: ExporterLogger,
+  ) {
+    this.#prefix = `grevy_notifications_${channel}`;
+    // Prometheus can show the first increase only of a counter that it has seen before.
+    for (const [name, help] of Object.entries(COUNTERS))
+      metrics.counter(`${this.#prefix}_${name}_total`, help);
+  }
+
+  waiting(count: number): void {
+    this.metrics.gauge(`${this.#prefix}_waiting`, 'Notifications that wait to be sent').set(count);
+  }
+
+  attempted(event: TaskEvent, recipient: string, outcome: SendOutcome): void {
+    const subject = `The notification ${idOfEvent(event)} for ${recipient}`;
+    switch (outcome.kind) {
+      case 'sent':
+        return this.#count('sent');
+      case 'rejected':
+        this.logger.error(`${subject} was rejected and is not retried: ${outcome.reason}`);
+        return this.#count('rejected');
+      case 'deferred':
+        this.logger.warn(`${subject} was deferred and will be retried: ${outcome.reason}`);
+        return this.#count('failed');
+    }
+  }
+
+  failed(reason: string): void {
+    this.logger.warn(`Notifications cannot be sent and will be retried: ${reason}`);
+    this.#count('failed');
+  }
+
+  unreachable({ taskKey }: TaskEvent, { unreachable }: Recipients): void {
+    for (const { count, reason } of unreachable) {
+      this.logger.warn(`Not everybody is notified of user task ${taskKey}: ${reason}`);
+      this.#count('unreachable', count);
+    }
+  }
+
+  gaveUp(events: readonly TaskEvent[], reason: string): void {
+    const [first] = events;
+    if (first === undefined) return;
+    this.logger.error(
+      `Notifications were given up and will never be sent, because ${reason}. Their number: ${events.length}; the first: ${idOfEvent(first)}`,
+    );
+    this.#count('given_up', events.length);
+  }
+
+  #count(name: keyof typeof COUNTERS, count = 1): void {
+    this.metrics.counter(`${this.#prefix}_${name}_total`, COUNTERS[name]).increment(count);
+  }
+}

@@ -1,0 +1,38 @@
+/** The events of the records that the exporter has been given but has not acknowledged. The log keeps these records. */
+import { MAX_QUEUED_RECORDS } from '../limits.js';
+import type { TaskEvent } from '../tasks/task-event.js';
+
+type EventsOfRecord = readonly [TaskEvent, ...TaskEvent[]];
+
+export class EventQueue {
+  readonly #records: EventsOfRecord[] = [];
+  #lastPosition = -1;
+
+  get length(): number {
+    return this.#records.length;
+  }
+
+  get isFull(): boolean {
+    return this.#records.length >= MAX_QUEUED_RECORDS;
+  }
+
+  get oldest(): TaskEvent | undefined {
+    return this.#records[0]?.[0];
+  }
+
+  /** No record up to this position is needed any more. */
+  get takenPosition(): number {
+    const { oldest } = this;
+    return oldest === undefined ? this.#lastPosition : oldest.position - 1;
+  }
+
+  push(position: number, [first, ...others]: readonly TaskEvent[]): void {
+    this.#lastPosition = position;
+    if (first !== undefined) this.#records.push([first, ...others]);
+  }
+
+  /** The events of the oldest record. */
+  shift(): readonly TaskEvent[] {
+    return this.#records.shift() ?? [];
+  }
+}

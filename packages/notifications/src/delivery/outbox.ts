@@ -1,0 +1,56 @@
+/** The notifications that have left the log and have not reached all their recipients. It is stored in the exporter's metadata. */
+import { DEFERRAL_BACKOFF, MAX_OUTBOX_LENGTH } from '../limits.js';
+import { idOfEvent, type TaskEvent } from '../tasks/task-event.js';
+import { backoffMs } from './backoff.js';
+
+export interface OutboxEntry {
+  readonly event: TaskEvent;
+  /** The recipients who still wait for the notification. Undefined before the first attempt. */
+  remaining?: readonly string[];
+}
+
+interface Deferral {
+  readonly attempts: number;
+  /** Monotonic time. */
+  readonly untilMs: number;
+}
+
+export class Outbox {
+  #entries: OutboxEntry[];
+  /** They are not stored, so a new leader tries every entry at once. */
+  readonly #deferrals = new WeakMap<OutboxEntry, Deferral>();
+
+  constructor(entries: readonly OutboxEntry[]) {
+    this.#entries = [...entries];
+  }
+
+  get entries(): readonly OutboxEntry[] {
+    return this.#entries;
+  }
+
+  get isFull(): boolean {
+    return JSON.stringify(this.#entries).length >= MAX_OUTBOX_LENGTH;
+  }
+
+  /** Ignores an event that is in the outbox already. */
+  add(event: TaskEvent): void {
+    const id = idOfEvent(event);
+    if (!this.#entries.some((entry) => idOfEvent(entry.event) === id)) this.#entries.push({ event });
+  }
+
+  /** The oldest entry that is not deferred. */
+  next(monotonicMs: number): OutboxEntry | undefined {
+    return this.#entries.find((entry) => (this.#deferrals.get(entry)?.untilMs ?? -Infinity) <= monotonicMs);
+  }
+
+  /** Returns how often the entry has been deferred. */
+  defer(entry: OutboxEntry, monotonicMs: number): number {
+    const attempts = (this.#deferrals.get(entry)?.attempts ?? 0) + 1;
+    this.#deferrals.set(entry, { attempts, untilMs: monotonicMs + backoffMs(DEFERRAL_BACKOFF, attempts) });
+    return attempts;
+  }
+
+  remove(entry: OutboxEntry): void {
+    this.#entries = this.#entries.filter((each) => each !== entry);
+  }
+}

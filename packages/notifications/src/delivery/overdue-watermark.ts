@@ -1,0 +1,43 @@
+/**
+ * Decides when a task is reported as overdue, with one stored value however many tasks are open (ADR 210).
+ *
+ * Invariant: the open tasks up to the watermark have been reported, and a query of the read model finds the later ones. A due date
+ * that is set behind the watermark would escape that query, so the record that sets it is reported instead.
+ */
+import type { OverdueEvent } from '../tasks/task-event.js';
+import type { DuePlace, DueTask } from '../tasks/task-source.js';
+
+export class OverdueWatermark {
+  #place: DuePlace;
+
+  constructor(place: DuePlace) {
+    this.#place = place;
+  }
+
+  get place(): DuePlace {
+    return this.#place;
+  }
+
+  /**
+   * Moves past the result of a query.
+   * @param isComplete whether these are all tasks up to `untilMs`
+   */
+  advance(tasks: readonly DueTask[], untilMs: number, isComplete: boolean): void {
+    this.#place = (isComplete ? undefined : tasks.at(-1)) ?? { dueMs: untilMs };
+  }
+
+  /** Takes note of a due date that a record has set. Returns whether the task is overdue and no query will find it. */
+  observe(event: OverdueEvent, nowMs: number): boolean {
+    if (!this.#hasPassed(event)) return false;
+    if (event.dueMs <= nowMs) return true;
+    // The clock has been set back, so queries have to cover this time again.
+    this.#place = { dueMs: event.dueMs - 1 };
+    return false;
+  }
+
+  #hasPassed({ dueMs, taskKey }: DueTask): boolean {
+    const place = this.#place;
+    if (dueMs !== place.dueMs) return dueMs < place.dueMs;
+    return place.taskKey === undefined || BigInt(taskKey) <= BigInt(place.taskKey);
+  }
+}

@@ -1,0 +1,6 @@
+/** `@grevy/notifications`: what a server needs to run the exporters of `@grevy/notifications/exporter` (ADR 210). */
+export { MAX_RECIPIENTS } from './limits.js';
+export type * from './settings.js';
+export type { OverdueEvent, TaskEvent } from './tasks/task-event.js';
+export type * from './tasks/task-source.js';
+export { serveTaskSource } from './tasks/task-source-link.js';

@@ -1,0 +1,46 @@
+/** Every limit of notifications, in one place. Each applies to one channel of one partition. */
+
+/** A notification of this age is given up while its channel fails, so that the log can be compacted again. */
+export const MAX_NOTIFICATION_AGE_MS = 24 * 60 * 60 * 1_000;
+
+/** Records that the log keeps for waiting notifications, about 2 GB. The notifications of older records are given up. */
+export const MAX_LAG_RECORDS = 10_000_000;
+
+/** Recipients of one notification. Further ones are counted as unreachable. */
+export const MAX_RECIPIENTS = 200;
+
+/** Records whose notifications wait in memory. Later ones wait in the log. */
+export const MAX_QUEUED_RECORDS = 10_000;
+
+/** Length of the outbox as JSON, above which it takes no further notification. It is stored with the exporter's position. */
+export const MAX_OUTBOX_LENGTH = 128 * 1024;
+
+/** Overdue tasks that one query returns. */
+export const OVERDUE_TASKS_PER_QUERY = 100;
+
+/** How often the read model is queried for tasks that have become overdue. */
+export const OVERDUE_CHECK_MS = 1_000;
+
+/** Entries in each of the maps that avoid needless notifications, such as the map of the senders of recent commands. */
+export const MAX_REMEMBERED = 10_000;
+
+/** The backoff after a failure of the channel. It doubles with each failure. */
+export const FAILURE_BACKOFF = { firstMs: 1_000, maxMs: 30_000 } as const;
+
+/** The backoff of a message that the mail server has deferred for one recipient. It doubles with each attempt. */
+export const DEFERRAL_BACKOFF = { firstMs: 10_000, maxMs: 600_000 } as const;
+
+/** Consecutive failures after which the exporter counts as blocked, and gives up old notifications. Fewer are usual during a failover. */
+export const FAILURES_BEFORE_BLOCKED = 3;
+
+/** Time for a mail server or a webhook to connect, and for each of its responses. */
+export const SEND_TIMEOUT_MS = 20_000;
+
+/** Time for the server's main thread to respond to an exporter. */
+export const TASK_SOURCE_TIMEOUT_MS = 30_000;
+
+/** Time that a stopping exporter waits for the message in flight, which would otherwise be sent twice. */
+export const CLOSE_GRACE_MS = 2_000;
+
+/** Characters of a name in a subject or a text. A longer name is cut. */
+export const MAX_NAME_LENGTH = 200;

@@ -1,0 +1,58 @@
+/** The exporter of one channel. As an exporter it runs where its partition is led, and continues where the last leader stopped. */
+import type { BatchExporterContext, ExportedRecord, Exporter, ExporterController } from '@grevy/exporter-api';
+import type { Runtime } from '@grevy/protocol';
+import type { Channel } from './channels/channel.js';
+import { DeliveryReport } from './delivery/delivery-report.js';
+import { Notifier } from './delivery/notifier.js';
+import type { NotificationExporterArguments } from './settings.js';
+import { TASK_RECORDS, TaskEventReader } from './tasks/task-event-reader.js';
+import { linkedTaskSource } from './tasks/task-source-link.js';
+
+export default class NotificationExporter implements Exporter {
+  readonly readsWholeLog = true;
+  #context: BatchExporterContext | undefined;
+  #running: { readonly reader: TaskEventReader; readonly notifier: Notifier } | undefined;
+
+  /** The broker gives every exporter the context of a batch exporter. */
+  configure(context: BatchExporterContext): void {
+    this.#context = context;
+    context.setFilter(TASK_RECORDS);
+  }
+
+  async open(controller: ExporterController): Promise<void> {
+    if (this.#context === undefined) throw new Error('The exporter was not configured.');
+    const { configuration, partitionId, metrics, logger, runtime } = this.#context;
+    const { brokerStartedAt = runtime.now() } = this.#context;
+    // Only the server starts this exporter, with settings that it has checked.
+    const settings = configuration.args as unknown as NotificationExporterArguments;
+    const notifier = new Notifier({
+      partitionId,
+      channel: await loadChannel(settings, runtime),
+      openSource: (signal) => linkedTaskSource(settings.taskSourceName, runtime, signal),
+      reportsOverdue: settings.events.includes('overdue'),
+      controller,
+      report: new DeliveryReport(settings.channel.kind, metrics, logger),
+      runtime,
+      brokerStartedAt,
+    });
+    this.#running = { reader: new TaskEventReader(settings.events), notifier };
+  }
+
+  export(record: ExportedRecord): void {
+    if (this.#running === undefined) throw new Error('The exporter was not opened.');
+    const { reader, notifier } = this.#running;
+    notifier.offer(record.position, () => reader.eventsOf(record));
+  }
+
+  async close(): Promise<void> {
+    await this.#running?.notifier.stop();
+  }
+}
+
+/** A server that only has the webhook does not load the mail library. */
+async function loadChannel(settings: NotificationExporterArguments, runtime: Runtime): Promise<Channel> {
+  const { channel } = settings;
+  return channel.kind === 'email'
+    ? (await import('./channels/email-channel.js')).emailChannel(channel, settings)
+    : (await import('./channels/webhook-channel.js')).webhookChannel(channel, settings, runtime);
+}

@@ -1,0 +1,131 @@
+/** Finds the events of native and job-based user tasks in the records of a partition (spec 31 §12). */
+import type { ExportedRecord, RecordFilter } from '@grevy/exporter-api';
+import {
+  epochMsOfTaskDate,
+  HAND_OVER_ACTION,
+  type Key,
+  keyToText,
+  type RecordOf,
+  RESOLVE_GROUP_NAMES_ACTION,
+  USER_TASK_JOB_TYPE,
+  type UserTaskAttributes,
+  userTaskOfHeaders,
+} from '@grevy/protocol';
+import { BoundedMap } from '@grevy/runtime';
+import { MAX_REMEMBERED } from '../limits.js';
+import type { NotificationKind } from '../settings.js';
+import type { TaskEvent } from './task-event.js';
+
+export const TASK_RECORDS: RecordFilter = {
+  acceptType: (recordType) => recordType !== 'COMMAND_REJECTION',
+  acceptValue: (valueType) => valueType === 'USER_TASK' || valueType === 'JOB',
+};
+
+type TaskRecord = RecordOf<'USER_TASK'>;
+type Envelope = Pick<TaskRecord, 'key' | 'position' | 'timestamp'>;
+
+/** The maps only avoid needless notifications. After a restart they are empty, and no event is lost for that. */
+export class TaskEventReader {
+  /** The users who have sent commands, by the positions of the commands. */
+  readonly #actorsOfCommands = new BoundedMap<number, string>(MAX_REMEMBERED);
+  /** The users whose changes wait for listeners, by the keys of the tasks. */
+  readonly #actorsOfChanges = new BoundedMap<Key, string | undefined>(MAX_REMEMBERED);
+  /** The tasks that are being created, and whose model names an assignee. */
+  readonly #preassigned = new BoundedMap<Key, true>(MAX_REMEMBERED);
+
+  constructor(private readonly kinds: readonly NotificationKind[]) {}
+
+  /** An overdue event only says that a due date has been set. The date may be in the future. */
+  eventsOf(exported: ExportedRecord): readonly TaskEvent[] {
+    // Most records are those of ordinary jobs, and the envelope costs less than the value.
+    if (exported.valueType === 'JOB' && exported.envelope.intent !== 'CREATED') return [];
+    const { record } = exported;
+    if (record.valueType === 'JOB' && record.value.type === USER_TASK_JOB_TYPE)
+      return this.#created(record, userTaskOfHeaders(record.value.customHeaders));
+    return record.valueType === 'USER_TASK' ? this.#eventsOfTaskRecord(record) : [];
+  }
+
+  #eventsOfTaskRecord(record: TaskRecord): readonly TaskEvent[] {
+    const { key, value } = record;
+    // Clients always have an action, so an assignment without one is that of the model, which follows CREATED.
+    const isOfModel = value.action === '';
+    switch (record.intent) {
+      case 'ASSIGN':
+      case 'CLAIM':
+      case 'UPDATE':
+        this.#rememberActor(record);
+        return [];
+      case 'ASSIGNING':
+      case 'CLAIMING':
+      case 'UPDATING':
+        // With this action the assignment continues an update, and may be caused by the job of a listener (ADR 209).
+        if (record.intent === 'ASSIGNING' && value.action === HAND_OVER_ACTION) return [];
+        this.#actorsOfChanges.set(key, this.#actorsOfCommands.get(record.sourceRecordPosition));
+        return [];
+      case 'CREATING':
+        if (value.assignee !== '') this.#preassigned.set(key, true);
+        return [];
+      case 'CREATED':
+        return this.#preassigned.delete(key) ? [] : this.#created(record, value);
+      case 'ASSIGNMENT_DENIED':
+        return isOfModel ? this.#created(record, value) : [];
+      case 'ASSIGNED':
+        return isOfModel ? this.#created(record, value) : this.#changed(record);
+      case 'UPDATED':
+        return value.action === RESOLVE_GROUP_NAMES_ACTION ? [] : this.#changed(record);
+      default:
+        return [];
+    }
+  }
+
+  /** Without a signed-in user, a claim counts as the act of the assignee. */
+  #rememberActor({ position, intent, sender, value }: TaskRecord): void {
+    if (sender?.kind === 'user') this.#actorsOfCommands.set(position, sender.name);
+    else if (intent === 'CLAIM') this.#actorsOfCommands.set(position, value.assignee);
+  }
+
+  #created(record: Envelope, { assignee, dueDate }: UserTaskAttributes): readonly TaskEvent[] {
+    const kind = assignee !== '' && this.kinds.includes('assigned') ? 'assigned' : 'new';
+    return [...this.#assignment(kind, record, assignee, undefined), ...this.#dueDate(record, dueDate)];
+  }
+
+  /** Listeners may correct any attribute, so the changed attributes decide, and not the intent. */
+  #changed(record: TaskRecord): readonly TaskEvent[] {
+    const { assignee, dueDate, changedAttributes } = record.value;
+    const hasChanged = (...names: readonly (keyof UserTaskAttributes)[]) =>
+      names.some((name) => changedAttributes.includes(name));
+    const actor = this.#actorOf(record);
+    const isAssigned = assignee !== '' && assignee !== actor && hasChanged('assignee');
+    const isOffered = assignee === '' && hasChanged('assignee', 'candidateGroupsList', 'candidateUsersList');
+    return [
+      ...(isAssigned ? this.#assignment('assigned', record, assignee, actor) : []),
+      ...(isOffered ? this.#assignment('new', record, assignee, actor) : []),
+      ...(hasChanged('dueDate') ? this.#dueDate(record, dueDate) : []),
+    ];
+  }
+
+  #actorOf({ key, sourceRecordPosition, value }: TaskRecord): string | undefined {
+    const remembered = this.#actorsOfChanges.get(key) ?? this.#actorsOfCommands.get(sourceRecordPosition);
+    this.#actorsOfChanges.delete(key);
+    return remembered ?? (value.action === 'claim' ? value.assignee : undefined);
+  }
+
+  #assignment(
+    kind: 'new' | 'assigned',
+    record: Envelope,
+    assignee: string,
+    actor: string | undefined,
+  ): readonly TaskEvent[] {
+    return this.kinds.includes(kind) ? [{ kind, ...placeOf(record), assignee, actor }] : [];
+  }
+
+  #dueDate(record: Envelope, dueDate: string): readonly TaskEvent[] {
+    const dueMs = epochMsOfTaskDate(dueDate);
+    if (dueMs === null || !this.kinds.includes('overdue')) return [];
+    return [{ kind: 'overdue', ...placeOf(record), dueMs }];
+  }
+}
+
+function placeOf({ key, position, timestamp }: Envelope): Pick<TaskEvent, 'taskKey' | 'position' | 'atMs'> {
+  return { taskKey: keyToText(key), position, atMs: timestamp };
+}

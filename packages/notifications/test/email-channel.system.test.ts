@@ -1,0 +1,140 @@
+// E-mails against a real SMTP server: their content, TLS, and which replies are retried.
+import { mkdtempSync, rmSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import tls from 'node:tls';
+import { describe, expect, onTestFinished, test, vi } from 'vitest';
+import { hasOpenssl, makeCertificate } from '@grevy/test-support/network/certificates';
+import { MAIL_PASSWORD, MailServer } from '@grevy/test-support/servers/mail-server';
+import { Gate } from '@grevy/test-support/waiting/until';
+import { emailChannel } from '../src/channels/email-channel.js';
+import { detailsOf, EVENT, SETTINGS } from './task-details.js';
+
+async function mailServerForTest(options?: object): Promise<MailServer> {
+  const server = await MailServer.start(options);
+  onTestFinished(() => server.stop());
+  return server;
+}
+
+async function send(
+  { port }: MailServer,
+  { details = detailsOf(), signal = new AbortController().signal, ...given } = {},
+) {
+  const credentials = { username: 'grevy', password: MAIL_PASSWORD };
+  const server = { host: '127.0.0.1', port, tls: 'opportunistic', credentials, ...given };
+  const channel = emailChannel({ server, from: { name: '', address: 'tasks@example.com' } }, SETTINGS);
+  const outcomes = [];
+  for (const message of channel.messagesOf(EVENT, details)) outcomes.push(await message.send(signal));
+  return outcomes;
+}
+
+test('each recipient has a mail of their own, whose ID stays when it is sent again', async () => {
+  const server = await mailServerForTest();
+  const mailboxes = ['ana', 'ben'].map((name) => ({ name, address: `${name}@example.com` }));
+
+  await send(server, { details: detailsOf({ mailboxes }) });
+  await send(server, { details: detailsOf({ mailboxes, caseName: 'renamed' }) });
+
+  const [ana, ben, ...again] = server.mails.map(({ headers }) => headers['message-id']);
+  expect(again).toEqual([ana, ben]);
+  expect(ana).not.toBe(ben);
+  expect(JSON.stringify(server.mails[0])).not.toContain('ben@');
+});
+
+test('names stay text, and become neither a header nor a recipient', async () => {
+  const server = await mailServerForTest();
+  const mailboxes = [{ name: 'Ana" <eve@example.org>,\r\nCc: eve@example.org', address: 'ana@example.com' }];
+
+  await send(server, {
+    details: detailsOf({ caseName: '東京 <b>\r\nBcc: eve@example.org\r\n.\r\n', mailboxes }),
+  });
+
+  const [{ recipients, headers, body }] = server.mails;
+  expect(recipients).toEqual(['ana@example.com']);
+  expect(headers['subject']).toBe('New task: Approve – 東京 <b> Bcc: eve@example.org .');
+  expect(headers['content-type']).toBe('text/plain; charset=utf-8');
+  expect([headers['cc'], headers['bcc']]).toEqual([undefined, undefined]);
+  expect(body).toContain('\nCase: 東京 <b> Bcc: eve@example.org .\n');
+});
+
+test.each([
+  [550, 'No such user', 'rejected'],
+  [550, 'User unknown in relay recipient table', 'rejected'],
+  [450, 'Greylisted', 'deferred'],
+  [554, '5.7.1 Relay access denied', 'deferred'],
+  [530, 'Sign in first', 'deferred'],
+])('the reply %i %s to a recipient means %s', async (code, text, kind) => {
+  const server = await mailServerForTest();
+  server.replies.set('ana@example.com', [code, text]);
+
+  expect(await send(server)).toEqual([{ kind, reason: expect.stringContaining(text) }]);
+});
+
+test('a wrong password fails the channel, and the error does not repeat it', async () => {
+  const server = await mailServerForTest();
+
+  const sending = send(server, { credentials: { username: 'grevy', password: 'hunter2' } });
+
+  await expect(sending).rejects.toThrow(/has failed: .*535 \*\*\* is wrong$/);
+});
+
+test('a server that is down, shuts down or rejects the sender fails the channel', async () => {
+  const server = await mailServerForTest();
+  server.replies.set('ana@example.com', [421, 'Shutting down']);
+  await expect(send(server)).rejects.toThrow('421');
+  await server.stop();
+  await expect(send(server)).rejects.toThrow('ECONNREFUSED');
+
+  const picky = await mailServerForTest({
+    onMailFrom: (_from, _session, done) => done(new Error('Unknown sender')),
+  });
+  await expect(send(picky)).rejects.toThrow('Unknown sender');
+});
+
+test('an abort ends a mail to a server that does not respond', async () => {
+  const received = new Gate();
+  const server = await mailServerForTest({ onRcptTo: () => received.open() });
+  const abort = new AbortController();
+  const sending = send(server, { signal: abort.signal });
+  await received.opened;
+
+  abort.abort();
+
+  await expect(sending).rejects.toThrow('has failed');
+});
+
+test('where TLS is required, a server without STARTTLS never gets the password', async () => {
+  const server = await mailServerForTest();
+
+  await expect(send(server, { tls: 'required' })).rejects.toThrow('STARTTLS');
+  expect(server.passwords).toEqual([]);
+});
+
+describe.skipIf(!hasOpenssl)('with a certificate', () => {
+  test.each(['required', 'implicit'])('TLS that is %s needs a trusted one', async (mode) => {
+    const directory = mkdtempSync(join(tmpdir(), 'grevy-smtp-'));
+    onTestFinished(() => rmSync(directory, { recursive: true }));
+    const certificate = makeCertificate(join(directory, 'mail'), { host: 'IP:127.0.0.1' });
+    const server = await mailServerForTest({ ...certificate, secure: mode === 'implicit' });
+    await expect(send(server, { tls: mode })).rejects.toThrow('self-signed');
+    expect(server.passwords).toEqual([]);
+
+    // The variable NODE_EXTRA_CA_CERTS counts only when a process starts.
+    const { connect } = tls;
+    const trusting = vi
+      .spyOn(tls, 'connect')
+      .mockImplementation((options, ...rest) => connect({ ...options, ca: certificate.cert }, ...rest));
+    onTestFinished(() => trusting.mockRestore());
+    await send(server, { tls: mode });
+
+    expect(server.mails).toMatchObject([{ isSecure: true, user: 'grevy' }]);
+  });
+
+  test('opportunistic TLS takes any', async () => {
+    const server = await mailServerForTest({});
+
+    await send(server);
+
+    expect(server.mails).toMatchObject([{ isSecure: true }]);
+  });
+});

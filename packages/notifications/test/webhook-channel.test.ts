@@ -1,0 +1,32 @@
+// Which responses of a webhook are retried.
+import { once } from 'node:events';
+import { createServer } from 'node:http';
+import { SYSTEM_RUNTIME } from '@grevy/runtime';
+import { expect, onTestFinished, test } from 'vitest';
+import { webhookChannel } from '../src/channels/webhook-channel.js';
+import { detailsOf, EVENT, SETTINGS } from './task-details.js';
+
+async function post(status: number) {
+  const server = createServer(({ headers }, response) =>
+    response.writeHead(status).end(`from ${headers.authorization}`),
+  );
+  await once(server.listen(0, '127.0.0.1'), 'listening');
+  onTestFinished(() => void server.close().closeAllConnections());
+  const url = `http://127.0.0.1:${server.address().port}/secret-path`;
+  const channel = webhookChannel({ url, secret: '', authorization: 'Bearer x' }, SETTINGS, SYSTEM_RUNTIME);
+  return channel.messagesOf(EVENT, detailsOf())[0].send(new AbortController().signal);
+}
+
+test('a message that the receiver cannot take is rejected', async () => {
+  expect(await post(422)).toEqual({
+    kind: 'rejected',
+    reason: expect.stringContaining('422: from Bearer x'),
+  });
+});
+
+test.each([301, 401, 404, 429, 503])(
+  'the status %i fails the channel, and the error does not show the path',
+  async (status) => {
+    await expect(post(status)).rejects.toThrow(new RegExp(`^http://127.0.0.1:\\d+ answered ${status}`));
+  },
+);

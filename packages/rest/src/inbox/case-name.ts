@@ -1,0 +1,16 @@
+/** The name of a task's case for other parts of the server, so that they call it as the task list does. */
+import type { UserTask } from '@grevy/api';
+import type { Access } from '@grevy/protocol';
+import type { ReadModel } from '@grevy/read-model';
+import { withCases } from './cases.js';
+
+export async function caseNameOf(
+  task: UserTask,
+  readModel: ReadModel,
+  access: Access,
+): Promise<string | null> {
+  const [found] = await withCases([task], (kind, filter, limit, sort = [], maxTotal = 0) =>
+    readModel.search(kind, { filter, sort, maxTotal, page: { kind: 'offset', from: 0, limit } }, access),
+  );
+  return found?.caseName ?? null;
+}

@@ -1,0 +1,148 @@
+/** Whether the server notifies people of user tasks, and through which channels. No error repeats a URL: it may hold a secret. */
+import {
+  authenticationModeOf,
+  checksTenants,
+  type Configuration,
+  ConfigurationError,
+  SETTINGS,
+} from '@grevy/configuration';
+import type { ChannelSettings, Mailbox, MailServer } from '@grevy/notifications';
+import { isLoopback } from '../loopback.js';
+import { isEmailAddress } from '../notifications/email-address.js';
+import type { ConfiguredAddresses, NotificationSettings } from '../notifications/notification-settings.js';
+import { publicAddressOptions } from './public-address-options.js';
+
+const SERVER_ADDRESS = 'grevy.monitor.signIn.serverAddress';
+
+/** The ports of message submission (RFC 8314 §7.3, RFC 6409 §3.1). */
+const DEFAULT_PORTS: Readonly<Record<string, number>> = { 'smtp:': 587, 'smtps:': 465 };
+
+/**
+ * Undefined unless the URL of a channel is set.
+ * @throws ConfigurationError
+ */
+export function notificationOptions(configuration: Configuration): NotificationSettings | undefined {
+  const channels = [...emailChannel(configuration), ...webhookChannel(configuration)];
+  if (channels.length === 0) return undefined;
+  if (!configuration.value(SETTINGS['grevy.readModel.enabled']))
+    throw new ConfigurationError([
+      'Notifications need the read model, but grevy.readModel.enabled is false.',
+    ]);
+  if (
+    checksTenants(configuration) &&
+    authenticationModeOf(configuration) === 'identity' &&
+    channels[0]?.kind === 'email'
+  ) {
+    throw problem(
+      'grevy.notifications.email.url',
+      'in the authentication mode identity only tokens name the tenants of people, so nobody could be notified. Use the method oidc, or the webhook',
+    );
+  }
+  return {
+    channels,
+    events: configuration.value(SETTINGS['grevy.notifications.events']),
+    language: configuration.value(SETTINGS['grevy.notifications.language']),
+    tasklistUrl: `${publicUrl(configuration)}/tasklist`,
+    userAddresses: configuredAddresses(configuration, 'grevy.notifications.email.userAddresses'),
+    groupAddresses: configuredAddresses(configuration, 'grevy.notifications.email.groupAddresses'),
+    maskedVariables: configuration.value(SETTINGS['grevy.rest.maskedVariables']),
+  };
+}
+
+function publicUrl(configuration: Configuration): string {
+  const { serverAddress, contextPath = '' } = publicAddressOptions(configuration);
+  const url = serverAddress === undefined ? undefined : new URL(serverAddress);
+  if (url === undefined || ['0.0.0.0', '[::]'].includes(url.hostname)) {
+    throw new ConfigurationError([
+      `Notifications have links to tasks. Set ${SERVER_ADDRESS} to the URL at which people reach this server, such as https://grevy.example.com.`,
+    ]);
+  }
+  return url.origin + (url.pathname.replace(/\/+$/, '') || contextPath);
+}
+
+function emailChannel(configuration: Configuration): readonly ChannelSettings[] {
+  const url = configuration.value(SETTINGS['grevy.notifications.email.url']);
+  if (url === undefined) return [];
+  const from = configuration.value(SETTINGS['grevy.notifications.email.from']);
+  return [{ kind: 'email', server: mailServer(url), from: sender(from ?? '') }];
+}
+
+function mailServer(text: string): MailServer {
+  const url = parseUrl(text);
+  const defaultPort = url && DEFAULT_PORTS[url.protocol];
+  if (
+    url === undefined ||
+    defaultPort === undefined ||
+    url.hostname === '' ||
+    !['', '/'].includes(url.pathname + url.search + url.hash) ||
+    (url.username === '') !== (url.password === '')
+  ) {
+    throw problem(
+      'grevy.notifications.email.url',
+      'expected smtp://host:587, smtp://user:password@host:587 or the same with smtps, and nothing after the port. Percent-encode characters such as / ? # % in the password',
+    );
+  }
+  const host = url.hostname.replace(/^\[|\]$/g, '').toLowerCase();
+  const credentials =
+    url.username === ''
+      ? undefined
+      : { username: decodeURIComponent(url.username), password: decodeURIComponent(url.password) };
+  const startTls = credentials === undefined || isLoopback(host) ? 'opportunistic' : 'required';
+  return {
+    host,
+    port: url.port === '' ? defaultPort : Number(url.port),
+    tls: url.protocol === 'smtps:' ? 'implicit' : startTls,
+    credentials,
+  };
+}
+
+function sender(text: string): Mailbox {
+  const [, name = '', address = text] = /^"?([^\p{Cc}]*?)"?\s*<([^<>]*)>$/u.exec(text) ?? [];
+  if (isEmailAddress(address)) return { name, address };
+  throw problem(
+    'grevy.notifications.email.from',
+    `expected a sender such as tasks@example.com or Expenses <tasks@example.com>, but found '${text}'`,
+  );
+}
+
+function configuredAddresses(
+  configuration: Configuration,
+  setting: `grevy.notifications.email.${'user' | 'group'}Addresses`,
+): ConfiguredAddresses {
+  return configuration.value(SETTINGS[setting]).map((entry) => {
+    // The ID of a group from a directory service may contain equals signs.
+    const [, name, address = ''] = /^(.*\S)\s*=\s*(.*)$/.exec(entry) ?? [];
+    if (name !== undefined && isEmailAddress(address)) return { name, address };
+    throw problem(setting, `expected entries such as sales=sales@example.com, but found '${entry}'`);
+  });
+}
+
+function webhookChannel(configuration: Configuration): readonly ChannelSettings[] {
+  const url = configuration.value(SETTINGS['grevy.notifications.webhook.url']);
+  if (url === undefined) return [];
+  if (!/^https?:$/.test(parseUrl(url)?.protocol ?? ''))
+    throw problem(
+      'grevy.notifications.webhook.url',
+      'expected a URL such as https://chat.example.com/hooks/tasks',
+    );
+  const secret = configuration.value(SETTINGS['grevy.notifications.webhook.secret']) ?? '';
+  const authorization = configuration.value(SETTINGS['grevy.notifications.webhook.authorization']) ?? '';
+  if (/[^ -~]/.test(authorization))
+    throw problem('grevy.notifications.webhook.authorization', 'expected one line of ASCII characters');
+  return [{ kind: 'webhook', url, secret, authorization }];
+}
+
+/** Undefined also for a URL whose credentials are not properly percent-encoded. */
+function parseUrl(text: string): URL | undefined {
+  try {
+    const url = new URL(text);
+    decodeURIComponent(`${url.username}:${url.password}`);
+    return url;
+  } catch {
+    return undefined;
+  }
+}
+
+function problem(setting: keyof typeof SETTINGS, text: string): ConfigurationError {
+  return new ConfigurationError([`${setting}: ${text}.`]);
+}

@@ -1,0 +1,15 @@
+/** What a server that sends notifications of user tasks is started with. */
+import type { ChannelSettings, MessageSettings, NotificationKind } from '@grevy/notifications';
+
+/** Addresses that the settings give to a user or a group. A name may occur several times. */
+export type ConfiguredAddresses = readonly { readonly name: string; readonly address: string }[];
+
+export interface NotificationSettings extends MessageSettings {
+  readonly events: readonly NotificationKind[];
+  /** At most one of each kind. */
+  readonly channels: readonly ChannelSettings[];
+  readonly userAddresses: ConfiguredAddresses;
+  readonly groupAddresses: ConfiguredAddresses;
+  /** The variables whose values no notification shows. */
+  readonly maskedVariables: readonly string[];
+}

@@ -1,0 +1,138 @@
+/** Answers the exporters of notifications from the broker's partitions, its read model and the gateway's identity data. */
+import type { Comparison, Filter, UserTask } from '@grevy/api';
+import type { Broker } from '@grevy/broker';
+import type { GatewayServices } from '@grevy/gateway';
+import type {
+  DueTask,
+  DueTasksQuery,
+  PartitionReading,
+  Recipients,
+  TaskDetails,
+  TaskDetailsQuery,
+  TaskEvent,
+  TaskSource,
+} from '@grevy/notifications';
+import { FULL_ACCESS, keyToText, makeKey, MAX_KEY_COUNTER } from '@grevy/protocol';
+import { type ReadModel, ReadModelUnavailableError } from '@grevy/read-model';
+import { caseNameOf } from '@grevy/rest';
+import { SYSTEM_RUNTIME } from '@grevy/runtime';
+import { NOTIFICATION_CATCH_UP_MS } from '../limits.js';
+import type { ServerReadModel } from '../read-model/server-read-model.js';
+import type { NotificationSettings } from './notification-settings.js';
+import { recipientsOf } from './recipients.js';
+
+export interface TaskSourceDependencies {
+  readonly broker: Pick<Broker, 'partitions' | 'adjustableClock'>;
+  readonly history: Pick<ServerReadModel, 'ownReadModel'>;
+  readonly gateway: Pick<GatewayServices, 'identity' | 'settings'>;
+}
+
+/** As in the inbox, a task stays open while listeners check a change of it. */
+const OPEN_STATES: readonly UserTask['state'][] = ['CREATED', 'ASSIGNING', 'UPDATING', 'COMPLETING'];
+
+const NO_RECIPIENTS: Recipients = { mailboxes: [], unreachable: [] };
+
+export class ServerTaskSource implements TaskSource {
+  constructor(
+    private readonly dependencies: TaskSourceDependencies,
+    private readonly settings: NotificationSettings,
+  ) {}
+
+  async readPartition(partitionId: number): Promise<PartitionReading> {
+    const { broker } = this.dependencies;
+    const partition = broker.partitions.find((each) => each.partitionId === partitionId);
+    if (partition === undefined) throw new Error(`Partition ${partitionId} is not open on this broker.`);
+    await partition.refreshStatus?.();
+    return {
+      nowMs: (broker.adjustableClock ?? SYSTEM_RUNTIME).now(),
+      position: partition.status.confirmedPosition,
+    };
+  }
+
+  async dueTasks(query: DueTasksQuery): Promise<readonly DueTask[] | undefined> {
+    try {
+      const readModel = await this.#readModelAt(query);
+      const sort = [{ field: 'dueDate', order: 'ASC' }] as const;
+      const page = { kind: 'offset', from: 0, limit: query.limit } as const;
+      const filter = dueTasksFilter(query);
+      const { items } = await readModel.search(
+        'user-tasks',
+        { filter, sort, page, maxTotal: 1 },
+        FULL_ACCESS,
+      );
+      return items.map((task) => ({ taskKey: task.userTaskKey, dueMs: dueMsOf(task) }));
+    } catch (error) {
+      if (error instanceof ReadModelUnavailableError) return undefined;
+      throw error;
+    }
+  }
+
+  async taskDetails(query: TaskDetailsQuery): Promise<TaskDetails | undefined> {
+    const { event, needsRecipients } = query;
+    const readModel = await this.#readModelAt(query);
+    const unmasked = await readModel.find('user-tasks', event.taskKey, FULL_ACCESS);
+    if (unmasked === undefined || !isCurrent(event, unmasked)) return undefined;
+    const access = { ...FULL_ACCESS, maskedVariables: this.settings.maskedVariables };
+    const task = await readModel.find('user-tasks', event.taskKey, access);
+    if (task === undefined) return undefined;
+    return {
+      task,
+      caseName: await caseNameOf(task, readModel, access),
+      recipients: needsRecipients ? await this.#recipientsOf(event, unmasked) : NO_RECIPIENTS,
+    };
+  }
+
+  async #recipientsOf(event: TaskEvent, task: UserTask): Promise<Recipients> {
+    const { identity, settings } = this.dependencies.gateway;
+    const { authentication, multiTenancyEnabled } = settings;
+    const actor = event.kind === 'overdue' ? undefined : event.actor;
+    return recipientsOf(task, actor, await identity.current(), {
+      ...this.settings,
+      authentication,
+      multiTenancyEnabled,
+    });
+  }
+
+  /**
+   * The read model of this broker, so that the notifications of a partition do not depend on other partitions.
+   * @throws {ReadModelUnavailableError}
+   */
+  async #readModelAt({ partitionId, position }: DueTasksQuery | TaskDetailsQuery): Promise<ReadModel> {
+    const readModel = await this.dependencies.history.ownReadModel(partitionId);
+    // The log of a new partition is empty.
+    if (position < 1 || (await readModel.reached(partitionId, position, NOTIFICATION_CATCH_UP_MS)))
+      return readModel;
+    throw new ReadModelUnavailableError(`The read model of partition ${partitionId} is behind its log.`);
+  }
+}
+
+function isCurrent(event: TaskEvent, task: UserTask): boolean {
+  if (!OPEN_STATES.includes(task.state)) return false;
+  return event.kind === 'overdue' ? dueMsOf(task) === event.dueMs : (task.assignee ?? '') === event.assignee;
+}
+
+/** NaN for a task without a due date. */
+function dueMsOf({ dueDate }: UserTask): number {
+  return Date.parse(dueDate ?? '');
+}
+
+function dueTasksFilter({ partitionId, after, untilMs }: DueTasksQuery): Filter {
+  const where = (field: string, comparison: Comparison): Filter => ({ kind: 'field', field, comparison });
+  const due = (operator: '$gt' | '$gte' | '$lte', epochMs: number) =>
+    where('dueDate', { operator, value: new Date(epochMs).toISOString() });
+  const key = (operator: '$gt' | '$gte' | '$lte', value: string) => where('userTaskKey', { operator, value });
+  const laterKeys = after.taskKey === undefined ? [] : [key('$gt', after.taskKey)];
+  return {
+    kind: 'all',
+    filters: [
+      where('completionDate', { operator: '$exists', value: false }),
+      where('state', { operator: '$in', value: OPEN_STATES }),
+      // A single broker has one read model for all its partitions.
+      key('$gte', keyToText(makeKey(partitionId, 0))),
+      key('$lte', keyToText(makeKey(partitionId, MAX_KEY_COUNTER))),
+      due('$gte', after.dueMs),
+      due('$lte', untilMs),
+      { kind: 'any', filters: [due('$gt', after.dueMs), ...laterKeys] },
+    ],
+  };
+}

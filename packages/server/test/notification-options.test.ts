@@ -1,0 +1,101 @@
+// The settings of notifications: what they become, what stops the start, and that no secret is shown.
+import { expect, test } from 'vitest';
+import { loadConfiguration } from '../src/configuration/load-configuration.js';
+
+const EMAIL = {
+  GREVY_NOTIFICATIONS_EMAIL_URL: 'smtp://mail.example.com',
+  GREVY_NOTIFICATIONS_EMAIL_FROM: 'tasks@example.com',
+  GREVY_MONITOR_SIGNIN_SERVERADDRESS: 'https://example.com/',
+};
+
+const load = (environment: object) => loadConfiguration({ environment: { ...EMAIL, ...environment } });
+
+test('without a URL there are no notifications', () => {
+  expect(load({ GREVY_NOTIFICATIONS_EMAIL_URL: '' }).server.notifications).toBeUndefined();
+});
+
+test('the settings become channels, events, addresses and the address of the links', () => {
+  const { notifications } = load({
+    GREVY_NOTIFICATIONS_EMAIL_FROM: '"Expenses, Inc." <tasks@example.com>',
+    GREVY_NOTIFICATIONS_EMAIL_GROUPADDRESSES: 'sales = sales@example.com, cn=it=it@example.com',
+    GREVY_NOTIFICATIONS_WEBHOOK_URL: 'https://chat.example.com/hook',
+    GREVY_NOTIFICATIONS_EVENTS: 'Overdue, new',
+    SERVER_SERVLET_CONTEXTPATH: '/grevy',
+  }).server;
+
+  expect(notifications).toMatchObject({
+    channels: [
+      { kind: 'email', from: { name: 'Expenses, Inc.', address: 'tasks@example.com' } },
+      { kind: 'webhook' },
+    ],
+    events: ['overdue', 'new'],
+    language: 'en',
+    tasklistUrl: 'https://example.com/grevy/tasklist',
+    groupAddresses: [
+      { name: 'sales', address: 'sales@example.com' },
+      { name: 'cn=it', address: 'it@example.com' },
+    ],
+  });
+});
+
+test.each([
+  ['smtp://mail.example.com:25', { port: 25, tls: 'opportunistic', credentials: undefined }],
+  [
+    'smtp://a%40b:p%2Fw@mail.example.com',
+    { port: 587, tls: 'required', credentials: { username: 'a@b', password: 'p/w' } },
+  ],
+  ['smtp://a:b@127.0.0.1.example.com', { tls: 'required' }],
+  ['smtp://a:b@localhost:1025', { tls: 'opportunistic' }],
+  ['smtp://a:b@[::1]:1025', { host: '::1', tls: 'opportunistic' }],
+  ['smtps://a:b@mail.example.com', { port: 465, tls: 'implicit' }],
+])('%s is the mail server %j', (url, server) => {
+  expect(load({ GREVY_NOTIFICATIONS_EMAIL_URL: url }).server.notifications.channels[0].server).toMatchObject(
+    server,
+  );
+});
+
+test.each([
+  [{ GREVY_NOTIFICATIONS_EMAIL_URL: 'imap://a:hunter2@mail.example.com' }, 'email.url: expected smtp://'],
+  [{ GREVY_NOTIFICATIONS_EMAIL_URL: 'smtp://a:hunter2/x@mail.example.com' }, 'Percent-encode'],
+  [{ GREVY_NOTIFICATIONS_EMAIL_URL: 'smtp://a:hunter2%@mail.example.com' }, 'Percent-encode'],
+  [
+    { GREVY_NOTIFICATIONS_EMAIL_URL: 'smtp://a:hunter2@mail.example.com?ignoreTLS=true' },
+    'nothing after the port',
+  ],
+  [{ GREVY_NOTIFICATIONS_EMAIL_FROM: '' }, 'email.from: expected a sender'],
+  [{ GREVY_NOTIFICATIONS_EMAIL_USERADDRESSES: 'ana@example.com' }, 'userAddresses: expected entries'],
+  [{ GREVY_NOTIFICATIONS_WEBHOOK_URL: 'chat.example.com/hunter2' }, 'webhook.url: expected a URL'],
+  [{ GREVY_NOTIFICATIONS_EVENTS: 'new,completed' }, 'expected one of new, assigned, overdue'],
+  [{ GREVY_NOTIFICATIONS_LANGUAGE: 'fr' }, 'expected one of en, de'],
+  [{ GREVY_NOTIFICATIONS_EMAIL_PASSWORD: 'hunter2' }, 'is about notifications and is not supported'],
+  [
+    { GREVY_NOTIFICATION_WEBHOOK_URL: 'https://chat.example.com/hunter2' },
+    'Did you mean grevy.notifications.webhook.url?',
+  ],
+  [{ GREVY_MONITOR_SIGNIN_SERVERADDRESS: '' }, 'Set grevy.monitor.signIn.serverAddress'],
+  [{ GREVY_MONITOR_SIGNIN_SERVERADDRESS: 'http://0.0.0.0:8080' }, 'Set grevy.monitor.signIn.serverAddress'],
+  [{ GREVY_READMODEL_ENABLED: 'false' }, 'need the read model'],
+  [
+    {
+      ZEEBE_BROKER_GATEWAY_SECURITY_AUTHENTICATION_MODE: 'identity',
+      ZEEBE_BROKER_GATEWAY_SECURITY_AUTHENTICATION_IDENTITY_ISSUERBACKENDURL: 'https://id.example.com',
+      ZEEBE_BROKER_GATEWAY_MULTITENANCY_ENABLED: 'true',
+    },
+    'only tokens name the tenants',
+  ],
+])('%j stops the start', (environment, message) => {
+  expect(() => load(environment)).toThrow(message);
+  expect(() => load(environment)).not.toThrow('hunter2');
+});
+
+test('the effective settings show no secret', () => {
+  const { effective } = load({
+    GREVY_NOTIFICATIONS_EMAIL_URL: 'smtp://a:hunter2@mail.example.com',
+    GREVY_NOTIFICATIONS_WEBHOOK_URL: 'https://chat.example.com/hooks/hunter2',
+    GREVY_NOTIFICATIONS_WEBHOOK_SECRET: 'hunter2',
+    GREVY_NOTIFICATIONS_WEBHOOK_AUTHORIZATION: 'Bearer hunter2',
+  });
+
+  expect(JSON.stringify(effective)).toContain('tasks@example.com');
+  expect(JSON.stringify(effective)).not.toContain('hunter2');
+});
