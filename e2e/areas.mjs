@@ -51,7 +51,10 @@ export const AREAS = {
   journeys: ['packages'],
   manual: ['README.md', 'docs/guides', 'examples'],
   operations: ['packages/configuration', 'packages/operations', 'packages/runtime', 'packages/server'],
-  pages: ['packages/monitor', ...inPackage('rest', 'http', 'inbox', 'operations', 'requests', 'sign-in')],
+  pages: [
+    'packages/monitor',
+    ...inPackage('rest', 'http', 'inbox', 'operations', 'people', 'requests', 'sign-in'),
+  ],
   released: [
     'packages/cli',
     'packages/dmn',

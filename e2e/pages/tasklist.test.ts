@@ -6,7 +6,7 @@ import { join } from 'node:path';
 import { afterAll, afterEach, beforeAll, describe, expect, it } from 'vitest';
 import { startServer } from '@grevy/test-support/server/running-server';
 import { CHROMIUM, drawn, expectMarkIsVisible, MonitorBrowser } from '@grevy/test-support/browser/browser';
-import { button, expectUsable, heading, Office, PIXEL, view } from './office.js';
+import { button, expectUsable, Office, PIXEL, view } from './office.js';
 
 const MARKUP = '<b>2026</b> *fair* [x](https://a.example) <img src=x onerror=alert(1)>';
 /** What the browser logs about rejected commands, a server that is down, and content of forms from other hosts. */
@@ -74,7 +74,7 @@ describe.skipIf(CHROMIUM === undefined)('the task list', { timeout: 240_000 }, (
       .setInputFiles({ name: '<i>hotel.png', mimeType: 'image/png', buffer: PIXEL });
     await button(mara, 'Start').click();
 
-    await heading(mara, 'Read the travel policy');
+    await mara.getByRole('article').getByText('Read the travel policy').waitFor();
     const [{ processInstanceKey: claim }] = (await office.post('/process-instances/search', {})).items;
     const { receipts } = await office.variables(claim);
     expect(JSON.parse(receipts)).toMatchObject([
@@ -119,7 +119,7 @@ describe.skipIf(CHROMIUM === undefined)('the task list', { timeout: 240_000 }, (
     await button(ines, 'Complete').click();
     await ines.getByText('Completed: Check an item').waitFor();
     await view(ines, 'Later');
-    await ines.getByRole('link', { name: /^Pay/ }).click();
+    await ines.getByRole('link', { name: /\bPay\b/ }).click();
     expect(await ines.getByLabel('Ledger entry').inputValue()).toBe('9007199254740993123');
     await ines.getByLabel('Send the advice to').fill('mara@example.com');
     await expectUsable(ines, 'pay');
@@ -129,7 +129,7 @@ describe.skipIf(CHROMIUM === undefined)('the task list', { timeout: 240_000 }, (
     await ines.getByRole('link', { name: 'File the originals' }).click();
     await ines.getByRole('link', { name: 'https://archive.example/claims?by=mara' }).waitFor();
     await expectUsable(ines, 'no-form');
-    await button(ines, 'Done').click();
+    await button(ines, 'Complete').click();
 
     await mara.getByRole('link', { name: 'Say how it was' }).click();
     await mara.getByLabel('How was it?').pressSequentially('Quick');
@@ -146,7 +146,7 @@ describe.skipIf(CHROMIUM === undefined)('the task list', { timeout: 240_000 }, (
       feedback: '"Quick"',
     });
 
-    await view(ben, 'Done');
+    await view(ben, 'Completed');
     await expect.poll(() => ben.locator('[data-row]').count()).toBe(2);
     await ben.locator('[data-row]').last().click();
     expect(await ben.getByLabel('Send back').isChecked()).toBe(true);
@@ -363,11 +363,16 @@ describe.skipIf(CHROMIUM === undefined)('the task list', { timeout: 240_000 }, (
     await ben.getByText('2 selected').waitFor();
     await expectUsable(ben, 'selection');
     await button(ben, 'Hand over').click();
-    await ben.getByLabel('To (user name)').fill('ines');
+    // A server without a sign-in cannot know everybody, so it takes another name after an explicit choice.
+    await ben.getByRole('combobox', { name: 'To', exact: true }).fill('inez');
+    await ben.getByRole('option', { name: 'inez Use as an unknown username' }).click();
+    await ben.getByText('The name “inez” is not known here.').waitFor();
+    await ben.getByRole('combobox', { name: 'To', exact: true }).fill('ines');
+    await ben.getByRole('option', { name: 'ines', exact: true }).click();
     await ben.getByLabel('Note (optional)').fill(MARKUP);
     await expectUsable(ben, 'reassign');
     await ben.keyboard.press('Control+Enter');
-    await ben.getByText('2 tasks changed.').waitFor();
+    await ben.getByText('2 tasks handed over to ines.').waitFor();
 
     await ines.goto(`http://${server.restAddress}/tasklist`);
     await button(ines, 'Signed in as ines').click();

@@ -1,6 +1,6 @@
 /**
  * What the browser keeps for a person across reloads. It outlasts an expired session, and is removed when the person signs
- * out or somebody else signs in (ADR 188). Only the theme and the language are stored in another way.
+ * out or somebody else signs in (ADR 188). Only saved filters, the requests of a typed name, the theme and the language stay.
  */
 import { BASE_PATH } from '../base-path.js';
 
@@ -16,9 +16,16 @@ export const PERSON_KEY = 'grevy-person';
 export const REQUESTS_PREFIX = `grevy-requests${BASE_PATH}:` as const;
 const OWNER_KEY = `grevy-owner${BASE_PATH}`;
 
-/** `removePersonalData` knows each of these but the requests. */
-type PersonalKey =
-  `grevy-draft${string}` | `grevy.monitor.views${string}` | `grevy-requests${string}` | typeof PERSON_KEY;
+/** Saved filters outlast a sign-out, so each person has their own. */
+export const savedFiltersKey = (name: string) => `grevy-filters${BASE_PATH}:${name}` as const;
+
+/** `removePersonalData` knows each of these but the saved filters and the requests. */
+export type PersonalKey =
+  | `grevy-draft${string}`
+  | `grevy.monitor.views${string}`
+  | `grevy-filters${string}`
+  | `grevy-requests${string}`
+  | typeof PERSON_KEY;
 
 const otherTabs = new BroadcastChannel(`grevy-sign-out${BASE_PATH}`);
 /** Whom this page was loaded for; undefined until the server has said so, and on a server without a sign-in. */

@@ -4,6 +4,7 @@ import { DEFAULT_TENANT, withQuery } from '../address.js';
 import { BASE_PATH } from '../base-path.js';
 
 export const TASKLIST = `${BASE_PATH}/tasklist`;
+export const WORKLOAD = `${TASKLIST}/workload`;
 export const START = `${TASKLIST}/start`;
 export const REQUESTS = `${TASKLIST}/requests`;
 
@@ -14,10 +15,4 @@ export const toTask = (key: string) => `${TASKLIST}/${key}${location.search}`;
 export function toStartForm({ processDefinitionId, tenantId }: StartableProcess): string {
   const query = new URLSearchParams(tenantId === DEFAULT_TENANT ? {} : { tenant: tenantId });
   return withQuery(`${START}/${encodeURIComponent(processDefinitionId)}`, query);
-}
-
-export function toView(view: string): string {
-  const query = new URLSearchParams(location.search);
-  query.set('view', view);
-  return withQuery(TASKLIST, query);
 }

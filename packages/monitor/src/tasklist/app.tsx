@@ -11,13 +11,14 @@ import { CurrentUser } from '../sign-in/permissions.js';
 import { NoAccess, SignIn } from '../sign-in/sign-in.js';
 import { useSignedOut } from '../sign-in/signed-in.js';
 import { texts } from '../texts/texts.js';
-import { REQUESTS, START, TASKLIST } from './address.js';
+import { REQUESTS, START, TASKLIST, WORKLOAD } from './address.js';
 import { InboxPage } from './inbox.js';
 import { showKeys } from './keyboard.js';
 import { mayReadTasks, mayStart, Navigation, OtherApplications } from './navigation.js';
 import { AskName, type Person, PersonDialog, usePerson } from './person.js';
 import { RequestsPage } from './requests/requests-page.js';
 import { FormerStartAddress, StartPage } from './start.js';
+import { WorkloadPage } from './workload.js';
 
 export function App() {
   const address = useAddress();
@@ -79,6 +80,8 @@ function screenAt(
       return [START, <StartPage person={person} processId={second} tenantId={query.get('tenant')} />];
     case 'requests':
       return [REQUESTS, <RequestsPage person={person} requestKey={second} query={query} />];
+    case 'workload':
+      return [WORKLOAD, <WorkloadPage />];
     case 'processes':
       return [START, <FormerStartAddress definitionKey={second} />];
     default:

@@ -32,6 +32,11 @@ export function assign(task: UserTask, assignee: string): Promise<void> {
   return post(`${pathOf(task)}/assignment`, { assignee });
 }
 
+/** One command, so that the task is never changed halfway (ADR 209). */
+export function handOverToGroup(task: UserTask, groupId: string): Promise<void> {
+  return post(`/grevy${pathOf(task)}/hand-over`, { groupId });
+}
+
 export function unassign(task: UserTask): Promise<unknown> {
   return send('DELETE', `${pathOf(task)}/assignee`);
 }
@@ -58,6 +63,7 @@ export function addNote(task: UserTask, author: string, text: string): Promise<u
 export async function changeEach(
   tasks: readonly UserTask[],
   change: (task: UserTask) => Promise<unknown>,
+  formatSuccess = texts.actions.changed,
 ): Promise<Notice> {
   const results = await Promise.allSettled(tasks.map(change));
   const reasons = results.flatMap((result) =>
@@ -65,7 +71,7 @@ export async function changeEach(
   );
   const changed = tasks.length - reasons.length;
   const [reason] = reasons;
-  if (reason === undefined) return { text: texts.actions.changed(changed) };
+  if (reason === undefined) return { text: formatSuccess(changed) };
   if (changed === 0) throw new Error(reason);
   return { text: texts.actions.partlyChanged(changed, reasons.length, reason) };
 }

@@ -29,6 +29,19 @@ export function formatDay(date: string): string {
   return days === 0 ? `${day} ${formatsOfLanguage().time.format(at)}` : day;
 }
 
+/** `12 days`, `5 hr`, `3 min` */
+export function formatAge(date: string): string {
+  const minutes = Math.max(1, (Date.now() - Date.parse(date)) / 60_000);
+  const [value, unit] =
+    minutes < 60
+      ? [minutes, 'minute']
+      : minutes < 24 * 60
+        ? [minutes / 60, 'hour']
+        : [minutes / 24 / 60, 'day'];
+  const unitDisplay = unit === 'day' ? 'long' : 'short';
+  return Math.floor(value).toLocaleString(localeOfPage(), { style: 'unit', unit, unitDisplay });
+}
+
 export function formatDate(date: string): string {
   return formatsOfLanguage().full.format(new Date(date));
 }

@@ -1,24 +1,19 @@
 /** The inbox beside the open task. On a phone, the styles show one of the two. */
 import type { Inbox, InboxCount, InboxView } from '@grevy/api';
-import { useEffect, useRef, useState } from 'preact/hooks';
-import { go, setQuery } from '../address.js';
-import { post } from '../server/request.js';
-import { useQuery } from '../server/use-query.js';
+import { useEffect } from 'preact/hooks';
+import { go, redirect } from '../address.js';
+import { Icon } from '../parts/icon.js';
 import { texts } from '../texts/texts.js';
-import { toInbox, toTask, toView } from './address.js';
+import { toInbox, toTask } from './address.js';
+import { formatCount, ListControls } from './list-controls.js';
+import { isNarrowed, listIn, type ListState, toList, viewIn, VIEWS } from './list-address.js';
+import { mayReadAllTasks } from './permissions.js';
 import type { Person } from './person.js';
 import { formatProblem } from './problems.js';
 import { RequestInvitation } from './requests/invitation.js';
-import { SearchLine } from './search-line.js';
 import { TaskList } from './task-list.js';
 import { TaskPage } from './task-page.js';
-
-const VIEWS: readonly InboxView[] = ['mine', 'groups', 'later', 'done', 'all'];
-const PAGE_SIZE = 50;
-/** The most that the server lists. */
-const MAX_ROWS = 1_000;
-/** No event tells that a snooze has ended or a task has become overdue. */
-const REFRESH_MS = 60_000;
+import { type InboxState, PAGE_SIZE, useInbox, useView } from './use-inbox.js';
 
 interface InboxPageProps {
   readonly person: Person;
@@ -26,24 +21,11 @@ interface InboxPageProps {
   readonly query: URLSearchParams;
 }
 
-export function InboxPage({ person: { username, groups }, taskKey, query }: InboxPageProps) {
-  const view = VIEWS.find((each) => each === query.get('view')) ?? 'mine';
-  const search = query.get('q') ?? '';
-  const listId = JSON.stringify([username, view, search]);
-  const [extended, setExtended] = useState({ listId, limit: PAGE_SIZE });
-  const limit = extended.listId === listId ? extended.limit : PAGE_SIZE;
-  const { value, rejection, reload } = useQuery(`${listId} ${limit}`, (signal) =>
-    post<Inbox>('/grevy/inbox/search', { view, username, groups, search, limit }, signal),
-  );
-  useEffect(() => {
-    const timer = setInterval(reload, REFRESH_MS);
-    return () => clearInterval(timer);
-  }, []);
-  // Counts stay while another view loads, and rows while more of them load.
-  const last = useRef<{ readonly listId: string; readonly inbox: Inbox } | undefined>(undefined);
-  if (value !== undefined) last.current = { listId, inbox: value };
-  const inbox = last.current?.listId === listId ? last.current.inbox : undefined;
-  const counts: Partial<Record<InboxView, InboxCount>> = last.current?.inbox.counts ?? {};
+export function InboxPage({ person, taskKey, query }: InboxPageProps) {
+  const view = useView(viewIn(query), person);
+  const list = view && listIn(query, view);
+  const state = useInbox(list, person);
+  const { inbox } = state;
 
   const openNext = () => {
     const keys = view === 'done' ? [] : (inbox?.items ?? []).map(({ task }) => task.userTaskKey);
@@ -56,55 +38,122 @@ export function InboxPage({ person: { username, groups }, taskKey, query }: Inbo
     <main class={`panes${taskKey === undefined ? '' : ' has-page'}`}>
       <section class="list-pane" aria-label={texts.inbox.title}>
         {taskKey === undefined && <h1 class="unseen">{texts.inbox.title}</h1>}
-        <nav class="views" aria-label={texts.inbox.viewsLabel}>
-          {VIEWS.map((each) => (
-            <a key={each} href={toView(each)} aria-current={each === view ? 'page' : undefined}>
-              {texts.inbox.views[each]} <Count count={counts[each]} />
-            </a>
-          ))}
-        </nav>
-        <SearchLine label={texts.inbox.search} search={search} onSearch={(q) => setQuery({ q })} />
-        {rejection !== undefined && <p class="nothing red">{formatProblem(rejection)}</p>}
-        {inbox !== undefined && (
-          <TaskList
-            key={listId}
-            items={inbox.items}
-            username={username}
-            openKey={taskKey}
-            emptyText={search === '' ? texts.inbox.empty[view] : texts.inbox.nothingFound}
-          >
-            {!inbox.isSearchComplete && <p class="nothing">{texts.inbox.partlySearched}</p>}
-            {view === 'mine' &&
-              search === '' &&
-              Object.values(counts).every(({ totalItems }) => totalItems === 0) && <RequestInvitation />}
-            {inbox.hasMore && limit >= MAX_ROWS && <p class="nothing">{texts.inbox.searchForMore}</p>}
-            {inbox.hasMore && limit < MAX_ROWS && (
-              <button
-                type="button"
-                class="more"
-                onClick={() => setExtended({ listId, limit: limit + PAGE_SIZE })}
-              >
-                {texts.inbox.more}
-              </button>
-            )}
-          </TaskList>
-        )}
+        {list !== undefined && <List person={person} list={list} state={state} taskKey={taskKey} />}
       </section>
       {taskKey === undefined ? (
         <p class="no-page">{(inbox?.items.length ?? 0) > 0 && texts.inbox.choose}</p>
       ) : (
-        <TaskPage key={taskKey} taskKey={taskKey} username={username} onCompleted={openNext} />
+        <TaskPage key={taskKey} taskKey={taskKey} username={person.username} onFinished={openNext} />
       )}
     </main>
   );
 }
 
-function Count({ count }: { count: InboxCount | undefined }) {
-  if (count === undefined || count.totalItems === 0) return null;
+interface ListProps {
+  readonly person: Person;
+  readonly list: ListState;
+  readonly state: InboxState;
+  readonly taskKey: string | undefined;
+}
+
+function List({ person, list, state: { inbox, counts, rejection, listId }, taskKey }: ListProps) {
+  const countsByView: Partial<Record<InboxView, InboxCount>> = counts ?? {};
+  // The workload links to the view "All" also for those who may read only the tasks of their groups.
+  const views = VIEWS.filter(
+    (view) => view !== 'all' || view === list.view || mayReadAllTasks(person.user ?? null),
+  );
+  const isBehindLastPage = inbox?.items.length === 0 && list.page > 1;
+  useEffect(() => {
+    if (!isBehindLastPage) return;
+    const page = Math.min(list.page - 1, Math.ceil(inbox.total.totalItems / PAGE_SIZE));
+    redirect(toList({ ...list, page }, location.pathname));
+  }, [isBehindLastPage, listId]);
   return (
-    <span class="count num">
-      {count.totalItems.toLocaleString(texts.language)}
-      {count.hasMoreTotalItems && '+'}
-    </span>
+    <>
+      <nav class="views" aria-label={texts.inbox.viewsLabel}>
+        {views.map((view) => {
+          const count = countsByView[view];
+          return (
+            <a
+              key={view}
+              href={toList({ ...list, view, page: 1 })}
+              aria-current={view === list.view ? 'page' : undefined}
+            >
+              {texts.inbox.views[view]}{' '}
+              {count !== undefined && count.totalItems > 0 && (
+                <span class="count num">{formatCount(count)}</span>
+              )}
+            </a>
+          );
+        })}
+      </nav>
+      <ListControls list={list} inbox={inbox} username={person.username} />
+      {rejection !== undefined && <p class="nothing red">{formatProblem(rejection)}</p>}
+      {inbox !== undefined && !isBehindLastPage && (
+        <TaskList
+          key={listId}
+          items={inbox.items}
+          username={person.username}
+          openKey={taskKey}
+          whenEmpty={<EmptyList list={list} waiting={inbox.counts.groups} />}
+        >
+          {!inbox.isSearchComplete && <p class="nothing">{texts.inbox.partlySearched}</p>}
+          {list.view === 'mine' &&
+            !isNarrowed(list) &&
+            Object.values(inbox.counts).every(({ totalItems }) => totalItems === 0) && <RequestInvitation />}
+          <Pages list={list} inbox={inbox} />
+        </TaskList>
+      )}
+    </>
+  );
+}
+
+function EmptyList({ list, waiting }: { list: ListState; waiting: InboxCount }) {
+  const { view, sort } = list;
+  if (isNarrowed(list)) {
+    return (
+      <>
+        <p>{texts.inbox.nothingFound}</p>
+        <a class="link" href={toList({ view, sort })}>
+          {texts.filters.reset}
+        </a>
+      </>
+    );
+  }
+  return (
+    <>
+      <p>{texts.inbox.empty[view]}</p>
+      {view === 'mine' && waiting.totalItems > 0 && (
+        <a class="link" href={toList({ view: 'groups', sort })}>
+          {texts.inbox.waitingForGroups(waiting.totalItems, formatCount(waiting))}
+        </a>
+      )}
+    </>
+  );
+}
+
+function Pages({ list, inbox: { items, hasMore } }: { list: ListState; inbox: Inbox }) {
+  const { page } = list;
+  if (page === 1 && !hasMore) return null;
+  const toPage = (number: number) => toList({ ...list, page: number }, location.pathname);
+  const skipped = (page - 1) * PAGE_SIZE;
+  return (
+    <nav class="pages" aria-label={texts.inbox.pages}>
+      {page > 1 && (
+        <a class="button" rel="prev" href={toPage(page - 1)}>
+          <Icon name="left" size={11} />
+          {texts.inbox.previous}
+        </a>
+      )}
+      <span class="soft num">
+        {[skipped + 1, skipped + items.length].map((each) => each.toLocaleString(texts.language)).join('–')}
+      </span>
+      {hasMore && (
+        <a class="button" rel="next" href={toPage(page + 1)}>
+          {texts.inbox.next}
+          <Icon name="right" size={11} />
+        </a>
+      )}
+    </nav>
   );
 }

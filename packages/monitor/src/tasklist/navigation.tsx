@@ -4,7 +4,8 @@ import { ROOT } from '../address.js';
 import { BASE_PATH } from '../base-path.js';
 import { may } from '../sign-in/permissions.js';
 import { texts } from '../texts/texts.js';
-import { REQUESTS, START, TASKLIST } from './address.js';
+import { REQUESTS, START, TASKLIST, WORKLOAD } from './address.js';
+import { maySeeWorkload } from './permissions.js';
 
 /** Null on a server without a sign-in. */
 type User = SignedInUser | null;
@@ -26,6 +27,7 @@ export function mayReadTasks(user: User): boolean {
 export function Navigation({ user, current }: { user: User; current: string }) {
   const screens: readonly (readonly [address: string, title: string, isUsable: boolean])[] = [
     [TASKLIST, texts.inbox.title, mayReadTasks(user)],
+    [WORKLOAD, texts.workload.title, maySeeWorkload(user)],
     [START, texts.navigation.start, mayStart(user)],
     [REQUESTS, texts.requests.title, mayStart(user)],
   ];

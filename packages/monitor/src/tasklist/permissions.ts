@@ -1,23 +1,46 @@
-/** What the person may do to a task besides working on it, so that the page offers nothing that would be rejected (spec 32 §4). */
+/** What the person may do with tasks, so that the page offers nothing that would be rejected (spec 32 §4). */
 import type { SignedInUser, UserTask } from '@grevy/api';
+import { NEEDS } from '../sign-in/needs.js';
+import { may, type Needs } from '../sign-in/permissions.js';
+
+/** Null on a server without a sign-in. */
+type User = SignedInUser | null;
 
 /** Handing over, snoozing, planning, and taking a task away from somebody else. */
-export function mayUpdate(user: SignedInUser | null, task: UserTask): boolean {
-  if (user === null) return true;
-  const namesUser = {
-    assignee: task.assignee === user.name,
-    candidateUsers: task.candidateUsers.includes(user.name),
-    candidateGroups: task.candidateGroups.some((group) => user.groups.includes(group)),
-  };
-  const { tasksOf, tasksNamingUserIn } = user.mayUpdate;
-  return includesProcess(tasksOf, task) || tasksNamingUserIn.some((property) => namesUser[property]);
+export function mayUpdate(user: User, task: UserTask): boolean {
+  return isGranted(user, 'UPDATE', task);
+}
+
+/** Taking a task for oneself, and giving one's own back. */
+export function mayClaim(user: User, task: UserTask): boolean {
+  return isGranted(user, 'CLAIM', task) || mayUpdate(user, task);
+}
+
+/** The page takes a free task before it completes it, so a permission for assignees counts too. */
+export function needsToComplete(user: User, task: UserTask): Needs {
+  const assignee = task.assignee ?? (mayClaim(user, task) ? (user?.name ?? null) : null);
+  return NEEDS.completeTask(task.processDefinitionId, { ...task, assignee });
 }
 
 /** A note is a variable of the task's instance. */
-export function mayAddNote(user: SignedInUser | null, task: UserTask): boolean {
-  return user === null || includesProcess(user.mayUpdate.instancesOf, task);
+export function mayAddNote(user: User, task: UserTask): boolean {
+  return may(user, ['PROCESS_DEFINITION', 'UPDATE_PROCESS_INSTANCE', task.processDefinitionId]);
 }
 
-function includesProcess(processIds: readonly string[], { processDefinitionId }: UserTask): boolean {
-  return processIds.includes('*') || processIds.includes(processDefinitionId);
+/** Whether the person may read tasks that name neither them nor one of their groups. */
+export function mayReadAllTasks(user: User): boolean {
+  return may(user, ['PROCESS_DEFINITION', 'READ_USER_TASK']) || may(user, ['USER_TASK', 'READ', '*']);
+}
+
+/** The workload is of no use to somebody who may read only their own tasks. */
+export function maySeeWorkload(user: User): boolean {
+  const ofOwnGroups = { assignee: null, candidateUsers: [], candidateGroups: user?.groups ?? [] };
+  return mayReadAllTasks(user) || may(user, ['USER_TASK', 'READ', '*'], ofOwnGroups);
+}
+
+function isGranted(user: User, change: 'UPDATE' | 'CLAIM', task: UserTask): boolean {
+  return (
+    may(user, ['PROCESS_DEFINITION', `${change}_USER_TASK`, task.processDefinitionId]) ||
+    may(user, ['USER_TASK', change, '*'], task)
+  );
 }

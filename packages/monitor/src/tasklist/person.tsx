@@ -4,6 +4,7 @@ import { useState } from 'preact/hooks';
 import { Dialog } from '../parts/dialog.js';
 import { SharedValue, useSharedValue } from '../parts/shared-value.js';
 import { closeDialog } from '../parts/stage.js';
+import { useNames } from '../people/names.js';
 import { get } from '../server/request.js';
 import { never, useQuery } from '../server/use-query.js';
 import {
@@ -79,6 +80,7 @@ export function AskName() {
 }
 
 export function PersonDialog({ person: { username, groups, canLogout } }: { person: Person }) {
+  const names = useNames();
   const leave = () => {
     closeDialog();
     if (canLogout) void signOut(TASKLIST);
@@ -86,14 +88,18 @@ export function PersonDialog({ person: { username, groups, canLogout } }: { pers
   };
   return (
     <Dialog
-      title={username}
+      title={names.user(username)}
       foot={
         <button type="button" onClick={leave}>
           {canLogout ? texts.signIn.signOut : texts.person.change}
         </button>
       }
     >
-      <p>{groups.length === 0 ? texts.person.noGroups : `${texts.person.groups}: ${groups.join(', ')}`}</p>
+      <p>
+        {groups.length === 0
+          ? texts.person.noGroups
+          : `${texts.person.groups}: ${groups.map(names.group).join(', ')}`}
+      </p>
       <label class="field">
         <span>{texts.person.language}</span>
         <select value={texts.language} onChange={({ currentTarget }) => chooseLanguage(currentTarget.value)}>

@@ -1,5 +1,5 @@
 /** The search line above a list. It searches once the person pauses. */
-import { useEffect, useState } from 'preact/hooks';
+import { useEffect, useRef, useState } from 'preact/hooks';
 
 const TYPING_PAUSE_MS = 250;
 
@@ -11,10 +11,13 @@ interface SearchLineProps {
 
 export function SearchLine({ label, search, onSearch }: SearchLineProps) {
   const [typed, setTyped] = useState(search);
+  // A filter may be chosen during the pause.
+  const latest = useRef(onSearch);
+  latest.current = onSearch;
   useEffect(() => setTyped(search), [search]);
   useEffect(() => {
     if (typed === search) return undefined;
-    const timer = setTimeout(() => onSearch(typed), TYPING_PAUSE_MS);
+    const timer = setTimeout(() => latest.current(typed), TYPING_PAUSE_MS);
     return () => clearTimeout(timer);
   }, [typed]);
   return (

@@ -1,35 +1,26 @@
 /** Taking, giving back, handing over, snoozing and planning, for one task or for many. */
 import type { UserTask } from '@grevy/api';
-import type { ComponentChildren } from 'preact';
 import { useContext, useState } from 'preact/hooks';
-import { ActionFoot } from '../dialogs/action-foot.js';
-import { Dialog } from '../parts/dialog.js';
+import { fieldValueOf } from '../format/times.js';
+import { Field } from '../parts/field.js';
 import { openDialog, tell } from '../parts/stage.js';
 import { WriteButton } from '../parts/write-button.js';
 import { CurrentUser } from '../sign-in/permissions.js';
 import { texts } from '../texts/texts.js';
-import { addNote, assign, changeEach, claim, unassign, update } from './commands.js';
-import { fieldValueOf } from '../format/times.js';
+import { type ActionProps, type Change, ChangeDialog } from './change-dialog.js';
+import { changeEach, claim, unassign, update } from './commands.js';
 import { isAhead, morningIn } from './dates.js';
-import { Field } from '../parts/field.js';
-import { mayAddNote, mayUpdate } from './permissions.js';
+import { HandOver } from './hand-over.js';
+import { mayClaim, mayUpdate } from './permissions.js';
 import { formatProblem } from './problems.js';
-import { nameOf } from './task-facts.js';
-
-interface ActionProps {
-  readonly tasks: readonly UserTask[];
-  readonly username: string;
-}
-
-type Change = (task: UserTask) => Promise<unknown>;
 
 /** Each action concerns those of the tasks for which the person has the permission. */
-export function TaskActions({ tasks, username }: ActionProps) {
+export function TaskActions({ tasks, username, onHandedOver }: ActionProps & { onHandedOver?: () => void }) {
   const user = useContext(CurrentUser);
   const { actions } = texts;
-  const free = tasks.filter(({ assignee }) => assignee === null);
+  const free = tasks.filter((task) => task.assignee === null && mayClaim(user, task));
   const taken = tasks.filter(
-    (task) => task.assignee === username || (task.assignee !== null && mayUpdate(user, task)),
+    (task) => task.assignee !== null && (task.assignee === username ? mayClaim : mayUpdate)(user, task),
   );
   const updatable = tasks.filter((task) => mayUpdate(user, task));
   const props = { tasks: updatable, username };
@@ -50,7 +41,9 @@ export function TaskActions({ tasks, username }: ActionProps) {
       )}
       {taken.length > 0 && <WriteButton onClick={askToUnassign}>{actions.unassign}</WriteButton>}
       {updatable.length > 0 && (
-        <WriteButton onClick={() => openDialog(<Reassign {...props} />)}>{actions.reassign}</WriteButton>
+        <WriteButton onClick={() => openDialog(<HandOver {...props} onDone={onHandedOver} />)}>
+          {actions.reassign}
+        </WriteButton>
       )}
       {snoozed.length > 0 && (
         <WriteButton onClick={atOnce(snoozed, (task) => update(task, { followUpDate: '' }))}>
@@ -64,20 +57,6 @@ export function TaskActions({ tasks, username }: ActionProps) {
         <WriteButton onClick={() => openDialog(<Plan {...props} />)}>{actions.plan}</WriteButton>
       )}
     </div>
-  );
-}
-
-function Reassign(props: ActionProps) {
-  const [name, setName] = useState('');
-  return (
-    <ChangeDialog
-      {...props}
-      title={texts.actions.reassign}
-      isReady={name.trim() !== ''}
-      change={(task) => assign(task, name.trim())}
-    >
-      <Field label={texts.actions.reassignTo} value={name} onChange={setName} />
-    </ChangeDialog>
   );
 }
 
@@ -136,48 +115,5 @@ function Plan(props: ActionProps) {
         hint={isWrongPriority ? texts.actions.wrongPriority : undefined}
       />
     </ChangeDialog>
-  );
-}
-
-interface ChangeDialogProps extends ActionProps {
-  readonly title: string;
-  readonly action?: string;
-  readonly isReady?: boolean;
-  readonly change: Change;
-  readonly children?: ComponentChildren;
-}
-
-function ChangeDialog({
-  tasks,
-  username,
-  title,
-  action = title,
-  isReady = true,
-  change,
-  children,
-}: ChangeDialogProps) {
-  const [note, setNote] = useState('');
-  const user = useContext(CurrentUser);
-  const [first] = tasks;
-  const send = async () => {
-    // The browser gives an incomplete date as an empty one, which would remove the task's date.
-    if (document.querySelector('.field input[type=datetime-local]:invalid') !== null)
-      throw new Error(texts.actions.incompleteDate);
-    return changeEach(tasks, async (task) => {
-      await change(task);
-      if (note.trim() !== '') await addNote(task, username, note.trim());
-    });
-  };
-  return (
-    <Dialog
-      title={title}
-      subtitle={tasks.length === 1 && first !== undefined ? nameOf(first) : texts.actions.tasks(tasks.length)}
-      foot={<ActionFoot action={action} isReady={isReady} send={send} />}
-    >
-      {children}
-      {tasks.every((task) => mayAddNote(user, task)) && (
-        <Field label={texts.actions.optionalNote} kind="lines" value={note} onChange={setNote} />
-      )}
-    </Dialog>
   );
 }

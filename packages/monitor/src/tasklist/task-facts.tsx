@@ -1,54 +1,102 @@
-/** What a row and a page say about a task: its name, how urgent it is, and who has it. */
-import type { UserTask } from '@grevy/api';
+/** What a row and a page say about a task: its case and name, how urgent it is, and who has it. */
+import type { InboxItem, UserTask } from '@grevy/api';
+import { useNames, UserName } from '../people/names.js';
 import { texts } from '../texts/texts.js';
 import { formatDate, formatDay, isAhead } from './dates.js';
+import { DEFAULT_PRIORITY, URGENT_FROM } from './list-address.js';
 
-const DEFAULT_PRIORITY = 50;
-const URGENT_FROM = 75;
+/** More would push the form out of view. */
+const MAX_CANDIDATES = 8;
 
 export const nameOf = ({ name, elementId }: UserTask) => name || elementId;
+
+export const processNameOf = (task: Pick<UserTask, 'processName' | 'processDefinitionId'>) =>
+  task.processName || task.processDefinitionId;
+
+/** The case is the main line. A task without a case has its name there. */
+export function linesOf({ task, caseName }: InboxItem): readonly [main: string, below: string] {
+  const process = processNameOf(task);
+  return caseName === null ? [nameOf(task), process] : [caseName, `${nameOf(task)} · ${process}`];
+}
 
 export const hasEnded = ({ state }: UserTask) =>
   ['COMPLETED', 'CANCELING', 'CANCELED', 'FAILED'].includes(state);
 
-/** @param isShort for a row, which leaves out what is usual */
-export function TaskFacts({
-  task,
-  username,
-  isShort = false,
-}: {
-  task: UserTask;
-  username: string;
-  isShort?: boolean;
-}) {
-  const { dueDate, followUpDate, completionDate, priority, assignee } = task;
-  const isOpen = !hasEnded(task);
-  const day = (date: string, format: (when: string) => string, style = '') => (
-    <time class={style} dateTime={date} title={formatDate(date)}>
-      {format(formatDay(date))}
-    </time>
-  );
+interface FactsProps {
+  readonly task: UserTask;
+  readonly username: string;
+}
+
+/** A row leaves out what is usual. */
+export function RowFacts({ task, username }: FactsProps) {
+  const { assignee, dueDate, creationDate } = task;
   return (
     <span class="task-facts">
-      {isOpen && priority >= URGENT_FROM && <b class="urgent">{texts.task.urgent}</b>}
-      {isOpen &&
-        dueDate !== null &&
-        (Date.parse(dueDate) > Date.now()
-          ? day(dueDate, texts.task.due)
-          : day(dueDate, texts.task.overdue, 'red'))}
-      {isOpen && isAhead(followUpDate) && day(followUpDate, texts.task.snoozed)}
-      {task.state === 'COMPLETED' && completionDate !== null && day(completionDate, texts.task.completedAt)}
-      {!isShort && priority !== DEFAULT_PRIORITY && <span>{texts.task.priority(priority)}</span>}
-      <span class="cut">{task.processName || task.processDefinitionId}</span>
-      {isShort && assignee !== null && (
-        <span class="cut who">{assignee === username ? texts.task.you : assignee}</span>
+      <Urgency task={task} />
+      {dueDate === null && !hasEnded(task) && <Day date={creationDate} format={texts.task.created} />}
+      {assignee !== null && (
+        <span class="cut who">
+          {assignee === username ? texts.task.you : <UserName username={assignee} />}
+        </span>
       )}
-      {!isShort && <span class="cut">{formatAssignee(assignee, username)}</span>}
     </span>
   );
 }
 
-function formatAssignee(assignee: string | null, username: string): string {
-  if (assignee === null) return texts.task.nobody;
-  return assignee === username ? texts.task.yours : texts.history.assigned(assignee);
+export function TaskFacts({ task, username }: FactsProps) {
+  const { assignee, priority, creationDate, candidateGroups, candidateUsers } = task;
+  const names = useNames();
+  const candidates = [
+    ...candidateGroups.slice(0, MAX_CANDIDATES).map(names.group),
+    ...candidateUsers.slice(0, MAX_CANDIDATES).map(names.user),
+  ];
+  const more = candidateGroups.length + candidateUsers.length - candidates.length;
+  const assigned = (id: string) =>
+    id === username ? texts.task.yours : texts.history.assigned(names.user(id));
+  return (
+    <span class="task-facts">
+      <Urgency task={task} />
+      {priority !== DEFAULT_PRIORITY && <span>{texts.task.priority(priority)}</span>}
+      <Day date={creationDate} format={texts.task.created} />
+      <span class="cut">{assignee === null ? texts.task.nobody : assigned(assignee)}</span>
+      {candidates.length > 0 && (
+        <span class="candidates">
+          {texts.task.candidates(candidates.join(', '))} {more > 0 && texts.task.andMore(more)}
+        </span>
+      )}
+    </span>
+  );
+}
+
+function Urgency({ task }: { task: UserTask }) {
+  const { state, dueDate, followUpDate, completionDate, priority } = task;
+  if (state === 'COMPLETED' && completionDate !== null)
+    return <Day date={completionDate} format={texts.task.completedAt} />;
+  if (hasEnded(task)) return null;
+  const isOverdue = dueDate !== null && Date.parse(dueDate) <= Date.now();
+  return (
+    <>
+      {priority >= URGENT_FROM && <b class="urgent">{texts.task.urgent}</b>}
+      {dueDate !== null && (
+        <Day date={dueDate} format={isOverdue ? texts.task.overdue : texts.task.due} isLate={isOverdue} />
+      )}
+      {isAhead(followUpDate) && <Day date={followUpDate} format={texts.task.snoozed} />}
+    </>
+  );
+}
+
+function Day({
+  date,
+  format,
+  isLate = false,
+}: {
+  date: string;
+  format: (when: string) => string;
+  isLate?: boolean;
+}) {
+  return (
+    <time class={isLate ? 'red' : ''} dateTime={date} title={formatDate(date)}>
+      {format(formatDay(date))}
+    </time>
+  );
 }

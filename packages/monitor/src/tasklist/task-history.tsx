@@ -3,6 +3,7 @@ import type { AuditLog, SearchPage, UserTask, Variable } from '@grevy/api';
 import { useContext, useState } from 'preact/hooks';
 import { isData } from '../forms/schema.js';
 import { WriteButton } from '../parts/write-button.js';
+import { type Names, useNames } from '../people/names.js';
 import { post } from '../server/request.js';
 import { ofInstance, useQuery } from '../server/use-query.js';
 import { CurrentUser } from '../sign-in/permissions.js';
@@ -20,7 +21,7 @@ const MAX_ENTRIES = 1_000;
 interface Entry {
   readonly date: string;
   readonly author: string | null;
-  readonly text: string;
+  readonly format: (names: Names) => string;
   readonly isNote?: true;
 }
 
@@ -28,6 +29,7 @@ export function TaskHistory({ task, username }: { task: UserTask; username: stri
   const concerns = ofInstance(task.processInstanceKey, task.processDefinitionKey);
   const { value: entries = [] } = useQuery(task.state, (signal) => entriesOf(task, signal), concerns);
   const user = useContext(CurrentUser);
+  const names = useNames();
   const notes = entries.filter(({ isNote }) => isNote).length;
   return (
     <details class="fold">
@@ -35,13 +37,13 @@ export function TaskHistory({ task, username }: { task: UserTask; username: stri
         {texts.history.title} {notes > 0 && <span class="count num">{notes}</span>}
       </summary>
       <ol class="task-history">
-        {entries.map(({ date, author, text, isNote }, index) => (
+        {entries.map(({ date, author, format, isNote }, index) => (
           <li key={index}>
             <span class="soft">
               <time dateTime={date}>{formatDate(date)}</time>
-              {author !== null && ` · ${author}`}
+              {author !== null && ` · ${names.user(author)}`}
             </span>
-            <p class={isNote ? 'task-note' : ''}>{text}</p>
+            <p class={isNote ? 'task-note' : ''}>{format(names)}</p>
           </li>
         ))}
       </ol>
@@ -93,22 +95,33 @@ async function entriesOf(task: UserTask, signal: AbortSignal): Promise<readonly 
   const completer = operations.find(({ operationType }) => operationType === 'COMPLETE')?.actorId ?? null;
   const ending = task.state === 'COMPLETED' ? texts.history.completed : texts.history.canceled;
   return [
-    { date: task.creationDate, author: null, text: texts.history.created },
+    { date: task.creationDate, author: null, format: () => texts.history.created },
     ...[...operations.flatMap(changeOf), ...ownNotes.flatMap(noteOf)].sort(
       (one, other) => Date.parse(one.date) - Date.parse(other.date),
     ),
-    ...(task.completionDate === null ? [] : [{ date: task.completionDate, author: completer, text: ending }]),
+    ...(task.completionDate === null
+      ? []
+      : [{ date: task.completionDate, author: completer, format: () => ending }]),
   ];
 }
 
-function changeOf({ operationType, timestamp, actorId, relatedEntityKey }: AuditLog): readonly Entry[] {
-  const byOperation: Partial<Record<AuditLog['operationType'], string>> = {
-    ASSIGN: texts.history.assigned(relatedEntityKey ?? ''),
-    UNASSIGN: texts.history.unassigned,
-    UPDATE: texts.history.updated,
+function changeOf({
+  operationType,
+  timestamp,
+  actorId,
+  relatedEntityKey,
+  relatedEntityType,
+}: AuditLog): readonly Entry[] {
+  const { history } = texts;
+  const id = relatedEntityKey ?? '';
+  const byOperation: Partial<Record<AuditLog['operationType'], Entry['format']>> = {
+    ASSIGN: (names) =>
+      relatedEntityType === 'GROUP' ? history.handedOver(names.group(id)) : history.assigned(names.user(id)),
+    UNASSIGN: () => history.unassigned,
+    UPDATE: () => history.updated,
   };
-  const text = byOperation[operationType];
-  return text === undefined ? [] : [{ date: timestamp, author: actorId, text }];
+  const format = byOperation[operationType];
+  return format === undefined ? [] : [{ date: timestamp, author: actorId, format }];
 }
 
 /** Anybody may set a variable of such a name, and its value may be masked. */
@@ -116,6 +129,11 @@ function noteOf({ value }: Variable): readonly Entry[] {
   const note: unknown = JSON.parse(value);
   if (!isData(note) || Number.isNaN(Date.parse(String(note['date'])))) return [];
   return [
-    { date: String(note['date']), author: String(note['author']), text: String(note['text']), isNote: true },
+    {
+      date: String(note['date']),
+      author: String(note['author']),
+      format: () => String(note['text']),
+      isNote: true,
+    },
   ];
 }

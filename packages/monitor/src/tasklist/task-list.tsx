@@ -1,31 +1,36 @@
 /** The rows of an inbox. They come and go live, but not while the pointer is over them. */
 import type { InboxItem } from '@grevy/api';
 import type { ComponentChildren } from 'preact';
-import { useRef, useState } from 'preact/hooks';
+import { useContext, useRef, useState } from 'preact/hooks';
+import { CurrentUser } from '../sign-in/permissions.js';
 import { texts } from '../texts/texts.js';
 import { toTask } from './address.js';
+import { mayClaim } from './permissions.js';
 import { TaskActions } from './task-actions.js';
-import { hasEnded, nameOf, TaskFacts } from './task-facts.js';
+import { hasEnded, linesOf, RowFacts } from './task-facts.js';
 
 interface TaskListProps {
   readonly items: readonly InboxItem[];
   readonly username: string;
   readonly openKey: string | undefined;
-  readonly emptyText: string;
+  readonly whenEmpty: ComponentChildren;
   /** What follows the last row. */
   readonly children: ComponentChildren;
 }
 
 const keyOf = ({ task }: InboxItem) => task.userTaskKey;
 
-export function TaskList({ items, username, openKey, emptyText, children }: TaskListProps) {
+export function TaskList({ items, username, openKey, whenEmpty, children }: TaskListProps) {
   const [isPointedAt, setPointedAt] = useState(false);
   const [selectedKeys, setSelectedKeys] = useState<ReadonlySet<string>>(new Set());
   const latest = new Map(items.map((item) => [keyOf(item), item]));
   const shown = useRef(latest);
   // A map keeps the place of each key that it has, and puts new ones at the end.
   shown.current = isPointedAt ? new Map([...shown.current, ...latest]) : latest;
-  const selectable = items.filter(({ task }) => !hasEnded(task));
+  const user = useContext(CurrentUser);
+  // Whoever may change a task in any way may also take it.
+  const isSelectable = ({ task }: InboxItem) => !hasEnded(task) && mayClaim(user, task);
+  const selectable = items.filter(isSelectable);
   const selected = selectable.filter((item) => selectedKeys.has(keyOf(item))).map(({ task }) => task);
   const toggle = (key: string) => {
     const keys = new Set(selectedKeys);
@@ -40,20 +45,18 @@ export function TaskList({ items, username, openKey, emptyText, children }: Task
         onPointerMove={({ pointerType }) => setPointedAt(pointerType === 'mouse')}
         onPointerLeave={() => setPointedAt(false)}
       >
-        {shown.current.size === 0 && <p class="nothing">{emptyText}</p>}
+        {shown.current.size === 0 && <div class="nothing">{whenEmpty}</div>}
         <ul>
-          {[...shown.current].map(([key, { task, caseName }]) => (
+          {[...shown.current].map(([key, item]) => (
             <li key={key} class={latest.has(key) ? '' : 'gone'}>
               <a data-row href={toTask(key)} aria-current={key === openKey ? 'true' : undefined}>
-                <b class="cut">{nameOf(task)}</b>
-                {caseName !== null && <span class="cut">{caseName}</span>}
-                <TaskFacts task={task} username={username} isShort />
+                <Row item={item} username={username} />
               </a>
-              {!hasEnded(task) && latest.has(key) && (
+              {isSelectable(item) && latest.has(key) && (
                 <label>
                   <input
                     type="checkbox"
-                    aria-label={texts.inbox.select([nameOf(task), caseName].filter(Boolean).join(', '))}
+                    aria-label={texts.inbox.select(linesOf(item).join(', '))}
                     checked={selectedKeys.has(key)}
                     onChange={() => toggle(key)}
                   />
@@ -78,6 +81,17 @@ export function TaskList({ items, username, openKey, emptyText, children }: Task
           <TaskActions tasks={selected} username={username} />
         </footer>
       )}
+    </>
+  );
+}
+
+function Row({ item, username }: { item: InboxItem; username: string }) {
+  const [main, below] = linesOf(item);
+  return (
+    <>
+      <b class="cut">{main}</b>
+      <span class="cut">{below}</span>
+      <RowFacts task={item.task} username={username} />
     </>
   );
 }

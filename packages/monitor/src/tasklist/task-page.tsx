@@ -8,17 +8,20 @@ import { collectFrom, FormView } from '../forms/form-view.js';
 import type { FormViewer } from '../forms/form-viewer.js';
 import { tell } from '../parts/stage.js';
 import { CanWrite, WriteButton } from '../parts/write-button.js';
+import { useNames } from '../people/names.js';
 import { get } from '../server/request.js';
 import { never, useQuery } from '../server/use-query.js';
+import { CurrentUser, missingPermissionOf } from '../sign-in/permissions.js';
 import { texts } from '../texts/texts.js';
 import { toInbox } from './address.js';
 import { assign } from './commands.js';
 import { useDraft } from './drafts.js';
 import { DraftMessage, Message, Problem } from './messages.js';
 import { Page } from './page.js';
+import { mayClaim, mayUpdate, needsToComplete } from './permissions.js';
 import { formatProblem } from './problems.js';
 import { TaskActions } from './task-actions.js';
-import { hasEnded, nameOf, TaskFacts } from './task-facts.js';
+import { hasEnded, linesOf, nameOf, TaskFacts } from './task-facts.js';
 import { TaskHistory } from './task-history.js';
 import { useCompletion } from './use-completion.js';
 import { VariableTable } from './variable-table.js';
@@ -26,7 +29,8 @@ import { VariableTable } from './variable-table.js';
 interface TaskPageProps {
   readonly taskKey: string;
   readonly username: string;
-  readonly onCompleted: () => void;
+  /** The person has completed the task, or has handed it over. */
+  readonly onFinished: () => void;
 }
 
 export function TaskPage({ taskKey, ...rest }: TaskPageProps) {
@@ -36,17 +40,24 @@ export function TaskPage({ taskKey, ...rest }: TaskPageProps) {
   // A query that fails later must not take the form away.
   const last = useRef(value);
   last.current = value ?? last.current;
-  if (last.current !== undefined) return <Task item={last.current} {...rest} />;
+  const isWithdrawn = rejection?.status === 403 || rejection?.status === 404;
+  if (last.current !== undefined) return <Task item={last.current} isWithdrawn={isWithdrawn} {...rest} />;
   if (rejection === undefined) return <p class="no-page">{texts.loading}</p>;
-  const isUnknown = rejection.status === 404 || rejection.status === 400;
+  const isUnknown = isWithdrawn || rejection.status === 400;
   return <Page title={isUnknown ? texts.task.notFound : formatProblem(rejection)} back={toInbox()} />;
 }
 
-function Task({
-  item: { task, caseName },
-  username,
-  onCompleted,
-}: Omit<TaskPageProps, 'taskKey'> & { item: InboxItem }) {
+interface TaskProps extends Omit<TaskPageProps, 'taskKey'> {
+  readonly item: InboxItem;
+  /** The person could read the task when the page opened, and now cannot. */
+  readonly isWithdrawn: boolean;
+}
+
+function Task({ item, isWithdrawn, username, onFinished }: TaskProps) {
+  const { task } = item;
+  const user = useContext(CurrentUser);
+  const needs = needsToComplete(user, task);
+  const missingPermission = missingPermissionOf(user, needs);
   const { value: content, rejection, reload } = useQuery('content', () => contentOf(task), never);
   const { value: model, rejection: modelRejection } = useQuery(
     task.processDefinitionKey,
@@ -59,49 +70,62 @@ function Task({
   const canWrite = useContext(CanWrite);
   const isShown = useRef(true);
   useEffect(() => () => void (isShown.current = false), []);
-  const completion = useCompletion(task, username, () => {
+  const completion = useCompletion(task, username, mayClaim(user, task), () => {
     draft.remove();
     tell({ text: texts.task.completed(nameOf(task)) });
     // The person may have opened another task while this one was checked.
-    if (isShown.current) onCompleted();
+    if (isShown.current) onFinished();
   });
-  const isOpen = !hasEnded(task);
+  const isOpen = !hasEnded(task) && !isWithdrawn;
   // A task that was completed before the page opened shows what was submitted, and no draft.
   const [showsDraft] = useState(task.state !== 'COMPLETED');
   const isOthers = task.assignee !== null && task.assignee !== username;
   const isChecked = completion.isPending || task.state === 'COMPLETING';
   const isReady = content !== undefined && (content.form === undefined || isFormOpen);
-  const canComplete = isOpen && canWrite && !isOthers && !isChecked && isReady;
+  const isEditable = isOpen && (isOthers || missingPermission === undefined);
+  const canComplete = isEditable && canWrite && !isOthers && !isChecked && isReady;
   const submit = () => {
     if (canComplete)
       void completion.submit(() => (content?.form ? collectFrom(viewer) : Promise.resolve({})));
   };
   const instructions = model?.elements.get(task.elementId)?.documentation ?? '';
-  const buttonText = content?.form === undefined ? texts.task.done : texts.task.complete;
+  const [title, subtitle] = linesOf(item);
 
   return (
     <Page
-      title={nameOf(task)}
+      title={title}
       back={toInbox()}
       head={
         <>
-          {caseName !== null && <p class="case">{caseName}</p>}
+          <p class="case">{subtitle}</p>
           <TaskFacts task={task} username={username} />
-          {isOpen && <TaskActions tasks={[task]} username={username} />}
+          {isOpen && <TaskActions tasks={[task]} username={username} onHandedOver={onFinished} />}
         </>
       }
       button={
         isOpen &&
         content !== undefined && (
-          <WriteButton class="primary" data-submit disabled={!canComplete} onClick={submit}>
-            {isChecked ? texts.task.checking : buttonText}
+          <WriteButton
+            class="primary"
+            data-submit
+            needs={isOthers ? [] : needs}
+            disabled={!canComplete}
+            onClick={submit}
+          >
+            {isChecked ? texts.task.checking : texts.task.complete}
           </WriteButton>
         )
       }
     >
       {!completion.isPending && (
-        <StateMessage task={task} username={username} hasInput={draft.status !== 'untouched'} />
+        <StateMessage
+          task={task}
+          username={username}
+          isWithdrawn={isWithdrawn}
+          hasInput={draft.status !== 'untouched'}
+        />
       )}
+      {isOpen && !isEditable && <Message>{texts.task.readOnly}</Message>}
       {isOpen && completion.problem !== undefined && <Problem text={completion.problem} />}
       {showsDraft && <DraftMessage draft={draft} />}
       {instructions !== '' && <p class="instructions">{instructions}</p>}
@@ -120,10 +144,10 @@ function Task({
           viewer={viewer}
           onOpenChange={setFormOpen}
           draft={showsDraft ? draft.restored : undefined}
-          isReadOnly={!isOpen}
+          isReadOnly={!isEditable}
           onEdit={(edited) => {
             draft.save(edited);
-            if (isOpen && canWrite) completion.onEdit();
+            if (isEditable && canWrite) completion.onEdit();
           }}
           onSubmit={submit}
         />
@@ -145,9 +169,17 @@ function Task({
   );
 }
 
-function StateMessage({ task, username, hasInput }: { task: UserTask; username: string; hasInput: boolean }) {
+interface StateMessageProps extends Pick<TaskProps, 'username' | 'isWithdrawn'> {
+  readonly task: UserTask;
+  readonly hasInput: boolean;
+}
+
+function StateMessage({ task, username, isWithdrawn, hasInput }: StateMessageProps) {
   const { assignee, state } = task;
+  const user = useContext(CurrentUser);
+  const names = useNames();
   const kept = hasInput ? ` ${texts.task.inputKept}` : '';
+  if (isWithdrawn) return <Message isWarning>{texts.task.isWithdrawn + kept}</Message>;
   if (hasEnded(task)) {
     const text = state === 'COMPLETED' ? texts.task.isCompleted : texts.task.isCanceled;
     return <Message isWarning={hasInput}>{text + kept}</Message>;
@@ -157,8 +189,10 @@ function StateMessage({ task, username, hasInput }: { task: UserTask; username: 
     assign(task, username).catch((error: unknown) => tell({ text: formatProblem(error) }));
   return (
     <Message isWarning>
-      <p>{texts.task.isTaken(assignee) + kept}</p>
-      <WriteButton onClick={() => void claimAnyway()}>{texts.actions.claimAnyway}</WriteButton>
+      <p>{texts.task.isTaken(names.user(assignee)) + kept}</p>
+      {mayUpdate(user, task) && (
+        <WriteButton onClick={() => void claimAnyway()}>{texts.actions.claimAnyway}</WriteButton>
+      )}
     </Message>
   );
 }

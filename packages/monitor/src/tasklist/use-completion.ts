@@ -20,7 +20,13 @@ export interface Completion {
   readonly submit: (collect: () => Promise<object>) => Promise<void>;
 }
 
-export function useCompletion(task: UserTask, username: string, onCompleted: () => void): Completion {
+/** @param claimsFirst false for somebody who may complete the task, but may not take it */
+export function useCompletion(
+  task: UserTask,
+  username: string,
+  claimsFirst: boolean,
+  onCompleted: () => void,
+): Completion {
   /** `watching`: the request has timed out or its response was lost, so the task itself has to tell the outcome. */
   const [phase, setPhase] = useState<'idle' | 'sending' | 'watching'>('idle');
   const [problem, setProblem] = useState<string>();
@@ -46,7 +52,8 @@ export function useCompletion(task: UserTask, username: string, onCompleted: () 
     setProblem(undefined);
     if (watched.state === 'COMPLETING') return;
     setPhase('idle');
-    if (watched.state === 'COMPLETED' && watched.assignee === username) onCompleted();
+    if (watched.state === 'COMPLETED' && (watched.assignee ?? (claimsFirst ? null : username)) === username)
+      onCompleted();
     else if (!hasEnded(watched)) setProblem(texts.problems.notCompleted);
   }, [watched?.state]);
   useEffect(() => {
@@ -71,7 +78,7 @@ export function useCompletion(task: UserTask, username: string, onCompleted: () 
     try {
       const variables = await collect();
       const isMine = (await claimed.current) ?? latest.current.task.assignee === username;
-      if (!isMine) await claim(task, username);
+      if (!isMine && claimsFirst) await claim(task, username);
       isSent = true;
       await complete(task, variables);
       latest.current.onCompleted();
@@ -92,7 +99,7 @@ export function useCompletion(task: UserTask, username: string, onCompleted: () 
     isPending: phase !== 'idle',
     problem,
     onEdit: () => {
-      if (task.assignee === null)
+      if (task.assignee === null && claimsFirst)
         claimed.current ??= claim(task, username).then(
           () => true,
           (error: unknown) => {

@@ -1,5 +1,6 @@
 /** What the task list, forms, and the parts that they share with the monitor say. Every other language has the same type. */
 import { ENGLISH_PATTERN } from './pattern-texts.js';
+import { ENGLISH_INBOX } from './english-inbox.js';
 
 const tasks = (count: number) => (count === 1 ? '1 task' : `${count} tasks`);
 const ownMessagesOfForms: Readonly<Record<string, string>> = {};
@@ -102,11 +103,12 @@ export const ENGLISH = {
     change: 'Change name or groups',
     language: 'Language',
   },
+  ...ENGLISH_INBOX,
   inbox: {
     title: 'Tasks',
     screens: 'Screens',
     viewsLabel: 'Views',
-    views: { mine: 'Mine', groups: 'For my groups', later: 'Later', done: 'Done', all: 'All' },
+    views: { mine: 'Mine', groups: 'For my groups', later: 'Later', done: 'Completed', all: 'All' },
     empty: {
       mine: 'Nothing is assigned to you.',
       groups: 'Nothing is waiting for your groups.',
@@ -115,10 +117,14 @@ export const ENGLISH = {
       all: 'There are no open tasks.',
     },
     search: 'Search task, case or process',
-    nothingFound: 'No task matches your search.',
-    more: 'Show more',
-    partlySearched: 'Only the first tasks of this list were searched. Choose a shorter list or add a word.',
-    searchForMore: 'There are more tasks. Search to find them.',
+    nothingFound: 'No task was found.',
+    total: (count: number, shown: string) => (count === 1 ? '1 task' : `${shown} tasks`),
+    waitingForGroups: (count: number, shown: string) =>
+      `${count === 1 ? '1 task is' : `${shown} tasks are`} waiting for your groups.`,
+    partlySearched: 'Only the first tasks of this list were searched. Add a filter or another word.',
+    pages: 'Pages',
+    previous: 'Previous',
+    next: 'Next',
     choose: 'Choose a task from the list.',
     select: (name: string) => `Select ${name}`,
     selectAll: 'Select all',
@@ -136,14 +142,17 @@ export const ENGLISH = {
     priority: (priority: number) => `Priority ${priority}`,
     you: 'You',
     yours: 'Assigned to you',
-    nobody: 'Not taken',
+    nobody: 'Unassigned',
+    candidates: (names: string) => `For ${names}`,
+    created: (when: string) => `Created ${when}`,
     complete: 'Complete',
-    done: 'Done',
     checking: 'Being checked…',
     completed: (name: string) => `Completed: ${name}`,
     isCompleted: 'This task is completed.',
     isCanceled: 'This task was cancelled. It needs no more work.',
     isTaken: (name: string) => `${name} has this task.`,
+    isWithdrawn: 'You no longer have access to this task.',
+    readOnly: 'You can read this task, but you do not have the permission to complete it.',
     inputKept: 'What you typed is still here.',
     draftRestored: 'Your draft was restored.',
     chooseFilesAgain: (names: string) => `Choose these files again: ${names}.`,
@@ -169,7 +178,6 @@ export const ENGLISH = {
     addNote: 'Add note',
     note: 'Note',
     optionalNote: 'Note (optional)',
-    reassignTo: 'To (user name)',
     until: 'Until',
     tomorrow: 'Tomorrow',
     inAWeek: 'In a week',
@@ -185,7 +193,7 @@ export const ENGLISH = {
   },
   problems: {
     unreachable: 'The server does not respond. Try again in a moment.',
-    forbidden: 'You may look, but not change.',
+    forbidden: 'You do not have the permission to do this.',
     ended: 'This task is no longer open.',
     taken: 'Somebody else was faster and has this task.',
     busy: 'Another change of this task is being checked. Try again in a moment.',
@@ -199,6 +207,7 @@ export const ENGLISH = {
     title: 'History and notes',
     created: 'Created',
     assigned: (name: string) => `Assigned to ${name}`,
+    handedOver: (group: string) => `Handed over to the group ${group}`,
     unassigned: 'Given back',
     updated: 'Changed',
     completed: 'Completed',

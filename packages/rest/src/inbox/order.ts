@@ -12,7 +12,10 @@ const BY_PRIORITY: readonly SortField[] = [
 
 const ORDERS: Readonly<Record<Exclude<InboxSort, 'urgency'>, readonly SortField[]>> = {
   priority: BY_PRIORITY,
-  dueDate: [{ field: 'dueDate', order: 'ASC' }],
+  dueDate: [
+    { field: 'dueDate', order: 'ASC' },
+    { field: 'creationDate', order: 'ASC' },
+  ],
   newest: [{ field: 'creationDate', order: 'DESC' }],
   oldest: [{ field: 'creationDate', order: 'ASC' }],
 };

@@ -102,7 +102,7 @@ function ordersAt(now: string): Readonly<Record<string, (task: Item) => readonly
   return {
     urgency: (task) => [isDueBefore(task, now) ? '0' : '1', ...priority(task)],
     priority,
-    dueDate: (task) => [due(task)],
+    dueDate: (task) => [due(task), textIn(task['creationDate'])],
     oldest: ({ creationDate }) => [textIn(creationDate)],
     newest: ({ creationDate }) => [descending(Date.parse(textIn(creationDate)))],
   };

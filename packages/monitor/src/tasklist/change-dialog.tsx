@@ -1,0 +1,69 @@
+/** The dialog of a change of one task or of many, with an optional note for their history. */
+import type { UserTask } from '@grevy/api';
+import type { ComponentChildren } from 'preact';
+import { useContext, useState } from 'preact/hooks';
+import { ActionFoot } from '../dialogs/action-foot.js';
+import { Dialog } from '../parts/dialog.js';
+import { Field } from '../parts/field.js';
+import { CurrentUser } from '../sign-in/permissions.js';
+import { texts } from '../texts/texts.js';
+import { addNote, changeEach } from './commands.js';
+import { mayAddNote } from './permissions.js';
+import { nameOf } from './task-facts.js';
+
+export interface ActionProps {
+  readonly tasks: readonly UserTask[];
+  readonly username: string;
+}
+
+export type Change = (task: UserTask) => Promise<unknown>;
+
+interface ChangeDialogProps extends ActionProps {
+  readonly title: string;
+  readonly action?: string;
+  readonly isReady?: boolean;
+  readonly change: Change;
+  readonly formatSuccess?: (count: number) => string;
+  readonly onDone?: (() => void) | undefined;
+  readonly children?: ComponentChildren;
+}
+
+export function ChangeDialog({
+  tasks,
+  username,
+  title,
+  action = title,
+  isReady = true,
+  change,
+  formatSuccess,
+  onDone,
+  children,
+}: ChangeDialogProps) {
+  const [note, setNote] = useState('');
+  const user = useContext(CurrentUser);
+  const [first] = tasks;
+  const send = async () => {
+    // The browser gives an incomplete date as an empty one, which would remove the task's date.
+    if (document.querySelector('.field input[type=datetime-local]:invalid') !== null)
+      throw new Error(texts.actions.incompleteDate);
+    const changeWithNote: Change = async (task) => {
+      await change(task);
+      if (note.trim() !== '') await addNote(task, username, note.trim());
+    };
+    const notice = await changeEach(tasks, changeWithNote, formatSuccess);
+    onDone?.();
+    return notice;
+  };
+  return (
+    <Dialog
+      title={title}
+      subtitle={tasks.length === 1 && first !== undefined ? nameOf(first) : texts.actions.tasks(tasks.length)}
+      foot={<ActionFoot action={action} isReady={isReady} send={send} />}
+    >
+      {children}
+      {tasks.every((task) => mayAddNote(user, task)) && (
+        <Field label={texts.actions.optionalNote} kind="lines" value={note} onChange={setNote} />
+      )}
+    </Dialog>
+  );
+}

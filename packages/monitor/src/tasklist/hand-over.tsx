@@ -1,0 +1,42 @@
+/** Handing tasks over to a user or a group. The dialog says beforehand what will happen to them. */
+import { useState } from 'preact/hooks';
+import { texts } from '../texts/texts.js';
+import { type ActionProps, ChangeDialog } from './change-dialog.js';
+import { assign, handOverToGroup } from './commands.js';
+import { Message } from './messages.js';
+import { type ChosenRecipient, RecipientField } from './recipient-field.js';
+
+export function HandOver({ onDone, ...props }: ActionProps & { onDone: (() => void) | undefined }) {
+  const [chosen, setChosen] = useState<ChosenRecipient>();
+  const words = texts.handOver;
+  const name = chosen?.name ?? chosen?.id ?? '';
+  // Somebody may be about to get access. A group in which nobody has it would leave the task in no inbox.
+  const isReady = chosen !== undefined && !(chosen.type === 'GROUP' && chosen.canOpen === false);
+  const isDoubtful = chosen?.isUnknown === true || chosen?.canOpen === false;
+  return (
+    <ChangeDialog
+      {...props}
+      title={texts.actions.reassign}
+      action={isReady && isDoubtful ? words.anyway : texts.actions.reassign}
+      isReady={isReady}
+      change={(task) => (chosen?.type === 'GROUP' ? handOverToGroup : assign)(task, chosen?.id ?? '')}
+      formatSuccess={(count) => words.done(count, name)}
+      onDone={onDone}
+    >
+      <RecipientField
+        userTaskKeys={props.tasks.map(({ userTaskKey }) => userTaskKey)}
+        chosen={chosen}
+        onChange={setChosen}
+      />
+      {chosen !== undefined && (
+        <Message isWarning={isDoubtful}>{effectOf(chosen, name, props.tasks.length)}</Message>
+      )}
+    </ChangeDialog>
+  );
+}
+
+function effectOf({ type, canOpen, isUnknown }: ChosenRecipient, name: string, count: number): string {
+  const words = texts.handOver;
+  if (isUnknown === true) return words.notKnown(name);
+  return (canOpen === false ? words.cannotOpen : words.effect)[type](name, count);
+}

@@ -1,0 +1,71 @@
+/** The view that opens if the address names none, and the tasks of one page of a view. */
+import type { Inbox, InboxView } from '@grevy/api';
+import { useEffect, useRef, useState } from 'preact/hooks';
+import { post, type Rejection } from '../server/request.js';
+import { useQuery } from '../server/use-query.js';
+import { type ListState, requestFilterOf } from './list-address.js';
+import { mayReadAllTasks } from './permissions.js';
+import type { Person } from './person.js';
+
+export const PAGE_SIZE = 50;
+/** No event tells that a snooze has ended or a task has become overdue. */
+const REFRESH_MS = 60_000;
+
+function searchInbox({ username, groups }: Person, request: object, signal?: AbortSignal): Promise<Inbox> {
+  return post<Inbox>('/grevy/inbox/search', { username, groups, ...request }, signal);
+}
+
+/** The first view with tasks is found once, so the list does not jump when its last task is done. Undefined until then. */
+export function useView(chosen: InboxView | undefined, person: Person): InboxView | undefined {
+  const [first, setFirst] = useState<InboxView>();
+  const isChosen = chosen !== undefined;
+  useEffect(() => {
+    if (isChosen) return setFirst(undefined);
+    let isCurrent = true;
+    void firstViewWithTasks(person)
+      // The list reports the problem, and tries again.
+      .catch((): InboxView => 'mine')
+      .then((view) => isCurrent && setFirst(view));
+    return () => void (isCurrent = false);
+  }, [isChosen, person.username]);
+  return chosen ?? first;
+}
+
+async function firstViewWithTasks(person: Person): Promise<InboxView> {
+  const view = mayReadAllTasks(person.user ?? null) ? 'all' : 'mine';
+  const { counts, items } = await searchInbox(person, { view, limit: 1 });
+  const own = (['mine', 'groups', 'later'] as const).find((each) => counts[each].totalItems > 0);
+  return own ?? (items.length > 0 ? view : 'mine');
+}
+
+export interface InboxState {
+  readonly inbox: Inbox | undefined;
+  /** They stay while another list loads. */
+  readonly counts: Inbox['counts'] | undefined;
+  readonly rejection: Rejection | undefined;
+  /** Tells one list from another. */
+  readonly listId: string;
+}
+
+export function useInbox(list: ListState | undefined, person: Person): InboxState {
+  const listId = JSON.stringify([person.username, list]);
+  const { value, rejection, reload } = useQuery(list && listId, async (signal) => {
+    if (list === undefined) return undefined;
+    const { view, search, filters, sort, page } = list;
+    const request = { view, search, filter: requestFilterOf(filters), ...(sort !== undefined && { sort }) };
+    return searchInbox(person, { ...request, from: (page - 1) * PAGE_SIZE, limit: PAGE_SIZE }, signal);
+  });
+  useRefresh(reload);
+  // A query that fails later leaves the rows.
+  const last = useRef<{ readonly listId: string; readonly inbox: Inbox } | undefined>(undefined);
+  if (value !== undefined) last.current = { listId, inbox: value };
+  const inbox = last.current?.listId === listId ? last.current.inbox : undefined;
+  return { inbox, counts: last.current?.inbox.counts, rejection, listId };
+}
+
+export function useRefresh(reload: () => void): void {
+  useEffect(() => {
+    const timer = setInterval(reload, REFRESH_MS);
+    return () => clearInterval(timer);
+  }, []);
+}
