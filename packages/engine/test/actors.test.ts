@@ -259,4 +259,18 @@ describe('the job of a task listener', () => {
       ['edit', undefined, 'ann'],
     ]);
   });
+
+  it('names the sender of a hand-over in both of its steps', () => {
+    const instance = startedByAnn(`
+      t: userTask native=true taskListeners=assigning:give,updating:edit
+      f1: start -> t`);
+
+    instance.play('as user bob', 'task UPDATE t {"assignee":"cy","action":"grevy:hand-over"}');
+    instance.play('as user worker', 'listener t');
+
+    expect(actorsOf(instance)).toEqual([
+      ['edit', 'bob', 'ann'],
+      ['give', 'bob', 'ann'],
+    ]);
+  });
 });

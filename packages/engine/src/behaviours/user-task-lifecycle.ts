@@ -169,7 +169,7 @@ const FINAL_STEPS: Readonly<Record<ChangingState, (context: ElementContext, task
     const { value, variableDocumentKey } = task.change;
     // A hand-over goes on as an assignment. The stored task stays as it was, so a listener of either kind denies all of it.
     if (value.action === HAND_OVER_ACTION && value.assignee !== task.value.assignee)
-      return void beginChange(context, 'ASSIGNING', value);
+      return void beginChange(context, 'ASSIGNING', value, actorOf(task));
     if (!setsVariables(task)) return writeAndRespond(processing, 'UPDATED', value);
     const document = variableDocumentOf(task);
     mergeDocument(processing, owner, document);
@@ -180,10 +180,11 @@ const FINAL_STEPS: Readonly<Record<ChangingState, (context: ElementContext, task
       processing.respondTo(request.requestId, 'VARIABLE_DOCUMENT', 'UPDATED', variableDocumentKey, document);
   },
 
-  COMPLETING(context, { change: { value, actor, actorSource } }) {
+  COMPLETING(context, task) {
+    const { value } = task.change;
     const { processing } = context;
     writeAndRespond(processing, 'COMPLETED', value);
-    writeActor(context, 'COMPLETED', { username: actor, source: actorSource });
+    writeActor(context, 'COMPLETED', actorOf(task));
     if (!isActive(processing.state.instanceOf(context.value.flowScopeKey))) return;
     storeResult(context, value.variables);
     requestCompletion(context);
@@ -229,6 +230,10 @@ function taskOf(state: EngineState, elementInstanceKey: Key): UserTask {
   const task = state.userTasks.ofElement(elementInstanceKey);
   invariant(task !== undefined, `Expected element instance ${elementInstanceKey} to have a user task`);
   return task;
+}
+
+function actorOf({ change }: UserTask): Actor {
+  return { username: change.actor, source: change.actorSource };
 }
 
 function setsVariables({ change }: UserTask): boolean {
