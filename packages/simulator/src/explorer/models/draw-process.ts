@@ -3,6 +3,7 @@
  * of the engine's tests, these need not be able to end by themselves.
  */
 import type { Dice, Weighted } from '../dice.js';
+import { askForActors } from './actors.js';
 import { addPath, type Edit, EDITS } from './edits.js';
 import { drawEventDefinition } from './event-definitions.js';
 import { problemsOfModel } from './model-problems.js';
@@ -45,7 +46,9 @@ function editUntilValid(dice: Dice, text: string, callableIds: readonly string[]
     const graph = new ProcessGraph(text);
     const isModern = !dice.uses('models of Zeebe 8.3', 0.3);
     setAttributes(graph.process, { platform: dice.oneOf(isModern ? MODERN_PLATFORMS : CLASSIC_PLATFORMS) });
-    edit({ dice, graph, callableIds, isModern });
+    const drawing = { dice, graph, callableIds, isModern };
+    edit(drawing);
+    askForActors(drawing);
     problems = problemsOfModel(graph.text);
     if (problems.length === 0) return graph.text;
   }

@@ -64,7 +64,7 @@ export function drawUserTask(drawing: Drawing): Attributes {
   const some = (values: readonly string[]) => (dice.chance(0.4) ? dice.oneOf(values) : undefined);
   return {
     native: isNative ? 'true' : undefined,
-    assignee: some([...USERNAMES, '=item']),
+    assignee: some([...USERNAMES, '=item', '=started by()']),
     candidateUsers: some([...USERNAMES, USERNAMES.slice(0, 2).join(',')]),
     candidateGroups: some(CANDIDATE_GROUPS),
     dueDate: some(['2030-01-01T00:00:00Z', '=now()']),

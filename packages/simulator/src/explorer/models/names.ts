@@ -21,6 +21,10 @@ export const LISTENER_TYPES = ['check', 'notify'] as const;
 export const VERSION_TAGS = ['v1', 'v2'] as const;
 export const CLUSTER_VARIABLE_NAMES = ['limit', 'region'] as const;
 
+/** Only the mappings of actors.ts set these two. */
+export const ACTORS_VARIABLE = 'actors';
+export const COMPLETER_VARIABLE = 'completer';
+
 export const DECISION_ID = 'rate';
 export const FORM_ID = 'details';
 export const SCRIPT_ID = 'robot';

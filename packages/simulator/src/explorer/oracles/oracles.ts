@@ -1,6 +1,7 @@
 /** The oracles that watch every scenario, in the order in which they are asked. */
 import type { CreateOracle } from '../oracle.js';
 import { accessOracle } from './access/access-oracle.js';
+import { actorsOracle } from './actors.js';
 import { deadEndsOracle } from './dead-ends.js';
 import { errorsOracle } from './errors.js';
 import { replayOracle } from './replay.js';
@@ -11,6 +12,7 @@ export const ORACLES: readonly CreateOracle[] = [
   errorsOracle,
   replayOracle,
   accessOracle,
+  actorsOracle,
   deadEndsOracle,
   searchesOracle,
 ];

@@ -32,6 +32,8 @@ export interface Entity {
   readonly people?: TaskPeople;
   /** A change of the task waits for listeners, so its people are not settled. */
   readonly isChanging?: boolean;
+  /** The `creating` listeners of the task have not ended, so searches do not know the assignee of its model yet. */
+  readonly isUncreated?: boolean;
   /** Of an evaluation: the decisions that it has evaluated, in their order. */
   readonly decisionIds?: readonly string[];
 }
@@ -161,7 +163,8 @@ export class Entities {
           }
         : known.people;
     const isChanging = intent === 'MIGRATED' ? known?.isChanging === true : /ING$|CORRECTED/.test(intent);
-    this.#addToInstance(key, known?.kind ?? 'native task', value, { people, isChanging });
+    const isUncreated = intent === 'CREATING' || (known?.isUncreated === true && intent !== 'CREATED');
+    this.#addToInstance(key, known?.kind ?? 'native task', value, { people, isChanging, isUncreated });
   }
 
   #addToInstance(key: Key, kind: EntityKind, value: OfInstance, details: Partial<Entity> = {}): void {

@@ -109,7 +109,8 @@ function readsAuditEntry(entry: JsonObject, rights: Rights, entities: Entities):
   const processId = textOf(entry['processDefinitionId']);
   if (processId === '') return false;
   if (rights.onProcess(READ, processId)) return true;
-  const people = entities.get(textOf(entry['userTaskKey']))?.people;
+  const task = entities.get(textOf(entry['userTaskKey']));
+  const people = task?.people && task.isUncreated === true ? { ...task.people, assignee: '' } : task?.people;
   return (
     entry['category'] === 'USER_TASKS' && people !== undefined && rights.onTask('READ', processId, people)
   );
