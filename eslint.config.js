@@ -105,6 +105,7 @@ const ALLOWED_IMPORTS = {
   cli: [
     'protocol',
     'runtime',
+    'xml',
     'feel',
     'dmn',
     'configuration',

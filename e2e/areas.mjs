@@ -52,6 +52,7 @@ export const AREAS = {
   manual: ['README.md', 'docs/guides', 'examples'],
   operations: ['packages/configuration', 'packages/operations', 'packages/runtime', 'packages/server'],
   pages: [
+    ...inPackage('cli', 'preview'),
     'packages/monitor',
     ...inPackage('rest', 'http', 'inbox', 'operations', 'people', 'requests', 'sign-in'),
   ],

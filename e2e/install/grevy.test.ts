@@ -1,10 +1,11 @@
 // One install of the archive gives the server, the commands and all libraries, on each version of Node.
 import { execFile } from 'node:child_process';
+import { once } from 'node:events';
 import { cp, mkdtemp, readFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { promisify } from 'node:util';
-import { afterAll, beforeAll, describe, expect, it } from 'vitest';
+import { afterAll, beforeAll, describe, expect, it, onTestFinished } from 'vitest';
 import { applicationWith, type Application } from '@grevy/test-support/install/application';
 import { packed, ROOT } from '@grevy/test-support/install/archives';
 import { expectFirstInstance } from './first-instance.js';
@@ -101,6 +102,16 @@ describe('grevy installed from its archive', { timeout: 300_000 }, () => {
     await application.run(undefined, 'node', 'embedded.cjs');
 
     expect(await readFile(join(application.directory, 'exported.json'), 'utf8')).toBe('[true,true]');
+  });
+
+  it('serves the page of grevy preview with its script', async () => {
+    const preview = application.start(undefined, 'grevy', 'preview', '--port', '0');
+    onTestFinished(() => void preview.kill());
+    const [address] = /http:\S+/.exec(String(await once(preview.stdout, 'data')));
+
+    const [, script] = /src="(.+?)"/.exec(await (await fetch(address)).text());
+
+    expect(await (await fetch(new URL(script, address))).text()).toContain('/preview/events');
   });
 
   it('has matchers for Jest', async () => {

@@ -1,4 +1,4 @@
-// Bundles the monitor, the task list and the admin page, with everything that they need: a browser that shows them asks no other host.
+// Bundles the monitor, the task list, the admin page and the preview, with everything that they need: a browser that shows them asks no other host.
 import { cpSync, mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { basename, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
@@ -18,6 +18,7 @@ const PAGES = {
   'index.html': ['main.tsx', 'style/style.css', 'style/form.css'],
   'tasklist.html': ['tasklist/main.tsx', 'style/tasklist.css', 'style/form.css'],
   'admin.html': ['admin/main.tsx', 'style/admin.css'],
+  'preview.html': ['preview/main.tsx', 'style/preview.css', 'style/form.css'],
 };
 
 const FORM_JS = join(root, 'node_modules/@bpmn-io/form-js-viewer');

@@ -25,6 +25,7 @@ import { addMonitoringCommands, onRest } from './commands/monitoring-commands.js
 import { addServerCommands } from './commands/server-commands.js';
 import { addTimerCommands } from './commands/timer-commands.js';
 import type { CoverageOptions } from './commands/coverage.js';
+import type { PreviewOptions } from './commands/preview.js';
 import type { ReplayOptions } from './commands/replay.js';
 import type { SimulateOptions } from './commands/simulate.js';
 import type { TestEngineOptions } from './commands/test-engine.js';
@@ -216,6 +217,20 @@ function addGatewayCommands(program: Command): void {
     .action(async (files: readonly string[], options: CheckOptions) => {
       const { check } = await import('./commands/check.js');
       await check(files, options);
+    });
+  program
+    .command('preview')
+    .summary('Show files in the browser while you edit them')
+    .description(
+      'Serve a page that shows forms, processes and decisions whenever they are saved, with sample data and with the errors and warnings of "grevy check". It needs no server and deploys nothing.',
+    )
+    .argument('[files...]', 'files, or folders with such files (default: models, or else the current folder)')
+    .option('--port <number>', 'port on 127.0.0.1 (default: 8070, or a free one if that is taken)')
+    .option('--form-origins <origins>', 'origins whose images and pages forms may show, separated by commas')
+    .option('--json', 'print JSON')
+    .action(async (files: readonly string[], options: PreviewOptions) => {
+      const { preview } = await import('./commands/preview.js');
+      await preview(files, options);
     });
   const deploy = program
     .command('deploy')

@@ -48,8 +48,16 @@ export const BUSY_PAUSE_MS = 200;
 /** Answers "busy" to one change before it counts as failed. */
 export const MAX_BUSY_RESPONSES = 50;
 
-/** How often `grevy deploy --watch` polls the models, and how often it retries while the gateway is unreachable, in ms. */
+/** Largest sample inputs that the page of `grevy preview` may send, in bytes. */
+export const MAX_PREVIEW_VARIABLES_BYTES = 4 * 1024 * 1024;
+
+/** How often `grevy deploy --watch` and `grevy preview` poll the models, in ms. */
 export const MODEL_POLL_MS = 250;
+
+/** How long a saved file must stay the same before `grevy preview` reads it, in ms. */
+export const MODEL_SETTLE_MS = 60;
+
+/** How often `grevy deploy --watch` retries while the gateway is unreachable, in ms. */
 export const DEPLOY_RETRY_MS = 2_000;
 
 /** Timeout of a request to the management port, in ms. Deleting a large backup takes longest. */

@@ -1,5 +1,5 @@
 /** The rules or the expression of a decision, and what one evaluation has made of them. */
-import type { WholeDecisionInstance } from '@grevy/api';
+import type { PreviewEvaluation } from '@grevy/api/preview';
 import { State } from '../parts/icon.js';
 import { type Column, type DecisionTable, decisionTableOf, literalExpressionOf } from './decision-table.js';
 
@@ -11,15 +11,26 @@ const HIT_POLICIES: Readonly<Record<string, string>> = {
   COLLECT: 'All matching rules apply.',
 };
 
+/** The parts of a decision instance that a table shows. */
+type Evaluation = Pick<PreviewEvaluation, 'evaluatedInputs' | 'matchedRules'>;
+
+/** Both count from 0, and outputs follow the inputs. */
+interface CellError {
+  readonly rule: number;
+  readonly column: number;
+  readonly message: string;
+}
+
 interface LogicProps {
   readonly xml: string;
   readonly decisionId: string;
-  readonly evaluation?: WholeDecisionInstance;
+  readonly evaluation?: Evaluation | undefined;
+  readonly cellErrors?: readonly CellError[];
 }
 
-export function Logic({ xml, decisionId, evaluation }: LogicProps) {
+export function Logic({ xml, decisionId, evaluation, cellErrors = [] }: LogicProps) {
   const table = decisionTableOf(xml, decisionId);
-  if (table !== undefined) return <Rules table={table} evaluation={evaluation} />;
+  if (table !== undefined) return <Rules table={table} evaluation={evaluation} cellErrors={cellErrors} />;
   return (
     <section class="rules" aria-label="Expression">
       <p class="soft">This decision is an expression, not a table.</p>
@@ -31,17 +42,23 @@ export function Logic({ xml, decisionId, evaluation }: LogicProps) {
 function Rules({
   table,
   evaluation,
+  cellErrors,
 }: {
   table: DecisionTable;
-  evaluation: WholeDecisionInstance | undefined;
+  evaluation: Evaluation | undefined;
+  cellErrors: readonly CellError[];
 }) {
   const { inputs, outputs, rules, hitPolicy } = table;
-  const matched = new Map(evaluation?.matchedRules.map((rule) => [rule.ruleId, rule]));
+  const matched = new Set(evaluation?.matchedRules.map(({ ruleIndex }) => ruleIndex - 1));
   const [only] = evaluation?.matchedRules.length === 1 ? evaluation.matchedRules : [];
   const valueOf = (column: Column) =>
     evaluation?.evaluatedInputs.find(({ inputId }) => inputId === column.id)?.inputValue ?? '';
   const hasNotes = rules.some(({ note }) => note !== '');
   const outputClass = (index: number) => (index === 0 ? 'out first' : 'out');
+  const cellProps = (rule: number, column: number, names: string) => {
+    const error = cellErrors.find((each) => each.rule === rule && each.column === column);
+    return error === undefined ? { class: names } : { class: `${names} wrong`, title: error.message };
+  };
   return (
     <section class="rules" aria-label="Rules" tabIndex={0}>
       <table>
@@ -81,18 +98,26 @@ function Rules({
         </thead>
         <tbody>
           {rules.map((rule, number) => (
-            <tr key={rule.id} data-row-id={rule.id} class={matched.has(rule.id) ? 'hit' : ''}>
+            <tr key={number} data-row-id={rule.id} class={matched.has(number) ? 'hit' : ''}>
               <th class="no num">
-                {matched.has(rule.id) && <State name="done" size={12} label="matched" />}
+                {matched.has(number) && <State name="done" size={12} label="matched" />}
                 {number + 1}
               </th>
               {rule.inputs.map((entry, index) => (
-                <td key={index} data-label={inputs[index]?.label} class={isAny(entry) ? 'any' : ''}>
+                <td
+                  key={index}
+                  data-label={inputs[index]?.label}
+                  {...cellProps(number, index, isAny(entry) ? 'any' : '')}
+                >
                   {isAny(entry) ? '–' : entry}
                 </td>
               ))}
               {rule.outputs.map((entry, index) => (
-                <td key={index} data-label={outputs[index]?.label} class={outputClass(index)}>
+                <td
+                  key={index}
+                  data-label={outputs[index]?.label}
+                  {...cellProps(number, inputs.length + index, outputClass(index))}
+                >
                   {entry}
                 </td>
               ))}

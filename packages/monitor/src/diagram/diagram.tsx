@@ -23,6 +23,8 @@ interface DiagramProps {
   /** Where tokens may be dragged; undefined where they stay. */
   readonly moves?: Moves | undefined;
   readonly label: string;
+  /** What is said of a model that cannot be drawn. */
+  readonly withoutDiagram?: string;
 }
 
 const loadCanvas = () => import('./canvas.js');
@@ -42,6 +44,7 @@ export function Diagram({
   onPick,
   moves,
   label,
+  withoutDiagram = texts.diagram.none,
 }: DiagramProps) {
   const box = useRef<HTMLDivElement>(null);
   const canvas = useRef<Canvas | undefined>(undefined);
@@ -97,7 +100,7 @@ export function Diagram({
 
   if (isForbidden === true) return <p class="nothing no-diagram">{texts.diagram.forbidden}</p>;
   if (drawing === 'impossible') {
-    return <p class="nothing no-diagram">{texts.diagram.none}</p>;
+    return <p class="nothing no-diagram">{withoutDiagram}</p>;
   }
   return (
     <section class={`diagram ${look}`} aria-label={label} data-drawing={drawing}>

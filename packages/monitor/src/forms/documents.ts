@@ -32,13 +32,21 @@ export function isUploaded(file: File): boolean {
   return references.has(file);
 }
 
+/** The reference that the file has, or as much of it as is known before the upload. */
+export function expectedReferenceOf(file: File): Data {
+  return references.get(file) ?? { 'camunda.document.type': 'camunda', metadata: metadataOf(file) };
+}
+
+function metadataOf({ name, type }: File): Data {
+  return { fileName: name, contentType: type || 'application/octet-stream' };
+}
+
 /** Uploads the file unless the server has it. */
 export async function referenceOf(file: File): Promise<Data> {
   const known = references.get(file);
   if (known !== undefined) return known;
-  const metadata = { fileName: file.name, contentType: file.type || 'application/octet-stream' };
   const body = new FormData();
-  body.append('metadata', new Blob([JSON.stringify(metadata)], { type: 'application/json' }));
+  body.append('metadata', new Blob([JSON.stringify(metadataOf(file))], { type: 'application/json' }));
   body.append('file', file);
   try {
     const reference = await post<Data>('/documents', body);

@@ -7,7 +7,7 @@ import { texts } from '../texts/texts.js';
 import { FormFailure } from './form-failure.js';
 import type { Draft, FormContent, FormListeners, FormViewer } from './form-viewer.js';
 
-interface FormViewProps extends Partial<Pick<FormListeners, 'onEdit' | 'onSubmit'>> {
+interface FormViewProps extends Partial<Pick<FormListeners, 'onEdit' | 'onChange' | 'onSubmit'>> {
   readonly content: FormContent;
   /** Holds the form while it is open. */
   readonly viewer: RefObject<FormViewer | null>;
@@ -19,10 +19,10 @@ interface FormViewProps extends Partial<Pick<FormListeners, 'onEdit' | 'onSubmit
 }
 
 export function FormView(props: FormViewProps) {
-  const { content, viewer, draft, isReadOnly = false, onEdit, onSubmit, onOpenChange } = props;
+  const { content, viewer, draft, isReadOnly = false, onOpenChange } = props;
   const box = useRef<HTMLDivElement>(null);
-  const latest = useRef({ onEdit, onSubmit });
-  latest.current = { onEdit, onSubmit };
+  const latest = useRef(props);
+  latest.current = props;
   const [isOpen, setOpen] = useState(false);
   const [failure, setFailure] = useState<{ readonly error: unknown }>();
   const [syntaxError, setSyntaxError] = useState<string>();
@@ -39,6 +39,7 @@ export function FormView(props: FormViewProps) {
       opened = new FormViewer(box.current, content);
       await opened.open(draft, {
         onEdit: (edited) => latest.current.onEdit?.(edited),
+        onChange: (changed) => latest.current.onChange?.(changed),
         onSubmit: () => latest.current.onSubmit?.(),
         onInvalidExpression: (message) => setSyntaxError((first) => first ?? message),
         onFailure: (error) => setFailure({ error }),

@@ -3,7 +3,7 @@ import { HIDDEN } from '@grevy/api/search';
 import { Form } from '@bpmn-io/form-js-viewer';
 import { parseExactly } from '../server/json-text.js';
 import { texts } from '../texts/texts.js';
-import { isUploaded, placeholderOf, referenceOf } from './documents.js';
+import { expectedReferenceOf, isUploaded, placeholderOf, referenceOf } from './documents.js';
 import { changedEntries, changedVariables, formInputOf } from './form-data.js';
 import { FormFailure } from './form-failure.js';
 import { namesIn } from './form-feel.js';
@@ -27,6 +27,8 @@ export interface Draft {
 
 export interface FormListeners {
   readonly onEdit: (draft: Draft) => void;
+  /** The form has been drawn with other data, whether the person or an expression has changed it. */
+  readonly onChange: (viewer: FormViewer) => void;
   /** The form's own button, or Enter. */
   readonly onSubmit: () => void;
   /** An expression of the form has a syntax error. */
@@ -87,7 +89,7 @@ export class FormViewer {
   /** @throws Error for a schema that form-js cannot show */
   async open(
     draft: Draft | undefined,
-    { onEdit, onSubmit, onInvalidExpression, onFailure }: FormListeners,
+    { onEdit, onChange, onSubmit, onInvalidExpression, onFailure }: FormListeners,
   ): Promise<void> {
     replaceFields(this.#form, onFailure);
     this.#form.on('error', ({ error }: { error: Error }) => onInvalidExpression(error.message));
@@ -101,6 +103,13 @@ export class FormViewer {
     if (draft !== undefined) imported.push(this.#form.importSchema(this.#schema, { ...data, ...draft.data }));
     await Promise.all(imported);
     this.#followEdits(onEdit);
+    // Hidden fields are known only after the form is drawn.
+    const report = () =>
+      void nextFrame().then(() => {
+        if (!this.#closed.signal.aborted) onChange(this);
+      });
+    this.#form.on('changed', report);
+    report();
     this.#form.on('submit', () => {
       if (!this.#isCollecting) onSubmit();
     });
@@ -116,6 +125,23 @@ export class FormViewer {
    * @throws Error with a text for the person
    */
   async collect(): Promise<Data> {
+    const { data, files } = await this.validate();
+    const current: Data = structuredClone(this.#form._getState().data);
+    const documents = new Map<string, readonly Data[]>();
+    for (const [key, picked] of files) documents.set(key, await Promise.all(picked.map(referenceOf)));
+    return this.#changedVariables(current, data, documents);
+  }
+
+  /** The variables that `collect` would give now. Nothing is validated or uploaded. */
+  pendingVariables(): Data {
+    const documents = new Map(
+      [...this.#files.getAllFiles()].map(([key, picked]) => [key, picked.map(expectedReferenceOf)]),
+    );
+    return this.#changedVariables(this.#form._getState().data, this.#form._getSubmitData(), documents);
+  }
+
+  /** @throws Error with a text for the person, after the invalid fields are marked */
+  async validate(): Promise<ReturnType<Form['submit']>> {
     await this.#settle();
     this.#isCollecting = true;
     let result: ReturnType<Form['submit']>;
@@ -131,11 +157,7 @@ export class FormViewer {
         ?.focus();
       throw new Error(texts.form.invalid);
     }
-    const current: Data = structuredClone(this.#form._getState().data);
-    const documents = new Map<string, readonly Data[]>();
-    for (const [key, files] of result.files) documents.set(key, await Promise.all(files.map(referenceOf)));
-    const stages = { original: this.#original, initial: this.#initial, current, submitted: result.data };
-    return changedVariables(this.#schema, stages, documents);
+    return result;
   }
 
   close(): void {
@@ -145,6 +167,15 @@ export class FormViewer {
 
   get #files(): FileRegistry {
     return this.#form.get<FileRegistry>('fileRegistry');
+  }
+
+  #changedVariables(
+    current: Data,
+    submitted: unknown,
+    documents: ReadonlyMap<string, readonly Data[]>,
+  ): Data {
+    const stages = { original: this.#original, initial: this.#initial, current, submitted };
+    return changedVariables(this.#schema, stages, documents);
   }
 
   #draft(): Draft {

@@ -101,12 +101,23 @@ export class Pages {
     }
     const startPage = startPageOf(pathname);
     if (startPage === undefined) return false;
+    this.#serve(request, response, pathname, startPage);
+    return true;
+  }
+
+  /** The same for `grevy preview`, whose only page is at the root. */
+  answerAsPreview(request: IncomingMessage, response: ServerResponse, pathname: string): boolean {
+    if (pathname !== '/' && !pathname.startsWith(FILES)) return false;
+    this.#serve(request, response, pathname, 'preview.html');
+    return true;
+  }
+
+  #serve(request: IncomingMessage, response: ServerResponse, pathname: string, startPage: string): void {
     const isFile = pathname.startsWith(FILES);
     const file = this.files.get(isFile ? pathname.slice(FILES.length) : startPage);
     if (file === undefined)
       response.writeHead(404, { 'content-type': 'text/plain' }).end('There is no such file.\n');
     else void send(request, response, isFile ? file : withRelativeLinks(file, pathname), isFile, this.policy);
-    return true;
   }
 }
 

@@ -1,4 +1,4 @@
-/** `@grevy/testing/simulation`: tries the ways through a process. For `grevy simulate`. */
+/** `@grevy/testing/simulation`: tries the ways through a process. For `grevy simulate`, and for the samples of `grevy preview`. */
 export { DEFAULT_SIMULATED_PATHS, MAX_SIMULATED_PATHS } from '../limits.js';
 export { RefusedStep, type ScenarioResource } from '../scenario/scenario-engine.js';
 export { stepText } from '../scenario/step-text.js';
@@ -6,3 +6,5 @@ export type { Step } from '../scenario/step.js';
 export type { Finding, FindingKind, NotReached } from './finding.js';
 export { repeatPath, type RepeatedPath } from './repeat-path.js';
 export { simulate, type SimulationOptions, type SimulationResult } from './simulate.js';
+export { sampleOfDecisions } from './values/decision-sample.js';
+export { sampleOfForm } from './values/form-sample.js';

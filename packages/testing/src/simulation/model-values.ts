@@ -12,6 +12,7 @@ import type { JsonObject } from '@grevy/client';
 import { readExpression } from '@grevy/feel/syntax';
 import type { XmlElement } from '@grevy/xml';
 import { dynamicCallTargets } from './called-processes.js';
+import { readDecisionTable } from './values/decision-table.js';
 import { Domain, type Random, type ValueType } from './values/domain.js';
 import { ExpressionReader } from './values/expression-reader.js';
 import { declareFormTypes } from './values/form-types.js';
@@ -40,7 +41,7 @@ export class ModelValues {
     for (const { elements } of processes)
       for (const element of elements) this.#readElement(element, processIds);
     for (const root of files) {
-      for (const table of descendants(root, 'decisionTable')) this.#readTable(table);
+      for (const table of descendants(root, 'decisionTable')) readDecisionTable(this.#reader, table);
       for (const property of descendants(root, 'property')) this.#readExample(property);
     }
     this.#reader.finish();
@@ -188,19 +189,6 @@ export class ModelValues {
     }
   }
 
-  #readTable(table: XmlElement): void {
-    const rules = table.children.filter(({ localName }) => localName === 'rule');
-    const inputs = table.children.filter(({ localName }) => localName === 'input');
-    for (const [index, input] of inputs.entries()) {
-      const cells = rules.map((rule) => {
-        const entries = rule.children.filter(({ localName }) => localName === 'inputEntry');
-        return textIn(entries[index]);
-      });
-      const expression = input.children.find(({ localName }) => localName === 'inputExpression');
-      this.#reader.readColumn(textIn(expression), cells);
-    }
-  }
-
   #readExample(property: XmlElement): void {
     if (property.attribute('name') !== EXAMPLE_PROPERTY) return;
     let owner = property.parent;
@@ -221,10 +209,6 @@ function jsonObject(text: string): JsonObject | undefined {
   } catch {
     return undefined;
   }
-}
-
-function textIn(element: XmlElement | undefined): string {
-  return (element?.children.find(({ localName }) => localName === 'text')?.text() ?? '').trim();
 }
 
 /** Elements of a name at any depth, in document order. */

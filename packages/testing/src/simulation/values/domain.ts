@@ -62,6 +62,14 @@ export class Domain {
     return (this.#item ??= new Domain());
   }
 
+  get isList(): boolean {
+    return this.#item !== undefined;
+  }
+
+  get expectedType(): ValueType | undefined {
+    return this.#type;
+  }
+
   expectList(): void {
     this.#item ??= new Domain();
   }

@@ -64,7 +64,7 @@ function boundOf(field: FormField, name: string): number | undefined {
   return typeof bound === 'number' ? bound : undefined;
 }
 
-function optionsOf(field: FormField): readonly JsonValue[] {
+export function optionsOf(field: FormField): readonly JsonValue[] {
   const options = propertyOf(field, 'values');
   return (Array.isArray(options) ? options : [])
     .map((option: unknown) => propertiesOf(option)?.['value'])

@@ -1,0 +1,103 @@
+/** The files of a preview as they were last saved, with their findings and the last content of each that could be shown. */
+import type { PreviewContent, PreviewEvaluation, PreviewFile, PreviewState } from '@grevy/api/preview';
+import { checkFiles } from '../check/check-files.js';
+import { FilePoller, type FileStamp } from '../terminal/file-poller.js';
+import { evaluateDecisions } from './decision-evaluations.js';
+import { contentOf } from './preview-content.js';
+import { findPreviewFiles, kindOf, samplePathOf, type FoundFiles } from './preview-paths.js';
+import { readSavedModel, readSample, type ShownModel } from './saved-model.js';
+
+export class PreviewFiles {
+  #state: PreviewState | undefined;
+  #found: FoundFiles = { models: [], samples: [], problems: [] };
+  #fingerprint: string | undefined;
+  #stamps: ReadonlyMap<string, FileStamp> = new Map();
+  /** Both keep the entries of removed files, because some editors remove a file before they write it. */
+  readonly #shown = new Map<string, ShownModel>();
+  readonly #samples = new Map<string, string>();
+  readonly #poller = new FilePoller(async () => {
+    this.#found = await findPreviewFiles(this.paths);
+    return [...this.#found.models, ...this.#found.samples];
+  });
+
+  constructor(private readonly paths: readonly string[]) {}
+
+  /** Undefined until the files have been read. */
+  get state(): PreviewState | undefined {
+    return this.#state;
+  }
+
+  async poll(): Promise<'unchanged' | 'being-written' | 'changed'> {
+    const polled = await this.#poller.poll();
+    if (polled === undefined) return 'being-written';
+    const fingerprint = JSON.stringify([polled.fingerprint, this.#found.problems]);
+    if (fingerprint === this.#fingerprint) return 'unchanged';
+    this.#fingerprint = fingerprint;
+    await this.#read(polled.stamps);
+    return 'changed';
+  }
+
+  /** Undefined for a path that is none of the files. No request ever leads to the file system. */
+  contentOf(path: string): PreviewContent | null | undefined {
+    if (!this.#has(path)) return undefined;
+    const shown = this.#shown.get(path);
+    const samplePath = samplePathOf(path);
+    const sample = this.#stamps.has(samplePath) ? this.#samples.get(samplePath) : undefined;
+    return shown === undefined ? null : contentOf(shown, samplePath, sample);
+  }
+
+  /** @param variables the text of a JSON object */
+  evaluate(path: string, variables: string): readonly PreviewEvaluation[] | undefined {
+    const shown = this.#has(path) ? this.#shown.get(path) : undefined;
+    return shown?.kind === 'dmn' ? evaluateDecisions(shown.model, variables) : undefined;
+  }
+
+  #has(path: string): boolean {
+    return this.#state?.files.some((file) => file.path === path) === true;
+  }
+
+  async #read(stamps: ReadonlyMap<string, FileStamp>): Promise<void> {
+    const models = this.#found.models.filter((path) => stamps.has(path));
+    const checked = await checkFiles(models);
+    const files: PreviewFile[] = [];
+    // The page reads the state and the contents at any time, so both change together at the end.
+    const shown = new Map<string, ShownModel>();
+    for (const path of models) {
+      const kind = kindOf(path);
+      if (kind === undefined) continue;
+      const bytes = checked.files.find((file) => file.path === path)?.content;
+      const reported = checked.report.findings.filter(({ file }) => file === path);
+      const { model, findings } = readSavedModel(path, kind, bytes, reported);
+      if (model !== undefined) shown.set(path, model);
+      const samplePath = samplePathOf(path);
+      const sample = kind !== 'bpmn' && stamps.has(samplePath) ? await readSample(samplePath) : undefined;
+      if (typeof sample === 'string') this.#samples.set(samplePath, sample);
+      const last = model ?? this.#shown.get(path);
+      files.push({
+        path,
+        kind,
+        stamp: [path, samplePath].map((each) => stamps.get(each)?.text).join(),
+        isBroken: model === undefined,
+        formId: last?.kind === 'form' ? last.id : undefined,
+        findings: typeof sample === 'object' ? [...findings, sample] : findings,
+      });
+    }
+    for (const [path, model] of shown) this.#shown.set(path, model);
+    this.#state = { files, saved: this.#savedOf(files, stamps), problems: this.#found.problems };
+    this.#stamps = stamps;
+  }
+
+  /** Of several files that have changed together, the latest counts. */
+  #savedOf(files: readonly PreviewFile[], stamps: ReadonlyMap<string, FileStamp>): PreviewState['saved'] {
+    let latest = { saved: this.#state?.saved, changedMs: -Infinity };
+    for (const { path, kind, stamp } of files) {
+      for (const each of kind === 'bpmn' ? [path] : [path, samplePathOf(path)]) {
+        const now = stamps.get(each);
+        const isSaved = now !== undefined && now.text !== this.#stamps.get(each)?.text;
+        if (isSaved && now.changedMs > latest.changedMs)
+          latest = { saved: { path, stamp }, changedMs: now.changedMs };
+      }
+    }
+    return latest.saved;
+  }
+}

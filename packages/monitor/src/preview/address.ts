@@ -1,0 +1,5 @@
+/** The address of a file in the preview. */
+
+export function toFile(path: string): string {
+  return `#${encodeURIComponent(path).replaceAll('%2F', '/')}`;
+}
