@@ -75,8 +75,9 @@ class ActorCheck {
       this.#completers.set(elementInstanceKey, this.#completer(event, value.assignee));
     if (intent === 'COMPLETED') this.#complete(value, this.#completers.get(elementInstanceKey) ?? null);
     const isOwnCommand = this.#commandOf(event)?.key === key;
-    const continuesHandOver = intent === 'ASSIGNING' && value.action === 'grevy:hand-over' && !isOwnCommand;
-    if (!intent.endsWith('ING') || continuesHandOver) return;
+    // An update that changes the assignee goes on as an assignment, with the same action and actor.
+    const continuesUpdate = intent === 'ASSIGNING' && value.action !== '' && !isOwnCommand;
+    if (!intent.endsWith('ING') || continuesUpdate) return;
     // The engine itself creates and cancels a task, and assigns it to the assignee of the model.
     const isRequested = intent === 'UPDATING' || (intent !== 'CANCELING' && isOwnCommand);
     this.#actors.set(elementInstanceKey, isRequested ? this.#personBehind(event) : null);
