@@ -1,6 +1,7 @@
 /** `@grevy/read-model`: the record stream as tables that answer queries. */
 export type { Change, HistoryGap, Progress } from './progress.js';
 export { type MissingHistory, missingHistoryOf } from './missing-history.js';
+export { dueTasksQuery } from './entities/user-tasks/due-tasks.js';
 export * from './query.js';
 export * from './read-model.js';
 export {

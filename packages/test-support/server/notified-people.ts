@@ -88,7 +88,11 @@ export class Approvals {
   }
 
   /** Starts a case with the name, and returns its task. */
-  async start(processDefinitionId: string, caseName: string, { assignee = '', dueMs = 0, ...others } = {}) {
+  async start(
+    processDefinitionId: string,
+    caseName: string,
+    { assignee = '', dueMs = 0, ...others } = {},
+  ): Promise<Record<'userTaskKey' | 'processInstanceKey', string>> {
     const due = dueMs === 0 ? '' : new Date(dueMs).toISOString();
     const variables = { taskContextDisplayName: caseName, assignee, due, ...others };
     const { processInstanceKey } = await this.call('POST', '/process-instances', {

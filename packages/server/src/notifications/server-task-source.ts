@@ -1,5 +1,5 @@
 /** Answers the exporters of notifications from the broker's partitions, its read model and the gateway's identity data. */
-import type { Comparison, Filter, UserTask } from '@grevy/api';
+import type { UserTask } from '@grevy/api';
 import type { Broker } from '@grevy/broker';
 import type { GatewayServices } from '@grevy/gateway';
 import type {
@@ -12,8 +12,8 @@ import type {
   TaskEvent,
   TaskSource,
 } from '@grevy/notifications';
-import { FULL_ACCESS, keyToText, makeKey, MAX_KEY_COUNTER } from '@grevy/protocol';
-import { type ReadModel, ReadModelUnavailableError } from '@grevy/read-model';
+import { FULL_ACCESS } from '@grevy/protocol';
+import { dueTasksQuery, type ReadModel, ReadModelUnavailableError, WORKABLE_STATES } from '@grevy/read-model';
 import { caseNameOf } from '@grevy/rest';
 import { SYSTEM_RUNTIME } from '@grevy/runtime';
 import { NOTIFICATION_CATCH_UP_MS } from '../limits.js';
@@ -26,9 +26,6 @@ export interface TaskSourceDependencies {
   readonly history: Pick<ServerReadModel, 'ownReadModel'>;
   readonly gateway: Pick<GatewayServices, 'identity' | 'settings'>;
 }
-
-/** As in the inbox, a task stays open while listeners check a change of it. */
-const OPEN_STATES: readonly UserTask['state'][] = ['CREATED', 'ASSIGNING', 'UPDATING', 'COMPLETING'];
 
 const NO_RECIPIENTS: Recipients = { mailboxes: [], unreachable: [] };
 
@@ -52,14 +49,7 @@ export class ServerTaskSource implements TaskSource {
   async dueTasks(query: DueTasksQuery): Promise<readonly DueTask[] | undefined> {
     try {
       const readModel = await this.#readModelAt(query);
-      const sort = [{ field: 'dueDate', order: 'ASC' }] as const;
-      const page = { kind: 'offset', from: 0, limit: query.limit } as const;
-      const filter = dueTasksFilter(query);
-      const { items } = await readModel.search(
-        'user-tasks',
-        { filter, sort, page, maxTotal: 1 },
-        FULL_ACCESS,
-      );
+      const { items } = await readModel.search('user-tasks', dueTasksQuery(query), FULL_ACCESS);
       return items.map((task) => ({ taskKey: task.userTaskKey, dueMs: dueMsOf(task) }));
     } catch (error) {
       if (error instanceof ReadModelUnavailableError) return undefined;
@@ -107,32 +97,11 @@ export class ServerTaskSource implements TaskSource {
 }
 
 function isCurrent(event: TaskEvent, task: UserTask): boolean {
-  if (!OPEN_STATES.includes(task.state)) return false;
+  if (!WORKABLE_STATES.some((state) => state === task.state)) return false;
   return event.kind === 'overdue' ? dueMsOf(task) === event.dueMs : (task.assignee ?? '') === event.assignee;
 }
 
 /** NaN for a task without a due date. */
 function dueMsOf({ dueDate }: UserTask): number {
   return Date.parse(dueDate ?? '');
-}
-
-function dueTasksFilter({ partitionId, after, untilMs }: DueTasksQuery): Filter {
-  const where = (field: string, comparison: Comparison): Filter => ({ kind: 'field', field, comparison });
-  const due = (operator: '$gt' | '$gte' | '$lte', epochMs: number) =>
-    where('dueDate', { operator, value: new Date(epochMs).toISOString() });
-  const key = (operator: '$gt' | '$gte' | '$lte', value: string) => where('userTaskKey', { operator, value });
-  const laterKeys = after.taskKey === undefined ? [] : [key('$gt', after.taskKey)];
-  return {
-    kind: 'all',
-    filters: [
-      where('completionDate', { operator: '$exists', value: false }),
-      where('state', { operator: '$in', value: OPEN_STATES }),
-      // A single broker has one read model for all its partitions.
-      key('$gte', keyToText(makeKey(partitionId, 0))),
-      key('$lte', keyToText(makeKey(partitionId, MAX_KEY_COUNTER))),
-      due('$gte', after.dueMs),
-      due('$lte', untilMs),
-      { kind: 'any', filters: [due('$gt', after.dueMs), ...laterKeys] },
-    ],
-  };
 }

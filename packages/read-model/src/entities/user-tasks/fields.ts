@@ -75,6 +75,11 @@ export const USER_TASK_FIELDS = searchableOf('user-tasks', {
     tenantId: text(TENANT_OF_ELEMENT),
     tags: json(ofInstance('tags'), []),
   },
+  hidden: {
+    // With `dueDate` and `userTaskKey`, SQLite would read all open tasks, or all tasks within a range of keys.
+    indexedDueMs: integer(`coalesce(dueMs, ${NO_DATE_MS})`),
+    unindexedKey: key('+key'),
+  },
   lists: { candidateGroup: 'candidateGroups', candidateUser: 'candidateUsers' },
   lookUps: { candidateGroup: openTasksOf('group'), candidateUser: openTasksOf('user') },
   special: { tags: instanceHasTag },
