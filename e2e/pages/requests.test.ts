@@ -29,13 +29,14 @@ const model = (id: string, name: string, formId: string) =>
 describe.skipIf(CHROMIUM === undefined)('a requester', { timeout: 180_000 }, () => {
   let server, browser, ana, firstVersionKey;
 
-  async function call(path, body = {}, method = 'POST', caller = headers) {
+  async function call(path, body?, method = 'POST', caller = headers) {
     const reply = await send(server, method, path, { headers: caller, body });
     expect(reply.status, JSON.stringify(reply.body)).toBeLessThan(300);
     return reply.body;
   }
-  async function deploy(files, api = server) {
+  async function deploy(files, api = server, tenantId = '<default>') {
     const body = new FormData();
+    body.append('tenantId', tenantId);
     for (const [name, text] of Object.entries(files)) body.append('resources', new File([text], name));
     const options = { method: 'POST', headers: api === server ? headers : {}, body };
     return (await (await fetch(`http://${api.restAddress}/v2/deployments`, options)).json()).deployments;
@@ -54,6 +55,7 @@ describe.skipIf(CHROMIUM === undefined)('a requester', { timeout: 180_000 }, () 
 
   beforeAll(async () => {
     server = await startServer(['--ephemeral'], {
+      CAMUNDA_SECURITY_MULTITENANCY_CHECKSENABLED: 'true',
       [`${INITIAL}_USERS_0_USERNAME`]: 'root',
       [`${INITIAL}_USERS_0_PASSWORD`]: 'secret',
       [`${INITIAL}_DEFAULTROLES_ADMIN_USERS_0`]: 'root',
@@ -69,6 +71,8 @@ describe.skipIf(CHROMIUM === undefined)('a requester', { timeout: 180_000 }, () 
     await call('/users', { username: 'ana', name: 'Ana Souza', password: 'secret' });
     await call('/users', { username: 'ben', name: 'Ben Okafor', password: 'secret' });
     await call('/groups', { groupId: 'managers', name: 'Team managers' });
+    for (const member of ['users/ana', 'users/ben', 'groups/managers'])
+      await call(`/tenants/<default>/${member}`, undefined, 'PUT');
     const grant = (resourceType, resource, ...permissionTypes) =>
       call('/authorizations', {
         ownerType: 'USER',
@@ -80,7 +84,7 @@ describe.skipIf(CHROMIUM === undefined)('a requester', { timeout: 180_000 }, () 
     await grant('COMPONENT', { resourceId: 'tasklist' }, 'ACCESS');
     await grant('USER_TASK', { resourcePropertyName: 'assignee' }, 'READ', 'COMPLETE');
     await grant('PROCESS_DEFINITION', { resourceId: '*' }, 'READ_PROCESS_DEFINITION');
-    for (const resourceId of [ID, 'leave'])
+    for (const resourceId of [ID, 'leave', 'regional'])
       await grant('PROCESS_DEFINITION', { resourceId }, 'CREATE_PROCESS_INSTANCE');
     ana = await browser.openAddress(FORM_ADDRESS);
     await ana.getByLabel('Username').fill('ana');
@@ -134,9 +138,27 @@ describe.skipIf(CHROMIUM === undefined)('a requester', { timeout: 180_000 }, () 
     await ana.locator('[data-row]').getByText('Claim paid').waitFor();
   });
 
+  it('is named in the monitor, whose search finds the reference as it is read out', async () => {
+    const [{ processInstanceKey }] = (await call('/process-instances/search')).items;
+    const page = await browser.open('');
+    await page.getByLabel('Username').fill('root');
+    await page.getByLabel('Password').fill('secret');
+    await button(page, 'Sign in').click();
+    await page.locator('.search input').fill(processInstanceKey.replace(/\d{4}(?=\d)/g, '$& '));
+    await page.getByRole('option', { name: 'process instance' }).click();
+    await page.getByText('Requested by Ana Souza').waitFor();
+    await expectUsable(page, 'monitor');
+    await page.close();
+  });
+
   it('pages and searches through their own requests only', async () => {
     const start = (variables, caller = basic('ana', 'secret')) =>
-      call('/process-instances', { processDefinitionId: ID, variables }, 'POST', caller);
+      call(
+        '/process-instances',
+        { processDefinitionId: ID, tenantId: '<default>', variables },
+        'POST',
+        caller,
+      );
     for (let count = 0; count < 50; count++) await start(count % 5 === 4 ? {} : { claimId: `C-${count}` });
     await call(`/process-instances/${(await start({ claimId: 'C-50' })).processInstanceKey}/cancellation`);
     await start({ taskContextDisplayName: UNTIDY, team: 7 });
@@ -167,6 +189,27 @@ describe.skipIf(CHROMIUM === undefined)('a requester', { timeout: 180_000 }, () 
     await open('/tasklist/start/leave');
     await ana.getByText('This form cannot be shown').waitFor();
     expect(await button(ana, 'Start').isDisabled()).toBe(true);
+  });
+
+  it('chooses the tenant if the address names none, and the process is in several', async () => {
+    for (const tenantId of ['north', 'south']) {
+      await call('/tenants', { tenantId, name: tenantId });
+      for (const name of ['root', 'ana']) await call(`/tenants/${tenantId}/users/${name}`, undefined, 'PUT');
+      await deploy(
+        { ...filesOf(''), 'claim.bpmn': model('regional', 'Regional claim', 'claim') },
+        server,
+        tenantId,
+      );
+    }
+    await open('/tasklist/start/regional');
+    await ana.getByRole('link', { name: 'Regional claim (south)' }).click();
+    await ana.getByLabel('Purpose').fill('Ferry');
+    expect(new URL(ana.url()).search).toBe('?tenant=south');
+    await button(ana, 'Start').click();
+    await heading(ana, 'Ferry');
+    expect((await call('/process-instances/search', { filter: { tenantId: 'south' } })).items).toHaveLength(
+      1,
+    );
   });
 
   it('finds their requests again on a server without a sign-in', async () => {

@@ -2,7 +2,7 @@
 import { listOf, object } from '../schema/composites.js';
 import { type Result, typedAs } from '../schema/result.js';
 import { date, flag, int64, integer, key, text } from '../schema/scalars.js';
-import { nullable } from '../schema/schema.js';
+import { nullable, optional } from '../schema/schema.js';
 import { actor } from './actor.js';
 
 export type StepKind =
@@ -35,6 +35,8 @@ export const instanceSteps = object({
   steps: listOf(instanceStep),
   /** There are more steps than a result holds. */
   isIncomplete: flag,
+  /** The username, if a person has started the instance. */
+  startedBy: optional(text),
 });
 
 export type InstanceSteps = Result<typeof instanceSteps>;

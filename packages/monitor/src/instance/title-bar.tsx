@@ -10,6 +10,7 @@ import { State } from '../parts/icon.js';
 import { Key } from '../parts/key.js';
 import { openDialog } from '../parts/stage.js';
 import { WriteButton } from '../parts/write-button.js';
+import { UserName } from '../people/names.js';
 import { NEEDS } from '../sign-in/needs.js';
 import { CopyButton } from '../values/copy-button.js';
 import { STATE_WORDS } from '../format/states.js';
@@ -127,7 +128,7 @@ export function TitleBar({ instanceKey, facts, model, timeline, at, isPast, isPl
 }
 
 /** The state of the instance, its process, and the instances that have called it. */
-function Facts({ facts: { instance, callers } }: { facts: InstanceFacts }) {
+function Facts({ facts: { instance, callers, steps } }: { facts: InstanceFacts }) {
   const { state, hasIncident, startDate, endDate, processDefinitionId, tenantId } = instance;
   const { processDefinitionVersion: version, processDefinitionVersionTag: versionTag } = instance;
   const sign = outcomeOf(instance) ?? (hasIncident ? 'incident' : 'active');
@@ -142,6 +143,11 @@ function Facts({ facts: { instance, callers } }: { facts: InstanceFacts }) {
       </span>
       {sign !== 'unknown' && (
         <span>{state === 'ACTIVE' ? `Started ${duration} ago` : `Took ${duration}`}</span>
+      )}
+      {steps.startedBy !== undefined && (
+        <span>
+          Requested by <UserName username={steps.startedBy} />
+        </span>
       )}
       <a class="link" href={toProcess(processDefinitionId, '', version, tenantId)}>
         {instance.processDefinitionName ?? processDefinitionId} v{version}

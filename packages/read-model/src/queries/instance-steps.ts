@@ -61,18 +61,27 @@ export const INSTANCE_STEPS: QueryDefinition<InstanceStepsQuery, InstanceSteps> 
   mask: maskForInstance,
 };
 
-/** Gives the rows as JSON text, which is the form in which they leave the query thread. */
+interface FoundSteps {
+  /** JSON text, which is the form in which many rows leave the query thread. */
+  readonly rows: string;
+  readonly startedBy: string | undefined;
+}
+
 export function findSteps(
   database: Database,
   { processInstanceKey }: InstanceStepsQuery,
   access: Access,
-): string {
-  if (!isVisible(database, processInstanceKey, access)) return '[]';
-  return textOfManyRows(database, COLUMNS, STEPS, [keyOf(processInstanceKey)]);
+): FoundSteps {
+  if (!isVisible(database, processInstanceKey, access)) return { rows: '[]', startedBy: undefined };
+  const key = keyOf(processInstanceKey);
+  const starter = database
+    .prepare<{ username: string }>('SELECT username FROM instanceStarters WHERE instance = ?')
+    .get(key);
+  return { rows: textOfManyRows(database, COLUMNS, STEPS, [key]), startedBy: starter?.username };
 }
 
-export function decodeSteps(found: string): InstanceSteps {
-  const rows = rowsOfText(COLUMNS, found);
+export function decodeSteps(found: FoundSteps): InstanceSteps {
+  const rows = rowsOfText(COLUMNS, found.rows);
   return {
     steps: rows.slice(0, MAX_POINT_IN_TIME_ENTRIES).map((row) => ({
       position: row.position,
@@ -84,5 +93,6 @@ export function decodeSteps(found: string): InstanceSteps {
       retriesLeft: row.retries,
     })),
     isIncomplete: rows.length > MAX_POINT_IN_TIME_ENTRIES,
+    startedBy: found.startedBy,
   };
 }

@@ -8,7 +8,16 @@ import { ancestorsOf, type Scope, scopesOf } from './entities/scopes.js';
 import { USER_TASKS } from './entities/user-tasks.js';
 import { itemsOf } from './entity.js';
 import type { History } from './history.js';
-import { type Check, expectCounts, expectItems, read, readItems, violation } from './inspection.js';
+import {
+  type Check,
+  expectCounts,
+  expectFields,
+  expectItems,
+  pick,
+  read,
+  readItems,
+  violation,
+} from './inspection.js';
 import { type Item, itemIn, itemsIn, listIn, textIn } from './item.js';
 
 /** Small, so that most scenarios have several pages. */
@@ -41,6 +50,12 @@ export const ownRequests: Check = async (operation, inspection) => {
     const after = page['nextCursor'] ?? null;
     if (after === null || actual.length > roots.length) break;
     page = itemIn(await read({ operation, body: { ...query.body, after } }, inspection));
+  }
+  const single = pick(actual, inspection);
+  if (single !== undefined) {
+    const path = { processInstanceKey: textIn(single['processInstanceKey']) };
+    const byKey = { operation: 'GET /grevy/requests/{processInstanceKey}', path };
+    expectFields(byKey, itemIn(await read(byKey, inspection)), single);
   }
   const expected = roots.map((root) => requestOf(history, root));
   expectCounts(query, actual, expected, ['processInstanceKey'], COMPARED);
