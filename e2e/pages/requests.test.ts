@@ -173,7 +173,7 @@ describe.skipIf(CHROMIUM === undefined)('a requester', { timeout: 180_000 }, () 
     await button(ana, 'Older requests').click();
     await expect.poll(() => rows.count()).toBe(3);
     await ana.getByRole('searchbox').fill('c-50');
-    await expect.poll(() => rows.allTextContents()).toEqual([expect.stringMatching(/^C-50Cancel+ed/)]);
+    await expect.poll(() => rows.allTextContents()).toEqual([expect.stringMatching(/^C-50Canceled/)]);
     await open(`/tasklist/requests/${foreign.processInstanceKey}`);
     await heading(ana, 'This request does not exist, or it is not yours.');
   });

@@ -177,7 +177,7 @@ describe.skipIf(CHROMIUM === undefined)('the task list', { timeout: 240_000 }, (
 
     await office.post(`/process-instances/${key}/cancellation`, {});
     for (const [name, page] of Object.entries(people)) {
-      await page.getByText('This task was cancelled.').waitFor();
+      await page.getByText('This task was canceled.').waitFor();
       expect(await page.getByLabel('Answer').inputValue()).toBe(`of ${name}`);
     }
   });
