@@ -83,7 +83,7 @@ describe.skipIf(CHROMIUM === undefined)('with authorizations', { timeout: 120_00
     await grant('rita', 'COMPONENT', 'operate', 'ACCESS');
     await grant('rita', 'PROCESS_DEFINITION', 'leave', 'READ_PROCESS_INSTANCE');
     const page = await signIn('rita', '/admin');
-    await page.getByText("lacks the permission ACCESS on the component 'admin'").waitFor();
+    await page.getByText('It needs the permission ACCESS on the component admin.').waitFor();
     const open = (path) => page.goto(`http://${server.restAddress}/operate${path}`);
 
     await open('');
@@ -121,7 +121,7 @@ describe.skipIf(CHROMIUM === undefined)('with authorizations', { timeout: 120_00
     await dialog.getByLabel('Password', { exact: true }).fill('secret');
     await dialog.getByLabel('Repeat the password').fill('secret');
     await submit('Create');
-    await page.getByText(NAME).waitFor();
+    await heading(page, NAME);
 
     await page.getByRole('link', { name: 'Groups' }).click();
     await button(page, 'New group…').click();
@@ -139,7 +139,7 @@ describe.skipIf(CHROMIUM === undefined)('with authorizations', { timeout: 120_00
     await dialog.getByLabel('Which').selectOption('The task list');
     await submit('Grant');
 
-    await page.getByRole('link', { name: 'user ann' }).click();
+    await page.getByRole('link', { name: /^user .* \(ann\)$/ }).click();
     const may = page.getByRole('region', { name: 'What this user may do' });
     await may.getByRole('row', { name: 'The task list open group leave-team' }).waitFor();
     await page.setViewportSize(NARROW);
@@ -178,15 +178,15 @@ describe.skipIf(CHROMIUM === undefined)('with authorizations', { timeout: 120_00
       .toBe('COMPLETED');
     await ann.context().close();
 
-    await page.getByRole('link', { name: 'Roles' }).click();
+    await page.getByRole('link', { name: 'Roles', exact: true }).click();
     await page.getByRole('main').getByRole('link', { name: 'admin', exact: true }).click();
-    await heading(page, 'admin');
+    await heading(page, 'Admin');
     await page.getByText('This role cannot be changed or deleted.').waitFor();
     await button(page, "Remove the user 'root' from the role 'admin'").click();
     await dialog.getByRole('alert').getByText('This ends your own role admin.').waitFor();
     expect(await button(dialog, 'Remove').isDisabled()).toBe(true);
     await dialog.getByLabel('I want to give up the role').check();
     await submit('Remove');
-    await page.getByText("lacks the permission ACCESS on the component 'admin'").waitFor();
+    await page.getByText('You may not open any page yet.').waitFor();
   });
 });

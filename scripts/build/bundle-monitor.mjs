@@ -19,6 +19,7 @@ const PAGES = {
   'tasklist.html': ['tasklist/main.tsx', 'style/tasklist.css', 'style/form.css'],
   'admin.html': ['admin/main.tsx', 'style/admin.css'],
   'preview.html': ['preview/main.tsx', 'style/preview.css', 'style/form.css'],
+  'welcome.html': ['sign-in/welcome.tsx', 'style/welcome.css'],
 };
 
 const FORM_JS = join(root, 'node_modules/@bpmn-io/form-js-viewer');

@@ -1,6 +1,8 @@
 // `grevy user`, `group`, `role`, `tenant`, `mapping-rule` and `authorization` against a server that checks permissions.
 import { afterAll, beforeAll, expect, it } from 'vitest';
-import { apiForTest, startConfiguredApi } from '@grevy/test-support/server/configured-api';
+import { apiForTest, basic, startConfiguredApi } from '@grevy/test-support/server/configured-api';
+import { modelToXml } from '@grevy/test-support/models/model-language';
+import { deployed } from '@grevy/test-support/rest/rest-calls';
 import { run } from '@grevy/test-support/processes/run-in-process';
 
 const PASSWORD = ' pä ss ';
@@ -118,6 +120,51 @@ it('says that a server without authentication checks nothing', async () => {
   const granted = await runAs('', '', 'authorization grant MESSAGE * CREATE --role rpa', '', open);
 
   expect(granted).toMatchObject({ exitCode: 0, stderr: expect.stringContaining('Nothing is checked') });
+});
+
+it('grants and revokes a ready role, and warns of a misspelt process', async () => {
+  await deployed(
+    server,
+    modelToXml('process expense-claim\n start: startEvent'),
+    'claim.bpmn',
+    basic('root', PASSWORD),
+  );
+  await printed('group create managers');
+  await printed('user create max', 'first');
+  await printed('group add managers --user max');
+  const clerk = 'clerk --group managers --process expense-claim';
+  expect(await printed(`grant ${clerk}`)).toBe(
+    "Granted the ready role clerk for the process 'expense-claim' to the group 'managers'.\n",
+  );
+  expect(await printed(`grant ${clerk}`)).toContain('already has');
+  expect(await printed('user show max')).toMatch(/^clerk +group 'managers' +the process 'expense-claim'$/m);
+
+  const misspelt = await grevy('grant worker --client robot --process expense-clam');
+  expect(misspelt).toMatchObject({
+    exitCode: 0,
+    stderr: expect.stringContaining("Did you mean 'expense-claim'?"),
+  });
+  expect(misspelt.stderr).toContain('add --message');
+  expect(await grevy('grant clerc --user max')).toMatchObject({ exitCode: 2 });
+  expect(await grevy('grant clerk')).toMatchObject({ exitCode: 2 });
+
+  expect((await grevy('revoke clerk --user max')).stderr).toContain(
+    "still has it for the process 'expense-claim', through the group 'managers'",
+  );
+  expect((await json(`revoke ${clerk}`)).items).toMatchObject([
+    { changedScopes: [{ kind: 'process', id: 'expense-claim' }] },
+  ]);
+  expect(await printed('user show max')).toContain('No permissions.');
+});
+
+it('changes the password of the caller', async () => {
+  await printed('user create pia', 'first');
+  expect(await runAs('pia', 'first', 'password', 'second\n')).toMatchObject({ exitCode: 2 });
+  expect((await runAs('pia', 'first', 'password', 'wrong\nsecond\n')).stderr).toContain(
+    'The current password is wrong',
+  );
+  expect(await runAs('pia', 'first', 'password', 'first\nsecond\n')).toMatchObject({ exitCode: 0 });
+  expect(await runAs('pia', 'second', 'user list')).toMatchObject({ exitCode: 0 });
 });
 
 it('asks before the last way to the caller’s own role admin is removed', async () => {

@@ -5,6 +5,7 @@ export {
   type AuthenticationSettings,
   DEFAULT_IDENTITY,
   type IdentitySettings,
+  checksPermissions,
   isApiProtected,
   NO_AUTHENTICATION,
   type OidcSettings,

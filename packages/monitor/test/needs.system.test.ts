@@ -187,7 +187,7 @@ const ACTIONS: Record<Exclude<keyof typeof NEEDS, Combined>, [Needs, () => Promi
     NEEDS.readRules('discount'),
     async () => {
       await search('decision-definitions');
-      await asOlga('GET', `/decision-requirements/${keys.rules}/xml`);
+      await asOlga('GET', `/decision-definitions/${keys.rules}/xml`);
     },
   ],
   readEvaluations: [NEEDS.readEvaluations('discount'), () => search('decision-instances')],
@@ -244,7 +244,7 @@ describe('what an action needs', { timeout: 60_000 }, () => {
     const evaluation = { decisionDefinitionId: 'discount', variables: { total: 10 } };
     keys.rules = (
       await asRoot('POST', '/decision-definitions/evaluation', evaluation)
-    ).decisionRequirementsKey;
+    ).decisionDefinitionKey;
     // Something for each search to find.
     await asRoot('POST', '/messages/publication', { name: 'paid', correlationKey: 'none' });
     const processInstanceKey = await start();

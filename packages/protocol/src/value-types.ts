@@ -109,6 +109,7 @@ import {
 } from './values/process-message-subscription.js';
 import { resourceDeletion, resourceDeletionIntents } from './values/resource-deletion.js';
 import { purge, purgeIntents } from './values/purge.js';
+import { password, passwordIntents } from './values/password.js';
 import { readyRole, readyRoleIntents } from './values/ready-role.js';
 import { signOut, signOutIntents } from './values/sign-out.js';
 import { resource, resourceIntents } from './values/resource.js';
@@ -657,6 +658,14 @@ export const VALUE_TYPES = {
     id: 240,
     value: readyRole,
     intents: readyRoleIntents,
+    since: STORED_ONLY_SINCE_HARDENING,
+    owner: 'none',
+    consumers: [],
+  },
+  PASSWORD: {
+    id: 241,
+    value: password,
+    intents: passwordIntents,
     since: STORED_ONLY_SINCE_HARDENING,
     owner: 'none',
     consumers: [],

@@ -4,9 +4,11 @@ import {
   authorize,
   type Caller,
   type GatewayCommand,
+  type Peer,
   type Profile,
   type Role,
 } from '@grevy/gateway';
+import type { ChangedPassword } from '@grevy/gateway/commands/change-own-password';
 import {
   type Access,
   keyFromText,
@@ -55,6 +57,9 @@ export interface CallOrigin extends AccessLifetime {
   readonly isFromThisMachine: () => boolean;
   /** The cookies that keep this token in the caller's browser; an empty token deletes them. */
   readonly tokenCookies: (token: string) => string[];
+  readonly peer: Peer;
+  /** The cookies with which the session of this request outlives a change of its password; none without a session. */
+  readonly sessionCookiesAfter: (change: ChangedPassword) => Promise<string[]>;
   readonly isGone: () => boolean;
   readonly onGone: (listener: () => void) => void;
 }
@@ -102,6 +107,14 @@ export class Call implements Caller {
 
   tokenCookies(token: string): string[] {
     return this.origin.tokenCookies(token);
+  }
+
+  get peer(): Peer {
+    return this.origin.peer;
+  }
+
+  sessionCookiesAfter(change: ChangedPassword): Promise<string[]> {
+    return this.origin.sessionCookiesAfter(change);
   }
 
   get gone(): boolean {

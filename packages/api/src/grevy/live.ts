@@ -48,6 +48,8 @@ export const serverHealth = object({
       role: typedAs<'viewer' | 'operator' | 'admin'>(text),
       groups: listOf(text),
       mayUpdate: updatePermissions,
+      /** Whether this server has stored their password, and takes changes. */
+      canChangePassword: flag,
       /** Null where permissions are not checked. */
       permissions: nullable(listOf(grantedPermission)),
     }),

@@ -3,5 +3,6 @@ export * from './grants.js';
 export * from './kinds.js';
 export * from './memberships.js';
 export * from './permission-words.js';
+export * from './ready-roles.js';
 export * from './security-notes.js';
 export type { ContainerType, Membership, OwnerType } from '@grevy/protocol';

@@ -119,6 +119,7 @@ export function searchPathOf(type: IdentityType, within?: Identity<ContainerType
 }
 
 export const SECURITY_PATH = '/grevy/identity/security';
+export const PASSWORD_PATH = '/grevy/password';
 
 export function accessPathOf({ type, id }: Identity<OwnerType>): string {
   return `/grevy/identity/access?ownerType=${type}&ownerId=${encodeURIComponent(id)}`;

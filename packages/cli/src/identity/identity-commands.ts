@@ -1,4 +1,4 @@
-/** The commands below `grevy user`, `group`, `role`, `tenant`, `mapping-rule` and `authorization`. */
+/** `grevy grant`, `revoke` and `password`, and the commands below `grevy user`, `group`, `role`, `tenant`, `mapping-rule` and `authorization`. */
 import {
   type ContainerType,
   CONTAINER_TYPES,
@@ -7,6 +7,8 @@ import {
   OWNER_TYPES,
   type OwnerType,
   pluralOf,
+  READY_ROLE_IDS,
+  READY_ROLES,
   RESOURCE_WORDS,
   STORED_TYPES,
   type StoredType,
@@ -24,7 +26,16 @@ import type { RemovalOptions } from './own-admin-role.js';
 const LIMIT = ['--limit <number>', 'number of rows (default 100)'] as const;
 const YES = ['--yes', 'do not ask, even if this ends your own role admin'] as const;
 
+const collect = (id: string, ids: readonly string[] = []) => [...ids, id];
+
+interface ReadyRoleOptions extends OutputOptions {
+  readonly process?: readonly string[];
+  readonly decision?: readonly string[];
+  readonly message?: readonly string[];
+}
+
 export function addIdentityCommands(program: Command): void {
+  addReadyRoleCommands(program);
   for (const type of STORED_TYPES) {
     const parent = program.command(flagOf(type)).description(`Manage ${pluralOf(type)}`);
     addEntityCommands(parent, type);
@@ -35,6 +46,50 @@ export function addIdentityCommands(program: Command): void {
   const parent = program.command('authorization').description('Grant, revoke and list permissions');
   addAuthorizationCommands(parent);
   addCommonOptions(parent);
+  const password = program
+    .command('password')
+    .summary('Change your own password')
+    .description(
+      'Change your own password. It asks for the current and the new one, or reads them as two lines from standard input',
+    )
+    .option('--json', 'print JSON')
+    .action((options: OutputOptions, self: Command) =>
+      onRest(self, async (rest) => (await import('./password.js')).changeOwnPassword(rest, options)),
+    );
+  addServerFlags(password);
+}
+
+function addReadyRoleCommands(program: Command): void {
+  for (const [name, description] of [
+    ['grant', 'Grant a ready role, for all processes or for chosen ones'],
+    ['revoke', 'Revoke a ready role, wholly or for chosen processes'],
+  ] as const) {
+    const command = program
+      .command(name)
+      .description(description)
+      .argument('<ready-role>', READY_ROLE_IDS.join(', '))
+      .option('--process <id>', 'only for this process; may be repeated', collect)
+      .option('--decision <id>', 'for an operator: this decision; may be repeated', collect)
+      .option(
+        '--message <name>',
+        'for an operator or a worker: publishing this message; may be repeated',
+        collect,
+      )
+      .addHelpText('after', formatReadyRoles)
+      .action((role: string, options: ReadyRoleOptions, self: Command) => {
+        const { process: processes, decision: decisions, message: messages } = options;
+        const given = { role, owners: ownersOf(self), processes, decisions, messages };
+        return onRest(self, async (rest) => (await import('./ready-roles.js'))[name](given, rest, options));
+      });
+    addOwnerOptions(command, OWNER_TYPES, '; may be repeated');
+    addServerFlags(command.option('--json', 'print JSON'));
+  }
+}
+
+function formatReadyRoles(): string {
+  return ['', 'Ready roles:', ...READY_ROLE_IDS.map((id) => `  ${id}: ${READY_ROLES[id].summary}`)].join(
+    '\n',
+  );
 }
 
 function addCommonOptions(parent: Command): void {
@@ -169,7 +224,6 @@ function commandOnOne(parent: Command, type: StoredType, name: string, descripti
 
 function addOwnerOptions(command: Command, types: readonly OwnerType[], remark: string): void {
   for (const type of types) {
-    const collect = (id: string, ids: readonly string[] = []) => [...ids, id];
     command.option(`--${flagOf(type)} <id>`, `a ${IDENTITY_KINDS[type].noun}${remark}`, collect);
   }
 }

@@ -22,6 +22,7 @@ import { formatText } from '../terminal/format-text.js';
 import { lineWidth, type OutputOptions, printResult } from '../terminal/output.js';
 import { type Column, tableText } from '../terminal/table.js';
 import { accessOf, INCOMPLETE_ACCESS, warnIfUnchecked } from './authorizations.js';
+import { formatReadyRoles } from './ready-roles.js';
 import { formatMembers, membersOf } from './members.js';
 
 export async function show(identity: Identity, rest: RestClient, options: OutputOptions): Promise<void> {
@@ -55,7 +56,7 @@ function formatFields(identity: Identity, item: IdentityItem): string {
 function formatAccess(identity: Identity, access: OwnerAccess | undefined): readonly string[] {
   if (access === undefined)
     return ['Memberships and permissions are shown to those who may read authorizations.'];
-  const { memberships, authorizations, isIncomplete } = access;
+  const { memberships, readyRoles, authorizations, isIncomplete } = access;
   const through = (holder: Identity) => (isSameIdentity(holder, identity) ? '' : formatIdentity(holder));
   const membershipColumns: readonly Column<Membership>[] = [
     { title: 'MEMBER OF', cell: (row) => formatIdentity(containerOf(row)) },
@@ -68,6 +69,7 @@ function formatAccess(identity: Identity, access: OwnerAccess | undefined): read
   ];
   return [
     ...(memberships.length === 0 ? [] : [tableText(membershipColumns, memberships, lineWidth())]),
+    ...(readyRoles.length === 0 ? [] : [formatReadyRoles(identity, readyRoles)]),
     authorizations.length === 0
       ? 'No permissions.'
       : tableText(permissionColumns, authorizations, lineWidth()),

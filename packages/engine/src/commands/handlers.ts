@@ -28,6 +28,7 @@ import { deleteDefinitionHistory } from './history-deletion/delete-definition.js
 import { deleteHistory } from './history-deletion/delete.js';
 import { containerHandlers, createInitialAdmin, identityHandlers } from './identity/change.js';
 import { initializeIdentities } from './identity/initialize.js';
+import { changePassword } from './identity/password.js';
 import { grantReadyRole, revokeReadyRole } from './identity/ready-roles.js';
 import { changeGroupNames } from './group-names/change.js';
 import { publishGroupNames } from './group-names/publish.js';
@@ -149,6 +150,7 @@ const HANDLERS: { readonly [V in WithCommands]: HandlersByIntent<V> } = {
   TENANT: containerHandlers<'TENANT'>(),
   GROUP_NAMES: { CHANGE: changeGroupNames, PUBLISH: publishGroupNames, RESOLVE: resolveOpenTasks },
   LOWEST_KEY: { RAISE: raiseLowestKey },
+  PASSWORD: { CHANGE: changePassword },
   READY_ROLE: { GRANT: grantReadyRole, REVOKE: revokeReadyRole },
   IDENTITY_SETUP: { INITIALIZE: initializeIdentities, APPLY: initializeIdentities },
   // The partition answers it without a record: see identity/query.ts.

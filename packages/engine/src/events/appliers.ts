@@ -324,6 +324,7 @@ const APPLIERS: { readonly [V in WithEvents]: AppliersByIntent<V> } = {
   },
   LOWEST_KEY: { RAISED: [lowestKeyRaised] },
   IDENTITY_SETUP: { INITIALIZED: [noChange], REMEMBERED: [initialEntriesRemembered], ADDED: [noChange] },
+  PASSWORD: { CHANGED: [noChange] },
   READY_ROLE: {
     GRANTED: [noChange],
     REVOKED: [noChange],

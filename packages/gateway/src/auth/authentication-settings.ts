@@ -52,6 +52,12 @@ export function isApiProtected(settings: AuthenticationSettings): boolean {
   return settings.mode === 'identity' || (settings.mode !== 'none' && settings.unprotectedApi !== true);
 }
 
+/** Whether callers may do only what their authorizations grant. */
+export function checksPermissions(settings: AuthenticationSettings): boolean {
+  if (settings.mode === 'none' || settings.mode === 'identity') return false;
+  return isApiProtected(settings) && settings.authorizationsEnabled !== false;
+}
+
 export interface IdentitySettings {
   /** Address of the issuer, below which its discovery document is found (OpenID Connect Discovery 1.0, §4). */
   readonly issuerBackendUrl: string;

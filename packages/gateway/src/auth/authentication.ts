@@ -6,6 +6,7 @@ import type { PasswordHashing } from '../identity/passwords.js';
 import { OPTIONAL_AUTHENTICATION_TIMEOUT_MS } from '../limits.js';
 import type { Logger } from '../logger.js';
 import type { GatewaySettings } from '../settings.js';
+import { checksPermissions } from './authentication-settings.js';
 import { BasicAuthentication, type PasswordSignIn } from './basic-authentication.js';
 import { identityAuthentication } from './identity-authentication.js';
 import { KnownCallers } from './known-callers.js';
@@ -31,7 +32,7 @@ export function authenticationOf(
     return { authenticate: identityAuthentication(settings.identity, multiTenancyEnabled, logger, runtime) };
   }
   const isProtected = settings.unprotectedApi !== true;
-  const authorizationsEnabled = isProtected && settings.authorizationsEnabled !== false;
+  const authorizationsEnabled = checksPermissions(settings);
   const callers = new KnownCallers(directory, { authorizationsEnabled, multiTenancyEnabled }, runtime);
   const method =
     settings.mode === 'basic'

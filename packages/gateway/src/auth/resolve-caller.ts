@@ -30,7 +30,7 @@ export interface ResolvedCaller {
 }
 
 /** The memberships and authorizations of an owner, including those of its groups and roles. */
-export interface Holdings extends Pick<IdentityData, 'memberships' | 'authorizations'> {
+export interface Holdings extends Pick<IdentityData, 'memberships' | 'authorizations' | 'roleAssignments'> {
   readonly groupIds: readonly string[];
   readonly roleIds: readonly string[];
 }
@@ -97,6 +97,7 @@ function holdingsOfAll(
     roleIds,
     memberships: [...inGroups, ...inRoles, ...membershipsIn('TENANT')],
     authorizations: data.authorizations.filter((each) => owners.has(each.ownerType, each.ownerId)),
+    roleAssignments: data.roleAssignments.filter((each) => owners.has(each.ownerType, each.ownerId)),
   };
 }
 

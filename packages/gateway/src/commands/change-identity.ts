@@ -4,9 +4,7 @@ import {
   type AuthorizationValue,
   type Container,
   type ContainerType,
-  DEFAULT_TENANT_ID,
   formatIdentity,
-  IDENTITY_PARTITION_ID,
   type IdentityChange,
   type IdentityEntity,
   type IdentityValue,
@@ -26,8 +24,9 @@ import { authorize } from '../authorize.js';
 import type { Caller } from '../caller.js';
 import type { CommandServices, UnaryCommand } from '../command.js';
 import { invalidArgument, notFound, permissionDenied, rejected, RejectionError } from '../errors.js';
-import { GrpcError, StatusCode } from '../grpc/status.js';
+import type { GrpcError } from '../grpc/status.js';
 import { DEFAULT_IDENTITY_DATA } from '../identity/default-roles.js';
+import { isUnstored, requireAllIdentities, sendIdentityCommand } from '../identity/identity-commands.js';
 import { isDefaultMembership } from '../identity/identity-data.js';
 import type { InitialUser, RequestedAuthorization } from '../identity/identity-settings.js';
 import {
@@ -37,7 +36,7 @@ import {
   violationsOfPassword,
 } from '../identity/identity-values.js';
 import { userEntity } from '../identity/initial-data.js';
-import { areUsersStored, isConfinedToOwnTenants, requireStoredUsers } from '../identity/management-rules.js';
+import { requireStoredUsers } from '../identity/management-rules.js';
 import type { RecordCommand } from '../routing/command-sender.js';
 
 /** A deletion has only the id. */
@@ -175,12 +174,6 @@ function authorizationOf(request: ChangeAuthorization): AuthorizationValue {
   return VALUE_TYPES.AUTHORIZATION.value.create({ ...fields, authorizationKey });
 }
 
-/** Whether partition 1 cannot know whether one of this type exists. */
-function isUnstored(type: Membership['memberType'], { settings }: CommandServices): boolean {
-  if (type === 'USER' || type === 'GROUP') return !areUsersStored(settings.authentication);
-  return type === 'CLIENT';
-}
-
 function builtIn(intent: IdentityChange, what: string): GrpcError {
   const expected = `Expected to ${intent.toLowerCase()} the ${what}, but it`;
   return intent === 'CREATE'
@@ -191,15 +184,11 @@ function builtIn(intent: IdentityChange, what: string): GrpcError {
 function check(
   intent: IdentityChange,
   entity: IdentityEntity,
-  { access }: Caller,
+  caller: Caller,
   services: CommandServices,
   furtherViolations: Iterable<string> = [],
 ): void {
-  if (isConfinedToOwnTenants(access)) {
-    throw permissionDenied(
-      `Expected to change users, groups, roles or tenants, but that needs access to the tenant '${DEFAULT_TENANT_ID}'`,
-    );
-  }
+  requireAllIdentities(caller);
   if (intent !== 'DELETE') validate(intent, entity, services, furtherViolations);
 }
 
@@ -217,27 +206,14 @@ function validate(
   if (violations.length > 0) throw invalidArgument(`${violations.join('. ')}.`);
 }
 
-/** Resolves to the value of the event, once this gateway's copy has the change. */
 async function send(
   intent: Intent,
   entity: IdentityEntity,
   caller: Caller,
-  { commands, identity }: CommandServices,
+  services: CommandServices,
   isExternal = false,
 ): Promise<IdentityValue> {
   const { valueType, value: fields } = recordOfEntity(entity);
   const value = 'isExternal' in fields ? { ...fields, isExternal } : fields;
-  const event = await commands.sendTo(
-    IDENTITY_PARTITION_ID,
-    { valueType, intent, key: NO_KEY, value },
-    caller,
-  );
-  await identity.refresh().catch(() => {
-    // Not UNAVAILABLE: clients repeat that by themselves.
-    throw new GrpcError(
-      StatusCode.ABORTED,
-      'The change is stored, but this gateway could not read it back in time.',
-    );
-  });
-  return event.value;
+  return (await sendIdentityCommand({ valueType, intent, key: NO_KEY, value }, caller, services)).value;
 }

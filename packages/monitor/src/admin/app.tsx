@@ -3,8 +3,9 @@ import type { SecuritySettings } from '@grevy/api';
 import { IDENTITY_KINDS, STORED_TYPES, whyPermissionsAreUnchecked } from '@grevy/api/identity';
 import { Fragment } from 'preact';
 import { useEffect } from 'preact/hooks';
-import { HOME, onLeave, useAddress } from '../address.js';
+import { onLeave, useAddress } from '../address.js';
 import { useHealth } from '../frame/health.js';
+import { formatMissingPermission } from '../format/rejections.js';
 import { Dialog } from '../parts/dialog.js';
 import { State } from '../parts/icon.js';
 import { NoticeBar } from '../parts/notice.js';
@@ -12,15 +13,18 @@ import { closeDialog, openDialog, useShown } from '../parts/stage.js';
 import { Logo, ThemeAndHelp, UserButton } from '../parts/top-bar-parts.js';
 import { CanWrite } from '../parts/write-button.js';
 import { Account } from '../sign-in/account.js';
-import { CurrentUser } from '../sign-in/permissions.js';
+import { CurrentUser, useMissingPermission } from '../sign-in/permissions.js';
 import { NoAccess, SignIn } from '../sign-in/sign-in.js';
 import { useSignedOut } from '../sign-in/signed-in.js';
-import { ADMIN, AUTHORIZATIONS, toList } from './address.js';
+import { ADMIN, AUTHORIZATIONS, READY_ROLES_SCREEN } from './address.js';
 import { AuthorizationsPage } from './authorizations.js';
 import { useSecurity } from './identity-data.js';
 import { IdentityList } from './identity-list.js';
 import { IdentityPage } from './identity-page.js';
-import { titleOf } from './words.js';
+import { PageLinks, Screens, SCREENS, usableScreens } from './navigation.js';
+import { Page } from './parts.js';
+import { ReadyRolesPage } from './ready-roles.js';
+import { StoredNames } from './stored-names.js';
 
 export function App() {
   const { path, query } = useAddress();
@@ -31,8 +35,9 @@ export function App() {
   useEffect(() => onLeave(closeDialog), []);
   if (isSignedOut) return <SignIn screen="" problem={query.get('sign-in')} />;
   if (rejection?.status === 403) return <NoAccess reason={rejection.message} />;
-  const [screen = IDENTITY_KINDS.USER.plural, id] = path;
+  const isUserKnown = health.response !== undefined;
   const user = health.response?.user ?? null;
+  const [screen = usableScreens(user)[0]?.name ?? IDENTITY_KINDS.USER.plural, id] = path;
   const isLost = health.state === 'lost';
   const warning = isLost
     ? 'No connection to the server. Trying again.'
@@ -43,29 +48,13 @@ export function App() {
         <header class="top">
           <a class="brand" href={ADMIN}>
             <Logo />
-            <b>Grevy</b> <span class="soft">Admin</span>
+            <b>Grevy</b>
           </a>
-          <nav aria-label="Screens">
-            {STORED_TYPES.map((type) => (
-              <a
-                key={type}
-                href={toList(type)}
-                aria-current={IDENTITY_KINDS[type].plural === screen ? 'page' : undefined}
-              >
-                {titleOf(type)}
-              </a>
-            ))}
-            <a
-              href={`${ADMIN}/${AUTHORIZATIONS}`}
-              aria-current={screen === AUTHORIZATIONS ? 'page' : undefined}
-            >
-              Authorizations
-            </a>
-            <a href={HOME}>Monitor</a>
-          </nav>
+          {isUserKnown && <Screens user={user} current={screen} />}
           <div class="top-end">
+            {isUserKnown && <PageLinks user={user} />}
             {user !== null && (
-              <UserButton name={user.name} onClick={() => openDialog(<Account user={user} />)} />
+              <UserButton name={user.displayName} onClick={() => openDialog(<Account user={user} />)} />
             )}
             <ThemeAndHelp onHelp={() => openDialog(<Help />)} />
           </div>
@@ -77,8 +66,10 @@ export function App() {
           </div>
         )}
         <div class="work">
-          {security !== undefined && (
-            <Screen key={path.join('/')} screen={screen} id={id} security={security} />
+          {security !== undefined && isUserKnown && (
+            <StoredNames security={security}>
+              <Screen key={path.join('/')} screen={screen} id={id} security={security} />
+            </StoredNames>
           )}
           {dialog !== null && <Fragment key={number}>{dialog}</Fragment>}
         </div>
@@ -97,6 +88,16 @@ function Screen({
   id: string | undefined;
   security: SecuritySettings;
 }) {
+  const listed = id === undefined ? SCREENS.find(({ name }) => name === screen) : undefined;
+  const missing = useMissingPermission(...(listed?.needs ?? []));
+  if (listed !== undefined && missing !== undefined) {
+    return (
+      <Page title={listed.title}>
+        <p class="nothing">{formatMissingPermission(missing)}</p>
+      </Page>
+    );
+  }
+  if (screen === READY_ROLES_SCREEN) return <ReadyRolesPage />;
   if (screen === AUTHORIZATIONS) return <AuthorizationsPage />;
   if (screen === IDENTITY_KINDS.CLIENT.plural && id !== undefined)
     return <IdentityPage identity={{ type: 'CLIENT', id }} security={security} />;
@@ -111,6 +112,7 @@ function Help() {
     <Dialog title="How access works">
       <ul class="plain">
         <li>Nothing is allowed unless an authorization grants it.</li>
+        <li>A ready role grants all the authorizations that one kind of work needs.</li>
         <li>A user has their own authorizations, those of their groups, and those of the roles of both.</li>
         <li>A client is a program with a token. It is not stored: add its ID as a member or an owner.</li>
         <li>A mapping rule stands for everyone whose token has a certain claim.</li>

@@ -14,6 +14,8 @@ import { WriteButton } from '../parts/write-button.js';
 import { ChangeGrantDialog, GrantDialog } from './grant-dialog.js';
 import { searchAll, useIdentityData } from './identity-data.js';
 import { type Column, IdentityLink, Loaded, Page, Table } from './parts.js';
+import { GRANTS } from './ready-role-dialogs.js';
+import { useStoredName } from './stored-names.js';
 import { capitalized } from './words.js';
 
 const SEARCH = '/authorizations/search';
@@ -21,7 +23,7 @@ const SEARCH = '/authorizations/search';
 export function AuthorizationsPage() {
   const all = useIdentityData(SEARCH, (signal) => searchAll<AuthorizationResult>(SEARCH, signal));
   const grant = (
-    <WriteButton class="primary" onClick={() => openDialog(<GrantDialog />)}>
+    <WriteButton class="primary" needs={GRANTS} onClick={() => openDialog(<GrantDialog />)}>
       Grant…
     </WriteButton>
   );
@@ -59,6 +61,7 @@ const GRANT_COLUMNS: readonly Column<AuthorizationResult>[] = [
 ];
 
 export function AuthorizationTable({ rows, of, whenEmpty }: AuthorizationTableProps) {
+  const nameOf = useStoredName();
   const isInherited = (row: AuthorizationResult) =>
     of !== undefined && !isSameIdentity(grantOf(row).owner, of);
   const ownerOf = (row: AuthorizationResult) => <IdentityLink identity={grantOf(row).owner} />;
@@ -75,6 +78,14 @@ export function AuthorizationTable({ rows, of, whenEmpty }: AuthorizationTablePr
     return (
       <WriteButton
         class="link"
+        needs={[
+          {
+            anyOf: [
+              ['AUTHORIZATION', 'UPDATE', '*'],
+              ['AUTHORIZATION', 'DELETE', '*'],
+            ],
+          },
+        ]}
         aria-label={`Change the permissions of the ${formatIdentity(grantOf(row).owner)} on ${resourceOf(row)}`}
         onClick={() => openDialog(<ChangeGrantDialog authorization={row} />)}
       >
@@ -85,6 +96,7 @@ export function AuthorizationTable({ rows, of, whenEmpty }: AuthorizationTablePr
   const textOf = (row: AuthorizationResult) =>
     [
       formatIdentity(grantOf(row).owner),
+      nameOf(grantOf(row).owner),
       resourceOf(row),
       permissionsOf(row),
       row.resourceType,

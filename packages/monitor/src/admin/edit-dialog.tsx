@@ -4,20 +4,21 @@ import {
   formatIdentity,
   IDENTITY_KINDS,
   type IdentityItem,
-  type IdentityType,
   idOf,
   pathOf,
+  type StoredType,
 } from '@grevy/api/identity';
 import { useState } from 'preact/hooks';
 import { go } from '../address.js';
 import { ActionFoot } from '../dialogs/action-foot.js';
 import { Dialog } from '../parts/dialog.js';
 import { Field } from '../parts/field.js';
+import type { Needs } from '../sign-in/permissions.js';
 import { toIdentity } from './address.js';
 import { change } from './identity-data.js';
 
 /** Without an item, it creates one. */
-export function EditDialog({ type, item }: { type: IdentityType; item?: IdentityItem }) {
+export function EditDialog({ type, item }: { type: StoredType; item?: IdentityItem }) {
   const { noun, plural, id: idField, fields } = IDENTITY_KINDS[type];
   const [values, setValues] = useState<IdentityItem>(item ?? {});
   const [password, setPassword] = useState('');
@@ -31,6 +32,7 @@ export function EditDialog({ type, item }: { type: IdentityType; item?: Identity
     fields.every(({ name, isRequired }) => isRequired !== true || !isBlank(name)) &&
     password === repeated &&
     !(isUser && isNew && password === '');
+  const needs: Needs = [[type, isNew ? 'CREATE' : 'UPDATE', identity.id === '' ? undefined : identity.id]];
   const save = async () => {
     const body = { ...fieldsOf(identity, values), ...(isUser && { password }) };
     if (isNew) {
@@ -42,7 +44,7 @@ export function EditDialog({ type, item }: { type: IdentityType; item?: Identity
   return (
     <Dialog
       title={isNew ? `New ${noun}` : `Edit the ${formatIdentity(identity)}`}
-      foot={<ActionFoot action={isNew ? 'Create' : 'Save'} isReady={isReady} send={save} />}
+      foot={<ActionFoot action={isNew ? 'Create' : 'Save'} isReady={isReady} needs={needs} send={save} />}
     >
       {(isNew ? [idField, ...fields] : fields).map(({ name, label }) => (
         <Field

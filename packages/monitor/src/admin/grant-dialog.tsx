@@ -16,10 +16,10 @@ import {
 import { useState } from 'preact/hooks';
 import { ActionFoot } from '../dialogs/action-foot.js';
 import { Dialog } from '../parts/dialog.js';
-import { Field } from '../parts/field.js';
 import { get } from '../server/request.js';
 import { Choice, IdentityChoice, trimmed } from './identity-choice.js';
 import { change } from './identity-data.js';
+import { IdField } from './known-ids.js';
 import { capitalized } from './words.js';
 
 const ALL = '*';
@@ -69,7 +69,12 @@ export function GrantDialog({ owner: given }: { owner?: Identity<OwnerType> }) {
       />
       <Choice label="Which" options={scopesOf(resourceType)} value={scope} onChange={setScope} />
       {scope === ONE && (
-        <Field label={RESOURCE_WORDS.get(resourceType)?.idLabel ?? ''} value={id} onChange={setId} />
+        <IdField
+          resourceType={resourceType}
+          label={RESOURCE_WORDS.get(resourceType)?.idLabel ?? ''}
+          value={id}
+          onChange={setId}
+        />
       )}
       <Permissions resourceType={resourceType} chosen={permissions} onChange={setPermissions} />
     </Dialog>
@@ -89,7 +94,14 @@ export function ChangeGrantDialog({ authorization }: { authorization: Authorizat
     <Dialog
       title={capitalized(formatIdentity(owner))}
       subtitle={`On ${formatResource(resourceType, resource)}`}
-      foot={<ActionFoot action={isRevoked ? 'Revoke all' : 'Save'} isDangerous={isRevoked} send={send} />}
+      foot={
+        <ActionFoot
+          action={isRevoked ? 'Revoke all' : 'Save'}
+          isDangerous={isRevoked}
+          needs={[['AUTHORIZATION', isRevoked ? 'DELETE' : 'UPDATE', '*']]}
+          send={send}
+        />
+      }
     >
       <Permissions resourceType={resourceType} chosen={permissions} onChange={setPermissions} />
     </Dialog>

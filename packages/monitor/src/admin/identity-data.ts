@@ -29,11 +29,16 @@ export function useSecurity(): QueryState<SecuritySettings> {
 export async function searchAll<Item>(
   path: string,
   signal: AbortSignal,
+  filter: object = {},
   after?: string,
 ): Promise<readonly Item[]> {
-  const { items, page } = await post<SearchPage<Item>>(path, { page: { limit: PAGE_ITEMS, after } }, signal);
+  const { items, page } = await post<SearchPage<Item>>(
+    path,
+    { filter, page: { limit: PAGE_ITEMS, after } },
+    signal,
+  );
   if (items.length < PAGE_ITEMS || page.endCursor === null) return items;
-  return [...items, ...(await searchAll<Item>(path, signal, page.endCursor))];
+  return [...items, ...(await searchAll<Item>(path, signal, filter, page.endCursor))];
 }
 
 export async function change(method: 'POST' | 'PUT' | 'DELETE', path: string, body?: object): Promise<void> {

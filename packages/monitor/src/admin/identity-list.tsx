@@ -46,7 +46,11 @@ export function IdentityList({ type, security }: { type: StoredType; security: S
     })),
   ];
   const create = (
-    <WriteButton class="primary" onClick={() => openDialog(<EditDialog type={type} />)}>
+    <WriteButton
+      class="primary"
+      needs={[[type, 'CREATE']]}
+      onClick={() => openDialog(<EditDialog type={type} />)}
+    >
       New {noun}…
     </WriteButton>
   );

@@ -22,14 +22,28 @@ import {
 import { openDialog } from '../parts/stage.js';
 import { WriteButton } from '../parts/write-button.js';
 import { get } from '../server/request.js';
+import type { Needs } from '../sign-in/permissions.js';
 import { AuthorizationTable } from './authorizations.js';
 import { EditDialog } from './edit-dialog.js';
 import { GrantDialog } from './grant-dialog.js';
 import { searchAll, useIdentityData } from './identity-data.js';
 import { AddMemberDialog, JoinDialog } from './membership-dialogs.js';
 import { IdentityLink, Loaded, Page, Section, Table } from './parts.js';
+import { GRANTS, GrantRoleDialog } from './ready-role-dialogs.js';
+import { ReadyRoleTable } from './ready-roles.js';
 import { DeleteDialog, RemoveMemberDialog } from './removal-dialogs.js';
+import { useStoredName } from './stored-names.js';
 import { isExternal, noteOn } from './words.js';
+
+const JOINS: Needs = [
+  {
+    anyOf: [
+      ['GROUP', 'UPDATE'],
+      ['ROLE', 'UPDATE'],
+      ['TENANT', 'UPDATE'],
+    ],
+  },
+];
 
 export function IdentityPage({ identity, security }: { identity: Identity; security: SecuritySettings }) {
   const { type, id } = identity;
@@ -38,10 +52,18 @@ export function IdentityPage({ identity, security }: { identity: Identity; secur
     get<IdentityItem>(pathOf(identity), signal),
   );
   const isFixed = isBuiltIn(identity);
-  const actions = item !== undefined && !isFixed && (
+  const actions = item !== undefined && type !== 'CLIENT' && !isFixed && (
     <>
-      <WriteButton onClick={() => openDialog(<EditDialog type={type} item={item} />)}>Edit…</WriteButton>
-      <WriteButton onClick={() => openDialog(<DeleteDialog identity={identity} security={security} />)}>
+      <WriteButton
+        needs={[[type, 'UPDATE', id]]}
+        onClick={() => openDialog(<EditDialog type={type} item={item} />)}
+      >
+        Edit…
+      </WriteButton>
+      <WriteButton
+        needs={[[type, 'DELETE', id]]}
+        onClick={() => openDialog(<DeleteDialog identity={identity} security={security} />)}
+      >
         Delete…
       </WriteButton>
     </>
@@ -49,7 +71,7 @@ export function IdentityPage({ identity, security }: { identity: Identity; secur
   const isMissing = rejection?.status === 404;
   return (
     <Page
-      title={id}
+      title={item?.['name'] || id}
       badge={isFixed ? `built-in ${noun}` : noun}
       note={noteOn(type, security)}
       actions={actions}
@@ -59,8 +81,8 @@ export function IdentityPage({ identity, security }: { identity: Identity; secur
       )}
       {item !== undefined && (
         <dl class="fields">
-          {fields
-            .filter(({ name }) => item[name] !== null)
+          {[IDENTITY_KINDS[type].id, ...fields]
+            .filter(({ name }) => name !== 'name' && (item[name] ?? '') !== '')
             .map(({ name, label }) => (
               <div key={name}>
                 <dt>{label}</dt>
@@ -93,6 +115,7 @@ function Members({
   container: Identity<ContainerType>;
   security: SecuritySettings;
 }) {
+  const nameOf = useStoredName();
   const members = useIdentityData(container.id, async (signal) => {
     const ofEachType = IDENTITY_KINDS[container.type].memberTypes.map(async (type) => {
       const items = await searchAll<IdentityItem>(searchPathOf(type, container), signal);
@@ -101,7 +124,10 @@ function Members({
     return (await Promise.all(ofEachType)).flat();
   });
   const add = (
-    <WriteButton onClick={() => openDialog(<AddMemberDialog container={container} />)}>
+    <WriteButton
+      needs={[[container.type, 'UPDATE', container.id]]}
+      onClick={() => openDialog(<AddMemberDialog container={container} />)}
+    >
       Add member…
     </WriteButton>
   );
@@ -112,7 +138,7 @@ function Members({
           <Table
             rows={rows}
             columns={[{ title: 'Member', cell: (member) => <IdentityLink identity={member} /> }]}
-            textOf={formatIdentity}
+            textOf={(member) => `${formatIdentity(member)} ${nameOf(member)}`}
             action={(member) => <RemoveButton container={container} member={member} security={security} />}
             whenEmpty="No members."
           />
@@ -136,10 +162,23 @@ function Access({
   if (rejection !== undefined)
     return <p class="nothing">Memberships and permissions cannot be shown. {rejection.message}</p>;
   if (access === undefined) return null;
-  const { memberships, authorizations, isIncomplete } = access;
+  const { memberships, readyRoles, authorizations, isIncomplete } = access;
   if (isMissing && memberships.length + authorizations.length === 0) return null;
-  const join = <WriteButton onClick={() => openDialog(<JoinDialog member={owner} />)}>Add to…</WriteButton>;
-  const grant = <WriteButton onClick={() => openDialog(<GrantDialog owner={owner} />)}>Grant…</WriteButton>;
+  const join = (
+    <WriteButton needs={JOINS} onClick={() => openDialog(<JoinDialog member={owner} />)}>
+      Add to…
+    </WriteButton>
+  );
+  const grantRole = (
+    <WriteButton needs={GRANTS} onClick={() => openDialog(<GrantRoleDialog owner={owner} />)}>
+      Grant a ready role…
+    </WriteButton>
+  );
+  const grant = (
+    <WriteButton needs={GRANTS} onClick={() => openDialog(<GrantDialog owner={owner} />)}>
+      Grant…
+    </WriteButton>
+  );
   return (
     <>
       {isIncomplete && <p class="note">Groups, roles and tenants that you may not read are left out.</p>}
@@ -163,6 +202,9 @@ function Access({
           whenEmpty="Not a member of anything."
         />
       </Section>
+      <Section title="Ready roles" action={grantRole}>
+        <ReadyRoleTable rows={readyRoles} of={owner} whenEmpty="No ready roles." />
+      </Section>
       <Section title={`What this ${IDENTITY_KINDS[owner.type].noun} may do`} action={grant}>
         <AuthorizationTable rows={authorizations} of={owner} whenEmpty="No permissions." />
       </Section>
@@ -180,6 +222,7 @@ function RemoveButton(props: {
   return (
     <WriteButton
       class="link"
+      needs={[[container.type, 'UPDATE', container.id]]}
       aria-label={`Remove the ${formatIdentity(member)} from the ${formatIdentity(container)}`}
       onClick={() => openDialog(<RemoveMemberDialog {...props} />)}
     >

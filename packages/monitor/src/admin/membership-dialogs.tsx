@@ -44,10 +44,17 @@ export function JoinDialog({ member }: { member: Identity<OwnerType> }) {
   );
 }
 
-function AddFoot({ container, member }: { container: Identity; member: Identity }) {
+function AddFoot({ container, member }: { container: Identity<ContainerType>; member: Identity }) {
   const add = async () => {
     await change('PUT', pathOf(container, member));
     return { text: `Added the ${formatIdentity(member)} to the ${formatIdentity(container)}.` };
   };
-  return <ActionFoot action="Add" isReady={container.id !== '' && member.id !== ''} send={add} />;
+  return (
+    <ActionFoot
+      action="Add"
+      isReady={container.id !== '' && member.id !== ''}
+      needs={[[container.type, 'UPDATE', container.id === '' ? undefined : container.id]]}
+      send={add}
+    />
+  );
 }

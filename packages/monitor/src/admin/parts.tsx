@@ -5,6 +5,7 @@ import { useEffect, useState } from 'preact/hooks';
 import { numberText } from '../format/numbers.js';
 import type { QueryState } from '../server/use-query.js';
 import { toIdentity } from './address.js';
+import { useStoredName } from './stored-names.js';
 
 const SHOWN_ROWS = 200;
 /** Fewer rows are taken in at a glance. */
@@ -56,9 +57,18 @@ export function Section({
 }
 
 export function IdentityLink({ identity }: { identity: Identity }) {
+  const name = useStoredName()(identity);
+  // Names need not be unique, and settings and commands use the ID.
+  const isIdEvident = name.toLowerCase() === identity.id.toLowerCase();
   return (
     <a href={toIdentity(identity)}>
-      <span class="soft">{IDENTITY_KINDS[identity.type].noun}</span> <bdi>{identity.id}</bdi>
+      <span class="soft">{IDENTITY_KINDS[identity.type].noun}</span> <bdi>{name}</bdi>
+      {!isIdEvident && (
+        <span class="soft">
+          {' '}
+          (<bdi>{identity.id}</bdi>)
+        </span>
+      )}
     </a>
   );
 }

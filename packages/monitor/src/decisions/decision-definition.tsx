@@ -16,8 +16,8 @@ export function DecisionLogic({ decisionId, version }: { decisionId: string; ver
     post<SearchPage<DecisionDefinition>>('/decision-definitions/search', request, signal),
   ).value;
   const definition = found?.items[0];
-  const key = definition?.decisionRequirementsKey;
-  const { value: xml, rejection } = useQuery(key, () => getText(`/decision-requirements/${key}/xml`), never);
+  const key = definition?.decisionDefinitionKey;
+  const { value: xml, rejection } = useQuery(key, () => getText(`/decision-definitions/${key}/xml`), never);
   if (rejection !== undefined) return <p class="nothing">{formatRejection(rejection)}</p>;
   if (found?.items.length === 0) return <p class="nothing">This decision is not deployed.</p>;
   if (definition === undefined || xml === undefined) return null;

@@ -1,11 +1,5 @@
 /** One evaluation: its result, the rules that matched, and what the decision depends on. */
-import type {
-  DecisionDefinition,
-  DecisionInstance,
-  ProcessInstance,
-  SearchPage,
-  WholeDecisionInstance,
-} from '@grevy/api';
+import type { DecisionInstance, ProcessInstance, SearchPage, WholeDecisionInstance } from '@grevy/api';
 import { toInstance } from '../address.js';
 import { State } from '../parts/icon.js';
 import { Key } from '../parts/key.js';
@@ -129,8 +123,8 @@ async function factsOf(key: string, signal: AbortSignal): Promise<Facts> {
     signal,
   );
   const { decisionDefinitionKey, decisionEvaluationKey, processInstanceKey } = evaluation;
-  const [definition, instance, others] = await Promise.all([
-    get<DecisionDefinition>(`/decision-definitions/${decisionDefinitionKey}`, signal),
+  const [xml, instance, others] = await Promise.all([
+    getText(`/decision-definitions/${decisionDefinitionKey}/xml`),
     // It may have been removed since.
     processInstanceKey === null
       ? undefined
@@ -144,7 +138,7 @@ async function factsOf(key: string, signal: AbortSignal): Promise<Facts> {
   return {
     evaluation,
     processName: instance?.processDefinitionName ?? instance?.processDefinitionId ?? 'Instance',
-    xml: await getText(`/decision-requirements/${definition.decisionRequirementsKey}/xml`),
+    xml,
     results: new Map(
       others.items.map(({ decisionDefinitionId, result }) => [decisionDefinitionId, valuesText(result)]),
     ),

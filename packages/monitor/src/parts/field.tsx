@@ -4,12 +4,13 @@ interface FieldProps {
   readonly label: string;
   readonly value: string;
   readonly onChange: (value: string) => void;
-  readonly kind?: 'text' | 'lines' | 'new-password' | 'datetime-local' | 'number';
+  readonly kind?: 'text' | 'lines' | 'current-password' | 'new-password' | 'datetime-local' | 'number';
   readonly hint?: string | undefined;
 }
 
 const ATTRIBUTES = {
   text: { autocapitalize: 'none' },
+  'current-password': { type: 'password', autocomplete: 'current-password' },
   // Keeps the browser from filling in the password of whoever is signed in.
   'new-password': { type: 'password', autocomplete: 'new-password' },
   'datetime-local': { type: 'datetime-local' },

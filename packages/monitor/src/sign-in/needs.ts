@@ -96,10 +96,8 @@ export const NEEDS = {
   readInstances,
   readBatches: () => [['BATCH', 'READ', '*']],
   readPublishedMessages: () => [['MESSAGE', 'READ', '*']],
-  /** The rules are in the file of the decision requirements. */
   readRules: (decisionId: string | undefined) => [
     ['DECISION_DEFINITION', 'READ_DECISION_DEFINITION', decisionId],
-    ['DECISION_REQUIREMENTS_DEFINITION', 'READ'],
   ],
   readEvaluations: (decisionId: string | undefined) => [
     ['DECISION_DEFINITION', 'READ_DECISION_INSTANCE', decisionId],

@@ -3,6 +3,7 @@ import type { ComponentChildren } from 'preact';
 import { OWN_ROOT, SIGN_IN_PAGE, toSignIn } from '../address.js';
 import { State } from '../parts/icon.js';
 import { texts } from '../texts/texts.js';
+import { COMPONENTS, pagesOf, useOwnUser } from './pages.js';
 import { PasswordForm } from './password-form.js';
 import { signOut } from './sign-out.js';
 import { useWantsPassword } from './signed-in.js';
@@ -44,14 +45,37 @@ export function SignIn({ screen, problem }: { screen: string; problem: string | 
   );
 }
 
-/** For people who are known, and may not even look. */
+/**
+ * For people who are known, and may not open this page.
+ * @param reason the server's words, for a refusal that is not about the permission to open a page
+ */
 export function NoAccess({ reason }: { reason: string }) {
+  const { value: user, rejection } = useOwnUser();
+  if (user === undefined && rejection === undefined) return null;
+  const hasPermissions = user?.permissions != null;
+  const pages = hasPermissions ? pagesOf(user) : [];
+  const denied = COMPONENTS.find((component) => OWN_ROOT.endsWith(`/${component}`));
+  const { deniedPage, noPage, pages: titles } = texts.signIn;
+  const denial = denied === undefined || pages.length === 0 ? noPage : deniedPage(titles[denied], denied);
   return (
     <Gate title={texts.signIn.noAccess}>
-      <p>{reason}</p>
-      <button type="button" onClick={() => void signOut(OWN_ROOT)}>
-        {texts.signIn.asAnother}
-      </button>
+      <p>{hasPermissions ? denial : reason}</p>
+      {pages.length > 0 && (
+        <nav aria-label={texts.signIn.otherPages}>
+          <p>{texts.signIn.otherPages}:</p>
+          {pages.map(({ address, title }, index) => (
+            <a key={address} class={index === 0 ? 'button primary' : 'button'} href={address}>
+              {title}
+            </a>
+          ))}
+        </nav>
+      )}
+      <footer>
+        {user != null && <p class="soft">{texts.signIn.signedInAs(user.displayName)}</p>}
+        <button type="button" onClick={() => void signOut(OWN_ROOT)}>
+          {texts.signIn.signOut}
+        </button>
+      </footer>
     </Gate>
   );
 }

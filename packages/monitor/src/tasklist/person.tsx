@@ -7,6 +7,7 @@ import { closeDialog } from '../parts/stage.js';
 import { useNames } from '../people/names.js';
 import { get } from '../server/request.js';
 import { never, useQuery } from '../server/use-query.js';
+import { ChangePasswordButton } from '../sign-in/password-dialog.js';
 import {
   noteSignedIn,
   PERSON_KEY,
@@ -79,7 +80,7 @@ export function AskName() {
   );
 }
 
-export function PersonDialog({ person: { username, groups, canLogout } }: { person: Person }) {
+export function PersonDialog({ person: { username, groups, canLogout, user } }: { person: Person }) {
   const names = useNames();
   const leave = () => {
     closeDialog();
@@ -90,9 +91,12 @@ export function PersonDialog({ person: { username, groups, canLogout } }: { pers
     <Dialog
       title={names.user(username)}
       foot={
-        <button type="button" onClick={leave}>
-          {canLogout ? texts.signIn.signOut : texts.person.change}
-        </button>
+        <>
+          <ChangePasswordButton user={user} />
+          <button type="button" onClick={leave}>
+            {canLogout ? texts.signIn.signOut : texts.person.change}
+          </button>
+        </>
       }
     >
       <p>

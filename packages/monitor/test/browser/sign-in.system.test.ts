@@ -101,7 +101,7 @@ describe.skipIf(CHROMIUM === undefined)('the monitor of a server with sign-in', 
     await signIn(page, 'stranger');
     await page.getByText("stranger has no role here: the claim 'realm.roles' names none of").waitFor();
     expect(await seriousFindings(page)).toEqual([]);
-    await page.getByRole('button', { name: 'Sign in as somebody else' }).click();
+    await page.getByRole('button', { name: 'Sign out' }).click();
     await confirmSignOut(page);
     await page.getByRole('heading', { name: 'Sign in' }).waitFor();
     await page.context().close();
@@ -164,7 +164,7 @@ describe.skipIf(CHROMIUM === undefined)('the monitor of a server with sign-in', 
     await page.getByRole('alert').getByText('The username or the password is wrong.').waitFor();
     expect(await seriousFindings(page)).toEqual([]);
     await submit('secret');
-    await page.getByText("lacks the permission ACCESS on the component 'operate'").waitFor();
+    await page.getByText('It needs the permission ACCESS on the component operate.').waitFor();
 
     await page.goto(`http://${other.restAddress}/tasklist`);
     await page.getByRole('button', { name: 'Signed in as ines' }).click();

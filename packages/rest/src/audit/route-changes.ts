@@ -45,10 +45,12 @@ const COLLECTIONS: Readonly<Record<string, Collection>> = {
   jobs: { entityType: 'JOB', idNames: ['type'] },
   'mapping-rules': { entityType: 'MAPPING_RULE', idNames: ['mappingRuleId'] },
   messages: { entityType: 'RESOURCE', kind: 'Message', idNames: ['name'] },
+  password: { entityType: 'USER', kind: 'Password' },
   'process-instances': {
     entityType: 'PROCESS_INSTANCE',
     idNames: ['processDefinitionId', 'processDefinitionKey'],
   },
+  'ready-roles': { entityType: 'AUTHORIZATION', kind: 'Ready role', idNames: ['role'] },
   resources: { entityType: 'RESOURCE' },
   roles: { entityType: 'ROLE', idNames: ['roleId'] },
   setup: { entityType: 'USER', idNames: ['username'] },
@@ -84,6 +86,7 @@ const ACTIONS: Readonly<Record<string, Action>> = {
   reset: { operationType: 'UPDATE' },
   resolution: { operationType: 'RESOLVE' },
   resumption: { operationType: 'RESUME' },
+  revocation: { operationType: 'DELETE' },
   suspension: { operationType: 'SUSPEND' },
 };
 

@@ -7,10 +7,11 @@ import { authorizedComponents, mayOpen } from '../components.js';
 import { forbidden, Problem, problemOf } from '../problem.js';
 import type { BrowserSignIn } from '../sign-in/browser-sign-in.js';
 import type { BrowserRequest, Session } from '../sign-in/sign-in-method.js';
+import { WELCOME_PAGE } from './pages.js';
 import { authorizationOf } from './sign-in-cookie.js';
 import { signInOf, type TokenClaimSettings } from './sign-in.js';
 
-/** The pages name themselves in it: `operate`, `tasklist` or `admin`. */
+/** The pages name themselves in it: `operate`, `tasklist`, `admin` or `welcome`. */
 const PAGE_HEADER = 'grevy-page';
 
 /** With the methods `basic` and `oidc`, these need no credentials. */
@@ -92,7 +93,7 @@ export class Admission {
     if (isUnprotected && sender === undefined && (await this.#canAnybodySignIn())) {
       throw new Problem(401, 'UNAUTHORIZED', 'Sign in to use this page.', { 'www-authenticate': 'Bearer' });
     }
-    if (mayOpen(page, permissions)) return;
+    if (page === WELCOME_PAGE || mayOpen(page, permissions)) return;
     const others = authorizedComponents(permissions).map((name) => `/${name}`);
     throw forbidden(
       `${sender?.name ?? 'The caller'} lacks the permission ACCESS on the component '${page}'.` +

@@ -12,10 +12,13 @@ import type { PublicAddress } from './public-address.js';
 
 export const PAGES_ROOT = '/operate';
 const FILES = `${PAGES_ROOT}/files/`;
+/** It asks people to sign in, and leads each of them to a page that they may open. */
+export const WELCOME_PAGE = 'welcome';
 const START_PAGES: Readonly<Record<string, string>> = {
   [PAGES_ROOT]: 'index.html',
   '/tasklist': 'tasklist.html',
   '/admin': 'admin.html',
+  [`/${WELCOME_PAGE}`]: 'welcome.html',
 };
 /** The name of the admin page in Camunda 8.8. */
 const OLDER_ADMIN_ROOT = /^\/identity(?=\/|$)/;
@@ -74,16 +77,21 @@ export class Pages {
   private constructor(
     private readonly files: ReadonlyMap<string, PageFile>,
     private readonly policy: string,
+    private readonly firstPage: string,
   ) {}
 
-  /** @throws Error when the directory cannot be read */
-  static async read(directory: string, formOrigins: readonly string[]): Promise<Pages> {
+  /**
+   * @param checksAccess whether a person may be denied a page
+   * @throws Error when the directory cannot be read
+   */
+  static async read(directory: string, formOrigins: readonly string[], checksAccess = false): Promise<Pages> {
     const names = (await readdir(directory)).filter((name) => extname(name) in CONTENT_TYPES);
     const files = names.map(async (name): Promise<[string, PageFile]> => {
       const plain = await readFile(join(directory, name));
       return [name, new PageFile(CONTENT_TYPES[extname(name)] ?? '', plain)];
     });
-    return new Pages(new Map(await Promise.all(files)), contentSecurityPolicy(formOrigins));
+    const firstPage = checksAccess ? `/${WELCOME_PAGE}` : PAGES_ROOT;
+    return new Pages(new Map(await Promise.all(files)), contentSecurityPolicy(formOrigins), firstPage);
   }
 
   /** Whether it has answered; false for addresses of no page and no file. */
@@ -94,7 +102,7 @@ export class Pages {
     address: PublicAddress,
   ): boolean {
     if (request.method !== 'GET' && request.method !== 'HEAD') return false;
-    const target = pathname === '/' ? PAGES_ROOT : pathname.replace(OLDER_ADMIN_ROOT, '/admin');
+    const target = pathname === '/' ? this.firstPage : pathname.replace(OLDER_ADMIN_ROOT, '/admin');
     if (target !== pathname) {
       response.writeHead(302, { location: address.basePath + target }).end();
       return true;

@@ -9,6 +9,7 @@ import { createServer as createTlsServer, type Server as TlsServer } from 'node:
 import type { AddressInfo } from 'node:net';
 import type { Duplex } from 'node:stream';
 import {
+  checksPermissions,
   contextOf,
   followTlsFiles,
   refusalOfRole,
@@ -133,7 +134,9 @@ export class RestServer {
     operations: readonly Operation[],
   ): Promise<RestServer> {
     const { pagesDirectory, formOrigins = [] } = settings;
-    const pages = pagesDirectory === undefined ? undefined : await Pages.read(pagesDirectory, formOrigins);
+    const checksAccess = checksPermissions(services.gateway.settings.authentication);
+    const pages =
+      pagesDirectory === undefined ? undefined : await Pages.read(pagesDirectory, formOrigins, checksAccess);
     const serverAddress = settings.serverAddress ?? settings.browserSignIn?.serverAddress;
     return new RestServer(services, { ...settings, serverAddress }, operations, pages);
   }
@@ -252,6 +255,9 @@ export class RestServer {
         serverUrl: () => address.baseUrl,
         tokenCookies: (token) => tokenCookies(token, request.headers, address),
         isFromThisMachine: () => isFromThisMachine(request, this.settings, this.#proxies),
+        peer,
+        sessionCookiesAfter: async (change) =>
+          (await this.#browserSignIn?.cookiesAfter(change, browserRequest)) ?? [],
         isGone: () => response.destroyed,
         onGone: (listener) => {
           response.on('close', () => {

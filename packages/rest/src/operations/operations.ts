@@ -16,6 +16,8 @@ import { CLUSTER_STATUS_OPERATIONS } from './grevy/cluster.js';
 import { DEFINITION_OPERATIONS } from './grevy/definitions.js';
 import { PERFORMANCE_OPERATIONS } from './grevy/performance.js';
 import { IDENTITY_OVERVIEW_OPERATIONS } from './grevy/identity.js';
+import { PASSWORD_OPERATIONS } from './grevy/password.js';
+import { READY_ROLE_OPERATIONS } from './grevy/ready-roles.js';
 import { INBOX_OPERATIONS } from './grevy/inbox.js';
 import { PEOPLE_OPERATIONS } from './grevy/people.js';
 import { INSTANCE_OPERATIONS } from './grevy/instances.js';
@@ -76,6 +78,8 @@ const SINGLE: readonly Operation[] = [
   ...MAPPING_RULE_OPERATIONS,
   ...AUTHORIZATION_OPERATIONS,
   ...IDENTITY_OVERVIEW_OPERATIONS,
+  ...READY_ROLE_OPERATIONS,
+  ...PASSWORD_OPERATIONS,
   ...LIVE_OPERATIONS,
   ...CLUSTER_STATUS_OPERATIONS,
   ...INBOX_OPERATIONS,

@@ -1,5 +1,6 @@
 /** The sessions of browsers, however they have signed in. A session is a sealed cookie, so any gateway serves it (ADR 73). */
 import type { GatewayServices, Identified } from '@grevy/gateway';
+import type { ChangedPassword } from '@grevy/gateway/commands/change-own-password';
 import { PAGES_ROOT } from '../http/pages.js';
 import { refusalOfOrigin } from '../http/site-guard.js';
 import type { RestServices } from '../rest-services.js';
@@ -71,6 +72,13 @@ export class BrowserSignIn {
       response.setHeader('set-cookie', sessionCookies(session.sealed, browserRequest));
     }
     return { ...session, identified: this.#untilSignOut(id, session.identified) };
+  }
+
+  /** A new password ends every session of its user. These cookies let the one of this request go on. */
+  async cookiesAfter(change: ChangedPassword, browserRequest: BrowserRequest): Promise<string[]> {
+    const sealed = sealedSessionOf(browserRequest.incoming.request.headers);
+    const resealed = sealed === undefined ? undefined : await this.method.reseal?.(sealed, change);
+    return resealed === undefined ? [] : sessionCookies(resealed, browserRequest);
   }
 
   /** Calls that stay open end with their session. */

@@ -3,11 +3,12 @@
  * password changes or the user is deleted (ADR 73). Backups have the hashes, so the seal also needs the session secret (ADR 182).
  */
 import type { PasswordSignIn } from '@grevy/gateway';
+import type { ChangedPassword } from '@grevy/gateway/commands/change-own-password';
 import type { Runtime, User } from '@grevy/protocol';
 import { refusalOfOrigin } from '../http/site-guard.js';
 import { MAX_SIGN_IN_FORM_BYTES, PASSWORD_SESSION_MS } from '../limits.js';
 import { badRequest } from '../problem.js';
-import { keyIdOf, newSessionId, seal, unseal } from './seal.js';
+import { keyIdOf, newSessionId, seal, sessionIdOf, unseal } from './seal.js';
 import type { ReadSecret } from './session-secret.js';
 import {
   type BrowserRequest,
@@ -44,6 +45,12 @@ export class PasswordSessions implements SignInMethod {
     if (this.runtime.now() >= expiresAtMs) return undefined;
     const identified = { ...this.passwords.identify(user), expiresAtMs };
     return { forgetAtMs: expiresAtMs, open: () => ({ identified, sealed }) };
+  }
+
+  /** The session keeps its ID and its end, so a sign-out still applies to it. */
+  async reseal(sealed: string, { before, after }: ChangedPassword): Promise<string | undefined> {
+    const content = await unseal<Content>(sealed, await this.#secretOf(before));
+    return content && seal(sessionIdOf(sealed), content, await this.#secretOf(after), after.username);
   }
 
   async #signIn(browserRequest: BrowserRequest): Promise<void> {

@@ -1,6 +1,7 @@
 /** What the two ways to sign in with a browser have in common: with a password, and at an issuer of tokens. */
 import type { IncomingHttpHeaders } from 'node:http';
 import type { Identified, Peer } from '@grevy/gateway';
+import type { ChangedPassword } from '@grevy/gateway/commands/change-own-password';
 import type { IncomingRequest } from '@grevy/runtime';
 import { PAGES_ROOT, startPageOf } from '../http/pages.js';
 import type { Location } from '../http/location.js';
@@ -30,6 +31,8 @@ export interface SignInMethod {
   answer(request: BrowserRequest): Promise<void> | undefined;
   /** Undefined unless the cookie was sealed here and has not expired. It asks no issuer. */
   unseal(sealed: string): Promise<GenuineCookie | undefined>;
+  /** The same session for the user's new password. Undefined unless it was sealed for the old one. */
+  reseal?(sealed: string, change: ChangedPassword): Promise<string | undefined>;
 }
 
 export interface GenuineCookie {

@@ -99,6 +99,7 @@ export const AUDIT_RULES: {
   USER: { entityType: 'USER', operations: { ...CHANGES, CREATE_INITIAL_ADMIN: 'CREATE' } },
   MAPPING_RULE: { entityType: 'MAPPING_RULE', operations: CHANGES },
   AUTHORIZATION: { entityType: 'AUTHORIZATION', operations: CHANGES },
+  PASSWORD: { entityType: 'USER', kind: 'Password', operations: { CHANGE: 'UPDATE' }, awaitsOwnEvent: true },
   READY_ROLE: {
     entityType: 'AUTHORIZATION',
     kind: 'Ready role',

@@ -6,9 +6,11 @@ import {
   holdingsOf,
   holdingsOfCaller,
   isApiProtected,
+  isConfinedToOwnTenants,
 } from '@grevy/gateway';
-import { isInScope, type Membership, type OwnerType, scopeOf } from '@grevy/protocol';
+import { type IdentityData, isInScope, type Membership, type OwnerType, scopeOf } from '@grevy/protocol';
 import type { Call } from '../../call.js';
+import { heldRolesOf } from '../../identity/held-roles.js';
 import { authorizationResult, isVisible } from '../../identity/identity-kinds.js';
 import { operation } from '../../operation.js';
 import { ok } from '../../response.js';
@@ -18,12 +20,13 @@ export const IDENTITY_OVERVIEW_OPERATIONS = [
   operation({
     method: 'GET',
     path: '/grevy/identity/security',
-    summary: 'What the server checks, and the memberships of the caller',
+    summary: 'What the server checks, and the memberships and ready roles of the caller',
     writes: false,
     permission: 'none',
     response: ok(securitySettings),
     handle: async (_request, call) => {
       const { authentication, multiTenancyEnabled } = call.services.gateway.settings;
+      const own = await ownHoldingsOf(call);
       return {
         method: authentication.mode,
         isApiProtected: isApiProtected(authentication),
@@ -31,14 +34,16 @@ export const IDENTITY_OVERVIEW_OPERATIONS = [
         checksTenants: multiTenancyEnabled,
         storesUsers: areUsersStored(authentication),
         groupsClaim: groupsClaimOf(authentication) ?? null,
-        ownMemberships: await ownMembershipsOf(call),
+        ownMemberships: own.memberships.map(membershipResult),
+        ownReadyRoles: heldRolesOf(own),
       };
     },
   }),
   operation({
     method: 'GET',
     path: '/grevy/identity/access',
-    summary: 'The memberships and authorizations of an owner, including those of its groups and roles',
+    summary:
+      'The memberships, ready roles and authorizations of an owner, including those of its groups and roles',
     writes: false,
     permission: 'AUTHORIZATION.READ',
     query: ownerQuery,
@@ -62,6 +67,9 @@ export const IDENTITY_OVERVIEW_OPERATIONS = [
       return {
         memberships: memberships.map(membershipResult),
         authorizations: authorizations.map(authorizationResult),
+        readyRoles: isConfinedToOwnTenants(access)
+          ? []
+          : heldRolesOf(all).filter((each) => isShown(each.ownerType, each.ownerId)),
         isIncomplete:
           memberships.length < all.memberships.length || authorizations.length < all.authorizations.length,
       };
@@ -69,13 +77,16 @@ export const IDENTITY_OVERVIEW_OPERATIONS = [
   }),
 ];
 
-async function ownMembershipsOf(call: Call): Promise<readonly Membership[]> {
+async function ownHoldingsOf(
+  call: Call,
+): Promise<Pick<IdentityData, 'memberships' | 'authorizations' | 'roleAssignments'>> {
   const { signIn, access, services } = call;
-  if (signIn?.profile === undefined || access.sender === undefined) return [];
+  if (signIn?.profile === undefined || access.sender === undefined)
+    return { memberships: [], authorizations: [], roleAssignments: [] };
   const hasGroupsClaim = groupsClaimOf(services.gateway.settings.authentication) !== undefined;
   const groupIds = hasGroupsClaim ? signIn.profile.groupIds : undefined;
   const principal = { sender: access.sender, claims: signIn.claims, groupIds };
-  return holdingsOfCaller(await identityDataFor(call), principal).memberships.map(membershipResult);
+  return holdingsOfCaller(await identityDataFor(call), principal);
 }
 
 function groupsClaimOf(authentication: AuthenticationSettings): string | undefined {

@@ -59,6 +59,7 @@ export const LIVE_OPERATIONS = [
         role: signIn.role ?? '',
         groups: signIn.groups,
         mayUpdate: updatePermissionsOf(access.permissions),
+        canChangePassword: services.gateway.passwordSignIn !== undefined && !isReadOnly,
         permissions: grantedPermissionsOf(access.permissions),
       };
       const partitionsCount = services.gateway.bus.topology()?.partitionsCount ?? partitions.length;

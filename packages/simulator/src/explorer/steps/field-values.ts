@@ -61,7 +61,7 @@ const VALUES: readonly (readonly [RegExp, Value])[] = [
   [/^correlationKey$/, oneOf(CORRELATION_KEYS)],
   [/Key$/, keyOf('processInstance', 'processDefinition', 'job', 'userTask', 'incident', 'batchOperation')],
 
-  [/^(processDefinitionId|bpmnProcessId)$/, oneOf(PROCESS_IDS)],
+  [/^(processDefinitionId|bpmnProcessId|processes)$/, oneOf(PROCESS_IDS)],
   [/[eE]lementId$|^scopeId$/, elementId],
   [/^decision(Definition)?Id$/, () => DECISION_ID],
   [/^(type|jobType)$/, oneOf([...JOB_TYPES, ...LISTENER_TYPES])],

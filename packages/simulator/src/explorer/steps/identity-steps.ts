@@ -1,4 +1,5 @@
 /** Draws who exists and what they may do: the opening of a scenario, later changes, and the caller of a request. */
+import { READY_ROLE_IDS } from '@grevy/protocol';
 import { ADMINISTRATOR, type Installation, type Json } from '../product.js';
 import type { Action } from '../scenario.js';
 import { drawGrant, oneOf, type ResourceIds } from './identity-grants.js';
@@ -56,6 +57,7 @@ export class IdentitySteps {
       ...(hasTenants ? USERNAMES.flatMap((username) => this.#tenantsOf(username)) : []),
       ...Array.from({ length: 6 }, () => this.#membership('PUT')),
       ...Array.from({ length: 12 }, () => this.#authorization()),
+      ...Array.from({ length: 2 }, () => this.#readyRole('')),
     ];
   }
 
@@ -67,6 +69,8 @@ export class IdentitySteps {
       ...Array.from({ length: 6 }, () => () => this.#authorization()),
       ...Array.from({ length: 3 }, () => () => this.#membership('PUT')),
       ...Array.from({ length: 3 }, () => () => this.#membership('DELETE')),
+      ...['', '', '/revocation', '/revocation'].map((path) => () => this.#readyRole(path)),
+      () => this.#passwordChange(),
       () => call('PUT /groups/{groupId}', { groupId }, { name: this.#oneOf(CANDIDATE_GROUPS) }),
       () => call('DELETE /groups/{groupId}', { groupId }),
       () => call('POST /groups', {}, { groupId, name: groupId }),
@@ -106,10 +110,35 @@ export class IdentitySteps {
   }
 
   #authorization(): Action {
+    return call(
+      'POST /authorizations',
+      {},
+      { ...this.#owner(), ...drawGrant(this.#random, this.#resourceIds) },
+    );
+  }
+
+  /** @param path below that of the ready roles */
+  #readyRole(path: string): Action {
+    const role = this.#oneOf(READY_ROLE_IDS);
+    const processIds = this.#resourceIds.PROCESS_DEFINITION ?? [];
+    const isForAll = role === 'deployer' || processIds.length === 0 || this.#random() < 0.25;
+    const scopes = isForAll ? {} : { processes: [this.#oneOf(processIds)] };
+    return call(`POST /grevy/ready-roles${path}`, {}, { role, ...this.#owner(), ...scopes });
+  }
+
+  /** The new password is the username again. */
+  #passwordChange(): Action {
+    const caller = this.caller();
+    const body = { currentPassword: this.#random() < 0.7 ? caller : 'wrong', newPassword: caller };
+    return { kind: 'call', caller, request: { api: 'rest', operation: 'PUT /grevy/password', body } };
+  }
+
+  #owner(): { readonly ownerType: string; readonly ownerId: string } {
     const owner = this.#oneOf<Member>(['users', 'users', 'users', 'groups', 'roles']);
-    const ownerType = { users: 'USER', groups: 'GROUP', roles: 'ROLE' }[owner];
-    const grant = drawGrant(this.#random, this.#resourceIds);
-    return call('POST /authorizations', {}, { ownerType, ownerId: this.#idOf(owner), ...grant });
+    return {
+      ownerType: { users: 'USER', groups: 'GROUP', roles: 'ROLE' }[owner],
+      ownerId: this.#idOf(owner),
+    };
   }
 
   #idOf(member: Member): string {

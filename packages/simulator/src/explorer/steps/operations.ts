@@ -16,6 +16,8 @@ export interface DrawnOperation {
 /** The operations whose requests are not drawn from their schemas, each with its reason. */
 export const EXCUSED_OPERATIONS: Readonly<Record<string, string>> = {
   'POST /deployments': 'A deployment is a step of its own kind, so that its models can be shrunk.',
+  'PUT /grevy/password':
+    'Every password has to stay the username, so `identity-steps.ts` makes these requests.',
   DeployResource: 'As POST /deployments.',
 };
 

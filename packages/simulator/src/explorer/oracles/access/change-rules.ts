@@ -178,6 +178,9 @@ export const CHANGE_RULES: Rules = {
   'PUT /global-task-listeners/{id}': needs('GLOBAL_LISTENER', 'UPDATE_TASK_LISTENER'),
   'DELETE /global-task-listeners/{id}': needs('GLOBAL_LISTENER', 'DELETE_TASK_LISTENER'),
   ...management('/users', 'USER', 'username'),
+  'PUT /grevy/password': ({ rights, fields }) => fields['currentPassword'] === rights.username,
+  'POST /grevy/ready-roles': changesReadyRole('CREATE'),
+  'POST /grevy/ready-roles/revocation': changesReadyRole('DELETE'),
   ...management('/mapping-rules', 'MAPPING_RULE', 'mappingRuleId'),
   ...management('/authorizations', 'AUTHORIZATION', 'authorizationKey'),
   ...Object.fromEntries(CONTAINERS.flatMap((container) => Object.entries(containerRules(container)))),
@@ -201,6 +204,11 @@ function containerRules([plural, resourceType, idField, members]: (typeof CONTAI
       ...paths.flatMap((path) => [`PUT ${path}`, `DELETE ${path}`]),
     ),
   };
+}
+
+/** Whether `UPDATE` is needed too depends on the authorizations that the owner has. The effects show that. */
+function changesReadyRole(permission: string): Rule {
+  return all(needs('AUTHORIZATION', permission), sufficient(needs('AUTHORIZATION', 'UPDATE')));
 }
 
 function batch(kind: string): Rule {

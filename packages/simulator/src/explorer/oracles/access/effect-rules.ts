@@ -2,6 +2,7 @@
 import type { AnyRecord, EventIntentOf, Key, RecordOf, ValueType } from '@grevy/protocol';
 import type { Entities, Entity } from './entities.js';
 import { filtersByBusinessData, type JsonObject } from './exchange.js';
+import { changesOwnPassword, changesReadyRole } from './identity-effects.js';
 import type { Rights, TaskPermission } from './rights.js';
 
 /** The rights and the entities are those of the moment before the call. */
@@ -139,6 +140,8 @@ export const EFFECT_RULES: { readonly [V in ValueType]?: Rules<V> } = {
   USER: management(onIdentity<'USER'>(({ username }) => username)),
   MAPPING_RULE: management(onIdentity<'MAPPING_RULE'>(({ mappingRuleId }) => mappingRuleId)),
   AUTHORIZATION: management(onIdentity<'AUTHORIZATION'>(() => '*')),
+  READY_ROLE: { GRANTED: changesReadyRole, REVOKED: changesReadyRole },
+  PASSWORD: { CHANGED: changesOwnPassword },
   GROUP: container(onIdentity<'GROUP'>(({ groupId }) => groupId)),
   ROLE: container(onIdentity<'ROLE'>(({ roleId }) => roleId)),
   TENANT: container(onIdentity<'TENANT'>(({ tenantId }) => tenantId)),

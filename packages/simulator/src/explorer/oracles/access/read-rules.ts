@@ -186,6 +186,7 @@ export const READ_RULES: Rules = {
     needs('AUTHORIZATION', 'READ'),
     'GET /authorizations/{authorizationKey}',
     'GET /grevy/identity/access',
+    'GET /grevy/ready-roles',
   ),
   ...Object.fromEntries(CONTAINERS.flatMap((container) => Object.entries(containerRules(container)))),
   'POST /groups/{groupId}/roles/search': narrowed,

@@ -13,6 +13,7 @@ export const UNCHECKED_OPERATIONS: Readonly<Record<string, readonly string[]>> =
     'GET /grevy/events',
     'GET /grevy/identity/security',
     'GET /grevy/identity/access',
+    'GET /grevy/ready-roles',
     'POST /grevy/sign-in',
     'POST /grevy/sign-out',
   ],

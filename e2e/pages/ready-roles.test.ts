@@ -1,0 +1,188 @@
+// The people of the manual's example arrive at `/`, and do with their ready roles what the manual says.
+import { mkdtemp, rm, writeFile } from 'node:fs/promises';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { afterAll, beforeAll, describe, expect, it, onTestFinished } from 'vitest';
+import { seriousFindings } from '@grevy/test-support/browser/accessibility';
+import {
+  CHROMIUM,
+  drawn,
+  MonitorBrowser,
+  NARROW,
+  WIDE,
+  widerThanScreen,
+} from '@grevy/test-support/browser/browser';
+import { discountDecision } from '@grevy/test-support/models/discount-decision';
+import { examplesOf } from '@grevy/test-support/repository/pages';
+import { deployed, send } from '@grevy/test-support/rest/rest-calls';
+import { basic } from '@grevy/test-support/server/configured-api';
+import { startServer } from '@grevy/test-support/server/running-server';
+import { button, heading, PIXEL } from './office.js';
+
+const PASSWORD = 'change-me';
+const INSTRUCTIONS = 'Compare the receipt with the claim.';
+const modelOf = (
+  id,
+  name,
+  group,
+) => `<definitions xmlns="http://www.omg.org/spec/BPMN/20100524/MODEL" xmlns:zeebe="http://camunda.org/schema/zeebe/1.0" id="d" targetNamespace="d">
+  <process id="${id}" name="${name}" isExecutable="true">
+    <startEvent id="start"><extensionElements><zeebe:formDefinition formId="receipt" /></extensionElements></startEvent>
+    <sequenceFlow id="flow" sourceRef="start" targetRef="task" />
+    <userTask id="task" name="Approve">
+      <documentation>${INSTRUCTIONS}</documentation>
+      <extensionElements><zeebe:userTask /><zeebe:assignmentDefinition candidateGroups="${group}" /></extensionElements>
+    </userTask>
+  </process>
+</definitions>`;
+const FORM = {
+  id: 'receipt',
+  type: 'default',
+  components: [{ type: 'filepicker', key: 'receipt', label: 'Receipt' }],
+};
+
+describe.skipIf(CHROMIUM === undefined)('ready roles', { timeout: 120_000 }, () => {
+  let directory;
+  let server;
+  let browser;
+
+  const asAnn = async (path, body) =>
+    (await send(server, 'POST', path, { headers: basic('ann', PASSWORD), body })).body;
+
+  async function signIn(username, path = '/', locale = 'en-US') {
+    const page = await browser.openAddress(path, WIDE, 'light', locale);
+    onTestFinished(() => page.context().close());
+    await page.getByLabel(locale === 'de-DE' ? 'Benutzername' : 'Username').fill(username);
+    await page.locator('[name=password]').fill(PASSWORD);
+    await page.keyboard.press('Enter');
+    return page;
+  }
+
+  beforeAll(async () => {
+    directory = await mkdtemp(join(tmpdir(), 'grevy-ready-roles-'));
+    const settings = examplesOf('docs/guides/users-and-groups.md').find(
+      ({ name }) => name === 'identity.yaml',
+    );
+    await writeFile(join(directory, settings.name), settings.text);
+    server = await startServer(['--ephemeral', '--config', join(directory, settings.name)]);
+    browser = await MonitorBrowser.start(server.restAddress);
+    for (const [name, text] of [
+      ['receipt.form', JSON.stringify(FORM)],
+      ['discount.dmn', discountDecision('discount')],
+      ['claim.bpmn', modelOf('expense-claim', 'Expense claim', 'managers')],
+      ['salary.bpmn', modelOf('salary', 'Salary review', 'board')],
+    ])
+      await deployed(server, text, name, basic('ci', PASSWORD));
+    await asAnn('/process-instances', { processDefinitionId: 'salary' });
+  }, 120_000);
+  afterAll(async () => {
+    await browser?.close();
+    await server?.stop();
+    await rm(directory, { recursive: true });
+  });
+
+  it('a requester starts with an upload, an operator sees only that process, and a clerk reads the instructions', async () => {
+    const rita = await signIn('rita');
+    await rita.getByRole('link', { name: 'Start', exact: true }).click();
+    await rita.getByRole('link', { name: 'Expense claim' }).waitFor();
+    expect(await rita.locator('body').innerText()).not.toContain('Salary');
+    await rita.getByRole('link', { name: 'Expense claim' }).click();
+    await rita
+      .locator('input[type=file]')
+      .setInputFiles({ name: 'receipt.png', mimeType: 'image/png', buffer: PIXEL });
+    await button(rita, 'Start').click();
+    const tasks = async () =>
+      (await asAnn('/user-tasks/search', { filter: { candidateGroup: 'managers', state: 'CREATED' } })).items;
+    await expect.poll(tasks, { timeout: 30_000 }).toHaveLength(1);
+    const [{ userTaskKey, processInstanceKey }] = await tasks();
+
+    const olga = await signIn('olga');
+    await olga.getByRole('link', { name: 'Expense claim' }).first().waitFor();
+    expect(new URL(olga.url()).pathname).toBe('/operate');
+    expect(await olga.locator('body').innerText()).not.toContain('Salary');
+    await olga.goto(`http://${server.restAddress}/operate/processes/${processInstanceKey}`);
+    await drawn(olga);
+    await olga.getByRole('button', { name: /^Signed in as/ }).click();
+    await olga.getByRole('dialog').getByText("for the process 'expense-claim'").waitFor();
+    expect(await seriousFindings(olga)).toEqual([]);
+    await asAnn('/grevy/ready-roles', {
+      role: 'operator',
+      ownerType: 'USER',
+      ownerId: 'olga',
+      decisions: ['discount'],
+    });
+    await olga.goto(`http://${server.restAddress}/operate/decisions?name=discount`);
+    await olga.getByText('"silver"').first().waitFor();
+
+    const max = await signIn('max', `/tasklist/${userTaskKey}`);
+    await max.getByText(INSTRUCTIONS).waitFor();
+  });
+
+  it('a page that is denied links to the others', async () => {
+    const page = await signIn('rita', '/operate');
+    await page.getByText('You may not open the page “Monitor”.').waitFor();
+    await button(page, 'Sign out').waitFor();
+    expect(await page.getByRole('link').allTextContents()).toEqual(['Tasks']);
+    expect(await seriousFindings(page)).toEqual([]);
+    await (await signIn('ci')).getByText('You may not open any page yet.').waitFor();
+  });
+
+  it('an administrator grants a role for a known process, and revokes it', async () => {
+    const page = await signIn('ann', '/admin/ready-roles');
+    const [dialog, clerks] = [page.getByRole('dialog'), page.getByRole('region', { name: 'Clerk' })];
+    await button(page, 'Grant the ready role clerk').click();
+    await dialog.getByLabel('ID', { exact: true }).fill('managers');
+    expect(await button(dialog, 'Grant').isDisabled()).toBe(true);
+    await dialog.getByLabel('Salary review').check();
+    expect(await seriousFindings(page)).toEqual([]);
+    await button(dialog, 'Grant').click();
+    await clerks
+      .getByRole('row', { name: "group Managers The processes 'expense-claim', 'salary'" })
+      .waitFor();
+
+    await page.setViewportSize(NARROW);
+    expect(await widerThanScreen(page)).toEqual([]);
+    await button(page, "Revoke the ready role clerk from the group 'managers'").click();
+    await dialog.getByLabel("The process 'expense-claim'").uncheck();
+    await button(dialog, 'Revoke').click();
+    await clerks.getByRole('row', { name: "group Managers The process 'expense-claim'" }).waitFor();
+  });
+
+  it('the admin page offers only what its user may do', async () => {
+    for (const [resourceType, resourceId, permission] of [
+      ['COMPONENT', 'admin', 'ACCESS'],
+      ['GROUP', '*', 'READ'],
+    ])
+      await asAnn('/authorizations', {
+        ownerType: 'USER',
+        ownerId: 'payments',
+        resourceType,
+        resourceId,
+        permissionTypes: [permission],
+      });
+    const page = await signIn('payments');
+    await heading(page, 'Groups');
+    expect(await page.getByRole('navigation').getByRole('link').allTextContents()).toEqual(['Groups']);
+    expect(await button(page, 'New group…').getAttribute('title')).toContain('CREATE');
+  });
+
+  it('a person changes their password in German, and stays signed in only there', async () => {
+    const elsewhere = await signIn('max');
+    await button(elsewhere, 'Signed in as Max Keller').waitFor();
+    const page = await signIn('max', '/tasklist', 'de-DE');
+    await button(page, 'Angemeldet als Max Keller').click();
+    await button(page, 'Passwort ändern…').click();
+    await page.getByLabel('Bisheriges Passwort').fill('falsch');
+    await page.getByLabel('Neues Passwort', { exact: true }).fill('geheim');
+    await page.getByLabel('Neues Passwort wiederholen').fill('geheim');
+    await page.keyboard.press('Enter');
+    await page.getByRole('alert').getByText('Das bisherige Passwort ist falsch.').waitFor();
+    expect(await seriousFindings(page)).toEqual([]);
+    await page.getByLabel('Bisheriges Passwort').fill(PASSWORD);
+    await page.keyboard.press('Enter');
+    await page.getByText('Ihr Passwort wurde geändert.').waitFor();
+    await heading(elsewhere, 'Sign in');
+    await page.reload();
+    await button(page, 'Angemeldet als Max Keller').waitFor();
+  });
+});

@@ -1,0 +1,51 @@
+/** Changes the password of the caller, who has to know the current one and needs no permission (spec 32 §2, ADR 206). */
+import { NO_KEY, type User, VALUE_TYPES } from '@grevy/protocol';
+import type { PasswordSignIn } from '../auth/basic-authentication.js';
+import type { Peer } from '../caller.js';
+import type { UnaryCommand } from '../command.js';
+import { invalidArgument, permissionDenied } from '../errors.js';
+import { GrpcError, StatusCode } from '../grpc/status.js';
+import { sendIdentityCommand } from '../identity/identity-commands.js';
+import { violationsOfPassword } from '../identity/identity-values.js';
+
+export interface ChangeOwnPassword {
+  readonly currentPassword: string;
+  readonly newPassword: string;
+  /** The check of a sign-in, whose limit on guessing then applies here too. Undefined unless callers have passwords. */
+  readonly signIn: PasswordSignIn | undefined;
+  readonly peer: Peer;
+}
+
+export interface ChangedPassword {
+  readonly before: User;
+  readonly after: User;
+}
+
+export const changeOwnPassword: UnaryCommand<ChangeOwnPassword, ChangedPassword> = {
+  needs: 'viewer',
+  permission: 'none',
+  execute: async ({ currentPassword, newPassword, signIn, peer }, caller, services) => {
+    const { sender } = caller.access;
+    if (signIn === undefined || sender?.kind !== 'user')
+      throw permissionDenied('Only a user who has signed in with a password can change it here.');
+    const violations = [...violationsOfPassword(newPassword)];
+    if (violations.length > 0) throw invalidArgument(`${violations.join('. ')}.`);
+    const username = sender.name;
+    let before: User;
+    try {
+      before = await signIn.check({ username, password: currentPassword }, peer);
+    } catch (error) {
+      // The caller is still signed in, and must not be asked to sign in again.
+      const isWrong = error instanceof GrpcError && error.code === StatusCode.UNAUTHENTICATED;
+      throw isWrong ? permissionDenied('The current password is wrong.') : error;
+    }
+    const newHash = await services.passwords.hash(newPassword);
+    const value = VALUE_TYPES.PASSWORD.value.create({ username, checkedHash: before.passwordHash, newHash });
+    await sendIdentityCommand<'PASSWORD'>(
+      { valueType: 'PASSWORD', intent: 'CHANGE', key: NO_KEY, value },
+      caller,
+      services,
+    );
+    return { before, after: { ...before, passwordHash: newHash } };
+  },
+};

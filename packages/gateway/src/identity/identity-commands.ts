@@ -1,0 +1,39 @@
+/** What the commands that change identity data have in common (spec 32 §3). */
+import { DEFAULT_TENANT_ID, IDENTITY_PARTITION_ID, type OwnerType, type ValueType } from '@grevy/protocol';
+import type { Caller } from '../caller.js';
+import type { CommandServices } from '../command.js';
+import { permissionDenied } from '../errors.js';
+import { GrpcError, StatusCode } from '../grpc/status.js';
+import type { AnswerOf, RecordCommand } from '../routing/command-sender.js';
+import { areUsersStored, isConfinedToOwnTenants } from './management-rules.js';
+
+/** Whether partition 1 cannot know whether one of this type exists. */
+export function isUnstored(type: OwnerType, { settings }: CommandServices): boolean {
+  if (type === 'USER' || type === 'GROUP') return !areUsersStored(settings.authentication);
+  return type === 'CLIENT';
+}
+
+/** @throws GrpcError (PERMISSION_DENIED) */
+export function requireAllIdentities({ access }: Caller): void {
+  if (!isConfinedToOwnTenants(access)) return;
+  throw permissionDenied(
+    `Expected to change users, groups, roles or tenants, but that needs access to the tenant '${DEFAULT_TENANT_ID}'`,
+  );
+}
+
+/** Resolves to the event, once this gateway's copy has the change. */
+export async function sendIdentityCommand<V extends ValueType>(
+  command: RecordCommand<V>,
+  caller: Caller,
+  { commands, identity }: CommandServices,
+): Promise<AnswerOf<V>> {
+  const event = await commands.sendTo(IDENTITY_PARTITION_ID, command, caller);
+  await identity.refresh().catch(() => {
+    // Not UNAVAILABLE: clients repeat that by themselves.
+    throw new GrpcError(
+      StatusCode.ABORTED,
+      'The change is stored, but this gateway could not read it back in time.',
+    );
+  });
+  return event;
+}

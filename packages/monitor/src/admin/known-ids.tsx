@@ -1,0 +1,139 @@
+/** The IDs of deployed processes and decisions, and the fields that offer them. An ID that is not deployed yet can still be typed. */
+import { useState } from 'preact/hooks';
+import { searchAll, useIdentityData } from './identity-data.js';
+
+const MAX_OFFERED = 50;
+
+/** By resource type: the search, and the field of its items that an authorization names. */
+const SEARCHES: Readonly<Record<string, readonly [path: string, idName: string, nameName: string]>> = {
+  PROCESS_DEFINITION: ['/process-definitions/search', 'processDefinitionId', 'name'],
+  RESOURCE: ['/process-definitions/search', 'processDefinitionId', 'name'],
+  DECISION_DEFINITION: ['/decision-definitions/search', 'decisionDefinitionId', 'name'],
+  DECISION_REQUIREMENTS_DEFINITION: [
+    '/decision-definitions/search',
+    'decisionRequirementsId',
+    'decisionRequirementsName',
+  ],
+};
+
+/** The names by their IDs. Undefined while they load, and for a type whose IDs cannot be listed. */
+export function useKnownIds(resourceType: string): ReadonlyMap<string, string> | undefined {
+  const search = SEARCHES[resourceType];
+  const { value } = useIdentityData(search && resourceType, async (signal) => {
+    const [path = '', idName = '', nameName = ''] = search ?? [];
+    const items = await searchAll<Readonly<Record<string, string | null>>>(path, signal, {
+      isLatestVersion: true,
+    });
+    const known = items.map((item) => [item[idName] ?? '', item[nameName] ?? ''] as const);
+    return { resourceType, known: new Map(known.sort(([a], [b]) => a.localeCompare(b))) };
+  });
+  return value?.resourceType === resourceType ? value.known : undefined;
+}
+
+function matching(known: Iterable<readonly [string, string]>, typed: string) {
+  return [...known].filter((texts) => texts.join(' ').toLowerCase().includes(typed.toLowerCase()));
+}
+
+interface IdFieldProps {
+  readonly label: string;
+  readonly resourceType: string;
+  readonly value: string;
+  readonly onChange: (value: string) => void;
+}
+
+export function IdField({ label, resourceType, value, onChange }: IdFieldProps) {
+  const known = useKnownIds(resourceType);
+  const typed = value.trim();
+  const offered = matching(known ?? [], typed);
+  // The IDs of forms and scripts are resources too, and cannot be listed.
+  const isUnknown = known !== undefined && resourceType !== 'RESOURCE' && typed !== '' && !known.has(typed);
+  return (
+    <>
+      <label class="field">
+        <span>{label}</span>
+        <input
+          list="known-ids"
+          autocapitalize="none"
+          autocomplete="off"
+          value={value}
+          onInput={({ currentTarget }) => onChange(currentTarget.value)}
+        />
+        {isUnknown && <em>Nothing that you may see is deployed with this ID.</em>}
+      </label>
+      <datalist id="known-ids">
+        {offered.slice(0, MAX_OFFERED).map(([id, name]) => (
+          <option key={id} value={id}>
+            {name}
+          </option>
+        ))}
+      </datalist>
+    </>
+  );
+}
+
+interface IdChecklistProps {
+  readonly legend: string;
+  /** Of the field that finds an item or adds another. */
+  readonly placeholder: string;
+  readonly resourceType: string;
+  readonly chosen: readonly string[];
+  readonly onChange: (chosen: readonly string[]) => void;
+}
+
+export function IdChecklist({ legend, placeholder, resourceType, chosen, onChange }: IdChecklistProps) {
+  const known = useKnownIds(resourceType);
+  const [text, setText] = useState('');
+  const typed = text.trim();
+  const found = matching(known ?? [], typed);
+  const offered = found.slice(0, MAX_OFFERED).map(([id]) => id);
+  // What is chosen stays in sight, whatever is typed.
+  const ids = new Set([
+    ...chosen.filter((id) => !offered.includes(id)),
+    ...offered,
+    ...(typed === '' ? [] : [typed]),
+  ]);
+  const toggle = (id: string, isChecked: boolean) => {
+    onChange(isChecked ? [...chosen, id] : chosen.filter((each) => each !== id));
+    if (isChecked && id === typed) setText('');
+  };
+  return (
+    <fieldset class="permissions checklist">
+      <legend>{legend}</legend>
+      <input
+        aria-label={placeholder}
+        placeholder={placeholder}
+        autocapitalize="none"
+        autocomplete="off"
+        value={text}
+        onInput={({ currentTarget }) => setText(currentTarget.value)}
+        onKeyDown={(event) => {
+          if (event.key !== 'Enter' || typed === '') return;
+          // Enter would grant the role without the ID that has just been typed.
+          event.stopPropagation();
+          if (!chosen.includes(typed)) toggle(typed, true);
+        }}
+      />
+      <div>
+        {[...ids].map((id) => {
+          const name = known?.get(id);
+          const remark = name === undefined ? known && 'not deployed' : name !== '' && name !== id && id;
+          return (
+            <label key={id} class="check">
+              <input
+                type="checkbox"
+                checked={chosen.includes(id)}
+                onChange={({ currentTarget }) => toggle(id, currentTarget.checked)}
+              />
+              <span>
+                <bdi>{name || id}</bdi> <bdi class="soft">{remark}</bdi>
+              </span>
+            </label>
+          );
+        })}
+        {found.length > MAX_OFFERED && (
+          <p class="soft">{found.length - MAX_OFFERED} more. Type a part of the name.</p>
+        )}
+      </div>
+    </fieldset>
+  );
+}

@@ -1,0 +1,59 @@
+/** The screens of the admin page and the links to the other pages, as far as the person may use them. */
+import type { SignedInUser } from '@grevy/api';
+import { IDENTITY_KINDS, STORED_TYPES } from '@grevy/api/identity';
+import { pagesOf } from '../sign-in/pages.js';
+import { missingPermissionOf, type Needs } from '../sign-in/permissions.js';
+import { ADMIN, AUTHORIZATIONS, READY_ROLES_SCREEN } from './address.js';
+import { titleOf } from './words.js';
+
+interface Screen {
+  /** Its part of the address. */
+  readonly name: string;
+  readonly title: string;
+  readonly needs: Needs;
+}
+
+const READS_AUTHORIZATIONS: Needs = [['AUTHORIZATION', 'READ', '*']];
+
+export const SCREENS: readonly Screen[] = [
+  ...STORED_TYPES.map((type): Screen => ({
+    name: IDENTITY_KINDS[type].plural,
+    title: titleOf(type),
+    needs: [[type, 'READ']],
+  })),
+  { name: READY_ROLES_SCREEN, title: 'Ready roles', needs: READS_AUTHORIZATIONS },
+  { name: AUTHORIZATIONS, title: 'Authorizations', needs: [['AUTHORIZATION', 'READ']] },
+];
+
+export function usableScreens(user: SignedInUser | null): readonly Screen[] {
+  return SCREENS.filter(({ needs }) => missingPermissionOf(user, needs) === undefined);
+}
+
+export function Screens({ user, current }: { user: SignedInUser | null; current: string }) {
+  return (
+    <nav aria-label="Screens">
+      {usableScreens(user).map(({ name, title }) => (
+        <a key={name} href={`${ADMIN}/${name}`} aria-current={name === current ? 'page' : undefined}>
+          {title}
+        </a>
+      ))}
+    </nav>
+  );
+}
+
+export function PageLinks({ user }: { user: SignedInUser | null }) {
+  return (
+    <>
+      {pagesOf(user).map(({ component, address, title }) => (
+        <a
+          key={component}
+          class="application"
+          href={address}
+          aria-current={component === 'admin' ? 'true' : undefined}
+        >
+          {title}
+        </a>
+      ))}
+    </>
+  );
+}

@@ -1,0 +1,154 @@
+/** Grants a ready role, and revokes one wholly or for some of its processes. */
+import type { HeldReadyRole } from '@grevy/api';
+import {
+  ALL_SCOPE,
+  bodyOfReadyRole,
+  formatIdentity,
+  formatScopes,
+  type Identity,
+  OWNER_TYPES,
+  ownerOfRole,
+  type OwnerType,
+  READY_ROLE_IDS,
+  READY_ROLES,
+  READY_ROLES_PATH,
+  type ReadyRoleId,
+  REVOCATION_PATH,
+  type RoleScope,
+  takesScope,
+} from '@grevy/api/identity';
+import { useState } from 'preact/hooks';
+import { ActionFoot } from '../dialogs/action-foot.js';
+import { Dialog } from '../parts/dialog.js';
+import type { Needs } from '../sign-in/permissions.js';
+import { Choice, IdentityChoice, trimmed } from './identity-choice.js';
+import { change } from './identity-data.js';
+import { IdChecklist } from './known-ids.js';
+import { capitalized } from './words.js';
+
+export const GRANTS: Needs = [['AUTHORIZATION', 'CREATE', '*']];
+export const REVOKES: Needs = [['AUTHORIZATION', 'DELETE', '*']];
+
+const CHECKLISTS = [
+  {
+    kind: 'process',
+    resourceType: 'PROCESS_DEFINITION',
+    legend: 'Processes',
+    placeholder: 'Find or add a process ID',
+  },
+  {
+    kind: 'decision',
+    resourceType: 'DECISION_DEFINITION',
+    legend: 'Decisions that they may see',
+    placeholder: 'Find or add a decision ID',
+  },
+  {
+    kind: 'message',
+    resourceType: 'MESSAGE',
+    legend: 'Messages that they may publish',
+    placeholder: 'Add a message name',
+  },
+] as const;
+
+/** It asks for whichever of the owner and the role is not given. */
+export function GrantRoleDialog(given: { owner?: Identity<OwnerType>; role?: ReadyRoleId }) {
+  const [typedOwner, setOwner] = useState<Identity<OwnerType>>({ type: 'GROUP', id: '' });
+  const [role, setRole] = useState(given.role ?? 'requester');
+  const [extent, setExtent] = useState<'chosen' | 'all'>('chosen');
+  const [chosen, setChosen] = useState<readonly RoleScope[]>([]);
+  const owner = given.owner ?? trimmed(typedOwner);
+  const isForAll = extent === 'all' || !takesScope(role, 'process');
+  const scopes = isForAll ? [ALL_SCOPE] : chosen.filter(({ kind }) => takesScope(role, kind));
+  const send = async () => {
+    await change('POST', READY_ROLES_PATH, bodyOfReadyRole(role, owner, scopes));
+    return { text: `Granted the ready role ${role} to the ${formatIdentity(owner)}.` };
+  };
+  return (
+    <Dialog
+      title={
+        given.role === undefined
+          ? `Grant a ready role to the ${formatIdentity(owner)}`
+          : `Grant the ready role ${role}`
+      }
+      foot={<ActionFoot action="Grant" isReady={owner.id !== '' && scopes.length > 0} send={send} />}
+    >
+      {given.role === undefined && (
+        <Choice
+          label="Ready role"
+          options={READY_ROLE_IDS.map((id) => [id, READY_ROLES[id].name])}
+          value={role}
+          onChange={setRole}
+        />
+      )}
+      <p class="summary" aria-live="polite">
+        {READY_ROLES[role].summary}
+      </p>
+      {given.owner === undefined && (
+        <IdentityChoice label="To a" types={OWNER_TYPES} value={typedOwner} onChange={setOwner} />
+      )}
+      {takesScope(role, 'process') && (
+        <Choice
+          label="For"
+          options={[
+            ['chosen', 'chosen processes'],
+            ['all', 'all processes'],
+          ]}
+          value={extent}
+          onChange={setExtent}
+        />
+      )}
+      {CHECKLISTS.filter(({ kind }) => !isForAll && takesScope(role, kind)).map(({ kind, ...checklist }) => (
+        <IdChecklist
+          key={kind}
+          {...checklist}
+          chosen={chosen.filter((scope) => scope.kind === kind).map(({ id }) => id)}
+          onChange={(ids) =>
+            setChosen([...chosen.filter((scope) => scope.kind !== kind), ...ids.map((id) => ({ kind, id }))])
+          }
+        />
+      ))}
+    </Dialog>
+  );
+}
+
+export function RevokeRoleDialog({ held }: { held: HeldReadyRole }) {
+  const { role, scopes } = held;
+  const owner = ownerOfRole(held);
+  const [revoked, setRevoked] = useState(scopes);
+  // A role for all processes can only be revoked as a whole.
+  const hasChoice = scopes.length > 1 && scopes.every(({ kind }) => kind !== 'all');
+  const send = async () => {
+    await change('POST', REVOCATION_PATH, bodyOfReadyRole(role, owner, hasChoice ? revoked : [ALL_SCOPE]));
+    return {
+      text: `Revoked the ready role ${role} for ${formatScopes(revoked)} from the ${formatIdentity(owner)}.`,
+    };
+  };
+  return (
+    <Dialog
+      title={`Revoke the ready role ${role}`}
+      subtitle={`From the ${formatIdentity(owner)}${hasChoice ? '' : `, for ${formatScopes(scopes)}`}`}
+      foot={<ActionFoot action="Revoke" isDangerous isReady={revoked.length > 0} send={send} />}
+    >
+      <p>This removes the permissions of the role, except those that another of their ready roles needs.</p>
+      {hasChoice && (
+        <fieldset class="permissions">
+          <legend>Revoke it for</legend>
+          {scopes.map((scope) => (
+            <label key={`${scope.kind} ${scope.id}`} class="check">
+              <input
+                type="checkbox"
+                checked={revoked.includes(scope)}
+                onChange={({ currentTarget }) =>
+                  setRevoked(
+                    currentTarget.checked ? [...revoked, scope] : revoked.filter((each) => each !== scope),
+                  )
+                }
+              />
+              {capitalized(formatScopes([scope]))}
+            </label>
+          ))}
+        </fieldset>
+      )}
+    </Dialog>
+  );
+}

@@ -1,0 +1,45 @@
+/** The three pages, and which of them a person may open. */
+import type { ServerHealth, SignedInUser } from '@grevy/api';
+import { BASE_PATH } from '../base-path.js';
+import { Rejection } from '../server/request.js';
+import { never, type QueryState, useQuery } from '../server/use-query.js';
+import { texts } from '../texts/texts.js';
+import { may } from './permissions.js';
+import { noteSignInOf } from './signed-in.js';
+
+/** The IDs of their `COMPONENT`s, which are also their paths. Whoever may open several is led to the first. */
+export const COMPONENTS = ['operate', 'tasklist', 'admin'] as const;
+
+export const WELCOME = `${BASE_PATH}/welcome`;
+
+export interface Page {
+  readonly component: (typeof COMPONENTS)[number];
+  readonly address: string;
+  readonly title: string;
+}
+
+export function pagesOf(user: SignedInUser | null): readonly Page[] {
+  const mayOpen = (component: string) => may(user, ['COMPONENT', 'ACCESS', component]);
+  // `identity` is the older name of `admin`.
+  return COMPONENTS.filter((each) => mayOpen(each) || (each === 'admin' && mayOpen('identity'))).map(
+    (component) => ({
+      component,
+      address: `${BASE_PATH}/${component}`,
+      title: texts.signIn.pages[component],
+    }),
+  );
+}
+
+/** It asks in the name of the welcome page, which everybody may open, so it also works on a page that is denied. */
+export function useOwnUser(): QueryState<SignedInUser | null> {
+  const ask = async (signal: AbortSignal) => {
+    const response = await fetch(`${BASE_PATH}/v2/grevy/health`, {
+      headers: { 'grevy-page': 'welcome' },
+      signal,
+    });
+    noteSignInOf(response);
+    if (!response.ok) throw new Rejection(response.status, texts.signIn.problems.unreachable);
+    return ((await response.json()) as ServerHealth).user;
+  };
+  return useQuery('own user', ask, never);
+}

@@ -1,0 +1,69 @@
+/** A person changes their own password, and stays signed in. */
+import type { SignedInUser } from '@grevy/api';
+import { PASSWORD_PATH } from '@grevy/api/identity';
+import { useState } from 'preact/hooks';
+import { ActionFoot } from '../dialogs/action-foot.js';
+import { Dialog } from '../parts/dialog.js';
+import { Field } from '../parts/field.js';
+import { openDialog } from '../parts/stage.js';
+import { Rejection, send } from '../server/request.js';
+import { texts } from '../texts/texts.js';
+import { whileSessionIsReplaced } from './signed-in.js';
+
+/** The entry of an account menu. Nothing is shown where passwords belong to a sign-in service. */
+export function ChangePasswordButton({ user }: { user: SignedInUser | null | undefined }) {
+  if (user?.canChangePassword !== true) return null;
+  return (
+    <button type="button" onClick={() => openDialog(<PasswordDialog username={user.name} />)}>
+      {texts.signIn.newPassword.title}…
+    </button>
+  );
+}
+
+function PasswordDialog({ username }: { username: string }) {
+  const words = texts.signIn.newPassword;
+  const [currentPassword, setCurrentPassword] = useState('');
+  const [newPassword, setNewPassword] = useState('');
+  const [repeated, setRepeated] = useState('');
+  const change = async () => {
+    await whileSessionIsReplaced(send('PUT', PASSWORD_PATH, { currentPassword, newPassword })).catch(
+      (error: unknown) => {
+        throw new Error(formatFailure(error), { cause: error });
+      },
+    );
+    return { text: words.done };
+  };
+  const isReady = currentPassword !== '' && newPassword.trim() !== '' && newPassword === repeated;
+  const differs = !newPassword.startsWith(repeated);
+  return (
+    <Dialog
+      title={words.title}
+      foot={<ActionFoot effect={words.effect} action={words.title} isReady={isReady} send={change} />}
+    >
+      <Field
+        label={words.current}
+        kind="current-password"
+        value={currentPassword}
+        onChange={setCurrentPassword}
+      />
+      <Field label={words.next} kind="new-password" value={newPassword} onChange={setNewPassword} />
+      <Field
+        label={words.repeat}
+        kind="new-password"
+        hint={differs ? words.differ : undefined}
+        value={repeated}
+        onChange={setRepeated}
+      />
+      {/* It tells a password manager which of its entries to update. */}
+      <input hidden readOnly autocomplete="username" value={username} />
+    </Dialog>
+  );
+}
+
+function formatFailure(error: unknown): string {
+  const { newPassword, problems } = texts.signIn;
+  const status = error instanceof Rejection ? error.status : undefined;
+  if (status === 403) return newPassword.wrong;
+  if (status === 429) return problems.tooManyAttempts;
+  return status === 400 ? newPassword.tooLong : newPassword.failed;
+}

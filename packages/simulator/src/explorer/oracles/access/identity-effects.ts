@@ -1,0 +1,45 @@
+/** The effects of the commands that change identity data through events of other value types. */
+import type { AnyRecord, RecordOf } from '@grevy/protocol';
+import type { Rights } from './rights.js';
+
+interface Context {
+  readonly rights: Rights;
+  readonly events: readonly AnyRecord[];
+}
+
+const PERMISSIONS: Readonly<Record<string, string>> = {
+  CREATED: 'CREATE',
+  UPDATED: 'UPDATE',
+  DELETED: 'DELETE',
+};
+
+/** The resource types whose authorizations a role for chosen processes, decisions or messages must not give for others. */
+const SCOPE_KINDS: Readonly<Record<string, string>> = {
+  PROCESS_DEFINITION: 'process',
+  DECISION_DEFINITION: 'decision',
+  MESSAGE: 'message',
+};
+
+/** Each authorization is the owner's, lies within the scopes, and could have been changed by the caller one by one. */
+export function changesReadyRole(
+  { value: role }: RecordOf<'READY_ROLE'>,
+  { rights, events }: Context,
+): boolean {
+  const isWithinScopes = (resourceType: string, resourceId: string): boolean =>
+    !(resourceType in SCOPE_KINDS) ||
+    role.scopes.some(
+      ({ kind, id }) => kind === 'all' || (kind === SCOPE_KINDS[resourceType] && id === resourceId),
+    );
+  return events.every(
+    ({ valueType, intent, value }) =>
+      valueType !== 'AUTHORIZATION' ||
+      (value.ownerType === role.ownerType &&
+        value.ownerId === role.ownerId &&
+        isWithinScopes(value.resourceType, value.resourceId) &&
+        rights.has('AUTHORIZATION', PERMISSIONS[intent] ?? '')),
+  );
+}
+
+export function changesOwnPassword(_event: RecordOf<'PASSWORD'>, { rights, events }: Context): boolean {
+  return events.every(({ valueType, value }) => valueType !== 'USER' || value.username === rights.username);
+}
