@@ -103,7 +103,7 @@ describe.skipIf(CHROMIUM === undefined)('lists of the monitor', () => {
       await drawn(page);
       await page.getByRole('radio', { name: 'Heat map' }).click();
       await page.locator('.diagram .heat-5').first().waitFor({ state: 'attached' });
-      await page.getByLabel('Colour by').selectOption('number of tokens');
+      await page.getByLabel('Color by').selectOption('number of tokens');
       await page.locator('.legend li.heat-1', { hasText: /^≤ \d+$/ }).waitFor();
       await page.getByRole('radio', { name: 'Flows' }).click();
       await page.locator('.diagram .flow-5').first().waitFor({ state: 'attached' });

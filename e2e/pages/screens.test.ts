@@ -33,7 +33,7 @@ const SCREENS: readonly Screen[] = [
   {
     name: 'heat map',
     path: () => '/processes?process=order&view=heat',
-    shows: 'Colour by',
+    shows: 'Color by',
     hasDiagram: true,
   },
   { name: 'flows', path: () => '/processes?process=order&view=flows', shows: 'Flows', hasDiagram: true },

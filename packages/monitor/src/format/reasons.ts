@@ -4,6 +4,7 @@ import { CONNECTOR_NAMES, connectorAdvice, HOW_TO_START_CONNECTORS } from '@grev
 import { summaryOf } from '@grevy/protocol/error-messages';
 import { incidentInPlainWords, isOutOfRetries } from '@grevy/protocol/plain-words';
 import type { StateName } from '../parts/icon.js';
+import type { Names } from '../people/names.js';
 import { counted, numberText } from './numbers.js';
 import { durationText, timeText } from './times.js';
 
@@ -40,6 +41,7 @@ interface MonitorContext {
   nameOf(id: string): string;
   /** Names of the elements that the flows come from. */
   sourcesOf(flowIds: readonly string[]): readonly string[];
+  readonly names: Names;
   readonly now: number;
 }
 
@@ -89,14 +91,14 @@ export function messageOf(place: WaitState, around: MonitorContext): ReasonMessa
       return {
         state: 'active',
         title: `${elementName} is waiting for a user`,
-        short: `Waiting for ${reason.assignee ?? (candidatesText(reason) || 'a user')}`,
-        detail: assignmentText(reason),
+        short: `Waiting for ${reason.assignee === null ? candidatesText(reason, around.names) || 'a user' : around.names.user(reason.assignee)}`,
+        detail: assignmentText(reason, around.names),
         actions: ['complete-task'],
       };
     case 'TIMER':
       return {
         state: 'active',
-        title: `${around.nameOf(reason.targetElementId)} is due ${dueIn(reason.dueDate, around.now)} (${timeText(reason.dueDate)})`,
+        title: `Timer ‘${around.nameOf(reason.targetElementId)}’ is due ${dueIn(reason.dueDate, around.now)} (${timeText(reason.dueDate)})`,
         short: `Timer due ${dueIn(reason.dueDate, around.now)} (${timeText(reason.dueDate)})`,
         detail: effectOf(place, 'The timer fires') ?? 'The instance then continues automatically.',
         ...(reason.repetitions === -1 && { outlook: 'The timer fires repeatedly.' }),
@@ -317,14 +319,17 @@ function lastWorkerText(status: JobType | undefined): string {
 
 type UserTaskReason = Extract<WaitingReason, { kind: 'USER_TASK' }>;
 
-/** `group warehouse, mia.torres`; empty if the task names nobody. */
-function candidatesText({ candidateGroups, candidateUsers }: UserTaskReason): string {
-  return [...candidateGroups.map((group) => `group ${group}`), ...candidateUsers].join(', ');
+/** `group Warehouse, Mia Torres`; empty if the task names nobody. */
+function candidatesText({ candidateGroups, candidateUsers }: UserTaskReason, names: Names): string {
+  return [
+    ...candidateGroups.map((group) => `group ${names.group(group)}`),
+    ...candidateUsers.map(names.user),
+  ].join(', ');
 }
 
-function assignmentText(reason: UserTaskReason): string {
-  if (reason.assignee !== null) return `Assigned to ${reason.assignee}.`;
-  const candidates = candidatesText(reason);
+function assignmentText(reason: UserTaskReason, names: Names): string {
+  if (reason.assignee !== null) return `Assigned to ${names.user(reason.assignee)}.`;
+  const candidates = candidatesText(reason, names);
   return candidates === '' ? 'Unassigned.' : `Unassigned. Candidates: ${candidates}.`;
 }
 

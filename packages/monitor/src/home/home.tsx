@@ -185,7 +185,7 @@ function Processes({ list, definitions }: ProcessesProps) {
             <th>Process</th>
             <th class="r">{STATE_WORDS.active}</th>
             <th class="r">With incident</th>
-            <th class="r wide-only">Ended in the last 24 h</th>
+            <th class="r wide-only">Finished, last 24 h</th>
           </tr>
         </thead>
         <tbody>

@@ -8,6 +8,7 @@ import { State } from '../parts/icon.js';
 import { openDialog } from '../parts/stage.js';
 import { Time } from '../parts/time.js';
 import { WriteButton } from '../parts/write-button.js';
+import { useNames } from '../people/names.js';
 import { get } from '../server/request.js';
 import { ofDefinition, useQuery } from '../server/use-query.js';
 import { NEEDS } from '../sign-in/needs.js';
@@ -55,6 +56,7 @@ export function Why({
   onFix,
 }: WhyProps) {
   const around = {
+    names: useNames(),
     jobTypes: facts?.jobTypes,
     nameOf: (id: string) => nameIn(model, id),
     sourcesOf: (ids: readonly string[]) => ids.map((id) => nameIn(model, model?.flows.get(id)?.source ?? id)),

@@ -7,6 +7,7 @@ import { Key } from '../parts/key.js';
 import { Time } from '../parts/time.js';
 import { messageOf } from '../format/reasons.js';
 import { between, durationText } from '../format/times.js';
+import { useNames } from '../people/names.js';
 
 interface InstanceRowProps {
   readonly instance: ListedInstance;
@@ -37,10 +38,11 @@ export function InstanceRow({
 }: InstanceRowProps) {
   const { processInstanceKey: key, caseName } = instance;
   const to = toInstance(key);
+  const names = useNames();
   const words =
     place === null || place === undefined
       ? undefined
-      : messageOf(place, { jobTypes, nameOf: (id) => id, sourcesOf: (ids) => ids, now: Date.now() });
+      : messageOf(place, { jobTypes, names, nameOf: (id) => id, sourcesOf: (ids) => ids, now: Date.now() });
   const outcome = outcomeOf(instance);
   const took =
     outcome === 'unknown' ? '' : ` after ${durationText(between(instance.startDate, instance.endDate))}`;

@@ -1,11 +1,12 @@
 /**
  * A button that changes something on the server. It is disabled while nothing can be sent, on a read-only server, and for a
- * person without its permissions, who is told which one is missing.
+ * person without its permissions, and then says why when it is pressed.
  */
 import { type ComponentProps, createContext } from 'preact';
 import { useContext } from 'preact/hooks';
 import { useDeniedText } from '../sign-in/denial.js';
 import type { Needs } from '../sign-in/permissions.js';
+import { texts } from '../texts/texts.js';
 import { tell } from './stage.js';
 
 export const CanWrite = createContext(true);
@@ -14,8 +15,8 @@ type WriteButtonProps = ComponentProps<'button'> & { readonly needs?: Needs };
 
 export function WriteButton({ disabled, needs = [], ...rest }: WriteButtonProps) {
   const canWrite = useContext(CanWrite);
-  const text = useDeniedText([...needs, { role: 'operator' }]);
-  if (text === undefined) return <button type="button" {...rest} disabled={!canWrite || disabled === true} />;
+  const text = useDeniedText([...needs, { role: 'operator' }]) ?? (canWrite ? undefined : texts.cannotWrite);
+  if (text === undefined) return <button type="button" {...rest} disabled={disabled} />;
   // With `disabled`, the button could be neither focused nor tapped, and only a mouse would find the reason.
   return <button {...rest} type="button" aria-disabled="true" title={text} onClick={() => tell({ text })} />;
 }

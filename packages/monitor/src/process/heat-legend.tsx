@@ -13,7 +13,7 @@ export function HeatLegend({ colouring, period, heat }: HeatLegendProps) {
   return (
     <>
       <label>
-        Colour by{' '}
+        Color by{' '}
         <select value={colouring.id} onChange={({ currentTarget }) => setQuery({ by: currentTarget.value })}>
           {COLOURINGS.map(({ id, name }) => (
             <option key={id} value={id}>

@@ -15,6 +15,7 @@ export const ENGLISH = {
   missingPermission: (type: string, permission: string, id?: string) =>
     `This needs the permission ${permission} on ${type}${id === undefined ? '' : ` ${id}`}.`,
   missingRole: (role: string) => `This needs the role ${role}.`,
+  cannotWrite: 'Changes are not possible while the server is read-only or unreachable.',
   languageName: 'English',
   close: 'Close',
   refused: 'refused',
@@ -24,7 +25,7 @@ export const ENGLISH = {
   theme: 'Switch theme',
   help: 'Keyboard shortcuts',
   keys: 'Keyboard shortcuts',
-  licences: 'Licences',
+  licences: 'Licenses',
   signIn: {
     title: 'Sign in',
     why: 'Sign in to see the processes on this server.',

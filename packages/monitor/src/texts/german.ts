@@ -15,15 +15,17 @@ export const GERMAN: Texts = {
   missingPermission: (type, permission, id) =>
     `Dafür fehlt die Berechtigung ${permission} auf ${type}${id === undefined ? '' : ` ${id}`}.`,
   missingRole: (role) => `Dafür fehlt die Rolle ${role}.`,
+  cannotWrite:
+    'Änderungen sind nicht möglich, solange der Server schreibgeschützt oder nicht erreichbar ist.',
   languageName: 'Deutsch',
   close: 'Schließen',
   refused: 'abgelehnt',
   stillWaiting: 'Der Server hat noch nicht geantwortet.',
   loading: 'Wird geladen…',
   retry: 'Erneut versuchen',
-  theme: 'Hell oder dunkel',
-  help: 'Hilfe und Tasten',
-  keys: 'Tasten',
+  theme: 'Farbschema wechseln',
+  help: 'Tastenkürzel',
+  keys: 'Tastenkürzel',
   licences: 'Lizenzen',
   signIn: {
     title: 'Anmelden',
@@ -62,9 +64,9 @@ export const GERMAN: Texts = {
   },
   diagram: {
     title: 'Diagramm',
-    larger: 'Größer',
-    smaller: 'Kleiner',
-    whole: 'Ganzes Diagramm',
+    larger: 'Vergrößern',
+    smaller: 'Verkleinern',
+    whole: 'Ganzes Diagramm anzeigen',
     none: 'Dieser Prozess hat kein Diagramm.',
     forbidden:
       'Das Diagramm wird nicht gezeigt, weil Ihnen für diesen Prozess die Berechtigung READ_PROCESS_DEFINITION fehlt.',
