@@ -11,9 +11,12 @@ import { tell } from './stage.js';
 
 export const CanWrite = createContext(true);
 
-type WriteButtonProps = ComponentProps<'button'> & { readonly needs?: Needs };
+type WriteButtonProps = ComponentProps<'button'> & {
+  /** Empty for a button that is only shown to a person who may use it. */
+  readonly needs: Needs;
+};
 
-export function WriteButton({ disabled, needs = [], ...rest }: WriteButtonProps) {
+export function WriteButton({ disabled, needs, ...rest }: WriteButtonProps) {
   const canWrite = useContext(CanWrite);
   const text = useDeniedText([...needs, { role: 'operator' }]) ?? (canWrite ? undefined : texts.cannotWrite);
   if (text === undefined) return <button type="button" {...rest} disabled={disabled} />;

@@ -7,6 +7,7 @@ import type { FormViewer } from '../forms/form-viewer.js';
 import { WriteButton } from '../parts/write-button.js';
 import { post, Rejection } from '../server/request.js';
 import { never, useQuery } from '../server/use-query.js';
+import { NEEDS } from '../sign-in/needs.js';
 import { texts } from '../texts/texts.js';
 import { START } from './address.js';
 import { useDraft } from './drafts.js';
@@ -52,6 +53,7 @@ export function StartForm({ process, person }: { process: StartableProcess; pers
       button={
         value !== undefined && (
           <WriteButton
+            needs={NEEDS.startInstance(processDefinitionId)}
             class="primary"
             data-submit
             disabled={isPending || !isReady}

@@ -35,26 +35,34 @@ export function TaskActions({ tasks, username, onHandedOver }: ActionProps & { o
   return (
     <div class="task-actions">
       {free.length > 0 && (
-        <WriteButton data-take onClick={atOnce(free, (task) => claim(task, username))}>
+        <WriteButton needs={[]} data-take onClick={atOnce(free, (task) => claim(task, username))}>
           {actions.take}
         </WriteButton>
       )}
-      {taken.length > 0 && <WriteButton onClick={askToUnassign}>{actions.unassign}</WriteButton>}
+      {taken.length > 0 && (
+        <WriteButton needs={[]} onClick={askToUnassign}>
+          {actions.unassign}
+        </WriteButton>
+      )}
       {updatable.length > 0 && (
-        <WriteButton onClick={() => openDialog(<HandOver {...props} onDone={onHandedOver} />)}>
+        <WriteButton needs={[]} onClick={() => openDialog(<HandOver {...props} onDone={onHandedOver} />)}>
           {actions.reassign}
         </WriteButton>
       )}
       {snoozed.length > 0 && (
-        <WriteButton onClick={atOnce(snoozed, (task) => update(task, { followUpDate: '' }))}>
+        <WriteButton needs={[]} onClick={atOnce(snoozed, (task) => update(task, { followUpDate: '' }))}>
           {actions.wake}
         </WriteButton>
       )}
       {snoozed.length < updatable.length && (
-        <WriteButton onClick={() => openDialog(<Snooze {...props} />)}>{actions.snooze}</WriteButton>
+        <WriteButton needs={[]} onClick={() => openDialog(<Snooze {...props} />)}>
+          {actions.snooze}
+        </WriteButton>
       )}
       {updatable.length > 0 && (
-        <WriteButton onClick={() => openDialog(<Plan {...props} />)}>{actions.plan}</WriteButton>
+        <WriteButton needs={[]} onClick={() => openDialog(<Plan {...props} />)}>
+          {actions.plan}
+        </WriteButton>
       )}
     </div>
   );

@@ -6,6 +6,7 @@ import { WriteButton } from '../parts/write-button.js';
 import { type Names, useNames } from '../people/names.js';
 import { post } from '../server/request.js';
 import { ofInstance, useQuery } from '../server/use-query.js';
+import { NEEDS } from '../sign-in/needs.js';
 import { CurrentUser } from '../sign-in/permissions.js';
 import { texts } from '../texts/texts.js';
 import { addNote, NOTE_PREFIX } from './commands.js';
@@ -72,7 +73,11 @@ function NewNote({ task, username }: { task: UserTask; username: string }) {
     <div class="new-note">
       <Field label={texts.actions.note} kind="lines" value={text} onChange={setText} />
       {problem !== undefined && <Problem text={problem} />}
-      <WriteButton disabled={isSending || text.trim() === ''} onClick={() => void add()}>
+      <WriteButton
+        needs={NEEDS.updateInstance(task.processDefinitionId)}
+        disabled={isSending || text.trim() === ''}
+        onClick={() => void add()}
+      >
         {texts.actions.addNote}
       </WriteButton>
     </div>

@@ -191,7 +191,9 @@ function StateMessage({ task, username, isWithdrawn, hasInput }: StateMessagePro
     <Message isWarning>
       <p>{texts.task.isTaken(names.user(assignee)) + kept}</p>
       {mayUpdate(user, task) && (
-        <WriteButton onClick={() => void claimAnyway()}>{texts.actions.claimAnyway}</WriteButton>
+        <WriteButton needs={[]} onClick={() => void claimAnyway()}>
+          {texts.actions.claimAnyway}
+        </WriteButton>
       )}
     </Message>
   );
