@@ -3,6 +3,7 @@
 // a busy machine. TASKS sets how many are open.
 import { FULL_ACCESS, makeKey } from '../../packages/protocol/dist/index.js';
 import { ENTITIES } from '../../packages/read-model/dist/entities/entities.js';
+import { cases } from '../../packages/read-model/dist/queries/cases/cases.js';
 import { rowsIn } from '../../packages/read-model/dist/search/rows.js';
 import { search } from '../../packages/read-model/dist/search/search.js';
 import { TASK_WORKLOAD } from '../../packages/read-model/dist/queries/task-workload.js';
@@ -76,6 +77,7 @@ async function searchRows(kind, filter, limit, sort = [], maxTotal = 0, from = 0
   );
   return { ...page, items: rowsIn(page.rows, entity, entity.fields) };
 }
+const searchCases = async (query) => cases(database, query, FULL_ACCESS);
 const INBOXES = [['team-1', 'team-2'], ['site-1'], ['staff']].flatMap((groups) =>
   ['mine', 'groups', 'all'].map((view) => ({ view, groups, search: '' })),
 );
@@ -84,7 +86,7 @@ const SORTED = ['dueDate', 'newest', 'oldest'].flatMap((sort) =>
 );
 for (const inbox of [...INBOXES, ...SORTED, { view: 'groups', groups: ['site-1'], search: 'meier 1234' }]) {
   const request = { ...inbox, username: 'person-17', from: 0, limit: 50 };
-  const run = () => readInbox(request, new Date(100_000).toISOString(), searchRows);
+  const run = () => readInbox(request, new Date(100_000).toISOString(), searchRows, searchCases);
   const { items } = await run();
   const before = process.cpuUsage();
   for (let round = 0; round < ROUNDS; round += 1) await run();

@@ -71,7 +71,7 @@ const NAMING_NAMES = `SELECT id, name FROM names
 
 export class CaseRows {
   readonly #names: ReadonlyMap<number, string>;
-  /** By instance, because the tasks of a multi-instance activity would read the same variables again and again. */
+  /** By instance. Those of the last read are kept, because the tasks of a multi-instance activity all need the same ones. */
   readonly #variables = new Map<number, NamingVariables>();
 
   constructor(
@@ -96,11 +96,16 @@ export class CaseRows {
     return subjects.map((subject) => {
       const { own = [], local } = this.#variables.get(subject.instance) ?? {};
       const displayName = subject.scope === null ? local?.values().next().value : local?.get(subject.scope);
-      return { ...subject, variables: own, localVariables: displayName === undefined ? [] : [displayName] };
+      // Copying the row would take a tenth of the whole search.
+      return Object.assign(subject, {
+        variables: own,
+        localVariables: displayName === undefined ? [] : [displayName],
+      });
     });
   }
 
   #readVariables(instances: ReadonlySet<number>): void {
+    for (const kept of this.#variables.keys()) if (!instances.has(kept)) this.#variables.delete(kept);
     const unread = [...instances].filter((instance) => !this.#variables.has(instance));
     for (const instance of unread) this.#variables.set(instance, { own: [], local: new Map() });
     const rows = manyRows<VariableRow>(
@@ -128,6 +133,6 @@ export function caseNameOf(
 }
 
 /** The names from the model by which a user task is found too. */
-export function labelsOf({ taskName, processName }: SubjectRow): readonly string[] {
-  return [taskName ?? '', processName ?? ''];
+export function labelsOf({ taskName, processName }: SubjectRow): string {
+  return `${taskName ?? ''} ${processName ?? ''}`;
 }

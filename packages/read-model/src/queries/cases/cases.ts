@@ -81,7 +81,7 @@ export function cases(
       // Most rows are ruled out here, before the masked values of their instances have to be read.
       if (!matches(everyTextOf(row))) continue;
       const caseName = caseNameOf(kind, masked === undefined ? row : withoutCopies(database, row, masked));
-      if (!matches([...labelsOf(row), caseName ?? ''].join(' '))) continue;
+      if (!matches(`${labelsOf(row)} ${caseName ?? ''}`)) continue;
       if (items.length === limit) return { items, isComplete: false };
       items.push({ key: keyTextOf(row.key), caseName });
     }
@@ -89,9 +89,12 @@ export function cases(
   return { items, isComplete: keys.length <= maxSearched };
 }
 
+/** A JSON text without escapes contains its value, and need not be parsed. */
 function everyTextOf(row: CaseRow): string {
-  const values = [...row.variables, ...row.localVariables].map(({ value }) => namingText(value) ?? '');
-  return [...labelsOf(row), row.businessId ?? '', ...values].join(' ');
+  let text = `${labelsOf(row)} ${row.businessId ?? ''}`;
+  for (const { value } of row.variables.concat(row.localVariables))
+    text += ` ${value.includes('\\') ? (namingText(value) ?? '') : value}`;
+  return text;
 }
 
 /** Leaves out the variables that repeat the value of a masked one. */
