@@ -158,6 +158,8 @@ describe.skipIf(CHROMIUM === undefined)('cases in the monitor', { timeout: 120_0
     expect(await seriousFindings(page)).toEqual([]);
     await button(page, 'Show JSON').click();
     await page.getByText('"documentId": "removed"').waitFor();
+    await page.keyboard.press('Escape');
+    await page.getByRole('region', { name: 'History' }).waitFor();
   });
 
   it('begins a fix with the value that the error names', async () => {

@@ -14,7 +14,7 @@ import { CanWrite } from '../parts/write-button.js';
 import { never, ofInstance, useQuery } from '../server/use-query.js';
 import { useJobTypes } from '../server/use-job-types.js';
 import { NEEDS } from '../sign-in/needs.js';
-import { useMissingPermission } from '../sign-in/permissions.js';
+import { useDeniedText } from '../sign-in/denial.js';
 import { AgentConversations } from './agent-conversations.js';
 import { History, showMoment } from './history.js';
 import { type HistoryRow, useHistoryRows } from './history-rows.js';
@@ -139,7 +139,7 @@ function Loaded({ instanceKey, query, facts, model, isModelForbidden }: LoadedPr
   }, [facts === undefined, model === undefined, isModelForbidden]);
   useInstanceKeys(timeline, at, facts?.places ?? []);
   const canWrite = useContext(CanWrite);
-  const mayMove = useMissingPermission(...NEEDS.moveTokens(processId)) === undefined;
+  const mayMove = useDeniedText([...NEEDS.moveTokens(processId), { role: 'operator' }]) === undefined;
   const isFullView = query.get('view') === 'variables';
   const isPlaying = canWrite && query.get('play') === 'on' && facts?.instance.state === 'ACTIVE';
 

@@ -12,7 +12,7 @@ import { openDialog } from '../parts/stage.js';
 import { WriteButton } from '../parts/write-button.js';
 import { UserName } from '../people/names.js';
 import { NEEDS } from '../sign-in/needs.js';
-import { CopyButton } from '../values/copy-button.js';
+import { CopyButton } from '../parts/copy-button.js';
 import { STATE_WORDS } from '../format/states.js';
 import { between, durationText, timeText } from '../format/times.js';
 import type { InstanceFacts } from './instance-facts.js';

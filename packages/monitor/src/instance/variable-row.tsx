@@ -7,7 +7,7 @@ import { Icon } from '../parts/icon.js';
 import { Time } from '../parts/time.js';
 import { get } from '../server/request.js';
 import { type Concerns, useQuery } from '../server/use-query.js';
-import { CopyButton } from '../values/copy-button.js';
+import { CopyButton } from '../parts/copy-button.js';
 import { previewOf, splitAtDocuments } from '../values/document-parts.js';
 import { JsonParts, JsonValue } from '../values/json-value.js';
 import { isTruncated, type ShownVariable, textToCopy, wholeValueOf } from './whole-values.js';

@@ -3,7 +3,7 @@ import { useState } from 'preact/hooks';
 import { setQuery } from '../address.js';
 import { WriteButton } from '../parts/write-button.js';
 import type { Needs } from '../sign-in/permissions.js';
-import { CopyButton } from '../values/copy-button.js';
+import { CopyButton } from '../parts/copy-button.js';
 import { type VariableContext, VariableRow } from './variable-row.js';
 import { documentOf, type ShownVariable } from './whole-values.js';
 
@@ -37,8 +37,13 @@ export function Variables({
   const all = [...(variables ?? [])].sort((a, b) => a.name.localeCompare(b.name));
   const shown = all.filter(({ name, value }) => `${name} ${value}`.toLowerCase().includes(wanted));
   const { isFullView, position } = context;
+  const closeOnEscape = (event: KeyboardEvent) => {
+    if (!isFullView || event.key !== 'Escape') return;
+    event.preventDefault();
+    setQuery({ view: '' });
+  };
   return (
-    <section class="vars" aria-label="Variables">
+    <section class="vars" aria-label="Variables" onKeyDown={closeOnEscape}>
       <div class="head">
         <h2>Variables</h2>
         {(all.length >= MANY || text !== '') && (

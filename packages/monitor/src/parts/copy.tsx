@@ -1,31 +1,12 @@
 /** A text with a button that copies it. */
-import { useState } from 'preact/hooks';
+import { CopyButton } from './copy-button.js';
 import { Icon } from './icon.js';
 
-const SHOWN_MS = 1_500;
-
-/** Text to copy. Without a clipboard, as over plain HTTP from another machine, it can be selected. */
 export function Copy({ text }: { text: string }) {
-  const [isCopied, setCopied] = useState(false);
-  const copy = async () => {
-    // Only where the browser trusts the connection is there a clipboard, whatever the types say.
-    const clipboard = navigator.clipboard as Clipboard | undefined;
-    await clipboard?.writeText(text);
-    setCopied(clipboard !== undefined);
-    setTimeout(() => setCopied(false), SHOWN_MS);
-  };
   return (
     <div class="code">
       <pre tabIndex={0}>{text}</pre>
-      <button
-        type="button"
-        class="ghost square"
-        onClick={() => void copy()}
-        aria-label={isCopied ? 'Copied' : 'Copy'}
-        title="Copy"
-      >
-        <Icon name={isCopied ? 'done' : 'copy'} />
-      </button>
+      <CopyButton label="Copy" text={() => text} />
     </div>
   );
 }

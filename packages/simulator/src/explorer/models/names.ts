@@ -29,13 +29,15 @@ export const DECISION_ID = 'rate';
 export const FORM_ID = 'details';
 export const SCRIPT_ID = 'robot';
 
-/** The usual values of each variable. Models correlate messages by `key`, and loop over `items`. */
+/** The usual values of each variable. Models correlate messages by `key`, and loop over `items`. The last two name cases. */
 const VARIABLE_VALUES: Readonly<Record<string, readonly Json[]>> = {
   key: CORRELATION_KEYS,
   x: [0, 1, 2, 3],
   paid: [true, false],
   items: [['a', 'b'], ['a', 'b'], ['a'], [], [1, 2, 3]],
   item: ['a', 'b'],
+  claimId: ['C-1', 17],
+  taskContextDisplayName: ['Ana Souza – Taxi', 'Jörg MÜLLER'],
 };
 
 const UNUSUAL_VALUES: readonly Json[] = [null, 'a', '', 1.5, true, [], { x: 1 }];

@@ -1,8 +1,8 @@
 /** A button that copies a text, which may have to be loaded first. */
 import { useState } from 'preact/hooks';
 import { formatRejection } from '../format/rejections.js';
-import { Icon } from '../parts/icon.js';
-import { tell } from '../parts/stage.js';
+import { Icon } from './icon.js';
+import { tell } from './stage.js';
 
 const CONFIRMATION_MS = 1_500;
 
