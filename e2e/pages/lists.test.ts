@@ -60,15 +60,15 @@ describe.skipIf(CHROMIUM === undefined)('lists of the monitor', () => {
       await line.fill('state:active var.orderId="B-2"');
       await line.press('Enter');
       await page.getByText('1 instance', { exact: true }).waitFor();
-      // The variable by which people know an order has a column.
-      await page.getByText('B-2', { exact: true }).waitFor();
+      // The variable by which people know an order names its case.
+      await page.getByRole('link', { name: 'B-2' }).waitFor();
       await closed(page);
     });
 
     it('cancels the instances that are selected', async () => {
       const page = await browser.open('/processes?process=order', viewport);
       await page.getByText('3 instances').waitFor();
-      for (const tick of await page.getByRole('checkbox', { name: /^Select \d+$/ }).all()) await tick.check();
+      for (const tick of await page.getByRole('checkbox', { name: /^Select B-/ }).all()) await tick.check();
       await page.getByText('3 selected').waitFor();
       await page.getByRole('button', { name: 'Cancel…' }).click();
       const dialog = page.getByRole('dialog', { name: 'Cancel 3 instances' });
