@@ -398,7 +398,7 @@ describe.skipIf(CHROMIUM === undefined)('the task list', { timeout: 240_000 }, (
     const key = await office.start('race', { answer: 'before' });
     await mara.goto(`http://${restAddress}/operate/processes/${key}?play=on`);
     await button(mara, 'Complete').click();
-    await mara.getByLabel('Answer').fill('after');
+    await mara.getByLabel('Answer', { exact: true }).fill('after');
     await button(mara, 'Complete task').click();
     await expect.poll(() => office.variables(key)).toEqual({ answer: '"after"' });
   });
@@ -472,7 +472,7 @@ describe.skipIf(CHROMIUM === undefined)('the task list', { timeout: 240_000 }, (
     await ben.getByLabel('Answer').fill('Half');
     await expect.poll(async () => (await office.task(typed)).assignee).toBe('ben');
     await office.openTask(mara, checked);
-    await mara.getByLabel('Answer').fill('Sent');
+    await mara.getByLabel('Answer', { exact: true }).fill('Sent');
     await button(mara, 'Complete').click();
     await expect.poll(async () => (await office.task(checked)).state).toBe('COMPLETING');
 

@@ -14,7 +14,7 @@ TEXT_SHEET.replaceSync(
 
 export function HtmlField({ field }: FieldProps<{ readonly content?: string; readonly strict?: boolean }>) {
   const { content = '', strict = false } = field;
-  const html: string = useTemplateEvaluation(content, { debug: true, strict, sanitizer: encodeValue });
+  const html = String(useTemplateEvaluation(content, { debug: true, strict, sanitizer: encodeValue }) ?? '');
   const { elements, sheets, hasColours } = useMemo(() => htmlContentOf(html), [html]);
   const host = useRef<HTMLDivElement>(null);
   useLayoutEffect(() => {

@@ -4,7 +4,7 @@ import { useErrorBoundary } from 'preact/hooks';
 
 export function rootFieldOf(onFailure: (error: unknown) => void) {
   function RootField(props: object) {
-    const [error] = useErrorBoundary(onFailure);
+    const error: unknown = useErrorBoundary(onFailure)[0];
     return error === undefined ? <Default {...props} /> : null;
   }
   RootField.config = Default.config;
