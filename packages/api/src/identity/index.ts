@@ -5,4 +5,11 @@ export * from './memberships.js';
 export * from './permission-words.js';
 export * from './ready-roles.js';
 export * from './security-notes.js';
-export type { ContainerType, Membership, OwnerType } from '@grevy/protocol';
+export type {
+  ContainerType,
+  Membership,
+  OwnerType,
+  PermissionOn,
+  ResourceType,
+  UserTaskProperty,
+} from '@grevy/protocol';

@@ -2,7 +2,7 @@
  * The permissions that each action and screen of the monitor needs. A test compares them with the responses of the server.
  * Where the process is not known, as in a list of all instances, the permission on any one process is enough.
  */
-import type { BatchOperationType, PermissionOn } from '@grevy/protocol';
+import type { PermissionOn } from '@grevy/api/identity';
 import type { Alternatives, Needs, TaskPeople } from './permissions.js';
 
 type OfProcess = (processId: string | undefined) => Needs;
@@ -25,11 +25,11 @@ function migrateInstance(sourceId: string | undefined, targetId = sourceId): Nee
   return [sourceId, targetId].flatMap((id) => [...updateInstance(id), ...readDefinition(id)]);
 }
 
-function createBatch(type: BatchOperationType): Needs {
+function createBatch(permission: PermissionOn<'BATCH'>): Needs {
   return [
     {
       anyOf: [
-        ['BATCH', `CREATE_BATCH_OPERATION_${type}`, '*'],
+        ['BATCH', permission, '*'],
         ['BATCH', 'CREATE', '*'],
       ],
     },
@@ -77,16 +77,25 @@ export const NEEDS = {
   /** Without a name, the permission for any one message is enough. */
   publishMessage: (name: string | undefined) => [['MESSAGE', 'CREATE', name]],
 
-  batchRetry: (id: string | undefined) => [...updateInstance(id), ...createBatch('RESOLVE_INCIDENT')],
-  batchCancel: (id: string | undefined) => [...cancelInstance(id), ...createBatch('CANCEL_PROCESS_INSTANCE')],
-  batchMove: (id: string | undefined) => [...moveTokens(id), ...createBatch('MODIFY_PROCESS_INSTANCE')],
+  batchRetry: (id: string | undefined) => [
+    ...updateInstance(id),
+    ...createBatch('CREATE_BATCH_OPERATION_RESOLVE_INCIDENT'),
+  ],
+  batchCancel: (id: string | undefined) => [
+    ...cancelInstance(id),
+    ...createBatch('CREATE_BATCH_OPERATION_CANCEL_PROCESS_INSTANCE'),
+  ],
+  batchMove: (id: string | undefined) => [
+    ...moveTokens(id),
+    ...createBatch('CREATE_BATCH_OPERATION_MODIFY_PROCESS_INSTANCE'),
+  ],
   batchMigrate: (sourceId: string | undefined, targetId?: string) => [
     ...migrateInstance(sourceId, targetId),
-    ...createBatch('MIGRATE_PROCESS_INSTANCE'),
+    ...createBatch('CREATE_BATCH_OPERATION_MIGRATE_PROCESS_INSTANCE'),
   ],
   batchDelete: (id: string | undefined) => [
     ...onProcess('DELETE_PROCESS_INSTANCE')(id),
-    ...createBatch('DELETE_PROCESS_INSTANCE'),
+    ...createBatch('CREATE_BATCH_OPERATION_DELETE_PROCESS_INSTANCE'),
     { role: 'admin' },
   ],
   /** Suspending, resuming and canceling a batch operation. */

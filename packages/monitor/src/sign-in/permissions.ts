@@ -1,6 +1,6 @@
 /** What the signed-in person may do, so that a page offers nothing that the server would reject. */
 import type { SignedInUser, UserTask } from '@grevy/api';
-import type { PermissionOn, ResourceType, UserTaskProperty } from '@grevy/protocol';
+import type { PermissionOn, ResourceType, UserTaskProperty } from '@grevy/api/identity';
 import { createContext } from 'preact';
 import { useContext } from 'preact/hooks';
 
