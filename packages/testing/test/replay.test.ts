@@ -1,4 +1,4 @@
-import { recordInFormat, recordToJson, recordToJsonIn } from '@grevy/protocol';
+import { HAND_OVER_ACTION, keyFromText, recordInFormat, recordToJson, recordToJsonIn } from '@grevy/protocol';
 import { describe, expect, it } from 'vitest';
 import { TestEngine } from '../src/index.js';
 import { replay, type ReplayedInstance } from '../src/replay/index.js';
@@ -326,6 +326,18 @@ describe('an instance whose path depends on who has acted', () => {
       expect(test).toContain(`complete({}, ${option})`);
     },
   );
+
+  it('has no completer if an update has taken a job-based task from its assignee', async () => {
+    await using engine = await TestEngine.start();
+    await engine.deploy(model(claim('assignee=cy')));
+    await engine.start('claim');
+    const key = keyFromText(engine.userTasks.at('approve').key);
+    const value = { changedAttributes: ['assignee'], action: HAND_OVER_ACTION };
+    await engine.write({ valueType: 'USER_TASK', intent: 'UPDATE', key, value });
+    await engine.userTasks.complete('approve');
+
+    expect(replay(exported(engine)).test).toContain('complete({}, { as: null })');
+  });
 
   it('is refused by name if the records do not say who has acted', async () => {
     await using engine = await TestEngine.start();

@@ -3,6 +3,9 @@ import { USER_TASK_JOB_TYPE } from '@grevy/bpmn';
 import type { ActorOption } from '../actor.js';
 import type { RecordLine } from './record-lines.js';
 
+/** An update may give a task to a group, which takes it from its assignee. */
+const ASSIGNMENTS = ['EVENT USER_TASK ASSIGNED', 'EVENT USER_TASK UPDATED'];
+
 /** Follows a replay that differs, if the model asks who has acted and the records do not say it. */
 export const UNKNOWN_ACTORS_HINT =
   ' The model calls started by() or completed by(), and these records do not say who has acted.' +
@@ -18,8 +21,7 @@ export function recordedActor(event: RecordLine, records: readonly RecordLine[])
   if (sender !== undefined) return { as: sender };
   // Without authentication the assignee counts as the completer, and a test does not repeat assignments.
   const assigned = records.findLast(
-    ({ kind, key, position }) =>
-      kind === 'EVENT USER_TASK ASSIGNED' && key === event.key && position < event.position,
+    ({ kind, key, position }) => ASSIGNMENTS.includes(kind) && key === event.key && position < event.position,
   );
   const assignee = (event.kind === 'EVENT USER_TASK COMPLETING' ? event : assigned)?.text('assignee');
   if (assignee === undefined || (assignee === '' && assigned === undefined)) return {};

@@ -70,7 +70,8 @@ class ActorCheck {
   #readTask(event: RecordOf<'USER_TASK'>): void {
     const { intent, key, value } = event;
     const { elementInstanceKey } = value;
-    if (intent === 'ASSIGNED') this.#assignees.set(elementInstanceKey, value.assignee);
+    if (intent === 'ASSIGNED' || intent === 'UPDATED')
+      this.#assignees.set(elementInstanceKey, value.assignee);
     if (intent === 'COMPLETING')
       this.#completers.set(elementInstanceKey, this.#completer(event, value.assignee));
     if (intent === 'COMPLETED') this.#complete(value, this.#completers.get(elementInstanceKey) ?? null);
