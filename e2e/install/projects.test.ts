@@ -1,8 +1,9 @@
-// The project that `grevy init` writes, and examples/order, installed and run as their READMEs say.
+// The projects that `grevy init` writes, and examples/order, installed and run as their READMEs say.
 import { cp, mkdtemp, readFile, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, it, onTestFinished } from 'vitest';
+import { freePorts } from '@grevy/test-support/network/free-port';
 import { readText } from '@grevy/test-support/repository/repository';
 import { applicationIn, applicationWith, type Application } from '@grevy/test-support/install/application';
 import { packed, ROOT, trackedFiles } from '@grevy/test-support/install/archives';
@@ -50,6 +51,58 @@ it('grevy init writes a project that passes its tests and runs', { timeout: 600_
     expect(await connected.run(undefined, 'grevy', ...create)).toMatch(/"charged": ?42/);
   });
 });
+
+it(
+  'grevy init writes an application that a colleague can clone, check and build',
+  { timeout: 600_000 },
+  async () => {
+    // Given a project into which Grevy was installed from an archive outside of it
+    const author = await applicationWith(await packed('grevy'));
+    onTestFinished(() => author.remove());
+    await author.run(undefined, 'grevy', 'init', '--template', 'expenses');
+    await author.install();
+    const identity = ['-c', 'user.name=Author', '-c', 'user.email=author@example.com'];
+    for (const args of [['init'], ['add', '.'], [...identity, 'commit', '-m', 'Begin']])
+      await author.run(undefined, 'git', ...args);
+
+    // When
+    const clone = applicationIn(await mkdtemp(join(tmpdir(), 'grevy-clone-')));
+    onTestFinished(() => clone.remove());
+    await clone.run(undefined, 'git', 'clone', author.directory, '.');
+
+    // Then the steps of its workflow pass, and so does the build in its Dockerfile
+    expect(await dependenciesOf(clone)).toEqual({ grevy: 'file:vendor/grevy-0.1.0.tgz' });
+    const read = (file: string) => readFile(join(clone.directory, file), 'utf8');
+    expect(await read('package-lock.json')).not.toMatch(/"file:(?!vendor\/)/);
+    const steps = [...(await read('.github/workflows/ci.yml')).matchAll(/- run: (np.*)/g)].map(
+      ([, step]) => step,
+    );
+    expect(steps).toHaveLength(3);
+    const dockerfile = await read('Dockerfile');
+    const build = /^RUN npm ci && (.*)/m.exec(dockerfile)[1];
+    for (const step of [...steps, build]) await clone.run(undefined, 'npm', 'exec', '--call', step);
+
+    // And what remains for the image runs the server and the application, as compose.yaml does
+    await rm(join(clone.directory, 'vendor'), { recursive: true });
+    const [port, restPort, managementPort] = (await freePorts(3)).map(String);
+    const container = applicationIn(clone.directory, {
+      ...{ ADMIN_PASSWORD: 'first', APPLICATION_PASSWORD: 'second', PEOPLE_PASSWORD: 'third' },
+      ...{ CAMUNDA_BASIC_AUTH_USERNAME: 'application', CAMUNDA_BASIC_AUTH_PASSWORD: 'second' },
+      ZEEBE_ADDRESS: `127.0.0.1:${port}`,
+    });
+    const ports = ['--port', port, '--rest-port', restPort, '--management-port', managementPort];
+    await expect(clone.run(undefined, 'grevy', 'start', ...ports)).rejects.toThrow('ADMIN_PASSWORD');
+    const server = container.start(undefined, 'grevy', 'start', '--host', '127.0.0.1', ...ports);
+    onTestFinished(async () => void (await stop(server)));
+    await outputUntil(server, 'is ready!');
+    const [program, ...args] = JSON.parse(/^CMD (.*)/m.exec(dockerfile)[1]);
+    const main = container.start(undefined, program, ...args);
+    onTestFinished(async () => void (await stop(main)));
+    await outputUntil(main, 'Ctrl-C');
+    const again = await container.run(undefined, 'grevy', 'deploy', join(author.directory, 'models'));
+    expect(again.match(/version \d+/g)).toEqual(Array(5).fill('version 1'));
+  },
+);
 
 it('examples/order passes its tests, covers its models and runs', { timeout: 600_000 }, async () => {
   // Given

@@ -2,7 +2,7 @@
  * The program `grevy`: its commands, and beside them those of zbctl. What a command needs is loaded when it runs, so
  * that the small ones start fast.
  */
-import { Command, CommanderError } from 'commander';
+import { Command, CommanderError, Option } from 'commander';
 import { isInteger } from './terminal/key-argument.js';
 import { ExitCode, reportOf, UsageFailure } from './terminal/failure.js';
 import { FlagFailure, FlagValues, withBareValues } from './terminal/flag-options.js';
@@ -24,6 +24,7 @@ import type { BatchOptions } from './commands/batch-operation.js';
 import { addMonitoringCommands, onRest } from './commands/monitoring-commands.js';
 import { addServerCommands } from './commands/server-commands.js';
 import { addTimerCommands } from './commands/timer-commands.js';
+import { TEMPLATE_NAMES, type TemplateName } from './init/templates.js';
 import type { CoverageOptions } from './commands/coverage.js';
 import type { PreviewOptions } from './commands/preview.js';
 import type { ReplayOptions } from './commands/replay.js';
@@ -253,11 +254,16 @@ function addGatewayCommands(program: Command): void {
   program
     .command('init')
     .summary('Create a TypeScript project')
-    .description('Create a small TypeScript project with a model, a worker and tests. No file is replaced.')
+    .description(
+      'Create a TypeScript project. The template order has a model, a worker and tests. The template expenses is an application for people, which adds forms, a decision, users, settings, a Dockerfile and a CI workflow. No file is replaced.',
+    )
     .argument('[folder]', 'where the project is written', '.')
-    .action(async (folder: string) => {
+    .addOption(
+      new Option('--template <name>', 'which project is written').choices(TEMPLATE_NAMES).default('order'),
+    )
+    .action(async (folder: string, { template }: { readonly template: TemplateName }) => {
       const { init } = await import('./commands/init.js');
-      await init(folder);
+      await init(folder, template);
     });
   program
     .command('example')

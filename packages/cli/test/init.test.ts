@@ -4,6 +4,7 @@ import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { expect, it, onTestFinished } from 'vitest';
+import { isFoundFromClone } from '../src/init/grevy-dependency.js';
 import { projectManifest } from '../src/init/project-manifest.js';
 import { writeProject } from '../src/init/write-project.js';
 
@@ -33,7 +34,7 @@ it('extends the manifest of npm init, and keeps where Grevy came from', async ()
   };
   const folder = await folderWith({ 'package.json': JSON.stringify(existing) });
 
-  await writeProject(folder, GREVY);
+  await writeProject(folder, GREVY, 'order');
 
   const manifest: unknown = JSON.parse(await readFile(join(folder, 'package.json'), 'utf8'));
   expect(manifest).toMatchObject({
@@ -50,9 +51,10 @@ it('extends the manifest of npm init, and keeps where Grevy came from', async ()
 it('keeps a README that is there', async () => {
   const folder = await folderWith({ 'README.md': 'Mine' });
 
-  const written = await writeProject(folder, GREVY);
+  const written = await writeProject(folder, GREVY, 'order');
 
   expect(written).toEqual([
+    '.gitattributes',
     '.gitignore',
     'models/order.bpmn',
     'package.json',
@@ -74,9 +76,37 @@ it.each([
   const folder = await folderWith(files);
   const before = await readdir(folder);
 
-  await expect(writeProject(folder, GREVY)).rejects.toThrow(reason);
+  await expect(writeProject(folder, GREVY, 'order')).rejects.toThrow(reason);
 
   expect(await readdir(folder)).toEqual(before);
+});
+
+it('writes nothing if the application for people would replace a Dockerfile', async () => {
+  const folder = await folderWith({ Dockerfile: 'FROM scratch' });
+
+  await expect(writeProject(folder, GREVY, 'expenses')).rejects.toThrow(/would replace .*Dockerfile/);
+
+  expect(await readdir(folder)).toEqual(['Dockerfile', 'node_modules', 'package.json']);
+});
+
+it.each([
+  [SOURCE, true],
+  ['git+ssh://git@example.com/grevy.git#v1', true],
+  ['https://example.com/grevy-0.1.0.tgz', true],
+  ['github:acme/grevy', true],
+  ['acme/grevy#main', true],
+  ['file:vendor/grevy-0.1.0.tgz', true],
+  ['./grevy-0.1.0.tgz', true],
+  ['file:../grevy/grevy-0.1.0.tgz', false],
+  ['file:vendor/../../grevy-0.1.0.tgz', false],
+  ['file:/home/ann/grevy-0.1.0.tgz', false],
+  ['file:C:/Users/ann/grevy-0.1.0.tgz', false],
+  ['~/grevy-0.1.0.tgz', false],
+  ['file:../grevy/packages/grevy', false],
+  ['git+file:///home/ann/grevy', false],
+  ['^0.1.0', false],
+])('knows whether a clone of the project finds %s', (dependency, isFound) => {
+  expect(isFoundFromClone(dependency)).toBe(isFound);
 });
 
 it.each([

@@ -6,7 +6,7 @@ import { exec } from 'node:child_process';
 import { existsSync } from 'node:fs';
 import { cp, mkdtemp, readFile, realpath, rm, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
-import { join, sep } from 'node:path';
+import { isAbsolute, join, normalize, sep } from 'node:path';
 import { promisify } from 'node:util';
 import { CommandFailure } from '../terminal/failure.js';
 import { prettyJson } from '../terminal/output.js';
@@ -15,12 +15,14 @@ import type { Manifest } from './project-manifest.js';
 
 const VENDOR_FOLDER = 'vendor';
 
-/** A path or a URL, in contrast to a version, a range or a tag. */
-const LOCATION = /[:/]/;
+/** A URL that also works on a colleague's machine, or the short form `owner/repository`. */
+const REMOTE =
+  /^(?:(?:git\+)?(?:https?|ssh)|git|github|gitlab|bitbucket):|^git@|^[\w-]+\/[\w.-]+(?<!\.tgz)(?:#.*)?$/;
+const ARCHIVE = /^(?:file:)?([^:]+\.tgz)$/;
 
 /**
- * What the project's manifest says already, if that has installed the running Grevy. Otherwise the running Grevy is packed
- * into the project, which then does not depend on anything outside its folder.
+ * What the project's manifest says already, if that has installed the running Grevy and a clone of the project would find it.
+ * Otherwise the running Grevy is packed into the project, which then does not depend on anything outside its folder.
  * @param grevyFolder the package `grevy` that is running
  * @throws CommandFailure when npm cannot pack it
  */
@@ -30,7 +32,8 @@ export async function grevyDependency(
   grevyFolder: string,
 ): Promise<string> {
   const named = existing.dependencies?.['grevy'] ?? existing.devDependencies?.['grevy'];
-  if (named !== undefined && LOCATION.test(named) && (await isInstalledIn(folder, grevyFolder))) return named;
+  if (named !== undefined && isFoundFromClone(named) && (await isInstalledIn(folder, grevyFolder)))
+    return named;
   const staged = await mkdtemp(join(tmpdir(), 'grevy-init-'));
   try {
     await copyPackage(grevyFolder, staged);
@@ -43,6 +46,12 @@ export async function grevyDependency(
   } finally {
     await rm(staged, { recursive: true });
   }
+}
+
+export function isFoundFromClone(dependency: string): boolean {
+  const archive = ARCHIVE.exec(dependency)?.[1];
+  if (archive === undefined) return REMOTE.test(dependency);
+  return !isAbsolute(archive) && !/^(\.\.|~)/.test(normalize(archive));
 }
 
 /** The copy has no scripts: they need a clone, and some versions of npm run them even when told not to. */

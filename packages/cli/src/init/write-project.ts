@@ -3,35 +3,36 @@ import { existsSync } from 'node:fs';
 import { mkdir, readdir, readFile, writeFile } from 'node:fs/promises';
 import { basename, dirname, join, resolve } from 'node:path';
 import { messageOf } from '@grevy/protocol/message-of';
-import { ORDER_PROCESS } from '../example/order-process.js';
 import { CommandFailure } from '../terminal/failure.js';
 import { prettyJson } from '../terminal/output.js';
 import { grevyDependency } from './grevy-dependency.js';
 import { projectManifest, type Manifest } from './project-manifest.js';
+import { templateFiles } from './template-files.js';
+import type { TemplateName } from './templates.js';
 
-const CODE = ['tsconfig.json', 'vitest.config.ts', 'src/main.ts', 'src/workers.ts', 'test/order.test.ts'];
-const MODEL = 'models/order.bpmn';
+const MANIFEST = 'package.json';
 /** A new repository often has these. The project works with any content of theirs. */
-const OPTIONAL = { 'README.md': 'README.md', '.gitignore': 'gitignore' };
+const OPTIONAL = ['README.md', '.gitignore', '.gitattributes'];
 
 /**
- * @param grevyFolder the package `grevy`, which has the template
+ * @param grevyFolder the package `grevy`, which has the templates
  * @returns the files that were written
  * @throws CommandFailure before anything is written, when the folder holds another project
  */
-export async function writeProject(folder: string, grevyFolder: string): Promise<readonly string[]> {
-  const template = join(grevyFolder, 'template');
+export async function writeProject(
+  folder: string,
+  grevyFolder: string,
+  template: TemplateName,
+): Promise<readonly string[]> {
   const existing = await readManifest(folder);
-  await checkFolder(folder, existing);
+  const files = await templateFiles(grevyFolder, template);
+  for (const file of OPTIONAL) if (existsSync(join(folder, file))) files.delete(file);
+  files.delete(MANIFEST);
+  await checkFolder(folder, existing, [...files.keys()]);
 
-  const files = new Map([[MODEL, ORDER_PROCESS]]);
-  for (const file of CODE) files.set(file, await readFile(join(template, file), 'utf8'));
-  for (const [file, source] of Object.entries(OPTIONAL)) {
-    if (!existsSync(join(folder, file))) files.set(file, await readFile(join(template, source), 'utf8'));
-  }
   const grevy = await grevyDependency(folder, existing, grevyFolder);
-  const manifest = projectManifest(basename(resolve(folder)), await readManifest(template), existing, grevy);
-  files.set('package.json', prettyJson(manifest));
+  const proposed = await readManifest(join(grevyFolder, 'template', template));
+  files.set(MANIFEST, prettyJson(projectManifest(basename(resolve(folder)), proposed, existing, grevy)));
 
   for (const [file, text] of files) {
     await mkdir(dirname(join(folder, file)), { recursive: true });
@@ -40,13 +41,13 @@ export async function writeProject(folder: string, grevyFolder: string): Promise
   return [...files.keys()].sort();
 }
 
-async function checkFolder(folder: string, existing: Manifest): Promise<void> {
+async function checkFolder(folder: string, existing: Manifest, files: readonly string[]): Promise<void> {
   if (!existsSync(folder)) return;
   const advice = 'Nothing was written. Name a new folder: grevy init my-project';
   const entries = await readdir(folder).catch((cause: unknown) => {
     throw new CommandFailure(`${folder} is not a readable folder. ${advice}`, { cause });
   });
-  const taken = [...CODE, MODEL].map((file) => join(folder, file)).filter((path) => existsSync(path));
+  const taken = files.map((file) => join(folder, file)).filter((path) => existsSync(path));
   if (taken.length > 0) throw new CommandFailure(`The project would replace ${taken.join(', ')}. ${advice}`);
   const hasCode = entries.some((entry) => entry === 'src' || entry === 'lib' || entry.endsWith('.js'));
   if (hasCode && existing.type !== 'module') {
@@ -57,7 +58,7 @@ async function checkFolder(folder: string, existing: Manifest): Promise<void> {
 }
 
 async function readManifest(folder: string): Promise<Manifest> {
-  const file = join(folder, 'package.json');
+  const file = join(folder, MANIFEST);
   if (!existsSync(file)) return {};
   try {
     const manifest: unknown = JSON.parse(await readFile(file, 'utf8'));

@@ -1,0 +1,15 @@
+import { GrevyClient, readModelFiles } from 'grevy/client';
+import { Payroll } from './payroll.js';
+import { openWorkers } from './workers.js';
+
+// The address and the password come from ZEEBE_ADDRESS and CAMUNDA_BASIC_AUTH_USERNAME and _PASSWORD.
+const client = new GrevyClient();
+
+// Files that have not changed get no new version.
+await client.deployResource({ resources: await readModelFiles('models') });
+
+openWorkers(client, new Payroll());
+console.log('The models are deployed, and the workers are waiting for jobs. Ctrl-C stops them.');
+
+// Closing lets the jobs that have begun finish.
+for (const signal of ['SIGINT', 'SIGTERM']) process.on(signal, () => void client.close());

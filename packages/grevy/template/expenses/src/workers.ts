@@ -1,0 +1,33 @@
+import type { GrevyClient } from 'grevy/client';
+import type { Payroll } from './payroll.js';
+
+/** Opens a worker for each type of job in the models. The workers run until the client is closed. */
+export function openWorkers(client: GrevyClient, payroll: Payroll): void {
+  // A task listener. The server tells it who tries to complete the task, and who has started the claim.
+  client.openWorker({
+    type: 'forbid-own-approval',
+    handler: async ({ userTask }, context) => {
+      const denied = userTask?.actor === undefined || userTask.actor === userTask.startedBy;
+      await context.complete(undefined, {
+        denied,
+        deniedReason: 'Somebody else has to decide on this claim.',
+      });
+    },
+  });
+
+  client.openWorker({
+    type: 'pay-claim',
+    handler: async ({ processInstanceKey }, context) => {
+      const { employee, amount } = context.variables;
+      // A form checks entries only in the browser, and anybody who may start a claim can also use the API.
+      if (typeof employee !== 'string' || typeof amount !== 'number' || amount <= 0) {
+        // A retry cannot help. With no retries left, the claim gets an incident and waits for an operator.
+        await context.fail({ errorMessage: `Cannot pay the amount ${amount} to ${employee}`, retries: 0 });
+        return;
+      }
+      // If this throws, the job is retried.
+      await payroll.pay(processInstanceKey, { employee, amount });
+      await context.complete();
+    },
+  });
+}
