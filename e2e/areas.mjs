@@ -90,6 +90,7 @@ export const CORE = [
   'e2e/clients/java-client-8.5.test.ts',
   'e2e/durability/durability.test.ts',
   'e2e/pages/tasklist.test.ts',
+  'e2e/manual/application.test.ts',
   'e2e/released/older-data.test.ts',
   'e2e/released/command-line.test.ts',
   'e2e/released/client-program.test.ts',

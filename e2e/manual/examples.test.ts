@@ -10,7 +10,13 @@ import {
 } from '@grevy/test-support/install/application';
 import { packed } from '@grevy/test-support/install/archives';
 import { brokenLinks, readText } from '@grevy/test-support/repository/repository';
-import { examplesOf, PACKAGE_READMES, USER_PAGES, type Example } from '@grevy/test-support/repository/pages';
+import {
+  APPLICATION_GUIDE,
+  examplesOf,
+  PACKAGE_READMES,
+  USER_PAGES,
+  type Example,
+} from '@grevy/test-support/repository/pages';
 import { Terminal } from './terminal.js';
 
 const TIMEOUT_MS = 300_000;
@@ -65,7 +71,7 @@ async function follow(example: Example, terminal: Terminal, directory: string): 
   }
 }
 
-it.each(USER_PAGES.filter((page) => examplesOf(page).length > 0))(
+it.each(USER_PAGES.filter((page) => page !== APPLICATION_GUIDE && examplesOf(page).length > 0))(
   'runs the examples of %s',
   { timeout: TIMEOUT_MS },
   async (page) => {

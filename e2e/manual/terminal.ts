@@ -7,10 +7,10 @@ import { freePorts } from '@grevy/test-support/cluster/running-cluster';
 const USUAL_PORTS = /\b(?:265\d\d|808\d|960\d|9700)\b/g;
 const KEYS = /\d{16,19}/g;
 const DEFAULT_ADDRESSES = '--host 127.0.0.1 --port 26500 --rest-port 8080 --management-port 9600';
-/** A server has started when it logs this; the application of `grevy init` when it has deployed. */
+/** A server has started when it logs this; the scripts of a project of `grevy init` when they say how to stop them. */
 const READY = [
   { command: /grevy start/, output: 'is ready!' },
-  { command: /^npm start/, output: 'Ctrl-C' },
+  { command: /^npm (start|run)/, output: 'Ctrl-C' },
 ];
 const START_TIMEOUT_MS = 120_000;
 
@@ -23,6 +23,7 @@ export interface Result {
 export class Terminal {
   /** From the ports and keys on the page to the real ones. */
   readonly #replacements = new Map<string, string>();
+  readonly #outputs = new Map<string, Omit<Result, 'exitCode'>>();
   readonly #stops: (() => Promise<unknown>)[] = [];
 
   private constructor(
@@ -55,9 +56,16 @@ export class Terminal {
   async start(commands: readonly string[]): Promise<void> {
     const started = commands.map((command) => ({ command, ...this.#spawn(command) }));
     for (const { command, output } of started) {
+      this.#outputs.set(command, output);
       const ready = READY.find((entry) => entry.command.test(command))?.output ?? '';
       await expect.poll(() => output.stdout + output.stderr, { timeout: START_TIMEOUT_MS }).toContain(ready);
     }
+  }
+
+  /** What a command of `start` has printed so far. */
+  outputOf(command: string): string {
+    const { stdout, stderr } = this.#outputs.get(command);
+    return stdout + stderr;
   }
 
   /** Whether a command has printed what the page shows. Later commands then get the keys that it has printed. */
@@ -74,6 +82,15 @@ export class Terminal {
     await Promise.all(this.#stops.map((stop) => stop()));
   }
 
+  /** For a server that a script starts, whose command line cannot be changed. */
+  #serverPorts() {
+    return {
+      ZEEBE_BROKER_GATEWAY_NETWORK_PORT: this.adapted('26500'),
+      GREVY_REST_PORT: this.adapted('8080'),
+      MANAGEMENT_SERVER_PORT: this.adapted('9600'),
+    };
+  }
+
   #spawn(command: string) {
     const explicit = command
       .replace(/grevy start(?![^]*--port)/, `$& ${DEFAULT_ADDRESSES}`)
@@ -86,6 +103,7 @@ export class Terminal {
         ...this.environment,
         ZEEBE_ADDRESS: this.adapted('127.0.0.1:26500'),
         ZEEBE_REST_ADDRESS: this.adapted('http://127.0.0.1:8080'),
+        ...(command === 'npm run dev' && this.#serverPorts()),
       },
       stdio: ['ignore', 'pipe', 'pipe'],
       // A process group of its own lets `close` end whatever the shell has started.

@@ -6,6 +6,8 @@ export const MANUAL_PAGES = ['concepts', 'guides', 'reference'].flatMap((folder)
 );
 export const PACKAGE_READMES = ['packages/client/README.md', 'packages/testing/README.md'];
 export const USER_PAGES = ['README.md', 'docs/README.md', ...MANUAL_PAGES, ...PACKAGE_READMES];
+/** Its steps need a browser, so `e2e/manual/application.test.ts` follows it. */
+export const APPLICATION_GUIDE = 'docs/guides/application.md';
 
 export type Example =
   | { readonly kind: 'file'; readonly name: string; readonly text: string }
