@@ -29,7 +29,7 @@ export const MAX_LISTED_MESSAGES = 500;
 export const MAX_DIRECTORY_IDS = 200;
 
 /** Tasks for which one request finds the recipients. */
-export const MAX_HANDED_OVER_TASKS = 1_000;
+export const MAX_REASSIGNED_TASKS = 1_000;
 
 /** Characters of `taskContextDisplayName` that name a case. */
 export const MAX_CASE_NAME_LENGTH = 300;

@@ -1,5 +1,5 @@
 // Who has started an instance, and who has completed its user tasks (spec 31 §11).
-import { FEATURE_LEVELS, HAND_OVER_ACTION, requiredFeatureLevel, type Sender } from '@grevy/protocol';
+import { FEATURE_LEVELS, GROUP_ASSIGNMENT_ACTION, requiredFeatureLevel, type Sender } from '@grevy/protocol';
 import { describe, expect, it } from 'vitest';
 import { EngineDriver } from '@grevy/test-support/engine/engine-driver';
 import { OperatedInstance } from '@grevy/test-support/engine/operated-instance';
@@ -260,12 +260,12 @@ describe('the job of a task listener', () => {
     ]);
   });
 
-  it('names the sender of a hand-over in both of its steps', () => {
+  it('names the sender of a group assignment in both of its steps', () => {
     const instance = startedByAnn(`
       t: userTask native=true taskListeners=assigning:give,updating:edit
       f1: start -> t`);
 
-    instance.play('as user bob', `task UPDATE t {"assignee":"cy","action":"${HAND_OVER_ACTION}"}`);
+    instance.play('as user bob', `task UPDATE t {"assignee":"cy","action":"${GROUP_ASSIGNMENT_ACTION}"}`);
     instance.play('as user worker', 'listener t');
 
     expect(actorsOf(instance)).toEqual([

@@ -1,7 +1,7 @@
 // The cases that a server's tests do not reach: chosen events, callers who do not sign in, and an upgrade.
 import { ExportedRecord } from '@grevy/exporter-api';
 import { exampleRecord } from '@grevy/exporter-api/testing';
-import { HAND_OVER_ACTION, makeKey, RESOLVE_GROUP_NAMES_ACTION } from '@grevy/protocol';
+import { GROUP_ASSIGNMENT_ACTION, makeKey, RESOLVE_GROUP_NAMES_ACTION } from '@grevy/protocol';
 import { expect, test } from 'vitest';
 import { TaskEventReader } from '../src/tasks/task-event-reader.js';
 
@@ -68,10 +68,10 @@ test.each([
   expect(kindsOf(ALL, ['UPDATED', { action, changedAttributes: [attribute] }])).toEqual(expected);
 });
 
-test('a hand-over that waits for listeners is one event, which its sender is not notified of', () => {
+test('a group assignment that waits for listeners is one event, which its sender is not notified of', () => {
   const reader = new TaskEventReader(ALL);
   const changedAttributes = ['assignee', 'candidateGroupsList'];
-  const value = { assignee: '', action: HAND_OVER_ACTION, changedAttributes };
+  const value = { assignee: '', action: GROUP_ASSIGNMENT_ACTION, changedAttributes };
   const records = [
     { position: 1, intent: 'UPDATE', sender: { kind: 'user', name: 'ana' } },
     { position: 2, intent: 'UPDATING' },

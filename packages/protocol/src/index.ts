@@ -178,7 +178,7 @@ export type * from './values/user-task.js';
 export {
   epochMsOfTaskDate,
   givenAttributes,
-  HAND_OVER_ACTION,
+  GROUP_ASSIGNMENT_ACTION,
   RESOLVE_GROUP_NAMES_ACTION,
   USER_TASK_ATTRIBUTES,
   USER_TASK_PRIORITY,

@@ -140,16 +140,16 @@ it('offers members and earlier assignees where users do not sign in with a passw
 
 it('hands a task over to a group for a clerk who may update it only as its candidate', async () => {
   const task = `/user-tasks/${userTaskKeys[0]}`;
-  const handOver = async (username: string, groupId: string) =>
-    (await call(username, 'POST', `/grevy${task}/hand-over`, { groupId })).status;
+  const reassign = async (username: string, groupId: string) =>
+    (await call(username, 'POST', `/grevy${task}/group-assignment`, { groupId })).status;
   const groupsOf = async (username: string) =>
     (await call(username, 'GET', '/grevy/workload')).body.groups.map(({ candidateGroup }) => candidateGroup);
   expect([await groupsOf('clerk'), await groupsOf('guest')]).toEqual([['sales'], []]);
-  expect(await handOver('jm', 'empty')).toBe(403);
-  expect([await handOver('clerk', 'typo'), await handOver('clerk', 'abroad')]).toEqual([400, 400]);
-  expect((await call('clerk', 'PATCH', task, { action: 'grevy:hand-over' })).status).toBe(400);
+  expect(await reassign('jm', 'empty')).toBe(403);
+  expect([await reassign('clerk', 'typo'), await reassign('clerk', 'abroad')]).toEqual([400, 400]);
+  expect((await call('clerk', 'PATCH', task, { action: 'grevy:group-assignment' })).status).toBe(400);
 
-  expect(await handOver('clerk', 'empty')).toBe(204);
+  expect(await reassign('clerk', 'empty')).toBe(204);
 
   await expect
     .poll(async () => (await call('ann', 'GET', task)).body)

@@ -1,5 +1,5 @@
 /** The directory of people: the stored names of users and groups, and those to whom a task can be handed over (ADR 209). */
-import { MAX_DIRECTORY_IDS, MAX_HANDED_OVER_TASKS } from '../limits.js';
+import { MAX_DIRECTORY_IDS, MAX_REASSIGNED_TASKS } from '../limits.js';
 import { listOf, object } from '../schema/composites.js';
 import type { Result } from '../schema/result.js';
 import { choice, flag, key, text } from '../schema/scalars.js';
@@ -25,7 +25,7 @@ export type StoredNames = Result<typeof storedNames>;
 export const recipientsRequest = object(
   {
     /** The tasks that are to be handed over. */
-    userTaskKeys: listOf(key, MAX_HANDED_OVER_TASKS),
+    userTaskKeys: listOf(key, MAX_REASSIGNED_TASKS),
     /** Words that occur in the name or in the ID. */
     search: optional(text, ''),
   },
@@ -53,4 +53,4 @@ export const recipients = object({
 
 export type Recipients = Result<typeof recipients>;
 
-export const handOverRequest = object({ groupId: text }, 'refused');
+export const groupAssignmentRequest = object({ groupId: text }, 'refused');

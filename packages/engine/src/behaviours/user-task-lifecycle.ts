@@ -4,7 +4,7 @@
  */
 import {
   EMPTY_DOCUMENT,
-  HAND_OVER_ACTION,
+  GROUP_ASSIGNMENT_ACTION,
   keyToText,
   NO_KEY,
   VALUE_TYPES,
@@ -167,8 +167,8 @@ const FINAL_STEPS: Readonly<Record<ChangingState, (context: ElementContext, task
   UPDATING(context, task) {
     const { processing, value: owner } = context;
     const { value, variableDocumentKey } = task.change;
-    // A hand-over goes on as an assignment. The stored task stays as it was, so a listener of either kind denies all of it.
-    if (value.action === HAND_OVER_ACTION && value.assignee !== task.value.assignee)
+    // The update of a group assignment goes on as ASSIGNING. The stored task stays as it was, so a listener of either kind denies all of it.
+    if (value.action === GROUP_ASSIGNMENT_ACTION && value.assignee !== task.value.assignee)
       return void beginChange(context, 'ASSIGNING', value, actorOf(task));
     if (!setsVariables(task)) return writeAndRespond(processing, 'UPDATED', value);
     const document = variableDocumentOf(task);

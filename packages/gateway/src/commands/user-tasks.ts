@@ -2,7 +2,7 @@
 import { USER_TASK_JOB_TYPE } from '@grevy/bpmn';
 import {
   givenAttributes,
-  HAND_OVER_ACTION,
+  GROUP_ASSIGNMENT_ACTION,
   type GivenUserTaskAttributes,
   type InputOf,
   perResource,
@@ -30,7 +30,7 @@ export interface UpdateUserTask extends UserTaskRequest {
   readonly changeset: Omit<GivenUserTaskAttributes, 'assignee'>;
 }
 
-export interface HandOverUserTask {
+export interface AssignUserTaskToGroup {
   readonly userTaskKey: GivenKey;
   readonly groupId: string;
 }
@@ -56,14 +56,17 @@ export const updateUserTask = userTaskCommand(({ changeset, action }: UpdateUser
 });
 
 /** The group becomes the only candidate and the assignee is removed, both or neither. */
-export const handOverUserTask = userTaskCommand(({ groupId }: HandOverUserTask) => {
+export const assignUserTaskToGroup = userTaskCommand(({ groupId }: AssignUserTaskToGroup) => {
   if (groupId.trim() === '') throw invalidArgument('No groupId provided.');
   const { attributes, names } = givenAttributes({
     assignee: '',
     candidateGroups: [groupId],
     candidateUsers: [],
   });
-  return { intent: 'UPDATE', value: { ...attributes, changedAttributes: names, action: HAND_OVER_ACTION } };
+  return {
+    intent: 'UPDATE',
+    value: { ...attributes, changedAttributes: names, action: GROUP_ASSIGNMENT_ACTION },
+  };
 });
 
 const complete = userTaskCommand(({ variables }: CompleteUserTask) => ({
@@ -99,8 +102,8 @@ function userTaskCommand<Request extends UserTaskRequest>(
     permission: perResource('PROCESS_DEFINITION.UPDATE_USER_TASK', 'USER_TASK.UPDATE'),
     execute: (request, caller, { commands }) => {
       const { intent, value } = commandOf(request);
-      if (request.action === HAND_OVER_ACTION)
-        throw invalidArgument(`The action '${HAND_OVER_ACTION}' is reserved. Use another word.`);
+      if (request.action === GROUP_ASSIGNMENT_ACTION)
+        throw invalidArgument(`The action '${GROUP_ASSIGNMENT_ACTION}' is reserved. Use another word.`);
       const action = value.action ?? request.action ?? '';
       return commands.sendByKey(
         {

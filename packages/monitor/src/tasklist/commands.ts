@@ -33,8 +33,8 @@ export function assign(task: UserTask, assignee: string): Promise<void> {
 }
 
 /** One command, so that the task is never changed halfway (ADR 209). */
-export function handOverToGroup(task: UserTask, groupId: string): Promise<void> {
-  return post(`/grevy${pathOf(task)}/hand-over`, { groupId });
+export function assignToGroup(task: UserTask, groupId: string): Promise<void> {
+  return post(`/grevy${pathOf(task)}/group-assignment`, { groupId });
 }
 
 export function unassign(task: UserTask): Promise<unknown> {

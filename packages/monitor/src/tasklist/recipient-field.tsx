@@ -42,10 +42,9 @@ export function RecipientField({ userTaskKeys, chosen, onChange }: RecipientFiel
   // A name that is not known is taken only if somebody goes to it.
   const suggested = search !== '' && found?.items.length !== 0 ? 0 : undefined;
   const active = isOpen && isCurrent ? (moved ?? suggested) : undefined;
-  useEffect(
-    () => void document.getElementById(`recipient-${active}`)?.scrollIntoView({ block: 'nearest' }),
-    [active],
-  );
+  useEffect(() => {
+    document.getElementById(`recipient-${active}`)?.scrollIntoView({ block: 'nearest' });
+  }, [active]);
 
   const onKeyDown = (event: KeyboardEvent) => {
     const step = { ArrowDown: 1, ArrowUp: -1 }[event.key];
@@ -59,7 +58,7 @@ export function RecipientField({ userTaskKeys, chosen, onChange }: RecipientFiel
     event.preventDefault();
     event.stopPropagation();
   };
-  const words = texts.handOver;
+  const words = texts.reassign;
   const hint = found?.hasMore === true ? words.typeForMore : options.length === 0 ? words.nobodyFound : '';
   return (
     <div class="recipient">
@@ -118,7 +117,7 @@ function optionsOf({ items, isComplete }: Recipients, text: string): readonly Ch
 }
 
 function detailsOf({ type, id, name, canOpen, isUnknown }: ChosenRecipient): string {
-  const words = texts.handOver;
+  const words = texts.reassign;
   if (isUnknown === true) return words.unknown[type];
   const kind = type === 'GROUP' ? words.group : name !== null && name !== id && id;
   return [kind, canOpen === false && words.noAccess].filter(Boolean).join(' · ');

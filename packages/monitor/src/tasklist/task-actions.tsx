@@ -10,12 +10,12 @@ import { texts } from '../texts/texts.js';
 import { type ActionProps, type Change, ChangeDialog } from './change-dialog.js';
 import { changeEach, claim, unassign, update } from './commands.js';
 import { isAhead, morningIn } from './dates.js';
-import { HandOver } from './hand-over.js';
+import { Reassign } from './reassign.js';
 import { mayClaim, mayUpdate } from './permissions.js';
 import { formatProblem } from './problems.js';
 
 /** Each action concerns those of the tasks for which the person has the permission. */
-export function TaskActions({ tasks, username, onHandedOver }: ActionProps & { onHandedOver?: () => void }) {
+export function TaskActions({ tasks, username, onReassigned }: ActionProps & { onReassigned?: () => void }) {
   const user = useContext(CurrentUser);
   const { actions } = texts;
   const free = tasks.filter((task) => task.assignee === null && mayClaim(user, task));
@@ -45,7 +45,7 @@ export function TaskActions({ tasks, username, onHandedOver }: ActionProps & { o
         </WriteButton>
       )}
       {updatable.length > 0 && (
-        <WriteButton needs={[]} onClick={() => openDialog(<HandOver {...props} onDone={onHandedOver} />)}>
+        <WriteButton needs={[]} onClick={() => openDialog(<Reassign {...props} onDone={onReassigned} />)}>
           {actions.reassign}
         </WriteButton>
       )}

@@ -121,7 +121,9 @@ function changeOf({
   const id = relatedEntityKey ?? '';
   const byOperation: Partial<Record<AuditLog['operationType'], Entry['format']>> = {
     ASSIGN: (names) =>
-      relatedEntityType === 'GROUP' ? history.handedOver(names.group(id)) : history.assigned(names.user(id)),
+      relatedEntityType === 'GROUP'
+        ? history.assignedToGroup(names.group(id))
+        : history.assigned(names.user(id)),
     UNASSIGN: () => history.unassigned,
     UPDATE: () => history.updated,
   };

@@ -99,7 +99,7 @@ function Task({ item, isWithdrawn, username, onFinished }: TaskProps) {
         <>
           <p class="case">{subtitle}</p>
           <TaskFacts task={task} username={username} />
-          {isOpen && <TaskActions tasks={[task]} username={username} onHandedOver={onFinished} />}
+          {isOpen && <TaskActions tasks={[task]} username={username} onReassigned={onFinished} />}
         </>
       }
       button={

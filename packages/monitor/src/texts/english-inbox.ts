@@ -49,7 +49,7 @@ export const ENGLISH_INBOX = {
     nameTaken: 'This name is already in use.',
     storageFull: 'Nothing was saved, because the browser’s storage is full.',
   },
-  handOver: {
+  reassign: {
     to: 'To',
     placeholder: 'Search for a person or group',
     options: 'People and groups',

@@ -224,7 +224,7 @@ export const ENGLISH = {
     title: 'History and notes',
     created: 'Created',
     assigned: (name: string) => `Assigned to ${name}`,
-    handedOver: (group: string) => `Handed over to the group ${group}`,
+    assignedToGroup: (group: string) => `Handed over to the group ${group}`,
     unassigned: 'Given back',
     updated: 'Changed',
     completed: 'Completed',

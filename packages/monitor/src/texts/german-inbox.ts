@@ -50,7 +50,7 @@ export const GERMAN_INBOX: typeof ENGLISH_INBOX = {
     nameTaken: 'Dieser Name ist schon vergeben.',
     storageFull: 'Es wurde nichts gespeichert, weil der Speicher des Browsers voll ist.',
   },
-  handOver: {
+  reassign: {
     to: 'An',
     placeholder: 'Person oder Gruppe suchen',
     options: 'Personen und Gruppen',

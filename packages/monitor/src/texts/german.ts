@@ -290,7 +290,7 @@ export const GERMAN: Texts = {
     title: 'Verlauf und Notizen',
     created: 'Angelegt',
     assigned: (name) => `An ${name} zugewiesen`,
-    handedOver: (group) => `An die Gruppe ${group} übergeben`,
+    assignedToGroup: (group) => `An die Gruppe ${group} übergeben`,
     unassigned: 'Zurückgegeben',
     updated: 'Geändert',
     completed: 'Abgeschlossen',

@@ -168,7 +168,7 @@ describe.skipIf(CHROMIUM === undefined)('the monitor of a server with sign-in', 
 
     await page.goto(`http://${other.restAddress}/tasklist`);
     await page.getByRole('button', { name: 'Signed in as ines' }).click();
-    await page.getByText('Groups: sales', { exact: true }).waitFor();
+    await page.getByText('Groups: Sales team', { exact: true }).waitFor();
     await page.getByRole('button', { name: 'Sign out' }).click();
     await page.getByLabel('Password').waitFor();
     await page.context().close();

@@ -2,7 +2,7 @@
 import type { ExportedRecord, RecordFilter } from '@grevy/exporter-api';
 import {
   epochMsOfTaskDate,
-  HAND_OVER_ACTION,
+  GROUP_ASSIGNMENT_ACTION,
   type Key,
   keyToText,
   type RecordOf,
@@ -59,7 +59,7 @@ export class TaskEventReader {
       case 'CLAIMING':
       case 'UPDATING':
         // With this action the assignment continues an update, and may be caused by the job of a listener (ADR 209).
-        if (record.intent === 'ASSIGNING' && value.action === HAND_OVER_ACTION) return [];
+        if (record.intent === 'ASSIGNING' && value.action === GROUP_ASSIGNMENT_ACTION) return [];
         this.#actorsOfChanges.set(key, this.#actorsOfCommands.get(record.sourceRecordPosition));
         return [];
       case 'CREATING':

@@ -9,7 +9,7 @@ import { object } from '../schema/object.js';
 export const USER_TASK_PRIORITY = { min: 0, default: 50, max: 100 } as const;
 
 /** The reserved action of an UPDATE that also removes the assignee, so that `assigning` listeners run too (ADR 209). */
-export const HAND_OVER_ACTION = 'grevy:hand-over';
+export const GROUP_ASSIGNMENT_ACTION = 'grevy:group-assignment';
 
 /** The action of the USER_TASK UPDATED with which an upgraded partition replaces the names of groups by their IDs (ADR 180). */
 export const RESOLVE_GROUP_NAMES_ACTION = 'resolveGroupNames';

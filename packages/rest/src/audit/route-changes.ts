@@ -77,7 +77,7 @@ const ACTIONS: Readonly<Record<string, Action>> = {
   evaluation: { operationType: 'EVALUATE' },
   failure: { operationType: 'UPDATE', kind: 'Job failure' },
   firing: { operationType: 'MODIFY', kind: 'Timer' },
-  'hand-over': { operationType: 'ASSIGN' },
+  'group-assignment': { operationType: 'ASSIGN' },
   'incident-resolution': { operationType: 'RESOLVE' },
   links: { kind: 'Document link' },
   migration: { operationType: 'MIGRATE' },

@@ -6,7 +6,7 @@ import {
   type AuditedKind,
   DEFAULT_TENANT_ID,
   formatAuditDescription,
-  HAND_OVER_ACTION,
+  GROUP_ASSIGNMENT_ACTION,
   type Key,
   type UserTaskValue,
 } from '@grevy/protocol';
@@ -65,7 +65,7 @@ export function subjectOfCommand(tables: Tables, command: AnyRecord): Subject {
         userTask: key,
         assignee: value.assignee || null,
         ...(isUnassignment && { operationType: AUDITED_OPERATIONS.indexOf('UNASSIGN') }),
-        ...subjectOfHandOver(value),
+        ...subjectOfGroupAssignment(value),
         ...withinInstance(tables, instance, key),
       };
     }
@@ -137,7 +137,7 @@ export function subjectOfOutcome({ valueType, intent, key, value }: AnyRecord): 
       return {
         description: value.action,
         ...(intent === 'ASSIGNED' && { assignee: value.assignee || null }),
-        ...subjectOfHandOver(value),
+        ...subjectOfGroupAssignment(value),
       };
     case 'AUTHORIZATION':
       return subjectOfIdentity(value);
@@ -197,9 +197,13 @@ function kindOfResource({ statements }: Tables, key: Key): Subject {
   return isIn('forms') ? { form: key } : {};
 }
 
-/** A hand-over is an assignment to a group, unless a listener has given the task to a user instead. */
-function subjectOfHandOver({ action, assignee, candidateGroupsList: [groupId] }: UserTaskValue): Subject {
-  if (action !== HAND_OVER_ACTION) return {};
+/** The entry of a group assignment names the group, unless a listener has given the task to a user instead. */
+function subjectOfGroupAssignment({
+  action,
+  assignee,
+  candidateGroupsList: [groupId],
+}: UserTaskValue): Subject {
+  if (action !== GROUP_ASSIGNMENT_ACTION) return {};
   const operationType = AUDITED_OPERATIONS.indexOf('ASSIGN');
   return assignee === ''
     ? { operationType, assignee: groupId ?? null, assigneeType: 'GROUP' }

@@ -1,6 +1,6 @@
 /** The directory of people, for callers who may not read users and groups themselves, and handing a task over to a group (ADR 209). */
 import {
-  handOverRequest,
+  groupAssignmentRequest,
   namesRequest,
   recipients,
   recipientsRequest,
@@ -8,7 +8,7 @@ import {
   type UserTask,
 } from '@grevy/api';
 import { givenKey } from '@grevy/gateway';
-import { handOverUserTask } from '@grevy/gateway/commands/user-tasks';
+import { assignUserTaskToGroup } from '@grevy/gateway/commands/user-tasks';
 import { type Access, perResource, scopeOfPermission, withScopes } from '@grevy/protocol';
 import type { Call } from '../../call.js';
 import { noSuch } from '../../entity.js';
@@ -80,15 +80,15 @@ export const PEOPLE_OPERATIONS = [
   }),
   operation({
     method: 'POST',
-    path: '/grevy/user-tasks/{userTaskKey}/hand-over',
+    path: '/grevy/user-tasks/{userTaskKey}/group-assignment',
     summary: 'Make a group the only candidate of a user task and remove its assignee, in one step',
     writes: true,
-    permission: handOverUserTask.permission,
-    body: jsonBody(handOverRequest),
+    permission: assignUserTaskToGroup.permission,
+    body: jsonBody(groupAssignmentRequest),
     response: NO_CONTENT,
     handle: async ({ path: { userTaskKey }, body: { groupId } }, call) => {
       if (knowsEverybody(call)) await checkGroupExists(groupId, call);
-      await call.send(handOverUserTask, { userTaskKey: givenKey(userTaskKey), groupId });
+      await call.send(assignUserTaskToGroup, { userTaskKey: givenKey(userTaskKey), groupId });
       return undefined;
     },
   }),

@@ -124,7 +124,7 @@ export const CHANGE_RULES: Rules = {
 
   ...each(assigns, 'POST /user-tasks/{userTaskKey}/assignment', 'DELETE /user-tasks/{userTaskKey}/assignee'),
   'PATCH /user-tasks/{userTaskKey}': onTask('UPDATE'),
-  'POST /grevy/user-tasks/{userTaskKey}/hand-over': onTask('UPDATE'),
+  'POST /grevy/user-tasks/{userTaskKey}/group-assignment': onTask('UPDATE'),
   'POST /user-tasks/{userTaskKey}/completion': onTask('COMPLETE'),
 
   ...each(needs('MESSAGE', 'CREATE', 'name'), 'PublishMessage', 'POST /messages/publication'),

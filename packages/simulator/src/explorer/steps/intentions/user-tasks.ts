@@ -24,7 +24,15 @@ export const USER_TASK_INTENTIONS: readonly Intention[] = [
     weight: 3,
     draw: onTask((situation) => ({ changeset: drawTaskChanges(situation) })),
   },
-  { operations: /\{userTaskKey\}\/hand-over$/, weight: 3, draw: onTask(() => ({})) },
+  { operations: /\{userTaskKey\}\/group-assignment$/, weight: 3, draw: onTask(() => ({})) },
+  {
+    operations: /recipients\/search$/,
+    weight: 2,
+    draw: (situation) => {
+      const key = drawTaskKey(situation);
+      return key === undefined ? undefined : { userTaskKeys: [key] };
+    },
+  },
   { operations: /^GET .*\{userTaskKey\}|\{userTaskKey\}.*\/search$/, weight: 3, draw: onTask(() => ({})) },
   // Clients of Zeebe 8.3 treat every user task as a job.
   { operations: /^(CompleteJob|FailJob|ThrowError)$|^(POST|PATCH) \/jobs\/\{/, weight: 2, draw: asJob },

@@ -1,5 +1,5 @@
 // Handing a user task over to a group is one change, which both kinds of listeners see (spec 31 §4).
-import { HAND_OVER_ACTION, listenerResult } from '@grevy/protocol';
+import { GROUP_ASSIGNMENT_ACTION, listenerResult } from '@grevy/protocol';
 import { expect, it } from 'vitest';
 import { EngineDriver } from '@grevy/test-support/engine/engine-driver';
 import { modelToXml } from '@grevy/test-support/models/model-language';
@@ -8,7 +8,7 @@ const BEFORE = { assignee: 'ann', candidateGroupsList: ['sales'], candidateUsers
 const AFTER = { assignee: '', candidateGroupsList: ['legal'], candidateUsersList: [] };
 const LISTENERS = 'taskListeners=updating:checkUpdate,assigning:checkAssignment';
 
-function givenHandOver(attributes: string) {
+function givenGroupAssignment(attributes: string) {
   const driver = new EngineDriver();
   const xml = modelToXml(`process p
     start: startEvent
@@ -25,12 +25,12 @@ function givenHandOver(attributes: string) {
   };
   if (attributes.includes('assignee') && attributes.includes('assigning')) completeListener();
   const changedAttributes = Object.keys(AFTER);
-  driver.send('USER_TASK', 'UPDATE', key, { ...AFTER, changedAttributes, action: HAND_OVER_ACTION });
+  driver.send('USER_TASK', 'UPDATE', key, { ...AFTER, changedAttributes, action: GROUP_ASSIGNMENT_ACTION });
   return { driver, completeListener, task: () => driver.state.userTasks.native.get(key) };
 }
 
 it('changes the candidates and the assignee with one event', () => {
-  const { driver, task } = givenHandOver('assignee="ann"');
+  const { driver, task } = givenGroupAssignment('assignee="ann"');
 
   expect(driver.records.slice(-3).map(({ intent }) => intent)).toEqual(['UPDATING', 'ASSIGNING', 'ASSIGNED']);
   expect(driver.records.at(-1).value.changedAttributes).toEqual(Object.keys(AFTER));
@@ -38,7 +38,7 @@ it('changes the candidates and the assignee with one event', () => {
 });
 
 it('runs the updating and then the assigning listeners, also across a restart', () => {
-  const { driver, completeListener, task } = givenHandOver(`assignee="ann" ${LISTENERS}`);
+  const { driver, completeListener, task } = givenGroupAssignment(`assignee="ann" ${LISTENERS}`);
 
   expect(completeListener()).toBe('checkUpdate');
   expect(task()).toMatchObject({ state: 'ASSIGNING', value: BEFORE });
@@ -49,7 +49,7 @@ it('runs the updating and then the assigning listeners, also across a restart', 
 });
 
 it.each([0, 1])('leaves the task as it was if listener %i denies', (accepted) => {
-  const { completeListener, task } = givenHandOver(`assignee="ann" ${LISTENERS}`);
+  const { completeListener, task } = givenGroupAssignment(`assignee="ann" ${LISTENERS}`);
 
   if (accepted === 1) completeListener();
   completeListener({ denied: true });
@@ -58,7 +58,7 @@ it.each([0, 1])('leaves the task as it was if listener %i denies', (accepted) =>
 });
 
 it('is only an update of a task that has no assignee', () => {
-  const { driver, completeListener, task } = givenHandOver(LISTENERS);
+  const { driver, completeListener, task } = givenGroupAssignment(LISTENERS);
 
   expect(completeListener()).toBe('checkUpdate');
 

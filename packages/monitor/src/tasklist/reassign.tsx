@@ -2,13 +2,13 @@
 import { useState } from 'preact/hooks';
 import { texts } from '../texts/texts.js';
 import { type ActionProps, ChangeDialog } from './change-dialog.js';
-import { assign, handOverToGroup } from './commands.js';
+import { assign, assignToGroup } from './commands.js';
 import { Message } from './messages.js';
 import { type ChosenRecipient, RecipientField } from './recipient-field.js';
 
-export function HandOver({ onDone, ...props }: ActionProps & { onDone: (() => void) | undefined }) {
+export function Reassign({ onDone, ...props }: ActionProps & { onDone: (() => void) | undefined }) {
   const [chosen, setChosen] = useState<ChosenRecipient>();
-  const words = texts.handOver;
+  const words = texts.reassign;
   const name = chosen?.name ?? chosen?.id ?? '';
   // Somebody may be about to get access. A group in which nobody has it would leave the task in no inbox.
   const isReady = chosen !== undefined && !(chosen.type === 'GROUP' && chosen.canOpen === false);
@@ -19,7 +19,7 @@ export function HandOver({ onDone, ...props }: ActionProps & { onDone: (() => vo
       title={texts.actions.reassign}
       action={isReady && isDoubtful ? words.anyway : texts.actions.reassign}
       isReady={isReady}
-      change={(task) => (chosen?.type === 'GROUP' ? handOverToGroup : assign)(task, chosen?.id ?? '')}
+      change={(task) => (chosen?.type === 'GROUP' ? assignToGroup : assign)(task, chosen?.id ?? '')}
       formatSuccess={(count) => words.done(count, name)}
       onDone={onDone}
     >
@@ -36,7 +36,7 @@ export function HandOver({ onDone, ...props }: ActionProps & { onDone: (() => vo
 }
 
 function effectOf({ type, canOpen, isUnknown }: ChosenRecipient, name: string, count: number): string {
-  const words = texts.handOver;
+  const words = texts.reassign;
   if (isUnknown === true) return words.notKnown(name);
   return (canOpen === false ? words.cannotOpen : words.effect)[type](name, count);
 }
