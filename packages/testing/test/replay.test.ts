@@ -1,4 +1,10 @@
-import { HAND_OVER_ACTION, keyFromText, recordInFormat, recordToJson, recordToJsonIn } from '@grevy/protocol';
+import {
+  GROUP_ASSIGNMENT_ACTION,
+  keyFromText,
+  recordInFormat,
+  recordToJson,
+  recordToJsonIn,
+} from '@grevy/protocol';
 import { describe, expect, it } from 'vitest';
 import { TestEngine } from '../src/index.js';
 import { replay, type ReplayedInstance } from '../src/replay/index.js';
@@ -332,7 +338,7 @@ describe('an instance whose path depends on who has acted', () => {
     await engine.deploy(model(claim('assignee=cy')));
     await engine.start('claim');
     const key = keyFromText(engine.userTasks.at('approve').key);
-    const value = { changedAttributes: ['assignee'], action: HAND_OVER_ACTION };
+    const value = { changedAttributes: ['assignee'], action: GROUP_ASSIGNMENT_ACTION };
     await engine.write({ valueType: 'USER_TASK', intent: 'UPDATE', key, value });
     await engine.userTasks.complete('approve');
 
