@@ -41,7 +41,7 @@ const FORM = {
   components: [{ type: 'filepicker', key: 'receipt', label: 'Receipt' }],
 };
 
-describe.skipIf(CHROMIUM === undefined)('ready roles', { timeout: 120_000 }, () => {
+describe.skipIf(CHROMIUM === undefined)('ready roles', { timeout: 180_000 }, () => {
   let directory;
   let server;
   let browser;
@@ -114,8 +114,24 @@ describe.skipIf(CHROMIUM === undefined)('ready roles', { timeout: 120_000 }, () 
     await olga.goto(`http://${server.restAddress}/operate/decisions?name=discount`);
     await olga.getByText('"silver"').first().waitFor();
 
+    await olga.getByRole('link', { name: 'Cluster', exact: true }).click();
+    await heading(olga, 'Cluster');
+    await olga.getByRole('link', { name: 'Tasks', exact: true }).click();
+    await olga.getByRole('link', { name: 'Workload' }).click();
+    await olga.getByText('Managers').first().waitFor();
+    expect(await olga.locator('body').innerText()).not.toContain('board');
+
     const max = await signIn('max', `/tasklist/${userTaskKey}`);
     await max.getByText(INSTRUCTIONS).waitFor();
+    await max
+      .locator('.task-actions')
+      .getByRole('button', { name: /^Hand over/ })
+      .waitFor();
+    await asAnn(`/user-tasks/${userTaskKey}/assignment`, { assignee: 'rita' });
+    await rita.goto(`http://${server.restAddress}/tasklist/${userTaskKey}`);
+    await rita.getByText(INSTRUCTIONS).waitFor();
+    await button(rita, 'Complete').click();
+    await expect.poll(tasks, { timeout: 30_000 }).toEqual([]);
   });
 
   it('a page that is denied links to the others', async () => {

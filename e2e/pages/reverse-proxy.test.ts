@@ -205,7 +205,7 @@ describe.skipIf(!hasNginx || !hasOpenssl || CHROMIUM === undefined)(
         await page.getByRole('button', { name: 'Signed in as ines' }).click();
         await button(page, 'Sign out').click();
         await page.getByLabel('Password').waitFor();
-        expect(page.url()).toBe(`${site.url}/operate`);
+        expect(page.url()).toBe(`${site.url}/welcome`);
       });
 
       it('is reached by the client and the command line at a REST address with a path', async () => {
@@ -246,10 +246,20 @@ describe.skipIf(!hasNginx || !hasOpenssl || CHROMIUM === undefined)(
         [`${oidc}_CLIENTSECRET`]: CLIENT_SECRET,
         [`${oidc}_REDIRECTURI`]: '{baseUrl}/operate/signed-in',
         [`${INITIAL}_DEFAULTROLES_ADMIN_USERS_0`]: 'ada',
+        GREVY_SECURITY_READYROLES_0_ROLE: 'clerk',
+        GREVY_SECURITY_READYROLES_0_USERS: 'bea',
       };
       const site = await startSite('stripped-prefix.yaml', environment, issuer.url);
       onTestFinished(site.stop);
       await issuer.know(`${site.address}/grevy`, 'https');
+
+      const atRoot = await site.browser.openAddress('/');
+      await signIn(atRoot, 'bea');
+      await atRoot.getByRole('button', { name: 'Signed in as bea' }).click();
+      expect(atRoot.url()).toBe(`${site.url}/tasklist`);
+      await button(atRoot, 'Sign out').waitFor();
+      expect(await button(atRoot, 'Change password…').count()).toBe(0);
+      await atRoot.context().close();
 
       const page = await site.browser.openAddress('/tasklist/start');
       await signIn(page, 'ada');

@@ -28,7 +28,7 @@ export const ENGLISH = {
   licences: 'Licenses',
   signIn: {
     title: 'Sign in',
-    why: 'Sign in to see the processes on this server.',
+    why: 'Sign in to continue.',
     problems: {
       expired: 'That took too long. Try again.',
       refused: 'That did not work. The server’s log says why.',

@@ -29,7 +29,7 @@ export const GERMAN: Texts = {
   licences: 'Lizenzen',
   signIn: {
     title: 'Anmelden',
-    why: 'Melden Sie sich an, um die Prozesse auf diesem Server zu sehen.',
+    why: 'Melden Sie sich an, um fortzufahren.',
     problems: {
       expired: 'Das hat zu lange gedauert. Versuchen Sie es noch einmal.',
       refused: 'Das hat nicht geklappt. Der Grund steht im Protokoll des Servers.',
