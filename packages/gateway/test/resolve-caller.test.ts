@@ -18,6 +18,7 @@ const DATA = {
   groups: [named('sales', 'Sales team'), named('hr')],
   roles: [named('clerk')],
   tenants: [named('north'), named('south')],
+  roleAssignments: [],
   mappingRules: [{ mappingRuleId: 'staff', name: '', claimName: 'kinds', claimValue: 'staff' }],
   memberships: [
     'MAPPING_RULE staff GROUP sales',

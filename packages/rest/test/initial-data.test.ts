@@ -151,3 +151,14 @@ it('gives an older broker the authorizations of ready roles', async () => {
   expect(older.roles).toEqual([]);
   expect((await start({ readyRoles })).roles.map(({ role }) => role)).toEqual(['clerk', 'requester']);
 });
+
+it('leaves a revoked ready role revoked, and says so', async () => {
+  const readyRoles = [readyRole('worker', 'claim', 'order')];
+  await start({ readyRoles });
+  await send(api, 'POST', '/grevy/ready-roles/revocation', { body: readyRole('worker', 'order') });
+  const later = await start({ readyRoles });
+  expect(onProcesses(later)).toEqual(['claim: UPDATE_PROCESS_INSTANCE']);
+  expect(later.lines).toEqual([
+    expect.stringMatching(/ready role 'worker' for the process 'order'.*stays deleted/),
+  ]);
+});

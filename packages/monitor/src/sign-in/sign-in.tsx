@@ -50,9 +50,10 @@ export function SignIn({ screen, problem }: { screen: string; problem: string | 
  * @param reason the server's words, for a refusal that is not about the permission to open a page
  */
 export function NoAccess({ reason }: { reason: string }) {
-  const { value: user, rejection } = useOwnUser();
-  if (user === undefined && rejection === undefined) return null;
-  const hasPermissions = user?.permissions != null;
+  const { value, rejection } = useOwnUser();
+  if (value === undefined && rejection === undefined) return null;
+  const user = value ?? null;
+  const hasPermissions = user !== null && user.permissions !== null;
   const pages = hasPermissions ? pagesOf(user) : [];
   const denied = COMPONENTS.find((component) => OWN_ROOT.endsWith(`/${component}`));
   const { deniedPage, noPage, pages: titles } = texts.signIn;
@@ -71,7 +72,7 @@ export function NoAccess({ reason }: { reason: string }) {
         </nav>
       )}
       <footer>
-        {user != null && <p class="soft">{texts.signIn.signedInAs(user.displayName)}</p>}
+        {user !== null && <p class="soft">{texts.signIn.signedInAs(user.displayName)}</p>}
         <button type="button" onClick={() => void signOut(OWN_ROOT)}>
           {texts.signIn.signOut}
         </button>
