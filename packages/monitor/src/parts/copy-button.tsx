@@ -50,6 +50,7 @@ async function writeToClipboard(text: string): Promise<void> {
     event.preventDefault();
   };
   document.addEventListener('copy', onCopy);
+  // oxlint-disable-next-line typescript/no-deprecated -- it has no successor for such pages
   const isCopied = document.execCommand('copy');
   document.removeEventListener('copy', onCopy);
   if (!isCopied) throw new Error('The browser does not allow copying on this page.');
