@@ -49,6 +49,7 @@ const EMPTY_LITERALS = {
   },
   'operations/expression.ts': { referencedSecrets: OF_8_10 },
   'operations/grevy/answers.ts': { answers: EMPTY_CASE },
+  'operations/grevy/identity.ts': { 'authorizations memberships': EMPTY_CASE },
   'operations/grevy/instances.ts': { reasons: EMPTY_CASE },
   'operations/job-statistics.ts': { isIncomplete: EXACT_COUNT },
   'operations/process-instances.ts': { items: EMPTY_CASE },

@@ -22,6 +22,7 @@ const DATA = {
     member('TENANT', 'north', 'GROUP', 'leads'),
   ],
   authorizations: [],
+  roleAssignments: [],
 };
 
 function notified(task: object, rules = {}, data = DATA): readonly string[] {
