@@ -91,10 +91,10 @@ export async function useFeatures(server: RunningServer, name: string): Promise<
   await call('POST', `/resources/${processDefinition.processDefinitionKey}/deletion`, {
     deleteHistory: true,
   });
-  // An older partition cannot store who has a ready role, so that is rejected until the upgrade ends.
+  // An older partition cannot store who has a ready role, so that is rejected until the upgrade ends. A release has no such route.
   const clerk = { role: 'clerk', ownerType: 'GROUP', ownerId: group, processes: [name] };
   const grant = () => send(server, 'POST', '/grevy/ready-roles', { body: clerk });
-  await expect.poll(async () => (await grant()).status, EVENTUALLY).toBeOneOf([200, 409]);
+  await expect.poll(async () => (await grant()).status, EVENTUALLY).toBeOneOf([200, 404, 409]);
   await call('DELETE', `/users/${user}`);
   await call('DELETE', `/global-task-listeners/${name}`);
   return INSTANCES;

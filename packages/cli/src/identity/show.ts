@@ -53,10 +53,13 @@ function formatFields(identity: Identity, item: IdentityItem): string {
   );
 }
 
-function formatAccess(identity: Identity, access: OwnerAccess | undefined): readonly string[] {
+/** An older server knows no ready roles. */
+type ReportedAccess = Omit<OwnerAccess, 'readyRoles'> & Partial<Pick<OwnerAccess, 'readyRoles'>>;
+
+function formatAccess(identity: Identity, access: ReportedAccess | undefined): readonly string[] {
   if (access === undefined)
     return ['Memberships and permissions are shown to those who may read authorizations.'];
-  const { memberships, readyRoles, authorizations, isIncomplete } = access;
+  const { memberships, readyRoles = [], authorizations, isIncomplete } = access;
   const through = (holder: Identity) => (isSameIdentity(holder, identity) ? '' : formatIdentity(holder));
   const membershipColumns: readonly Column<Membership>[] = [
     { title: 'MEMBER OF', cell: (row) => formatIdentity(containerOf(row)) },
