@@ -35,7 +35,7 @@ export function containsWords(text: string): (name: string) => boolean {
 }
 
 /** Upper case comes last, because it joins `ß` with `ss` and `ς` with `σ`. */
-function folded(text: string): string {
+export function folded(text: string): string {
   return text
     .normalize('NFKD')
     .replace(/[\u0300-\u036f]/g, '')

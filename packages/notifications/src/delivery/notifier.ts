@@ -5,6 +5,7 @@
  *  1. A notification leaves the backlog only when it is sent, rejected for good, outdated, or given up with an error in the log.
  *  2. Each attempt reads the task again, so a task that has ended in the meantime is not reported.
  */
+import { backoffMs } from '@grevy/protocol/backoff';
 import type { ExporterController } from '@grevy/exporter-api';
 import type { Runtime } from '@grevy/protocol';
 import { messageOf } from '@grevy/protocol/message-of';
@@ -22,7 +23,6 @@ import {
 import type { TaskEvent } from '../tasks/task-event.js';
 import type { PartitionReading, TaskSource } from '../tasks/task-source.js';
 import { Backlog } from './backlog.js';
-import { backoffMs } from './backoff.js';
 import type { DeliveryReport } from './delivery-report.js';
 import { EventQueue } from './event-queue.js';
 import type { OutboxEntry } from './outbox.js';
@@ -214,7 +214,7 @@ export class Notifier {
     this.#nextReadingMs = -Infinity;
     this.options.report.failed(reason);
     if (this.#failures >= FAILURES_BEFORE_BLOCKED) this.options.controller.reportBlocked?.(reason);
-    return backoffMs(FAILURE_BACKOFF, this.#failures);
+    return backoffMs(this.#failures - 1, FAILURE_BACKOFF.firstMs, FAILURE_BACKOFF.maxMs);
   }
 
   #recover(): void {

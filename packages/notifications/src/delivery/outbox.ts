@@ -1,7 +1,7 @@
 /** The notifications that have left the log and have not reached all their recipients. It is stored in the exporter's metadata. */
+import { backoffMs } from '@grevy/protocol/backoff';
 import { DEFERRAL_BACKOFF, MAX_OUTBOX_LENGTH } from '../limits.js';
 import { idOfEvent, type TaskEvent } from '../tasks/task-event.js';
-import { backoffMs } from './backoff.js';
 
 export interface OutboxEntry {
   readonly event: TaskEvent;
@@ -46,7 +46,8 @@ export class Outbox {
   /** Returns how often the entry has been deferred. */
   defer(entry: OutboxEntry, monotonicMs: number): number {
     const attempts = (this.#deferrals.get(entry)?.attempts ?? 0) + 1;
-    this.#deferrals.set(entry, { attempts, untilMs: monotonicMs + backoffMs(DEFERRAL_BACKOFF, attempts) });
+    const delayMs = backoffMs(attempts - 1, DEFERRAL_BACKOFF.firstMs, DEFERRAL_BACKOFF.maxMs);
+    this.#deferrals.set(entry, { attempts, untilMs: monotonicMs + delayMs });
     return attempts;
   }
 

@@ -1,5 +1,6 @@
 /** Finds the users and groups to whom a task can be handed over. */
 import type { Recipient, UserTask } from '@grevy/api';
+import { folded } from '@grevy/api/search';
 import type { IdentityData } from '@grevy/protocol';
 import type { Directory } from './directory.js';
 
@@ -46,11 +47,4 @@ function entriesOf(directory: Directory): readonly Named[] {
   return (['USER', 'GROUP'] as const).flatMap((type) =>
     [...directory[type]].map(([id, name]) => ({ type, id, name })),
   );
-}
-
-function folded(text: string): string {
-  return text
-    .normalize('NFD')
-    .replace(/[\u0300-\u036f]/g, '')
-    .toLowerCase();
 }
