@@ -13,9 +13,7 @@ const MANIFESTS = new Map(
     .filter((folder) => existsSync(join(ROOT, folder, 'package.json')))
     .map((folder) => [folder, JSON.parse(readFileSync(join(ROOT, folder, 'package.json'), 'utf8'))]),
 );
-
-/** The folder of each package by its name. */
-export const FOLDERS = new Map([...MANIFESTS].map(([folder, { name }]) => [name, folder]));
+const FOLDERS = new Map([...MANIFESTS].map(([folder, { name }]) => [name, folder]));
 
 /** The folder of the package that contains a path of the repository. */
 export const packageOfPath = (path) =>

@@ -6,7 +6,6 @@ import { dirname, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { currentSources, isServerBuilt, noteBuilt } from './built-sources.mjs';
 import { copyLicence } from './copy-licence.mjs';
-import { linkNewPackages } from './link-packages.mjs';
 
 const root = fileURLToPath(new URL('../../', import.meta.url));
 const require = createRequire(import.meta.url);
@@ -15,7 +14,6 @@ const targets = process.argv.slice(2).filter((argument) => !argument.startsWith(
 
 if (isServerBuilt()) process.exit(0);
 
-linkNewPackages();
 const sources = currentSources();
 const result = spawnSync(process.execPath, [tsc, '-b', ...(targets.length > 0 ? targets : ['.'])], {
   cwd: root,

@@ -46,7 +46,7 @@ function jobOf(history: History, events: Group<JobEvent>): Item {
     priority: 0,
     state,
     phase,
-    isBackingOff: state === 'FAILED' && phase === 'WAITING' && value.retryBackoff > 0,
+    isBackingOff: phase === 'WAITING' && isBackingOff(events),
     retries: value.retries,
     worker,
     deadline: deadline > 0 ? dateOf(deadline) : null,
@@ -60,6 +60,12 @@ function jobOf(history: History, events: Group<JobEvent>): Item {
     lastUpdateTime: dateOf(changedMs),
     endTime: dateOf(end?.timestamp),
   };
+}
+
+/** A migration or an update does not end a backoff. */
+function isBackingOff(events: Group<JobEvent>): boolean {
+  const last = events.findLast(({ intent }) => intent !== 'MIGRATED' && !intent.endsWith('UPDATED'));
+  return last?.intent === 'FAILED' && last.value.retries > 0 && last.value.retryBackoff > 0;
 }
 
 /** Activating a job writes no event of the job itself. */
