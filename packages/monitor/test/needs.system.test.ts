@@ -242,9 +242,7 @@ describe('what an action needs', { timeout: 60_000 }, () => {
     }
     await deployed(api, discountDecision('discount'), 'discount.dmn', ROOT);
     const evaluation = { decisionDefinitionId: 'discount', variables: { total: 10 } };
-    keys.rules = (
-      await asRoot('POST', '/decision-definitions/evaluation', evaluation)
-    ).decisionDefinitionKey;
+    keys.rules = (await asRoot('POST', '/decision-definitions/evaluation', evaluation)).decisionDefinitionKey;
     // Something for each search to find.
     await asRoot('POST', '/messages/publication', { name: 'paid', correlationKey: 'none' });
     const processInstanceKey = await start();

@@ -42,7 +42,9 @@ export function Decisions({ query }: { query: URLSearchParams }) {
           onChange={({ currentTarget }) => setQuery({ name: currentTarget.value, version: '' })}
         >
           <option value="">All decisions</option>
-{id !== '' && !definitions.some((each) => each.decisionDefinitionId === id) && <option value={id}>{id}</option>}
+          {id !== '' && !definitions.some((each) => each.decisionDefinitionId === id) && (
+            <option value={id}>{id}</option>
+          )}
           {definitions.map(({ decisionDefinitionId, name }) => (
             <option key={decisionDefinitionId} value={decisionDefinitionId}>
               {name}
