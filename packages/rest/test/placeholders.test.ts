@@ -35,6 +35,7 @@ const EMPTY_LITERALS = {
   'expressions/cluster-variables.ts': { isTruncated: WHOLE_VALUE },
   'http/admission.ts': { 'groups tenants': NO_RESPONSE },
   'identity/search-in-memory.ts': { hasMoreTotalItems: EXACT_COUNT },
+  'inbox/inbox.ts': { hasMoreTotalItems: 'On the last page, the number of all tasks is known.' },
   'inbox/views.ts': { value: NO_RESPONSE },
   'jobs/activation.ts': { 'jobLeaseToken priority': OF_8_10, variables: NO_RESPONSE },
   'jobs/statistics.ts': { 'count lastUpdatedAt': EMPTY_CASE },
@@ -54,8 +55,10 @@ const EMPTY_LITERALS = {
   'operations/job-statistics.ts': { isIncomplete: EXACT_COUNT },
   'operations/process-instances.ts': { items: EMPTY_CASE },
   'operations/variables.ts': { isTruncated: WHOLE_VALUE },
+  'people/task-readers.ts': { 'assignee candidateUsers': NO_RESPONSE },
   'process-instances/migration-dry-run.ts': { 'changedEvents rejections': EMPTY_CASE },
   'process-instances/modification.ts': { elementId: NO_RESPONSE },
+  'requests/own-requests.ts': { nextCursor: 'The last page has no next one.' },
   'rows.ts': { hasMoreTotalItems: EXACT_COUNT },
 };
 
