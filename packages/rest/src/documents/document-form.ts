@@ -1,5 +1,4 @@
 /** The form of an upload of documents: its files go to the store while they arrive, and its metadata is collected. */
-import { randomUUID } from 'node:crypto';
 import { documentMetadata, listOf, Place, type Read } from '@grevy/api';
 import { JsonList, type JsonText } from '@grevy/protocol';
 import { type FormPart, readForm } from '../http/multipart.js';
@@ -119,7 +118,7 @@ export class DocumentForm {
     if (this.#files.length === maxFiles) {
       throw invalidArgument(`Expected at most ${maxFiles} of the part '${filePart}', but there are more.`);
     }
-    const upload = this.store.beginUpload(this.documentId ?? randomUUID());
+    const upload = this.store.beginUpload(this.documentId);
     this.#files.push({ upload, part });
     return upload;
   }

@@ -1,5 +1,5 @@
 /** The documents of one store, over any object storage. `document-entry.ts` has the layout. */
-import { createHash, randomBytes } from 'node:crypto';
+import { createHash, randomBytes, randomUUID } from 'node:crypto';
 import type { Runtime } from '@grevy/protocol';
 import { notFound, Problem } from '../problem.js';
 import {
@@ -16,15 +16,19 @@ import { DocumentUpload } from './document-upload.js';
 import type { ObjectStorage } from './object-storage.js';
 
 export class DocumentStore {
-  /** @param defaultLifetimeMs of documents that do not say when they expire; they stay for ever without it */
+  /**
+   * @param defaultLifetimeMs of documents that do not say when they expire; they stay for ever without it
+   * @param newDocumentId names a document whose upload has chosen no id
+   */
   constructor(
     readonly id: string,
     readonly storage: ObjectStorage,
     readonly clock: Pick<Runtime, 'now'>,
     private readonly defaultLifetimeMs?: number,
+    private readonly newDocumentId: () => string = randomUUID,
   ) {}
 
-  beginUpload(documentId: string): DocumentUpload {
+  beginUpload(documentId = this.newDocumentId()): DocumentUpload {
     return new DocumentUpload(this.storage, documentId);
   }
 

@@ -42,7 +42,10 @@ export async function openFrontend(options: FrontendOptions): Promise<Frontend> 
     process: runtime,
     broker: { bus },
   } = started;
-  const store = new DocumentStore(settings.documents.defaultStoreId, options.documents, runtime);
+  // The audit log names each uploaded document, so the seed has to decide the ids.
+  const newDocumentId = (): string => `document-${runtime.random()}`;
+  const { defaultStoreId } = settings.documents;
+  const store = new DocumentStore(defaultStoreId, options.documents, runtime, undefined, newDocumentId);
   const documents = { ...settings.documents, stores: [store] };
   const running = {
     bus,
