@@ -105,6 +105,22 @@ describe.skipIf(CHROMIUM === undefined)('cases in the monitor', { timeout: 120_0
     await server?.stop();
   });
 
+  it('searches for a pasted text if Enter is pressed before its suggestions are shown', async () => {
+    const page = await signIn('rita', '/');
+    const search = page.getByRole('combobox', { name: 'Search' });
+    await search.focus();
+    await page.getByRole('option', { name: 'process:' }).waitFor();
+
+    await search.evaluate(async (input: HTMLInputElement) => {
+      input.value = 'mcdonald';
+      input.dispatchEvent(new Event('input'));
+      await Promise.resolve();
+      input.dispatchEvent(new KeyboardEvent('keydown', { key: 'Enter' }));
+    });
+
+    await expect.poll(() => page.locator('[data-row] .c-case').allInnerTexts()).toEqual([JOERG]);
+  });
+
   it('lists cases with their versions, finds them by words, and changes only those that were found', async () => {
     const page = await signIn('olga', '/processes?process=claim');
     const cases = () =>

@@ -16,18 +16,23 @@ const NOTHING = { processes: [], groups: [] };
 /** So that a click on a suggestion arrives before the list goes. */
 const CLOSE_MS = 150;
 
+interface Suggestions {
+  readonly groups: readonly SuggestionGroup[];
+  readonly suggestedFor: string;
+}
+
 export function Search() {
   const [text, setText] = useState('');
   const [isOpen, setOpen] = useState(false);
   const [chosen, setChosen] = useState(0);
-  const [groups, setGroups] = useState<readonly SuggestionGroup[]>([]);
+  const [{ groups, suggestedFor }, setSuggestions] = useState<Suggestions>({ groups: [], suggestedFor: '' });
   const input = useRef<HTMLInputElement>(null);
   const index = useQuery(isOpen ? 'search' : undefined, searchIndex, anyChange).value ?? NOTHING;
   useEffect(() => {
     if (!isOpen) return undefined;
     let isOld = false;
     suggestionsFor(text, index).then(
-      (found) => !isOld && setGroups(found),
+      (found) => !isOld && setSuggestions({ groups: found, suggestedFor: text }),
       () => undefined,
     );
     return () => {
@@ -53,19 +58,24 @@ export function Search() {
       input.current?.focus();
     }
   };
+  const submit = async () => {
+    // Whoever pastes and presses Enter at once still has the suggestions for the previous text on the screen.
+    const current = suggestedFor === text ? groups : await suggestionsFor(text, index).catch(() => []);
+    const item = current.flatMap((group) => group.items)[chosen];
+    if (item !== undefined && !/\s$/.test(text)) take(item);
+    else if (text.trim() !== '') open(targetOf(text));
+  };
   const onKeyDown = (event: KeyboardEvent) => {
-    const item = items[chosen];
     const step = event.key === 'ArrowDown' ? 1 : event.key === 'ArrowUp' ? -1 : 0;
     if (step !== 0 && items.length > 0) {
       setChosen((chosen + step + items.length) % items.length);
       event.preventDefault();
     } else if (event.key === 'Tab' && !event.shiftKey && text !== '' && items.length > 0) {
-      const first = item ?? items[0];
+      const first = items[chosen] ?? items[0];
       if (first !== undefined) take(first);
       event.preventDefault();
     } else if (event.key === 'Enter') {
-      if (item !== undefined && !/\s$/.test(text)) take(item);
-      else if (text.trim() !== '') open(targetOf(text));
+      void submit();
     } else if (event.key === 'Escape') {
       setOpen(false);
       input.current?.blur();
