@@ -179,7 +179,7 @@ export const VALUE_TYPES = {
     intents: incidentIntents,
     since: SINCE_8_3,
     owner: 'instance',
-    consumers: ['read model', 'metrics', 'protobuf', 'story'],
+    consumers: ['read model', 'metrics', 'protobuf', 'story', 'coverage'],
   },
   MESSAGE: {
     id: 10,

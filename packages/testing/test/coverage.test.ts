@@ -78,6 +78,19 @@ it('tells which elements, flows, conditions and rules all tests together have pa
   expect(discount && missed(discount)).toEqual([]);
 });
 
+it('counts every condition as false when a gateway finds no flow to take', async () => {
+  const withoutDefault = ORDER.replace(' default=f4', '').replace('  f4: choose -> end\n', '');
+  {
+    await using engine = await TestEngine.start();
+    await engine.deploy({ name: 'order.bpmn', content: modelToXml(withoutDefault) });
+
+    await engine.start('order', { total: 5 });
+  }
+
+  const [order] = coverageOf(await readCoverage(directory));
+  expect(missed(order).filter((text) => text.includes(' is '))).toEqual(['f2 is true', 'f3 is true']);
+});
+
 it('counts a rule that has not matched', async () => {
   await pass(5);
   const [discount] = coverageOf(await readCoverage(directory));

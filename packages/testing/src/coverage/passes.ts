@@ -61,6 +61,12 @@ class PassCounter {
       case 'PROCESS_INSTANCE':
         this.#countElement(record);
         break;
+      case 'INCIDENT':
+        // A gateway that finds no flow has evaluated all of its conditions to false.
+        if (record.intent === 'CREATED' && record.value.errorType === 'CONDITION_ERROR') {
+          this.#add(record.value.processDefinitionKey, passOfChoice(record.value.elementId, []));
+        }
+        break;
       case 'DECISION_EVALUATION':
         for (const { decisionId, matchedRules } of record.value.evaluatedDecisions) {
           for (const { ruleIndex } of matchedRules) {
