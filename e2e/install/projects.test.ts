@@ -80,7 +80,10 @@ it(
     expect(steps).toHaveLength(3);
     const dockerfile = await read('Dockerfile');
     const build = /^RUN npm ci && (.*)/m.exec(dockerfile)[1];
-    for (const step of [...steps, build]) await clone.run(undefined, 'npm', 'exec', '--call', step);
+    for (const step of [...steps, ...build.split(' && ')]) {
+      const [program, ...args] = step.split(' ');
+      await clone.run(undefined, program, ...args);
+    }
 
     // And what remains for the image runs the server and the application, as compose.yaml does
     await rm(join(clone.directory, 'vendor'), { recursive: true });
