@@ -60,7 +60,9 @@ const ALLOWED_IMPORTS = {
     'gateway',
     'client',
   ],
+  import: ['protocol', 'runtime', 'xml', 'feel', 'bpmn', 'engine', 'api', 'client', 'testing'],
   simulator: [
+    'import',
     'protocol',
     'runtime',
     'xml',
@@ -116,6 +118,7 @@ const ALLOWED_IMPORTS = {
     'server',
     'connectors',
     'testing',
+    'import',
   ],
 };
 /** Every package by the name it is imported under. `grevy`, which people install, may import all. */

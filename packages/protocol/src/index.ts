@@ -188,3 +188,13 @@ export type * from './values/variable-document.js';
 export type * from './values/variable.js';
 export * from './sent-messages.js';
 export * from './trace-ids.js';
+export {
+  INSTANCE_ENTRIES,
+  MESSAGE_ENTRIES,
+  NOT_REPORTED,
+  RESOURCE_ENTRIES,
+  type ImportedElementInstance,
+  type InstanceEntry,
+  type MessageEntry,
+  type ResourceEntry,
+} from './values/import-entries.js';

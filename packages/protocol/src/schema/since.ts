@@ -49,6 +49,8 @@ export const SINCE_8_9: Since = { featureLevel: FEATURE_LEVELS.ENGINE_OF_8_9, re
 /** For a field of 8.9 that the first release with that record format did not store. */
 export const SINCE_HARDENING: Since = { featureLevel: FEATURE_LEVELS.HARDENING, recordFormat: '8.9' };
 
+export const SINCE_8_10: Since = { featureLevel: FEATURE_LEVELS.ENGINE_OF_8_10, recordFormat: undefined };
+
 /** For a field that every release has stored, and that the records of 8.3 do not have. */
 export const SHOWN_SINCE_8_9: Since = { featureLevel: FEATURE_LEVELS.INITIAL, recordFormat: '8.9' };
 
@@ -60,6 +62,10 @@ export const STORED_ONLY_SINCE_8_9: Since = {
 };
 export const STORED_ONLY_SINCE_HARDENING: Since = {
   featureLevel: FEATURE_LEVELS.HARDENING,
+  recordFormat: undefined,
+};
+export const STORED_ONLY_SINCE_8_10: Since = {
+  featureLevel: FEATURE_LEVELS.ENGINE_OF_8_10,
   recordFormat: undefined,
 };
 
