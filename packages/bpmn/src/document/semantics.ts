@@ -9,6 +9,7 @@ export const SEMANTICS_LEVELS = {
   /** The meaning that a model has in Zeebe 8.3, and that definitions without a stored level have. */
   ZEEBE_8_3: 1,
   CAMUNDA_8_9: 2,
+  CAMUNDA_8_10: 3,
 } as const;
 
 export const LATEST_SEMANTICS_LEVEL: number = Math.max(...Object.values(SEMANTICS_LEVELS));
@@ -22,6 +23,10 @@ export interface ModelFeature {
 
 export function featureOf8_9(name: string): ModelFeature {
   return { name, level: SEMANTICS_LEVELS.CAMUNDA_8_9 };
+}
+
+export function featureOf8_10(name: string): ModelFeature {
+  return { name, level: SEMANTICS_LEVELS.CAMUNDA_8_10 };
 }
 
 /** The rules ask for it too: a definition that ignores the extension was deployed without their checks. */

@@ -40,8 +40,10 @@ export function createProcess(
 
 /** @throws UpgradeNotFinishedError if a broker would give the model another meaning than this one does */
 function checkSemanticsLevel(processing: Processing, { resourceName, semantics }: BpmnResource): void {
-  if (semantics.requiredLevel <= highestSemanticsLevel(processing)) return;
-  const features = semantics.executedFeatures.map(({ name }) => name).join(', ');
+  const highestLevel = highestSemanticsLevel(processing);
+  if (semantics.requiredLevel <= highestLevel) return;
+  const tooNew = semantics.executedFeatures.filter(({ level }) => level > highestLevel);
+  const features = tooNew.map(({ name }) => name).join(', ');
   throw new UpgradeNotFinishedError(`'${resourceName}', which has ${features},`);
 }
 
@@ -68,6 +70,7 @@ function checkNamesOfStartEvents({ state }: Processing, process: ExecutableProce
 }
 
 function highestSemanticsLevel({ state }: Processing): number {
+  if (state.featureLevel.has('ENGINE_OF_8_10')) return SEMANTICS_LEVELS.CAMUNDA_8_10;
   return state.featureLevel.has('ENGINE_OF_8_9') ? SEMANTICS_LEVELS.CAMUNDA_8_9 : SEMANTICS_LEVELS.ZEEBE_8_3;
 }
 
