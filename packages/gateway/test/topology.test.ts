@@ -13,6 +13,8 @@ describe('Topology', () => {
       brokers: [
         {
           nodeId: 0,
+          brokerId: '0',
+          zone: '',
           host: '0.0.0.0',
           port: 26501,
           version: '8.3.13',

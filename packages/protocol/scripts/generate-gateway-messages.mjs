@@ -41,7 +41,7 @@ const isInt64 = ({ type }) => type === 'int64' || type === 'uint64';
 const isMessage = ({ resolvedType }) => resolvedType instanceof protobuf.Type;
 /** Of alternatives, only the one that was sent is there. */
 const isAlternative = ({ partOf }) => partOf !== null && partOf !== undefined;
-const isAddedSinceRelease = ({ comment }) => comment?.startsWith('Since 8.9') === true;
+const isAddedSinceRelease = ({ comment }) => comment?.startsWith('Since 8.') === true;
 
 const client = {
   target: pathOf('../src/gateway-messages/client-messages.ts'),

@@ -47,6 +47,11 @@ const RPC_CHANGES: { readonly [N in keyof Calls]: RpcChange<Calls[N]['request']>
   CancelProcessInstance: { entityType: 'PROCESS_INSTANCE', operationType: 'CANCEL', namedIn: ofInstance },
   ModifyProcessInstance: { entityType: 'PROCESS_INSTANCE', operationType: 'MODIFY', namedIn: ofInstance },
   MigrateProcessInstance: { entityType: 'PROCESS_INSTANCE', operationType: 'MIGRATE', namedIn: ofInstance },
+  AssignProcessInstanceBusinessId: {
+    entityType: 'PROCESS_INSTANCE',
+    operationType: 'UPDATE',
+    namedIn: ofInstance,
+  },
   SetVariables: {
     entityType: 'VARIABLE',
     operationType: 'UPDATE',
@@ -63,6 +68,7 @@ const RPC_CHANGES: { readonly [N in keyof Calls]: RpcChange<Calls[N]['request']>
   ThrowError: { ...JOB_UPDATE, kind: 'Job error', namedIn: ofJob },
   UpdateJobRetries: { ...JOB_UPDATE, namedIn: ofJob },
   UpdateJobTimeout: { ...JOB_UPDATE, namedIn: ofJob },
+  UpdateJobPriority: { ...JOB_UPDATE, namedIn: ofJob },
   ResolveIncident: {
     entityType: 'INCIDENT',
     operationType: 'RESOLVE',

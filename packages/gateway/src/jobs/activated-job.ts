@@ -22,6 +22,9 @@ export function activatedJob(key: Key, job: ValueOf<'JOB'>): ActivatedJob {
     kind: JobKind[job.jobKind],
     listenerEventType: ListenerEventType[job.jobListenerEventType],
     tags: job.tags,
+    priority: 0,
+    physicalTenantId: 'default',
+    businessId: '',
     ...(job.jobKind === 'TASK_LISTENER' && { userTask: userTaskOf(job) }),
   };
 }

@@ -1,6 +1,7 @@
 /** Every call of the gateway by its name. */
 import type { ServerStreamingCalls, UnaryCalls } from '../grpc/messages.js';
 import { activateJobsRpc } from './activate-jobs.js';
+import { assignProcessInstanceBusinessIdRpc } from './assign-process-instance-business-id.js';
 import { broadcastSignalRpc } from './broadcast-signal.js';
 import { cancelProcessInstanceRpc } from './cancel-process-instance.js';
 import { completeJobRpc } from './complete-job.js';
@@ -21,6 +22,7 @@ import { streamActivatedJobsRpc } from './stream-activated-jobs.js';
 import { throwErrorRpc } from './throw-error.js';
 import { topologyRpc } from './topology.js';
 import type { UnaryRpc } from './unary-rpc.js';
+import { updateJobPriorityRpc } from './update-job-priority.js';
 import { updateJobRetriesRpc } from './update-job-retries.js';
 import { updateJobTimeoutRpc } from './update-job-timeout.js';
 
@@ -34,12 +36,14 @@ export const UNARY_RPCS: { readonly [N in keyof UnaryCalls]: UnaryRpc<N> } = {
   CancelProcessInstance: cancelProcessInstanceRpc,
   ModifyProcessInstance: modifyProcessInstanceRpc,
   MigrateProcessInstance: migrateProcessInstanceRpc,
+  AssignProcessInstanceBusinessId: assignProcessInstanceBusinessIdRpc,
   SetVariables: setVariablesRpc,
   CompleteJob: completeJobRpc,
   FailJob: failJobRpc,
   ThrowError: throwErrorRpc,
   UpdateJobRetries: updateJobRetriesRpc,
   UpdateJobTimeout: updateJobTimeoutRpc,
+  UpdateJobPriority: updateJobPriorityRpc,
   ResolveIncident: resolveIncidentRpc,
   PublishMessage: publishMessageRpc,
   BroadcastSignal: broadcastSignalRpc,

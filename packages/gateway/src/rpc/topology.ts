@@ -12,6 +12,8 @@ export const topologyRpc: UnaryRpc<'Topology'> = {
     return {
       brokers: (cluster?.brokers ?? []).map((broker) => ({
         nodeId: broker.nodeId,
+        brokerId: String(broker.nodeId),
+        zone: '',
         host: broker.host,
         port: broker.port,
         version: broker.version,

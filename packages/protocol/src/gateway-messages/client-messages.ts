@@ -13,7 +13,16 @@ export type TenantFilter = 'PROVIDED' | 'ASSIGNED';
 export type JobKind = 'BPMN_ELEMENT' | 'EXECUTION_LISTENER' | 'TASK_LISTENER' | 'AD_HOC_SUB_PROCESS';
 
 export type ListenerEventType =
-  'ASSIGNING' | 'CANCELING' | 'COMPLETING' | 'CREATING' | 'END' | 'START' | 'UNSPECIFIED' | 'UPDATING';
+  | 'ASSIGNING'
+  | 'CANCELING'
+  | 'COMPLETING'
+  | 'CREATING'
+  | 'END'
+  | 'START'
+  | 'UNSPECIFIED'
+  | 'UPDATING'
+  | 'BEFORE_ALL'
+  | 'CANCEL';
 
 export type PartitionBrokerRole = 'LEADER' | 'FOLLOWER' | 'INACTIVE';
 
@@ -43,6 +52,8 @@ export interface ActivateJobsRequest {
   readonly requestTimeout?: Int64Input;
   readonly tenantIds?: readonly string[];
   readonly tenantFilter?: TenantFilter;
+  /** Gives each job a lease token. A job that was leased once is never given to a worker without leases. */
+  readonly withLease?: boolean;
 }
 
 export interface ActivateJobsResponse {
@@ -75,6 +86,14 @@ export interface ActivatedJob {
   readonly listenerEventType?: ListenerEventType;
   /** Since 8.9. The tags of the process instance. */
   readonly tags?: readonly string[];
+  /** Since 8.10. Polls get higher priorities first. */
+  readonly priority?: number;
+  /** Since 8.10. Empty if the process instance had none when the job was created. */
+  readonly businessId?: string;
+  /** Only if the job was activated with a lease. */
+  readonly jobLeaseToken?: string;
+  /** Since 8.10. Always "default". */
+  readonly physicalTenantId?: string;
 }
 
 export interface UserTaskProperties {
@@ -99,6 +118,8 @@ export interface StreamActivatedJobsRequest {
   readonly fetchVariable?: readonly string[];
   readonly tenantIds?: readonly string[];
   readonly tenantFilter?: TenantFilter;
+  /** Gives each job a lease token. A job that was leased once is never given to a worker without leases. */
+  readonly withLease?: boolean;
 }
 
 export interface CancelProcessInstanceRequest {
@@ -113,6 +134,10 @@ export interface CompleteJobRequest {
   /** A JSON object. */
   readonly variables?: string;
   readonly result?: JobResult;
+  /** Required if the job was activated with a lease. */
+  readonly jobLeaseToken?: string;
+  /** Is assigned to the process instance of the job. */
+  readonly businessId?: string;
 }
 
 export interface JobResult {
@@ -356,6 +381,8 @@ export interface FailJobRequest {
   readonly retryBackOff?: Int64Input;
   /** A JSON object. */
   readonly variables?: string;
+  /** Required if the job was activated with a lease. */
+  readonly jobLeaseToken?: string;
 }
 
 export type FailJobResponse = Readonly<Record<never, never>>;
@@ -366,6 +393,8 @@ export interface ThrowErrorRequest {
   readonly errorMessage?: string;
   /** A JSON object. */
   readonly variables?: string;
+  /** Required if the job was activated with a lease. */
+  readonly jobLeaseToken?: string;
 }
 
 export type ThrowErrorResponse = Readonly<Record<never, never>>;
@@ -379,6 +408,8 @@ export interface PublishMessageRequest {
   /** A JSON object. */
   readonly variables?: string;
   readonly tenantId?: string;
+  /** A waiting process instance must have this business id; a new one gets it. */
+  readonly businessId?: string;
 }
 
 export interface PublishMessageResponse {
@@ -424,6 +455,10 @@ export interface BrokerInfo {
   readonly port: number;
   readonly partitions: readonly Partition[];
   readonly version: string;
+  /** Since 8.10. The node id as text. */
+  readonly brokerId?: string;
+  /** Since 8.10. Empty if the broker has none. */
+  readonly zone?: string;
 }
 
 export interface Partition {
@@ -436,6 +471,8 @@ export interface UpdateJobRetriesRequest {
   readonly jobKey?: Int64Input;
   readonly retries?: number;
   readonly operationReference?: Int64Input;
+  /** Checked if it is sent. */
+  readonly jobLeaseToken?: string;
 }
 
 export type UpdateJobRetriesResponse = Readonly<Record<never, never>>;
@@ -445,9 +482,29 @@ export interface UpdateJobTimeoutRequest {
   /** Milliseconds from now. */
   readonly timeout?: Int64Input;
   readonly operationReference?: Int64Input;
+  /** Checked if it is sent. */
+  readonly jobLeaseToken?: string;
 }
 
 export type UpdateJobTimeoutResponse = Readonly<Record<never, never>>;
+
+export interface UpdateJobPriorityRequest {
+  readonly jobKey?: Int64Input;
+  /** Required. */
+  readonly priority?: number;
+  readonly operationReference?: Int64Input;
+  /** Checked if it is sent. */
+  readonly jobLeaseToken?: string;
+}
+
+export type UpdateJobPriorityResponse = Readonly<Record<never, never>>;
+
+export interface AssignProcessInstanceBusinessIdRequest {
+  readonly processInstanceKey?: Int64Input;
+  readonly businessId?: string;
+}
+
+export type AssignProcessInstanceBusinessIdResponse = Readonly<Record<never, never>>;
 
 export interface ModifyProcessInstanceRequest {
   readonly processInstanceKey?: Int64Input;
@@ -624,6 +681,14 @@ export interface UnaryCalls {
   readonly EvaluateConditional: {
     readonly request: EvaluateConditionalRequest;
     readonly response: EvaluateConditionalResponse;
+  };
+  readonly UpdateJobPriority: {
+    readonly request: UpdateJobPriorityRequest;
+    readonly response: UpdateJobPriorityResponse;
+  };
+  readonly AssignProcessInstanceBusinessId: {
+    readonly request: AssignProcessInstanceBusinessIdRequest;
+    readonly response: AssignProcessInstanceBusinessIdResponse;
   };
 }
 

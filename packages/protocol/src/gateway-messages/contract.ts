@@ -76,6 +76,14 @@ export const GATEWAY_CONTRACT = {
               requestType: 'EvaluateConditionalRequest',
               responseType: 'EvaluateConditionalResponse',
             },
+            UpdateJobPriority: {
+              requestType: 'UpdateJobPriorityRequest',
+              responseType: 'UpdateJobPriorityResponse',
+            },
+            AssignProcessInstanceBusinessId: {
+              requestType: 'AssignProcessInstanceBusinessIdRequest',
+              responseType: 'AssignProcessInstanceBusinessIdResponse',
+            },
           },
         },
         TenantFilter: { values: { PROVIDED: 0, ASSIGNED: 1 } },
@@ -89,11 +97,12 @@ export const GATEWAY_CONTRACT = {
             requestTimeout: { type: 'int64', id: 6 },
             tenantIds: { rule: 'repeated', type: 'string', id: 7 },
             tenantFilter: { type: 'TenantFilter', id: 8 },
+            withLease: { type: 'bool', id: 9 },
           },
         },
         ActivateJobsResponse: { fields: { jobs: { rule: 'repeated', type: 'ActivatedJob', id: 1 } } },
         ActivatedJob: {
-          oneofs: { _userTask: { oneof: ['userTask'] } },
+          oneofs: { _userTask: { oneof: ['userTask'] }, _jobLeaseToken: { oneof: ['jobLeaseToken'] } },
           fields: {
             key: { type: 'int64', id: 1 },
             type: { type: 'string', id: 2 },
@@ -113,6 +122,10 @@ export const GATEWAY_CONTRACT = {
             kind: { type: 'JobKind', id: 16 },
             listenerEventType: { type: 'ListenerEventType', id: 17 },
             tags: { rule: 'repeated', type: 'string', id: 18 },
+            priority: { type: 'int32', id: 19 },
+            businessId: { type: 'string', id: 20 },
+            jobLeaseToken: { type: 'string', id: 21, options: { proto3_optional: true } },
+            physicalTenantId: { type: 'string', id: 22 },
           },
           nested: {
             JobKind: {
@@ -128,6 +141,8 @@ export const GATEWAY_CONTRACT = {
                 START: 5,
                 UNSPECIFIED: 6,
                 UPDATING: 7,
+                BEFORE_ALL: 8,
+                CANCEL: 9,
               },
             },
           },
@@ -163,6 +178,7 @@ export const GATEWAY_CONTRACT = {
             fetchVariable: { rule: 'repeated', type: 'string', id: 5 },
             tenantIds: { rule: 'repeated', type: 'string', id: 6 },
             tenantFilter: { type: 'TenantFilter', id: 7 },
+            withLease: { type: 'bool', id: 8 },
           },
         },
         CancelProcessInstanceRequest: {
@@ -174,11 +190,17 @@ export const GATEWAY_CONTRACT = {
         },
         CancelProcessInstanceResponse: { fields: {} },
         CompleteJobRequest: {
-          oneofs: { _result: { oneof: ['result'] } },
+          oneofs: {
+            _result: { oneof: ['result'] },
+            _jobLeaseToken: { oneof: ['jobLeaseToken'] },
+            _businessId: { oneof: ['businessId'] },
+          },
           fields: {
             jobKey: { type: 'int64', id: 1 },
             variables: { type: 'string', id: 2 },
             result: { type: 'JobResult', id: 3, options: { proto3_optional: true } },
+            jobLeaseToken: { type: 'string', id: 4, options: { proto3_optional: true } },
+            businessId: { type: 'string', id: 5, options: { proto3_optional: true } },
           },
         },
         JobResult: {
@@ -421,25 +443,30 @@ export const GATEWAY_CONTRACT = {
           },
         },
         FailJobRequest: {
+          oneofs: { _jobLeaseToken: { oneof: ['jobLeaseToken'] } },
           fields: {
             jobKey: { type: 'int64', id: 1 },
             retries: { type: 'int32', id: 2 },
             errorMessage: { type: 'string', id: 3 },
             retryBackOff: { type: 'int64', id: 4 },
             variables: { type: 'string', id: 5 },
+            jobLeaseToken: { type: 'string', id: 6, options: { proto3_optional: true } },
           },
         },
         FailJobResponse: { fields: {} },
         ThrowErrorRequest: {
+          oneofs: { _jobLeaseToken: { oneof: ['jobLeaseToken'] } },
           fields: {
             jobKey: { type: 'int64', id: 1 },
             errorCode: { type: 'string', id: 2 },
             errorMessage: { type: 'string', id: 3 },
             variables: { type: 'string', id: 4 },
+            jobLeaseToken: { type: 'string', id: 5, options: { proto3_optional: true } },
           },
         },
         ThrowErrorResponse: { fields: {} },
         PublishMessageRequest: {
+          oneofs: { _businessId: { oneof: ['businessId'] } },
           fields: {
             name: { type: 'string', id: 1 },
             correlationKey: { type: 'string', id: 2 },
@@ -447,6 +474,7 @@ export const GATEWAY_CONTRACT = {
             messageId: { type: 'string', id: 4 },
             variables: { type: 'string', id: 5 },
             tenantId: { type: 'string', id: 6 },
+            businessId: { type: 'string', id: 7, options: { proto3_optional: true } },
           },
         },
         PublishMessageResponse: {
@@ -488,6 +516,8 @@ export const GATEWAY_CONTRACT = {
             port: { type: 'int32', id: 3 },
             partitions: { rule: 'repeated', type: 'Partition', id: 4 },
             version: { type: 'string', id: 5 },
+            brokerId: { type: 'string', id: 6 },
+            zone: { type: 'string', id: 7 },
           },
         },
         Partition: {
@@ -502,23 +532,49 @@ export const GATEWAY_CONTRACT = {
           },
         },
         UpdateJobRetriesRequest: {
-          oneofs: { _operationReference: { oneof: ['operationReference'] } },
+          oneofs: {
+            _operationReference: { oneof: ['operationReference'] },
+            _jobLeaseToken: { oneof: ['jobLeaseToken'] },
+          },
           fields: {
             jobKey: { type: 'int64', id: 1 },
             retries: { type: 'int32', id: 2 },
             operationReference: { type: 'uint64', id: 3, options: { proto3_optional: true } },
+            jobLeaseToken: { type: 'string', id: 4, options: { proto3_optional: true } },
           },
         },
         UpdateJobRetriesResponse: { fields: {} },
         UpdateJobTimeoutRequest: {
-          oneofs: { _operationReference: { oneof: ['operationReference'] } },
+          oneofs: {
+            _operationReference: { oneof: ['operationReference'] },
+            _jobLeaseToken: { oneof: ['jobLeaseToken'] },
+          },
           fields: {
             jobKey: { type: 'int64', id: 1 },
             timeout: { type: 'int64', id: 2 },
             operationReference: { type: 'uint64', id: 3, options: { proto3_optional: true } },
+            jobLeaseToken: { type: 'string', id: 4, options: { proto3_optional: true } },
           },
         },
         UpdateJobTimeoutResponse: { fields: {} },
+        UpdateJobPriorityRequest: {
+          oneofs: {
+            _priority: { oneof: ['priority'] },
+            _operationReference: { oneof: ['operationReference'] },
+            _jobLeaseToken: { oneof: ['jobLeaseToken'] },
+          },
+          fields: {
+            jobKey: { type: 'int64', id: 1 },
+            priority: { type: 'int32', id: 2, options: { proto3_optional: true } },
+            operationReference: { type: 'uint64', id: 3, options: { proto3_optional: true } },
+            jobLeaseToken: { type: 'string', id: 4, options: { proto3_optional: true } },
+          },
+        },
+        UpdateJobPriorityResponse: { fields: {} },
+        AssignProcessInstanceBusinessIdRequest: {
+          fields: { processInstanceKey: { type: 'int64', id: 1 }, businessId: { type: 'string', id: 2 } },
+        },
+        AssignProcessInstanceBusinessIdResponse: { fields: {} },
         ModifyProcessInstanceRequest: {
           oneofs: { _operationReference: { oneof: ['operationReference'] } },
           fields: {

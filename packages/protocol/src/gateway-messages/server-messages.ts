@@ -31,6 +31,8 @@ export const ListenerEventType = {
   START: 5,
   UNSPECIFIED: 6,
   UPDATING: 7,
+  BEFORE_ALL: 8,
+  CANCEL: 9,
 } as const;
 export type ListenerEventType = (typeof ListenerEventType)[keyof typeof ListenerEventType];
 
@@ -74,6 +76,8 @@ export interface ActivateJobsRequest {
   readonly requestTimeout: Int64;
   readonly tenantIds: readonly string[];
   readonly tenantFilter: TenantFilter;
+  /** Gives each job a lease token. A job that was leased once is never given to a worker without leases. */
+  readonly withLease: boolean;
 }
 
 export interface ActivateJobsResponse {
@@ -106,6 +110,14 @@ export interface ActivatedJob {
   readonly listenerEventType: ListenerEventType;
   /** Since 8.9. The tags of the process instance. */
   readonly tags: readonly string[];
+  /** Since 8.10. Polls get higher priorities first. */
+  readonly priority: number;
+  /** Since 8.10. Empty if the process instance had none when the job was created. */
+  readonly businessId: string;
+  /** Only if the job was activated with a lease. */
+  readonly jobLeaseToken?: string;
+  /** Since 8.10. Always "default". */
+  readonly physicalTenantId: string;
 }
 
 export interface UserTaskProperties {
@@ -130,6 +142,8 @@ export interface StreamActivatedJobsRequest {
   readonly fetchVariable: readonly string[];
   readonly tenantIds: readonly string[];
   readonly tenantFilter: TenantFilter;
+  /** Gives each job a lease token. A job that was leased once is never given to a worker without leases. */
+  readonly withLease: boolean;
 }
 
 export interface CancelProcessInstanceRequest {
@@ -144,6 +158,10 @@ export interface CompleteJobRequest {
   /** A JSON object. */
   readonly variables: string;
   readonly result?: JobResult;
+  /** Required if the job was activated with a lease. */
+  readonly jobLeaseToken?: string;
+  /** Is assigned to the process instance of the job. */
+  readonly businessId?: string;
 }
 
 export interface JobResult {
@@ -387,6 +405,8 @@ export interface FailJobRequest {
   readonly retryBackOff: Int64;
   /** A JSON object. */
   readonly variables: string;
+  /** Required if the job was activated with a lease. */
+  readonly jobLeaseToken?: string;
 }
 
 export type FailJobResponse = Readonly<Record<never, never>>;
@@ -397,6 +417,8 @@ export interface ThrowErrorRequest {
   readonly errorMessage: string;
   /** A JSON object. */
   readonly variables: string;
+  /** Required if the job was activated with a lease. */
+  readonly jobLeaseToken?: string;
 }
 
 export type ThrowErrorResponse = Readonly<Record<never, never>>;
@@ -410,6 +432,8 @@ export interface PublishMessageRequest {
   /** A JSON object. */
   readonly variables: string;
   readonly tenantId: string;
+  /** A waiting process instance must have this business id; a new one gets it. */
+  readonly businessId?: string;
 }
 
 export interface PublishMessageResponse {
@@ -455,6 +479,10 @@ export interface BrokerInfo {
   readonly port: number;
   readonly partitions: readonly Partition[];
   readonly version: string;
+  /** Since 8.10. The node id as text. */
+  readonly brokerId: string;
+  /** Since 8.10. Empty if the broker has none. */
+  readonly zone: string;
 }
 
 export interface Partition {
@@ -467,6 +495,8 @@ export interface UpdateJobRetriesRequest {
   readonly jobKey: Int64;
   readonly retries: number;
   readonly operationReference?: Int64;
+  /** Checked if it is sent. */
+  readonly jobLeaseToken?: string;
 }
 
 export type UpdateJobRetriesResponse = Readonly<Record<never, never>>;
@@ -476,9 +506,29 @@ export interface UpdateJobTimeoutRequest {
   /** Milliseconds from now. */
   readonly timeout: Int64;
   readonly operationReference?: Int64;
+  /** Checked if it is sent. */
+  readonly jobLeaseToken?: string;
 }
 
 export type UpdateJobTimeoutResponse = Readonly<Record<never, never>>;
+
+export interface UpdateJobPriorityRequest {
+  readonly jobKey: Int64;
+  /** Required. */
+  readonly priority?: number;
+  readonly operationReference?: Int64;
+  /** Checked if it is sent. */
+  readonly jobLeaseToken?: string;
+}
+
+export type UpdateJobPriorityResponse = Readonly<Record<never, never>>;
+
+export interface AssignProcessInstanceBusinessIdRequest {
+  readonly processInstanceKey: Int64;
+  readonly businessId: string;
+}
+
+export type AssignProcessInstanceBusinessIdResponse = Readonly<Record<never, never>>;
 
 export interface ModifyProcessInstanceRequest {
   readonly processInstanceKey: Int64;
@@ -655,6 +705,14 @@ export interface UnaryCalls {
   readonly EvaluateConditional: {
     readonly request: EvaluateConditionalRequest;
     readonly response: EvaluateConditionalResponse;
+  };
+  readonly UpdateJobPriority: {
+    readonly request: UpdateJobPriorityRequest;
+    readonly response: UpdateJobPriorityResponse;
+  };
+  readonly AssignProcessInstanceBusinessId: {
+    readonly request: AssignProcessInstanceBusinessIdRequest;
+    readonly response: AssignProcessInstanceBusinessIdResponse;
   };
 }
 

@@ -87,6 +87,7 @@ export const CHANGE_RULES: Rules = {
     `POST ${INSTANCE}/migration`,
     `POST /grevy${INSTANCE}/migration`,
   ),
+  AssignProcessInstanceBusinessId: onInstance(UPDATE),
   [`POST ${INSTANCE}/deletion`]: onInstance('DELETE_PROCESS_INSTANCE'),
   [`POST ${INSTANCE}/incident-resolution`]: all(batch('RESOLVE_INCIDENT'), sufficient(onInstance(UPDATE))),
   ...each(
@@ -120,7 +121,7 @@ export const CHANGE_RULES: Rules = {
 
   ...each(firstOf(updatesJob, completesTaskAsJob), 'CompleteJob', 'POST /jobs/{jobKey}/completion'),
   ...each(updatesJob, 'FailJob', 'POST /jobs/{jobKey}/failure', 'ThrowError', 'POST /jobs/{jobKey}/error'),
-  ...each(updatesJob, 'UpdateJobRetries', 'UpdateJobTimeout', 'PATCH /jobs/{jobKey}'),
+  ...each(updatesJob, 'UpdateJobRetries', 'UpdateJobTimeout', 'UpdateJobPriority', 'PATCH /jobs/{jobKey}'),
 
   ...each(assigns, 'POST /user-tasks/{userTaskKey}/assignment', 'DELETE /user-tasks/{userTaskKey}/assignee'),
   'PATCH /user-tasks/{userTaskKey}': onTask('UPDATE'),
