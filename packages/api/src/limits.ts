@@ -36,3 +36,12 @@ export const MAX_CASE_NAME_LENGTH = 300;
 
 /** Characters of a value such as `orderId`. A longer value does not name a case. */
 export const MAX_IDENTIFIER_LENGTH = 60;
+
+/**
+ * Bytes of entries, as JSON, that a client should put into one request of an import, and so into one part of a hierarchy. A
+ * larger entry travels alone.
+ */
+export const IMPORT_REQUEST_BYTES = 1024 * 1024;
+
+/** Resources, parts of hierarchies or messages in one request of an import, and root keys in one request for the state. */
+export const MAX_IMPORT_ITEMS = 1_000;

@@ -25,3 +25,4 @@ export { currentPartitionCount, isReadyPartition } from './behaviours/partitions
 export { scalingProgress } from './commands/scale/scale-up.js';
 export { runningPurge } from './commands/purge/purge.js';
 export { querySignOut } from './commands/sign-out.js';
+export { startImportDryRun, type DryRunTarget, type ImportDryRun } from './import/dry-run.js';

@@ -193,8 +193,13 @@ export {
   MESSAGE_ENTRIES,
   NOT_REPORTED,
   RESOURCE_ENTRIES,
+  type EntryOf,
   type ImportedElementInstance,
+  type ImportEntry,
   type InstanceEntry,
   type MessageEntry,
   type ResourceEntry,
 } from './values/import-entries.js';
+export * from './import/entry-differences.js';
+export * from './import/entry-json.js';
+export * from './import/finding.js';

@@ -5,6 +5,8 @@
  * The `value` of an entry is that of the last event of its entity, so that a reader of records or of a state dump copies it.
  * An entry has only what cannot be derived from the model and from other entries.
  */
+import { VARIABLE_UPDATE_SEMANTICS } from '../enums.js';
+import { EMPTY_DOCUMENT } from '../json-text.js';
 import { NO_KEY } from '../key.js';
 import type { Infer, VariantOf, Words } from '../schema/description.js';
 import { object } from '../schema/object.js';
@@ -13,6 +15,7 @@ import { conditionalSubscription } from './conditional-subscription.js';
 import { decisionRequirements } from './decision-requirements.js';
 import { decision } from './decision.js';
 import { form } from './form.js';
+import { globalListener } from './global-listener.js';
 import { incident } from './incident.js';
 import { job } from './job.js';
 import { message } from './message.js';
@@ -22,7 +25,7 @@ import { process } from './process.js';
 import { resource } from './resource.js';
 import { signalSubscription } from './signal-subscription.js';
 import { timer } from './timer.js';
-import { taskCompletion } from './user-task-actor.js';
+import { ACTOR_SOURCES, taskCompletion } from './user-task-actor.js';
 import { userTask, userTaskAttributes } from './user-task.js';
 import { variable } from './variable.js';
 
@@ -61,6 +64,10 @@ const elementInstance = object((field) => ({
   taskCompletions: field.listOf(taskCompletion),
   childCount: field.int(NOT_REPORTED),
   activeSequenceFlows: field.int(NOT_REPORTED),
+  /** Of a process instance: a runtime instruction has begun to terminate it. */
+  isInterruptedByInstruction: field.boolean(false),
+  /** Of a process instance: how often its conditional events have been triggered. Only Grevy knows. */
+  conditionalTriggers: field.long(0),
 }));
 
 /** Tokens that wait on one incoming flow of a joining gateway. */
@@ -70,11 +77,28 @@ const waitingTokens = object((field) => ({
   count: field.int(),
 }));
 
+const sourceVariable = object((field) => ({ name: field.identifier(), value: field.jsonText() }));
+
 /** The input collection of a multi-instance body, if the source has stored it. */
 const inputCollection = object((field) => ({
   scopeKey: field.key(),
   /** The JSON text of each item. */
   items: field.identifiers(),
+  /** Only Grevy has these two: instead of items that do not fit into a record, the variables that they are made of (ADR 130). */
+  isTooLarge: field.boolean(false),
+  sourceVariables: field.listOf(sourceVariable),
+}));
+
+/**
+ * An event that an element has received and not yet taken over, because an incident or a listener holds the element up: the
+ * result of its job, its message, the variables of its called process, or an event that interrupts it.
+ */
+const eventTrigger = object((field) => ({
+  key: field.key(),
+  /** The element instance that holds the event. For the event that starts a process instance, that instance. */
+  scopeKey: field.key(),
+  targetElementId: field.identifier(),
+  variables: field.document(EMPTY_DOCUMENT),
 }));
 
 const NO_ATTRIBUTES = userTaskAttributes.create({});
@@ -102,6 +126,14 @@ const importedUserTask = object((field) => ({
   /** These two unless the state is CREATED: the task as it would be after the change, and the listeners that have got a job. */
   changedValue: field.object(userTask, NO_CHANGED_TASK),
   startedListeners: field.int(0),
+  /** The global listeners of the change, in the order in which they run. */
+  globalListeners: field.listOf(globalListener),
+  /** These two if the change sets variables on the task. */
+  variableDocumentKey: field.key(NO_KEY),
+  updateSemantics: field.enumeration(VARIABLE_UPDATE_SEMANTICS, 'PROPAGATE'),
+  /** These two say who has asked for the change. Only Grevy knows. */
+  actor: field.identifier(''),
+  actorSource: field.enumeration(ACTOR_SOURCES, 'NONE'),
 }));
 
 /** What a call hierarchy consists of. The order is stored: append only. */
@@ -133,6 +165,7 @@ export const INSTANCE_ENTRIES = {
     ...entityFields(field),
     value: field.object(compensationSubscription),
   })),
+  EVENT_TRIGGER: eventTrigger,
 };
 export type InstanceEntry = VariantOf<typeof INSTANCE_ENTRIES>;
 
@@ -143,6 +176,11 @@ export const RESOURCE_ENTRIES = {
     value: field.object(process),
     /** The timers of its start events that have not fired for the last time. */
     startTimers: field.listOf(INSTANCE_ENTRIES.TIMER),
+    /**
+     * Whether `semanticsLevel` and `runsUserTasksAsJobs` of the value are those of a Grevy. If not, the model behaves as a fresh
+     * deployment of the same file.
+     */
+    keepsSemantics: field.boolean(false),
   })),
   DECISION_REQUIREMENTS: object((field) => ({
     createdMs: field.long(0),
@@ -179,3 +217,8 @@ export const MESSAGE_ENTRIES = {
 export type MessageEntry = VariantOf<typeof MESSAGE_ENTRIES>;
 
 export type ImportedElementInstance = Infer<typeof elementInstance>;
+
+export type ImportEntry = InstanceEntry | ResourceEntry | MessageEntry;
+
+/** The content of the entries of one type. */
+export type EntryOf<T extends ImportEntry['type']> = Extract<ImportEntry, { readonly type: T }>['value'];
