@@ -39,10 +39,12 @@ export function applyCompatibility(
   const isCamunda = configuration.value(SETTINGS['grevy.camundaHome']) !== undefined;
   const isStated = isCamunda || configuration.given(compatibility) !== undefined;
   const reason = isCamunda ? 'started as camunda' : newerSetting(given, profiles);
+  // Never 8.10: an upgrade must not change what a running exporter writes (ADR 229).
   if (reason !== undefined) collected.derive(compatibility, derived('8.9', reason));
-  const isNewer = configuration.value(compatibility) === '8.9';
+  const version = configuration.value(compatibility);
+  const isNewer = version !== '8.3';
   if (isNewer)
-    collected.derive(SETTINGS['grevy.exporting.recordFormat'], derived('8.9', 'grevy.compatibility'));
+    collected.derive(SETTINGS['grevy.exporting.recordFormat'], derived(version, 'grevy.compatibility'));
 
   const keepsManagementPort = isNewer && !isStated && isServerPortForManagement(configuration);
   deriveAddresses(collected, isNewer && !keepsManagementPort);

@@ -27,7 +27,7 @@ export class ExportedRecord {
   readonly timestamp: number;
   readonly valueType: ValueType;
   readonly recordType: RecordType;
-  /** What it is shown in. In `8.3`, values lack the fields of later versions, although their types name them. */
+  /** What it is shown in. In an older format, values lack the fields of later versions, although their types name them. */
   readonly recordFormat: RecordFormat;
   /** Whether that format does not have the record. Only an exporter that `readsWholeLog` gets such a one. */
   readonly isLeftOut: boolean = false;

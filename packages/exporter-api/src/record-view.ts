@@ -1,5 +1,11 @@
 /** What an exporter sees of the log, before its own filter. */
-import { LATEST_RECORD_FORMAT, valueTypesIn, type AnyRecord, type RecordFormat } from '@grevy/protocol';
+import {
+  EMPTY_DOCUMENT,
+  LATEST_RECORD_FORMAT,
+  valueTypesIn,
+  type AnyRecord,
+  type RecordFormat,
+} from '@grevy/protocol';
 import { ExportedRecord } from './exported-record.js';
 import type { ExporterConfiguration } from './exporter-configuration.js';
 import type { Exporter } from './exporter.js';
@@ -8,13 +14,17 @@ import type { RecordFilter } from './record-filter.js';
 export class RecordView {
   readonly recordFormat: RecordFormat;
   readonly readsWholeLog: boolean;
+  readonly #cutsJobVariables: boolean;
 
+  /** @param hasJobVariables whether `JOB COMPLETED` keeps its variables in the record format 8.10 */
   constructor(
     { readsWholeLog = false }: Pick<Exporter, 'readsWholeLog'>,
     { recordFormat }: ExporterConfiguration,
+    hasJobVariables = false,
   ) {
     this.readsWholeLog = readsWholeLog;
     this.recordFormat = readsWholeLog ? LATEST_RECORD_FORMAT : recordFormat;
+    this.#cutsJobVariables = !readsWholeLog && recordFormat === '8.10' && !hasJobVariables;
   }
 
   /** The exporter's own filter, without the value types that it does not see. */
@@ -30,10 +40,22 @@ export class RecordView {
   /** Those of the records that the exporter sees, as it sees them. */
   show(records: readonly AnyRecord[]): readonly ExportedRecord[] {
     const { recordFormat, readsWholeLog } = this;
-    return records.flatMap((record) =>
-      readsWholeLog
-        ? new ExportedRecord(record, 0, recordFormat)
-        : (ExportedRecord.inFormat(recordFormat, record) ?? []),
-    );
+    return records
+      .flatMap((record) =>
+        readsWholeLog
+          ? new ExportedRecord(record, 0, recordFormat)
+          : (ExportedRecord.inFormat(recordFormat, record) ?? []),
+      )
+      .map((exported) => this.withSettingsApplied(exported));
+  }
+
+  /** A record of the exporter's format, without what the exporter's settings leave out of it. */
+  withSettingsApplied(exported: ExportedRecord): ExportedRecord {
+    if (!this.#cutsJobVariables || exported.valueType !== 'JOB') return exported;
+    if (exported.envelope.intent !== 'COMPLETED') return exported;
+    const { record } = exported;
+    if (record.valueType !== 'JOB' || record.value.variables === EMPTY_DOCUMENT) return exported;
+    const value = { ...record.value, variables: EMPTY_DOCUMENT };
+    return new ExportedRecord({ ...record, value }, 0, this.recordFormat);
   }
 }

@@ -2,7 +2,7 @@
  * Enumerations inside record values (names as in JSON).
  *
  * The binary codec stores the index in these lists: append new names, never reorder or remove one. A new name also needs
- * its nearest old one in `record-format/names-of-8.3.ts`.
+ * its nearest old one in `record-format/names-of-8.3.ts` and `names-of-8.9.ts`.
  */
 
 export const BPMN_ELEMENT_TYPES = [

@@ -65,7 +65,7 @@ export {
   shownRecordInFormat,
   valueTypesIn,
 } from './record-format/record-in-format.js';
-export { valueIn8_3 } from './record-format/values-of-8.3.js';
+export { valueInFormat } from './record-format/value-in-format.js';
 export { recordToJson, recordToJsonIn } from './record-json.js';
 export { estimateRecordSize, measureRecordSize, type SizedRecord } from './record-size.js';
 export * from './record-traits.js';

@@ -2,9 +2,10 @@
 import type { CommandOutcome } from './bus/bus.js';
 import type { Sender } from './record.js';
 import { nameIn8_3 } from './record-format/names-of-8.3.js';
+import { nameIn8_9 } from './record-format/names-of-8.9.js';
 import type { AnyObjectSchema, FieldKind } from './schema/description.js';
 import { isDefault } from './schema/field.js';
-import { SINCE_8_9 } from './schema/since.js';
+import { SINCE_8_9, SINCE_8_10 } from './schema/since.js';
 import { type ValueType, valueTypeDescription } from './value-types.js';
 
 /** The lowest level at which a command or an event may be on a log. Fields that have their default are not written. */
@@ -53,6 +54,7 @@ function levelOfObject(schema: AnyObjectSchema, object: object): number {
 function levelOfValue(kind: FieldKind, value: unknown): number {
   if (kind.name === 'object') return levelOfObject(kind.schema, value as object);
   if (kind.name === 'enumeration') {
+    if (nameIn8_9(kind.names, value as string) !== value) return SINCE_8_10.featureLevel;
     return nameIn8_3(kind.names, value as string) === value ? 0 : SINCE_8_9.featureLevel;
   }
   if (kind.name === 'list') {

@@ -4,7 +4,7 @@
 export const COMPATIBLE_VERSION = '8.3.13';
 
 /** What a server reports with each value of `grevy.compatibility`. */
-export const REPORTED_VERSIONS = { '8.3': COMPATIBLE_VERSION, '8.9': '8.9.0' } as const;
+export const REPORTED_VERSIONS = { '8.3': COMPATIBLE_VERSION, '8.9': '8.9.0', '8.10': '8.10.0' } as const;
 
 /** Where brokers of the reference take commands. */
 export const COMMAND_API_PORT = 26501;

@@ -1,4 +1,7 @@
-import { expect, test } from 'vitest';
+import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { onTestFinished, expect, test } from 'vitest';
 import { loadConfiguration } from '../src/configuration/load-configuration.js';
 
 const load = (environment) => loadConfiguration({ environment, files: [], flags: {} }).server;
@@ -9,6 +12,8 @@ const TWO_EXPORTERS = {
 };
 
 test.each([
+  [{ GREVY_COMPATIBILITY: '8.10' }, ['8.10', '8.10', '8.10']],
+  [{ CAMUNDA_DATABASE_TYPE: 'none' }, ['8.9', '8.9', '8.9']],
   [{}, ['8.3', '8.3', '8.3']],
   [{ ZEEBE_BROKER_EXPORTERS_FIRST_RECORDFORMAT: '8.9' }, ['8.9', '8.3', '8.3']],
   [
@@ -22,7 +27,7 @@ test.each([
 
 test('given a record format that does not exist, then the error names those that do', () => {
   expect(() => load({ ...TWO_EXPORTERS, ZEEBE_BROKER_EXPORTERS_FIRST_RECORDFORMAT: '8.6' })).toThrow(
-    'has the unknown recordFormat "8.6": name 8.3 or 8.9',
+    'has the unknown recordFormat "8.6": name one of 8.3, 8.9, 8.10',
   );
 });
 
@@ -36,4 +41,22 @@ test('the record format of an exporter is not reported as an unknown setting', (
   expect(notices.filter((text) => text.startsWith('Unknown setting'))).toEqual([
     expect.stringMatching(/typo/i),
   ]);
+});
+
+test('8.10 without quotes in a file is not read as the number 8.1', () => {
+  const directory = mkdtempSync(join(tmpdir(), 'grevy-formats-'));
+  onTestFinished(() => rmSync(directory, { recursive: true }));
+  const file = join(directory, 'application.yaml');
+  writeFileSync(
+    file,
+    `grevy.compatibility: 8.10
+grevy.exporting.recordFormat: 8.9
+camunda.processing.engine.job.include-variables-in-job-completed-event: true
+zeebe.broker.exporters.file: { className: io.grevy.exporter.JsonlExporter, recordFormat: 8.10 }
+`,
+  );
+  const { server, notices } = loadConfiguration({ environment: {}, file, flags: {} });
+  expect(notices).toEqual([]);
+  expect(server.brokerVersion).toBe('8.10.0');
+  expect(server.exporters).toMatchObject([{ recordFormat: '8.10', hasJobVariables: true }]);
 });

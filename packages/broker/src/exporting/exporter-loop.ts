@@ -343,7 +343,7 @@ export class ExporterLoop {
       if (isWanted) next += 1;
       // The first batch may begin below what is to be exported.
       if (logged.position <= progress.exportedPosition) continue;
-      let exported = isWanted ? logged : undefined;
+      let exported = isWanted ? view.withSettingsApplied(logged) : undefined;
       if (listUpdate !== undefined && this.#selection.has(logged)) {
         exported = await this.#lists?.wholeRecordOf(listUpdate, logged);
       }

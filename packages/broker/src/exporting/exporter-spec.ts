@@ -12,6 +12,8 @@ export interface ExporterSpec {
   readonly args?: ConfigurationShape;
   /** The version of the records that it gets; `8.3` by default. */
   readonly recordFormat?: RecordFormat;
+  /** Whether `JOB COMPLETED` keeps its variables in the record format 8.10. */
+  readonly hasJobVariables?: boolean;
   readonly refusal?: RefusalPolicy;
   /** Stands in for the data directory as the place of refused records. Without either, they are only logged. */
   readonly refusedRecordsDirectory?: string;

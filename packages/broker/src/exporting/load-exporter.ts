@@ -58,13 +58,18 @@ export async function loadExporter(spec: ExporterSpec): Promise<LoadedExporter> 
  */
 export async function configureExporter(
   { exporter }: LoadedExporter,
-  { id, args, recordFormat }: Pick<ExporterSpec, 'id' | 'args' | 'recordFormat'>,
+  {
+    id,
+    args,
+    recordFormat,
+    hasJobVariables,
+  }: Pick<ExporterSpec, 'id' | 'args' | 'recordFormat' | 'hasJobVariables'>,
   context: Omit<BatchExporterContext, 'configuration'>,
 ): Promise<RecordView> {
   // Callers of `startServer` may have no compiler.
   if (recordFormat !== undefined && !RECORD_FORMATS.includes(recordFormat)) {
     throw new ExporterLoadError(
-      `Cannot load exporter [${id}]: expected recordFormat to be the string '8.3' or '8.9', but was ${JSON.stringify(recordFormat)}.`,
+      `Cannot load exporter [${id}]: expected recordFormat to be the string '8.3', '8.9' or '8.10', but was ${JSON.stringify(recordFormat)}.`,
     );
   }
   const configuration = new ObservedConfiguration(id, args, recordFormat);
@@ -76,7 +81,7 @@ export async function configureExporter(
     });
   }
   for (const warning of configuration.warnings()) context.logger.warn(warning);
-  return new RecordView(exporter, configuration);
+  return new RecordView(exporter, configuration, hasJobVariables);
 }
 
 function instance(id: string, factory: NewableFunction | CallableFunction): unknown {

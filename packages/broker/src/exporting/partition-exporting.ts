@@ -43,7 +43,13 @@ export interface PartitionExportingOptions {
   readonly exporters: readonly {
     readonly spec: Pick<
       ExporterSpec,
-      'id' | 'args' | 'recordFormat' | 'refusal' | 'refusedRecordsDirectory' | 'isProjection'
+      | 'id'
+      | 'args'
+      | 'recordFormat'
+      | 'hasJobVariables'
+      | 'refusal'
+      | 'refusedRecordsDirectory'
+      | 'isProjection'
     >;
     readonly exporter: LoadedExporter;
   }[];

@@ -11,7 +11,7 @@ import {
 import { expect, test } from 'vitest';
 import { inBatches, SimulatedExporting } from './simulated-exporting.js';
 
-const whole = (valueType, details = {}) => exampleRecord(valueType, details, '8.9');
+const whole = (valueType, details = {}) => exampleRecord(valueType, details, '8.10');
 
 /** Exports the records twice, because the JSON of a value type is made in another way once somebody has asked for it. */
 async function exported(records, specs, take = (record) => JSON.parse(record.toJson())) {
@@ -66,11 +66,18 @@ test('each exporter gets the intents of its format, and its position passes the 
     {},
     { recordFormat: '8.9' },
     { args: { recordformat: 8.9 } },
+    { args: { recordformat: 8.1 } },
     { readsWholeLog: true },
   ]);
 
   expect(seen.map(kinds)).toEqual(
-    [markedWith('8.3'), markedWith('8.3', '8.9'), markedWith('8.3', '8.9'), records].map(kinds),
+    [
+      markedWith('8.3'),
+      markedWith('8.3', '8.9'),
+      markedWith('8.3', '8.9'),
+      markedWith('8.3', '8.9', '8.10'),
+      records,
+    ].map(kinds),
   );
 });
 
@@ -153,4 +160,50 @@ test('a played exporter gets the records of its format, as in a server', async (
     await (await PlayedExporter.start(exporter, { recordFormat })).play(records);
   }
   expect(positions).toEqual({ '8.3': [1], '8.9': [1, 2, 3] });
+});
+
+const FORMS = [
+  ['JSON', undefined],
+  ['objects', ({ record }) => record],
+];
+
+test.each(FORMS)('a field of 8.10 is not in the %s of 8.9', async (_, take) => {
+  const variable = whole('CLUSTER_VARIABLE');
+  const [[old], [current]] = await exported(
+    [variable],
+    [{ recordFormat: '8.9' }, { recordFormat: '8.10' }],
+    take,
+  );
+  expect(Object.keys(old.value)).toEqual(['name', 'value', 'scope', 'tenantId']);
+  expect(current.value).toHaveProperty('metadata');
+});
+
+test.each(FORMS)('the %s of 8.9 have no permission and no type of resource of 8.10', async (_, take) => {
+  const records = [
+    { resourceType: 'SECRET', permissionTypes: ['READ'] },
+    { resourceType: 'PROCESS_DEFINITION', permissionTypes: ['SUSPEND_PROCESS_INSTANCE', 'READ_USER_TASK'] },
+  ].map((value) => whole('AUTHORIZATION', { value }));
+  const seen = await exported(records, [{ recordFormat: '8.9' }, { recordFormat: '8.10' }], take);
+  expect(seen.map((some) => some.map(({ value }) => value.permissionTypes))).toEqual([
+    [['READ_USER_TASK']],
+    records.map(({ value }) => value.permissionTypes),
+  ]);
+});
+
+test('in 8.10, only JOB COMPLETED loses its variables, unless the setting keeps them', async () => {
+  const value = { variables: '{"paid":true}' };
+  const records = ['COMPLETED', 'FAILED'].map((intent) => whole('JOB', { intent, value }));
+  const seen = await exported(records, [
+    { recordFormat: '8.10' },
+    { recordFormat: '8.10', hasJobVariables: true },
+    { recordFormat: '8.10', readsWholeLog: true },
+    { recordFormat: '8.9' },
+  ]);
+  const kept = [{ paid: true }, { paid: true }];
+  expect(seen.map((some) => some.map((record) => record.value.variables))).toEqual([
+    [{}, { paid: true }],
+    kept,
+    kept,
+    kept,
+  ]);
 });

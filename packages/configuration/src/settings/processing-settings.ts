@@ -33,11 +33,17 @@ export const PROCESSING_SETTINGS = {
     documentation:
       'Exporters by id: `className`, `jarPath` (the path of a JavaScript module; `className` is then the name of its export), `recordFormat` and `args`.',
   }),
-  'grevy.exporting.recordFormat': choice(['8.3', '8.9'], {
+  'grevy.exporting.recordFormat': choice(['8.3', '8.9', '8.10'], {
     field: 'exporters.recordFormat',
     default: '8.3',
     documentation:
-      'Version of the records for `grevy.records.file` and for each exporter that has no `recordFormat` of its own. `8.3` leaves out newer value types, intents and fields. Defaults to `grevy.compatibility`.',
+      'Version of the records for `grevy.records.file` and for each exporter that has no `recordFormat` of its own. An older format leaves out newer value types, intents and fields. Defaults to `grevy.compatibility`.',
+  }),
+  'camunda.processing.engine.job.include-variables-in-job-completed-event': toggle({
+    field: 'exporters.hasJobVariables',
+    default: false,
+    documentation:
+      'Whether `JOB COMPLETED` has the job’s variables in the record format `8.10`. The older formats and `grevy.records.file` always have them.',
   }),
   'grevy.exporting.onRefusedRecord': choice(['file', 'file-on-any-error', 'wait'], {
     field: 'exporters.refusal.then',

@@ -7,10 +7,10 @@ import { tree } from '../values/setting-tree.js';
 import { NO_BROKER_TRAFFIC, START_SCRIPT } from './effects.js';
 
 export const SERVER_SETTINGS = {
-  'grevy.compatibility': choice(['8.3', '8.9'], {
+  'grevy.compatibility': choice(['8.3', '8.9', '8.10'], {
     default: '8.3',
     documentation:
-      'The version that the topology and records report, the default record format, and the meaning of `server.port` and `server.address`. It is `8.9` if the server is started as `camunda` or has a setting that came after 8.3.',
+      'The version that the topology and records report, the default record format, and the meaning of `server.port` and `server.address`. It is `8.9` if the server is started as `camunda` or has a setting that came after 8.3, and `8.10` only if it is set so.',
   }),
   'grevy.camundaHome': optionalText({
     documentation:
@@ -18,14 +18,14 @@ export const SERVER_SETTINGS = {
   }),
   'server.address': optionalText({
     documentation:
-      'Default of `management.server.address`, and with compatibility 8.9 also of `grevy.rest.host`.',
+      'Default of `management.server.address`, and from compatibility 8.9 on also of `grevy.rest.host`.',
   }),
   'server.port': integer({
     default: 9600,
     min: 0,
     max: MAX_PORT,
     documentation:
-      'With compatibility 8.3 the management port; with 8.9 the REST port, which defaults to 8080.',
+      'With compatibility 8.3 the management port; from 8.9 on the REST port, which defaults to 8080.',
   }),
   'management.server.address': optionalText({
     documentation:

@@ -2,8 +2,9 @@
 import {
   DEFAULT_RECORD_FORMAT,
   isShownIn,
+  LATEST_RECORD_FORMAT,
   makeKey,
-  valueIn8_3,
+  valueInFormat,
   valueTypeDescription,
   valueTypesIn,
   type AnyRecord,
@@ -20,7 +21,7 @@ export type RecordDetails<V extends ValueType> = Partial<Omit<RecordOf<V>, 'valu
 
 /**
  * `exampleRecord('INCIDENT', { position: 7, value: { errorMessage: 'no such variable' } })`
- * @param recordFormat decides which fields the value has; a value type that 8.3 lacks has all
+ * @param recordFormat decides which fields the value has; a value type that the format lacks has all
  */
 export function exampleRecord<V extends ValueType>(
   valueType: V,
@@ -30,7 +31,7 @@ export function exampleRecord<V extends ValueType>(
   const { partitionId = 1, position = 1 } = details;
   const description = valueTypeDescription(valueType);
   const whole = exampleValue(description.value, partitionId);
-  const isOf8_3 = recordFormat === '8.3' && isShownIn('8.3', description.since);
+  const format = isShownIn(recordFormat, description.since) ? recordFormat : LATEST_RECORD_FORMAT;
   const record = {
     position,
     sourceRecordPosition: position - 1,
@@ -48,7 +49,7 @@ export function exampleRecord<V extends ValueType>(
     operationReference: undefined,
     ...details,
     valueType,
-    value: { ...(isOf8_3 ? valueIn8_3(valueType, whole) : whole), ...value },
+    value: { ...valueInFormat(format, valueType, whole), ...value },
   };
   // The description of the value type has the fields that its type has.
   return record as unknown as RecordOf<V>;

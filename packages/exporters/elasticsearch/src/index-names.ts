@@ -2,7 +2,11 @@
 import type { RecordFormat, ValueType } from '@grevy/protocol';
 
 /** Readers choose by it how they understand an index. */
-const INDEX_VERSIONS: Readonly<Record<RecordFormat, string>> = { '8.3': '8.3.13', '8.9': '8.9.0' };
+const INDEX_VERSIONS: Readonly<Record<RecordFormat, string>> = {
+  '8.3': '8.3.13',
+  '8.9': '8.9.0',
+  '8.10': '8.10.0',
+};
 
 const DAY_MS = 24 * 60 * 60 * 1_000;
 

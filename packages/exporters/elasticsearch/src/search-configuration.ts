@@ -12,6 +12,15 @@ const NOT_BY_DEFAULT: ReadonlySet<ValueType> = new Set([
   'PROCESS_INSTANCE_BATCH',
 ]);
 
+/** All that `index.optimizeModeEnabled` leaves of the value types. */
+const READ_BY_OPTIMIZE: ReadonlySet<ValueType> = new Set([
+  'INCIDENT',
+  'PROCESS',
+  'PROCESS_INSTANCE',
+  'USER_TASK',
+  'VARIABLE',
+]);
+
 /** Servers refuse requests above this by default. */
 const RECOMMENDED_MAX_BULK_BYTES = 100 * 1024 * 1024;
 
@@ -38,6 +47,7 @@ const DEFAULTS = {
     command: false,
     event: true,
     rejection: false,
+    optimizeModeEnabled: false,
   },
 };
 
@@ -55,7 +65,7 @@ export function readSearchConfiguration(
   const { recordFormat } = configuration;
   const indexed = indexedValueTypes(recordFormat);
   const switches = Object.fromEntries(
-    indexed.map((valueType) => [switchName(valueType), !NOT_BY_DEFAULT.has(valueType)]),
+    indexed.map((valueType) => [switchName(valueType), isIndexedByDefault(recordFormat, valueType)]),
   );
   const given = configuration.instantiate({ ...DEFAULTS, index: { ...switches, ...DEFAULTS.index } });
   const { index, retention, bulk } = given;
@@ -83,11 +93,16 @@ export function readSearchConfiguration(
   }
   for (const warning of ineffectiveArguments(given, name)) logger.warn(`${name} ${warning}`);
   const isOn = new Map<string, unknown>(Object.entries(index));
+  const wanted = index.optimizeModeEnabled ? indexed.filter((each) => READ_BY_OPTIMIZE.has(each)) : indexed;
   return {
     ...given,
     recordFormat,
-    valueTypes: new Set(indexed.filter((valueType) => isOn.get(switchName(valueType)))),
+    valueTypes: new Set(wanted.filter((valueType) => isOn.get(switchName(valueType)))),
   };
+}
+
+function isIndexedByDefault(format: RecordFormat, valueType: ValueType): boolean {
+  return !NOT_BY_DEFAULT.has(valueType) && !(format === '8.10' && valueType === 'JOB');
 }
 
 /** Arguments that are known, but that other arguments leave without their effect. */

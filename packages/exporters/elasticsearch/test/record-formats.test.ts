@@ -46,7 +46,7 @@ describe.each(RECORD_FORMATS)('the record format %s', (format) => {
   test.each(indexedValueTypes(format))('writes a %s that its strict templates accept', (valueType) => {
     const { names, patterns, mapping } = templatesOf(format, valueType);
     // The record has every field that there is, whatever the format shows of it.
-    const record = exampleRecord(valueType, { operationReference: 7n }, '8.9');
+    const record = exampleRecord(valueType, { operationReference: 7n }, '8.10');
     const { lines } = new DocumentWriter(names, 1).write(
       [new ExportedRecord(record, 0, format)],
       new SequenceCounters(1, undefined),
@@ -58,7 +58,7 @@ describe.each(RECORD_FORMATS)('the record format %s', (format) => {
       .map((line) => JSON.parse(line));
 
     expect(refusedPaths(document, mapping)).toEqual([]);
-    expect(action.index._index).toContain(format === '8.3' ? '_8.3.13_' : '_8.9.0_');
+    expect(action.index._index).toContain(format === '8.3' ? '_8.3.13_' : `_${format}.0_`);
     expect(patterns).toEqual([action.index._index.replace('2023-11-14', '*')]);
   });
 });
@@ -87,4 +87,23 @@ test('in the format 8.9, old fields keep their types, and new texts may be of an
     type: 'keyword',
     ignore_above: 8191,
   });
+});
+
+test('8.10 indexes jobs only when asked to, and the Optimize mode leaves what Optimize reads', () => {
+  const indexed = (format, index) => [
+    ...readSearchConfiguration(
+      new ExporterConfiguration('search', { index }, format),
+      { name: 'Elasticsearch' },
+      console,
+    ).valueTypes,
+  ];
+  expect(indexed('8.9', {})).toContain('JOB');
+  expect(indexed('8.10', {})).not.toContain('JOB');
+  expect(indexed('8.10', { job: true })).toContain('JOB');
+  expect(indexed('8.10', { optimizeModeEnabled: true, variable: false }).sort()).toEqual([
+    'INCIDENT',
+    'PROCESS',
+    'PROCESS_INSTANCE',
+    'USER_TASK',
+  ]);
 });

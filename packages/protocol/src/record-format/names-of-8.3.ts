@@ -10,18 +10,7 @@ import {
   VARIABLE_UPDATE_SEMANTICS,
 } from '../enums.js';
 import type { RejectionType } from '../rejections.js';
-
-/** The names of a list that come after `Last`. */
-type After<Names, Last> = Names extends readonly [infer First, ...infer Rest]
-  ? First extends Last
-    ? Rest[number] & string
-    : After<Rest, Last>
-  : never;
-
-/** For each name after `Last`, the last one of 8.3, the nearest name of 8.3. */
-type Nearest<Names extends readonly string[], Last extends Names[number]> = Readonly<
-  Record<After<Names, Last>, Exclude<Names[number], After<Names, Last>>>
->;
+import type { Nearest, Replacements } from './nearest-names.js';
 
 const ELEMENT_TYPES: Nearest<typeof BPMN_ELEMENT_TYPES, 'SEND_TASK'> = {
   AD_HOC_SUB_PROCESS: 'SUB_PROCESS',
@@ -53,8 +42,6 @@ type RejectionTypeOf8_3 =
 const REJECTIONS: Readonly<Record<Exclude<RejectionType, RejectionTypeOf8_3>, RejectionTypeOf8_3>> = {
   FORBIDDEN: 'INVALID_STATE',
 };
-
-type Replacements<Name extends string = string> = Readonly<Partial<Record<string, Name>>>;
 
 const BY_ENUMERATION = new Map<readonly string[], Replacements>([
   [BPMN_ELEMENT_TYPES, ELEMENT_TYPES],

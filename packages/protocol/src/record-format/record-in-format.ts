@@ -1,11 +1,13 @@
 /** Which records a record format has, and what they look like there (spec 03 §13, ADR 128). */
 import type { AnyRecord, RecordEnvelope } from '../record.js';
-import { forEachFormat, isShownIn, type RecordFormat } from '../schema/since.js';
+import { forEachFormat, isShownIn, LATEST_RECORD_FORMAT, type RecordFormat } from '../schema/since.js';
 import { VALUE_TYPE_NAMES, valueTypeDescription, type ValueType } from '../value-types.js';
+import type { AuthorizationValue } from '../values/identity.js';
 import type { JobBatchValue } from '../values/job-batch.js';
 import type { JobValue } from '../values/job.js';
 import { rejectionTypeIn8_3 } from './names-of-8.3.js';
-import { valueIn8_3 } from './values-of-8.3.js';
+import { isPermissionNewerThan8_9, isTypeNewerThan8_9 } from './names-of-8.9.js';
+import { valueInFormat } from './value-in-format.js';
 
 export function valueTypesIn(format: RecordFormat): readonly ValueType[] {
   return VALUE_TYPE_NAMES.filter((valueType) => isShownIn(format, valueTypeDescription(valueType).since));
@@ -36,6 +38,7 @@ export function isIntentShownIn(format: RecordFormat, valueType: ValueType, inte
  */
 export function dependsOnValue(format: RecordFormat, valueType: ValueType, hasNewerFields: boolean): boolean {
   if (valueType === 'COMMAND_DISTRIBUTION') return true;
+  if (format === '8.9') return valueType === 'AUTHORIZATION' || valueType === 'BATCH_OPERATION_CREATION';
   return hasNewerFields && format === '8.3' && (valueType === 'JOB' || valueType === 'JOB_BATCH');
 }
 
@@ -48,10 +51,9 @@ export function recordInFormat(format: RecordFormat, record: AnyRecord): AnyReco
 export function shownRecordInFormat(format: RecordFormat, record: AnyRecord): AnyRecord {
   // An exporter may serialize the value itself, so leaving the hash out of the JSON is not enough.
   if (record.valueType === 'USER') return { ...record, value: { ...record.value, passwordHash: '' } };
-  if (format !== '8.3') return record;
-  const shown = record.valueType === 'JOB_BATCH' ? withElementJobsOnly(record.value) : record.value;
-  const value = valueIn8_3(record.valueType, shown);
-  const rejectionType = rejectionTypeIn8_3(record.rejectionType);
+  if (format === LATEST_RECORD_FORMAT) return record;
+  const value = valueInFormat(format, record.valueType, withoutNewerItems(format, record));
+  const rejectionType = format === '8.3' ? rejectionTypeIn8_3(record.rejectionType) : record.rejectionType;
   if (value === record.value && rejectionType === record.rejectionType) return record;
   // The type names the newer fields too; the exporter API says that they are missing in this format.
   return { ...record, rejectionType, value } as AnyRecord;
@@ -66,9 +68,34 @@ export function envelopeInFormat(format: RecordFormat, envelope: RecordEnvelope)
 function isLeftOut(format: RecordFormat, record: AnyRecord): boolean {
   if (!isIntentShownIn(format, record.valueType, record.intent)) return true;
   if (record.valueType === 'JOB') return format === '8.3' && !isElementJob(record.value);
-  if (record.valueType !== 'COMMAND_DISTRIBUTION') return false;
-  const { valueType, intent } = record.value;
+  if (record.valueType !== 'COMMAND_DISTRIBUTION') return format === '8.9' && namesNewerType(record.value);
+  const { valueType, intent, commandValue } = record.value;
+  if (format === '8.9' && commandValue !== null && isNewerCommand(commandValue.value)) return true;
   return valueType !== 'NULL_VAL' && !isIntentShownIn(format, valueType, intent);
+}
+
+/** Whether a value is about a type of batch operation or of resource that 8.9 lacks. */
+function namesNewerType(value: object): boolean {
+  if ('batchOperationType' in value) return isTypeNewerThan8_9(String(value.batchOperationType));
+  return isAuthorization(value) && isTypeNewerThan8_9(value.resourceType);
+}
+
+function isNewerCommand(value: object): boolean {
+  return (
+    namesNewerType(value) || (isAuthorization(value) && value.permissionTypes.some(isPermissionNewerThan8_9))
+  );
+}
+
+function isAuthorization(value: object): value is AuthorizationValue {
+  return 'permissionTypes' in value;
+}
+
+/** The value without the items of its lists that the format lacks. */
+function withoutNewerItems(format: RecordFormat, record: AnyRecord): object {
+  if (record.valueType === 'JOB_BATCH' && format === '8.3') return withElementJobsOnly(record.value);
+  if (record.valueType !== 'AUTHORIZATION') return record.value;
+  const permissionTypes = record.value.permissionTypes.filter((name) => !isPermissionNewerThan8_9(name));
+  return { ...record.value, permissionTypes };
 }
 
 /**

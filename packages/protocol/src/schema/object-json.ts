@@ -5,7 +5,7 @@
 import { base64 } from '../base64.js';
 import { jsonString } from '../json-string.js';
 import { isKey, type Key, keyToText } from '../key.js';
-import { nameIn8_3 } from '../record-format/names-of-8.3.js';
+import { nameInFormat } from '../record-format/name-in-format.js';
 import type { FieldKind, NamedField } from './description.js';
 import { isShownIn, type RecordFormat } from './since.js';
 
@@ -38,7 +38,7 @@ export function jsonWriterOf(kind: FieldKind, format: RecordFormat): ToJson {
     case 'document':
       return toJson<string>((value) => value);
     case 'enumeration':
-      return toJson<string>((value) => `"${format === '8.3' ? nameIn8_3(kind.names, value) : value}"`);
+      return toJson<string>((value) => `"${nameInFormat(format, kind.names, value)}"`);
     case 'list': {
       const element = jsonWriterOf(kind.element, format);
       return toJson<readonly unknown[]>((values) =>

@@ -5,30 +5,33 @@
 import { FEATURE_LEVELS } from '../feature-level.js';
 
 /** What exporters can be given, oldest first: the records of these versions of Zeebe (spec 03 §13). */
-export const RECORD_FORMATS = ['8.3', '8.9'] as const;
+export const RECORD_FORMATS = ['8.3', '8.9', '8.10'] as const;
 export type RecordFormat = (typeof RECORD_FORMATS)[number];
 
 export const DEFAULT_RECORD_FORMAT: RecordFormat = '8.3';
-export const LATEST_RECORD_FORMAT: RecordFormat = '8.9';
+export const LATEST_RECORD_FORMAT: RecordFormat = '8.10';
 
-/** The record format that a setting names. YAML reads `8.9` as a number. */
+/** The record format that a setting names. YAML and JSON read `8.9` as a number, and `8.10` as the number 8.1. */
 export function parseRecordFormat(setting: unknown): RecordFormat | undefined {
-  const text =
-    typeof setting === 'string' || typeof setting === 'number' ? String(setting).trim() : undefined;
-  return RECORD_FORMATS.find((format) => format === text);
+  if (typeof setting === 'number') return RECORD_FORMATS.find((format) => Number(format) === setting);
+  return typeof setting === 'string' ? RECORD_FORMATS.find((format) => format === setting.trim()) : undefined;
 }
 
 /** One of something for each record format. */
 export function forEachFormat<T>(make: (format: RecordFormat) => T): Readonly<Record<RecordFormat, T>> {
-  let older: T | undefined;
-  let newer: T | undefined;
+  let of8_3: T | undefined;
+  let of8_9: T | undefined;
+  let of8_10: T | undefined;
   // Most threads need no format at all, so each is made when it is first read.
   return {
     get '8.3'() {
-      return (older ??= make('8.3'));
+      return (of8_3 ??= make('8.3'));
     },
     get '8.9'() {
-      return (newer ??= make('8.9'));
+      return (of8_9 ??= make('8.9'));
+    },
+    get '8.10'() {
+      return (of8_10 ??= make('8.10'));
     },
   };
 }
@@ -49,7 +52,7 @@ export const SINCE_8_9: Since = { featureLevel: FEATURE_LEVELS.ENGINE_OF_8_9, re
 /** For a field of 8.9 that the first release with that record format did not store. */
 export const SINCE_HARDENING: Since = { featureLevel: FEATURE_LEVELS.HARDENING, recordFormat: '8.9' };
 
-export const SINCE_8_10: Since = { featureLevel: FEATURE_LEVELS.ENGINE_OF_8_10, recordFormat: undefined };
+export const SINCE_8_10: Since = { featureLevel: FEATURE_LEVELS.ENGINE_OF_8_10, recordFormat: '8.10' };
 
 /** For a field that every release has stored, and that the records of 8.3 do not have. */
 export const SHOWN_SINCE_8_9: Since = { featureLevel: FEATURE_LEVELS.INITIAL, recordFormat: '8.9' };
@@ -73,7 +76,14 @@ export function isShownIn(format: RecordFormat, { recordFormat }: Since): boolea
   return recordFormat !== undefined && RECORD_FORMATS.indexOf(recordFormat) <= RECORD_FORMATS.indexOf(format);
 }
 
-/** Whether the releases that had only the records of 8.3 neither stored nor showed it. */
-export function isNewerThan8_3({ featureLevel, recordFormat }: Since): boolean {
-  return featureLevel > FEATURE_LEVELS.INITIAL && recordFormat !== '8.3';
+/** The feature level of the last release whose newest record format was this one. */
+const LAST_FEATURE_LEVELS: Readonly<Record<RecordFormat, number>> = {
+  '8.3': FEATURE_LEVELS.INITIAL,
+  '8.9': FEATURE_LEVELS.HARDENING,
+  '8.10': Number.POSITIVE_INFINITY,
+};
+
+/** Whether the releases whose newest record format was `format` neither stored nor showed what has this mark. */
+export function isNewerThan(format: RecordFormat, since: Since): boolean {
+  return since.featureLevel > LAST_FEATURE_LEVELS[format] && !isShownIn(format, since);
 }

@@ -13,7 +13,7 @@ import { MAX_REMEMBERED_FORMS } from '../limits.js';
 import type { FieldKind, NamedField } from './description.js';
 import { constantMembers, jsonWriterOf } from './object-json.js';
 import { readMask } from './object-reader.js';
-import { isNewerThan8_3, isShownIn, type RecordFormat } from './since.js';
+import { isNewerThan, isShownIn, type RecordFormat } from './since.js';
 
 /** Reads a value and writes its JSON. */
 type Copy = (source: BatchReader, target: JsonBytes) => void;
@@ -160,7 +160,7 @@ function oneOf<T>(choices: readonly T[], number: number, source: BatchReader): T
 /** The bits of the fields that 8.3 lacks. */
 function maskOfNewer(fields: readonly NamedField[]): number {
   return fields.reduce(
-    (mask, [, { since }], index) => (isNewerThan8_3(since) ? mask | (1 << index) : mask),
+    (mask, [, { since }], index) => (isNewerThan('8.3', since) ? mask | (1 << index) : mask),
     0,
   );
 }

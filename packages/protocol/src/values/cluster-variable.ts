@@ -1,8 +1,9 @@
 /** CLUSTER_VARIABLE (spec 30 §10): a named JSON value that the expressions of all processes, or of one tenant's, can read. */
-import { JSON_NULL } from '../json-text.js';
+import { EMPTY_DOCUMENT, JSON_NULL } from '../json-text.js';
 import type { Infer } from '../schema/description.js';
 import { command, event } from '../schema/intents.js';
 import { object } from '../schema/object.js';
+import { SINCE_8_10, STORED_ONLY_SINCE_8_10 } from '../schema/since.js';
 
 /** The order is stored: append only. */
 export const CLUSTER_VARIABLE_SCOPES = ['GLOBAL', 'TENANT'] as const;
@@ -14,6 +15,10 @@ export const clusterVariable = object((field) => ({
   scope: field.enumeration(CLUSTER_VARIABLE_SCOPES, 'GLOBAL'),
   /** Empty for a global variable. */
   tenantId: field.identifier(''),
+  /** Texts and numbers by name. Searches go by them, and expressions do not see them. */
+  metadata: field.document(EMPTY_DOCUMENT, SINCE_8_10),
+  /** In UPDATE: whether empty `metadata` removes the stored ones. Otherwise they stay. */
+  clearsMetadata: field.boolean(false, STORED_ONLY_SINCE_8_10),
 }));
 export type ClusterVariableValue = Infer<typeof clusterVariable>;
 

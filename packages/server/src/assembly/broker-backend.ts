@@ -266,6 +266,13 @@ export class BrokerBackend implements ServedBackend {
   }
 }
 
+/** `grevy replay` reads the file, and completes jobs with the variables of `JOB COMPLETED`. */
 function recordsExporter(file: string, recordFormat: RecordFormat = DEFAULT_RECORD_FORMAT): ExporterSpec {
-  return { id: 'records', module: builtInExporter('jsonl'), recordFormat, args: { path: file } };
+  return {
+    id: 'records',
+    module: builtInExporter('jsonl'),
+    recordFormat,
+    hasJobVariables: true,
+    args: { path: file },
+  };
 }

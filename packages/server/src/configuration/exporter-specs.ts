@@ -90,7 +90,7 @@ function recordFormatOf(id: string, exporter: Tree): Pick<ExporterSpec, 'recordF
   if (recordFormat !== undefined) return { recordFormat };
   throw problem(
     id,
-    `has the unknown recordFormat ${JSON.stringify(given)}: name ${RECORD_FORMATS.join(' or ')}`,
+    `has the unknown recordFormat ${JSON.stringify(given)}: name one of ${RECORD_FORMATS.join(', ')}`,
   );
 }
 

@@ -33,6 +33,6 @@ export function restHost(configuration: Configuration, { isContainer, hasSignIn 
     configuration.value(SETTINGS['zeebe.standalone.gateway']);
   const isForOthers =
     configuration.value(SETTINGS['grevy.rest.privateHostNames']) ||
-    (hasSignIn && configuration.value(SETTINGS['grevy.compatibility']) === '8.9');
+    (hasSignIn && configuration.value(SETTINGS['grevy.compatibility']) !== '8.3');
   return isContainer && servesClients && isForOthers ? '0.0.0.0' : '127.0.0.1';
 }

@@ -167,7 +167,7 @@ export const INSTANCE_OPERATIONS = [
       if (found.gap !== null) throw conflict(`No test can be made of this instance. ${found.gap}`);
       return new TextResponse(
         RECORD_LINES,
-        found.records.map((record) => `${recordToJsonIn('8.9', record)}\n`).join(''),
+        found.records.map((record) => `${recordToJsonIn('8.10', record)}\n`).join(''),
       );
     },
   }),

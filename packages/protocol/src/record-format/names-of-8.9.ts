@@ -1,0 +1,57 @@
+/** What the record format 8.9 does with the names that came with 8.10 (spec 03 §13). Its readers do not know them. */
+import {
+  BPMN_ELEMENT_TYPES,
+  BPMN_EVENT_TYPES,
+  ERROR_TYPES,
+  JOB_KINDS,
+  JOB_LISTENER_EVENT_TYPES,
+} from '../enums.js';
+import type { Nearest, Replacements } from './nearest-names.js';
+
+const ELEMENT_TYPES: Nearest<typeof BPMN_ELEMENT_TYPES, 'AD_HOC_SUB_PROCESS_INNER_INSTANCE'> = {};
+
+const EVENT_TYPES: Nearest<typeof BPMN_EVENT_TYPES, 'COMPENSATION'> = {};
+
+const INCIDENT_TYPES: Nearest<typeof ERROR_TYPES, 'AD_HOC_SUB_PROCESS_NO_RETRIES'> = {};
+
+const KINDS_OF_JOBS: Nearest<typeof JOB_KINDS, 'AD_HOC_SUB_PROCESS'> = {};
+
+const LISTENER_EVENT_TYPES: Nearest<typeof JOB_LISTENER_EVENT_TYPES, 'CANCELING'> = {};
+
+const BY_ENUMERATION = new Map<readonly string[], Replacements>([
+  [BPMN_ELEMENT_TYPES, ELEMENT_TYPES],
+  [BPMN_EVENT_TYPES, EVENT_TYPES],
+  [ERROR_TYPES, INCIDENT_TYPES],
+  [JOB_KINDS, KINDS_OF_JOBS],
+  [JOB_LISTENER_EVENT_TYPES, LISTENER_EVENT_TYPES],
+]);
+
+/** Types of batch operations and of resources to which no older one is near. The format leaves out their records. */
+const LEFT_OUT_TYPES: ReadonlySet<string> = new Set([
+  'SUSPEND_PROCESS_INSTANCE',
+  'RESUME_PROCESS_INSTANCE',
+  'UPDATE_JOB',
+  'SECRET',
+]);
+
+/** The format cuts them from the permissions of an authorization. */
+const NEWER_PERMISSIONS: ReadonlySet<string> = new Set([
+  'SUSPEND_PROCESS_INSTANCE',
+  'CREATE_BATCH_OPERATION_SUSPEND_PROCESS_INSTANCE',
+  'CREATE_BATCH_OPERATION_UPDATE_JOB',
+  'REVEAL',
+]);
+
+/** @param enumeration the very list that the field is described with */
+export function nameIn8_9(enumeration: readonly string[], name: string): string {
+  return BY_ENUMERATION.get(enumeration)?.[name] ?? name;
+}
+
+/** @param type of a batch operation, or of the resource of an authorization */
+export function isTypeNewerThan8_9(type: string): boolean {
+  return LEFT_OUT_TYPES.has(type);
+}
+
+export function isPermissionNewerThan8_9(permission: string): boolean {
+  return NEWER_PERMISSIONS.has(permission);
+}

@@ -1,0 +1,68 @@
+/**
+ * Values as objects in a record format: with the fields and the names of enumerations that exporters got before the next
+ * format was added, which include a few fields that JSON does not show.
+ */
+import type { AnyObjectSchema, FieldKind } from '../schema/description.js';
+import { fieldOfValue, generated } from '../schema/generated.js';
+import { forEachFormat, isNewerThan, type RecordFormat } from '../schema/since.js';
+import { valueTypeDescription, type ValueType } from '../value-types.js';
+import { nameInFormat } from './name-in-format.js';
+
+type Convert = (value: unknown) => unknown;
+
+const UNCHANGED: Convert = (value) => value;
+
+const CONVERTERS = forEachFormat(() => new Map<ValueType, Convert>());
+
+/** The value itself if nothing in its description is newer. */
+export function valueInFormat(format: RecordFormat, valueType: ValueType, value: object): object {
+  const converters = CONVERTERS[format];
+  let convert = converters.get(valueType);
+  if (convert === undefined) {
+    convert = objectConverter(format, valueTypeDescription(valueType).value) ?? UNCHANGED;
+    converters.set(valueType, convert);
+  }
+  return convert(value) as object;
+}
+
+function objectConverter(format: RecordFormat, { fields }: AnyObjectSchema): Convert | undefined {
+  const kept = fields.filter(([, { since }]) => !isNewerThan(format, since));
+  const converters = kept.map(([, { kind }]) => converterOf(format, kind));
+  if (kept.length === fields.length && converters.every((convert) => convert === undefined)) return undefined;
+  const members = kept.map(([name], index) => {
+    const convert = converters[index] === undefined ? '' : `converters[${index}]`;
+    return `${JSON.stringify(name)}: ${convert}(${fieldOfValue(name)})`;
+  });
+  return generated(`function valueInFormat(value) { return { ${members.join(', ')} }; }`, { converters });
+}
+
+/** Undefined for what stays as it is. */
+function converterOf(format: RecordFormat, kind: FieldKind): Convert | undefined {
+  switch (kind.name) {
+    case 'enumeration': {
+      const { names } = kind;
+      const isUnchanged = names.every((name) => nameInFormat(format, names, name) === name);
+      return isUnchanged ? undefined : (name) => nameInFormat(format, names, name as string);
+    }
+    case 'list': {
+      const convert = converterOf(format, kind.element);
+      return convert && ((values) => (values as readonly unknown[]).map(convert));
+    }
+    case 'object':
+      return objectConverter(format, kind.schema);
+    case 'variant': {
+      const converters = new Map(
+        Object.entries(kind.variants).map(([type, schema]) => [type, objectConverter(format, schema)]),
+      );
+      return (value) => {
+        const variant = value as { readonly type: string; readonly value: object } | null;
+        const convert = variant === null ? undefined : converters.get(variant.type);
+        return variant === null || convert === undefined
+          ? variant
+          : { type: variant.type, value: convert(variant.value) };
+      };
+    }
+    default:
+      return undefined;
+  }
+}
