@@ -31,6 +31,7 @@ import type { ReplayOptions } from './commands/replay.js';
 import type { SimulateOptions } from './commands/simulate.js';
 import type { TestEngineOptions } from './commands/test-engine.js';
 import { addIdentityCommands } from './identity/identity-commands.js';
+import { addImportCommands } from './import/import-commands.js';
 import { GREVY_VERSION } from './version.js';
 import { GROUPED_COMMANDS } from './zbctl/commands.js';
 import { createWorker } from './zbctl/create-worker.js';
@@ -72,6 +73,7 @@ function buildProgram(isJson: boolean, commandName: string | undefined): Command
   addMonitoringCommands(program.commandsGroup('Inspect and repair:'));
   addTimerCommands(program);
   addIdentityCommands(program.commandsGroup('Users and permissions:'));
+  addImportCommands(program.commandsGroup('Moving to Grevy:'));
   addLanguageCommands(program.commandsGroup('Expressions and decisions:'));
   addTestCommands(program.commandsGroup('Tests:'));
   program.commandsGroup('Compatible with zbctl:');

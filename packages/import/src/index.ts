@@ -1,2 +1,7 @@
 /** Moves running instances and their history into Grevy (spec 37). */
 export type * from './bundle/bundle-item.js';
+export * from './bundle/bundle.js';
+export type { DocumentReference, DocumentSource } from './bundle/document-references.js';
+export { bundleInMemory } from './bundle/memory-bundle.js';
+export { openBundle } from './bundle/open-bundle.js';
+export { writeBundle, type WriteOptions } from './bundle/write-bundle.js';

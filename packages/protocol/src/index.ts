@@ -147,7 +147,13 @@ export type * from './values/group-names.js';
 export type * from './values/identity.js';
 export { CONTAINER_TYPES, OWNER_TYPES } from './values/identity.js';
 export type * from './values/identity-entries.js';
-export { identityEntry, idOfEntity, qualifiedId, subjectOfAuthorization } from './values/identity-entries.js';
+export {
+  IDENTITY_ENTITIES,
+  identityEntry,
+  idOfEntity,
+  qualifiedId,
+  subjectOfAuthorization,
+} from './values/identity-entries.js';
 export type * from './values/history-deletion.js';
 export type * from './values/incident.js';
 export type * from './values/job-batch.js';

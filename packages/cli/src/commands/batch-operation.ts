@@ -16,6 +16,7 @@ import {
   MAX_SELECTED_ROWS,
 } from '../limits.js';
 import { confirm } from '../terminal/confirm.js';
+import { counted } from '../terminal/counted.js';
 import { CommandFailure, UsageFailure } from '../terminal/failure.js';
 import { lineWidth, printResult, type OutputOptions } from '../terminal/output.js';
 import { ProgressLine } from '../terminal/progress-line.js';
@@ -157,8 +158,4 @@ function reasons(failed: readonly Failed[], noun: string): string {
     .sort((left, right) => right.count - left.count)
     .map(({ count, first }) => `  ${count}, such as ${first.key}: ${first.message}`);
   return [`${counted(failed.length, noun)} could not be changed:`, ...lines].join('\n');
-}
-
-export function counted(count: number, noun: string): string {
-  return `${count.toLocaleString('en')} ${noun}${count === 1 ? '' : 's'}`;
 }

@@ -22,7 +22,8 @@ import { CommandFailure, UsageFailure } from '../terminal/failure.js';
 import { isInt64 } from '../terminal/key-argument.js';
 import { printResult } from '../terminal/output.js';
 import { ProgressLine } from '../terminal/progress-line.js';
-import { counted, runBatchOperation, type BatchOptions } from './batch-operation.js';
+import { counted } from '../terminal/counted.js';
+import { runBatchOperation, type BatchOptions } from './batch-operation.js';
 import { INSTANCE_COLUMNS } from './instances.js';
 
 export interface MigrateOptions extends BatchOptions {

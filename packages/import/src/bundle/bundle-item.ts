@@ -1,6 +1,7 @@
 /** What a reader yields, and what a bundle holds (spec 37 §1). */
 import type {
   IdentityEntity,
+  ImportFinding,
   InstanceEntry,
   Key,
   MessageEntry,
@@ -8,15 +9,8 @@ import type {
   ValueOf,
 } from '@grevy/protocol';
 
-/** Why something is not imported exactly as the source has it. */
-export interface Finding {
-  /** What `--accept` names, such as `derived-timer`. */
-  readonly kind: string;
-  /** A derived value may be accepted. What is rejected can only be skipped. */
-  readonly verdict: 'derived' | 'rejected';
-  readonly reason: string;
-  readonly remedy: string;
-}
+/** Its `kind`, such as `derived-timer`, is what `--accept` names. */
+export type Finding = ImportFinding;
 
 /** A root process instance with all that it has called. It is imported whole or not at all. */
 export interface Hierarchy {
@@ -45,7 +39,8 @@ export interface SourcePartition {
 
 /** What is known about a source once all of it has been read. */
 export interface SourceSummary {
-  readonly reader: 'state-dump' | 'records' | 'rest' | 'grevy';
+  /** `other` is a reader that is not part of Grevy. */
+  readonly reader: 'state-dump' | 'records' | 'rest' | 'grevy' | 'other';
   /** Such as `8.8.0`; empty if unknown. */
   readonly version: string;
   readonly partitions: readonly SourcePartition[];

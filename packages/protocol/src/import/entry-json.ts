@@ -41,6 +41,11 @@ export function entryToObject({ type, value }: ImportEntry): JsonObject {
   return { type, ...writeObject(ALL_ENTRIES[type], value) };
 }
 
+/** The same form for the other lists of a bundle, which `entryFromObject` reads as well. */
+export function variantToObject<V extends Variants>(variants: V, variant: VariantOf<V>): unknown {
+  return writeField({ name: 'variant', variants }, variant);
+}
+
 /** @param entries `INSTANCE_ENTRIES`, `RESOURCE_ENTRIES` or `MESSAGE_ENTRIES` */
 export function entryFromJson<V extends Variants>(entries: V, json: string): ReadEntry<VariantOf<V>> {
   let parsed: unknown;

@@ -31,17 +31,17 @@ const membership = object((field) => ({
 }));
 
 /** The order is stored: append only. */
-const ENTITIES = {
+export const IDENTITY_ENTITIES = {
   USER: user,
   CONTAINER: container,
   MAPPING_RULE: mappingRule,
   MEMBERSHIP: membership,
   AUTHORIZATION: authorization,
 };
-export type IdentityEntity = VariantOf<typeof ENTITIES>;
+export type IdentityEntity = VariantOf<typeof IDENTITY_ENTITIES>;
 
 export const identityEntry = object((field) => ({
-  entity: field.variant(ENTITIES),
+  entity: field.variant(IDENTITY_ENTITIES),
   /** The key of the event that created the entity. */
   creationKey: field.key(NO_KEY),
 }));

@@ -1,0 +1,33 @@
+/** The names of the files in a bundle (docs/reference/import.md). */
+import type { ListName } from './bundle.js';
+
+export const MANIFEST_FILE = 'manifest.json';
+
+/** The checksum of the manifest, as `sha256sum` prints it. */
+export const MANIFEST_CHECKSUM_FILE = 'manifest.sha256';
+
+/** It is created first and removed last, so a folder that has it is not a bundle. */
+export const INCOMPLETE_MARKER = 'INCOMPLETE';
+
+export const LIST_FILES: Readonly<Record<ListName, string>> = {
+  resources: 'resources.jsonl',
+  hierarchies: 'hierarchies.jsonl',
+  messages: 'messages.jsonl',
+  identity: 'identity.jsonl',
+  clusterVariables: 'cluster-variables.jsonl',
+  globalListeners: 'global-listeners.jsonl',
+  documents: 'documents.jsonl',
+};
+
+export const LIST_NAMES = Object.keys(LIST_FILES) as readonly ListName[];
+
+/** These lists name files, which are in a folder with the name of the list. */
+export const FOLDERS = ['resources', 'documents'] as const;
+export type Folder = (typeof FOLDERS)[number];
+
+/** Such a name cannot lead out of its folder on any system. */
+export const PLAIN_FILE_NAME = /^[A-Za-z0-9][\w.-]{0,127}$/;
+
+export function forEachList<T>(valueOf: (name: ListName) => T): Record<ListName, T> {
+  return Object.fromEntries(LIST_NAMES.map((name) => [name, valueOf(name)])) as Record<ListName, T>;
+}

@@ -1,0 +1,55 @@
+/** Reads the fields of the bundle's own JSON objects. Other programs write bundles too, so nothing is assumed. */
+import { type Key, keyFromText } from '@grevy/protocol';
+
+export class JsonFields {
+  readonly #members: Readonly<Record<string, unknown>>;
+
+  /** @throws TypeError unless the JSON is an object that has only known fields; so does every method for a wrong field */
+  constructor(json: unknown, known: readonly string[]) {
+    if (!isObject(json)) throw new TypeError('Expected a JSON object');
+    const unknown = Object.keys(json).find((name) => !known.includes(name));
+    if (unknown !== undefined)
+      throw new TypeError(`The field '${unknown}' is unknown; known are: ${known.join(', ')}`);
+    this.#members = json;
+  }
+
+  /** Undefined if the field is absent or null. */
+  any(name: string): unknown {
+    return this.#members[name] ?? undefined;
+  }
+
+  text(name: string, whenAbsent?: string): string {
+    const value = this.any(name) ?? whenAbsent;
+    return typeof value === 'string' ? value : wrong(name, 'a string');
+  }
+
+  oneOf<const Name extends string>(name: string, names: readonly Name[]): Name {
+    return names.find((each) => each === this.any(name)) ?? wrong(name, `one of ${names.join(', ')}`);
+  }
+
+  integer(name: string, min: number, max = Number.MAX_SAFE_INTEGER): number {
+    const value = this.any(name);
+    return typeof value === 'number' && Number.isInteger(value) && value >= min && value <= max
+      ? value
+      : wrong(name, `an integer from ${min} to ${max}`);
+  }
+
+  key(name: string): Key {
+    const value = this.any(name);
+    return (typeof value === 'string' ? keyFromText(value) : undefined) ?? wrong(name, 'a key as a string');
+  }
+
+  /** An absent list is empty. */
+  list(name: string): readonly unknown[] {
+    const value = this.any(name) ?? [];
+    return Array.isArray(value) ? value : wrong(name, 'a list');
+  }
+}
+
+export function isObject(json: unknown): json is Readonly<Record<string, unknown>> {
+  return typeof json === 'object' && json !== null && !Array.isArray(json);
+}
+
+function wrong(name: string, expected: string): never {
+  throw new TypeError(`Expected the field '${name}' to be ${expected}`);
+}

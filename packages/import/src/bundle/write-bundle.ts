@@ -1,0 +1,123 @@
+/** Writes what a reader yields into a folder, one item at a time (spec 37 §1). */
+import type { ResourceEntry } from '@grevy/protocol';
+import { messageOf } from '@grevy/protocol/message-of';
+import { type BundleDescription, BundleError, type ListName } from './bundle.js';
+import type { BundleItem, SourceReading, SourceSummary } from './bundle-item.js';
+import {
+  type Folder,
+  forEachList,
+  LIST_FILES,
+  LIST_NAMES,
+  MANIFEST_CHECKSUM_FILE,
+  MANIFEST_FILE,
+} from './bundle-layout.js';
+import { documentLine, lineOfItem, resourceLine, type StoredFile } from './bundle-lines.js';
+import { type DocumentReference, documentReferencesOf, type DocumentSource } from './document-references.js';
+import { FolderWriter, type ListWriter, sha256Of } from './folder-writer.js';
+import { type ListChecksum, manifestFromJson, manifestToJson } from './manifest.js';
+
+export interface WriteOptions {
+  /** Without it, the documents to which variables refer are only listed. */
+  readonly documents?: DocumentSource | undefined;
+  /** Is called after each call hierarchy, with their number so far. */
+  readonly onProgress?: ((hierarchies: number) => void) | undefined;
+}
+
+/**
+ * The folder has to be new or empty. After a failure nothing is left in it.
+ * @throws BundleError, or the error of the reader
+ */
+export async function writeBundle(
+  directory: string,
+  reading: SourceReading,
+  options: WriteOptions = {},
+): Promise<BundleDescription> {
+  const folder = await FolderWriter.begin(directory).catch((error: unknown) => {
+    if (error instanceof BundleError) throw error;
+    throw new BundleError(`The bundle cannot be written to ${directory}: ${messageOf(error)}.`);
+  });
+  try {
+    const lists = new Map<ListName, ListWriter>();
+    for (const name of LIST_NAMES) lists.set(name, await folder.list(LIST_FILES[name]));
+    const writer = new BundleWriter(
+      folder,
+      forEachList((name) => present(lists, name)),
+      options,
+    );
+    let next = await reading.next();
+    for (; next.done !== true; next = await reading.next()) await writer.add(next.value);
+    return await writer.end(next.value);
+  } catch (error) {
+    // The reader closes its files and connections, and fails with the same error.
+    await reading.throw(error).catch(() => undefined);
+    await folder.discard().catch(() => undefined);
+    throw error;
+  }
+}
+
+class BundleWriter {
+  readonly #documentIds = new Set<string>();
+
+  constructor(
+    private readonly folder: FolderWriter,
+    private readonly lists: Readonly<Record<ListName, ListWriter>>,
+    private readonly options: WriteOptions,
+  ) {}
+
+  async add(item: BundleItem): Promise<void> {
+    if (item.kind === 'resource') return this.#addResource(item.entry);
+    const [name, line] = lineOfItem(item);
+    await this.lists[name].add(line);
+    for (const reference of documentReferencesOf(item)) await this.#addDocument(reference);
+    if (item.kind === 'hierarchy') this.options.onProgress?.(this.lists.hierarchies.lines);
+  }
+
+  async end(source: SourceSummary): Promise<BundleDescription> {
+    const ended = new Map<ListName, ListChecksum>();
+    for (const name of LIST_NAMES) ended.set(name, await this.lists[name].end());
+    const lists = forEachList((name) => present(ended, name));
+    const createdAt = new Date().toISOString();
+    const manifest = manifestToJson({ createdAt, source, lists });
+    // A bundle that could not be opened must not look finished.
+    manifestFromJson(JSON.parse(manifest));
+    const { sha256: id } = await this.folder.file(MANIFEST_FILE, manifest);
+    await this.folder.file(MANIFEST_CHECKSUM_FILE, `${id}  ${MANIFEST_FILE}\n`);
+    await this.folder.commit();
+    return { id, createdAt, source, counts: forEachList((name) => lists[name].lines) };
+  }
+
+  async #addResource(entry: ResourceEntry): Promise<void> {
+    const file =
+      entry.type === 'DELETED_VERSION'
+        ? undefined
+        : await this.#store('resources', entry.value.value.resourceName, entry.value.value.resource);
+    await this.lists.resources.add(resourceLine(entry, file));
+  }
+
+  async #addDocument(reference: DocumentReference): Promise<void> {
+    const { storeId, documentId, contentHash } = reference;
+    const id = JSON.stringify([storeId, documentId]);
+    if (this.#documentIds.has(id)) return;
+    this.#documentIds.add(id);
+    let found = (await this.options.documents?.(reference)) ?? {
+      missingBecause: 'No address was given from which to copy documents',
+    };
+    if ('content' in found && contentHash !== '' && sha256Of(found.content) !== contentHash.toLowerCase())
+      found = { missingBecause: 'Its content does not have the SHA-256 hash that its reference names' };
+    const stored = 'content' in found ? await this.#store('documents', documentId, found.content) : found;
+    await this.lists.documents.add(documentLine(reference, stored));
+  }
+
+  /** The name comes from the source, so only its harmless characters are used, after a number that makes it unique. */
+  async #store(folder: Folder, sourceName: string, content: Uint8Array): Promise<StoredFile> {
+    const ending = (sourceName.split(/[/\\]/).at(-1) ?? '').replace(/[^\w.-]+/g, '_').slice(-80);
+    const name = `${this.lists[folder].lines + 1}-${ending.replace(/\.+$/, '')}`;
+    return { name, ...(await this.folder.file(`${folder}/${name}`, content)) };
+  }
+}
+
+function present<T>(values: ReadonlyMap<ListName, T>, name: ListName): T {
+  const value = values.get(name);
+  if (value === undefined) throw new Error(`Expected the list ${name} to have been written`);
+  return value;
+}
