@@ -60,14 +60,15 @@ export function applyUserTask(
     userTasks.change(known, state.endsWith('ING') ? columns : { ...columns, ...attributeColumns(value) });
     return;
   }
+  // The model's assignee is assigned only after the task has been created, and a task may be canceled before that.
+  const isUnassigned = state === 'CREATING' || (state === 'CANCELING' && known?.assignee === null);
   userTasks.put({
     key,
     instance: value.processInstanceKey,
     elementInstance: value.elementInstanceKey,
     element: tables.elements.idOf(value.processDefinitionKey, value.elementId),
     createdMs: value.creationTimestamp,
-    // The model's assignee is assigned only after the task has been created.
-    ...taskColumns(state === 'CREATING' ? { ...value, assignee: '' } : value),
+    ...taskColumns(isUnassigned ? { ...value, assignee: '' } : value),
     ...columns,
   });
 }
