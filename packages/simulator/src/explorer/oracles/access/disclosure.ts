@@ -18,7 +18,14 @@ export function checkTenantsShown({ request, response }: Exchange, rights: Right
   const errorsOfItems = objects
     .filter((each) => 'itemKey' in each)
     .map(({ errorMessage = null }) => errorMessage);
-  const repeated = [...rejectedAttemptsIn(response).flatMap(keysOfAttempt), ...keysIn(errorsOfItems)];
+  // A group of failed attempts without a process repeats keys under which no instance was found.
+  const unknownInstances = objects
+    .filter((each) => 'auditLogKey' in each && each['processDefinitionId'] === null)
+    .map(({ processInstanceKeys = null }) => processInstanceKeys);
+  const repeated = [
+    ...rejectedAttemptsIn(response).flatMap(keysOfAttempt),
+    ...keysIn([...errorsOfItems, ...unknownInstances]),
+  ];
   const foreignKey = keysIn(response.body).find((key) => {
     const entity = entities.get(key);
     return (

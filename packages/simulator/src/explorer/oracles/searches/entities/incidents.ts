@@ -14,10 +14,10 @@ export const INCIDENTS: Entity = {
       .lifeCyclesOf('INCIDENT')
       .filter(([{ value }]) => !history.isDeleted(value.processInstanceKey))
       .map((events) => {
-        const { key, value, intent } = lastOf(events);
+        const { key, value, intent, position } = lastOf(events);
         const { errorType, errorMessage } = events[0].value;
         return {
-          ...placeFields(history, value),
+          ...placeFields(history, value, position),
           incidentKey: keyToText(key),
           errorType,
           errorMessage,
@@ -30,22 +30,24 @@ export const INCIDENTS: Entity = {
       }),
 };
 
-/** Where an incident, a job or a user task belongs. */
-export function placeFields(history: History, value: ValueOf<'INCIDENT' | 'JOB' | 'USER_TASK'>): Item {
+type PlacedValue = ValueOf<'INCIDENT' | 'JOB' | 'USER_TASK'>;
+
+/** Where an incident, a job or a user task belongs, as of the position of its last event. */
+export function placeFields(history: History, value: PlacedValue, position: number): Item {
   const { elementId, elementInstanceKey } = value;
   return {
     ...definitionFields(history, value.processDefinitionKey),
     ...instanceFields(history, value.processInstanceKey),
     elementInstanceKey: keyToText(elementInstanceKey),
-    elementId: elementId === NO_CATCH_EVENT_FOUND ? elementIdOf(history, value) : elementId,
+    elementId: elementId === NO_CATCH_EVENT_FOUND ? elementIdOf(history, value, position) : elementId,
   };
 }
 
-/** The element may have been migrated since, so its ID is the one that it had in the definition which the value names. */
-function elementIdOf(history: History, value: ValueOf<'INCIDENT' | 'JOB' | 'USER_TASK'>): string {
+/** The element may have been migrated since, even to another ID in the same definition. */
+function elementIdOf(history: History, value: PlacedValue, position: number): string {
   const scope = scopeOf(history, value.elementInstanceKey);
   const then = scope.events.findLast(
-    (event) => event.value.processDefinitionKey === value.processDefinitionKey,
+    (event) => event.position < position && event.value.processDefinitionKey === value.processDefinitionKey,
   );
   return (then ?? scope).value.elementId;
 }

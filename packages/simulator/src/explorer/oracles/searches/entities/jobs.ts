@@ -37,7 +37,7 @@ function jobOf(history: History, events: Group<JobEvent>): Item {
   const { worker, deadline } = activation ?? value;
   const isListenerResult = value.jobKind === 'TASK_LISTENER' && state === 'COMPLETED';
   return {
-    ...placeFields(history, value),
+    ...placeFields(history, value, last.position),
     jobKey: keyToText(key),
     type: value.type,
     kind: value.jobKind,

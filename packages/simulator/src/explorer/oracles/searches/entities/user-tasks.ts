@@ -1,5 +1,5 @@
 /** User tasks, native and job-based (spec 31 §8). */
-import { type Key, keyToText, type RecordOf, type UserTaskAttributes, type ValueOf } from '@grevy/protocol';
+import { keyToText, type RecordOf, type UserTaskAttributes } from '@grevy/protocol';
 import type { Json } from '../../../product.js';
 import type { Entity } from '../entity.js';
 import { meetsEach } from '../filter.js';
@@ -35,7 +35,7 @@ export const USER_TASKS: Entity = {
 };
 
 function nativeTask(history: History, events: Group<RecordOf<'USER_TASK'>>): Item {
-  const { key, value } = lastOf(events);
+  const { value } = lastOf(events);
   const steps = events.filter(({ intent }) => intent !== 'MIGRATED' && intent !== 'CORRECTED');
   const { intent, timestamp } = steps.at(-1) ?? events[0];
   const hasEnded = intent === 'COMPLETED' || intent === 'CANCELED';
@@ -43,7 +43,7 @@ function nativeTask(history: History, events: Group<RecordOf<'USER_TASK'>>): Ite
   // While a change waits for listeners, the task has the values from before the change.
   const settled = steps.findLast((step) => !step.intent.endsWith('ING'));
   return {
-    ...taskFields(history, key, value),
+    ...taskFields(history, lastOf(events)),
     ...attributeFields(settled?.value ?? { ...events[0].value, assignee: '' }),
     state: hasEnded || intent.endsWith('ING') ? waitingState : 'CREATED',
     creationDate: dateOf(value.creationTimestamp),
@@ -63,7 +63,7 @@ function jobBasedTask(history: History, events: Group<RecordOf<'JOB'>>): Item {
   const endState = end?.intent === 'COMPLETED' ? 'COMPLETED' : 'CANCELED';
   const isLinked = /^\d+$/.test(header('formKey'));
   return {
-    ...taskFields(history, key, value),
+    ...taskFields(history, lastOf(events)),
     ...attributeFields(
       changed?.value ?? {
         assignee: header('assignee'),
@@ -83,8 +83,8 @@ function jobBasedTask(history: History, events: Group<RecordOf<'JOB'>>): Item {
   };
 }
 
-function taskFields(history: History, key: Key, value: ValueOf<'USER_TASK' | 'JOB'>): Item {
-  const place = placeFields(history, value);
+function taskFields(history: History, { key, value, position }: RecordOf<'USER_TASK' | 'JOB'>): Item {
+  const place = placeFields(history, value, position);
   const { elementNames } = definitionOf(history, value.processDefinitionKey);
   const scopes = ancestorsOf(history, value.elementInstanceKey).filter(
     (scope) => scope.value.processInstanceKey === value.processInstanceKey,
