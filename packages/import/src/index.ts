@@ -5,3 +5,11 @@ export type { DocumentReference, DocumentSource } from './bundle/document-refere
 export { bundleInMemory } from './bundle/memory-bundle.js';
 export { openBundle } from './bundle/open-bundle.js';
 export { writeBundle, type WriteOptions } from './bundle/write-bundle.js';
+export { openRecordSource, type RecordSourceOptions } from './records/open-records.js';
+export {
+  UnreadableSource,
+  type RecordedPartition,
+  type RecordSelection,
+  type RecordSource,
+} from './records/record-source.js';
+export { SortedSpill, type SortedLine } from './records/sorted-spill.js';

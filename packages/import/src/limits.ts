@@ -24,3 +24,27 @@ export const SHARED_DATA_REQUESTS_IN_FLIGHT = 4;
 
 /** Items of one page of a search. */
 export const SEARCH_PAGE_ITEMS = 1_000;
+
+/** Of one record in a file, or one entry of a log that zdb has printed. Zeebe's records have 4 MB by default. */
+export const MAX_RECORD_TEXT_LENGTH = 256 * 1024 ** 2;
+
+/** Characters that are sorted in memory. More go through a temporary file. */
+export const MAX_SORTED_IN_MEMORY = 32 * 1024 ** 2;
+
+/** Sorted runs that are merged at once, each with one block in memory. More take another pass. */
+export const MAX_MERGED_RUNS = 128;
+
+/** Records that are requested from a search server at once. */
+export const SEARCH_PAGE_SIZE = 1_000;
+
+/** A page with a larger response is requested again with half as many records. */
+export const MAX_SEARCH_RESPONSE_BYTES = 64 * 1024 ** 2;
+
+/** How long a search server may stay silent during a request. */
+export const SEARCH_TIMEOUT_MS = 120_000;
+
+/** Attempts of one request to a search server. The pauses between them add up to about two minutes. */
+export const MAX_SEARCH_ATTEMPTS = 9;
+
+/** Days or names that one finding lists. */
+export const MAX_LISTED_IN_FINDING = 12;

@@ -57,7 +57,9 @@ export * from './model-warnings.js';
 export { utf8Size } from './message-pack-size.js';
 export * from './record.js';
 export { decodeRecord, encodeRecord } from './record-codec.js';
-export { recordFromJson } from './record-from-json.js';
+export { elementsOf, membersOf, recordFromJson, type Members } from './record-from-json.js';
+export * from './foreign-record.js';
+export { messagePackToJson } from './message-pack-json.js';
 export {
   envelopeInFormat,
   isIntentShownIn,

@@ -5,15 +5,20 @@ import { endOfValue } from './json-scanner.js';
 import type { JsonDocument } from './json-text.js';
 import { keyFromText } from './key.js';
 import type { AnyRecord, RecordEnvelope, Sender } from './record.js';
-import type { AnyObjectSchema, FieldKind, Variants } from './schema/description.js';
-import { describedFields } from './schema/field.js';
+import type { AnyField, AnyObjectSchema, FieldKind, Variants } from './schema/description.js';
 import { isShownIn, RECORD_FORMATS, type RecordFormat } from './schema/since.js';
 import { VALUE_TYPE_NAMES, valueTypeDescription } from './value-types.js';
 
 /** The JSON text of each member of an object. Numbers stay text, because keys do not fit into a double. */
-type Members = ReadonlyMap<string, string>;
+export type Members = ReadonlyMap<string, string>;
 
-interface Authorizations {
+/** Returns the JSON of a field as we write it, or undefined if the field has its default. */
+export type Dialect = (members: Members, name: string, field: AnyField) => string | undefined;
+
+const OWN_DIALECT: Dialect = (members, name, { presence }) =>
+  presence === 'defaulted' ? members.get(name) : required(members, name);
+
+export interface Authorizations {
   readonly authorized_tenants: readonly string[];
   readonly authorized_username?: string;
   readonly authorized_client_id?: string;
@@ -32,7 +37,7 @@ export function recordFromJson(json: string): AnyRecord {
   const record: Record<keyof AnyRecord, unknown> = {
     position: plain('position'),
     sourceRecordPosition: plain('sourceRecordPosition'),
-    key: readField({ name: 'key' }, required(members, 'key')),
+    key: readField({ name: 'key' }, required(members, 'key'), OWN_DIALECT),
     timestamp: plain('timestamp'),
     recordType: plain('recordType'),
     valueType,
@@ -43,7 +48,11 @@ export function recordFromJson(json: string): AnyRecord {
     partitionId: plain('partitionId'),
     authorizedTenants: authorizations.authorized_tenants,
     recordVersion: plain('recordVersion'),
-    value: readObject(valueTypeDescription(valueType).value, membersOf(required(members, 'value'))),
+    value: readObject(
+      valueTypeDescription(valueType).value,
+      membersOf(required(members, 'value')),
+      OWN_DIALECT,
+    ),
     processedInBatch: false,
     operationReference: operationReference === undefined ? undefined : BigInt(operationReference),
     sender: senderOf(authorizations),
@@ -52,24 +61,22 @@ export function recordFromJson(json: string): AnyRecord {
   return record as AnyRecord;
 }
 
-function senderOf(authorizations: Authorizations): Sender | undefined {
+export function senderOf(authorizations: Authorizations): Sender | undefined {
   const { authorized_username: user, authorized_client_id: client } = authorizations;
   if (user !== undefined) return { kind: 'user', name: user };
   return client === undefined ? undefined : { kind: 'client', name: client };
 }
 
-function readObject(schema: AnyObjectSchema, members: Members): object {
-  return Object.fromEntries(
-    describedFields(schema.describe).map(([name, { kind, presence, defaultValue }]) => [
-      name,
-      presence === 'defaulted' && !members.has(name)
-        ? defaultValue
-        : readField(kind, required(members, name)),
-    ]),
-  );
+export function readObject(schema: AnyObjectSchema, members: Members, dialect: Dialect): object {
+  const value: Record<string, unknown> = {};
+  for (const [name, field] of schema.fields) {
+    const json = dialect(members, name, field);
+    value[name] = json === undefined ? field.defaultValue : readField(field.kind, json, dialect);
+  }
+  return value;
 }
 
-function readField(kind: FieldKind, json: string): unknown {
+function readField(kind: FieldKind, json: string, dialect: Dialect): unknown {
   switch (kind.name) {
     case 'string':
     case 'identifier':
@@ -87,16 +94,16 @@ function readField(kind: FieldKind, json: string): unknown {
     case 'document':
       return json;
     case 'list':
-      return elementsOf(json).map((element) => readField(kind.element, element));
+      return elementsOf(json).map((element) => readField(kind.element, element, dialect));
     case 'object':
-      return readObject(kind.schema, membersOf(json));
+      return readObject(kind.schema, membersOf(json), dialect);
     case 'variant':
-      return json === 'null' ? null : readVariant(kind.variants, membersOf(json));
+      return json === 'null' ? null : readVariant(kind.variants, membersOf(json), dialect);
   }
 }
 
 /** JSON does not name the type of a variant, so it is the one whose fields differ least from the members. */
-function readVariant(variants: Variants, members: Members): object | null {
+function readVariant(variants: Variants, members: Members, dialect: Dialect): object | null {
   const distanceIn = (format: RecordFormat, { fields, jsonConstants }: AnyObjectSchema) => {
     const shown = fields.filter(([, { since }]) => isShownIn(format, since)).map(([name]) => name);
     const names = [...new Set([...shown, ...Object.keys(jsonConstants)])];
@@ -105,14 +112,15 @@ function readVariant(variants: Variants, members: Members): object | null {
   const distance = (schema: AnyObjectSchema) =>
     Math.min(...RECORD_FORMATS.map((format) => distanceIn(format, schema)));
   const [nearest] = Object.entries(variants).sort(([, one], [, other]) => distance(one) - distance(other));
-  return nearest === undefined ? null : { type: nearest[0], value: readObject(nearest[1], members) };
+  return nearest === undefined ? null : { type: nearest[0], value: readObject(nearest[1], members, dialect) };
 }
 
-function membersOf(json: string): Members {
+/** @param json canonical, as that of `elementsOf` */
+export function membersOf(json: string): Members {
   return new Map(documentEntries(json as JsonDocument));
 }
 
-function elementsOf(json: string): readonly string[] {
+export function elementsOf(json: string): readonly string[] {
   const elements: string[] = [];
   for (let start = 1; start < json.length - 1;) {
     const end = endOfValue(json, start);

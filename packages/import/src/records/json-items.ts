@@ -1,0 +1,138 @@
+/** The JSON values of a file, one at a time: its lines, or the items of its one list. The file may be compressed with gzip. */
+import { createReadStream } from 'node:fs';
+import { pipeline, Readable } from 'node:stream';
+import { createGunzip } from 'node:zlib';
+import { encodingOf } from '@grevy/runtime/text-file';
+import { MAX_RECORD_TEXT_LENGTH } from '../limits.js';
+
+export interface JsonItem {
+  /** Not yet checked. */
+  readonly text: string;
+  /** Such as `line 3` or `item 3`. */
+  readonly place: string;
+  /** Whether the file ends without a line break behind it, so that the line may break off. */
+  readonly isUnfinished: boolean;
+}
+
+/** A list at the top, or the list `records` of a log that zdb has printed. */
+const LIST_START = /^\s*(?:\{\s*"records"\s*:\s*)?\[/;
+const START_LENGTH = 64;
+
+/** @throws Error if the file cannot be read, decompressed or decoded, or its list does not end */
+export async function* jsonItemsOf(path: string): AsyncGenerator<JsonItem, void> {
+  let splitter: Splitter | undefined;
+  let start = '';
+  for await (const text of textOf(path)) {
+    if (splitter === undefined && (start += text).length < START_LENGTH) continue;
+    yield* splitter === undefined
+      ? (splitter = splitterFor(start)).add(withoutListStart(start))
+      : splitter.add(text);
+  }
+  if (splitter === undefined) yield* (splitter = splitterFor(start)).add(withoutListStart(start));
+  yield* splitter.end();
+}
+
+const splitterFor = (start: string): Splitter =>
+  LIST_START.test(start) ? new ListSplitter() : new LineSplitter();
+const withoutListStart = (start: string): string => start.replace(LIST_START, '');
+
+async function* textOf(path: string): AsyncGenerator<string, void> {
+  let decoder: InstanceType<typeof TextDecoder> | undefined;
+  for await (const bytes of decompressed(createReadStream(path))) {
+    decoder ??= new TextDecoder(encodingOf(bytes), { fatal: true });
+    yield decoder.decode(bytes, { stream: true });
+  }
+}
+
+/** The first bytes tell gzip, because the path may be that of a pipe, which cannot be read twice. */
+async function* decompressed(file: AsyncIterable<Buffer>): AsyncGenerator<Buffer, void> {
+  const chunks = file[Symbol.asyncIterator]();
+  try {
+    const first = await chunks.next();
+    if (first.done === true) return;
+    const all = (async function* () {
+      yield first.value;
+      yield* { [Symbol.asyncIterator]: () => chunks };
+    })();
+    const isGzip = first.value[0] === 0x1f && first.value[1] === 0x8b;
+    // The last stream of a pipeline fails with the error of any other.
+    yield* isGzip ? pipeline(Readable.from(all), createGunzip({ chunkSize: 65_536 }), () => undefined) : all;
+  } finally {
+    await chunks.return?.();
+  }
+}
+
+interface Splitter {
+  add(text: string): readonly JsonItem[];
+  end(): readonly JsonItem[];
+}
+
+class LineSplitter implements Splitter {
+  #rest = '';
+  #number = 0;
+
+  add(text: string): readonly JsonItem[] {
+    const lines = text.split('\n');
+    lines[0] = checked(this.#rest + lines[0]);
+    this.#rest = lines.pop() ?? '';
+    return lines.flatMap((line) => this.#item(line, false));
+  }
+
+  end(): readonly JsonItem[] {
+    return this.#item(this.#rest, true);
+  }
+
+  #item(line: string, isUnfinished: boolean): readonly JsonItem[] {
+    const text = line.trim();
+    this.#number++;
+    return text === '' ? [] : [{ text, place: `line ${this.#number}`, isUnfinished }];
+  }
+}
+
+class ListSplitter implements Splitter {
+  #item = '';
+  #number = 0;
+  #depth = 0;
+  #isInString = false;
+  #isEscaped = false;
+  #hasEnded = false;
+
+  add(text: string): readonly JsonItem[] {
+    const items: JsonItem[] = [];
+    let start = 0;
+    let at = 0;
+    for (; at < text.length && !this.#hasEnded; at++) {
+      if (!this.#endsItem(text.charAt(at))) continue;
+      const item = (this.#item + text.slice(start, at)).trim();
+      if (item !== '') items.push({ text: item, place: `item ${++this.#number}`, isUnfinished: false });
+      this.#item = '';
+      start = at + 1;
+    }
+    if (!this.#hasEnded) this.#item = checked(this.#item + text.slice(start));
+    else if (/[^\s}]/.test(text.slice(at))) throw new SyntaxError('more text follows its list of records');
+    return items;
+  }
+
+  end(): readonly JsonItem[] {
+    if (!this.#hasEnded) throw new SyntaxError(`it breaks off behind item ${this.#number}`);
+    return [];
+  }
+
+  #endsItem(character: string): boolean {
+    if (this.#isInString) {
+      this.#isInString = this.#isEscaped || character !== '"';
+      this.#isEscaped = !this.#isEscaped && character === '\\';
+    } else if (character === '"') this.#isInString = true;
+    else if (character === '{' || character === '[') this.#depth++;
+    else if (character === '}' || character === ']') return (this.#hasEnded = --this.#depth < 0);
+    else return character === ',' && this.#depth === 0;
+    return false;
+  }
+}
+
+function checked(text: string): string {
+  if (text.length <= MAX_RECORD_TEXT_LENGTH) return text;
+  throw new RangeError(
+    `a record has more than ${MAX_RECORD_TEXT_LENGTH} characters (MAX_RECORD_TEXT_LENGTH)`,
+  );
+}
