@@ -40,3 +40,4 @@ export { externalNeeds, startFormReferences, type ExternalNeed } from './warning
 export { checkStraightThroughLoops } from './validation/straight-through-loop.js';
 export { ignoredBpmnParts, type IgnoredPart } from './warnings/ignored-parts.js';
 export { USER_TASK_JOB_TYPE } from './model/job-definition.js';
+export { JOB_PRIORITY_RANGE, jobPriorityOf } from './model/job-priority.js';

@@ -41,7 +41,7 @@ export class OpenJobStreams implements JobStreamRegistry {
   open(spec: JobStreamSpec, push: (job: PushedJob) => Promise<boolean>): JobStreamHandle {
     this.#lastId += 1;
     // Field by field: a spread gives each stream a shape of its own, for which V8 compiles the engine anew.
-    const { jobType, worker, timeoutMs, fetchVariables, tenantIds, processIds } = spec;
+    const { jobType, worker, timeoutMs, fetchVariables, tenantIds, processIds, withLease } = spec;
     const streamId = this.#lastId;
     const stream: RegisteredStream = {
       jobType,
@@ -50,6 +50,7 @@ export class OpenJobStreams implements JobStreamRegistry {
       fetchVariables,
       tenantIds,
       processIds,
+      withLease,
       streamId,
       push,
     };
@@ -63,8 +64,13 @@ export class OpenJobStreams implements JobStreamRegistry {
     };
   }
 
-  streamFor(jobType: string, tenantId: string, processId: string): OpenJobStream | undefined {
-    return this.#streams.next(jobType, tenantId, processId);
+  streamFor(
+    jobType: string,
+    tenantId: string,
+    processId: string,
+    isLeased: boolean,
+  ): OpenJobStream | undefined {
+    return this.#streams.next(jobType, tenantId, processId, isLeased);
   }
 
   /** Jobs that a stream has taken so far. */

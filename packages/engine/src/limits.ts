@@ -209,3 +209,6 @@ export const COPY_PAGE_BATCH_SHARE = 1 / 4;
  */
 export const GROUP_NAMES_PAGE_KEYS = 1_000;
 export const GROUP_NAMES_PAGE_BATCH_SHARE = 1 / 4;
+
+/** Leased jobs that one poll without leases counts as skipped. Counting all would make it slow behind many of them. */
+export const MAX_COUNTED_SKIPPED_JOBS = 100;

@@ -17,16 +17,22 @@ export interface CamundaSources {
   readonly tenant: ClusterVariableSource;
   /** Absent outside of a process instance. */
   readonly processInstance?: FeelContext | undefined;
+  /** Only in an input mapping: the text that stands for each secret that it names (spec 36 §7). */
+  readonly secrets?: FeelContext | undefined;
 }
 
-export function camundaContext({ global, tenant, processInstance }: CamundaSources): FeelContext {
+export function camundaContext({ global, tenant, processInstance, secrets }: CamundaSources): FeelContext {
   const vars = contextOf([
     ['cluster', new ClusterVariables([global])],
     ['tenant', new ClusterVariables([tenant])],
     ['env', new ClusterVariables([tenant, global])],
   ]);
   const instance = processInstance === undefined ? [] : [['processInstance', processInstance] as const];
-  return contextOf([['vars', vars], ...instance]);
+  return contextOf([
+    ['vars', vars],
+    ...instance,
+    ...(secrets === undefined ? [] : [['secrets', secrets] as const]),
+  ]);
 }
 
 /** Reads a variable only when it is asked for. The first source that has a name wins, and values are not merged. */

@@ -5,3 +5,4 @@ export { missingFunctions } from './missing-functions.js';
 export { actorCalls, argumentsOf, callsOf, type TextKind } from './function-calls.js';
 export { COMPLETED_BY, STARTED_BY } from './builtins/actors.js';
 export { FROM_AI_PARAMETERS } from './builtins/from-ai.js';
+export { secretNamesOf, secretUsesOf, type SecretUse, type SecretUseKind } from './secret-references.js';

@@ -67,6 +67,7 @@ export const ERROR_TYPES = [
   'EXECUTION_LISTENER_NO_RETRIES',
   'TASK_LISTENER_NO_RETRIES',
   'AD_HOC_SUB_PROCESS_NO_RETRIES',
+  'SECRET_RESOLUTION_ERROR',
 ] as const;
 export type ErrorType = (typeof ERROR_TYPES)[number];
 

@@ -240,6 +240,7 @@ class XmlWriter {
       ['type', get('type')],
       ['retries', get('retries')],
     ]);
+    tag('jobPriorityDefinition', [['priority', get('jobPriority')]]);
     const listeners = get('listeners')
       ?.split(',')
       .map((listener) => {

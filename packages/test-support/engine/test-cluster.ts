@@ -43,7 +43,10 @@ export class TestCluster {
             partitionCount,
             isClockAdjustable: true,
             jobStreams: {
-              streamFor: (jobType, tenantId) => this.jobStreams.get(`${jobType} ${tenantId}`),
+              streamFor: (jobType, tenantId, _processId, isLeased) => {
+                const stream = this.jobStreams.get(`${jobType} ${tenantId}`);
+                return isLeased && stream?.withLease !== true ? undefined : stream;
+              },
             },
           },
           onRecord: (record) => this.journal.push(record),

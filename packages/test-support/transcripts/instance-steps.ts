@@ -31,7 +31,7 @@ export function startAt(driver: CommandTarget, [bpmnProcessId = '', ...words]: r
   });
 }
 
-/** `activate t worker=w timeout=1000 max=2 fetch=a,b tenants=t,u`: what is left out has a default. */
+/** `activate t worker=w timeout=1000 max=2 fetch=a,b tenants=t,u lease=true`: what is left out has a default. */
 export function activate(driver: CommandTarget, [type = '', ...words]: readonly string[]) {
   const options = optionsOf(words);
   const listed = (name: string) => options.get(name)?.split(',') ?? [];
@@ -42,10 +42,11 @@ export function activate(driver: CommandTarget, [type = '', ...words]: readonly 
     maxJobsToActivate: Number(options.get('max') ?? 10),
     variables: listed('fetch'),
     tenantIds: listed('tenants'),
+    withLease: options.has('lease'),
   });
 }
 
-/** `stream t worker=w timeout=1000 tenant=t`: from now on jobs of this type and tenant are pushed. */
+/** `stream t worker=w timeout=1000 tenant=t lease=true`: from now on jobs of this type and tenant are pushed. */
 export function openJobStream(
   streams: Map<string, OpenJobStream>,
   [type = '', ...words]: readonly string[],
@@ -56,6 +57,7 @@ export function openJobStream(
     worker: options.get('worker') ?? 'worker',
     timeoutMs: Number(options.get('timeout') ?? 300_000),
     fetchVariables: [],
+    withLease: options.has('lease'),
   });
 }
 

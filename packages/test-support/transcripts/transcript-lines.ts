@@ -155,7 +155,8 @@ const UNSET_LATER_FIELDS = new Set<string>();
 function collectLaterFields(schema: AnyObjectSchema): void {
   for (const [name, { kind, since, defaultValue }] of schema.fields) {
     // A terminate instruction has gained `elementId`, which other values have always had.
-    if (since.featureLevel > FEATURE_LEVELS.INITIAL && name !== 'elementId')
+    // The priority 0 of a user task is not its default.
+    if (since.featureLevel > FEATURE_LEVELS.INITIAL && name !== 'elementId' && name !== 'priority')
       UNSET_LATER_FIELDS.add(`${name}=${JSON.stringify(defaultValue)}`);
     const item = kind.name === 'list' ? kind.element : kind;
     if (item.name === 'object') collectLaterFields(item.schema);
@@ -190,6 +191,7 @@ function fieldText(value: unknown): string {
       ([name, field]) =>
         !isUnsetLaterField(name, field) &&
         !isOfOtherResult(value, name) &&
+        !(name === 'priority' && field === 0 && 'jobKind' in value) &&
         field !== -1 &&
         field !== '' &&
         field !== '{}' &&

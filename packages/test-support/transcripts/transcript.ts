@@ -13,6 +13,7 @@ import { broadcast, correlate, publish, send } from './event-steps.js';
 import { assertInstanceFields } from './instance-fields.js';
 import { activate, create, createWithResult, openJobStream, startAt } from './instance-steps.js';
 import { keyNamed } from './key-names.js';
+import { sendWithToken } from './lease-steps.js';
 import { migrate } from './migrate-step.js';
 import { modify } from './modify-step.js';
 import {
@@ -208,6 +209,8 @@ export class TranscriptPlayer {
             variables: documentOf(words.slice(3).join(' ')),
           }),
         );
+      case 'with-token':
+        return responseLine(sendWithToken(driver, this.#jobOf(words[0]), words.slice(1)));
       case 'retries':
         return responseLine(
           driver.send('JOB', 'UPDATE_RETRIES', this.#jobOf(words[0]), { retries: Number(words[1]) }),

@@ -417,7 +417,7 @@ export class TestEngine {
   get #unfinishedTypes(): readonly string[] {
     const waiting = [...this.#work.wantedTypes].filter((type) =>
       this.#partitions.states.some(
-        (state) => state.activatableJobs(type, this.#tenantIds).next().done !== true,
+        (state) => state.activatableJobs.keysFor(type, this.#tenantIds, true).next().done !== true,
       ),
     );
     return [...new Set([...this.#work.runningTypes, ...waiting])];

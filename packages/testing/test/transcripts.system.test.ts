@@ -54,9 +54,14 @@ const DUE_AT_ONCE: ReadonlySet<string> = new Set([
 const NOT_IN_A_TEST_ENGINE = /^(lose|reverse|repeat-|deploy-of-8\.3|send CLOCK)/;
 /** The client has no calls for these steps of native user tasks; the tests of `engine.userTasks` cover them. */
 const WITHOUT_CALL = /^(task|listener) /;
+/** Lease tokens are random in a test engine; job-features.test.ts covers them. */
+const WITH_LEASE = / lease=true/;
 const playable = transcripts.filter(
   ([, { steps }]) =>
-    !steps.some(({ command }) => NOT_IN_A_TEST_ENGINE.test(command) || WITHOUT_CALL.test(command)),
+    !steps.some(
+      ({ command }) =>
+        NOT_IN_A_TEST_ENGINE.test(command) || WITHOUT_CALL.test(command) || WITH_LEASE.test(command),
+    ),
 );
 
 it.each(playable)('%s', async (name, transcript) => {

@@ -38,7 +38,11 @@ export function adHocParts(
   };
   if (settings.hasWorker) {
     const linkedResources = linkedResourcesOf(xml, document.semantics);
-    return { ...common, implementation: 'job', job: { ...jobDefinition(xml, expressions), linkedResources } };
+    return {
+      ...common,
+      implementation: 'job',
+      job: { ...jobDefinition(xml, expressions, document.semantics), linkedResources },
+    };
   }
   return {
     ...common,

@@ -146,7 +146,7 @@ export class EventDefinitions {
 
   #messageThrow(event: XmlElement, definition: XmlElement): ThrowEventDefinition {
     const isJob = extensionOf(event, 'taskDefinition') !== undefined;
-    const job = isJob ? jobDefinition(event, this.expressions) : undefined;
+    const job = isJob ? jobDefinition(event, this.expressions, this.document.semantics) : undefined;
     return { type: 'MESSAGE', job, publication: this.publication(event, definition) };
   }
 

@@ -203,7 +203,7 @@ export class FlowNodeFactory {
     type: Type,
   ): ActivityParts<Type> & { implementation: 'job'; job: ReturnType<typeof jobDefinition> } {
     const linkedResources = linkedResourcesOf(xml, this.document.semantics);
-    const job = { ...jobDefinition(xml, this.expressions), linkedResources };
+    const job = { ...jobDefinition(xml, this.expressions, this.document.semantics), linkedResources };
     return { ...this.#activity(xml, place, type, 'both'), implementation: 'job', job };
   }
 

@@ -1,7 +1,7 @@
 /** What `zeebe:taskDefinition`, `zeebe:taskHeaders` and the user task extensions say (spec 10 §5.5). */
 import type { XmlElement } from '@grevy/xml';
 import { extensionOf, isZeebe } from '../document/bpmn-document.js';
-import type { Semantics } from '../document/semantics.js';
+import { featureOf8_10, type Semantics } from '../document/semantics.js';
 import { isFeel, numeric, staticExpression } from '../expression/expression-compiler.js';
 import { feelListOf, staticListItems } from '../expression/static-list.js';
 import type { Expression } from '../model/expression.js';
@@ -17,12 +17,18 @@ import type { ModelExpressions } from './model-expressions.js';
 
 const DEFAULT_RETRIES = '3';
 const USER_TASK_RETRIES = '1';
+const JOB_PRIORITIES = featureOf8_10('job priorities');
 
-export function jobDefinition(element: XmlElement, expressions: ModelExpressions): JobDefinition {
+export function jobDefinition(
+  element: XmlElement,
+  expressions: ModelExpressions,
+  semantics: Semantics,
+): JobDefinition {
   const definition = extensionOf(element, 'taskDefinition');
   return {
     type: expressions.attribute(definition, 'type'),
     retries: numeric(expressions.attribute(definition, 'retries', DEFAULT_RETRIES)),
+    priority: jobPriority(element, expressions, semantics),
     headers: taskHeaders(element),
     userTask: undefined,
     linkedResources: [],
@@ -42,6 +48,16 @@ export function listenerJobDefinition(
     userTask: undefined,
     linkedResources: [],
   };
+}
+
+/** What `zeebe:jobPriorityDefinition` says, on a process or on an element with a task definition (spec 36 §3). */
+export function jobPriority(
+  element: XmlElement,
+  expressions: ModelExpressions,
+  semantics: Semantics,
+): Expression | undefined {
+  const priority = extensionOf(element, 'jobPriorityDefinition')?.attribute('priority')?.trim();
+  return priority && semantics.enables(JOB_PRIORITIES) ? numeric(expressions.read(priority)) : undefined;
 }
 
 export function userTaskJobDefinition(

@@ -38,6 +38,7 @@ import { Connections, Contents, isSubscribable, type Draft } from './draft.js';
 import { executionListeners } from './execution-listeners.js';
 import { FlowNodeFactory, isActivity, type Place } from './flow-node.js';
 import { inclusiveJoinOf } from './inclusive-join.js';
+import { jobPriority } from './job-definition.js';
 import { loopCharacteristics } from './loop-characteristics.js';
 import { ModelExpressions } from './model-expressions.js';
 
@@ -88,6 +89,7 @@ class ProcessBuilder {
       elements: this.#elements,
       hasInclusiveJoin: false,
       readsCompleters: false,
+      jobPriority: jobPriority(xml, this.expressions, this.document.semantics),
       listeners: executionListeners(xml, this.document.semantics, this.expressions),
       catchEvents,
     };

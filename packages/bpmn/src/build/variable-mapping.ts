@@ -4,10 +4,10 @@
  * Input targets build fresh contexts. Output targets that are nested keep the other entries of the variable that they
  * write into, at every level: `a.b` becomes `{a:if (a != null) then context merge(a,{b:…}) else {b:…}}`.
  */
-import { readExpression } from '@grevy/feel/syntax';
+import { readExpression, secretNamesOf } from '@grevy/feel/syntax';
 import type { XmlElement } from '@grevy/xml';
 import { extensionOf, isZeebe, type BpmnDocument } from '../document/bpmn-document.js';
-import { featureOf8_9 } from '../document/semantics.js';
+import { featureOf8_10, featureOf8_9 } from '../document/semantics.js';
 import { isFeel } from '../expression/expression-compiler.js';
 import { feelTextOf } from '../expression/feel-text.js';
 import { BPMN_LIMIT_MESSAGES, BPMN_LIMITS } from '../limits.js';
@@ -17,6 +17,7 @@ import type { ModelExpressions } from './model-expressions.js';
 
 const INPUTS_WITHOUT_SOURCE = featureOf8_9('input mappings without a source');
 const TRAILING_COMMENTS = featureOf8_9('mappings that end in a comment');
+const SECRETS = featureOf8_10('references to secrets');
 
 export type Direction = 'input' | 'output';
 
@@ -39,7 +40,9 @@ export function variableMapping(
   if (!result.ok || result.expression.kind !== 'feel') {
     throw new BuildFailure(result.ok ? `Malformed variable mapping '${text}'` : result.message, element);
   }
-  return { text, compiled: result.expression.compiled };
+  const names = direction === 'input' ? secretNamesOf(text) : [];
+  const secretNames = names.length > 0 && document.semantics.enables(SECRETS) ? names : [];
+  return { text, compiled: result.expression.compiled, secretNames };
 }
 
 /** Targets by the names of their paths: the text of a source, or the targets below. */

@@ -71,6 +71,8 @@ export interface ExecutableProcess extends ElementBase<'PROCESS'>, FlowContainer
   readonly hasInclusiveJoin: boolean;
   /** Whether an expression may call `completed by`. */
   readonly readsCompleters: boolean;
+  /** The priority of each job whose element has none of its own, and of the jobs of listeners. */
+  readonly jobPriority: Expression | undefined;
   readonly listeners: ExecutionListeners;
   /** Message, timer, signal and conditional start events of the event sub-processes, in document order of these. */
   readonly catchEvents: readonly CatchEvent[];

@@ -5,6 +5,8 @@ import type { Expression } from './expression.js';
 export interface JobDefinition {
   readonly type: Expression;
   readonly retries: Expression;
+  /** Without it, the job has the priority of its process. */
+  readonly priority?: Expression | undefined;
   /** Headers with key and value, in document order. Those with an empty key or value are not here. */
   readonly headers: readonly TaskHeader[];
   /** Present on user tasks only: what becomes the reserved headers. */

@@ -6,4 +6,6 @@ export interface VariableMapping {
   readonly text: string;
   /** Evaluates to a context: one entry per target variable. */
   readonly compiled: FeelExpression;
+  /** The secrets that input mappings refer to as `camunda.secrets.NAME` (spec 36 §7). */
+  readonly secretNames: readonly string[];
 }

@@ -3,7 +3,6 @@
  * it would change what the process does. Definitions that are deployed already are read without these rules.
  */
 import { isFeel } from '../expression/expression-compiler.js';
-import type { CompiledExpression } from '../model/expression.js';
 import type { Rule, RuleTable } from './rule.js';
 
 const UNSUPPORTED = 'is a feature of Camunda 8.10 that is not supported';
@@ -35,12 +34,7 @@ const versionTagRule: Rule = function* (calledDecision) {
 };
 
 export const EXTENSIONS_OF_8_10: RuleTable['zeebe'] = [
-  [['jobPriorityDefinition', 'agentDefinition'], extensionRule],
+  [['agentDefinition'], extensionRule],
   [['calledElement'], businessIdRule],
   [['calledDecision'], versionTagRule],
 ];
-
-export function checkSecrets({ text, compiled }: CompiledExpression): readonly string[] {
-  const readsSecrets = compiled.freeNames.includes('camunda') && /\bcamunda`?\s*\.\s*`?secrets\b/.test(text);
-  return readsSecrets ? [unsupportedFeatureOf8_10('camunda.secrets')] : [];
-}

@@ -23,6 +23,10 @@ const BINDING = ['bindingType', 'versionTag'];
 
 export const EXECUTED_EXTENSIONS: Readonly<Record<string, ExecutedExtension>> = {
   taskDefinition: { expressions: { type: 'job-type', retries: 'retries' }, appliesTo: isWorkerJob },
+  jobPriorityDefinition: {
+    expressions: { priority: 'job-priority' },
+    appliesTo: (owner) => isBpmn(owner, 'process') || isWorkerJob(owner),
+  },
   taskHeaders: {
     children: {
       header: {
@@ -120,7 +124,7 @@ function throwsMessage(owner: XmlElement): boolean {
   return isBpmn(owner, 'sendTask') || (THROW_EVENTS.has(owner.localName) && has(owner, 'message'));
 }
 
-function isWorkerJob(owner: XmlElement): boolean {
+export function isWorkerJob(owner: XmlElement): boolean {
   const mayBeJob = JOB_TASKS.includes(owner.localName) || throwsMessage(owner);
   return mayBeJob && extensionOf(owner, 'taskDefinition') !== undefined;
 }

@@ -16,6 +16,7 @@ import {
 import { actorCalls } from '@grevy/feel/syntax';
 import { isFeel } from '../expression/expression-compiler.js';
 import { BPMN_LIMITS } from '../limits.js';
+import { JOB_PRIORITY_RANGE, jobPriorityOf } from '../model/job-priority.js';
 import type { TimerDefinition } from '../model/timer-definition.js';
 import { CYCLE_FUNCTION } from '../timer/cycle-function.js';
 import { parseDateTime } from '../timer/date-time.js';
@@ -50,6 +51,7 @@ const EXPECTATIONS = {
   },
   retries: { words: 'a number', isMet: isNumber, judgesStaticText: true },
   priority: { words: `an integer from 0 to ${MAX_PRIORITY}`, isMet: isPriority },
+  'job-priority': { words: JOB_PRIORITY_RANGE, isMet: (value) => jobPriorityOf(value) !== undefined },
   'task-date': {
     words: 'a date and time such as "2026-03-02T15:35:00+02:00"',
     isMet: (value) =>

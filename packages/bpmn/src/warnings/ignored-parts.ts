@@ -12,6 +12,7 @@ import { failureOfConstant, type ExpectedResult } from './failing-constants.js';
 import { IGNORED_ACTIVITY_ATTRIBUTES, IGNORED_ELEMENTS, MODELER_ATTRIBUTES } from './ignored-features.js';
 import { loopWithoutWaiting } from './loops-without-waiting.js';
 import { unknownCompleters } from './unknown-completers.js';
+import { unresolvedSecrets } from './unresolved-secrets.js';
 
 export interface IgnoredPart {
   readonly element: XmlElement;
@@ -100,6 +101,8 @@ function* ignoredPartsOfExtension(
   } else {
     yield* ignoredAttributesOfExtension(extension, executed, document);
     if (extension.localName === 'userTaskForm') yield* faultsOfEmbeddedForm(extension);
+    if (extension.localName === 'input')
+      for (const text of unresolvedSecrets(extension, owner)) yield { element: extension, text };
     for (const child of extension.children) {
       yield* ignoredPartsOfExtension(child, executed.children ?? {}, owner, document);
     }

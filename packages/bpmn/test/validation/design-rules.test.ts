@@ -577,11 +577,6 @@ const of8_10 = (extension: string, what: string) =>
 
 cases('features of Camunda 8.10', [
   [
-    extended('userTask', '<zeebe:jobPriorityDefinition priority="9"/>'),
-    '',
-    [of8_10('jobPriorityDefinition', 'zeebe:jobPriorityDefinition')],
-  ],
-  [
     extended('userTask', '<zeebe:agentDefinition/>'),
     '',
     [of8_10('agentDefinition', 'zeebe:agentDefinition')],

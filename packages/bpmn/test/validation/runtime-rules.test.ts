@@ -31,11 +31,6 @@ cases('mappings', [
   [io('<zeebe:input target="a"/>'), '', []],
   [io('<zeebe:input source="x" target="a"/>'), '', []],
   [io('<zeebe:input source="" target="a"/>'), '', []],
-  [
-    io('<zeebe:input source="=camunda.secrets.TOKEN" target="a"/>'),
-    '',
-    [`${path('ioMapping > input')}: camunda.secrets is a feature of Camunda 8.10 that is not supported`],
-  ],
   [io('<zeebe:input source="=camunda.vars.env.secrets" target="a"/>'), '', []],
   [io('<zeebe:output source="x" target="a"/>'), '', [`${path('ioMapping > output')}: ${isStatic('x')}`]],
   [io('<zeebe:output source="" target="a"/>'), '', [`${path('ioMapping > output')}: ${NOT_FOUND}`]],

@@ -71,10 +71,11 @@ export class EventCounters {
     });
   }
 
-  /** Jobs that workers were told about, or that were pushed to them. */
+  /** Jobs that workers were told about, that were pushed to them, or that their polls have skipped. */
   countTask(task: PostCommitTask): void {
     if (task.kind === 'jobs-available') this.#jobs.inc(['workers notified', task.jobType]);
     else if (task.kind === 'push-job') this.#jobs.inc(['pushed', task.push.job.type]);
+    else if (task.kind === 'jobs-skipped') this.#jobs.inc(['skipped', task.jobType], task.count);
   }
 
   count(event: AnyRecord): void {

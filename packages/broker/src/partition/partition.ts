@@ -403,6 +403,9 @@ export class Partition {
       case 'jobs-available':
       case 'due-date':
         break;
+      // The metrics count it with its turn.
+      case 'jobs-skipped':
+        break;
     }
   }
 

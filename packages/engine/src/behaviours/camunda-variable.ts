@@ -12,12 +12,19 @@ import { keyToText, type Key, type ValueOf } from '@grevy/protocol';
 import { GLOBAL } from '../state/cluster-variables.js';
 import type { EngineState } from '../state/engine-state.js';
 
-/** @param scopeKey an element instance or, for a start event of a process, its definition */
-export function camundaOfScope(state: EngineState, scopeKey: Key): FeelContext | undefined {
+/**
+ * @param scopeKey an element instance or, for a start event of a process, its definition
+ * @param secrets only for input mappings that refer to some
+ */
+export function camundaOfScope(
+  state: EngineState,
+  scopeKey: Key,
+  secrets?: FeelContext,
+): FeelContext | undefined {
   const element = state.elementInstances.get(scopeKey)?.value;
   if (element !== undefined) {
     const processInstance = state.elementInstances.get(element.processInstanceKey)?.value ?? element;
-    return camundaOf(state, element.tenantId, processInstanceContext(processInstance));
+    return camundaOf(state, element.tenantId, processInstanceContext(processInstance), secrets);
   }
   const definition = state.processDefinitions.get(scopeKey)?.value;
   return definition && camundaOf(state, definition.tenantId, undefined);
@@ -32,12 +39,13 @@ function camundaOf(
   state: EngineState,
   tenantId: string,
   processInstance: FeelContext | undefined,
+  secrets?: FeelContext,
 ): FeelContext {
   const sourceOf = (owner: string): ClusterVariableSource => ({
     get: (name) => state.clusterVariables.get(owner, name),
     names: () => state.clusterVariables.namesOf(owner),
   });
-  return camundaContext({ global: sourceOf(GLOBAL), tenant: sourceOf(tenantId), processInstance });
+  return camundaContext({ global: sourceOf(GLOBAL), tenant: sourceOf(tenantId), processInstance, secrets });
 }
 
 function processInstanceContext({

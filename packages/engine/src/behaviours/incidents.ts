@@ -1,5 +1,5 @@
 /** Raises and closes incidents (spec 10 §6, spec 13 §9). */
-import { NO_KEY, type Key } from '@grevy/protocol';
+import { type ErrorType, type JobValue, type Key, NO_KEY } from '@grevy/protocol';
 import type { ElementContext } from '../elements/element.js';
 import type { Failure } from '../failure.js';
 import type { Processing } from '../kernel/processing.js';
@@ -38,4 +38,26 @@ export function resolveJobIncident(processing: Processing, jobKey: Key): void {
 function resolve(processing: Processing, incidentKey: Key): void {
   const incident = processing.state.incidents.get(incidentKey);
   if (incident !== undefined) processing.event('INCIDENT', 'RESOLVED', incidentKey, incident.value);
+}
+
+export function raiseJobIncident(
+  processing: Processing,
+  jobKey: Key,
+  job: JobValue,
+  errorType: ErrorType,
+  errorMessage: string,
+): void {
+  processing.newEvent('INCIDENT', 'CREATED', {
+    errorType,
+    errorMessage,
+    bpmnProcessId: job.bpmnProcessId,
+    processDefinitionKey: job.processDefinitionKey,
+    processInstanceKey: job.processInstanceKey,
+    elementId: job.elementId,
+    elementInstanceKey: job.elementInstanceKey,
+    jobKey,
+    variableScopeKey: job.elementInstanceKey,
+    tenantId: job.tenantId,
+    ...NO_PATHS,
+  });
 }

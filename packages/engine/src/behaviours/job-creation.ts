@@ -1,15 +1,16 @@
 /** Creates the job of a job-based element (spec 10 §4.1, spec 13 §2.2 and §10). */
-import type { JobDefinition } from '@grevy/bpmn';
+import { type Expression, JOB_PRIORITY_RANGE, type JobDefinition, jobPriorityOf } from '@grevy/bpmn';
 import { isNumber, toInt32 } from '@grevy/feel';
 import {
-  EMPTY_DOCUMENT,
-  documentFromEntries,
-  jsonString,
-  NO_JOB_RESULT,
   type DocumentEntry,
+  documentFromEntries,
+  EMPTY_DOCUMENT,
   type JobKind,
   type JobListenerEventType,
   type JsonDocument,
+  jsonString,
+  NO_JOB_RESULT,
+  NO_SECRET_PLACES,
 } from '@grevy/protocol';
 import type { ElementContext } from '../elements/element.js';
 import { Failure, isFailure } from '../failure.js';
@@ -22,10 +23,11 @@ import { evaluateUserTaskHeaders } from './user-task-properties.js';
 export interface EvaluatedJob {
   readonly type: string;
   readonly retries: number;
+  readonly priority: number;
   readonly customHeaders: JsonDocument;
 }
 
-/** Evaluates type, retries and the headers, in this order; the first failure ends it. */
+/** Evaluates type, retries, priority and the headers, in this order; the first failure ends it. */
 export function evaluateJob(
   context: ElementContext,
   definition: JobDefinition,
@@ -41,6 +43,8 @@ export function evaluateJob(
   }
   const retries = evaluateTo(processing, definition.retries, key, ['NUMBER'], variables);
   if (isFailure(retries)) return retries;
+  const priority = evaluatePriority(context, definition.priority, variables);
+  if (isFailure(priority)) return priority;
   let entries: DocumentEntry[] = definition.headers.map((header) => [header.key, jsonString(header.value)]);
   if (definition.userTask !== undefined) {
     const reserved = evaluateUserTaskHeaders(context, definition.userTask);
@@ -55,8 +59,24 @@ export function evaluateJob(
   return {
     type,
     retries: isNumber(retries.value) ? toInt32(retries.value) : 0,
+    priority,
     customHeaders: entries.length === 0 ? EMPTY_DOCUMENT : documentFromEntries(entries),
   };
+}
+
+/** @param own that of the job's element; without it, the job has the priority of its process (spec 36 §3) */
+export function evaluatePriority(
+  { processing, key, process }: ElementContext,
+  own?: Expression,
+  variables?: EvaluationContext,
+): number | Failure {
+  const expression = own ?? process.jobPriority;
+  if (expression === undefined) return 0;
+  const evaluated = evaluateTo(processing, expression, key, ['NUMBER'], variables);
+  if (isFailure(evaluated)) return evaluated;
+  const { text, value } = evaluated;
+  const message = `Expected the job priority '${text}' to be ${JOB_PRIORITY_RANGE}, but was '${isNumber(value) ? String(value) : ''}'.`;
+  return jobPriorityOf(value) ?? new Failure('EXTRACT_VALUE_ERROR', message, key);
 }
 
 /** JOB CREATED; the job is offered to workers after the commit. */
@@ -91,6 +111,10 @@ export function createJob(
     jobListenerEventType,
     changedAttributes: [],
     result: NO_JOB_RESULT,
+    priority: job.priority,
+    leaseToken: '',
+    ignoresLease: false,
+    secretPlaces: NO_SECRET_PLACES,
   };
   const jobKey = processing.newEvent('JOB', 'CREATED', jobValue);
   publishWork(processing, jobKey, jobValue);

@@ -3,9 +3,11 @@ import {
   documentEntries,
   documentFromEntries,
   EMPTY_DOCUMENT,
-  VALUE_TYPES,
   type JsonDocument,
   type Key,
+  NO_SECRET_PLACES,
+  type SecretPlace,
+  VALUE_TYPES,
   type ValueOf,
 } from '@grevy/protocol';
 import type { ElementContext } from '../elements/element.js';
@@ -13,6 +15,7 @@ import { resolveJobIncident } from './incidents.js';
 import type { EngineState } from '../state/engine-state.js';
 import { visibleVariables } from '../state/variable-scopes.js';
 import type { Processing } from '../kernel/processing.js';
+import { newLeaseToken } from './job-leases.js';
 
 /** Cancels the job of an element that is being terminated, and closes the job's incident. */
 export function cancelJobOf(context: ElementContext): void {
@@ -28,8 +31,15 @@ export function cancelJobOf(context: ElementContext): void {
  * Hands an activatable job out: to an open job stream at once, else to workers that poll (spec 13 §2.3).
  */
 export function publishWork(processing: Processing, jobKey: Key, job: ValueOf<'JOB'>): void {
-  const stream = processing.environment.jobStreams.streamFor(job.type, job.tenantId, job.bpmnProcessId);
-  if (stream === undefined) {
+  const { state, environment } = processing;
+  const stream = environment.jobStreams.streamFor(
+    job.type,
+    job.tenantId,
+    job.bpmnProcessId,
+    job.leaseToken !== '',
+  );
+  const withLease = stream?.withLease === true;
+  if (stream === undefined || (withLease && !state.featureLevel.has('ENGINE_OF_8_10'))) {
     notifyJobsAvailable(processing, job.type);
     return;
   }
@@ -37,6 +47,7 @@ export function publishWork(processing: Processing, jobKey: Key, job: ValueOf<'J
     deadline: processing.now + stream.timeoutMs,
     worker: stream.worker,
     variables: EMPTY_DOCUMENT,
+    leaseToken: withLease ? newLeaseToken(processing, 0) : '',
   });
   processing.newEvent('JOB_BATCH', 'ACTIVATED', {
     type: job.type,
@@ -51,11 +62,17 @@ export function publishWork(processing: Processing, jobKey: Key, job: ValueOf<'J
     fetchesBusinessIds: false,
     businessIds: [],
     rootProcessInstanceKeys: [],
+    withLease,
   });
-  const variables = variablesOfJob(processing.state, job, stream.fetchVariables);
+  const variables = variablesOfJob(state, job, stream.fetchVariables);
+  const secretPlaces = secretPlacesOfJob(state, job, stream.fetchVariables);
   processing.afterCommit({
     kind: 'push-job',
-    push: { key: jobKey, job: VALUE_TYPES.JOB.value.with(pushed, { variables }), streamId: stream.streamId },
+    push: {
+      key: jobKey,
+      job: VALUE_TYPES.JOB.value.with(pushed, { variables, secretPlaces }),
+      streamId: stream.streamId,
+    },
   });
 }
 
@@ -72,6 +89,25 @@ export function variablesOfJob(
     ([name]) => fetchVariables.length === 0 || fetchVariables.includes(name),
   );
   return documentFromEntries(new Map([...documentEntries(visible), ...fetched]));
+}
+
+/**
+ * Only the element's own job gets the secrets of its input mappings. A listener does not, and neither does a job inside a
+ * sub-process, such as the tool of an agent (ADR 225).
+ */
+export function secretPlacesOfJob(
+  state: EngineState,
+  { jobKind, elementInstanceKey }: ValueOf<'JOB'>,
+  fetchVariables: readonly string[],
+): readonly SecretPlace[] {
+  const isOwnJob = jobKind === 'BPMN_ELEMENT' || jobKind === 'AD_HOC_SUB_PROCESS';
+  if (!isOwnJob || !state.hasLocalVariables(elementInstanceKey)) return NO_SECRET_PLACES;
+  const fetched =
+    fetchVariables.length === 0
+      ? state.localVariables(elementInstanceKey)
+      : [...new Set(fetchVariables)].map((name) => state.localVariable(elementInstanceKey, name));
+  const places = fetched.flatMap((variable) => variable?.secretPlaces ?? NO_SECRET_PLACES);
+  return places.length === 0 ? NO_SECRET_PLACES : places;
 }
 
 export function notifyJobsAvailable(processing: Processing, jobType: string): void {

@@ -5,7 +5,7 @@ import { isFailure, type Failure } from '../failure.js';
 import type { ChangingState, UserTask } from '../state/user-tasks.js';
 import { starterOf } from './actors.js';
 import { raiseIncident } from './incidents.js';
-import { createJob, evaluateJob, type EvaluatedJob } from './job-creation.js';
+import { createJob, type EvaluatedJob, evaluateJob, evaluatePriority } from './job-creation.js';
 
 /**
  * Creates the job of the next listener, or raises the incident if its type or retries cannot be evaluated.
@@ -36,12 +36,15 @@ function nextListener(
   context: ElementContext,
   event: TaskListenerEvent,
   { change: { globalListeners, startedListeners } }: UserTask,
-): Pick<EvaluatedJob, 'type' | 'retries'> | Failure | undefined {
+): Pick<EvaluatedJob, 'type' | 'retries' | 'priority'> | Failure | undefined {
   const { element } = context;
   const next = [
     ...globalListeners.filter(({ afterNonGlobal }) => !afterNonGlobal),
     ...('task' in element ? element.task.listeners[event] : []),
     ...globalListeners.filter(({ afterNonGlobal }) => afterNonGlobal),
   ][startedListeners];
-  return next === undefined || 'id' in next ? next : evaluateJob(context, next);
+  if (next === undefined) return undefined;
+  if (!('id' in next)) return evaluateJob(context, next);
+  const priority = evaluatePriority(context);
+  return isFailure(priority) ? priority : { type: next.type, retries: next.retries, priority };
 }

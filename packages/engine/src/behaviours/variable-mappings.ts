@@ -1,5 +1,5 @@
 /** Input and output mappings (spec 10 §5.3): each direction is one FEEL context expression, evaluated once. */
-import { FeelContext, resultType } from '@grevy/feel';
+import { type Evaluation, FeelContext, resultType } from '@grevy/feel';
 import type { JsonDocument, Key } from '@grevy/protocol';
 import type { FlowNode, VariableMapping } from '@grevy/bpmn';
 import type { ElementContext } from '../elements/element.js';
@@ -8,15 +8,22 @@ import { evaluateFeel, withWarnings } from './expressions.js';
 import { withoutOutputCollections } from './loop-output.js';
 import { resultText } from './result-text.js';
 import { localDocument } from '../state/variable-scopes.js';
+import { MappingWithSecrets } from './secret-places.js';
 import { mergeLocal, mergePropagating } from './variables.js';
 
 /** Evaluates the input mappings into local variables of the element instance. */
 export function applyInputMappings(context: ElementContext<FlowNode>): Failure | undefined {
   const mappings = context.element.inputMappings;
   if (mappings === undefined) return undefined;
-  const document = evaluateMappings(context, mappings, context.key);
+  const { processing, key, value } = context;
+  const withSecrets =
+    mappings.secretNames.length > 0 ? new MappingWithSecrets(processing, mappings, key) : undefined;
+  const document = documentOf(
+    mappings,
+    withSecrets?.evaluate() ?? evaluateFeel(processing, mappings.compiled, key),
+  );
   if (isFailure(document)) return document;
-  mergeLocal(context.processing, context.key, context.value, document);
+  mergeLocal(processing, key, value, document, withSecrets?.placesIn(document));
   return undefined;
 }
 
@@ -31,7 +38,7 @@ export function applyOutputMappings(context: ElementContext<FlowNode>): Failure 
   const mappings = element.outputMappings;
   if (mappings !== undefined) {
     if (eventVariables !== undefined) mergeLocal(processing, key, value, eventVariables);
-    const document = evaluateMappings(context, mappings, key);
+    const document = documentOf(mappings, evaluateFeel(processing, mappings.compiled, key));
     if (isFailure(document)) return document;
     mergePropagating(processing, outputScope(context), value, document);
   } else if (eventVariables !== undefined) {
@@ -74,12 +81,7 @@ function propagatesLocalVariables(context: ElementContext<FlowNode>): boolean {
   }
 }
 
-function evaluateMappings(
-  context: ElementContext,
-  mappings: VariableMapping,
-  scopeKey: Key,
-): JsonDocument | Failure {
-  const evaluation = evaluateFeel(context.processing, mappings.compiled, scopeKey);
+function documentOf(mappings: VariableMapping, evaluation: Evaluation): JsonDocument | Failure {
   if (!evaluation.ok) {
     return new Failure('IO_MAPPING_ERROR', withWarnings(evaluation.failure, evaluation.warnings));
   }

@@ -6,11 +6,13 @@
  */
 import {
   documentEntries,
-  listWindowEnd,
   type JsonDocument,
   type JsonList,
   type JsonText,
   type Key,
+  listWindowEnd,
+  NO_SECRET_PLACES,
+  type SecretPlace,
   type ValueOf,
 } from '@grevy/protocol';
 import type { Processing } from '../kernel/processing.js';
@@ -95,18 +97,34 @@ function writeVariable(
   name: string,
   value: JsonText,
   changes: Changes,
+  mappedPlaces?: readonly SecretPlace[],
 ): void {
   const existing = processing.state.localVariable(scopeKey, name);
   if (existing === undefined) {
-    processing.newEvent('VARIABLE', 'CREATED', variableValue(scopeKey, owner, name, value));
+    processing.newEvent('VARIABLE', 'CREATED', variableValue(scopeKey, owner, name, value, mappedPlaces));
     changes?.push({ scopeKey, name, kind: 'create' });
-  } else if (existing.value !== value) {
-    processing.event('VARIABLE', 'UPDATED', existing.key, variableValue(scopeKey, owner, name, value));
+  } else if (
+    existing.value !== value ||
+    (mappedPlaces !== undefined && mappedPlaces.length + existing.secretPlaces.length > 0)
+  ) {
+    const places = mappedPlaces ?? existing.secretPlaces;
+    processing.event(
+      'VARIABLE',
+      'UPDATED',
+      existing.key,
+      variableValue(scopeKey, owner, name, value, places),
+    );
     changes?.push({ scopeKey, name, kind: 'update' });
   }
 }
 
-function variableValue(scopeKey: Key, owner: VariableOwner, name: string, value: JsonText) {
+function variableValue(
+  scopeKey: Key,
+  owner: VariableOwner,
+  name: string,
+  value: JsonText,
+  secretPlaces = NO_SECRET_PLACES,
+) {
   return {
     name,
     value,
@@ -117,6 +135,7 @@ function variableValue(scopeKey: Key, owner: VariableOwner, name: string, value:
     tenantId: owner.tenantId,
     itemIndex: 0,
     basePosition: 0,
+    secretPlaces,
   };
 }
 
@@ -130,16 +149,22 @@ export function mergeDocument(
   merge(processing, scopeKey, owner, variables);
 }
 
-/** Writes every entry of a document into one scope. */
+/**
+ * Writes every entry of a document into one scope.
+ * @param secretPlaces only from input mappings; no other write adds or removes one
+ */
 export function mergeLocal(
   processing: Processing,
   scopeKey: Key,
   owner: VariableOwner,
   document: JsonDocument,
+  secretPlaces?: readonly SecretPlace[],
 ): void {
   const changes = noChangesYet(processing, owner);
-  for (const [name, value] of documentEntries(document))
-    writeVariable(processing, scopeKey, owner, name, value, changes);
+  for (const [name, value] of documentEntries(document)) {
+    const places = secretPlaces?.filter(({ path }) => path[0] === name);
+    writeVariable(processing, scopeKey, owner, name, value, changes, places);
+  }
   finishWrite(processing, owner, changes);
 }
 

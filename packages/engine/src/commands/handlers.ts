@@ -14,6 +14,7 @@ import { createChunk } from './batch-operation/create-chunk.js';
 import { createBatchOperation } from './batch-operation/create.js';
 import { executeItem } from './batch-operation/execute.js';
 import { changeClusterVariable } from './cluster-variable/change.js';
+import { reportSecretError } from './job/report-secret-error.js';
 import { clearPartition, finishPurge, flushPartition, startPurge } from './purge/purge.js';
 import { changeClock } from './clock/change.js';
 import { acknowledge } from './command-distribution/acknowledge.js';
@@ -183,6 +184,7 @@ const HANDLERS: { readonly [V in WithCommands]: HandlersByIntent<V> } = {
     TIME_OUT: timeOutJob,
     RECUR_AFTER_BACKOFF: recurJobAfterBackoff,
     YIELD: yieldJob,
+    REPORT_SECRET_ERROR: reportSecretError,
     CANCEL: cancelJob,
   },
   JOB_BATCH: { ACTIVATE: activateJobs },

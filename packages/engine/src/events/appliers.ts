@@ -143,6 +143,7 @@ const APPLIERS: { readonly [V in WithEvents]: AppliersByIntent<V> } = {
     RETRIES_UPDATED: [jobUpdated],
     UPDATED: [noChange],
     TIMEOUT_UPDATED: [jobUpdated],
+    PRIORITY_UPDATED: [jobUpdated],
     CANCELED: [jobRemoved],
     ERROR_THROWN: [jobErrorThrown],
     RECURRED_AFTER_BACKOFF: [jobActivatable],

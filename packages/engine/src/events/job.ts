@@ -1,5 +1,12 @@
 /** JOB and JOB_BATCH events: the life of a job (the table of spec 13 §2.1). */
-import { EMPTY_DOCUMENT, NO_CATCH_EVENT_FOUND, NO_KEY, VALUE_TYPES, type Key } from '@grevy/protocol';
+import {
+  EMPTY_DOCUMENT,
+  type Key,
+  NO_CATCH_EVENT_FOUND,
+  NO_KEY,
+  NO_SECRET_PLACES,
+  VALUE_TYPES,
+} from '@grevy/protocol';
 import { InvariantError } from '../failure.js';
 import { copyOf } from '../state/element-instance.js';
 import type { EngineState } from '../state/engine-state.js';
@@ -48,7 +55,7 @@ export const jobFailed: Applier<'JOB'> = (state, key, value) => {
   put(state, key, { state: activatable ? 'ACTIVATABLE' : 'FAILED', backingOff, value });
 };
 
-/** RETRIES_UPDATED, TIMEOUT_UPDATED and MIGRATED: the job stays in its state. */
+/** RETRIES_UPDATED, TIMEOUT_UPDATED, PRIORITY_UPDATED and MIGRATED: the job stays in its state. */
 export const jobUpdated: Applier<'JOB'> = (state, key, value) => {
   const job = state.jobs.get(key);
   if (job !== undefined) put(state, key, { ...job, value });
@@ -67,6 +74,6 @@ function put(state: EngineState, key: Key, job: Job): void {
   const value =
     job.value.variables === EMPTY_DOCUMENT
       ? job.value
-      : VALUE_TYPES.JOB.value.with(job.value, { variables: EMPTY_DOCUMENT });
+      : VALUE_TYPES.JOB.value.with(job.value, { variables: EMPTY_DOCUMENT, secretPlaces: NO_SECRET_PLACES });
   state.jobs.put(key, { state: job.state, backingOff: job.backingOff, value });
 }

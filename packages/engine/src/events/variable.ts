@@ -1,5 +1,5 @@
 /** VARIABLE events (spec 13 §8.2). */
-import type { Key } from '@grevy/protocol';
+import { type Key, NO_SECRET_PLACES } from '@grevy/protocol';
 import { invariant } from '../failure.js';
 import type { EngineState } from '../state/engine-state.js';
 import { listOf, ListVariable } from '../state/variable.js';
@@ -9,14 +9,14 @@ import type { Applier } from './applier.js';
 export const variableSet: Applier<'VARIABLE'> = (
   state,
   key,
-  { scopeKey, name, value, processInstanceKey },
+  { scopeKey, name, value, processInstanceKey, secretPlaces },
 ) => {
-  state.variables.put(key, { key, scopeKey, name, value, basePosition: 0 });
+  state.variables.put(key, { key, scopeKey, name, value, basePosition: 0, secretPlaces });
   if (!state.elementInstances.has(scopeKey)) awaitScope(state, processInstanceKey, scopeKey);
 };
 
 export const listUpdated: Applier<'VARIABLE'> = (state, key, { scopeKey, name, value, basePosition }) => {
-  state.variables.put(key, { key, scopeKey, name, value, basePosition });
+  state.variables.put(key, { key, scopeKey, name, value, basePosition, secretPlaces: NO_SECRET_PLACES });
 };
 
 export const itemUpdated: Applier<'VARIABLE'> = (state, key, { itemIndex, value }) => {

@@ -5,11 +5,20 @@ export interface OpenJobStream {
   readonly worker: string;
   readonly timeoutMs: number;
   readonly fetchVariables: readonly string[];
+  readonly withLease?: boolean | undefined;
 }
 
 export interface JobStreamRegistry {
-  /** A stream of this type that may see jobs of this tenant and process, or undefined: then workers have to poll. */
-  streamFor(jobType: string, tenantId: string, processId: string): OpenJobStream | undefined;
+  /**
+   * A stream of this type that may see jobs of this tenant and process, or undefined: then workers have to poll.
+   * @param isLeased whether the job has been leased, so that only a stream with leases may get it
+   */
+  streamFor(
+    jobType: string,
+    tenantId: string,
+    processId: string,
+    isLeased: boolean,
+  ): OpenJobStream | undefined;
 }
 
 export const NO_JOB_STREAMS: JobStreamRegistry = { streamFor: () => undefined };

@@ -33,6 +33,8 @@ export type PostCommitTask =
   /** Wake waiting job-activation requests of the type (spec 13 §2.3). */
   | { readonly kind: 'jobs-available'; readonly jobType: string }
   | { readonly kind: 'push-job'; readonly push: JobPush }
+  /** For the metrics: a poll without leases has left leased jobs waiting (spec 36 §4). */
+  | { readonly kind: 'jobs-skipped'; readonly jobType: string; readonly count: number }
   /** Send a command to another partition. It may get lost: the outbox, or else a check, sends it again (ADR 106). */
   | { readonly kind: 'send-command'; readonly command: CommandRequest }
   /** The partition has another time from its next turn on (ADR 121). */

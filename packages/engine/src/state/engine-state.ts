@@ -9,6 +9,7 @@
 import type { ExecutableProcess, FlowNode } from '@grevy/bpmn';
 import { isKey, makeKey, NO_KEY, VALUE_TYPES, type Key, type ValueOf } from '@grevy/protocol';
 import { InvariantError } from '../failure.js';
+import { ActivatableJobs } from './activatable-jobs.js';
 import { bannedInstance } from './banned-instance.js';
 import { BatchOperations } from './batch-operations.js';
 import { BusinessIds } from './business-ids.js';
@@ -35,7 +36,7 @@ import { Inbox } from './inbox.js';
 import { incident, type Incident } from './incident.js';
 import { InitialEntries } from './initial-entries.js';
 import { bytesOfInputCollection, inputCollection } from './input-collection.js';
-import { activatableGroup, job, type Job } from './job.js';
+import { job, type Job } from './job.js';
 import { KeyGenerator } from './key-generator.js';
 import { LowestKey } from './lowest-key.js';
 import {
@@ -95,8 +96,8 @@ export class EngineState {
     value.bpmnElementType === 'PROCESS' ? keyOrNone(value.processDefinitionKey) : undefined,
   );
   readonly #variablesByName = new UniqueIndex<Variable>((variable) => variable);
-  readonly #activatableJobs = new GroupIndex<Job, string>(({ state, value }) =>
-    state === 'ACTIVATABLE' ? activatableGroup(value.type, value.tenantId) : undefined,
+  readonly activatableJobs: ActivatableJobs = new ActivatableJobs(
+    (key) => this.jobs.getOrThrow(key).value.priority,
   );
   readonly #incidentsByElement = new GroupIndex<Incident, number>(({ value }) =>
     value.jobKey > 0 ? undefined : keyOrNone(value.elementInstanceKey),
@@ -181,9 +182,10 @@ export class EngineState {
     ]);
     this.variables = tables.table('variables', entityCodec(variable, valueLengthOf), [this.#variablesByName]);
     this.jobs = tables.table('jobs', entityCodec(job), [
-      this.#activatableJobs,
+      this.activatableJobs.plain,
       this.jobDeadlines,
       this.jobBackoffs,
+      this.activatableJobs.ranked,
     ]);
     this.incidents = tables.table('incidents', entityCodec(incident), [
       this.#incidentsByElement,
@@ -339,21 +341,6 @@ export class EngineState {
   }
 
   // Jobs and incidents
-
-  /** Keys of the activatable jobs of several tenants, ascending; it tolerates changes between two steps. */
-  *activatableJobs(type: string, tenantIds: readonly string[]): Generator<number, void, undefined> {
-    const groups = tenantIds.map((tenantId) => activatableGroup(type, tenantId));
-    for (let fromKey = 0; ;) {
-      let next: number | undefined;
-      for (const group of groups) {
-        const first = this.#activatableJobs.first(group, fromKey);
-        if (first !== undefined && (next === undefined || first < next)) next = first;
-      }
-      if (next === undefined) return;
-      yield next;
-      fromKey = next + 1;
-    }
-  }
 
   incidentOfElement(elementInstanceKey: Key): Key | undefined {
     return asKey(this.#incidentsByElement.first(elementInstanceKey));

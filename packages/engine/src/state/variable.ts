@@ -1,5 +1,5 @@
 /** A variable of a scope; its value is canonical JSON text (spec 13 §8). */
-import { JsonList, type JsonText, type Key } from '@grevy/protocol';
+import { JsonList, type JsonText, type Key, NO_SECRET_PLACES, secretPlace } from '@grevy/protocol';
 import { object, type Infer } from '@grevy/protocol/schema';
 
 export const variable = object((field) => ({
@@ -9,6 +9,8 @@ export const variable = object((field) => ({
   value: field.jsonText(),
   /** Of a list that is written item by item: the position of the record that last had all of it (ADR 171). Otherwise 0. */
   basePosition: field.long(0),
+  /** Where an input mapping has put references to secrets (ADR 225). */
+  secretPlaces: field.listOf(secretPlace),
 }));
 export type Variable = Infer<typeof variable>;
 
@@ -18,6 +20,7 @@ export class ListVariable implements Variable {
   readonly scopeKey: Key;
   readonly name: string;
   readonly basePosition: number;
+  readonly secretPlaces = NO_SECRET_PLACES;
 
   constructor(
     { key, scopeKey, name, basePosition }: Omit<Variable, 'value'>,

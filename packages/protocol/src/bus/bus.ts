@@ -123,6 +123,8 @@ export interface JobStreamSpec {
   readonly tenantIds: readonly string[];
   /** The processes whose jobs the worker may get; undefined for all. An older broker would ignore it. */
   readonly processIds?: readonly string[] | undefined;
+  /** Whether each job gets a new lease token. An older broker would ignore it. */
+  readonly withLease?: boolean | undefined;
 }
 
 export interface PushedJob {

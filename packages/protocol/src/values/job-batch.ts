@@ -2,7 +2,7 @@
 import type { Infer } from '../schema/description.js';
 import { command, event } from '../schema/intents.js';
 import { object } from '../schema/object.js';
-import { STORED_ONLY, STORED_ONLY_SINCE_HARDENING } from '../schema/since.js';
+import { STORED_ONLY, STORED_ONLY_SINCE_8_10, STORED_ONLY_SINCE_HARDENING } from '../schema/since.js';
 import { job } from './job.js';
 
 export const jobBatch = object((field) => ({
@@ -27,6 +27,8 @@ export const jobBatch = object((field) => ({
   businessIds: field.identifiers(STORED_ONLY_SINCE_HARDENING),
   /** In the order of `jobs`. The list is empty if no job belongs to a called instance. */
   rootProcessInstanceKeys: field.keys(STORED_ONLY_SINCE_HARDENING),
+  /** Whether each job gets a new lease token. */
+  withLease: field.boolean(false, STORED_ONLY_SINCE_8_10),
 }));
 export type JobBatchValue = Infer<typeof jobBatch>;
 

@@ -5,8 +5,9 @@ import { NO_KEY } from '../key.js';
 import type { Infer } from '../schema/description.js';
 import { banningCommand, command, event } from '../schema/intents.js';
 import { object } from '../schema/object.js';
-import { SHOWN_SINCE_8_9, SINCE_8_9 } from '../schema/since.js';
+import { SHOWN_SINCE_8_9, SINCE_8_10, SINCE_8_9, STORED_ONLY_SINCE_8_10 } from '../schema/since.js';
 import { adHocActivation } from './ad-hoc-sub-process-instruction.js';
+import { secretPlace } from './secret-place.js';
 import { givenAttributes, userTaskAttributes, type GivenUserTaskAttributes } from './user-task.js';
 
 const NO_CORRECTIONS = userTaskAttributes.create({});
@@ -75,10 +76,18 @@ export const job = object((field) => ({
   tags: field.identifiers(SINCE_8_9),
   jobKind: field.enumeration(JOB_KINDS, 'BPMN_ELEMENT', SINCE_8_9),
   jobListenerEventType: field.enumeration(JOB_LISTENER_EVENT_TYPES, 'UNSPECIFIED', SINCE_8_9),
-  /** In UPDATE and UPDATED: `retries`, `timeout` or both. */
+  /** In UPDATE and UPDATED: any of `retries`, `timeout` and `priority`. */
   changedAttributes: field.identifiers(SINCE_8_9),
   /** In COMPLETE and COMPLETED. */
   result: field.object(jobResult, NO_JOB_RESULT, SINCE_8_9),
+  /** A poll gets higher priorities first (spec 36 §3). */
+  priority: field.int(0, SINCE_8_10),
+  /** That of the last activation, once the job has been leased (spec 36 §4). In a command: the token that the worker has sent. */
+  leaseToken: field.string('', STORED_ONLY_SINCE_8_10),
+  /** In COMPLETE, FAIL and THROW_ERROR: an operator reports in the worker's place, and needs no token. */
+  ignoresLease: field.boolean(false, STORED_ONLY_SINCE_8_10),
+  /** Only beside the `variables` of an activation: where the gateway puts the values of secrets (spec 36 §7). */
+  secretPlaces: field.listOf(secretPlace, STORED_ONLY_SINCE_8_10),
 }));
 export type JobValue = Infer<typeof job>;
 
@@ -107,4 +116,7 @@ export const jobIntents = {
   MIGRATED: event(19),
   UPDATE: command(20, SINCE_8_9),
   UPDATED: event(21, SINCE_8_9),
+  PRIORITY_UPDATED: event(100, SINCE_8_10),
+  /** A gateway could not give an activated job its secrets. `deadline` names the activation, and `errorMessage` the cause. */
+  REPORT_SECRET_ERROR: command(101, STORED_ONLY_SINCE_8_10),
 } as const;

@@ -3,7 +3,8 @@ import { DEFAULT_TENANT_ID } from '../enums.js';
 import type { Infer } from '../schema/description.js';
 import { event } from '../schema/intents.js';
 import { object } from '../schema/object.js';
-import { STORED_ONLY_SINCE_8_9 } from '../schema/since.js';
+import { STORED_ONLY_SINCE_8_10, STORED_ONLY_SINCE_8_9 } from '../schema/since.js';
+import { secretPlace } from './secret-place.js';
 
 export const variable = object((field) => ({
   name: field.identifier(),
@@ -19,6 +20,8 @@ export const variable = object((field) => ({
   itemIndex: field.int(0, STORED_ONLY_SINCE_8_9),
   /** Of both: the position of the variable's last LIST_UPDATED. */
   basePosition: field.long(0, STORED_ONLY_SINCE_8_9),
+  /** What an input mapping has noted. A later update keeps them, so that an overwritten place is noticed. */
+  secretPlaces: field.listOf(secretPlace, STORED_ONLY_SINCE_8_10),
 }));
 export type VariableValue = Infer<typeof variable>;
 

@@ -108,6 +108,7 @@ function* variablesOf(state: EngineState): Generator<{ key: Key; value: ValueOf<
         tenantId,
         itemIndex: 0,
         basePosition: 0,
+        secretPlaces: [],
       },
     };
   }

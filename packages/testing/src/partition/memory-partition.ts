@@ -278,6 +278,9 @@ export class MemoryPartition implements CommandTarget {
       // Every check finds all that is due.
       case 'due-date':
         break;
+      // A test engine has no metrics.
+      case 'jobs-skipped':
+        break;
     }
   }
 }

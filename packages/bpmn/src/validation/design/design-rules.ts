@@ -22,6 +22,7 @@ import { flowElementRule } from './flow-element.js';
 import { flowNodeRule } from './flow-node.js';
 import { flowScopeRule } from './flow-scope.js';
 import { intermediateCatchEventRule } from './intermediate-catch-event.js';
+import { jobPriorityRule } from './job-priority.js';
 import { messageThrowEventRule, sendTaskRule } from './message-throw.js';
 import { messageRule } from './message.js';
 import { processRule } from './process.js';
@@ -78,6 +79,7 @@ export const DESIGN_RULES: RuleTable = {
   ],
   zeebe: [
     [['taskDefinition'], attributes.taskDefinitionRule],
+    [['jobPriorityDefinition'], jobPriorityRule],
     [['executionListeners'], executionListenersRule],
     [['executionListener'], executionListenerRule],
     [['calledElement'], attributes.calledElementRule],

@@ -35,6 +35,7 @@ const SINGLE_EXTENSIONS = [
   'formDefinition',
   'userTask',
   'priorityDefinition',
+  'jobPriorityDefinition',
   'taskListeners',
   'linkedResources',
 ] as const;

@@ -3,13 +3,15 @@ import type { ExpressionCompiler } from '../../expression/expression-compiler.js
 import { staticListItems } from '../../expression/static-list.js';
 import { textOf } from '../../document/bpmn-document.js';
 import { parseDateTime } from '../../timer/date-time.js';
-import { checkSecrets } from '../features-of-8-10.js';
 import type { Rule } from '../rule.js';
+import { checkNoSecrets, checkSecretsOfInput } from './secret-rules.js';
 
 export interface Demands {
   readonly mandatory?: boolean;
   /** Static text is refused. */
   readonly feel?: boolean;
+  /** It is the source of an input mapping. */
+  readonly allowsSecrets?: boolean;
   /** What static text has to be; undefined if nothing is wrong with it. */
   readonly checkStatic?: (text: string) => string | undefined;
 }
@@ -22,7 +24,8 @@ export function checkExpression(
   if (text === undefined) return demands.mandatory === true ? ['Expected expression but not found.'] : [];
   const result = compiler.read(text);
   if (!result.ok) return [result.message];
-  if (result.expression.kind === 'feel') return checkSecrets(result.expression);
+  if (result.expression.kind === 'feel')
+    return (demands.allowsSecrets === true ? checkSecretsOfInput : checkNoSecrets)(result.expression.text);
   if (demands.feel === true) {
     return [
       `Expected expression but found static value '${text}'. An expression must start with '=' (e.g. '=${text}').`,

@@ -21,7 +21,7 @@ const PATH = /^[a-zA-Z][a-zA-Z0-9_]*(\.[a-zA-Z][a-zA-Z0-9_]*)*$/;
 
 export function inputRule(compiler: ExpressionCompiler): Rule {
   return function* (input) {
-    yield* checkExpression(compiler, input.attribute('source'), {});
+    yield* checkExpression(compiler, input.attribute('source'), { allowsSecrets: true });
     yield* checkTarget(input.attribute('target'));
   };
 }

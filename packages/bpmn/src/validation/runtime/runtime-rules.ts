@@ -52,7 +52,7 @@ export function runtimeRules(compiler: ExpressionCompiler, deployment: Deploymen
         ['assignmentDefinition'],
         attributeRule(compiler, { assignee: OPTIONAL, candidateGroups: list, candidateUsers: list }),
       ],
-      [['priorityDefinition'], attributeRule(compiler, { priority: OPTIONAL })],
+      [['priorityDefinition', 'jobPriorityDefinition'], attributeRule(compiler, { priority: OPTIONAL })],
       [['formDefinition'], attributeRule(compiler, { externalReference: OPTIONAL })],
       [['taskSchedule'], attributeRule(compiler, { dueDate: date, followUpDate: date })],
     ],

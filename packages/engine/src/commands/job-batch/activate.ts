@@ -1,8 +1,10 @@
 /** JOB_BATCH ACTIVATE: a worker asks for jobs of a type (spec 13 §4). */
 import { DEFAULT_TENANT_ID, isKey, keyToText, type Key, type ValueOf } from '@grevy/protocol';
-import { variablesOfJob } from '../../behaviours/jobs.js';
+import { raiseJobIncident } from '../../behaviours/incidents.js';
+import { newLeaseToken } from '../../behaviours/job-leases.js';
+import { secretPlacesOfJob, variablesOfJob } from '../../behaviours/jobs.js';
 import type { Processing } from '../../kernel/processing.js';
-import { NO_PATHS } from '../../state/element-paths.js';
+import { MAX_COUNTED_SKIPPED_JOBS } from '../../limits.js';
 import type { CommandHandler } from '../handler.js';
 import { JobBatchSize, largestFormBytes } from './job-batch-size.js';
 
@@ -32,8 +34,22 @@ export const activateJobs: CommandHandler<'JOB_BATCH'> = {
     };
     processing.event('JOB_BATCH', 'ACTIVATED', key, activated);
     processing.respond('JOB_BATCH', 'ACTIVATED', key, activated);
+    if (!value.withLease) countSkippedJobs(processing, value);
   },
 };
+
+function tenantsOf({ tenantIds }: JobBatch): readonly string[] {
+  return tenantIds.length === 0 ? [DEFAULT_TENANT_ID] : tenantIds;
+}
+
+function countSkippedJobs(processing: Processing, request: JobBatch): void {
+  const count = processing.state.activatableJobs.countLeased(
+    request.type,
+    tenantsOf(request),
+    MAX_COUNTED_SKIPPED_JOBS,
+  );
+  if (count > 0) processing.afterCommit({ kind: 'jobs-skipped', jobType: request.type, count });
+}
 
 /** Empty if every job belongs to a root process instance, as most do. */
 function rootsOf({ state }: Processing, jobs: readonly ValueOf<'JOB'>[]): readonly Key[] {
@@ -64,17 +80,16 @@ interface CollectedJobs {
   readonly tooLarge: LargeJob | undefined;
 }
 
-/** Ascending job keys; a job that became activatable again is back at its old place. */
+/** By priority, and then by key; a job that became activatable again is back at its old place. */
 function collectJobs(processing: Processing, request: JobBatch, requestedAt: number): CollectedJobs {
   const { state, batch, environment } = processing;
   const keys: Key[] = [];
   const jobs: ValueOf<'JOB'>[] = [];
   const businessIds: string[] = [];
-  const tenantIds = request.tenantIds.length === 0 ? [DEFAULT_TENANT_ID] : request.tenantIds;
   const processIds = processing.permittedProcessIds('UPDATE_PROCESS_INSTANCE');
   if (processIds?.length === 0) return { keys, jobs, businessIds, tooLarge: undefined };
   const size = new JobBatchSize(request, batch.freeBytes, environment.limits.maxBatchBytes);
-  for (const key of state.activatableJobs(request.type, tenantIds)) {
+  for (const key of state.activatableJobs.keysFor(request.type, tenantsOf(request), request.withLease)) {
     if (jobs.length >= request.maxJobsToActivate) return { keys, jobs, businessIds, tooLarge: undefined };
     const job = isKey(key) ? state.jobs.get(key) : undefined;
     if (job === undefined || !isKey(key)) continue;
@@ -84,6 +99,8 @@ function collectJobs(processing: Processing, request: JobBatch, requestedAt: num
       deadline: requestedAt + request.timeout,
       worker: request.worker,
       variables: variablesOfJob(state, job.value, request.variables),
+      secretPlaces: secretPlacesOfJob(state, job.value, request.variables),
+      leaseToken: request.withLease ? newLeaseToken(processing, jobs.length) : '',
     };
     const businessId = request.fetchesBusinessIds ? state.businessIdOf(value.processInstanceKey) : undefined;
     if (!size.take(value, businessId)) return { keys, jobs, businessIds, tooLarge: { key, job: value } };
@@ -95,22 +112,11 @@ function collectJobs(processing: Processing, request: JobBatch, requestedAt: num
 }
 
 function raiseTooLargeIncident(processing: Processing, { key, job }: LargeJob): void {
-  processing.newEvent('INCIDENT', 'CREATED', {
-    errorType: 'MESSAGE_SIZE_EXCEEDED',
-    errorMessage:
-      `The job with key '${keyToText(key)}' can not be activated, because with ${prettySize(largestFormBytes(job))} it is larger ` +
-      `than the configured message size (per default is 4 MB). ` +
-      `Try to reduce the size by reducing the number of fetched variables or modifying the variable values.`,
-    bpmnProcessId: job.bpmnProcessId,
-    processDefinitionKey: job.processDefinitionKey,
-    processInstanceKey: job.processInstanceKey,
-    elementId: job.elementId,
-    elementInstanceKey: job.elementInstanceKey,
-    jobKey: key,
-    variableScopeKey: job.elementInstanceKey,
-    tenantId: job.tenantId,
-    ...NO_PATHS,
-  });
+  const message =
+    `The job with key '${keyToText(key)}' can not be activated, because with ${prettySize(largestFormBytes(job))} it is larger ` +
+    `than the configured message size (per default is 4 MB). ` +
+    `Try to reduce the size by reducing the number of fetched variables or modifying the variable values.`;
+  raiseJobIncident(processing, key, job, 'MESSAGE_SIZE_EXCEEDED', message);
 }
 
 /** `512 B`, `4.0 MB`: binary multiples with one decimal. */

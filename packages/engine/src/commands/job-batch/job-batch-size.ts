@@ -49,6 +49,16 @@ function recordBytes(job: Job): number {
 
 function answerBytes(job: Job): number {
   const { variables, customHeaders, type, worker, bpmnProcessId, elementId, tenantId, tags } = job;
-  const texts = [variables, customHeaders, type, worker, bpmnProcessId, elementId, tenantId, ...tags];
+  const texts = [
+    variables,
+    customHeaders,
+    type,
+    worker,
+    bpmnProcessId,
+    elementId,
+    tenantId,
+    job.leaseToken,
+    ...tags,
+  ];
   return texts.reduce((bytes, text) => bytes + utf8Size(text), ANSWERED_JOB_BYTES);
 }

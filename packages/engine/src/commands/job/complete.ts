@@ -4,6 +4,7 @@ import { VALUE_TYPES, type JobValue, type UserTaskValue } from '@grevy/protocol'
 import { completerOf, writeActor } from '../../behaviours/actors.js';
 import { storeResult } from '../../behaviours/event-triggers.js';
 import { completeListener } from '../../behaviours/execution-listeners.js';
+import { checkLease } from '../../behaviours/job-leases.js';
 import { ELEMENTS } from '../../elements/registry.js';
 import { contextOf, requestCompletion } from '../../elements/transitions.js';
 import type { Processing } from '../../kernel/processing.js';
@@ -34,7 +35,9 @@ export const completeJob = guarded<'JOB', Completed>({
     isUserTask(subject) ? toChangeUserTask('COMPLETE', subject, granted) : toUpdateInstance(subject),
   process(processing, subject, { value }) {
     if (isUserTask(subject)) completeNativeUserTask(processing, subject, value.variables, '');
-    else completeCheckedJob(processing, subject, value);
+    // The person who completes a job-based user task has not activated its job.
+    else if (value.type !== '' || checkLease(processing, subject, 'complete', value))
+      completeCheckedJob(processing, subject, value);
   },
 });
 

@@ -2,6 +2,7 @@
 import { keyToText, NO_CATCH_EVENT_FOUND, type Key, type ValueOf } from '@grevy/protocol';
 import { findErrorCatchEvent, isCaught, uncaughtErrorMessage } from '../../behaviours/catch-event-search.js';
 import { canTriggerElement, triggerCatchEvent } from '../../behaviours/event-triggers.js';
+import { checkLease } from '../../behaviours/job-leases.js';
 import { ELEMENTS } from '../../elements/registry.js';
 import { contextOf } from '../../elements/transitions.js';
 import type { Processing } from '../../kernel/processing.js';
@@ -18,6 +19,7 @@ export const throwError = guarded<'JOB', KeyedJob>({
   needs: toUpdateInstance,
   process(processing, job, { value }) {
     if (!checkState(processing, job, VERB, REPORTABLE_STATES)) return;
+    if (!checkLease(processing, job, VERB, value)) return;
     const { key } = job;
     const { state } = processing;
     const owner = ownerWithoutErrors(job.value, state.elementInstances.get(job.value.elementInstanceKey));

@@ -1,5 +1,6 @@
 /** JOB UPDATE_RETRIES: gives a job new retries; it does not make a failed job activatable (spec 13 §3.4). */
 import { keyToText, type Key } from '@grevy/protocol';
+import { checkLeaseIfSent } from '../../behaviours/job-leases.js';
 import type { Processing } from '../../kernel/processing.js';
 import { Rejection } from '../../kernel/rejection.js';
 import { guarded, toUpdateInstance } from '../../permissions/guarded.js';
@@ -9,6 +10,7 @@ export const updateJobRetries = guarded<'JOB', KeyedJob>({
   find: (processing, { key, value }) => findJobForRetries(processing, key, value.retries),
   needs: toUpdateInstance,
   process(processing, job, { value }) {
+    if (!checkLeaseIfSent(processing, job, 'update retries for', value)) return;
     const updated = { ...job.value, retries: value.retries };
     processing.event('JOB', 'RETRIES_UPDATED', job.key, updated);
     processing.respond('JOB', 'RETRIES_UPDATED', job.key, updated);

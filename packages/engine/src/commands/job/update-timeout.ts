@@ -1,5 +1,6 @@
 /** JOB UPDATE_TIMEOUT: moves the deadline of an activated job, counted from now (spec 13 §3.7). */
 import { keyToText, type Key } from '@grevy/protocol';
+import { checkLeaseIfSent } from '../../behaviours/job-leases.js';
 import type { Processing } from '../../kernel/processing.js';
 import { notFound, Rejection } from '../../kernel/rejection.js';
 import { guarded, toUpdateInstance } from '../../permissions/guarded.js';
@@ -9,6 +10,7 @@ export const updateJobTimeout = guarded<'JOB', KeyedJob>({
   find: (processing, { key }) => findJobForTimeout(processing, key),
   needs: toUpdateInstance,
   process(processing, job, { value }) {
+    if (!checkLeaseIfSent(processing, job, 'update', value)) return;
     if (!checkActivated(processing, job)) return;
     const updated = { ...job.value, deadline: processing.now + value.timeout };
     processing.event('JOB', 'TIMEOUT_UPDATED', job.key, updated);

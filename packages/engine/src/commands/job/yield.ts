@@ -1,13 +1,15 @@
 /** JOB YIELD: nobody took a pushed job; workers that poll may have it (spec 13 §3.6, §5). */
+import { checkLease } from '../../behaviours/job-leases.js';
 import { notifyJobsAvailable } from '../../behaviours/jobs.js';
 import type { CommandHandler } from '../handler.js';
 import { checkState, noSuchJob } from './job-precondition.js';
 
 export const yieldJob: CommandHandler<'JOB'> = {
-  process(processing, { key }) {
+  process(processing, { key, value }) {
     const job = processing.state.jobs.get(key);
     if (job === undefined) return processing.rejectWith(noSuchJob(key, 'yield'));
     if (!checkState(processing, { ...job, key }, 'yield', ['ACTIVATED'])) return;
+    if (!checkLease(processing, { ...job, key }, 'yield', value)) return;
     processing.event('JOB', 'YIELDED', key, job.value);
     notifyJobsAvailable(processing, job.value.type);
   },

@@ -1,5 +1,5 @@
 /** The records that move an element instance and what it owns to the target process (spec 11 §11.21.2, spec 30 §8.2). */
-import { NO_JSON } from '@grevy/protocol';
+import { NO_JSON, NO_SECRET_PLACES } from '@grevy/protocol';
 import { compareStoredText } from '../../state/storage-order.js';
 import type { ElementPlan } from './element-plan.js';
 import { definitionFields, eventValue, type Migration } from './migration.js';
@@ -78,6 +78,7 @@ function migrateVariables(migration: Migration, { instance: { key }, context }: 
     processing.event('VARIABLE', 'MIGRATED', variable.key, {
       itemIndex: 0,
       basePosition: 0,
+      secretPlaces: NO_SECRET_PLACES,
       name: variable.name,
       value: NO_JSON,
       scopeKey: key,

@@ -83,7 +83,10 @@ function jobBasedTask(history: History, events: Group<RecordOf<'JOB'>>): Item {
   };
 }
 
-function taskFields(history: History, { key, value, position }: RecordOf<'USER_TASK' | 'JOB'>): Item {
+function taskFields(
+  history: History,
+  { key, value, position }: RecordOf<'USER_TASK'> | RecordOf<'JOB'>,
+): Item {
   const place = placeFields(history, value, position);
   const { elementNames } = definitionOf(history, value.processDefinitionKey);
   const scopes = ancestorsOf(history, value.elementInstanceKey).filter(

@@ -1,0 +1,29 @@
+/** Where `camunda.secrets.NAME` may stand (spec 36 §7). Anywhere else, no worker would get the value. */
+import { secretUsesOf, type SecretUse } from '@grevy/feel/syntax';
+
+/** Such a name is a file of the store's directory, and leads nowhere else. */
+const NAME = /^\w[\w.-]*$/;
+
+/** @param expression the source of an input mapping, without its leading `=` */
+export function checkSecretsOfInput(expression: string): readonly string[] {
+  return [...new Set(secretUsesOf(expression).flatMap((use) => problemOf(use) ?? []))];
+}
+
+/** @param expression any other one, without its leading `=` */
+export function checkNoSecrets(expression: string): readonly string[] {
+  if (secretUsesOf(expression).every(({ kind }) => kind === 'literal')) return [];
+  return [
+    'camunda.secrets can be used only in the source of an input mapping, because only a job gets secrets',
+  ];
+}
+
+function problemOf({ name, kind }: SecretUse): string | undefined {
+  if (kind === 'literal') return undefined;
+  if (name === '')
+    return 'Expected camunda.secrets to be followed by the name of a secret, as in camunda.secrets.API_KEY';
+  if (!NAME.test(name))
+    return `Expected the name of the secret '${name}' to have only the letters A to Z, digits, '_', '-' and '.', and to begin with neither of the last two`;
+  if (kind !== 'list' && kind !== 'branch context') return undefined;
+  const place = kind === 'list' ? 'a list' : 'a context in a branch of if';
+  return `The secret '${name}' cannot be used inside ${place}. Give it an input mapping of its own`;
+}

@@ -1,0 +1,88 @@
+/**
+ * Finds the places at which input mappings put references to secrets (spec 36 §7, ADR 225).
+ *
+ * The text of a reference proves nothing, because a client can set a variable to the same text. So the mappings are evaluated a
+ * second time, with a random marker for each secret. A place is a string that has a marker then, and is otherwise the same.
+ */
+import type { VariableMapping } from '@grevy/bpmn';
+import { CAMUNDA_VARIABLE, contextOf, type Evaluation, type Lookup } from '@grevy/feel';
+import {
+  replaceStrings,
+  secretReferenceOf,
+  stringAt,
+  type JsonDocument,
+  type JsonPath,
+  type Key,
+  type SecretPlace,
+} from '@grevy/protocol';
+import { isFailure } from '../failure.js';
+import type { Processing } from '../kernel/processing.js';
+import { variableOf } from '../state/variable-scopes.js';
+import { camundaOfScope } from './camunda-variable.js';
+import { evaluationContextOf } from './expressions.js';
+import { randomHex } from './random-hex.js';
+import { resultText } from './result-text.js';
+
+const MARKER_WORDS = 3;
+
+/** The two evaluations of the input mappings of one element instance. */
+export class MappingWithSecrets {
+  readonly #processing: Processing;
+  readonly #mapping: VariableMapping;
+  readonly #scopeKey: Key;
+  /** Both evaluations get the same random numbers, so that a string with `uuid()` in it is the same. */
+  readonly #randomNumbers: number[] = [];
+
+  constructor(processing: Processing, mapping: VariableMapping, scopeKey: Key) {
+    this.#processing = processing;
+    this.#mapping = mapping;
+    this.#scopeKey = scopeKey;
+  }
+
+  /** Each secret is the text of its reference. */
+  evaluate(): Evaluation {
+    return this.#evaluateWith(secretReferenceOf);
+  }
+
+  /** @param document the result of `evaluate` */
+  placesIn(document: JsonDocument): readonly SecretPlace[] {
+    const marker = `<${randomHex(this.#processing, MARKER_WORDS)}>`;
+    const evaluation = this.#evaluateWith((name) => marker + name + marker);
+    const marked = evaluation.ok ? resultText(evaluation.value, 'IO_MAPPING_ERROR') : undefined;
+    if (marked === undefined || isFailure(marked)) return [];
+    const places: SecretPlace[] = [];
+    replaceStrings(marked, marker, (text, path) => {
+      const place = placeOf(path, text.split(marker));
+      const isNamed = place.references.every(({ name }) => this.#mapping.secretNames.includes(name));
+      if (isNamed && stringAt(document, path) === place.text) places.push(place);
+      return text;
+    });
+    return places;
+  }
+
+  #evaluateWith(textOf: (name: string) => string): Evaluation {
+    const { state } = this.#processing;
+    const scopeKey = this.#scopeKey;
+    const { lookup, runtime } = evaluationContextOf(this.#processing, scopeKey);
+    const secrets = contextOf(this.#mapping.secretNames.map((name) => [name, textOf(name)]));
+    const withSecrets: Lookup = (name) =>
+      name === CAMUNDA_VARIABLE && variableOf(state, scopeKey, name) === undefined
+        ? camundaOfScope(state, scopeKey, secrets)
+        : lookup(name);
+    let drawn = 0;
+    const random = (): number => (this.#randomNumbers[drawn++] ??= runtime.random());
+    return this.#mapping.compiled.evaluate(withSecrets, { ...runtime, random });
+  }
+}
+
+/** @param pieces other text and the names of secrets, in turns */
+function placeOf(path: JsonPath, pieces: readonly string[]): SecretPlace {
+  const references: SecretPlace['references'][number][] = [];
+  let text = '';
+  pieces.forEach((piece, index) => {
+    const isName = index % 2 === 1;
+    if (isName) references.push({ name: piece, offset: text.length });
+    text += isName ? secretReferenceOf(piece) : piece;
+  });
+  return { path, text, references };
+}

@@ -1,0 +1,31 @@
+/** JOB REPORT_SECRET_ERROR: a gateway could not give an activated job its secrets, so no worker has it (spec 36 §7). */
+import { keyToText } from '@grevy/protocol';
+import { raiseJobIncident } from '../../behaviours/incidents.js';
+import { guarded, toUpdateInstance } from '../../permissions/guarded.js';
+import { limitedErrorMessage } from './error-message.js';
+import { checkState, findJob, type KeyedJob } from './job-precondition.js';
+
+const VERB = 'report a secret error for';
+
+export const reportSecretError = guarded<'JOB', KeyedJob>({
+  find: (processing, { key }) => findJob(processing, key, VERB),
+  needs: toUpdateInstance,
+  process(processing, job, { value }) {
+    if (!checkState(processing, job, VERB, ['ACTIVATED'])) return;
+    const { key } = job;
+    if (job.value.deadline !== value.deadline || job.value.leaseToken !== value.leaseToken) {
+      const reason = `Expected to ${VERB} job with key '${keyToText(key)}', but it has been activated again since`;
+      return processing.rejectAndRespond('INVALID_STATE', reason);
+    }
+    // The job keeps its retries, and the incident keeps it from being activated.
+    processing.event('JOB', 'YIELDED', key, job.value);
+    processing.respond('JOB', 'YIELDED', key, job.value);
+    raiseJobIncident(
+      processing,
+      key,
+      job.value,
+      'SECRET_RESOLUTION_ERROR',
+      limitedErrorMessage(value.errorMessage),
+    );
+  },
+});

@@ -1,0 +1,25 @@
+/** How a secret is named in variables, in the API and in the header of a job (spec 36 §7). */
+
+export const SECRET_REFERENCE_PREFIX = 'camunda.secrets.';
+
+export function secretReferenceOf(name: string): string {
+  return SECRET_REFERENCE_PREFIX + name;
+}
+
+/** The name in a reference of the API, which has only letters, digits, `_` and `-`; undefined for any other text. */
+export function nameInSecretReference(reference: string): string | undefined {
+  return /^camunda\.secrets\.([\w-]+)$/.exec(reference)?.[1];
+}
+
+/** The custom header of a job that has been given secrets: a JSON list of `InjectedSecret`, with which a worker can mask them. */
+export const INJECTED_SECRETS_HEADER = 'io.grevy:secrets';
+
+/** Where the value of a secret stands in the variables of a job. */
+export interface InjectedSecret {
+  readonly name: string;
+  /** The name of the variable, and then the keys and list indexes that lead to the string. */
+  readonly path: readonly string[];
+  /** These two in UTF-16 units. */
+  readonly offset: number;
+  readonly length: number;
+}

@@ -1,0 +1,21 @@
+/** A string into which an input mapping has put references to secrets (spec 36 §7, ADR 225). It never has a secret's value. */
+import type { Infer } from '../schema/description.js';
+import { object } from '../schema/object.js';
+
+const secretReference = object((field) => ({
+  name: field.identifier(),
+  /** Where `camunda.secrets.<name>` begins in the text of the place, in UTF-16 units. */
+  offset: field.int(),
+}));
+
+export const secretPlace = object((field) => ({
+  /** The name of the variable, and then the keys and list indexes that lead to the string. */
+  path: field.identifiers(),
+  /** The string as the mapping has made it. If the variable has another one there, the place has been overwritten. */
+  text: field.string(),
+  /** In ascending order of their offsets. */
+  references: field.listOf(secretReference),
+}));
+export type SecretPlace = Infer<typeof secretPlace>;
+
+export const NO_SECRET_PLACES: readonly SecretPlace[] = [];
