@@ -84,3 +84,12 @@ export const MAX_FINDING_LENGTH = 600;
 
 /** Instances in one request of `grevy migrate --dry-run`, so that each is answered well within the request timeout. */
 export const DRY_RUN_INSTANCES_PER_REQUEST = 500;
+
+/** Least timeout of a request of an import or an export, in ms. A request that timed out is sent again, which adds to the load. */
+export const IMPORT_REQUEST_TIMEOUT_MS = 60_000;
+
+/** How often the progress of an import is shown anew, in ms. */
+export const IMPORT_PROGRESS_MS = 100;
+
+/** Keys, users or differences that one item of an import's report lists; `--json` has more. */
+export const MAX_LISTED_SUBJECTS = 10;

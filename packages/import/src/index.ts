@@ -5,6 +5,24 @@ export type { DocumentReference, DocumentSource } from './bundle/document-refere
 export { bundleInMemory } from './bundle/memory-bundle.js';
 export { openBundle } from './bundle/open-bundle.js';
 export { writeBundle, type WriteOptions } from './bundle/write-bundle.js';
+export { applyBundle, type ApplyResult } from './target/apply-bundle.js';
+export { checkBundle, type CheckOptions } from './target/check/check-bundle.js';
+export {
+  allFindingsOf,
+  type CheckReport,
+  type FindingGroup,
+  type ProcessReport,
+} from './target/check/check-report.js';
+export { documentSourceOf } from './target/documents.js';
+export { abortImport, releaseImport } from './target/end-import.js';
+export { exportServer, liftHold } from './target/export-server.js';
+export { ImportError } from './target/import-error.js';
+export type { ImportStep, OnProgress } from './target/import-progress.js';
+export { formatStored, type ImportState, readImportState } from './target/import-status.js';
+export { ServerConnection, ServerError } from './target/server-connection.js';
+export type { Note } from './target/shared-data/shared-data.js';
+export * from './target/transport.js';
+export { verifyBundle, type VerifyResult } from './target/verify-bundle.js';
 export { openRecordSource, type RecordSourceOptions } from './records/open-records.js';
 export {
   UnreadableSource,

@@ -25,6 +25,24 @@ export const SHARED_DATA_REQUESTS_IN_FLIGHT = 4;
 /** Items of one page of a search. */
 export const SEARCH_PAGE_ITEMS = 1_000;
 
+/** Requests with instances that are on their way. More would only wait in the server. */
+export const INSTANCE_REQUESTS_IN_FLIGHT = 4;
+
+/** Hierarchies or messages in one request. It is below the server's limit, so that a busy server answers well in time. */
+export const ITEMS_PER_REQUEST = 250;
+
+/** Different reasons that a report keeps for one kind of finding in one process. It keeps all keys. */
+export const MAX_REASONS_PER_FINDING = 5;
+
+/** Differences that `verify` keeps. It counts all of them. */
+export const MAX_KEPT_DIFFERENCES = 1_000;
+
+/** How often the state of a release is polled, in ms. */
+export const RELEASE_POLL_MS = 200;
+
+/** Entries of hierarchies after which `verify` compares them, before it reads further ones. */
+export const MAX_VERIFIED_ENTRIES = 10_000;
+
 /** Of one record in a file, or one entry of a log that zdb has printed. Zeebe's records have 4 MB by default. */
 export const MAX_RECORD_TEXT_LENGTH = 256 * 1024 ** 2;
 

@@ -14,9 +14,10 @@ export const REST_ADDRESS_FLAG: Flag = {
 /**
  * The flag takes precedence over the address of the client.
  * @param settings of the client of the gateway: both ports take the same credentials
+ * @param keepAlive reuses connections, until the transport is closed
  * @throws UsageFailure for what is no address
  */
-export function restTransport(flags: FlagValues, settings: ClientSettings): RestTransport {
+export function restTransport(flags: FlagValues, settings: ClientSettings, keepAlive = false): RestTransport {
   const restAddress = flags.optionalText('restAddress') || (settings.restAddress ?? '');
   // The gateway may have no TLS, and then the settings of its client name no file.
   const caCertificateFile =
@@ -29,7 +30,7 @@ export function restTransport(flags: FlagValues, settings: ClientSettings): Rest
     caCertificateFile,
   };
   try {
-    return new RestTransport({ ...settings, restAddress, tls });
+    return new RestTransport({ ...settings, restAddress, tls }, keepAlive);
   } catch {
     throw new UsageFailure(
       `--restAddress needs an address such as http://localhost:8080, but got "${restAddress}"`,

@@ -36,38 +36,37 @@ export class RestClient {
   /** The same with JSON that is there as text: parsed numbers would lose digits. */
   async sendText<Answer>(method: Method, path: string, body: string | undefined): Promise<Answer> {
     const response = await this.transport.send({ method, path, body }).catch((error: unknown) => {
-      throw error instanceof GatewayError ? this.#noResponse(error) : error;
+      throw error instanceof GatewayError ? failureWithoutResponse(this.transport.root, error) : error;
     });
     const serverMs = Date.parse(response.date ?? '');
     if (!Number.isNaN(serverMs)) this.clockAheadMs = serverMs - Date.now();
     const text = new TextDecoder().decode(response.body);
     const answer = parsed(text);
     if (response.error === undefined && (answer !== undefined || text === '')) return answer as Answer;
-    throw this.#refusal(response.status, answer);
+    throw failureOfResponse(this.transport.root, response.status, answer);
   }
+}
 
-  #noResponse({ code, description, cause }: GatewayError): CommandFailure {
-    if (code === 'DEADLINE_EXCEEDED')
-      return new CommandFailure(`${description}.\nAllow more time with --requestTimeout, for example 1m.`);
-    if (code === 'OUT_OF_RANGE')
-      return new CommandFailure(`${description}; request fewer rows with --limit.`);
-    const reason =
-      cause instanceof Error ? ('code' in cause ? String(cause.code) : cause.message) : description;
-    return new CommandFailure(
-      `The REST API is not reachable at ${this.transport.root} (${reason}).\n${ADDRESS_ADVICE}`,
-    );
-  }
+/** @param root as in `http://localhost:8080/v2` */
+export function failureWithoutResponse(
+  root: string,
+  { code, description, cause }: GatewayError,
+): CommandFailure {
+  if (code === 'DEADLINE_EXCEEDED')
+    return new CommandFailure(`${description}.\nAllow more time with --requestTimeout, for example 1m.`);
+  if (code === 'OUT_OF_RANGE') return new CommandFailure(`${description}; request fewer rows with --limit.`);
+  const reason =
+    cause instanceof Error ? ('code' in cause ? String(cause.code) : cause.message) : description;
+  return new CommandFailure(`The REST API is not reachable at ${root} (${reason}).\n${ADDRESS_ADVICE}`);
+}
 
-  #refusal(status: number, answer: unknown): CommandFailure {
-    const { title, detail } = problemOf(answer);
-    if (title === undefined || detail === undefined) {
-      return new CommandFailure(
-        `The server at ${this.transport.root} is not a Grevy server.\n${ADDRESS_ADVICE}`,
-      );
-    }
-    const advice = status === 401 ? `\n${credentialsAdvice(detail)}` : '';
-    return new RestFailure(`${inPlainWords(detail)} (${title})${advice}`, status, title);
+export function failureOfResponse(root: string, status: number, answer: unknown): CommandFailure {
+  const { title, detail } = problemOf(answer);
+  if (title === undefined || detail === undefined) {
+    return new CommandFailure(`The server at ${root} is not a Grevy server.\n${ADDRESS_ADVICE}`);
   }
+  const advice = status === 401 ? `\n${credentialsAdvice(detail)}` : '';
+  return new RestFailure(`${inPlainWords(detail)} (${title})${advice}`, status, title);
 }
 
 const ADDRESS_ADVICE =

@@ -18,3 +18,12 @@ export async function confirm(question: string, isForPeople: boolean, advice: st
     prompt.close();
   }
 }
+
+/** Asks only where a person can answer, because a script that names the command means it. @throws CommandFailure for a no */
+export async function confirmOnTerminal(
+  question: string,
+  options: { readonly yes?: boolean; readonly json?: boolean },
+): Promise<void> {
+  if (options.yes === true || options.json === true || !process.stdin.isTTY || !process.stderr.isTTY) return;
+  await confirm(question, true, '');
+}

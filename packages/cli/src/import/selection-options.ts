@@ -1,0 +1,53 @@
+/** The options with which `check`, `apply` and `verify` are told what to accept and what to leave out. */
+import { readFile } from 'node:fs/promises';
+import type { CheckOptions } from '@grevy/import';
+import { type Key, keyFromText } from '@grevy/protocol';
+import { messageOf } from '@grevy/protocol/message-of';
+import { decodeText } from '@grevy/runtime/text-file';
+import { UsageFailure } from '../terminal/failure.js';
+import type { OutputOptions } from '../terminal/output.js';
+
+export interface SelectionOptions extends OutputOptions {
+  readonly accept?: readonly string[];
+  readonly skip?: string;
+  readonly runningInstances?: string;
+}
+
+/** @throws UsageFailure */
+export async function checkOptionsOf({
+  accept,
+  skip,
+  runningInstances,
+}: SelectionOptions): Promise<CheckOptions> {
+  if (runningInstances !== undefined && !/^\d{1,15}$/.test(runningInstances))
+    throw new UsageFailure(`--running-instances needs a number such as 1200, but got "${runningInstances}"`);
+  return {
+    nowMs: Date.now(),
+    accept,
+    skip: skip === undefined ? undefined : await readKeys(skip),
+    runningInstances: runningInstances === undefined ? undefined : Number(runningInstances),
+  };
+}
+
+/** One key in each line. A `#` begins a comment. */
+async function readKeys(file: string): Promise<ReadonlySet<Key>> {
+  const text = await readFile(file)
+    .then((bytes) => decodeText(bytes))
+    .catch((error: unknown) => {
+      throw new UsageFailure(
+        `--skip needs a file with keys, but ${file} cannot be read: ${messageOf(error)}`,
+      );
+    });
+  const keys = new Set<Key>();
+  for (const [index, line] of text.split(/\r\n|\r|\n/).entries()) {
+    const word = line.replace(/#.*/, '').trim();
+    if (word === '') continue;
+    const key = keyFromText(word);
+    if (key === undefined || key < 0)
+      throw new UsageFailure(
+        `Line ${index + 1} of ${file} is not a key such as 2251799813685249: "${word.slice(0, 80)}"`,
+      );
+    keys.add(key);
+  }
+  return keys;
+}
