@@ -35,7 +35,7 @@ describe.skipIf(program === undefined)('the Java client over REST', () => {
   type Instance = { readonly processInstanceKey: string };
 
   it('sees the cluster, and finds what it has deployed', async () => {
-    expect(await call('topology')).toMatchObject({ clusterSize: 1, gatewayVersion: '8.9.0' });
+    expect(await call('topology')).toMatchObject({ clusterSize: 1, gatewayVersion: '8.10.0' });
     await call('deploy', { text: chargeProcess('found') });
     expect(await call('definitions', { text: 'found' })).toMatchObject([{ name: 'Charge', version: 1 }]);
   });

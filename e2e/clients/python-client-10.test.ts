@@ -104,7 +104,7 @@ describe.skipIf(program === undefined)('version 10 of the Python client', () => 
 
   it('reads what the server says about itself', async () => {
     expect(await call('get_topology')).toMatchObject({
-      gatewayVersion: '8.9.0',
+      gatewayVersion: '8.10.0',
       brokers: [{ brokerId: '0', partitions: [{ state: 'active' }] }],
     });
     expect(await call('get_system_configuration')).toMatchObject({

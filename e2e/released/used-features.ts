@@ -28,6 +28,11 @@ export async function useFeatures(server: RunningServer, name: string): Promise<
   await call('PUT', `/roles/${role}/groups/${group}`);
   expect((await send(server, 'POST', '/groups', { body: { groupId: group, name: group } })).status).toBe(409);
   await call('POST', '/cluster-variables/global', { name: name.replace('-', '_'), value: 1 });
+  // An older partition cannot store metadata, so they are rejected until the upgrade ends. A release does not know the property.
+  const noted = { value: 2, metadata: { team: name } };
+  const note = () =>
+    send(server, 'PUT', `/cluster-variables/global/${name.replace('-', '_')}`, { body: noted });
+  await expect.poll(async () => (await note()).status, EVENTUALLY).toBeOneOf([200, 400, 409]);
   await call('POST', '/global-task-listeners', { id: name, type: 'unused', eventTypes: ['updating'] });
   const document = new FormData();
   document.append('file', new Blob([name]), 'note.txt');
@@ -48,6 +53,10 @@ export async function useFeatures(server: RunningServer, name: string): Promise<
   for (let count = 0; count <= INSTANCES; count += 1) {
     await call('POST', '/process-instances', { processDefinitionId: name, variables: { count } });
   }
+  // An older partition cannot store the version tag of a creation. No version has this one.
+  const byTag = { processDefinitionId: name, processDefinitionVersionTag: 'unused' };
+  const startByTag = () => send(server, 'POST', '/process-instances', { body: byTag });
+  await expect.poll(async () => (await startByTag()).status, EVENTUALLY).toBeOneOf([400, 404, 409]);
   const openTasks = async () =>
     (await call('POST', '/user-tasks/search', { filter: { processDefinitionId: name, state: 'CREATED' } }))
       .items;

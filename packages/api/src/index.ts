@@ -38,6 +38,7 @@ export * from './resources/global-task-listeners.js';
 export * from './resources/identities.js';
 export * from './resources/incidents.js';
 export * from './resources/jobs.js';
+export * from './resources/linked-resources.js';
 export * from './resources/message-subscriptions.js';
 export * from './resources/process-definitions.js';
 export * from './resources/process-instances.js';

@@ -275,3 +275,22 @@ describe('the environment of an embedded server', () => {
     expect(() => checkEmbeddedEnvironment(environment, { [MODE]: 'identity' })).not.toThrow();
   });
 });
+
+it.each([
+  ['CAMUNDA_PHYSICALTENANTS_RISK_CLUSTER_PARTITIONCOUNT', 'Start a server for each physical tenant'],
+  ['CAMUNDA_CLUSTER_ZONE', 'round-robin'],
+  ['CAMUNDA_SECRETS_STORES_AWS_DEFAULT_REGION', 'Mount the secrets as files'],
+  ['CAMUNDA_SECRETS_STORES_GCP_DEFAULT_PROJECTID', 'Mount the secrets as files'],
+  ['CAMUNDA_HUB_PING_ENABLED', 'does not report to Camunda Hub'],
+])('stops the start on %s of Camunda 8.10, and says what to do', (variable, advice) => {
+  expect(problemsOf({ environment: { [variable]: 'true' } })).toContain(advice);
+});
+
+it('starts with the variables that published files of 8.10 have for other programs', () => {
+  const environment = {
+    CAMUNDA_HUB_VERSION: '8.10.0',
+    CAMUNDA_HUB_PING_ENABLED: 'false',
+    CAMUNDA_PHYSICAL_TENANT_ID: 'default',
+  };
+  expect(problemsOf({ environment })).toBe('');
+});

@@ -35,6 +35,14 @@ export function camundaContext({ global, tenant, processInstance, secrets }: Cam
   ]);
 }
 
+/** @param key as decimal text, since it may have more digits than a JavaScript number */
+export function processInstanceContext(key: string, businessId: string | null): FeelContext {
+  return contextOf([
+    ['key', fromJson(key)],
+    ['businessId', businessId],
+  ]);
+}
+
 /** Reads a variable only when it is asked for. The first source that has a name wins, and values are not merged. */
 class ClusterVariables extends FeelContext {
   constructor(private readonly sources: readonly ClusterVariableSource[]) {

@@ -15,6 +15,7 @@ export type { Warning, WarningType } from './warnings.js';
 export {
   CAMUNDA_VARIABLE,
   camundaContext,
+  processInstanceContext,
   type CamundaSources,
   type ClusterVariableSource,
 } from './camunda-context.js';

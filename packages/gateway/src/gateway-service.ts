@@ -2,7 +2,7 @@
  * The service `gateway_protocol.Gateway`: every call as a method of the transport. What all calls share happens here:
  * authentication, roles, decoding, the answer while the gateway closes, and errors that nobody foresaw.
  */
-import { type Access, warningTrailers } from '@grevy/protocol';
+import { type Access, PHYSICAL_TENANT_HEADER, unknownPhysicalTenant, warningTrailers } from '@grevy/protocol';
 import { messageOf } from '@grevy/protocol/message-of';
 import type { AuditedChange } from './audit/audited-change.js';
 import { auditIfRefused, handleStreaming, handleUnary } from './audit/audited-rpcs.js';
@@ -15,7 +15,14 @@ import type { SignOuts } from './auth/sign-outs.js';
 import { authorize } from './authorize.js';
 import type { Caller, Identified } from './caller.js';
 import type { CommandServices } from './command.js';
-import { malformedRequest, permissionDenied, shuttingDown, unexpected, unsupportedFields } from './errors.js';
+import {
+  malformedRequest,
+  notFound,
+  permissionDenied,
+  shuttingDown,
+  unexpected,
+  unsupportedFields,
+} from './errors.js';
 import { type CallCodec, callCodec, type Calls } from './grpc/contract.js';
 import type { ServerStreamingCalls, UnaryCalls } from './grpc/messages.js';
 import { ObservedCalls } from './grpc/observed-method.js';
@@ -156,6 +163,9 @@ export function admit(
   services: GatewayServices,
 ): Caller | Promise<Caller> {
   if (services.closing) throw shuttingDown();
+  // It comes first, because the credentials for another physical tenant would be unknown here too.
+  const unknownTenant = unknownPhysicalTenant(call.header(PHYSICAL_TENANT_HEADER));
+  if (unknownTenant !== undefined) throw notFound(unknownTenant);
   const authorization = call.header('authorization');
   const check = (identified: Identified): Caller | Promise<never> => {
     const access = services.tenants.accessOf(identified);

@@ -30,7 +30,7 @@ export {
 } from './connections/connection-spreader.js';
 export { hasProxyHeader, TrustedProxies } from './connections/trusted-proxies.js';
 export { type GatewayHandle, type GatewayOptions, startGateway } from './gateway.js';
-export type { ClusterVariableTexts } from './reader/evaluate-expression.js';
+export type { ClusterVariableTexts, ExpressionRequest } from './reader/evaluate-expression.js';
 export { type GatewayCore, type GatewayCoreOptions, type GatewayLoad, openGateway } from './gateway-core.js';
 export { RemoteBus } from './remote-bus.js';
 export { gatewayMethods, type GatewayServices } from './gateway-service.js';
@@ -45,6 +45,7 @@ export type { SeenWorker } from './jobs/seen-workers.js';
 export * from './limits.js';
 export { SILENT, type Logger } from './logger.js';
 export type { GatewayObserver, ObservedCall, UnsentReason } from './observer.js';
+export { reportedVersion, VERSION_8_9, VERSION_8_10 } from './reported-version.js';
 export { RPC_NAMES } from './rpc/rpc-tables.js';
 export { DEFAULT_SETTINGS, type GatewaySettings, type LongPollingSettings } from './settings.js';
 export { contextOf, NO_TLS, type TlsKeys, type TlsSettings, readTlsKeys } from './tls.js';

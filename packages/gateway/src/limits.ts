@@ -287,6 +287,12 @@ export const TLS_RELOAD_INTERVAL_MS = 60_000;
 /** Characters of the name of a cluster variable; a request with a longer one is rejected. */
 export const MAX_CLUSTER_VARIABLE_NAME_LENGTH = 256;
 
+/** Entries in the metadata of a cluster variable; a request with more is rejected. */
+export const MAX_METADATA_ENTRIES = 100;
+
+/** Characters of all names and values in the metadata of a cluster variable, as JSON; a request with more is rejected. */
+export const MAX_METADATA_LENGTH = 1024 * 1024;
+
 /**
  * How long a creation with a business id waits for its partition to get a process that may just have been deployed. After that
  * the process is not found.

@@ -70,6 +70,7 @@ export {
 export { valueInFormat } from './record-format/value-in-format.js';
 export { recordToJson, recordToJsonIn } from './record-json.js';
 export { estimateRecordSize, measureRecordSize, type SizedRecord } from './record-size.js';
+export * from './physical-tenant.js';
 export * from './record-traits.js';
 export * from './rejections.js';
 export * from './required-feature-level.js';

@@ -1,5 +1,5 @@
 /** The API of a server: its HTTP port, and what its operations work with. */
-import type { GatewayServices, Logger } from '@grevy/gateway';
+import { type GatewayServices, type Logger, reportedVersion, VERSION_8_10 } from '@grevy/gateway';
 import type { Runtime } from '@grevy/protocol';
 import type { ReadModel } from '@grevy/read-model';
 import { ChangeNotifications } from './change-notifications.js';
@@ -9,9 +9,6 @@ import { OPERATIONS } from './operations/operations.js';
 import { ResponseCache } from './response-cache.js';
 import type { RestServices, ServerState } from './rest-services.js';
 import { type ReadSecret, secretInMemory } from './sign-in/session-secret.js';
-
-/** The level of the contract that the API has, for clients that choose their functions by it. */
-const API_VERSION = '8.9.0';
 
 export interface RestApiOptions extends RestServerSettings {
   readonly gateway: GatewayServices;
@@ -57,6 +54,8 @@ function servicesOf(options: RestApiOptions): RestServices {
     logger,
     isReadOnly,
     hasPages: options.pagesDirectory !== undefined,
-    apiVersion: API_VERSION,
+    get apiVersion() {
+      return reportedVersion(options.apiVersion ?? VERSION_8_10, gateway.bus.topology());
+    },
   };
 }

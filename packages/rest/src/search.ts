@@ -52,8 +52,6 @@ export function get(path: string, summary: string, kind: EntityKind): Operation 
   });
 }
 
-export type SearchResult = SearchPage<object>;
-
 export function searchResult<Item>({ items, ...page }: Page<Item>): SearchPage<Item> {
   return { items, page };
 }

@@ -104,3 +104,45 @@ it('hides a masked value from reads, filters and expressions', async () => {
   expect((await ask('a', 'POST', '/search', { filter: { value: { $like: '*sec*' } } })).status).toBe(400);
   expect(await evaluate('a', 'camunda.vars.env.API_TOKEN')).toBe('(hidden)');
 });
+
+it('keeps metadata until an update names others, and hides them from expressions', async () => {
+  const metadata = { team: 'sales', rank: 2 };
+  const stored = async () => (await ask('a', 'GET', '/global/NOTED')).body.metadata;
+  expect(
+    (await ask('a', 'POST', '/global', { name: 'NOTED', value: 1, kind: 'JSON', metadata })).body,
+  ).toMatchObject({ metadata });
+  expect((await ask('a', 'PUT', '/global/NOTED', { value: 2 })).body).toMatchObject({ metadata });
+  expect(await stored()).toEqual(metadata);
+  expect(await evaluate('a', 'camunda.vars.env.NOTED')).toBe(2);
+  await ask('a', 'PUT', '/global/NOTED', { value: 2, metadata: { rank: 3 } });
+  expect(await stored()).toEqual({ rank: 3 });
+  await ask('a', 'PUT', '/global/NOTED', { value: 2, metadata: {} });
+  expect(await stored()).toEqual({});
+});
+
+it('finds variables by their metadata, in which a text is never a number', async () => {
+  const all = { M1: { 'a.b': 5 }, M2: { 'a.b': '5' }, M3: { 'a.b': 10.5, team: 'sales' }, M4: {} };
+  for (const [name, metadata] of Object.entries(all))
+    await ask('a', 'POST', '/global', { name, value: 1, metadata });
+  const found = async (metadata: object) => {
+    const filter = { name: { $like: 'M?' }, kind: 'JSON', metadata };
+    return (await ask('a', 'POST', '/search', { filter })).body.items.map(({ name }) => name).join();
+  };
+  expect(await found({ 'a.b': 5 })).toBe('M1');
+  expect(await found({ 'a.b': { $in: ['5', 10.5] } })).toBe('M2,M3');
+  expect(await found({ 'a.b': { $gt: 5 } })).toBe('M3');
+  expect(await found({ 'a.b': { $like: '5*' } })).toBe('M2');
+  expect(await found({ 'a.b': { $neq: 5 }, team: { $exists: false } })).toBe('M2,M4');
+  expect(await found({ team: {} })).toBe('M3');
+});
+
+it.each([
+  [{ kind: 'SECRET_REFERENCE' }, 'SECRET_REFERENCE are not supported'],
+  [{ metadata: { nested: {} } }, '[metadata.nested] cannot be parsed'],
+  [{ metadata: { id: 2 ** 60 } }, 'would lose digits'],
+  [{ metadata: { ...Array.from({ length: 101 }, String) } }, 'at most 100 entries'],
+])('rejects a kind or metadata that it cannot store (%#)', async (more, words) => {
+  expect((await ask('a', 'POST', '/global', { name: 'WRONG', value: 1, ...more })).body.detail).toContain(
+    words,
+  );
+});

@@ -60,3 +60,14 @@ zeebe.broker.exporters.file: { className: io.grevy.exporter.JsonlExporter, recor
   expect(server.brokerVersion).toBe('8.10.0');
   expect(server.exporters).toMatchObject([{ recordFormat: '8.10', hasJobVariables: true }]);
 });
+
+test.each([
+  [{}, '8.3.13', '8.10.0'],
+  [{ CAMUNDA_DATABASE_TYPE: 'none' }, '8.9.0', '8.10.0'],
+  [{ GREVY_COMPATIBILITY: '8.3' }, '8.3.13', '8.9.0'],
+  [{ GREVY_COMPATIBILITY: '8.9' }, '8.9.0', '8.9.0'],
+  [{ GREVY_COMPATIBILITY: '8.10' }, '8.10.0', '8.10.0'],
+])('given %j, then gRPC reports up to %s and REST up to %s', (settings, overGrpc, overRest) => {
+  const { gateway, rest } = load(settings);
+  expect([gateway.settings.gatewayVersion, rest.apiVersion]).toEqual([overGrpc, overRest]);
+});

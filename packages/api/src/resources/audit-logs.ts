@@ -79,8 +79,8 @@ export const auditLogResource = resource(
     entityDescription: { result: nullable(text), filter: textComparisons },
     batchOperationKey: { result: nullable(text), sort: true },
     rootProcessInstanceKey: { result: nullable(key) },
-    inboundChannelType: { result: nullable(text) },
-    inboundChannelToolName: { result: nullable(text) },
+    inboundChannelType: { result: nullable(text), filter: textComparisons, sort: true },
+    inboundChannelToolName: { result: nullable(text), filter: textComparisons, sort: true },
   },
 );
 

@@ -1,11 +1,15 @@
 /** Cluster variables. A request has any JSON as value, and a response has its JSON text. */
 import { choiceComparisons, textComparisons } from '../schema/comparisons.js';
 import { mapOf, object } from '../schema/composites.js';
-import { anyJson, choice, flag, text } from '../schema/scalars.js';
-import { named, nullable, type Read } from '../schema/schema.js';
+import { entryConditions } from '../schema/filter.js';
+import { anyJson, choice, flag, text, textOrNumber } from '../schema/scalars.js';
+import { named, nullable, optional, type Read } from '../schema/schema.js';
 import { resource } from './resource.js';
 
 const SCOPES = ['GLOBAL', 'TENANT'] as const;
+const KINDS = ['JSON', 'SECRET_REFERENCE'] as const;
+
+const metadata = mapOf(textOrNumber);
 
 export const clusterVariableResource = resource(
   {
@@ -19,8 +23,8 @@ export const clusterVariableResource = resource(
     scope: { result: choice(...SCOPES), filter: choiceComparisons(...SCOPES), sort: true },
     tenantId: { result: nullable(text), filter: textComparisons, sort: true },
     isTruncated: { result: flag, only: 'search', filter: flag },
-    kind: { result: choice('JSON') },
-    metadata: { result: mapOf(text) },
+    kind: { result: choice('JSON'), filter: choiceComparisons(...KINDS) },
+    metadata: { result: metadata, filter: entryConditions('metadata') },
   },
 );
 
@@ -31,7 +35,10 @@ export type WholeClusterVariable = Read<typeof clusterVariableResource.getResult
 
 export const createClusterVariableRequest = named(
   'CreateClusterVariableRequest',
-  object({ name: text, value: anyJson }),
+  object({ name: text, value: anyJson, metadata: optional(metadata), kind: optional(choice(...KINDS)) }),
 );
 
-export const updateClusterVariableRequest = named('UpdateClusterVariableRequest', object({ value: anyJson }));
+export const updateClusterVariableRequest = named(
+  'UpdateClusterVariableRequest',
+  object({ value: anyJson, metadata: optional(metadata) }),
+);

@@ -1,12 +1,16 @@
 /** Element instances. */
-import { choiceComparisons, dateComparisons } from '../schema/comparisons.js';
+import { choiceComparisons, dateComparisons, textComparisons } from '../schema/comparisons.js';
 import { choice, date, flag, key, text } from '../schema/scalars.js';
 import { nullable, type Read } from '../schema/schema.js';
 import { ELEMENT_INSTANCE_STATES, ELEMENT_TYPES } from '../types/enumerations.js';
 import { resource } from './resource.js';
 
 export const elementInstanceResource = resource(
-  { filter: 'ElementInstanceFilter', searchResult: 'ElementInstanceResult' },
+  {
+    filter: 'ElementInstanceFilter',
+    alternative: 'ElementInstanceFilterFields',
+    searchResult: 'ElementInstanceResult',
+  },
   {
     processDefinitionId: { result: text, filter: text, sort: true },
     state: {
@@ -15,8 +19,8 @@ export const elementInstanceResource = resource(
       sort: true,
     },
     type: { result: choice(...ELEMENT_TYPES), filter: choice(...ELEMENT_TYPES), sort: true },
-    elementId: { result: text, filter: text, sort: true },
-    elementName: { result: text, filter: text, sort: true },
+    elementId: { result: text, filter: textComparisons, sort: true },
+    elementName: { result: text, filter: textComparisons, sort: true },
     /** Ours: it ended in a gap of the history. The published states have no word for that, so it is `TERMINATED`. */
     isOutcomeUnknown: { result: flag, filter: flag },
     hasIncident: { result: flag, filter: flag },

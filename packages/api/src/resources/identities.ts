@@ -3,8 +3,9 @@ import { OWNER_TYPES, RESOURCE_PERMISSIONS } from '@grevy/protocol';
 import { textComparisons } from '../schema/comparisons.js';
 import { eitherOf, listOf, object } from '../schema/composites.js';
 import { oneOfValues } from '../schema/filter.js';
-import { choice, key, text } from '../schema/scalars.js';
+import { choice, flag, key, text } from '../schema/scalars.js';
 import { named, nullable, optional, type Read } from '../schema/schema.js';
+import { searchQueryPageResponse } from '../schema/search-result.js';
 import { resource } from './resource.js';
 
 const ownerType = choice(...OWNER_TYPES);
@@ -12,35 +13,36 @@ const resourceType = choice(...Object.keys(RESOURCE_PERMISSIONS));
 const permissionTypes = listOf(choice(...new Set<string>(Object.values(RESOURCE_PERMISSIONS).flat())));
 
 const EXACT = { result: text, filter: text, sort: true } as const;
-const DESCRIBED = { name: EXACT, description: { result: nullable(text) } } as const;
+const COMPARED = { result: text, filter: textComparisons, sort: true } as const;
+const DESCRIPTION = { result: nullable(text) } as const;
 
 export const userResource = resource(
-  { filter: 'UserFilter', searchResult: 'UserResult' },
+  { filter: 'UserFilter', alternative: 'UserFilterFields', searchResult: 'UserResult' },
   {
-    username: { result: text, filter: textComparisons, sort: true },
+    username: COMPARED,
     name: { result: nullable(text), filter: textComparisons, sort: true },
     email: { result: nullable(text), filter: textComparisons, sort: true },
   },
 );
 
 export const groupResource = resource(
-  { filter: 'GroupFilter', searchResult: 'GroupResult' },
-  { groupId: { result: text, filter: textComparisons, sort: true }, ...DESCRIBED },
+  { filter: 'GroupFilter', alternative: 'GroupFilterFields', searchResult: 'GroupResult' },
+  { groupId: COMPARED, name: COMPARED, description: DESCRIPTION },
 );
 
 export const roleResource = resource(
-  { filter: 'RoleFilter', searchResult: 'RoleResult' },
-  { roleId: EXACT, ...DESCRIBED },
+  { filter: 'RoleFilter', alternative: 'RoleFilterFields', searchResult: 'RoleResult' },
+  { roleId: COMPARED, name: COMPARED, description: DESCRIPTION },
 );
 
 export const tenantResource = resource(
   { filter: 'TenantFilter', searchResult: 'TenantResult' },
-  { tenantId: EXACT, ...DESCRIBED, key: { sort: true } },
+  { tenantId: EXACT, name: EXACT, description: DESCRIPTION, key: { sort: true } },
 );
 
 export const mappingRuleResource = resource(
-  { filter: 'MappingRuleFilter', searchResult: 'MappingRuleResult' },
-  { mappingRuleId: EXACT, name: EXACT, claimName: EXACT, claimValue: EXACT },
+  { filter: 'MappingRuleFilter', alternative: 'MappingRuleFilterFields', searchResult: 'MappingRuleResult' },
+  { mappingRuleId: COMPARED, name: COMPARED, claimName: EXACT, claimValue: EXACT },
 );
 
 export const authorizationResource = resource(
@@ -56,6 +58,15 @@ export const authorizationResource = resource(
     resourcePropertyNames: { filter: oneOfValues('resourcePropertyName') },
     permissionTypes: { result: permissionTypes },
   },
+);
+
+export const ownAuthorizationSearchResult = named(
+  'OwnAuthorizationSearchResult',
+  object({
+    authorizationsEnabled: flag,
+    items: listOf(authorizationResource.searchResult),
+    page: searchQueryPageResponse,
+  }),
 );
 
 /** The members of which a search returns only the id. */

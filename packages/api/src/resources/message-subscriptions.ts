@@ -2,6 +2,7 @@
 import {
   choiceComparisons,
   dateComparisons,
+  integerComparisons,
   keyComparisons,
   textComparisons,
 } from '../schema/comparisons.js';
@@ -10,6 +11,8 @@ import { choice, date, integer, key, text } from '../schema/scalars.js';
 import { nullable, type Read } from '../schema/schema.js';
 import { MESSAGE_SUBSCRIPTION_STATES } from '../types/enumerations.js';
 import { resource } from './resource.js';
+
+const TYPES = ['START_EVENT', 'PROCESS_EVENT'] as const;
 
 export const messageSubscriptionResource = resource(
   { filter: 'MessageSubscriptionFilter', searchResult: 'MessageSubscriptionResult' },
@@ -31,12 +34,14 @@ export const messageSubscriptionResource = resource(
     tenantId: { result: text, filter: textComparisons, sort: true },
     rootProcessInstanceKey: { result: nullable(key) },
     businessId: { result: nullable(text) },
-    messageSubscriptionType: { result: choice('START_EVENT', 'PROCESS_EVENT') },
-    processDefinitionName: { result: nullable(text) },
-    processDefinitionVersion: { result: nullable(integer) },
-    toolName: { result: nullable(text) },
+    messageSubscriptionType: { result: choice(...TYPES), filter: choiceComparisons(...TYPES), sort: true },
+    processDefinitionName: { result: nullable(text), filter: textComparisons, sort: true },
+    processDefinitionVersion: { result: nullable(integer), filter: integerComparisons, sort: true },
+    toolName: { result: nullable(text), filter: textComparisons, sort: true },
     toolProperties: { result: mapOf(text) },
-    inboundConnectorType: { result: nullable(text) },
+    /** The name under which version 9 of the Python client requires `toolProperties`. */
+    extensionProperties: { result: mapOf(text) },
+    inboundConnectorType: { result: nullable(text), filter: textComparisons, sort: true },
   },
 );
 

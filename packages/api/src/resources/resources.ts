@@ -12,6 +12,7 @@ import { elementInstanceResource } from './element-instances.js';
 import { globalTaskListenerResource } from './global-task-listeners.js';
 import { incidentResource } from './incidents.js';
 import { jobResource } from './jobs.js';
+import { linkedResourceResource } from './linked-resources.js';
 import { messageSubscriptionResource } from './message-subscriptions.js';
 import { processDefinitionResource } from './process-definitions.js';
 import { processInstanceResource } from './process-instances.js';
@@ -37,6 +38,7 @@ export type ResourceKind =
   | 'batch-operation-items'
   | 'user-tasks'
   | 'global-task-listeners'
+  | 'resources'
   | 'audit-logs';
 
 export const RESOURCES = {
@@ -56,6 +58,7 @@ export const RESOURCES = {
   'batch-operation-items': batchOperationItemResource,
   'user-tasks': userTaskResource,
   'global-task-listeners': globalTaskListenerResource,
+  resources: linkedResourceResource,
   'audit-logs': auditLogResource,
 } satisfies Record<ResourceKind, Resource>;
 

@@ -3,6 +3,7 @@ import {
   choiceComparisons,
   dateComparisons,
   integerComparisons,
+  keyComparisons,
   textComparisons,
 } from '../schema/comparisons.js';
 import { listOf, mapOf } from '../schema/composites.js';
@@ -13,7 +14,7 @@ import { USER_TASK_STATES } from '../types/enumerations.js';
 import { resource } from './resource.js';
 
 export const userTaskResource = resource(
-  { filter: 'UserTaskFilter', searchResult: 'UserTaskResult' },
+  { filter: 'UserTaskFilter', alternative: 'UserTaskFilterFields', searchResult: 'UserTaskResult' },
   {
     state: { result: choice(...USER_TASK_STATES), filter: choiceComparisons(...USER_TASK_STATES) },
     assignee: { result: nullable(text), filter: textComparisons },
@@ -23,7 +24,7 @@ export const userTaskResource = resource(
     candidateGroup: { filter: textComparisons },
     candidateUser: { filter: textComparisons },
     tenantId: { result: text, filter: textComparisons },
-    processDefinitionId: { result: text, filter: text },
+    processDefinitionId: { result: text, filter: textComparisons },
     creationDate: { result: date, filter: dateComparisons, sort: true },
     completionDate: { result: nullable(date), filter: dateComparisons, sort: true },
     followUpDate: { result: nullable(date), filter: dateComparisons, sort: true },
@@ -31,8 +32,8 @@ export const userTaskResource = resource(
     processInstanceVariables: { filter: variableConditions },
     localVariables: { filter: localVariableConditions },
     userTaskKey: { result: key, filter: key },
-    processDefinitionKey: { result: key, filter: key },
-    processInstanceKey: { result: key, filter: key },
+    processDefinitionKey: { result: key, filter: keyComparisons },
+    processInstanceKey: { result: key, filter: keyComparisons },
     elementInstanceKey: { result: key, filter: key },
     tags: { result: listOf(text), filter: tagConditions },
     candidateGroups: { result: listOf(text) },

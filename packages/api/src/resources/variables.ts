@@ -22,3 +22,9 @@ export type Variable = Read<typeof variableResource.searchResult>;
 
 /** Its value is never truncated. */
 export type WholeVariable = Read<typeof variableResource.getResult>;
+
+/** A name that a variable has in the instances of a process definition. */
+export const variableNameResource = resource(
+  { filter: 'ProcessDefinitionVariableNameFilter', searchResult: 'ProcessDefinitionVariableNameResult' },
+  { name: { result: text, filter: textComparisons, sort: true } },
+);

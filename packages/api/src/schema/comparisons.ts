@@ -2,7 +2,7 @@
 import type { JsonText } from '@grevy/protocol';
 import type { Comparison } from './query.js';
 import { listOf, propertiesOf } from './composites.js';
-import { choice, date, flag, integer, key, text } from './scalars.js';
+import { choice, date, flag, integer, key, text, textOrNumber } from './scalars.js';
 import type { Components, Place, Schema } from './schema.js';
 
 type Scalar = string | number | boolean;
@@ -110,6 +110,7 @@ function operandShape(operator: Operator, operand: Schema<Scalar>, components: C
 
 export const textComparisons = comparisons(text, [...MEMBERSHIP, '$like']);
 export const valueComparisons = comparisons(text, [...ORDER, '$notIn', '$like']);
+export const entryComparisons = comparisons(textOrNumber, [...ORDER, '$notIn', '$like']);
 export const basicComparisons = comparisons(text, MEMBERSHIP);
 export const keyComparisons = comparisons(key, MEMBERSHIP);
 export const integerComparisons = comparisons(integer, ORDER);

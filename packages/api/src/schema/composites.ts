@@ -116,10 +116,16 @@ export function listOf<T>(item: Schema<T>, maxItems = Infinity): Schema<readonly
 }
 
 /** An object whose properties have any names. */
-export function mapOf<T>(value: Schema<T>): Schema<ReadonlyMap<string, T>> {
+export function mapOf<T>(value: Schema<T>, maxEntries = Infinity): Schema<ReadonlyMap<string, T>> {
   return {
     read: (json, place) => {
-      const entries = [...(propertiesOf(json, place) ?? [])].flatMap(([name, each]) => {
+      const properties = [...(propertiesOf(json, place) ?? [])];
+      if (properties.length > maxEntries) {
+        return place.invalid(
+          `${place.path} has ${properties.length} entries, but at most ${maxEntries} are allowed`,
+        );
+      }
+      const entries = properties.flatMap(([name, each]) => {
         const read = value.read(each, place.property(name));
         return read === undefined ? [] : [[name, read] as const];
       });

@@ -5,8 +5,16 @@
  */
 import type { Comparison, Filter } from './query.js';
 import { MAX_FILTER_CONDITIONS } from '../limits.js';
-import { Comparisons, textComparisons, valueComparisons } from './comparisons.js';
-import { checkProperties, type Fields, listOf, object, propertiesOf, shapeOfFields } from './composites.js';
+import { Comparisons, entryComparisons, textComparisons, valueComparisons } from './comparisons.js';
+import {
+  checkProperties,
+  type Fields,
+  listOf,
+  mapOf,
+  object,
+  propertiesOf,
+  shapeOfFields,
+} from './composites.js';
 import { type Schema, optional } from './schema.js';
 import { flag, text } from './scalars.js';
 
@@ -152,6 +160,18 @@ function narrowing(filter: Schema<Filter>, advice: string): Schema<Filter> {
 function isEverything(filter: Filter): boolean {
   if (filter.kind === 'all') return filter.filters.every(isEverything);
   return filter.kind === 'any' && filter.filters.some(isEverything);
+}
+
+/** Comparisons by the names of the entries of a map. The field of an entry is `field.name`. */
+export function entryConditions(field: string): Schema<FilterCondition> {
+  return condition(mapOf(entryComparisons, MAX_FILTER_CONDITIONS), (entries) => ({
+    kind: 'all',
+    filters: [...entries].flatMap(([name, value]) =>
+      comparisonsOf(value).map(
+        (comparison) => ({ kind: 'field', field: `${field}.${name}`, comparison }) as const,
+      ),
+    ),
+  }));
 }
 
 /** All of these tags must be there. */

@@ -58,6 +58,19 @@ export function choice<T extends string>(...values: readonly T[]): Schema<T> {
   return scalar({ type: 'string', enum: values }, (value) => values.find((each) => each === value));
 }
 
+/** Unlike the other scalars, it tells `"5"` from `5`. */
+export const textOrNumber: Schema<string | number> = {
+  read(json, place) {
+    if (json.startsWith('"')) return text.read(json, place);
+    if (!NUMBER.test(json)) return place.unreadable();
+    const number = Number(json);
+    return Math.abs(number) <= Number.MAX_SAFE_INTEGER
+      ? number
+      : place.invalid(`The number at [${place.path}] would lose digits; send it as a string`);
+  },
+  shape: () => ({ anyOf: [{ type: 'string' }, { type: 'number' }] }),
+};
+
 /** Any JSON, as its text. */
 export const anyJson: Schema<JsonText> = { read: (json) => json, shape: () => ({}) };
 

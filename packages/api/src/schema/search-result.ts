@@ -4,7 +4,7 @@ import type { Result } from './result.js';
 import { flag, int64, text } from './scalars.js';
 import { named, nullable, type Schema } from './schema.js';
 
-const pageResponse = named(
+export const searchQueryPageResponse = named(
   'SearchQueryPageResponse',
   object({
     totalItems: int64,
@@ -16,7 +16,7 @@ const pageResponse = named(
 
 /** The response to a search. */
 export interface SearchPage<Item> extends Items<Item> {
-  readonly page: Result<typeof pageResponse>;
+  readonly page: Result<typeof searchQueryPageResponse>;
 }
 
 /** A response that is a list without pages. */
@@ -25,5 +25,5 @@ export interface Items<Item> {
 }
 
 export function pageOf(item: Schema<unknown>): Schema<unknown> {
-  return object({ items: listOf(item), page: pageResponse });
+  return object({ items: listOf(item), page: searchQueryPageResponse });
 }

@@ -1,6 +1,7 @@
 /** The cluster and the server itself, as the contract has them. */
+import { tenantResource } from '../resources/identities.js';
 import { listOf, mapOf, object } from '../schema/composites.js';
-import { anyJson, choice, date, document, flag, int64, integer, text } from '../schema/scalars.js';
+import { anyJson, choice, date, document, flag, int64, integer, key, text } from '../schema/scalars.js';
 import { named, nullable, optional } from '../schema/schema.js';
 import { jobMetricsConfigurationResponse } from './jobs.js';
 
@@ -33,7 +34,7 @@ export const camundaUserResult = named(
     displayName: nullable(text),
     email: nullable(text),
     authorizedComponents: listOf(text),
-    tenants: listOf(document),
+    tenants: listOf(tenantResource.searchResult),
     groups: listOf(text),
     roles: listOf(text),
     salesPlanType: nullable(text),
@@ -54,6 +55,7 @@ export const expressionEvaluationRequest = named(
   object({
     expression: text,
     tenantId: optional(text),
+    scopeKey: optional(key),
     variables: optional(document),
   }),
 );
@@ -71,7 +73,7 @@ export const expressionEvaluationResult = named(
     expression: text,
     result: anyJson,
     warnings: listOf(expressionEvaluationWarningItem),
-    referencedSecrets: listOf(document),
+    referencedSecrets: listOf(object({ storeId: text, secretName: text })),
   }),
 );
 

@@ -85,7 +85,7 @@ const CREATION_FIELDS = {
 
 export const processInstanceCreationInstructionById = named(
   'ProcessInstanceCreationInstructionById',
-  object({ processDefinitionId: text, ...CREATION_FIELDS }),
+  object({ processDefinitionId: text, processDefinitionVersionTag: optional(text), ...CREATION_FIELDS }),
 );
 
 export const processInstanceCreationInstructionByKey = named(

@@ -96,15 +96,3 @@ export const deploymentResult = named(
 );
 
 export type Deployment = Result<typeof deploymentResult>;
-
-export const resourceResult = named(
-  'ResourceResult',
-  object({
-    resourceName: text,
-    version: integer,
-    versionTag: nullable(text),
-    resourceId: text,
-    tenantId: text,
-    resourceKey: key,
-  }),
-);

@@ -8,6 +8,7 @@
  */
 import {
   FEATURE_LEVELS,
+  LATEST_FEATURE_LEVEL,
   type BrokerTopology,
   type ClusterTopology,
   type Runtime,
@@ -31,6 +32,9 @@ interface Node {
 
 export class ClusterView {
   readonly #nodes = new Map<number, Node>();
+  /** By node id. A broker that is down keeps the level that it announced last. */
+  readonly #featureLevels = new Map<number, number>();
+  #featureLevel: number = FEATURE_LEVELS.INITIAL;
   readonly #listeners = new Set<() => void>();
   readonly #unsubscribe: () => void;
   #leaders: ReadonlyMap<number, PartitionLeader> = new Map();
@@ -99,6 +103,7 @@ export class ClusterView {
       if (finalEntry !== undefined && !this.isTransferred(partitionId, epoch))
         this.#transferredEpochs.set(partitionId, epoch);
     }
+    this.#featureLevels.set(nodeId, heartbeat.featureLevel ?? FEATURE_LEVELS.INITIAL);
     const node = this.#nodes.get(nodeId);
     if (node === undefined) {
       this.#nodes.set(nodeId, { heartbeat, heardMs, timer: this.#watch(nodeId, GONE_AFTER_MS) });
@@ -132,7 +137,13 @@ export class ClusterView {
     const brokerIds = cluster === undefined ? [] : brokerIdsOf(cluster);
     const members = heartbeats.filter(({ nodeId }) => brokerIds.includes(nodeId));
     this.#leaders = leadersOf(members);
-    const topology = cluster && members.length > 0 ? topologyOf(cluster, members, this.#leaders) : undefined;
+    const levels = brokerIds.flatMap((nodeId) => this.#featureLevels.get(nodeId) ?? []);
+    if (levels.length > 0 && levels.length === brokerIds.length) this.#featureLevel = Math.min(...levels);
+    const level = this.#featureLevel < LATEST_FEATURE_LEVEL && { lowerFeatureLevel: this.#featureLevel };
+    const topology =
+      cluster && members.length > 0
+        ? { ...topologyOf(cluster, members, this.#leaders), ...level }
+        : undefined;
     // A process that took the place of another is a change, too: there are no channels to it yet.
     const shown = JSON.stringify([topology, heartbeats.map(({ member }) => member)]);
     if (shown === this.#shown) return;

@@ -1,4 +1,5 @@
 /** The topology follows the newest configuration that any broker announces. */
+import { LATEST_FEATURE_LEVEL } from '@grevy/protocol';
 import { expect, test } from 'vitest';
 import { ClusterView } from '../../src/bus/cluster-view.js';
 import { observedBroker } from '../../src/bus/observed-broker.js';
@@ -54,7 +55,7 @@ test('a gateway forgets the configuration of a cluster once all brokers of a res
   expect(view.topology.routing).toEqual(routing);
   hear(0, FOUNDED);
 
-  expect(view.topology).toEqual({ ...FOUNDED.shape, brokers: expect.any(Array) });
+  expect(view.topology).toEqual({ ...FOUNDED.shape, lowerFeatureLevel: 1, brokers: expect.any(Array) });
 });
 
 test('the topology shows a replica as joining until its broker says that it has joined', () => {
@@ -66,4 +67,17 @@ test('the topology shows a replica as joining until its broker says that it has 
 
   hear(0, { ...FOUNDED, partitions: [replica] });
   expect(view.topology.brokers[0].partitions[0].change).toBeUndefined();
+});
+
+test('the topology names a lower feature level until every broker has announced the latest one', () => {
+  const { view, hear } = listening();
+  const upgraded = { ...FOUNDED, member: 'upgraded', featureLevel: LATEST_FEATURE_LEVEL };
+
+  hear(0, upgraded);
+  expect(view.topology.lowerFeatureLevel).toBe(1);
+  hear(1, { ...FOUNDED, featureLevel: 3 });
+  expect(view.topology.lowerFeatureLevel).toBe(3);
+  hear(1, upgraded);
+
+  expect(view.topology).not.toHaveProperty('lowerFeatureLevel');
 });

@@ -9,7 +9,7 @@ export const REST_SETTINGS = {
   }),
   'grevy.rest.host': optionalText({
     documentation:
-      'Address of the REST API and the monitor. Defaults to `--host`, or else 127.0.0.1; in a container 0.0.0.0, if `grevy.rest.privateHostNames` is on, or the compatibility is 8.9 and callers sign in.',
+      'Address of the REST API and the monitor. Defaults to `--host`, or else 127.0.0.1; in a container 0.0.0.0, if `grevy.rest.privateHostNames` is on, or the compatibility is 8.9 or later and callers sign in.',
   }),
   'grevy.rest.port': integer({
     default: 8080,

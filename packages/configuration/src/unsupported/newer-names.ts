@@ -40,7 +40,16 @@ export const ALTERNATIVES: readonly (readonly [prefixes: readonly string[], advi
   ],
   [['management.endpoint'], 'Use management.endpoint.<id>.enabled instead.'],
   [['camunda.data.backup', 'camunda.data.primary-storage.backup'], 'Use zeebe.broker.data.backup.* instead.'],
-  [['zeebe.broker.experimental.partitioning'], 'Partitions are always distributed round-robin.'],
+  [
+    ['zeebe.broker.experimental.partitioning', 'camunda.cluster.partitioning', 'camunda.cluster.zone'],
+    'Partitions are always distributed round-robin.',
+  ],
+  [['camunda.physical-tenants'], 'Start a server for each physical tenant, or use tenants.'],
+  [
+    ['camunda.secrets.stores.aws', 'camunda.secrets.stores.gcp'],
+    'Mount the secrets as files, and use camunda.secrets.stores.file.default.path instead.',
+  ],
+  [['camunda.hub'], 'Grevy does not report to Camunda Hub. Its monitor has a page about the cluster.'],
   [['grevy.data.dir'], 'Use zeebe.broker.data.directory instead.'],
 ];
 

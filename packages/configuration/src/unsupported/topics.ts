@@ -65,12 +65,14 @@ const SECTIONS: NamesByTopic = [
       ...['camunda.security', 'camunda.api.grpc.ssl', 'camunda.api.grpc.interceptors'],
       ...['camunda.api.rest.filters', `${GATEWAY}.filters`, 'spring.security', 'spring.ssl', 'server.ssl'],
       ...['management.endpoints.access', 'grevy.rest.roles', 'grevy.rest.mask', 'grevy.monitor.signIn'],
+      ...['camunda.secrets.stores.aws', 'camunda.secrets.stores.gcp'],
     ],
   ],
   [
     'the cluster configuration',
     [
       'camunda.cluster',
+      'camunda.hub.ping.enabled',
       `${BROKER}.cluster`,
       `${GATEWAY}.cluster`,
       `${BROKER}.experimental.partitioning`,
@@ -78,7 +80,7 @@ const SECTIONS: NamesByTopic = [
       'grevy.nats',
     ],
   ],
-  ['where data is stored', ['camunda.data', `${BROKER}.data`, 'grevy.data']],
+  ['where data is stored', ['camunda.physical-tenants', 'camunda.data', `${BROKER}.data`, 'grevy.data']],
   ['notifications', ['grevy.notifications']],
 ];
 

@@ -2,8 +2,7 @@
 import {
   CAMUNDA_VARIABLE,
   camundaContext,
-  contextOf,
-  fromJson,
+  processInstanceContext,
   type ClusterVariableSource,
   type FeelContext,
   type Lookup,
@@ -24,7 +23,7 @@ export function camundaOfScope(
   const element = state.elementInstances.get(scopeKey)?.value;
   if (element !== undefined) {
     const processInstance = state.elementInstances.get(element.processInstanceKey)?.value ?? element;
-    return camundaOf(state, element.tenantId, processInstanceContext(processInstance), secrets);
+    return camundaOf(state, element.tenantId, contextOfInstance(processInstance), secrets);
   }
   const definition = state.processDefinitions.get(scopeKey)?.value;
   return definition && camundaOf(state, definition.tenantId, undefined);
@@ -48,13 +47,6 @@ function camundaOf(
   return camundaContext({ global: sourceOf(GLOBAL), tenant: sourceOf(tenantId), processInstance, secrets });
 }
 
-function processInstanceContext({
-  processInstanceKey,
-  businessId,
-}: ValueOf<'PROCESS_INSTANCE'>): FeelContext {
-  return contextOf([
-    // The key as clients see it may have more digits than a JavaScript number.
-    ['key', fromJson(keyToText(processInstanceKey))],
-    ['businessId', businessId === '' ? null : businessId],
-  ]);
+function contextOfInstance({ processInstanceKey, businessId }: ValueOf<'PROCESS_INSTANCE'>): FeelContext {
+  return processInstanceContext(keyToText(processInstanceKey), businessId === '' ? null : businessId);
 }

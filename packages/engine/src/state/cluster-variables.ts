@@ -29,15 +29,22 @@ export class ClusterVariables {
   constructor(tables: TableSet) {
     this.table = tables.table(
       'cluster-variables',
-      entityCodec(VALUE_TYPES.CLUSTER_VARIABLE.value, ({ value }) => value.length),
+      entityCodec(
+        VALUE_TYPES.CLUSTER_VARIABLE.value,
+        ({ value, metadata }) => value.length + metadata.length,
+      ),
       [this.#byName, this.#byTenant],
     );
     this.#lastChange = tables.stringTable('cluster-variables-last-change', entityCodec(lastChange));
   }
 
   get(tenantId: string, name: string): JsonText | undefined {
+    return this.find(tenantId, name)?.value;
+  }
+
+  find(tenantId: string, name: string): ClusterVariable | undefined {
     const key = this.#byName.first(tenantScoped(tenantId, name));
-    return key === undefined ? undefined : this.table.getOrThrow(key).value;
+    return key === undefined ? undefined : this.table.getOrThrow(key);
   }
 
   namesOf(tenantId: string): readonly string[] {

@@ -3,8 +3,9 @@ import {
   type Access,
   canonicalJson,
   DEFAULT_TENANT_ID,
+  documentFromEntries,
   hasAccessToTenant,
-  JSON_NULL,
+  type JsonDocument,
   type JsonText,
   narrowedToTenant,
   NO_KEY,
@@ -16,15 +17,24 @@ import type { Caller } from '../caller.js';
 import type { UnaryCommand } from '../command.js';
 import { ForeignTenantError, invalidArgument, permissionDenied } from '../errors.js';
 import type { IdentityDirectory } from '../identity/identity-directory.js';
-import { MAX_CLUSTER_VARIABLE_NAME_LENGTH } from '../limits.js';
+import { MAX_CLUSTER_VARIABLE_NAME_LENGTH, MAX_METADATA_ENTRIES, MAX_METADATA_LENGTH } from '../limits.js';
 import { FIRST_PARTITION } from '../routing/round-robin.js';
 import { authorize } from '../authorize.js';
+
+type Metadata = ReadonlyMap<string, string | number>;
+
+interface Content {
+  readonly intent: 'CREATE' | 'UPDATE';
+  readonly value: string;
+  /** An update without them keeps those that are stored. */
+  readonly metadata?: Metadata | undefined;
+}
 
 export type ChangeClusterVariable = {
   readonly name: string;
   /** Undefined for a global variable. */
   readonly tenantId: string | undefined;
-} & ({ readonly intent: 'CREATE' | 'UPDATE'; readonly value: string } | { readonly intent: 'DELETE' });
+} & (Content | { readonly intent: 'DELETE' });
 
 const LEGAL_NAME = /^[a-zA-Z0-9_@.+-]+$/;
 
@@ -52,7 +62,7 @@ export const changeClusterVariable: UnaryCommand<ChangeClusterVariable, ValueOf<
     }
     const variable = VALUE_TYPES.CLUSTER_VARIABLE.value.create({
       name,
-      value: request.intent === 'DELETE' ? JSON_NULL : parseValue(request.value),
+      ...(request.intent !== 'DELETE' && contentOf(request)),
       ...(tenantId !== undefined && { scope: 'TENANT', tenantId }),
     });
     const command = { valueType: 'CLUSTER_VARIABLE', intent, key: NO_KEY, value: variable } as const;
@@ -77,6 +87,24 @@ function narrowedCaller(caller: Caller, tenantId: string): Caller {
     },
     answered: (partitionId, position) => caller.answered?.(partitionId, position),
   };
+}
+
+function contentOf({ intent, value, metadata }: Content) {
+  return {
+    value: parseValue(value),
+    metadata: metadataDocument(metadata ?? new Map()),
+    clearsMetadata: intent === 'UPDATE' && metadata?.size === 0,
+  };
+}
+
+function metadataDocument(metadata: Metadata): JsonDocument {
+  const document = documentFromEntries(
+    [...metadata].map(([name, value]) => [name, parseValue(JSON.stringify(value))]),
+  );
+  if (metadata.size <= MAX_METADATA_ENTRIES && document.length <= MAX_METADATA_LENGTH) return document;
+  throw invalidArgument(
+    `Expected the metadata of a cluster variable to have at most ${MAX_METADATA_ENTRIES} entries and ${MAX_METADATA_LENGTH} characters, but they have ${metadata.size} and ${document.length}`,
+  );
 }
 
 function parseValue(text: string): JsonText {

@@ -16,6 +16,8 @@ export interface CreateProcessInstance extends Referenced {
   /** Empty if the key names the definition. */
   readonly bpmnProcessId: string;
   readonly version: number;
+  /** Selects the newest version that has this tag, instead of `version`. */
+  readonly versionTag?: string | undefined;
   readonly processDefinitionKey: GivenKey;
   readonly variables: GivenVariables;
   readonly startInstructions: readonly { readonly elementId: string }[];
@@ -103,6 +105,7 @@ function creationOf(
     bpmnProcessId,
     processDefinitionKey,
     version,
+    versionTag: request.versionTag ?? '',
     variables,
     startInstructions: startInstructions.map(({ elementId }) => ({ elementId })),
     runtimeInstructions: request.runtimeInstructions.map(({ afterElementId }) => ({

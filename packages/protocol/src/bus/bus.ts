@@ -43,6 +43,8 @@ export interface ClusterTopology {
   readonly replicationFactor: number;
   /** Undefined while no partitions have been added: all of them take everything. */
   readonly routing?: Routing | undefined;
+  /** The highest feature level that all brokers are known to read, while that is not the latest one. */
+  readonly lowerFeatureLevel?: number | undefined;
   readonly brokers: readonly BrokerTopology[];
 }
 

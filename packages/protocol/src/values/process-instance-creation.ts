@@ -5,7 +5,7 @@ import { NO_KEY } from '../key.js';
 import type { Infer } from '../schema/description.js';
 import { command, event } from '../schema/intents.js';
 import { object } from '../schema/object.js';
-import { SINCE_8_9, STORED_ONLY } from '../schema/since.js';
+import { SINCE_8_9, STORED_ONLY, STORED_ONLY_SINCE_8_10 } from '../schema/since.js';
 
 /** An element to start at. */
 export const processInstanceCreationStartInstruction = object((field) => ({
@@ -37,6 +37,8 @@ export const processInstanceCreation = object((field) => ({
   /** Empty for none. */
   businessId: field.identifier('', SINCE_8_9),
   runtimeInstructions: field.listOf(processInstanceCreationRuntimeInstruction, SINCE_8_9),
+  /** Selects the newest version that has this tag; empty for none. */
+  versionTag: field.identifier('', STORED_ONLY_SINCE_8_10),
 }));
 export type ProcessInstanceCreationValue = Infer<typeof processInstanceCreation>;
 

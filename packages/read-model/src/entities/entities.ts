@@ -49,9 +49,10 @@ const SEARCHABLE_ENTITIES = {
   'batch-operations': BATCH_OPERATIONS,
   'batch-operation-items': BATCH_OPERATION_ITEMS,
   'audit-logs': AUDIT_LOGS,
+  resources: RESOURCES,
 };
 
-const OTHER_ENTITIES = [RESOURCES, SEQUENCE_FLOWS, EVENT_SUBSCRIPTIONS, MESSAGES, COMMANDS, USAGE] as const;
+const OTHER_ENTITIES = [SEQUENCE_FLOWS, EVENT_SUBSCRIPTIONS, MESSAGES, COMMANDS, USAGE] as const;
 
 /** The entities that can be searched, by the name of their resource in the API. */
 export const ENTITIES: Readonly<Record<EntityKind, Searchable & { readonly masking: EntityMasking }>> =

@@ -17,6 +17,8 @@ export interface DefinitionResourceQuery {
     | 'linked-resources'
     | 'any';
   readonly key: string;
+  /** Whether the result is to have `base64`. */
+  readonly wantsBytes?: true;
 }
 
 export interface DefinitionResource {
@@ -29,6 +31,8 @@ export interface DefinitionResource {
   readonly tenantId: string;
   /** XML of BPMN and DMN, JSON of forms and RPA scripts. */
   readonly content: string;
+  /** The file byte for byte. An older broker does not send it. */
+  readonly base64?: string;
 }
 
 interface DeployedRow {
@@ -77,7 +81,7 @@ export const DEFINITION_RESOURCE: QueryDefinition<DefinitionResourceQuery, Defin
 
 export function definitionResource(
   database: Database,
-  { kind, key }: DefinitionResourceQuery,
+  { kind, key, wantsBytes }: DefinitionResourceQuery,
   access: Access,
 ): DefinitionResource | undefined {
   const places = kind === 'any' ? Object.values(TABLES) : [TABLES[kind]];
@@ -96,6 +100,7 @@ export function definitionResource(
       tenantId: row.tenantId,
       content:
         place === TABLES.forms || place === TABLES['linked-resources'] ? file.toString() : xmlText(file),
+      ...(wantsBytes && { base64: file.toString('base64') }),
     };
   }
   return undefined;

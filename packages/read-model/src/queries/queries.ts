@@ -56,6 +56,7 @@ import type { SubscriptionStatistics, SubscriptionStatisticsQuery } from './subs
 import type { TaskWorkloadQuery, WorkloadCounts } from './task-workload.js';
 import type { TenantUsage, UsageQuery } from './usage.js';
 import type { VariableChangesQuery } from './variable-changes.js';
+import type { VariableNamesQuery } from './variable-names.js';
 import type { VariableValues, VariableValuesQuery } from './variable-values.js';
 import type { WaitingReasonsQuery } from './waiting-reasons.js';
 
@@ -107,6 +108,7 @@ export interface Queries {
   >;
   readonly usage: QueryType<UsageQuery, readonly TenantUsage[]>;
   readonly 'variable-changes': QueryType<VariableChangesQuery, readonly VariableChange[]>;
+  readonly 'variable-names': QueryType<VariableNamesQuery, readonly string[]>;
   readonly 'variable-values': QueryType<VariableValuesQuery, readonly VariableValues[]>;
   readonly 'waiting-reasons': QueryType<WaitingReasonsQuery, readonly WaitState[]>;
 }

@@ -40,6 +40,7 @@ import { START_TIMERS } from './start-timers.js';
 import { SUBSCRIPTION_STATISTICS } from './subscription-statistics.js';
 import { USAGE } from './usage.js';
 import { VARIABLE_CHANGES } from './variable-changes.js';
+import { VARIABLE_NAMES } from './variable-names.js';
 import { VARIABLE_VALUES } from './variable-values.js';
 import { WAITING_REASONS } from './waiting-reasons.js';
 import { narrowedToProcessesWith } from '../search/permissions.js';
@@ -88,6 +89,7 @@ export const QUERY_DEFINITIONS: { readonly [Name in keyof Queries]: DefinitionOf
   'subscription-statistics': SUBSCRIPTION_STATISTICS,
   usage: USAGE,
   'variable-changes': VARIABLE_CHANGES,
+  'variable-names': VARIABLE_NAMES,
   'variable-values': VARIABLE_VALUES,
   'waiting-reasons': WAITING_REASONS,
 };

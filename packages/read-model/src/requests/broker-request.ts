@@ -21,7 +21,6 @@ import { ReadModelUnavailableError } from '../storage/open-database.js';
 const READ_PERMISSIONS: readonly Permission[] = [
   ...Object.values(ENTITIES).map(({ permission }) => permission.name),
   'MESSAGE.READ',
-  'RESOURCE.READ',
   'SYSTEM.READ_USAGE_METRIC',
 ];
 

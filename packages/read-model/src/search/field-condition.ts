@@ -24,6 +24,8 @@ export function fieldCondition(
   const field = entity.fields[name] ?? entity.hidden?.[name];
   if (field !== undefined) return compare(database, field, name, comparison, entity.table);
   if (name in entity.constants) return compareConstant(entity.constants[name] ?? null, comparison);
+  const map = Object.entries(entity.maps ?? {}).find(([prefix]) => name.startsWith(`${prefix}.`));
+  if (map !== undefined) return entryCondition(map[1], name.slice(map[0].length + 1), comparison);
   throw new QueryError(`There is no filter field '${name}'.`);
 }
 
@@ -138,6 +140,28 @@ function listCondition(list: string, name: string, comparison: Comparison): Cond
     default:
       return some(comparison);
   }
+}
+
+/** A text never equals a number. As with a null, a missing entry meets the negative comparisons. */
+function entryCondition(map: string, name: string, comparison: Comparison): Condition {
+  const { operator, value } = comparison;
+  if (operator === '$neq') return not(entryCondition(map, name, { operator: '$eq', value }));
+  if (operator === '$notIn') return not(entryCondition(map, name, { operator: '$in', value }));
+  if (operator === '$exists' && !value) return not(entryCondition(map, name, { operator, value: true }));
+  const entry: Field = {
+    ...text('entry.value'),
+    toSql: (each) => (typeof each === 'number' ? each : String(each)),
+  };
+  const { sql, parameters } = compareValue('entry.value', entry, name, comparison);
+  // SQLite sorts every text after every number, and reads a number as text for a pattern.
+  const ofSameType =
+    operator === '$exists' || operator === '$in'
+      ? '1'
+      : `entry.type ${typeof value === 'string' ? '=' : '<>'} 'text'`;
+  return {
+    sql: `EXISTS (SELECT 1 FROM json_each(${map}) entry WHERE entry.key = ? AND ${ofSameType} AND ${sql})`,
+    parameters: [name, ...parameters],
+  };
 }
 
 /** Rules out most lists several times faster than reading them as JSON does. */

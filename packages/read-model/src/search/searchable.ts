@@ -44,6 +44,8 @@ export interface Searchable {
   readonly lists?: Readonly<Record<string, string>>;
   /** Quicker conditions for some of those lists. */
   readonly lookUps?: Readonly<Record<string, LookUp>>;
+  /** The JSON objects of texts and numbers whose entries can be compared, as the filter field `map.name`. Null is an empty one. */
+  readonly maps?: Readonly<Record<string, string>>;
   /** The filter fields that take one value and build their own condition from it. */
   readonly special?: Readonly<Record<string, (value: Json) => Condition>>;
   /** The process instance of a row, for filters by variable. */

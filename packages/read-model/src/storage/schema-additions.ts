@@ -30,6 +30,20 @@ CREATE TABLE IF NOT EXISTS usageAssignees (
   PRIMARY KEY (hour, tenantId, assigneeHash, purgeId)
 ) WITHOUT ROWID;
 
+-- The metadata of a cluster variable, as a JSON object, under the key of its row in clusterVariables. Records have metadata only
+-- from feature level 5 on, after which no older release writes the file.
+CREATE TABLE IF NOT EXISTS clusterVariableMetadata (key INTEGER PRIMARY KEY, metadata TEXT NOT NULL);
+
+-- The deployment that has created an RPA script. A script that an older release has projected has no row, so its deployment is unknown.
+CREATE TABLE IF NOT EXISTS resourceDeployments (key INTEGER PRIMARY KEY, deployment INTEGER NOT NULL);
+
+-- What the zeebe:properties of an element say about the tool or the inbound connector that it stands for. The definitions that an
+-- older release has projected have no rows, so their subscriptions name neither.
+CREATE TABLE IF NOT EXISTS inboundElements (
+  definition INTEGER, elementId TEXT, connectorType TEXT, toolName TEXT, toolProperties TEXT NOT NULL,
+  PRIMARY KEY (definition, elementId)
+) WITHOUT ROWID;
+
 -- For an inbox with the oldest or the newest tasks first. SQLite maintains the index under every release.
 CREATE INDEX IF NOT EXISTS openUserTasksByCreation ON userTasks (createdMs, key, state, endedMs, assignee) WHERE endedMs IS NULL;
 

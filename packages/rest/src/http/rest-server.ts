@@ -36,6 +36,7 @@ import {
 import { mcpOperation } from '../mcp/mcp-operation.js';
 import { MCP_PATH } from '../mcp/mcp-path.js';
 import type { Operation } from '../operation.js';
+import { notImplemented } from '../operations/not-implemented.js';
 import { Positions, POSITION_HEADER } from '../positions.js';
 import { badRequest, forbidden, notFound, Problem, readOnlyServer, unavailable } from '../problem.js';
 import type { RestServices } from '../rest-services.js';
@@ -48,6 +49,7 @@ import { locationOf, withoutContextPath } from './location.js';
 import { readableTo } from './older-clients.js';
 import { Pages } from './pages.js';
 import { isFromThisMachine, peerOf } from './peer.js';
+import { withoutPhysicalTenant } from './physical-tenant.js';
 import { publicAddressOf, type PublicAddressSettings } from './public-address.js';
 import { ReceivedBody } from './received-body.js';
 import { RecentCommands } from './recent-commands.js';
@@ -77,6 +79,8 @@ export interface RestServerSettings
   readonly hasTenantsApi?: boolean;
   /** Whether the MCP server is served under `/mcp/cluster`; false by default. */
   readonly hasMcp?: boolean;
+  /** The newest version of the API that the server reports; by default the newest that it has. */
+  readonly apiVersion?: string | undefined;
   /** Names of variables whose values it does not show; `*` stands for any characters. */
   readonly maskedVariables?: readonly string[];
   /** Undefined without TLS. The files that the keys were read from are followed: renewed ones need no restart. */
@@ -319,15 +323,19 @@ export class RestServer {
     if (this.#isClosing) throw unavailable('The server is shutting down. Please try again later.');
   }
 
-  #operationOf({ incoming: { request }, url: { pathname }, address }: BrowserRequest) {
+  #operationOf({ incoming: { request }, url, address }: BrowserRequest) {
+    const pathname = withoutPhysicalTenant(url.pathname, request.headers);
     if (pathname === MCP_PATH)
       return { operation: mcpOperation(request, this.settings.hasMcp), pathValues: [] };
     const parts = pathname.startsWith(`${ROOT}/`) ? decodedParts(pathname.slice(ROOT.length + 1)) : undefined;
     const method = request.method === 'HEAD' ? 'GET' : (request.method ?? 'GET');
     const route = parts === undefined ? undefined : this.#router.route(method, parts);
     if (route === undefined || route.kind === 'unknown') {
-      throw notFound(
-        `There is no endpoint at ${pathname}. All endpoints are listed in ${address.basePath}${ROOT}/openapi.json.`,
+      throw (
+        notImplemented(pathname) ??
+        notFound(
+          `There is no endpoint at ${pathname}. All endpoints are listed in ${address.basePath}${ROOT}/openapi.json.`,
+        )
       );
     }
     if (route.kind === 'other-methods') {

@@ -55,12 +55,7 @@ export const IDENTITY_KINDS: Readonly<Record<IdentityValueType, IdentityKind>> =
     plural: 'authorizations',
     idName: 'authorizationKey',
     resource: authorizationResource,
-    rowsOf: ({ authorizations }) =>
-      authorizations.map((each) => ({
-        id: each.authorizationKey,
-        position: each.authorizationKey.padStart(KEY_LENGTH, '0'),
-        item: authorizationResult(each),
-      })),
+    rowsOf: ({ authorizations }) => authorizations.map(authorizationRow),
   },
 };
 
@@ -82,6 +77,11 @@ export function isVisible(type: IdentityValueType, id: string, access: Access): 
 
 export function rowOf(id: string, item: Row['item']): IdentityRow {
   return { id, position: id, item };
+}
+
+export function authorizationRow(authorization: IdentityData['authorizations'][number]): IdentityRow {
+  const id = authorization.authorizationKey;
+  return { id, position: id.padStart(KEY_LENGTH, '0'), item: authorizationResult(authorization) };
 }
 
 /** It names the fields one by one, so that neither a password nor its hash can come along. */

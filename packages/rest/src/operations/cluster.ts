@@ -10,6 +10,7 @@ import {
   topologyResponse,
   usageMetricsResponse,
 } from '@grevy/api';
+import { reportedVersion } from '@grevy/gateway';
 import type { PartitionTopology } from '@grevy/protocol';
 import { NO_CONTENT, ok } from '../response.js';
 import type { Call } from '../call.js';
@@ -47,6 +48,7 @@ export const CLUSTER_OPERATIONS = [
       return {
         brokers: (cluster?.brokers ?? []).map((broker) => ({
           ...broker,
+          version: reportedVersion(broker.version, cluster),
           brokerId: String(broker.nodeId),
           partitions: broker.partitions.map((partition) => ({
             partitionId: partition.partitionId,

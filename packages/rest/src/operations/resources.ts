@@ -3,15 +3,16 @@ import {
   deleteResourceRequest,
   deleteResourceResponse,
   deploymentResult,
-  resourceResult,
+  formResult,
+  linkedResourceResource,
   text,
 } from '@grevy/api';
 import { givenKey } from '@grevy/gateway';
 import { deleteResource } from '@grevy/gateway/commands/delete-resource';
 import { deployResources } from '@grevy/gateway/commands/deploy-resources';
-import type { DefinitionResource } from '@grevy/read-model';
+import type { DefinitionResource, DefinitionResourceQuery } from '@grevy/read-model';
 import { perResource } from '@grevy/protocol';
-import { ok, TextResponse } from '../response.js';
+import { FileResponse, ok, TextResponse } from '../response.js';
 import { responseTo } from '../batch-operation-requests.js';
 import type { Call } from '../call.js';
 import { deploymentResult as deploymentResultOf } from '../deployment-result.js';
@@ -20,6 +21,10 @@ import { optionalJsonBody, uploadBody } from '../http/request-body.js';
 import type { Upload, UploadedFile } from '../http/upload.js';
 import { operation } from '../operation.js';
 import { invalidArgument } from '../problem.js';
+import { search } from '../search.js';
+import { formOf } from './process-definitions.js';
+
+const BINARY = 'application/octet-stream';
 
 export const RESOURCE_OPERATIONS = [
   operation({
@@ -40,15 +45,19 @@ export const RESOURCE_OPERATIONS = [
       return deploymentResultOf(deployed);
     },
   }),
+  search({ path: '/resources/search', summary: 'Search RPA scripts', kind: 'resources' }),
   operation({
     method: 'GET',
     path: '/resources/{resourceKey}',
     summary: 'A deployed file, whatever it is',
     writes: false,
     permission: perResource('RESOURCE.READ'),
-    response: ok(resourceResult),
+    response: ok(linkedResourceResource.getResult),
     handle: async ({ path }, call) => {
-      const { content: _content, ...resource } = await resourceOf(path.resourceKey, call);
+      const { content: _content, ...resource } = await resourceOf(
+        { kind: 'any', key: path.resourceKey },
+        call,
+      );
       return resource;
     },
   }),
@@ -60,7 +69,29 @@ export const RESOURCE_OPERATIONS = [
     permission: perResource('RESOURCE.READ'),
     response: { status: 200, schema: text, contentType: 'text/plain' },
     handle: async ({ path }, call) =>
-      new TextResponse('text/plain', (await resourceOf(path.resourceKey, call)).content),
+      new TextResponse(
+        'text/plain',
+        (await resourceOf({ kind: 'any', key: path.resourceKey }, call)).content,
+      ),
+  }),
+  operation({
+    method: 'GET',
+    path: '/resources/{resourceKey}/content/binary',
+    summary: 'A deployed file, byte for byte',
+    writes: false,
+    permission: perResource('RESOURCE.READ'),
+    response: { status: 200, schema: text, contentType: BINARY },
+    handle: async ({ path }, call) =>
+      fileOf(await resourceOf({ kind: 'any', key: path.resourceKey, wantsBytes: true }, call)),
+  }),
+  operation({
+    method: 'GET',
+    path: '/forms/{formKey}',
+    summary: 'A deployed form',
+    writes: false,
+    permission: perResource('RESOURCE.READ'),
+    response: ok(formResult),
+    handle: async ({ path }, call) => formOf(await resourceOf({ kind: 'forms', key: path.formKey }, call)),
   }),
   operation({
     method: 'POST',
@@ -108,16 +139,21 @@ function filesToDeploy({ files, texts }: Upload): readonly UploadedFile[] {
   return resources;
 }
 
-async function resourceOf(key: string, call: Call): Promise<DefinitionResource> {
+async function resourceOf(query: DefinitionResourceQuery, call: Call): Promise<DefinitionResource> {
   const readModel = await call.readModel();
-  const resource = await readModel.ask(
-    'definition-resource',
-    {
-      kind: 'any',
-      key,
-    },
-    call.access,
-  );
-  if (resource === undefined) throw noSuch('resources', key);
+  const resource = await readModel.ask('definition-resource', query, call.access);
+  if (resource === undefined) throw noSuch(query.kind === 'any' ? 'resources' : query.kind, query.key);
   return resource;
+}
+
+function fileOf({ resourceName, content, base64 }: DefinitionResource): FileResponse {
+  const bytes = base64 === undefined ? Buffer.from(content) : Buffer.from(base64, 'base64');
+  return new FileResponse(
+    { fileName: resourceName, contentType: BINARY, size: bytes.length },
+    inOnePiece(bytes),
+  );
+}
+
+async function* inOnePiece(bytes: Uint8Array): AsyncGenerator<Uint8Array> {
+  yield await Promise.resolve(bytes);
 }

@@ -1,10 +1,20 @@
 /** Variables. Searches shorten long values unless they are asked not to. */
-import { flag, optional, pageOf, type SearchRequest, type Variable, variableResource } from '@grevy/api';
+import {
+  flag,
+  optional,
+  pageOf,
+  type SearchPage,
+  type SearchRequest,
+  type Variable,
+  variableNameResource,
+  variableResource,
+} from '@grevy/api';
 import { ok } from '../response.js';
 import type { Call } from '../call.js';
 import { optionalJsonBody } from '../http/request-body.js';
+import { searchInMemory } from '../identity/search-in-memory.js';
 import { operation } from '../operation.js';
-import { get, searchResult, type SearchResult } from '../search.js';
+import { get, searchResult } from '../search.js';
 import { READS_INSTANCES } from '../permissions.js';
 
 export const VARIABLE_OPERATIONS = [
@@ -20,13 +30,31 @@ export const VARIABLE_OPERATIONS = [
     handle: ({ body, query }, call) => foundVariables(body, query.truncateValues, call),
   }),
   get('/variables/{variableKey}', 'A variable with its whole value', 'variables'),
+  operation({
+    method: 'POST',
+    path: '/process-definitions/{processDefinitionKey}/variable-names/search',
+    summary: 'Search the names that variables have in the instances of a process definition',
+    writes: false,
+    permission: READS_INSTANCES,
+    isShared: true,
+    body: optionalJsonBody(variableNameResource.searchRequest),
+    response: ok(pageOf(variableNameResource.searchResult)),
+    handle: async ({ path: { processDefinitionKey }, body }, call) => {
+      const readModel = await call.readModel();
+      const names = await readModel.ask('variable-names', { processDefinitionKey }, call.access);
+      return searchInMemory(
+        names.map((name) => ({ item: { name }, position: name })),
+        body,
+      );
+    },
+  }),
 ];
 
 export async function foundVariables(
   request: SearchRequest,
   truncatesValues: boolean,
   call: Call,
-): Promise<SearchResult> {
+): Promise<SearchPage<Variable>> {
   const readModel = await call.readModel();
   const page = await readModel.search('variables', request, call.access);
   if (truncatesValues) return searchResult(page);

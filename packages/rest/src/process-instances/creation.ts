@@ -17,10 +17,15 @@ export type CreatedInstance = ReturnType<typeof resultOf>;
 export async function createProcessInstance(instruction: Instruction, call: Call): Promise<CreatedInstance> {
   const { awaitCompletion, fetchVariables = [], requestTimeout } = instruction;
   const isByKey = 'processDefinitionKey' in instruction;
+  const versionTag = isByKey ? '' : (instruction.processDefinitionVersionTag ?? '');
+  if (versionTag !== '' && instruction.processDefinitionVersion >= 0) {
+    throw invalidArgument('Only one of [processDefinitionVersion, processDefinitionVersionTag] is allowed.');
+  }
   const request = {
     processDefinitionKey: givenKey(isByKey ? instruction.processDefinitionKey : 0n),
     bpmnProcessId: isByKey ? '' : instruction.processDefinitionId,
     version: instruction.processDefinitionVersion,
+    versionTag,
     variables: { document: instruction.variables ?? EMPTY_DOCUMENT },
     startInstructions: instruction.startInstructions ?? [],
     runtimeInstructions: instruction.runtimeInstructions ?? [],

@@ -21,7 +21,7 @@ const GUARDED = OPERATIONS.filter(
 /** The ids of what the scene has, by type of resource. */
 const IDS = {
   PROCESS_DEFINITION: ['order', 'shipping', 'quick', 'obsolete'],
-  RESOURCE: ['order'],
+  RESOURCE: ['order', 'details', 'robot'],
   DECISION_DEFINITION: ['letter', 'rating'],
   DECISION_REQUIREMENTS_DEFINITION: ['ratings'],
   MESSAGE: ['shipped'],

@@ -72,6 +72,7 @@ function resourcesOf(marker: string): Record<string, string> {
       type: 'default',
       components: [{ type: 'text', text: marker }],
     }),
+    'robot.rpa': JSON.stringify({ id: 'robot', versionTag: marker, script: marker }),
     'rating.dmn': `<definitions xmlns="https://www.omg.org/spec/DMN/20191111/MODEL/" id="ratings" name="${marker}" namespace="test">
       <decision id="letter" name="${marker} letter"><variable name="letter" />
         <informationRequirement><requiredDecision href="#rating" /></informationRequirement>
@@ -187,7 +188,7 @@ export async function plant(server: { restAddress: string }, { tenantId, marker,
   await found('incidents', {}, 2);
   const incident = await found('incidents', { jobKey });
 
-  const { userTaskKey } = await found('user-tasks');
+  const { userTaskKey, formKey } = await found('user-tasks');
   await ask('PATCH', `/user-tasks/${userTaskKey}`, { action: marker });
 
   const keys = {
@@ -200,6 +201,7 @@ export async function plant(server: { restAddress: string }, { tenantId, marker,
     batchOperationKey,
     incidentKey: incident.incidentKey,
     userTaskKey,
+    formKey,
     variableKey: (await found('variables', { name: 'iban', processInstanceKey })).variableKey,
     auditLogKey: (await found('audit-logs')).auditLogKey,
     decisionDefinitionKey: evaluated.decisionDefinitionKey,

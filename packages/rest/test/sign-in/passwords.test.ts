@@ -49,6 +49,31 @@ describe('a server with initial users and no other setting', () => {
     });
   });
 
+  it('shows a user the own authorizations and those of their groups, without any permission to read them', async () => {
+    await manage('POST', '/users', { username: 'olga', password: PASSWORD });
+    await manage('POST', '/groups', { groupId: 'owners', name: 'Owners' });
+    await manage('PUT', '/groups/owners/users/olga');
+    const grant = { resourceType: 'MESSAGE', resourceId: '*', permissionTypes: ['CREATE'] };
+    for (const [ownerType, ownerId] of [
+      ['USER', 'olga'],
+      ['GROUP', 'owners'],
+      ['USER', 'demo'],
+    ])
+      await manage('POST', '/authorizations', { ownerType, ownerId, ...grant });
+    const search = async (filter: object) =>
+      (
+        await send(api, 'POST', '/authentication/me/authorizations/search', {
+          headers: basic('olga', PASSWORD),
+          body: { filter },
+        })
+      ).body;
+    expect(await search({})).toMatchObject({
+      authorizationsEnabled: true,
+      items: [{ ownerId: 'olga' }, { ownerId: 'owners' }],
+    });
+    expect((await search({ ownerType: 'GROUP' })).items).toMatchObject([{ ownerId: 'owners', ...grant }]);
+  });
+
   it('rejects everybody else, except on the open routes', async () => {
     for (const headers of [{}, { authorization: 'Bearer a.b.c' }, basic('demo', 'x'), basic('nobody', 'x')]) {
       const reply = await send(api, 'GET', '/topology', { headers });

@@ -10,6 +10,7 @@ import {
   type Change,
   MergedReadModel,
   type PositionRequest,
+  QueryError,
   type ReadModel,
   ReadModelError,
   type ReadModelRequest,
@@ -72,17 +73,22 @@ class PartReadModel extends RequestingReadModel {
     const nodeIds = partition?.nodeIds ?? [];
     const bySearching = this.#substituteFor(request);
     return this.#askFirst(nodeIds, request).catch((error: unknown) => {
-      if (bySearching === undefined || error instanceof ReadModelUnavailableError) throw error;
+      const isFinal = error instanceof ReadModelUnavailableError || error instanceof QueryError;
+      if (bySearching === undefined || isFinal) throw error;
       return bySearching();
     });
   }
 
   /** A released broker fails on a query that it does not know. Some of these queries can be made of searches. */
   #substituteFor(request: Request): (() => Promise<unknown>) | undefined {
+    const unavailable = (what: string) => () =>
+      Promise.reject(new ReadModelUnavailableError(upgradeNotFinishedMessage(what)));
+    if (request.kind === 'search' && request.entity === 'resources')
+      return unavailable('The search for resources');
     if (request.kind !== 'ask') return undefined;
     const { name, query, access } = request;
-    if (name === 'requests')
-      return () => Promise.reject(new ReadModelUnavailableError(upgradeNotFinishedMessage('Own requests')));
+    if (name === 'requests') return unavailable('Own requests');
+    if (name === 'variable-names') return unavailable('The search for variable names');
     if (name === 'cases') return () => casesBySearching(this, query as CasesQuery, access);
     if (name !== 'variable-values') return undefined;
     return () => variableValuesBySearching(this, query as VariableValuesQuery, access);

@@ -6,6 +6,7 @@ import {
   SETTINGS,
   type Configuration,
 } from '@grevy/configuration';
+import { VERSION_8_9, VERSION_8_10 } from '@grevy/gateway';
 import type { RestServerSettings } from '@grevy/rest';
 import { monitorDirectory } from '../monitor-directory.js';
 import { restHost } from './listen-hosts.js';
@@ -37,11 +38,19 @@ export function restOptions(
     sessionSecret: sessionSecret(configuration),
     hasTenantsApi: configuration.value(SETTINGS['camunda.security.multiTenancy.apiEnabled']),
     hasMcp: configuration.value(SETTINGS['camunda.mcp.enabled']),
+    apiVersion: apiVersion(configuration),
     formOrigins: formOrigins(configuration),
     groupsClaim: configuration.value(SETTINGS['grevy.tasklist.groupsClaim']) ?? 'groups',
     roles: roleSettings(configuration),
     maskedVariables: configuration.value(SETTINGS['grevy.rest.maskedVariables']),
   };
+}
+
+/** The REST API is the same with every compatibility, so only one that the user has named holds its version back (ADR 230). */
+function apiVersion(configuration: Configuration): string {
+  const compatibility = SETTINGS['grevy.compatibility'];
+  const origin = configuration.given(compatibility)?.origin.kind ?? 'derived';
+  return origin !== 'derived' && configuration.value(compatibility) !== '8.10' ? VERSION_8_9 : VERSION_8_10;
 }
 
 /** They become part of the content security policy, where any other text could change its meaning. */

@@ -2,7 +2,7 @@
  * CLUSTER_VARIABLE CREATE, UPDATE and DELETE (spec 30 §10). Clients send them to the partition that also takes deployments,
  * which distributes them, so every partition sees changes and deployments in the same order.
  */
-import type { CommandIntentOf, RecordOf } from '@grevy/protocol';
+import { type CommandIntentOf, EMPTY_DOCUMENT, type RecordOf, type ValueOf } from '@grevy/protocol';
 import { acknowledgeDistribution, distribute, isDistributed } from '../../behaviours/command-distribution.js';
 import type { Processing } from '../../kernel/processing.js';
 import type { CommandHandler } from '../handler.js';
@@ -30,15 +30,26 @@ export function changeClusterVariable(change: Change): CommandHandler<'CLUSTER_V
         return;
       }
       if (!isAccepted(processing, change, command)) return;
-      const key = processing.newEvent('CLUSTER_VARIABLE', event, value);
-      processing.respond('CLUSTER_VARIABLE', event, key, value);
+      const changed = change === 'UPDATE' ? withMetadata(processing, value) : value;
+      const key = processing.newEvent('CLUSTER_VARIABLE', event, changed);
+      processing.respond('CLUSTER_VARIABLE', event, key, changed);
       distribute(processing, key, {
         valueType: 'CLUSTER_VARIABLE',
         intent: change,
-        commandValue: { type: 'CLUSTER_VARIABLE', value },
+        commandValue: { type: 'CLUSTER_VARIABLE', value: changed },
       });
     },
   };
+}
+
+/** A client that knows nothing of metadata must not remove them by changing the value. */
+function withMetadata(
+  { state }: Processing,
+  update: ValueOf<'CLUSTER_VARIABLE'>,
+): ValueOf<'CLUSTER_VARIABLE'> {
+  const keepsStored = update.metadata === EMPTY_DOCUMENT && !update.clearsMetadata;
+  const stored = keepsStored ? state.clusterVariables.find(update.tenantId, update.name) : undefined;
+  return { ...update, metadata: (stored ?? update).metadata, clearsMetadata: false };
 }
 
 /** Rejects the command if it is not. */

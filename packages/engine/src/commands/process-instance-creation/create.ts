@@ -119,6 +119,7 @@ function findProcess(processing: Processing, value: Creation): ProcessDefinition
     // A sender who may not start the process does not learn whether it is deployed.
     if (processing.permittedProcessIds('CREATE_PROCESS_INSTANCE')?.includes(bpmnProcessId) === false)
       return forbidden(onProcess('CREATE_PROCESS_INSTANCE', value));
+    if (value.versionTag !== '') return findTagged(processing, value);
     if (version >= 0) {
       return (
         state.processByVersion(bpmnProcessId, version, tenantId) ??
@@ -142,5 +143,16 @@ function findProcess(processing: Processing, value: Creation): ProcessDefinition
   if (definition !== undefined && definition.value.tenantId === tenantId) return definition;
   return notFound(
     `Expected to find process definition with key '${keyToText(processDefinitionKey)}', but none found`,
+  );
+}
+
+function findTagged(
+  { state }: Processing,
+  { bpmnProcessId, tenantId, versionTag }: Creation,
+): ProcessDefinition | Rejection {
+  const key = state.taggedVersions.newest('process', bpmnProcessId, { tenantId, versionTag });
+  if (key !== undefined) return state.processDefinitions.getOrThrow(key);
+  return notFound(
+    `Expected to find process definition with process ID '${bpmnProcessId}' and version tag '${versionTag}', but none found`,
   );
 }

@@ -1,7 +1,9 @@
 /** The searchable fields of cluster variables. */
 import { MAX_INLINE_VALUE_LENGTH } from '../../limits.js';
-import { boolean, enumeration, text } from '../../search/field.js';
+import { boolean, enumeration, json, text } from '../../search/field.js';
 import { searchableOf } from '../../search/searchable-of.js';
+
+const METADATA = '(SELECT metadata FROM clusterVariableMetadata m WHERE m.key = clusterVariables.key)';
 
 /** The API has no key for a cluster variable, so `find` looks for this id. The name of a variable cannot contain a slash. */
 export function clusterVariableId(tenantId: string | null, name: string): string {
@@ -24,7 +26,9 @@ export const CLUSTER_VARIABLE_FIELDS = searchableOf('cluster-variables', {
     scope: enumeration("(tenantId <> '')", ['GLOBAL', 'TENANT']),
     tenantId: text("nullif(tenantId, '')"),
     isTruncated: boolean(`length(clusterVariables.value) > ${MAX_INLINE_VALUE_LENGTH}`),
+    metadata: { ...json(METADATA, {}), whenMissing: () => ({}) },
   },
+  maps: { metadata: METADATA },
   hidden: {
     id: {
       ...text("name || '/' || tenantId"),
@@ -35,5 +39,5 @@ export const CLUSTER_VARIABLE_FIELDS = searchableOf('cluster-variables', {
     },
   },
   whole: { value: text('clusterVariables.value') },
-  constants: { kind: 'JSON', metadata: {} },
+  constants: { kind: 'JSON' },
 });

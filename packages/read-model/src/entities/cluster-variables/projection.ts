@@ -1,8 +1,10 @@
 /** Projects CLUSTER_VARIABLE events. Every partition repeats them at its own pace, so only the events of their origin count. */
-import { partitionOfKey } from '@grevy/protocol';
+import { EMPTY_DOCUMENT, partitionOfKey } from '@grevy/protocol';
 import type { ProjectedEvent } from '../../projection/projected-event.js';
 import type { Projector } from '../../projection/projector.js';
 import type { Tables } from '../../projection/tables.js';
+
+const OF_VARIABLE = 'FROM clusterVariables WHERE name = ? AND tenantId = ?';
 
 export function projectClusterVariables(tables: Tables): Projector<'CLUSTER_VARIABLE'> {
   return { CLUSTER_VARIABLE: (event) => applyClusterVariable(tables, event) };
@@ -14,9 +16,14 @@ export function applyClusterVariable(
 ): void {
   const { key, intent, partitionId } = event;
   if (partitionOfKey(key) !== partitionId) return;
-  const { tenantId, name, value } = event.value;
+  const { tenantId, name, value, metadata } = event.value;
+  statements.add(
+    `DELETE FROM clusterVariableMetadata WHERE key IN (SELECT key ${OF_VARIABLE})`,
+    name,
+    tenantId,
+  );
   if (intent === 'DELETED') {
-    statements.add('DELETE FROM clusterVariables WHERE name = ? AND tenantId = ?', name, tenantId);
+    statements.add(`DELETE ${OF_VARIABLE}`, name, tenantId);
     return;
   }
   statements.add(
@@ -26,5 +33,12 @@ export function applyClusterVariable(
     tenantId,
     name,
     value,
+  );
+  if (metadata === EMPTY_DOCUMENT) return;
+  statements.add(
+    `INSERT INTO clusterVariableMetadata SELECT key, ? ${OF_VARIABLE}`,
+    metadata,
+    name,
+    tenantId,
   );
 }

@@ -7,12 +7,13 @@ import type { ClusterVariableTables } from './row.js';
 
 export const CLUSTER_VARIABLE_RESTORING: Restoring<ClusterVariableTables> = {
   fromState: restoreClusterVariables,
-  olderRows: { clusterVariables: PRESENT },
+  olderRows: { clusterVariableMetadata: PRESENT, clusterVariables: PRESENT },
 };
 
 function restoreClusterVariables(restoration: Restoration): void {
   const { tables, running, partitionId } = restoration;
-  tables.statements.add(`DELETE FROM clusterVariables WHERE key / ${KEYS_PER_PARTITION} = ?`, partitionId);
+  for (const table of ['clusterVariableMetadata', 'clusterVariables'])
+    tables.statements.add(`DELETE FROM ${table} WHERE key / ${KEYS_PER_PARTITION} = ?`, partitionId);
   for (const variable of running.clusterVariables)
     applyClusterVariable(tables, restoration.eventOf(variable, 'CREATED'));
 }

@@ -2,4 +2,7 @@
 import { type TableRules, WHILE_OPEN } from '../../retention/table-rule.js';
 import type { ClusterVariableTables } from './row.js';
 
-export const CLUSTER_VARIABLE_RETENTION: TableRules<ClusterVariableTables> = { clusterVariables: WHILE_OPEN };
+export const CLUSTER_VARIABLE_RETENTION: TableRules<ClusterVariableTables> = {
+  clusterVariableMetadata: WHILE_OPEN,
+  clusterVariables: WHILE_OPEN,
+};

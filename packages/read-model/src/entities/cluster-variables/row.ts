@@ -1,6 +1,7 @@
 /** The rows of cluster variables. `storage/schema.ts` explains the columns that many tables have. */
 
 export interface ClusterVariableTables {
+  readonly clusterVariableMetadata: ClusterVariableMetadataRow;
   readonly clusterVariables: ClusterVariableRow;
 }
 
@@ -10,4 +11,11 @@ export interface ClusterVariableRow {
   readonly tenantId: string;
   readonly name: string;
   readonly value: string;
+}
+
+/** A variable without metadata has no row. */
+export interface ClusterVariableMetadataRow {
+  readonly key: number;
+  /** A JSON object. */
+  readonly metadata: string;
 }

@@ -1,5 +1,15 @@
 /** The searchable fields of message subscriptions. */
-import { boolean, date, enumeration, integer, key, newer, text } from '../../search/field.js';
+import {
+  boolean,
+  date,
+  enumeration,
+  type Field,
+  integer,
+  json,
+  key,
+  newer,
+  text,
+} from '../../search/field.js';
 import { READ_INSTANCES } from '../../search/permissions.js';
 import { searchableOf } from '../../search/searchable-of.js';
 import {
@@ -14,6 +24,12 @@ import { SUBSCRIPTION_STATES } from './row.js';
 
 /** The subscription of a start event stays `CREATED` when a message starts an instance. Older releases have stored `CORRELATED`. */
 const STATE = `iif(instance IS NULL AND isOpen = 1, ${SUBSCRIPTION_STATES.indexOf('CREATED')}, state)`;
+
+const ofInboundElement = (column: string): string => `(
+  SELECT ${column} FROM inboundElements i
+  WHERE i.definition = messageSubscriptions.definition AND i.elementId = messageSubscriptions.elementId)`;
+
+const TOOL_PROPERTIES: Field = { ...json(ofInboundElement('toolProperties'), {}), whenMissing: () => ({}) };
 
 export const MESSAGE_SUBSCRIPTION_FIELDS = searchableOf('message-subscriptions', {
   table: 'messageSubscriptions',
@@ -41,8 +57,12 @@ export const MESSAGE_SUBSCRIPTION_FIELDS = searchableOf('message-subscriptions',
     processDefinitionName: newer(text(ofDefinition('definition', 'name'))),
     processDefinitionVersion: newer(integer(ofDefinition('definition', 'version'))),
     tenantId: text(ofDefinition('definition', TENANT_ID)),
+    toolName: newer(text(ofInboundElement('toolName'))),
+    toolProperties: TOOL_PROPERTIES,
+    extensionProperties: TOOL_PROPERTIES,
+    inboundConnectorType: newer(text(ofInboundElement('connectorType'))),
   },
   /** The state names only the last event. The subscription of a non-interrupting event stays open after it is correlated. */
   hidden: { isOpen: boolean('isOpen = 1') },
-  constants: { toolName: null, toolProperties: {}, inboundConnectorType: null },
+  constants: {},
 });

@@ -4,6 +4,14 @@ import { parseXml, type XmlElement } from '@grevy/xml';
 const BPMN = 'http://www.omg.org/spec/BPMN/20100524/MODEL';
 const ZEEBE = 'http://camunda.org/schema/zeebe/1.0';
 const EMBEDDED_FORM_PREFIX = 'camunda-forms:bpmn:';
+const TOOL_PREFIX = 'io.camunda.tool:';
+
+/** What the `zeebe:properties` of an element say about it. The other properties may have credentials, so they are not kept. */
+export interface InboundProperties {
+  readonly connectorType: string | null;
+  readonly toolName: string | null;
+  readonly toolProperties: Readonly<Record<string, string>>;
+}
 
 export interface ModelElement {
   readonly elementId: string;
@@ -13,6 +21,8 @@ export interface ModelElement {
   /** Only sequence flows have a source and a target. */
   readonly source: string | null;
   readonly target: string | null;
+  /** Undefined unless the element stands for a tool or an inbound connector. */
+  readonly inbound: InboundProperties | undefined;
 }
 
 export interface ModelDescription {
@@ -63,6 +73,7 @@ function elementsIn(scope: XmlElement): readonly ModelElement[] {
       type: element.localName,
       source: element.attribute('sourceRef') ?? null,
       target: element.attribute('targetRef') ?? null,
+      inbound: inboundPropertiesOf(element),
     };
     // The inner instance of an ad-hoc sub-process is not drawn, so it gets the name of the sub-process.
     const inner = isBpmn(element, 'adHocSubProcess')
@@ -70,6 +81,20 @@ function elementsIn(scope: XmlElement): readonly ModelElement[] {
       : [];
     return [described, ...inner, ...elementsIn(element)];
   });
+}
+
+function inboundPropertiesOf(element: XmlElement): InboundProperties | undefined {
+  const properties = new Map(
+    extension(element, 'properties')?.children.map((each) => [
+      each.attribute('name') ?? '',
+      each.attribute('value') ?? '',
+    ]),
+  );
+  const connectorType = properties.get('inbound.type') ?? null;
+  const ofTool = [...properties].filter(([name]) => name.startsWith(TOOL_PREFIX));
+  if (connectorType === null && ofTool.length === 0) return undefined;
+  const toolName = properties.get(`${TOOL_PREFIX}name`) ?? null;
+  return { connectorType, toolName, toolProperties: Object.fromEntries(ofTool) };
 }
 
 function formIdOf(startEvent: XmlElement): string | null {

@@ -27,8 +27,12 @@ export function applyProcess(tables: Tables, { value, intent }: ProjectedEvent<'
       `INSERT INTO elements (definition, elementId, name, type, source, target) VALUES (?, ?, ?, ?, ?, ?)
        ON CONFLICT DO UPDATE SET name = excluded.name, type = excluded.type, source = excluded.source, target = excluded.target`,
     );
-    for (const { elementId, name, type, source, target } of model.elements) {
+    for (const { elementId, name, type, source, target, inbound } of model.elements) {
       insert.run(key, elementId, name, type, source, target);
+      if (inbound === undefined) continue;
+      database
+        .prepare('INSERT OR IGNORE INTO inboundElements VALUES (?, ?, ?, ?, ?)')
+        .run(key, elementId, inbound.connectorType, inbound.toolName, JSON.stringify(inbound.toolProperties));
     }
     keepResource(tables, key, value.resource);
     keepDeployment(tables, key, value.deploymentKey);

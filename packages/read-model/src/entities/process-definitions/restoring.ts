@@ -13,6 +13,7 @@ export const PROCESS_DEFINITION_RESTORING: Restoring<ProcessDefinitionTables> = 
     processes: { kind: 'numbered', id: 'id', uniqueKey: ['processId', 'tenantId'] },
     definitions: HISTORY,
     elements: { kind: 'numbered', id: 'id', uniqueKey: ['definition', 'elementId'] },
+    inboundElements: HISTORY,
   },
   // The current file knows the elements of a definition that was deleted in a gap only by their ids.
   completeRows: (database) =>

@@ -6,4 +6,5 @@ export const PROCESS_DEFINITION_RETENTION: TableRules<ProcessDefinitionTables> =
   processes: DICTIONARY,
   definitions: DEPLOYED,
   elements: { ...DEPLOYED, resourceKey: 'definition' },
+  inboundElements: { ...DEPLOYED, resourceKey: 'definition' },
 };

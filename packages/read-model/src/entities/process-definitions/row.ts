@@ -4,6 +4,7 @@ export interface ProcessDefinitionTables {
   readonly processes: ProcessRow;
   readonly definitions: DefinitionRow;
   readonly elements: ElementRow;
+  readonly inboundElements: InboundElementRow;
 }
 
 /** All versions of a process share this row. */
@@ -35,4 +36,14 @@ export interface ElementRow {
   /** Only sequence flows have a source and a target. */
   readonly source: string | null;
   readonly target: string | null;
+}
+
+/** An element that stands for a tool or an inbound connector. */
+export interface InboundElementRow {
+  readonly definition: number;
+  readonly elementId: string;
+  readonly connectorType: string | null;
+  readonly toolName: string | null;
+  /** A JSON object. */
+  readonly toolProperties: string;
 }

@@ -35,6 +35,9 @@ export function applyResource(tables: Tables, { value, intent }: ProjectedEvent<
       tables.database
         .prepare('INSERT OR IGNORE INTO linkedResources VALUES (?, ?, ?, ?, ?, ?, 0)')
         .run(key, value.resourceId, value.version, value.versionTag, value.resourceName, value.tenantId);
+      tables.database
+        .prepare('INSERT OR IGNORE INTO resourceDeployments VALUES (?, ?)')
+        .run(key, value.deploymentKey);
       keepResource(tables, key, value.resource);
     });
   }

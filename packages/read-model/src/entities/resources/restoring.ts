@@ -10,5 +10,11 @@ export const RESOURCE_RESTORING: Restoring<ResourceTables> = {
     for (const entry of running.forms) applyForm(tables, restoration.eventOf(entry, 'CREATED'));
     for (const entry of running.resources) applyResource(tables, restoration.eventOf(entry, 'CREATED'));
   },
-  olderRows: { forms: HISTORY, linkedResources: HISTORY, deployedFiles: HISTORY, resources: HISTORY },
+  olderRows: {
+    forms: HISTORY,
+    linkedResources: HISTORY,
+    resourceDeployments: HISTORY,
+    deployedFiles: HISTORY,
+    resources: HISTORY,
+  },
 };

@@ -5,6 +5,7 @@ import type { ResourceTables } from './row.js';
 export const RESOURCE_RETENTION: TableRules<ResourceTables> = {
   forms: DEPLOYED,
   linkedResources: DEPLOYED,
+  resourceDeployments: DEPLOYED,
   deployedFiles: DEPLOYED,
   resources: { ...DEPLOYED, deletedWith: { DEFINITION: 'key = ?1' } },
 };

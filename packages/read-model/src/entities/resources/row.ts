@@ -3,6 +3,7 @@
 export interface ResourceTables {
   readonly forms: FormRow;
   readonly linkedResources: LinkedResourceRow;
+  readonly resourceDeployments: ResourceDeploymentRow;
   readonly deployedFiles: DeployedFileRow;
   readonly resources: ResourceRow;
 }
@@ -25,6 +26,12 @@ export interface LinkedResourceRow {
   readonly resourceName: string;
   readonly tenantId: string;
   readonly isDeleted: number;
+}
+
+/** Names the deployment that has created an RPA script. */
+export interface ResourceDeploymentRow {
+  readonly key: number;
+  readonly deployment: number;
 }
 
 /** Names the deployment that has created a process definition or a decision requirements graph. */

@@ -1,17 +1,10 @@
 /** What this server checks, and what a user, a client, a group, a role or a mapping rule may do (spec 32 §3). */
 import { ownerAccess, ownerQuery, securitySettings } from '@grevy/api';
-import {
-  areUsersStored,
-  type AuthenticationSettings,
-  holdingsOf,
-  holdingsOfCaller,
-  isApiProtected,
-  isConfinedToOwnTenants,
-} from '@grevy/gateway';
-import { type IdentityData, isInScope, type Membership, type OwnerType, scopeOf } from '@grevy/protocol';
-import type { Call } from '../../call.js';
+import { areUsersStored, holdingsOf, isApiProtected, isConfinedToOwnTenants } from '@grevy/gateway';
+import { isInScope, type Membership, type OwnerType, scopeOf } from '@grevy/protocol';
 import { heldRolesOf } from '../../identity/held-roles.js';
 import { authorizationResult, isVisible } from '../../identity/identity-kinds.js';
+import { groupsClaimOf, ownHoldingsOf } from '../../identity/own-holdings.js';
 import { operation } from '../../operation.js';
 import { ok } from '../../response.js';
 import { identityDataFor } from '../identity/reading.js';
@@ -76,22 +69,6 @@ export const IDENTITY_OVERVIEW_OPERATIONS = [
     },
   }),
 ];
-
-async function ownHoldingsOf(
-  call: Call,
-): Promise<Pick<IdentityData, 'memberships' | 'authorizations' | 'roleAssignments'>> {
-  const { signIn, access, services } = call;
-  if (signIn?.profile === undefined || access.sender === undefined)
-    return { memberships: [], authorizations: [], roleAssignments: [] };
-  const hasGroupsClaim = groupsClaimOf(services.gateway.settings.authentication) !== undefined;
-  const groupIds = hasGroupsClaim ? signIn.profile.groupIds : undefined;
-  const principal = { sender: access.sender, claims: signIn.claims, groupIds };
-  return holdingsOfCaller(await identityDataFor(call), principal);
-}
-
-function groupsClaimOf(authentication: AuthenticationSettings): string | undefined {
-  return authentication.mode === 'oidc' ? authentication.oidc.groupsClaim : undefined;
-}
 
 /** A stored membership has further fields. */
 function membershipResult({ containerType, containerId, memberType, memberId }: Membership): Membership {

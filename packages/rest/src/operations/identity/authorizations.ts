@@ -1,15 +1,40 @@
 /** Authorizations: which permissions an owner has on a resource (spec 32 §3, §4). */
-import { authorizationCreateResult, authorizationRequest } from '@grevy/api';
+import {
+  authorizationCreateResult,
+  authorizationRequest,
+  authorizationResource,
+  ownAuthorizationSearchResult,
+} from '@grevy/api';
 import { changeAuthorization } from '@grevy/gateway/commands/change-identity';
-import { jsonBody } from '../../http/request-body.js';
+import { jsonBody, optionalJsonBody } from '../../http/request-body.js';
+import { authorizationRow } from '../../identity/identity-kinds.js';
+import { ownHoldingsOf } from '../../identity/own-holdings.js';
+import { searchInMemory } from '../../identity/search-in-memory.js';
 import { type Operation, operation } from '../../operation.js';
-import { created, NO_CONTENT } from '../../response.js';
+import { created, NO_CONTENT, ok } from '../../response.js';
 import { readingOperations } from './reading.js';
 
 const WRITING = { writes: true, needs: changeAuthorization.needs };
 
 export const AUTHORIZATION_OPERATIONS: readonly Operation[] = [
   ...readingOperations('AUTHORIZATION'),
+  operation({
+    method: 'POST',
+    path: '/authentication/me/authorizations/search',
+    summary:
+      'Search the authorizations of the caller, including those of its groups, roles and mapping rules',
+    writes: false,
+    permission: 'none',
+    body: optionalJsonBody(authorizationResource.searchRequest),
+    response: ok(ownAuthorizationSearchResult),
+    handle: async ({ body }, call) => {
+      const { authorizations } = await ownHoldingsOf(call);
+      return {
+        authorizationsEnabled: call.access.permissions.kind === 'granted',
+        ...searchInMemory(authorizations.map(authorizationRow), body),
+      };
+    },
+  }),
   operation({
     method: 'POST',
     path: '/authorizations',

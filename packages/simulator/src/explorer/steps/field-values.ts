@@ -52,6 +52,7 @@ const VALUES: readonly (readonly [RegExp, Value])[] = [
   [/^variableKey$/, keyOf('variable')],
   [/^timerKey$/, keyOf('timer')],
   [/^resourceKey$/, keyOf('processDefinition', 'decisionRequirements', 'form', 'resource')],
+  [/^formKey$/, keyOf('form')],
   [/^decision(Definition)?Key$/, keyOf('decisionDefinition')],
   [/^decisionRequirementsKey$/, keyOf('decisionRequirements')],
   [/^decisionEvaluationKey$/, keyOf('decisionEvaluation')],
@@ -72,6 +73,7 @@ const VALUES: readonly (readonly [RegExp, Value])[] = [
   [/^fetchVariables?$/, oneOf(VARIABLE_NAMES)],
   [/^name$/, oneOf(CLUSTER_VARIABLE_NAMES)],
   [/^value$/, ({ dice }) => drawValue(dice, 'x')],
+  [/^metadata$/, oneOf([{}, { team: 'sales', rank: 2 }, { team: 'Sales', rank: '2' }, { rank: 10.5 }])],
   [/^expression$/, oneOf(['=x + 1', '=camunda.vars.env.limit', '=(', 'text'])],
 
   [/^tenantIds?$/, (situation) => situation.anyTenantId()],

@@ -35,6 +35,7 @@ export const NARROWED_SEARCHES: readonly string[] = [
     'audit-logs',
     'cluster-variables',
     'global-task-listeners',
+    'resources',
     'authorizations',
   ].map((plural) => `POST /${plural}/search`),
   'POST /process-definitions/statistics/process-instances',

@@ -51,6 +51,7 @@ export const READ_RULES: Rules = {
   ...each(
     everybody,
     ...below('GET /grevy', '/health', '/events', '/identity/security'),
+    'POST /authentication/me/authorizations/search',
     'POST /grevy/answers',
     'POST /grevy/people/names/search',
   ),
@@ -61,7 +62,9 @@ export const READ_RULES: Rules = {
     'GET /jobs/statistics/global',
     ...below('POST /jobs/statistics', '/by-types', '/by-workers', '/time-series'),
   ),
-  'POST /expression/evaluation': needs('EXPRESSION', 'EVALUATE'),
+  'POST /expression/evaluation': all(needs('EXPRESSION', 'EVALUATE'), (context) =>
+    context.fields['scopeKey'] === undefined ? true : sufficient(readsPart('scopeKey'))(context),
+  ),
 
   ...each(narrowed, ...NARROWED_SEARCHES, ...Object.keys(SUMMARIES)),
   ...each(
@@ -92,8 +95,9 @@ export const READ_RULES: Rules = {
 
   ...each(
     onKey('resourceKey', ['resource'], onResource('RESOURCE', 'READ')),
-    ...below('GET /resources/{resourceKey}', '', '/content'),
+    ...below('GET /resources/{resourceKey}', '', '/content', '/content/binary'),
   ),
+  'GET /forms/{formKey}': onKey('formKey', ['form'], onResource('RESOURCE', 'READ')),
   ...each(
     onDefinition(READ_DEFINITION),
     ...below(`GET ${DEFINITION}`, '', '/xml', '/form'),
@@ -101,7 +105,7 @@ export const READ_RULES: Rules = {
   ),
   ...each(
     onDefinition(READ),
-    `POST ${DEFINITION}/statistics/element-instances`,
+    ...below(`POST ${DEFINITION}`, '/statistics/element-instances', '/variable-names/search'),
     ...below(
       `GET /grevy${DEFINITION}`,
       '/element-durations',

@@ -1,5 +1,5 @@
 /** What the operations for requesters may show. A requester lacks the permission to read instances, so the usual rules do not fit. */
-import { textOf } from './exchange.js';
+import { listOf, textOf } from './exchange.js';
 import type { ItemRule } from './readable-items.js';
 
 const isStartable: ItemRule = ({ processDefinitionId }, rights) =>
@@ -14,8 +14,17 @@ const isOwn: ItemRule = ({ processInstanceKey, userTaskKey = null, assignee }, {
     ? userTaskKey === null || assignee === username
     : entities.get(textOf(processInstanceKey))?.startedBy === username;
 
+/** An authorization is the caller's own only if the caller has everything that it grants. */
+const isHeld: ItemRule = ({ resourceType, resourceId = null, permissionTypes }, rights) =>
+  listOf(permissionTypes).every((permission) =>
+    resourceId === null
+      ? rights.hasAnywhere(textOf(resourceType), textOf(permission))
+      : rights.has(textOf(resourceType), textOf(permission), textOf(resourceId)),
+  );
+
 /** By operation, the rule for every object in its response. */
 export const RULES_OF_REQUESTERS: Readonly<Record<string, ItemRule>> = {
+  'POST /authentication/me/authorizations/search': isHeld,
   'GET /grevy/startable-processes': isStartable,
   'POST /grevy/requests/search': isOwn,
   'GET /grevy/requests/{processInstanceKey}': isOwn,

@@ -12,6 +12,7 @@ import { JOBS } from './entities/jobs.js';
 import { CORRELATED_MESSAGE_SUBSCRIPTIONS, MESSAGE_SUBSCRIPTIONS } from './entities/message-subscriptions.js';
 import { PROCESS_DEFINITIONS } from './entities/process-definitions.js';
 import { PROCESS_INSTANCES } from './entities/process-instances.js';
+import { RESOURCES } from './entities/resources.js';
 import { USER_TASKS } from './entities/user-tasks.js';
 import { VARIABLES } from './entities/variables.js';
 import { IDENTITY_CHECKS } from './identity-searches.js';
@@ -20,7 +21,13 @@ import type { Check } from './inspection.js';
 import * as histories from './instance-history.js';
 import * as people from './people.js';
 import * as requests from './requests.js';
-import { callHierarchy, effectiveVariables, incidentsWithin, visibleVariables } from './scoped-searches.js';
+import {
+  callHierarchy,
+  effectiveVariables,
+  incidentsWithin,
+  variableNames,
+  visibleVariables,
+} from './scoped-searches.js';
 import { getOf, searchOf } from './search-check.js';
 import * as definitions from './statistics/definition-statistics.js';
 import * as elements from './statistics/element-statistics.js';
@@ -48,6 +55,7 @@ export const CHECKS: Readonly<Record<string, Check>> = {
   'POST /batch-operations/search': searchOf(BATCH_OPERATIONS),
   'POST /batch-operation-items/search': searchOf(BATCH_OPERATION_ITEMS),
   'POST /cluster-variables/search': searchOf(CLUSTER_VARIABLES),
+  'POST /resources/search': searchOf(RESOURCES),
   'POST /global-task-listeners/search': searchOf(GLOBAL_TASK_LISTENERS),
   'POST /element-instances/wait-states/search': waitStates,
   'POST /grevy/inbox/search': inbox,
@@ -78,6 +86,7 @@ export const CHECKS: Readonly<Record<string, Check>> = {
   'GET /process-instances/{processInstanceKey}/call-hierarchy': callHierarchy,
   'POST /process-instances/{processInstanceKey}/incidents/search': incidentsWithin(PROCESS_INSTANCES),
   'POST /element-instances/{elementInstanceKey}/incidents/search': incidentsWithin(ELEMENT_INSTANCES),
+  'POST /process-definitions/{processDefinitionKey}/variable-names/search': variableNames,
   'POST /user-tasks/{userTaskKey}/variables/search': visibleVariables,
   'POST /user-tasks/{userTaskKey}/effective-variables/search': effectiveVariables,
   'GET /grevy/process-instances/{processInstanceKey}/history': histories.wholeHistory,

@@ -1,7 +1,7 @@
 /** Draws filters from the schema of a search. Most operands come from the items, so that a filter matches some of them. */
 import type { Json } from '../../product.js';
 import { type JsonSchema, propertyOf, resolved } from '../../request-schema.js';
-import { isList, type Item, itemsIn, textIn } from './item.js';
+import { isList, type Item, itemIn, itemsIn, textIn } from './item.js';
 import { pathsOf } from './variable-filters.js';
 
 /** The filter fields that are never drawn, each with its reason. */
@@ -45,6 +45,7 @@ export class FilterDrawing {
   #field(field: string, schema: JsonSchema, sample: Item): Json {
     const ofList = resolved(schema.items);
     if (field === '$or') return this.#some(3, () => this.filter(ofList));
+    if (field === 'metadata') return this.#metadata(schema, sample);
     if (field === 'values') return this.#some(2, () => this.#businessValue(ofList, sample));
     if (VARIABLE_FILTERS.includes(field)) return this.#some(2, () => this.#variable(ofList, sample));
     const known = () => this.#pick(valuesOf(this.#chance(0.7) ? sample : this.#pick(this.#items), field));
@@ -56,6 +57,15 @@ export class FilterDrawing {
     const { name = 'unknown', value = '1' } = this.#pick(itemsIn(sample['knownVariables'])) ?? {};
     const spelled = () => (/^-?\d+$/.test(textIn(value)) && this.#chance(0.2) ? `${textIn(value)}.0` : value);
     return { name, value: this.#condition(propertyOf(schema, 'value'), spelled) };
+  }
+
+  #metadata({ additionalProperties }: JsonSchema, sample: Item): Item {
+    const [name, value] = this.#pick(Object.entries(itemIn(sample['metadata']))) ?? ['unknown', 1];
+    const operand = this.#chance(0.8) ? value : textIn(value);
+    // The oracle orders only numbers.
+    const operators = typeof operand === 'number' ? /./ : /^(?!\$[gl]t)/;
+    const schema = typeof additionalProperties === 'object' ? additionalProperties : {};
+    return { [name]: this.#condition(schema, () => operand, operators) };
   }
 
   #businessValue(schema: JsonSchema, sample: Item): Item {

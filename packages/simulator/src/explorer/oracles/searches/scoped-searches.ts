@@ -1,12 +1,13 @@
-/** The searches and lists below one process instance, element instance or user task. */
+/** The searches and lists below one process definition, process instance, element instance or user task. */
 import { isDeepStrictEqual } from 'node:util';
 import { INCIDENTS } from './entities/incidents.js';
+import { PROCESS_DEFINITIONS } from './entities/process-definitions.js';
 import { PROCESS_INSTANCES } from './entities/process-instances.js';
 import { USER_TASKS } from './entities/user-tasks.js';
 import { VARIABLES } from './entities/variables.js';
 import { type Entity, itemsOf } from './entity.js';
 import { type Check, pick, read, violation } from './inspection.js';
-import { groupsOf, type Item, itemsIn, listIn } from './item.js';
+import { groupsOf, type Item, itemsIn, listIn, withFields } from './item.js';
 import { checkSearch, pathOf } from './search-check.js';
 
 /** The incidents of a process instance or an element instance, including those of what it has called. */
@@ -39,6 +40,23 @@ function variablesOfTask(select: (variables: readonly Item[]) => readonly Item[]
 
 export const visibleVariables = variablesOfTask((variables) => variables);
 export const effectiveVariables = variablesOfTask((variables) => variables.slice(0, 1));
+
+export const variableNames: Check = async (operation, inspection) => {
+  const { history } = inspection;
+  const definition = pick(itemsOf(PROCESS_DEFINITIONS, history), inspection);
+  if (definition === undefined) return;
+  const instanceKeys = itemsOf(PROCESS_INSTANCES, history)
+    .filter(({ processDefinitionKey }) => processDefinitionKey === definition['processDefinitionKey'])
+    .map(({ processInstanceKey }) => processInstanceKey);
+  const variables = itemsOf(VARIABLES, history).filter(({ processInstanceKey }) =>
+    instanceKeys.includes(processInstanceKey),
+  );
+  const items = groupsOf(variables, ({ name }) => name).map(([variable]) => withFields(variable, ['name']));
+  await checkSearch(
+    { operation, path: pathOf(operation, definition), items, rules: { id: ['name'] } },
+    inspection,
+  );
+};
 
 export const callHierarchy: Check = async (operation, inspection) => {
   const instances = itemsOf(PROCESS_INSTANCES, inspection.history);

@@ -6,6 +6,7 @@ export const UNCHECKED_OPERATIONS: Readonly<Record<string, readonly string[]>> =
     'GET /license',
     'GET /openapi.json',
     'GET /authentication/me',
+    'POST /authentication/me/authorizations/search',
     'GET /system/configuration',
     'GET /grevy/health',
     'GET /grevy/cluster',
@@ -20,6 +21,8 @@ export const UNCHECKED_OPERATIONS: Readonly<Record<string, readonly string[]>> =
   'It returns a file or evaluates an expression, and neither searches nor counts.': [
     'GET /resources/{resourceKey}',
     'GET /resources/{resourceKey}/content',
+    'GET /resources/{resourceKey}/content/binary',
+    'GET /forms/{formKey}',
     'GET /process-definitions/{processDefinitionKey}/xml',
     'GET /process-definitions/{processDefinitionKey}/form',
     'GET /decision-definitions/{decisionDefinitionKey}/xml',

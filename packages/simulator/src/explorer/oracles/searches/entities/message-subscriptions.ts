@@ -9,7 +9,12 @@ import { definitionKeyAt, instanceFields } from './scopes.js';
 type ElementEvent = RecordOf<'PROCESS_MESSAGE_SUBSCRIPTION'>;
 type StartEvent = RecordOf<'MESSAGE_START_EVENT_SUBSCRIPTION'>;
 
-const WITHOUT_TOOL = { toolName: null, toolProperties: {}, inboundConnectorType: null };
+const WITHOUT_TOOL = {
+  toolName: null,
+  toolProperties: {},
+  extensionProperties: {},
+  inboundConnectorType: null,
+};
 
 export const MESSAGE_SUBSCRIPTIONS: Entity = {
   id: ['messageSubscriptionKey'],

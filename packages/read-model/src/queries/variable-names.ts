@@ -1,0 +1,35 @@
+/** The names that variables have in the instances of a process definition, in any scope. */
+import type { Access } from '@grevy/protocol';
+import { READ_INSTANCES } from '../search/permissions.js';
+import { IS_READ } from '../storage/long-search.js';
+import type { Database } from '../storage/sqlite.js';
+import { hasNoValues, type QueryDefinition } from './query-definition.js';
+import { isDefinitionVisible, keyOf } from './result-rows.js';
+
+export interface VariableNamesQuery {
+  readonly processDefinitionKey: string;
+}
+
+const NAMES = `
+  SELECT name FROM names WHERE id IN (
+    SELECT v.name FROM processInstances i CROSS JOIN variables v INDEXED BY variablesByInstance ON v.instance = i.key
+    WHERE ${IS_READ} AND i.definition = ?)`;
+
+export const VARIABLE_NAMES: QueryDefinition<VariableNamesQuery, readonly string[]> = {
+  permission: READ_INSTANCES,
+  run: variableNames,
+  merge: async (query, shards) => [...new Set((await shards.askAll(query)).flat())],
+  mask: hasNoValues,
+};
+
+function variableNames(
+  database: Database,
+  { processDefinitionKey }: VariableNamesQuery,
+  access: Access,
+): readonly string[] {
+  if (!isDefinitionVisible(database, processDefinitionKey, access)) return [];
+  return database
+    .prepare<{ name: string }>(NAMES)
+    .all(keyOf(processDefinitionKey))
+    .map(({ name }) => name);
+}

@@ -1,0 +1,28 @@
+/** RPA scripts, which the API calls resources. Partition 1 has every change of them. */
+import { keyToText } from '@grevy/protocol';
+import type { Entity } from '../entity.js';
+import { groupsOf, lastOf, textOrNull } from '../item.js';
+
+export const RESOURCES: Entity = {
+  id: ['resourceKey'],
+  key: 'resourceKey',
+  itemsOf: (history) => {
+    const events = history.eventsOf('RESOURCE').filter(({ partitionId }) => partitionId === 1);
+    return groupsOf(events, ({ value }) => value.resourceKey)
+      .map(lastOf)
+      .filter(({ intent }) => intent !== 'DELETED')
+      .map(
+        ({
+          value: { resourceKey, resourceId, resourceName, version, versionTag, deploymentKey, tenantId },
+        }) => ({
+          resourceKey: keyToText(resourceKey),
+          resourceId,
+          resourceName,
+          version,
+          versionTag: textOrNull(versionTag),
+          deploymentKey: keyToText(deploymentKey),
+          tenantId,
+        }),
+      );
+  },
+};
