@@ -26,3 +26,5 @@ export { scalingProgress } from './commands/scale/scale-up.js';
 export { runningPurge } from './commands/purge/purge.js';
 export { querySignOut } from './commands/sign-out.js';
 export { startImportDryRun, type DryRunTarget, type ImportDryRun } from './import/dry-run.js';
+export { holdViolation } from './import/hold.js';
+export { queryImport } from './import/query.js';

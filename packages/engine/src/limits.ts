@@ -212,3 +212,18 @@ export const GROUP_NAMES_PAGE_BATCH_SHARE = 1 / 4;
 
 /** Leased jobs that one poll without leases counts as skipped. Counting all would make it slow behind many of them. */
 export const MAX_COUNTED_SKIPPED_JOBS = 100;
+
+/** Parts of one imported hierarchy; a hierarchy with more is rejected. Clients send parts of about a megabyte. */
+export const MAX_IMPORT_PARTS = 1_000;
+
+/** Findings that are reported for one hierarchy or resource. Further ones are left out. */
+export const MAX_IMPORT_FINDINGS = 20;
+
+/** Tokens that an import places on one sequence flow; more are rejected. */
+export const MAX_IMPORTED_TOKENS = 1_000_000;
+
+/** Of a batch: the size of a page of the subscriptions that a release opens, and of a page of the state that is read back. */
+export const IMPORT_PAGE_BATCH_SHARE = 1 / 8;
+
+/** Subscriptions or hierarchies in such a page, however small they are. */
+export const IMPORT_PAGE_ITEMS = 1_000;

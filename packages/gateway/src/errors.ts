@@ -2,7 +2,7 @@
  * The error catalogue of the gateway: every error that it produces itself, with code and text (spec 01 §2.2, §4, §7).
  * Texts are part of the protocol: clients and their tests match on them.
  */
-import { rejectionMessage } from '@grevy/protocol';
+import { isHoldRejection, rejectionMessage } from '@grevy/protocol';
 import type { CommandOutcome } from '@grevy/protocol';
 import { isoDuration } from '@grevy/protocol/iso-duration';
 import { GrpcError, StatusCode, type StatusDetail } from './grpc/status.js';
@@ -45,6 +45,7 @@ export class UpgradeNotFinishedError extends GrpcError {
 }
 
 export function rejected({ intent, rejectionType, reason }: Omit<Rejected, 'kind'>): GrpcError {
+  if (isHoldRejection(rejectionType, reason)) return new GrpcError(StatusCode.UNAVAILABLE, reason);
   return new RejectionError(intent, rejectionType, reason);
 }
 

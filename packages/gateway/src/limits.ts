@@ -331,3 +331,15 @@ export const MAX_RUNNING_PASSWORD_HASHES = 2;
 
 /** Password hashes that may wait for their turn; further calls are rejected. */
 export const MAX_WAITING_PASSWORD_HASHES = 500;
+
+/** Commands of one request of an import that are on their way at the same time. Further ones wait. */
+export const MAX_IMPORT_COMMANDS_IN_FLIGHT = 32;
+
+/** Milliseconds between two checks of whether all partitions have begun or ended a hold. */
+export const HOLD_POLL_MS = 25;
+
+/** Milliseconds that a request waits for that. It then fails with UNAVAILABLE, and may be repeated. */
+export const HOLD_TIMEOUT_MS = 60_000;
+
+/** Characters of the id of a bundle; a longer one is rejected. */
+export const MAX_BUNDLE_ID_LENGTH = 256;

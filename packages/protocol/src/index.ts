@@ -201,6 +201,7 @@ export type * from './values/variable.js';
 export * from './sent-messages.js';
 export * from './trace-ids.js';
 export {
+  correlationKeyOfEntry,
   INSTANCE_ENTRIES,
   MESSAGE_ENTRIES,
   NOT_REPORTED,
@@ -215,3 +216,18 @@ export {
 export * from './import/entry-differences.js';
 export * from './import/entry-json.js';
 export * from './import/finding.js';
+export * from './import/hold.js';
+export * from './import/scope-order.js';
+export {
+  asItems,
+  entriesOfItems,
+  type HoldKind,
+  HOLDS,
+  IMPORT_PARTITION_ID,
+  type ImportQueryValue,
+  type ImportValue,
+  instanceItem,
+  partitionImportStatus,
+  type PartitionImportStatus,
+  type StoredHierarchy,
+} from './values/import.js';

@@ -50,3 +50,6 @@ export const MAX_SUMMARY_LENGTH = 400;
  * others write one item (ADR 171). Readers of stored logs rely on this number, so it must not change.
  */
 export const LIST_WINDOW_RECORDS = 250_000;
+
+/** What an import adds to the highest counter of its source, so that a source that runs on never issues a key of the target. */
+export const IMPORT_KEY_GAP = 2 ** 36;

@@ -8,6 +8,7 @@ import type { AnyObjectSchema, Infer, InferInput } from './schema/description.js
 import {
   SINCE_8_3,
   SINCE_8_9,
+  STORED_ONLY_SINCE_8_10,
   STORED_ONLY_SINCE_8_9,
   STORED_ONLY_SINCE_HARDENING,
   type Since,
@@ -73,6 +74,7 @@ import {
   identitySetup,
   identitySetupIntents,
 } from './values/identity-entries.js';
+import { importIntents, importQuery, importQueryIntents, importValue } from './values/import.js';
 import { incident, incidentIntents } from './values/incident.js';
 import { job, jobIntents } from './values/job.js';
 import { jobBatch, jobBatchIntents } from './values/job-batch.js';
@@ -676,6 +678,22 @@ export const VALUE_TYPES = {
     intents: userTaskActorIntents,
     since: STORED_ONLY_SINCE_HARDENING,
     owner: 'instance',
+    consumers: [],
+  },
+  IMPORT: {
+    id: 244,
+    value: importValue,
+    intents: importIntents,
+    since: STORED_ONLY_SINCE_8_10,
+    owner: 'none',
+    consumers: ['read model'],
+  },
+  IMPORT_QUERY: {
+    id: 245,
+    value: importQuery,
+    intents: importQueryIntents,
+    since: STORED_ONLY_SINCE_8_10,
+    owner: 'none',
     consumers: [],
   },
   CHECKPOINT: {

@@ -186,3 +186,6 @@ export const MAX_CHECKED_FILES = 100;
 
 /** Keys of process instances that one group of the audit log lists; its count covers all of them. */
 export const MAX_INSTANCE_KEYS_OF_GROUP = 100;
+
+/** How many times the maximum message size the body of an import may have. As JSON, a file is Base64 and a variable is escaped. */
+export const IMPORT_BODY_FACTOR = 3;

@@ -111,7 +111,7 @@ function entryOf<V extends Variants>(entries: V): Schema<VariantOf<V>> {
   };
 }
 
-/** The versions of one id must ascend, within a request and from one request to the next; a DELETED_VERSION comes after them. */
+/** In any order, but after the cluster variables that the start events of a process read. */
 export const importedResources = object(
   { bundleId: text, entries: listOf(entryOf(RESOURCE_ENTRIES), MAX_IMPORT_ITEMS) },
   'refused',
@@ -158,7 +158,7 @@ export type ImportResults = Result<typeof importResults>;
 
 export const stateRequest = object(
   {
-    /** The resources are read from partition 1, in an order in which they can be imported. */
+    /** The resources are read from partition 1. */
     section: choice('RESOURCES', 'INSTANCES', 'MESSAGES'),
     partitionId: optional(integer, 1),
     /** The `endCursor` of the page before. */

@@ -9,9 +9,12 @@
  *  4. The same calls with the same times give the same batches, byte by byte.
  */
 import {
-  runningPurge,
+  currentPartitionCount,
+  holdViolation,
   queryIdentities,
+  queryImport,
   querySignOut,
+  runningPurge,
   scalingProgress,
   type DueCommand,
   type Engine,
@@ -29,6 +32,7 @@ import {
   type CommandRequest,
   type CommandSequence,
   type IdentityQueryValue,
+  type ImportQueryValue,
   type Key,
   type ResponseRecord,
   type SignOutValue,
@@ -189,11 +193,12 @@ export class PartitionCore {
   }
 
   /**
-   * The response to a request that only reads the state; undefined for a command, which is to be offered. It writes no record, so
-   * it also works while processing is paused. It may leave when the log has all turns so far.
+   * The response to a request that only reads the state, or that a hold rejects; undefined for a command, which is to be offered. It
+   * writes no record, so it also works while processing is paused. It may leave when the log has all turns so far.
    */
   query<V extends ValueType>(request: CommandRequest<V>): EngineResponse | undefined {
-    if (request.intent !== 'QUERY' || this.#phase !== 'LEADING') return undefined;
+    if (this.#phase !== 'LEADING') return undefined;
+    if (request.intent !== 'QUERY') return this.#rejectionOfHold(request as DueCommand);
     const record = this.#queried(request);
     return { kind: 'accepted', requestId: (this.#lastRequestId += 1), record };
   }
@@ -326,6 +331,20 @@ export class PartitionCore {
     return this.#phase === 'LEADING' && !this.#isPaused && this.#hasDiskSpace;
   }
 
+  #rejectionOfHold(request: DueCommand): EngineResponse | undefined {
+    const reason = holdViolation(this.engine.state, request);
+    if (reason === undefined) return undefined;
+    const requestId = (this.#lastRequestId += 1);
+    return { kind: 'rejected', requestId, intent: request.intent, rejectionType: 'INVALID_STATE', reason };
+  }
+
+  /** Whether no command waits here, and the other partitions have processed all that this one has sent. */
+  get #isIdle(): boolean {
+    const isSettled = this.#exchange.barrier();
+    const partitionIds = Array.from({ length: currentPartitionCount(this.engine) }, (_, index) => index + 1);
+    return this.waitingCommands === 0 && partitionIds.every(isSettled);
+  }
+
   #queried<V extends ValueType>(request: CommandRequest<V>): ResponseRecord {
     const { state, environment } = this.engine;
     if (request.valueType === 'PURGE') {
@@ -333,6 +352,11 @@ export class PartitionCore {
     }
     if (request.valueType === 'SCALE') {
       return { valueType: 'SCALE', intent: 'QUERIED', key: NO_KEY, value: scalingProgress(this.engine) };
+    }
+    if (request.valueType === 'IMPORT_QUERY') {
+      const log = { position: this.#lastPosition, isIdle: this.#isIdle };
+      const value = queryImport(this.engine, request.value as ImportQueryValue, log);
+      return { valueType: 'IMPORT_QUERY', intent: 'QUERIED', key: NO_KEY, value };
     }
     if (request.valueType === 'SIGN_OUT') {
       const value = querySignOut(state, request.value as SignOutValue);

@@ -5,6 +5,7 @@
  *  1. Of each kind of check at most COMMANDS_PER_CHECK due things are on the log and not yet processed, so that other
  *     commands pass between them however many are due at once.
  *  2. While nothing will be due, no check runs: a partition at rest costs nothing.
+ *  3. While the partition is on hold, nothing is due: it only repeats what is unanswered (spec 37 §4).
  */
 import {
   dueJobBackoffs,
@@ -66,6 +67,7 @@ export class ScheduledChecks {
   readonly #batchOperations: BatchOperationScheduler;
   /** The earliest date at which a timer or a backoff ends, and the pause before it is checked. */
   #next: { readonly dueDate: number; readonly pause: Period } | undefined;
+  #wasOnHold: boolean;
 
   constructor(
     engine: Engine,
@@ -75,6 +77,7 @@ export class ScheduledChecks {
   ) {
     const { state } = engine;
     this.#state = state;
+    this.#wasOnHold = state.imports.isOnHold;
     this.#termCommands = new TermCommands(engine, outlet, at);
     this.#distributionBarrier = outlet.barrier();
     this.#distributions = new Period(DISTRIBUTION_CHECK_MS, at);
@@ -94,17 +97,12 @@ export class ScheduledChecks {
 
   /** Milliseconds until it is time to check; undefined when nothing will be due. */
   restMs(at: Moment): number | undefined {
-    if (this.#continuing.size > 0) return 0;
-    const { jobDeadlines, messages, pendingDistributions } = this.#state;
-    const isDistributing = pendingDistributions.size > 0 || this.#distributionCycles.size > 0;
+    const isDistributing = this.#state.pendingDistributions.size > 0 || this.#distributionCycles.size > 0;
     const restMs = Math.min(
-      restUntil(this.#next?.dueDate, this.#next?.pause, at),
-      restUntil(jobDeadlines.earliest, this.#jobTimeouts, at),
-      restUntil(messages.deadlines.earliest, this.#messageExpiry, at),
+      this.#state.imports.isOnHold ? Infinity : this.#restUntilDue(at),
       isDistributing ? this.#distributions.restMs(at) : Infinity,
       this.#termCommands.restMs(at),
       this.#repeater.restMs(at),
-      this.#batchOperations.restMs(at),
     );
     return restMs === Infinity ? undefined : restMs;
   }
@@ -125,6 +123,10 @@ export class ScheduledChecks {
   /** Writes and sends what is due, as far as it is time to check it. */
   check(at: Moment): void {
     this.#termCommands.check(at);
+    if (this.#state.imports.isOnHold) {
+      if (this.#distributions.isOver(at)) this.#repeatDistributions();
+      return this.#repeater.check(at);
+    }
     const continuing = [...this.#continuing];
     this.#continuing.clear();
     for (const name of continuing) this.#run(name, at);
@@ -138,6 +140,10 @@ export class ScheduledChecks {
 
   /** A command of the log was processed: the check that wrote it may go on. */
   commandProcessed(command: AnyRecord): void {
+    const { isOnHold } = this.#state.imports;
+    // An import announces no due dates.
+    if ((this.#wasOnHold || command.valueType === 'IMPORT') && !isOnHold) this.resumed();
+    this.#wasOnHold = isOnHold;
     this.#repeater.stateChanged();
     this.#batchOperations.commandProcessed(command);
     if (command.sourceRecordPosition !== -1 || !isCheck(command.intent)) return;
@@ -148,6 +154,17 @@ export class ScheduledChecks {
     if (pass.waiting > 0) return;
     if (pass.isUnfinished) this.#continuing.add(name);
     else this.#passes.delete(name);
+  }
+
+  #restUntilDue(at: Moment): number {
+    if (this.#continuing.size > 0) return 0;
+    const { jobDeadlines, messages } = this.#state;
+    return Math.min(
+      restUntil(this.#next?.dueDate, this.#next?.pause, at),
+      restUntil(jobDeadlines.earliest, this.#jobTimeouts, at),
+      restUntil(messages.deadlines.earliest, this.#messageExpiry, at),
+      this.#batchOperations.restMs(at),
+    );
   }
 
   #repeatDistributions(): void {

@@ -39,7 +39,11 @@ export function publishWork(processing: Processing, jobKey: Key, job: ValueOf<'J
     job.leaseToken !== '',
   );
   const withLease = stream?.withLease === true;
-  if (stream === undefined || (withLease && !state.featureLevel.has('ENGINE_OF_8_10'))) {
+  if (
+    stream === undefined ||
+    state.imports.isOnHold ||
+    (withLease && !state.featureLevel.has('ENGINE_OF_8_10'))
+  ) {
     notifyJobsAvailable(processing, job.type);
     return;
   }

@@ -14,6 +14,17 @@ import { createChunk } from './batch-operation/create-chunk.js';
 import { createBatchOperation } from './batch-operation/create.js';
 import { executeItem } from './batch-operation/execute.js';
 import { changeClusterVariable } from './cluster-variable/change.js';
+import { abortImport, beginImport, holdForExport, liftHold } from './import/begin.js';
+import { importInstance } from './import/instance.js';
+import { importMessage } from './import/message.js';
+import {
+  continuePreparing,
+  finishRelease,
+  openSubscriptions,
+  prepareRelease,
+  releaseImport,
+} from './import/release.js';
+import { importResource } from './import/resource.js';
 import { reportSecretError } from './job/report-secret-error.js';
 import { clearPartition, finishPurge, flushPartition, startPurge } from './purge/purge.js';
 import { changeClock } from './clock/change.js';
@@ -164,6 +175,22 @@ const HANDLERS: { readonly [V in WithCommands]: HandlersByIntent<V> } = {
     FINISH: finishPurge,
     QUERY: SKIPPED,
   },
+  IMPORT: {
+    BEGIN: beginImport,
+    RESOURCE: importResource,
+    INSTANCE: importInstance,
+    MESSAGE: importMessage,
+    RELEASE: releaseImport,
+    PREPARE: prepareRelease,
+    CONTINUE_PREPARING: continuePreparing,
+    OPEN_SUBSCRIPTIONS: openSubscriptions,
+    FINISH: finishRelease,
+    ABORT: abortImport,
+    HOLD: holdForExport,
+    LIFT: liftHold,
+  },
+  // The partition answers it without a record: see import/query.ts.
+  IMPORT_QUERY: { QUERY: SKIPPED },
   SIGN_OUT: { CREATE: createSignOut, QUERY: SKIPPED },
   SCALE: {
     SCALE_UP: scaleUp,

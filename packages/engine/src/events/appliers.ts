@@ -21,6 +21,21 @@ import {
   batchOperationPartitionCompleted,
   batchOperationSuspended,
 } from './batch-operation.js';
+import {
+  collectionEvaluated,
+  exportHeld,
+  holdEnded,
+  importAborted,
+  importBegun,
+  importPrepared,
+  importPreparing,
+  importRejected,
+  instanceImported,
+  messageImported,
+  partStored,
+  resourceImported,
+  subscriptionsOpened,
+} from './import.js';
 import { cleared, purgeCompleted, purged } from './purge.js';
 import { definitionsCopied, partitionCountsSet, startEventsCopied } from './scale.js';
 import { clockOffsetSet, clockPinned } from './clock.js';
@@ -333,6 +348,24 @@ const APPLIERS: { readonly [V in WithEvents]: AppliersByIntent<V> } = {
     UNASSIGNED: [readyRoleUnassigned],
   },
   IDENTITY_QUERY: { QUERIED: [noChange] },
+  IMPORT: {
+    BEGUN: [importBegun],
+    RESOURCE_IMPORTED: [resourceImported],
+    PART_STORED: [partStored],
+    INSTANCE_IMPORTED: [instanceImported],
+    COLLECTION_EVALUATED: [collectionEvaluated],
+    MESSAGE_IMPORTED: [messageImported],
+    REPEATED: [noChange],
+    REJECTED: [importRejected],
+    PREPARING: [importPreparing],
+    SUBSCRIPTIONS_OPENED: [subscriptionsOpened],
+    PREPARED: [importPrepared],
+    RELEASED: [holdEnded],
+    ABORTED: [importAborted],
+    HELD: [exportHeld],
+    LIFTED: [holdEnded],
+  },
+  IMPORT_QUERY: { QUERIED: [noChange] },
   PURGE: {
     CLEARED: [cleared],
     FLUSHED: [noChange],

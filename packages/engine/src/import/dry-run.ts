@@ -1,5 +1,38 @@
 /** The dry run of an import: the engine's own validation in memory, without a log (spec 37 §6). */
-import type { ImportFinding, InstanceEntry, Key, MessageEntry, ResourceEntry } from '@grevy/protocol';
+import {
+  asItems,
+  correlationKeyOfEntry,
+  counterOfKey,
+  missingPartitionFinding,
+  tooLargeFinding,
+  IMPORT_KEY_GAP,
+  IMPORT_PARTITION_ID,
+  LATEST_FEATURE_LEVEL,
+  NO_KEY,
+  partitionOfKey,
+  subscriptionPartition,
+  type AnyRecord,
+  type ImportFinding,
+  type ImportValue,
+  type InstanceEntry,
+  type Key,
+  type MessageEntry,
+  type ResourceEntry,
+  type ValueOf,
+} from '@grevy/protocol';
+import { importHierarchy } from '../commands/import/instance.js';
+import { writeResource } from '../commands/import/resource.js';
+import { importValue } from '../commands/import/steps.js';
+import { Batch, fitsIntoBatch } from '../kernel/batch.js';
+import type { EngineEnvironment } from '../kernel/environment.js';
+import { NO_JOB_STREAMS } from '../kernel/job-streams.js';
+import { LoopCaches } from '../kernel/loop-caches.js';
+import { DEFAULT_AUTHORIZED_TENANTS, Processing } from '../kernel/processing.js';
+import { DEFAULT_LIMITS } from '../limits.js';
+import { EngineState } from '../state/engine-state.js';
+import { Findings } from './findings.js';
+import { checkMessage } from './validation/check-message.js';
+import { checkResource } from './validation/check-resource.js';
 
 /** The server that is to take the import. `GET /v2/grevy/import` reports its settings. */
 export interface DryRunTarget {
@@ -12,6 +45,8 @@ export interface DryRunTarget {
   readonly runsUserTasksAsJobs?: boolean;
   readonly allowsStraightThroughLoops?: boolean;
   readonly maxBatchBytes?: number;
+  /** The names and timers of start events may read them. */
+  readonly clusterVariables?: readonly ValueOf<'CLUSTER_VARIABLE'>[];
 }
 
 /**
@@ -19,12 +54,112 @@ export interface DryRunTarget {
  * a key that two hierarchies share, and a start lock without its instance.
  */
 export interface ImportDryRun {
-  /** Before all hierarchies, and in the order of the import: the versions of one id ascend. */
+  /** Before all hierarchies. */
   resource(entry: ResourceEntry): readonly ImportFinding[];
   hierarchy(rootKey: Key, entries: readonly InstanceEntry[]): readonly ImportFinding[];
   message(entry: MessageEntry): readonly ImportFinding[];
 }
 
 export function startImportDryRun(target: DryRunTarget): ImportDryRun {
-  throw new Error(`The engine cannot yet import into ${target.partitionCount} partitions`);
+  const state = new EngineState(IMPORT_PARTITION_ID);
+  const { maxBatchBytes = DEFAULT_LIMITS.maxBatchBytes, routingPartitionCount } = target;
+  const fits = (fields: Partial<ImportValue>, copies = 1) =>
+    fitsIntoBatch(
+      { valueType: 'IMPORT', value: importValue.create(fields), rejectionReason: '' },
+      maxBatchBytes / copies,
+    );
+
+  /** One state stands for every partition, because nothing but the resources stays in it. */
+  function onPartition<Result>(
+    partitionId: number,
+    isKept: boolean,
+    process: (processing: Processing) => Result,
+  ): Result {
+    state.mark();
+    const batch = new Batch(1, 0, target.nowMs, 1, Number.MAX_SAFE_INTEGER);
+    const environment = environmentOf(target, partitionId, maxBatchBytes);
+    const result = process(
+      new Processing(state, environment, batch, COMMAND, undefined, new Map(), new LoopCaches()),
+    );
+    if (isKept) state.commit();
+    else state.rollback();
+    return result;
+  }
+
+  onPartition(IMPORT_PARTITION_ID, true, (processing) => {
+    const highestCounter = Math.max(0, ...target.highestKeys.map(counterOfKey));
+    state.featureLevel.raise(LATEST_FEATURE_LEVEL);
+    processing.event('LOWEST_KEY', 'RAISED', NO_KEY, { counter: highestCounter + IMPORT_KEY_GAP });
+    processing.newEvent('IMPORT', 'BEGUN', importValue.create({ highestCounter, routingPartitionCount }));
+    for (const value of target.clusterVariables ?? [])
+      processing.newEvent('CLUSTER_VARIABLE', 'CREATED', value);
+  });
+
+  return {
+    resource(entry) {
+      // The batch of the first partition also has the distribution.
+      if (!fits({ resources: asItems([entry]) }, target.partitionCount > 1 ? 2 : 1))
+        return [tooLargeFinding(maxBatchBytes)];
+      return onPartition(IMPORT_PARTITION_ID, true, (processing) => {
+        const checked = checkResource(processing, entry);
+        if (checked instanceof Findings) return checked.all;
+        writeResource(processing, checked, '');
+        return [];
+      });
+    },
+
+    hierarchy(rootKey, entries) {
+      const partitionId = partitionOfKey(rootKey);
+      if (partitionId < 1 || partitionId > target.partitionCount) return [missingPartitionFinding(rootKey)];
+      const items = asItems(entries);
+      if (!fits({ entries: items }) && !items.every((item) => fits({ entries: [item] })))
+        return [tooLargeFinding(maxBatchBytes)];
+      return onPartition(
+        partitionId,
+        false,
+        (processing) => importHierarchy(processing, importValue.create({ rootKey, entries: items })).all,
+      );
+    },
+
+    message(entry) {
+      if (!fits({ messages: asItems([entry]) })) return [tooLargeFinding(maxBatchBytes)];
+      const partitionId = subscriptionPartition(correlationKeyOfEntry(entry), routingPartitionCount);
+      return onPartition(partitionId, false, (processing) => checkMessage(processing, entry, false).all);
+    },
+  };
 }
+
+function environmentOf(target: DryRunTarget, partitionId: number, maxBatchBytes: number): EngineEnvironment {
+  return {
+    partitionId,
+    partitionCount: target.routingPartitionCount,
+    brokerVersion: COMMAND.brokerVersion,
+    limits: { ...DEFAULT_LIMITS, maxBatchBytes },
+    enforcesUniqueBusinessIds: target.enforcesUniqueBusinessIds === true,
+    runsUserTasksAsJobs: target.runsUserTasksAsJobs === true,
+    allowsStraightThroughLoops: target.allowsStraightThroughLoops === true,
+    jobStreams: NO_JOB_STREAMS,
+    zone: 'UTC',
+    random: () => 0,
+  };
+}
+
+/** Stands for the command of every step. No rule reads it. */
+const COMMAND: AnyRecord = {
+  position: 0,
+  sourceRecordPosition: -1,
+  key: NO_KEY,
+  timestamp: 0,
+  recordType: 'COMMAND',
+  valueType: 'IMPORT',
+  intent: 'INSTANCE',
+  rejectionType: 'NULL_VAL',
+  rejectionReason: '',
+  brokerVersion: '0.0.0',
+  partitionId: IMPORT_PARTITION_ID,
+  authorizedTenants: DEFAULT_AUTHORIZED_TENANTS,
+  recordVersion: 1,
+  value: importValue.create({}),
+  processedInBatch: false,
+  operationReference: undefined,
+};

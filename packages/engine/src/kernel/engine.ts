@@ -7,12 +7,14 @@
  *  3. Every accepted or rejected client command yields at least one record (spec 10 §1.1).
  */
 import type { AnyRecord, Key } from '@grevy/protocol';
+import { isDistributed } from '../behaviours/command-distribution.js';
 import type { DueCommand } from '../checks/due-command.js';
 import { handlerOf } from '../commands/handlers.js';
 import { applyAttachment, ATTACHMENT_CODEC, type Attachment } from '../delivery/attachment.js';
 import { enqueueCommands } from '../delivery/enqueue-commands.js';
 import { applyEvent } from '../events/appliers.js';
 import { rememberRejection } from '../events/rejections.js';
+import { holdViolation } from '../import/hold.js';
 import { checkedLimits } from '../limits.js';
 import type { EngineState } from '../state/engine-state.js';
 import { bannedFromOutside, isBanned } from './banning.js';
@@ -141,6 +143,7 @@ export class Engine {
   #run(processing: Processing): void {
     const { batch } = processing;
     if (isLeftFromBeforePurge(this.state, processing.initialCommand)) return;
+    if (this.state.imports.isOnHold && rejectIfHeld(processing)) return;
     for (
       let next: AnyRecord | undefined = processing.initialCommand;
       next !== undefined;
@@ -219,6 +222,19 @@ function mayHaveNewKey({ recordType, valueType, sourceRecordPosition }: AnyRecor
 /** A follow-up command that was still waiting on the log when its process instance was purged. */
 function isLeftFromBeforePurge({ purges }: EngineState, { sourceRecordPosition }: AnyRecord): boolean {
   return sourceRecordPosition >= 0 && sourceRecordPosition < purges.status.commandPosition;
+}
+
+/**
+ * For a command that was on the log before the hold began. An export lets the engine's own commands come to rest, and an import has
+ * none but those that other partitions have distributed.
+ */
+function rejectIfHeld(processing: Processing): boolean {
+  const { state, initialCommand, hasRequest } = processing;
+  const isOfClient =
+    hasRequest || (state.imports.status.hold === 'IMPORT' && !isDistributed(processing, initialCommand));
+  const reason = isOfClient ? holdViolation(state, initialCommand) : undefined;
+  if (reason !== undefined) processing.rejectAndRespond('INVALID_STATE', reason);
+  return reason !== undefined;
 }
 
 function processCommand(processing: Processing, command: AnyRecord): void {

@@ -32,6 +32,7 @@ import { GlobalListeners } from './global-listeners.js';
 import { GroupNames } from './group-names.js';
 import { HistoryDeletions } from './history-deletions.js';
 import { Identities } from './identities.js';
+import { Imports } from './imports.js';
 import { Inbox } from './inbox.js';
 import { incident, type Incident } from './incident.js';
 import { InitialEntries } from './initial-entries.js';
@@ -159,6 +160,7 @@ export class EngineState {
   readonly messageCorrelations;
   readonly clock: Clock;
   readonly purges: Purges;
+  readonly imports: Imports;
   readonly signOuts: SignOuts;
   readonly scaling: Scaling;
   readonly featureLevel: FeatureLevel;
@@ -242,6 +244,7 @@ export class EngineState {
     this.groupNames = new GroupNames(tables);
     this.lowestKey = new LowestKey(tables);
     this.purges = new Purges(tables);
+    this.imports = new Imports(tables);
     this.scaling = new Scaling(tables);
     this.taskCompletions = tables.table('task-completions', entityCodec(taskCompletions));
     this.processModels = new ProcessModels((key) => this.processDefinitions.get(key)?.value);

@@ -9,7 +9,13 @@ const CREATED = 'createdMs';
 
 /** The fields that the engine does not keep, or computes itself. */
 const UNCOMPARED_FIELDS: Readonly<Record<ImportEntry['type'], readonly string[]>> = {
-  ELEMENT_INSTANCE: ['childCount', 'activeSequenceFlows', 'value.loopCardinality', ...PATHS],
+  ELEMENT_INSTANCE: [
+    'childCount',
+    'acceptsOnlyBoundaryEvents',
+    'activeSequenceFlows',
+    'value.loopCardinality',
+    ...PATHS,
+  ],
   WAITING_TOKENS: [],
   INPUT_COLLECTION: [],
   VARIABLE: [
@@ -20,12 +26,19 @@ const UNCOMPARED_FIELDS: Readonly<Record<ImportEntry['type'], readonly string[]>
     'value.basePosition',
   ],
   JOB: [CREATED, 'value.variables'],
-  USER_TASK: [CREATED, 'value.action', 'value.changedAttributes', 'value.variables'],
+  USER_TASK: [
+    CREATED,
+    'value.rootProcessInstanceKey',
+    'changedValue.rootProcessInstanceKey',
+    'value.action',
+    'value.changedAttributes',
+    'value.variables',
+  ],
   INCIDENT: PATHS,
   TIMER: [CREATED],
   MESSAGE_SUBSCRIPTION: [CREATED, 'messageSideKey', 'value.subscriptionPartitionId', 'value.variables'],
   SIGNAL_SUBSCRIPTION: [CREATED],
-  CONDITIONAL_SUBSCRIPTION: [CREATED],
+  CONDITIONAL_SUBSCRIPTION: [CREATED, 'value.variableNames'],
   COMPENSATION_SUBSCRIPTION: [CREATED],
   EVENT_TRIGGER: [],
   PROCESS: [

@@ -1,4 +1,5 @@
 /** Why something is not imported exactly as the source has it (spec 37 §6). */
+import { keyToText, partitionOfKey, type Key } from '../key.js';
 
 /** A derived value may be accepted. What is rejected can only be skipped. */
 export const FINDING_VERDICTS = ['derived', 'rejected'] as const;
@@ -9,4 +10,23 @@ export interface ImportFinding {
   readonly verdict: (typeof FINDING_VERDICTS)[number];
   readonly reason: string;
   readonly remedy: string;
+}
+
+/** The findings that a gateway may have to make itself, because no partition takes the command. */
+export function tooLargeFinding(maxBytes: number): ImportFinding {
+  return {
+    kind: 'too-large',
+    verdict: 'rejected',
+    reason: `An entry does not fit into a message of ${maxBytes} bytes.`,
+    remedy: 'Raise the maximum message size of the target, or make the value smaller in the source.',
+  };
+}
+
+export function missingPartitionFinding(rootKey: Key): ImportFinding {
+  return {
+    kind: 'missing-partition',
+    verdict: 'rejected',
+    reason: `The hierarchy ${keyToText(rootKey)} belongs to partition ${partitionOfKey(rootKey)}, which the target does not have.`,
+    remedy: 'Give the target at least as many partitions as the source has.',
+  };
 }

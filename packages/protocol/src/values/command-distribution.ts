@@ -10,6 +10,7 @@ import { clock } from './clock.js';
 import { deployment } from './deployment.js';
 import { globalListener } from './global-listener.js';
 import { groupNames } from './group-names.js';
+import { importValue } from './import.js';
 import { message } from './message.js';
 import { messageSubscription } from './message-subscription.js';
 import { purge } from './purge.js';
@@ -36,6 +37,7 @@ export const EXCHANGED_VALUES = {
   PURGE: purge,
   SCALE: scale,
   GROUP_NAMES: groupNames,
+  IMPORT: importValue,
 } as const;
 
 export type DistributedValueType = 'NULL_VAL' | keyof typeof EXCHANGED_VALUES;

@@ -68,6 +68,8 @@ const elementInstance = object((field) => ({
   isInterruptedByInstruction: field.boolean(false),
   /** Of a process instance: how often its conditional events have been triggered. Only Grevy knows. */
   conditionalTriggers: field.long(0),
+  /** Needed only where a modification has ended an interruption: the event sub-processes of the scope stay closed. */
+  acceptsOnlyBoundaryEvents: field.boolean(false),
 }));
 
 /** Tokens that wait on one incoming flow of a joining gateway. */
@@ -222,3 +224,8 @@ export type ImportEntry = InstanceEntry | ResourceEntry | MessageEntry;
 
 /** The content of the entries of one type. */
 export type EntryOf<T extends ImportEntry['type']> = Extract<ImportEntry, { readonly type: T }>['value'];
+
+/** The target's routing of this key decides the partition of the entry. */
+export function correlationKeyOfEntry({ type, value }: MessageEntry): string {
+  return type === 'START_LOCK' ? value.correlationKey : value.value.correlationKey;
+}

@@ -7,6 +7,7 @@
  *  2. Each counter equals the number of rows that it counts.
  */
 import type { AnyRecord } from '@grevy/protocol';
+import { completesStoredParts } from '../entities/imports/projection.js';
 import { MAX_CACHED_ROWS } from '../limits.js';
 import type { Change, Progress } from '../progress.js';
 import type { Purge } from '../restoring/running-state.js';
@@ -14,6 +15,7 @@ import { addGap, readGaps } from '../storage/history-gaps.js';
 import type { PartitionRow } from '../storage/shared-rows.js';
 import type { Database } from '../storage/sqlite.js';
 import { inTransaction, inTransactionOfSmallStatements } from '../storage/transaction.js';
+import { removeImportedRows } from './aborted-import.js';
 import { needsWriteBefore } from './history-deletion.js';
 import { Projectors } from './projectors.js';
 import { latestPurgeId, removePurgedRows } from './purge.js';
@@ -156,7 +158,17 @@ export class Projection {
     this.tables.changes.touchAll();
   }
 
+  /** A crash before the next write repeats the removal, which is harmless. */
+  #removeImport(): void {
+    this.#store(0);
+    inTransaction(this.database, () => removeImportedRows(this.database, this.partitionId));
+    this.#writers = this.#newWriters();
+    this.tables.changes.touchAll();
+  }
+
   #project(record: AnyRecord): void {
+    if (record.valueType === 'IMPORT' && record.intent === 'ABORTED') this.#removeImport();
+    if (completesStoredParts(record)) this.#store(MAX_CACHED_ROWS);
     const isDeletion = record.valueType === 'HISTORY_DELETION';
     if (isDeletion && needsWriteBefore(this.tables, record.value, this.#writtenPosition))
       this.#store(MAX_CACHED_ROWS);

@@ -52,6 +52,10 @@ CREATE INDEX IF NOT EXISTS openUserTasksByCreation ON userTasks (createdMs, key,
 CREATE TABLE IF NOT EXISTS instanceStarters (instance INTEGER PRIMARY KEY, username TEXT NOT NULL, startedMs INTEGER NOT NULL);
 CREATE INDEX IF NOT EXISTS instancesByStarter ON instanceStarters (username, startedMs, instance);
 
+-- The parts of an imported hierarchy until its last part arrives. Records have them only from feature level 5 on, after which no
+-- older release writes the file.
+CREATE TABLE IF NOT EXISTS importParts (root INTEGER, part INTEGER, value BLOB NOT NULL, PRIMARY KEY (root, part));
+
 -- For the deletion of a process instance. SQLite maintains the index under every release.
 CREATE INDEX IF NOT EXISTS batchOperationItemsByInstance ON batchOperationItems (instance);
 `;

@@ -15,9 +15,9 @@ export class ReceivedBody implements RequestBody {
     this.contentType = incoming.request.headers['content-type'] ?? '';
   }
 
-  async bytes(): Promise<Uint8Array> {
+  async bytes(sizeFactor = 1): Promise<Uint8Array> {
     const overheadBytes = /^multipart\//i.test(this.contentType) ? MAX_UPLOAD_OVERHEAD_BYTES : 0;
-    const maxBytes = this.maxMessageSizeBytes + overheadBytes;
+    const maxBytes = this.maxMessageSizeBytes * sizeFactor + overheadBytes;
     try {
       return await this.incoming.readBody(maxBytes);
     } catch (error) {

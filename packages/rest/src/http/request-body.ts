@@ -10,8 +10,11 @@ const UTF_8 = new TextDecoder('utf-8', { fatal: true });
 
 export interface RequestBody {
   readonly contentType: string;
-  /** @throws Problem when it is too large, or does not come in time */
-  bytes(): Promise<Uint8Array>;
+  /**
+   * @param sizeFactor how many times the maximum message size the body may have
+   * @throws Problem when it is too large, or does not come in time
+   */
+  bytes(sizeFactor?: number): Promise<Uint8Array>;
   /** For a body that is never held whole. @throws as `bytes` */
   stream(limits: StreamLimits): AsyncIterable<Buffer>;
 }
@@ -50,12 +53,12 @@ export const NO_BODY: BodyReader<undefined> = {
   shape: () => ({}),
 };
 
-export function jsonBody<T>(schema: Schema<T>): BodyReader<T> {
+export function jsonBody<T>(schema: Schema<T>, sizeFactor?: number): BodyReader<T> {
   return {
     contentType: 'application/json',
     isRequired: true,
     read: async (body, place) => {
-      const json = parseJson(await body.bytes(), REQUEST_BODY);
+      const json = parseJson(await body.bytes(sizeFactor), REQUEST_BODY);
       if (json === undefined) throw badRequest('Required request body is missing');
       return schema.read(json, place);
     },

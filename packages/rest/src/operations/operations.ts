@@ -14,6 +14,7 @@ import { GLOBAL_TASK_LISTENER_OPERATIONS } from './global-task-listeners.js';
 import { answersOperation } from './grevy/answers.js';
 import { CLUSTER_STATUS_OPERATIONS } from './grevy/cluster.js';
 import { DEFINITION_OPERATIONS } from './grevy/definitions.js';
+import { IMPORT_OPERATIONS } from './grevy/import.js';
 import { PERFORMANCE_OPERATIONS } from './grevy/performance.js';
 import { IDENTITY_OVERVIEW_OPERATIONS } from './grevy/identity.js';
 import { PASSWORD_OPERATIONS } from './grevy/password.js';
@@ -94,6 +95,7 @@ const SINGLE: readonly Operation[] = [
   ...INCIDENT_JOB_AND_COMMAND_OPERATIONS,
   ...AUDIT_GROUP_OPERATIONS,
   ...BATCH_COUNT_OPERATIONS,
+  ...IMPORT_OPERATIONS,
 ];
 
 const DESCRIBED = [...SINGLE, answersOperation(SINGLE)];

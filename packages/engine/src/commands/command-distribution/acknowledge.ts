@@ -2,6 +2,7 @@
 import { EMPTY_COMMAND_VALUE, keyToText } from '@grevy/protocol';
 import { respondToClockChange } from '../clock/change.js';
 import type { CommandHandler } from '../handler.js';
+import { continueImport } from '../import/release.js';
 import { continuePurge } from '../purge/purge.js';
 import { continueScaleUp } from '../scale/scale-up.js';
 
@@ -32,6 +33,7 @@ export const acknowledge: CommandHandler<'COMMAND_DISTRIBUTION'> = {
     if (valueType === 'CLOCK') respondToClockChange(processing, key);
     const command = distribution?.started.commandValue;
     if (command?.type === 'PURGE') continuePurge(processing, key, intent, command.value);
+    if (command?.type === 'IMPORT') continueImport(processing, intent, command.value);
     if (command?.type === 'SCALE') continueScaleUp(processing, key, intent, command.value);
   },
 };

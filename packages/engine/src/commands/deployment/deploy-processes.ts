@@ -25,17 +25,25 @@ export function createProcess(
     resourceName: resource.resourceName,
     checksum: resource.checksum,
     tenantId,
-    semanticsLevel: resource.semantics.requiredLevel,
+    ...semanticsOf(resource),
     versionTag: process.versionTag,
     deploymentKey,
-    // At the lowest level they are jobs anyway, and older brokers can read the record.
-    runsUserTasksAsJobs:
-      resource.semantics.hasDeclinedUserTasks &&
-      resource.semantics.requiredLevel > SEMANTICS_LEVELS.ZEEBE_8_3,
   };
   processing.state.processModels.remember(processDefinitionKey, process);
   processing.event('PROCESS', 'CREATED', processDefinitionKey, { ...metadata, resource: resource.resource });
   return { ...metadata, duplicate: false };
+}
+
+/** What a definition that is made from the file now stores about its meaning (ADR 119). */
+export function semanticsOf({
+  semantics,
+}: BpmnResource): Pick<ProcessMetadata, 'semanticsLevel' | 'runsUserTasksAsJobs'> {
+  return {
+    semanticsLevel: semantics.requiredLevel,
+    // At the lowest level they are jobs anyway, and older brokers can read the record.
+    runsUserTasksAsJobs:
+      semantics.hasDeclinedUserTasks && semantics.requiredLevel > SEMANTICS_LEVELS.ZEEBE_8_3,
+  };
 }
 
 /** @throws UpgradeNotFinishedError if a broker would give the model another meaning than this one does */

@@ -34,6 +34,8 @@ export const MIGRATION_RULES = {
 
   'banned-instances': 'rejected',
   'pending-distributions': 'rejected',
+  'import-parts': 'rejected',
+  'import-receipts': 'rejected',
 
   'message-correlations': 'under way',
   'outbox-entries': 'under way',
@@ -60,6 +62,7 @@ export const MIGRATION_RULES = {
   'history-deletion-count': 'no instance',
   'identity-entries': 'no instance',
   'identity-summary': 'no instance',
+  'import-status': 'no instance',
   inbox: 'no instance',
   'initial-entries': 'no instance',
   'lowest-key': 'no instance',

@@ -75,6 +75,10 @@ export class TableSet {
     return bytes;
   }
 
+  areEmptyExcept(ignoredNames: ReadonlySet<string>): boolean {
+    return [...this.#tables.values()].every(({ name, size }) => size === 0 || ignoredNames.has(name));
+  }
+
   clearAllExcept(keptNames: ReadonlySet<string>): void {
     for (const table of this.#tables.values()) if (!keptNames.has(table.name)) table.clear();
   }

@@ -122,6 +122,12 @@ export const AUDIT_RULES: {
     isAudited: ({ key }) => key === NO_KEY,
   },
 
+  IMPORT: {
+    entityType: 'RESOURCE',
+    kind: 'Import',
+    operations: { BEGIN: 'CREATE', RELEASE: 'COMPLETE', ABORT: 'CANCEL', HOLD: 'SUSPEND', LIFT: 'RESUME' },
+    isAudited: ({ key }) => key === NO_KEY,
+  },
   AUDIT_ENTRY: REPORTED,
 
   AD_HOC_SUB_PROCESS_INSTRUCTION: NOT_AUDITED,
@@ -151,6 +157,7 @@ export const AUDIT_RULES: {
   GROUP_NAMES: INTERNAL,
   IDENTITY_QUERY: INTERNAL,
   IDENTITY_SETUP: INTERNAL,
+  IMPORT_QUERY: INTERNAL,
   LOWEST_KEY: INTERNAL,
   USER_TASK_ACTOR: INTERNAL,
   MESSAGE_BATCH: INTERNAL,

@@ -73,6 +73,12 @@ export function subjectOfCommand(tables: Tables, command: AnyRecord): Subject {
       return named('Cluster variable', value.name, value.tenantId || DEFAULT_TENANT_ID);
     case 'GLOBAL_LISTENER':
       return named('Global task listener', value.id, DEFAULT_TENANT_ID);
+    case 'IMPORT':
+      return named(
+        ['HOLD', 'LIFT'].includes(command.intent) ? 'Export' : 'Import',
+        value.bundleId,
+        DEFAULT_TENANT_ID,
+      );
     case 'PASSWORD':
       return named('Password', value.username, DEFAULT_TENANT_ID);
     case 'READY_ROLE':

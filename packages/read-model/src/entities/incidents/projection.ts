@@ -34,9 +34,16 @@ export function applyIncident(tables: Tables, event: ProjectedEvent<'INCIDENT'>)
 }
 
 function created(tables: Tables, event: ProjectedEvent<'INCIDENT'>): void {
-  const { key, value, timestamp, position } = event;
+  const { key, value, timestamp } = event;
   if (tables.incidents.find(key) !== undefined) return;
-  const definition = value.processDefinitionKey;
+  addIncident(tables, event);
+  tables.incidentNotifications.add(event, elementIdOf(tables, value));
+  tables.incidentCounts.add(1, value.processDefinitionKey, Math.floor(timestamp / HOUR_MS));
+}
+
+/** Adds an active incident, without reporting it as a new one. */
+export function addIncident(tables: Tables, event: ProjectedEvent<'INCIDENT'>): void {
+  const { key, value, timestamp, position } = event;
   const incident: IncidentRow = {
     key,
     instance: value.processInstanceKey,
@@ -53,8 +60,6 @@ function created(tables: Tables, event: ProjectedEvent<'INCIDENT'>): void {
     until: null,
   };
   putWithCause(tables, incident, event);
-  tables.incidentNotifications.add(event, elementIdOf(tables, value));
-  tables.incidentCounts.add(1, definition, Math.floor(timestamp / HOUR_MS));
   countAround(tables, value.elementInstanceKey, value.processInstanceKey, 1);
   const element = tables.elementInstances.find(value.elementInstanceKey);
   if (element !== undefined) tables.elementInstances.change(element, { incident: key });

@@ -22,6 +22,10 @@ export function tokenArrived(tables: Tables, scopeKey: number, definition: numbe
   changeTokens(tables, scopeKey, (tokens) => tokens.set(flow, (tokens.get(flow) ?? 0) + 1));
 }
 
+export function tokensImported(tables: Tables, scopeKey: number, flow: number, count: number): void {
+  changeTokens(tables, scopeKey, (tokens) => tokens.set(flow, count));
+}
+
 /** A migration has taken the token away. */
 export function tokenDeleted(tables: Tables, scopeKey: number, flow: number): void {
   changeTokens(tables, scopeKey, (tokens) => takeToken(tokens, flow));

@@ -74,7 +74,12 @@ export function applyUserTask(
 }
 
 /** Updates a job-based user task. The row of its job must have been updated before. */
-export function followJob(tables: Tables, jobKey: number, value: JobValue): void {
+export function followJob(
+  tables: Tables,
+  jobKey: number,
+  value: JobValue,
+  { countsUsage } = { countsUsage: true },
+): void {
   const job = value.type === USER_TASK_JOB_TYPE ? tables.jobs.find(jobKey) : undefined;
   if (job === undefined) return;
   const { key, instance, elementInstance, element, createdMs, endedMs } = job;
@@ -82,7 +87,7 @@ export function followJob(tables: Tables, jobKey: number, value: JobValue): void
   const state = USER_TASK_STATES.indexOf(endedMs === null ? 'CREATED' : endedAs);
   const stored = tables.userTasks.find(key);
   const known = stored ?? taskColumns(userTaskOfHeaders(value.customHeaders));
-  if (stored === undefined && known.assignee !== null)
+  if (countsUsage && stored === undefined && known.assignee !== null)
     noteAssignment(tables, value.tenantId, known.assignee, createdMs);
   // A migration replaces an embedded form.
   const form = JOB_STATES[job.state] === 'MIGRATED' && formColumns(userTaskOfHeaders(value.customHeaders));

@@ -1,0 +1,119 @@
+/** IMPORT INSTANCE: a part of a call hierarchy. The last part validates the whole, and one event makes it exist (spec 37 §4). */
+import {
+  entriesOfItems,
+  estimateRecordSize,
+  keyToText,
+  type ImportValue,
+  type InstanceEntry,
+  type Key,
+} from '@grevy/protocol';
+import { notifyJobsAvailable } from '../../behaviours/jobs.js';
+import { evaluateInputCollection } from '../../behaviours/loop-input.js';
+import { ELEMENTS } from '../../elements/registry.js';
+import { contextOf } from '../../elements/transitions.js';
+import { isFailure } from '../../failure.js';
+import { importFinding, type Findings } from '../../import/findings.js';
+import { checkHierarchy } from '../../import/validation/check-hierarchy.js';
+import { keyViolation } from '../../import/validation/source-values.js';
+import type { Processing } from '../../kernel/processing.js';
+import { BATCH_RESERVE_BYTES, MAX_IMPORT_PARTS } from '../../limits.js';
+import { answer, conflictingContent, contentHandler, importValue } from './steps.js';
+
+export const importInstance = contentHandler((processing, value, hash) => {
+  const { state, environment } = processing;
+  const { rootKey, part, partCount } = value;
+  const subject = `The hierarchy ${keyToText(rootKey)}`;
+  const violation = keyViolation(state, rootKey, environment.partitionId);
+  if (violation !== undefined)
+    return answer(processing, 'REJECTED', {
+      findings: [importFinding('invalid-key', `${subject} ${violation}.`)],
+    });
+  if (partCount > MAX_IMPORT_PARTS)
+    return answer(processing, 'REJECTED', {
+      findings: [importFinding('too-large', `${subject} has more than ${MAX_IMPORT_PARTS} parts.`)],
+    });
+
+  const receipt = state.imports.receipts.get(rootKey);
+  const isComplete = receipt !== undefined && receipt.hashes.length === receipt.partCount;
+  if (receipt?.hashes[part - 1] === hash) {
+    if (isComplete) return answer(processing, 'REPEATED');
+    processing.event('IMPORT', 'REPEATED', rootKey, importValue.create({}));
+    return processing.respond('IMPORT', 'PART_STORED', rootKey, importValue.create({}));
+  }
+  if (isComplete) return answer(processing, 'REJECTED', { findings: [conflictingContent(subject)] });
+  // A first part with other content begins an incomplete hierarchy anew.
+  const isNext = part === 1 || (receipt?.partCount === partCount && receipt.hashes.length === part - 1);
+  if (!isNext || part > partCount) {
+    const finding = importFinding('missing-part', `${subject} cannot take part ${part} of ${partCount} now.`);
+    return answer(processing, 'REJECTED', { rootKey, findings: [finding] });
+  }
+
+  if (part < partCount) {
+    const key = processing.newEvent('IMPORT', 'PART_STORED', { ...value, hash });
+    return processing.respond('IMPORT', 'PART_STORED', key, importValue.create({}));
+  }
+  const findings = importHierarchy(processing, { ...value, hash });
+  if (findings.isRejected) answer(processing, 'REJECTED', { rootKey, findings: findings.all });
+  else
+    processing.respond(
+      'IMPORT',
+      'INSTANCE_IMPORTED',
+      rootKey,
+      importValue.create({ findings: findings.all }),
+    );
+});
+
+/** Writes nothing if a finding rejects the hierarchy. */
+export function importHierarchy(processing: Processing, lastPart: ImportValue): Findings {
+  const { rootKey, partCount } = lastPart;
+  const stored = partCount === 1 ? [] : processing.state.imports.storedEntriesOf(rootKey);
+  const entries = [...stored, ...entriesOfItems(lastPart.entries)];
+  const findings = checkHierarchy(processing, rootKey, entries);
+  if (findings.isRejected) return findings;
+  processing.event('IMPORT', 'INSTANCE_IMPORTED', rootKey, lastPart);
+  for (const { type, value } of entries) {
+    if (type === 'ELEMENT_INSTANCE' && value.value.bpmnElementType === 'MULTI_INSTANCE_BODY')
+      evaluateCollection(processing, value.key, findings);
+  }
+  wakeWaitingWorkers(processing, entries);
+  return findings;
+}
+
+/** The one expression that an import evaluates: the input collection of a body of which the source knows only the started items. */
+function evaluateCollection(processing: Processing, key: Key, findings: Findings): void {
+  const { state, batch } = processing;
+  const body = state.instanceOf(key);
+  const context = contextOf(processing, ELEMENTS, key, body.value);
+  const { element } = context;
+  const isUnknown =
+    body.state === 'ELEMENT_ACTIVATED' && body.loopCardinality === 0 && !state.inputCollections.has(key);
+  if (element.elementType !== 'MULTI_INSTANCE_BODY' || !isUnknown) return;
+
+  const evaluated = evaluateInputCollection({ ...context, element });
+  const collection = isFailure(evaluated) ? undefined : evaluated;
+  const length = collection?.length ?? 0;
+  if (length < body.loopCounter) {
+    const problem = `has started ${body.loopCounter} items, but its input collection has ${length} now`;
+    findings.add('changed-input-collection', `The instance of '${element.id}' with key`, key, problem);
+  }
+  const value = importValue.create({
+    cardinality: element.loop.isSequential ? Math.max(length, body.loopCounter) : body.loopCounter,
+    collection:
+      collection?.event === undefined || length < body.loopCounter
+        ? null
+        : { type: 'MULTI_INSTANCE', value: collection.event },
+  });
+  // Without the event, the body evaluates its collection for each item, as a source does that has not stored it.
+  if (
+    batch.hasCapacityFor(
+      estimateRecordSize({ valueType: 'IMPORT', value, rejectionReason: '' }) + BATCH_RESERVE_BYTES,
+    )
+  )
+    processing.event('IMPORT', 'COLLECTION_EVALUATED', key, value);
+}
+
+/** A long poll from before the hold would not hear of the release. It is rejected now instead, and its worker asks again. */
+function wakeWaitingWorkers(processing: Processing, entries: readonly InstanceEntry[]): void {
+  const types = entries.flatMap(({ type, value }) => (type === 'JOB' ? [value.value.type] : []));
+  for (const jobType of new Set(types)) notifyJobsAvailable(processing, jobType);
+}

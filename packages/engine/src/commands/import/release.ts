@@ -1,0 +1,163 @@
+/**
+ * IMPORT RELEASE ends the hold on all partitions (spec 37 §4). No step can fail, so a release that has begun ends everywhere:
+ *  1. The first partition takes no more entries, and opens the subscriptions of its instances on the partitions of their
+ *     messages, page by page. Nothing is correlated by that.
+ *  2. PREPARE: the others do the same, and acknowledge after their last page.
+ *  3. FINISH: each ends its hold. Whatever it sends now reaches a partition that has all of its state.
+ */
+import {
+  EMPTY_DOCUMENT,
+  IMPORT_PARTITION_ID,
+  NO_KEY,
+  subscriptionPartition,
+  VALUE_TYPES,
+  type ImportValue,
+  type Key,
+  type ValueOf,
+} from '@grevy/protocol';
+import { acknowledgeDistribution, otherPartitions } from '../../behaviours/command-distribution.js';
+import type { Processing } from '../../kernel/processing.js';
+import { IMPORT_PAGE_BATCH_SHARE, IMPORT_PAGE_ITEMS } from '../../limits.js';
+import type { CommandHandler } from '../handler.js';
+import { otherBundle } from './begin.js';
+import {
+  belongsToImport,
+  distributeImport,
+  followStep,
+  holdStep,
+  importValue,
+  rejectImport,
+} from './steps.js';
+
+type Subscription = ValueOf<'MESSAGE_SUBSCRIPTION'>;
+
+const { value: subscriptionValue } = VALUE_TYPES.MESSAGE_SUBSCRIPTION;
+const NOTHING = importValue.create({});
+
+export const releaseImport = holdStep('release an import', {
+  check({ state }, { bundleId }) {
+    const { status } = state.imports;
+    if (status.bundleId === '' || status.hold === 'EXPORT') return { violation: 'no import is running' };
+    if (status.incompleteHierarchies > 0) return { violation: 'a hierarchy lacks some of its parts' };
+    return otherBundle(status, bundleId) ?? (status.hold === 'IMPORT' ? undefined : 'done');
+  },
+  start(processing) {
+    processing.respond('IMPORT', 'PREPARING', processing.newEvent('IMPORT', 'PREPARING', NOTHING), NOTHING);
+    openNextPage(processing, NOTHING);
+  },
+});
+
+export const prepareRelease: CommandHandler<'IMPORT'> = {
+  process(processing, command) {
+    if (!belongsToImport(processing, command)) return;
+    const { hold, isPrepared } = processing.state.imports.status;
+    if (hold === 'IMPORT') {
+      processing.event('IMPORT', 'PREPARING', command.key, NOTHING);
+      return openNextPage(processing, importValue.create({ prepareKey: command.key }));
+    }
+    rejectImport(processing, 'Expected to prepare the release, but that has begun here already');
+    if (isPrepared) acknowledgeDistribution(processing, command);
+  },
+};
+
+export const continuePreparing: CommandHandler<'IMPORT'> = {
+  process: (processing, { value }) => openNextPage(processing, value),
+};
+
+export const openSubscriptions: CommandHandler<'IMPORT'> = {
+  process(processing, command) {
+    if (!belongsToImport(processing, command)) return;
+    openOwnSubscriptions(processing, command.value.subscriptions);
+    acknowledgeDistribution(processing, command);
+  },
+};
+
+export const finishRelease: CommandHandler<'IMPORT'> = {
+  process: (processing, command) =>
+    followStep(processing, command, () => processing.event('IMPORT', 'RELEASED', command.key, NOTHING)),
+};
+
+/** Every receiver has acknowledged a distributed IMPORT command. */
+export function continueImport(processing: Processing, intent: string, value: ImportValue): void {
+  if (intent === 'OPEN_SUBSCRIPTIONS') openNextPage(processing, value);
+  else if (intent === 'PREPARE') endHold(processing);
+}
+
+function openNextPage(processing: Processing, { lastKey: afterKey, prepareKey }: ImportValue): void {
+  const { subscriptions, lastKey } = pageAfter(processing, afterKey);
+  if (subscriptions.length === 0) return endPreparation(processing, prepareKey);
+  openOwnSubscriptions(processing, subscriptions);
+  const receivers = new Set(subscriptions.map((subscription) => partitionOf(processing, subscription)));
+  const targets = otherPartitions(processing).filter((partitionId) => receivers.has(partitionId));
+  if (targets.length === 0)
+    return processing.followUpInNextBatch(
+      'IMPORT',
+      'CONTINUE_PREPARING',
+      NO_KEY,
+      importValue.create({ lastKey, prepareKey }),
+    );
+  const { importKey } = processing.state.imports.status;
+  distributeImport(
+    processing,
+    'OPEN_SUBSCRIPTIONS',
+    processing.newKey(),
+    { importKey, subscriptions, lastKey, prepareKey },
+    targets,
+  );
+}
+
+function pageAfter(
+  { state, environment }: Processing,
+  afterKey: Key,
+): { subscriptions: Subscription[]; lastKey: Key } {
+  const { table } = state.processMessageSubscriptions;
+  const page = { subscriptions: [] as Subscription[], lastKey: afterKey };
+  const pageBytes = environment.limits.maxBatchBytes * IMPORT_PAGE_BATCH_SHARE;
+  let freeBytes = pageBytes;
+  for (const storedKey of table.keysAfter(afterKey)) {
+    const { key, value } = table.getOrThrow(storedKey);
+    const subscription = messageSideOf(value, pageBytes);
+    freeBytes -= subscriptionValue.estimateSize(subscription);
+    if (page.subscriptions.length >= (freeBytes < 0 ? 1 : IMPORT_PAGE_ITEMS)) break;
+    page.subscriptions.push(subscription);
+    page.lastKey = key;
+  }
+  return page;
+}
+
+/** Only later records repeat the variables of the last message, so they are left out if they would not fit into a page. */
+function messageSideOf(value: ValueOf<'PROCESS_MESSAGE_SUBSCRIPTION'>, pageBytes: number): Subscription {
+  const subscription = subscriptionValue.create(value);
+  return subscriptionValue.estimateSize(subscription) <= pageBytes
+    ? subscription
+    : { ...subscription, variables: EMPTY_DOCUMENT };
+}
+
+function partitionOf({ environment }: Processing, { correlationKey }: Subscription): number {
+  return subscriptionPartition(correlationKey, environment.partitionCount);
+}
+
+function openOwnSubscriptions(processing: Processing, page: readonly Subscription[]): void {
+  const { state, environment } = processing;
+  const subscriptions = page.filter(
+    (subscription) =>
+      partitionOf(processing, subscription) === environment.partitionId &&
+      state.messageSubscriptions.find(subscription.elementInstanceKey, subscription.messageName) ===
+        undefined,
+  );
+  const lastKey = subscriptions.map(() => processing.newKey()).at(-1) ?? NO_KEY;
+  processing.event('IMPORT', 'SUBSCRIPTIONS_OPENED', lastKey, importValue.create({ subscriptions }));
+}
+
+function endPreparation(processing: Processing, prepareKey: Key): void {
+  processing.event('IMPORT', 'PREPARED', NO_KEY, NOTHING);
+  const { importKey } = processing.state.imports.status;
+  if (processing.environment.partitionId !== IMPORT_PARTITION_ID)
+    acknowledgeDistribution(processing, { valueType: 'IMPORT', intent: 'PREPARE', key: prepareKey });
+  else if (otherPartitions(processing).length === 0) endHold(processing);
+  else distributeImport(processing, 'PREPARE', processing.newKey(), { importKey });
+}
+
+function endHold(processing: Processing): void {
+  distributeImport(processing, 'FINISH', processing.newEvent('IMPORT', 'RELEASED', NOTHING), {});
+}

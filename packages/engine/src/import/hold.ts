@@ -1,0 +1,76 @@
+/** Which commands a partition rejects while it is on hold (spec 37 §4). */
+import { holdReason, type AnyRecord, type CommandIntentOf, type ValueType } from '@grevy/protocol';
+import type { EngineState } from '../state/engine-state.js';
+
+type WithCommands = { [V in ValueType]: [CommandIntentOf<V>] extends [never] ? never : V }[ValueType];
+
+/** Whether clients may send the commands of a value type during a hold. Only those may that leave instances and definitions alone. */
+const IS_ALLOWED: Readonly<Record<WithCommands, boolean>> = {
+  AUDIT_ENTRY: true,
+  AUTHORIZATION: true,
+  CHECKPOINT: true,
+  CLOCK: true,
+  CLUSTER_VARIABLE: true,
+  COMMAND_DISTRIBUTION: true,
+  GLOBAL_LISTENER: true,
+  GLOBAL_LISTENER_BATCH: true,
+  GROUP: true,
+  GROUP_NAMES: true,
+  IDENTITY_QUERY: true,
+  IDENTITY_SETUP: true,
+  IMPORT: true,
+  IMPORT_QUERY: true,
+  LOWEST_KEY: true,
+  MAPPING_RULE: true,
+  PASSWORD: true,
+  PURGE: true,
+  READY_ROLE: true,
+  ROLE: true,
+  SIGN_OUT: true,
+  TENANT: true,
+  USER: true,
+
+  AD_HOC_SUB_PROCESS_INSTRUCTION: false,
+  BATCH_OPERATION_CHUNK: false,
+  BATCH_OPERATION_CREATION: false,
+  BATCH_OPERATION_EXECUTION: false,
+  BATCH_OPERATION_LIFECYCLE_MANAGEMENT: false,
+  COMPENSATION_SUBSCRIPTION: false,
+  CONDITIONAL_EVALUATION: false,
+  CONDITIONAL_SUBSCRIPTION: false,
+  DECISION_EVALUATION: false,
+  DEPLOYMENT: false,
+  DEPLOYMENT_DISTRIBUTION: false,
+  HISTORY_DELETION: false,
+  INCIDENT: false,
+  JOB: false,
+  JOB_BATCH: false,
+  MESSAGE: false,
+  MESSAGE_BATCH: false,
+  MESSAGE_CORRELATION: false,
+  MESSAGE_SUBSCRIPTION: false,
+  PROCESS_INSTANCE: false,
+  PROCESS_INSTANCE_BATCH: false,
+  PROCESS_INSTANCE_CREATION: false,
+  PROCESS_INSTANCE_MIGRATION: false,
+  PROCESS_INSTANCE_MODIFICATION: false,
+  PROCESS_MESSAGE_SUBSCRIPTION: false,
+  RESOURCE_DELETION: false,
+  SCALE: false,
+  SIGNAL: false,
+  TIMER: false,
+  USER_TASK: false,
+  VARIABLE_DOCUMENT: false,
+};
+
+/** Why a client's command is rejected with INVALID_STATE; undefined if the command may be processed. */
+export function holdViolation(
+  { imports }: EngineState,
+  { valueType, intent }: { readonly valueType: AnyRecord['valueType']; readonly intent: string },
+): string | undefined {
+  const { hold } = imports.status;
+  const allowed: Readonly<Partial<Record<ValueType, boolean>>> = IS_ALLOWED;
+  if (hold === 'NONE' || allowed[valueType] === true) return undefined;
+  // A gateway yields the jobs that were on their way to a worker when the hold began.
+  return hold === 'EXPORT' && intent === 'YIELD' ? undefined : holdReason(hold === 'EXPORT');
+}

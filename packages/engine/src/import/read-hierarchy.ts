@@ -1,0 +1,174 @@
+/** Reads a call hierarchy from the state as the entries that would import it (spec 37 §6). */
+import {
+  INSTANCE_ENTRIES,
+  NO_KEY,
+  VALUE_TYPES,
+  type EntryOf,
+  type InstanceEntry,
+  type Key,
+} from '@grevy/protocol';
+import type { ElementInstance } from '../state/element-instance.js';
+import type { EngineState } from '../state/engine-state.js';
+import { Findings } from './findings.js';
+
+type Readers = {
+  readonly [T in InstanceEntry['type']]: (
+    state: EngineState,
+    instance: ElementInstance,
+  ) => readonly EntryOf<T>[];
+};
+
+export interface ReadHierarchy {
+  /** None if a process instance of the hierarchy is banned. */
+  readonly entries: readonly InstanceEntry[];
+  readonly findings: Findings;
+}
+
+export function readHierarchy(state: EngineState, root: ElementInstance): ReadHierarchy {
+  const entries: InstanceEntry[] = [];
+  const findings = new Findings();
+  const instances = [root];
+  // The loop also visits what it appends.
+  for (const instance of instances) {
+    const { key } = instance;
+    if (state.bannedInstances.has(key)) {
+      findings.add('banned-instance', 'The process instance', key, 'is banned');
+      return { entries: [], findings };
+    }
+    if (
+      state.processMessageSubscriptions.ofElement(key).some((subscription) => subscription.state !== 'OPENED')
+    )
+      findings.add(
+        'not-at-rest',
+        'The element instance',
+        key,
+        'has a message subscription that is being opened or closed',
+      );
+    for (const type of ENTRY_TYPES) {
+      // Each reader gives the content of its own type.
+      for (const value of READERS[type](state, instance)) entries.push({ type, value } as InstanceEntry);
+    }
+    for (const child of state.childrenOf(key)) instances.push(child);
+    const called = state.elementInstances.get(instance.calledChildInstanceKey);
+    if (called !== undefined) instances.push(called);
+  }
+  return { entries, findings };
+}
+
+function present<T>(value: T | undefined): readonly T[] {
+  return value === undefined ? [] : [value];
+}
+
+/** The state does not keep when these were created. */
+function entity<Value>({ key, value }: { readonly key: Key; readonly value: Value }) {
+  return { key, createdMs: 0, value };
+}
+
+/** An entry type that is missing here does not compile, and neither does a missing field. */
+const READERS: Readers = {
+  ELEMENT_INSTANCE(state, instance) {
+    const { key, loopCardinality } = instance;
+    const instructions = state.runtimeInstructions.get(key);
+    return [
+      {
+        key,
+        createdMs: instance.startedMs,
+        value: VALUE_TYPES.PROCESS_INSTANCE.value.with(instance.value, { loopCardinality }),
+        state: instance.state,
+        interruptingElementId: instance.interruptingElementId,
+        loopCounter: instance.loopCounter,
+        completedChildren: instance.completedChildren,
+        terminatedChildren: instance.terminatedChildren,
+        startedListeners: instance.startedListeners,
+        completionConditionFulfilled: instance.completionConditionFulfilled,
+        terminateAfterElementIds: instructions?.afterElementIds ?? [],
+        taskCompletions: state.taskCompletions.get(key)?.completions ?? [],
+        childCount: instance.childCount,
+        activeSequenceFlows: instance.activeSequenceFlows,
+        isInterruptedByInstruction: instructions?.isInterrupted === true,
+        conditionalTriggers: instance.conditionalTriggers,
+        acceptsOnlyBoundaryEvents: instance.eventScope.interrupted,
+      },
+    ];
+  },
+
+  WAITING_TOKENS: (_state, { key, takenSequenceFlows }) =>
+    takenSequenceFlows.map(({ sequenceFlowId, count }) => ({ scopeKey: key, sequenceFlowId, count })),
+
+  INPUT_COLLECTION: (state, { key }) =>
+    present(state.inputCollections.get(key)).map((stored) => ({ scopeKey: key, ...stored })),
+
+  VARIABLE: (state, { key: scopeKey, value: owner }) =>
+    state.localVariables(scopeKey).map(({ key, name, value, secretPlaces }) => {
+      const { processInstanceKey, processDefinitionKey, bpmnProcessId, tenantId } = owner;
+      const fields = {
+        name,
+        value,
+        secretPlaces,
+        scopeKey,
+        processInstanceKey,
+        processDefinitionKey,
+        bpmnProcessId,
+        tenantId,
+      };
+      return entity({ key, value: VALUE_TYPES.VARIABLE.value.create(fields) });
+    }),
+
+  JOB: (state, { jobKey: key }) =>
+    present(state.jobs.get(key)).map(({ value, state: jobState }) => {
+      const taskAttributes = state.userTasks.jobAttributes.get(key);
+      const attributes = taskAttributes && { hasTaskAttributes: true, taskAttributes };
+      return INSTANCE_ENTRIES.JOB.create({ key, value, state: jobState, ...attributes });
+    }),
+
+  USER_TASK: (state, { key }) =>
+    present(state.userTasks.ofElement(key)).map(
+      ({ value, state: taskState, change: { value: changedValue, ...change } }) => ({
+        ...entity({ key: value.userTaskKey, value }),
+        state: taskState,
+        changedValue,
+        ...change,
+      }),
+    ),
+
+  INCIDENT: (state, { key: elementKey, jobKey }) =>
+    [state.incidentOfElement(elementKey), jobKey === NO_KEY ? undefined : state.incidentOfJob(jobKey)]
+      .flatMap(present)
+      .map((key) => ({ key, ...state.incidents.getOrThrow(key) })),
+
+  TIMER: (state, { key }) => [...state.timers.ofOwner(key)].map(entity),
+
+  MESSAGE_SUBSCRIPTION: (state, { key }) =>
+    state.processMessageSubscriptions
+      .ofElement(key)
+      .map((stored) => INSTANCE_ENTRIES.MESSAGE_SUBSCRIPTION.create(entity(stored))),
+
+  SIGNAL_SUBSCRIPTION: (state, { key }) => state.signalSubscriptions.ofSubscriber(key).map(entity),
+
+  CONDITIONAL_SUBSCRIPTION: (state, { key }) => state.conditionalSubscriptions.ofSubscriber(key).map(entity),
+
+  COMPENSATION_SUBSCRIPTION({ compensationSubscriptions }, { key }) {
+    if (compensationSubscriptions.isEmpty) return [];
+    // What lies in an activity with several handlers is visited once for each of them.
+    return [
+      ...new Map(
+        [...compensationSubscriptions.openIn(key), ...compensationSubscriptions.takenBy(key)].map((each) => [
+          each.key,
+          entity(each),
+        ]),
+      ).values(),
+    ];
+  },
+
+  EVENT_TRIGGER: (state, { key: scopeKey, eventScope }) =>
+    [...present(state.processStartTriggers.of(scopeKey)), ...eventScope.triggers].map(
+      ({ key, targetElementId, variables }) => ({
+        key,
+        scopeKey,
+        targetElementId,
+        variables,
+      }),
+    ),
+};
+
+const ENTRY_TYPES = Object.keys(READERS) as readonly InstanceEntry['type'][];

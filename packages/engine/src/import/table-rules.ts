@@ -1,0 +1,87 @@
+/** What an import and an export do with each table of the state (ADR 213). A table that is missing here does not compile. */
+import type { ImportEntry } from '@grevy/protocol';
+import type { TableName } from '../state/table-scopes.js';
+
+/**
+ * The type of the entries that carry the rows of a table, or why the table needs none:
+ *  - `derived`: the import fills it from the entries of other tables.
+ *  - `not moved`: the rows are about the definitions and instances of one installation, and have no meaning in another.
+ *  - `progress`: of the running import.
+ *  - `untouched`: an import neither needs the table to be empty nor changes it, and an abort leaves it as it is.
+ */
+type ImportRule = ImportEntry['type'] | 'derived' | 'not moved' | 'progress' | 'untouched';
+
+export const IMPORT_RULES = {
+  'element-instances': 'ELEMENT_INSTANCE',
+  'runtime-instructions': 'ELEMENT_INSTANCE',
+  'task-completions': 'ELEMENT_INSTANCE',
+  'input-collections': 'INPUT_COLLECTION',
+  'process-start-triggers': 'EVENT_TRIGGER',
+  variables: 'VARIABLE',
+  jobs: 'JOB',
+  'user-task-job-attributes': 'JOB',
+  'user-tasks': 'USER_TASK',
+  incidents: 'INCIDENT',
+  timers: 'TIMER',
+  'process-message-subscriptions': 'MESSAGE_SUBSCRIPTION',
+  'signal-subscriptions': 'SIGNAL_SUBSCRIPTION',
+  'conditional-subscriptions': 'CONDITIONAL_SUBSCRIPTION',
+  'compensation-subscriptions': 'COMPENSATION_SUBSCRIPTION',
+
+  'process-definitions': 'PROCESS',
+  'decision-requirements': 'DECISION_REQUIREMENTS',
+  decisions: 'DECISION_REQUIREMENTS',
+  forms: 'FORM',
+  resources: 'RESOURCE',
+  'process-versions': 'DELETED_VERSION',
+  'form-versions': 'DELETED_VERSION',
+  'resource-versions': 'DELETED_VERSION',
+
+  messages: 'BUFFERED_MESSAGE',
+  'message-start-locks': 'START_LOCK',
+
+  'business-ids': 'derived',
+  'decision-requirements-versions': 'derived',
+  'decision-versions': 'derived',
+  'message-start-event-subscriptions': 'derived',
+  'message-subscriptions': 'derived',
+  'tagged-versions': 'derived',
+
+  // An export lists a banned instance as a finding. No correlation is open while the partitions are at rest.
+  'banned-instances': 'not moved',
+  'deleted-resources': 'not moved',
+  'message-correlations': 'not moved',
+
+  'import-parts': 'progress',
+  'import-receipts': 'progress',
+
+  // The command line moves these through the usual commands.
+  'cluster-variables': 'untouched',
+  'cluster-variables-last-change': 'untouched',
+  'global-listeners': 'untouched',
+  'group-names': 'untouched',
+  'group-names-status': 'untouched',
+  'identity-entries': 'untouched',
+  'identity-summary': 'untouched',
+
+  'batch-operation-chunks': 'untouched',
+  'batch-operations': 'untouched',
+  clock: 'untouched',
+  'feature-level': 'untouched',
+  'history-deletion-count': 'untouched',
+  'history-deletions': 'untouched',
+  'import-status': 'untouched',
+  inbox: 'untouched',
+  'initial-entries': 'untouched',
+  'lowest-key': 'untouched',
+  'outbox-entries': 'untouched',
+  'outbox-queues': 'untouched',
+  'pending-distributions': 'untouched',
+  purges: 'untouched',
+  scaling: 'untouched',
+  'sign-outs': 'untouched',
+} as const satisfies Readonly<Record<TableName, ImportRule>>;
+
+export const UNTOUCHED_TABLES: ReadonlySet<string> = new Set(
+  Object.entries(IMPORT_RULES).flatMap(([name, rule]) => (rule === 'untouched' ? [name] : [])),
+);

@@ -1,0 +1,38 @@
+/**
+ * Who may import and export (ADR 214). An import writes state past every permission, and an export reads every variable, so both
+ * need the permission with which a caller could grant itself any other.
+ */
+import { DEFAULT_TENANT_ID, hasAccessToTenant, type ImportEntry } from '@grevy/protocol';
+import type { Caller } from '../caller.js';
+import type { CommandServices, UnaryCommand } from '../command.js';
+import { permissionDenied } from '../errors.js';
+import { isConfinedToOwnTenants } from '../identity/management-rules.js';
+
+export function administratorCommand<Request, Result>(
+  execute: (request: Request, caller: Caller, services: CommandServices) => Promise<Result>,
+): UnaryCommand<Request, Result> {
+  return {
+    needs: 'admin',
+    permission: 'AUTHORIZATION.CREATE',
+    execute: async (request, caller, services) => {
+      if (isConfinedToOwnTenants(caller.access)) throw lacksTenant(DEFAULT_TENANT_ID);
+      return execute(request, caller, services);
+    },
+  };
+}
+
+/** @throws GrpcError (PERMISSION_DENIED) unless the caller belongs to the tenant of every entry */
+export function requireTenantsOf({ access }: Caller, entries: readonly ImportEntry[]): void {
+  if (access.tenants.kind === 'all') return;
+  for (const { value } of entries) {
+    // An entry without a tenant belongs to an element instance, whose entry has one.
+    const owned = 'value' in value ? value.value : value;
+    if ('tenantId' in owned && !hasAccessToTenant(access, owned.tenantId)) throw lacksTenant(owned.tenantId);
+  }
+}
+
+export function lacksTenant(tenantId: string): Error {
+  return permissionDenied(
+    `Expected the administrator to belong to every tenant that is imported or exported, but the caller lacks '${tenantId}'`,
+  );
+}

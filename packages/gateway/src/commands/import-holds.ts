@@ -1,0 +1,176 @@
+/** Begins and ends the holds of imports and exports, and reads their status (spec 37 §4). Each resolves when all partitions have followed. */
+import {
+  counterOfKey,
+  IMPORT_PARTITION_ID,
+  NO_KEY,
+  partitionOfKey,
+  VALUE_TYPES,
+  type CommandIntentOf,
+  type HoldKind,
+  type ImportQueryValue,
+  type ImportValue,
+  type Key,
+  type PartitionImportStatus,
+} from '@grevy/protocol';
+import type { Caller } from '../caller.js';
+import type { CommandServices, UnaryCommand } from '../command.js';
+import { invalidArgument, rejected, UpgradeNotFinishedError } from '../errors.js';
+import { GrpcError, StatusCode } from '../grpc/status.js';
+import { HOLD_POLL_MS, HOLD_TIMEOUT_MS, MAX_BUNDLE_ID_LENGTH } from '../limits.js';
+import { administratorCommand } from './import-access.js';
+
+/** In the order of the partitions. */
+export type ImportStatuses = readonly (PartitionImportStatus & { readonly partitionId: number })[];
+
+export const importStatus = administratorCommand((_request: undefined, caller, services) =>
+  statusesOf(caller, services),
+);
+
+/** Every caller may know why commands are rejected. The first partition begins each hold. */
+export const currentHold: UnaryCommand<undefined, Pick<PartitionImportStatus, 'hold' | 'sinceMs'>> = {
+  needs: 'viewer',
+  permission: 'none',
+  async execute(_request, caller, services) {
+    try {
+      const { hold, sinceMs } = (await queryPartition(IMPORT_PARTITION_ID, {}, caller, services)).status;
+      return { hold, sinceMs };
+    } catch (error) {
+      if (error instanceof UpgradeNotFinishedError) return { hold: 'NONE', sinceMs: 0 };
+      throw error;
+    }
+  },
+};
+
+export interface BeginImport {
+  readonly bundleId: string;
+  /** One for each partition of the source. */
+  readonly highestKeys: readonly Key[];
+}
+
+export const beginImport = administratorCommand(
+  async ({ bundleId, highestKeys }: BeginImport, caller, services) => {
+    if (bundleId === '' || bundleId.length > MAX_BUNDLE_ID_LENGTH || highestKeys.length === 0)
+      throw invalidArgument(
+        `Expected a bundle id of 1 to ${MAX_BUNDLE_ID_LENGTH} characters, and the highest key of each partition of the source.`,
+      );
+    const statuses = await statusesOf(caller, services);
+    const sourcePartitions = Math.max(...highestKeys.map(partitionOfKey));
+    if (sourcePartitions > statuses.length)
+      throw conflict(
+        'BEGIN',
+        `Expected at least the ${sourcePartitions} partitions of the source, but the server has ${statuses.length}`,
+      );
+    // The first partition decides for itself, also about a repeated request. The others follow it unconditionally.
+    const filled = statuses.find(
+      ({ partitionId, hold, isEmpty }) => partitionId !== IMPORT_PARTITION_ID && hold === 'NONE' && !isEmpty,
+    );
+    if (filled !== undefined)
+      throw conflict(
+        'BEGIN',
+        `Expected to begin an import, but partition ${filled.partitionId} has, or has had, definitions, instances or messages. Import into a new server`,
+      );
+    const highestCounter = Math.max(0, ...highestKeys.map(counterOfKey));
+    return takeStep('BEGIN', { bundleId, highestCounter }, 'IMPORT', caller, services);
+  },
+);
+
+/** The request is the id of the bundle, or empty for whichever is being imported. */
+export const releaseImport = administratorCommand(async (bundleId: string, caller, services) => {
+  const incomplete = (await statusesOf(caller, services)).find((status) => status.incompleteHierarchies > 0);
+  if (incomplete !== undefined)
+    throw conflict(
+      'RELEASE',
+      `Expected to release an import, but a hierarchy of partition ${incomplete.partitionId} lacks some of its parts. Apply the bundle again`,
+    );
+  return takeStep('RELEASE', { bundleId }, 'NONE', caller, services);
+});
+
+export const abortImport = administratorCommand((bundleId: string, caller, services) =>
+  takeStep('ABORT', { bundleId }, 'NONE', caller, services),
+);
+
+export const liftHold = administratorCommand((_request: undefined, caller, services) =>
+  takeStep('LIFT', {}, 'NONE', caller, services),
+);
+
+/** One round may see each partition at rest while a command passes between them, so two rounds must see the same positions. */
+export const holdForExport = administratorCommand(async (_request: undefined, caller, services) => {
+  let before = await takeStep('HOLD', {}, 'EXPORT', caller, services);
+  return pollUntil('at rest', caller, services, (statuses) => {
+    const isAtRest = statuses.every(
+      ({ isAtRest, position }, index) =>
+        isAtRest && before[index]?.isAtRest === true && before[index].position === position,
+    );
+    before = statuses;
+    return isAtRest;
+  });
+});
+
+export async function queryPartition(
+  partitionId: number,
+  fields: Partial<ImportQueryValue>,
+  caller: Caller,
+  { commands }: CommandServices,
+): Promise<ImportQueryValue> {
+  const value = VALUE_TYPES.IMPORT_QUERY.value.create(fields);
+  return (
+    await commands.sendTo(
+      partitionId,
+      { valueType: 'IMPORT_QUERY', intent: 'QUERY', key: NO_KEY, value },
+      caller,
+    )
+  ).value;
+}
+
+async function statusesOf(caller: Caller, services: CommandServices): Promise<ImportStatuses> {
+  const statusOf = async (partitionId: number) => ({
+    ...(await queryPartition(partitionId, {}, caller, services)).status,
+    partitionId,
+  });
+  // The first query waits until the partitions are known.
+  const first = await statusOf(IMPORT_PARTITION_ID);
+  const others =
+    services.partitions.current()?.ids.filter((partitionId) => partitionId !== IMPORT_PARTITION_ID) ?? [];
+  return [first, ...(await Promise.all(others.map(statusOf)))];
+}
+
+async function takeStep(
+  intent: CommandIntentOf<'IMPORT'>,
+  fields: Partial<ImportValue>,
+  hold: HoldKind,
+  caller: Caller,
+  services: CommandServices,
+): Promise<ImportStatuses> {
+  const value = VALUE_TYPES.IMPORT.value.create(fields);
+  await services.commands.sendTo(
+    IMPORT_PARTITION_ID,
+    { valueType: 'IMPORT', intent, key: NO_KEY, value },
+    caller,
+  );
+  const goal = hold === 'NONE' ? 'running again' : 'on hold';
+  return pollUntil(goal, caller, services, (all) => all.every((status) => status.hold === hold));
+}
+
+async function pollUntil(
+  goal: string,
+  caller: Caller,
+  services: CommandServices,
+  isReached: (statuses: ImportStatuses) => boolean,
+): Promise<ImportStatuses> {
+  const { runtime } = services;
+  const deadline = runtime.monotonicMs() + HOLD_TIMEOUT_MS;
+  for (;;) {
+    const statuses = await statusesOf(caller, services);
+    if (isReached(statuses)) return statuses;
+    if (caller.gone || runtime.monotonicMs() >= deadline)
+      throw new GrpcError(
+        StatusCode.UNAVAILABLE,
+        `The request was accepted, but not all partitions are ${goal} yet. Repeat it to wait longer.`,
+      );
+    await new Promise<void>((resolve) => runtime.after(HOLD_POLL_MS, resolve));
+  }
+}
+
+function conflict(intent: CommandIntentOf<'IMPORT'>, reason: string): GrpcError {
+  return rejected({ intent, rejectionType: 'INVALID_STATE', reason });
+}

@@ -1,0 +1,42 @@
+/** Reads a page of a partition's state as the entries of an import, while the partition is on hold (spec 37 §6). */
+import { entriesOfItems, hasAccessToTenant, type ImportQueryValue } from '@grevy/protocol';
+import { invalidArgument, permissionDenied, rejected } from '../errors.js';
+import { administratorCommand, lacksTenant, requireTenantsOf } from './import-access.js';
+import { queryPartition } from './import-holds.js';
+
+export interface ReadState extends Pick<
+  ImportQueryValue,
+  'section' | 'rootKeys' | 'cursorKey' | 'cursorOffset'
+> {
+  readonly partitionId: number;
+}
+
+export const readState = administratorCommand(
+  async ({ partitionId, ...query }: ReadState, caller, services) => {
+    const { access } = caller;
+    if (access.maskedVariables.length > 0)
+      throw permissionDenied(
+        'Expected to read the state with all of its variables, but some are masked for the caller',
+      );
+    if (services.partitions.current()?.ids.includes(partitionId) === false)
+      throw invalidArgument(`Expected the id of a partition, but was ${partitionId}.`);
+
+    const page = await queryPartition(partitionId, query, caller, services);
+    if (page.status.hold === 'NONE') {
+      const reason =
+        'Expected to read the state during an import or the hold of an export, but the server is not on hold';
+      throw rejected({ intent: 'QUERY', rejectionType: 'INVALID_STATE', reason });
+    }
+    // Leaving out what the caller may not see would give an export that looks complete.
+    requireTenantsOf(caller, [...entriesOfItems(page.resources), ...entriesOfItems(page.messages)]);
+    const foreign = page.hierarchies.find(({ tenantId }) => !hasAccessToTenant(access, tenantId));
+    if (foreign !== undefined) throw lacksTenant(foreign.tenantId);
+
+    const entityKey = `${query.section.toLowerCase()} of partition ${partitionId}`;
+    await services.audit.changed(
+      { entityType: 'RESOURCE', operationType: 'EVALUATE', kind: 'Export', entityKey },
+      caller,
+    );
+    return page;
+  },
+);

@@ -1,0 +1,15 @@
+/** What clients are told while an import or an export holds the partitions (spec 37 §4). */
+import type { RejectionType } from '../rejections.js';
+
+const ON_HOLD = 'The server is on hold';
+
+export function holdReason(isExport: boolean): string {
+  return isExport
+    ? `${ON_HOLD} for an export of its instances. It takes commands again when an administrator lifts the hold.`
+    : `${ON_HOLD} for an import of running instances. It takes commands again when an administrator releases the import.`;
+}
+
+/** No rejection type stands for a passing state, so gateways recognize this one by its reason, and respond with UNAVAILABLE. */
+export function isHoldRejection(rejectionType: RejectionType, reason: string): boolean {
+  return rejectionType === 'INVALID_STATE' && reason.startsWith(ON_HOLD);
+}

@@ -1,0 +1,12 @@
+/** Puts the parts of imports together. */
+import type { Entity } from '../entity.js';
+import { projectImports } from './projection.js';
+import { IMPORT_RESTORING } from './restoring.js';
+import { IMPORT_RETENTION } from './retention.js';
+import type { ImportTables } from './row.js';
+
+export const IMPORTS: Entity<ImportTables, 'IMPORT'> = {
+  projection: projectImports,
+  retention: IMPORT_RETENTION,
+  restoring: IMPORT_RESTORING,
+};
