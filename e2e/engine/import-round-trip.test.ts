@@ -41,6 +41,10 @@ const LAST_STEPS: Readonly<Record<string, number>> = {
   // The next steps name a deleted definition, or repeat the distribution of its deletion.
   'commands/process-instance-migration/reject-unknown-definition.transcript': 6,
   'commands/resource-deletion/two-partitions-repeated.transcript': 2,
+  // The first partition has deleted a definition of which the second still has an instance. An import rejects that instance.
+  'commands/resource-deletion/two-partitions-running.transcript': 3,
+  // Its batches are too small for the commands of an import.
+  'kernel/expiry-batch-limit.transcript': 0,
   // After a deletion every partition has start timers, and an import gives them to the first one alone.
   'commands/resource-deletion/two-partitions-start-timers.transcript': 3,
 };
@@ -91,6 +95,9 @@ function continueInNewCluster(transcript: Transcript, source: TranscriptPlayer, 
   // The steps name keys, so the new cluster is made to issue those that the source would issue.
   for (const [index, { state }] of cluster.partitions.entries())
     state.keys.restore(source.cluster.partition(index + 1).state.keys.counter);
+  // The steps also look up what earlier records have, such as lease tokens.
+  for (const [index, { records }] of cluster.partitions.entries())
+    records.unshift(...source.cluster.partition(index + 1).records);
   cluster.journal.splice(0, Infinity, ...source.cluster.journal);
   for (const { command, golden } of transcript.steps.slice(stepCount)) {
     // A partition remembers waiting clients and doubted subscriptions only in memory.

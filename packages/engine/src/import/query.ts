@@ -22,6 +22,7 @@ import type { Processing } from '../kernel/processing.js';
 import { IMPORT_PAGE_BATCH_SHARE, IMPORT_PAGE_ITEMS } from '../limits.js';
 import type { ElementInstance } from '../state/element-instance.js';
 import type { EngineState } from '../state/engine-state.js';
+import { splitTenantScoped } from '../state/process-definition.js';
 import { readHierarchy } from './read-hierarchy.js';
 import { UNTOUCHED_TABLES } from './table-rules.js';
 
@@ -38,13 +39,25 @@ export interface LogStatus {
 export function queryImport(partition: Partition, query: ImportQueryValue, log: LogStatus): ImportQueryValue {
   const { state, environment } = partition;
   const budget = new PageBudget(environment.limits.maxBatchBytes * IMPORT_PAGE_BATCH_SHARE);
+  const { section } = query;
   const page =
-    query.section === 'STATUS' || !state.imports.isOnHold ? {} : PAGES[query.section](state, query, budget);
-  return VALUE_TYPES.IMPORT_QUERY.value.create({
-    section: query.section,
-    status: statusOf(partition, log),
-    ...page,
-  });
+    section === 'STATUS' || section === 'HOLD' || !state.imports.isOnHold
+      ? {}
+      : PAGES[section](state, query, budget);
+  const status = { ...statusOf(partition, log), tenantIds: section === 'STATUS' ? tenantIdsOf(state) : [] };
+  return VALUE_TYPES.IMPORT_QUERY.value.create({ section, status, ...page });
+}
+
+function tenantIdsOf({
+  processVersions,
+  decisionVersions,
+  formVersions,
+  resourceVersions,
+}: EngineState): string[] {
+  const names = [processVersions, decisionVersions, formVersions, resourceVersions].flatMap((table) => [
+    ...table.keys(),
+  ]);
+  return [...new Set(names.map((name) => splitTenantScoped(name).tenantId))];
 }
 
 function statusOf({ state, environment }: Partition, { position, isIdle }: LogStatus): PartitionImportStatus {
@@ -134,8 +147,7 @@ function deletedVersionsOf(state: EngineState): ResourceEntry[] {
     [...versionsById.entries()].flatMap(([name, versions]): ResourceEntry[] => {
       const version = 'highestVersion' in versions ? versions.highestVersion : versions.latestVersion;
       if (table.get(versions.latestKey)?.value.version === version) return [];
-      const [tenantId = '', ...id] = name.split('\u0000');
-      return [{ type: 'DELETED_VERSION', value: { resourceType, tenantId, id: id.join('\u0000'), version } }];
+      return [{ type: 'DELETED_VERSION', value: { resourceType, ...splitTenantScoped(name), version } }];
     }),
   );
 }

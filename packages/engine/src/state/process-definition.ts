@@ -24,3 +24,8 @@ export const processVersions = object((field) => ({
 export function tenantScoped(tenantId: string, id: string): string {
   return `${tenantId}\u0000${id}`;
 }
+
+export function splitTenantScoped(name: string): { readonly tenantId: string; readonly id: string } {
+  const end = name.indexOf('\u0000');
+  return { tenantId: name.slice(0, end), id: name.slice(end + 1) };
+}

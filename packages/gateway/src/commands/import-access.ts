@@ -2,7 +2,7 @@
  * Who may import and export (ADR 214). An import writes state past every permission, and an export reads every variable, so both
  * need the permission with which a caller could grant itself any other.
  */
-import { DEFAULT_TENANT_ID, hasAccessToTenant, type ImportEntry } from '@grevy/protocol';
+import { hasAccessToTenant, type ImportEntry } from '@grevy/protocol';
 import type { Caller } from '../caller.js';
 import type { CommandServices, UnaryCommand } from '../command.js';
 import { permissionDenied } from '../errors.js';
@@ -15,7 +15,7 @@ export function administratorCommand<Request, Result>(
     needs: 'admin',
     permission: 'AUTHORIZATION.CREATE',
     execute: async (request, caller, services) => {
-      if (isConfinedToOwnTenants(caller.access)) throw lacksTenant(DEFAULT_TENANT_ID);
+      if (isConfinedToOwnTenants(caller.access)) throw lacksTenant();
       return execute(request, caller, services);
     },
   };
@@ -27,12 +27,18 @@ export function requireTenantsOf({ access }: Caller, entries: readonly ImportEnt
   for (const { value } of entries) {
     // An entry without a tenant belongs to an element instance, whose entry has one.
     const owned = 'value' in value ? value.value : value;
-    if ('tenantId' in owned && !hasAccessToTenant(access, owned.tenantId)) throw lacksTenant(owned.tenantId);
+    if ('tenantId' in owned && !hasAccessToTenant(access, owned.tenantId)) throw lacksTenant();
   }
 }
 
-export function lacksTenant(tenantId: string): Error {
+/** @throws GrpcError (PERMISSION_DENIED) */
+export function requireTenants({ access }: Caller, tenantIds: readonly string[]): void {
+  if (!tenantIds.every((tenantId) => hasAccessToTenant(access, tenantId))) throw lacksTenant();
+}
+
+/** The message names no tenant, because the caller must not learn which ones exist. */
+function lacksTenant(): Error {
   return permissionDenied(
-    `Expected the administrator to belong to every tenant that is imported or exported, but the caller lacks '${tenantId}'`,
+    'Expected the administrator to belong to the default tenant, and to every tenant that has or gets definitions or messages',
   );
 }

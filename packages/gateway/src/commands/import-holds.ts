@@ -17,7 +17,7 @@ import type { CommandServices, UnaryCommand } from '../command.js';
 import { invalidArgument, rejected, UpgradeNotFinishedError } from '../errors.js';
 import { GrpcError, StatusCode } from '../grpc/status.js';
 import { HOLD_POLL_MS, HOLD_TIMEOUT_MS, MAX_BUNDLE_ID_LENGTH } from '../limits.js';
-import { administratorCommand } from './import-access.js';
+import { administratorCommand, requireTenants } from './import-access.js';
 
 /** In the order of the partitions. */
 export type ImportStatuses = readonly (PartitionImportStatus & { readonly partitionId: number })[];
@@ -32,7 +32,9 @@ export const currentHold: UnaryCommand<undefined, Pick<PartitionImportStatus, 'h
   permission: 'none',
   async execute(_request, caller, services) {
     try {
-      const { hold, sinceMs } = (await queryPartition(IMPORT_PARTITION_ID, {}, caller, services)).status;
+      const { hold, sinceMs } = (
+        await queryPartition(IMPORT_PARTITION_ID, { section: 'HOLD' }, caller, services)
+      ).status;
       return { hold, sinceMs };
     } catch (error) {
       if (error instanceof UpgradeNotFinishedError) return { hold: 'NONE', sinceMs: 0 };
@@ -122,6 +124,7 @@ export async function queryPartition(
   ).value;
 }
 
+/** A hold stops every tenant, so this also checks that the caller belongs to all of them. */
 async function statusesOf(caller: Caller, services: CommandServices): Promise<ImportStatuses> {
   const statusOf = async (partitionId: number) => ({
     ...(await queryPartition(partitionId, {}, caller, services)).status,
@@ -129,6 +132,7 @@ async function statusesOf(caller: Caller, services: CommandServices): Promise<Im
   });
   // The first query waits until the partitions are known.
   const first = await statusOf(IMPORT_PARTITION_ID);
+  requireTenants(caller, first.tenantIds);
   const others =
     services.partitions.current()?.ids.filter((partitionId) => partitionId !== IMPORT_PARTITION_ID) ?? [];
   return [first, ...(await Promise.all(others.map(statusOf)))];
@@ -142,6 +146,7 @@ async function takeStep(
   services: CommandServices,
 ): Promise<ImportStatuses> {
   const value = VALUE_TYPES.IMPORT.value.create(fields);
+  requireTenants(caller, (await queryPartition(IMPORT_PARTITION_ID, {}, caller, services)).status.tenantIds);
   await services.commands.sendTo(
     IMPORT_PARTITION_ID,
     { valueType: 'IMPORT', intent, key: NO_KEY, value },

@@ -1,7 +1,7 @@
 /** Reads a page of a partition's state as the entries of an import, while the partition is on hold (spec 37 §6). */
-import { entriesOfItems, hasAccessToTenant, type ImportQueryValue } from '@grevy/protocol';
+import { entriesOfItems, type ImportQueryValue } from '@grevy/protocol';
 import { invalidArgument, permissionDenied, rejected } from '../errors.js';
-import { administratorCommand, lacksTenant, requireTenantsOf } from './import-access.js';
+import { administratorCommand, requireTenants, requireTenantsOf } from './import-access.js';
 import { queryPartition } from './import-holds.js';
 
 export interface ReadState extends Pick<
@@ -29,8 +29,10 @@ export const readState = administratorCommand(
     }
     // Leaving out what the caller may not see would give an export that looks complete.
     requireTenantsOf(caller, [...entriesOfItems(page.resources), ...entriesOfItems(page.messages)]);
-    const foreign = page.hierarchies.find(({ tenantId }) => !hasAccessToTenant(access, tenantId));
-    if (foreign !== undefined) throw lacksTenant(foreign.tenantId);
+    requireTenants(
+      caller,
+      page.hierarchies.map(({ tenantId }) => tenantId),
+    );
 
     const entityKey = `${query.section.toLowerCase()} of partition ${partitionId}`;
     await services.audit.changed(

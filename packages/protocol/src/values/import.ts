@@ -139,6 +139,8 @@ export const partitionImportStatus = object((field) => ({
   runsUserTasksAsJobs: field.boolean(false),
   allowsStraightThroughLoops: field.boolean(false),
   maxBatchBytes: field.long(0),
+  /** Only in the section STATUS: the tenants that have deployed anything. */
+  tenantIds: field.identifiers(),
 }));
 export type PartitionImportStatus = Infer<typeof partitionImportStatus>;
 
@@ -146,7 +148,7 @@ const NO_STATUS = partitionImportStatus.create({});
 
 export const importQuery = object((field) => ({
   /** Every response has the status. Without a hold it has nothing else. */
-  section: field.enumeration(['STATUS', 'RESOURCES', 'INSTANCES', 'MESSAGES'], 'STATUS'),
+  section: field.enumeration(['STATUS', 'HOLD', 'RESOURCES', 'INSTANCES', 'MESSAGES'], 'STATUS'),
   rootKeys: field.keys(),
   /** These two say where the page begins, and in the response where the next one does. */
   cursorKey: field.key(NO_KEY),

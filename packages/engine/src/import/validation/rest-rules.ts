@@ -51,8 +51,10 @@ function jobViolation(node: Node): Violation {
   }
   if (jobKind === 'TASK_LISTENER') {
     // A migration to a task without listeners leaves the job, and no count.
+    const event = jobListenerEventType.toLowerCase();
     const hasListeners =
-      'task' in element && Object.values(element.task.listeners).some((listeners) => listeners.length > 0);
+      'task' in element &&
+      Object.entries(element.task.listeners).some(([name, { length }]) => name === event && length > 0);
     const isAwaited =
       userTask?.state === jobListenerEventType && (userTask.startedListeners > 0 || !hasListeners);
     return isAwaited
