@@ -32,7 +32,7 @@ export const INSTANCE_REQUESTS_IN_FLIGHT = 4;
 export const ITEMS_PER_REQUEST = 250;
 
 /** Different reasons that a report keeps for one kind of finding in one process. It keeps all keys. */
-export const MAX_REASONS_PER_FINDING = 5;
+export const MAX_REASONS_PER_FINDING = 3;
 
 /** Differences that `verify` keeps. It counts all of them. */
 export const MAX_KEPT_DIFFERENCES = 1_000;

@@ -1,4 +1,4 @@
-/** The names of the files in a bundle (docs/reference/import.md). */
+/** The names of the files in a bundle (docs/reference/import-bundles.md). */
 import type { ListName } from './bundle.js';
 
 export const MANIFEST_FILE = 'manifest.json';

@@ -95,7 +95,7 @@ export function entryOf<V extends Variants>(variants: V, json: unknown, place = 
   throw new TypeError(read.message + place);
 }
 
-/** Grevy cannot check Camunda's hashes, so they would be a risk without a use (ADR 216). */
+/** Grevy cannot check the hashes of another system, so they would be a risk without a use (ADR 216). */
 function withoutPasswordHash(entity: IdentityEntity): IdentityEntity {
   return entity.type === 'USER' ? { type: 'USER', value: { ...entity.value, passwordHash: '' } } : entity;
 }

@@ -1,0 +1,107 @@
+/** Whether a server can take a bundle (spec 37 §3). */
+import type { Bundle } from '../../bundle/bundle.js';
+import type { Finding } from '../../bundle/bundle-item.js';
+import { problemOfStore } from '../documents.js';
+import { type ImportCounts, importIdOf, type ImportState } from '../import-status.js';
+import type { ServerConnection } from '../server-connection.js';
+import { readSecuritySettings } from '../shared-data/read-shared-data.js';
+import type { Conflict } from '../shared-data/shared-data.js';
+import type { WholePlan } from '../shared-data/shared-data-plan.js';
+
+const ABORT = 'End that import with "grevy import abort", which deletes what it has imported.';
+
+export function findingsOfState(
+  bundle: Bundle,
+  counts: ImportCounts,
+  state: ImportState,
+): readonly Finding[] {
+  const findings: Finding[] = [];
+  const reject = (kind: string, reason: string, remedy: string) =>
+    findings.push({ kind, verdict: 'rejected', reason, remedy });
+  const { phase, status } = state;
+  const isSameBundle = state.bundleId === bundle.id;
+  const needed = bundle.source.partitions.length;
+  if (status.partitions.length < needed) {
+    reject(
+      'too-few-partitions',
+      `The source has ${needed} partitions, but the server has ${status.partitions.length}.`,
+      `Start the server on a new data directory with ZEEBE_BROKER_CLUSTER_PARTITIONSCOUNT=${needed}.`,
+    );
+  }
+  if (phase === 'exporting') {
+    reject(
+      'other-hold',
+      'The server is on hold for an export, so it may be the source.',
+      'Check --restAddress.',
+    );
+  } else if (phase === 'importing' && !isSameBundle) {
+    reject('other-import', 'The server is importing another bundle.', ABORT);
+  } else if (phase === 'importing' && state.importId !== importIdOf(bundle.id, counts)) {
+    reject(
+      'other-import',
+      'The server is importing this bundle with other skipped keys.',
+      `Give the same --skip as before. ${ABORT.replace('End', 'Or end')}`,
+    );
+  } else if (phase !== 'importing' && !status.partitions.every(({ isEmpty }) => isEmpty)) {
+    if (isSameBundle)
+      reject(
+        'already-released',
+        'The server has imported and released this bundle.',
+        'Nothing is left to do.',
+      );
+    else {
+      reject(
+        'server-not-empty',
+        'The server has had definitions, instances or messages.',
+        'Import into a server with a new data directory, and deploy nothing before the release.',
+      );
+    }
+  }
+  return findings;
+}
+
+/** @param tenantIds other than the default tenant */
+export async function findingsOfTenants(
+  server: ServerConnection,
+  tenantIds: ReadonlySet<string>,
+): Promise<readonly Finding[]> {
+  if (tenantIds.size === 0 || (await readSecuritySettings(server)).checksTenants) return [];
+  return [
+    {
+      kind: 'multi-tenancy-disabled',
+      verdict: 'derived',
+      reason: `The bundle has the tenants ${[...tenantIds].join(', ')}, but the server has multi-tenancy disabled.`,
+      remedy: 'Enable multi-tenancy, or clients reach only the default tenant.',
+    },
+  ];
+}
+
+export async function findingsOfStores(
+  server: ServerConnection,
+  storeIds: ReadonlySet<string>,
+): Promise<readonly Finding[]> {
+  const findings: Finding[] = [];
+  for (const storeId of storeIds) {
+    const reason = await problemOfStore(server, storeId);
+    const remedy = 'Configure a document store with this id, because the references in variables name it.';
+    if (reason !== undefined)
+      findings.push({ kind: 'document', verdict: 'derived', reason: `${reason}.`, remedy });
+  }
+  return findings;
+}
+
+export function findingsOfPlan({ conflicts, leavesNoAdministrator }: WholePlan): readonly Finding[] {
+  const noAdministrator: Finding = {
+    kind: 'no-administrator',
+    verdict: 'derived',
+    reason:
+      "The role 'admin' of the server has no member, and imported users have no password, so nobody could sign in as an administrator.",
+    remedy: 'Create an administrator first. An import keeps the passwords of existing users.',
+  };
+  return [...conflicts.map(findingOfConflict), ...(leavesNoAdministrator ? [noAdministrator] : [])];
+}
+
+export function findingOfConflict({ kind, subject, reason }: Conflict): Finding {
+  const remedy = 'Remove the cause on the server, or go on without these entries.';
+  return { kind, verdict: 'derived', reason: `${subject}: ${reason.replace(/\.?$/, '.')}`, remedy };
+}

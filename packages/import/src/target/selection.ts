@@ -1,0 +1,110 @@
+/** What is imported of a bundle once the keys of `--skip` are left out (spec 37 §6). */
+import { type EntryOf, type Key, type MessageEntry, NO_KEY, type ResourceEntry } from '@grevy/protocol';
+import { type Bundle, readWhole } from '../bundle/bundle.js';
+import type { Hierarchy } from '../bundle/bundle-item.js';
+
+type Version = EntryOf<'DELETED_VERSION'>;
+
+export class Selection {
+  readonly #used = new Set<Key>();
+  /** Of the skipped hierarchies that were named by the key of a called instance. */
+  readonly #furtherRootKeys = new Set<Key>();
+
+  constructor(private readonly skip: ReadonlySet<Key> = new Set()) {}
+
+  /** The keys that have named nothing so far. */
+  get unusedKeys(): readonly Key[] {
+    return [...this.skip].filter((key) => !this.#used.has(key));
+  }
+
+  /** The key of any of its process instances skips a hierarchy whole. */
+  skipsHierarchy(hierarchy: Hierarchy): boolean {
+    if (this.skip.size === 0) return false;
+    const named = [hierarchy.rootKey, ...processInstanceKeysOf(hierarchy)].filter((key) => this.#skips(key));
+    if (named.length > 0) this.#furtherRootKeys.add(hierarchy.rootKey);
+    return named.length > 0;
+  }
+
+  /** Call it after all hierarchies, because a start lock is skipped with its instance. */
+  skipsMessage(entry: MessageEntry): boolean {
+    const key = keyOfMessage(entry);
+    return this.#skips(key) || this.#furtherRootKeys.has(key);
+  }
+
+  /**
+   * The resources in the order of their deployment. A skipped version counts as deleted, so that its number is not given again.
+   * `superseded` has the skipped ones that were the latest version of their id.
+   */
+  async resources(
+    bundle: Bundle,
+  ): Promise<{ readonly entries: readonly ResourceEntry[]; readonly superseded: readonly Version[] }> {
+    const all = await readWhole(bundle, 'resources');
+    const deployed = all.filter(({ type }) => type !== 'DELETED_VERSION');
+    const kept = deployed.filter((entry) => !this.#skips(keyOfResource(entry)));
+    const highestKept = highestVersions(kept);
+    const above = (entries: readonly ResourceEntry[]) =>
+      [...highestVersions(entries)].filter(
+        ([id, { version }]) => version > (highestKept.get(id)?.version ?? 0),
+      );
+    return {
+      entries: [
+        ...kept.sort((one, other) => keyOfResource(one) - keyOfResource(other)),
+        ...above(all).map(([, value]) => ({ type: 'DELETED_VERSION', value }) as const),
+      ],
+      superseded: above(deployed).flatMap(([id, version]) => (highestKept.has(id) ? [version] : [])),
+    };
+  }
+
+  #skips(key: Key): boolean {
+    if (!this.skip.has(key)) return false;
+    this.#used.add(key);
+    return true;
+  }
+}
+
+export function processInstanceKeysOf({ entries }: Hierarchy): readonly Key[] {
+  return entries.flatMap(({ type, value }) =>
+    type === 'ELEMENT_INSTANCE' && value.key === value.value.processInstanceKey ? [value.key] : [],
+  );
+}
+
+export function keyOfMessage({ type, value }: MessageEntry): Key {
+  return type === 'START_LOCK' ? value.processInstanceKey : value.key;
+}
+
+export function keyOfResource({ type, value }: ResourceEntry): Key {
+  switch (type) {
+    case 'PROCESS':
+      return value.value.processDefinitionKey;
+    case 'DECISION_REQUIREMENTS':
+      return value.value.decisionRequirementsKey;
+    case 'FORM':
+      return value.value.formKey;
+    case 'RESOURCE':
+      return value.value.resourceKey;
+    case 'DELETED_VERSION':
+      return NO_KEY;
+  }
+}
+
+/** The engine does not remember the versions of deleted decisions. */
+function versionOf({ type, value }: ResourceEntry): Version | undefined {
+  if (type === 'DELETED_VERSION') return value;
+  if (type === 'DECISION_REQUIREMENTS') return undefined;
+  const id =
+    type === 'PROCESS'
+      ? value.value.bpmnProcessId
+      : type === 'FORM'
+        ? value.value.formId
+        : value.value.resourceId;
+  return { resourceType: type, id, tenantId: value.value.tenantId, version: value.value.version };
+}
+
+function highestVersions(entries: readonly ResourceEntry[]): ReadonlyMap<string, Version> {
+  const highest = new Map<string, Version>();
+  for (const each of entries.flatMap((entry) => versionOf(entry) ?? [])) {
+    const id = JSON.stringify([each.resourceType, each.tenantId, each.id]);
+    if (each.version > (highest.get(id)?.version ?? 0)) highest.set(id, each);
+  }
+  return highest;
+}

@@ -1,0 +1,115 @@
+/** Sends the requests of an import. All of them are idempotent, so each is repeated through back-pressure, failovers and restarts. */
+import type { SearchPage } from '@grevy/api';
+import { backoffMs } from '@grevy/protocol/backoff';
+import { isObject } from '../bundle/json-fields.js';
+import { FIRST_RETRY_PAUSE_MS, MAX_RETRY_MS, MAX_RETRY_PAUSE_MS, SEARCH_PAGE_ITEMS } from '../limits.js';
+import { type ImportTransport, NoResponseError, type TransportRequest } from './transport.js';
+
+/** The server has answered with an error (RFC 9457). */
+export class ServerError extends Error {
+  override readonly name = 'ServerError';
+
+  /** @param title such as `NOT_FOUND`; undefined if the response is not one of the API */
+  constructor(
+    detail: string,
+    readonly status: number,
+    readonly title: string | undefined,
+  ) {
+    super(detail);
+  }
+}
+
+/** The server answers searches with 503 for as long as it runs. */
+export function lacksReadModel(error: unknown): error is ServerError {
+  return error instanceof ServerError && error.message.includes('grevy.readModel.enabled');
+}
+
+/** 429 is not among them: it answers wrong passwords, and another attempt would prolong the block. */
+const TRANSIENT_STATUSES = [502, 503, 504];
+
+export class ServerConnection {
+  #hasResponded = false;
+
+  /** @param onRetry is told why a request is repeated */
+  constructor(
+    readonly transport: ImportTransport,
+    private readonly onRetry: (reason: string) => void = () => undefined,
+  ) {}
+
+  /**
+   * The body of a successful response.
+   * @throws ServerError, NoResponseError
+   */
+  async send(request: TransportRequest): Promise<Uint8Array> {
+    const deadlineMs = this.transport.monotonicMs() + MAX_RETRY_MS;
+    for (let retries = 0; ; retries++) {
+      try {
+        const { status, body } = await this.transport.send(request);
+        this.#hasResponded = true;
+        if (status >= 200 && status < 300) return body;
+        throw errorOf(status, body);
+      } catch (error) {
+        if (!this.#isTransient(error) || this.transport.monotonicMs() >= deadlineMs) throw error;
+        this.onRetry(error.message);
+        await this.transport.pause(backoffMs(retries, FIRST_RETRY_PAUSE_MS, MAX_RETRY_PAUSE_MS));
+      }
+    }
+  }
+
+  /** The form of the result is that of the contract, which the caller names. A string as body is JSON already. */
+  async json<Result>(
+    method: TransportRequest['method'],
+    path: string,
+    body?: object | string,
+  ): Promise<Result> {
+    const text = typeof body === 'object' ? JSON.stringify(body) : body;
+    const response = await this.send({ method, path, body: text });
+    const json = parsed(response);
+    if (json === undefined && response.length > 0) throw notOfTheApi(200);
+    return json as Result;
+  }
+
+  /** All items of a search. */
+  async search<Item>(path: string): Promise<readonly Item[]> {
+    const found: Item[] = [];
+    for (let after: string | undefined; ;) {
+      const { items, page } = await this.json<SearchPage<Item>>('POST', path, {
+        page: { limit: SEARCH_PAGE_ITEMS, after },
+      });
+      found.push(...items);
+      if (items.length < SEARCH_PAGE_ITEMS || page.endCursor === null) return found;
+      after = page.endCursor;
+    }
+  }
+
+  /** An address that has never responded is most likely mistyped, and the user should learn that at once. */
+  #isTransient(error: unknown): error is Error {
+    if (error instanceof NoResponseError) return this.#hasResponded;
+    return (
+      error instanceof ServerError && TRANSIENT_STATUSES.includes(error.status) && !lacksReadModel(error)
+    );
+  }
+}
+
+function errorOf(status: number, body: Uint8Array): ServerError {
+  const problem = parsed(body);
+  const { title, detail } = isObject(problem) ? problem : {};
+  const isProblem = typeof title === 'string' && typeof detail === 'string';
+  return isProblem ? new ServerError(detail, status, title) : notOfTheApi(status);
+}
+
+function notOfTheApi(status: number): ServerError {
+  return new ServerError(
+    `The server responded with status ${status}, but not as the REST API does`,
+    status,
+    undefined,
+  );
+}
+
+function parsed(body: Uint8Array): unknown {
+  try {
+    return JSON.parse(new TextDecoder().decode(body));
+  } catch {
+    return undefined;
+  }
+}

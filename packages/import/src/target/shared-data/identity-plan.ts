@@ -1,0 +1,239 @@
+/**
+ * Which identity data of a bundle a server lacks (spec 37 §5, ADR 216). The import only adds. It never changes a user, and
+ * takes no membership or permission away, so whoever can administer the server before can do so afterwards.
+ */
+import { randomBytes } from 'node:crypto';
+import {
+  fieldsOf,
+  type Identity,
+  IDENTITY_KINDS,
+  type IdentityItem,
+  pathOf,
+  type StoredType,
+} from '@grevy/api/identity';
+import {
+  assignmentOfEntity,
+  type AuthorizationValue,
+  DEFAULT_TENANT_ID,
+  formatIdentity,
+  type IdentityEntity,
+  idOfEntity,
+  isDefaultAuthorizationKey,
+  isDefaultContainer,
+  keyToText,
+  mergedAuthorizations,
+  RESOURCE_PERMISSIONS,
+  type RoleAssignment,
+  subjectOfAuthorization,
+} from '@grevy/protocol';
+import type { TransportRequest } from '../transport.js';
+import { type Addition, type Conflict, noteIfAny, type SharedDataPlan } from './shared-data.js';
+
+export interface IdentityTarget {
+  readonly entities: readonly IdentityEntity[];
+  /** False if an OpenID Connect provider has them. */
+  readonly storesUsers: boolean;
+}
+
+const KNOWN_PERMISSIONS = new Map<string, readonly string[]>(Object.entries(RESOURCE_PERMISSIONS));
+
+/** What every Grevy server has by itself. */
+export function isBuiltIn({ type, value }: IdentityEntity): boolean {
+  if (type === 'CONTAINER') return isDefaultContainer(value.containerType, value.id);
+  if (type === 'AUTHORIZATION')
+    return value.authorizationKey > 0 && isDefaultAuthorizationKey(keyToText(value.authorizationKey));
+  if (type !== 'MEMBERSHIP') return false;
+  const isOfDefaultTenant = value.containerType === 'TENANT' && value.containerId === DEFAULT_TENANT_ID;
+  return isOfDefaultTenant && value.memberType === 'ROLE' && isDefaultContainer('ROLE', value.memberId);
+}
+
+/**
+ * @param isFromGrevy Camunda stores the authorizations of its default roles like any other, whereas Grevy exports only added ones
+ * @param target undefined if no server is known
+ */
+export function planIdentity(
+  entities: readonly IdentityEntity[],
+  isFromGrevy: boolean,
+  target: IdentityTarget | undefined,
+): SharedDataPlan {
+  const existing = new Map(target?.entities.map((entity) => [idOfEntity(entity), entity]));
+  const wanted = entities.filter((entity) => entity.type === 'AUTHORIZATION' || !isBuiltIn(entity));
+  const missing = wanted.filter((entity) => !existing.has(idOfEntity(entity)));
+  const users = missing.flatMap(({ type, value }) => (type === 'USER' ? [value.username] : []));
+  const storesUsers = target?.storesUsers ?? true;
+  const authorizations = planAuthorizations(authorizationsIn(wanted), isFromGrevy, target);
+  const additionsOf = (...types: readonly IdentityEntity['type'][]) =>
+    missing.filter(({ type }) => types.includes(type)).flatMap(creationOf);
+  return {
+    stages: [
+      additionsOf('CONTAINER', 'MAPPING_RULE', ...(storesUsers ? ['USER' as const] : [])),
+      [...additionsOf('MEMBERSHIP'), ...authorizations.additions],
+      grantsOf(missing.flatMap((entity) => assignmentOfEntity(entity) ?? [])),
+    ],
+    conflicts: wanted.flatMap((entity) => conflictOf(entity, existing.get(idOfEntity(entity)))),
+    notes: [
+      ...(storesUsers
+        ? noteIfAny(
+            'users-without-password',
+            'These users have no password, and cannot sign in until you set one with "grevy user update NAME --password"',
+            users,
+          )
+        : noteIfAny(
+            'users-of-provider',
+            'These users are not created, because an OpenID Connect provider manages the users of the server',
+            users,
+          )),
+      ...authorizations.notes,
+    ],
+  };
+}
+
+/** The members and permissions of a mapping rule with another claim would go to other people. */
+function conflictOf({ type, value }: IdentityEntity, other: IdentityEntity | undefined): readonly Conflict[] {
+  if (type !== 'MAPPING_RULE' || other?.type !== 'MAPPING_RULE') return [];
+  if (other.value.claimName === value.claimName && other.value.claimValue === value.claimValue) return [];
+  const subject = formatIdentity(type, value.mappingRuleId);
+  return [
+    { kind: 'identity', subject, reason: 'The server has a mapping rule with this id and another claim' },
+  ];
+}
+
+function creationOf({ type, value }: IdentityEntity): readonly Addition[] {
+  switch (type) {
+    case 'USER':
+      // The command demands a password. Nobody learns this one.
+      return [
+        creation({ type, id: value.username }, value, { password: randomBytes(32).toString('base64url') }),
+      ];
+    case 'CONTAINER':
+      return [creation({ type: value.containerType, id: value.id }, value)];
+    case 'MAPPING_RULE':
+      return [creation({ type, id: value.mappingRuleId }, value)];
+    case 'MEMBERSHIP': {
+      const { containerType, containerId, memberType, memberId } = value;
+      const subject = `${formatIdentity(memberType, memberId)} in the ${formatIdentity(containerType, containerId)}`;
+      return [
+        addition(
+          subject,
+          'PUT',
+          pathOf({ type: containerType, id: containerId }, { type: memberType, id: memberId }),
+        ),
+      ];
+    }
+    case 'AUTHORIZATION':
+      // Authorizations have other keys on the server, so `planAuthorizations` finds them by their owner and resource.
+      return [];
+  }
+}
+
+function creation(identity: Identity<StoredType>, values: IdentityItem, more: object = {}): Addition {
+  const { plural, id } = IDENTITY_KINDS[identity.type];
+  const body = { [id.name]: identity.id, ...fieldsOf(identity, values), ...more };
+  return addition(formatIdentity(identity.type, identity.id), 'POST', `/${plural}`, body);
+}
+
+function authorizationsIn(entities: readonly IdentityEntity[]): readonly AuthorizationValue[] {
+  return entities.flatMap((entity) =>
+    entity.type === 'AUTHORIZATION' && assignmentOfEntity(entity) === undefined ? [entity.value] : [],
+  );
+}
+
+function planAuthorizations(
+  wanted: readonly AuthorizationValue[],
+  isFromGrevy: boolean,
+  target: IdentityTarget | undefined,
+): Pick<SharedDataPlan, 'notes'> & { readonly additions: readonly Addition[] } {
+  const granted = mergedAuthorizations(authorizationsIn(target?.entities ?? []));
+  const stored = mergedAuthorizations(
+    authorizationsIn(target?.entities.filter((each) => !isBuiltIn(each)) ?? []),
+  );
+  const additions: Addition[] = [];
+  const unknown: string[] = [];
+  const ofDefaultRoles: string[] = [];
+  for (const value of mergedAuthorizations(wanted).values()) {
+    const subject = subjectOfAuthorization(value);
+    const isKnown = (permission: string) =>
+      KNOWN_PERMISSIONS.get(value.resourceType)?.includes(permission) === true;
+    const lacking = value.permissionTypes.filter(
+      (each) => granted.get(subject)?.permissionTypes.includes(each) !== true,
+    );
+    const added = lacking.filter(isKnown);
+    if (!isFromGrevy && value.ownerType === 'ROLE' && isDefaultContainer('ROLE', value.ownerId)) {
+      if (target !== undefined && added.length > 0) ofDefaultRoles.push(formatGrant(value, added));
+      continue;
+    }
+    if (added.length < lacking.length)
+      unknown.push(
+        formatGrant(
+          value,
+          lacking.filter((each) => !isKnown(each)),
+        ),
+      );
+    if (added.length > 0) additions.push(grantOf(value, added, stored.get(subject)));
+  }
+  return {
+    additions,
+    notes: [
+      ...noteIfAny(
+        'unknown-permissions',
+        'Grevy does not have these permissions, so they are left out',
+        unknown,
+      ),
+      ...noteIfAny(
+        'default-roles',
+        "The default roles stay as they are in Grevy, without these permissions of the source's roles",
+        ofDefaultRoles,
+      ),
+    ],
+  };
+}
+
+function grantOf(
+  value: AuthorizationValue,
+  added: readonly string[],
+  stored: AuthorizationValue | undefined,
+): Addition {
+  const { ownerType, ownerId, resourceType, resourceId, resourcePropertyName } = value;
+  const resource = resourcePropertyName === '' ? { resourceId } : { resourcePropertyName };
+  const permissionTypes = [...(stored?.permissionTypes ?? []), ...added];
+  const body = { ownerType, ownerId, resourceType, ...resource, permissionTypes };
+  const subject = formatGrant(value, added);
+  return stored === undefined
+    ? addition(subject, 'POST', '/authorizations', body)
+    : addition(subject, 'PUT', `/authorizations/${keyToText(stored.authorizationKey)}`, body);
+}
+
+function formatGrant(value: AuthorizationValue, permissions: readonly string[]): string {
+  const resource = `${value.resourceType} ${value.resourcePropertyName || value.resourceId}`;
+  return `${permissions.join(', ')} on ${resource} for the ${formatIdentity(value.ownerType, value.ownerId)}`;
+}
+
+/** A request names either all processes, or all chosen scopes of one owner's role. */
+function grantsOf(assignments: readonly RoleAssignment[]): readonly Addition[] {
+  const requests = new Map<string, readonly RoleAssignment[]>();
+  for (const each of assignments) {
+    const id = JSON.stringify([each.ownerType, each.ownerId, each.role, each.scope.kind === 'all']);
+    requests.set(id, [...(requests.get(id) ?? []), each]);
+  }
+  return [...requests.values()].flatMap((group) => {
+    const [first] = group;
+    if (first === undefined) return [];
+    const { ownerType, ownerId, role } = first;
+    const idsOf = (kind: RoleAssignment['scope']['kind']) => {
+      const ids = group.filter(({ scope }) => scope.kind === kind).map(({ scope }) => scope.id);
+      return ids.length === 0 ? undefined : ids;
+    };
+    const scopes = { processes: idsOf('process'), decisions: idsOf('decision'), messages: idsOf('message') };
+    const subject = `ready role '${role}' of the ${formatIdentity(ownerType, ownerId)}`;
+    return [addition(subject, 'POST', '/grevy/ready-roles', { ownerType, ownerId, role, ...scopes })];
+  });
+}
+
+function addition(
+  subject: string,
+  method: TransportRequest['method'],
+  path: string,
+  body?: object,
+): Addition {
+  return { kind: 'identity', subject, request: { method, path, body: body && JSON.stringify(body) } };
+}

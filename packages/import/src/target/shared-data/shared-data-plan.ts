@@ -1,0 +1,134 @@
+/** Compares the shared data of a bundle with a server's. `check` shows the result, `apply` executes it, and `verify` expects it to be empty. */
+import { ADMIN_ROLE_ID, type IdentityEntity, type ValueOf } from '@grevy/protocol';
+import type { Bundle } from '../../bundle/bundle.js';
+import { SHARED_DATA_REQUESTS_IN_FLIGHT } from '../../limits.js';
+import { pipeline } from '../pipeline.js';
+import { lacksReadModel, type ServerConnection, ServerError } from '../server-connection.js';
+import { type IdentityTarget, planIdentity } from './identity-plan.js';
+import {
+  readClusterVariables,
+  readGlobalListeners,
+  readIdentity,
+  readSecuritySettings,
+} from './read-shared-data.js';
+import { type Addition, type Conflict, noteIfAny, sharedDataOf, type SharedDataPlan } from './shared-data.js';
+
+type ClusterVariable = ValueOf<'CLUSTER_VARIABLE'>;
+type GlobalListener = ValueOf<'GLOBAL_LISTENER'>;
+
+export interface WholePlan extends SharedDataPlan {
+  /** Whether the only administrators would be users without a password. The first administrator cannot be set up after that. */
+  readonly leavesNoAdministrator: boolean;
+}
+
+/** @param server undefined compares with an empty server */
+export async function planSharedData(
+  bundle: Bundle,
+  server: ServerConnection | undefined,
+): Promise<WholePlan> {
+  const { identity, clusterVariables, globalListeners } = await sharedDataOf(bundle);
+  const existing = <T>(wanted: readonly T[], read: (server: ServerConnection) => Promise<readonly T[]>) =>
+    server === undefined || wanted.length === 0 ? [] : read(server).catch(noneWithoutReadModel);
+  const target = server === undefined || identity.length === 0 ? undefined : await identityTargetOf(server);
+  const plans = [
+    planIdentity(identity, bundle.source.reader === 'grevy', target),
+    planVariables(clusterVariables, await existing(clusterVariables, readClusterVariables)),
+    planListeners(globalListeners, await existing(globalListeners, readGlobalListeners)),
+  ];
+  return {
+    stages: plans.flatMap(({ stages }) => stages),
+    conflicts: plans.flatMap(({ conflicts }) => conflicts),
+    notes: plans.flatMap(({ notes }) => notes),
+    leavesNoAdministrator: target !== undefined && leavesNoAdministrator(identity, target),
+  };
+}
+
+/** @returns the additions that the server has rejected */
+export async function applySharedData(
+  { stages }: SharedDataPlan,
+  server: ServerConnection,
+  onProgress: (done: number, total: number) => void,
+): Promise<readonly Conflict[]> {
+  const rejected: Conflict[] = [];
+  const total = stages.flat().length;
+  let done = 0;
+  for (const stage of stages) {
+    await pipeline(stage, SHARED_DATA_REQUESTS_IN_FLIGHT, async ({ kind, subject, request }) => {
+      try {
+        await server.send(request);
+      } catch (error) {
+        if (!(error instanceof ServerError) || ![400, 403, 404, 409, 413].includes(error.status)) throw error;
+        // An attempt whose response was lost has created it.
+        const isRepeated = error.title === 'ALREADY_EXISTS' && !error.message.includes('same claim');
+        if (!isRepeated) rejected.push({ kind, subject, reason: error.message });
+      }
+      onProgress(++done, total);
+    });
+  }
+  return rejected;
+}
+
+/** Such a server takes the entries, but cannot show them. */
+function noneWithoutReadModel(error: unknown): readonly never[] {
+  if (lacksReadModel(error)) return [];
+  throw error;
+}
+
+async function identityTargetOf(server: ServerConnection): Promise<IdentityTarget> {
+  const settings = await readSecuritySettings(server);
+  return { entities: await readIdentity(server, settings), storesUsers: settings.storesUsers };
+}
+
+function leavesNoAdministrator(
+  wanted: readonly IdentityEntity[],
+  { entities, storesUsers }: IdentityTarget,
+): boolean {
+  const isAdministrator = ({ type, value }: IdentityEntity) =>
+    type === 'MEMBERSHIP' && value.containerType === 'ROLE' && value.containerId === ADMIN_ROLE_ID;
+  return storesUsers && wanted.some(isAdministrator) && !entities.some(isAdministrator);
+}
+
+function planVariables(
+  wanted: readonly ClusterVariable[],
+  existing: readonly ClusterVariable[],
+): SharedDataPlan {
+  const subjectOf = ({ name, scope, tenantId }: ClusterVariable) =>
+    `cluster variable '${name}'${scope === 'TENANT' ? ` of the tenant '${tenantId}'` : ''}`;
+  const values = new Map(existing.map((variable) => [subjectOf(variable), variable.value]));
+  const additions: Addition[] = [];
+  const conflicts: Conflict[] = [];
+  for (const variable of wanted) {
+    const { name, value, scope, tenantId } = variable;
+    const about = { kind: 'cluster-variable', subject: subjectOf(variable) } as const;
+    const path = `/cluster-variables/${scope === 'TENANT' ? `tenants/${encodeURIComponent(tenantId)}` : 'global'}`;
+    const body = `{"name":${JSON.stringify(name)},"value":${value}}`;
+    const other = values.get(about.subject);
+    if (other === undefined) additions.push({ ...about, request: { method: 'POST', path, body } });
+    else if (other !== value) conflicts.push({ ...about, reason: 'The server has it with another value' });
+  }
+  return { stages: [additions], conflicts, notes: [] };
+}
+
+function planListeners(
+  wanted: readonly GlobalListener[],
+  existing: readonly GlobalListener[],
+): SharedDataPlan {
+  const bodyOf = ({ id, type, eventTypes, retries, afterNonGlobal, priority }: GlobalListener) =>
+    JSON.stringify({ id, type, eventTypes: [...eventTypes].sort(), retries, afterNonGlobal, priority });
+  const bodies = new Map(existing.map((listener) => [listener.id, bodyOf(listener)]));
+  const additions: Addition[] = [];
+  const conflicts: Conflict[] = [];
+  const configured: string[] = [];
+  for (const listener of wanted) {
+    const about = { kind: 'global-listener', subject: `global listener '${listener.id}'` } as const;
+    const body = bodyOf(listener);
+    const other = bodies.get(listener.id);
+    if (other === body) continue;
+    if (other !== undefined) conflicts.push({ ...about, reason: 'The server has it with other properties' });
+    else if (listener.source === 'CONFIGURATION') configured.push(listener.id);
+    else additions.push({ ...about, request: { method: 'POST', path: '/global-task-listeners', body } });
+  }
+  const text =
+    "These global listeners come from the source's configuration, so add them to Grevy's configuration";
+  return { stages: [additions], conflicts, notes: noteIfAny('configured-listeners', text, configured) };
+}

@@ -1,0 +1,27 @@
+/** How the commands reach a server's API `/v2`. The command line uses HTTP, and a simulation calls its gateway directly. */
+
+export interface TransportRequest {
+  readonly method: 'GET' | 'POST' | 'PUT' | 'DELETE';
+  /** Below `/v2`, with its query. */
+  readonly path: string;
+  readonly body?: string | Uint8Array | undefined;
+  /** JSON by default. */
+  readonly contentType?: string | undefined;
+}
+
+export interface TransportResponse {
+  readonly status: number;
+  readonly body: Uint8Array;
+}
+
+export interface ImportTransport {
+  /** @throws NoResponseError where another attempt may succeed; any other error ends the command */
+  send(request: TransportRequest): Promise<TransportResponse>;
+  pause(delayMs: number): Promise<void>;
+  monotonicMs(): number;
+}
+
+/** The server was unreachable, or the connection ended, or the time was up. The request may have been executed. */
+export class NoResponseError extends Error {
+  override readonly name = 'NoResponseError';
+}
