@@ -31,3 +31,4 @@ export {
   type RecordSource,
 } from './records/record-source.js';
 export { SortedSpill, type SortedLine } from './records/sorted-spill.js';
+export { shadowRun, type ShadowRunOptions } from './shadow/shadow-run.js';

@@ -28,13 +28,24 @@ const COMMON_ZONES = [
 ];
 
 /** The likely ones first. Of the others, one zone stands for all that have the same offsets during the instance. */
-export function* candidateZones(records: readonly RecordLine[]): Generator<string> {
-  const named = records.flatMap((record) =>
-    Array.from(record.text('value').matchAll(ZONE_IN_VALUE), ([, zone = '']) => zone),
+export function candidateZones(records: readonly RecordLine[]): Generator<string> {
+  return zonesFor(
+    records.map((record) => record.text('value')),
+    instantsOf(records),
   );
+}
+
+/**
+ * @param values those of the instance's variables
+ * @param allInstants when the instance began and ended, and when its timers were created and due
+ */
+export function* zonesFor(values: readonly string[], allInstants: readonly number[]): Generator<string> {
+  const named = values.flatMap((value) => Array.from(value.matchAll(ZONE_IN_VALUE), ([, zone = '']) => zone));
   const likely = [...new Set(['UTC', ...named, systemZone().id])].filter(isTimeZone);
   yield* likely;
-  const instants = instantsOf(records);
+  const instants = allInstants
+    .filter((ms) => !Number.isNaN(new Date(ms).getTime()))
+    .slice(0, MAX_COMPARED_ZONE_INSTANTS);
   const tried = new Set(likely.map((zone) => offsetsOf(zone, instants)));
   for (const zone of [...COMMON_ZONES, ...Intl.supportedValuesOf('timeZone')]) {
     const offsets = offsetsOf(zone, instants);
@@ -54,14 +65,12 @@ export function isTimeZone(zone: string): boolean {
   }
 }
 
-/** When the instance began and ended, and when its timers were created and due. */
 function instantsOf(records: readonly RecordLine[]): readonly number[] {
   const timers = records.filter(({ kind }) => kind === 'EVENT TIMER CREATED');
-  const instants = [
+  return [
     ...[records[0], records.at(-1)].flatMap((record) => record?.timestamp ?? []),
     ...timers.flatMap((timer) => [timer.timestamp, timer.number('dueDate')]),
   ];
-  return instants.filter((ms) => !Number.isNaN(new Date(ms).getTime())).slice(0, MAX_COMPARED_ZONE_INSTANTS);
 }
 
 function offsetsOf(timeZone: string, instants: readonly number[]): string {

@@ -1,0 +1,269 @@
+/** The command that has caused an input (see recorded-batches.ts), with the keys of the replay. */
+import {
+  counterOfKey,
+  documentFromEntries,
+  EMPTY_DOCUMENT,
+  NO_KEY,
+  VALUE_TYPES,
+  type AnyRecord,
+  type JsonDocument,
+  type JsonText,
+  type Key,
+  type RecordOf,
+  type ValueOf,
+} from '@grevy/protocol';
+
+import { draft, type Draft, type ShadowEngine } from './shadow-engine.js';
+import type { SourceFacts } from './source-facts.js';
+import type { UsedDefinitions } from './used-definitions.js';
+
+export interface InputContext {
+  /** All of the instance, in log order. */
+  readonly events: readonly AnyRecord[];
+  readonly engine: ShadowEngine;
+  readonly definitions: UsedDefinitions;
+  readonly facts: SourceFacts;
+  /** @throws NotRepeatable if the records do not have the event that has created the key */
+  ownKey(recordedKey: Key): Key;
+}
+
+/** The keys of the replay lie this far above that of its root, where no definition has the same key. */
+const KEY_DISTANCE = 2 ** 32;
+
+/** The root gets the key that it had, because expressions can read it. */
+export function startInstance(start: RecordOf<'PROCESS_INSTANCE'>, { events, engine, definitions }: InputContext): void {
+  const { key, value } = start;
+  const { processDefinitionKey, tenantId } = value;
+  const creation = events.find((event) => event.valueType === 'PROCESS_INSTANCE_CREATION');
+  const startEvent = events.find(
+    (event) =>
+      event.valueType === 'PROCESS_INSTANCE' &&
+      event.value.flowScopeKey === key &&
+      event.value.bpmnElementType === 'START_EVENT',
+  );
+  const { keys } = engine.state;
+  const model = definitions.modelOf(processDefinitionKey);
+  // An instance that has not got past its start listeners may have been started by any event.
+  const targetElementId = startEvent?.valueType === 'PROCESS_INSTANCE' ? startEvent.value.elementId : (model?.noneStartEvent ?? model?.startEvents[0])?.id;
+  if (creation === undefined && targetElementId !== undefined && targetElementId !== model?.noneStartEvent?.id) {
+    keys.restore(counterOfKey(key) + KEY_DISTANCE);
+    // The variables of a message, a signal or a condition are the first local ones of the start event.
+    const receiver = startEvent ?? start;
+ const variables = documentOf(writesBehind(events, receiver).filter(({ scopeKey }) => scopeKey === receiver.key));
+    const trigger = {
+      scopeKey: processDefinitionKey,
+      targetElementId, variables,
+    };
+    engine.apply(
+      draft('PROCESS_EVENT', 'TRIGGERING', keys.next(), {
+        ...trigger,
+        processDefinitionKey,
+        processInstanceKey: key,
+        tenantId,
+      }),
+    );
+    engine.send(draft('PROCESS_INSTANCE', 'ACTIVATE_ELEMENT', key, value), tenantId);
+    return;
+  }
+  const initial = events.flatMap((event) =>
+    event.valueType === 'VARIABLE' && event.position < start.position ? [event.value] : [],
+  );
+  const given = creation?.value ?? {
+    variables: documentOf(initial),
+    tags: value.tags,
+    businessId: value.businessId,
+  };
+  keys.restore(counterOfKey(key) - 1);
+  const command = { ...given, bpmnProcessId: '', processDefinitionKey, tenantId };
+  engine.send(draft('PROCESS_INSTANCE_CREATION', 'CREATE', NO_KEY, command), tenantId, creation?.sender);
+  keys.restore(keys.counter + KEY_DISTANCE);
+}
+
+/** Undefined if the replay needs none. */
+export function commandOf(input: AnyRecord, context: InputContext): Draft | undefined {
+  const { ownKey, engine } = context;
+  switch (input.valueType) {
+    case 'JOB':
+      return jobCommand(input, context);
+    case 'USER_TASK':
+      return draft('USER_TASK', USER_TASK_COMMANDS[input.intent] ?? 'UPDATE', ownKey(input.key), input.value);
+    case 'INCIDENT':
+      return draft('INCIDENT', 'RESOLVE', ownKey(input.key), {});
+    case 'VARIABLE_DOCUMENT':
+      return draft('VARIABLE_DOCUMENT', 'UPDATE', NO_KEY, {
+        ...input.value,
+        scopeKey: ownKey(input.value.scopeKey),
+      });
+    case 'TIMER':
+      return timerCommand(input, context);
+    case 'SIGNAL':
+      return draft('SIGNAL', 'BROADCAST', NO_KEY, input.value);
+    case 'PROCESS_MESSAGE_SUBSCRIPTION': {
+      const { messageName, messageKey, variables } = input.value;
+      const elementInstanceKey = ownKey(input.value.elementInstanceKey);
+      const own = engine.state.processMessageSubscriptions.find(elementInstanceKey, messageName)?.value;
+      const subscription = own ?? { ...input.value, elementInstanceKey, subscriptionPartitionId: 1 };
+      return draft(input.valueType, 'CORRELATE', NO_KEY, { ...subscription, messageKey, variables });
+    }
+    case 'AD_HOC_SUB_PROCESS_INSTRUCTION': {
+      const key = ownKey(input.value.adHocSubProcessInstanceKey);
+      return draft(input.valueType, 'ACTIVATE', key, { ...input.value, adHocSubProcessInstanceKey: key });
+    }
+    case 'PROCESS_INSTANCE_MODIFICATION':
+      return draft(
+        input.valueType,
+        'MODIFY',
+        ownKey(input.value.processInstanceKey),
+        modificationOf(input.value, context),
+      );
+    case 'PROCESS_INSTANCE_MIGRATION': {
+      const key = ownKey(input.value.processInstanceKey);
+      return draft(input.valueType, 'MIGRATE', key, { ...input.value, processInstanceKey: key });
+    }
+    case 'PROCESS_INSTANCE': {
+      // A runtime instruction terminates the root, too.
+      const key = ownKey(input.key);
+      return engine.isWaiting('TERMINATE_ELEMENT', key)
+        ? undefined
+        : draft(input.valueType, 'CANCEL', key, {});
+    }
+    default:
+      return undefined;
+  }
+}
+
+const USER_TASK_COMMANDS: Partial<Record<string, 'COMPLETE' | 'ASSIGN' | 'CLAIM'>> = {
+  COMPLETING: 'COMPLETE',
+  ASSIGNING: 'ASSIGN',
+  CLAIMING: 'CLAIM',
+};
+
+function jobCommand(job: RecordOf<'JOB'>, context: InputContext): Draft | undefined {
+  const { retries, errorCode, errorMessage, variables, result } = job.value;
+  const key = context.ownKey(job.key);
+  if (job.intent === 'COMPLETED') {
+    return draft('JOB', 'COMPLETE', key, {
+      variables: context.facts.hasJobVariables ? variables : resultOf(job, context),
+      result,
+    });
+  }
+  // Without its back-off the job is ready again whenever the records say that it was.
+  if (job.intent === 'FAILED') return draft('JOB', 'FAIL', key, { retries, errorMessage, variables });
+  if (job.intent === 'ERROR_THROWN')
+    return draft('JOB', 'THROW_ERROR', key, { errorCode, errorMessage, variables });
+  if (job.intent === 'CANCELED' && job.value.jobKind !== 'TASK_LISTENER') return draft('JOB', 'CANCEL', key, {});
+  // Only a second cancellation begins by canceling a job: that of a listener (ADR 194).
+  if (job.intent === 'CANCELED')
+    return draft('PROCESS_INSTANCE', 'CANCEL', context.ownKey(job.value.processInstanceKey), {});
+  return retries > 0 ? draft('JOB', 'UPDATE_RETRIES', key, { retries }) : undefined;
+}
+
+/** The variables of a job whose record has none, out of the writes that its completion has caused. */
+function resultOf(job: RecordOf<'JOB'>, { events, definitions, engine, ownKey }: InputContext): JsonDocument {
+  const { elementInstanceKey, jobKind } = job.value;
+  if (jobKind === 'TASK_LISTENER') return EMPTY_DOCUMENT;
+  const isOwn = (event: AnyRecord): boolean =>
+    event.key === elementInstanceKey && event.intent === 'ELEMENT_COMPLETING';
+  const merge = jobKind === 'BPMN_ELEMENT' ? findBehind(events, job, isOwn) : job;
+  const element = definitions.activityAt(job.value);
+  const isMapped =
+    jobKind === 'BPMN_ELEMENT' &&
+    element !== undefined &&
+    'outputMappings' in element &&
+    element.outputMappings !== undefined;
+  const isCollection = (scopeKey: Key): boolean =>
+    engine.state.elementInstances.get(ownKey(scopeKey))?.value.bpmnElementType === 'MULTI_INSTANCE_BODY';
+  const writes = merge === undefined ? [] : writesBehind(events, merge);
+  return documentOf(
+    writes.filter(({ scopeKey }) => (isMapped ? scopeKey === elementInstanceKey : !isCollection(scopeKey))),
+  );
+}
+
+function timerCommand(timer: RecordOf<'TIMER'>, { events, ownKey }: InputContext): Draft {
+  const { intent, timestamp, value } = timer;
+  const key = ownKey(timer.key);
+  if (intent === 'TRIGGERED')
+    return draft('TIMER', timestamp < value.dueDate ? 'FIRE' : 'TRIGGER', key, value);
+  const next = findBehind(events, timer, () => true);
+  const isMoved = next?.valueType === 'TIMER' && next.sourceRecordPosition === timer.sourceRecordPosition;
+  return isMoved ? draft('TIMER', 'RESCHEDULE', key, next.value) : draft('TIMER', 'CANCEL', key, value);
+}
+
+/** MODIFIED also lists what its moves stood for, behind the instructions of the command. */
+function modificationOf(
+  modified: ValueOf<'PROCESS_INSTANCE_MODIFICATION'>,
+  { ownKey, engine, definitions }: InputContext,
+): ValueOf<'PROCESS_INSTANCE_MODIFICATION'> {
+  const own = (key: Key): Key => (key > 0 ? ownKey(key) : NO_KEY);
+  const processInstanceKey = own(modified.processInstanceKey);
+  const { elementInstances } = engine.state;
+  const model = definitions.modelOf(
+    elementInstances.get(processInstanceKey)?.value.processDefinitionKey ?? NO_KEY,
+  );
+  const moveInstructions = modified.moveInstructions.map((move) => ({
+    ...move,
+    sourceElementInstanceKey: own(move.sourceElementInstanceKey),
+    ancestorScopeKey: own(move.ancestorScopeKey),
+  }));
+  const terminated = modified.terminateInstructions.map((each) => ({
+    ...each,
+    elementInstanceKey: own(each.elementInstanceKey),
+  }));
+  const terminateInstructions = terminated.filter(({ elementInstanceKey: key }) => {
+    const elementId = elementInstances.get(key)?.value.elementId;
+    return !moveInstructions.some(
+      (move) => move.sourceElementInstanceKey === key || move.sourceElementId === elementId,
+    );
+  });
+  const activateInstructions = modified.activateInstructions.map((instruction) => {
+    // A token that has arrived at a join is listed with its sequence flow (spec 30 §9.1).
+    const element = model?.elementsById.get(instruction.elementId);
+    const elementId = element?.elementType === 'SEQUENCE_FLOW' ? element.target.id : instruction.elementId;
+    return {
+      ...instruction,
+      elementId,
+      ancestorScopeKey: own(instruction.ancestorScopeKey),
+      ancestorScopeKeys: [],
+    };
+  });
+  for (let moved = terminated.length - terminateInstructions.length; moved > 0; moved--) {
+    const last = activateInstructions.at(-1);
+    if (moveInstructions.some(({ targetElementId }) => targetElementId === last?.elementId))
+      activateInstructions.pop();
+  }
+  const instructions = { terminateInstructions, activateInstructions, moveInstructions };
+  return VALUE_TYPES.PROCESS_INSTANCE_MODIFICATION.value.create({ processInstanceKey, ...instructions });
+}
+
+/** The variables that are written right behind an event, or behind the ELEMENT_ACTIVATED that follows it. */
+function writesBehind(events: readonly AnyRecord[], event: AnyRecord): readonly ValueOf<'VARIABLE'>[] {
+  const writes: ValueOf<'VARIABLE'>[] = [];
+  findBehind(events, event, (next) => {
+    if (next.valueType === 'VARIABLE') writes.push(next.value);
+    return next.valueType !== 'VARIABLE' && !(next.key === event.key && next.intent === 'ELEMENT_ACTIVATED');
+  });
+  return writes;
+}
+
+function findBehind(
+  events: readonly AnyRecord[],
+  { position }: AnyRecord,
+  matches: (event: AnyRecord) => boolean,
+): AnyRecord | undefined {
+  let index = 0;
+  for (let high = events.length; index < high;) {
+    const middle = (index + high) >>> 1;
+    if ((events[middle]?.position ?? Infinity) <= position) index = middle + 1;
+    else high = middle;
+  }
+  for (let event = events[index]; event !== undefined; event = events[++index])
+    if (matches(event)) return event;
+  return undefined;
+}
+
+/** The first value of each name. */
+function documentOf(writes: readonly ValueOf<'VARIABLE'>[]): JsonDocument {
+  const values = new Map<string, JsonText>();
+  for (const { name, value } of writes) if (!values.has(name)) values.set(name, value);
+  return documentFromEntries(values);
+}

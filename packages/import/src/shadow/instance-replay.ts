@@ -1,0 +1,389 @@
+/**
+ * Repeats one instance in step with its records (ADR 219). Each input becomes a command. For each other event the engine runs
+ * until it has written the corresponding one, in whatever order. Whenever the source was at rest, the engine must be at rest
+ * too, and have written nothing more.
+ */
+import {
+  NO_KEY,
+  type AnyRecord,
+  type JsonText,
+  type Key,
+  type RecordOf,
+  type ValueType,
+} from '@grevy/protocol';
+import { MAX_SURPLUS_EVENTS } from '../limits.js';
+import {
+  clipped,
+  fromFirstDifference,
+  isIntermediate,
+  isSameJson,
+  jsonTypeOf,
+  mismatchOf,
+  signatureOf,
+  wordsOf,
+} from './compared-events.js';
+import { commandOf, startInstance, type InputContext } from './input-commands.js';
+import { NotRepeatable, type Difference, type Outcome, type Place } from './outcome.js';
+import { kindOf, type RecordedBatch } from './recorded-batches.js';
+import { draft, FailedCommand, ShadowEngine } from './shadow-engine.js';
+import type { SourceFacts } from './source-facts.js';
+import type { UsedDefinitions } from './used-definitions.js';
+
+export interface Recording {
+  readonly start: RecordOf<'PROCESS_INSTANCE'>;
+  readonly events: readonly AnyRecord[];
+  readonly batches: readonly RecordedBatch[];
+  readonly definitions: UsedDefinitions;
+  readonly facts: SourceFacts;
+}
+
+export interface ReplayConditions {
+  readonly zone: string;
+  /**
+   * A follow-up command that was rejected, or wrote only further commands, leaves no event. If set, the replay assumes that
+   * such commands were waiting whenever two batches are close in time, and takes the order of commands from the events.
+   */
+  readonly assumesRaces: boolean;
+  /** Gets the number of the command that draws, and where in the records the replay is. */
+  random(command: number, place: Place, position: number): number;
+}
+
+/** An event with the element that was running when it was written. */
+interface Placed {
+  readonly event: AnyRecord;
+  readonly place: Place;
+}
+
+class Differs extends Error {
+  constructor(readonly difference: Difference) {
+    super(difference.summary);
+  }
+}
+
+/** Follow-up commands do not wait longer than this. */
+const RACE_MS = 5_000;
+
+const RECORDS_MISSING =
+  'Some of its records are missing: later ones refer to an element, a job or a task that never began.';
+
+export function replayInstance(recording: Recording, conditions: ReplayConditions): Outcome {
+  return new InstanceReplay(recording, conditions).run();
+}
+
+class InstanceReplay implements InputContext {
+  readonly events: readonly AnyRecord[];
+  readonly definitions: UsedDefinitions;
+  readonly facts: SourceFacts;
+  readonly engine: ShadowEngine;
+  readonly #recording: Recording;
+  readonly #ownKeys = new Map<Key, Key>([[NO_KEY, NO_KEY]]);
+  /** Events of the engine that no recorded one has matched yet, in order, and by signature. */
+  readonly #unmatched = new Set<Placed>();
+  readonly #bySignature = new Map<string, Placed[]>();
+  /** Recorded variables whose scope is activated only after them, by its key. */
+  readonly #early = new Map<Key, Placed[]>();
+  /** The last values of the variables, by scope and name. */
+  readonly #recordedValues = new Map<string, JsonText>();
+  readonly #ownValues = new Map<string, JsonText>();
+  readonly #settings = new Set<AnyRecord>();
+  readonly #assumesRaces: boolean;
+  #current: Placed;
+  #ownPlace: Place;
+  #lastMatchedPosition = 0;
+  #hasRecordedResults = false;
+
+  constructor(recording: Recording, { zone, random, assumesRaces }: ReplayConditions) {
+    this.#assumesRaces = assumesRaces;
+    const { start } = recording;
+    ({ events: this.events, definitions: this.definitions, facts: this.facts } = this.#recording = recording);
+    this.#current = { event: start, place: start.value };
+    this.#ownPlace = start.value;
+    this.engine = new ShadowEngine({
+      partitionId: start.partitionId,
+      zone,
+      random: () => random(this.engine.commandCount, this.#current.place, this.#current.event.position),
+      onEvent: (event) => this.#addOwn(event),
+    });
+  }
+
+  run(): Outcome {
+    try {
+      this.#playAll();
+    } catch (error) {
+      if (error instanceof Differs) return error.difference;
+      if (!(error instanceof FailedCommand)) throw error;
+      const kind = kindOf(this.#current.event);
+      return this.#difference(this.#current.place, `Grevy rejects the step that led to ${kind}`, {
+        recorded: `writes ${kind}`,
+        replayed: `rejects the command: ${clipped(error.message)}`,
+      });
+    }
+    const isRunning = this.engine.state.elementInstances.has(this.#recording.start.key);
+    return { verdict: 'alike', isRunning, hasRecordedResults: this.#hasRecordedResults };
+  }
+
+  readonly ownKey = (recordedKey: Key): Key => {
+    const key = this.#ownKeys.get(recordedKey);
+    if (key === undefined) throw new NotRepeatable(RECORDS_MISSING);
+    return key;
+  };
+
+  #playAll(): void {
+    const { batches, start } = this.#recording;
+    for (const [index, { events, inputs, beginsAtRest }] of batches.entries()) {
+      const mayRace = this.#assumesRaces && events[0].timestamp - this.engine.now < RACE_MS;
+      if (index > 0 && beginsAtRest && !mayRace) this.#comeToRest();
+      this.engine.beginBatch();
+      this.engine.now = events[0].timestamp;
+      this.#applySettings(events[0]);
+      for (const event of index === 0 ? [start, ...events] : events)
+        this.definitions.loadFor(event, this.engine);
+      if (index === 0) startInstance(start, this);
+      for (const event of events) {
+        this.#current = { event, place: placeOf(event, this.#current.place) };
+        const command = inputs.has(event) ? commandOf(event, this) : undefined;
+        if (command !== undefined) this.engine.send(command, start.value.tenantId, event.sender);
+        this.#match(this.#current);
+      }
+    }
+    this.#comeToRest(true);
+  }
+
+  #applySettings(event: AnyRecord): void {
+    for (const change of this.facts.settingsAt(event)) {
+      if (!this.#settings.has(change)) this.engine.apply(change);
+      this.#settings.add(change);
+    }
+  }
+
+  #addOwn(written: AnyRecord): void {
+    const event = written.valueType === 'VARIABLE' ? this.#withWholeValue(written) : written;
+    const place = (this.#ownPlace = placeOf(event, this.#ownPlace));
+    const signature = signatureOf(event);
+    if (signature === undefined || isRewrite(event, this.#ownValues)) return;
+    if (event.intent === 'SEQUENCE_FLOW_TAKEN' && !this.facts.hasSequenceFlows) return;
+    const placed = { event, place };
+    const id = `${signature.ownerKey} ${signature.text}`;
+    const same = this.#bySignature.get(id) ?? [];
+    this.#bySignature.set(id, same);
+    same.push(placed);
+    if (!isIntermediate(event)) this.#unmatched.add(placed);
+  }
+
+  /** The record of a long list has only the item that has changed (ADR 171). */
+  #withWholeValue(event: RecordOf<'VARIABLE'>): AnyRecord {
+    const whole =
+      event.intent === 'ITEM_UPDATED' ? this.engine.state.variables.get(event.key)?.value : undefined;
+    return whole === undefined ? event : { ...event, value: { ...event.value, value: whole } };
+  }
+
+  #match(recorded: Placed): void {
+    const { event, place } = recorded;
+    const signature = signatureOf(event);
+    if (signature === undefined) return;
+    if (event.valueType === 'VARIABLE' && !this.#ownKeys.has(signature.ownerKey)) {
+      this.#early.set(signature.ownerKey, [...(this.#early.get(signature.ownerKey) ?? []), recorded]);
+      return;
+    }
+    if (isRewrite(event, this.#recordedValues)) return;
+    const id = `${this.ownKey(signature.ownerKey)} ${signature.text}`;
+    const volatile = this.definitions.volatileAt(place);
+    const isVolatile = event.valueType === 'VARIABLE' && volatile?.variables.has(event.value.name) === true;
+    // By chance the replay may have computed the value that the variable had, and written nothing.
+    if (isVolatile && !this.#bySignature.has(id) && this.#takeRecordedValue(event)) return;
+    const isCause = this.#assumesRaces ? (command: AnyRecord) => leadsTo(command, event, this.ownKey(signature.ownerKey)) : undefined;
+    while (!this.#bySignature.has(id)) if (!this.#step(isCause)) this.#reportMissing(recorded);
+    const own = this.#take(id);
+    if (own === undefined) return;
+    const mismatch = mismatchOf(event, own);
+    if (mismatch !== undefined) this.#settle(recorded, own, mismatch);
+    if (event.valueType !== 'VARIABLE') this.#ownKeys.set(event.key, own.key);
+    const early = event.intent === 'ELEMENT_ACTIVATING' ? this.#early.get(event.key) : undefined;
+    for (const variable of early ?? []) this.#match(variable);
+    if (early !== undefined) this.#early.delete(event.key);
+  }
+
+  #take(id: string): AnyRecord | undefined {
+    const same = this.#bySignature.get(id);
+    const own = same?.shift();
+    if (same?.length === 0) this.#bySignature.delete(id);
+    if (own === undefined) return undefined;
+    this.#unmatched.delete(own);
+    this.#lastMatchedPosition = own.event.position;
+    return own.event;
+  }
+
+  /** A mismatch is a difference, unless a volatile expression explains it. */
+  #settle({ event, place }: Placed, own: AnyRecord, mismatch: string): void {
+    const volatile = this.definitions.volatileAt(place);
+    if (event.valueType === 'VARIABLE' && own.valueType === 'VARIABLE') {
+      const [recorded, replayed] = [event.value.value, own.value.value];
+      // Another type is no matter of chance: the expression has failed in one of the engines.
+      const isPlausible =
+        jsonTypeOf(recorded) === jsonTypeOf(replayed) || volatile?.reads.has('actor') === true;
+      if (volatile?.variables.has(event.value.name) === true && isPlausible) {
+        this.#takeRecordedValue(event);
+        this.#hasRecordedResults = true;
+        return;
+      }
+      const words = (value: string, other: string) =>
+        `sets it to ${clipped(fromFirstDifference(value, other))}`;
+      throw new Differs(
+        this.#difference(place, mismatch, {
+          recorded: words(recorded, replayed),
+          replayed: words(replayed, recorded),
+        }),
+      );
+    }
+    // The clock of a replay is that of the records, so it explains no other due date.
+    const isExplained = [...(volatile?.reads ?? [])].some(
+      (kind) => kind !== 'clock' || event.valueType !== 'TIMER',
+    );
+    if (!isExplained)
+      throw new Differs(
+        this.#difference(place, mismatch, { recorded: sentence(event), replayed: sentence(own) }),
+      );
+    this.#hasRecordedResults = true;
+  }
+
+  /** Returns whether the replay has that variable. */
+  #takeRecordedValue(event: AnyRecord): boolean {
+    if (event.valueType !== 'VARIABLE') return false;
+    const scopeKey = this.ownKey(event.value.scopeKey);
+    const { state } = this.engine;
+    const variable = state.localVariable(scopeKey, event.value.name);
+    const scope = state.elementInstances.get(scopeKey)?.value;
+    if (variable === undefined || scope === undefined) return false;
+    const { processInstanceKey } = scope;
+    this.engine.apply(
+      draft('VARIABLE', 'UPDATED', variable.key, { ...event.value, scopeKey, processInstanceKey }),
+    );
+    this.#ownValues.set(`${scopeKey} ${event.value.name}`, event.value.value);
+    return (this.#hasRecordedResults = true);
+  }
+
+  #step(isPreferred?: (command: AnyRecord) => boolean): boolean {
+    return this.#unmatched.size <= this.events.length + MAX_SURPLUS_EVENTS && this.engine.step(isPreferred);
+  }
+
+  #comeToRest(isAtEnd = false): void {
+    while (this.#step());
+    const surplus = this.#firstSurplus();
+    if (surplus === undefined) {
+      if (this.#early.size > 0) throw new NotRepeatable(RECORDS_MISSING);
+      return;
+    }
+    const { event } = this.#current;
+    const hasEnded = event.key === this.#recording.start.key && /COMPLETED|TERMINATED/.test(event.intent);
+    if (
+      isAtEnd &&
+      !hasEnded &&
+      this.facts.isAtEnd(event) &&
+      surplus.event.position > this.#lastMatchedPosition
+    ) {
+      throw new NotRepeatable('The records end in the middle of one of its steps.');
+    }
+    this.#reportSurplus(surplus);
+  }
+
+  /** @throws NotRepeatable if the source does not export such events */
+  #firstSurplus(): Placed | undefined {
+    const [surplus] = this.#unmatched;
+    if (surplus === undefined) return undefined;
+    const { event } = surplus;
+    if (event.valueType === 'JOB' && event.value.jobKind !== 'BPMN_ELEMENT' && !this.facts.hasJobKinds) {
+      throw new NotRepeatable(
+        `'${surplus.place.elementId}' has a listener or is an ad-hoc sub-process, but the records have no such jobs.`,
+      );
+    }
+    const valueType = evidenceFor(event);
+    if (valueType !== undefined && !this.facts.hasOnDay(valueType, event.timestamp)) {
+      throw new NotRepeatable(`The source has no records of ${valueType} for a day on which it ran.`);
+    }
+    return surplus;
+  }
+
+  #reportSurplus({ event, place }: Placed): never {
+    const details = { recorded: 'does not', replayed: sentence(event), replayedNextId: enteredBy(event) };
+    throw new Differs(this.#difference(place, `Only Grevy ${wordsOf(event).action}`, details));
+  }
+
+  #reportMissing({ event, place }: Placed): never {
+    const instead = this.#firstSurplus();
+    if (instead !== undefined && instead.event.position < this.#lastMatchedPosition)
+      this.#reportSurplus(instead);
+    const { action } = wordsOf(event);
+    const recorded = { recorded: sentence(event), recordedNextId: enteredBy(event) };
+    // An event of another element belongs to a parallel branch, unless it is the first one behind the same step.
+    const isRelated =
+      instead?.place.elementId === place.elementId ||
+      instead?.event.valueType === 'INCIDENT' ||
+      enteredBy(event) !== undefined;
+    if (instead === undefined || !isRelated) {
+      throw new Differs(
+        this.#difference(place, `Only the source ${action}`, { ...recorded, replayed: 'does not' }),
+      );
+    }
+    const summary = `Grevy ${wordsOf(instead.event).action} where the source ${action}`;
+    const replayed = { replayed: sentence(instead.event), replayedNextId: enteredBy(instead.event) };
+    throw new Differs(
+      this.#difference(instead.event.valueType === 'INCIDENT' ? instead.place : place, summary, {
+        ...recorded,
+        ...replayed,
+      }),
+    );
+  }
+
+  #difference(
+    place: Place,
+    summary: string,
+    details: Omit<Difference, 'verdict' | 'place' | 'summary' | 'position' | 'timestamp'>,
+  ): Difference {
+    const { position, timestamp } = this.#current.event;
+    return { verdict: 'different', place, summary, position, timestamp, ...details };
+  }
+}
+
+/** A sequence flow is taken, and a variable is written, by the element before. */
+function placeOf(event: AnyRecord, before: Place): Place {
+  if (event.valueType === 'PROCESS_INSTANCE')
+    return event.value.bpmnElementType === 'SEQUENCE_FLOW' ? before : event.value;
+  if (event.valueType !== 'JOB' && event.valueType !== 'USER_TASK') return before;
+  const { processDefinitionVersion: version, elementId } = event.value;
+  return event.intent === 'ERROR_THROWN' ? before : { ...event.value, version, elementId };
+}
+
+/** @param ownerKey that of the event's signature, in the replay */
+function leadsTo(command: AnyRecord, event: AnyRecord, ownerKey: Key): boolean {
+  if (command.valueType !== 'PROCESS_INSTANCE' || event.valueType !== 'PROCESS_INSTANCE') return false;
+  if (event.intent === 'ELEMENT_COMPLETING') return command.intent === 'COMPLETE_ELEMENT' && command.key === ownerKey;
+  if (event.intent === 'ELEMENT_TERMINATING') return command.intent === 'TERMINATE_ELEMENT' && command.key === ownerKey;
+  const { elementId, flowScopeKey, parentElementInstanceKey } = command.value;
+  const isThere = elementId === event.value.elementId && (flowScopeKey > 0 ? flowScopeKey : parentElementInstanceKey) === ownerKey;
+  return event.intent === 'ELEMENT_ACTIVATING' && command.intent === 'ACTIVATE_ELEMENT' && isThere;
+}
+
+/** Whether a variable gets the value that it has. One engine may write that where the other does not, for the order of its names. */
+function isRewrite(event: AnyRecord, values: Map<string, JsonText>): boolean {
+  if (event.valueType !== 'VARIABLE') return false;
+  const { scopeKey, name, value } = event.value;
+  const previous = values.get(`${scopeKey} ${name}`);
+  values.set(`${scopeKey} ${name}`, value);
+  return previous !== undefined && isSameJson(previous, value);
+}
+
+/** The value type without whose records the absence of this event in the source proves nothing. */
+function evidenceFor(event: AnyRecord): ValueType | undefined {
+  if (event.valueType !== 'INCIDENT') return event.valueType;
+  return event.value.errorType === 'CALLED_DECISION_ERROR' ? 'DECISION_EVALUATION' : undefined;
+}
+
+function enteredBy(event: AnyRecord): string | undefined {
+  const isEntry = event.intent === 'SEQUENCE_FLOW_TAKEN' || event.intent === 'ELEMENT_ACTIVATING';
+  return event.valueType === 'PROCESS_INSTANCE' && isEntry ? event.value.elementId : undefined;
+}
+
+function sentence(event: AnyRecord): string {
+  const { action, details } = wordsOf(event);
+  return action + details;
+}

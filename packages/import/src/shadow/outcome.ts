@@ -1,0 +1,34 @@
+/** How the replay of one instance ends. */
+import type { Key } from '@grevy/protocol';
+
+/** An element of a definition, in the process instance that has reached it. */
+export interface Place {
+  readonly processDefinitionKey: Key;
+  readonly bpmnProcessId: string;
+  readonly version: number;
+  readonly elementId: string;
+}
+
+export interface Difference {
+  readonly verdict: 'different';
+  readonly place: Place;
+  /** Without values, so that instances with the same cause have the same one. */
+  readonly summary: string;
+  readonly recorded: string;
+  readonly replayed: string;
+  readonly recordedNextId?: string | undefined;
+  readonly replayedNextId?: string | undefined;
+  /** Of the record at which the difference has shown. */
+  readonly position: number;
+  readonly timestamp: number;
+}
+
+export type Outcome =
+  | { readonly verdict: 'alike'; readonly isRunning: boolean; readonly hasRecordedResults: boolean }
+  | Difference
+  | { readonly verdict: 'not-repeated'; readonly reason: string };
+
+/** The message is the reason. It names no key, so that instances with the same reason are counted together. */
+export class NotRepeatable extends Error {
+  override readonly name = 'NotRepeatable';
+}

@@ -1,0 +1,127 @@
+/**
+ * Divides the events of an instance into the batches that have written them, and finds the inputs: the events that tell what
+ * has reached the instance from outside. Exporters usually leave commands out, so only events are used.
+ */
+import { partitionOfKey, type AnyRecord, type ValueType } from '@grevy/protocol';
+
+export interface RecordedBatch {
+  /** An input that is written behind its effects stands first here. */
+  readonly events: readonly [AnyRecord, ...AnyRecord[]];
+  readonly inputs: ReadonlySet<AnyRecord>;
+  /** Whether the source had processed all follow-up commands of the instance when this batch began. */
+  readonly beginsAtRest: boolean;
+}
+
+const REPLAYED: ReadonlySet<ValueType> = new Set([
+  'PROCESS_INSTANCE',
+  'PROCESS_INSTANCE_CREATION',
+  'PROCESS_INSTANCE_MODIFICATION',
+  'PROCESS_INSTANCE_MIGRATION',
+  'VARIABLE',
+  'VARIABLE_DOCUMENT',
+  'JOB',
+  'USER_TASK',
+  'INCIDENT',
+  'TIMER',
+  'PROCESS_MESSAGE_SUBSCRIPTION',
+  'SIGNAL',
+  'SIGNAL_SUBSCRIPTION',
+  'DECISION_EVALUATION',
+  'AD_HOC_SUB_PROCESS_INSTRUCTION',
+]);
+
+/** These are written in batches of their own, and change nothing that a replay could see. */
+const WITHOUT_EFFECT: ReadonlySet<string> = new Set([
+  ...['TIMED_OUT', 'TIMEOUT_UPDATED', 'YIELDED', 'RECURRED_AFTER_BACKOFF'].map((intent) => `JOB ${intent}`),
+  ...['CREATED', 'DELETED'].map((intent) => `PROCESS_MESSAGE_SUBSCRIPTION ${intent}`),
+]);
+
+/** What a replay needs of an event of the source; undefined if nothing. */
+export function neededForReplay(event: AnyRecord): AnyRecord | undefined {
+  if (!REPLAYED.has(event.valueType) || WITHOUT_EFFECT.has(kindOf(event))) return undefined;
+  // A start timer belongs to the definition. Whether a job is too large to be activated depends on what its worker asks for.
+  if (event.valueType === 'TIMER' && event.value.elementInstanceKey < 0) return undefined;
+  if (event.valueType === 'INCIDENT' && event.value.errorType === 'MESSAGE_SIZE_EXCEEDED' && event.value.jobKey > 0) return undefined;
+  return event.valueType === 'DECISION_EVALUATION'
+    ? { ...event, value: { ...event.value, evaluatedDecisions: [] } }
+    : event;
+}
+
+export function kindOf({ valueType, intent }: AnyRecord): string {
+  return `${valueType} ${intent}`;
+}
+
+export function batchesOf(events: readonly AnyRecord[]): readonly RecordedBatch[] {
+  const groups: [AnyRecord, ...AnyRecord[]][] = [];
+  for (const event of events) {
+    const last = groups.at(-1);
+    if (last?.[0].sourceRecordPosition === event.sourceRecordPosition) last.push(event);
+    else groups.push([event]);
+  }
+  const taskUpdates = new Set(
+    events.filter((event) => kindOf(event) === 'VARIABLE_DOCUMENT UPDATING').map(({ key }) => key),
+  );
+  const batches: RecordedBatch[] = [];
+  // The position of the first follow-up command that this batch or a later one has taken from the log.
+  let firstFollowUp = Infinity;
+  for (const group of groups.toReversed()) {
+    const late = group.find((event) => isWrittenLast(event, group) && !taskUpdates.has(event.key));
+    const ordered =
+      late === undefined ? group : ([late, ...group.filter((event) => event !== late)] as const);
+    const inputs = inputsOf(ordered, late);
+    if (!inputs.has(ordered[0])) firstFollowUp = group[0].sourceRecordPosition;
+    batches.push({ events: ordered, inputs, beginsAtRest: firstFollowUp >= group[0].position });
+  }
+  return batches.reverse();
+}
+
+function isWrittenLast(event: AnyRecord, batch: readonly AnyRecord[]): boolean {
+  switch (kindOf(event)) {
+    case 'PROCESS_INSTANCE_MODIFICATION MODIFIED':
+    case 'PROCESS_INSTANCE_MIGRATION MIGRATED':
+    case 'VARIABLE_DOCUMENT UPDATED':
+      return true;
+    case 'AD_HOC_SUB_PROCESS_INSTRUCTION ACTIVATED':
+      // What a worker has activated is part of the result of its job.
+      return !batch.some((other) => kindOf(other) === 'JOB COMPLETED');
+    case 'SIGNAL BROADCASTED':
+      return partitionOfKey(event.key) !== event.partitionId;
+    default:
+      return false;
+  }
+}
+
+/** Only a worker, a client or the clock causes these. */
+const ALWAYS_INPUTS: ReadonlySet<string> = new Set([
+  ...['COMPLETED', 'FAILED', 'ERROR_THROWN', 'RETRIES_UPDATED', 'UPDATED'].map((intent) => `JOB ${intent}`),
+  ...['USER_TASK COMPLETING', 'USER_TASK CLAIMING', 'VARIABLE_DOCUMENT UPDATING'],
+  ...['PROCESS_MESSAGE_SUBSCRIPTION CORRELATED', 'SIGNAL BROADCASTED', 'TIMER TRIGGERED'],
+]);
+
+/** The engine also writes these by itself, but never at the beginning of a batch. */
+const LEADING_INPUTS: ReadonlySet<string> = new Set([
+  'USER_TASK ASSIGNING',
+  'USER_TASK UPDATING',
+  'TIMER CANCELED',
+  'JOB CANCELED',
+]);
+
+function inputsOf(events: readonly AnyRecord[], late: AnyRecord | undefined): ReadonlySet<AnyRecord> {
+  const inputs = new Set<AnyRecord>();
+  for (const [index, event] of events.entries()) {
+    const isInput =
+      event === late ||
+      ALWAYS_INPUTS.has(kindOf(event)) ||
+      
+      // A batch operation gives a job new retries and resolves its incident in one batch.
+      (kindOf(event) === 'INCIDENT RESOLVED' && late === undefined && inputs.size === index) ||
+      (index === 0 && (LEADING_INPUTS.has(kindOf(event)) || isCancellation(event)));
+    if (isInput) inputs.add(event);
+  }
+  return inputs;
+}
+
+function isCancellation(event: AnyRecord): boolean {
+  if (event.valueType !== 'PROCESS_INSTANCE' || event.intent !== 'ELEMENT_TERMINATING') return false;
+  return event.value.bpmnElementType === 'PROCESS' && event.value.parentProcessInstanceKey < 0;
+}
