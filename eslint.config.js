@@ -32,7 +32,7 @@ const ALLOWED_IMPORTS = {
   api: ['protocol'],
   'read-model': ['protocol', 'runtime', 'xml', 'exporter-api', 'api'],
   rest: ['protocol', 'runtime', 'gateway', 'api', 'read-model'],
-  /** Of `api` the types, `@grevy/api/search`, `@grevy/api/identity`, `@grevy/api/audit-words` and `@grevy/api/changed-event-words`, of `testing` the types of what `grevy coverage` has found. Besides them `message-of`, `plain-words`, `connector-types` and `resource-name` of `@grevy/protocol`. */
+  /** Of `api` the types, `@grevy/api/search`, `@grevy/api/identity`, `@grevy/api/audit-words` and `@grevy/api/changed-event-words`, of `testing` the types of what `grevy coverage` and `grevy replay --all` have found. Besides them `message-of`, `plain-words`, `connector-types` and `resource-name` of `@grevy/protocol`. */
   monitor: ['feel', 'api', 'testing'],
   'exporters/jsonl': ['protocol', 'exporter-api'],
   'exporters/debug': ['protocol', 'exporter-api'],

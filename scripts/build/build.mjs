@@ -30,8 +30,8 @@ if (targets.length === 0) {
   await rollUpDeclarations();
   const { bundleMonitor } = await import('./bundle-monitor.mjs');
   await bundleMonitor();
-  const { bundleCoveragePage } = await import('./bundle-coverage-page.mjs');
-  await bundleCoveragePage();
+  const { bundleReportPages } = await import('./bundle-report-pages.mjs');
+  await bundleReportPages();
   copyLicence();
   noteBuilt(sources);
 }

@@ -27,7 +27,7 @@ import { addTimerCommands } from './commands/timer-commands.js';
 import { TEMPLATE_NAMES, type TemplateName } from './init/templates.js';
 import type { CoverageOptions } from './commands/coverage.js';
 import type { PreviewOptions } from './commands/preview.js';
-import type { ReplayOptions } from './commands/replay.js';
+import { addReplayCommand } from './commands/replay-command.js';
 import type { SimulateOptions } from './commands/simulate.js';
 import type { TestEngineOptions } from './commands/test-engine.js';
 import { addIdentityCommands } from './identity/identity-commands.js';
@@ -165,21 +165,7 @@ function addTestCommands(program: Command): void {
       const { simulate } = await import('./commands/simulate.js');
       await simulate(files, options);
     });
-  program
-    .command('replay')
-    .summary('Turn a recorded process instance into a test')
-    .description(
-      'Repeat a process instance from its records, which "grevy start --records FILE" writes, and make a test of it.',
-    )
-    .argument('<file>', 'records as lines of JSON')
-    .argument('[models...]', 'processes and decisions to use instead of those in the records')
-    .option('--as-test', 'write a test for grevy/testing')
-    .option('--instance <key>', 'the process instance, if the file has several')
-    .option('--time-zone <zone>', "the server's time zone (default: one that fits the records)")
-    .action(async (file: string, models: readonly string[], options: ReplayOptions) => {
-      const { replay } = await import('./commands/replay.js');
-      await replay(file, models, options);
-    });
+  addReplayCommand(program);
   program
     .command('test-engine')
     .summary('Run an engine for tests in Java')

@@ -15,10 +15,11 @@ import {
   type CoveredFile,
   type PartKind,
 } from '@grevy/testing/coverage';
-import { coveragePage } from '../coverage/coverage-page.js';
+
 import { CommandFailure, reportOf, UsageFailure } from '../terminal/failure.js';
 import { lineWidth } from '../terminal/output.js';
 import { formatLines } from '../terminal/format-text.js';
+import { reportPage } from '../terminal/report-page.js';
 import { tableText } from '../terminal/table.js';
 
 export interface CoverageOptions {
@@ -94,7 +95,7 @@ async function report(files: readonly CoveredFile[], directory: string): Promise
   );
   await mkdir(directory, { recursive: true });
   const page = join(directory, 'index.html');
-  await writeFile(page, await coveragePage(files));
+  await writeFile(page, await reportPage('coverage', files));
   await writeFile(join(directory, 'lcov.info'), lcovOf(files));
   process.stdout.write(formatLines(`${table}\n\nDiagrams: ${page}\n`));
 }

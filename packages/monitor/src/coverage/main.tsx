@@ -1,19 +1,15 @@
 /**
  * The page of `grevy coverage`: every model with what the tests have passed in it. One file without a server: script, style and
- * data are inside (scripts/build/bundle-coverage-page.mjs, cli/src/coverage/coverage-page.ts).
+ * data are inside (scripts/build/bundle-report-pages.mjs).
  */
 import type { CoveredFile } from '@grevy/testing/coverage';
 import { render } from 'preact';
+import { followSystemTheme } from '../style/system-theme.js';
 import { CoveredDecisions } from './covered-decisions.js';
 import { CoveredProcess } from './covered-process.js';
 import { Shares } from './shares.js';
 
-const dark = matchMedia('(prefers-color-scheme: dark)');
-const followTheme = (): void => {
-  document.documentElement.dataset['theme'] = dark.matches ? 'dark' : 'light';
-};
-dark.addEventListener('change', followTheme);
-followTheme();
+followSystemTheme();
 
 function Page({ files }: { readonly files: readonly CoveredFile[] }) {
   return (
@@ -34,5 +30,5 @@ function Page({ files }: { readonly files: readonly CoveredFile[] }) {
 }
 
 const place = document.getElementById('app');
-const data = document.getElementById('files')?.textContent ?? '[]';
+const data = document.getElementById('report')?.textContent ?? '[]';
 if (place !== null) render(<Page files={JSON.parse(data) as readonly CoveredFile[]} />, place);

@@ -1,20 +1,24 @@
-// Bundles the page of `grevy coverage` into one HTML file beside the command, which only adds the data. It works without a
-// network and without a server.
+// Bundles the pages of `grevy coverage` and `grevy replay --all`, each into one HTML file beside the command, which only adds
+// the data. They work without a network and without a server.
 import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
-import { dirname, join } from 'node:path';
+import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { build } from 'esbuild';
 import { unicodeIds } from './unicode-ids.mjs';
 
 const root = fileURLToPath(new URL('../../', import.meta.url));
-const source = join(root, 'packages/monitor/src/coverage');
-/** Beside the module that reads it, which is in a package or in the bundle. */
-const TARGETS = ['packages/cli/dist/coverage/coverage.html', 'packages/grevy/dist/coverage.html'];
+/** Beside the module that reads them, which is in a package or in the bundle. */
+const TARGETS = ['packages/cli/dist/terminal', 'packages/grevy/dist'];
 
-export async function bundleCoveragePage() {
+export async function bundleReportPages() {
+  await Promise.all(['coverage', 'shadow-run'].map(bundlePage));
+}
+
+async function bundlePage(name) {
+  const source = join(root, 'packages/monitor/src', name);
   const { outputFiles } = await build({
-    entryPoints: [join(source, 'main.tsx'), join(source, 'coverage.css')],
-    outdir: join(root, 'packages/monitor/dist/coverage'),
+    entryPoints: [join(source, 'main.tsx'), join(source, `${name}.css`)],
+    outdir: join(root, 'packages/monitor/dist', name),
     absWorkingDir: root,
     bundle: true,
     write: false,
@@ -31,7 +35,7 @@ export async function bundleCoveragePage() {
     logLevel: 'warning',
   });
   const text = (ending) => outputFiles.find(({ path }) => path.endsWith(ending)).text;
-  const page = readFileSync(join(source, 'coverage.html'), 'utf8')
+  const page = readFileSync(join(source, `${name}.html`), 'utf8')
     .replace('<style></style>', () => `<style>${text('.css')}</style>`)
     // Inside a script only its end tag has a meaning for HTML.
     .replace(
@@ -39,7 +43,7 @@ export async function bundleCoveragePage() {
       () => `<script>${text('.js').replaceAll('</script', '<\\/script')}</script>`,
     );
   for (const target of TARGETS) {
-    mkdirSync(join(root, dirname(target)), { recursive: true });
-    writeFileSync(join(root, target), page);
+    mkdirSync(join(root, target), { recursive: true });
+    writeFileSync(join(root, target, `${name}.html`), page);
   }
 }

@@ -1,0 +1,41 @@
+/** A diagram in the page of a report, which has the XML itself and no server. */
+import { useEffect, useRef, useState } from 'preact/hooks';
+import type { Badge } from './badges.js';
+import { Canvas, type Marks } from './canvas.js';
+import { laidOut } from './layout.js';
+
+const HAS_PICTURE = /<(?:[\w.-]+:)?BPMNShape\b/;
+
+export interface ReportDiagramProps {
+  readonly xml: string;
+  readonly name: string;
+  /** The element to show if the diagram is too large to be read as a whole. */
+  readonly focus?: string;
+  readonly marks: Marks;
+  readonly badges: readonly Badge[];
+}
+
+/** It is drawn once, so give it a new `key` for other marks. */
+export function ReportDiagram({ xml, name, focus, marks, badges }: ReportDiagramProps) {
+  const box = useRef<HTMLDivElement>(null);
+  const [isDrawn, setDrawn] = useState<boolean | undefined>(undefined);
+  useEffect(() => {
+    const place = box.current;
+    if (place === null) return undefined;
+    const drawing = (HAS_PICTURE.test(xml) ? Promise.resolve(xml) : laidOut(xml))
+      .then((text) => Canvas.draw(place, text, { focus, isWhole: false }, () => undefined))
+      .catch(() => undefined);
+    void drawing.then((canvas) => {
+      canvas?.show(marks, badges);
+      setDrawn(canvas !== undefined);
+    });
+    return () => void drawing.then((canvas) => canvas?.close());
+  }, [xml]);
+  return isDrawn === false ? (
+    <p class="nothing">This file has no diagram that can be drawn.</p>
+  ) : (
+    <section class="diagram" aria-label={`Diagram of ${name}`} data-drawn={isDrawn}>
+      <div class="canvas" ref={box} />
+    </section>
+  );
+}
