@@ -29,6 +29,8 @@ export interface FlowControlStatus {
 
 export interface PartitionStatus {
   readonly health: PartitionHealth;
+  /** Only while the partition is on hold for an import or an export (spec 37 §4). */
+  readonly hold?: 'IMPORT' | 'EXPORT' | undefined;
   /** Whether another broker leads it. */
   readonly isFollower?: boolean;
   /** Its thread does not respond, so all else is as the thread last reported it. */

@@ -190,17 +190,26 @@ export class Call implements Caller {
   /** Waits a moment for the read model to show what any client has done up to now. A leader that is down or hangs is skipped. */
   async catchUp(): Promise<void> {
     const readModel = await this.readModel();
-    const { server, runtime } = this.services;
-    const partitions = await new Promise<readonly PartitionState[]>((resolve, reject) => {
-      const timer = runtime.after(FOLLOW_UP_TIMEOUT_MS, () => resolve([]));
-      void server
-        .partitions(true)
-        .then(resolve, reject)
-        .finally(() => timer.cancel());
-    });
+    const partitions = await this.#partitionsInTime(true);
     const now = new Positions();
     for (const { partitionId, position } of partitions) now.reach(partitionId, position);
     await now.shownBy(readModel, FOLLOW_UP_TIMEOUT_MS);
+  }
+
+  /** Undefined unless the server is on hold, as far as the leaders have reported it. */
+  async hold(): Promise<PartitionState['hold']> {
+    return (await this.#partitionsInTime(false)).find(({ hold }) => hold !== undefined)?.hold;
+  }
+
+  #partitionsInTime(isFresh: boolean): Promise<readonly PartitionState[]> {
+    const { server, runtime } = this.services;
+    return new Promise((resolve, reject) => {
+      const timer = runtime.after(FOLLOW_UP_TIMEOUT_MS, () => resolve([]));
+      void server
+        .partitions(isFresh)
+        .then(resolve, reject)
+        .finally(() => timer.cancel());
+    });
   }
 
   #partitionIdsOf(processInstanceKey: string | undefined): readonly number[] {

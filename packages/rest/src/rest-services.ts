@@ -1,5 +1,5 @@
 /** What the operations of the API work with. */
-import type { Backup, PartitionExporter } from '@grevy/api';
+import type { Backup, HoldPurpose, PartitionExporter } from '@grevy/api';
 import type { GatewayServices, Logger } from '@grevy/gateway';
 import type { Runtime } from '@grevy/protocol';
 import type { ReadModel } from '@grevy/read-model';
@@ -49,6 +49,7 @@ export interface BrokerReport {
 export interface PartitionState {
   readonly partitionId: number;
   readonly health: string;
+  readonly hold?: HoldPurpose;
   /** Position of the last record that is durable. */
   readonly position: number;
   /** Commands that are being processed, and how many may be; undefined without back-pressure. */

@@ -31,9 +31,10 @@ export async function ledPartitions(broker: Broker, isFresh: boolean): Promise<r
   if (isFresh) await refreshStatuses(broker);
   return broker.partitions
     .filter(({ status }) => status.isFollower !== true)
-    .map(({ partitionId, status: { health, confirmedPosition, flowControl } }) => ({
+    .map(({ partitionId, status: { health, hold, confirmedPosition, flowControl } }) => ({
       partitionId,
       health,
+      ...(hold && { hold }),
       position: confirmedPosition,
       backPressure: Number.isFinite(flowControl.limit)
         ? { inFlight: flowControl.inFlight, limit: flowControl.limit }

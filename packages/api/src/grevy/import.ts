@@ -44,6 +44,11 @@ export const IMPORT_PATHS = {
 /** RELEASING: the import takes nothing more and cannot be aborted. */
 const holdKind = choice('NONE', 'IMPORT', 'RELEASING', 'EXPORT');
 
+/** Only while the server is on hold: no timer fires, no job is handed out, and commands are rejected. */
+export const holdPurpose = optional(choice<HoldPurpose>('IMPORT', 'EXPORT'));
+
+export type HoldPurpose = 'IMPORT' | 'EXPORT';
+
 export const hold = object({ hold: holdKind, since: nullable(date) });
 
 export type Hold = Result<typeof hold>;

@@ -4,11 +4,13 @@ import { listOf, object } from '../schema/composites.js';
 import { type Result, typedAs } from '../schema/result.js';
 import { choice, date, document, flag, int64, integer, text } from '../schema/scalars.js';
 import { nullable, optional } from '../schema/schema.js';
+import { holdPurpose } from './import.js';
 import { missingHistory } from './missing-history.js';
 
 const partitionStatus = object({
   partitionId: integer,
   health: text,
+  hold: holdPurpose,
   position: int64,
   shownPosition: int64,
   behindMs: int64,

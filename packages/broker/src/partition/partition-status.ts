@@ -6,8 +6,10 @@ export type ProcessingStatus = Omit<PartitionStatus, 'exporting' | 'exportersHea
 
 export function statusOfLeader(partition: Partition): ProcessingStatus {
   const { state } = partition.engine;
+  const { hold } = state.imports.status;
   return {
     health: partition.health,
+    ...(hold !== 'NONE' && { hold: hold === 'EXPORT' ? hold : 'IMPORT' }),
     phase: partition.phase,
     checkpoint: partition.checkpointStatus,
     flowControl: partition.flowControl,

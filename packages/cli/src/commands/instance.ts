@@ -1,6 +1,16 @@
 /** `grevy instance KEY`: where a process instance stands, why it waits there, its variables and incidents. */
+import { holdReason } from '@grevy/protocol';
 import { setTimeout as delay } from 'node:timers/promises';
-import type { Incident, Items, JobType, ProcessInstance, SearchPage, Variable, WaitState } from '@grevy/api';
+import type {
+  HoldPurpose,
+  Incident,
+  Items,
+  JobType,
+  ProcessInstance,
+  SearchPage,
+  Variable,
+  WaitState,
+} from '@grevy/api';
 import { linesOf } from '@grevy/protocol/error-messages';
 import type { RestClient } from '../rest/rest-client.js';
 import { formatError, formatReason } from '../rest/wait-state.js';
@@ -22,6 +32,7 @@ export interface InstanceOptions extends OutputOptions {
 interface InstanceView {
   readonly instance: ProcessInstance;
   readonly waitsFor: readonly WaitState[];
+  readonly hold?: HoldPurpose | undefined;
   readonly variables: readonly Variable[];
   /** Also those of called instances. */
   readonly incidents: readonly Incident[];
@@ -49,7 +60,7 @@ async function viewOf(key: string, rest: RestClient): Promise<InstanceView> {
   const path = `/process-instances/${key}`;
   const [instance, waiting, variables, incidents] = await Promise.all([
     rest.send<ProcessInstance>('GET', path),
-    rest.send<Items<WaitState>>('GET', `/grevy${path}/waiting-reasons`),
+    rest.send<Items<WaitState> & Pick<InstanceView, 'hold'>>('GET', `/grevy${path}/waiting-reasons`),
     rest.send<SearchPage<Variable>>('POST', '/variables/search', {
       filter: { processInstanceKey: key },
       sort: [{ field: 'name' }],
@@ -57,7 +68,13 @@ async function viewOf(key: string, rest: RestClient): Promise<InstanceView> {
     }),
     rest.send<SearchPage<Incident>>('POST', `${path}/incidents/search`, { filter: { state: 'ACTIVE' } }),
   ]);
-  return { instance, waitsFor: waiting.items, variables: variables.items, incidents: incidents.items };
+  return {
+    instance,
+    waitsFor: waiting.items,
+    hold: waiting.hold,
+    variables: variables.items,
+    incidents: incidents.items,
+  };
 }
 
 async function formatView(view: InstanceView, rest: RestClient): Promise<string> {
@@ -83,6 +100,7 @@ async function formatView(view: InstanceView, rest: RestClient): Promise<string>
       ...(businessId === null ? [] : [`Business id: ${businessId}`]),
       ...(tags.length === 0 ? [] : [`Tags: ${tags.join(', ')}`]),
       `State: ${formatState(instance)}`,
+      ...(view.hold === undefined ? [] : [holdReason(view.hold === 'EXPORT')]),
       `Started: ${formatDate(instance.startDate)}`,
       ...(endDate === null ? [] : [`Ended: ${formatDate(endDate)}`]),
       ...(parent === null ? [] : [`Called by: ${parent}`]),

@@ -8,6 +8,7 @@ import { alreadyDoneText } from './already-done.js';
 
 export function formatRejection(error: unknown): string {
   if (!(error instanceof Rejection)) return messageOf(error);
+  if (error.status === 503 && error.message.startsWith('The server is on hold')) return error.message;
   if (error.status === 503 || error.status === 429) return 'The server is busy. Try again in a moment.';
   if (error.status === 403) return `You are not allowed to do this. ${error.message}`;
   return alreadyDoneText(error.message) ?? inPlainWords(error.message);

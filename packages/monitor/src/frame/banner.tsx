@@ -1,4 +1,4 @@
-/** What limits the whole page: no connection, an old state, a partition that is down, history that is missing. */
+/** What limits the whole page: no connection, an old state, a partition that is down, a hold, history that is missing. */
 import { State, type StateName } from '../parts/icon.js';
 import { openDialog } from '../parts/stage.js';
 import { durationText, timeText } from '../format/times.js';
@@ -29,6 +29,7 @@ function notificationOf({
   lostSince,
   behindMs,
   word,
+  hold,
   response,
 }: Health): readonly [StateName, string, string] | undefined {
   if (state === 'lost') {
@@ -48,6 +49,10 @@ function notificationOf({
     ];
   }
   if (state === 'bad') return ['incident', `${word}.`, 'Its instances are blocked. Nothing is lost.'];
+  if (hold !== undefined) {
+    const title = `The server is on hold for an ${hold.toLowerCase()}.`;
+    return ['idle', title, 'No timer fires, no job is handed out, and instances cannot be changed.'];
+  }
   const [first, ...others] = response?.missingHistory ?? [];
   if (first === undefined) return undefined;
   const periods = missingHistoryText(first) + (others.length === 0 ? '' : `, and ${others.length} more`);

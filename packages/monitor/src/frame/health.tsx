@@ -1,5 +1,5 @@
 /** How the server is, as the page shows it on top of every screen. */
-import type { ServerHealth } from '@grevy/api';
+import type { HoldPurpose, ServerHealth } from '@grevy/api';
 import { useLayoutEffect, useState } from 'preact/hooks';
 import { toCluster } from '../address.js';
 import { SameAs } from '../parts/copy.js';
@@ -19,7 +19,7 @@ const POLL_INTERVAL_MS = 5_000;
 const LOST_AFTER_MS = 3_000;
 const BEHIND_FROM_MS = 10_000;
 
-export type HealthState = 'ok' | 'incomplete' | 'warn' | 'bad' | 'lost';
+export type HealthState = 'ok' | 'held' | 'incomplete' | 'warn' | 'bad' | 'lost';
 
 export interface Health {
   readonly state: HealthState;
@@ -29,6 +29,7 @@ export interface Health {
   readonly lostSince: Date | undefined;
   readonly behindMs: number;
   readonly downPartitionIds: readonly number[];
+  readonly hold: HoldPurpose | undefined;
   readonly canWrite: boolean;
   /** Why this person may not even look; undefined if they may. */
   readonly rejection: string | undefined;
@@ -87,12 +88,14 @@ function healthOf(
     { length: response?.partitionsCount ?? 0 },
     (_, index) => index + 1,
   ).filter((id) => !partitions.some(({ partitionId, health }) => partitionId === id && health === 'HEALTHY'));
-  const shared = { response, lostSince, behindMs, downPartitionIds };
+  const hold = partitions.find((partition) => partition.hold !== undefined)?.hold;
+  const shared = { response, lostSince, behindMs, downPartitionIds, hold };
   const canWrite =
     lostSince === undefined && response?.isReadOnly !== true && response?.user?.role !== 'viewer';
   if (lostSince !== undefined) return { ...shared, state: 'lost', word: 'Reconnecting', canWrite };
   const [down] = downPartitionIds;
   if (down !== undefined) return { ...shared, state: 'bad', word: `Partition ${down} is down`, canWrite };
+  if (hold !== undefined) return { ...shared, state: 'held', word: 'On hold', canWrite };
   if (behindMs >= BEHIND_FROM_MS) {
     return { ...shared, state: 'warn', word: `${durationText(behindMs)} behind`, canWrite };
   }
@@ -104,6 +107,7 @@ function healthOf(
 
 const SIGNS: Readonly<Record<HealthState, IconName>> = {
   ok: 'active',
+  held: 'idle',
   incomplete: 'idle',
   warn: 'idle',
   bad: 'incident',
@@ -194,6 +198,21 @@ export function HealthDialog({ health }: { health: Health }) {
             Check the server’s log for the cause. After a restart, the partition resumes where it left off.
           </p>
           <SameAs command="grevy status" call="GET /v2/topology" />
+        </>
+      )}
+      {state === 'held' && (
+        <>
+          <h3 class="next">What to do</h3>
+          <p>
+            {health.hold === 'IMPORT'
+              ? 'The server is on hold for an import. When the import is verified and its source is stopped, an administrator releases it.'
+              : 'The server is on hold for an export. If its instances are to go on here, an administrator lifts the hold.'}
+          </p>
+          {health.hold === 'IMPORT' ? (
+            <SameAs command="grevy import release" call="POST /v2/grevy/import/release" />
+          ) : (
+            <SameAs command="grevy export --lift-hold" call="POST /v2/grevy/import/hold/lift" />
+          )}
         </>
       )}
       {state === 'warn' && (

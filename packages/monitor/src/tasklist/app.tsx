@@ -58,6 +58,11 @@ export function App() {
           {texts.inbox.offline}
         </p>
       )}
+      {health.state === 'held' && (
+        <p class="banner b-idle" role="status">
+          {texts.inbox.onHold}
+        </p>
+      )}
       <CurrentUser.Provider value={user}>
         <div class="work">
           {screen}

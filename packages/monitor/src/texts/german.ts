@@ -210,6 +210,8 @@ export const GERMAN: Texts = {
     select: (name) => `${name} auswählen`,
     selectAll: 'Alle auswählen',
     selected: (count) => `${count} ausgewählt`,
+    onHold:
+      'Aufgaben können nicht geändert werden, solange sie auf einen anderen Server umziehen. Ihre Eingaben bleiben erhalten.',
     offline: 'Keine Verbindung zum Server. Ihre Eingaben bleiben erhalten. Es wird weiter versucht.',
   },
   task: {

@@ -32,6 +32,8 @@ const SECRET = 'QUOKKA';
 const WITHOUT_TENANT_DATA = [
   ...['/status', '/topology', '/license', '/system/configuration', '/expression/evaluation', '/openapi.json'],
   ...['/grevy/sign-in', '/grevy/sign-out', '/grevy/events', '/grevy/cluster', '/grevy/backups'],
+  // The state can be read only during a hold. `import.system.test.ts` shows who may read it.
+  ...['/grevy/import', '/grevy/import/hold', '/grevy/import/state'],
   // The scene has no stored names. `people.test.ts` shows who gets them.
   '/grevy/people/names/search',
   // The scene has no start timer.

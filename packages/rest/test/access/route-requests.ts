@@ -57,6 +57,13 @@ export const NEUTRAL: Known = {
     timestamp: 0,
   },
   ...{ position: 1_000_000, expression: '1', withTenants: true, truncateValues: false, reasonsOf: 10 },
+  ...{
+    bundleId: 'any',
+    highestKeys: ['2251799813685249'],
+    entries: [],
+    hierarchies: [],
+    section: 'INSTANCES',
+  },
   documentId: 'any',
   changeset: { retries: 1 },
   value: 1,

@@ -1,5 +1,6 @@
 /** The tools `getWaitingReasons` and `searchMessages`: why an instance waits, and why a message has missed it. */
-import type { ListedMessage, MessageOverview, ProcessInstance, WaitState } from '@grevy/api';
+import type { HoldPurpose, ListedMessage, MessageOverview, ProcessInstance, WaitState } from '@grevy/api';
+import { holdReason } from '@grevy/protocol';
 import { describeNearMiss, type NearMiss } from '@grevy/protocol/near-misses';
 import { callOperation, operationAt } from '../call-operation.js';
 import { MAX_TOOL_WAITING_REASONS } from '../../limits.js';
@@ -9,11 +10,15 @@ const GET_INSTANCE = operationAt('GET', '/process-instances/{processInstanceKey}
 const SEARCH_MESSAGES = operationAt('POST', '/grevy/messages/search');
 
 export const getWaitingReasons: RunTool = async (operation, given, call) => {
-  const { items } = (await callOperation(operation, given, call)) as { readonly items: readonly WaitState[] };
+  const { items, hold } = (await callOperation(operation, given, call)) as {
+    readonly items: readonly WaitState[];
+    readonly hold?: HoldPurpose;
+  };
   const { state } = (await callOperation(GET_INSTANCE, given, call)) as ProcessInstance;
   const { subscriptions } = (await callOperation(SEARCH_MESSAGES, given, call)) as MessageOverview;
   return {
     state,
+    ...(hold && { hold: holdReason(hold === 'EXPORT') }),
     waitingReasons: items.slice(0, MAX_TOOL_WAITING_REASONS),
     totalWaitingReasons: items.length,
     nearMisses: subscriptions.flatMap(({ nearMisses }) => nearMisses.map(explained)),

@@ -5,6 +5,7 @@ import {
   firstWaitingReason,
   foundEntity,
   historyPage,
+  holdPurpose,
   instanceAt,
   instanceSteps,
   int64,
@@ -111,10 +112,14 @@ export const INSTANCE_OPERATIONS = [
     writes: false,
     permission: READS_INSTANCES,
     isShared: true,
-    response: ok(object({ items: listOf(waitState) })),
+    response: ok(object({ items: listOf(waitState), hold: holdPurpose })),
     handle: async ({ path: { processInstanceKey } }, call) => {
       await entity('process-instances', processInstanceKey, call);
-      return queryItems('waiting-reasons', { processInstanceKey }, call);
+      const [reasons, hold] = await Promise.all([
+        queryItems('waiting-reasons', { processInstanceKey }, call),
+        call.hold(),
+      ]);
+      return { ...reasons, hold };
     },
   }),
   operation({

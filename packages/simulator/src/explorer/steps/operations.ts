@@ -19,6 +19,12 @@ export const EXCUSED_OPERATIONS: Readonly<Record<string, string>> = {
   'PUT /grevy/password':
     'Every password has to stay the username, so `identity-steps.ts` makes these requests.',
   DeployResource: 'As POST /deployments.',
+  ...Object.fromEntries(
+    ['begin', 'hold'].map((step) => [
+      `POST /grevy/import/${step}`,
+      'A hold would reject all further steps. The round trip through an import makes these requests.',
+    ]),
+  ),
 };
 
 const SCALARS: Readonly<Record<string, JsonSchema>> = {

@@ -180,6 +180,12 @@ export const CHANGE_RULES: Rules = {
   'DELETE /global-task-listeners/{id}': needs('GLOBAL_LISTENER', 'DELETE_TASK_LISTENER'),
   ...management('/users', 'USER', 'username'),
   'PUT /grevy/password': ({ rights, fields }) => fields['currentPassword'] === rights.username,
+  ...each(
+    needs('AUTHORIZATION', 'CREATE'),
+    ...['begin', 'resources', 'instances', 'messages', 'release', 'abort', 'hold', 'hold/lift'].map(
+      (step) => `POST /grevy/import/${step}`,
+    ),
+  ),
   'POST /grevy/ready-roles': changesReadyRole('CREATE'),
   'POST /grevy/ready-roles/revocation': changesReadyRole('DELETE'),
   ...management('/mapping-rules', 'MAPPING_RULE', 'mappingRuleId'),

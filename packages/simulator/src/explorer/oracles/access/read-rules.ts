@@ -50,12 +50,13 @@ export const READ_RULES: Rules = {
   ),
   ...each(
     everybody,
-    ...below('GET /grevy', '/health', '/events', '/identity/security'),
+    ...below('GET /grevy', '/health', '/events', '/import/hold', '/identity/security'),
     'POST /authentication/me/authorizations/search',
     'POST /grevy/answers',
     'POST /grevy/people/names/search',
   ),
   ...each(needs('SYSTEM', 'READ'), 'GET /grevy/cluster', 'GET /grevy/backups'),
+  ...each(needs('AUTHORIZATION', 'CREATE'), 'GET /grevy/import', 'POST /grevy/import/state'),
   'GET /system/usage-metrics': needs('SYSTEM', 'READ_USAGE_METRIC'),
   ...each(
     needs('SYSTEM', 'READ_JOB_METRIC'),
